@@ -16,6 +16,9 @@ ones. All other settings are the client's own.
 Java releases that behave alike have one line: 4.0.0 to 4.2.0, 4.3.0 to 4.9.8, 5.0.0 to 5.1.3, 5.1.4 to 5.2.0, 5.3.0 to 5.5.0. `./dev run` compares
 each release with the rule.
 
+The newest Go client selects queues like a Java client whose latency switch is off. `./dev ports client-go-newest` compares each of its choices,
+through [a second adapter](client-go-selection/main.go). Only [the cases with an empty list](client-go-selection/known-failures.txt) fail: the selector panics.
+
 ## Findings
 
 Each finding was confirmed by running the client. `./dev ports` fails if a client no longer shows it, or if the sample client shows it too. It also

@@ -5,7 +5,7 @@
     published.py --show ID   replays one finding and shows what the client does
 
 A client that can't be installed is skipped, and the table says so. So is a client that takes 10 minutes to build, unless it was built before,
-is named, or --write is given. Exit code 1: a client does not have the bug that a finding says, or the sample port has it too, or a client
+is named, or --slow or --write is given. Exit code 1: a client does not have the bug that a finding says, or the sample port has it too, or a client
 violates a requirement that none of its findings names.
 """
 import argparse
@@ -25,6 +25,7 @@ import stories
 
 ROOT = install.ROOT
 REPORT = ROOT / "build/report/ports"
+SIDESTEP = ROOT / "build/release/bin/sidestep"
 AT_ONCE = 4  # clients are judged together: most of the time they wait for silent brokers
 INSTALLING = threading.Lock()  # builds need the whole machine, and some share a folder
 SAMPLE = [sys.executable, "-B", str(ROOT / "ports/python/adapter.py")]
@@ -43,7 +44,7 @@ def check(name, command, *options):
     junit, text = REPORT / f"{name}.xml", REPORT / f"{name}.txt"
     junit.unlink(missing_ok=True)
     with text.open("w", encoding="utf-8") as out:
-        subprocess.run([ROOT / "build/release/bin/sidestep", "check", "--profile", "delivery", "--timeout", "120", "--junit", junit, *options, "--", *command],
+        subprocess.run([SIDESTEP, "check", "--profile", "delivery", "--timeout", "120", "--junit", junit, *options, "--", *command],
                        stdin=subprocess.DEVNULL, stdout=out, stderr=subprocess.STDOUT, check=False)
     if not junit.exists():
         raise install.CannotInstall("sidestep: " + (text.read_text(encoding="utf-8").splitlines() or ["no message"])[-1])
@@ -81,6 +82,22 @@ def replay(findings, client, command):
     return done, complaints
 
 
+def compare_selection(client):
+    """Complaints if a client that follows Java's selection fails other cases than the known ones. `selection` is the folder of a second adapter."""
+    if "selection" not in client:
+        return []
+    folder = client["selection"]
+    try:
+        with INSTALLING:
+            command = install.install(client | {"name": folder, "folder": folder, "sockets": False})
+    except install.CannotInstall as error:
+        return [f"{client['name']}: the adapter ports/{folder} does not build: {error}"]
+    done = subprocess.run([SIDESTEP, "check", "--group", "selection", "--allow-skips", "--known-failures", ROOT / "ports" / folder / "known-failures.txt",
+                           "--", *command], stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+    say(f"== {client['name']}: its selection, compared with Java's\n{done.stdout}{done.stderr}")
+    return [f"{client['name']}: the failed selection cases differ from ports/{folder}/known-failures.txt"] if done.returncode else []
+
+
 def judge(client, findings, patient):
     """The result that ports/README.md needs, and complaints."""
     try:
@@ -99,7 +116,7 @@ def judge(client, findings, patient):
         complaints.append(f"{client['name']}: nothing could be judged; build/report/ports/{client['name']}.txt says why")
     failed = [name for name, (state, _) in found.items() if state == "fails"]
     say(f"== {client['name']}: {len(failed)} of {len(found)} requirements violated: {' '.join(failed)}; {len(done)} findings replayed")
-    return {"requirements": found, "findings": done}, complaints
+    return {"requirements": found, "findings": done}, complaints + compare_selection(client)
 
 
 def judge_and_keep(client, findings, patient):
@@ -160,6 +177,7 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("names", metavar="NAME", nargs="*")
     parser.add_argument("--write", action="store_true")
+    parser.add_argument("--slow", action="store_true")
     parser.add_argument("--show", metavar="ID")
     args = parser.parse_args()
     os.chdir(ROOT)
@@ -171,7 +189,7 @@ def main():
     if unknown:
         parser.error(f"there is no client {', '.join(sorted(unknown))}; the clients are: {', '.join(client['name'] for client in clients)}")
     wanted = [client for client in clients if not args.names or client["name"] in args.names]
-    complaints = judge_all(wanted, findings, patient=bool(args.names or args.write))
+    complaints = judge_all(wanted, findings, patient=bool(args.names or args.slow or args.write))
     judged = results(clients, findings)
     complaints += unexplained(findings, judged)
     print(page.table(clients, judged))
