@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <initializer_list>
 #include <random>
 #include <utility>
 #include <vector>
@@ -23,6 +24,11 @@ class Dice {
   template <class T>
   const T& of(const std::vector<T>& all) {
     return all[below(all.size())];
+  }
+  /// Chooses one element, and allocates no vector.
+  template <class T>
+  T of(std::initializer_list<T> all) {
+    return all.begin()[below(all.size())];
   }
   template <class T>
   void shuffle(std::vector<T>& all) {
