@@ -30,6 +30,6 @@ runs:
         gh release download "$VERSION" --repo "$REPOSITORY" --pattern "*-linux-$(uname -m).tar.gz" --dir "$RUNNER_TEMP" --clobber
         tar -xzf "$RUNNER_TEMP"/sidestep-*.tar.gz --strip-components=1 -C "$RUNNER_TEMP"
         check() { "$RUNNER_TEMP/bin/sidestep" check --profile "$PROFILE" "$@" -- sh -c "$ADAPTER"; }
-        if [ -d sidestep-failures ]; then check $OPTIONS --cases sidestep-failures; fi
+        if ls sidestep-failures/*.json 2>/dev/null; then check $OPTIONS --cases sidestep-failures; fi
         if [ "$PROFILE" = delivery ]; then OPTIONS="$OPTIONS --out sidestep-failures"; fi
         check $OPTIONS

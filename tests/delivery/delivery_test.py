@@ -73,7 +73,7 @@ class Delivery(unittest.TestCase):
 
     def test_an_error_of_the_runtime_is_not_clear(self):
         source = example()
-        for error in "divided by 0", "integer modulo by zero", "undefined method `broker' for nil":
+        for error in "divided by 0", "integer modulo by zero", "Illegal modulus zero", "undefined method `broker' for nil":
             with self.subTest(error):
                 verdict = Verdict(["-c", source.replace("the topic has no queues", error)], "--profile", "delivery")
                 self.assertEqual(set(verdict.failed), {"DL-8"}, verdict.text)
@@ -126,13 +126,24 @@ class Delivery(unittest.TestCase):
         self.assertIn("nothing judged, because the adapter itself failed", verdict.text.splitlines()[0])
         self.assertIn("it reported no attempt in any send", verdict.text)
 
-    def test_a_client_that_hangs_is_not_asked_for_ever(self):
+    def test_an_answer_of_the_wrong_form_is_the_only_complaint(self):
+        verdict = Verdict(["-c", example().replace("attempts.append(queue)", "attempts.append([queue[0], str(queue[1])])")], "--profile", "delivery")
+        self.assertIn("the adapter itself failed, first in the case", verdict.text)
+        self.assertNotIn("reported no attempt", verdict.text)
+
+    def test_cases_that_hang_keep_no_other_case_from_running(self):
         source = example()
         self.assertIn("            order.sort(", source)
         verdict = Verdict(["-c", source.replace("            order.sort(", "            __import__('time').sleep(99)\n            order.sort(")],
                           "--profile", "delivery", "--timeout", "0.2")
         self.assertEqual(verdict.code, 1, verdict.text)
-        self.assertRegex(verdict.text, r"incident: \d{2,} cases not run: the client had hung or failed too often")
+        self.assertIn("DL-4", verdict.failed)
+        self.assertNotIn("not run", verdict.text)
+
+    def test_an_adapter_that_always_hangs_is_not_asked_for_ever(self):
+        verdict = Verdict(["-c", example().replace("client = Client()", "__import__('time').sleep(99)")], "--profile", "delivery", "--timeout", "0.2")
+        self.assertEqual(verdict.code, 1, verdict.text)
+        self.assertRegex(verdict.text, r"incident: \d{2,} cases not run: the adapter answered none of the first cases")
 
     def test_a_known_failure_is_accepted_while_it_fails(self):
         for known, code in ("DL-10", 0), ("DL-10\nDL-1", 1), ("", 1):

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <map>
 #include <utility>
 
 #include "check/random/delete_parts.h"
@@ -13,7 +12,6 @@ namespace {
 
 constexpr std::chrono::seconds kShorteningTime{10};
 constexpr std::size_t kRepeats = 30;  ///< of a saved case: it may fail only if the client starts at a certain queue
-constexpr std::size_t kHangs = 5;     ///< after so many hangs the other cases for the same requirement are not run
 constexpr std::size_t kNeeded = 60;   ///< a violation after so many events needs many sends, so its case is not shortened
 
 /// What one process made of a case.
@@ -91,11 +89,8 @@ class Check {
   }
   /// Runs the cases that need one process, judges all cases, and shortens those that are shown.
   void run_others(Adapter& adapter) {
-    std::map<std::string_view, std::size_t> hangs;  // by requirement
     for (std::size_t i = 0; i < cases_.size(); ++i) {
-      std::size_t& hung = hangs[cases_[i].about];
-      if (runs_[i].empty()) runs_[i].push_back(hung < kHangs ? run_case(adapter, cases_[i].events) : Played{CaseResult::Kind::not_run});
-      if (runs_[i].back().kind == CaseResult::Kind::hung) ++hung;
+      if (runs_[i].empty()) runs_[i].push_back(run_case(adapter, cases_[i].events));
       judge(cases_[i], runs_[i]);
       for (Played& run : runs_[i]) run.answers = {};  // they may be large
       if (options_.progress) options_.progress(i + 1, cases_.size());
@@ -176,7 +171,7 @@ class Check {
   /// In most cases a broker is up, so every client makes attempts.
   void blame_for_silence() {
     for (RequirementResult& result : report_.results) result = {result.requirement, 0, 0, result.known, {}};
-    report_.adapter_failed = cases_.size();
+    if (std::exchange(report_.adapter_failed, cases_.size()) > 0) return;  // the unreadable answers may have attempts
     report_.incidents.emplace_back(
         "the adapter itself failed: it reported no attempt in any send. Does it wait until your client has sent the message?");
   }

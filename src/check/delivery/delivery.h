@@ -44,7 +44,7 @@ struct DeliveryReport {
   Hello adapter;
   std::vector<RequirementResult> results;  ///< as in requirements()
   std::size_t adapter_failed = 0;          ///< cases in which the adapter itself failed, not the client
-  std::size_t not_run = 0;                 ///< cases that were not run because the client had hung or failed too often
+  std::size_t not_run = 0;                 ///< cases that were not run because the adapter never answered, or no longer starts
   std::vector<std::string> incidents;      ///< failures that no case caused
 
   /// A requirement does not hold, and that is not a known failure.

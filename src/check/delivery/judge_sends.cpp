@@ -33,12 +33,28 @@ const std::string* untried(const Phase& phase, const std::set<std::string>& trie
 std::string number_of(std::size_t attempts) { return std::to_string(attempts) + (attempts == 1 ? " attempt" : " attempts"); }
 
 /// Words that a runtime uses for an error that nobody handled.
-constexpr auto kUnhandled =
-    std::to_array<std::string_view>({"by zero",           "divided by 0",   "divisor of zero", "IndexError",       "index out of range",
-                                     "IndexOutOfBounds",  "out of bounds",  "RangeError",      "NoSuchElement",    "TypeError",
-                                     "KeyError",          "AttributeError", "NoneType",        "undefined method", "of undefined",
-                                     "NullPointer",       "NullReference",  "nil pointer",     "unwrap()",         "panic",
-                                     "Segmentation fault"});
+constexpr auto kUnhandled = std::to_array<std::string_view>({"by zero",
+                                                             "divided by 0",
+                                                             "divisor of zero",
+                                                             "IndexError",
+                                                             "index out of range",
+                                                             "IndexOutOfBounds",
+                                                             "out of bounds",
+                                                             "RangeError",
+                                                             "NoSuchElement",
+                                                             "TypeError",
+                                                             "KeyError",
+                                                             "AttributeError",
+                                                             "NoneType",
+                                                             "undefined method",
+                                                             "of undefined",
+                                                             "NullPointer",
+                                                             "NullReference",
+                                                             "nil pointer",
+                                                             "unwrap()",
+                                                             "panic",
+                                                             "Segmentation fault",
+                                                             "modulus zero"});
 
 bool is_clear(const std::string& error) {
   const bool blank = std::ranges::all_of(error, [](char c) { return c == ' ' || c == '\n'; });

@@ -75,7 +75,8 @@ std::string first_line(const DeliveryReport& report) {
 
 std::vector<std::string> incidents_of(const DeliveryReport& report) {
   std::vector<std::string> lines = report.incidents;
-  if (report.not_run > 0) lines.push_back(counted(report.not_run, "case") + " not run: the client had hung or failed too often");
+  if (report.not_run > 0)
+    lines.push_back(counted(report.not_run, "case") + " not run: the adapter answered none of the first cases, or could not be restarted");
   return lines;
 }
 
