@@ -3,8 +3,16 @@
 
 #include <sidestep/net/producer.h>
 
+#include <algorithm>
+#include <iomanip>
 #include <sstream>
 #include <string>
+
+/// Servers choose the names of brokers, so a name may contain a line break.
+inline std::string one_line(std::string name) {
+  std::ranges::replace(name, '\n', ' ');
+  return name;
+}
 
 inline std::string prometheus(const sidestep::net::Counters& counters) {
   std::ostringstream out;
@@ -14,7 +22,7 @@ inline std::string prometheus(const sidestep::net::Counters& counters) {
   out << "# TYPE rocketmq_attempts_total counter\nrocketmq_attempts_total " << counters.attempts << "\n";
   out << "# TYPE rocketmq_in_flight gauge\nrocketmq_in_flight " << counters.in_flight << "\n";
   out << "# TYPE rocketmq_isolated gauge\n";
-  for (const auto& broker : counters.isolated) out << "rocketmq_isolated{broker=\"" << broker << "\"} 1\n";
+  for (const auto& broker : counters.isolated) out << "rocketmq_isolated{broker=" << std::quoted(one_line(broker)) << "} 1\n";
   out << "# TYPE rocketmq_sent_ms histogram\n";  // rocketmq_sent_ms_count is the number of sends without an error
   for (std::size_t i = 0; i < counters.took.size(); ++i)
     out << "rocketmq_sent_ms_bucket{le=\"" << counters.kBounds[i] << "\"} " << counters.took[i] << "\n";

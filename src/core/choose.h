@@ -26,6 +26,8 @@ constexpr std::int32_t cursor_slot(std::int32_t slot, const Revision& revision) 
 
 /// [FT-27] Whether the names of brokers without a route are forgotten. Sends of Java revisions may still use an old publish info [SL-19].
 constexpr bool forgets_names(const Revision& revision) { return revision.strict(); }
+/// [RT-6] Whether a route that equals the topic's latest one never changes anything.
+constexpr bool ignores_equal_routes(const Revision& revision) { return revision.strict(); }
 
 /// [FT-9] [FT-10] Whether a broker is available at `now`.
 constexpr bool available(const FaultItem& item, Millis now, const Revision& revision) {

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <memory>
+#include <new>
 #include <unordered_set>
 #include <utility>
 #include <vector>
@@ -27,12 +28,13 @@ inline SendResult refusal(SendError error) {
 
 /// One send. Only the producer's thread ends it, and only the first end counts.
 struct Begun {
-  std::shared_ptr<Permits> permits;
+  std::shared_ptr<Permits> permits;  ///< null if the send got no permit
   std::shared_ptr<Unended> unended;
   std::shared_ptr<Meter> meter;
   std::uint64_t round;
   std::size_t bytes;
   Millis called;                         ///< the time of the user's call
+  bool is_late;                          ///< the user had begun a shutdown before this call [PR-23]
   Done done;                             ///< null once the send has ended
   std::unique_ptr<Timer> check_limit{};  ///< set while the user's check of the message runs
 
@@ -40,12 +42,9 @@ struct Begun {
     if (!done) return;
     const Done last = std::exchange(done, nullptr);
     check_limit.reset();
-    settle();
-    if (result.error) {
-      result.error->part = wire::brief(std::move(result.error->part));
-      result.error->text = wire::brief(std::move(result.error->text), kLongestText);
-    }
-    meter->add(result);
+    if (permits) permits->give_back(bytes);
+    unended->settle();
+    shorten_and_count(result);
     try {
       last(std::move(result));
     } catch (...) {  // otherwise a shutdown would wait for ever
@@ -54,16 +53,17 @@ struct Begun {
     }
     unended->end(round);
   }
-  /// The caller gets an exception instead of an outcome.
-  void drop() {
-    settle();
-    unended->end(round);
-  }
 
  private:
-  void settle() {
-    permits->give_back(bytes);
-    unended->settle();
+  void shorten_and_count(SendResult& result) const {
+    try {
+      if (result.error) {
+        result.error->part = wire::brief(std::move(result.error->part));
+        result.error->text = wire::brief(std::move(result.error->text), kLongestText);
+      }
+      meter->add(result);
+    } catch (const std::bad_alloc&) {  // [PR-53] the caller needs the outcome, even without its text
+    }
   }
 };
 
@@ -74,7 +74,12 @@ class BegunSends {
 
   void add(const std::shared_ptr<Begun>& send) {
     send->check_limit.reset();
-    sends_.insert(send);
+    try {
+      sends_.insert(send);
+    } catch (const std::bad_alloc&) {  // [PR-53] lose() would not find this send. The text is so short that it needs no memory.
+      send->end(refusal({SendErrorKind::out_of_memory, 0, "", "out of memory"}));
+      throw;
+    }
   }
   void end(const std::shared_ptr<Begun>& send, SendResult result) {
     sends_.erase(send);

@@ -84,15 +84,19 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
     if (is_in_child()) return done(refusal({SendErrorKind::forked, 0, "", kForked}));
     const std::size_t bytes = bytes_of(call.messages);
     const std::uint64_t round = unended_->begin();
-    if (!permits_->take(bytes, waits)) return refuse(round, std::move(done));
-    // Must not own this object, which owns the pending sends: a send that never ends would leave a reference cycle.
-    const auto send = std::make_shared<Begun>(Begun{permits_, unended_, meter_, round, bytes, environment_.now(), std::move(done)});
+    const auto permits = permits_->take(bytes, waits) ? permits_ : nullptr;
     try {
+      // Must not own this object, which owns the pending sends: a send that never ends would leave a reference cycle.
+      const auto send =
+          std::make_shared<Begun>(Begun{permits, unended_, meter_, round, bytes, environment_.now(), was_shut_down_, std::move(done)});
+      if (!permits) return refuse(send);
       if (settings_->validate) return ask_first(send, std::move(call), waits);
       call.compressed = compressed_body(call, *settings_);
       environment_.post(hand_over(weak_from_this(), send, std::move(call), std::nullopt));
     } catch (...) {  // out of memory: the caller gets the exception instead of an outcome
-      send->drop();
+      if (permits) permits->give_back(bytes);
+      unended_->settle();
+      unended_->end(round);
       throw;
     }
   }
@@ -102,8 +106,7 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
     if (is_in_child()) return done();
     was_shut_down_ = true;
     environment_.post([self = shared_from_this(), limit, done = std::move(done)] {
-      self->shell_->refuse_sends();
-      self->drain(limit, [self, done] {
+      self->drain(std::min(limit, kLongest), [self, done] {
         self->begun_.end_checks();
         self->shell_->shut_down([self, done] { self->end(done); });
       });
@@ -155,6 +158,7 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
   bool is_in_child() const { return forks() != forks_; }
   bool is_here() const { return !is_in_child() && environment_.is_here(); }
   Counters counters() const {
+    if (is_in_child()) return {};  // another thread may have held the mutex during the fork
     Counters now = meter_->read();
     now.in_flight = pending();
     return now;
@@ -195,7 +199,7 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
   }
   void enter(const std::shared_ptr<Begun>& send, Call call) {
     begun_.add(send);
-    shell_->send(std::move(call), send->called, [this, send](SendResult result) { begun_.end(send, std::move(result)); });
+    shell_->send(std::move(call), send->called, send->is_late, [this, send](SendResult result) { begun_.end(send, std::move(result)); });
   }
   /// [PR-53] After a lack of memory, the shell may have lost a part of its state. Replaces it, and ends the sends that it had.
   void begin_anew() {
@@ -207,17 +211,12 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
     restart_.reset();
   }
 
-  void refuse(std::uint64_t round, Done done) {
-    environment_.post([unended = unended_, meter = meter_, round, settings = settings_, done = std::move(done)] {
-      SendResult refused =
-          refusal({SendErrorKind::too_much_in_flight, 0, "",
-                   "too many async sends are in flight; wait, or raise max_in_flight (" + std::to_string(settings->max_in_flight) +
-                       ") or max_bytes_in_flight (" + std::to_string(settings->max_bytes_in_flight) + ")"});
-      unended->settle();
-      meter->add(refused);
-      done(std::move(refused));
-      unended->end(round);
-    });
+  void refuse(std::shared_ptr<Begun> send) {
+    SendResult refused =
+        refusal({SendErrorKind::too_much_in_flight, 0, "",
+                 "too many async sends are in flight; wait, or raise max_in_flight (" + std::to_string(settings_->max_in_flight) +
+                     ") or max_bytes_in_flight (" + std::to_string(settings_->max_bytes_in_flight) + ")"});
+    environment_.post([send = std::move(send), refused = std::move(refused)]() mutable { send->end(std::move(refused)); });
   }
   using Next = std::shared_ptr<std::function<void()>>;
   struct Drain {

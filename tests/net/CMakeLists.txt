@@ -43,6 +43,12 @@ add_executable(net_without_openssl_test without_openssl_test.cpp ${PROJECT_SOURC
 target_link_libraries(net_without_openssl_test PRIVATE sidestep::net sidestep_warnings GTest::gtest_main)
 gtest_discover_tests(net_without_openssl_test)
 
+if(NOT SIDESTEP_SANITIZE)  # sanitizers have their own operator new
+  add_executable(net_memory_test memory_test.cpp)
+  target_link_libraries(net_memory_test PRIVATE sidestep_sim sidestep_warnings GTest::gtest_main)
+  gtest_discover_tests(net_memory_test)
+endif()
+
 add_executable(net_vectors_test
   vector_judge.cpp
   vector_limits.cpp

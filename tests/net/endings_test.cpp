@@ -81,9 +81,10 @@ TEST(Endings, InAChildProcessSendsFailAndTheDestructorReturns) {
   EXPECT_TRUE(in_child([&producer] {
     int refused = producer->send({.topic = "T", .body = "x"}).ok() ? 0 : 1;
     producer->async_send({.topic = "T", .body = "x"}, {}, [&refused](const SendResult& result) { refused += result.ok() ? 0 : 1; });
+    const bool has_no_counts = producer->counters().sent == 0;
     producer->shutdown();
     producer.reset();
-    return refused == 2;
+    return refused == 2 && has_no_counts;
   }));
   EXPECT_TRUE(producer->send({.topic = "T", .body = "x"}).ok()) << "the parent's producer goes on";
 }
@@ -109,6 +110,24 @@ TEST(Endings, ALackOfMemoryEndsTheSendsAndNotTheProcess) {
     lost += producer.counters().failed[SendErrorKind::out_of_memory];
   }
   EXPECT_GT(lost, 0U);
+}
+
+// [PR-23] [PR-41]
+TEST(Endings, TheLargestLimitMeansToWait) {
+  std::atomic<int> stored = 0;
+  const auto count = [&stored](const SendResult& result) { stored += result.ok() ? 1 : 0; };
+  const net::Selector slowly = [](std::span<const core::QueueName>) {
+    std::this_thread::sleep_for(std::chrono::milliseconds(50));
+    return std::size_t{0};
+  };
+  OneBroker servers;
+  net::Producer producer(servers.settings());
+  producer.start();
+  producer.async_send({.topic = "T", .body = "x"}, {.timeout = 60000, .selector = slowly}, count);
+  EXPECT_TRUE(producer.flush(INT64_MAX));
+  producer.async_send({.topic = "T", .body = "x"}, {.timeout = 60000, .selector = slowly}, count);
+  producer.shutdown(INT64_MAX);
+  EXPECT_EQ(stored, 2);
 }
 
 }  // namespace

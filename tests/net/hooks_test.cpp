@@ -20,9 +20,12 @@ using namespace std::chrono_literals;
 struct Slow {
   std::promise<void> second_was_sent;
   std::shared_future<void> second = second_was_sent.get_future().share();
-  std::atomic<bool> in_time = false;
+  std::atomic<bool> has_begun = false, in_time = false;
 
-  void block() { in_time = second.wait_for(10s) == std::future_status::ready; }
+  void block() {
+    has_begun = true;
+    in_time = second.wait_for(10s) == std::future_status::ready;
+  }
 };
 
 struct Hooked {
@@ -160,6 +163,18 @@ TEST(Hooks, TheEnvironmentLeavesAHangingFunctionBehind) {
   ended.get_future().wait();
   context.run();
   EXPECT_FALSE(is_told);
+}
+
+// [PR-23]
+TEST(Hooks, AShutdownWaitsForASendThatIsBeingChecked) {
+  Hooked h;
+  const net::Message checked{.topic = "T", .body = "first", .tags = "checked slowly"};
+  auto first = std::async(std::launch::async, [&] { return h.producer->send(checked, {.timeout = kPatient}); });
+  while (!h.slow.has_begun) std::this_thread::yield();
+  h.producer->async_shutdown([] {});
+  EXPECT_EQ(h.producer->send({.topic = "T", .body = "late"}).error.value().kind, net::SendErrorKind::shut_down);
+  h.slow.second_was_sent.set_value();
+  EXPECT_TRUE(first.get().ok());
 }
 
 }  // namespace

@@ -41,7 +41,7 @@ TEST(Lifetime, Report_7111_AnAttemptThatTimedOutLeavesNothingPending) {
   shell.start({world.name_server.address()}, nullptr);
   for (std::size_t i = 0; i < 2; ++i) world.broker(i).freeze(true);
   for (const core::Mode mode : {core::Mode::sync, core::Mode::async, core::Mode::oneway})
-    shell.send({{{.topic = "T", .body = "x"}}, false, mode}, world.environment.now(), [&ended](const SendResult&) { ++ended; });
+    shell.send({{{.topic = "T", .body = "x"}}, false, mode}, world.environment.now(), false, [&ended](const SendResult&) { ++ended; });
   world.environment.run_for(500);
   EXPECT_EQ(ended, 1);
   EXPECT_EQ(shell.pending(), 4U) << "two sends, each with one request";

@@ -131,5 +131,20 @@ TEST(Producer, ShutdownEndsEvenIfTheProducerIsDestroyed) {
   EXPECT_EQ(ends, 2);
 }
 
+TEST(Producer, SmallMessagesShareAWrite) {
+  int writes = 0;
+  World world{1, 1};
+  world.start();
+  ASSERT_TRUE(world.send().ok());
+  world.environment.inject([&writes](Step step, std::size_t, const Address&) {
+    writes += step == Step::write ? 1 : 0;
+    return Fault{};
+  });
+  for (int i = 0; i < 100; ++i) world.producer->async_send({.topic = "T", .body = "x"}, {}, [](const net::SendResult&) {});
+  world.environment.run_for(10);
+  EXPECT_EQ(world.broker(0).count(), 101U);
+  EXPECT_LE(writes, 3);
+}
+
 }  // namespace
 }  // namespace sidestep::test

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "examples/prometheus.h"
 #include "tests/net/world.h"
 
 namespace sidestep::test {
@@ -96,6 +97,12 @@ TEST(Reports, EachWayToEndAnAttemptHasAText) {
   std::set<std::string> texts;
   for (int i = 0; i <= static_cast<int>(core::What::handed_off); ++i) texts.insert(net::text(static_cast<core::What>(i)));
   EXPECT_EQ(texts.size(), 15U) << "two pairs share a text";
+}
+
+TEST(Reports, TheNameOfABrokerCannotAddAMetric) {
+  net::Counters counters;
+  counters.isolated = {"a\"} 1\nforged\\"};
+  EXPECT_NE(prometheus(counters).find(R"(rocketmq_isolated{broker="a\"} 1 forged\\"} 1)"), std::string::npos) << prometheus(counters);
 }
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
 #include <boost/asio/io_context.hpp>
+#include <boost/asio/steady_timer.hpp>
 #include <boost/asio/use_awaitable.hpp>
 #include <boost/asio/use_future.hpp>
 #include <future>
@@ -15,6 +16,10 @@
 
 #include "embedded/cluster.h"
 #include "net/producer.h"
+
+#if BOOST_VERSION >= 107700
+#include <boost/asio/experimental/awaitable_operators.hpp>
+#endif
 
 namespace sidestep::test {
 namespace {
@@ -123,6 +128,30 @@ TEST(Threads, CompletionTokensWorkOnTheUsersContext) {
   context.run();
   EXPECT_EQ(done, 3);
 }
+
+#if BOOST_VERSION >= 107700
+TEST(Threads, ATimerCancelsAnAwaitedSend) {
+  using boost::asio::use_awaitable;
+  using boost::asio::experimental::awaitable_operators::operator||;
+  embedded::Cluster servers(1);
+  servers.with([](embedded::Cluster& s) {
+    s.publish("T", 1);
+    s.broker(0).freeze(true);
+  });
+  boost::asio::io_context context;
+  net::Producer producer(context, {.name_servers = servers.name_servers(), .timeout = 60000});
+  producer.start();
+  const auto give_up = [&]() -> boost::asio::awaitable<void> {
+    boost::asio::steady_timer timer(context, 50ms);
+    const auto first = co_await (producer.async_send({.topic = "T", .body = "x"}, {}, use_awaitable) || timer.async_wait(use_awaitable));
+    EXPECT_EQ(first.index(), 1U);
+    co_await producer.async_shutdown(use_awaitable);
+  };
+  boost::asio::co_spawn(context, give_up, boost::asio::detached);
+  context.run();
+  EXPECT_EQ(producer.counters().failed[SendErrorKind::cancelled], 1U);
+}
+#endif
 
 TEST(Threads, SeveralThreadsMayRunOneContext) {
   Loopback servers;

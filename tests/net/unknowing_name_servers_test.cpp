@@ -187,5 +187,45 @@ TEST(NameServers, ReconnectsIfAUsedConnectionCloses) {
   EXPECT_EQ(asked, 2);
 }
 
+// [PR-50]
+TEST(NameServers, ASilentFirstAddressOfAHostCostsLittle) {
+  World world{1, 1};
+  embedded::NameServer silent{world.environment, {"silent", 9876}};
+  silent.freeze(true);
+  world.environment.set_host("all-names", {"silent", "names"});
+  world.start({.name_servers = "all-names:9876"});
+  const SendResult result = world.send();
+  EXPECT_TRUE(result.ok());
+  EXPECT_EQ(result.time.total, 300);
+}
+
+// [PR-50]
+TEST(NameServers, ASlowAddressOfAHostIsAskedAgainIfTheOtherIsSilent) {
+  World world{1, 1};
+  embedded::NameServer silent{world.environment, {"silent", 9876}};
+  silent.freeze(true);
+  world.name_server.react([](const wire::Command&) { return Reaction{.delay = 500}; });
+  world.environment.set_host("all-names", {"names", "silent"});
+  world.start({.name_servers = "all-names:9876"});
+  EXPECT_TRUE(world.send().ok());
+  EXPECT_EQ(world.name_server.requests(), 2U);
+}
+
+// [PR-50]
+TEST(NameServers, ConcurrentLookUpsEachAskAllAddressesOfAHost) {
+  World world{1, 1};
+  embedded::NameServer empty{world.environment, {"empty", 9876}};
+  world.publish("U", 1);
+  world.environment.set_latency(10);
+  world.environment.set_host("all-names", {"empty", "names"});
+  world.start({.name_servers = "all-names:9876"});
+  int stored = 0;
+  for (const char* topic : {"T", "U", "T", "U"})
+    world.producer->async_send({.topic = topic, .body = "x"}, {}, [&stored](const SendResult& result) { stored += result.ok() ? 1 : 0; });
+  world.environment.run_for(4000);
+  EXPECT_EQ(stored, 4);
+  EXPECT_EQ(empty.requests(), 2U);
+}
+
 }  // namespace
 }  // namespace sidestep::test

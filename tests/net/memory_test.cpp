@@ -1,0 +1,112 @@
+// How much memory sends need, and what happens if there is none. Replaces operator new of the whole program.
+#include <gtest/gtest.h>
+
+#include <cstdlib>
+#include <new>
+
+#include "embedded/cluster.h"
+#include "tests/net/world.h"
+
+namespace {
+
+thread_local std::size_t allocated = 0;  ///< in bytes
+thread_local int fails_in = 0;           ///< 1: the next allocation of this thread fails; 0: none does
+
+}  // namespace
+
+[[gnu::noinline]] void* operator new(std::size_t bytes) {
+  allocated += bytes;
+  void* const memory = fails_in > 0 && --fails_in == 0 ? nullptr : std::malloc(bytes);
+  return memory != nullptr ? memory : throw std::bad_alloc();
+}
+[[gnu::noinline]] void operator delete(void* memory) noexcept { std::free(memory); }
+[[gnu::noinline]] void operator delete(void* memory, std::size_t) noexcept { std::free(memory); }
+
+namespace sidestep::test {
+namespace {
+
+using net::SendResult;
+
+constexpr std::int32_t kQueues = 20000;
+constexpr std::size_t kList = kQueues * sizeof(core::QueueName);  ///< bytes
+
+/// Begins 200 sends at once, and expects that all succeed. Returns the bytes that were allocated meanwhile.
+std::size_t cost_of_burst(World& world, const net::SendOptions& options) {
+  const std::size_t before = allocated;
+  for (int i = 0; i < 200; ++i)
+    world.producer->async_send({.topic = "T", .body = "x"}, options, [](const SendResult& result) { EXPECT_TRUE(result.ok()); });
+  world.environment.run_for(4000);
+  return allocated - before;
+}
+
+// [PR-49]
+TEST(Memory, SelectorsShareOneQueueList) {
+  World world{1, kQueues};
+  world.start();
+  EXPECT_LT(cost_of_burst(world, {.selector = [](std::span<const core::QueueName>) { return std::size_t{0}; }}), 100 * kList);
+}
+
+// [PR-49]
+TEST(Memory, SendsThatWaitForAFreshRouteShareOneQueueList) {
+  World world{1, kQueues};
+  world.environment.set_latency(10);
+  world.start();
+  world.broker(0).react(
+      [requests = 0](const wire::Command&) mutable { return ++requests <= 200 ? embedded::busy() : embedded::Reaction{}; });
+  EXPECT_LT(cost_of_burst(world, {}), 100 * kList);
+  EXPECT_GT(world.name_server.requests(), 1U);
+}
+
+/// A producer that has sent one message over real sockets.
+struct Running {
+  std::atomic<int> outcomes = 0;
+  embedded::Cluster servers{1};
+  net::Producer producer{{.name_servers = servers.name_servers(), .timeout = 10000}};
+
+  /// `failing`: the number of the allocation that will fail on the producer's thread.
+  explicit Running(int failing = 0) {
+    servers.with([](embedded::Cluster& s) { s.publish("T", 1); });
+    producer.start();
+    producer.async_send({.topic = "T", .body = "x"}, {}, [failing](const SendResult&) { fails_in = failing; });
+    while (producer.pending() > 0) std::this_thread::yield();
+  }
+  ~Running() { producer.shutdown(0); }
+  void send() {
+    producer.async_send({.topic = "T", .body = "x"}, {}, [this](const SendResult&) {
+      fails_in = 0;
+      ++outcomes;
+    });
+  }
+};
+
+// [PR-53]
+TEST(Memory, ACallerWithoutMemoryLeavesNoSendPending) {
+  Running running;
+  int failing = 0;
+  while (running.outcomes == 0) {
+    try {
+      fails_in = ++failing;
+      running.send();
+    } catch (const std::bad_alloc&) {
+    }
+    fails_in = 0;
+    ASSERT_TRUE(running.producer.flush(20000)) << "allocation " << failing;
+  }
+  EXPECT_GT(failing, 2);
+}
+
+// [PR-53]
+TEST(Memory, ASendEndsWhicheverAllocationOfTheProducerFails) {
+  std::size_t lost = 0;
+  for (int failing = 1; failing <= 150; ++failing) {
+    Running running(failing);
+    running.send();
+    ASSERT_TRUE(running.producer.flush(20000)) << "allocation " << failing;
+    EXPECT_EQ(running.outcomes, 1);
+    lost += running.producer.counters().failed[net::SendErrorKind::out_of_memory];
+  }
+  EXPECT_GT(lost, 0U);
+}
+
+}  // namespace
+}  // namespace sidestep::test
