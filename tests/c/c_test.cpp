@@ -94,6 +94,11 @@ TEST_F(CInterface, NamesTheErrorOfASend) {
   EXPECT_EQ(sidestep_send(producer, &no_value, &result), 1);
   EXPECT_STREQ(result.error, "invalid_message");
   EXPECT_STREQ(result.text, "the property 'colour' has no value");
+  const char* reserved[] = {"REAL_TOPIC", "U", nullptr};
+  const sidestep_message copied{
+      .topic = "T", .body = "x", .body_size = 1, .tag = {}, .key = {}, .order_key = {}, .delay = 0, .properties = reserved};
+  EXPECT_EQ(sidestep_send(producer, &copied, &result), 1);
+  EXPECT_NE(std::string(result.text).find("REAL_TOPIC"), std::string::npos) << result.text;
   const sidestep_message no_topic{
       .topic = {}, .body = "x", .body_size = 1, .tag = {}, .key = {}, .order_key = {}, .delay = 0, .properties = {}};
   EXPECT_EQ(sidestep_send(producer, &no_topic, &result), 1);
