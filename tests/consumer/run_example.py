@@ -34,7 +34,7 @@ def main():
                 done = subprocess.run([*program, address, "T"], capture_output=True, text=True, timeout=60, check=False, env=environment)
                 if done.returncode != 0 or not re.fullmatch(printed, done.stdout):
                     complaints.append(f"the example {name} ended with code {done.returncode} and this output: {done.stdout}{done.stderr}")
-            complaints += service.run(os.path.join(folder, "service"), address, "T")
+            complaints += service.run(os.path.join(folder, "service"), address, "T", servers.send_signal)
         finally:
             servers.send_signal(signal.SIGINT)
         tally = servers.communicate(timeout=60)[1]

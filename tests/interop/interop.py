@@ -86,7 +86,11 @@ class Run:
         say(self.release, "examples/service.cpp")
         admin.topic(servers.brokers, topic)
         program = os.path.join(os.path.dirname(self.program), "sidestep_service")
-        self.complain(f"{self.release.version}, service", service.run(program, servers.name_server.address, topic, protection.variables()))
+
+        def signal_brokers(number):
+            for broker in servers.brokers:
+                broker.signal(number)
+        self.complain(f"{self.release.version}, service", service.run(program, servers.name_server.address, topic, signal_brokers, protection.variables()))
 
         def have_arrived():
             admin.ask("read", topic, stored)

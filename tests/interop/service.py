@@ -1,34 +1,54 @@
-"""Runs the example examples/service.cpp: writes lines to it, reads its metrics, and ends it with SIGTERM."""
+"""Runs the example examples/service.cpp: writes lines to it, reads its metrics, and ends it with SIGTERM while a send is pending."""
 import collections
 import os
-import re
 import signal
 import subprocess
+import time
 import urllib.request
 import zlib
 
 KEYS = ("ann", "bob", "eve")
 LINES = [f"{key} {number} pears" for number in range(5) for key in KEYS]
+PENDING = "\nrocketmq_in_flight 1\n"
 
 
-def run(program, name_server, topic, environment=None):
-    """Returns complaints about what the service prints, its metrics, and its end."""
+def metrics_at(address):
+    with urllib.request.urlopen(address, timeout=60) as answer:
+        return answer.read().decode()
+
+
+def end_during_a_send(service, address, signal_brokers):
+    """Sends SIGTERM while the last line waits for frozen brokers. Returns the metrics of this moment."""
+    signal_brokers(signal.SIGSTOP)
+    try:
+        time.sleep(0.5)  # the threads of a process do not stop at once
+        print(LINES[-1], file=service.stdin, flush=True)
+        deadline = time.monotonic() + 5
+        while PENDING not in (metrics := metrics_at(address)) and time.monotonic() < deadline:
+            time.sleep(0.01)
+        service.send_signal(signal.SIGTERM)  # its input is still open
+        time.sleep(0.2)  # a service that does not wait cancels the send now
+    finally:
+        signal_brokers(signal.SIGCONT)
+    return metrics
+
+
+def run(program, name_server, topic, signal_brokers, environment=None):
+    """Returns complaints about what the service prints, its metrics, and its end. `signal_brokers` sends a signal to all brokers."""
     with subprocess.Popen([program, name_server, topic, "0"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True,
                           env={**os.environ, **(environment or {})}) as service:
         address = service.stdout.readline().split()[-1]
         printed = []
-        for line in LINES:
-            service.stdin.write(line + "\n")
-            service.stdin.flush()
+        for line in LINES[:-1]:
+            print(line, file=service.stdin, flush=True)
             printed.append(service.stdout.readline())
-        with urllib.request.urlopen(address, timeout=60) as answer:
-            metrics = answer.read().decode()
-        service.send_signal(signal.SIGTERM)  # its input is still open
+        metrics = end_during_a_send(service, address, signal_brokers)
         code = service.wait(60)
+        printed.append(service.stdout.readline())
         errors = service.stderr.read()
     complaints = [f"the service printed '{line.strip()}'\n{errors}" for line, sent in zip(printed, LINES) if line != f"stored: {sent}\n"]
-    if not re.search(rf"^rocketmq_sent_ms_count {len(LINES)}$", metrics, re.MULTILINE):
-        complaints.append(f"the metrics do not show {len(LINES)} sends:\n{metrics}")
+    if f"\nrocketmq_sent_ms_count {len(LINES) - 1}\n" not in metrics or PENDING not in metrics:
+        complaints.append(f"the metrics do not show {len(LINES) - 1} sends and a pending one:\n{metrics}")
     return complaints + ([f"the service ended with exit code {code}:\n{errors}"] if code != 0 else [])
 
 

@@ -7,20 +7,24 @@ import zlib
 
 import service
 
-# A service that prints "stored" for each line. SAYS replaces this word, COUNT is what the metrics show, CODE is its exit code.
+# A service that prints "stored" for each line. SAYS replaces this word, COUNT is what the metrics show, CODE is its exit code. LAST is the word
+# for the last line, which is printed after SIGTERM.
 FAKE = f"""#!{sys.executable}
 import http.server, os, signal, sys, threading
 class Page(http.server.BaseHTTPRequestHandler):
     def do_GET(self):
-        self.wfile.write(b"HTTP/1.0 200 OK\\r\\n\\r\\nrocketmq_sent_ms_count " + os.environ["COUNT"].encode() + b"\\n")
+        self.wfile.write(b"HTTP/1.0 200 OK\\r\\n\\r\\n#\\nrocketmq_in_flight 1\\nrocketmq_sent_ms_count " + os.environ["COUNT"].encode() + b"\\n")
     def log_message(self, *_):
         pass
 server = http.server.HTTPServer(("127.0.0.1", 0), Page)
-signal.signal(signal.SIGTERM, lambda *_: os._exit(int(os.environ["CODE"])))
+signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGTERM])
 threading.Thread(target=server.serve_forever, daemon=True).start()
 print("metrics: http://127.0.0.1:%d" % server.server_port, flush=True)
-for line in sys.stdin:
-    print(os.environ["SAYS"] + ": " + line, end="", flush=True)
+for _ in range({len(service.LINES) - 1}):
+    print(os.environ["SAYS"] + ": " + input(), flush=True)
+signal.sigwait([signal.SIGTERM])
+print(os.environ["LAST"] + ": " + input(), flush=True)
+os._exit(int(os.environ["CODE"]))
 """
 
 
@@ -49,15 +53,16 @@ class Service(unittest.TestCase):
         self.assertEqual(len(service.compare(self.store)), 1)
 
     def test_wrong_output_metrics_and_exit_codes_are_found(self):
-        good = {"SAYS": "stored", "COUNT": str(len(service.LINES)), "CODE": "0"}
+        good = {"SAYS": "stored", "LAST": "stored", "COUNT": str(len(service.LINES) - 1), "CODE": "0"}
         with tempfile.TemporaryDirectory() as folder:
             program = os.path.join(folder, "fake")
             with open(program, "w", encoding="utf-8") as stream:
                 stream.write(FAKE)
             os.chmod(program, 0o700)
-            for change, complaints in (({}, 0), ({"SAYS": "not stored"}, len(service.LINES)), ({"COUNT": "14"}, 1), ({"CODE": "1"}, 1)):
+            for change, complaints in (({}, 0), ({"SAYS": "not stored"}, len(service.LINES) - 1), ({"LAST": "perhaps stored"}, 1),
+                                       ({"COUNT": "13"}, 1), ({"CODE": "1"}, 1)):
                 with self.subTest(change):
-                    self.assertEqual(len(service.run(program, "unused", "T", {**good, **change})), complaints)
+                    self.assertEqual(len(service.run(program, "unused", "T", lambda _: None, {**good, **change})), complaints)
 
 
 if __name__ == "__main__":
