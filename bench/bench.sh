@@ -14,11 +14,22 @@ time_java() {
   esac
 }
 
+# time_include HEADER…: prints the processor time that the compiler needs for these headers: the shortest of five runs.
+time_include() {
+  local TIMEFORMAT='%U %S'
+  for _ in 1 2 3 4 5; do time g++ -std=c++20 -O2 -Ibuild/release/include -xc++ -c -o /dev/null - < <(printf '#include <%s>\n' "$@"); done 2>&1 \
+    | awk -v headers="$*" '!/^[0-9., ]+$/ { print; next }
+        NR == 1 || $1 + $2 < least { least = $1 + $2 } END { printf "%.2f s to include %s\n", least, headers }'
+}
+
 cmd_bench() {
   case ${1:-} in "" | --write) ;; *) die "bench: unknown option $1" ;; esac
   need build test java
   command -v go >/dev/null || need go
   build test sidestep_bench sidestep_bench_client sidestep
+  say "timing the compiler"
+  time_include sidestep/net/producer.h
+  time_include functional map memory string vector
   say "timing sidestep"
   build/release/bin/sidestep_bench --benchmark_min_time=0.05 --benchmark_repetitions=5 --benchmark_report_aggregates_only=true \
     --benchmark_out="$REPORT/bench.json" --benchmark_out_format=json >"$REPORT/bench.txt"
