@@ -15,7 +15,7 @@ using core::What;
 
 /// Limits of the ladder, and the cap of an attempt, in ms.
 inline constexpr Millis kSpans[] = {0, 49, 549, 550, 999, 1000, 1799, 1800, 2999, 3000, 5000, 9999, 10000, 14999, 15000, 30000, -1};
-inline constexpr std::int32_t kCodes[] = {2, 14, 1, 16};
+inline constexpr std::int32_t kCodes[] = {2, 14, 1, 215};
 inline constexpr Millis kCap = 1000;
 
 /// What is known of a broker, computed without the core.
@@ -43,12 +43,11 @@ struct Told {
     if (what == What::silent && waited < kCap) earned = by_time;
     if (what == What::answer) earned = probe ? 0 : by_time;
     if (what == What::broker_error && !probe) earned = code == 2 ? 2000 : code == 14 ? 10000 : 0;
-    const bool fresh = !answered || sent > blamed;
+    if ((answered && sent <= blamed && (earned == 0 || !reachable)) || code == 215) return;  // [FT-15] [FT-11]
     if (answered ? probe && (reachable || unanswered) : earned == 0) return;
     if (what == What::broker_error && code == 2) busy_at = std::max(busy_at, now);
     if (earned > 0) until = std::max(until, now + earned);
     if (earned > 0) blamed = std::max(blamed, now);
-    if (!fresh) return;
     const bool good = probe ? answered : what == What::answer && earned == 0;
     if (good) until = std::min(until, now);
     reachable = answered;

@@ -12,8 +12,9 @@ using namespace core;
 namespace {
 
 /// `strict`: whether the observation never changes a fault item [FT-16].
-bool says_nothing(What what) {
-  switch (what) {
+bool says_nothing(const Observe& seen) {
+  switch (seen.what) {
+    case What::broker_error: return seen.code == 215;
     case What::closed_reused:
     case What::no_address:
     case What::no_time:
@@ -109,9 +110,11 @@ void Invariants::check_blames(Step& step, const std::optional<Observe>& news) co
     const ItemState before = item_in(step.before, broker);
     const bool changed = before.until != after.until || before.blamed_at != after.blamed_at || before.reachable != after.reachable;
     if (!changed) continue;
-    const bool concerned = news && !says_nothing(news->what) && (news->broker == broker || is_mock(*news->broker));
+    const bool concerned = news && !says_nothing(*news) && (news->broker == broker || is_mock(*news->broker));
     step.must(concerned, "an event that says nothing about a broker does not change its health [S7]");
     if (!concerned) continue;
+    step.must(!answers || news->sent > before.blamed_at || (before.reachable && after.reachable && after.until >= before.until),
+              "an answer that is older than the last blame can only blame a reachable broker again [S6]");
     if (after.until > before.until) {
       step.must(isolations.contains(*after.until - now_), "a blame isolates a broker for as long as the ladder says [S6]");
       step.must(after.blamed_at >= now_, "an isolation begins with a blame [S6]");
@@ -119,7 +122,6 @@ void Invariants::check_blames(Step& step, const std::optional<Observe>& news) co
     if (after.until >= before.until) continue;
     const bool good = news->probe ? answers && !before.reachable : news->what == What::answer;
     step.must(good, "only a store status, or the answer to a probe after failed connects, ends an isolation [S6]");
-    step.must(!before.blamed_at || news->sent > *before.blamed_at, "an answer that is older than the last blame ends no isolation [S6]");
     step.must(after.until == now_, "an answer ends the isolation at the moment of the observation [S6]");
   }
 }

@@ -13,6 +13,7 @@ using core::What;
 
 constexpr std::int32_t kSystemBusy = 2;
 constexpr std::int32_t kNotAvailable = 14;
+constexpr std::int32_t kQuotaUsedUp = 215;
 
 /// One row of the table [FT-11].
 struct Row {
@@ -30,6 +31,7 @@ std::int64_t shortest(const Ladder& ladder) {
 Row row_of_error(const Ladder& ladder, std::int32_t code) {
   if (code == kSystemBusy) return {true, shortest(ladder)};
   if (code == kNotAvailable) return {true, ladder.error};
+  if (code == kQuotaUsedUp) return {};
   return {true, 0};
 }
 
@@ -95,8 +97,8 @@ void probe_answered(World& world, const Observe& seen) {
     world.passed(item != nullptr && item->unanswered && !item->reachable ? "probe.no_help" : "probe.no_need");
     return;
   }
-  if (is_busy(seen)) note_busy(world, *item);
   if (is_late(*item, seen)) return world.passed("probe.late");
+  if (is_busy(seen)) note_busy(world, *item);
   world.passed("probe.helps");
   item->reachable = true;
   end_isolation(world, *item);
@@ -114,19 +116,19 @@ void note_attempt(World& world, const std::string& broker, core::Mode mode, std:
 }
 
 void observe(World& world, const Observe& seen) {
-  if (seen.probe && is_answer(seen.what)) return probe_answered(world, seen);
   const std::int64_t waited = std::max<std::int64_t>(0, world.now - seen.sent);  // [FT-17]
   const Row row = row_of(ladder_of(world), seen, waited);
   if (!row.reachable) return world.passed("observe.nothing");  // [FT-16]
+  if (seen.probe && is_answer(seen.what)) return probe_answered(world, seen);
 
   Item& item = item_of(world, *seen.broker);
   const bool late = is_late(item, seen);
+  if (late && (row.isolation == 0 || !item.reachable)) return world.passed(row.isolation > 0 ? "observe.late_and_bad" : "observe.late");
   if (is_busy(seen)) note_busy(world, item);
   if (row.isolation > 0) {
     world.passed(late ? "observe.blames_late" : "observe.blames");
     blame(world, item, row.isolation);
   }
-  if (late) return world.passed("observe.late");
   item.reachable = *row.reachable;
   if (!seen.probe) item.unanswered = lacks_answer(seen);
   if (seen.what == What::answer && row.isolation == 0) end_isolation(world, item);

@@ -117,18 +117,18 @@ class StrictJudge {
 inline std::uint32_t judge_news(const core::FaultItem& before, const core::FaultItem& after, const Seen& seen, core::LadderView ladder) {
   using core::What;
   const core::Millis earned = observation_of(seen, kNow, ladder).d;
-  if (says_nothing(seen.what) || (seen.what == What::silent && earned == 0)) return unless(same_item(before, after), kNoNews);
+  const bool quota = seen.what == What::broker_error && seen.code == 215;
+  if (says_nothing(seen.what) || quota || (seen.what == What::silent && earned == 0)) return unless(same_item(before, after), kNoNews);
   const bool probe = seen.source == core::Source::probe;
   const bool answered = seen.what == What::answer || seen.what == What::broker_error;
-  const bool after_blame = kNow - seen.latency > before.blamed_at;
+  const bool old = answered && kNow - seen.latency <= before.blamed_at;
+  if (old && (earned == 0 || !before.reachable)) return unless(same_item(before, after), kExactBlame);
   const bool good = probe ? answered && !before.reachable && !before.unanswered : seen.what == What::answer && earned == 0;
   const core::Millis left = std::max(before.isolated_until - kNow, core::Millis{0});
-  const core::Millis expected = earned > 0 ? std::max(left, earned) : good && after_blame ? 0 : left;
-  const bool keeps_unanswered = probe || (answered && !after_blame);
-  const bool remembers = after.blamed_at == (earned > 0 ? kNow : before.blamed_at) &&
-                         after.unanswered == (keeps_unanswered ? before.unanswered
-                                                               : seen.what == What::undecodable || seen.what == What::closed_fresh ||
-                                                                     seen.what == What::silent);
+  const core::Millis expected = earned > 0 ? std::max(left, earned) : good ? 0 : left;
+  const bool lacks_answer = seen.what == What::undecodable || seen.what == What::closed_fresh || seen.what == What::silent;
+  const bool remembers =
+      after.blamed_at == (earned > 0 ? kNow : before.blamed_at) && after.unanswered == (probe ? before.unanswered : lacks_answer);
   return unless(remembers && std::max(after.isolated_until - kNow, core::Millis{0}) == expected, kExactBlame);
 }
 

@@ -4,35 +4,16 @@ From Sidestep Require Import FaultTable Selection World Observe StrictSelect Sen
 Import ListNotations.
 Open Scope Z_scope.
 
-(* A fault item remembers its last blame. *)
-Lemma remembers_blames l ds y : In (Saw y) ds -> 0 < duration_of l y -> x_seen y <= blamed_at (item_after update_strict l ds).
-Proof.
-  unfold item_after. induction ds as [|d ds IH] using rev_ind; [intros []|]. intros I D. rewrite fold_left_app. cbn [fold_left].
-  set (it := fold_left _ ds fresh) in *. apply in_app_iff in I. destruct I as [I|[->|[]]].
-  - specialize (IH I D). destruct d as [x|waits t lim].
-    + unfold update_strict. destruct (match reaches _ with NoChange => true | _ => _ end); [exact IH|]. cbn. destruct (0 <? _); lia.
-    + unfold note_attempt. destruct (_ && (0 <? _)); exact IH.
-  - unfold duration_of in D. unfold update_strict. assert (0 <? earns (observe_strict l y) = true) as -> by (apply Z.ltb_lt; exact D).
-    unfold observe_strict in *. destruct (x_what y), (x_source y); cbn in *; try lia; compare_numbers; cbn in *; lia.
-Qed.
+(* Makes one goal for each row of the table FT-11 and each branch of the update. *)
+Ltac each_observation it x :=
+  unfold is_old, duration_of, update_strict, observe_strict;
+  destruct (x_what x), (x_source x), (x_code x =? 215), (reachable it), (unanswered it); cbn; compare_numbers; cbn.
 
 Theorem S6_holds : S6 update_strict.
 Proof.
-  intros l xs it. pose proof (remembers_blames l xs) as M. fold it in M. split; [intros x it'; unfold it', duration_of in *; clear it'; split; intro D|].
-  - unfold update_strict. assert (0 <? earns (observe_strict l x) = true) as -> by (apply Z.ltb_lt; exact D).
-    unfold observe_strict in *. destruct (x_what x), (x_source x); cbn in *; try lia; compare_numbers; cbn in *; try lia; reflexivity.
-  - unfold update_strict. assert (0 <? earns (observe_strict l x) = false) as -> by (apply Z.ltb_ge; exact D).
-    destruct (match reaches _ with NoChange => true | _ => _ end) eqn:N; [left; reflexivity|]. cbn.
-    destruct (good (observe_strict l x)) eqn:G; cbn; [|left; reflexivity].
-    destruct (answered (observe_strict l x) && (sent_at (observe_strict l x) <=? blamed_at it)) eqn:Old; cbn; [left; reflexivity|].
-    assert (seen_at (observe_strict l x) = x_seen x) as -> by (unfold observe_strict; destruct (x_what x); reflexivity).
-    destruct (Z_lt_le_dec (x_seen x) (isolated_until it)) as [L|L]; [|left; lia]. right.
-    assert (answered (observe_strict l x) = true /\ (good_answer x \/ is_back it x)) as [A W].
-    { unfold good_answer, is_back, observe_strict in *. destruct (x_what x), (x_source x); cbn in *; try discriminate; split; auto;
-        right; apply orb_false_iff in N; tauto. }
-    rewrite A in Old. cbn in Old. apply Z.leb_gt in Old.
-    assert (sent_at (observe_strict l x) = x_sent x) as E by (unfold observe_strict; destruct (x_what x); reflexivity). rewrite E in Old.
-    split; [lia|]. split; [exact L|]. split; [|exact W]. intros y I Dy. specialize (M y I Dy). lia.
+  intros l xs it. clearbody it. split.
+  - intro x. cbv zeta. unfold good_answer, is_back. destruct (Z_lt_le_dec (x_seen x) (isolated_until it));
+      each_observation it x; try reflexivity; (split; [lia|]); split; intro D; try lia; try (left; lia); right; repeat split; auto 6; lia.
   - intros waits t lim after. unfold after, note_attempt. destruct (_ && (0 <? _)); cbn; auto.
 Qed.
 
@@ -41,7 +22,8 @@ Proof. intro N. unfold update_strict. rewrite N. reflexivity. Qed.
 
 Theorem S7_holds : S7 update_strict.
 Proof.
-  intros l it x I. apply says_nothing_changes_nothing. unfold observe_strict. cbn in I. repeat destruct I as [<-|I]; try reflexivity. contradiction.
+  intros l it x I. apply says_nothing_changes_nothing. unfold observe_strict. destruct I as [I|[-> ->]]; [|reflexivity].
+  cbn in I. repeat destruct I as [<-|I]; try reflexivity. contradiction.
 Qed.
 
 Section Send.

@@ -41,7 +41,7 @@ Definition observe_strict (l : ladder) (x : exchange) : strict_observation :=
   | Answer => let d := if probe then 0 else duration l (waited x) in says Reached d true false (d =? 0) false
   | BrokerError =>
       let d := if probe then 0 else if x_code x =? 2 then shortest l else if x_code x =? 14 then error l else 0 in
-      says Reached d true (x_code x =? 2) probe false
+      if x_code x =? 215 then says NoChange 0 false false false false else says Reached d true (x_code x =? 2) probe false
   | ConnectRefused | ConnectTimedOut | NameNotResolved | SendFailed => says NotReached (error l) false false false false
   | Undecodable | ClosedFresh => says NotReached (error l) false false false true
   | Silent =>
@@ -51,20 +51,20 @@ Definition observe_strict (l : ladder) (x : exchange) : strict_observation :=
   end.
 
 Definition update_strict (it : item) (o : strict_observation) : item :=
-  let old := answered o && (sent_at o <=? blamed_at it) in                                      (* [FT-15] *)
-  let no_use := is_probe (seen_by o) && answered o && (reachable it || unanswered it) in             (* [FT-19] *)
   let blames := 0 <? earns o in
+  let old := answered o && (sent_at o <=? blamed_at it) && negb (reachable it && blames) in     (* [FT-15] *)
+  let no_use := is_probe (seen_by o) && answered o && (reachable it || unanswered it) in             (* [FT-19] *)
   let until := if blames then Z.max (isolated_until it) (seen_at o + earns o) else isolated_until it in
-  if match reaches o with NoChange => true | _ => no_use end then it                            (* [FT-16] *)
-  else {| isolated_until := if good o && negb old then Z.min until (seen_at o) else until;      (* [FT-13] [FT-14] *)
+  if match reaches o with NoChange => true | _ => old || no_use end then it                     (* [FT-16] *)
+  else {| isolated_until := if good o then Z.min until (seen_at o) else until;                  (* [FT-13] [FT-14] *)
           blamed_at := if blames then Z.max (blamed_at it) (seen_at o) else blamed_at it;
           latency := latency it;
           busy_at := if busy o then Z.max (busy_at it) (seen_at o) else busy_at it;
           next_check := next_check it;
           present := true;
-          reachable := if old then reachable it else match reaches o with Reached => true | _ => false end;
+          reachable := match reaches o with Reached => true | _ => false end;
           probing := probing it;
-          unanswered := if old || is_probe (seen_by o) then unanswered it else no_answer o |}.
+          unanswered := if is_probe (seen_by o) then unanswered it else no_answer o |}.
 
 (* [FT-28] An attempt with the limit lim starts. `waits`: it waits for an answer, so the send is not oneway. *)
 Definition note_attempt (l : ladder) (waits : bool) (it : item) (now lim : Z) : item :=

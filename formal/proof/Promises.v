@@ -70,29 +70,37 @@ Inductive deed := Saw (x : exchange) | Starts (waits : bool) (t lim : Z).
 Definition item_after (update : updater) (l : ladder) (ds : list deed) : item :=
   fold_left (fun it d => match d with Saw x => update it (observe_strict l x) | Starts waits t lim => note_attempt l waits it t lim end) ds fresh.
 
-Definition sent_after_all_blames (l : ladder) (ds : list deed) (x : exchange) : Prop :=
-  forall y, In (Saw y) ds -> 0 < duration_of l y -> x_seen y < x_sent x.
+(* x answers a request that was sent at or before the last blame, and x does not blame a reachable broker. *)
+Definition is_old (l : ladder) (before : item) (x : exchange) : bool :=
+  match x_what x with
+  | Answer | BrokerError => (x_sent x <=? blamed_at before) && negb (reachable before && (0 <? duration_of l x))
+  | _ => false
+  end.
 Definition good_answer (x : exchange) : Prop := x_source x = BySend /\ x_what x = Answer.
 (* The broker could not be connected to, and now it answers a probe. *)
 Definition is_back (before : item) (x : exchange) : Prop :=
   x_source x = ByProbe /\ (x_what x = Answer \/ x_what x = BrokerError) /\ reachable before = false /\ unanswered before = false.
 
-(* After any history ds, a blame ends at seen + d, or at the old end if that is later. Every other observation keeps the end of the
-   isolation, with two exceptions. The start of an attempt keeps it, too, unless the attempt is a trial. *)
+(* After any history ds, an old answer changes nothing. A blame ends at seen + d, or at the old end if that is
+   later. Every other observation keeps the end of the isolation, with two exceptions.
+   The start of an attempt keeps it, too, unless the attempt is a trial. *)
 Definition S6 (update : updater) : Prop := forall l ds,
   let before := item_after update l ds in
   (forall x, let after := update before (observe_strict l x) in
+    if is_old l before x then after = before else
+    blamed_at after = (if 0 <? duration_of l x then Z.max (blamed_at before) (x_seen x) else blamed_at before) /\
     (0 < duration_of l x -> isolated_until after = Z.max (isolated_until before) (x_seen x + duration_of l x)) /\
     (duration_of l x <= 0 ->
        isolated_until after = isolated_until before \/
-       (isolated_until after = x_seen x /\ x_seen x < isolated_until before /\ sent_after_all_blames l ds x /\ (good_answer x \/ is_back before x)))) /\
+       (isolated_until after = x_seen x /\ x_seen x < isolated_until before /\ (good_answer x \/ is_back before x)))) /\
   (forall waits t lim, let after := note_attempt l waits before t lim in
     if waits && negb (reachable before) && (isolated_until before <=? t) && (0 <? error l)
-    then isolated_until after = t + Z.min lim (error l) /\ reachable after = true
+    then isolated_until after = t + Z.min lim (error l) /\ reachable after = true /\ blamed_at after = blamed_at before
     else after = before).
 
 Definition S7 (update : updater) : Prop := forall l it x,
-  In (x_what x) [ClosedReused; NoAddress; NoTime; BadArgument; FlowControl; Interrupted; Cancelled; HandedOff] ->
+  In (x_what x) [ClosedReused; NoAddress; NoTime; BadArgument; FlowControl; Interrupted; Cancelled; HandedOff] \/
+  (x_what x = BrokerError /\ x_code x = 215) ->
   update it (observe_strict l x) = it.
 
 (* ---- Names and dates ---- *)

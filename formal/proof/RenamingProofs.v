@@ -76,7 +76,7 @@ Section Dates.
       answered := answered o; busy := busy o; good := good o; no_answer := no_answer o |}.
   Proof.
     unfold observe_strict. assert (waited (later k x) = waited x) as -> by (unfold waited, later; cbn; f_equal; lia).
-    cbn [later x_what x_source x_code x_sent x_seen x_cap]. destruct (x_what x); reflexivity.
+    cbn [later x_what x_source x_code x_sent x_seen x_cap]. destruct (x_what x), (x_code x =? 215); reflexivity.
   Qed.
 
   Lemma update_later it it' o : is_moment k (sent_at o) -> is_moment k (seen_at o) -> same_later it it' ->
@@ -89,7 +89,7 @@ Section Dates.
     unfold update_strict. cbn [seen_by sent_at seen_at earns reaches answered busy good no_answer]. rewrite E, Re, Un.
     destruct (match reaches o with NoChange => true | _ => _ end); [unfold same_later; auto|].
     unfold same_later. cbn. unfold moved, is_moment, never in *.
-    destruct (Z.ltb_spec 0 (earns o)), (good o && negb _), (busy o); repeat split; try lia.
+    destruct (Z.ltb_spec 0 (earns o)), (good o), (busy o); repeat split; try lia.
   Qed.
 
   Lemma start_later l waits it it' t lim : is_moment k t -> 0 <= lim -> same_later it it' ->
@@ -108,7 +108,7 @@ Section Dates.
     unfold item_after. induction ds as [|d ds IH] using rev_ind; intro M; [unfold same_later, moved; cbn; auto 10|].
     apply Forall_app in M. destruct M as [M X]. inversion X as [|? ? T _]; subst. rewrite map_app, !fold_left_app. cbn [map fold_left].
     destruct d as [x|waits t lim]; cbn [deed_later has_moments] in *; [|apply start_later; [apply T|apply T|exact (IH M)]]. destruct T as [S O].
-    rewrite observe_later. apply update_later; [| |exact (IH M)]; unfold observe_strict; destruct (x_what x); assumption.
+    rewrite observe_later. apply update_later; [| |exact (IH M)]; unfold observe_strict; destruct (x_what x), (x_code x =? 215); assumption.
   Qed.
 End Dates.
 

@@ -73,16 +73,22 @@ Millis earned() {
   return failed || has_no_valid_answer() ? 10000 : 0;
 }
 
+/// Whether an answer does not count: it is older than the last blame [FT-15], or it says that a quota is used up [FT-11].
+bool is_ignored() {
+  if (is(What::broker_error) && told_code == 215) return true;
+  return is_answer() && told_sent <= told_blamed_at && (earned() == 0 || !told_reachable);
+}
+
 /// Whether the observation ends the isolation: a good answer to a message [FT-14], or an answer to a probe after failed connects [FT-19].
 bool ends_isolation(const FaultItem& before) {
-  if (!is_answer() || told_sent <= before.blamed_at) return false;  // [FT-15]
+  if (!is_answer() || is_ignored()) return false;
   if (told_probe) return !before.reachable && !before.unanswered;
   return is(What::answer) && earned() == 0;
 }
 
 /// [FT-16] [FT-19] Whether the observation says nothing that the fault item keeps.
 bool says_nothing(const FaultItem& before) {
-  if (is_answer()) return told_probe && (before.reachable || before.unanswered);
+  if (is_answer()) return is_ignored() || (told_probe && (before.reachable || before.unanswered));
   return earned() == 0;
 }
 
@@ -95,7 +101,7 @@ bool same(const FaultItem& a, const FaultItem& b) {
 }
 
 void claim_blame(const FaultItem& before, const FaultItem& after) {
-  const Millis d = earned(), end = told_now + d;
+  const Millis d = is_ignored() ? 0 : earned(), end = told_now + d;
   const bool ends = ends_isolation(before), over = before.isolated_until <= told_now;
   CLAIM(6, 1, "a blame isolates for its duration, and never shortens an isolation",
         d == 0 || after.isolated_until == (end > before.isolated_until ? end : before.isolated_until));
@@ -108,10 +114,8 @@ void claim_blame(const FaultItem& before, const FaultItem& after) {
         (health_of(after, PLANTED == 606 ? told_later + 1 : told_later) == Health::available) == (told_later >= after.isolated_until));
 }
 
-/// An old answer says nothing about whether the broker can be reached now [FT-15].
 void claim_reach(const FaultItem& before, const FaultItem& after) {
-  const bool old = is_answer() && told_sent <= before.blamed_at;
-  const bool news = !old && !says_nothing(before);
+  const bool news = !says_nothing(before);
   CLAIM(7, 1, "an observation that says nothing changes nothing", !says_nothing(before) || same(before, after));
   CLAIM(7, 2, "only news changes whether the broker is reachable", after.reachable == (news ? is_answer() : before.reachable));
   CLAIM(7, 3, "only a message changes whether the broker leaves messages unanswered",

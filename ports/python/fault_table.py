@@ -16,6 +16,7 @@ BUSY_LATELY = 10000  # ms: a broker counts as busy for so long after it answered
 
 AVAILABLE, REACHABLE, UNREACHABLE = range(3)  # the health of a broker, the best first; the last two are isolated
 BUSY, NOT_AVAILABLE = 2, 14  # error codes of a broker that can't serve anybody now
+QUOTA_USED_UP = 215
 FAILURES = frozenset(["connect_refused", "connect_timed_out", "name_not_resolved", "send_failed", "undecodable", "closed_fresh"])
 UNANSWERED = frozenset(["undecodable", "closed_fresh", "silent"])  # the broker may have the message, but gave no valid answer
 
@@ -87,7 +88,7 @@ class StrictFaultTable:
         if what == "answer":
             return self.ladder.isolation_for(waited)
         if what == "broker_error":
-            return {BUSY: self.ladder.shortest(), NOT_AVAILABLE: self.ladder.error}.get(code, 0)
+            return {BUSY: self.ladder.shortest(), NOT_AVAILABLE: self.ladder.error, QUOTA_USED_UP: None}.get(code, 0)
         if what == "silent":
             return (self.ladder.error if waited >= cap else self.ladder.isolation_for(waited)) or None
         return self.ladder.error if what in FAILURES else None
@@ -100,14 +101,15 @@ class StrictFaultTable:
         d = self.isolation_for(what, code, max(0, now - sent), cap)  # [FT-17]
         if d is None or (probe and answered and (item.reachable or item.unanswered)):  # [FT-16] [FT-19]
             return
+        if answered and self.is_old(item, sent) and not (item.reachable and d > 0):  # [FT-15]
+            return
         self.items[broker] = item
         if what == "broker_error" and code == BUSY:
             item.busy_at = max(item.busy_at, now)
-        if not answered or sent > item.blamed_at:  # [FT-15]
-            item.reachable = answered
-            item.unanswered = item.unanswered if probe else what in UNANSWERED
+        item.reachable = answered
+        item.unanswered = item.unanswered if probe else what in UNANSWERED
         if answered and (probe or (what == "answer" and d == 0)):
-            self.clear(item, sent, now)
+            item.isolated_until = min(item.isolated_until, now)  # [FT-14]
         elif d > 0:
             self.blame(item, now, d)
 
@@ -127,10 +129,9 @@ class StrictFaultTable:
         item.isolated_until = max(item.isolated_until, now + d)  # [FT-13]
         item.blamed_at = max(item.blamed_at, now)
 
-    def clear(self, item, sent, now):
-        """Ends the isolation, but only if the request was sent after the last blame. [FT-14] [FT-15]"""
-        if sent > item.blamed_at:
-            item.isolated_until = min(item.isolated_until, now)
+    def is_old(self, item, sent):
+        """Whether a request was sent at or before the last blame."""
+        return sent <= item.blamed_at
 
     def remove(self, broker):
         self.items.pop(broker, None)

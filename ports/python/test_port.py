@@ -53,7 +53,7 @@ class FaultTable(unittest.TestCase):
         ladder = {"latency": [10, 100, 200], "isolation": [0, 60, 50], "error": 700}
         for what, code, reachable, d in (
                 ("answer", 0, True, 0), ("answer", 10, True, 0), ("broker_error", 2, True, 50), ("broker_error", 14, True, 700),
-                *(("broker_error", code, True, 0) for code in (1, 13, 16, 17, 29, 204, 205, 215, 1500, 999)),
+                *(("broker_error", code, True, 0) for code in (1, 13, 16, 17, 29, 204, 205, 1500, 999)),
                 ("connect_refused", 0, False, 700), ("undecodable", 0, False, 700), ("closed_fresh", 0, False, 700)):
             shown = item("strict", "a", clock(5), observe("a", what, 5, code=code), ladder=ladder)
             self.assertEqual((shown["reachable"], shown["until"]), (reachable, 5 + d if d else None), (what, code))
@@ -62,6 +62,7 @@ class FaultTable(unittest.TestCase):
         for what in ("closed_reused", "no_address", "no_time", "bad_argument", "flow_control", "interrupted", "cancelled",
                      "handed_off"):
             self.assertIsNone(item("strict", "a", observe("a", what)))
+        self.assertIsNone(item("strict", "a", observe("a", "broker_error", code=215)))
 
     def test_silence_isolates_by_latency_or_at_the_cap(self):
         self.assertIsNone(item("strict", "a", clock(549), observe("a", "silent")))
@@ -70,7 +71,7 @@ class FaultTable(unittest.TestCase):
             self.assertEqual((shown["until"], shown["reachable"]), (until, False))
 
     def test_an_update_never_shortens_an_isolation(self):
-        shown = item("strict", "a", clock(100), observe("a", "connect_refused"), clock(700), observe("a", "answer", 100))
+        shown = item("strict", "a", clock(100), observe("a", "connect_refused"), clock(700), observe("a", "answer", 101))
         self.assertEqual((shown["until"], shown["blamed_at"]), (10100, 700))
 
     def test_only_an_answer_to_a_newer_request_ends_an_isolation(self):
@@ -79,12 +80,12 @@ class FaultTable(unittest.TestCase):
         self.assertEqual(item("strict", "a", *blamed, observe("a", "answer", 101))["until"], 120)
         self.assertEqual(item("strict", "a", *blamed, observe("a", "broker_error", 101, code=13))["until"], 10100)
 
-    def test_a_late_answer_can_only_blame(self):
+    def test_a_late_answer_changes_nothing_for_an_unreachable_broker(self):
         blamed = clock(1000), observe("a", "connect_refused", 1000)
         self.assertFalse(item("strict", "a", *blamed, observe("a", "answer", 1000))["reachable"])
         self.assertTrue(item("strict", "a", *blamed, clock(1002), observe("a", "answer", 1001))["reachable"])
         late = item("strict", "a", *blamed, clock(15500), observe("a", "answer", 500))
-        self.assertEqual((late["reachable"], late["until"]), (False, 45500))
+        self.assertEqual((late["reachable"], late["until"]), (False, 11000))
 
     def test_java_updates(self):
         shown = item("5.2.0", "a", clock(100), update("a", isolation=True, reachable=False, sent=100), clock(200), update("a", sent=190))

@@ -9,8 +9,8 @@ from port import StrictPort
 
 
 class ForgivingTable(StrictFaultTable):
-    def clear(self, item, sent, now):
-        item.isolated_until = min(item.isolated_until, now)
+    def is_old(self, item, sent):
+        return False
 
 
 class LateAnswerClears(StrictPort):

@@ -68,7 +68,7 @@ void meetings(std::vector<Draft>& all) {
             {clock(1000), failed("a", 900), clock(1010), answered("a", 990), state(), clock(1020), answered("a", 1000), state()}));
   all.push_back(draft("shorter isolation after a longer", "fault_table",
                       "a shorter isolation does not cut a longer one short, except up to 5.1.3", {"FT-6", "FT-7", "FT-13"},
-                      {clock(100000), failed("a", 99000), state(), clock(100100), answered("a", 99500), state()}));
+                      {clock(100000), failed("a", 99000), state(), clock(100700), answered("a", 100100), state()}));
   all.push_back(draft("longer isolation after a shorter", "fault_table", "a longer isolation replaces a shorter one",
                       {"FT-6", "FT-7", "FT-13"},
                       {clock(100000), answered("a", 99400), state(), clock(100100), failed("a", 99500), state()}));
@@ -122,13 +122,15 @@ void observations(std::vector<Draft>& all) {
   for (std::int32_t code : {1, 2, 13, 14, 16, 17, 29, 204, 205, 215, 1500, 3, 9999, -1}) {
     core::Observe named = std::get<core::Observe>(observed("b", 990, What::broker_error, code));
     named.explicit_queue = true;
-    all.push_back(draft("observe error " + std::to_string(code), "fault_table",
-                        "the code " + std::to_string(code) +
-                            " isolates the broker if it is about its own state, and otherwise only shows that it is reachable",
-                        {"FT-11"},
-                        {clock(1000), observed("a", 990, What::broker_error, code), Event(named), state(), failed("a", 990), clock(1005),
-                         observed("a", 1001, What::broker_error, code), state()},
-                        For::strict));
+    all.push_back(
+        draft("observe error " + std::to_string(code), "fault_table",
+              "the code " + std::to_string(code) +
+                  (code == 215 ? " changes no fault item"
+                               : " isolates the broker if it is about its own state, and otherwise only shows that it is reachable"),
+              {"FT-11"},
+              {clock(1000), observed("a", 990, What::broker_error, code), Event(named), state(), failed("a", 990), clock(1005),
+               observed("a", 1001, What::broker_error, code), state()},
+              For::strict));
   }
   for (Millis waited : {0, 49, 549, 550, 999, 1000, 1001, 5000}) {
     core::Observe silent = std::get<core::Observe>(observed("a", 100000 - waited, What::silent));

@@ -173,6 +173,14 @@ void probes(const Adder& add) {
        clock(105010), probe_ended("a", 105000, What::answer), state()});
   add("message after silence", "an answer to a later message ends the isolation after silence", {"FT-14", "FT-15"},
       {clock(100000), observed("a", 98000, What::silent), clock(101000), observed("a", 100500, What::answer), state()});
+  add("old slow answer", "an answer to a message that is older than the blame can blame only a reachable broker again", {"FT-15"},
+      {clock(100000), observed("a", 99990, What::connect_refused), clock(109000), observed("a", 100000, What::answer), state(),
+       observed("a", 100000, What::broker_error, 14), state(), observed("a", 100001, What::answer), state(), clock(109500),
+       observed("a", 100002, What::answer), state()});
+  add("old busy answer", "\"system busy\" does not make an unreachable broker busy if its message is older than the blame",
+      {"FT-15", "SE-36"},
+      {route(brokers(3, 1)), clock(100000), observed("a", 99400, What::silent), observed("a", 99800, What::broker_error, 2), clock(103000),
+       observed("b", 102400, What::answer), select(), select(), select()});
   add("old answer after a refused connect", "an answer to an older message does not stop the probes", {"FT-15", "DT-6"},
       {clock(100000), observed("a", 99990, What::connect_refused), clock(100010), observed("a", 99900, What::answer), clock(104000),
        detect({"a"})});

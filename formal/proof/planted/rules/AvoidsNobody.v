@@ -16,6 +16,6 @@ Qed.
 (* This fault table forgets every observation. *)
 Theorem S6_needs_blames : ~ S6 (fun it _ => it).
 Proof.
-  intro P. destruct (P short_steps []) as [H _]. destruct (H {| x_source := BySend; x_what := ConnectRefused; x_code := 0; x_sent := 0; x_seen := 0; x_cap := 1000 |}) as [F _].
+  intro P. destruct (P short_steps []) as [H _]. destruct (H {| x_source := BySend; x_what := ConnectRefused; x_code := 0; x_sent := 0; x_seen := 0; x_cap := 1000 |}) as (_ & F & _).
   specialize (F eq_refl). discriminate F.
 Qed.
