@@ -31,7 +31,6 @@ CLIENTS = ("strict", "4.2.0", "4.9.8", "5.1.3", "5.2.0", NEWEST)  # of releases 
 LASTING = ("grey", "slow", "busy")  # one broker is in trouble until the end
 NOISE = 0.3  # % of the messages
 LONGEST_RECOVERY = 10  # s
-GOOD = 50  # ms; a p90 below this needs no improvement
 HEADROOM = 95  # % of what the healthy brokers can store
 
 
@@ -85,7 +84,7 @@ def misses(result, off):
     if result.scenario == "pause" and (result.recovery is None or result.recovery > LONGEST_RECOVERY):
         missed.append("recovers late")
     if result.scenario in LASTING and others_carry(result):
-        if result.stored_90 >= max(off.stored_90, GOOD):
+        if result.stored_90 >= off.stored_90:
             missed.append("no faster")
     elif result.stored_90 > max(1.1 * off.stored_90, off.stored_90 + 5):
         missed.append("slower")
@@ -137,6 +136,9 @@ def full(args):
     show(rows)
     print()
     show([["client", "misses", "cells"]] + [[client, what, str(n)] for (client, what), n in sorted(missed.items())])
+    used = os.times()
+    rate = sum(result.messages for results, _ in parts for result in results) / (used.children_user + used.children_system)
+    print(f"\nSimulated {rate:,.0f} sends in a second of processor time.")
     return 1 if any(client == "strict" for client, _ in missed) else 0
 
 
