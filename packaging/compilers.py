@@ -21,7 +21,9 @@ COMPILERS = [("GCC", version) for version in ("11", "12", "13", "14")] + [("Clan
 BOOST = [f"1.{minor}" for minor in range(75, 92) if minor != 87]  # conda-forge has no 1.87
 # Each compiler with an old and a new release of Boost. Together they have all releases.
 COMBINATIONS = [(*compiler, boost) for i, compiler in enumerate(COMPILERS) for boost in (BOOST[i % 8], BOOST[-1 - i % 8])]
-DEBIAN = {"bookworm": ("Debian 12", "1.81"), "trixie": ("Debian 13", "1.83")}
+# By name: the release of Debian, its Boost, and the package and the command of the compiler. conda-forge has no Clang 15.
+DEBIAN = {"Clang 15": ("bookworm", "1.81", "clang-15", "clang++-15"), "Debian 12": ("bookworm", "1.81", "g++", "g++"),
+          "Debian 13": ("trixie", "1.83", "g++", "g++")}
 
 
 def run(log, *command, **options):
@@ -29,10 +31,11 @@ def run(log, *command, **options):
 
 
 def from_conda(log, folder, compiler, version, boost):
-    """Installs the compiler and the libraries into a folder. Returns whether that worked."""
-    packages = ["zlib", "openssl", f"{'boost-cpp' if int(boost[2:]) < 82 else 'libboost-devel'}={boost}",
-                *([f"gxx_linux-64={version}"] if compiler == "GCC" else [f"clangxx={version}", "gxx_linux-64=12"])]
-    return run(log, "micromamba", "create", "-y", "-q", "-p", folder, "-c", "conda-forge", *packages)
+    """Installs the compiler and the libraries. Returns whether that worked. They get two folders, because a new Clang and an old Boost need
+    different releases of ICU."""
+    packages = {"libraries": ["zlib", "openssl", f"{'boost-cpp' if int(boost[2:]) < 82 else 'libboost-devel'}={boost}"],
+                "compiler": [f"gxx_linux-64={version}"] if compiler == "GCC" else [f"clangxx={version}", "gxx_linux-64=12"]}
+    return all(run(log, "micromamba", "create", "-y", "-p", f"{folder}/{part}", "-c", "conda-forge", *names) for part, names in packages.items())
 
 
 def compiler_options(folder, compiler):
@@ -46,9 +49,10 @@ def compiler_options(folder, compiler):
 
 def build_here(log, folder, compiler):
     """Builds tests/consumer/project with the compiler and the libraries of this folder, and runs it."""
-    build, libraries = os.path.join(folder, "sidestep"), os.path.join(folder, "lib")
-    return (run(log, "cmake", "-G", "Ninja", "-S", f"{ROOT}/tests/consumer/project", "-B", build, f"-DSIDESTEP_SOURCE={ROOT}", *compiler_options(folder, compiler),
-                f"-DCMAKE_PREFIX_PATH={folder}", "-DCMAKE_FIND_USE_CMAKE_SYSTEM_PATH=OFF", "-DCMAKE_UNITY_BUILD=ON",
+    build, libraries = os.path.join(folder, "sidestep"), os.path.join(folder, "libraries/lib")
+    return (run(log, "cmake", "-G", "Ninja", "-S", f"{ROOT}/tests/consumer/project", "-B", build, f"-DSIDESTEP_SOURCE={ROOT}",
+                *compiler_options(f"{folder}/compiler", compiler), f"-DCMAKE_PREFIX_PATH={folder}/libraries",
+                "-DCMAKE_FIND_USE_CMAKE_SYSTEM_PATH=OFF", "-DCMAKE_UNITY_BUILD=ON",
                 f"-DCMAKE_EXE_LINKER_FLAGS=-L{libraries} -Wl,-rpath,{libraries} -Wl,-rpath-link,{libraries}")
             and run(log, "cmake", "--build", build)
             and run(log, os.path.join(build, "consumer")))
@@ -64,10 +68,10 @@ def try_conda(compiler, version, boost):
     return built
 
 
-def try_debian(release, boost):
-    """Does the same in a bare root of this release of Debian, with the compiler of the release. Needs root and mmdebstrap."""
-    root = os.path.join(WORK, release)
-    packages = f"cmake,g++,ninja-build,libboost{boost}-dev,libboost-json{boost}-dev,libssl-dev,zlib1g-dev"
+def try_debian(release, boost, package, compiler):
+    """Does the same in a bare root of this release of Debian, with a compiler of the release. Needs root and mmdebstrap."""
+    root = os.path.join(WORK, f"{release}-{package}")
+    packages = f"cmake,{package},ninja-build,libboost{boost}-dev,libboost-json{boost}-dev,libssl-dev,zlib1g-dev"
     uri = subprocess.run(["apt-get", "indextargets", "--format", "$(REPO_URI)", "Created-By: Packages", "Component: main"],
                          capture_output=True, text=True, check=True).stdout.split()[0]
     shutil.rmtree(root, ignore_errors=True)
@@ -79,7 +83,7 @@ def try_debian(release, boost):
             os.makedirs(os.path.dirname(f"{root}/sidestep/{name}"), exist_ok=True)
             copy(os.path.join(ROOT, name), f"{root}/sidestep/{name}")
         return run(log, "chroot", root, "sh", "-ec", "cmake -G Ninja -S /sidestep/tests/consumer/project -B /build -DSIDESTEP_SOURCE=/sidestep "
-                   "-DCMAKE_UNITY_BUILD=ON && cmake --build /build && /build/consumer")
+                   f"-DCMAKE_CXX_COMPILER={compiler} -DCMAKE_UNITY_BUILD=ON && cmake --build /build && /build/consumer")
 
 
 def table(passed):
@@ -87,7 +91,7 @@ def table(passed):
     lines = collections.defaultdict(list)
     for name, boost in passed:
         lines[name].append(boost)
-    return "| compiler | Boost |\n|---|---|\n" + "".join(f"| {name} | {', '.join(boosts)} |\n" for name, boosts in lines.items())
+    return "| compiler | Boost |\n|---|---|\n" + "".join(f"| {name} | {', '.join(boosts)} |\n" for name, boosts in sorted(lines.items()))
 
 
 def main():
@@ -101,7 +105,7 @@ def main():
         sys.exit("compilers.py: micromamba is missing, which installs the compilers: see https://mamba.readthedocs.io")
     os.makedirs(WORK, exist_ok=True)
     trials = [(f"{compiler} {version}", boost, lambda c=compiler, v=version, b=boost: try_conda(c, v, b)) for compiler, version, boost in COMBINATIONS]
-    trials += [(name, boost, lambda r=release, b=boost: try_debian(r, b)) for release, (name, boost) in DEBIAN.items()]
+    trials += [(name, how[1], lambda h=how: try_debian(*h)) for name, how in DEBIAN.items()]
     passed, failed = [], 0
     for name, boost, works in trials:
         title = f"{name}, Boost {boost}"
