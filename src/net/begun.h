@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "net/call.h"
-#include "net/counters.h"
 #include "net/io/environment.h"
+#include "net/meter.h"
 #include "net/permits.h"
 #include "net/sends/outcome.h"
 #include "net/unended.h"

@@ -4,10 +4,8 @@
 #include <array>
 #include <cstdint>
 #include <map>
-#include <mutex>
 #include <set>
 #include <string>
-#include <utility>
 
 #include "result.h"
 
@@ -25,24 +23,6 @@ struct Counters {
   std::array<std::uint64_t, kBounds.size()> took{};  ///< sends without an error that took at most kBounds[i] ms
   Millis total_time = 0;                             ///< of all sends without an error, in ms
   std::set<std::string> isolated{};                  ///< brokers that get no messages for now, as of the last round of the detector
-};
-
-/// Collects the numbers. Any thread may use it.
-class Meter {
- public:
-  void add(const SendResult& result);
-  void set_isolated(std::set<std::string> brokers) {
-    const std::lock_guard lock(mutex_);
-    counters_.isolated = std::move(brokers);
-  }
-  Counters read() const {
-    const std::lock_guard lock(mutex_);
-    return counters_;
-  }
-
- private:
-  mutable std::mutex mutex_;
-  Counters counters_;
 };
 
 }  // namespace sidestep::net

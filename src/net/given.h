@@ -35,7 +35,7 @@ struct GivenMessage {
   std::int32_t flag = 0;
   const wire::Properties& properties = kNone<wire::Properties>;
 
-  Message copy() const { return {topic, body, tags, keys, delay_level, delay, deliver_at, wait_stored, flag, properties}; }
+  Message copy() const;
 };
 
 /// A message queue: `{"broker-a", 0}`, or the name of a variable.
@@ -46,7 +46,7 @@ class GivenQueue {
   GivenQueue(const core::QueueName& queue) : GivenQueue(queue.broker, queue.id) {}
   GivenQueue(core::QueueName&&) = delete;  ///< GCC 12 would destroy the broker's name twice; write `{"broker-a", 0}`
 
-  std::optional<core::QueueName> copy() const { return is_set_ ? std::optional(core::QueueName{std::string(broker_), id_}) : std::nullopt; }
+  std::optional<core::QueueName> copy() const;
 
  private:
   std::string_view broker_;
@@ -60,9 +60,7 @@ struct GivenOptions {
   GivenQueue queue{};
   const Selector& selector = kNone<Selector>;
 
-  SendOptions copy() const { return {timeout, queue.copy(), selector}; }
+  SendOptions copy() const;
 };
-
-inline SendOptions::operator GivenOptions() const { return {timeout, queue ? GivenQueue(*queue) : GivenQueue(), selector}; }
 
 }  // namespace sidestep::net

@@ -12,10 +12,10 @@
 #include <thread>
 
 #include "net/begun.h"
-#include "net/counters.h"
 #include "net/io/asio_environment.h"
 #include "net/io/forks.h"
 #include "net/io/origin.h"
+#include "net/meter.h"
 #include "net/producer.h"
 #include "net/secure/openssl.h"
 #include "net/sends/prepare.h"

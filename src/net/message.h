@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "../core/event.h"
+#include "../core/declarations.h"
 #include "../wire/properties.h"
 
 namespace sidestep::net {

@@ -11,10 +11,7 @@
 // returns at once, too, and leaves memory and sockets as they are. Create producers after the fork.
 #pragma once
 
-#include <boost/asio/associated_executor.hpp>
 #include <boost/asio/async_result.hpp>
-#include <boost/asio/dispatch.hpp>
-#include <boost/asio/executor_work_guard.hpp>
 #include <boost/version.hpp>
 #include <functional>
 #include <memory>
@@ -22,11 +19,8 @@
 #include <utility>
 #include <vector>
 
-#if BOOST_VERSION >= 107700
-#include <boost/asio/associated_cancellation_slot.hpp>
-#endif
-
 #include "call.h"
+#include "completion.h"
 #include "counters.h"
 #include "given.h"
 #include "settings.h"
@@ -36,6 +30,8 @@ class io_context;  // its header takes long to compile
 }
 
 namespace sidestep::net {
+
+class Environment;
 
 class Producer {
  public:
@@ -72,8 +68,7 @@ class Producer {
   SendResult send_oneway(Message message, SendOptions options = {});
 
   /// `token` is a Boost.Asio completion token for void(SendResult): a function, use_future, use_awaitable. A function is called on the
-  /// producer's thread, so it must not block. It must not throw either: the exception would interrupt the producer's work, and end the
-  /// process if the producer has its own thread.
+  /// producer's thread, so it must not block. It must not throw either: an exception ends the process.
   ///
   /// If too many async sends are in flight, the send ends at once with `too_much_in_flight`.
   ///
@@ -105,7 +100,7 @@ class Producer {
   template <class Token>
   auto async_shutdown(Millis limit, Token&& token) {
     return boost::asio::async_initiate<Token, void()>(
-        [this, limit](auto handler) { begin_shutdown(limit, once<void()>(std::move(handler))); }, token);
+        [this, limit](auto handler) { begin_shutdown(limit, completion::once<void()>(std::move(handler))); }, token);
   }
   template <class Token>
   auto async_shutdown(Token&& token) {
@@ -113,7 +108,8 @@ class Producer {
   }
   template <class Token>
   auto async_flush(Token&& token) {
-    return boost::asio::async_initiate<Token, void()>([this](auto handler) { begin_flush(once<void()>(std::move(handler))); }, token);
+    return boost::asio::async_initiate<Token, void()>([this](auto handler) { begin_flush(completion::once<void()>(std::move(handler))); },
+                                                      token);
   }
 
   /// Numbers for metrics. examples/prometheus.h writes them for Prometheus.
@@ -132,31 +128,9 @@ class Producer {
           if (auto slot = boost::asio::get_associated_cancellation_slot(handler); slot.is_connected())
             slot.assign([stop = stopper(made)](boost::asio::cancellation_type) { stop(); });
 #endif
-          begin(std::move(made), once<void(SendResult)>(std::move(handler)));
+          begin(std::move(made), completion::once<void(SendResult)>(std::move(handler)));
         },
         token, std::move(call));
-  }
-  /// A completion handler, and a guard that keeps the handler's executor running until the handler was called.
-  template <class Handler>
-  struct Held {
-    using Work = boost::asio::executor_work_guard<boost::asio::associated_executor_t<Handler>>;
-    Held(Handler to_call, Work guard) : handler(std::move(to_call)), work(std::move(guard)) {}
-    Handler handler;
-    Work work;
-  };
-  /// Wraps a completion handler in a function that can be copied. The handler runs on its associated executor, or directly if it has none.
-  template <class Signature, class Handler>
-  static std::function<Signature> once(Handler handler) {
-    auto work = boost::asio::make_work_guard(boost::asio::get_associated_executor(handler));
-    const auto held = std::make_shared<Held<Handler>>(std::move(handler), std::move(work));
-    return [held](auto... result) {
-      boost::asio::dispatch(held->work.get_executor(), [held, ... values = std::move(result)]() mutable {
-#if BOOST_VERSION >= 107700
-        if (auto slot = boost::asio::get_associated_cancellation_slot(held->handler); slot.is_connected()) slot.clear();
-#endif
-        std::move(held->handler)(std::move(values)...);
-      });
-    };
   }
   static Call call_of(Message message, core::Mode mode, SendOptions options);
   /// Returns a function that ends the call early.

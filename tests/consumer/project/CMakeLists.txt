@@ -17,3 +17,7 @@ endif()
 
 add_executable(consumer consumer.cpp)
 target_link_libraries(consumer PRIVATE sidestep::net)
+
+add_executable(tokens tokens.cpp)
+target_link_libraries(tokens PRIVATE sidestep::net)
+add_custom_command(TARGET tokens POST_BUILD COMMAND tokens)

@@ -7,6 +7,10 @@
 
 #include <iostream>
 
+#if BOOST_VERSION >= 107700
+#include <boost/asio/bind_cancellation_slot.hpp>
+#endif
+
 #include "net/producer.h"  // the user's own header
 
 namespace core = sidestep::core;
@@ -41,6 +45,16 @@ bool refuses_to_send() {
   const sidestep::net::SendResult result = producer.send({.topic = own_topic(), .body = "hello"});
   return result.error && result.error->kind == sidestep::net::SendErrorKind::not_started;
 }
+
+#if BOOST_VERSION >= 107700
+/// A wrapped handler keeps its executor, although this file includes none of Asio's executors.
+struct OwnHandler {
+  struct executor_type {};
+  executor_type get_executor() const { return {}; }
+};
+using Wrapped = boost::asio::cancellation_slot_binder<OwnHandler, boost::asio::cancellation_slot>;
+static_assert(std::is_same_v<decltype(sidestep::net::completion::executor_of(std::declval<Wrapped>())), OwnHandler::executor_type>);
+#endif
 
 }  // namespace
 

@@ -1,4 +1,4 @@
-#include "net/counters.h"
+#include "net/meter.h"
 
 namespace sidestep::net {
 

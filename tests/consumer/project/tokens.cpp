@@ -1,0 +1,74 @@
+// Sends with each kind of completion token. Asio's headers come after the producer's, which does not include them.
+#include <sidestep/net/producer.h>
+
+#include <boost/asio/bind_executor.hpp>
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/io_context_strand.hpp>
+#include <boost/asio/strand.hpp>
+#include <boost/asio/use_future.hpp>
+#if defined(BOOST_ASIO_HAS_CO_AWAIT)
+#include <boost/asio/co_spawn.hpp>
+#include <boost/asio/detached.hpp>
+#include <boost/asio/use_awaitable.hpp>
+#endif
+#if BOOST_VERSION >= 108100
+#include <boost/asio/any_completion_handler.hpp>
+#endif
+
+#include <iostream>
+
+namespace asio = boost::asio;
+using sidestep::net::Producer;
+using sidestep::net::SendResult;
+
+namespace {
+
+/// Whether the context runs until the send has ended, and the callback runs on `executor`.
+template <class Executor>
+bool calls_on(Producer& producer, asio::io_context& context, Executor executor) {
+  const auto there = std::make_shared<bool>(false);
+  producer.async_send({.topic = "T", .body = "x"}, {},
+                      asio::bind_executor(executor, [=](const SendResult&) { *there = executor.running_in_this_thread(); }));
+  context.restart();
+  context.run();
+  return *there;
+}
+
+#if defined(BOOST_ASIO_HAS_CO_AWAIT)
+asio::awaitable<void> await_send(Producer& producer, asio::io_context& context, bool& there) {
+  const SendResult result = co_await producer.async_send({.topic = "T", .body = "x"}, {}, asio::use_awaitable);
+  there = result.error && context.get_executor().running_in_this_thread();
+}
+#endif
+
+}  // namespace
+
+int main() {
+  asio::io_context context;
+  Producer producer({.name_servers = "127.0.0.1:1", .timeout = 50});
+  producer.start();
+  bool all = true;
+  const auto expect = [&all](bool works, const char* token) {
+    if (!works) std::cerr << "a send does not end as expected with " << token << "\n";
+    all = all && works;
+  };
+  expect(!producer.async_send({.topic = "T", .body = "x"}, {}, asio::use_future).get().ok(), "use_future");
+  expect(calls_on(producer, context, context.get_executor()), "an io_context");
+  expect(calls_on(producer, context, asio::make_strand(context)), "a strand");
+  expect(calls_on(producer, context, asio::io_context::strand(context)), "io_context::strand");
+#if defined(BOOST_ASIO_HAS_CO_AWAIT)
+  bool there = false;
+  asio::co_spawn(context, await_send(producer, context, there), asio::detached);
+  context.restart();
+  context.run();
+  expect(there, "use_awaitable");
+#endif
+#if BOOST_VERSION >= 108100
+  std::promise<bool> ok;
+  asio::any_completion_handler<void(SendResult)> erased = [&ok](const SendResult& result) { ok.set_value(result.ok()); };
+  producer.async_send({.topic = "T", .body = "x"}, {}, std::move(erased));
+  expect(!ok.get_future().get(), "any_completion_handler");
+#endif
+  producer.shutdown();
+  return all ? 0 : 1;
+}
