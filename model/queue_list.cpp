@@ -97,6 +97,7 @@ struct Placed {
 /// Queue data sorted by broker name; equal names stay in their order.
 std::vector<Placed> sorted_by_broker(const std::vector<QueueData>& datas, bool strict) {
   std::vector<Placed> sorted;
+  sorted.reserve(datas.size());
   for (std::size_t i = 0; i < datas.size(); ++i) {
     const std::string part = "queueDatas[" + std::to_string(i) + "]";
     if (!datas[i].broker_name && (strict || datas.size() > 1)) throw BadRoute{FaultKind::null, part + ".brokerName"};

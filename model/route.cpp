@@ -1,6 +1,7 @@
 // Refreshes a topic with a new route (spec/route.md, RT).
 #include <algorithm>
 #include <set>
+#include <utility>
 
 #include "model/java_text.h"
 #include "model/queue_list.h"
@@ -68,7 +69,7 @@ bool is_change(const Topic& topic, const RouteData& route, const core::Selection
 }
 
 /// Java: a route that is a change gives a new publish info with new counters.
-core::Outcome java_refresh(World& world, const std::string& name, const RouteData& route) {
+core::Outcome java_refresh(World& world, const std::string& name, RouteData route) {
   const auto known = world.topics.find(name);
   if (known != world.topics.end() && !is_change(known->second, route, world.choices)) {
     world.passed("route.unchanged");
@@ -84,7 +85,7 @@ core::Outcome java_refresh(World& world, const std::string& name, const RouteDat
     world.passed("route.half_taken");
     throw BadRoute{FaultKind::null, ""};
   }
-  topic.route = route;
+  topic.route = std::move(route);
   return published(*info, true);
 }
 
@@ -109,7 +110,7 @@ void forget_lost(World& world, const std::set<std::string>& brokers_before) {
 }
 
 /// `strict`: the cursor stays.
-core::Outcome strict_refresh(World& world, const std::string& topic, const RouteData& route) {
+core::Outcome strict_refresh(World& world, const std::string& topic, RouteData route) {
   PublishInfo info = convert(world, route);
   Topic& known = world.topics[topic];
   const PublishInfo& old = *known.info;
@@ -117,11 +118,11 @@ core::Outcome strict_refresh(World& world, const std::string& topic, const Route
   world.passed(changed ? "route.changed" : "route.unchanged");
   info.cursors = old.cursors;
   const std::set<std::string> brokers_before = brokers_of(known.route);
-  known.route = route;
+  known.route = std::move(route);
   known.published = true;
-  *known.info = info;
+  *known.info = std::move(info);
   forget_lost(world, brokers_before);
-  return published(info, changed);
+  return published(*known.info, changed);
 }
 
 }  // namespace
@@ -130,7 +131,7 @@ core::Outcome take_route(World& world, const std::string& topic, RouteData route
   if (default_queue_nums) world.passed("route.template");
   try {
     if (default_queue_nums) become_template(route, *default_queue_nums, world.revision->strict());
-    return world.revision->strict() ? strict_refresh(world, topic, route) : java_refresh(world, topic, route);
+    return world.revision->strict() ? strict_refresh(world, topic, std::move(route)) : java_refresh(world, topic, std::move(route));
   } catch (const BadRoute& bad) {
     return as_fault(bad, world.revision->strict());
   }
