@@ -75,7 +75,7 @@ score_mutants() {
   need build test clang
   build test sidestep_mutants
   python3 -B formal/mutants/switches_test.py  # not a part of ./dev test, because it needs Clang
-  python3 -B formal/mutants/score.py build/release/bin/sidestep_mutants build/release/mutants/mutants.tsv spec/vectors "$JOBS"
+  python3 -B formal/mutants/score.py build/release/bin/sidestep_mutants build/release/mutants/mutants.tsv spec/vectors "$JOBS" "$REPORT/mutants.tsv"
 }
 
 cmd_mutate() {

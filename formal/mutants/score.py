@@ -1,6 +1,7 @@
-"""Counts the mutants of the rule that the test vectors notice: python3 score.py PROGRAM MUTANTS VECTORS JOBS
+"""Counts the mutants of the rule that the test vectors notice: python3 score.py PROGRAM MUTANTS VECTORS JOBS REPORT
 
-PROGRAM is sidestep_mutants, and MUTANTS the list that switches.py wrote. A mutant that no vector notices must be in equivalent.tsv, with the reason
+PROGRAM is sidestep_mutants, and MUTANTS the list that switches.py wrote. The file REPORT gets the case and the requirements that notice each mutant.
+A mutant that no vector notices must be in equivalent.tsv, with the reason
 why it changes nothing that a client could show. Exit code 1: another mutant was not noticed, or one of the list was.
 """
 import collections
@@ -66,12 +67,14 @@ def compare(page, counts):
     return [] if sentence in page else [f"{PAGE.name}: the score has other numbers now. Write: {sentence}…"]
 
 
-def main(program, mutants, vectors, jobs):
+def main(program, mutants, vectors, jobs, report):
     listed = read(pathlib.Path(mutants).read_text(encoding="utf-8"))
     results = run(program, vectors, len(listed), int(jobs))
     counts, wrong = judge(listed, results, {tuple(key): why for *key, why in read(EQUIVALENT.read_text(encoding="utf-8"))[1:]})
     requirements = collections.Counter(name for _, cited in results.values() for name in cited)
-    print("Mutants noticed first by the vectors of each requirement:")
+    rows = [f"{file}:{line}\t{place}\t{change}\t{results[number][0]}\t{' '.join(results[number][1])}\n" for number, file, line, place, change in listed]
+    pathlib.Path(report).write_text("line\tplace\tchange\tnoticed by the case\trequirements\n" + "".join(rows), encoding="utf-8")
+    print(f"Mutants noticed first by the vectors of each requirement ({report} lists them):")
     print("  " + "  ".join(f"{name} {count}" for name, count in sorted(requirements.items())))
     print(f"\n{'src/core/rule':20} " + " ".join(f"{kind:>11}" for kind in KINDS))
     for shown in sorted({file for file, _ in counts}) + ["all"]:
