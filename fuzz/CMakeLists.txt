@@ -4,6 +4,8 @@ set(CMAKE_UNITY_BUILD OFF)
 add_library(sidestep_replay_main OBJECT replay_main.cpp)
 target_link_libraries(sidestep_replay_main PRIVATE sidestep_warnings)
 
+add_custom_target(sidestep_replays)
+
 # sidestep_fuzz(SUBJECT FAULTS LIBRARY SOURCE…): a harness that can plant FAULTS faults. Its corpus must reveal each of them.
 function(sidestep_fuzz subject faults library)
   set(corpus ${CMAKE_CURRENT_SOURCE_DIR}/corpus/${subject})
@@ -13,6 +15,7 @@ function(sidestep_fuzz subject faults library)
 
   add_executable(sidestep_${subject}_replay)
   target_link_libraries(sidestep_${subject}_replay PRIVATE sidestep_replay_main sidestep_${subject}_harness)
+  add_dependencies(sidestep_replays sidestep_${subject}_replay)
   add_test(NAME fuzz.${subject} COMMAND sidestep_${subject}_replay ${corpus})
   foreach(fault RANGE 1 ${faults})
     add_test(NAME fuzz.${subject}.fault${fault} COMMAND sidestep_${subject}_replay ${corpus})
@@ -41,9 +44,12 @@ if(NOT TARGET sidestep_sim)  # the simulated network belongs to the tests, which
   target_include_directories(sidestep_sim PUBLIC ${PROJECT_SOURCE_DIR})
   target_link_libraries(sidestep_sim PUBLIC sidestep_embedded)
 endif()
-sidestep_fuzz(session 2 sidestep_sim session_fuzz.cpp)
+sidestep_fuzz(session 3 sidestep_sim session_fuzz.cpp)
 sidestep_fuzz(sockets 2 sidestep_embedded sockets_fuzz.cpp)
 sidestep_fuzz(kit 2 sidestep::check kit_fuzz.cpp)
+if(SIDESTEP_FUZZING_ENGINE)
+  target_sources(kit_fuzz PRIVATE json_mutator.cpp)
+endif()
 
 # The inputs as cases for clients in any language. The sample port must pass them all, and a port with a planted bug must fail.
 if(SIDESTEP_TESTS AND NOT SIDESTEP_SANITIZE)
@@ -60,14 +66,20 @@ if(SIDESTEP_TESTS AND NOT SIDESTEP_SANITIZE)
   set_tests_properties(fuzz.cases.tests/broken_ports/late_answer_clears PROPERTIES PASS_REGULAR_EXPRESSION "Does not conform")
 endif()
 
-# What the fuzzer needs to see new paths. The caller of build.sh may have set it for the whole build.
+# What the fuzzer needs to see new paths. The model only judges, so its paths do not count.
+# The caller of build.sh may have set it for the whole build.
 if(SIDESTEP_SANITIZE AND CMAKE_CXX_COMPILER_ID MATCHES Clang)
-  foreach(library sidestep_core sidestep_model sidestep_wire sidestep_net sidestep_check sidestep_selection_harness sidestep_send_harness sidestep_model_harness
+  foreach(library sidestep_core sidestep_wire sidestep_net sidestep_check sidestep_selection_harness sidestep_send_harness sidestep_model_harness
       sidestep_wire_harness sidestep_session_harness sidestep_sockets_harness sidestep_kit_harness)
     target_compile_options(${library} PRIVATE -fsanitize=fuzzer-no-link -ffunction-sections)
   endforeach()
-  foreach(library sidestep_core sidestep_model sidestep_net sidestep_model_harness sidestep_session_harness sidestep_sockets_harness)
+endif()
+if(CMAKE_CXX_COMPILER_ID MATCHES Clang AND (SIDESTEP_SANITIZE OR CMAKE_CXX_FLAGS MATCHES "fuzzer-no-link"))
+  foreach(library sidestep_core sidestep_net sidestep_check sidestep_model_harness sidestep_session_harness sidestep_sockets_harness)
     target_compile_options(${library} PRIVATE -fsanitize-coverage-ignorelist=${CMAKE_CURRENT_SOURCE_DIR}/not_covered.txt)
+  endforeach()
+  foreach(library sidestep_core sidestep_model sidestep_selection_harness sidestep_send_harness)
+    target_compile_options(${library} PRIVATE -O2)
   endforeach()
 endif()
 # Comparisons are traced only where inputs have magic words. Tracing costs up to half of the speed.
@@ -76,6 +88,4 @@ if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
       sidestep_session_harness sidestep_sockets_harness)
     target_compile_options(${library} PRIVATE -fno-sanitize-coverage=trace-cmp)
   endforeach()
-  target_compile_options(sidestep_selection_harness PRIVATE -O2)
-  target_compile_options(sidestep_send_harness PRIVATE -O2)
 endif()

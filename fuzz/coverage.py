@@ -16,7 +16,7 @@ from fuzz import Failure, Fuzzer
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 LIST = ROOT / "fuzz" / "unreached.tsv"
-LEAST = {"src/core": 99, "src/wire": 95, "src/net": 85}  # percentages of lines
+LEAST = {"src/core": 100, "src/wire": 95, "src/net": 85}  # percentages of lines
 # Only the compiler runs the functions of these files. They make tables.
 TABLES = ("src/core/java/selection_rows.h", "src/core/java/send_rows.h")
 

@@ -1,7 +1,7 @@
 """Runs the fuzzers that .clusterfuzzlite/build.sh has built: python3 fuzz/fuzz.py OUT BIN [HARNESS] [SECONDS] [--merge]
 
 OUT has the fuzzers, and BIN the programs that replay inputs. First each fuzzer must find the faults that its harness can plant. Then each looks for
-new inputs for SECONDS. With --merge these inputs are added to fuzz/corpus, and inputs that have become useless are removed.
+new inputs for SECONDS, on all cores. With --merge these inputs are added to fuzz/corpus, and inputs that have become useless are removed.
 """
 import argparse
 import configparser
@@ -19,14 +19,19 @@ from concurrent.futures import ThreadPoolExecutor
 HERE = pathlib.Path(__file__).resolve().parent
 
 # By harness: the number of faults that it can plant, and within how many runs the fuzzer must find each.
-BUDGETS = {"selection": (4, 100_000), "send": (3, 200_000), "model": (3, 50_000), "wire": (3, 300_000), "session": (2, 10_000), "sockets": (2, 5_000), "kit": (2, 300_000)}
-# A fuzzer that makes fewer runs in a second than this, not counting the corpus, has become useless.
-SLOWEST = 5
+BUDGETS = {"selection": (4, 100_000), "send": (3, 200_000), "model": (3, 50_000), "wire": (3, 300_000), "session": (3, 10_000), "sockets": (2, 5_000), "kit": (2, 300_000)}
+# The fewest runs in a second of processor time, not counting the corpus. A slow machine makes about ten times as many.
+SLOWEST = {"selection": 5000, "send": 3000, "model": 250, "wire": 100, "session": 10, "sockets": 5, "kit": 100}
+CORES = len(os.sched_getaffinity(0))
 REPORTS_EVERY = 30  # s
 
 
 class Failure(Exception):
     """The fuzzer found something, or found too little."""
+
+
+def numbers(pattern, log):
+    return [int(number) for number in re.findall(pattern, log, re.MULTILINE)]
 
 
 class Fuzzer:
@@ -49,8 +54,8 @@ class Fuzzer:
             if time.monotonic() >= begin + (reports + 1) * REPORTS_EVERY:
                 reports += 1
                 told = os.pread(log, 2000, max(0, os.fstat(log).st_size - 2000)).decode(errors="replace")
-                runs = max(map(int, re.findall(r"^#(\d+)\t", told, re.MULTILINE)), default=0)
-                print(f"{self.name}: at least {runs:,} runs in {reports * REPORTS_EVERY} s", file=sys.stderr, flush=True)
+                runs = max(numbers(r"^#(\d+)\t", told), default=0)
+                print(f"{self.name}: at least {runs:,} runs a core in {reports * REPORTS_EVERY} s", file=sys.stderr, flush=True)
 
     def run(self, *arguments, show_progress=False, **environment):
         """Runs the fuzzer with its options and dictionary. Like OSS-Fuzz, it uses only files of $OUT. Returns the exit code, what the fuzzer printed,
@@ -83,35 +88,44 @@ class Fuzzer:
             corpus = self.seeds(pathlib.Path(work, "corpus"))
             for path in self.revealing(corpus, fault):
                 path.unlink()
-            code, log, _ = self.run(f"-runs={runs}", "-seed=1", f"-artifact_prefix={work}/", corpus, SIDESTEP_PLANTED=str(fault))
-            if code == 0 or "found: " not in log:
-                raise Failure(f"{self.name}: fault {fault} was not found in {runs} runs (exit code {code})\n{log[-500:]}")
-            return max(map(int, re.findall(r"^#(\d+)", log, re.MULTILINE)), default=0)
+            last = pathlib.Path(work, "last")
+            while True:
+                code, log, _ = self.run(f"-runs={runs}", "-seed=1", f"-exact_artifact_path={last}", corpus, SIDESTEP_PLANTED=str(fault))
+                if code == 0 or "found: " not in log:
+                    raise Failure(f"{self.name}: fault {fault} was not found in {runs} runs (exit code {code})\n{log[-500:]}")
+                if "INITED" in log:
+                    return max(numbers(r"^#(\d+)", log))
+                # An input of the corpus revealed it only now: real time differs from run to run, and the fuzzer cuts long inputs.
+                left = [path for path in corpus.glob("*") if path.read_bytes().startswith(last.read_bytes())]
+                if not left:
+                    raise Failure(f"{self.name}: fault {fault} shows before the fuzzer has changed an input\n{log[-500:]}")
+                left[0].unlink()
 
-    def edges(self, log):
-        """How much code the runs reached. Throws if it is no more than an empty input reaches."""
-        reached = [int(number) for number in re.findall(r"cov: (\d+)", log)]
-        _, nothing, _ = self.run("-runs=0")
-        if not reached or reached[-1] <= max(map(int, re.findall(r"cov: (\d+)", nothing)), default=0):
-            raise Failure(f"{self.name}: the inputs reach no more code than an empty one")
-        return reached[-1]
+    def check_feedback(self):
+        """Throws unless the fuzzer adds coverage. It starts without inputs, because a good corpus leaves little to add."""
+        with tempfile.TemporaryDirectory() as work:
+            code, log, _ = self.run("-runs=200", "-seed=1", "-len_control=0", f"-artifact_prefix={work}/")
+        reached = numbers(r"cov: (\d+)", log)
+        if code != 0 or not reached or reached[-1] <= reached[0]:
+            raise Failure(f"{self.name}: the fuzzer adds no coverage to an empty corpus (exit code {code})\n{log[-1000:]}")
 
     def fuzz(self, seconds, keep):
-        """Returns the numbers of the summary: runs, runs in a second of processor time, reached edges, all edges, new inputs."""
-        self.found.mkdir(parents=True, exist_ok=True)
-        with tempfile.TemporaryDirectory() as work:
-            corpus = self.seeds(pathlib.Path(work, "corpus"))
-            known = len(list(corpus.iterdir()))
-            code, log, used = self.run(f"-max_total_time={seconds}", "-print_final_stats=1", f"-artifact_prefix={keep}/{self.name}-", self.found, corpus,
-                                       show_progress=True)
-        if code != 0:
-            raise Failure(f"{self.name}: found an error. The input is in {keep}.\n{log[-3000:]}")
-        runs = int(re.findall(r"^stat::number_of_executed_units: *(\d+)", log, re.MULTILINE)[-1])
-        if runs - known < SLOWEST * seconds:
-            raise Failure(f"{self.name}: only {runs - known} new runs in {seconds} s")
-        total = sum(int(n) for n in re.findall(r"\((\d+) inline 8-bit counters\)", log))
-        new = int(re.findall(r"^stat::new_units_added: *(\d+)", log, re.MULTILINE)[-1])
-        return runs, int(runs / used), self.edges(log), total, new
+        """Runs one process on each core. They start from the committed corpus and share their new inputs. Returns the line of the summary."""
+        with tempfile.TemporaryDirectory() as new, tempfile.TemporaryDirectory() as corpus, ThreadPoolExecutor(CORES) as pool:
+            known = len(list(self.seeds(pathlib.Path(corpus)).iterdir()))
+            arguments = f"-max_total_time={seconds}", "-print_final_stats=1", "-reload=30", f"-artifact_prefix={keep}/{self.name}-", new, corpus
+            begin = time.monotonic()
+            codes, logs, used = zip(*pool.map(lambda core: self.run(*arguments, show_progress=core == 0), range(CORES)))
+            took, added = time.monotonic() - begin, len(os.listdir(new))
+            shutil.copytree(new, self.found, dirs_exist_ok=True)
+        for code, log in zip(codes, logs):
+            if code != 0:
+                raise Failure(f"{self.name}: found an error. The input is in {keep}.\n{log[-3000:]}")
+        runs = sum(numbers(r"^stat::number_of_executed_units: *(\d+)", log)[-1] - known for log in logs)
+        if runs < SLOWEST[self.name] * sum(used):
+            raise Failure(f"{self.name}: only {runs} new runs in {sum(used):.0f} s of processor time; expected {SLOWEST[self.name]} a second")
+        edges, total = max(numbers(r"cov: (\d+)", "".join(logs))), sum(numbers(r"\((\d+) inline 8-bit counters\)", logs[0]))
+        return f"{self.name:10} {runs:12,} {runs / took:9,.0f} {runs / sum(used):14,.0f} {edges:8,} of {total:6,} {added:11,}"
 
     def merge(self):
         """Replaces the committed corpus by the fewest inputs that reach the same edges. Inputs that people have named stay, and for each planted
@@ -126,8 +140,10 @@ class Fuzzer:
             for old in corpus.iterdir():
                 if re.fullmatch(r"[0-9a-f]{40}", old.name) and old not in needed:
                     old.unlink()
+            kept = {path.read_bytes() for path in corpus.iterdir()}
             for new in pathlib.Path(work).iterdir():
-                shutil.copy(new, corpus / new.name)
+                if new.read_bytes() not in kept:
+                    shutil.copy(new, corpus / new.name)
         return len(list(corpus.iterdir()))
 
 
@@ -145,14 +161,14 @@ def main():
     keep = options.out.resolve() / "errors"
     keep.mkdir(exist_ok=True)
     fuzzers = [Fuzzer(options.out.resolve(), options.bin.resolve(), name) for name in names]
-    with ThreadPoolExecutor(os.cpu_count()) as pool:
+    with ThreadPoolExecutor(CORES) as pool:
         faults = [(f, fault) for f in fuzzers for fault in range(1, BUDGETS[f.name][0] + 1)]
         for (f, fault), runs in zip(faults, pool.map(lambda job: job[0].find_planted(job[1], BUDGETS[job[0].name][1]), faults)):
             print(f"{f.name}: planted fault {fault} found after {runs:,} runs", flush=True)
-        print(f"\n{'harness':10} {'runs':>12} {'runs/s':>9} {'edges reached':>18} {'new inputs':>11}")
-        for f, result in zip(fuzzers, pool.map(lambda f: f.fuzz(seconds, keep), fuzzers)):
-            runs, rate, edges, total, new = result
-            print(f"{f.name:10} {runs:12,} {rate:9,} {edges:8,} of {total:6,} {new:11,}", flush=True)
+        list(pool.map(Fuzzer.check_feedback, fuzzers))
+    print(f"\n{'harness':10} {'runs':>12} {'runs/s':>9} {'runs/s a core':>14} {'edges reached':>18} {'new inputs':>11}")
+    for f in fuzzers:
+        print(f.fuzz(seconds, keep), flush=True)
     if options.merge:
         for f in fuzzers:
             print(f"{f.name}: the corpus has {f.merge()} inputs now")

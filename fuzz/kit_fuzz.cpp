@@ -6,12 +6,9 @@
 #include <algorithm>
 #include <boost/json/serialize.hpp>
 
-#include "check/adapter/adapter.h"
-#include "check/delivery/event.h"
 #include "check/json/trace.h"
 #include "core/executor.h"
-#include "fuzz/harness.h"
-#include "json/parse.h"
+#include "fuzz/kit_answers.h"
 
 using namespace sidestep;
 using namespace sidestep::fuzz;
@@ -34,8 +31,19 @@ boost::json::value through_text(boost::json::value value) {
 void check_case(const check::Case& c) {
   require(check::case_from_json(through_text(check::to_json(c, true)), "") == c, "a case changes when it is written and read");
   const core::Revision* const named = core::find_revision(c.id);
-  for (const core::Revision* revision : {named != nullptr ? named : &core::revisions().front(), &core::revisions().back()})
-    core::run(*revision, c.settings, c.events);
+  core::run(named != nullptr ? *named : core::revisions().front(), c.settings, c.events);
+  core::Executor strict(core::revisions().back(), c.settings);
+  for (const core::Event& event : c.events) {
+    const core::Outcome outcome = strict.step(event);
+    if (!std::holds_alternative<core::Chosen>(outcome)) continue;
+    const std::uint32_t position = strict.notes().at(strict.notes().size() - 1).position;
+    const auto topic = std::get<core::Snapshot>(strict.step(core::Inspect{})).topics.at(std::get<core::Select>(event).topic);
+    require(topic.queues.at(position) == std::get<core::Chosen>(outcome).queue, "the explanation names another queue than the chosen one");
+  }
+}
+
+void check_outcome(const core::Outcome& outcome) {
+  require(check::outcome_from_json(through_text(check::to_json(outcome)), "") == outcome, "an outcome changes");
 }
 
 /// The kit reads traces only from files.
@@ -47,15 +55,8 @@ void check_trace(std::string_view text) {
   check::TraceReader reader(name);
   while (const auto step = reader.next()) {
     require(check::event_from_json(through_text(check::to_json(step->event)), "") == step->event, "an event changes");
-    require(check::outcome_from_json(through_text(check::to_json(step->outcome)), "") == step->outcome, "an outcome changes");
+    check_outcome(step->outcome);
   }
-}
-
-void check_answer(std::string_view text) {
-  const boost::json::value answer = parse_json(text, DuplicateKeys::refused);
-  if (!answer.is_array()) return static_cast<void>(check::hello_from_json(answer));
-  const std::vector<check::delivery::Event> sends(answer.get_array().size(), check::delivery::SendOne{});
-  check::delivery::answers_from_json(sends, {}, answer.get_array());
 }
 
 }  // namespace
@@ -67,8 +68,10 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
       for (const check::Case& c : check::read_cases("f", text)) check_case(c);
     else if (text.starts_with("{\"trace\":"))
       check_trace(text);
+    else if (text.starts_with("{\"batch\":"))
+      check_batch(std::string(text), check_outcome);
     else
-      check_answer(text);
+      check_hello(text);
   } catch (const check::FormError&) {
   } catch (const JsonError&) {
   }

@@ -57,7 +57,7 @@ void run(World& w, const Event& e) {
     case 1: return w.observe(e, Source::send);
     case 2: return w.observe(e, Source::probe);
     case 3: return w.pass_time(e);
-    case 4: return w.begin_send(e);
+    case 4: return e.kind == 252 ? w.select_as_java(e) : w.begin_send(e);
     default: return select(w, e);
   }
 }

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "core/java/select.h"
+#include "core/java/selection_rows.h"
 #include "core/rule/fault_table.h"
 #include "core/rule/select.h"
 #include "fuzz/harness.h"
@@ -92,6 +94,22 @@ struct World {
   std::uint32_t start() const {
     const std::int64_t value = cursor.set ? cursor.value : draw;
     return static_cast<std::uint32_t>((value % size + size) % size);
+  }
+  /// The newest Java client keeps S3, too. It also avoids isolated brokers as long as its index does not wrap.
+  void select_as_java(const Event& e) const {
+    static constexpr core::SelectionChoices kNewest = core::selection_row::r5_2_0();
+    core::SelectionRequest request;
+    request.now = planted == 2 ? core::kTimeEnd - 1 : now;
+    request.cursor.set = true;
+    request.cursor.value = e.x;
+    request.last = e.who % brokers;
+    core::NoTrace trace;
+    const core::Selection s = core::select_java(view(), request, kNewest, trace);
+    require(s.kind == core::SelectionKind::queue && std::count(queues, queues + size, s.queue) == 1,
+            "S3: Java chooses no queue of the list");
+    for (core::BrokerId b = 0; b < brokers; ++b)
+      if (b != request.last && told[b].reachable && told[b].health(now) == 0)
+        require(s.queue.broker != request.last && told[s.queue.broker].health(now) == 0, "Java chooses the last or an isolated broker");
   }
   void swap_reachable() {
     for (core::FaultItem& item : items) item.reachable = !item.reachable;

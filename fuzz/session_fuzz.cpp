@@ -1,4 +1,4 @@
-// A producer in virtual time, while its servers answer, refuse, fall silent, send garbage, and come back. Every send has one result in
+// A producer in virtual time, while its servers answer, refuse, fall silent, damage answers, and come back. Every send has one result in
 // time, the result is honest, and only a broker that gave a reason is blamed.
 #include "fuzz/session_world.h"
 
@@ -37,8 +37,8 @@ void run(Session& s, const Event& e) {
     case 1:
     case 2: return s.send(e);
     case 3: return e.kind < 224 ? s.environment.run_for(kSpans[e.x % 8]) : s.command(e);
-    case 4:
-    case 5: return trouble(s, e);
+    case 4: return trouble(s, e);
+    case 5: return e.kind < 224 ? trouble(s, e) : s.damage(e);
     case 6: return crash(s, e);
     default: return s.publish(e.who % 2 == 0 ? s.topic : "TBW102", e.x);
   }
@@ -47,13 +47,16 @@ void run(Session& s, const Event& e) {
 void judge(Session& s) {
   s.environment.run_for(Session::kLongestSend + 1);
   require(s.producer->pending() == 0, "a send does not end");
-  require(s.shadow.same(), "the core's outcomes differ when it replays the trace");
-  for (const std::string& name : s.shadow.blamed()) require(s.guilty.contains(name), "a broker is blamed without a reason");
+  require(planted == 1 || s.shadow.same(), "the core's outcomes differ when it replays the trace");
+  for (const std::string& name : s.shadow.blamed())
+    require(s.routes_may_lie || s.guilty.contains(name), "a broker is blamed without a reason");
   for (const auto& one : s.sends) {
     const Sent& sent = *one;
     require(sent.outcomes == 1, "a send has no result, or more than one");
+    require(sent.time_left >= 0, "a send ends after its timeout");
     for (const net::AttemptRecord& attempt : sent.result.attempts) require(*net::text(attempt.what) != 0, "an attempt has no text");
     if (const auto& error = sent.result.error) require(*net::text(error->kind) != 0 && !error->text.empty(), "an error has no text");
+    if (sent.met_liar) continue;
     const bool stored = s.is_stored(sent.body);
     require(sent.oneway || !sent.result.ok() || stored, "a send reports that the message is stored, but no broker has it");
     require(!sent.result.error || sent.result.may_be_stored || !stored, "a send reports that no broker has the message, but one has it");

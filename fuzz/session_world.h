@@ -23,7 +23,9 @@ namespace sidestep::fuzz {
 struct Sent {
   std::string body;
   int outcomes = 0;
+  net::Millis time_left = 0;  ///< of its timeout, when the result came
   bool oneway = false;
+  bool met_liar = false;  ///< a damaged answer may say "stored" or "refused" wrongly
   net::SendResult result{};
   boost::asio::cancellation_signal cancel{};
 };
@@ -38,6 +40,8 @@ struct Session {
   std::vector<std::unique_ptr<Sent>> sends;
   std::string topic;             ///< of the messages, as the servers call it
   std::set<std::string> guilty;  ///< the brokers that gave a reason to blame them
+  std::set<std::string> liars;   ///< the brokers that have damaged answers
+  bool routes_may_lie = false;   ///< a damaged route may give a healthy broker a wrong address
   test::Shadow shadow;
   std::unique_ptr<net::Producer> producer;
 
@@ -80,6 +84,20 @@ struct Session {
     name_server.set_route(name, embedded::route_over(places, 1 + which / 128));
   }
 
+  /// From now on a server replaces one byte of each answer. The input chooses the place and the value.
+  void damage(const Event& e) {
+    embedded::Reaction reaction;
+    reaction.damage = [e](std::string& frame) { frame[(e.who / 4U * 256U + e.x) % frame.size()] = static_cast<char>(e.y); };
+    const auto react = [reaction](const wire::Command&) { return reaction; };
+    if (const std::size_t who = e.who % (kBrokers + 1); who < kBrokers) {
+      guilty.insert(brokers[who]->name());
+      liars.insert(brokers[who]->name());
+      return brokers[who]->react(react);
+    }
+    routes_may_lie = true;
+    name_server.react(react);
+  }
+
   /// A message whose body begins with the number of the send. `extra` chooses what else it has; from 6 on, the producer must refuse it.
   static net::Message message(const std::string& number, const Event& e, int extra) {
     net::Message m{.topic = e.x % 16 == 3 ? "unknown" : "T", .body = number};
@@ -106,20 +124,24 @@ struct Session {
     return m;
   }
 
-  /// Fault 2: an answer that says that the message is stored counts although the broker refused it.
+  /// Fault 2: an answer that says that the message is stored counts although the broker refused it. Fault 3: a short timeout is ignored.
   void send(const Event& e) {
     Sent& sent = *sends.emplace_back(std::make_unique<Sent>());
     const int extra = e.kind / 8;
     const net::Message one = message(std::to_string(sends.size() - 1), e, extra);
     sent.body = one.body;
     sent.oneway = e.x % 8 == 7;
-    const auto done = [&sent](net::SendResult result) {
+    const net::Millis timeout = e.y % 4 == 0 ? 600 : kLongestSend;
+    const auto done = [this, &sent, deadline = environment.now() + timeout](net::SendResult result) {
+      sent.time_left = deadline - environment.now();
       ++sent.outcomes;
       sent.result = std::move(result);
+      for (const net::AttemptRecord& attempt : sent.result.attempts)
+        sent.met_liar |= routes_may_lie ? !liars.empty() : liars.contains(attempt.queue.broker);
       if (planted == 2 && sent.result.error && sent.result.error->code == 16) sent.result.error.reset();
     };
     net::SendOptions options;
-    options.timeout = e.y % 4 == 0 ? 600 : kLongestSend;
+    options.timeout = planted == 3 ? kLongestSend : timeout;
     if (e.x >= 224) options.queue = core::QueueName{brokers[e.y % kBrokers]->name(), 0};
     if (extra == 13) options.selector = net::by_key("k");
     if (extra == 25) options.selector = [](std::span<const core::QueueName> all) { return all.size(); };

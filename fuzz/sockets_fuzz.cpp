@@ -1,5 +1,7 @@
 // A producer with its own threads and real sockets. Its servers refuse, close connections and answer too late. Each send has an honest
 // result, and the producer always ends.
+#include <atomic>
+#include <deque>
 #include <string>
 
 #include "embedded/cluster.h"
@@ -53,6 +55,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   Events events(data, size);
   embedded::Cluster cluster(kBrokers);
   cluster.with([](embedded::Cluster& c) { c.publish("T", 2); });
+  std::deque<std::atomic<int>> results;  // how many each async send has
   net::Producer producer(settings_of(events.next(), cluster.name_servers()));
   producer.start();
   for (int sends = 0; !events.ended();) {
@@ -61,10 +64,15 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
       case 0: trouble(cluster, e); break;
       case 1: producer.flush(e.y % 8); break;
       case 2: producer.set_name_servers(cluster.name_servers()); break;
+      case 3:
+        producer.async_send({.topic = "T", .body = "async"}, {.timeout = kTimeouts[e.y % 3]},
+                            [&n = results.emplace_back()](const auto&) { ++n; });
+        break;
       default: send(cluster, producer, e, std::to_string(++sends));
     }
   }
   producer.shutdown();
   require(producer.counters().in_flight == 0, "a send does not end");
+  for (const int n : results) require(n == 1, "a send has no result, or more than one");
   return 0;
 }

@@ -1,4 +1,6 @@
-"""Plants gaps in the coverage and in the list of gaps."""
+"""Plants gaps in the coverage and in the list of gaps, and fuzzers that do too little."""
+import pathlib
+import tempfile
 import unittest
 from unittest import mock
 
@@ -37,13 +39,26 @@ class Coverage(unittest.TestCase):
         self.assertIn("lists", complaints([source(5)], {(NAME, self.text[2]), (NAME, self.text[1])})[0])
 
 
-class Edges(unittest.TestCase):
-    def test_inputs_that_reach_no_more_than_an_empty_one_are_an_error(self):
-        fuzzer = fuzz.Fuzzer(ROOT, ROOT, "model")
-        with mock.patch.object(fuzzer, "run", return_value=(0, "#2 INITED cov: 40 ft: 41", 1.0)):
-            self.assertEqual(fuzzer.edges("#2 INITED cov: 40\n#9 NEW cov: 41"), 41)
-            for log in "#2 INITED cov: 40", "":
-                self.assertRaises(fuzz.Failure, fuzzer.edges, log)
+class Jobs(unittest.TestCase):
+    def fuzzer(self, log, code=0):
+        """A fuzzer without a corpus that prints `log` and takes a second."""
+        fuzzer = fuzz.Fuzzer(pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())), ROOT, "model")
+        fuzzer.run, fuzzer.revealing, fuzzer.seeds = mock.Mock(return_value=(code, log, 1.0)), mock.Mock(return_value=[]), lambda folder: folder
+        return fuzzer
+
+    def test_a_fuzzer_that_adds_no_coverage_is_an_error(self):
+        self.fuzzer("#2 INITED cov: 40\n#9 NEW cov: 41").check_feedback()
+        for log in "#2 INITED cov: 40\n#9 DONE cov: 40", "#2 INITED cov: 40", "":
+            self.assertRaisesRegex(fuzz.Failure, "adds no coverage", self.fuzzer(log).check_feedback)
+
+    def test_a_slow_fuzzer_is_an_error(self):
+        log = "cov: 40\nstat::number_of_executed_units: "
+        self.assertIn(" 5,000 ", self.fuzzer(log + "5000").fuzz(1, "errors"))
+        self.assertRaisesRegex(fuzz.Failure, "new runs", self.fuzzer(log + "72").fuzz, 1, "errors")
+
+    def test_a_fault_that_the_corpus_reveals_does_not_count_as_found(self):
+        self.assertEqual(self.fuzzer("#9 INITED\nfound: it", 1).find_planted(1, 100), 9)
+        self.assertRaisesRegex(fuzz.Failure, "before the fuzzer has changed", self.fuzzer("found: it", 1).find_planted, 1, 100)
 
 
 if __name__ == "__main__":

@@ -71,21 +71,23 @@ void Server::perform(const Session& session, const wire::Command& request, const
     case Reaction::Kind::close: return session->close();
     case Reaction::Kind::garbage: return session->send_bytes(std::make_shared<const std::string>("\xff\xff\xff\xff no frame"));
     case Reaction::Kind::refuse:
-      return answer(session, wire::answer_to(request, wire::ResponseCode{reaction.code}, reaction.remark), false);
+      return answer(session, wire::answer_to(request, wire::ResponseCode{reaction.code}, reaction.remark), reaction);
     case Reaction::Kind::half:
     case Reaction::Kind::serve:
     default:
       if (auto made = serve(request)) {
         if (made->code == 0) made->code = static_cast<std::int32_t>(reaction.status);
-        answer(session, *made, reaction.kind == Reaction::Kind::half);
+        answer(session, *made, reaction);
       }
   }
 }
 
-void Server::answer(const Session& session, const wire::Command& answer, bool half) {
+void Server::answer(const Session& session, const wire::Command& answer, const Reaction& reaction) {
   if (answer.oneway) return;
   auto frame = wire::encode(answer);
   if (!frame) return session->close();  // too long for a frame, for example because it repeats a text of the request
+  if (reaction.damage) reaction.damage(*frame);
+  const bool half = reaction.kind == Reaction::Kind::half;
   if (half) frame->resize(frame->size() / 2);
   session->send_bytes(std::make_shared<const std::string>(std::move(*frame)));
   if (half) environment_->post([session] { session->close(); });

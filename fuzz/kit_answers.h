@@ -1,0 +1,46 @@
+// The answers of adapters, for the harness `kit`.
+#pragma once
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "check/adapter/adapter.h"
+#include "check/delivery/event.h"
+#include "core/revision.h"
+#include "fuzz/harness.h"
+#include "json/parse.h"
+
+namespace sidestep::fuzz {
+
+/// Reads a line as the answer to cases of 0 to 3 events, for the rule and for the profile `delivery`. Calls `seen` with each outcome of the
+/// rule. Throws FormError.
+template <class Seen>
+void check_batch(const std::string& line, Seen seen) {
+  const std::vector<check::delivery::Event> events{check::delivery::SendOne{}, check::delivery::Later{}, check::delivery::SendOne{}};
+  for (std::ptrdiff_t n = 0; n <= std::ssize(events); ++n) {
+    const check::JsonResult answer = check::read_answer(line, static_cast<std::size_t>(n));
+    const check::CaseResult result = check::read_outcomes(answer);
+    if (result.kind == check::CaseResult::Kind::outcomes)
+      require(std::ssize(result.outcomes) == n, "an answer is accepted without one outcome for each event");
+    else
+      require(!result.detail.empty(), "an answer is rejected without a reason");
+    for (const core::Outcome& outcome : result.outcomes) seen(outcome);
+    if (answer.kind != check::CaseResult::Kind::outcomes) continue;
+    const auto sends = check::delivery::answers_from_json({events.begin(), events.begin() + n}, {}, answer.outcomes);
+    require(std::ssize(sends) == (n + 1) / 2, "an answer is accepted without one result for each send");
+  }
+}
+
+/// A report names the rows of an adapter's profile, so the tables must have them. Throws FormError and JsonError.
+inline void check_hello(std::string_view line) {
+  const core::Revision* const revision = core::find_revision(check::hello_from_json(parse_json(line, DuplicateKeys::refused)).profile);
+  if (revision == nullptr) return;
+  const auto is_listed = [revision](const auto& rows, std::string_view name) {
+    return revision->strict() ? name == "strict" : std::ranges::any_of(rows, [name](const auto& row) { return row.name == name; });
+  };
+  require(is_listed(core::selection_rows(), revision->selection_name()) && is_listed(core::send_rows(), revision->send_name()),
+          "a profile has a row that the tables lack");
+}
+
+}  // namespace sidestep::fuzz
