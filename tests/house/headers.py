@@ -3,7 +3,7 @@
 If a .cpp file includes its own header first, the build already checks this header. Headers of tests, of examples and of formal/verify are left
 out, because they may need macros or folders that CMake or the runner defines.
 
-The producer's header is cheap for users: it brings at most 60 % as much code as <boost/asio.hpp>.
+The producer's header is cheap for users: it brings at most 46 % as much code as <boost/asio.hpp>.
 """
 import concurrent.futures
 import os
@@ -13,7 +13,7 @@ import arrows
 import tree
 
 FLAGS = ["-std=c++20", "-fsyntax-only", "-Wall", "-Wextra", "-Werror", "-x", "c++", "-Isrc", "-I."]
-PRODUCER, MOST = "src/net/producer.h", 0.6
+PRODUCER, MOST = "src/net/producer.h", 0.46
 BARE = ["-ffreestanding", "-fno-exceptions", "-fno-rtti"]
 
 
