@@ -22,6 +22,9 @@ HERE = pathlib.Path(__file__).resolve().parent
 BUDGETS = {"selection": (4, 100_000), "send": (3, 200_000), "model": (3, 50_000), "wire": (3, 300_000), "session": (3, 10_000), "sockets": (2, 5_000), "kit": (2, 300_000)}
 # The fewest runs in a second of processor time, not counting the corpus. A slow machine makes about ten times as many.
 SLOWEST = {"selection": 5000, "send": 3000, "model": 250, "wire": 100, "session": 10, "sockets": 5, "kit": 100}
+# Options for every other core: keep only inputs that reach a new edge, and prefer quick ones. This makes 1.5 times as many runs. The other
+# cores also keep inputs that reach an edge more often, which leads to a few more edges.
+QUICK = {"model": ["-use_counters=0", "-entropic=1", "-entropic_scale_per_exec_time=1"]}
 CORES = len(os.sched_getaffinity(0))
 REPORTS_EVERY = 30  # s
 
@@ -114,13 +117,14 @@ class Fuzzer:
         with tempfile.TemporaryDirectory() as new, tempfile.TemporaryDirectory() as corpus, ThreadPoolExecutor(CORES) as pool:
             known = len(list(self.seeds(pathlib.Path(corpus)).iterdir()))
             arguments = f"-max_total_time={seconds}", "-print_final_stats=1", "-reload=30", f"-artifact_prefix={keep}/{self.name}-", new, corpus
-            begin = time.monotonic()
-            codes, logs, used = zip(*pool.map(lambda core: self.run(*arguments, show_progress=core == 0), range(CORES)))
+            strategies, begin = ([], QUICK.get(self.name, [])), time.monotonic()
+            codes, logs, used = zip(*pool.map(lambda core: self.run(*strategies[core % 2], *arguments, show_progress=core == 0), range(CORES)))
             took, added = time.monotonic() - begin, len(os.listdir(new))
             shutil.copytree(new, self.found, dirs_exist_ok=True)
         for code, log in zip(codes, logs):
             if code != 0:
-                raise Failure(f"{self.name}: found an error. The input is in {keep}.\n{log[-3000:]}")
+                report = re.split(r"^#\d+\t.*\n", log, flags=re.MULTILINE)[-1]  # what follows the last line of progress
+                raise Failure(f"{self.name}: found an error. The input is in {keep}.\n{report}")
         runs = sum(numbers(r"^stat::number_of_executed_units: *(\d+)", log)[-1] - known for log in logs)
         if runs < SLOWEST[self.name] * sum(used):
             raise Failure(f"{self.name}: only {runs} new runs in {sum(used):.0f} s of processor time; expected {SLOWEST[self.name]} a second")
