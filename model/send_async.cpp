@@ -74,7 +74,7 @@ Outcome no_time_for_retry(World& world, Send& send);
 /// Starts the next attempt with a limit in ms.
 Outcome retry(World& world, Send& send, std::int64_t limit) {
   if (send.named() && !choices_of(world).retry_without_info) return unheard(world, send, FaultKind::null);
-  send.in_callback = true;
+  send.retrying = true;
   send.previous = send.flight->queue.broker;
   QueueName queue = send.flight->queue;
   if (!send.named()) queue = select(world, chosen_from(world, send), Request{send.begin.slot, send.previous, false, {}, {}})->queue;
@@ -136,7 +136,7 @@ Outcome thrown_by_retry(World& world, Send& send, What what) {
 
 Outcome at_hand_over(World& world, Send& send, What what) {
   if (choices_of(world).dispatch == Dispatch::caught) return caught_at_hand_over(world, send, what);
-  if (send.in_callback) return thrown_by_retry(world, send, what);
+  if (send.retrying) return thrown_by_retry(world, send, what);
   return end_before_hand_over(world, send, what);
 }
 
@@ -149,8 +149,9 @@ Outcome no_time_for_retry(World& world, Send& send) {
 }  // namespace
 
 Outcome async_observed(World& world, Send& send, What what, std::int32_t code) {
+  const bool handing_over = !send.retrying && !send.flight->handed_off;
   const bool given_up = is_client_error(what) || what == What::interrupted || what == What::cancelled;
-  if (given_up && !send.in_callback) return end_before_hand_over(world, send, what);
+  if (given_up && handing_over) return end_before_hand_over(world, send, what);
   if (what == What::cancelled) return finish(world, send, Ending::cancelled, 0);
   if (what == What::interrupted) return finish(world, send, Ending::interrupted, 0);
   if (is_client_error(what)) return finish(world, send, Ending::client_error, -1);
@@ -160,7 +161,6 @@ Outcome async_observed(World& world, Send& send, What what, std::int32_t code) {
   book_hand_over(world, send);
   if (what == What::handed_off) {
     send.flight->handed_off = world.now;
-    send.in_callback = true;  // also during a resend after GO_AWAY (SL-34)
     return Waiting{};
   }
   if (what == What::answer) {

@@ -88,6 +88,7 @@ Outcome go_away(World& world, Send& send) {
   const Outcome attempt = hand_out(world, send, before.queue, before.started + before.limit - world.now);
   send.flight->started = before.started;
   send.flight->limit = before.limit;
+  send.flight->handed_off = before.handed_off;  // the resend is transparent (SL-34)
   send.flight->resent = true;
   return attempt;
 }

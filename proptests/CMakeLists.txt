@@ -17,6 +17,7 @@ add_executable(sidestep_proptests
   names_and_dates_test.cpp
   planted_choice_test.cpp
   planted_fault_test.cpp
+  resend_test.cpp
   sequences_test.cpp)
 target_link_libraries(sidestep_proptests PRIVATE sidestep::differential rapidcheck GTest::gtest_main $<BUILD_INTERFACE:sidestep_warnings>)
 

@@ -1,0 +1,31 @@
+// Random sequences seldom reach the end of a resend. So core and model are compared on each way in which it can end.
+#include <gtest/gtest.h>
+
+#include "check/json/words.h"
+#include "proptests/differential.h"
+
+namespace sidestep::proptests {
+
+// [SL-34]
+TEST(Resend, AfterGoAwayKeepsTheHandOverOfAnAsyncSend) {
+  core::Begin begin;
+  begin.message = {.topic = "T", .body_size = 1};
+  begin.mode = core::Mode::async;
+  begin.retries = 0;
+  begin.queue = core::QueueName{"a", 0};
+  const auto observed = [](core::What what, std::int32_t code) {
+    core::Observe event;
+    event.what = what;
+    event.code = code;
+    return event;
+  };
+  for (const core::Revision& revision : core::revisions()) {
+    for (const auto& [what, name] : check::kWords<core::What>) {
+      check::Case c;
+      c.events = {begin, observed(core::What::handed_off, 0), observed(core::What::broker_error, core::kGoAway), observed(what, 0)};
+      EXPECT_EQ(first_difference(revision, c), std::nullopt) << revision.name << ", " << name;
+    }
+  }
+}
+
+}  // namespace sidestep::proptests
