@@ -53,6 +53,8 @@ try_packages() {
   cp /bin/true "$empty/bin/"  # needs a shared library
   ! inside "$empty" /bin/true 2>/dev/null || die "$empty is not empty: a program with shared libraries runs there"
   inside "$empty" "${emulator[@]}" /bin/sidestep vectors list >/dev/null || die "sidestep needs more than its own file"
+  [[ $(inside "$empty" "${emulator[@]}" /bin/sidestep send --name-server 127.0.0.1:1 --topic T --tls --ca /bin/true 2>&1) == *"as a PEM file"* ]] \
+    || die "the packaged sidestep has no TLS; build it with SIDESTEP_TLS=ON"
   for release in bookworm trixie; do try_in_debian "$release" "$PACKAGES"/sidestep_*_"$2".deb "${emulator[@]}" /usr/bin/sidestep; done
   /usr/bin/python3 -m pip install --quiet --disable-pip-version-check --root-user-action ignore --no-index --only-binary :all: --platform "manylinux2014_$1" --target "$pip" "$PACKAGES"/sidestep-*_"$1".whl
   # All packages contain the same program, so each root has tried it for all of them.

@@ -3,11 +3,11 @@
 #include <algorithm>
 
 #include "check/plan.h"
-#include "check/printable.h"
 #include "check/report/alike.h"
 #include "check/report/failure.h"
 #include "check/report/scenes.h"
 #include "core/revision.h"
+#include "json/printable.h"
 
 namespace sidestep::check {
 namespace {

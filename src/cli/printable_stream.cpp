@@ -1,11 +1,11 @@
 #include "cli/printable_stream.h"
 
-#include "check/printable.h"
+#include "json/printable.h"
 
 namespace sidestep::cli {
 
 void PrintableStream::pass_on(std::size_t size) {
-  const std::string text = check::printable(std::string_view(held_).substr(0, size));
+  const std::string text = printable(std::string_view(held_).substr(0, size));
   held_.erase(0, size);
   if (below_->sputn(text.data(), static_cast<std::streamsize>(text.size())) != static_cast<std::streamsize>(text.size())) good_ = false;
 }

@@ -1,3 +1,3 @@
-# The one JSON parser, on Boost.JSON.
-sidestep_library(json parse.cpp)
+# Handles texts from other programs: the one JSON parser, on Boost.JSON, and escaping for output.
+sidestep_library(json parse.cpp printable.cpp)
 target_link_libraries(sidestep_json PUBLIC Boost::json)

@@ -8,17 +8,17 @@
 #include <utility>
 #include <vector>
 
+#include "json/printable.h"
 #include "net/call.h"
 #include "net/io/environment.h"
 #include "net/meter.h"
 #include "net/permits.h"
 #include "net/sends/outcome.h"
 #include "net/unended.h"
-#include "wire/utf8.h"
 
 namespace sidestep::net {
 
-inline constexpr std::size_t kLongestText = 4000;  ///< of an error, in bytes: servers choose a part of it
+inline constexpr std::size_t kLongestText = 4000;  ///< of an error, in bytes: servers choose a part of it [PR-54]
 
 inline SendResult refusal(SendError error) {
   SendResult refused;
@@ -26,7 +26,7 @@ inline SendResult refusal(SendError error) {
   return refused;
 }
 
-/// One send. Only the producer's thread ends it, and only the first end counts.
+/// One send. Once the producer's thread knows the send, only that thread ends it. Only the first end counts.
 struct Begun {
   std::shared_ptr<Permits> permits;  ///< null if the send got no permit
   std::shared_ptr<Unended> unended;
@@ -58,8 +58,8 @@ struct Begun {
   void shorten_and_count(SendResult& result) const {
     try {
       if (result.error) {
-        result.error->part = wire::brief(std::move(result.error->part));
-        result.error->text = wire::brief(std::move(result.error->text), kLongestText);
+        result.error->part = in_brief(result.error->part);
+        result.error->text = in_brief(result.error->text, kLongestText);
       }
       meter->add(result);
     } catch (const std::bad_alloc&) {  // [PR-53] the caller needs the outcome, even without its text

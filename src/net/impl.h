@@ -79,6 +79,11 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
     environment_.post([self = shared_from_this(), work = std::move(work)]() mutable { work(*self->shell_); });
   }
 
+  /// Goes on with a send after a function of the user, which may return after the end of the producer.
+  static void resume(const std::weak_ptr<Impl>& self, std::function<void()> next) {
+    if (const auto held = self.lock(); held && !held->has_ended_) held->environment_.post(std::move(next));
+  }
+
   /// `waits`: the caller blocks until the send ends. There are never more such sends than threads, so the limits do not apply.
   void begin(Call call, bool waits, Done done) {
     if (is_in_child()) return done(refusal({SendErrorKind::forked, 0, "", kForked}));
@@ -90,7 +95,8 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
       const auto send =
           std::make_shared<Begun>(Begun{permits, unended_, meter_, round, bytes, environment_.now(), was_shut_down_, std::move(done)});
       if (!permits) return refuse(send);
-      if (settings_->validate) return ask_first(send, std::move(call), waits);
+      if (waits && send->is_late) return send->end(refusal(late()));  // the user's context may have stopped [PR-23]
+      if (settings_->validate) return ask_first(send, std::move(call));
       call.compressed = compressed_body(call, *settings_);
       environment_.post(hand_over(weak_from_this(), send, std::move(call), std::nullopt));
     } catch (...) {  // out of memory: the caller gets the exception instead of an outcome
@@ -166,24 +172,25 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
   std::size_t pending() const { return is_in_child() ? 0 : unended_->count(); }
 
  private:
-  /// [PR-43] The user's check may take long, or never return. So it never runs on the producer's thread, nor on the thread of a caller who
-  /// waits for the end of the send.
-  void ask_first(const std::shared_ptr<Begun>& send, Call call, bool waits) {
+  /// [PR-43] The user's check may take long, or never return. So it never runs on the producer's thread.
+  void ask_first(const std::shared_ptr<Begun>& send, Call call) {
     const Millis limit = std::clamp<Millis>(call.options.timeout.value_or(settings_->timeout), 0, kLongest);
-    const bool is_on_callers_thread = !waits && !is_here();
-    environment_.post([self = weak_from_this(), send, limit, stop = call.stop] {
+    const std::weak_ptr self = weak_from_this();
+    environment_.post([self, send, limit, stop = call.stop] {
       const auto held = self.lock();
       if (held && !held->has_ended_) return held->begun_.limit_check(send, limit, stop);
       send->end(refusal(late()));
     });
     try {
-      auto work = [self = weak_from_this(), settings = settings_, send, call = std::move(call)]() mutable {
+      auto work = [self, settings = settings_, weak = std::weak_ptr(send), call = std::move(call)]() mutable {
+        const auto pending = weak.lock();
+        if (!pending) return std::function<void()>([] {});  // the send has ended meanwhile
         auto complaint = ask_hook(*settings, call.messages);
         if (!complaint) call.compressed = compressed_body(call, *settings);
-        return hand_over(self, send, std::move(call), std::move(complaint));
+        return hand_over(self, pending, std::move(call), std::move(complaint));
       };
-      if (!is_on_callers_thread) return environment_.run_blocking(std::move(work));
-      environment_.post(work());
+      if (is_here()) return environment_.run_blocking(std::move(work));
+      resume(self, work());
     } catch (const std::bad_alloc&) {  // the send ends at its limit
     }
   }

@@ -28,8 +28,8 @@ struct Message {
 };
 
 /// Chooses a message queue: returns an index into `queues`, which is never empty. After any other index or an exception, the send ends with
-/// `invalid_message`. Selectors run on other threads than the producer's, several at a time. So they may overtake each other; only by_key()
-/// keeps the order of async sends, unless Settings::validate checks them on other threads.
+/// `invalid_message`. A blocking send runs its selector on the caller's thread. Async sends run their selectors on helper threads, several
+/// at a time, so they may overtake each other. Only by_key() keeps their order, unless Settings::validate checks them on helper threads.
 using Selector = std::function<std::size_t(std::span<const core::QueueName> queues)>;
 
 /// Chooses the same queue for equal keys, as long as the topic keeps its number of queues. Also sets the message's sharding key.

@@ -2,6 +2,7 @@
 #include <concepts>
 #include <new>
 
+#include "json/printable.h"
 #include "wire/failure.h"
 #include "wire/integer_keys.h"
 #include "wire/json_node.h"
@@ -95,7 +96,10 @@ core::RouteData route_data(const JsonNode& root) {
   if (const auto brokers = root.member("brokerDatas")) route.broker_datas = list(*brokers, broker_data);
   if (const auto mappings = root.member("topicQueueMappingByBroker")) {
     route.topic_queue_mapping.emplace();
-    for (const auto& [name, mapping] : mappings->members()) route.topic_queue_mapping->emplace(name, queue_mapping(mapping));
+    for (const auto& [name, mapping] : mappings->members()) {
+      check_size(name, kNameLimit, mappings->path() + "." + in_brief(name, 40));  // the path of each member repeats the name
+      route.topic_queue_mapping->emplace(name, queue_mapping(mapping));
+    }
   }
   return route;
 }

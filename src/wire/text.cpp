@@ -17,13 +17,6 @@ bool is_utf8(std::string_view text) {
   return true;
 }
 
-std::string brief(std::string text, std::size_t most) {
-  if (text.size() <= most) return text;
-  const auto continues = [&text](std::size_t at) { return (static_cast<unsigned char>(text[at]) & 0xC0U) == 0x80; };
-  while (most > 0 && continues(most)) --most;  // not in the middle of a character
-  return text.substr(0, most) + "…";
-}
-
 void need_utf8(std::string_view text, std::string_view part, std::string_view member) {
   if (!is_utf8(text)) fail(ErrorKind::not_utf8, std::string(part).append(member), "is not UTF-8");
 }

@@ -207,6 +207,12 @@ class Sends(unittest.TestCase):
         self.assertEqual(code, 2)
         self.assertIn("expected FROM=TO", err)
 
+    def test_the_topic_is_looked_up_in_its_namespace(self):
+        with Answering("no") as server:
+            run("send", "--name-server", f"127.0.0.1:{server.server_address[1]}", "--topic", "T", "--namespace", "shop")
+            server.shutdown()
+        self.assertEqual(server.asked[0]["extFields"]["topic"], "shop%T")
+
     def test_keys_are_read_from_a_file(self):
         path = self.trace + ".yml"
         for text, code, error in (("accessKey: me\n# a comment\nsecretKey: 'hidden'\n", 0, ""), ("accessKey: me\n", 2, "credentials.secret_key: must not be empty"),

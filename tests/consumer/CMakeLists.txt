@@ -11,11 +11,12 @@ set_tests_properties(consumer.install PROPERTIES FIXTURES_SETUP installed LABELS
 set_tests_properties(consumer.find_package PROPERTIES FIXTURES_REQUIRED installed LABELS consumer)
 
 # As a part of another build, sidestep is the library alone: CMake must not even look for the packages that only the command and the tests need.
+# This build compiles each file alone, because a unity build hides a missing #include.
 set(without CLI11 GTest benchmark pugixml rapidcheck)
 list(TRANSFORM without REPLACE "(.+)" "-DCMAKE_DISABLE_FIND_PACKAGE_\\1=ON")
 add_test(NAME consumer.part_of_a_build COMMAND ${CMAKE_CTEST_COMMAND}
   --build-and-test ${CMAKE_CURRENT_SOURCE_DIR}/project ${work}/whole --build-generator ${CMAKE_GENERATOR}
-  --build-options -DSIDESTEP_SOURCE=${PROJECT_SOURCE_DIR} ${compiler} ${without} -DBUILD_SHARED_LIBS=ON -DSIDESTEP_INSTALL=ON
+  --build-options -DSIDESTEP_SOURCE=${PROJECT_SOURCE_DIR} ${compiler} ${without} -DBUILD_SHARED_LIBS=ON -DSIDESTEP_INSTALL=ON -DCMAKE_UNITY_BUILD=OFF
   --test-command consumer)
 add_test(NAME consumer.install_shared COMMAND ${CMAKE_COMMAND} --install ${work}/whole --prefix ${work}/shared)
 set_tests_properties(consumer.part_of_a_build PROPERTIES FIXTURES_SETUP built_shared LABELS consumer)

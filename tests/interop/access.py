@@ -43,6 +43,7 @@ CASES = [
     Case("no TLS", "if the server wants TLS, set Settings::tls", options=lambda protection: []),
     Case("an authority that it does not trust", "no trusted authority has signed the server's certificate", options=without_ca),
     Case("a certificate for another host", "the server's certificate is for another host", host="localhost"),
+    Case("a certificate for another host and --server-name", STORED, host="localhost", options=lambda protection: [*protection.client(), "--server-name", "server"]),
     Case("an expired certificate", "the server's certificate has expired", expired=True),
     Case("an expired certificate and --insecure", "no name server knows the topic", expired=True, options=lambda protection: [*without_ca(protection), "--insecure"]),
     Case("no certificate of its own", "the server wants a client certificate that it trusts",

@@ -139,5 +139,19 @@ TEST(Access, IncompleteCredentialsAreRejectedWithoutShowingThem) {
             "credentials.security_token: must be valid UTF-8");
 }
 
+TEST(Access, TheLogShowsNoSecret) {
+  std::string logged;
+  World world(1, 1);
+  world.start({.credentials = Credentials{"me", "hidden-1", "hidden-2"}, .log = [&logged](const std::string& line) { logged += line; }});
+  EXPECT_TRUE(world.send().ok());
+  const auto refuse = [](const wire::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .remark = "check signature failed."}; };
+  world.name_server.react(refuse);
+  world.broker(0).react(refuse);
+  EXPECT_FALSE(world.send().ok());
+  world.environment.run_for(60000);
+  EXPECT_NE(logged.find("check signature failed"), std::string::npos) << logged;
+  EXPECT_EQ(logged.find("hidden"), std::string::npos) << logged;
+}
+
 }  // namespace
 }  // namespace sidestep::test

@@ -51,5 +51,20 @@ TEST(Cancellation, EndsASendThatWaitsForItsSelector) {
   EXPECT_FALSE(c.other);
 }
 
+// [PR-43]
+TEST(Cancellation, NoFunctionOfTheUserBeginsAfterItsSendHasEnded) {
+  int calls = 0;
+  World checking, selecting;
+  checking.start({.validate = [&calls](const net::Message&) { return ++calls, std::nullopt; }});
+  selecting.start();
+  const net::Selector selector = [&calls](std::span<const core::QueueName>) { return ++calls, std::size_t{0}; };
+  for (World* world : {&checking, &selecting}) {
+    world->environment.delay_helpers(5000);
+    EXPECT_EQ(world->send({.topic = "T", .body = "x"}, {.selector = selector}).error.value().kind, SendErrorKind::timed_out);
+    world->environment.run_for(5000);
+  }
+  EXPECT_EQ(calls, 0);
+}
+
 }  // namespace
 }  // namespace sidestep::test

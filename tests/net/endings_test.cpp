@@ -44,6 +44,28 @@ TEST(Endings, AfterAShutdownNothingUsesTheEnvironment) {
   thread.join();
 }
 
+// [PR-23]
+TEST(Endings, AfterAShutdownNoCallNeedsTheContext) {
+  boost::asio::io_context context;
+  {
+    net::Producer producer(context, {.name_servers = "127.0.0.1:1"});
+    producer.start();
+    producer.async_shutdown([] {});
+    context.run();
+    auto calls = std::async(std::launch::async, [&producer] {
+      producer.shutdown();
+      return producer.send({.topic = "T", .body = "x"});
+    });
+    while (calls.wait_for(std::chrono::seconds(1)) != std::future_status::ready) {
+      context.restart();
+      EXPECT_EQ(context.poll(), 0U) << "a call waits for the context";
+    }
+    EXPECT_EQ(calls.get().error.value().kind, SendErrorKind::shut_down);
+  }
+  context.restart();
+  EXPECT_EQ(context.poll(), 0U) << "the destructor has left work behind";
+}
+
 // [PR-41]
 TEST(Endings, AFlushWaitsAtMostAsLongAsItsLimit) {
   std::atomic<bool> ended = false;  // outlives the producer, which completes the pending send

@@ -1,6 +1,7 @@
 // The user's own code may block: it delays only its own message.
 #include <gtest/gtest.h>
 
+#include <boost/asio/bind_cancellation_slot.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/use_future.hpp>
 #include <future>
@@ -104,6 +105,14 @@ struct Hanging {
     producer = std::make_unique<net::Producer>(settings);
     producer->start();
   }
+  /// Sends from a callback, so that the check hangs on a helper thread.
+  std::future<SendResult> send(net::Millis timeout, boost::asio::cancellation_slot slot = {}) {
+    const auto begin = [&] {
+      return producer->async_send({.topic = "T", .body = "x", .tags = "hangs"}, {.timeout = timeout},
+                                  boost::asio::bind_cancellation_slot(slot, boost::asio::use_future));
+    };
+    return producer->async_flush(boost::asio::use_future(begin)).get();
+  }
   ~Hanging() {
     end.set_value();
     producer.reset();
@@ -113,7 +122,7 @@ struct Hanging {
 // [PR-43]
 TEST(Hooks, ASendEndsAtItsTimeoutEvenIfItsCheckHangs) {
   Hanging h;
-  const SendResult result = h.producer->send({.topic = "T", .body = "x", .tags = "hangs"}, {.timeout = 50});
+  const SendResult result = h.send(50).get();
   ASSERT_FALSE(result.ok());
   EXPECT_EQ(result.error->kind, net::SendErrorKind::timed_out);
   EXPECT_GE(result.time.total, 50);
@@ -139,9 +148,7 @@ TEST(Hooks, AnAsyncSendEndsAtItsTimeoutEvenIfItsCheckHangs) {
 // [PR-23] [PR-43]
 TEST(Hooks, AShutdownDoesNotWaitForAHangingCheck) {
   Hanging h;
-  auto first = std::async(std::launch::async,
-                          [&h] { return h.producer->send({.topic = "T", .body = "x", .tags = "hangs"}, {.timeout = kPatient}); });
-  while (h.producer->pending() == 0) std::this_thread::yield();
+  auto first = h.send(kPatient);
   h.producer->shutdown(50);
   const auto kind = first.get().error->kind;
   EXPECT_TRUE(kind == net::SendErrorKind::cancelled || kind == net::SendErrorKind::shut_down);
@@ -175,6 +182,47 @@ TEST(Hooks, AShutdownWaitsForASendThatIsBeingChecked) {
   EXPECT_EQ(h.producer->send({.topic = "T", .body = "late"}).error.value().kind, net::SendErrorKind::shut_down);
   h.slow.second_was_sent.set_value();
   EXPECT_TRUE(first.get().ok());
+}
+
+// [PR-48]
+TEST(Hooks, ASendCanBeCancelledWhileItsCheckHangs) {
+  boost::asio::cancellation_signal signal;
+  Hanging h;
+  auto outcome = h.send(10000, signal.slot());
+  h.producer->async_send({.topic = "T", .body = "x"}, {},
+                         [&signal](const SendResult&) { signal.emit(boost::asio::cancellation_type::terminal); });
+  EXPECT_EQ(outcome.get().error.value().kind, net::SendErrorKind::cancelled);
+}
+
+// [PR-43]
+TEST(Hooks, ABlockingSendRunsThemOnTheCallersThread) {
+  std::vector<std::thread::id> threads;
+  const auto note = [&threads] { threads.push_back(std::this_thread::get_id()); };
+  Hooked h;
+  net::Producer producer({.name_servers = h.servers.name_servers(), .validate = [&](const net::Message&) { return note(), std::nullopt; }});
+  producer.start();
+  const net::Selector selector = [&](std::span<const core::QueueName>) { return note(), std::size_t{0}; };
+  EXPECT_TRUE(producer.send({.topic = "T", .body = "x"}, {.selector = selector}).ok());
+  EXPECT_FALSE(producer.send({.topic = "unknown", .body = "x"}, {.selector = selector}).ok()) << "ends without a call of the selector";
+  EXPECT_EQ(threads, std::vector(3, std::this_thread::get_id()));
+}
+
+// [PR-43]
+TEST(Hooks, ABlockingSendThatTimesOutReturnsAfterItsSelector) {
+  Hooked h;
+  ASSERT_TRUE(h.producer->send({.topic = "T", .body = "x"}).ok());
+  std::atomic<bool> runs = false;
+  const net::Selector too_slow = [&](std::span<const core::QueueName>) {
+    runs = true;
+    h.producer->flush(kPatient);
+    std::this_thread::sleep_for(50ms);
+    runs = false;
+    return std::size_t{0};
+  };
+  const SendResult result = h.producer->send({.topic = "T", .body = "x"}, {.timeout = 200, .selector = too_slow});
+  EXPECT_FALSE(runs);
+  EXPECT_EQ(result.error.value().kind, net::SendErrorKind::timed_out);
+  EXPECT_FALSE(result.may_be_stored);
 }
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include <new>
 
 #include "embedded/cluster.h"
+#include "net/io/host_names.h"
 #include "tests/net/world.h"
 
 namespace {
@@ -51,6 +52,20 @@ TEST(Memory, SendsThatWaitForAFreshRouteShareOneQueueList) {
   World world{1, kQueues};
   world.environment.set_latency(10);
   world.start();
+  world.broker(0).react(
+      [requests = 0](const wire::Command&) mutable { return ++requests <= 200 ? embedded::busy() : embedded::Reaction{}; });
+  EXPECT_LT(cost_of_burst(world, {}), 100 * kList);
+  EXPECT_GT(world.name_server.requests(), 1U);
+}
+
+// [PR-49]
+TEST(Memory, SendsThatWaitForAFreshRouteDoNotEachRefuseIt) {
+  World world{2, 1};
+  world.name_server.set_route("T", world.route_on({0}));
+  world.environment.set_latency(10);
+  world.start();
+  ASSERT_TRUE(world.send().ok());
+  world.publish("T", 2 * kQueues);  // too many for two brokers
   world.broker(0).react(
       [requests = 0](const wire::Command&) mutable { return ++requests <= 200 ? embedded::busy() : embedded::Reaction{}; });
   EXPECT_LT(cost_of_burst(world, {}), 100 * kList);
@@ -106,6 +121,19 @@ TEST(Memory, ASendEndsWhicheverAllocationOfTheProducerFails) {
     lost += running.producer.counters().failed[net::SendErrorKind::out_of_memory];
   }
   EXPECT_GT(lost, 0U);
+}
+
+// [PR-53]
+TEST(Memory, ALookUpOfAHostEndsIfItsThreadHasNoMemory) {
+  boost::asio::io_context context;
+  const auto guard = boost::asio::make_work_guard(context);
+  net::HostNames names(boost::asio::make_strand(context), [](const std::string&) -> net::HostFound {
+    fails_in = 1;
+    return net::IoError::not_resolved;
+  });
+  names.look_up("a-name-whose-copy-needs-memory", [&context](const net::HostFound&) { context.stop(); });
+  context.run_for(std::chrono::seconds(20));
+  EXPECT_TRUE(context.stopped());
 }
 
 }  // namespace

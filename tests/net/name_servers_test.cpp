@@ -92,6 +92,39 @@ TEST(NameServers, ASilentServerCostsLittleOfAShortSend) {
   EXPECT_EQ(result.time.looking_up, 20);
 }
 
+// [PR-12]
+TEST(NameServers, ASilentServerCostsLittleOfTheTimeoutOfACall) {
+  for (const bool joins_a_look_up : {false, true}) {
+    Three w(0);
+    w.servers[0]->freeze(true);
+    if (joins_a_look_up) w.world.producer->async_send({.topic = "T", .body = "x"}, {}, [](const SendResult&) {});
+    w.world.environment.run_for(10);
+    const SendResult result = w.world.send({.topic = "T", .body = "x"}, {.timeout = 200});
+    ASSERT_TRUE(result.ok());
+    EXPECT_EQ(result.time.looking_up, 20);
+    w.servers[1]->react([](const wire::Command&) { return Reaction{.delay = 100}; });
+    w.world.environment.run_for(5000);
+    EXPECT_EQ(w.asked()[2], 0U) << "later look-ups wait as long as before";
+  }
+}
+
+TEST(NameServers, LaterSendsDoNotProlongTheWaitForASilentServer) {
+  Three w(0);
+  w.servers[0]->freeze(true);
+  w.world.producer->async_send({.topic = "T", .body = "x"}, {}, [](const SendResult&) {});
+  w.world.environment.run_for(290);
+  EXPECT_EQ(w.world.send({.topic = "T", .body = "x"}, {.timeout = 2900}).time.looking_up, 10);
+}
+
+TEST(NameServers, AShortSendThatHasItsRouteHurriesNoLookUp) {
+  Three w(0);
+  w.servers[1]->set_route("U", w.world.route_on({0}));
+  w.servers[1]->react([](const wire::Command&) { return Reaction{.delay = 50}; });
+  ASSERT_TRUE(w.world.send().ok());
+  ASSERT_TRUE(w.world.send({.topic = "T", .body = "x"}, {.timeout = 100}).ok());
+  EXPECT_TRUE(w.world.send({.topic = "U", .body = "x"}).ok());
+}
+
 TEST(NameServers, AsksTheNextServerAfterAnInvalidAnswer) {
   for (const Reaction& bad : {Reaction{.kind = Reaction::Kind::refuse}, Reaction{.kind = Reaction::Kind::close},
                               Reaction{.kind = Reaction::Kind::garbage}, Reaction{.kind = Reaction::Kind::half}}) {
@@ -147,7 +180,8 @@ TEST(NameServers, Report_ClientGo445_TheListMayShrinkDuringALookUp) {
   Three w(2);
   w.servers[2]->freeze(true);
   w.world.producer->async_send({.topic = "T", .body = "x"}, {}, [&outcome](SendResult r) { outcome = std::move(r); });
-  w.world.environment.run_for(500);
+  w.world.environment.run_for(100);
+  ASSERT_FALSE(outcome);
   w.world.producer->set_name_servers("n1:9876");
   w.world.environment.run_for(0);
   ASSERT_TRUE(outcome) << "the new list takes effect at once";

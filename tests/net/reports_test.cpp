@@ -17,7 +17,8 @@ TEST(Reports, CountersAddUp) {
   World world;
   world.environment.set_latency(10);
   world.start();
-  for (int i = 0; i < 3; ++i) EXPECT_TRUE(world.send().ok());
+  Millis total = 0;
+  for (int i = 0; i < 3; ++i) total += world.send().time.total;
   for (std::size_t i = 0; i < 2; ++i)
     world.broker(i).react([](const wire::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .code = 14}; });
   EXPECT_FALSE(world.send().ok());
@@ -31,6 +32,7 @@ TEST(Reports, CountersAddUp) {
   EXPECT_EQ(counters.in_flight, 1U);
   EXPECT_EQ(counters.took.front(), 0U) << "no send took 1 ms or less";
   EXPECT_EQ(counters.took.back(), 3U);
+  EXPECT_EQ(counters.total_time, total);
 }
 
 TEST(Reports, TheLogHasConnectionsLookUpsAndIsolations) {
@@ -82,6 +84,20 @@ TEST(Reports, TextsOfServersAreShortened) {
   EXPECT_LE(longest, 1003U);
 }
 
+// [PR-54]
+TEST(Reports, TextsOfServersCannotForgeALine) {
+  std::string logged;
+  World world;
+  world.start({.log = [&logged](const std::string& line) { logged += line; }});
+  EXPECT_TRUE(world.send().ok());
+  const auto forge = [](const wire::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .remark = "a\n\x1b\u202E\u202Cz"}; };
+  world.name_server.react(forge);
+  for (const auto& broker : world.brokers) broker->react(forge);
+  const std::string error = world.send().error.value().text;
+  world.environment.run_for(30000);
+  for (const std::string& text : {error, logged}) EXPECT_NE(text.find("a\\x0a\\x1b\\u202e\\u202cz"), std::string::npos) << text;
+}
+
 TEST(Reports, ErrorsAboutOurLimitsNameTheLimit) {
   World world(1, 70000);
   world.start({.max_message_size = 10, .max_in_flight = 1});
@@ -97,6 +113,7 @@ TEST(Reports, EachWayToEndAnAttemptHasAText) {
   std::set<std::string> texts;
   for (int i = 0; i <= static_cast<int>(core::What::handed_off); ++i) texts.insert(net::text(static_cast<core::What>(i)));
   EXPECT_EQ(texts.size(), 15U) << "two pairs share a text";
+  EXPECT_FALSE(texts.contains(""));
 }
 
 TEST(Reports, TheNameOfABrokerCannotAddAMetric) {

@@ -205,5 +205,22 @@ TEST(Routes, AllSendsThatWaitForATopicShareOneQueueList) {
   }
 }
 
+// [PR-43]
+TEST(Routes, SendsWithAKeyKeepTheirOrderWhileTheTemplateIsLookedUp) {
+  World world(1, 1);
+  world.environment.set_latency(10);
+  world.publish("TBW102", 1);
+  world.start();
+  std::string sent, stored;
+  for (char body = 'a'; body <= 'z'; ++body) {
+    sent += body;
+    world.producer->async_send({.topic = "new", .body = {body}}, {.selector = net::by_key("k")}, [](const SendResult&) {});
+    world.environment.run_for(7);
+  }
+  world.environment.run_for(1000);
+  for (const auto& message : world.broker(0).stored()) stored += message.body;
+  EXPECT_EQ(stored, sent);
+}
+
 }  // namespace
 }  // namespace sidestep::test

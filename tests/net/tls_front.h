@@ -33,6 +33,11 @@ class TlsFront {
     boost::asio::co_spawn(context, accept(), boost::asio::detached);
   }
   net::Address address() const { return {"127.0.0.1", acceptor_.local_endpoint().port()}; }
+  /// From now on, refuses clients that do not name a server in their handshake.
+  void require_server_name() {
+    const auto check = [](SSL* session, void*) { return SSL_get_servername(session, TLSEXT_NAMETYPE_host_name) != nullptr ? 1 : 0; };
+    SSL_CTX_set_cert_cb(tls_.native_handle(), check, nullptr);
+  }
 
  private:
   struct Session {

@@ -3,6 +3,8 @@
 
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>
+#include <boost/asio/post.hpp>
+#include <boost/asio/use_future.hpp>
 #include <cstdlib>
 #include <filesystem>
 #include <thread>
@@ -84,6 +86,37 @@ TEST(Tls, SendsToServersThatItTrusts) {
   EXPECT_EQ(sending(by_name, named), "stored");
   EXPECT_SAYS(sending(servers.names_front.address(), Tls{}), "no trusted authority has signed the server's certificate");
   EXPECT_EQ(sending(servers.names_front.address(), Tls{.verify = false}), "stored");
+}
+
+// [PR-33]
+TEST(Tls, AnUnusualNameDoesNotTurnTheCheckOff) {
+  Encrypted servers;
+  for (const std::string& name : {std::string("fe80::1%1"), std::string("a\0b", 3), std::string(1, '\0')}) {
+    Tls named = trusting();
+    named.server_name = name;
+    EXPECT_SAYS(sending(servers.names_front.address(), named), "the server's certificate is for another host");
+  }
+}
+
+TEST(Tls, NamesTheServerInTheHandshake) {
+  Encrypted servers;
+  boost::asio::post(servers.context, [&servers] { servers.broker_front.require_server_name(); });
+  Tls named = trusting();
+  named.server_name = "server";
+  EXPECT_EQ(sending(servers.names_front.address(), named), "stored");
+}
+
+TEST(Tls, TrustsTheAuthoritiesOfTheSystem) {
+  setenv("SSL_CERT_FILE", trusting().ca_file.c_str(), 1);
+  EXPECT_EQ(sending(Encrypted().names_front.address(), Tls{}), "stored");
+  unsetenv("SSL_CERT_FILE");
+}
+
+// [PR-23]
+TEST(Tls, AGlobalProducerSendsItsMessagesAtTheEndOfTheProgram) {
+  Encrypted servers;
+  EXPECT_EQ(std::system((GLOBAL_PRODUCER " " + net::text(servers.names_front.address()) + " " + trusting().ca_file).c_str()), 0);
+  EXPECT_EQ(boost::asio::post(servers.context, boost::asio::use_future([&servers] { return servers.broker.count(); })).get(), 1U);
 }
 
 // [PR-33]

@@ -23,6 +23,12 @@ struct Two {
     world.producer->set_name_servers("names:9876;names-2:9876");
     world.producer->start();
   }
+  /// The route of a restarted name server, at which only a slave has registered.
+  core::RouteData without_master() {
+    core::RouteData partial = world.route_on({0});
+    partial.broker_datas->front().broker_addrs->clear();
+    return partial;
+  }
 };
 
 TEST(NameServers, Report_ClientGo173_AsksTheNextServerForAnUnknownTopic) {
@@ -62,14 +68,42 @@ TEST(NameServers, AsksAllAddressesOfAHost) {
 TEST(NameServers, AsksTheOthersBeforeATopicLosesItsLastQueue) {
   Two w;
   ASSERT_TRUE(w.world.send().ok());
-  core::RouteData partial = embedded::route_over({{"a", w.world.broker(0).address()}}, 1);
-  partial.broker_datas->front().broker_addrs->clear();
-  w.world.name_server.set_route("T", partial);  // as after a restart, when only a slave has registered
+  w.world.name_server.set_route("T", w.without_master());
   w.world.environment.run_for(60000);
   EXPECT_TRUE(w.world.send().ok());
-  w.second.set_route("T", partial);
+  w.second.set_route("T", w.without_master());
   w.world.environment.run_for(60000);
   EXPECT_EQ(w.world.send().error->kind, SendErrorKind::no_route) << "all name servers agree";
+}
+
+// [PR-47]
+TEST(NameServers, WaitsForASlowServerBeforeATopicLosesItsLastQueue) {
+  Two w;
+  ASSERT_TRUE(w.world.send().ok());
+  w.world.name_server.set_route("T", w.without_master());
+  w.second.react([](const wire::Command&) { return Reaction{.delay = 400}; });
+  w.world.environment.run_for(40000);
+  EXPECT_TRUE(w.world.send().ok());
+}
+
+// [PR-47]
+TEST(NameServers, AsksTheOthersIfTheFirstRouteHasNoQueue) {
+  Two plain, ordered, mapped;
+  for (Two* w : {&plain, &ordered, &mapped}) {
+    core::RouteData partial = w->without_master();
+    if (w == &ordered) partial.order_topic_conf = "";
+    if (w == &mapped) partial.topic_queue_mapping.emplace();
+    w->world.name_server.set_route("T", partial);
+    EXPECT_TRUE(w->world.send().ok());
+  }
+}
+
+TEST(NameServers, TheTemplateDoesNotReplaceATopicThatOneServerKnows) {
+  Two w;
+  w.world.publish("TBW102", 1);
+  w.world.name_server.remove_route("T");
+  w.second.set_route("T", w.without_master());
+  EXPECT_FALSE(w.world.send({.topic = "T", .body = "x"}, {.selector = net::by_key("k")}).ok());
 }
 
 TEST(NameServers, ForgetsATopicOnlyIfNoServerKnowsIt) {

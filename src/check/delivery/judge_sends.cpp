@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <array>
 
-#include "check/printable.h"
+#include "json/printable.h"
 
 namespace sidestep::check::delivery {
 namespace {

@@ -6,8 +6,8 @@
 #include <stdexcept>
 
 #include "check/delivery/similar_bugs.h"
-#include "check/printable.h"
 #include "check/text.h"
+#include "json/printable.h"
 
 namespace sidestep::check::delivery {
 namespace {

@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "check/delivery/report.h"
-#include "check/printable.h"
 #include "check/text.h"
+#include "json/printable.h"
 
 namespace sidestep::check::delivery {
 namespace {

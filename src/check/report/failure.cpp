@@ -3,9 +3,9 @@
 #include <boost/json/serialize.hpp>
 
 #include "check/plan.h"
-#include "check/printable.h"
 #include "check/report/describe.h"
 #include "check/text.h"
+#include "json/printable.h"
 
 namespace sidestep::check {
 namespace {

@@ -3,7 +3,7 @@
 #include <fstream>
 #include <stdexcept>
 
-#include "check/printable.h"
+#include "json/printable.h"
 
 namespace sidestep::check {
 namespace {

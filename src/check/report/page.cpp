@@ -5,7 +5,7 @@
 #include <set>
 #include <stdexcept>
 
-#include "check/printable.h"
+#include "json/printable.h"
 
 namespace sidestep::check {
 namespace {

@@ -1,3 +1,4 @@
+#include <openssl/crypto.h>
 #include <openssl/evp.h>
 #include <openssl/hmac.h>
 
@@ -7,6 +8,14 @@
 #include "net/secure/openssl.h"
 
 namespace sidestep::net {
+
+namespace {
+
+/// [PR-23] A global producer signs and encrypts its last requests after main() has returned. So OpenSSL must not free its memory at exit.
+/// Only the first use of OpenSSL can ask for that.
+[[gnu::constructor(101)]] void keep_openssl() { OPENSSL_init_crypto(OPENSSL_INIT_NO_ATEXIT, nullptr); }
+
+}  // namespace
 
 std::string hmac_sha1(std::string_view key, std::string_view text) {
   std::array<unsigned char, EVP_MAX_MD_SIZE> code{};

@@ -35,16 +35,21 @@ struct Encrypted {
   std::array<char, kRecord> received{};
 };
 
-/// Sets the name that the server's certificate must have.
+int refuse_certificate(int, X509_STORE_CTX* check) {
+  X509_STORE_CTX_set_error(check, X509_V_ERR_HOSTNAME_MISMATCH);
+  return 0;
+}
+
+/// Sets the name that the server's certificate must have. Without a name, OpenSSL would accept the certificate of any host [PR-33].
 void expect_name(SSL* session, const std::string& name) {
+  X509_VERIFY_PARAM* const expected = SSL_get0_param(session);
   error_code not_numeric;
   asio::ip::make_address(name, not_numeric);
-  if (!not_numeric) {
-    X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(session), name.c_str());
-    return;
-  }
-  SSL_set1_host(session, name.c_str());
+  const std::string address = name.substr(0, name.find('%'));  // certificates have no scope, as in fe80::1%eth0
+  if (!not_numeric && X509_VERIFY_PARAM_set1_ip_asc(expected, address.c_str()) == 1) return;
   SSL_set_tlsext_host_name(session, const_cast<char*>(name.c_str()));  // the macro takes no const, and changes nothing
+  if (name.starts_with('\0') || X509_VERIFY_PARAM_set1_host(expected, name.data(), name.size()) != 1)
+    SSL_set_verify(session, SSL_get_verify_mode(session), refuse_certificate);
 }
 
 IoError reject_reason(long verified) {

@@ -6,7 +6,9 @@
 #include <string>
 #include <variant>
 
+#include "core/event.h"
 #include "net/call.h"
+#include "net/io/environment.h"
 #include "net/result.h"
 #include "net/settings.h"
 #include "wire/message_id.h"

@@ -1,10 +1,10 @@
-#include "check/printable.h"
+#include "json/printable.h"
 
 #include <array>
 #include <boost/algorithm/string/replace.hpp>
 #include <cstdint>
 
-namespace sidestep::check {
+namespace sidestep {
 namespace {
 
 struct Decoded {
@@ -63,8 +63,10 @@ std::string printable(std::string_view text) {
 }
 
 std::string in_brief(std::string_view text, std::size_t most) {
+  const auto continues = [text](std::size_t at) { return at < text.size() && (static_cast<std::uint8_t>(text[at]) & 0xC0U) == 0x80; };
+  while (most > 0 && continues(most)) --most;  // not in the middle of a character
   const std::string line = boost::algorithm::replace_all_copy(std::string(text.substr(0, most)), "\n", "\\x0a");
   return printable(line) + (text.size() > most ? "…" : "");
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep

@@ -1,11 +1,11 @@
-// Makes text of unknown origin safe for a terminal, XML and HTML: an adapter's stderr, names in a vector file.
+// Makes text of unknown origin safe for a terminal, XML and HTML: an adapter's stderr, names in a vector file, a server's remark.
 #pragma once
 
 #include <cstddef>
 #include <string>
 #include <string_view>
 
-namespace sidestep::check {
+namespace sidestep {
 
 /// Returns valid UTF-8 without control characters. A byte that is not UTF-8 becomes U+FFFD. A control character, except line feed and tab,
 /// becomes an escape such as \x1b. U+FFFE and U+FFFF, which XML does not allow, become \ufffe and \uffff. So do characters that change the
@@ -13,6 +13,6 @@ namespace sidestep::check {
 std::string printable(std::string_view text);
 
 /// The same for the first `most` bytes, on one line: a line feed becomes \x0a. Ends with … if the text was cut.
-std::string in_brief(std::string_view text, std::size_t most);
+std::string in_brief(std::string_view text, std::size_t most = 1000);
 
-}  // namespace sidestep::check
+}  // namespace sidestep
