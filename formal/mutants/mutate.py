@@ -4,6 +4,7 @@ The checks are: comparing the core with the rule extracted from the proofs, ESBM
 Exit code: 0 every bug was found, 1 some bug was found by no check, 2 could not run.
 """
 import argparse
+import contextlib
 import filecmp
 import os
 import shutil
@@ -32,12 +33,13 @@ class Unusable(Exception):
     """The run is impossible, for the reason given."""
 
 
-def read_mutants(path):
+def read_mutants(path, own=("promise", "what"), optional=()):
+    """Each mutant has a name, a change of a file, and the fields `own`."""
     with open(path, "rb") as stream:
         mutants = tomllib.load(stream)["mutant"]
-    fields = {"name", "promise", "what", "file", "find", "replace"}
+    fields = {"name", "file", "find", "replace", *own}
     for number, mutant in enumerate(mutants, 1):
-        if mutant.keys() != fields:
+        if mutant.keys() - optional != fields:
             raise Unusable(f"{path}: mutant {number} has the fields {sorted(mutant)}, not {sorted(fields)}")
     if len({mutant["name"] for mutant in mutants}) != len(mutants):
         raise Unusable(f"{path}: two mutants have the same name")
@@ -101,7 +103,8 @@ def try_out(what, build, checks, tree, logs):
     return {name: verdict(command, tree, os.path.join(logs, f"{what}.{name}.log")) for name, command in checks.items()}
 
 
-def try_mutant(mutant, build, checks, tree, logs):
+@contextlib.contextmanager
+def planted(mutant, tree):
     path = os.path.join(tree, mutant["file"])
     with open(path, encoding="utf-8") as stream:
         text = stream.read()
@@ -109,7 +112,7 @@ def try_mutant(mutant, build, checks, tree, logs):
     try:
         with open(path, "w", encoding="utf-8") as stream:
             stream.write(changed)
-        return try_out(mutant["name"], build, checks, tree, logs)
+        yield
     finally:
         with open(path, "w", encoding="utf-8") as stream:
             stream.write(text)
@@ -129,7 +132,8 @@ def run(mutants, build, checks, tree, logs, out):
         print("bug", "breaks", "what is changed", *CHECKS, sep="\t", file=table, flush=True)
         for mutant in mutants:
             begin = time.monotonic()
-            found = try_mutant(mutant, build, checks, tree, logs)
+            with planted(mutant, tree):
+                found = try_out(mutant["name"], build, checks, tree, logs)
             print("\t".join([mutant["name"], mutant["promise"], mutant["what"], *found.values()]), file=table, flush=True)
             results = ", ".join(f"{name} {result}" for name, result in found.items())
             print(f"== {mutant['name']}: {results}; {time.monotonic() - begin:.0f} s", file=sys.stderr, flush=True)
