@@ -38,6 +38,8 @@ void send_in_order(Producer& producer, const std::string& topic) {
 
 void send_to_a_queue(Producer& producer, const std::string& topic, const std::string& broker) {
   report(producer.send({.topic = topic, .body = "hello"}, {.queue = {{broker, 0}}}));
+  const auto last = [](std::span<const sidestep::core::QueueName> queues) { return queues.size() - 1; };
+  report(producer.send({.topic = topic, .body = "hello"}, {.timeout = 5000, .selector = last}));
 }
 
 void send_several(Producer& producer, const std::string& topic) {

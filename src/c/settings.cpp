@@ -95,6 +95,7 @@ const std::map<std::string, Setter, std::less<>>& setters() {
       {"default_queue_nums", number(&Settings::default_queue_nums)},
       {"max_in_flight", number(&Settings::max_in_flight)},
       {"max_bytes_in_flight", number(&Settings::max_bytes_in_flight)},
+      {"window", number(&Settings::window)},
       {"poll", number(&Settings::poll)},
       {"heartbeat", number(&Settings::heartbeat)},
       {"detect", number(&Settings::detect)},

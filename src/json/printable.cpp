@@ -1,7 +1,7 @@
 #include "json/printable.h"
 
+#include <algorithm>
 #include <array>
-#include <boost/algorithm/string/replace.hpp>
 #include <cstdint>
 
 namespace sidestep {
@@ -53,7 +53,7 @@ std::string printable(std::string_view text) {
       out += "\xEF\xBF\xBD";
     else if (control(next.point))
       out += "\\x" + hex(next.point, 2);
-    else if (next.point == 0xFFFE || next.point == 0xFFFF || turns_text(next.point))
+    else if (next.point == 0xFFFE || next.point == 0xFFFF || next.point == 0x2028 || next.point == 0x2029 || turns_text(next.point))
       out += "\\u" + hex(next.point, 4);
     else
       out += text.substr(0, next.length);
@@ -63,10 +63,20 @@ std::string printable(std::string_view text) {
 }
 
 std::string in_brief(std::string_view text, std::size_t most) {
-  const auto continues = [text](std::size_t at) { return at < text.size() && (static_cast<std::uint8_t>(text[at]) & 0xC0U) == 0x80; };
-  while (most > 0 && continues(most)) --most;  // not in the middle of a character
-  const std::string line = boost::algorithm::replace_all_copy(std::string(text.substr(0, most)), "\n", "\\x0a");
-  return printable(line) + (text.size() > most ? "…" : "");
+  std::string line;
+  while (!text.empty()) {
+    if (line.size() < most && text.front() >= ' ' && text.front() <= '~') {  // most characters need no escape
+      line += text.front();
+      text.remove_prefix(1);
+      continue;
+    }
+    const std::string_view character = text.substr(0, std::max<std::size_t>(decode(text).length, 1));
+    const std::string shown = character == "\n" ? "\\x0a" : printable(character);
+    if (line.size() + shown.size() > most) return line + "…";
+    line += shown;
+    text.remove_prefix(character.size());
+  }
+  return line;
 }
 
 }  // namespace sidestep

@@ -87,6 +87,10 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
   /// `waits`: the caller blocks until the send ends. There are never more such sends than threads, so the limits do not apply.
   void begin(Call call, bool waits, Done done) {
     if (is_in_child()) return done(refusal({SendErrorKind::forked, 0, "", kForked}));
+    if (waits && was_shut_down_ && has_context_of_user()) {  // that context may have stopped [PR-23]
+      meter_->add(refusal(late()));
+      return done(refusal(late()));
+    }
     const std::size_t bytes = bytes_of(call.messages);
     const std::uint64_t round = unended_->begin();
     const auto permits = permits_->take(bytes, waits) ? permits_ : nullptr;
@@ -95,7 +99,6 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
       const auto send =
           std::make_shared<Begun>(Begun{permits, unended_, meter_, round, bytes, environment_.now(), was_shut_down_, std::move(done)});
       if (!permits) return refuse(send);
-      if (waits && send->is_late) return send->end(refusal(late()));  // the user's context may have stopped [PR-23]
       if (settings_->validate) return ask_first(send, std::move(call));
       call.compressed = compressed_body(call, *settings_);
       environment_.post(hand_over(weak_from_this(), send, std::move(call), std::nullopt));
@@ -172,6 +175,7 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
   std::size_t pending() const { return is_in_child() ? 0 : unended_->count(); }
 
  private:
+  bool has_context_of_user() const { return own_environment_ && !own_thread_; }
   /// [PR-43] The user's check may take long, or never return. So it never runs on the producer's thread.
   void ask_first(const std::shared_ptr<Begun>& send, Call call) {
     const Millis limit = std::clamp<Millis>(call.options.timeout.value_or(settings_->timeout), 0, kLongest);

@@ -37,8 +37,8 @@ class Producer {
  public:
   /// Runs on its own thread.
   explicit Producer(Settings settings);
-  /// Runs on the threads that run `context`, which must outlive the producer. send() and shutdown() block until some thread runs the
-  /// context.
+  /// Runs on the threads that run `context`, which must outlive the producer and all calls of it. Before a shutdown, send() and
+  /// shutdown() block until some thread runs the context.
   Producer(boost::asio::io_context& context, Settings settings);
   /// Runs in `environment`, which must outlive the producer. Tests pass a simulated one.
   Producer(Environment& environment, Settings settings);

@@ -10,6 +10,7 @@ target_link_libraries(sidestep_sim PUBLIC sidestep_embedded GTest::gtest PRIVATE
 
 add_executable(net_test
   addresses_test.cpp
+  backlog_test.cpp
   between_attempts_test.cpp
   cancellation_test.cpp
   connections_test.cpp

@@ -253,6 +253,7 @@ TEST(Settings, ErrorsNameTheInvalidSetting) {
   EXPECT_EQ(part([](net::Settings& s) { s.ladder = core::Ladder{{50, 40}, {1, 2}, 10}; }), "ladder");
   EXPECT_EQ(part([](net::Settings& s) { s.max_in_flight = 0; }), "max_in_flight");
   EXPECT_EQ(part([](net::Settings& s) { s.max_bytes_in_flight = 0; }), "max_bytes_in_flight");
+  EXPECT_EQ(part([](net::Settings& s) { s.window = 0; }), "window");
 }
 
 TEST(Settings, RejectsASendTimeoutAboveTheLongestTimeSpan) {

@@ -123,6 +123,25 @@ TEST(NameServers, AShortSendThatHasItsRouteHurriesNoLookUp) {
   ASSERT_TRUE(w.world.send().ok());
   ASSERT_TRUE(w.world.send({.topic = "T", .body = "x"}, {.timeout = 100}).ok());
   EXPECT_TRUE(w.world.send({.topic = "U", .body = "x"}).ok());
+  EXPECT_EQ(w.asked()[1], 1U);
+}
+
+// [PR-12]
+TEST(NameServers, AShortSendHidesNoTopicFromOtherSends) {
+  Three w(0);
+  w.servers[1]->set_route("U", w.world.route_on({0}));
+  w.servers[1]->react([](const wire::Command&) { return Reaction{.delay = 50}; });
+  ASSERT_TRUE(w.world.send({.topic = "T", .body = "x"}, {.timeout = 100}).ok());
+  EXPECT_TRUE(w.world.send({.topic = "U", .body = "x"}).ok());
+}
+
+// [PR-12]
+TEST(NameServers, AfterAHurriedRoundASilentServerStillCostsLittle) {
+  Three w(0);
+  w.servers[0]->freeze(true);
+  w.servers[1]->react([](const wire::Command&) { return Reaction{.delay = 100}; });
+  w.servers[2]->freeze(true);
+  EXPECT_TRUE(w.world.send({.topic = "T", .body = "x"}, {.timeout = 800}).ok());
 }
 
 TEST(NameServers, AsksTheNextServerAfterAnInvalidAnswer) {
