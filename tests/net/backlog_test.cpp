@@ -84,6 +84,17 @@ TEST(Backlog, OtherTopicsBlockingSendsAndInvalidMessagesDoNotWait) {
   EXPECT_LT(c.world.send_sync().time.total, 20);
 }
 
+TEST(Backlog, AOnewaySendMakesNoRoom) {
+  for (const net::SendOptions& options : {net::SendOptions{}, net::SendOptions{.queue = {{"a", 0}}}}) {
+    Crowded c({.window = 10});
+    c.send(9, options);
+    c.world.producer->async_send_oneway({.topic = "T", .body = "x"}, options, c.keep());
+    c.send(100, options);
+    c.world.environment.run_for(0);
+    EXPECT_EQ(c.world.broker(0).requests() + c.world.broker(1).requests(), 11U);
+  }
+}
+
 TEST(Backlog, KeepsTheOrderOfAKey) {
   Crowded c({.window = 3});
   c.send(50, {.selector = net::by_key("k")});

@@ -8,13 +8,14 @@ namespace {
 
 SendError no_room() {
   return {SendErrorKind::too_much_in_flight, 0, "",
-          "the message was not sent, because the brokers did not answer the earlier ones in time; send more slowly, or raise the timeout"};
+          "the message was not sent, because the brokers did not answer the earlier ones in time; "
+          "send more slowly, raise the timeout, or raise Settings::window for distant brokers"};
 }
 
 }  // namespace
 
 void Backlog::begin(SendOrder order, Done done) {
-  if (order.mode == core::Mode::sync && !order.queue) return sends_->begin(std::move(order), std::move(done));
+  if (order.mode != core::Mode::async && !order.queue) return sends_->begin(std::move(order), std::move(done));
   const SharedLine line = line_of(order);
   if (line->waiting.empty() && line->window.size() < window_) return start(line, ++last_, std::move(order), std::move(done));
   const bool can_be_sent = order.waited < order.timeout && std::holds_alternative<core::Done>(rule_->step(order.prepared.facts));
@@ -34,13 +35,14 @@ Backlog::SharedLine Backlog::line_of(const SendOrder& order) {
   return lines_.emplace(target, std::make_shared<Line>(Line{target})).first->second;
 }
 
-/// A successful send takes all earlier ones out of the window. So a silent broker does not stop the sends to the others.
+/// A stored message takes all earlier sends out of the window. So a silent broker does not stop the sends to the others.
 void Backlog::start(const SharedLine& line, Number number, SendOrder order, Done done) {
   line->window.insert(line->window.end(), number);
-  sends_->begin(std::move(order), [this, weak = std::weak_ptr(line), number, done = std::move(done)](SendResult result) {
+  const bool gets_answer = order.mode != core::Mode::oneway;
+  sends_->begin(std::move(order), [this, weak = std::weak_ptr(line), number, gets_answer, done = std::move(done)](SendResult result) {
     if (const SharedLine held = weak.lock()) {
       std::set<Number>& window = held->window;
-      window.erase(result.ok() ? window.begin() : window.lower_bound(number), window.upper_bound(number));
+      window.erase(gets_answer && result.ok() ? window.begin() : window.lower_bound(number), window.upper_bound(number));
       go_on(held);
     }
     done(std::move(result));
