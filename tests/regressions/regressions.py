@@ -55,8 +55,9 @@ class Copy:
         program = os.path.basename(listed[-1]["command"][0])
         self.build([program] if program in TEST_PROGRAMS else INSTALLED, name)
         log = self.logs / f"{name}.log"
+        limit = 60 if program in TEST_PROGRAMS else mutate.PATIENCE  # seconds; some bugs make their test hang
         with open(log, "wb") as stream:
-            code = mutate.run_in(self.tree, [*ctest, "--output-on-failure", "--timeout", str(mutate.PATIENCE)], stream)
+            code = mutate.run_in(self.tree, [*ctest, "--output-on-failure", "--timeout", str(limit)], stream)
         if code not in (0, TESTS_FAILED):
             raise mutate.Unusable(f"{name}: CTest ended with code {code}; see {log}")
         return log.read_text(errors="replace") if code else None
