@@ -77,6 +77,7 @@ TEST(Backlog, ASilentBrokerDoesNotStopTheOthers) {
 TEST(Backlog, OtherTopicsBlockingSendsAndInvalidMessagesDoNotWait) {
   Crowded c({.window = 10});
   c.send(1000);
+  c.world.environment.run_for(1);
   EXPECT_LT(c.world.send({.topic = "U", .body = "x"}).time.total, 20);
   const SendResult invalid = c.world.send({.topic = "T", .body = ""});
   EXPECT_EQ(invalid.error.value().kind, SendErrorKind::invalid_message);

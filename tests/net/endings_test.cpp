@@ -97,16 +97,21 @@ bool in_child(const std::function<bool()>& test) {
 // [PR-42]
 TEST(Endings, InAChildProcessSendsFailAndTheDestructorReturns) {
   OneBroker servers;
-  auto producer = std::make_unique<net::Producer>(servers.settings());
+  const auto state = std::make_shared<int>();
+  net::Settings settings = servers.settings();
+  settings.log = [state](const std::string&) {};
+  auto producer = std::make_unique<net::Producer>(settings);
   producer->start();
   EXPECT_TRUE(producer->send({.topic = "T", .body = "x"}).ok());
-  EXPECT_TRUE(in_child([&producer] {
+  EXPECT_TRUE(in_child([&producer, &state] {
+    const auto owners = state.use_count();
     int refused = producer->send({.topic = "T", .body = "x"}).ok() ? 0 : 1;
     producer->async_send({.topic = "T", .body = "x"}, {}, [&refused](const SendResult& result) { refused += result.ok() ? 0 : 1; });
     const bool has_no_counts = producer->counters().sent == 0;
     producer->shutdown();
     producer.reset();
-    return refused == 2 && has_no_counts;
+    const bool destroys_nothing = state.use_count() == owners;  // the parent's thread may have been in the middle of a change
+    return refused == 2 && has_no_counts && destroys_nothing;
   }));
   EXPECT_TRUE(producer->send({.topic = "T", .body = "x"}).ok()) << "the parent's producer goes on";
 }

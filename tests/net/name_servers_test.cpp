@@ -16,9 +16,9 @@ using net::SendResult;
 
 /// Three name servers that know the topic, and one broker.
 struct Three {
+  std::map<std::string, int> connects;  // outlives the world, which may still connect at its end
   World world{1, 1};
   std::vector<std::unique_ptr<embedded::NameServer>> servers;
-  std::map<std::string, int> connects;
 
   explicit Three(std::int32_t draw = 0, net::Settings settings = {}) {
     for (const char* name : {"n0", "n1", "n2"}) {

@@ -23,6 +23,7 @@ BUILD = "build/dev"
 CONFIGURE = ["cmake", "--preset", "dev", "-DCMAKE_CXX_FLAGS_RELWITHDEBINFO=-O0 -w", "-DSIDESTEP_TLS=ON"]
 INSTALLED = ["sidestep", "sidestep_c"]
 TEST_PROGRAMS = ["c_test", "core_tests", "wire_test", "net_test", "net_threads_test", "net_memory_test"]
+BUILDS_ITSELF = "consumer.part_of_a_build"
 TESTS_FAILED = 8  # exit code of CTest
 
 
@@ -53,11 +54,11 @@ class Copy:
         if not listed:
             raise mutate.Unusable(f"there is no test {test}; correct its name in {HERE}/*.toml")
         program = os.path.basename(listed[-1]["command"][0])
-        self.build([program] if program in TEST_PROGRAMS else INSTALLED, name)
+        if test != BUILDS_ITSELF:
+            self.build([program] if program in TEST_PROGRAMS else INSTALLED, name)
         log = self.logs / f"{name}.log"
-        limit = 60 if program in TEST_PROGRAMS else mutate.PATIENCE  # seconds; some bugs make their test hang
         with open(log, "wb") as stream:
-            code = mutate.run_in(self.tree, [*ctest, "--output-on-failure", "--timeout", str(limit)], stream)
+            code = mutate.run_in(self.tree, [*ctest, "--output-on-failure", "--timeout", str(mutate.PATIENCE)], stream)
         if code not in (0, TESTS_FAILED):
             raise mutate.Unusable(f"{name}: CTest ended with code {code}; see {log}")
         return log.read_text(errors="replace") if code else None
