@@ -20,13 +20,13 @@ class ExtReader {
     const auto found = ext_.find(name);
     return found == ext_.end() ? std::nullopt : std::optional(found->second);
   }
-  std::string text(std::string_view name) const {
-    if (const auto found = maybe_text(name)) return *found;
+  const std::string& text(std::string_view name) const {
+    if (const auto found = ext_.find(name); found != ext_.end()) return found->second;
     fail(ErrorKind::missing, part(name), "is missing");
   }
   template <class Integer>
   Integer integer(std::string_view name) const {
-    const std::string digits = text(name);
+    const std::string& digits = text(name);
     if (const auto value = to_integer<Integer>(digits)) return *value;
     if (to_integer<std::int64_t>(digits)) fail(ErrorKind::out_of_range, part(name), digits + " is out of range");
     fail(ErrorKind::wrong_type, part(name), "must be an integer");

@@ -53,29 +53,21 @@ class HeaderHandler {
   }
   bool on_key_part(json::string_view part, std::size_t, error_code&) { return collect(part); }
   bool on_key(json::string_view part, std::size_t, error_code&) {
-    collect(part);
-    std::swap(name_, text_);
+    name_ = whole(part);
     text_.clear();
     return true;
   }
   bool on_string_part(json::string_view part, std::size_t, error_code&) { return collect(part); }
-  bool on_string(json::string_view part, std::size_t, error_code&) {
-    collect(part);
-    return value(ValueType::string);
-  }
+  bool on_string(json::string_view part, std::size_t, error_code&) { return value(ValueType::string, part); }
   bool on_number_part(json::string_view part, error_code&) { return collect(part); }
   bool on_int64(std::int64_t number, json::string_view part, error_code&) {
-    collect(part);
     number_ = number;
-    return value(ValueType::number);
+    return value(ValueType::number, part);
   }
   bool on_uint64(std::uint64_t, json::string_view part, error_code&) { return beyond(part); }
   bool on_double(double, json::string_view part, error_code&) { return beyond(part); }
-  bool on_bool(bool truth, error_code&) {
-    text_ = truth ? "true" : "false";
-    return value(ValueType::boolean);
-  }
-  bool on_null(error_code&) { return value(ValueType::null); }
+  bool on_bool(bool truth, error_code&) { return value(ValueType::boolean, truth ? "true" : "false"); }
+  bool on_null(error_code&) { return value(ValueType::null, ""); }
   bool on_comment_part(json::string_view, error_code&) { return true; }
   bool on_comment(json::string_view, error_code&) { return true; }
 
@@ -90,6 +82,8 @@ class HeaderHandler {
     text_ += view(part);
     return true;
   }
+  /// The text that ends with `last`. Most texts come in one part, and need no copy.
+  std::string_view whole(json::string_view last) { return text_.empty() ? view(last) : std::string_view(text_ += view(last)); }
   /// Rejects an object or an array as the value of a known field.
   void open() const {
     if (in_ext_) wrong("a string, a number or a boolean");
@@ -98,52 +92,55 @@ class HeaderHandler {
   }
   /// Takes a number that does not fit into int64. In an extension field its text counts.
   bool beyond(json::string_view part) {
-    collect(part);
     number_.reset();
-    return value(ValueType::number);
+    return value(ValueType::number, part);
   }
-  bool value(ValueType type) {
+  bool value(ValueType type, json::string_view last) {
     if (depth_ == 0) wrong("an object");
+    const std::string_view text = whole(last);
     if (in_ext_ && type == ValueType::null) command.ext.erase(name_);
-    if (in_ext_ && type != ValueType::null) command.ext.insert_or_assign(name_, text_);
-    if (!in_ext_ && depth_ == 1 && type != ValueType::null) member(type);
+    if (in_ext_ && type != ValueType::null) command.ext.insert_or_assign(command.ext.end(), name_, text);
+    if (!in_ext_ && depth_ == 1 && type != ValueType::null) member(type, text);
     text_.clear();
     return true;
   }
   bool is(std::string_view name) const { return name_ == name; }
   bool is_number() const { return is("code") || is("version") || is("opaque") || is("flag"); }
 
-  void member(ValueType type) {
-    if (is("code")) command.code = integer(type);
-    if (is("version")) command.version = integer(type);
-    if (is("opaque")) command.opaque = integer(type);
-    if (is("flag")) set_flag(command, integer(type));
-    if (is("language")) command.language = language_of(std::string_view(text_));
+  void member(ValueType type, std::string_view text) {
+    if (is("code")) command.code = integer(type, text);
+    if (is("version")) command.version = integer(type, text);
+    if (is("opaque")) command.opaque = integer(type, text);
+    if (is("flag")) set_flag(command, integer(type, text));
+    if (is("language")) command.language = language_of(text);
     if (is("remark") && type != ValueType::string) wrong("a string");
-    if (is("remark")) command.remark = text_.empty() ? std::nullopt : std::optional(text_);
+    if (is("remark")) command.remark = text.empty() ? std::nullopt : std::optional<std::string>(text);
     if (is("extFields")) wrong("an object");
   }
-  std::int32_t integer(ValueType type) const {
+  std::int32_t integer(ValueType type, std::string_view text) const {
     if (type != ValueType::number) wrong("an integer");
     if (!number_ || *number_ < std::numeric_limits<std::int32_t>::min() || *number_ > std::numeric_limits<std::int32_t>::max())
-      fail(ErrorKind::out_of_range, path(), text_ + " does not fit into 32 bits");
+      fail(ErrorKind::out_of_range, path(), std::string(text) + " does not fit into 32 bits");
     return static_cast<std::int32_t>(*number_);
   }
 
   int depth_ = 0;
   bool in_ext_ = false;
   std::string name_;  ///< the member name that was read last, at any depth
-  std::string text_;
+  std::string text_;  ///< the earlier parts of a text that comes in several parts
   std::optional<std::int64_t> number_;
 };
 
 /// Appends a text as a JSON string. Most texts need no escaping, which this function checks first.
 void put_text(std::string& out, std::string_view text) {
   const auto is_plain = [](char c) { return static_cast<unsigned char>(c) >= 0x20 && c != '"' && c != '\\'; };
-  if (std::ranges::all_of(text, is_plain))
-    out.append("\"").append(text).append("\"");
-  else
+  if (!std::ranges::all_of(text, is_plain)) {
     out += json::serialize(json::string_view(text.data(), text.size()));
+    return;
+  }
+  out += '"';
+  out += text;
+  out += '"';
 }
 
 }  // namespace

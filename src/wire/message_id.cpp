@@ -2,7 +2,6 @@
 
 #include <boost/algorithm/hex.hpp>
 #include <chrono>
-#include <iterator>
 
 #include "wire/bytes.h"
 
@@ -26,8 +25,8 @@ std::string id(const ClientOrigin& origin, std::int64_t now, std::uint16_t count
   put_big(bytes, origin.instance);
   put_big(bytes, since_month_began(now));
   put_big(bytes, counter);
-  std::string hex;
-  boost::algorithm::hex(bytes, std::back_inserter(hex));
+  std::string hex(2 * bytes.size(), '0');
+  boost::algorithm::hex(bytes, hex.data());
   return hex;
 }
 

@@ -6,17 +6,20 @@ namespace sidestep::wire {
 namespace {
 
 constexpr char kNameEnd = '\x01', kValueEnd = '\x02';
-constexpr std::string_view kEnds = "\x01\x02";
 
 /// `part` returns the name of the checked text. It is called only if the check fails.
 template <class Part>
 void check(std::string_view text, Part part) {
   if (text.empty()) fail(ErrorKind::illegal, part(), "is empty");
-  if (text.find_first_of(kEnds) != std::string_view::npos) fail(ErrorKind::illegal, part(), "contains a separator: \\x01 or \\x02");
+  if (text.find(kNameEnd) != std::string_view::npos || text.find(kValueEnd) != std::string_view::npos)
+    fail(ErrorKind::illegal, part(), "contains a separator: \\x01 or \\x02");
 }
 
 std::string write_pairs(const Properties& properties, PropertiesEnd end) {
   std::string out;
+  std::size_t size = 0;
+  for (const auto& [name, value] : properties) size += name.size() + value.size() + 2;
+  out.reserve(size);
   for (const auto& [name, value] : properties) {
     check(name, [&name = name] { return "properties, name \"" + name + "\""; });
     check(value, [&name = name] { return "properties." + name; });
