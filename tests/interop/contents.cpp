@@ -65,6 +65,9 @@ void delayed(Sender& sender) {
   Message timed = sender.message();
   timed.delay = 3000;
   sender.send("delay 3 s", std::move(timed));
+  Message dated = sender.message();
+  dated.deliver_at = time_of_day() + 4000;
+  sender.send("delivery at a time of day", std::move(dated));
 }
 
 void bodies(Sender& sender) {

@@ -75,7 +75,7 @@ Note note(std::int64_t n, std::string kind, net::Message& message) {
   message.properties["n"] = std::to_string(n);
   Note note{.n = n, .kind = std::move(kind)};
   note.delay_level = message.delay_level;
-  note.delay = message.delay;
+  note.delay = message.deliver_at != 0 ? message.deliver_at - time_of_day() : message.delay;
   note.flag = message.flag;
   note.size = message.body.size();
   boost::crc_32_type crc;
@@ -83,6 +83,7 @@ Note note(std::int64_t n, std::string kind, net::Message& message) {
   note.crc = crc.checksum();
   note.properties = message.properties;
   if (message.delay != 0) note.properties["TIMER_DELAY_MS"] = std::to_string(message.delay);
+  if (message.deliver_at != 0) note.properties["TIMER_DELIVER_MS"] = std::to_string(message.deliver_at);
   if (!message.tags.empty()) note.properties["TAGS"] = message.tags;
   std::string keys;
   for (const std::string& key : message.keys) keys += (keys.empty() ? "" : " ") + key;

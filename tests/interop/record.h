@@ -15,6 +15,9 @@ namespace sidestep::interop {
 
 using Clock = std::chrono::steady_clock;
 
+/// In ms since 1970.
+inline std::int64_t time_of_day() { return std::chrono::system_clock::now().time_since_epoch() / std::chrono::milliseconds(1); }
+
 /// What to remember of a message, because the producer takes its body.
 struct Note {
   std::int64_t n = 0;  ///< number of the message, from 0; also its property `n`
