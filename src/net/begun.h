@@ -14,6 +14,7 @@
 #include "net/meter.h"
 #include "net/permits.h"
 #include "net/sends/outcome.h"
+#include "net/stop.h"
 #include "net/unended.h"
 
 namespace sidestep::net {
@@ -38,7 +39,7 @@ struct Begun {
   Done done;                             ///< null once the send has ended
   std::unique_ptr<Timer> check_limit{};  ///< set while the user's check of the message runs
 
-  void end(SendResult result) {
+  void end(SendResult&& result) {
     if (!done) return;
     const Done last = std::exchange(done, nullptr);
     check_limit.reset();
@@ -81,7 +82,7 @@ class BegunSends {
       throw;
     }
   }
-  void end(const std::shared_ptr<Begun>& send, SendResult result) {
+  void end(const std::shared_ptr<Begun>& send, SendResult&& result) {
     sends_.erase(send);
     send->end(std::move(result));
   }

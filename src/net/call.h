@@ -9,9 +9,10 @@
 
 #include "message.h"
 #include "result.h"
-#include "stop.h"
 
 namespace sidestep::net {
+
+struct Stop;
 
 /// Runs a function of the user, and returns what the producer's thread has to do next.
 using UserWork = std::function<std::function<void()>()>;
@@ -27,6 +28,6 @@ struct Call {
 };
 
 /// Called exactly once.
-using Done = std::function<void(SendResult)>;
+using Done = std::function<void(SendResult&&)>;
 
 }  // namespace sidestep::net

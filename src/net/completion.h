@@ -98,8 +98,8 @@ struct Held {
 /// Wraps a completion handler in a function that can be copied. The handler runs on its associated executor, or directly if it has none.
 template <class Signature, class Handler>
 std::function<Signature> once(Handler handler) {
-  return [held = std::make_shared<Held<Handler>>(std::move(handler))](auto... result) {
-    held->work.run([held, ... values = std::move(result)]() mutable {
+  return [held = std::make_shared<Held<Handler>>(std::move(handler))](auto&&... result) {
+    held->work.run([held, ... values = std::forward<decltype(result)>(result)]() mutable {
 #if BOOST_VERSION >= 107700
       if (auto slot = boost::asio::get_associated_cancellation_slot(held->handler); slot.is_connected()) slot.clear();
 #endif

@@ -46,7 +46,7 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
     std::promise<void> ended;
   };
 
-  Impl(std::shared_ptr<OwnThread> own_thread, std::unique_ptr<Environment> own_environment, Environment& environment, Settings settings)
+  Impl(std::shared_ptr<OwnThread> own_thread, std::unique_ptr<AsioEnvironment> own_environment, Environment& environment, Settings settings)
       : own_thread_(std::move(own_thread)),
         own_environment_(std::move(own_environment)),
         environment_(environment),
@@ -67,6 +67,7 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
           is_over = true;
         } catch (const std::bad_alloc&) {
           is_broken = true;
+          is_over = held->context.stopped();
         }
       }
       held->ended.set_value();
@@ -85,7 +86,7 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
   }
 
   /// `waits`: the caller blocks until the send ends. There are never more such sends than threads, so the limits do not apply.
-  void begin(Call call, bool waits, Done done) {
+  void begin(Call&& call, bool waits, Done done) {
     if (is_in_child()) return done(refusal({SendErrorKind::forked, 0, "", kForked}));
     if (waits && was_shut_down_ && has_context_of_user()) {  // that context may have stopped [PR-23]
       meter_->add(refusal(late()));
@@ -143,6 +144,20 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
     }
   }
 
+  /// Prevents the destruction of this object, without a lock and without memory. The list keeps leak checkers quiet.
+  void keep_for_ever() {
+    static std::atomic<Impl*> last_kept = nullptr;
+    kept_ = {shared_from_this(), last_kept.exchange(this)};
+  }
+
+  /// [PR-53] Replaces a shutdown that has no memory to begin. Nothing is destroyed, because closing the connections needs memory, too.
+  void abandon() {
+    keep_for_ever();
+    if (own_thread_ && is_here()) own_thread_->context.stop();
+    end_thread();
+    if (own_environment_) own_environment_->leave_helpers();
+  }
+
   /// The latest list counts, also before start(). The mutex is held during post(), so that the shell gets concurrent changes in order.
   void set_name_servers(const std::string& list) {
     std::vector<Address> addresses = check_name_servers(list);
@@ -177,7 +192,7 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
  private:
   bool has_context_of_user() const { return own_environment_ && !own_thread_; }
   /// [PR-43] The user's check may take long, or never return. So it never runs on the producer's thread.
-  void ask_first(const std::shared_ptr<Begun>& send, Call call) {
+  void ask_first(const std::shared_ptr<Begun>& send, Call&& call) {
     const Millis limit = std::clamp<Millis>(call.options.timeout.value_or(settings_->timeout), 0, kLongest);
     const std::weak_ptr self = weak_from_this();
     environment_.post([self, send, limit, stop = call.stop] {
@@ -199,7 +214,7 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
     }
   }
   /// Returns the work for the producer's thread that begins a prepared send, or ends it with a complaint.
-  static std::function<void()> hand_over(std::weak_ptr<Impl> self, std::shared_ptr<Begun> send, Call call,
+  static std::function<void()> hand_over(std::weak_ptr<Impl> self, std::shared_ptr<Begun> send, Call&& call,
                                          std::optional<SendError> complaint) {
     return [self = std::move(self), send = std::move(send), call = std::move(call), complaint = std::move(complaint)]() mutable {
       const auto held = self.lock();
@@ -208,9 +223,9 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
       if (send->done) held->enter(send, std::move(call));  // otherwise the user's check took too long
     };
   }
-  void enter(const std::shared_ptr<Begun>& send, Call call) {
+  void enter(const std::shared_ptr<Begun>& send, Call&& call) {
     begun_.add(send);
-    shell_->send(std::move(call), send->called, send->is_late, [this, send](SendResult result) { begun_.end(send, std::move(result)); });
+    shell_->send(std::move(call), send->called, send->is_late, [this, send](SendResult&& result) { begun_.end(send, std::move(result)); });
   }
   /// [PR-53] After a lack of memory, the shell may have lost a part of its state. Replaces it, and ends the sends that it had.
   void begin_anew() {
@@ -268,7 +283,7 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
 
   unsigned forks_ = forks();
   std::shared_ptr<OwnThread> own_thread_;
-  std::unique_ptr<Environment> own_environment_;
+  std::unique_ptr<AsioEnvironment> own_environment_;
   Environment& environment_;
   std::shared_ptr<const Settings> settings_;
   std::shared_ptr<Permits> permits_;
@@ -283,6 +298,7 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
   std::vector<Drain> drains_;            ///< the shutdowns that wait for sends
   BegunSends begun_{environment_};
   std::thread thread_;
+  std::pair<std::shared_ptr<Impl>, Impl*> kept_{};  ///< see keep_for_ever(): this object, and the one that was kept before
 };
 
 }  // namespace sidestep::net

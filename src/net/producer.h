@@ -4,8 +4,9 @@
 //   producer.start();
 //   const auto result = producer.send({.topic = "T", .body = "hello"});
 //
-// All member functions may be called from any thread. Every send has exactly one outcome, also during a shutdown. There is one exception:
-// if your io_context is destroyed first, the callbacks of pending async sends are destroyed without being called.
+// All member functions may be called from any thread. Every send has exactly one outcome, also during a shutdown. There are two exceptions.
+// If your io_context is destroyed first, the callbacks of pending async sends are destroyed without being called. If the destructor runs
+// out of memory, they may not be called either [PR-53].
 //
 // A producer does not work in a child process after fork(): every send ends at once with `forked`, on the calling thread. The destructor
 // returns at once, too, and leaves memory and sockets as they are. Create producers after the fork.
@@ -128,7 +129,7 @@ class Producer {
           if (auto slot = boost::asio::get_associated_cancellation_slot(handler); slot.is_connected())
             slot.assign([stop = stopper(made)](boost::asio::cancellation_type) { stop(); });
 #endif
-          begin(std::move(made), completion::once<void(SendResult)>(std::move(handler)));
+          begin(std::move(made), completion::once<void(SendResult&&)>(std::move(handler)));
         },
         token, std::move(call));
   }

@@ -139,6 +139,17 @@ TEST(Access, IncompleteCredentialsAreRejectedWithoutShowingThem) {
             "credentials.security_token: must be valid UTF-8");
 }
 
+// [PR-32]
+TEST(Access, AServerThatQuotesTheTokenDoesNotRevealIt) {
+  const Credentials account{"me", "hidden-1", "hidden-2"};
+  EXPECT_EQ(text_for("token hidden-2 has expired", account), "token *** has expired");
+  World world(1, 1);
+  world.start({.credentials = account});
+  world.name_server.react([](const wire::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .remark = "bad token hidden-2"}; });
+  const std::string text = world.send().error->text;
+  EXPECT_NE(text.find("bad token ***"), std::string::npos) << text;
+}
+
 TEST(Access, TheLogShowsNoSecret) {
   std::string logged;
   World world(1, 1);

@@ -112,7 +112,7 @@ Course Conversation::run(const Script& script) {
   for (std::size_t i = 0; i < script.calls.size(); ++i) {
     if (i == course_.due_by_then) rest(shell);
     if (script.meanwhile) script.meanwhile(world_, shell, i);
-    shell.send(script.calls[i], environment.now(), false, [this](SendResult result) {
+    shell.send(net::Call(script.calls[i]), environment.now(), false, [this](SendResult result) {
       ++course_.outcomes;
       course_.results.push_back(std::move(result));
     });
@@ -137,7 +137,7 @@ void Conversation::send_afterwards(net::Shell& shell) {
   course_.recovered = world_.environment.now();
   const auto keep = [this](SendResult result) { course_.afterwards.push_back(std::move(result)); };
   for (int i = 0; i < 6; ++i) {
-    shell.send(plain().calls[0], world_.environment.now(), false, keep);
+    shell.send(net::Call(plain().calls[0]), world_.environment.now(), false, keep);
     world_.environment.run_for(i == 3 ? 60000 : 4000);
   }
 }

@@ -1,6 +1,7 @@
 // How much memory sends need, and what happens if there is none. Replaces operator new of the whole program.
 #include <gtest/gtest.h>
 
+#include <atomic>
 #include <cstdlib>
 #include <new>
 
@@ -12,12 +13,13 @@ namespace {
 
 thread_local std::size_t allocated = 0;  ///< in bytes
 thread_local int fails_in = 0;           ///< 1: the next allocation of this thread fails; 0: none does
+std::atomic<bool> is_exhausted = false;  ///< all allocations of all threads fail
 
 }  // namespace
 
 [[gnu::noinline]] void* operator new(std::size_t bytes) {
   allocated += bytes;
-  void* const memory = fails_in > 0 && --fails_in == 0 ? nullptr : std::malloc(bytes);
+  void* const memory = is_exhausted || (fails_in > 0 && --fails_in == 0) ? nullptr : std::malloc(bytes);
   return memory != nullptr ? memory : throw std::bad_alloc();
 }
 [[gnu::noinline]] void operator delete(void* memory) noexcept { std::free(memory); }
@@ -40,6 +42,11 @@ std::size_t cost_of_burst(World& world, const net::SendOptions& options) {
   return allocated - before;
 }
 
+/// The broker is busy for the first attempts of a burst, so that all sends wait for a fresh route.
+void refuse_a_burst(embedded::Broker& broker) {
+  broker.react([requests = 0](const wire::Command&) mutable { return ++requests <= 200 ? embedded::busy() : embedded::Reaction{}; });
+}
+
 // [PR-49]
 TEST(Memory, SelectorsShareOneQueueList) {
   World world{1, kQueues};
@@ -52,9 +59,22 @@ TEST(Memory, SendsThatWaitForAFreshRouteShareOneQueueList) {
   World world{1, kQueues};
   world.environment.set_latency(10);
   world.start();
-  world.broker(0).react(
-      [requests = 0](const wire::Command&) mutable { return ++requests <= 200 ? embedded::busy() : embedded::Reaction{}; });
+  refuse_a_burst(world.broker(0));
   EXPECT_LT(cost_of_burst(world, {}), 100 * kList);
+  EXPECT_GT(world.name_server.requests(), 1U);
+}
+
+// [PR-49]
+TEST(Memory, SendsThatWaitForAFreshRouteDoNotCopyIt) {
+  World world{1, 1};
+  core::RouteData route = world.route_on({0});
+  for (int i = 0; i < 2000; ++i) route.broker_datas->push_back({.broker_name = std::to_string(i), .broker_addrs = {{{1, "slave:1"}}}});
+  world.name_server.set_route("T", route);
+  world.environment.set_latency(10);
+  world.start();
+  const std::size_t with_look_up = cost_of_burst(world, {});
+  refuse_a_burst(world.broker(0));
+  EXPECT_LT(cost_of_burst(world, {}), 3 * with_look_up);
   EXPECT_GT(world.name_server.requests(), 1U);
 }
 
@@ -66,8 +86,7 @@ TEST(Memory, SendsThatWaitForAFreshRouteDoNotEachRefuseIt) {
   world.start();
   ASSERT_TRUE(world.send().ok());
   world.publish("T", 2 * kQueues);  // too many for two brokers
-  world.broker(0).react(
-      [requests = 0](const wire::Command&) mutable { return ++requests <= 200 ? embedded::busy() : embedded::Reaction{}; });
+  refuse_a_burst(world.broker(0));
   EXPECT_LT(cost_of_burst(world, {}), 100 * kList);
   EXPECT_GT(world.name_server.requests(), 1U);
 }
@@ -121,6 +140,37 @@ TEST(Memory, ASendEndsWhicheverAllocationOfTheProducerFails) {
     lost += running.producer.counters().failed[net::SendErrorKind::out_of_memory];
   }
   EXPECT_GT(lost, 0U);
+}
+
+// [PR-53]
+TEST(Memory, TheDestructorReturnsWithoutMemory) {
+  std::optional<net::Producer> producer(std::in_place, net::Settings{.name_servers = "127.0.0.1:1", .detect = 10});
+  producer->start();
+  is_exhausted = true;
+  producer.reset();  // the detector's timer makes the producer's thread run out of memory, too
+  is_exhausted = false;
+}
+
+// [PR-53]
+TEST(Memory, ADestructorWithoutMemoryStillWaitsForASelector) {
+  embedded::Cluster servers{1};
+  servers.with([](embedded::Cluster& s) { s.publish("T", 1); });
+  boost::asio::io_context context;
+  std::optional<net::Producer> producer(std::in_place, context, net::Settings{.name_servers = servers.name_servers(), .timeout = 20000});
+  producer->start();
+  const auto steps = std::make_shared<std::atomic<int>>(0);
+  const auto slow = [steps](std::span<const core::QueueName>) {
+    ++*steps;
+    std::this_thread::sleep_for(std::chrono::milliseconds(300));
+    ++*steps;
+    return std::size_t{0};
+  };
+  producer->async_send({.topic = "T", .body = "x"}, {.selector = slow}, [](const SendResult&) {});
+  while (*steps == 0) context.run_for(std::chrono::milliseconds(1));
+  fails_in = 1;
+  producer.reset();
+  EXPECT_EQ(std::exchange(fails_in, 0), 0) << "no allocation has failed";
+  EXPECT_EQ(*steps, 2) << "the selector could return after the end of the context";
 }
 
 // [PR-53]

@@ -144,6 +144,20 @@ TEST(Producer, SmallMessagesShareAWrite) {
   world.environment.run_for(10);
   EXPECT_EQ(world.broker(0).count(), 101U);
   EXPECT_LE(writes, 3);
+  EXPECT_EQ(world.environment.most_pieces(), 1U) << "Asio needs a system call for every 16 pieces";
+}
+
+TEST(Producer, LargeAndSmallBodiesKeepTheirPlaceInAWrite) {
+  World world{1, 1};
+  world.start({.compress_above = 100000});
+  ASSERT_TRUE(world.send().ok());
+  std::vector<std::string> bodies;
+  for (const std::size_t size : {1U, 8193U, 20000U, 8192U, 2U, 9000U}) bodies.emplace_back(size, static_cast<char>('a' + bodies.size()));
+  for (const std::string& body : bodies) world.producer->async_send({.topic = "T", .body = body}, {}, [](const net::SendResult&) {});
+  world.environment.run_for(10);
+  ASSERT_EQ(world.broker(0).stored().size(), bodies.size() + 1);
+  for (std::size_t i = 0; i < bodies.size(); ++i) EXPECT_EQ(world.broker(0).stored()[i + 1].body, bodies[i]) << i;
+  EXPECT_GT(world.environment.most_pieces(), 1U) << "large bodies are not copied";
 }
 
 }  // namespace

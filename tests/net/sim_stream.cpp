@@ -73,6 +73,7 @@ class SimStream final : public net::Stream {
   void write(std::vector<Bytes> pieces, std::function<void(std::optional<IoError>)> done) override {
     const Fault fault = fault_of(Step::write);
     if (fault.kind == Fault::Kind::silence) return;
+    environment_->note_write(pieces.size());
     std::string bytes;
     for (const Bytes& piece : pieces) bytes += *piece;
     std::optional<IoError> error;

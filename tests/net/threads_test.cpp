@@ -122,6 +122,10 @@ TEST(Threads, CompletionTokensWorkOnTheUsersContext) {
           EXPECT_TRUE(result.ok());
           ++done;
         }
+        const SendResult keyed =
+            co_await producer.async_send({.topic = "T", .body = "awaited", .tags = "a-tag-that-needs-the-heap"},
+                                         {.selector = net::by_key("a key that needs the heap")}, boost::asio::use_awaitable);
+        EXPECT_TRUE(keyed.ok());
         co_await producer.async_shutdown(boost::asio::use_awaitable);
       },
       boost::asio::detached);

@@ -76,6 +76,35 @@ TEST(NameServers, AsksTheOthersBeforeATopicLosesItsLastQueue) {
   EXPECT_EQ(w.world.send().error->kind, SendErrorKind::no_route) << "all name servers agree";
 }
 
+// [PR-47] A name server keeps order configurations over a restart, but not the brokers.
+TEST(NameServers, AsksTheOthersIfNoBrokerOfAnOrderedTopicHasAMaster) {
+  for (const bool has_other_broker : {false, true}) {
+    Two w;
+    ASSERT_TRUE(w.world.send().ok());
+    core::RouteData partial = has_other_broker ? embedded::route_over({{"b", {"elsewhere", 1}}}, 1) : w.without_master();
+    partial.order_topic_conf = "a:1";
+    w.world.name_server.set_route("T", partial);
+    w.world.environment.run_for(60000);
+    EXPECT_TRUE(w.world.send().ok());
+  }
+}
+
+// [PR-47]
+TEST(NameServers, AsksTheOthersIfNoOwnerOfAStaticTopicHasAMaster) {
+  for (const bool has_master : {false, true}) {
+    Two w;
+    core::RouteData route = has_master ? w.world.route_on({0}) : w.without_master();
+    core::QueueMapping& mapping = route.topic_queue_mapping.emplace()["a"];
+    mapping.scope = "__global__";
+    mapping.bname = "a";
+    mapping.total_queues = 1;
+    mapping.curr_id_map.emplace()[0] = 0;
+    w.world.name_server.set_route("T", route);
+    EXPECT_TRUE(w.world.send().ok());
+    EXPECT_EQ(w.second.requests(), has_master ? 0U : 1U);
+  }
+}
+
 // [PR-47]
 TEST(NameServers, WaitsForASlowServerBeforeATopicLosesItsLastQueue) {
   Two w;

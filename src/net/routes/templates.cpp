@@ -6,7 +6,7 @@
 
 namespace sidestep::net {
 
-void Routes::look_up_template(const std::string& topic, std::function<void(const RouteFound&)> done) {
+void Routes::look_up_template(const std::string& topic, Found done) {
   topics_[topic].stands_in = true;
   look_up(topic, std::move(done));
 }

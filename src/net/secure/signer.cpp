@@ -1,5 +1,7 @@
 #include "net/secure/signer.h"
 
+#include <boost/algorithm/string/replace.hpp>
+
 #include "net/secure/openssl.h"
 #include "wire/frame.h"
 #include "wire/signature.h"
@@ -24,6 +26,10 @@ wire::Result<std::string> Signer::encode_send_head(const wire::SendRequest& requ
   command.oneway = rest.oneway;
   sign(command, body);
   return wire::encode_head(command, body.size());
+}
+
+void Signer::hide_token(std::string& remark) const {
+  if (credentials_) boost::algorithm::replace_all(remark, credentials_->security_token, "***");
 }
 
 /// Brokers 4.x and 5.x have different texts, and no response code of their own for these cases.

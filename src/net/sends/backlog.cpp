@@ -14,7 +14,7 @@ SendError no_room() {
 
 }  // namespace
 
-void Backlog::begin(SendOrder order, Done done) {
+void Backlog::begin(SendOrder&& order, Done done) {
   if (order.mode != core::Mode::async && !order.queue) return sends_->begin(std::move(order), std::move(done));
   const SharedLine line = line_of(order);
   if (line->waiting.empty() && line->window.size() < window_) return start(line, ++last_, std::move(order), std::move(done));
@@ -36,10 +36,10 @@ Backlog::SharedLine Backlog::line_of(const SendOrder& order) {
 }
 
 /// A stored message takes all earlier sends out of the window. So a silent broker does not stop the sends to the others.
-void Backlog::start(const SharedLine& line, Number number, SendOrder order, Done done) {
+void Backlog::start(const SharedLine& line, Number number, SendOrder&& order, Done done) {
   line->window.insert(line->window.end(), number);
   const bool gets_answer = order.mode != core::Mode::oneway;
-  sends_->begin(std::move(order), [this, weak = std::weak_ptr(line), number, gets_answer, done = std::move(done)](SendResult result) {
+  sends_->begin(std::move(order), [this, weak = std::weak_ptr(line), number, gets_answer, done = std::move(done)](SendResult&& result) {
     if (const SharedLine held = weak.lock()) {
       std::set<Number>& window = held->window;
       window.erase(gets_answer && result.ok() ? window.begin() : window.lower_bound(number), window.upper_bound(number));
@@ -50,7 +50,7 @@ void Backlog::start(const SharedLine& line, Number number, SendOrder order, Done
 }
 
 /// A third of the time is kept for the answer. Otherwise all sends would start too late while the overload lasts.
-void Backlog::wait(const SharedLine& line, Number number, SendOrder order, Done done) {
+void Backlog::wait(const SharedLine& line, Number number, SendOrder&& order, Done done) {
   const std::weak_ptr weak(line);
   if (order.stop) order.stop->act = [this, weak, number] { give_up(weak.lock(), number, cancelled(true, false)); };
   const Millis longest = (order.timeout - order.waited) * 2 / 3;
