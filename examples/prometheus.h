@@ -20,8 +20,7 @@ inline std::string prometheus(const sidestep::net::Counters& counters) {
   for (const auto& [kind, count] : counters.failed)
     out << "rocketmq_failed_total{kind=\"" << sidestep::net::text(kind) << "\"} " << count << "\n";
   out << "# TYPE rocketmq_attempts_total counter\nrocketmq_attempts_total " << counters.attempts << "\n";
-  out << "# TYPE rocketmq_in_flight gauge\nrocketmq_in_flight " << counters.in_flight << "\n";
-  out << "# TYPE rocketmq_isolated gauge\n";
+  out << "# TYPE rocketmq_in_flight gauge\nrocketmq_in_flight " << counters.in_flight << "\n# TYPE rocketmq_isolated gauge\n";
   for (const auto& broker : counters.isolated) out << "rocketmq_isolated{broker=" << std::quoted(one_line(broker)) << "} 1\n";
   out << "# TYPE rocketmq_sent_ms histogram\n";  // rocketmq_sent_ms_count is the number of sends without an error
   for (std::size_t i = 0; i < counters.took.size(); ++i)
