@@ -212,8 +212,10 @@ TEST(NameServers, InventedBrokersTakeNoMemoryForEver) {
   };
   for (int round = 0; round < 100; ++round) invent(round);
   const std::size_t before = memory();
-  for (int round = 100; round < 400; ++round) invent(round);
-  EXPECT_LT(memory(), before + 1000000) << "30,000 names, of which 100 are up to date";
+  for (int round = 100; round < 400; ++round) {
+    invent(round);
+    ASSERT_LT(memory(), before + 1000000) << "up to 30,000 names, of which 100 are up to date";  // kept names make each round slower
+  }
 }
 
 // [PR-52]
