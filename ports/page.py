@@ -11,7 +11,9 @@ METHOD = """
 **How.** Each client has an adapter in a folder beside this page, with at most 100 lines. The Go, C++, Rust and Java clients and ali-ons send over real
 connections to test servers. In the other clients, which use gRPC, the adapter answers the client's calls itself. For rocketmq-client-java a broker
 that is down answers each call with the status UNAVAILABLE: gRPC reports the same for a refused connection. Timeouts are shorter than the default
-ones. All other settings are the client's own.
+ones, and the Java clients run with `sendMessageWithVIPChannel=false`. All other settings are the client's own.
+
+A real proxy chooses the queue itself. So the requirements that compare queues are not judged for clients that use gRPC.
 
 Java releases that behave alike have one line: 4.0.0 to 4.2.0, 4.3.0 to 4.9.8, 5.0.0 to 5.1.3, 5.1.4 to 5.2.0, 5.3.0 to 5.5.0. `./dev run` compares
 each release with the rule.
@@ -21,7 +23,7 @@ through [a second adapter](client-go-selection/main.go). Only [the cases with an
 
 ## Findings
 
-Each finding was confirmed by running the client. `./dev ports` fails if a client no longer shows it, or if the sample client shows it too. It also
+Each finding was seen by running the client against our test servers, not against real ones. `./dev ports` fails if a client no longer shows it, or if the sample client shows it too. It also
 fails if no finding explains a ✗ of the table. If a finding names several requirements, its events show a violation of the first one.
 
 In the events, `queues a2 b1` gives the topic two queues on broker a and one on b. After `down a` the broker refuses connections. After `silent a`
@@ -82,6 +84,8 @@ def violated(finding):
 
 def chapter(number, finding, clients, results):
     """A finding with what the first of its clients did."""
+    if "withdrawn" in finding:  # it keeps its number, which others may have cited
+        return f"### {number}. Withdrawn\n\n{finding['withdrawn']}\n"
     having = ", ".join(label(client) for client in clients if client["name"] in finding["clients"])
     done = next((results[name]["findings"][finding["id"]] for name in finding["clients"]
                  if finding["id"] in results.get(name, {}).get("findings", {})), ["not replayed yet"])

@@ -28,6 +28,7 @@ REPORT = ROOT / "build/report/ports"
 SIDESTEP = ROOT / "build/release/bin/sidestep"
 AT_ONCE = 4  # clients are judged together: most of the time they wait for silent brokers
 INSTALLING = threading.Lock()  # builds need the whole machine, and some share a folder
+ABOUT_QUEUES = ("DL-1", "DL-9", "DL-10", "DL-12")  # not judged for gRPC clients, because a real proxy chooses the queue itself
 SAMPLE = [sys.executable, "-B", str(ROOT / "ports/python/adapter.py")]
 
 
@@ -66,6 +67,8 @@ def verdicts(client, command):
     for name, verdict in found.items():
         if verdict[0] == "fails" and again[name][0] != "fails":
             say(f"== {client['name']}: {name} was violated once, and then no more in the same case")
+            verdict[0] = "not judged"
+        if client.get("grpc") and name in ABOUT_QUEUES:
             verdict[0] = "not judged"
     return found
 
@@ -182,7 +185,8 @@ def main():
     args = parser.parse_args()
     os.chdir(ROOT)
     REPORT.mkdir(parents=True, exist_ok=True)
-    clients, findings = load("clients.json"), load("findings.json")
+    clients, numbered = load("clients.json"), load("findings.json")
+    findings = [finding for finding in numbered if "withdrawn" not in finding]
     if args.show:
         return 0 if show(findings, args.show) else 1
     unknown = set(args.names) - {client["name"] for client in clients}
@@ -195,7 +199,7 @@ def main():
     print(page.table(clients, judged))
     print("\n".join(complaints))
     if args.write and not complaints:
-        (ROOT / "ports/README.md").write_text(page.text(clients, findings, judged), encoding="utf-8")
+        (ROOT / "ports/README.md").write_text(page.text(clients, numbered, judged), encoding="utf-8")
     return 1 if complaints else 0
 
 

@@ -145,7 +145,7 @@ class Page(unittest.TestCase):
     def test_every_finding_names_known_clients_and_requirements(self):
         names = {client["name"] for client in published.load("clients.json")}
         requirements = set(re.findall(r"\*\*(DL-\d+)\*\*", (published.ROOT / "spec/delivery.md").read_text(encoding="utf-8")))
-        for finding in published.load("findings.json"):
+        for finding in (one for one in published.load("findings.json") if "withdrawn" not in one):
             self.assertLessEqual(set(finding["clients"]), names, json.dumps(finding))
             self.assertLessEqual(set(page.violated(finding)), requirements, json.dumps(finding))
 

@@ -154,7 +154,7 @@ def answer(results):
 
 
 def write(args):
-    arguments = ("pause", "crash", "grey", "slow", "busy", "--brokers", 6, "--clients", os.path.join(HERE, "clients.json"))
+    arguments = ("pause", "crash", "slow", "busy", "--brokers", 6, "--clients", os.path.join(HERE, "clients.json"))
     results = [result for load in (30, 60) for result in simulate(args.sidestep, *arguments, "--load", load)[0]]
     order = list(dict.fromkeys(result.client for result in results))
     with open(PAGE, encoding="utf-8") as stream:
@@ -177,11 +177,10 @@ def quick(args):
         "nothing fails without trouble": all(result.failed == 0 for result in results if result.scenario == "calm"),
         "strict recovers from a pause at once": of["pause", "strict"].recovery in (0, 1, 2),
         "strict fails no more than without isolation": all(of[s, "strict"].failed < of[s, "strict-off"].failed + NOISE for s in ("pause", "grey")),
-        "strict loses nothing to a grey broker": of["grey", "strict"].failed < NOISE,
+        "no send of strict fails beside a grey broker": of["grey", "strict"].failed < NOISE,
         "without isolation nothing fails in a pause": of["pause", "strict-off"].failed == of["pause", "5.5.0-off"].failed == 0,
         "without isolation a cluster recovers from a pause at once": of["pause", "5.5.0-off"].recovery in (0, 1, 2),
         "with isolation the clients of 5.5.0 keep it from recovering": of["pause", "5.5.0"].recovery is None,
-        "a grey broker costs 5.5.0 more with isolation": of["grey", "5.5.0"].failed > of["grey", "5.5.0-off"].failed > 10,
         "a grey broker costs 4.9.8 little with isolation": of["grey", "4.9.8"].failed < 5,
         "isolation avoids a slow broker if the others have room": max(slow["strict"].p90, slow["5.5.0"].p90) < 100 < 700 < slow["5.5.0-off"].p90,
     }

@@ -12,7 +12,9 @@ import sys
 
 EQUIVALENT = pathlib.Path(__file__).with_name("equivalent.tsv")
 PAGE = pathlib.Path(__file__).parents[2] / "TESTING.md"
-KINDS = ("noticed", "equivalent", "missed")
+KINDS = ("noticed", "equivalent", "unit test", "missed")
+# A vector is JSON, so it can't hold ill-formed UTF-8. Validation.ReadsNothingAfterATopicThatEndsWithinACharacter notices this mutant.
+LEFT_TO_UNIT_TESTS = {("validate.h", "code_point", "length < size always holds in length < size ? length : size")}
 
 
 def read(text):
@@ -52,18 +54,19 @@ def judge(mutants, results, reasons):
         case, _ = results[number]
         listed = (file, place, change) in reasons
         unused.discard((file, place, change))
-        counts[file, "noticed" if case else "equivalent" if listed else "missed"] += 1
+        kind = "noticed" if case else "equivalent" if listed else "unit test" if (file, place, change) in LEFT_TO_UNIT_TESTS else "missed"
+        counts[file, kind] += 1
         if case and listed:
             wrong.append(f"{file}:{line}: {place}: {change}: is listed in {EQUIVALENT.name}, but the case {case!r} notices it; delete the line")
-        if not case and not listed:
+        if kind == "missed":
             wrong.append(f"{file}:{line}: {place}: {change}: no vector notices it. In spec/vectors/generate, add a case or move one to the new limit. If no client can notice the change, add the reason to {EQUIVALENT.name}")
     return counts, wrong + [f"{': '.join(key)}: is listed in {EQUIVALENT.name}, but the rule has no such operator, constant or statement; delete the line" for key in sorted(unused)]
 
 
 def compare(page, counts):
     """What is wrong with the numbers in TESTING.md."""
-    noticed, equivalent = (sum(count for (_, of), count in counts.items() if of == kind) for kind in KINDS[:2])
-    sentence = f"{counts.total():,} changes. The test vectors alone notice {noticed:,}. The other {equivalent:,} "
+    noticed, equivalent, tested = (sum(count for (_, of), count in counts.items() if of == kind) for kind in KINDS[:3])
+    sentence = f"{counts.total():,} changes. The test vectors alone notice {noticed:,}, and unit tests {tested} more. The other {equivalent:,} "
     return [] if sentence in page else [f"{PAGE.name}: the score has other numbers now. Write: {sentence}…"]
 
 

@@ -33,9 +33,9 @@ class Score(unittest.TestCase):
 
     def test_other_numbers_in_the_page_are_reported(self):
         counts, _ = score.judge(MUTANTS, results("a case", ""), LISTED)
-        page = "one at a time: 2 changes. The test vectors alone notice 1. The other 1 change nothing"
+        page = "one at a time: 2 changes. The test vectors alone notice 1, and unit tests 0 more. The other 1 change nothing"
         self.assertEqual(score.compare(page, counts), [])
-        self.assertIn("notice 1. The other 1", score.compare(page.replace("notice 1", "notice 2"), counts)[0])
+        self.assertIn("notice 1, and unit tests 0 more. The other 1", score.compare(page.replace("notice 1", "notice 2"), counts)[0])
 
 
 class Killed(unittest.TestCase):

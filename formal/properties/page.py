@@ -38,6 +38,9 @@ There are thirteen properties that one would expect of every client. Each releas
 """
 
 NOTES = """
+**`strict` fails P2, too.** If several brokers are isolated, it ignores their isolation (S2). A retry also prefers an isolated broker to an available one that it has tried (S1).
+If three of four brokers answer "service not available", a send can try these three and fail.
+
 \\* Fails if [two threads](counterexamples/interleavings.md) report on a broker at the same time.
 
 - The switch is `sendLatencyFaultEnable`.

@@ -85,7 +85,7 @@ void judge_success(const History& history, std::size_t attempts, Finding& findin
     const std::string* left = untried(phase, tried, true);
     if (!phase.any_up()) return;
     finding.expect(phase.stored(send) || tried.size() >= attempts, phase, send,
-                   [&] { return "the message is lost, although broker " + (left ? *left : "") + " is up and was not tried"; });
+                   [&] { return "the send fails, although broker " + (left ? *left : "") + " is up and was not tried"; });
   });
 }
 

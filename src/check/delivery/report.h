@@ -17,7 +17,7 @@ std::vector<std::string> tell(const Failure& failure);
 /// The requirements that do not hold, worst for users first, each with its shortest failing case.
 std::string report_text(const DeliveryReport& report);
 
-/// "DL-4 violated (messages are lost). Required: no send fails while…"
+/// "DL-4 violated (sends fail). Required: no send fails while…"
 std::string title_of(const Requirement& requirement);
 /// Why the requirement matters, how often it fails, and the name of the shortest case.
 std::vector<std::string> summary_of(const RequirementResult& result);
