@@ -1,7 +1,7 @@
 """Every header compiles alone. The headers of core/rule and core/java also compile without a standard library, exceptions and type information.
 
-If a .cpp file includes its own header first, the build already checks this header. Headers of tests, of examples and of formal/verify are left
-out, because they may need macros or folders that CMake or the runner defines.
+If a .cpp file includes its own header first, the build already checks this header. Headers of tests and of examples are left
+out, because they may need macros or folders that CMake defines.
 
 The producer's header is cheap for users: it brings at most 46 % as much code as <boost/asio.hpp>.
 """
@@ -48,7 +48,7 @@ def built_alone(root, header):
 
 
 def check(root, compiler):
-    headers = [f for f in tree.sources(root) if f.endswith(".h") and not f.startswith(("tests/", "examples/", "formal/verify/"))]
+    headers = [f for f in tree.sources(root) if f.endswith(".h") and not f.startswith(("tests/", "examples/"))]
     headers = [h for h in headers if arrows.INNERMOST.fullmatch(h) or not built_alone(root, h)]
     print(f"{len(headers)} headers are compiled")
     with concurrent.futures.ThreadPoolExecutor(2) as pool:

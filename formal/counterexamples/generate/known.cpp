@@ -10,13 +10,12 @@
 
 #include "check/json/json_document.h"
 #include "core/revision.h"
-#include "formal/explore/cells.h"
 
 namespace sidestep::vectors {
 
 namespace {
 
-constexpr std::string_view kHead = "what happens\treleases\tlatency switch\treports\tcase\tseen on the jar\tbreaks";
+constexpr std::string_view kHead = "what happens\treleases\tlatency switch\treports\tcase\tseen on the jar";
 constexpr std::string_view kRun = "run", kRead = "read";  ///< other words are scenarios
 constexpr std::string_view kReports = "apache/rocketmq#";
 constexpr std::string_view kBegin = "<!-- table -->\n", kEnd = "<!-- end of table -->\n";
@@ -45,8 +44,8 @@ class List {
       return;
     }
     const std::vector<std::string> c = columns(line);
-    if (c.size() != 7 || std::ranges::any_of(c, &std::string::empty)) complain("needs seven columns; write - for an unknown value");
-    Known known{c[0], c[1], read_range(file_, number_, c[1]), c[2], c[3], c[4], kind_of(c[4]), c[5], c[6]};
+    if (c.size() != 6 || std::ranges::any_of(c, &std::string::empty)) complain("needs six columns; write - for an unknown value");
+    Known known{c[0], c[1], read_range(file_, number_, c[1]), c[2], c[3], c[4], kind_of(c[4]), c[5]};
     if (c[2] != "on" && c[2] != "off" && c[2] != "any") complain("latency switch: " + c[2] + " is neither on, off nor any");
     if (c[3] != "-" && !c[3].starts_with(kReports)) complain("reports must begin with " + std::string(kReports));
     if (known.kind != Kind::sockets && !names_.insert(known.name).second) complain("duplicate case " + known.name);
@@ -135,19 +134,6 @@ std::vector<Known> read_known(const std::filesystem::path& file) {
   for (std::string line; std::getline(in, line);) list.read(line);
   if (list.all.empty()) throw RangeError(file.string() + ": the list is empty");
   return list.all;
-}
-
-std::vector<std::string> unexplored(const std::vector<Known>& known, const std::filesystem::path& pins) {
-  const explore::Counts explored = explore::read_pins(pins.string());
-  std::set<std::string> missing;
-  for (const Known& k : known) {
-    if (k.kind != Kind::race) continue;
-    for (const std::string_view name : k.shown_by) {
-      const std::string race = k.name + " two-threads " + std::string(core::find_revision(name)->selection_name()) + " on";
-      if (!explored.contains(race)) missing.insert("the explorer has not explored " + race);
-    }
-  }
-  return {missing.begin(), missing.end()};
 }
 
 std::string misplaced(const Known& known, const std::string& group) {

@@ -9,7 +9,7 @@
 
 namespace sidestep::vectors {
 
-/// What shows a defect: a case, two threads that the explorer interleaves, or only a conversation over sockets.
+/// What shows a defect: a case, a race of two threads, or only a conversation over sockets.
 enum class Kind { vector, race, sockets };
 
 /// One line of the list.
@@ -19,18 +19,14 @@ struct Known {
   Range shown_by;              ///< the same, read
   std::string latency_switch;  ///< the position in which the defect shows: on, off or any
   std::string reports;         ///< apache/rocketmq#1576 #2046; `-`: none is known
-  std::string name;            ///< id of the case, name of the explorer's race, or `-`
+  std::string name;            ///< id of the case, name of the race, or `-`
   Kind kind = Kind::vector;
   std::string
       on_jar;  ///< what showed the defect on a published client: `run`, a scenario of the conversations, `read`: nothing; a race: `-`
-  std::string properties;  ///< the properties of formal/properties.md that the defect breaks; `-`: none
 };
 
 /// Reads the list. Throws RangeError with file and line if a line is malformed.
 std::vector<Known> read_known(const std::filesystem::path& file);
-
-/// One complaint for each race and row of the list that the explorer's pinned counts lack.
-std::vector<std::string> unexplored(const std::vector<Known>& known, const std::filesystem::path& pins);
 
 /// Checks the word `run` in the list: ./dev run executes the cases of all groups except the send loop's. Returns a complaint, or an empty
 /// text.

@@ -6,7 +6,7 @@
 #include <iostream>
 #include <iterator>
 
-#include "claims.h"
+#include "core/executor.h"
 #include "counterexample.h"
 #include "known.h"
 #include "spec/vectors/generate/program.h"
@@ -26,6 +26,16 @@ std::vector<Counterexample> all_counterexamples() {
   return all;
 }
 
+/// Whether the case shows the defect with the latency switch on and off, or the list names the position that the case has.
+bool shows_with_switch(const Known& known, const Counterexample& made) {
+  if (known.latency_switch != "any") return made.draft.c.settings.latency_switch == (known.latency_switch == "on");
+  Case turned = made.draft.c;
+  turned.settings.latency_switch = !turned.settings.latency_switch;
+  return std::ranges::all_of(known.shown_by, [&](std::string_view release) {
+    return made.shows(core::run(*core::find_revision(release), turned.settings, turned.events));
+  });
+}
+
 /// The case of each defect, in the order of the list, with the list's words. Complains if list and cases don't match.
 File cases_of(const std::vector<Known>& known, std::vector<std::string>& complaints) {
   File file{"known", {}};
@@ -38,7 +48,7 @@ File cases_of(const std::vector<Known>& known, std::vector<std::string>& complai
       continue;
     }
     if (const std::string complaint = misplaced(k, made->draft.c.group); !complaint.empty()) complaints.push_back(complaint);
-    std::ranges::move(false_claims(k, *made), std::back_inserter(complaints));
+    if (!shows_with_switch(k, *made)) complaints.push_back(k.name + ": does not show with the latency switch " + k.latency_switch);
     made->draft.c.why = k.what + " (" + k.range + ")";
     if (k.reports != "-") made->draft.c.issue = k.reports;
     made->draft.defect = Defect{k.shown_by, made->shows};
@@ -69,9 +79,8 @@ void write_page(const fs::path& page, const std::vector<Known>& known, bool chec
 int write_all(const fs::path& folder, bool check_only) {
   const fs::path root = folder / "../..";
   const std::vector<Known> known = read_known(folder / "defects.tsv");
-  std::vector<std::string> complaints = unexplored(known, root / "formal/explore/pinned-quick");
   const fs::path conversations = root / "tests/conversation";
-  std::ranges::move(unplayed(known, conversations / "scenarios.json", conversations / "results.md"), std::back_inserter(complaints));
+  std::vector<std::string> complaints = unplayed(known, conversations / "scenarios.json", conversations / "results.md");
   const File file = cases_of(known, complaints);
   if (complaints.empty()) complaints = write_files(folder, {file}, read_ranges(root / "spec"), core_and_model(), check_only);
   if (complaints.empty()) write_page(folder / "README.md", known, check_only, complaints);
