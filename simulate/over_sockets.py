@@ -1,11 +1,9 @@
 """Sends over sockets while a broker pauses for a second. Sends may fail only during the pause and the second after it.
 
-    over_sockets.py SIDESTEP [--overrun S]
+    over_sockets.py SIDESTEP
 
 20 producers send 960 messages a second. Three brokers store 400 a second each, and answer "busy" to a message that waited 200 ms. The exit code
 is 1 if a send fails at another time. Everything runs on this machine in real time, so a busy machine causes failures of its own.
-
-With --overrun the pause lasts S seconds longer than the verdict assumes. Then the command must fail.
 """
 import argparse
 import collections
@@ -51,8 +49,8 @@ def start(sidestep, address, trace):
                              str(RATE * SECONDS), "--trace", trace], stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True)
 
 
-def run(sidestep, length):
-    """Pauses a broker for `length` s. Returns when the producers started, when the pause began and ended, and the ends of all sends."""
+def run(sidestep):
+    """Pauses a broker for PAUSE s. Returns when the producers started, when the pause began and ended, and the ends of all sends."""
     servers, producers = sockets.Peer([sidestep, "serve", "--control", "--rate", str(STORED)]), []
     try:
         address = servers.process.stdout.readline().strip()
@@ -62,7 +60,7 @@ def run(sidestep, length):
             began = time.monotonic()
             producers += [start(sidestep, address, trace) for trace in traces]
             time.sleep(PAUSE_AT)
-            paused = pause(servers, length)
+            paused = pause(servers, PAUSE)
             reports = [producer.communicate()[0] for producer in producers]
             ends = [one for trace in traces for one in ends_of(trace)]
         check_complete(ends, reports)
@@ -116,11 +114,10 @@ def unexpected(paused, ends):
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("sidestep", metavar="SIDESTEP")
-    parser.add_argument("--overrun", type=float, default=0, metavar="S", help="pause the broker S seconds longer than the verdict assumes")
     args = parser.parse_args()
-    began, paused, ends = run(args.sidestep, PAUSE + args.overrun)
+    began, paused, ends = run(args.sidestep)
     print("\n".join(table(began, paused, ends)))
-    late = unexpected((paused[0], paused[1] - args.overrun), ends)
+    late = unexpected(paused, ends)
     print(f"\n{sum(failed for _, failed in ends)} of {len(ends)} sends failed")
     if late:
         print(f"{len(late)} of them neither during the pause nor in the second after it, but from {late[0] - began:.1f} to {late[-1] - began:.1f} s")

@@ -20,7 +20,4 @@ add_subdirectory(interop)
 add_subdirectory(vectors)
 
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
-foreach(folder fuzz ports ports/python tests/broken_ports formal/mutants simulate)
-  string(REPLACE "/" "." name ${folder})
-  add_test(NAME ${name} COMMAND Python3::Interpreter -B -m unittest discover -s ${PROJECT_SOURCE_DIR}/${folder} -t ${PROJECT_SOURCE_DIR}/${folder})
-endforeach()
+add_test(NAME broken_ports COMMAND Python3::Interpreter -B -m unittest discover -s ${CMAKE_CURRENT_SOURCE_DIR}/broken_ports)

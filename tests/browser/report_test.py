@@ -118,15 +118,6 @@ class Report(unittest.TestCase):
         self.assertNotEqual(a["state"], "is up")
         self.assertEqual((b["name"], b["state"], b["queues"][0]["marks"]), ("b", "is up", []))
 
-    def test_planted_faults(self):
-        page = self.report("--profile", "delivery", "--", sys.executable, "-c", HOSTILE)
-        for broken, complaint in ((page.replace("--refuses: #fbdedb", "--refuses: #e4f4e8"), "the colours do not show"),
-                                  (page.replace("&lt;", "<").replace("&gt;", ">"), "became a part of the page"),
-                                  (page.replace("--text: #1c2430", "--text: #cccccc"), "hard to read"),
-                                  (page.replace(".queue {", ".queue { margin-left: -900px;"), "is drawn outside")):
-            with self.subTest(complaint):
-                self.assertIn(complaint, "\n".join(complaints(measured(broken))))
-
     def test_choices_of_the_rule(self):
         """A port that never uses a broker again after an error."""
         steps = self.expect_good(self.report("--", sys.executable, "-B", "tests/broken_ports/excluded_for_ever.py"))

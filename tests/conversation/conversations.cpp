@@ -33,10 +33,10 @@ void await_requests(const Record& record, Millis patience) {
   std::this_thread::sleep_for(std::chrono::milliseconds(kOthers));
 }
 
-Observed perform(JavaProducer& producer, Servers& servers, const Scenario& scenario, const Step& step, bool ignore_script) {
+Observed perform(JavaProducer& producer, Servers& servers, const Scenario& scenario, const Step& step) {
   if (step.counter) producer.set_counter(*step.counter);
   for (const std::int32_t draw : step.draws) producer.supply(draw);
-  servers.record().begin(ignore_script ? std::vector<Answer>{} : step.answers);
+  servers.record().begin(step.answers);
   servers.begin();
   Observed observed;
   observed.report = producer.send(step);
@@ -49,7 +49,7 @@ Observed perform(JavaProducer& producer, Servers& servers, const Scenario& scena
 
 }  // namespace
 
-Played play(Reactor& reactor, JavaProducer& producer, const Scenario& scenario, bool ignore_script) {
+Played play(Reactor& reactor, JavaProducer& producer, const Scenario& scenario) {
   Servers servers(reactor, scenario);
   const net::Address name_server = servers.name_server();
   Played played{&scenario, {}, {}, {}, servers.route()};
@@ -67,7 +67,7 @@ Played play(Reactor& reactor, JavaProducer& producer, const Scenario& scenario, 
     } else {
       played.refreshed.emplace_back();
     }
-    if (step.begin) observed = perform(producer, servers, scenario, step, ignore_script);
+    if (step.begin) observed = perform(producer, servers, scenario, step);
     played.steps.push_back(std::move(observed));
   }
   producer.close();

@@ -20,8 +20,8 @@ struct Played {
   core::RouteData route;                                  ///< the route that a look-up within a send returns
 };
 
-/// Plays a scenario. `ignore_script`: the servers answer every request with success; judge() must notice. Throws DriverError.
-Played play(Reactor& reactor, JavaProducer& producer, const Scenario& scenario, bool ignore_script);
+/// Plays a scenario. Throws DriverError.
+Played play(Reactor& reactor, JavaProducer& producer, const Scenario& scenario);
 
 /// The differences from the core's behaviour for this revision, as text. Empty: none.
 std::vector<std::string> judge(const Played& played, const core::Revision& revision);

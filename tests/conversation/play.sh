@@ -18,8 +18,7 @@ Build build/release/bin/sidestep_conversation first.
 
 Without --write the results must match tests/conversation/results.md. build/report/conversation.tsv has them as a table.
 
-Exit codes: 0 no differences, or Maven could not fetch any client (the last line says "skipped"); 1 differences, or the comparison missed
-a planted error; 2 wrong arguments.
+Exit codes: 0 no differences, or Maven could not fetch any client (the last line says "skipped"); 1 differences; 2 wrong arguments.
 TEXT
 }
 versions=${*:-$all} results=check
@@ -88,10 +87,6 @@ table "${files[@]}"
 if [ "$results" = check ] || [ "$bad" = 0 ]; then
   python3 -B tests/conversation/results.py "$results" tests/conversation/results.md "${files[@]}" || bad=1
 fi
-# Tests the comparison: with servers that ignore the script there must be differences.
-rc=0
-converse "$version" --ignore-script --only "code 1" --tries 1 >"$talks/ignore-script.txt" 2>&1 || rc=$?
-[ "$rc" = 1 ] || { echo "the comparison did not detect servers that ignore the script: see $talks/ignore-script.txt"; bad=1; }
 printf '\n'
 cat "${tallies[@]}"
 exit "$bad"

@@ -19,7 +19,3 @@ def check(root):
         complaints += [f"{file}: the broker address {address} is not in 127.0.0.0/8" for address in sorted(set(found)) if not LOCAL.fullmatch(address)]
     print(f"{seen} broker addresses")
     return complaints
-
-
-if __name__ == "__main__":
-    tree.main("addresses", check, __doc__)

@@ -1,6 +1,6 @@
 """Every requirement of spec/ is cited where it is implemented and where it is tested, and every citation means a requirement.
 
-A requirement is a line `- **SE-7** MUST …`. It is cited as `[SE-7]`, alone or in a list `[SE-7, SE-9]`; a case of a vector file
+A requirement is a line `- **SE-7** MUST …`. It is cited as `[SE-7]`, alone or in a list `[SE-7, SE-8]`; a case of a vector file
 cites by its member `requirements`. Any other mention of an id must mean a requirement too.
 """
 import json
@@ -42,8 +42,7 @@ def cited_by_vectors(content):
 
 
 def is_checked(file):
-    planted = file.startswith("tests/house/")  # the checks of the house quote ids that don't exist
-    return not planted and file.endswith(TEXT) and (file.startswith(CODE) or file.startswith("spec/vectors/"))
+    return file.endswith(TEXT) and (file.startswith(CODE) or file.startswith("spec/vectors/"))
 
 
 def check(root):
@@ -65,7 +64,3 @@ def check(root):
     complaints += [f"{known[name]}: {name} is not cited in {home_of(name)}" for name in sorted(known.keys() - in_code)]
     complaints += [f"{known[name]}: {name} is not cited by a test or a vector" for name in sorted(known.keys() - in_tests)]
     return complaints
-
-
-if __name__ == "__main__":
-    tree.main("citations", check, __doc__)

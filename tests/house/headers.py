@@ -32,8 +32,6 @@ def code_of(root, compiler, include):
 
 
 def check_price(root, compiler):
-    if not os.path.isfile(os.path.join(root, PRODUCER)):
-        return []
     price = code_of(root, compiler, '"net/producer.h"') / code_of(root, compiler, "<boost/asio.hpp>")
     return [f"{PRODUCER}: brings {price:.0%} as much code as <boost/asio.hpp>; declare classes instead of including their headers"] if price > MOST else []
 

@@ -21,7 +21,6 @@ FOREIGN = {
 }
 UPWARDS = re.compile(r"(?:\.\./)+[\w./-]*\w\.md\b")
 POM_NAMES = re.compile(r"https?://maven\.apache\.org/(?:POM|xsd)\S*")
-QUOTES_FAULTS = "tests/house/"
 
 
 def check_length(root, file, content):
@@ -34,8 +33,6 @@ def check_length(root, file, content):
 
 
 def check_foreign(file, content):
-    if file.startswith(QUOTES_FAULTS):
-        return []
     content = POM_NAMES.sub("", content)
     complaints = [f"{file}:{number}: {what}: {line.strip()[:80]}"
                   for number, line in enumerate(content.splitlines(), 1)
@@ -86,7 +83,3 @@ def check(root):
         if content is not None:
             complaints += check_length(root, file, content) + check_foreign(file, content)
     return complaints + check_orphans(root, tree.sources(root))
-
-
-if __name__ == "__main__":
-    tree.main("house", check, __doc__)

@@ -20,7 +20,3 @@ def check(root):
     complaints = [f"{PAGE}: has no row for `{name}`" for name in (*settings, *kinds) if name not in rows]
     return complaints + [f"{PAGE}: the default of `{name}` is {value or 'empty'}, not {rows[name] or 'empty'}"
                          for name, value in settings.items() if rows.get(name, value) != value]
-
-
-if __name__ == "__main__":
-    tree.main("manual", check, __doc__)

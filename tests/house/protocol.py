@@ -92,7 +92,3 @@ def check_words(root, page):
 def check(root):
     page = tree.text(root, PAGE)
     return check_sessions(root, page) + check_words(root, page)
-
-
-if __name__ == "__main__":
-    tree.main("protocol", check, __doc__)

@@ -28,7 +28,3 @@ def check(root):
         if not any(test == name or (cut and test.startswith(name)) for test in known):
             complaints.append(f"{PAGE}: there is no test {name}{cut}")
     return complaints
-
-
-if __name__ == "__main__":
-    tree.main("reports", check, __doc__)

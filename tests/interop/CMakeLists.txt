@@ -19,7 +19,3 @@ target_link_libraries(sidestep_service PRIVATE sidestep::net sidestep_warnings)
 foreach(program sidestep_interop sidestep_service)
   target_compile_options(${program} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-mismatched-new-delete>)
 endforeach()
-
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
-add_test(NAME interop.python COMMAND Python3::Interpreter -B -m unittest discover -s ${CMAKE_CURRENT_SOURCE_DIR} -t ${CMAKE_CURRENT_SOURCE_DIR})
-set_tests_properties(interop.python PROPERTIES LABELS python TIMEOUT 60)

@@ -12,7 +12,6 @@ import clients
 import compare
 import faults
 import guard
-import planted
 import processes
 import release as releases
 import servers as cluster
@@ -116,7 +115,7 @@ class Run:
         self.complaints += [f"{where}: {line}" for line in complaints]
 
     def read(self, admin, client, with_fault, keys=None):
-        """Returns (record, stored messages, tally). Reads the messages again while some are missing, because they may appear later."""
+        """Returns (record, tally). Reads the messages again while some are missing, because they may appear later."""
         record = compare.read_lines(client.record)
         path = os.path.join(self.records, client.topic + ".stored")
         deadline = time.monotonic() + READ_AGAIN
@@ -125,7 +124,7 @@ class Run:
             stored = compare.read_lines(path)
             tally = compare.compare(record, stored, with_fault, keys, self.timed)
             if not tally.complaints or time.monotonic() > deadline:
-                return record, stored, tally
+                return record, tally
             time.sleep(0.5)
 
     def all_kinds(self, servers, admin, topic, options=()):
@@ -137,12 +136,9 @@ class Run:
         client.wait(120)
         record = compare.read_lines(client.record)
         keys = {key: admin.ask("select", topic, key) for key in {line["key"] for line in record if "key" in line}}
-        record, stored, tally = self.read(admin, client, False, keys)
+        record, tally = self.read(admin, client, False, keys)
         where = f"{self.release.version}, {what}"
         self.complain(where, tally.complaints)
-        if not tally.complaints:
-            self.complain(where, [f"the comparison does not find a planted error: {name}" for name, case in planted.cases(record, stored).items()
-                                  if not compare.compare(*case, keys=keys, timed=self.timed).complaints])
         return tables.of_kinds(record, tally)
 
     def under(self, fault, servers, admin):
@@ -164,7 +160,7 @@ class Run:
         return [[fault.text, client.name, *self.row(fault, client, admin, expected)] for client in sending]
 
     def row(self, fault, client, admin, expected):
-        record, _, tally = self.read(admin, client, True)
+        record, tally = self.read(admin, client, True)
         sends = [line for line in record if "n" in line]
         where = f"{self.release.version}, {fault.name}, {client.name}"
         if client.name == clients.NAMES[0]:

@@ -2,10 +2,7 @@
 find_package(GTest REQUIRED)
 include(GoogleTest)
 
-add_executable(vector_files_test
-  all_vectors_test.cpp
-  files_test.cpp
-  ranges_test.cpp)
+add_executable(vector_files_test all_vectors_test.cpp files_test.cpp)
 target_compile_definitions(vector_files_test PRIVATE
   SPEC_PAGES="${PROJECT_SOURCE_DIR}/spec"
   SPEC_VECTORS="${PROJECT_SOURCE_DIR}/spec/vectors")

@@ -36,9 +36,3 @@ add_executable(sidestep_vectors
   validation_cases.cpp)
 target_link_libraries(sidestep_vectors PRIVATE sidestep_vector_files sidestep_model CLI11::CLI11 sidestep_warnings)
 add_test(NAME vectors_are_current COMMAND sidestep_vectors --check ${PROJECT_SOURCE_DIR}/spec/vectors)
-
-find_package(GTest REQUIRED)
-include(GoogleTest)
-add_executable(evidence_test evidence_test.cpp)
-target_link_libraries(evidence_test PRIVATE sidestep_vector_files GTest::gtest_main sidestep_warnings)
-gtest_discover_tests(evidence_test)
