@@ -1,4 +1,4 @@
-# Checks a RocketMQ client in GitHub Actions: examples/README.md
+# Checks a RocketMQ client in GitHub Actions: docs/test-your-client.md
 # This file is untested: GitHub has never run it.
 name: sidestep
 description: Check how a RocketMQ client chooses queues and steers around sick brokers

@@ -1,4 +1,4 @@
-# Benchmarks of a selection, an update of the fault table, and a send: see README.md.
+# Benchmarks of a selection, an update of the fault table, and a send: see docs/speed.md.
 find_package(benchmark REQUIRED)
 add_executable(sidestep_bench EXCLUDE_FROM_ALL allocations.cpp bench.cpp wire.cpp world.cpp)
 target_link_libraries(sidestep_bench PRIVATE sidestep::core sidestep::wire sidestep_warnings benchmark::benchmark)

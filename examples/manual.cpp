@@ -1,4 +1,4 @@
-// The code of MANUAL.md, as a program that sends each kind of message.
+// The code of docs/producer.md, as a program that sends each kind of message.
 #include <sidestep/net/producer.h>
 
 #include <chrono>

@@ -74,8 +74,8 @@ cmd_verify() {
 score_mutants() {
   need build test clang
   build test sidestep_mutants
-  python3 -B formal/mutants/switches_test.py  # not a part of ./dev test, because it needs Clang
-  python3 -B formal/mutants/score.py build/release/bin/sidestep_mutants build/release/mutants/mutants.tsv spec/vectors "$JOBS" "$REPORT/mutants.tsv"
+  python3 -B tools/mutants/switches_test.py  # not a part of ./dev test, because it needs Clang
+  python3 -B tools/mutants/score.py build/release/bin/sidestep_mutants build/release/mutants/mutants.tsv spec/vectors "$JOBS" "$REPORT/mutants.tsv"
 }
 
 cmd_mutate() {
@@ -84,6 +84,6 @@ cmd_mutate() {
   say "compiling the proofs"
   formal/proof/build.sh build/proof
   say "planting bugs in the core"
-  python3 -B formal/mutants/mutate.py --jobs "$JOBS" . build/mutants "$REPORT/mutants.tsv"
-  diff formal/mutants/results.tsv "$REPORT/mutants.tsv" >&2 || die "formal/mutants/results.tsv is out of date; replace it with $REPORT/mutants.tsv"
+  python3 -B tools/mutants/mutate.py --jobs "$JOBS" . build/mutants "$REPORT/mutants.tsv"
+  diff tools/mutants/results.tsv "$REPORT/mutants.tsv" >&2 || die "tools/mutants/results.tsv is out of date; replace it with $REPORT/mutants.tsv"
 }

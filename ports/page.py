@@ -1,4 +1,4 @@
-"""Writes ports/README.md from the results of published.py."""
+"""Writes docs/clients.md from the results of published.py."""
 import itertools
 
 HEAD = """# Published producer clients
@@ -8,7 +8,7 @@ it with `sidestep check --profile delivery`, and wrote this page. {summary}
 
 """
 METHOD = """
-**How.** Each client has an adapter in a folder beside this page, with at most 100 lines. The Go, C++, Rust and Java clients and ali-ons send over real
+**How.** Each client has an adapter in a folder of `ports`, with at most 100 lines. The Go, C++, Rust and Java clients and ali-ons send over real
 connections to test servers. In the other clients, which use gRPC, the adapter answers the client's calls itself. For rocketmq-client-java a broker
 that is down answers each call with the status UNAVAILABLE: gRPC reports the same for a refused connection. Timeouts are shorter than the default
 ones, and the Java clients run with `sendMessageWithVIPChannel=false`. All other settings are the client's own.
@@ -19,7 +19,7 @@ Java releases that behave alike have one line: 4.0.0 to 4.2.0, 4.3.0 to 4.9.8, 5
 each release with the rule.
 
 The newest Go client selects queues like a Java client whose latency switch is off. `./dev ports client-go-newest` compares each of its choices,
-through [a second adapter](client-go-selection/main.go). Only [the cases with an empty list](client-go-selection/known-failures.txt) fail: the selector panics.
+through [a second adapter](../ports/client-go-selection/main.go). Only [the cases with an empty list](../ports/client-go-selection/known-failures.txt) fail: the selector panics.
 
 ## Findings
 

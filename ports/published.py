@@ -1,7 +1,7 @@
 """Installs and judges the published producer clients of clients.json, and replays the bugs of findings.json.
 
     published.py [NAME…]     these clients; default: all
-    published.py --write     also writes ports/README.md, from these results and from the last ones of the other clients
+    published.py --write     also writes docs/clients.md, from these results and from the last ones of the other clients
     published.py --show ID   replays one finding and shows what the client does
 
 A client that can't be installed is skipped, and the table says so. So is a client that takes 10 minutes to build, unless it was built before,
@@ -102,7 +102,7 @@ def compare_selection(client):
 
 
 def judge(client, findings, patient):
-    """The result that ports/README.md needs, and complaints."""
+    """The result that docs/clients.md needs, and complaints."""
     try:
         if client.get("slow") and not patient and not install.was_installed(client):
             raise install.CannotInstall(f"the first build takes 10 minutes; to start it, run ./dev ports {client['name']}")
@@ -199,7 +199,7 @@ def main():
     print(page.table(clients, judged))
     print("\n".join(complaints))
     if args.write and not complaints:
-        (ROOT / "ports/README.md").write_text(page.text(clients, numbered, judged), encoding="utf-8")
+        (ROOT / "docs/clients.md").write_text(page.text(clients, numbered, judged), encoding="utf-8")
     return 1 if complaints else 0
 
 

@@ -32,7 +32,7 @@ REAL = [Section("async", 128, 50_000, 50_000), Section("async", 4096, 20_000, 30
 
 HEAD = """# What a send costs
 
-`./dev bench --write` creates this page; [../README.md](../README.md) describes the method. All figures are medians of {rounds} rounds of one run.
+`./dev bench --write` creates this page; [speed.md](speed.md) describes the method. All figures are medians of {rounds} rounds of one run.
 
 Machine: {machine}, load {load:.1f} at the start. Software: {environments}."""
 TARGETS = """## Targets
@@ -152,7 +152,7 @@ def arguments():
     parser.add_argument("sidestep", metavar="SIDESTEP", help="path of sidestep, which runs the embedded servers")
     parser.add_argument("--rounds", type=int, default=3, choices=range(1, 100), metavar="N", help="number of rounds; default: %(default)s")
     parser.add_argument("--wire", metavar="SIDESTEP.json", help="output file of sidestep_bench, for the speed of the decoder")
-    parser.add_argument("--write", action="store_true", help="also write the report to results.md")
+    parser.add_argument("--write", action="store_true", help="also write the report to docs/speed-results.md")
     return parser.parse_args()
 
 
@@ -170,7 +170,7 @@ def main():
         shutil.rmtree(folder, ignore_errors=True)
     print(text)
     if args.write:
-        with open(os.path.join(programs.HERE, "results.md"), "w", encoding="utf-8") as stream:
+        with open(os.path.join(programs.HERE, "../../docs/speed-results.md"), "w", encoding="utf-8") as stream:
             stream.write(text)
 
 

@@ -1,6 +1,6 @@
 # The command line: one file a command.
 find_package(CLI11 REQUIRED)
-include(${PROJECT_SOURCE_DIR}/cmake/embed.cmake)
+include(${PROJECT_SOURCE_DIR}/tools/cmake/embed.cmake)
 
 add_executable(sidestep
   access_options.cpp
@@ -25,6 +25,6 @@ add_executable(sidestep
   vector_source.cpp
   vectors_command.cpp)
 embed(sidestep built_in_vectors ${PROJECT_SOURCE_DIR}/spec/vectors)
-embed(sidestep built_in_scenarios ${PROJECT_SOURCE_DIR}/simulate/scenarios)
+embed(sidestep built_in_scenarios ${PROJECT_SOURCE_DIR}/src/simulate/scenarios)
 target_compile_definitions(sidestep PRIVATE SIDESTEP_VERSION="${PROJECT_VERSION}")
 target_link_libraries(sidestep PRIVATE sidestep_check sidestep_simulate sidestep_embedded CLI11::CLI11 $<BUILD_INTERFACE:sidestep_warnings>)

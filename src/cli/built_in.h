@@ -1,4 +1,4 @@
-// The files that are compiled into the program, so that it needs no other file (cmake/embed.cmake).
+// The files that are compiled into the program, so that it needs no other file (tools/cmake/embed.cmake).
 #pragma once
 
 #include <vector>

@@ -26,7 +26,7 @@ constexpr const char* kSimulateFooter =
     R"(The figures count from the first trouble on. Failed sends are among the times. Recovery: seconds after the last change until 99 % of each
 second's messages are stored within 100 ms. A client is a revision (see: sidestep profiles). 5.5.0-off is the revision without isolation:
 sendLatencyFaultEnable=false, which is the default of every Java release.
-Scenarios and clients of your own: simulate/README.md.
+Scenarios and clients of your own: docs/simulator.md.
 Example: sidestep simulate pause grey --client 5.5.0 --client 5.5.0-off)";
 
 struct SimulateArguments {

@@ -1,4 +1,4 @@
-// What a simulation plays: brokers, their load, and the troubles that happen to them. JSON form: simulate/README.md.
+// What a simulation plays: brokers, their load, and the troubles that happen to them. JSON form: docs/simulator.md.
 #pragma once
 
 #include <cstdint>

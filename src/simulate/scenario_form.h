@@ -1,4 +1,4 @@
-// The members of scenarios and clients in JSON, in the order of simulate/README.md. Private to this library.
+// The members of scenarios and clients in JSON, in the order of docs/simulator.md. Private to this library.
 #pragma once
 
 #include "check/json/form.h"

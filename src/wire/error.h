@@ -1,4 +1,4 @@
-// Errors for bytes and values that this library rejects. README.md describes the wire format behind them.
+// Errors for bytes and values that this library rejects. docs/wire-format.md describes the wire format behind them.
 #pragma once
 
 #include <cstdint>

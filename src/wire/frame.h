@@ -1,4 +1,4 @@
-// Encodes commands as frames. README.md describes the layout.
+// Encodes commands as frames. docs/wire-format.md describes the layout.
 #pragma once
 
 #include <cstddef>

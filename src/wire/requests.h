@@ -1,4 +1,4 @@
-// A producer's requests: typed values, and conversions from and to commands. README.md lists the names of the extension fields.
+// A producer's requests: typed values, and conversions from and to commands. docs/wire-format.md lists the names of the extension fields.
 //
 // to_command() leaves the header's own fields to the sender: form, language, version, opaque, oneway. Servers use the readers, which accept
 // the same requests as RocketMQ's servers. They fail with `missing`, `wrong_type` or `out_of_range`, and name the field: `extFields.e`.

@@ -1,4 +1,4 @@
-// Converts the body of a route answer to the core's route data, and back. README.md describes the format.
+// Converts the body of a route answer to the core's route data, and back. docs/wire-format.md describes the format.
 #pragma once
 
 #include <cstddef>

@@ -14,9 +14,9 @@ Build build/release/bin/sidestep_conversation first.
 
   VERSION   releases to test; default: $all
   --quick   test only $few
-  --write   test all releases, and write the results to tests/conversation/results.md
+  --write   test all releases, and write the results to docs/conversations.md
 
-Without --write the results must match tests/conversation/results.md. build/report/conversation.tsv has them as a table.
+Without --write the results must match docs/conversations.md. build/report/conversation.tsv has them as a table.
 
 Exit codes: 0 no differences, or Maven could not fetch any client (the last line says "skipped"); 1 differences; 2 wrong arguments.
 TEXT
@@ -85,7 +85,7 @@ for version in $versions; do
 done
 table "${files[@]}"
 if [ "$results" = check ] || [ "$bad" = 0 ]; then
-  python3 -B tests/conversation/results.py "$results" tests/conversation/results.md "${files[@]}" || bad=1
+  python3 -B tests/conversation/results.py "$results" docs/conversations.md "${files[@]}" || bad=1
 fi
 printf '\n'
 cat "${tallies[@]}"

@@ -12,7 +12,7 @@ import tempfile
 
 FOLDER = pathlib.Path(__file__).parents[2] / "examples" / "delivery"
 GSON = "/usr/share/java/gson.jar"
-LONGEST = 60  # lines: examples/README.md promises ten minutes
+LONGEST = 60  # lines: docs/test-your-client.md promises ten minutes
 
 
 @dataclasses.dataclass

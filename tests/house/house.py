@@ -11,7 +11,7 @@ import tree
 
 NOTED, LONGEST = 400, 500
 RECORDED = re.compile(r"spec/vectors/|fuzz/corpus/|LICENSE$|.*/pinned[^/]*$|.*\.(json|jsonl|csv|tsv|svg)$")
-BUILT = ("src/", "model/", "tests/", "proptests/", "fuzz/", "bench/", "spec/", "formal/")
+BUILT = ("src/", "model/", "tests/", "proptests/", "fuzz/", "bench/", "tools/")
 
 FOREIGN = {
     "a path of a particular machine": re.compile(r"(?<![\w./$}~-])/(?:work|root|home|Users|mnt|media)/"),

@@ -1,9 +1,9 @@
-"""The tables of MANUAL.md are complete: each setting with its default, and each kind of error."""
+"""The tables of docs/producer.md are complete: each setting with its default, and each kind of error."""
 import re
 
 import tree
 
-PAGE, SETTINGS, KINDS = "MANUAL.md", "src/net/settings.h", "src/net/result.h"
+PAGE, SETTINGS, KINDS = "docs/producer.md", "src/net/settings.h", "src/net/result.h"
 MEMBER = re.compile(r"^  [\w:<>(), &*]+ (\w+)(?:\{\}| = ([^;]+));", re.MULTILINE)
 KIND = re.compile(r"^  (\w+),", re.MULTILINE)
 

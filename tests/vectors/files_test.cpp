@@ -1,5 +1,5 @@
 // The generator writes its files only if core and model agree on every case, and each revision of a case has a requirement.
-#include "spec/vectors/generate/files.h"
+#include "tools/vectors/files.h"
 
 #include <gtest/gtest.h>
 

@@ -38,10 +38,10 @@ endif()
 if(BUILD_SHARED_LIBS)
   set(pc_private .private)
 endif()
-configure_file(cmake/sidestep.pc.in sidestep.pc @ONLY)
+configure_file(tools/cmake/sidestep.pc.in sidestep.pc @ONLY)
 install(FILES ${PROJECT_BINARY_DIR}/sidestep.pc DESTINATION ${CMAKE_INSTALL_LIBDIR}/pkgconfig)
 
-configure_package_config_file(cmake/sidestepConfig.cmake.in ${PROJECT_BINARY_DIR}/sidestepConfig.cmake
+configure_package_config_file(tools/cmake/sidestepConfig.cmake.in ${PROJECT_BINARY_DIR}/sidestepConfig.cmake
   INSTALL_DESTINATION ${package_dir} PATH_VARS vectors_dir)
 write_basic_package_version_file(${PROJECT_BINARY_DIR}/sidestepConfigVersion.cmake COMPATIBILITY SameMinorVersion)
 install(FILES ${PROJECT_BINARY_DIR}/sidestepConfig.cmake ${PROJECT_BINARY_DIR}/sidestepConfigVersion.cmake DESTINATION ${package_dir})

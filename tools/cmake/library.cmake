@@ -1,4 +1,4 @@
-# Users include <sidestep/net/producer.h>. In the build tree, a link to src gives the headers this name; cmake/install.cmake installs them
+# Users include <sidestep/net/producer.h>. In the build tree, a link to src gives the headers this name; tools/cmake/install.cmake installs them
 # under it. The headers include each other by relative paths, so that they never find a user's header of the same name.
 set(SIDESTEP_INCLUDE ${PROJECT_BINARY_DIR}/include)
 file(MAKE_DIRECTORY ${SIDESTEP_INCLUDE})

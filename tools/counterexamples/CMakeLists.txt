@@ -1,4 +1,4 @@
-# Writes known.json and the tables of README.md; the test fails if they are out of date.
+# Writes known.json and the tables of docs/java-bugs.md; the test fails if they are out of date.
 find_package(CLI11 REQUIRED)
 
 add_executable(sidestep_counterexamples

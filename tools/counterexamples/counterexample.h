@@ -1,6 +1,6 @@
 // A case made for a known defect: its events, and how its outcomes tell the defect from correct behaviour.
 //
-// The generator refuses a case unless the defect shows in exactly the revisions that ../defects.tsv lists.
+// The generator refuses a case unless the defect shows in exactly the revisions that formal/counterexamples/defects.tsv lists.
 #pragma once
 
 #include <cstddef>
@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "spec/vectors/generate/build.h"
+#include "tools/vectors/build.h"
 
 namespace sidestep::vectors {
 
@@ -16,7 +16,7 @@ using Outcomes = std::vector<core::Outcome>;
 using Shows = std::function<bool(const Outcomes&)>;
 
 struct Counterexample {
-  Draft draft;  ///< its `why` comes from ../defects.tsv
+  Draft draft;  ///< its `why` comes from formal/counterexamples/defects.tsv
   Shows shows;
 };
 

@@ -83,7 +83,7 @@ std::string place_of(const Known& known) {
     case Kind::vector: return "`" + known.name + "`";
     case Kind::race: return "[two threads](interleavings.md)";
     case Kind::sockets:
-    default: return "[conversation](../../tests/conversation/results.md) *" + known.on_jar + "*";
+    default: return "[conversation](conversations.md) *" + known.on_jar + "*";
   }
 }
 

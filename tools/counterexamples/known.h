@@ -1,11 +1,11 @@
-// The list of known defects, ../defects.tsv, and the page made from it.
+// The list of known defects, formal/counterexamples/defects.tsv, and the page made from it.
 #pragma once
 
 #include <filesystem>
 #include <string>
 #include <vector>
 
-#include "spec/vectors/generate/ranges.h"
+#include "tools/vectors/ranges.h"
 
 namespace sidestep::vectors {
 

@@ -1,4 +1,4 @@
-// Writes formal/counterexamples/known.json, a case for each known defect, and the tables of README.md.
+// Writes formal/counterexamples/known.json, a case for each known defect, and the tables of docs/java-bugs.md.
 //
 // The program writes nothing if core and model differ, or if a defect shows in other revisions than the list says.
 #include <algorithm>
@@ -9,8 +9,8 @@
 #include "core/executor.h"
 #include "counterexample.h"
 #include "known.h"
-#include "spec/vectors/generate/program.h"
-#include "spec/vectors/generate/runs.h"
+#include "tools/vectors/program.h"
+#include "tools/vectors/runs.h"
 
 namespace sidestep::vectors {
 
@@ -79,11 +79,10 @@ void write_page(const fs::path& page, const std::vector<Known>& known, bool chec
 int write_all(const fs::path& folder, bool check_only) {
   const fs::path root = folder / "../..";
   const std::vector<Known> known = read_known(folder / "defects.tsv");
-  const fs::path conversations = root / "tests/conversation";
-  std::vector<std::string> complaints = unplayed(known, conversations / "scenarios.json", conversations / "results.md");
+  std::vector<std::string> complaints = unplayed(known, root / "tests/conversation/scenarios.json", root / "docs/conversations.md");
   const File file = cases_of(known, complaints);
   if (complaints.empty()) complaints = write_files(folder, {file}, read_ranges(root / "spec"), core_and_model(), check_only);
-  if (complaints.empty()) write_page(folder / "README.md", known, check_only, complaints);
+  if (complaints.empty()) write_page(root / "docs/java-bugs.md", known, check_only, complaints);
   for (const std::string& complaint : complaints) std::cerr << complaint << "\n";
   std::cout << known.size() << " known defects, " << file.drafts.size() << " cases\n";
   return complaints.empty() ? 0 : 1;
@@ -94,6 +93,7 @@ int write_all(const fs::path& folder, bool check_only) {
 }  // namespace sidestep::vectors
 
 int main(int argc, char** argv) {
-  return sidestep::vectors::run_program(argc, argv, "Writes known.json and the tables of README.md from the defects.tsv in the same folder",
+  return sidestep::vectors::run_program(argc, argv,
+                                        "Writes known.json and the tables of docs/java-bugs.md from the defects.tsv in the same folder",
                                         sidestep::vectors::write_all);
 }

@@ -11,7 +11,7 @@ import subprocess
 import sys
 
 EQUIVALENT = pathlib.Path(__file__).with_name("equivalent.tsv")
-PAGE = pathlib.Path(__file__).parents[2] / "TESTING.md"
+PAGE = pathlib.Path(__file__).parents[2] / "docs/testing.md"
 KINDS = ("noticed", "equivalent", "unit test", "missed")
 # A vector is JSON, so it can't hold ill-formed UTF-8. Validation.ReadsNothingAfterATopicThatEndsWithinACharacter notices this mutant.
 LEFT_TO_UNIT_TESTS = {("validate.h", "code_point", "length < size always holds in length < size ? length : size")}
@@ -59,12 +59,12 @@ def judge(mutants, results, reasons):
         if case and listed:
             wrong.append(f"{file}:{line}: {place}: {change}: is listed in {EQUIVALENT.name}, but the case {case!r} notices it; delete the line")
         if kind == "missed":
-            wrong.append(f"{file}:{line}: {place}: {change}: no vector notices it. In spec/vectors/generate, add a case or move one to the new limit. If no client can notice the change, add the reason to {EQUIVALENT.name}")
+            wrong.append(f"{file}:{line}: {place}: {change}: no vector notices it. In tools/vectors, add a case or move one to the new limit. If no client can notice the change, add the reason to {EQUIVALENT.name}")
     return counts, wrong + [f"{': '.join(key)}: is listed in {EQUIVALENT.name}, but the rule has no such operator, constant or statement; delete the line" for key in sorted(unused)]
 
 
 def compare(page, counts):
-    """What is wrong with the numbers in TESTING.md."""
+    """What is wrong with the numbers in docs/testing.md."""
     noticed, equivalent, tested = (sum(count for (_, of), count in counts.items() if of == kind) for kind in KINDS[:3])
     sentence = f"{counts.total():,} changes. The test vectors alone notice {noticed:,}, and unit tests {tested} more. The other {equivalent:,} "
     return [] if sentence in page else [f"{PAGE.name}: the score has other numbers now. Write: {sentence}…"]

@@ -1,6 +1,6 @@
 """Builds the library, and a program that uses it, with old and new compilers and releases of Boost.
 
-Compilers and libraries come from conda-forge, and from bare roots of Debian. With --write, the results replace the table of MANUAL.md.
+Compilers and libraries come from conda-forge, and from bare roots of Debian. With --write, the results replace the table of docs/producer.md.
 """
 import argparse
 import collections
@@ -11,11 +11,11 @@ import shutil
 import subprocess
 import sys
 
-ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
+ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "../.."))
 WORK = os.path.join(ROOT, "build/compilers")
-PAGE = os.path.join(ROOT, "MANUAL.md")
+PAGE = os.path.join(ROOT, "docs/producer.md")
 TABLE = re.compile(r"(?<=\n)\| compiler \| Boost \|\n\|---\|---\|\n(?:\|.*\n)*")
-NEEDED = ("CMakeLists.txt", "cmake", "src", "tests/consumer")  # to build the library
+NEEDED = ("CMakeLists.txt", "tools/cmake", "src", "tests/consumer")  # to build the library
 
 COMPILERS = [("GCC", version) for version in ("11", "12", "13", "14")] + [("Clang", version) for version in ("14", "16", "17", "18", "19")]
 BOOST = [f"1.{minor}" for minor in range(75, 92) if minor != 87]  # conda-forge has no 1.87
@@ -97,7 +97,7 @@ def table(passed):
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("only", nargs="*", metavar="NAME", help="only the combinations whose name contains one of these texts, such as 'GCC 12, Boost 1.75'")
-    parser.add_argument("--write", action="store_true", help="write the table of MANUAL.md; needs all combinations")
+    parser.add_argument("--write", action="store_true", help="write the table of docs/producer.md; needs all combinations")
     args = parser.parse_args()
     if args.write and args.only:
         parser.error("--write needs all combinations")

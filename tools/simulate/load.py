@@ -2,7 +2,7 @@
 
     load.py SIDESTEP            every scenario with 2, 3, 6 and 20 brokers at 50, 60 and 80 % load
     load.py SIDESTEP --quick    a few scenarios; compares the rules
-    load.py SIDESTEP --write    updates the table of simulate/README.md
+    load.py SIDESTEP --write    updates the table of docs/simulator.md
 
 Isolation must not make a client worse:
 - The client fails no more messages. A difference below 0.3 % of the messages is noise.
@@ -23,8 +23,8 @@ import subprocess
 import sys
 import tempfile
 
-HERE = os.path.dirname(os.path.abspath(__file__))
-PAGE, MARK = os.path.join(HERE, "README.md"), "<!-- ./dev load --write -->\n"
+ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "../.."))
+PAGE, MARK = os.path.join(ROOT, "docs/simulator.md"), "<!-- ./dev load --write -->\n"
 BROKERS, LOADS = (2, 3, 6, 20), (50, 60, 80)
 NEWEST = "5.5.0"
 CLIENTS = ("strict", "4.2.0", "4.9.8", "5.1.3", "5.2.0", NEWEST)  # of releases that behave alike, only the newest
@@ -154,7 +154,7 @@ def answer(results):
 
 
 def write(args):
-    arguments = ("pause", "crash", "slow", "busy", "--brokers", 6, "--clients", os.path.join(HERE, "clients.json"))
+    arguments = ("pause", "crash", "slow", "busy", "--brokers", 6, "--clients", os.path.join(ROOT, "examples/clients.json"))
     results = [result for load in (30, 60) for result in simulate(args.sidestep, *arguments, "--load", load)[0]]
     order = list(dict.fromkeys(result.client for result in results))
     with open(PAGE, encoding="utf-8") as stream:

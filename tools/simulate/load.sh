@@ -4,7 +4,7 @@
 load_sockets() {
   need build sample
   build release sidestep
-  python3 -B simulate/over_sockets.py build/release/bin/sidestep "$@"
+  python3 -B tools/simulate/over_sockets.py build/release/bin/sidestep "$@"
 }
 
 cmd_load() {
@@ -17,10 +17,10 @@ cmd_load() {
   need build sample plot
   build release sidestep
   case ${1:-} in
-    --plot) python3 -B simulate/plot.py "$sidestep" "$REPORT/plots" ;;
+    --plot) python3 -B tools/simulate/plot.py "$sidestep" "$REPORT/plots" ;;
     --write)
-      python3 -B simulate/load.py "$sidestep" --write
-      python3 -B simulate/plot.py "$sidestep" simulate grey-spell --client strict --client 5.5.0-off ;;
-    *) python3 -B simulate/load.py "$sidestep" --jobs "$JOBS" --csv "$REPORT/load.csv" "$@" ;;
+      python3 -B tools/simulate/load.py "$sidestep" --write
+      python3 -B tools/simulate/plot.py "$sidestep" docs grey-spell --client strict --client 5.5.0-off ;;
+    *) python3 -B tools/simulate/load.py "$sidestep" --jobs "$JOBS" --csv "$REPORT/load.csv" "$@" ;;
   esac
 }

@@ -15,7 +15,7 @@ import sys
 import tempfile
 import time
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "ports"))
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../ports"))
 import sockets
 
 PRODUCERS, RATE, SECONDS = 20, 48, 20  # each producer sends RATE messages a second

@@ -15,7 +15,7 @@
 
 #include "check/json/vectors.h"
 #include "core/executor.h"
-#include "formal/mutants/score/switches.h"
+#include "tools/mutants/score/switches.h"
 
 namespace {
 
