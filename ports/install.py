@@ -116,11 +116,6 @@ def fingerprint(client, source):
     return hashlib.sha256(repr(matters).encode() + b"".join(path.read_bytes() for path in files)).hexdigest()
 
 
-def was_installed(client):
-    """Whether a release was installed before. Then its build takes seconds, even if the adapter has changed."""
-    return (OUT / client["name"] / "run").exists()
-
-
 def servers(client):
     """The command that starts the servers for a gRPC client. They use the protocol of a Python client, so that one is installed, too."""
     clients = json.loads((ROOT / "ports/clients.json").read_text(encoding="utf-8"))

@@ -3,7 +3,7 @@ import itertools
 
 HEAD = """# Published producer clients
 
-What the producers of published RocketMQ clients do when brokers fail. `./dev ports --write` installed each client from its package registry, judged
+What the producers of published RocketMQ clients do when brokers fail. `./dev slow clients --write` installed each client from its package registry, judged
 it with `sidestep check --profile delivery`, and wrote this page. {summary}
 
 """
@@ -18,12 +18,12 @@ A real proxy chooses the queue itself. So the requirements that compare queues a
 Java releases that behave alike have one line: 4.0.0 to 4.2.0, 4.3.0 to 4.9.8, 5.0.0 to 5.1.3, 5.1.4 to 5.2.0, 5.3.0 to 5.5.0. `./dev run` compares
 each release with the rule.
 
-The newest Go client selects queues like a Java client whose latency switch is off. `./dev ports client-go-newest` compares each of its choices,
+The newest Go client selects queues like a Java client whose latency switch is off. `./dev slow clients client-go-newest` compares each of its choices,
 through [a second adapter](../ports/client-go-selection/main.go). Only [the cases with an empty list](../ports/client-go-selection/known-failures.txt) fail: the selector panics.
 
 ## Findings
 
-Each finding was seen by running the client against our test servers, not against real ones. `./dev ports` fails if a client no longer shows it, or if the sample client shows it too. It also
+Each finding was seen by running the client against our test servers, not against real ones. `./dev slow clients` fails if a client no longer shows it, or if the sample client shows it too. It also
 fails if no finding explains a ✗ of the table. If a finding names several requirements, its events show a violation of the first one.
 
 In the events, `queues a2 b1` gives the topic two queues on broker a and one on b. After `down a` the broker refuses connections. After `silent a`
@@ -50,7 +50,7 @@ def row(client, result, columns):
     about = [label(client), client["language"]]
     if "requirements" in result:
         return about + [MARKS[result["requirements"].get(name, ["not judged"])[0]] for name in columns]
-    return about + ["skipped: " + result["skipped"].replace("|", "/") if "skipped" in result else "not judged yet"]
+    return about + ["not judged yet"]
 
 
 def table(clients, results):
@@ -93,7 +93,7 @@ def chapter(number, finding, clients, results):
     processes = f", in {finding['processes']} new processes" if "processes" in finding else ""
     return "\n".join([
         f"### {number}. {finding['title']}", "", f"{finding['users']}{report} Clients: {having} ([{', '.join(violated(finding))}](../spec/delivery.md)).", "",
-        f"Events: `{finding['story']}`{processes}. Expected: {finding['expected']}. `./dev ports --show {finding['id']}` shows:", "",
+        f"Events: `{finding['story']}`{processes}. Expected: {finding['expected']}. `./dev slow clients --show {finding['id']}` shows:", "",
         "```text", *shortened(done), "```", ""])
 
 

@@ -1,12 +1,11 @@
 """Installs and judges the published producer clients of clients.json, and replays the bugs of findings.json.
 
-    published.py [NAME…]     these clients; default: all
+    published.py [NAME…]     these clients; default: all. Two Rust clients take 10 minutes each to build for the first time
     published.py --write     also writes docs/clients.md, from these results and from the last ones of the other clients
     published.py --show ID   replays one finding and shows what the client does
 
-A client that can't be installed is skipped, and the table says so. So is a client that takes 10 minutes to build, unless it was built before,
-is named, or --slow or --write is given. Exit code 1: a client does not have the bug that a finding says, or the sample port has it too, or a client
-violates a requirement that none of its findings names.
+Exit code 1: a client can't be installed, a client does not have the bug that a finding says, the sample port has it too, or a client violates a
+requirement that none of its findings names.
 """
 import argparse
 import concurrent.futures
@@ -101,19 +100,16 @@ def compare_selection(client):
     return [f"{client['name']}: the failed selection cases differ from ports/{folder}/known-failures.txt"] if done.returncode else []
 
 
-def judge(client, findings, patient):
+def judge(client, findings):
     """The result that docs/clients.md needs, and complaints."""
     try:
-        if client.get("slow") and not patient and not install.was_installed(client):
-            raise install.CannotInstall(f"the first build takes 10 minutes; to start it, run ./dev ports {client['name']}")
         with INSTALLING:
             say(f"== {client['name']}: installing")
             command = install.install(client)
         say(f"== {client['name']}: judging")
         found = verdicts(client, command)
     except install.CannotInstall as error:
-        say(f"SKIPPED {client['name']}: {error}")
-        return {"skipped": str(error)}, []
+        return {}, [f"{client['name']} could not be installed or judged: {error}"]
     done, complaints = replay(findings, client, command)
     if all(state == "not judged" for state, _ in found.values()):
         complaints.append(f"{client['name']}: nothing could be judged; build/report/ports/{client['name']}.txt says why")
@@ -122,9 +118,9 @@ def judge(client, findings, patient):
     return {"requirements": found, "findings": done}, complaints + compare_selection(client)
 
 
-def judge_and_keep(client, findings, patient):
+def judge_and_keep(client, findings):
     """Keeps the result for later pages, and returns the complaints."""
-    result, complaints = judge(client, findings, patient)
+    result, complaints = judge(client, findings)
     (REPORT / f"{client['name']}.json").write_text(json.dumps(result), encoding="utf-8")
     return complaints
 
@@ -145,9 +141,9 @@ def show(findings, name):
     return shown
 
 
-def judge_all(clients, findings, patient):
+def judge_all(clients, findings):
     with concurrent.futures.ThreadPoolExecutor(AT_ONCE) as pool:
-        found = pool.map(lambda client: judge_and_keep(client, findings, patient), clients)
+        found = pool.map(lambda client: judge_and_keep(client, findings), clients)
         return accused(findings) + [complaint for some in found for complaint in some]
 
 
@@ -180,7 +176,6 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("names", metavar="NAME", nargs="*")
     parser.add_argument("--write", action="store_true")
-    parser.add_argument("--slow", action="store_true")
     parser.add_argument("--show", metavar="ID")
     args = parser.parse_args()
     os.chdir(ROOT)
@@ -193,7 +188,7 @@ def main():
     if unknown:
         parser.error(f"there is no client {', '.join(sorted(unknown))}; the clients are: {', '.join(client['name'] for client in clients)}")
     wanted = [client for client in clients if not args.names or client["name"] in args.names]
-    complaints = judge_all(wanted, findings, patient=bool(args.names or args.slow or args.write))
+    complaints = judge_all(wanted, findings)
     judged = results(clients, findings)
     complaints += unexplained(findings, judged)
     print(page.table(clients, judged))

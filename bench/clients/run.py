@@ -137,12 +137,9 @@ def report(clients, args, folder):
         replayed = replay_rate(args.sidestep, address, folder)
     parts += ["## Embedded servers", table.of_servers(EMBEDDED, figures, versions)]
     parts += [TARGETS, table.targets(EMBEDDED, figures, decoder_rates(args.wire), replayed)]
-    try:
-        with real(folder) as address:
-            figures = measure_all(clients, address, REAL, args.rounds, folder)
-        parts += [f"## Published servers {SERVERS}", table.of_servers(REAL, figures, versions)]
-    except processes.Failed as error:
-        say(f"leaving out the published servers: {error}")
+    with real(folder) as address:
+        figures = measure_all(clients, address, REAL, args.rounds, folder)
+    parts += [f"## Published servers {SERVERS}", table.of_servers(REAL, figures, versions)]
     return "\n\n".join(parts) + "\n"
 
 

@@ -13,7 +13,7 @@ Times the selection of a published Java client with JMH.
   OUTPUT.json  the file for the results, an absolute path
 
 Environment: WARMUPS and ITERATIONS set the seconds of warm-up and of measurement (default 3 and 5).
-Exit codes: 0 done, 1 the benchmark does not compile or run, 2 wrong arguments, 3 Maven could not fetch the client.
+Exit codes: 0 done, 1 the benchmark can't be fetched, compiled or run, 2 wrong arguments.
 TEXT
 }
 case ${1:-} in -h | --help) usage; exit 0 ;; esac
@@ -27,7 +27,6 @@ mkdir -p "$out"
 if ! mvn -B -q compile dependency:build-classpath -Dmdep.outputFile="$out/classpath" \
   -Dclient.version="$version" -Dclient.api="$api" -Dout="$out" >"$out/mvn.log" 2>&1; then
   tail -n 20 "$out/mvn.log" >&2
-  grep -qE 'Could not (transfer|resolve|find)|Unknown host' "$out/mvn.log" && exit 3
   exit 1
 fi
 # The client writes its logs to the user's home folder.

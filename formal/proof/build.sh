@@ -5,7 +5,7 @@
 #
 # FOLDER/properties.tsv: one line for each property, release and switch, with holds, fails or open, and the theorem
 # FOLDER/theorems.tsv:   name and file of each theorem
-# FOLDER/oracle:         the extracted rule as an adapter; needs the Debian packages ocaml-findlib and libyojson-ocaml-dev
+# FOLDER/oracle:         the extracted rule as an adapter
 set -euo pipefail
 here=$(cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")" && pwd)
 out=${1:-$here/../../build/proof}
@@ -14,6 +14,7 @@ say() { printf '%s\n' "== $*" >&2; }
 die() { printf '%s\n' "build.sh: $*" >&2; exit 1; }
 
 command -v coqc >/dev/null || die "coqc is not installed; the Debian package is coq"
+ocamlfind query yojson >/dev/null || die "OCaml or yojson is not installed; the Debian packages are ocaml-findlib and libyojson-ocaml-dev"
 mkdir -p "$out"
 out=$(cd "$out" && pwd)
 
@@ -99,10 +100,6 @@ lines <printed.txt >properties.tsv
 [ "$(wc -l <properties.tsv)" = "$(sed -n 's/^ *= \([0-9]*\)$/\1/p' printed.txt)" ] || die "Coq printed only a part of the table"
 cut -f4 properties.tsv | sort | uniq -c >&2
 
-if ! command -v ocamlfind >/dev/null || ! ocamlfind query yojson >/dev/null 2>&1; then
-  say "skipping the oracle: OCaml, findlib or yojson is missing"
-  exit 0
-fi
 say "oracle"
 compile Extract.v
 mkdir -p ocaml

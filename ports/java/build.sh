@@ -15,10 +15,9 @@ Compiles the Java adapter and fetches the published jars of these releases with 
 $all
 
 All output goes to build/java. Jars that are already there are not fetched again. If Maven cannot fetch all jars in one run, the script
-tries each release separately. build/java/versions lists the requested releases that are ready to run, one per line.
+tries each release separately. build/java/versions lists the requested releases, one per line.
 
-Exit codes: 0 at least one release is ready, 1 the adapter does not compile, 2 wrong arguments or a missing tool,
-3 Maven could not fetch any release.
+Exit codes: 0 all releases are ready, 1 a jar could not be fetched or the adapter does not compile, 2 wrong arguments or a missing tool.
 TEXT
 }
 
@@ -115,15 +114,10 @@ mkdir -p "$out/classes" "$out/home" "$out/fetch"
 : >"$out/fetch/failures"
 jars_of_all | missing | fetch 280 || fetch_one_by_one
 
-ready="" left_out=""
-for version in $versions; do
-  if [ -z "$( (shared_jars; jars_of "$version") | missing)" ]; then ready+=" $version"; else left_out+=" $version"; fi
-done
-echo "$left_out" >"$out/lacking"
-[ -z "$left_out" ] || complain "left out, because Maven could not fetch their jars:$left_out (see build/java/fetch/failures)"
-[ -n "$ready" ] || { complain "no release could be fetched; check the network and Maven's settings"; exit 3; }
+lacking=$(jars_of_all | missing | awk '{ printf " %s-%s", $2, $3 }')
+[ -z "$lacking" ] || { complain "Maven could not fetch:$lacking. See build/java/fetch/failures; check the network and Maven's settings"; exit 1; }
 
 javac --release 11 -Xlint:all,-options -d "$out/classes" -cp "$out/lib/*" "$here"/src/sidestep/adapter/*.java || exit 1
 # shellcheck disable=SC2086  # one word a version
-printf '%s\n' $ready >"$out/versions"
-echo "ports/java: ready to run:$ready"
+printf '%s\n' $versions >"$out/versions"
+echo "ports/java: ready to run: $versions"

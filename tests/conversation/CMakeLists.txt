@@ -1,4 +1,4 @@
-# Lets published Java producers talk to scripted servers. ./dev conversation runs it.
+# Lets published Java producers talk to scripted servers. ./dev slow conversation runs it.
 find_package(CLI11 REQUIRED)
 
 add_executable(sidestep_conversation EXCLUDE_FROM_ALL

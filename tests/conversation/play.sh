@@ -18,7 +18,7 @@ Build build/release/bin/sidestep_conversation first.
 
 Without --write the results must match docs/conversations.md. build/report/conversation.tsv has them as a table.
 
-Exit codes: 0 no differences, or Maven could not fetch any client (the last line says "skipped"); 1 differences; 2 wrong arguments.
+Exit codes: 0 no differences; 1 differences, or Maven could not fetch a client; 2 wrong arguments.
 TEXT
 }
 versions=${*:-$all} results=check
@@ -33,7 +33,6 @@ done
 
 cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../.."
 talks=build/report/conversation
-served=build/java/versions
 
 # The neighbour in the list of releases, which the scenarios must distinguish from this one: the previous release, for the first one the next.
 unlike() { awk -v version="$1" '{ for (i = 1; i <= NF; ++i) if ($i == version) print $(i > 1 ? i - 1 : 2) }' <<<"$all"; }
@@ -62,19 +61,9 @@ table() {
   awk -F '\t' '$3 != "equal" { print $3 ": " $1 ": " $2 ": " $5 }' "$@"
 }
 
-fetched=0 bad=0 skipped=build/report/not-played.txt
-rm -f "$skipped"
+bad=0
 # shellcheck disable=SC2086  # one word a version
-ports/java-send/build.sh $versions >&2 || fetched=$?
-case $fetched in
-  0) ;;
-  3)
-    echo "conversation: skipped, because Maven could not fetch any published client" | tee "$skipped"
-    exit 0
-    ;;
-  *) exit 1 ;;
-esac
-versions=$(cat "$served")
+ports/java-send/build.sh $versions >&2 || exit 1
 rm -rf "$talks" && mkdir -p "$talks"
 files=() tallies=()
 for version in $versions; do

@@ -12,7 +12,7 @@ import sys
 SIGNS = {"equal": "=", "different": "**X**", "skipped": "–"}
 HEAD = """# Results with published Java producers
 
-`./dev conversation --write` creates this page; [tests/conversation](../tests/conversation/README.md) describes the test. A column is a release of the Java client.
+`./dev slow conversation --write` creates this page; [tests/conversation](../tests/conversation/README.md) describes the test. A column is a release of the Java client.
 
 - `=`: the Java client behaves like sidestep's send loop for this release.
 - `–`: the scenario cannot be compared for this release; the reasons are below the table.
@@ -82,7 +82,7 @@ def main():
     played_releases = {release for _, release in found}
     differences += [f"{release}: {scenario}: missing in this run, but {results} has a result" for scenario, release in known
                     if release in played_releases and (scenario, release) not in found]
-    print("\n".join(differences), end="\nUpdate the page with: ./dev conversation --write\n" if differences else "")
+    print("\n".join(differences), end="\nUpdate the page with: ./dev slow conversation --write\n" if differences else "")
     return 1 if differences else 0
 
 

@@ -18,7 +18,7 @@ gtest_discover_tests(core_tests)
 add_executable(vectors_test vectors_test.cpp)
 gtest_discover_tests(vectors_test)
 
-# The same with the core's files compiled for coverage: ./dev cover. Exceptions are off since they add branches, and the core throws none.
+# The same with the core's files compiled for coverage: ./dev test --coverage. Exceptions are off since they add branches, and the core throws none.
 get_target_property(core_files sidestep_core SOURCES)
 list(TRANSFORM core_files PREPEND ${PROJECT_SOURCE_DIR}/src/core/)
 add_executable(vectors_cover EXCLUDE_FROM_ALL ${core_files} vectors_test.cpp)

@@ -1,4 +1,4 @@
-# sidestep_interop sends messages to real servers. ./dev interop runs it and checks what the servers have stored.
+# sidestep_interop sends messages to real servers. ./dev slow interop runs it and checks what the servers have stored.
 find_package(CLI11 REQUIRED)
 
 add_executable(sidestep_interop EXCLUDE_FROM_ALL
@@ -11,7 +11,7 @@ add_executable(sidestep_interop EXCLUDE_FROM_ALL
 target_include_directories(sidestep_interop PRIVATE ${PROJECT_SOURCE_DIR})
 target_link_libraries(sidestep_interop PRIVATE sidestep::net Boost::json CLI11::CLI11 sidestep_warnings)
 
-# The service of docs/producer.md, which ./dev interop runs with access control and TLS.
+# The service of docs/producer.md, which ./dev slow interop runs with access control and TLS.
 add_executable(sidestep_service EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/examples/service.cpp)
 target_link_libraries(sidestep_service PRIVATE sidestep::net sidestep_warnings)
 

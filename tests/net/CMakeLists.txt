@@ -60,7 +60,7 @@ target_compile_definitions(net_vectors_test PRIVATE SPEC_VECTORS="${PROJECT_SOUR
 target_link_libraries(net_vectors_test PRIVATE sidestep_sim sidestep::check sidestep_warnings GTest::gtest_main)
 gtest_discover_tests(net_vectors_test)
 
-# The tests with threads and real sockets, which ./dev tsan runs too.
+# The tests with threads and real sockets, which ./dev test --tsan runs too.
 add_executable(net_threads_test
   endings_test.cpp
   hooks_test.cpp

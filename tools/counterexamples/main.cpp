@@ -68,7 +68,7 @@ void write_page(const fs::path& page, const std::vector<Known>& known, bool chec
   const std::string now = with_table(content(page), table_of(known));
   if (now == content(page)) return;
   if (check_only) {
-    complaints.push_back(page.string() + ": out of date; regenerate it with: ./dev vectors");
+    complaints.push_back(page.string() + ": out of date; regenerate it with: ./dev update");
     return;
   }
   std::ofstream out(page);

@@ -1,4 +1,4 @@
-# The mutation score: one program has all mutants of the rule. `./dev mutate --score` builds and runs it.
+# The mutation score: one program has all mutants of the rule. `./dev slow mutate` builds and runs it.
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 set(changed ${PROJECT_BINARY_DIR}/mutants)
 get_target_property(sources sidestep_core SOURCES)

@@ -24,7 +24,7 @@ import sys
 import tempfile
 
 ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "../.."))
-PAGE, MARK = os.path.join(ROOT, "docs/simulator.md"), "<!-- ./dev load --write -->\n"
+PAGE, MARK = os.path.join(ROOT, "docs/simulator.md"), "<!-- ./dev update -->\n"
 BROKERS, LOADS = (2, 3, 6, 20), (50, 60, 80)
 NEWEST = "5.5.0"
 CLIENTS = ("strict", "4.2.0", "4.9.8", "5.1.3", "5.2.0", NEWEST)  # of releases that behave alike, only the newest

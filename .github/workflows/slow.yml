@@ -1,0 +1,30 @@
+# Runs the long checks each night. Each has its own job, because together they need more time than GitHub gives one job.
+# GitHub has never run this file. actionlint accepts it.
+name: slow
+on:
+  schedule: [{cron: "0 1 * * *"}]
+  workflow_dispatch:
+permissions:
+  contents: read
+jobs:
+  slow:
+    runs-on: ubuntu-latest
+    container:
+      image: debian:12
+      options: --privileged  # to try packages and compilers in other roots
+    strategy:
+      fail-fast: false
+      matrix:
+        check: [tidy, threads, mutate, fuzz, proofs, java, conversation, interop, clients, load, examples, package, compilers]
+    steps:
+      - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates curl git
+      - uses: actions/checkout@v4
+      - uses: mamba-org/setup-micromamba@v2
+        if: matrix.check == 'compilers'
+        with: {micromamba-binary-path: /usr/local/bin/micromamba}
+      - run: git config --global --add safe.directory "$PWD" && ./dev slow ${{ matrix.check }}
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: report-${{ matrix.check }}
+          path: build/report
