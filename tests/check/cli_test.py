@@ -13,13 +13,13 @@ import time
 import unittest
 import xml.etree.ElementTree as xml
 
-from running import BROKEN, HERE, PORT, ROOT, SIDESTEP, SMALL, Scratch, adapter, clock_case, content, declaring, ended, eventually, misbehaving, run, vector_file
+from running import HERE, JAVA, PORT, ROOT, SIDESTEP, SMALL, Scratch, adapter, clock_case, content, declaring, ended, eventually, misbehaving, run, vector_file
 
 
 class CommandLine(Scratch):
     def test_check_conforms(self):
-        for profile in "5.2.0", "strict":
-            code, out, err = run("check", "--profile", profile, "--vectors", SMALL, *adapter(PORT))
+        for profile, port in ("5.2.0", JAVA), ("strict", PORT):
+            code, out, err = run("check", "--profile", profile, "--vectors", SMALL, *adapter(port))
             complaints = re.sub(r"profile \S+: \d+ of \d+\n", "", err)  # a slow run shows its progress
             self.assertEqual((code, complaints), (0, ""), out)
             self.assertIn("\nConforms.\n", out)
@@ -245,7 +245,7 @@ Does not conform.
 
     def test_a_report_names_the_bug_of_java_that_a_port_has(self):
         summary = os.path.join(self.folder, "summary.md")
-        port = adapter(os.path.join(BROKEN, "sticky_retry.py"))
+        port = adapter(JAVA, "4.7.1")
         code, out, _ = run("check", "--profile", "5.2.0", "--group", "selection", "--markdown", summary, *port)
         self.assertEqual(code, 1)
         for text in out, content(summary):

@@ -7,16 +7,17 @@ import tempfile
 import time
 import unittest
 
-SIDESTEP = sys.argv.pop(1)
+SIDESTEP = os.environ["SIDESTEP"] = sys.argv.pop(1)  # adapters/java_release.py reads the variable
 HERE = os.path.dirname(os.path.abspath(__file__))
 ROOT = os.path.dirname(os.path.dirname(HERE))
 SMALL = os.path.join(HERE, "data", "small.json")
 PORT = os.path.join(ROOT, "ports", "python", "adapter.py")
+JAVA = os.path.join(HERE, "adapters", "java_release.py")
 BROKEN = os.path.join(ROOT, "tests", "broken_ports")
 
 
 def run(*arguments):
-    done = subprocess.run([SIDESTEP, *arguments], capture_output=True, text=True, check=False, timeout=120)
+    done = subprocess.run([SIDESTEP, *arguments], capture_output=True, text=True, check=False, timeout=600)
     return done.returncode, done.stdout, done.stderr
 
 

@@ -1,41 +1,30 @@
-"""The sample port, but its cursors start at random, as those of a Java client do, and hello says so.
+"""A correct adapter, but its cursors start at random, as those of a Java client do, and hello says so.
 
     random_starts.py [skips | repeats]
 
 With `skips` every third selection leaves out a queue, with `repeats` it takes the queue of the one before.
 """
-import os
 import random
 import sys
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "..", "ports", "python"))
-import adapter  # noqa: E402
-import port  # noqa: E402
-import selection  # noqa: E402
+import wrapped
 
-ERROR = {"skips": 1, "repeats": -1}.get("".join(sys.argv[1:]), 0)
-del sys.argv[1:]
+COPIES = {"skips": 2, "repeats": 0}.get("".join(sys.argv[1:]), 1)  # how often every third selection is executed
 STARTS = random.Random(1)
 
 
-class Moved:
-    """The value of a cursor. Each third value that it is given is wrong by ERROR."""
-
-    def __get__(self, cursor, _):
-        return getattr(cursor, "kept", None)
-
-    def __set__(self, cursor, value):
-        cursor.moves = getattr(cursor, "moves", 0) + 1
-        cursor.kept = value + ERROR if value is not None and cursor.moves % 3 == 0 else value
-
-
-def hello(session, request):
-    answer = declared(session, request)
-    answer["hello"]["cursor"] = "random"
-    return answer
+def result(run, _, case):
+    events = [{"do": "entropy", "draws": [STARTS.randrange(-2**31, 2**31) for _ in range(4 * len(case["events"]))]}]
+    answered_by, selections = [], []  # positions in `events`
+    for event in case["events"]:
+        selects = event["do"] == "select"
+        copies = COPIES if selects and len(selections) % 3 == 2 else 1
+        events += [event] * copies
+        answered_by.append(len(events) - 1 if copies else selections[-1])
+        if selects:
+            selections.append(answered_by[-1])
+    outcomes = run({**case, "events": events})["outcomes"]
+    return {"outcomes": [outcomes[position] for position in answered_by]}
 
 
-declared, adapter.hello = adapter.hello, hello
-selection.Draws.take = lambda self: STARTS.randrange(-2**31, 2**31)
-selection.Cursor.value = selection.Counter.value = Moved()
-adapter.main(port.PROFILES)
+wrapped.serve({"cursor": "random"}, result)
