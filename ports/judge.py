@@ -47,10 +47,9 @@ def planted():
 def clients(cases):
     for version in (JAVA / "versions").read_text().split():
         yield Port(f"java-{version}", version, cases, ["ports/java/run.sh", version], java=True)
-    for profile in ("strict", "5.2.0"):
-        yield Port(f"sample-{profile}", profile, cases, ["python3", "-B", "ports/python/adapter.py"])
+    yield Port("sample-strict", "strict", cases, ["python3", "-B", "ports/python/adapter.py"])
     for bug in planted():
-        yield Port(bug["file"].removesuffix(".py"), bug["profile"], 0, ["python3", "-B", str(BROKEN / bug["file"])], shown_by=frozenset(bug["shown_by"]))
+        yield Port(bug["file"].removesuffix(".py"), "strict", 0, ["python3", "-B", str(BROKEN / bug["file"])], shown_by=frozenset(bug["shown_by"]))
 
 
 def oracle(cases):

@@ -9,13 +9,15 @@ PROFILES, a table from the name of a profile to a class with these members:
     check_settings()           raises Fault if the settings of the case are invalid
     clock(event) -> dict, …    execute one event and return its outcome; raise Fault if the outcome is an error
 """
-import argparse
 import json
 import sys
 
+from delivery import DeliveryPort
 from members import Fault, Malformed, Members
+from port import Port
 
 PROTOCOL = 1
+PROFILES = {"strict": Port, "delivery": DeliveryPort}
 
 
 def hello(session, request):
@@ -23,10 +25,10 @@ def hello(session, request):
     if request.integer("protocol") != PROTOCOL:
         raise Malformed("hello.protocol: only protocol %d is supported" % PROTOCOL)
     profile = request.text("profile", session["profile"])
-    if profile not in session["profiles"]:
-        raise Malformed("hello.profile: %s is not supported, only %s" % (profile, ", ".join(session["profiles"])))
+    if profile not in PROFILES:
+        raise Malformed("hello.profile: %s is not supported, only %s" % (profile, ", ".join(PROFILES)))
     session["profile"] = profile
-    port = session["profiles"][profile]
+    port = PROFILES[profile]
     edition = {"edition": port.EDITION} if profile == "strict" else {}
     return {"hello": {"protocol": PROTOCOL, "name": port.NAME, "version": port.VERSION, "profile": profile, **edition, "clock": "set",
                       "cursor": "set", "events": port.EVENTS, "exposes": port.EXPOSES, "selection": "queue"}}
@@ -57,7 +59,7 @@ def result(port_class, case):
 
 def batch(session, request):
     cases = request.list("batch")
-    port_class = session["profiles"][session["profile"]]
+    port_class = PROFILES[session["profile"]]
     results = []
     for i, case in enumerate(cases):
         if isinstance(case, dict):
@@ -79,17 +81,12 @@ def answer(session, line):
         return {"error": str(error)}
 
 
-def main(profiles, default="strict"):
-    parser = argparse.ArgumentParser(description="Runs test cases for sidestep check: requests on stdin, answers on stdout (spec/protocol.md).")
-    parser.add_argument("--profile", choices=list(profiles), default=default,
-                        help="the profile to use if hello does not ask for one; default: %(default)s")
-    session = {"profiles": profiles, "profile": parser.parse_args().profile}  # "profile": the name of the current one
+def main():
+    session = {"profile": "strict"}  # until hello asks for another profile
     for line in sys.stdin.buffer:
         sys.stdout.write(json.dumps(answer(session, line), separators=(",", ":")) + "\n")
         sys.stdout.flush()
 
 
 if __name__ == "__main__":
-    from delivery import DeliveryPort
-    from port import PROFILES
-    main({**PROFILES, "delivery": DeliveryPort})
+    main()

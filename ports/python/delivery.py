@@ -5,19 +5,19 @@ import random
 import zlib
 
 from members import Members
-from port import StrictPort
+from port import Port
 
 SEEN = {None: {"what": "answer"}, "refused": {"what": "connect_refused"}, "busy": {"what": "broker_error", "code": 2}, "silent": {"what": "handed_off"}}
 STEP = 10  # ms that pass while a send waits
 
 
 class DeliveryPort:
-    NAME, VERSION = StrictPort.NAME, StrictPort.VERSION
+    NAME, VERSION = Port.NAME, Port.VERSION
     EXPOSES = []
     EVENTS = ["route", "down", "up", "clock", "send"]
 
     def __init__(self, settings):
-        self.port = StrictPort(settings)
+        self.port = Port(settings)
         self.document, self.queues = None, []  # what the name server answers
         self.outages = {}  # broker -> why it is down
 

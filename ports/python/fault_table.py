@@ -3,7 +3,6 @@ spec/fault-table.md (FT).
 
 All times are in ms.
 """
-import java
 from members import INT64, TIME_END
 
 LATENCY = (50, 100, 550, 1800, 3000, 5000, 15000)
@@ -52,9 +51,7 @@ class Ladder:
         return min(filter(None, self.isolation), default=0)
 
 
-# ---- strict ----
-
-class StrictItem:
+class FaultItem:
     def __init__(self):
         self.isolated_until = NEVER
         self.blamed_at = NEVER
@@ -65,7 +62,7 @@ class StrictItem:
         self.next_check = 0
 
 
-class StrictFaultTable:
+class FaultTable:
     """An observation blames a broker, ends its isolation, or says nothing about the broker."""
 
     def __init__(self, ladder):
@@ -73,14 +70,14 @@ class StrictFaultTable:
         self.items = {}
 
     def health(self, broker, now):
-        item = self.items.get(broker, StrictItem())
+        item = self.items.get(broker, FaultItem())
         if now >= item.isolated_until:
             return AVAILABLE
         return REACHABLE if item.reachable else UNREACHABLE
 
     def busy(self, broker, now):
         """Whether a broker answered "system busy" a short time ago. [SE-36]"""
-        busy_at = self.items.get(broker, StrictItem()).busy_at
+        busy_at = self.items.get(broker, FaultItem()).busy_at
         return busy_at != NEVER and now - busy_at < BUSY_LATELY
 
     def isolation_for(self, what, code, waited, cap):
@@ -93,8 +90,8 @@ class StrictFaultTable:
             return (self.ladder.error if waited >= cap else self.ladder.isolation_for(waited)) or None
         return self.ladder.error if what in FAILURES else None
 
-    def observe(self, broker, sent, now, what, code=0, cap=1000, probe=False):
-        item = self.items.get(broker, StrictItem())
+    def observe(self, broker, sent, now, what, code, cap, probe=False):
+        item = self.items.get(broker, FaultItem())
         if probe:
             self.end_probe(item, now)
         answered = what in ("answer", "broker_error")
@@ -115,7 +112,7 @@ class StrictFaultTable:
 
     def note_attempt(self, broker, mode, now, limit):
         """The first message after the isolation of an unreachable broker is a trial: others avoid the broker until the answer is due. [FT-28]"""
-        item = self.items.get(broker, StrictItem())
+        item = self.items.get(broker, FaultItem())
         if mode != "oneway" and not item.reachable and now >= item.isolated_until and self.ladder.error > 0:
             item.isolated_until = now + min(limit, self.ladder.error)
             item.reachable = True
@@ -142,61 +139,3 @@ class StrictFaultTable:
             "blamed_at": None if item.blamed_at == NEVER else item.blamed_at,
             "latency": 0, "next_check": item.next_check, "reachable": item.reachable,
             "available": item.isolated_until <= now, "probing": item.probing} for broker, item in self.items.items()}
-
-
-# ---- 5.2.0 ----
-
-class JavaItem:
-    def __init__(self):
-        self.start = 0
-        self.latency = 0
-        self.reachable = True
-        self.next_check = 0
-
-
-class JavaFaultTable:
-    """An update can extend an isolation, never shorten it. The reachable flag is the one of the latest update."""
-
-    def __init__(self, latency_switch):
-        self.latency_switch = latency_switch
-        self.ladder = Ladder()
-        self.items = {}
-        self.most = 0  # the largest number of items so far: Java's hash table never shrinks
-
-    def available(self, broker, now):
-        item = self.items.get(broker)
-        return item is None or now >= item.start
-
-    def reachable(self, broker):
-        item = self.items.get(broker)
-        return item is None or item.reachable
-
-    def update(self, broker, latency, isolation, reachable, now):
-        if not self.latency_switch:
-            return
-        d = self.ladder.isolation_for(ERROR if isolation else latency)
-        item = self.items.setdefault(broker, JavaItem())
-        self.most = max(self.most, len(self.items))
-        item.latency = latency
-        if d > 0 and now + d > item.start:
-            item.start = now + d
-        item.reachable = reachable
-
-    def remove(self, broker):
-        self.items.pop(broker, None)
-
-    def in_table_order(self):
-        brokers = list(self.items)
-        return java.table_order(brokers, [java.string_hash(broker) for broker in brokers], 32, self.most)
-
-    def pick(self, shuffle):
-        """pickOneAtLeast: the first reachable broker, or None. `shuffle` names the brokers that the random shuffle puts first."""
-        first = [broker for broker in shuffle if broker in self.items]
-        others = [broker for broker in self.in_table_order() if broker not in first]
-        return next((broker for broker in first + others if self.items[broker].reachable), None)
-
-    def show(self, now):
-        return {broker: {
-            "until": item.start, "blamed_at": None, "latency": item.latency, "next_check": item.next_check,
-            "reachable": item.reachable, "available": now >= item.start, "probing": False}
-            for broker, item in self.items.items()}

@@ -2,7 +2,6 @@
 from dataclasses import dataclass, replace
 from typing import Optional
 
-import java
 from members import INT32, INT64, Malformed
 
 
@@ -12,7 +11,6 @@ class QueueData:
     read_queue_nums: int
     write_queue_nums: int
     perm: int
-    topic_sys_flag: int
 
     @property
     def writable(self):
@@ -41,16 +39,11 @@ class RouteData:
     broker_datas: Optional[list]
     topic_queue_mapping: Optional[dict]  # topicQueueMappingByBroker
 
-    def normal_form(self):
-        """Two routes are equal for the Java client if their normal forms are equal: the order of the parts does not count."""
-        def by_broker(data):
-            return java.utf16(data.broker_name or "")
-        return (self.order_topic_conf, sorted(self.queue_datas or [], key=by_broker),
-                sorted(self.broker_datas or [], key=by_broker), self.topic_queue_mapping)
-
 
 def from_template(route, default_queue_nums):
     """The route of a new topic, made from the route of the template topic."""
+    if route.queue_datas is None:
+        return route
     datas = []
     for data in route.queue_datas:
         nums = min(default_queue_nums, data.read_queue_nums)
@@ -90,8 +83,8 @@ def _queue_mapping(members):
 def read(members):
     queue_datas = members.objects("queueDatas", None)
     if queue_datas is not None:
-        queue_datas = [QueueData(m.text("brokerName", None), m.integer("readQueueNums"), m.integer("writeQueueNums"),
-                                 m.integer("perm"), m.integer("topicSysFlag", 0)) for m in queue_datas]
+        queue_datas = [QueueData(m.text("brokerName", None), m.integer("readQueueNums"), m.integer("writeQueueNums"), m.integer("perm"))
+                       for m in queue_datas]
     broker_datas = members.objects("brokerDatas", None)
     if broker_datas is not None:
         broker_datas = [_broker_data(m) for m in broker_datas]

@@ -5,18 +5,16 @@ sends any more. One failure excludes it permanently.
 """
 import good_port  # noqa: F401
 from adapter import main
-from fault_table import JavaFaultTable
-from port import Port520
+from fault_table import UNREACHABLE, FaultItem, FaultTable
+
+correct = FaultTable.health
 
 
-class TableWithFlag(JavaFaultTable):
-    def available(self, broker, now):
-        return self.reachable(broker) and super().available(broker, now)
+def health(table, broker, now):
+    return correct(table, broker, now) if table.items.get(broker, FaultItem()).reachable else UNREACHABLE
 
 
-class ExcludedForEver(Port520):
-    TABLE = TableWithFlag
-
+FaultTable.health = health
 
 if __name__ == "__main__":
-    main({"5.2.0": ExcludedForEver}, "5.2.0")
+    main()

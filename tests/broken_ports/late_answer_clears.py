@@ -4,18 +4,9 @@ Java up to 5.1.3: each update replaced the previous one. A late success removed 
 """
 import good_port  # noqa: F401
 from adapter import main
-from fault_table import StrictFaultTable
-from port import StrictPort
+from fault_table import FaultTable
 
-
-class ForgivingTable(StrictFaultTable):
-    def is_old(self, item, sent):
-        return False
-
-
-class LateAnswerClears(StrictPort):
-    TABLE = ForgivingTable
-
+FaultTable.is_old = lambda table, item, sent: False
 
 if __name__ == "__main__":
-    main({"strict": LateAnswerClears}, "strict")
+    main()

@@ -4,20 +4,21 @@ apache/rocketmq #7779: clients 4.0.0 to 4.9.7 and 5.0.0 to 5.1.3. Until the rout
 """
 import good_port  # noqa: F401
 from adapter import main
-from port import Port520
+from fault_table import AVAILABLE
+from port import Port
+
+correct = Port.position
 
 
-class OverwrittenEntry(Port520):
-    def choose(self, info, *request):
-        queue = super().choose(info, *request)
-        queues = info.queues
-        if any(self.table.available(broker, self.now) for broker, _ in queues):
-            return queue
-        best = min((broker for broker, _ in queues), key=lambda broker: self.table.items[broker].latency)
-        at = queues.index(queue)
-        queues[at] = (best, queue[1])
-        return queues[at]
+def position(port, info, tried, refused):
+    chosen = correct(port, info, tried, refused)
+    if chosen is not None and all(port.table.health(broker, port.now) != AVAILABLE for broker in info.owners):
+        best = min(info.owners, key=lambda broker: port.table.items[broker].isolated_until)
+        info.queues[chosen], info.owners[chosen] = (best, info.queues[chosen][1]), best
+    return chosen
 
+
+Port.position = position
 
 if __name__ == "__main__":
-    main({"5.2.0": OverwrittenEntry}, "5.2.0")
+    main()

@@ -4,13 +4,18 @@ apache/rocketmq #1576 (also #2046, #2358): clients 4.0.0 to 4.7.1 with the laten
 """
 import good_port  # noqa: F401
 from adapter import main
-from port import Port520
+from port import Port
+
+correct = Port.position
 
 
-class StickyRetry(Port520):
-    def may_follow(self, last, broker):
-        return last is None or broker == last
+def position(port, info, tried, refused):
+    if tried and tried[-1] in info.owners and tried[-1] not in refused:
+        refused = set(info.owners) - {tried[-1]}
+    return correct(port, info, tried, refused)
 
+
+Port.position = position
 
 if __name__ == "__main__":
-    main({"5.2.0": StickyRetry}, "5.2.0")
+    main()

@@ -4,22 +4,24 @@ apache/rocketmq #2783 (4.8.0; #4349 is related). After 2^31 - 1 the counter alte
 thread uses only two positions of the list from then on.
 """
 import good_port  # noqa: F401
-import java
 from adapter import main
-from port import Port520
-from selection import Counter
+from members import INT32
+from port import Port
+
+SMALLEST, LARGEST = INT32
+NEXT = {LARGEST - 1: LARGEST, LARGEST: SMALLEST, SMALLEST: LARGEST}  # abs(counter + 1) in int32
+correct = Port.position
 
 
-class StuckCounter(Counter):
-    def next(self, draws):
-        super().next(draws)
-        self.value = java.int32(abs(self.value))
-        return abs(self.value)  # the Java caller uses |index % n|
+def position(port, info, tried, refused):
+    counter = info.cursor
+    chosen = correct(port, info, tried, refused)
+    if chosen is not None and counter in NEXT:
+        info.cursor = NEXT[counter]
+    return chosen
 
 
-class PortWithStuckCounter(Port520):
-    CURSOR = StuckCounter
-
+Port.position = position
 
 if __name__ == "__main__":
-    main({"5.2.0": PortWithStuckCounter}, "5.2.0")
+    main()

@@ -11,7 +11,7 @@ import unittest
 import xml.etree.ElementTree
 from unittest import mock
 
-SIDESTEP = sys.argv.pop(1)
+SIDESTEP = os.environ["SIDESTEP"] = sys.argv.pop(1)  # adapters/java_release.py reads the variable
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 VECTORS = os.path.join(ROOT, "spec", "vectors")
 sys.path.insert(0, os.path.join(ROOT, "examples"))
@@ -23,7 +23,7 @@ def python(*path):
 
 
 def declaring(**changes):
-    """The sample port behind a hello with these changes."""
+    """A correct adapter whose hello has these changes."""
     return [*python("tests", "check", "adapters", "declares.py"), json.dumps(changes)]
 
 
@@ -46,7 +46,7 @@ def by_the_example(profile, command):
 class Example(unittest.TestCase):
     def test_it_judges_as_the_kit_does(self):
         with open(os.path.join(ROOT, "tests", "broken_ports", "expected.json"), encoding="utf-8") as stream:
-            broken = [(bug["profile"], python("tests", "broken_ports", bug["file"])) for bug in json.load(stream)]
+            broken = [("strict", python("tests", "broken_ports", bug["file"])) for bug in json.load(stream)]
         for profile, command in [("strict", SAMPLE), ("5.2.0", declaring(events=WITHOUT_SENDS)), *broken]:
             with self.subTest(profile=profile, command=command):
                 self.assertEqual(by_the_example(profile, command), by_the_kit(profile, command))
@@ -62,7 +62,7 @@ class Example(unittest.TestCase):
                 self.assertGreater(list(kit.values()).count("passed"), len(judged))
 
     def test_a_different_verdict_would_be_seen(self):
-        self.assertNotEqual(by_the_example("5.2.0", SAMPLE), by_the_kit("5.2.0", python("tests", "broken_ports", "excluded_for_ever.py")))
+        self.assertNotEqual(by_the_example("strict", SAMPLE), by_the_kit("strict", python("tests", "broken_ports", "excluded_for_ever.py")))
 
     def test_what_it_can_not_judge(self):
         for words, arguments in {
