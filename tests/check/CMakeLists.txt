@@ -28,6 +28,9 @@ find_package(pugixml REQUIRED)
 target_link_libraries(check_test PRIVATE sidestep_check pugixml GTest::gtest_main $<BUILD_INTERFACE:sidestep_warnings>)
 gtest_discover_tests(check_test PROPERTIES LABELS check)
 
+add_executable(core_adapter adapters/core_adapter.cpp)
+target_link_libraries(core_adapter PRIVATE sidestep_check sidestep_warnings)
+
 add_test(NAME check.cli COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/cli_test.py $<TARGET_FILE:sidestep>)
 add_test(NAME check.diff COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/diff_cli_test.py $<TARGET_FILE:sidestep>)
 add_test(NAME check.send COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/send_cli_test.py $<TARGET_FILE:sidestep>)

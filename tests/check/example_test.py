@@ -11,7 +11,7 @@ import unittest
 import xml.etree.ElementTree
 from unittest import mock
 
-SIDESTEP = os.environ["SIDESTEP"] = sys.argv.pop(1)  # adapters/java_release.py reads the variable
+SIDESTEP = os.environ["SIDESTEP"] = sys.argv.pop(1)  # adapters/wrapped.py reads the variable
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 VECTORS = os.path.join(ROOT, "spec", "vectors")
 sys.path.insert(0, os.path.join(ROOT, "examples"))

@@ -7,22 +7,22 @@ import tempfile
 import time
 import unittest
 
-SIDESTEP = os.environ["SIDESTEP"] = sys.argv.pop(1)  # adapters/java_release.py reads the variable
+SIDESTEP = os.environ["SIDESTEP"] = sys.argv.pop(1)  # adapters/wrapped.py reads the variable
 HERE = os.path.dirname(os.path.abspath(__file__))
 ROOT = os.path.dirname(os.path.dirname(HERE))
 SMALL = os.path.join(HERE, "data", "small.json")
 PORT = os.path.join(ROOT, "ports", "python", "adapter.py")
-JAVA = os.path.join(HERE, "adapters", "java_release.py")
+JAVA = os.path.join(os.path.dirname(SIDESTEP), "core_adapter")
 BROKEN = os.path.join(ROOT, "tests", "broken_ports")
 
 
 def run(*arguments):
-    done = subprocess.run([SIDESTEP, *arguments], capture_output=True, text=True, check=False, timeout=600)
+    done = subprocess.run([SIDESTEP, *arguments], capture_output=True, text=True, check=False, timeout=120)
     return done.returncode, done.stdout, done.stderr
 
 
 def adapter(program, *arguments):
-    return ["--", sys.executable, "-B", program, *arguments]
+    return ["--", *([sys.executable, "-B"] if program.endswith(".py") else []), program, *arguments]
 
 
 def misbehaving(way):

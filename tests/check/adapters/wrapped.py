@@ -4,16 +4,13 @@ import os
 import subprocess
 import sys
 
-HERE = os.path.dirname(os.path.abspath(__file__))
-STRICT = os.path.join(HERE, "..", "..", "..", "ports", "python", "adapter.py")
-JAVA = os.path.join(HERE, "java_release.py")
+CORE = os.path.join(os.path.dirname(os.environ["SIDESTEP"]), "core_adapter")
 
 
 def serve(changes, result):
     """`changes` replaces members of hello. `result(run, hello, case)` answers a case; `run(case)` gives the correct result."""
     greeting = json.loads(sys.stdin.readline())
-    program = STRICT if greeting["hello"].get("profile", "strict") == "strict" else JAVA
-    with subprocess.Popen([sys.executable, "-B", program], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as correct:
+    with subprocess.Popen([CORE], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as correct:
         def ask(request):
             print(json.dumps(request), file=correct.stdin, flush=True)
             return json.loads(correct.stdout.readline())
