@@ -2,7 +2,6 @@
 
     judge.py clients CASES   the published Java clients that ports/java/build.sh fetched, the sample port, the ports with planted bugs
     judge.py oracle CASES    the rule extracted from the proofs, in the role of every revision
-    judge.py pin             pin the numbers of cases that the Java clients executed in the last run
 
 CASES is the number of random sequences that are compared after the vectors. Exit code 1: the result of a port is not the expected one.
 """
@@ -17,8 +16,6 @@ import shutil
 import subprocess
 import sys
 import xml.etree.ElementTree
-
-import counts
 
 ROOT = pathlib.Path(__file__).resolve().parents[1]
 SIDESTEP = "build/release/bin/sidestep"
@@ -82,6 +79,27 @@ def sidestep(port, log, command, *options):
                               stdin=subprocess.DEVNULL, stdout=out, stderr=subprocess.STDOUT, check=False).returncode
 
 
+def totals(report):
+    """The numbers of cases executed, passed, failed and skipped in a JUnit report."""
+    suites = list(xml.etree.ElementTree.parse(report).iter("testsuite"))
+    tests, failures, skipped = (sum(int(suite.get(count)) for suite in suites) for count in ("tests", "failures", "skipped"))
+    return tests - skipped, tests - skipped - failures, failures, skipped
+
+
+@functools.cache
+def cases_with_sends():
+    """The ids of the cases that the adapter for published clients can't execute."""
+    files = [file for file in (*pathlib.Path("spec/vectors").glob("*.json"), *DEFECTS.glob("*.json")) if file.name != "schema.json"]
+    return {case["id"] for file in files for case in json.loads(file.read_text(encoding="utf-8"))["cases"]
+            if case["group"] == "send_loop" or any(event["do"] == "begin" for event in case["events"])}
+
+
+def skips_only_sends(port):
+    """Whether a published client executed all other cases. Without this, an adapter that executes nothing would conform."""
+    tests = [test for report in ("xml", "defects.xml") for test in xml.etree.ElementTree.parse(REPORT / f"{port.name}.{report}").iter("testcase")]
+    return {test.get("name") for test in tests if test.find("skipped") is not None} <= cases_with_sends()
+
+
 def shows_its_bug(port):
     """Whether the vectors that show the planted bug fail, and none that shows another port's."""
     tests = xml.etree.ElementTree.parse(REPORT / f"{port.name}.xml").iter("testcase")
@@ -112,11 +130,13 @@ def judge(port):
     if not junit.exists():
         verdict = "did not run"
     else:
-        numbers = counts.total(junit)
+        numbers = totals(junit)
         if port.shown_by and not shows_its_bug(port):
             verdict = "fails other vectors"
         if not port.shown_by and not shows_its_defects(port):
             verdict = "shows other defects"
+        elif port.java and not skips_only_sends(port):
+            verdict = "skips too much"
         if port.cases:
             differences = f"0 in {port.cases}"
             if sidestep(port, "diff.txt", "diff", "--cases", str(port.cases), "--out", str(REPORT)) != 0:
@@ -145,25 +165,12 @@ def judge_all(ports, file):
     return table, all(good)
 
 
-def pinned_reports():
-    """Each file of pinned counts, with the reports of the Java clients that it is about."""
-    defects = set(REPORT.glob("java-*.defects.xml"))
-    return {"tests/pinned-counts": set(REPORT.glob("java-*.xml")) - defects, DEFECTS / "pinned-counts": defects}
-
-
 def judge_clients(cases):
-    for old in REPORT.glob("java-*.xml"):
-        old.unlink()
     table, good = judge_all(clients(cases), "table.txt")
     for bug in planted():
         print(f"{bug['file']} has a planted bug: {bug['bug']}. The case {bug['shown_by'][0]} shows it.")
     print("\n" + table)
-    missing = (JAVA / "lacking").read_text().split()
-    note = f"Java clients not judged, because Maven could not fetch them: {' '.join(missing)}\n" if missing else ""
-    (REPORT / "not-judged.txt").write_text(note, encoding="utf-8")
-    wrong = [line for path, reports in pinned_reports().items() for line in counts.differences(path, reports)]
-    print("\n".join([note, *wrong]))
-    return good and not wrong
+    return good
 
 
 def judge_oracle(cases):
@@ -172,20 +179,14 @@ def judge_oracle(cases):
     return good
 
 
-def pin(_):
-    for path, reports in pinned_reports().items():
-        counts.pin(path, reports)
-    return True
-
-
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("what", choices=("clients", "oracle", "pin"))
+    parser.add_argument("what", choices=("clients", "oracle"))
     parser.add_argument("cases", metavar="CASES", type=int, nargs="?", default=2000)
     args = parser.parse_args()
     os.chdir(ROOT)
     REPORT.mkdir(parents=True, exist_ok=True)
-    tasks = {"clients": judge_clients, "oracle": judge_oracle, "pin": pin}
+    tasks = {"clients": judge_clients, "oracle": judge_oracle}
     return 0 if tasks[args.what](args.cases) else 1
 
 

@@ -10,7 +10,7 @@ import re
 import tree
 
 NOTED, LONGEST = 400, 500
-RECORDED = re.compile(r"spec/vectors/|fuzz/corpus/|LICENSE$|.*/pinned[^/]*$|.*\.(json|jsonl|csv|tsv|svg)$")
+RECORDED = re.compile(r"spec/vectors/|fuzz/corpus/|LICENSE$|.*\.(json|jsonl|csv|tsv|svg)$")
 BUILT = ("src/", "model/", "tests/", "proptests/", "fuzz/", "bench/", "tools/")
 
 FOREIGN = {
