@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <exception>
+#include <stdexcept>
 #include <string>
 #include <string_view>
 
@@ -20,6 +21,11 @@ struct JsonError : std::exception {
   std::string path;      ///< the innermost value reached: `brokerDatas[1].brokerAddrs`, or `document`
   std::size_t byte = 0;  ///< the first byte that is wrong or missing
   std::string text;      ///< what is wrong
+};
+
+/// A document that violates the form. what() begins with the path of the faulty part: `events[3].what`.
+struct FormError : std::runtime_error {
+  using std::runtime_error::runtime_error;
 };
 
 enum class DuplicateKeys : std::uint8_t {

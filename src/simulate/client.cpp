@@ -8,8 +8,6 @@ namespace sidestep::simulate {
 
 namespace {
 
-using check::complain;
-
 constexpr std::string_view kOff = "-off";
 
 void check_client(const Client& client, const std::string& path) {
@@ -23,7 +21,7 @@ void check_client(const Client& client, const std::string& path) {
 }
 
 std::vector<Client> read_clients(std::string_view text) {
-  auto clients = check::Form<std::vector<Client>>::read(check::parse_document(text), "");
+  auto clients = Form<std::vector<Client>>::read(check::parse_document(text), "");
   for (std::size_t i = 0; i < clients.size(); ++i) check_client(clients[i], "[" + std::to_string(i) + "]");
   return clients;
 }

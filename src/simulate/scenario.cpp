@@ -10,8 +10,6 @@ namespace sidestep::simulate {
 
 namespace {
 
-using check::complain;
-
 constexpr std::int64_t kLongest = 3'600'000;  ///< ms: an hour
 
 void within(const std::string& path, std::int64_t value, std::int64_t least, std::int64_t most) {
@@ -108,7 +106,7 @@ void check_ranges(const Scenario& s) {
 }
 
 Scenario read_scenario(std::string_view text) {
-  auto scenario = check::Form<Scenario>::read(check::parse_document(text), "");
+  auto scenario = Form<Scenario>::read(check::parse_document(text), "");
   check_ranges(scenario);
   return scenario;
 }

@@ -7,10 +7,10 @@
 #include "simulate/client.h"
 #include "simulate/scenario.h"
 
-namespace sidestep::check {
+namespace sidestep {
 
 template <>
-inline constexpr auto kWords<simulate::TroubleKind> = std::to_array<Word<simulate::TroubleKind>>({
+inline constexpr auto check::kWords<simulate::TroubleKind> = std::to_array<check::Word<simulate::TroubleKind>>({
     {simulate::TroubleKind::pause, "pause"},
     {simulate::TroubleKind::down, "down"},
     {simulate::TroubleKind::new_master, "new_master"},
@@ -68,7 +68,7 @@ struct Members<simulate::Client> {
   }
 };
 
-}  // namespace sidestep::check
+}  // namespace sidestep
 
 namespace sidestep::simulate {
 

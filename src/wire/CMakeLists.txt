@@ -13,7 +13,6 @@ sidestep_library(wire
   heartbeat.cpp
   integer_keys.cpp
   json_header.cpp
-  json_node.cpp
   message_id.cpp
   properties.cpp
   requests.cpp

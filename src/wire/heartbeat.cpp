@@ -3,26 +3,46 @@
 #include <boost/json/serialize.hpp>
 
 #include "wire/codes.h"
-#include "wire/failure.h"
-#include "wire/json_node.h"
+#include "wire/json_body.h"
 #include "wire/requests.h"
 
 namespace sidestep::wire {
 namespace {
 
-namespace json = boost::json;
-
-Heartbeat heartbeat(const JsonNode& root) {
-  Heartbeat request{.client_id = root.need("clientID").text(), .producer_groups = {}};
-  if (const auto producers = root.member("producerDataSet")) {
-    for (const JsonNode& producer : producers->elements()) request.producer_groups.push_back(producer.need("groupName").text());
-  }
-  if (const auto fingerprint = root.member("heartbeatFingerprint")) request.fingerprint = fingerprint->int32();
-  if (const auto without = root.member("withoutSub")) request.without_sub = without->truth();
-  return request;
-}
+struct ProducerData {
+  std::string group_name;
+};
+struct HeartbeatData {
+  Heartbeat request;
+  std::vector<ProducerData> producers;
+};
 
 }  // namespace
+}  // namespace sidestep::wire
+
+namespace sidestep {
+
+template <>
+struct Members<wire::ProducerData> {
+  template <class V>
+  static void list(V& v) {
+    v.need("groupName", &wire::ProducerData::group_name);
+  }
+};
+template <>
+struct Members<wire::HeartbeatData> {
+  template <class V>
+  static void list(V& v) {
+    v.need("clientID", [](auto& data) -> auto& { return data.request.client_id; });
+    v.maybe("producerDataSet", &wire::HeartbeatData::producers);
+    v.maybe("heartbeatFingerprint", [](auto& data) -> auto& { return data.request.fingerprint; });
+    v.maybe("withoutSub", [](auto& data) -> auto& { return data.request.without_sub; });
+  }
+};
+
+}  // namespace sidestep
+
+namespace sidestep::wire {
 
 Command to_command(const Heartbeat& request) {
   json::array groups;
@@ -36,7 +56,11 @@ Command to_command(const Heartbeat& request) {
 }
 
 Result<Heartbeat> read_heartbeat(const Command& command) {
-  return attempt([&] { return heartbeat(JsonNode::root(parse_document(command.body))); });
+  return catch_json_errors([&] {
+    auto data = read_json_body<HeartbeatData>(command.body);
+    for (ProducerData& producer : data.producers) data.request.producer_groups.push_back(std::move(producer.group_name));
+    return std::move(data.request);
+  });
 }
 
 }  // namespace sidestep::wire

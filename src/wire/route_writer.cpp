@@ -11,11 +11,11 @@ namespace {
 namespace json = boost::json;
 
 /// An object's members: each has a name, and its value as JSON text.
-using Members = std::vector<std::pair<std::string, std::string>>;
+using MemberTexts = std::vector<std::pair<std::string, std::string>>;
 
 std::string in_quotes(std::string_view text) { return json::serialize(json::string(text.data(), text.size())); }
 
-std::string object(const Members& members, IntegerKeys keys = IntegerKeys::quoted) {
+std::string object(const MemberTexts& members, IntegerKeys keys = IntegerKeys::quoted) {
   std::string all;
   for (const auto& [name, value] : members) {
     if (!all.empty()) all += ',';
@@ -24,12 +24,12 @@ std::string object(const Members& members, IntegerKeys keys = IntegerKeys::quote
   return "{" + all + "}";
 }
 
-void add(Members& members, const char* name, const std::optional<std::string>& text) {
+void add(MemberTexts& members, const char* name, const std::optional<std::string>& text) {
   if (text) members.emplace_back(name, in_quotes(*text));
 }
 
 std::string write(const core::QueueData& data) {
-  Members members;
+  MemberTexts members;
   add(members, "brokerName", data.broker_name);
   members.emplace_back("perm", std::to_string(data.perm));
   members.emplace_back("readQueueNums", std::to_string(data.read_queue_nums));
@@ -39,9 +39,9 @@ std::string write(const core::QueueData& data) {
 }
 
 std::string write(const core::BrokerData& data, IntegerKeys keys) {
-  Members members;
+  MemberTexts members;
   if (data.broker_addrs) {
-    Members addresses;
+    MemberTexts addresses;
     for (const auto& [id, address] : *data.broker_addrs) addresses.emplace_back(std::to_string(id), address ? in_quotes(*address) : "null");
     members.emplace_back("brokerAddrs", object(addresses, keys));
   }
@@ -52,13 +52,13 @@ std::string write(const core::BrokerData& data, IntegerKeys keys) {
 }
 
 std::string write(const core::QueueMapping& mapping, IntegerKeys keys) {
-  Members members;
+  MemberTexts members;
   add(members, "bname", mapping.bname);
   add(members, "scope", mapping.scope);
   members.emplace_back("epoch", std::to_string(mapping.epoch));
   members.emplace_back("totalQueues", std::to_string(mapping.total_queues));
   if (mapping.curr_id_map) {
-    Members ids;
+    MemberTexts ids;
     for (const auto& [global, local] : *mapping.curr_id_map) ids.emplace_back(std::to_string(global), std::to_string(local));
     members.emplace_back("currIdMap", object(ids, keys));
   }
@@ -78,7 +78,7 @@ std::string array(const std::vector<Element>& elements, Write write_one) {
 }  // namespace
 
 std::string write_route(const core::RouteData& route, IntegerKeys keys) {
-  Members members;
+  MemberTexts members;
   if (route.broker_datas)
     members.emplace_back("brokerDatas", array(*route.broker_datas, [keys](const core::BrokerData& data) { return write(data, keys); }));
   members.emplace_back("filterServerTable", "{}");
@@ -86,7 +86,7 @@ std::string write_route(const core::RouteData& route, IntegerKeys keys) {
   if (route.queue_datas)
     members.emplace_back("queueDatas", array(*route.queue_datas, [](const core::QueueData& data) { return write(data); }));
   if (route.topic_queue_mapping) {
-    Members mappings;
+    MemberTexts mappings;
     for (const auto& [broker, mapping] : *route.topic_queue_mapping) mappings.emplace_back(broker, write(mapping, keys));
     members.emplace_back("topicQueueMappingByBroker", object(mappings));
   }

@@ -50,6 +50,7 @@ install(FILES ${PROJECT_BINARY_DIR}/sidestepConfig.cmake ${PROJECT_BINARY_DIR}/s
 if(TARGET sidestep_check)
   install(TARGETS sidestep_check EXPORT sidestepCheckTargets ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR})
   install(DIRECTORY src/check/ DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/sidestep/check FILES_MATCHING PATTERN "*.h")
+  install(DIRECTORY src/json/ DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/sidestep/json FILES_MATCHING PATTERN "*.h")
   install(EXPORT sidestepCheckTargets NAMESPACE sidestep:: DESTINATION ${package_dir})
 endif()
 

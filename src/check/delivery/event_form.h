@@ -4,52 +4,52 @@
 #include "../json/form.h"
 #include "event.h"
 
-namespace sidestep::check {
+namespace sidestep {
 
 template <>
-inline constexpr auto kWords<delivery::Outage> = std::to_array<Word<delivery::Outage>>({
-    {delivery::Outage::refused, "refused"},
-    {delivery::Outage::silent, "silent"},
-    {delivery::Outage::busy, "busy"},
+inline constexpr auto check::kWords<check::delivery::Outage> = std::to_array<check::Word<check::delivery::Outage>>({
+    {check::delivery::Outage::refused, "refused"},
+    {check::delivery::Outage::silent, "silent"},
+    {check::delivery::Outage::busy, "busy"},
 });
 
 template <>
-struct Members<delivery::NewList> {
+struct Members<check::delivery::NewList> {
   template <class V>
   static void list(V& v) {
-    v.need("queues", &delivery::NewList::queues);
-    v.maybe("read_only", &delivery::NewList::read_only);
-    v.maybe("backwards", &delivery::NewList::backwards);
+    v.need("queues", &check::delivery::NewList::queues);
+    v.maybe("read_only", &check::delivery::NewList::read_only);
+    v.maybe("backwards", &check::delivery::NewList::backwards);
   }
 };
 template <>
-struct Members<delivery::Down> {
+struct Members<check::delivery::Down> {
   template <class V>
   static void list(V& v) {
-    v.need("brokers", &delivery::Down::brokers);
-    v.shown("how", &delivery::Down::how);
+    v.need("brokers", &check::delivery::Down::brokers);
+    v.shown("how", &check::delivery::Down::how);
   }
 };
 template <>
-struct Members<delivery::Up> {
+struct Members<check::delivery::Up> {
   template <class V>
   static void list(V& v) {
-    v.need("brokers", &delivery::Up::brokers);
+    v.need("brokers", &check::delivery::Up::brokers);
   }
 };
 template <>
-struct Members<delivery::Later> {
+struct Members<check::delivery::Later> {
   template <class V>
   static void list(V& v) {
-    v.need("now", &delivery::Later::now);
+    v.need("now", &check::delivery::Later::now);
   }
 };
 template <>
-struct Members<delivery::SendOne> {
+struct Members<check::delivery::SendOne> {
   template <class V>
   static void list(V& v) {
-    v.maybe("key", &delivery::SendOne::key);
+    v.maybe("key", &check::delivery::SendOne::key);
   }
 };
 
-}  // namespace sidestep::check
+}  // namespace sidestep

@@ -11,15 +11,13 @@
 #include "check/json/json_document.h"
 #include "check/json/vectors.h"
 
-namespace sidestep::check {
+namespace sidestep {
 namespace {
-
-using delivery::Event;
 
 /// Reads the event if its kind is that of E.
 template <class E>
-bool read_if(std::string_view kind, Fields& fields, Event& event) {
-  if (kind != word(Event(E{}))) return false;
+bool read_if(std::string_view kind, Fields& fields, check::delivery::Event& event) {
+  if (kind != word(check::delivery::Event(E{}))) return false;
   E one;
   read_members(fields, one);
   event = std::move(one);
@@ -29,7 +27,8 @@ bool read_if(std::string_view kind, Fields& fields, Event& event) {
 }  // namespace
 
 template <>
-struct Form<Event> {
+struct Form<check::delivery::Event> {
+  using Event = check::delivery::Event;
   static Event read(const json::value& value, const std::string& path) {
     Fields fields(value, path);
     const auto kind = Form<std::string>::read(fields.need("do"), fields.path_of("do"));
@@ -48,7 +47,7 @@ struct Form<Event> {
   }
 };
 
-namespace delivery {
+namespace check::delivery {
 namespace {
 
 constexpr std::int64_t kVersion = 1;
@@ -150,5 +149,5 @@ std::vector<DeliveryCase> load_failures(const std::vector<std::string>& paths) {
   return cases;
 }
 
-}  // namespace delivery
-}  // namespace sidestep::check
+}  // namespace check::delivery
+}  // namespace sidestep

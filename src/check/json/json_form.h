@@ -5,19 +5,16 @@
 #include <boost/json/object.hpp>
 #include <boost/json/value.hpp>
 #include <cstdint>
-#include <stdexcept>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "../../core/event.h"
+#include "../../json/parse.h"
 
 namespace sidestep::check {
 
-/// A document that violates the form. what() begins with the path of the faulty part: `events[3].what`.
-struct FormError : std::runtime_error {
-  using std::runtime_error::runtime_error;
-};
+using sidestep::FormError;
 
 /// The outcomes that are expected from the named revisions.
 struct Expectation {

@@ -1,0 +1,59 @@
+// The members of route data in JSON: in a name server's answer (docs/wire-format.md), and in the event `route` (spec/protocol.md).
+#pragma once
+
+#include "../core/event.h"
+#include "form.h"
+
+namespace sidestep {
+
+template <>
+inline constexpr bool kNullIsAbsent<core::RouteData> = true;
+template <>
+inline constexpr bool kNullIsAbsent<core::QueueData> = true;
+template <>
+inline constexpr bool kNullIsAbsent<core::BrokerData> = true;
+template <>
+inline constexpr bool kNullIsAbsent<core::QueueMapping> = true;
+
+template <>
+struct Members<core::QueueData> {
+  template <class V>
+  static void list(V& v) {
+    v.maybe_name("brokerName", &core::QueueData::broker_name);
+    v.need("readQueueNums", &core::QueueData::read_queue_nums);
+    v.need("writeQueueNums", &core::QueueData::write_queue_nums);
+    v.need("perm", &core::QueueData::perm);
+    v.maybe("topicSysFlag", &core::QueueData::topic_sys_flag);
+  }
+};
+template <>
+struct Members<core::BrokerData> {
+  template <class V>
+  static void list(V& v) {
+    v.maybe_name("brokerName", &core::BrokerData::broker_name);
+    v.maybe("brokerAddrs", &core::BrokerData::broker_addrs);
+  }
+};
+template <>
+struct Members<core::QueueMapping> {
+  template <class V>
+  static void list(V& v) {
+    v.maybe_name("bname", &core::QueueMapping::bname);
+    v.maybe_name("scope", &core::QueueMapping::scope);
+    v.need("epoch", &core::QueueMapping::epoch);
+    v.need("totalQueues", &core::QueueMapping::total_queues);
+    v.maybe("currIdMap", &core::QueueMapping::curr_id_map);
+  }
+};
+template <>
+struct Members<core::RouteData> {
+  template <class V>
+  static void list(V& v) {
+    v.maybe("orderTopicConf", &core::RouteData::order_topic_conf);
+    v.maybe("queueDatas", &core::RouteData::queue_datas);
+    v.maybe("brokerDatas", &core::RouteData::broker_datas);
+    v.maybe("topicQueueMappingByBroker", &core::RouteData::topic_queue_mapping);
+  }
+};
+
+}  // namespace sidestep
