@@ -13,7 +13,7 @@ namespace sidestep::bench {
 
 class Bitmaps {
  public:
-  explicit Bitmaps(const World& world) : queues_(world.view.list.size) {
+  explicit Bitmaps(const BenchWorld& world) : queues_(world.view.list.size) {
     for (auto& map : maps_) map.resize((queues_ + 63) / 64);
     for (std::uint32_t p = 0; p < queues_; ++p) {
       const core::BrokerId broker = world.view.list.data[p].broker;

@@ -2,7 +2,7 @@
 
 namespace sidestep::bench {
 
-World::World(const WorldShape& shape) {
+BenchWorld::BenchWorld(const WorldShape& shape) {
   const std::uint32_t each = shape.queues / shape.brokers;
   for (std::uint32_t broker = 0; broker < shape.brokers; ++broker) {
     for (std::uint32_t id = 0; id < each; ++id) queues_.push_back({broker, static_cast<std::int32_t>(id)});

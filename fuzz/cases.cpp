@@ -9,7 +9,7 @@
 #include "check/plan.h"
 #include "core/executor.h"
 #include "fuzz/model_input.h"
-#include "fuzz/selection_world.h"
+#include "fuzz/selection_state.h"
 #include "fuzz/send_caller.h"
 #include "tests/check/fixtures.h"
 
@@ -57,33 +57,33 @@ SetRoute route_event(const std::string& topic, std::uint32_t brokers, std::uint3
   return event;
 }
 
-check::Case selection_case(Events events, const std::string& input) {
-  World world(events.next());
-  const std::vector<std::string> brokers = names(world.brokers);
-  Recorder to(revisions().back(), {});
-  to.add(route_event("T", world.brokers, world.size / world.brokers));
-  to.add(SupplyEntropy{{world.draw}, std::nullopt});
+check::Case selection_case(InputReader events, const std::string& input) {
+  SelectionState state(events.next());
+  const std::vector<std::string> brokers = names(state.brokers);
+  Recorder recorder(revisions().back(), {});
+  recorder.add(route_event("T", state.brokers, state.size / state.brokers));
+  recorder.add(SupplyEntropy{{state.draw}, std::nullopt});
   Select select{"T", 0, std::nullopt, false, {}, {}};
   while (!events.ended()) {
-    const Event e = events.next();
-    to.add(SetClock{world.now});
+    const InputRecord e = events.next();
+    recorder.add(SetClock{state.now});
     if (const int kind = e.kind % 8; kind < 3) {
-      const Seen seen = world.seen(e);
-      world.observe(e, kind == 2 ? Source::probe : Source::send);
-      to.add(Observe{brokers[seen.broker], 0, seen.sent, seen.what, seen.code, false, kCap, kind == 2, {}, {}});
+      const InputObservation seen = state.observation_of(e);
+      state.observe(e, kind == 2 ? Source::probe : Source::send);
+      recorder.add(Observe{brokers[seen.broker], 0, seen.sent, seen.what, seen.code, false, kCap, kind == 2, {}, {}});
     } else if (kind == 3) {
-      world.pass_time(e);
+      state.pass_time(e);
     } else if (kind == 4) {
       select.tried.clear(), select.refused.clear();
-      if (e.x % 4 == 0) to.add(SetCursor{"T", 0, e.y - 64});
+      if (e.x % 4 == 0) recorder.add(SetCursor{"T", 0, e.y - 64});
     } else {
-      const Outcome outcome = to.add(select);
+      const Outcome outcome = recorder.add(select);
       const auto* const chosen = std::get_if<Chosen>(&outcome);
       if (chosen != nullptr && (e.x & 1U) != 0) select.tried.push_back(chosen->queue.broker);
       if (chosen != nullptr && (e.x & 6U) == 6) select.refused.push_back(chosen->queue.broker);
     }
   }
-  return to.finish("selection", input);
+  return recorder.finish("selection", input);
 }
 
 /// An event of the send in a slot, as the core's executor wants it. The executor selects the queues.
@@ -106,35 +106,35 @@ core::Event of_send(const SendEvent& e, const std::string& topic, std::int32_t s
   return event;
 }
 
-check::Case send_case(Events events, const std::string& input) {
-  Recorder to(revisions().back(), {});
-  to.add(route_event("empty", Caller::kBrokers, 0));
-  to.add(route_event("queues", Caller::kBrokers, 2));
+check::Case send_case(InputReader events, const std::string& input) {
+  Recorder recorder(revisions().back(), {});
+  recorder.add(route_event("empty", Caller::kBrokers, 0));
+  recorder.add(route_event("queues", Caller::kBrokers, 2));
   for (std::int32_t slot = 0; !events.ended(); ++slot) {
     Caller caller;
-    to.add(SetClock{caller.now});
+    recorder.add(SetClock{caller.now});
     SendEvent next = caller.begin(events.next());
     const Cached cached = next.request.cached;
     const std::string topic = cached == Cached::nothing ? "new" + std::to_string(slot) : cached == Cached::empty ? "empty" : "queues";
-    for (Event bytes;; bytes = events.next(), next = caller.event_of(bytes)) {
-      to.add(SetClock{caller.now});
-      to.add(of_send(next, topic, slot));
-      while (caller.take(next).kind == SendActionKind::select) next = caller.select(bytes);
+    for (InputRecord bytes;; bytes = events.next(), next = caller.event_of(bytes)) {
+      recorder.add(SetClock{caller.now});
+      recorder.add(of_send(next, topic, slot));
+      while (caller.step(next).kind == SendActionKind::select) next = caller.select(bytes);
       if (events.ended() || caller.send.phase == SendPhase::done) break;
     }
   }
-  return to.finish("send", input);
+  return recorder.finish("send", input);
 }
 
-check::Case model_case(Events events, const std::string& name) {
+check::Case model_case(InputReader events, const std::string& name) {
   ModelInput input{events};
-  Recorder to(input.revision, input.settings);
-  input.play([&to](const core::Event& event, const Outcome& outcome) { to.keep(event, outcome); });
-  return to.finish("model", name);
+  Recorder recorder(input.revision, input.settings);
+  input.play([&recorder](const core::Event& event, const Outcome& outcome) { recorder.keep(event, outcome); });
+  return recorder.finish("model", name);
 }
 
 void convert(const std::filesystem::path& corpus, const std::filesystem::path& folder) {
-  const std::pair<const char*, check::Case (*)(Events, const std::string&)> harnesses[] = {
+  const std::pair<const char*, check::Case (*)(InputReader, const std::string&)> harnesses[] = {
       {"selection", selection_case}, {"send", send_case}, {"model", model_case}};
   std::filesystem::create_directories(folder);
   for (const auto& [harness, convert_one] : harnesses) {

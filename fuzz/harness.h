@@ -10,12 +10,12 @@
 namespace sidestep::fuzz {
 
 /// A property does not hold. The fuzzer reports an exception that nobody catches, and keeps the input.
-struct Found : std::logic_error {
-  explicit Found(const std::string& what) : std::logic_error("found: " + what) {}
+struct PropertyViolation : std::logic_error {
+  explicit PropertyViolation(const std::string& what) : std::logic_error("found: " + what) {}
 };
 
 inline void require(bool holds, const char* property) {
-  if (!holds) throw Found(property);
+  if (!holds) throw PropertyViolation(property);
 }
 
 /// The fault that the harness plants between itself and the code: 1, 2 and so on, from SIDESTEP_PLANTED. 0: none. fuzz/fuzz.py checks
@@ -26,16 +26,16 @@ inline const int planted = [] {
 }();
 
 /// Four bytes of the input are one event, so that a change of one byte changes one event.
-struct Event {
-  std::uint8_t kind = 0, who = 0, x = 0, y = 0;
+struct InputRecord {
+  std::uint8_t kind = 0, target = 0, x = 0, y = 0;
 };
 
-class Events {
+class InputReader {
  public:
-  Events(const std::uint8_t* data, std::size_t size) : next_(data), left_(size / 4) {}
+  InputReader(const std::uint8_t* data, std::size_t size) : next_(data), left_(size / 4) {}
   bool ended() const { return left_ == 0; }
   /// The next event; after the end an event of zeros.
-  Event next() {
+  InputRecord next() {
     if (ended()) return {};
     const std::uint8_t* const e = next_;
     next_ += 4;

@@ -13,10 +13,10 @@
 
 namespace sidestep::fuzz {
 
-/// Reads a line as the answer to cases of 0 to 3 events, for the rule and for the profile `delivery`. Calls `seen` with each outcome of the
-/// rule. Throws FormError.
-template <class Seen>
-void check_batch(const std::string& line, Seen seen) {
+/// Reads a line as the answer to cases of 0 to 3 events, for the rule and for the profile `delivery`. Calls `on_outcome` with each outcome
+/// of the rule. Throws FormError.
+template <class Callback>
+void check_batch(const std::string& line, Callback on_outcome) {
   const std::vector<check::delivery::Event> events{check::delivery::SendOne{}, check::delivery::Later{}, check::delivery::SendOne{}};
   for (std::ptrdiff_t n = 0; n <= std::ssize(events); ++n) {
     const check::JsonResult answer = check::read_answer(line, static_cast<std::size_t>(n));
@@ -25,7 +25,7 @@ void check_batch(const std::string& line, Seen seen) {
       require(std::ssize(result.outcomes) == n, "an answer is accepted without one outcome for each event");
     else
       require(!result.detail.empty(), "an answer is rejected without a reason");
-    for (const core::Outcome& outcome : result.outcomes) seen(outcome);
+    for (const core::Outcome& outcome : result.outcomes) on_outcome(outcome);
     if (answer.kind != check::CaseResult::Kind::outcomes) continue;
     const auto sends = check::delivery::answers_from_json({events.begin(), events.begin() + n}, {}, answer.outcomes);
     require(std::ssize(sends) == (n + 1) / 2, "an answer is accepted without one result for each send");

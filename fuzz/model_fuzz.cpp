@@ -12,7 +12,7 @@ using namespace sidestep::fuzz;
 namespace {
 
 /// Fault 2: a counter restarts at 0 after its largest value, instead of wrapping.
-void skip_wrap(proptests::OddEvents& core, const core::Select& select) {
+void skip_wrap(proptests::EdgeCaseEvents& core, const core::Select& select) {
   const auto state = std::get<core::Snapshot>(core.step(core::Inspect{}));
   const auto topic = state.topics.find(select.topic);
   if (topic == state.topics.end()) return;
@@ -22,7 +22,7 @@ void skip_wrap(proptests::OddEvents& core, const core::Select& select) {
 
 /// Executes an event on the core. Fault 1: the core forgets which broker has just failed, so that a retry may go back to it. Fault 3: a
 /// late answer counts as if its request had just been sent.
-core::Outcome step_with_fault(proptests::OddEvents& core, core::Event event, std::int64_t now) {
+core::Outcome step_with_fault(proptests::EdgeCaseEvents& core, core::Event event, std::int64_t now) {
   if (auto* select = std::get_if<core::Select>(&event)) {
     if (planted == 1) select->last.reset();
     if (planted == 1) select->tried.clear();
@@ -35,7 +35,7 @@ core::Outcome step_with_fault(proptests::OddEvents& core, core::Event event, std
 
 /// The input as a case for `sidestep replay`.
 check::Case case_of(const std::uint8_t* data, std::size_t size) {
-  ModelInput input{Events(data, size)};
+  ModelInput input{InputReader(data, size)};
   check::Case c;
   c.settings = input.settings;
   input.play([&c](const core::Event& event, const core::Outcome&) { c.events.push_back(event); });
@@ -46,7 +46,7 @@ check::Case case_of(const std::uint8_t* data, std::size_t size) {
 }  // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  ModelInput input{Events(data, size)};
+  ModelInput input{InputReader(data, size)};
   model::Model model(input.revision, input.settings);
   std::int64_t now = 0;
   for (bool last = false; !last;) {
@@ -58,9 +58,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     if (of_core == of_model) continue;
     const std::string why = std::string(input.revision.name) + ": core " + boost::json::serialize(check::to_json(of_core)) + ", model " +
                             boost::json::serialize(check::to_json(of_model));
-    if (planted != 0) throw Found(why);
-    throw Found(why + "\nsidestep replay " +
-                proptests::write_vector(input.revision, case_of(data, size), why, std::filesystem::temp_directory_path()));
+    if (planted != 0) throw PropertyViolation(why);
+    throw PropertyViolation(why + "\nsidestep replay " +
+                            proptests::write_vector(input.revision, case_of(data, size), why, std::filesystem::temp_directory_path()));
   }
   return 0;
 }

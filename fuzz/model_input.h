@@ -5,19 +5,19 @@
 #include <cstdint>
 #include <random>
 
-#include "check/random/dice.h"
+#include "check/random/random.h"
 #include "core/revision.h"
 #include "fuzz/harness.h"
-#include "proptests/odd_cases.h"
+#include "proptests/edge_cases.h"
 
 namespace sidestep::fuzz {
 
 /// Four bytes decide all choices for one event.
-class ByteDice final : public check::Dice {
+class ByteRandom final : public check::Random {
  public:
-  explicit ByteDice(const Event& bytes) { read(bytes); }
-  void read(const Event& bytes) {
-    engine_.seed(static_cast<std::uint64_t>(bytes.kind) << 24 | static_cast<std::uint64_t>(bytes.who) << 16 | bytes.x * 256U | bytes.y);
+  explicit ByteRandom(const InputRecord& bytes) { read(bytes); }
+  void read(const InputRecord& bytes) {
+    engine_.seed(static_cast<std::uint64_t>(bytes.kind) << 24 | static_cast<std::uint64_t>(bytes.target) << 16 | bytes.x * 256U | bytes.y);
     engine_.discard(1);
   }
   std::size_t below(std::size_t n) override { return static_cast<std::size_t>(engine_() >> 32) % n; }
@@ -27,30 +27,30 @@ class ByteDice final : public check::Dice {
 };
 
 /// `strict` or, as often, a Java revision.
-inline const core::Revision& any_revision(check::Dice& dice) {
+inline const core::Revision& any_revision(check::Random& random) {
   const auto all = core::revisions();
-  return dice.percent(50) ? all.back() : all[dice.below(all.size())];
+  return random.percent(50) ? all.back() : all[random.below(all.size())];
 }
 
 /// The first four bytes decide the revision and the settings.
 struct ModelInput {
-  Events bytes;
-  ByteDice dice{bytes.next()};
-  const core::Revision& revision = any_revision(dice);
-  core::Settings settings = proptests::odd_settings(dice, revision);
-  proptests::OddEvents core{dice, revision, settings};  ///< executes the events, too
+  InputReader bytes;
+  ByteRandom random{bytes.next()};
+  const core::Revision& revision = any_revision(random);
+  core::Settings settings = proptests::edge_case_settings(random, revision);
+  proptests::EdgeCaseEvents core{random, revision, settings};  ///< executes the events, too
 
   core::Event next() {
-    dice.read(bytes.next());
+    random.read(bytes.next());
     return core.draw();
   }
 
-  /// Executes all events, and tells `seen` each one with its outcome.
-  template <class Seen>
-  void play(Seen seen) {
+  /// Executes all events, and calls `on_event` with each event and its outcome.
+  template <class Callback>
+  void play(Callback on_event) {
     while (!bytes.ended()) {
       const core::Event event = next();
-      seen(event, core.step(event));
+      on_event(event, core.step(event));
     }
   }
 };

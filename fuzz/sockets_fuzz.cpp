@@ -1,9 +1,10 @@
-// A producer with its own threads and real sockets. Its servers refuse, close connections and answer too late. Each send has an honest
-// result, and the producer always ends.
+// A producer with its own threads and real sockets. Its servers refuse, close connections and answer too late. The result of each send
+// matches what the brokers stored, and the producer always ends.
 #include <atomic>
 #include <deque>
 #include <string>
 
+#include "core/java/codes.h"
 #include "embedded/cluster.h"
 #include "fuzz/harness.h"
 #include "net/producer.h"
@@ -17,20 +18,20 @@ constexpr std::size_t kBrokers = 2;
 constexpr net::Millis kTimeouts[] = {10, 20, 40, 300};
 
 /// A broker changes how it reacts, or stops.
-void trouble(embedded::Cluster& cluster, const Event& e) {
-  const embedded::Reaction reaction{static_cast<embedded::Reaction::Kind>(e.x % 6), e.y % 8, 16, "no", {}};
+void change_reaction(embedded::Cluster& cluster, const InputRecord& record) {
+  const embedded::Reaction reaction{static_cast<embedded::Reaction::Kind>(record.x % 6), record.y % 8, core::kNoPermission, "no", {}};
   cluster.with([&](embedded::Cluster& c) {
-    if (e.who % 4 == 3) return c.broker(e.who / 4 % kBrokers).stop();
-    c.broker(e.who % kBrokers).react([reaction](const wire::Command&) { return reaction; });
+    if (record.target % 4 == 3) return c.broker(record.target / 4 % kBrokers).stop();
+    c.broker(record.target % kBrokers).react([reaction](const wire::Command&) { return reaction; });
   });
 }
 
 /// Waits for a send. Fault 1: an error with the code 16 counts as stored. Fault 2: the producer always says that no broker has a
 /// failed message.
-void send(embedded::Cluster& cluster, net::Producer& producer, const Event& e, const std::string& body) {
-  const net::Message message{.topic = e.x == 0 ? "unknown" : "T", .body = body};
-  net::SendResult result = producer.send(message, {.timeout = kTimeouts[e.y % 4]});
-  if (planted == 1 && result.error && result.error->code == 16) result.error.reset();
+void send(embedded::Cluster& cluster, net::Producer& producer, const InputRecord& record, const std::string& body) {
+  const net::Message message{.topic = record.x == 0 ? "unknown" : "T", .body = body};
+  net::SendResult result = producer.send(message, {.timeout = kTimeouts[record.y % 4]});
+  if (planted == 1 && result.error && result.error->code == core::kNoPermission) result.error.reset();
   if (planted == 2) result.may_be_stored = false;
   bool stored = false;
   cluster.with([&](embedded::Cluster& c) {
@@ -41,34 +42,34 @@ void send(embedded::Cluster& cluster, net::Producer& producer, const Event& e, c
   require(result.ok() || result.may_be_stored || !stored, "a send reports that no broker has the message, but one has it");
 }
 
-net::Settings settings_of(const Event& e, const std::string& name_servers) {
+net::Settings settings_of(const InputRecord& record, const std::string& name_servers) {
   net::Settings settings;
-  settings.name_servers = e.kind % 2 == 0 ? name_servers : "localhost" + name_servers.substr(name_servers.find(':'));
-  if (e.who >= 240) settings.tls = net::Tls{.verify = false};  // these servers do not encrypt
-  settings.retries = e.y % 4;
+  settings.name_servers = record.kind % 2 == 0 ? name_servers : "localhost" + name_servers.substr(name_servers.find(':'));
+  if (record.target >= 240) settings.tls = net::Tls{.verify = false};  // these servers do not encrypt
+  settings.retries = record.y % 4;
   return settings;
 }
 
 }  // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  Events events(data, size);
+  InputReader events(data, size);
   embedded::Cluster cluster(kBrokers);
   cluster.with([](embedded::Cluster& c) { c.publish("T", 2); });
   std::deque<std::atomic<int>> results;  // how many each async send has
   net::Producer producer(settings_of(events.next(), cluster.name_servers()));
   producer.start();
   for (int sends = 0; !events.ended();) {
-    const Event e = events.next();
-    switch (e.kind % 8) {
-      case 0: trouble(cluster, e); break;
-      case 1: producer.flush(e.y % 8); break;
+    const InputRecord record = events.next();
+    switch (record.kind % 8) {
+      case 0: change_reaction(cluster, record); break;
+      case 1: producer.flush(record.y % 8); break;
       case 2: producer.set_name_servers(cluster.name_servers()); break;
       case 3:
-        producer.async_send({.topic = "T", .body = "async"}, {.timeout = kTimeouts[e.y % 3]},
+        producer.async_send({.topic = "T", .body = "async"}, {.timeout = kTimeouts[record.y % 3]},
                             [&n = results.emplace_back()](const auto&) { ++n; });
         break;
-      default: send(cluster, producer, e, std::to_string(++sends));
+      default: send(cluster, producer, record, std::to_string(++sends));
     }
   }
   producer.shutdown();

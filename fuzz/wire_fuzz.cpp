@@ -11,11 +11,11 @@ using namespace sidestep::fuzz;
 
 namespace {
 
-struct Decoded {
+struct DecoderOutput {
   std::vector<wire::Command> commands;
   std::optional<wire::Error> error;
   std::size_t pending = 0;
-  bool operator==(const Decoded&) const = default;
+  bool operator==(const DecoderOutput&) const = default;
 };
 
 /// The length that a frame announces, if that is not too long.
@@ -27,11 +27,11 @@ std::size_t announced_length(std::string_view stream, std::size_t frame) {
 
 /// Decodes a stream in pieces of at most `most` bytes. Fault 1: a byte is lost if a piece ends after the length. Fault 3: after 6 bytes,
 /// there is room for the whole frame that they announce.
-Decoded decode(std::string_view stream, std::size_t most) {
+DecoderOutput decode(std::string_view stream, std::size_t most) {
   static std::string announced;
   const std::string_view given = stream;
   wire::Decoder decoder;
-  Decoded all;
+  DecoderOutput all;
   std::minstd_rand random(static_cast<std::uint32_t>(most));
   while (!stream.empty() && !all.error) {
     std::string_view piece = stream.substr(0, most < stream.size() ? 1 + random() % most : most);
@@ -55,7 +55,7 @@ void check_written_again(const wire::Command& command) {
   if (planted == 2) sent.opaque &= INT32_MAX;
   const wire::Result<std::string> frame = wire::encode(sent);
   require(frame.has_value(), "a decoded command can't be encoded");
-  const Decoded again = decode(*frame, frame->size());
+  const DecoderOutput again = decode(*frame, frame->size());
   require(again.commands.size() == 1 && again.commands[0] == command, "a command changes when it is written and read");
 }
 
@@ -65,7 +65,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   if (size < 3) return 0;
   const std::string stream = stream_of({reinterpret_cast<const char*>(data) + 3, size - 3}, data[0], data[2]);
   const wire::test::LargestAllocation largest;
-  const Decoded whole = decode(stream, stream.size());
+  const DecoderOutput whole = decode(stream, stream.size());
   require(whole == decode(stream, 1 + data[1] % 64U), "the commands depend on the pieces");
   require(largest.bytes() <= 65536 + 64 * stream.size(), "an allocation is too large for the input");
   for (const wire::Command& command : whole.commands) {

@@ -20,7 +20,7 @@ core::Detected sorted(core::Detected detected) {
 core::Detected java_round(World& world, const core::Detect& round) {
   core::Detected detected;
   if (!world.choices.detector || !world.settings.detector) return detected;
-  for (Item& item : world.items) {
+  for (FaultItem& item : world.items) {
     if (world.now < item.next_check) continue;
     item.next_check = world.now + kJavaInterval;
     if (!contains(round.resolved, item.broker)) {
@@ -37,9 +37,9 @@ core::Detected java_round(World& world, const core::Detect& round) {
 /// Probes every broker that is isolated, unreachable and has an address, unless it is too early or a probe is in flight.
 core::Detected strict_round(World& world, const core::Detect& round) {
   core::Detected detected;
-  for (Item& item : world.items) {
+  for (FaultItem& item : world.items) {
     if (is_available(world, item) || item.reachable) continue;
-    world.passed(item.probing ? "detect.in_flight" : world.now < item.next_check ? "detect.too_early" : "detect.due");
+    world.record_branch(item.probing ? "detect.in_flight" : world.now < item.next_check ? "detect.too_early" : "detect.due");
     if (item.probing || world.now < item.next_check) continue;
     if (!contains(round.resolved, item.broker)) continue;
     item.probing = true;
@@ -55,8 +55,8 @@ core::Detected detect(World& world, const core::Detect& round) {
 }
 
 void end_probe(World& world, const std::string& broker) {
-  Item* item = find_item(world, broker);
-  world.passed(item == nullptr ? "probe.unknown" : item->probing ? "probe.ends" : "probe.not_in_flight");
+  FaultItem* item = find_item(world, broker);
+  world.record_branch(item == nullptr ? "probe.unknown" : item->probing ? "probe.ends" : "probe.not_in_flight");
   if (item == nullptr || !item->probing) return;
   item->probing = false;
   item->next_check = world.now + kStrictInterval;

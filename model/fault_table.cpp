@@ -13,7 +13,7 @@ using core::FaultKind;
 using core::Ladder;
 using core::UpdateKind;
 
-const Ladder& usual_ladder(const World& world) {
+const Ladder& standard_ladder(const World& world) {
   return world.revision->strict() || world.choices.short_ladder ? kShortLadder : kLongLadder;
 }
 
@@ -31,10 +31,10 @@ std::uint32_t bucket_of(const std::string& broker, std::uint32_t buckets) {
 }
 
 /// Moves the brokers that the shuffle names to the front, in its order.
-void shuffle(const World& world, std::vector<Item>& items) {
-  std::vector<Item> shuffled;
+void shuffle(const World& world, std::vector<FaultItem>& items) {
+  std::vector<FaultItem> shuffled;
   for (const std::string& name : world.shuffle) {
-    auto found = std::find_if(items.begin(), items.end(), [&](const Item& item) { return item.broker == name; });
+    auto found = std::find_if(items.begin(), items.end(), [&](const FaultItem& item) { return item.broker == name; });
     if (found == items.end()) continue;
     shuffled.push_back(*found);
     items.erase(found);
@@ -44,7 +44,7 @@ void shuffle(const World& world, std::vector<Item>& items) {
 }
 
 /// Whether pick sorts item `a` before item `b` (FT-21).
-bool better(const World& world, const Item& a, const Item& b) {
+bool sorts_before(const World& world, const FaultItem& a, const FaultItem& b) {
   if (is_available(world, a) != is_available(world, b)) return is_available(world, a);
   if (a.latency != b.latency) return a.latency < b.latency;
   return a.until < b.until;
@@ -52,97 +52,97 @@ bool better(const World& world, const Item& a, const Item& b) {
 
 }  // namespace
 
-Item* find_item(World& world, const std::string& broker) {
-  for (Item& item : world.items) {
+FaultItem* find_item(World& world, const std::string& broker) {
+  for (FaultItem& item : world.items) {
     if (item.broker == broker) return &item;
   }
   return nullptr;
 }
 
-Item& item_of(World& world, const std::string& broker) {
-  if (Item* found = find_item(world, broker)) return *found;
+FaultItem& item_of(World& world, const std::string& broker) {
+  if (FaultItem* found = find_item(world, broker)) return *found;
   world.items.emplace_back().broker = broker;
-  world.most_items = std::max(world.most_items, world.items.size());
+  world.max_items = std::max(world.max_items, world.items.size());
   return world.items.back();
 }
 
 void remove_item(World& world, const std::string& broker) {
-  std::erase_if(world.items, [&](const Item& item) { return item.broker == broker; });
+  std::erase_if(world.items, [&](const FaultItem& item) { return item.broker == broker; });
 }
 
-bool is_available(const World& world, const Item& item) {
+bool is_available(const World& world, const FaultItem& item) {
   const bool time_has_come = !item.until || *item.until <= world.now;
   if (world.choices.availability == Availability::time_and_reachable) return item.reachable && time_has_come;
   return time_has_come;
 }
 
 bool is_available(World& world, const std::string& broker) {
-  const Item* item = find_item(world, broker);
+  const FaultItem* item = find_item(world, broker);
   return item == nullptr || is_available(world, *item);
 }
 
 bool is_reachable(World& world, const std::string& broker) {
-  const Item* item = find_item(world, broker);
+  const FaultItem* item = find_item(world, broker);
   return item == nullptr || item->reachable;
 }
 
-Ladder ladder_of(const World& world) { return world.settings.ladder.value_or(usual_ladder(world)); }
+Ladder ladder_of(const World& world) { return world.settings.ladder.value_or(standard_ladder(world)); }
 
 std::int64_t duration_for(const Ladder& ladder, std::int64_t latency) {
   std::int64_t duration = 0;
-  for (std::size_t rung = 0; rung < ladder.latency.size(); ++rung) {
-    if (latency >= ladder.latency[rung]) duration = ladder.isolation[rung];
+  for (std::size_t step = 0; step < ladder.latency.size(); ++step) {
+    if (latency >= ladder.latency[step]) duration = ladder.isolation[step];
   }
   return duration;
 }
 
 void update_item(World& world, const std::string& broker, std::int64_t latency, bool isolation, bool reachable) {
   if (!world.settings.latency_switch) {
-    world.passed("update.switched_off");
+    world.record_branch("update.switched_off");
     return;
   }
-  const std::int64_t duration = duration_for(ladder_of(world), isolation ? usual_ladder(world).error : latency);
-  Item& item = item_of(world, broker);
+  const std::int64_t duration = duration_for(ladder_of(world), isolation ? standard_ladder(world).error : latency);
+  FaultItem& item = item_of(world, broker);
   item.latency = latency;
   if (world.choices.update == UpdateKind::overwrite) {
-    world.passed(item.until && *item.until > world.now + duration ? "update.shortens" : "update.overwrites");
+    world.record_branch(item.until && *item.until > world.now + duration ? "update.shortens" : "update.overwrites");
     item.until = world.now + duration;
     return;
   }
   if (!item.until) item.until = 0;
   const bool later = duration > 0 && world.now + duration > *item.until;
-  world.passed(later ? "update.extends" : "update.keeps");
+  world.record_branch(later ? "update.extends" : "update.keeps");
   if (later) item.until = world.now + duration;
   item.reachable = reachable;
 }
 
-std::vector<Item> items_in_table_order(const World& world) {
-  std::vector<Item> items = world.items;
-  const std::uint32_t buckets = buckets_for(world.most_items);
+std::vector<FaultItem> items_in_table_order(const World& world) {
+  std::vector<FaultItem> items = world.items;
+  const std::uint32_t buckets = buckets_for(world.max_items);
   std::stable_sort(items.begin(), items.end(),
-                   [&](const Item& a, const Item& b) { return bucket_of(a.broker, buckets) < bucket_of(b.broker, buckets); });
+                   [&](const FaultItem& a, const FaultItem& b) { return bucket_of(a.broker, buckets) < bucket_of(b.broker, buckets); });
   return items;
 }
 
 std::optional<std::string> pick(World& world, std::int32_t slot) {
   if (world.revision->strict()) return std::nullopt;
-  std::vector<Item> items = items_in_table_order(world);
-  world.passed(items.empty() ? "pick.empty" : items.size() == 1 ? "pick.one" : "pick.many");
+  std::vector<FaultItem> items = items_in_table_order(world);
+  world.record_branch(items.empty() ? "pick.empty" : items.size() == 1 ? "pick.one" : "pick.many");
   if (items.empty()) return std::nullopt;
   if (world.choices.pick_shuffles) shuffle(world, items);
   if (world.choices.pick_reachable) {
-    for (const Item& item : items) {
+    for (const FaultItem& item : items) {
       if (item.reachable) return item.broker;
     }
-    world.passed("pick.unreachable");
+    world.record_branch("pick.unreachable");
     return std::nullopt;
   }
-  std::stable_sort(items.begin(), items.end(), [&](const Item& a, const Item& b) { return better(world, a, b); });
+  std::stable_sort(items.begin(), items.end(), [&](const FaultItem& a, const FaultItem& b) { return sorts_before(world, a, b); });
   const auto half = static_cast<std::int32_t>(items.size() / 2);
   if (half == 0) return items[0].broker;
   const std::int32_t chosen = next_index(world, world.pick_counters, slot) % half;
   if (chosen < 0) {
-    world.passed("pick.negative");
+    world.record_branch("pick.negative");
     throw JavaError{FaultKind::index};
   }
   return items[static_cast<std::size_t>(chosen)].broker;

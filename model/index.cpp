@@ -33,7 +33,7 @@ std::int32_t first_value(CounterKind kind, std::int32_t draw) {
 }
 
 /// The branch to record when a counter wraps around.
-std::string_view wrap_of(CounterKind kind) {
+std::string_view wrap_branch_of(CounterKind kind) {
   switch (kind) {
     case CounterKind::t1: return "wrap.t1";
     case CounterKind::t2: return "wrap.t2";
@@ -66,14 +66,14 @@ std::int32_t World::draw() {
 }
 
 std::int32_t next_index(World& world, std::map<std::int32_t, std::int32_t>& counters, std::int32_t slot) {
-  world.passed(counters.contains(slot) ? "counter.known" : "counter.first");
+  world.record_branch(counters.contains(slot) ? "counter.known" : "counter.first");
   if (!counters.contains(slot)) counters[slot] = first_value(world.choices.counter, world.draw());
-  if (counters[slot] == 2147483647) world.passed(wrap_of(world.choices.counter));
+  if (counters[slot] == 2147483647) world.record_branch(wrap_branch_of(world.choices.counter));
   return step(world.choices.counter, counters[slot]);
 }
 
 void reset_index(World& world, PublishInfo& info, std::int32_t slot) {
-  world.passed("counter.reset");
+  world.record_branch("counter.reset");
   const std::int64_t all_but_the_largest = 2147483647;
   info.cursors[slot] = static_cast<std::int32_t>(masked(world.draw()) % all_but_the_largest);
 }
@@ -85,13 +85,13 @@ std::size_t position_of(World& world, std::int32_t index, std::size_t size) {
   switch (world.choices.position) {
     case PositionKind::abs_clamped:
       position = java_abs(index) % n;
-      if (position < 0) world.passed("position.clamped");
+      if (position < 0) world.record_branch("position.clamped");
       position = not_negative(position);
       break;
     case PositionKind::remainder: position = index % n; break;
   }
   if (position < 0) {
-    world.passed("position.negative");
+    world.record_branch("position.negative");
     throw JavaError{FaultKind::index};
   }
   return static_cast<std::size_t>(position);

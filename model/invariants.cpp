@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/codes.h"
 #include "model/invariants_step.h"
 
 namespace sidestep::model {
@@ -41,57 +42,58 @@ bool Invariants::list_is_safe() const { return revision_.strict() || choices_.fa
 
 std::vector<std::string> Invariants::check(const Event& event, const Outcome& outcome, const Snapshot& before, const Snapshot& after) {
   const std::optional<Snapshot> booked = revision_.strict() ? before_trial(outcome, before, after) : std::nullopt;
-  Step step{event, outcome, before, after, booked ? *booked : after, {}};
+  CheckedStep step{event, outcome, before, after, booked ? *booked : after, {}};
   if (const auto* clock = std::get_if<SetClock>(&event); clock && std::holds_alternative<Done>(outcome)) now_ = clock->now;
   if (const auto* turned = std::get_if<TurnSwitch>(&event)) settings_.latency_switch = turned->on;
   if (const auto* select = std::get_if<Select>(&event)) check_selection(step, *select);
   if (const auto* observation = std::get_if<Observe>(&event); observation && observation->broker) check_observation(step, *observation);
   if (revision_.strict()) {
-    const std::optional<Observe> news = news_in(event);
-    if (news && news->what == What::broker_error && news->code == 2) note_busy(*news->broker, after);
-    check_blames(step, news);
+    const std::optional<Observe> observation = observation_in(event);
+    if (observation && observation->what == What::broker_error && observation->code == kSystemBusy)
+      record_busy(*observation->broker, after);
+    check_blames(step, observation);
     check_trial(step);
   }
   check_health(step);
   check_detector(step);
   check_refusal(step);
   check_send(step);
-  return step.broken;
+  return step.violations;
 }
 
-void Invariants::check_selection(Step& step, const Select& select) const {
+void Invariants::check_selection(CheckedStep& step, const Select& select) const {
   if (select.slot < 0) return;
   const std::vector<QueueName> list = topic_in(step.before, select.topic).queues;
   const std::vector<QueueName> list_after = topic_in(step.after, select.topic).queues;
-  step.must(only_slot_moved(step.before, step.after, select, revision_.strict() ? 0 : select.slot),
-            "a selection changes no other topic and no other caller slot");
+  step.expect(only_slot_moved(step.before, step.after, select, revision_.strict() ? 0 : select.slot),
+              "a selection changes no other topic and no other caller slot");
 
   if (const auto* chosen = std::get_if<Chosen>(&step.outcome); chosen && list_is_safe()) {
-    step.must(std::find(list.begin(), list.end(), chosen->queue) != list.end(), "the chosen queue is in the list");
+    step.expect(std::find(list.begin(), list.end(), chosen->queue) != list.end(), "the chosen queue is in the list");
   }
   if (list_is_safe() || choices_.fallback == Fallback::pick_copy) {
-    step.must(list == list_after, "a selection does not change the list");
+    step.expect(list == list_after, "a selection does not change the list");
   } else {
-    step.must(differences(list, list_after) <= 1, "a selection changes at most one entry of the list");
+    step.expect(differences(list, list_after) <= 1, "a selection changes at most one entry of the list");
   }
-  if (list_is_safe()) step.must(step.before.items == step.after.items, "a selection does not change the fault table");
+  if (list_is_safe()) step.expect(step.before.items == step.after.items, "a selection does not change the fault table");
   if (!list.empty() && !revision_.strict() && choices_.position == PositionKind::abs_clamped) {
-    step.must(std::holds_alternative<Chosen>(step.outcome), "a selection from a list with queues chooses a queue");
+    step.expect(std::holds_alternative<Chosen>(step.outcome), "a selection from a list with queues chooses a queue");
   }
   if (revision_.strict()) check_strict_selection(step, select);
 }
 
-void Invariants::check_refusal(Step& step) const {
+void Invariants::check_refusal(CheckedStep& step) const {
   const bool looks_only = std::holds_alternative<Inspect>(step.event) || std::holds_alternative<Validate>(step.event) ||
                           std::holds_alternative<SupplyEntropy>(step.event) || std::holds_alternative<TurnSwitch>(step.event);
-  step.must(!looks_only || step.before == step.after, "inspect, validate, entropy and switch events do not change the snapshot");
+  step.expect(!looks_only || step.before == step.after, "inspect, validate, entropy and switch events do not change the snapshot");
   const auto* fault = std::get_if<Fault>(&step.outcome);
   if (fault == nullptr) return;
   const bool refused =
       fault->kind == FaultKind::bad_event || fault->kind == FaultKind::bad_route || fault->kind == FaultKind::too_many_queues;
-  step.must(!refused || step.before == step.after, "a refused event or route changes nothing");
+  step.expect(!refused || step.before == step.after, "a refused event or route changes nothing");
   const auto* route = std::get_if<SetRoute>(&step.event);
-  step.must(route == nullptr || choices_.installs_first || step.before == step.after, "bad route data change nothing");
+  step.expect(route == nullptr || choices_.installs_first || step.before == step.after, "bad route data change nothing");
 }
 
 }  // namespace sidestep::model

@@ -23,7 +23,7 @@ class Invariants {
 
  private:
   /// What the events and outcomes so far show of a send.
-  struct Send {
+  struct SendHistory {
     core::Begin begin;
     std::int64_t began = 0;
     std::int32_t attempts = 0;
@@ -42,44 +42,44 @@ class Invariants {
     bool had_fresh_route = false;        ///< a route came after an attempt, so the brokers in `refused` may take the message again
     std::optional<std::int32_t> stored;  ///< the latest store status that a broker gave
   };
-  struct Step;
+  struct CheckedStep;
   /// `strict`: a choice of a queue, by a select event or for an attempt.
   struct Choice;
 
   /// Whether selections return a queue of the list and change neither the list nor the fault table.
   bool list_is_safe() const;
-  void check_selection(Step& step, const core::Select& select) const;
-  void check_health(Step& step) const;
-  void check_observation(Step& step, const core::Observe& observation) const;
-  void check_detector(Step& step) const;
-  void check_refusal(Step& step) const;
-  void check_send(Step& step);
-  void check_attempt(Step& step, const Send& send, const core::Attempt& attempt) const;
-  void check_finish(Step& step, const Send& send, const core::Finished& finished) const;
+  void check_selection(CheckedStep& step, const core::Select& select) const;
+  void check_health(CheckedStep& step) const;
+  void check_observation(CheckedStep& step, const core::Observe& observation) const;
+  void check_detector(CheckedStep& step) const;
+  void check_refusal(CheckedStep& step) const;
+  void check_send(CheckedStep& step);
+  void check_attempt(CheckedStep& step, const SendHistory& send, const core::Attempt& attempt) const;
+  void check_finish(CheckedStep& step, const SendHistory& send, const core::Finished& finished) const;
 
   // `strict`: the promises S1 to S10 of formal/properties/strict.md.
-  void check_strict_selection(Step& step, const core::Select& select) const;
-  void check_choice(Step& step, const Choice& choice) const;
+  void check_strict_selection(CheckedStep& step, const core::Select& select) const;
+  void check_choice(CheckedStep& step, const Choice& choice) const;
   bool is_best(const Choice& choice, const core::QueueName& chosen) const;
-  void check_blames(Step& step, const std::optional<core::Observe>& news) const;
-  void check_trial(Step& step) const;
+  void check_blames(CheckedStep& step, const std::optional<core::Observe>& observation) const;
+  void check_trial(CheckedStep& step) const;
   /// What the event says about a broker, if anything. `broker` and `sent` are set also for the attempt of a send.
-  std::optional<core::Observe> news_in(const core::Event& event) const;
+  std::optional<core::Observe> observation_in(const core::Event& event) const;
   /// What the event says about the attempt in flight.
-  std::optional<core::Observe> seen_of_attempt(const core::Event& event, const Send& send) const;
+  std::optional<core::Observe> observation_of_attempt(const core::Event& event, const SendHistory& send) const;
   /// Keeps `send` up to date before its outcome is checked.
-  void follow(const Step& step, Send& send) const;
-  void check_strict_attempt(Step& step, Send& send, const core::Attempt& attempt) const;
-  void check_strict_finish(Step& step, const Send& send, const core::Finished& finished) const;
-  void check_attempt_choice(Step& step, const Send& send, const core::Attempt& attempt) const;
-  static std::int64_t attempts_allowed(const Send& send);
-  void note_busy(const std::string& broker, const core::Snapshot& after);
+  void update_history(const CheckedStep& step, SendHistory& send) const;
+  void check_strict_attempt(CheckedStep& step, SendHistory& send, const core::Attempt& attempt) const;
+  void check_strict_finish(CheckedStep& step, const SendHistory& send, const core::Finished& finished) const;
+  void check_attempt_choice(CheckedStep& step, const SendHistory& send, const core::Attempt& attempt) const;
+  static std::int64_t attempts_allowed(const SendHistory& send);
+  void record_busy(const std::string& broker, const core::Snapshot& after);
 
   const core::Revision& revision_;
   core::SelectionChoices choices_;  ///< the choices of a Java revision
   core::Settings settings_;         ///< with the current latency switch
   std::int64_t now_ = 0;
-  std::map<std::int32_t, Send> sends_;
+  std::map<std::int32_t, SendHistory> sends_;
   std::map<std::string, std::int64_t> busy_;  ///< `strict`, by broker: the latest moment at which it may have answered "system busy"
 };
 

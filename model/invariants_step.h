@@ -11,17 +11,17 @@
 
 namespace sidestep::model {
 
-struct Invariants::Step {
+struct Invariants::CheckedStep {
   const core::Event& event;
   const core::Outcome& outcome;
   const core::Snapshot& before;
   const core::Snapshot& after;
   const core::Snapshot& booked;  ///< `strict`: the state after the event, but before the trial that it may have started [FT-28]
-  std::vector<std::string> broken;
+  std::vector<std::string> violations;
 
-  /// Records the sentence as broken unless `holds`.
-  void must(bool holds, std::string_view sentence) {
-    if (!holds) broken.emplace_back(sentence);
+  /// Records the sentence as a violation unless `holds`.
+  void expect(bool holds, std::string_view sentence) {
+    if (!holds) violations.emplace_back(sentence);
   }
 };
 

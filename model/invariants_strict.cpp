@@ -8,12 +8,12 @@ namespace sidestep::model {
 
 using namespace core;
 
-std::int64_t Invariants::attempts_allowed(const Send& send) {
+std::int64_t Invariants::attempts_allowed(const SendHistory& send) {
   const bool once = send.begin.mode == Mode::oneway || send.begin.retries < 0;
   return once ? 1 : 1 + std::int64_t{send.begin.retries};
 }
 
-std::optional<Observe> Invariants::seen_of_attempt(const Event& event, const Send& send) const {
+std::optional<Observe> Invariants::observation_of_attempt(const Event& event, const SendHistory& send) const {
   if (!send.in_flight) return std::nullopt;
   Observe seen;
   if (const auto* observed = std::get_if<Observe>(&event)) {
@@ -29,17 +29,17 @@ std::optional<Observe> Invariants::seen_of_attempt(const Event& event, const Sen
   return seen;
 }
 
-std::optional<Observe> Invariants::news_in(const Event& event) const {
+std::optional<Observe> Invariants::observation_in(const Event& event) const {
   if (const auto* seen = std::get_if<Observe>(&event); seen && seen->broker) return *seen;
   const std::optional<std::int32_t> slot = slot_of(event);
   if (!slot || !sends_.contains(*slot)) return std::nullopt;
-  return seen_of_attempt(event, sends_.at(*slot));
+  return observation_of_attempt(event, sends_.at(*slot));
 }
 
-void Invariants::follow(const Step& step, Send& send) const {
+void Invariants::update_history(const CheckedStep& step, SendHistory& send) const {
   const auto* route = std::get_if<SetRoute>(&step.event);
   if (route && route->route && send.attempts > 0) send.had_fresh_route = true;
-  const std::optional<Observe> seen = seen_of_attempt(step.event, send);
+  const std::optional<Observe> seen = observation_of_attempt(step.event, send);
   if (!seen) return;
   if (seen->what == What::handed_off) {
     send.handed = now_;
@@ -54,16 +54,16 @@ void Invariants::follow(const Step& step, Send& send) const {
   if (seen->what == What::answer) send.stored = seen->code;
 }
 
-void Invariants::check_strict_attempt(Step& step, Send& send, const Attempt& attempt) const {
+void Invariants::check_strict_attempt(CheckedStep& step, SendHistory& send, const Attempt& attempt) const {
   const std::int64_t left = send.begin.timeout - (now_ - send.began);
-  step.must(send.arrived < attempts_allowed(send), "at most 1 + retries attempts may reach a broker [S9]");
-  step.must(left >= 10, "no attempt starts with less than 10 ms left [S9]");
-  step.must(attempt.limit <= left, "the limit of an attempt is at most the rest of the timeout [S9]");
+  step.expect(send.arrived < attempts_allowed(send), "at most 1 + retries attempts may reach a broker [S9]");
+  step.expect(left >= 10, "no attempt starts with less than 10 ms left [S9]");
+  step.expect(attempt.limit <= left, "the limit of an attempt is at most the rest of the timeout [S9]");
   if (send.begin.queue) {
-    step.must(attempt.queue == *send.begin.queue, "an attempt goes to the queue that the user named");
+    step.expect(attempt.queue == *send.begin.queue, "an attempt goes to the queue that the user named");
   } else if (!send.resends) {
-    step.must(is_mock(attempt.queue.broker) || send.had_fresh_route || !contains(send.refused, attempt.queue.broker),
-              "a send makes no attempt at a broker that has refused the message [S3]");
+    step.expect(is_mock(attempt.queue.broker) || send.had_fresh_route || !contains(send.refused, attempt.queue.broker),
+                "a send makes no attempt at a broker that has refused the message [S3]");
     check_attempt_choice(step, send, attempt);
   }
   send.brokers.push_back(attempt.queue.broker);
@@ -73,11 +73,11 @@ void Invariants::check_strict_attempt(Step& step, Send& send, const Attempt& att
   send.handed.reset();
 }
 
-void Invariants::check_strict_finish(Step& step, const Send& send, const Finished& finished) const {
+void Invariants::check_strict_finish(CheckedStep& step, const SendHistory& send, const Finished& finished) const {
   const bool is_stored = finished.ending == Ending::answered;
-  step.must(is_stored == send.stored.has_value(), "a send reports \"stored\" if and only if a broker said so [S10]");
-  step.must(!is_stored || finished.code == send.stored, "the result is the latest store status [S10]");
-  step.must(finished.ending != Ending::handed_over || send.handed, "a send reports \"handed over\" only if it was [S10]");
+  step.expect(is_stored == send.stored.has_value(), "a send reports \"stored\" if and only if a broker said so [S10]");
+  step.expect(!is_stored || finished.code == send.stored, "the result is the latest store status [S10]");
+  step.expect(finished.ending != Ending::handed_over || send.handed, "a send reports \"handed over\" only if it was [S10]");
   if (send.attempts == 0) return;
 
   const bool fails =
@@ -90,8 +90,8 @@ void Invariants::check_strict_finish(Step& step, const Send& send, const Finishe
     return hidden || contains(send.refused, queue.broker) || is_mock(queue.broker);
   });
   const bool is_final = model::is_final(send.last.what, send.last.code, send.begin.queue.has_value());
-  step.must(no_time || is_final || no_candidate || send.arrived >= attempts_allowed(send),
-            "a send fails only if its time is over, its attempts are used up, no candidate is left, or the error is final [S8]");
+  step.expect(no_time || is_final || no_candidate || send.arrived >= attempts_allowed(send),
+              "a send fails only if its time is over, its attempts are used up, no candidate is left, or the error is final [S8]");
 }
 
 }  // namespace sidestep::model

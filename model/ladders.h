@@ -11,6 +11,6 @@ inline const core::Ladder kLongLadder{{50, 100, 550, 1000, 2000, 3000, 15000}, {
 inline const core::Ladder kShortLadder{{50, 100, 550, 1800, 3000, 5000, 15000}, {0, 0, 2000, 5000, 6000, 10000, 30000}, 10000};
 
 /// [SE-36] How long a broker counts as busy after it answered "system busy", in ms.
-inline constexpr std::int64_t kBusyLately = 10000;
+inline constexpr std::int64_t kBusyWindow = 10000;
 
 }  // namespace sidestep::model

@@ -17,76 +17,76 @@ struct Model::State {
 
 namespace {
 
-bool is_moment(std::int64_t t) { return 0 <= t && t < kEndOfTime; }
+bool is_valid_time(std::int64_t t) { return 0 <= t && t < kEndOfTime; }
 
 PublishInfo& info_of(World& world, const std::string& topic) { return *world.topics[topic].info; }
 
-Outcome perform(World& world, const SetClock& e) {
-  if (!is_moment(e.now)) return bad_event("now");
-  world.now = e.now;
+Outcome perform(World& world, const SetClock& event) {
+  if (!is_valid_time(event.now)) return bad_event("now");
+  world.now = event.now;
   return Done{};
 }
 
-Outcome perform(World& world, const SupplyEntropy& e) {
-  world.draws.insert(world.draws.end(), e.draws.begin(), e.draws.end());
-  if (e.shuffle) world.shuffle = *e.shuffle;
+Outcome perform(World& world, const SupplyEntropy& event) {
+  world.draws.insert(world.draws.end(), event.draws.begin(), event.draws.end());
+  if (event.shuffle) world.shuffle = *event.shuffle;
   return Done{};
 }
 
-Outcome perform(World& world, const SetCursor& e) {
-  if (e.topic) {
-    info_of(world, *e.topic).cursors[world.revision->strict() ? 0 : e.slot] = e.value;  // [IX-9]
+Outcome perform(World& world, const SetCursor& event) {
+  if (event.topic) {
+    info_of(world, *event.topic).cursors[world.revision->strict() ? 0 : event.slot] = event.value;  // [IX-9]
   } else if (!world.revision->strict()) {
-    world.pick_counters[e.slot] = e.value;
+    world.pick_counters[event.slot] = event.value;
   }
   return Done{};
 }
 
-Outcome perform(World& world, const TurnSwitch& e) {
-  world.settings.latency_switch = e.on;
+Outcome perform(World& world, const TurnSwitch& event) {
+  world.settings.latency_switch = event.on;
   return Done{};
 }
 
-Outcome perform(World& world, const SetRoute& e) {
-  if (e.for_send && e.slot < 0) return bad_event("slot");
-  if (e.for_send) return route_for_send(world, e);
-  if (e.route.has_value() == e.failure.has_value()) return bad_event("route");
-  if (e.failure) return Done{};
-  return take_route(world, e.topic, *e.route, e.default_queue_nums);
+Outcome perform(World& world, const SetRoute& event) {
+  if (event.for_send && event.slot < 0) return bad_event("slot");
+  if (event.for_send) return route_for_send(world, event);
+  if (event.route.has_value() == event.failure.has_value()) return bad_event("route");
+  if (event.failure) return Done{};
+  return apply_route(world, event.topic, *event.route, event.default_queue_nums);
 }
 
-Outcome perform(World& world, const Validate& e) {
-  if (const std::optional<Fault> fault = validate(world, e)) return *fault;
+Outcome perform(World& world, const Validate& event) {
+  if (const std::optional<Fault> fault = validate(world, event)) return *fault;
   return Done{};
 }
 
-Outcome perform(World& world, const Begin& e) { return begin_send(world, e); }
+Outcome perform(World& world, const Begin& event) { return begin_send(world, event); }
 
-Outcome perform(World& world, const Select& e) {
-  const Request request{e.slot, e.last, e.reset, e.tried, e.refused};
-  const std::optional<Selected> selected = select(world, info_of(world, e.topic), request);
+Outcome perform(World& world, const Select& event) {
+  const SelectionRequest request{event.slot, event.last, event.reset, event.tried, event.refused};
+  const std::optional<Selected> selected = select(world, info_of(world, event.topic), request);
   if (!selected) return None{};
   return Chosen{selected->queue};
 }
 
-Outcome perform(World& world, const Observe& e) {
-  if (!e.broker) return e.slot < 0 ? Outcome{bad_event("slot")} : observe_attempt(world, e);
-  if (!is_moment(e.sent)) return bad_event("sent");
+Outcome perform(World& world, const Observe& event) {
+  if (!event.broker) return event.slot < 0 ? Outcome{bad_event("slot")} : observe_attempt(world, event);
+  if (!is_valid_time(event.sent)) return bad_event("sent");
   if (!world.revision->strict()) {
-    book(world, e);
+    book(world, event);
     return Done{};
   }
-  if (e.probe) end_probe(world, *e.broker);
-  observe(world, e);
+  if (event.probe) end_probe(world, *event.broker);
+  observe(world, event);
   return Done{};
 }
 
-Outcome perform(World& world, const Timer& e) { return send_timer(world, e); }
+Outcome perform(World& world, const Timer& event) { return send_timer(world, event); }
 
-Outcome perform(World& world, const Detect& e) { return detect(world, e); }
+Outcome perform(World& world, const Detect& event) { return detect(world, event); }
 
-Outcome perform(World& world, const Remove& e) {
-  remove_item(world, e.broker);
+Outcome perform(World& world, const Remove& event) {
+  remove_item(world, event.broker);
   return Done{};
 }
 
@@ -96,7 +96,7 @@ Outcome perform(World& world, const Pick&) {
   return Picked{*broker};
 }
 
-ItemState shown(const World& world, const Item& item) {
+ItemState item_state_of(const World& world, const FaultItem& item) {
   ItemState state;
   state.until = item.until;
   state.blamed_at = item.blamed_at;
@@ -113,28 +113,28 @@ Outcome perform(World& world, const Inspect&) {
   for (const auto& [name, topic] : world.topics) {
     snapshot.topics[name] = TopicState{topic.info->queues, topic.info->cursors};
   }
-  for (const Item& item : world.items) snapshot.items[item.broker] = shown(world, item);
+  for (const FaultItem& item : world.items) snapshot.items[item.broker] = item_state_of(world, item);
   if (world.pick_counters.contains(0)) snapshot.pick_cursor = world.pick_counters.at(0);
   return snapshot;
 }
 
 /// Whether the configured ladder is well-formed (FT-18).
-bool makes_sense(const std::optional<Ladder>& ladder) {
+bool is_well_formed(const std::optional<Ladder>& ladder) {
   if (!ladder) return true;
   if (ladder->latency.size() != ladder->isolation.size()) return false;
   std::int64_t below = 0;
-  for (std::size_t rung = 0; rung < ladder->latency.size(); ++rung) {
-    if (ladder->latency[rung] < below || !is_moment(ladder->latency[rung]) || !is_moment(ladder->isolation[rung])) return false;
-    below = ladder->latency[rung];
+  for (std::size_t step = 0; step < ladder->latency.size(); ++step) {
+    if (ladder->latency[step] < below || !is_valid_time(ladder->latency[step]) || !is_valid_time(ladder->isolation[step])) return false;
+    below = ladder->latency[step];
   }
-  return is_moment(ladder->error);
+  return is_valid_time(ladder->error);
 }
 
 /// Whether an event has a negative caller slot.
 template <class E>
 bool has_bad_slot(const E& event) {
-  constexpr bool slot_may_be_idle = std::is_same_v<E, SetRoute> || std::is_same_v<E, Observe>;
-  if constexpr (requires { event.slot; } && !slot_may_be_idle) return event.slot < 0;
+  constexpr bool slot_may_be_unused = std::is_same_v<E, SetRoute> || std::is_same_v<E, Observe>;
+  if constexpr (requires { event.slot; } && !slot_may_be_unused) return event.slot < 0;
   return false;
 }
 
@@ -149,16 +149,16 @@ Model::~Model() = default;
 Model::Model(Model&&) noexcept = default;
 Model& Model::operator=(Model&&) noexcept = default;
 
-const std::vector<std::string_view>& Model::trail() const { return state_->world.trail; }
+const std::vector<std::string_view>& Model::branches() const { return state_->world.branches; }
 
 Outcome Model::step(const Event& event) {
-  state_->world.trail.clear();
-  if (!makes_sense(state_->world.settings.ladder)) return bad_event("ladder");
+  state_->world.branches.clear();
+  if (!is_well_formed(state_->world.settings.ladder)) return bad_event("ladder");
   return std::visit(
-      [&](const auto& e) -> Outcome {
-        if (has_bad_slot(e)) return bad_event("slot");
+      [&](const auto& alternative) -> Outcome {
+        if (has_bad_slot(alternative)) return bad_event("slot");
         try {
-          return perform(state_->world, e);
+          return perform(state_->world, alternative);
         } catch (const JavaError& error) {
           return Fault{error.kind, "", std::nullopt};
         }

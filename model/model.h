@@ -22,7 +22,7 @@ class Model {
   core::Outcome step(const core::Event& event);
 
   /// The branches that the last step took, such as `walk.found`. Tests count them to show that they reach every branch.
-  const std::vector<std::string_view>& trail() const;
+  const std::vector<std::string_view>& branches() const;
 
  private:
   struct State;

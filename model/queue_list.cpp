@@ -58,7 +58,7 @@ Entry read_entry(const std::string& text, const std::string& part) {
 }
 
 /// `strict`: the entry, or nullopt if it is bad and is left out [QL-15].
-std::optional<Entry> good_entry(const std::string& text) {
+std::optional<Entry> read_valid_entry(const std::string& text) {
   try {
     const Entry entry = read_entry(text, "");
     const bool is_name = !entry.broker.empty() && entry.broker.find_first_of(" \t\r\n") == std::string::npos;
@@ -74,13 +74,13 @@ std::vector<QueueName> from_order_conf(World& world, const std::string& conf) {
   const std::vector<std::string> entries = java_split(conf, ';');
   for (std::size_t i = 0; i < entries.size(); ++i) {
     const std::string part = "orderTopicConf[" + std::to_string(i) + "]";
-    const std::optional<Entry> entry = world.revision->strict() ? good_entry(entries[i]) : read_entry(entries[i], part);
+    const std::optional<Entry> entry = world.revision->strict() ? read_valid_entry(entries[i]) : read_entry(entries[i], part);
     if (!entry && !first_bad) first_bad = part;
     if (!entry) continue;
-    add(queues, entry->broker, entry->count, part);
+    add_queues(queues, entry->broker, entry->count, part);
   }
   if (first_bad && queues.empty()) throw BadRoute{FaultKind::null, *first_bad};
-  if (first_bad) world.passed("route.bad_entry");
+  if (first_bad) world.record_branch("route.bad_entry");
   return queues;
 }
 
@@ -89,22 +89,23 @@ std::vector<QueueName> from_order_conf(World& world, const std::string& conf) {
 bool name_less(const std::optional<std::string>& a, const std::optional<std::string>& b) { return a && b && java_less(*a, *b); }
 
 /// Queue data with their path in the route.
-struct Placed {
+struct QueueDataWithPath {
   QueueData data;
   std::string part;
 };
 
 /// Queue data sorted by broker name; equal names stay in their order.
-std::vector<Placed> sorted_by_broker(const std::vector<QueueData>& datas, bool strict) {
-  std::vector<Placed> sorted;
+std::vector<QueueDataWithPath> sorted_by_broker(const std::vector<QueueData>& datas, bool strict) {
+  std::vector<QueueDataWithPath> sorted;
   sorted.reserve(datas.size());
   for (std::size_t i = 0; i < datas.size(); ++i) {
     const std::string part = "queueDatas[" + std::to_string(i) + "]";
     if (!datas[i].broker_name && (strict || datas.size() > 1)) throw BadRoute{FaultKind::null, part + ".brokerName"};
     sorted.push_back({datas[i], part});
   }
-  std::stable_sort(sorted.begin(), sorted.end(),
-                   [](const Placed& a, const Placed& b) { return name_less(a.data.broker_name, b.data.broker_name); });
+  std::stable_sort(sorted.begin(), sorted.end(), [](const QueueDataWithPath& a, const QueueDataWithPath& b) {
+    return name_less(a.data.broker_name, b.data.broker_name);
+  });
   return sorted;
 }
 
@@ -112,7 +113,7 @@ bool is_writable(const QueueData& data) { return (data.perm & 2) != 0; }
 
 /// `strict`: if any queue data are writable, all broker data must have a name and addresses, even if the list does not need them.
 bool needs_brokers(const std::vector<QueueData>& datas) { return std::any_of(datas.begin(), datas.end(), is_writable); }
-void demand_whole(const std::optional<std::vector<BrokerData>>& brokers) {
+void require_complete_broker_datas(const std::optional<std::vector<BrokerData>>& brokers) {
   if (!brokers) throw BadRoute{FaultKind::null, "brokerDatas"};
   for (std::size_t i = 0; i < brokers->size(); ++i) {
     const std::string part = "brokerDatas[" + std::to_string(i) + "]";
@@ -135,44 +136,45 @@ bool has_master(const std::optional<std::vector<BrokerData>>& brokers, const std
   return false;
 }
 
-std::vector<QueueName> from_queue_datas(const std::vector<Placed>& sorted, const std::optional<std::vector<BrokerData>>& brokers) {
+std::vector<QueueName> from_queue_datas(const std::vector<QueueDataWithPath>& sorted,
+                                        const std::optional<std::vector<BrokerData>>& brokers) {
   std::vector<QueueName> queues;
   for (const auto& [data, part] : sorted) {
     if (!is_writable(data) || !has_master(brokers, data.broker_name)) continue;
-    add(queues, *data.broker_name, data.write_queue_nums, part + ".writeQueueNums");
+    add_queues(queues, *data.broker_name, data.write_queue_nums, part + ".writeQueueNums");
   }
   return queues;
 }
 
 }  // namespace
 
-void add(std::vector<QueueName>& queues, const std::string& broker, std::int32_t count, const std::string& part) {
-  constexpr std::ptrdiff_t kMostQueues = 65536;
-  if (count > kMostQueues - std::ssize(queues)) throw BadRoute{FaultKind::too_many_queues, part};
+void add_queues(std::vector<QueueName>& queues, const std::string& broker, std::int32_t count, const std::string& part) {
+  constexpr std::ptrdiff_t kMaxQueues = 65536;
+  if (count > kMaxQueues - std::ssize(queues)) throw BadRoute{FaultKind::too_many_queues, part};
   for (std::int32_t id = 0; id < count; ++id) queues.push_back({broker, id});
 }
 
-PublishInfo convert(World& world, const RouteData& route) {
+PublishInfo to_publish_info(World& world, const RouteData& route) {
   const bool strict = world.revision->strict();
   PublishInfo info;
   info.queue_datas = route.queue_datas;
   const bool has_mappings = route.topic_queue_mapping && !route.topic_queue_mapping->empty();
   if (route.order_topic_conf && !route.order_topic_conf->empty()) {
-    world.passed("route.order");
+    world.record_branch("route.order");
     info.order = true;
     info.queues = from_order_conf(world, *route.order_topic_conf);
   } else if ((strict || world.choices.static_topics) && !route.order_topic_conf && has_mappings) {
-    world.passed("route.static");
+    world.record_branch("route.static");
     info = from_mappings(*route.topic_queue_mapping, strict);
     info.queue_datas = route.queue_datas;
   } else {
-    world.passed("route.queue_datas");
+    world.record_branch("route.queue_datas");
     if (!route.queue_datas) throw BadRoute{FaultKind::null, "queueDatas"};
-    const std::vector<Placed> sorted = sorted_by_broker(*route.queue_datas, strict);
-    if (strict && needs_brokers(*route.queue_datas)) demand_whole(route.broker_datas);
+    const std::vector<QueueDataWithPath> sorted = sorted_by_broker(*route.queue_datas, strict);
+    if (strict && needs_brokers(*route.queue_datas)) require_complete_broker_datas(route.broker_datas);
     info.queues = from_queue_datas(sorted, route.broker_datas);
     info.queue_datas->clear();
-    for (const Placed& placed : sorted) info.queue_datas->push_back(placed.data);
+    for (const QueueDataWithPath& entry : sorted) info.queue_datas->push_back(entry.data);
   }
   return info;
 }

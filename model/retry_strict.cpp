@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <initializer_list>
 
+#include "model/codes.h"
+
 namespace sidestep::model {
 
 using core::Ending;
@@ -22,11 +24,11 @@ LastError error_of(What what, std::int32_t code) {
     case What::no_time: return {Ending::call_timeout, 0};
     case What::connect_refused:
     case What::connect_timed_out:
-    case What::name_not_resolved: return {Ending::client_error, 10001};
-    case What::silent: return {Ending::client_error, 10002};
+    case What::name_not_resolved: return {Ending::client_error, kClientConnectFailed};
+    case What::silent: return {Ending::client_error, kClientTimeout};
     case What::no_address:
     case What::bad_argument:
-    case What::flow_control: return {Ending::client_error, 10003};
+    case What::flow_control: return {Ending::client_error, kClientBrokerNotExist};
     default: return {Ending::client_error, -1};
   }
 }
@@ -34,33 +36,40 @@ LastError error_of(What what, std::int32_t code) {
 bool is_final(What what, std::int32_t code, bool named) {
   if (what == What::bad_argument || what == What::flow_control) return true;  // [SL-79]
   if (what != What::broker_error) return false;
-  if (named && (code == 204 || code == 205)) return true;
-  return !is_code(what, code, {1, 2, 14, 16, 17, 29, 204, 205, 215, 1500});  // [SL-75]
+  if (named && (code == kNoBuyerId || code == kNotInCurrentUnit)) return true;
+  return !is_code(what, code,
+                  {kSystemError, kSystemBusy, kServiceNotAvailable, kNoPermission, kTopicNotExist, kInvalidParameter, kNoBuyerId,
+                   kNotInCurrentUnit, kFlowControl, kGoAway});  // [SL-75]
 }
 
 bool is_answer(What what) { return what == What::answer || what == What::broker_error; }
 
-std::optional<Ending> ending_if_given_up(What what) {
+std::optional<Ending> ending_if_aborted(What what) {
   if (what == What::interrupted) return Ending::interrupted;
   if (what == What::cancelled) return Ending::cancelled;
   return std::nullopt;
 }
 
-bool is_go_away(What what, std::int32_t code) { return is_code(what, code, {1500}); }
+bool is_go_away(What what, std::int32_t code) { return is_code(what, code, {kGoAway}); }
 
 /// [SL-76]
-bool refuses_message(What what, std::int32_t code) { return what == What::no_address || is_code(what, code, {16, 17, 204, 205}); }
+bool refuses_message(What what, std::int32_t code) {
+  return what == What::no_address || is_code(what, code, {kNoPermission, kTopicNotExist, kNoBuyerId, kNotInCurrentUnit});
+}
 
 /// [SL-77]
-bool comes_from_old_route(What what, std::int32_t code) { return what == What::no_address || is_code(what, code, {1, 2, 14, 16, 17, 29}); }
+bool suggests_stale_route(What what, std::int32_t code) {
+  return what == What::no_address ||
+         is_code(what, code, {kSystemError, kSystemBusy, kServiceNotAvailable, kNoPermission, kTopicNotExist, kInvalidParameter});
+}
 
-bool is_unopened(What what, bool handed_off) {
+bool failed_to_connect(What what, bool handed_off) {
   if (what == What::silent) return !handed_off;
   return what == What::connect_refused || what == What::connect_timed_out || what == What::name_not_resolved;
 }
 
 bool reached_no_broker(What what, bool handed_off) {
-  return is_unopened(what, handed_off) || what == What::no_address || what == What::no_time;
+  return failed_to_connect(what, handed_off) || what == What::no_address || what == What::no_time;
 }
 
 }  // namespace sidestep::model

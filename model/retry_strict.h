@@ -20,16 +20,16 @@ bool is_final(core::What what, std::int32_t code, bool named);
 /// Whether the broker answered.
 bool is_answer(core::What what);
 /// The ending if the user interrupted or cancelled the send.
-std::optional<core::Ending> ending_if_given_up(core::What what);
+std::optional<core::Ending> ending_if_aborted(core::What what);
 /// Whether the broker asks for a new connection.
 bool is_go_away(core::What what, std::int32_t code);
 /// Whether the broker can't take this message.
 bool refuses_message(core::What what, std::int32_t code);
 /// Whether the route may be out of date, because of the broker's answer or because the broker has no address.
-bool comes_from_old_route(core::What what, std::int32_t code);
+bool suggests_stale_route(core::What what, std::int32_t code);
 
 /// Whether the connection could not be opened. `handed_off`: the request was handed to the socket.
-bool is_unopened(core::What what, bool handed_off);
+bool failed_to_connect(core::What what, bool handed_off);
 /// Whether the attempt certainly reached no broker, so that it uses up no retry [SL-65]. `handed_off`: as above.
 bool reached_no_broker(core::What what, bool handed_off);
 

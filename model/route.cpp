@@ -16,7 +16,7 @@ using core::FaultKind;
 using core::QueueData;
 using core::RouteData;
 
-void become_template(RouteData& route, std::int32_t default_queue_nums, bool strict) {
+void adapt_template_route(RouteData& route, std::int32_t default_queue_nums, bool strict) {
   if (!route.queue_datas && !strict) throw BadRoute{FaultKind::null, ""};
   if (!route.queue_datas) return;
   for (QueueData& data : *route.queue_datas) {
@@ -36,7 +36,7 @@ void sort_by_name(std::optional<std::vector<Data>>& datas) {
 
 /// The route as Java compares it: sorted by broker name, so that the order of the parts makes no difference. An absent part counts as
 /// empty.
-RouteData compared(RouteData route, const core::SelectionChoices& choices) {
+RouteData normalised(RouteData route, const core::SelectionChoices& choices) {
   if (!choices.static_topics) route.topic_queue_mapping.reset();
   if (!route.queue_datas) route.queue_datas.emplace();
   if (!route.broker_datas) route.broker_datas.emplace();
@@ -46,12 +46,12 @@ RouteData compared(RouteData route, const core::SelectionChoices& choices) {
 }
 
 /// Checks what Java stores of a route that is a change: the addresses, and the owners of static queues (RT-11).
-void note_addresses(const RouteData& route, const core::SelectionChoices& choices) {
+void check_addresses(const RouteData& route, const core::SelectionChoices& choices) {
   if (!route.broker_datas) throw BadRoute{FaultKind::null, ""};
   for (const BrokerData& data : *route.broker_datas) {
     if (!data.broker_name || !data.broker_addrs) throw BadRoute{FaultKind::null, ""};
   }
-  if (choices.static_topics && route.topic_queue_mapping) note_owners(*route.topic_queue_mapping);
+  if (choices.static_topics && route.topic_queue_mapping) check_owners(*route.topic_queue_mapping);
 }
 
 Fault as_fault(const BadRoute& bad, bool strict) {
@@ -63,8 +63,8 @@ Fault as_fault(const BadRoute& bad, bool strict) {
 core::Published published(const PublishInfo& info, bool changed) { return {info.queues, info.order, changed}; }
 
 /// Whether the route is a change for Java (RT-6).
-bool is_change(const Topic& topic, const RouteData& route, const core::SelectionChoices& choices) {
-  if (!topic.route || compared(*topic.route, choices) != compared(route, choices)) return true;
+bool is_change(const TopicEntry& topic, const RouteData& route, const core::SelectionChoices& choices) {
+  if (!topic.route || normalised(*topic.route, choices) != normalised(route, choices)) return true;
   return topic.info->queues.empty();
 }
 
@@ -72,17 +72,17 @@ bool is_change(const Topic& topic, const RouteData& route, const core::Selection
 core::Outcome java_refresh(World& world, const std::string& name, RouteData route) {
   const auto known = world.topics.find(name);
   if (known != world.topics.end() && !is_change(known->second, route, world.choices)) {
-    world.passed("route.unchanged");
+    world.record_branch("route.unchanged");
     return published(*known->second.info, false);
   }
-  note_addresses(route, world.choices);
-  auto info = std::make_shared<PublishInfo>(convert(world, route));
-  world.passed("route.changed");
-  Topic& topic = world.topics[name];
+  check_addresses(route, world.choices);
+  auto info = std::make_shared<PublishInfo>(to_publish_info(world, route));
+  world.record_branch("route.changed");
+  TopicEntry& topic = world.topics[name];
   topic.info = info;
   topic.published = true;
   if (world.choices.installs_first && !route.queue_datas) {
-    world.passed("route.half_taken");
+    world.record_branch("route.half_taken");
     throw BadRoute{FaultKind::null, ""};
   }
   topic.route = std::move(route);
@@ -99,38 +99,38 @@ std::set<std::string> brokers_of(const std::optional<RouteData>& route) {
 }
 
 /// `strict`: removes the fault items of the brokers that no route has any more [FT-27].
-void forget_lost(World& world, const std::set<std::string>& brokers_before) {
+void remove_items_of_lost_brokers(World& world, const std::set<std::string>& brokers_before) {
   std::set<std::string> brokers;
   for (const auto& [name, topic] : world.topics) brokers.merge(brokers_of(topic.route));
   for (const std::string& broker : brokers_before) {
     if (brokers.contains(broker)) continue;
-    world.passed(find_item(world, broker) == nullptr ? "route.loses_broker" : "route.forgets_broker");
+    world.record_branch(find_item(world, broker) == nullptr ? "route.loses_broker" : "route.forgets_broker");
     remove_item(world, broker);
   }
 }
 
 /// `strict`: the cursor stays.
 core::Outcome strict_refresh(World& world, const std::string& topic, RouteData route) {
-  PublishInfo info = convert(world, route);
-  Topic& known = world.topics[topic];
+  PublishInfo info = to_publish_info(world, route);
+  TopicEntry& known = world.topics[topic];
   const PublishInfo& old = *known.info;
   const bool changed = !known.route || old.queues != info.queues || old.owners != info.owners || old.order != info.order;
-  world.passed(changed ? "route.changed" : "route.unchanged");
+  world.record_branch(changed ? "route.changed" : "route.unchanged");
   info.cursors = old.cursors;
   const std::set<std::string> brokers_before = brokers_of(known.route);
   known.route = std::move(route);
   known.published = true;
   *known.info = std::move(info);
-  forget_lost(world, brokers_before);
+  remove_items_of_lost_brokers(world, brokers_before);
   return published(*known.info, changed);
 }
 
 }  // namespace
 
-core::Outcome take_route(World& world, const std::string& topic, RouteData route, std::optional<std::int32_t> default_queue_nums) {
-  if (default_queue_nums) world.passed("route.template");
+core::Outcome apply_route(World& world, const std::string& topic, RouteData route, std::optional<std::int32_t> default_queue_nums) {
+  if (default_queue_nums) world.record_branch("route.template");
   try {
-    if (default_queue_nums) become_template(route, *default_queue_nums, world.revision->strict());
+    if (default_queue_nums) adapt_template_route(route, *default_queue_nums, world.revision->strict());
     return world.revision->strict() ? strict_refresh(world, topic, std::move(route)) : java_refresh(world, topic, std::move(route));
   } catch (const BadRoute& bad) {
     return as_fault(bad, world.revision->strict());

@@ -15,7 +15,7 @@ using core::QueueName;
 
 using Filter = std::function<bool(const QueueName&)>;
 
-bool not_last(const Request& request, const QueueName& queue) { return !request.last || queue.broker != *request.last; }
+bool not_last(const SelectionRequest& request, const QueueName& queue) { return !request.last || queue.broker != *request.last; }
 
 Selected entry(const PublishInfo& info, std::size_t position) { return {info.queues[position], position}; }
 
@@ -32,32 +32,32 @@ std::int32_t post_increment(std::int32_t& index) {
 }
 
 /// Takes the next queue in turn.
-Selected plain(World& world, PublishInfo& info, const Request& request) {
+Selected plain(World& world, PublishInfo& info, const SelectionRequest& request) {
   return entry_at(world, info, next_index(world, info.cursors, request.slot));
 }
 
 /// Up to 5.1.3, latency switch off: takes the first queue of another broker than the last one, or else the next queue in turn.
-Selected walk_past_last(World& world, PublishInfo& info, const Request& request) {
+Selected walk_past_last(World& world, PublishInfo& info, const SelectionRequest& request) {
   if (!request.last) {
-    world.passed("off.no_last");
+    world.record_branch("off.no_last");
     return plain(world, info, request);
   }
-  std::int32_t walking = 0;
-  if (world.choices.off_probe == Probe::local) walking = next_index(world, info.cursors, request.slot);
+  std::int32_t local_index = 0;
+  if (world.choices.off_probe == Probe::local) local_index = next_index(world, info.cursors, request.slot);
   for (std::size_t probe = 0; probe < info.queues.size(); ++probe) {
     const std::int32_t index =
-        world.choices.off_probe == Probe::local ? post_increment(walking) : next_index(world, info.cursors, request.slot);
+        world.choices.off_probe == Probe::local ? post_increment(local_index) : next_index(world, info.cursors, request.slot);
     const Selected selected = entry_at(world, info, index);
     if (!not_last(request, selected.queue)) continue;
-    world.passed("off.other_broker");
+    world.record_branch("off.other_broker");
     return selected;
   }
-  world.passed("off.plain");
+  world.record_branch("off.plain");
   return plain(world, info, request);
 }
 
 /// Whether the search for an available broker may take this queue, as far as the last broker decides it (SE-8).
-bool suits(const World& world, const Request& request, const QueueName& queue) {
+bool last_broker_allows(const World& world, const SelectionRequest& request, const QueueName& queue) {
   switch (world.choices.last) {
     case LastBroker::required: return !request.last || queue.broker == *request.last;
     case LastBroker::ignored: return true;
@@ -81,46 +81,46 @@ std::int32_t write_queue_nums(const World& world, const PublishInfo& info, const
 
 /// The fallback if no broker of the list is available: picks a broker from the fault table and writes it into the next entry in turn.
 /// Returns nullopt if the picked broker has no queue in this topic.
-std::optional<Selected> stand_in(World& world, PublishInfo& info, const Request& request) {
+std::optional<Selected> select_picked(World& world, PublishInfo& info, const SelectionRequest& request) {
   const std::optional<std::string> best = pick(world, request.slot);
   if (!best) {
-    world.passed("walk.no_pick");
+    world.record_branch("walk.no_pick");
     throw JavaError{FaultKind::null};
   }
   const std::int32_t queues = write_queue_nums(world, info, *best);
   if (queues <= 0) {
-    world.passed("walk.evicts");
+    world.record_branch("walk.evicts");
     remove_item(world, *best);
     return std::nullopt;
   }
   const Selected found = plain(world, info, request);
   const std::int32_t id = next_index(world, info.cursors, request.slot) % queues;
   const QueueName written{*best, id};
-  world.passed(id < 0 ? "walk.negative_id" : "walk.picked");
+  world.record_branch(id < 0 ? "walk.negative_id" : "walk.picked");
   if (world.choices.fallback == Fallback::pick_copy) return Selected{written, std::nullopt};
   info.queues[*found.element] = written;
   return Selected{written, found.element};
 }
 
 /// Up to 5.1.3, latency switch on: the counter steps once, and the search counts on with a copy. After an error the selection is plain.
-Selected walk_available(World& world, PublishInfo& info, const Request& request) {
+Selected walk_available(World& world, PublishInfo& info, const SelectionRequest& request) {
   try {
-    std::int32_t walking = next_index(world, info.cursors, request.slot);
+    std::int32_t local_index = next_index(world, info.cursors, request.slot);
     for (std::size_t probe = 0; probe < info.queues.size(); ++probe) {
-      const Selected selected = entry_at(world, info, post_increment(walking));
-      if (!is_available(world, selected.queue.broker) || !suits(world, request, selected.queue)) continue;
-      world.passed("walk.found");
+      const Selected selected = entry_at(world, info, post_increment(local_index));
+      if (!is_available(world, selected.queue.broker) || !last_broker_allows(world, request, selected.queue)) continue;
+      world.record_branch("walk.found");
       return selected;
     }
-    if (const std::optional<Selected> selected = stand_in(world, info, request)) return *selected;
+    if (const std::optional<Selected> selected = select_picked(world, info, request)) return *selected;
   } catch (const JavaError&) {
-    world.passed("walk.caught");  // Java only logs the error.
+    world.record_branch("walk.caught");  // Java only logs the error.
   }
   return plain(world, info, request);
 }
 
 /// From 5.1.4: returns the first queue that passes, or nullopt. Each probe steps the counter.
-std::optional<Selected> filtered(World& world, PublishInfo& info, const Request& request, const Filter& passes) {
+std::optional<Selected> filtered(World& world, PublishInfo& info, const SelectionRequest& request, const Filter& passes) {
   for (std::size_t probe = 0; probe < info.queues.size(); ++probe) {
     const Selected selected = plain(world, info, request);
     if (passes(selected.queue)) return selected;
@@ -128,31 +128,31 @@ std::optional<Selected> filtered(World& world, PublishInfo& info, const Request&
   return std::nullopt;
 }
 
-Selected by_tiers(World& world, PublishInfo& info, const Request& request) {
+Selected by_tiers(World& world, PublishInfo& info, const SelectionRequest& request) {
   const auto other_broker = [&](const QueueName& queue) { return not_last(request, queue); };
   const auto available = [&](const QueueName& queue) { return other_broker(queue) && is_available(world, queue.broker); };
   const auto reachable = [&](const QueueName& queue) { return other_broker(queue) && is_reachable(world, queue.broker); };
   if (!world.settings.latency_switch) {
     const auto selected = filtered(world, info, request, other_broker);
-    world.passed(selected ? "off.other_broker" : "off.plain");
+    world.record_branch(selected ? "off.other_broker" : "off.plain");
     return selected ? *selected : plain(world, info, request);
   }
   if (request.reset) reset_index(world, info, request.slot);
   if (const auto selected = filtered(world, info, request, available)) {
-    world.passed("tiers.available");
+    world.record_branch("tiers.available");
     return *selected;
   }
   if (const auto selected = filtered(world, info, request, reachable)) {
-    world.passed("tiers.reachable");
+    world.record_branch("tiers.reachable");
     return *selected;
   }
-  world.passed("tiers.plain");
+  world.record_branch("tiers.plain");
   return plain(world, info, request);
 }
 
 }  // namespace
 
-std::optional<Selected> select(World& world, PublishInfo& info, const Request& request) {
+std::optional<Selected> select(World& world, PublishInfo& info, const SelectionRequest& request) {
   if (world.revision->strict()) return select_strict(world, info, request);
   if (world.choices.fallback == Fallback::tiers) return by_tiers(world, info, request);
   return world.settings.latency_switch ? walk_available(world, info, request) : walk_past_last(world, info, request);

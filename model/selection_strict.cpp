@@ -15,11 +15,11 @@ using core::QueueName;
 /// The health of a broker: 0 is the best.
 enum Health { available = 0, reachable = 1, unreachable = 2 };
 
-/// The place of a candidate in the order of preference: the number of the last attempt at its broker (0: none), then the health of the
-/// broker. The smallest place is the best [SE-31].
-using Place = std::pair<std::size_t, Health>;
+/// The rank of a candidate: the number of the last attempt at its broker (0: none), then the health of the
+/// broker. The smallest rank is the best [SE-31].
+using Rank = std::pair<std::size_t, Health>;
 
-std::size_t last_attempt(const Request& request, const std::string& broker) {
+std::size_t last_attempt(const SelectionRequest& request, const std::string& broker) {
   for (std::size_t number = request.tried.size(); number > 0; --number) {
     if (request.tried[number - 1] == broker) return number;
   }
@@ -28,8 +28,8 @@ std::size_t last_attempt(const Request& request, const std::string& broker) {
 
 /// Whether the broker answered "system busy" a short time ago.
 bool was_busy(World& world, const std::string& broker) {
-  const Item* item = find_item(world, broker);
-  return item != nullptr && item->busy_at && world.now - *item->busy_at < kBusyLately;
+  const FaultItem* item = find_item(world, broker);
+  return item != nullptr && item->busy_at && world.now - *item->busy_at < kBusyWindow;
 }
 
 Health health_of(World& world, const std::string& broker) {
@@ -49,20 +49,20 @@ Health worst_needed(World& world, const PublishInfo& info) {
     if (!busy && health != unreachable) ++with_room;
   }
   const std::size_t allowed = brokers.size() < 10 ? 1 : brokers.size() / 5;
-  if (strained > 1 && strained <= allowed) world.passed("takes.one_in_five");
+  if (strained > 1 && strained <= allowed) world.record_branch("takes.one_in_five");
   if (with_room == 0) {
-    world.passed("takes.all_busy");
+    world.record_branch("takes.all_busy");
     return unreachable;
   }
   if (strained <= allowed) return available;
-  world.passed("takes.needed");
+  world.record_branch("takes.needed");
   return reachable;
 }
 
-/// The branch, for the trail, of a selection that chooses a candidate with this place.
-std::string_view way_of(const Place& place) {
-  const bool tried = place.first > 0;
-  switch (place.second) {
+/// The branch to record for a selection that chooses a candidate with this rank.
+std::string_view branch_of(const Rank& rank) {
+  const bool tried = rank.first > 0;
+  switch (rank.second) {
     case available: return tried ? "takes.available_tried" : "takes.available_untried";
     case reachable: return tried ? "takes.reachable_tried" : "takes.reachable_untried";
     case unreachable: return tried ? "takes.unreachable_tried" : "takes.unreachable_untried";
@@ -72,17 +72,17 @@ std::string_view way_of(const Place& place) {
 
 }  // namespace
 
-std::optional<Selected> select_strict(World& world, PublishInfo& info, const Request& request) {
+std::optional<Selected> select_strict(World& world, PublishInfo& info, const SelectionRequest& request) {
   const auto is_candidate = [&](const QueueName& queue) { return !contains(request.refused, owner_of(info, queue)); };  // [SE-30]
   if (std::none_of(info.queues.begin(), info.queues.end(), is_candidate)) {
-    world.passed("takes.none");
+    world.record_branch("takes.none");
     return std::nullopt;  // [SE-35]
   }
   const Health needed = worst_needed(world, info);
 
   const auto n = static_cast<std::int64_t>(info.queues.size());
   const std::int64_t start = mod(info.cursors.contains(0) ? info.cursors[0] : world.draw(), n);  // [IX-9]
-  std::optional<Place> best;
+  std::optional<Rank> best;
   std::int64_t chosen = 0;
   for (std::int64_t step = 0; step < n; ++step) {  // [SE-32]
     const std::int64_t position = mod(start + step, n);
@@ -90,12 +90,12 @@ std::optional<Selected> select_strict(World& world, PublishInfo& info, const Req
     if (!is_candidate(queue)) continue;
     const std::string broker = owner_of(info, queue);
     const Health health = health_of(world, broker);
-    const Place place{last_attempt(request, broker), health <= needed ? available : health};
-    if (best && *best <= place) continue;  // [SE-33]
-    best = place;
+    const Rank rank{last_attempt(request, broker), health <= needed ? available : health};
+    if (best && *best <= rank) continue;  // [SE-33]
+    best = rank;
     chosen = position;
   }
-  world.passed(way_of(*best));
+  world.record_branch(branch_of(*best));
   info.cursors[0] = static_cast<std::int32_t>(mod(chosen + 1, n));  // [SE-34]
   return Selected{info.queues[static_cast<std::size_t>(chosen)], static_cast<std::size_t>(chosen)};
 }

@@ -13,7 +13,7 @@ namespace {
 
 Fault no_send() { return bad_event("slot"); }
 
-bool is_span(std::int64_t ms) { return -kEndOfTime < ms && ms < kEndOfTime; }
+bool is_valid_duration(std::int64_t ms) { return -kEndOfTime < ms && ms < kEndOfTime; }
 
 Send* send_of(World& world, std::int32_t slot) {
   const auto found = world.sends.find(slot);
@@ -24,19 +24,19 @@ Send* send_of(World& world, std::int32_t slot) {
 
 Outcome begin_send(World& world, const Begin& begin) {
   if (send_of(world, begin.slot) != nullptr) return no_send();
-  if (!is_span(begin.timeout)) return bad_event("timeout");
-  if (!is_span(begin.cap)) return bad_event("cap");
+  if (!is_valid_duration(begin.timeout)) return bad_event("timeout");
+  if (!is_valid_duration(begin.cap)) return bad_event("cap");
   if (begin.retries > 1000) return bad_event("retries");
   Send& send = world.sends[begin.slot];
   send.begin = begin;
   send.started = world.now;
   if (send.async() && !world.revision->strict() && !world.revision->send->choices.async_on_executor)
     send.callbacks = -1;  // until the hand-over, errors are thrown and no callback is called (SL-40)
-  if (java_refuses_at_once(world, send)) {
+  if (java_throws_after_shutdown(world, send)) {
     send.callbacks = -1;
     return finish(world, send, Ending::client_error, -1);
   }
-  if (java_is_late_at_once(world, send)) return finish(world, send, Ending::call_timeout, 0);
+  if (java_times_out_at_once(world, send)) return finish(world, send, Ending::call_timeout, 0);
   if (begin.service != ServiceState::running) return finish(world, send, Ending::not_running, 0);
   if (const std::optional<Fault> fault = validate(world, begin.message)) return finish(world, send, Ending::invalid, *fault->code, fault);
   return world.revision->strict() ? strict_begin(world, send) : java_begin(world, send);
@@ -46,7 +46,7 @@ Outcome observe_attempt(World& world, const Observe& observation) {
   Send* send = send_of(world, observation.slot);
   if (send == nullptr) return no_send();
   if (world.revision->strict()) return strict_observed(world, *send, observation.what, observation.code);
-  if (send->phase != Phase::answer) return no_send();
+  if (send->phase != SendPhase::answer) return no_send();
   return java_observed(world, *send, observation.what, observation.code);
 }
 
@@ -58,7 +58,7 @@ Outcome send_timer(World& world, const Timer& timer) {
 
 Outcome route_for_send(World& world, const SetRoute& answer) {
   Send* send = send_of(world, answer.slot);
-  if (send == nullptr || send->phase == Phase::answer || send->phase == Phase::pause) return no_send();
+  if (send == nullptr || send->phase == SendPhase::answer || send->phase == SendPhase::pause) return no_send();
   if (answer.topic != *send->begin.message.topic) return bad_event("topic");
   if (answer.route.has_value() == answer.failure.has_value()) return bad_event("route");
   return world.revision->strict() ? strict_looked_up(world, *send, answer) : java_looked_up(world, *send, answer);
@@ -69,10 +69,10 @@ std::string template_topic(const World& world) {
   return is_key ? "AUTO_CREATE_TOPIC_KEY" : "TBW102";
 }
 
-Outcome hand_out(World& world, Send& send, const QueueName& queue, std::int64_t limit) {
-  send.phase = Phase::answer;
-  send.flight = Flight{queue, world.now, std::nullopt, limit, false};
-  if (send.async() && send.attempts == 0) send.unbooked = send.flight;
+Outcome start_attempt(World& world, Send& send, const QueueName& queue, std::int64_t limit) {
+  send.phase = SendPhase::answer;
+  send.last_attempt = AttemptState{queue, world.now, std::nullopt, limit, false};
+  if (send.async() && send.attempts == 0) send.unbooked = send.last_attempt;
   ++send.attempts;
   send.brokers.push_back(owner_of(world, *send.begin.message.topic, queue));
   return Attempt{queue, limit, send.attempts, std::exchange(send.refresh, false)};
@@ -85,8 +85,8 @@ Outcome finish(World& world, Send& send, Ending ending, std::int32_t code, std::
   return finished;
 }
 
-Outcome finish_unless_kept(World& world, Send& send, Ending ending, std::int32_t code) {
-  if (send.kept) return finish(world, send, Ending::answered, *send.kept);
+Outcome finish_unless_stored(World& world, Send& send, Ending ending, std::int32_t code) {
+  if (send.stored_status) return finish(world, send, Ending::answered, *send.stored_status);
   return finish(world, send, ending, code);
 }
 

@@ -1,6 +1,7 @@
 // The send loop of `strict` (spec/strict.md, SL-60 to SL-88). retry_strict.cpp says what an observation means for the send.
 #include <algorithm>
 
+#include "model/codes.h"
 #include "model/names.h"
 #include "model/retry_strict.h"
 #include "model/world.h"
@@ -23,23 +24,23 @@ std::int64_t left(const World& world, const Send& send) { return send.begin.time
 
 /// [SL-68]
 std::int64_t cap_of(const Begin& begin, std::int64_t attempts) {
-  const bool divides_nothing = begin.mode == Mode::sync && begin.queue;
-  const std::int64_t share = begin.timeout / (divides_nothing ? 1 : attempts);
+  const bool gets_whole_timeout = begin.mode == Mode::sync && begin.queue;
+  const std::int64_t share = begin.timeout / (gets_whole_timeout ? 1 : attempts);
   return std::max(kLeastTime, begin.cap > 0 ? begin.cap : share);
 }
 
 // ---- The next attempt ----
 
-Outcome end_with_last_error(World& world, Send& send) { return finish_unless_kept(world, send, send.error, send.error_code); }
+Outcome end_with_last_error(World& world, Send& send) { return finish_unless_stored(world, send, send.error, send.error_code); }
 /// [SL-70]
 Outcome no_time_left(World& world, Send& send) {
   return send.attempts == 0 ? finish(world, send, Ending::call_timeout, 0) : end_with_last_error(world, send);
 }
 
-Outcome look_up_route(World& world, Send& send, Phase phase) {
+Outcome look_up_route(World& world, Send& send, SendPhase phase) {
   if (left(world, send) < kLeastTime) return no_time_left(world, send);
   send.phase = phase;
-  if (phase == Phase::template_route) return Lookup{template_topic(world), true};
+  if (phase == SendPhase::template_route) return Lookup{template_topic(world), true};
   return Lookup{*send.begin.message.topic, false};
 }
 
@@ -50,34 +51,34 @@ void wait_at_most(const World& world, Send& send, std::int64_t length) {
 
 /// [SL-86] Waits for a fresh route. This look-up replaces the early refresh that the next attempt would ask for.
 Outcome look_up_again(World& world, Send& send) {
-  send.strict.route_is_old = false;
+  send.strict.route_is_stale = false;
   send.strict.refresh_at_end = false;
   send.refresh = false;
   wait_at_most(world, send, send.strict.cap);
-  return look_up_route(world, send, Phase::fresh_route);
+  return look_up_route(world, send, SendPhase::fresh_route);
 }
 
 Outcome pause(World& world, Send& send) {
   constexpr std::int64_t kLengths[] = {100, 200, 400, 800, 1000};  // [SL-87]
-  StrictPart& s = send.strict;
-  wait_at_most(world, send, std::min(kLengths[std::min<std::int64_t>(s.pauses, 4)], left(world, send) / 2));
-  ++s.pauses;
-  s.since_pause.clear();
-  send.phase = Phase::pause;
+  StrictSendState& strict = send.strict;
+  wait_at_most(world, send, std::min(kLengths[std::min<std::int64_t>(strict.pauses, 4)], left(world, send) / 2));
+  ++strict.pauses;
+  strict.since_pause.clear();
+  send.phase = SendPhase::pause;
   return Waiting{};
 }
 
 /// Whether the send pauses before an attempt at `broker` [SL-87]. `again`: the last attempt was at this broker, too.
-bool needs_pause(const StrictPart& s, const std::string& broker, bool again) {
-  const bool tried = again ? !s.since_pause.empty() : contains(s.since_pause, broker);
-  return tried && !s.was_closed && (again || s.reached_none);
+bool needs_pause(const StrictSendState& strict, const std::string& broker, bool again) {
+  const bool tried = again ? !strict.since_pause.empty() : contains(strict.since_pause, broker);
+  return tried && !strict.was_closed && (again || strict.reached_none);
 }
 
 /// The queue for the next attempt; nullopt if there is no candidate.
 std::optional<QueueName> choose(World& world, Send& send) {
   if (send.named()) return send.begin.queue;  // [SL-88]
   PublishInfo& info = *world.topics[*send.begin.message.topic].info;
-  const auto selected = select(world, info, Request{send.begin.slot, std::nullopt, false, send.brokers, send.strict.refused});
+  const auto selected = select(world, info, SelectionRequest{send.begin.slot, std::nullopt, false, send.brokers, send.strict.refused});
   if (!selected) return std::nullopt;
   return selected->queue;
 }
@@ -85,47 +86,47 @@ std::optional<QueueName> choose(World& world, Send& send) {
 /// Starts an attempt at the broker that owns the queue. It may be a trial [FT-28].
 Outcome attempt(World& world, Send& send, const QueueName& queue, const std::string& broker, std::int64_t limit) {
   note_attempt(world, broker, send.begin.mode, limit);
-  return hand_out(world, send, queue, limit);
+  return start_attempt(world, send, queue, limit);
 }
 
 /// Starts the next attempt, or the look-up or the pause that must come before it. Ends the send if no attempt is possible.
-Outcome go_on(World& world, Send& send) {
-  StrictPart& s = send.strict;
-  if (s.arrived >= s.allowed) return end_with_last_error(world, send);   // [SL-65]
-  if (left(world, send) < kLeastTime) return no_time_left(world, send);  // [SL-70]
+Outcome continue_send(World& world, Send& send) {
+  StrictSendState& strict = send.strict;
+  if (strict.arrived >= strict.allowed) return end_with_last_error(world, send);  // [SL-65]
+  if (left(world, send) < kLeastTime) return no_time_left(world, send);           // [SL-70]
   const std::optional<QueueName> queue = choose(world, send);
-  if (!queue && !s.route_is_old) {
-    world.passed("send.no_candidate");
+  if (!queue && !strict.route_is_stale) {
+    world.record_branch("send.no_candidate");
     return end_with_last_error(world, send);  // [SL-78]
   }
   if (!queue) {
-    world.passed("send.looks_up_for_candidate");
+    world.record_branch("send.looks_up_for_candidate");
     return look_up_again(world, send);
   }
   const std::string broker = owner_of(world, *send.begin.message.topic, *queue);
   const bool again = send.attempts > 0 && (send.named() || send.brokers.back() == broker);
-  const bool is_last = s.arrived + 1 == s.allowed;
-  const bool is_likely = send.error == Ending::broker_error && send.error_code != 1 && send.error_code != 2;
-  if (s.route_is_old && (again || (is_last && is_likely))) {
-    world.passed(again ? "send.looks_up_for_other" : "send.looks_up_for_last_attempt");
+  const bool is_last = strict.arrived + 1 == strict.allowed;
+  const bool is_likely_stale = send.error == Ending::broker_error && send.error_code != kSystemError && send.error_code != kSystemBusy;
+  if (strict.route_is_stale && (again || (is_last && is_likely_stale))) {
+    world.record_branch(again ? "send.looks_up_for_other" : "send.looks_up_for_last_attempt");
     return look_up_again(world, send);
   }
-  if (needs_pause(s, broker, again)) {
-    world.passed(again ? "send.pauses_for_last" : "send.pauses_for_tried");
+  if (needs_pause(strict, broker, again)) {
+    world.record_branch(again ? "send.pauses_for_last" : "send.pauses_for_tried");
     return pause(world, send);
   }
-  s.since_pause.push_back(broker);
-  return attempt(world, send, *queue, broker, is_last ? left(world, send) : std::min(left(world, send), s.cap));  // [SL-67] [SL-69]
+  strict.since_pause.push_back(broker);
+  return attempt(world, send, *queue, broker, is_last ? left(world, send) : std::min(left(world, send), strict.cap));  // [SL-67] [SL-69]
 }
 
 // ---- After an attempt ----
 
 /// [SL-73] [SL-83]
 void book_observation(World& world, const Send& send, What what, std::int32_t code) {
-  const Flight& flight = *send.flight;
+  const AttemptState& last_attempt = *send.last_attempt;
   Observe seen;
   seen.broker = send.brokers.back();
-  seen.sent = what == What::silent ? flight.started : flight.handed_off.value_or(flight.started);
+  seen.sent = what == What::silent ? last_attempt.started : last_attempt.handed_off.value_or(last_attempt.started);
   seen.what = what;
   seen.code = code;
   seen.cap = send.strict.cap;
@@ -134,32 +135,32 @@ void book_observation(World& world, const Send& send, What what, std::int32_t co
 
 /// [SL-85] Sends the message to the same queue and broker again, in the time that the attempt has left.
 Outcome resend(World& world, Send& send, std::int64_t limit) {
-  world.passed("send.resends");
+  world.record_branch("send.resends");
   const std::string broker = send.brokers.back();
-  const Outcome again = attempt(world, send, send.flight->queue, broker, limit);
+  const Outcome again = attempt(world, send, send.last_attempt->queue, broker, limit);
   send.brokers.back() = broker;  // a route that came meanwhile may name another owner of the queue
-  send.flight->resent = true;
+  send.last_attempt->resent = true;
   return again;
 }
 
-/// Notes what the send has learned from the attempt that is over.
-void learn(Send& send, What what, std::int32_t code) {
-  StrictPart& s = send.strict;
-  s.reached_none = reached_no_broker(what, send.flight->handed_off.has_value());
-  s.was_closed = what == What::closed_reused;
-  if (!s.reached_none) ++s.arrived;
-  if (refuses_message(what, code)) s.refused.push_back(send.brokers.back());
-  if (is_unopened(what, send.flight->handed_off.has_value())) send.refresh = true;
-  if (!comes_from_old_route(what, code)) return;
-  s.route_is_old = true;
-  const bool can_wait = what == What::broker_error && (code == 1 || code == 2);
-  (can_wait ? s.refresh_at_end : send.refresh) = true;  // [SL-77]
+/// Updates the state of the send after an attempt has ended.
+void record_attempt_result(Send& send, What what, std::int32_t code) {
+  StrictSendState& strict = send.strict;
+  strict.reached_none = reached_no_broker(what, send.last_attempt->handed_off.has_value());
+  strict.was_closed = what == What::closed_reused;
+  if (!strict.reached_none) ++strict.arrived;
+  if (refuses_message(what, code)) strict.refused.push_back(send.brokers.back());
+  if (failed_to_connect(what, send.last_attempt->handed_off.has_value())) send.refresh = true;
+  if (!suggests_stale_route(what, code)) return;
+  strict.route_is_stale = true;
+  const bool can_wait = what == What::broker_error && (code == kSystemError || code == kSystemBusy);
+  (can_wait ? strict.refresh_at_end : send.refresh) = true;  // [SL-77]
 }
 
 Outcome answered(World& world, Send& send, std::int32_t status) {
-  if (status == 0 || !send.begin.retry_not_ok) return finish(world, send, Ending::answered, status);  // [SL-80]
-  send.kept = status;                                                                                 // [SL-81]
-  return go_on(world, send);
+  if (status == kSuccess || !send.begin.retry_not_ok) return finish(world, send, Ending::answered, status);  // [SL-80]
+  send.stored_status = status;                                                                               // [SL-81]
+  return continue_send(world, send);
 }
 
 }  // namespace
@@ -170,60 +171,60 @@ Outcome strict_begin(World& world, Send& send) {
   send.strict.cap = cap_of(send.begin, send.strict.allowed);
   const std::string& topic = *send.begin.message.topic;
   const bool has_list = world.topics.contains(topic) && !world.topics[topic].info->queues.empty();
-  if (send.named() || has_list) return go_on(world, send);  // [SL-63]
-  return look_up_route(world, send, Phase::route);
+  if (send.named() || has_list) return continue_send(world, send);  // [SL-63]
+  return look_up_route(world, send, SendPhase::route);
 }
 
 Outcome strict_looked_up(World& world, Send& send, const SetRoute& answer) {
-  const Outcome taken = answer.route ? take_route(world, answer.topic, *answer.route, answer.default_queue_nums) : Done{};
-  const auto* published = std::get_if<Published>(&taken);
-  if (send.phase == Phase::fresh_route) {
-    world.passed(published != nullptr ? "send.fresh_route" : "send.no_fresh_route");
+  const Outcome route_outcome = answer.route ? apply_route(world, answer.topic, *answer.route, answer.default_queue_nums) : Done{};
+  const auto* published = std::get_if<Published>(&route_outcome);
+  if (send.phase == SendPhase::fresh_route) {
+    world.record_branch(published != nullptr ? "send.fresh_route" : "send.no_fresh_route");
     if (published != nullptr) send.strict.refused.clear();
-    return go_on(world, send);
+    return continue_send(world, send);
   }
   send.lookup_failure = answer.failure;
-  if (published != nullptr && !published->queues.empty()) return go_on(world, send);
-  if (answer.failure == LookupFailure::unknown_topic && send.phase == Phase::route)
-    return look_up_route(world, send, Phase::template_route);
-  const std::int32_t code = answer.failure == LookupFailure::no_name_server ? 10004 : 10005;
-  const auto* fault = std::get_if<Fault>(&taken);
+  if (published != nullptr && !published->queues.empty()) return continue_send(world, send);
+  if (answer.failure == LookupFailure::unknown_topic && send.phase == SendPhase::route)
+    return look_up_route(world, send, SendPhase::template_route);
+  const std::int32_t code = answer.failure == LookupFailure::no_name_server ? kClientNoNameServer : kClientNoRoute;
+  const auto* fault = std::get_if<Fault>(&route_outcome);
   return finish(world, send, Ending::client_error, code, fault == nullptr ? std::nullopt : std::optional(*fault));  // [SL-64]
 }
 
 Outcome strict_observed(World& world, Send& send, What what, std::int32_t code) {
-  const std::optional<Ending> given_up = ending_if_given_up(what);
-  if (send.phase != Phase::answer) {
-    if (!given_up) return bad_event("slot");
-    world.passed(send.phase == Phase::pause ? "send.given_up_in_pause" : "send.given_up_in_look_up");
-    return finish_unless_kept(world, send, *given_up, 0);  // [SL-79]
+  const std::optional<Ending> aborted = ending_if_aborted(what);
+  if (send.phase != SendPhase::answer) {
+    if (!aborted) return bad_event("slot");
+    world.record_branch(send.phase == SendPhase::pause ? "send.given_up_in_pause" : "send.given_up_in_look_up");
+    return finish_unless_stored(world, send, *aborted, 0);  // [SL-79]
   }
   if (what == What::handed_off) {
     if (send.begin.mode == Mode::oneway) return finish(world, send, Ending::handed_over, 0);  // [SL-72]
-    send.flight->handed_off = world.now;
+    send.last_attempt->handed_off = world.now;
     return Waiting{};
   }
   book_observation(world, send, what, code);
-  const std::int64_t rest = send.flight->limit - since(world, send.flight->started);
-  if (is_go_away(what, code) && !send.flight->resent && rest >= kLeastTime) return resend(world, send, rest);
-  learn(send, what, code);
+  const std::int64_t rest = send.last_attempt->limit - since(world, send.last_attempt->started);
+  if (is_go_away(what, code) && !send.last_attempt->resent && rest >= kLeastTime) return resend(world, send, rest);
+  record_attempt_result(send, what, code);
   if (what == What::answer) return answered(world, send, code);
-  if (given_up) return finish_unless_kept(world, send, *given_up, 0);
+  if (aborted) return finish_unless_stored(world, send, *aborted, 0);
   const LastError error = error_of(what, code);
   send.error = error.ending;
   send.error_code = error.code;
-  return is_final(what, code, send.named()) ? end_with_last_error(world, send) : go_on(world, send);
+  return is_final(what, code, send.named()) ? end_with_last_error(world, send) : continue_send(world, send);
 }
 
 Outcome strict_timer(World& world, Send& send) {
-  if (send.phase == Phase::answer) {
-    if (since(world, send.flight->started) < send.flight->limit) return Waiting{};
+  if (send.phase == SendPhase::answer) {
+    if (since(world, send.last_attempt->started) < send.last_attempt->limit) return Waiting{};
     return strict_observed(world, send, What::silent, 0);  // [SL-71]
   }
-  if (send.phase == Phase::pause || send.phase == Phase::fresh_route) {
+  if (send.phase == SendPhase::pause || send.phase == SendPhase::fresh_route) {
     if (since(world, send.strict.waits_since) < send.strict.longest_wait) return Waiting{};
-    world.passed(send.phase == Phase::pause ? "send.ends_pause" : "send.late_route");
-    return go_on(world, send);
+    world.record_branch(send.phase == SendPhase::pause ? "send.ends_pause" : "send.late_route");
+    return continue_send(world, send);
   }
   return left(world, send) < kLeastTime ? no_time_left(world, send) : Outcome{Waiting{}};
 }

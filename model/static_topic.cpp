@@ -14,22 +14,22 @@ using core::QueueName;
 std::string mock_broker(const std::string& scope) { return scope == "__global__" ? "__syslo__global__" : "__syslo__" + scope; }
 
 /// One scope of a static topic.
-struct Scope {
+struct StaticTopicScope {
   std::int32_t total = 0;
   std::string largest;                         ///< the broker whose mapping has the largest total
   std::map<std::int32_t, std::string> owners;  ///< by queue id: the broker whose mapping owns it
 };
 
 /// Groups the mappings by scope. Throws BadRoute if a part is missing.
-std::map<std::string, Scope> read_scopes(const std::map<std::string, QueueMapping>& mappings, bool strict) {
-  std::map<std::string, Scope> scopes;
+std::map<std::string, StaticTopicScope> read_scopes(const std::map<std::string, QueueMapping>& mappings, bool strict) {
+  std::map<std::string, StaticTopicScope> scopes;
   for (const auto& [broker, mapping] : mappings) {
     const std::string member = "topicQueueMappingByBroker." + broker;
     if (!mapping.scope && strict) throw BadRoute{FaultKind::null, member + ".scope"};
     if (!mapping.scope) continue;
     if (!mapping.curr_id_map) throw BadRoute{FaultKind::null, member + ".currIdMap"};
     if (!mapping.bname && strict) throw BadRoute{FaultKind::null, member + ".bname"};
-    Scope& scope = scopes[*mapping.scope];
+    StaticTopicScope& scope = scopes[*mapping.scope];
     if (mapping.epoch >= -1 && mapping.total_queues > scope.total) {
       scope.total = mapping.total_queues;
       scope.largest = broker;
@@ -44,7 +44,7 @@ std::map<std::string, Scope> read_scopes(const std::map<std::string, QueueMappin
 }
 
 /// Throws BadRoute unless the owner of each id has a name.
-void demand_owners(const std::map<std::string, QueueMapping>& mappings, const Scope& scope) {
+void require_owner_names(const std::map<std::string, QueueMapping>& mappings, const StaticTopicScope& scope) {
   for (const auto& [id, owner] : scope.owners) {
     if (0 <= id && id < scope.total && !mappings.at(owner).bname)
       throw BadRoute{FaultKind::null, "topicQueueMappingByBroker." + owner + ".bname"};
@@ -53,16 +53,16 @@ void demand_owners(const std::map<std::string, QueueMapping>& mappings, const Sc
 
 }  // namespace
 
-void note_owners(const std::map<std::string, QueueMapping>& mappings) {
-  for (const auto& [name, scope] : read_scopes(mappings, false)) demand_owners(mappings, scope);
+void check_owners(const std::map<std::string, QueueMapping>& mappings) {
+  for (const auto& [name, scope] : read_scopes(mappings, false)) require_owner_names(mappings, scope);
 }
 
 PublishInfo from_mappings(const std::map<std::string, QueueMapping>& mappings, bool strict) {
   PublishInfo info;
   const auto scopes = read_scopes(mappings, strict);
-  for (const auto& [name, scope] : scopes) demand_owners(mappings, scope);
+  for (const auto& [name, scope] : scopes) require_owner_names(mappings, scope);
   for (const auto& [name, scope] : scopes) {
-    add(info.queues, mock_broker(name), scope.total, "topicQueueMappingByBroker." + scope.largest + ".totalQueues");
+    add_queues(info.queues, mock_broker(name), scope.total, "topicQueueMappingByBroker." + scope.largest + ".totalQueues");
     for (const auto& [id, broker] : scope.owners) {
       if (strict && 0 <= id && id < scope.total) info.owners[{mock_broker(name), id}] = *mappings.at(broker).bname;  // [QL-16]
     }

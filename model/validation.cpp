@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <cstring>
 
+#include "model/codes.h"
 #include "model/java_text.h"
 #include "model/world.h"
 
@@ -12,11 +13,10 @@ using core::Fault;
 using core::FaultKind;
 using core::ForbiddenTopics;
 
-constexpr std::int32_t kIllegalMessage = 13;
 constexpr std::int32_t kNoCode = -1;
 
 /// Java's Character.isWhitespace.
-bool is_white(char16_t unit) {
+bool is_whitespace(char16_t unit) {
   const bool control = (unit >= 0x09 && unit <= 0x0D) || (unit >= 0x1C && unit <= 0x1F);
   const bool space =
       unit == 0x20 || unit == 0x1680 || (unit >= 0x2000 && unit <= 0x200A && unit != 0x2007) || unit == 0x205F || unit == 0x3000;
@@ -26,7 +26,7 @@ bool is_white(char16_t unit) {
 
 bool is_blank(const std::string& topic) {
   const std::u16string units = utf16(topic);
-  return std::all_of(units.begin(), units.end(), is_white);
+  return std::all_of(units.begin(), units.end(), is_whitespace);
 }
 
 bool has_only_allowed_characters(const std::string& topic) {
@@ -72,7 +72,7 @@ bool is_forbidden(ForbiddenTopics which, const std::string& topic) {
   return std::find(kForbidden.begin(), end, topic) != end;
 }
 
-std::optional<FaultKind> wrong_topic(const core::ValidationChoices& choices, const std::optional<std::string>& topic) {
+std::optional<FaultKind> topic_fault(const core::ValidationChoices& choices, const std::optional<std::string>& topic) {
   if (!topic || is_blank(*topic)) return FaultKind::topic_blank;
   const bool too_long = static_cast<std::int64_t>(utf16(*topic).size()) > choices.topic_length;
   if (choices.length_first && too_long) return FaultKind::topic_too_long;
@@ -83,19 +83,19 @@ std::optional<FaultKind> wrong_topic(const core::ValidationChoices& choices, con
   return std::nullopt;
 }
 
-std::optional<FaultKind> wrong_body(const std::optional<std::int64_t>& size, std::int64_t most) {
+std::optional<FaultKind> body_fault(const std::optional<std::int64_t>& size, std::int64_t max_size) {
   if (!size) return FaultKind::body_null;
   if (*size <= 0) return FaultKind::body_empty;
-  if (*size > most) return FaultKind::body_too_large;
+  if (*size > max_size) return FaultKind::body_too_large;
   return std::nullopt;
 }
 
 }  // namespace
 
 std::optional<Fault> validate(const World& world, const core::Validate& message) {
-  if (!message.message) return Fault{FaultKind::message_null, "", kIllegalMessage};
-  if (const auto wrong = wrong_topic(world.revision->validation->choices, message.topic)) return Fault{*wrong, "", kNoCode};
-  if (const auto wrong = wrong_body(message.body_size, message.max_message_size)) return Fault{*wrong, "", kIllegalMessage};
+  if (!message.message) return Fault{FaultKind::message_null, "", kMessageIllegal};
+  if (const auto kind = topic_fault(world.revision->validation->choices, message.topic)) return Fault{*kind, "", kNoCode};
+  if (const auto kind = body_fault(message.body_size, message.max_message_size)) return Fault{*kind, "", kMessageIllegal};
   return std::nullopt;
 }
 

@@ -33,14 +33,14 @@ struct PublishInfo {
   std::map<core::QueueName, std::string> owners;            ///< `strict`, static topics: the broker that has the queue [QL-16]
 };
 
-struct Topic {
+struct TopicEntry {
   std::optional<core::RouteData> route;  ///< the latest route that was accepted
   bool published = false;                ///< whether a route was ever installed
   std::shared_ptr<PublishInfo> info = std::make_shared<PublishInfo>();
 };
 
 /// The fault item of one broker.
-struct Item {
+struct FaultItem {
   std::string broker;
   std::optional<std::int64_t> until;  ///< nullopt: never isolated
   std::optional<std::int64_t> blamed_at;
@@ -62,17 +62,17 @@ struct World {
   std::int64_t now = 0;
   std::deque<std::int32_t> draws;
   std::vector<std::string> shuffle;
-  std::map<std::string, Topic> topics;
-  std::vector<Item> items;                             ///< the fault table, oldest item first
-  std::size_t most_items = 0;                          ///< the largest number of items so far
+  std::map<std::string, TopicEntry> topics;
+  std::vector<FaultItem> items;                        ///< the fault table, oldest item first
+  std::size_t max_items = 0;                           ///< the largest number of items so far
   std::map<std::int32_t, std::int32_t> pick_counters;  ///< by caller slot
   std::map<std::int32_t, Send> sends;                  ///< by caller slot; a send that has ended is removed
-  std::vector<std::string_view> trail;                 ///< the branches that the current step took
+  std::vector<std::string_view> branches;              ///< the branches that the current step took
 
   /// The next draw, or 0 if none is left.
   std::int32_t draw();
-  /// Records a branch in `trail`.
-  void passed(std::string_view way) { trail.push_back(way); }
+  /// Records a branch in `branches`.
+  void record_branch(std::string_view branch) { branches.push_back(branch); }
 };
 
 // ---- index.cpp ----
@@ -88,7 +88,7 @@ std::int64_t mod(std::int64_t value, std::int64_t size);
 
 // ---- route.cpp ----
 /// Installs a route. If the route data are bad, returns the fault.
-core::Outcome take_route(World& world, const std::string& topic, core::RouteData route, std::optional<std::int32_t> default_queue_nums);
+core::Outcome apply_route(World& world, const std::string& topic, core::RouteData route, std::optional<std::int32_t> default_queue_nums);
 // ---- static_topic.cpp ----
 /// The broker that has a queue. A queue of a static topic names another broker [QL-16].
 std::string owner_of(const PublishInfo& info, const core::QueueName& queue);
@@ -96,17 +96,17 @@ std::string owner_of(const PublishInfo& info, const core::QueueName& queue);
 std::string owner_of(const World& world, const std::string& topic, const core::QueueName& queue);
 
 // ---- fault_table.cpp ----
-Item* find_item(World& world, const std::string& broker);
+FaultItem* find_item(World& world, const std::string& broker);
 /// The fault item of the broker. Creates it if there is none.
-Item& item_of(World& world, const std::string& broker);
+FaultItem& item_of(World& world, const std::string& broker);
 void remove_item(World& world, const std::string& broker);
-bool is_available(const World& world, const Item& item);
+bool is_available(const World& world, const FaultItem& item);
 bool is_available(World& world, const std::string& broker);
 bool is_reachable(World& world, const std::string& broker);
 /// Java's updateFaultItem. The latency is in ms. Does nothing while the latency switch is off.
 void update_item(World& world, const std::string& broker, std::int64_t latency, bool isolation, bool reachable);
 /// The fault items in the order of Java's hash table.
-std::vector<Item> items_in_table_order(const World& world);
+std::vector<FaultItem> items_in_table_order(const World& world);
 /// Java's pickOneAtLeast. Returns nullopt if there is no broker to pick. Throws JavaError index if the index is negative.
 std::optional<std::string> pick(World& world, std::int32_t slot);
 /// The ladder in use. Its last number is the isolation after an error in `strict`.
@@ -128,7 +128,7 @@ void end_probe(World& world, const std::string& broker);
 // ---- selection.cpp ----
 /// The arguments of a selection. Java reads `last` and `reset`. `strict` reads `refused`, and `tried`: the brokers of the attempts, in
 /// order.
-struct Request {
+struct SelectionRequest {
   std::int32_t slot = 0;
   std::optional<std::string> last;
   bool reset = false;
@@ -141,10 +141,10 @@ struct Selected {
   std::optional<std::size_t> element;  ///< the position of `queue` in the list; nullopt: it is not in the list
 };
 /// Selects a queue. Returns nullopt if there is no candidate. Throws JavaError.
-std::optional<Selected> select(World& world, PublishInfo& info, const Request& request);
+std::optional<Selected> select(World& world, PublishInfo& info, const SelectionRequest& request);
 
 // ---- selection_strict.cpp ----
-std::optional<Selected> select_strict(World& world, PublishInfo& info, const Request& request);
+std::optional<Selected> select_strict(World& world, PublishInfo& info, const SelectionRequest& request);
 
 // ---- validation.cpp ----
 /// Returns nullopt if the message is valid.

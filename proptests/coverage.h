@@ -1,5 +1,5 @@
-// Counts what the random cases reach: ways through the rule for each row of choices, kinds of events and outcomes. The property tests check
-// nothing about a way that no case takes, so each listed way must be reached.
+// Counts what the random cases reach: branches of the rule for each row of choices, kinds of events and outcomes. The property tests check
+// nothing about a branch that no case takes, so each listed branch must be reached.
 #pragma once
 
 #include <cstdint>
@@ -17,12 +17,12 @@ namespace sidestep::proptests {
 class Coverage {
  public:
   /// Counts one event.
-  void count(const core::Revision& revision, const core::Settings& settings, const core::Event& event, const Differential& both);
-  void add(const std::string& way) { ++counts_[way]; }
+  void count(const core::Revision& revision, const core::Settings& settings, const core::Event& event, const Differential& differential);
+  void add(const std::string& branch) { ++counts_[branch]; }
 
-  /// Prints what was reached, by group, and every missing way.
+  /// Prints what was reached, by group, and every missing branch.
   void print(std::ostream& out) const;
-  /// The ways that were not reached.
+  /// The branches that were not reached.
   std::set<std::string> missing() const;
 
  private:
@@ -33,7 +33,7 @@ class Coverage {
   std::map<std::string, std::uint64_t> counts_;
 };
 
-/// Every way that must be reached, as `group: way`.
+/// Every branch that must be reached, as `group: branch`.
 std::set<std::string> must_be_reached();
 
 }  // namespace sidestep::proptests

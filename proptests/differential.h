@@ -31,9 +31,9 @@ class Differential {
   /// Executes an event on both sides and compares outcome and state. nullopt: they agree and no invariant is broken.
   std::optional<std::string> step(const core::Event& event);
 
-  /// The model's last outcome, and the ways through the rule that led to it.
+  /// The model's last outcome, and the branches of the rule that led to it.
   const core::Outcome& outcome() const { return outcome_; }
-  const std::vector<std::string_view>& trail() const { return trail_; }
+  const std::vector<std::string_view>& branches() const { return branches_; }
 
  private:
   Subject subject_;
@@ -41,12 +41,12 @@ class Differential {
   model::Invariants invariants_;
   core::Snapshot before_;
   core::Outcome outcome_;
-  std::vector<std::string_view> trail_;
+  std::vector<std::string_view> branches_;
 };
 
 /// Runs a whole case and describes the first difference. nullopt: there is none.
 std::optional<std::string> first_difference(const core::Revision& revision, const check::Case& c, const MakeSubject& make = core_subject,
-                                            const std::function<void(const core::Event&, const Differential&)>& seen = {});
+                                            const std::function<void(const core::Event&, const Differential&)>& on_event = {});
 
 /// A small case that still shows a difference.
 check::Case shrink(const core::Revision& revision, const check::Case& c, const MakeSubject& make = core_subject);

@@ -14,13 +14,13 @@
 
 #include "proptests/coverage.h"
 #include "proptests/differential.h"
-#include "proptests/odd_cases.h"
+#include "proptests/edge_cases.h"
 
 namespace sidestep::proptests {
 namespace {
 
-/// Enough to reach the rarest way a dozen times, so that an unreached way is a fault and no accident.
-constexpr std::uint64_t kEnough = 60000;
+/// Enough to reach the rarest branch a dozen times, so that an unreached branch is a bug and not bad luck.
+constexpr std::uint64_t kDefaultSequences = 60000;
 
 std::uint64_t number_from(const char* variable, std::uint64_t otherwise) {
   const char* text = std::getenv(variable);
@@ -32,7 +32,7 @@ std::uint64_t number_from(const char* variable, std::uint64_t otherwise) {
   return number;
 }
 
-std::uint64_t sequences() { return number_from("SIDESTEP_SEQUENCES", kEnough); }
+std::uint64_t sequences() { return number_from("SIDESTEP_SEQUENCES", kDefaultSequences); }
 
 /// An eighth of all sequences for strict, our own revision. The others share the rest.
 std::uint64_t share_of(const core::Revision& revision) {
@@ -42,12 +42,12 @@ std::uint64_t share_of(const core::Revision& revision) {
 }
 
 /// What all tests of the program reached.
-struct Seen {
+struct RunStatistics {
   Coverage coverage;
   std::vector<std::size_t> lengths;
 };
-Seen& seen() {
-  static Seen all;
+RunStatistics& statistics() {
+  static RunStatistics all;
   return all;
 }
 
@@ -59,23 +59,23 @@ TEST_P(EveryRevision, CoreAndModelAgree) {
   params.seed = number_from("SIDESTEP_SEED", 20240229);
   params.maxSuccess = static_cast<int>(share_of(revision));
   params.disableShrinking = true;  // shrink() knows which events depend on each other
-  std::string complaint;
+  std::string error;
   const auto property = [&] {
     const auto k = *rc::gen::resize(rc::kNominalSize, rc::gen::arbitrary<std::uint64_t>());
-    check::SeededDice dice(params.seed, k);
-    const check::Case c = odd_case(dice, revision, 15 + k % 60);
-    seen().lengths.push_back(c.events.size());
-    const auto found = first_difference(revision, c, core_subject, [&](const core::Event& event, const Differential& both) {
-      seen().coverage.count(revision, c.settings, event, both);
+    check::SeededRandom random(params.seed, k);
+    const check::Case c = edge_case(random, revision, 15 + k % 60);
+    statistics().lengths.push_back(c.events.size());
+    const auto found = first_difference(revision, c, core_subject, [&](const core::Event& event, const Differential& differential) {
+      statistics().coverage.count(revision, c.settings, event, differential);
     });
     if (!found) return;
     const check::Case smallest = shrink(revision, c);
     const std::string difference = first_difference(revision, smallest).value_or(*found);
-    complaint = difference + "\nsidestep replay " + write_vector(revision, smallest, difference, std::filesystem::current_path());
-    RC_FAIL(complaint);
+    error = difference + "\nsidestep replay " + write_vector(revision, smallest, difference, std::filesystem::current_path());
+    RC_FAIL(error);
   };
   const rc::detail::TestResult result = rc::detail::checkTestable(property, rc::detail::TestMetadata{}, params);
-  EXPECT_TRUE(result.is<rc::detail::SuccessResult>()) << complaint;
+  EXPECT_TRUE(result.is<rc::detail::SuccessResult>()) << error;
 }
 
 INSTANTIATE_TEST_SUITE_P(Revisions, EveryRevision, ::testing::ValuesIn([] {
@@ -93,16 +93,16 @@ INSTANTIATE_TEST_SUITE_P(Revisions, EveryRevision, ::testing::ValuesIn([] {
 class Totals : public ::testing::Environment {
  public:
   void TearDown() override {
-    std::vector<std::size_t>& lengths = seen().lengths;
+    std::vector<std::size_t>& lengths = statistics().lengths;
     if (lengths.empty()) return;
     std::nth_element(lengths.begin(), lengths.begin() + static_cast<std::ptrdiff_t>(lengths.size() / 2), lengths.end());
     const std::size_t median = lengths[lengths.size() / 2];
     std::cout << lengths.size() << " sequences, median length " << median << " events\n";
-    seen().coverage.print(std::cout);
-    const bool all_ran = ::testing::GTEST_FLAG(filter) == "*" && sequences() >= kEnough;
+    statistics().coverage.print(std::cout);
+    const bool all_ran = ::testing::GTEST_FLAG(filter) == "*" && sequences() >= kDefaultSequences;
     if (!all_ran || ::testing::UnitTest::GetInstance()->failed_test_count() > 0) return;
     EXPECT_GE(median, 30U);
-    EXPECT_TRUE(seen().coverage.missing().empty()) << "the generated sequences miss the ways listed above";
+    EXPECT_TRUE(statistics().coverage.missing().empty()) << "the generated sequences miss the ways listed above";
   }
 };
 const auto* const kTotals = ::testing::AddGlobalTestEnvironment(new Totals);

@@ -11,7 +11,7 @@ namespace {
 constexpr std::int64_t kLastMoment = (std::int64_t{1} << 61) - 1;
 
 /// Selects at the end of time, when every isolation is over.
-Subject avoids_nobody(const Revision& revision, const Settings& settings) {
+Subject avoids_no_broker(const Revision& revision, const Settings& settings) {
   return [subject = core_subject(revision, settings), now = std::int64_t{0}](const Event& event) mutable {
     const bool selects = std::holds_alternative<Select>(event);
     if (selects) subject(SetClock{kLastMoment});
@@ -22,7 +22,7 @@ Subject avoids_nobody(const Revision& revision, const Settings& settings) {
   };
 }
 
-Subject calls_failures_stored(const Revision& revision, const Settings& settings) {
+Subject reports_failures_as_stored(const Revision& revision, const Settings& settings) {
   return [subject = core_subject(revision, settings)](const Event& event) {
     Outcome outcome = subject(event);
     auto* finished = std::get_if<Finished>(&outcome);
@@ -34,7 +34,7 @@ Subject calls_failures_stored(const Revision& revision, const Settings& settings
 }
 
 /// Selects as if the reachable brokers had refused the message. If no other broker is left, selects as usual.
-Subject prefers_the_unreachable(const Revision& revision, const Settings& settings) {
+Subject prefers_unreachable_brokers(const Revision& revision, const Settings& settings) {
   return [subject = core_subject(revision, settings)](const Event& event) {
     const auto* select = std::get_if<Select>(&event);
     if (select == nullptr) return subject(event);
@@ -54,21 +54,21 @@ Subject prefers_the_unreachable(const Revision& revision, const Settings& settin
 }  // namespace
 
 std::span<const WrongRule> wrong_rules() {
-  static const WrongRule kRules[] = {{"avoids no broker", avoids_nobody},
-                                     {"reports every failure as stored", calls_failures_stored},
-                                     {"prefers unreachable brokers", prefers_the_unreachable}};
+  static const WrongRule kRules[] = {{"avoids no broker", avoids_no_broker},
+                                     {"reports every failure as stored", reports_failures_as_stored},
+                                     {"prefers unreachable brokers", prefers_unreachable_brokers}};
   return kRules;
 }
 
-std::optional<std::string> first_broken(const Revision& revision, const check::Case& c, const MakeSubject& make) {
+std::optional<std::string> first_violation(const Revision& revision, const check::Case& c, const MakeSubject& make) {
   const Subject subject = make(revision, c.settings);
   model::Invariants invariants(revision, c.settings);
   Snapshot before;
   for (const Event& event : c.events) {
     const Outcome outcome = subject(event);
     const auto after = std::get<Snapshot>(subject(Inspect{}));
-    const std::vector<std::string> broken = invariants.check(event, outcome, before, after);
-    if (!broken.empty()) return boost::json::serialize(check::to_json(event)) + "\nbroken: " + broken.front();
+    const std::vector<std::string> violations = invariants.check(event, outcome, before, after);
+    if (!violations.empty()) return boost::json::serialize(check::to_json(event)) + "\nbroken: " + violations.front();
     before = after;
   }
   return std::nullopt;

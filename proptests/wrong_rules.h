@@ -16,6 +16,6 @@ struct WrongRule {
 std::span<const WrongRule> wrong_rules();
 
 /// Runs a case on the subject alone and returns the first invariant that breaks. nullopt: none breaks.
-std::optional<std::string> first_broken(const core::Revision& revision, const check::Case& c, const MakeSubject& make);
+std::optional<std::string> first_violation(const core::Revision& revision, const check::Case& c, const MakeSubject& make);
 
 }  // namespace sidestep::proptests

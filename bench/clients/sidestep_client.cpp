@@ -17,7 +17,7 @@
 namespace sidestep::bench {
 namespace {
 
-using Clock = std::chrono::steady_clock;
+using BenchClock = std::chrono::steady_clock;
 
 constexpr std::int64_t kNeverCompressed = 1 << 20;
 
@@ -45,9 +45,9 @@ std::int64_t peak_kib() {
   return 0;
 }
 
-class Client {
+class BenchClient {
  public:
-  explicit Client(const Section& section)
+  explicit BenchClient(const Section& section)
       : section_(section),
         body_(section.body, 'x'),
         room_(section.window),
@@ -86,9 +86,9 @@ class Client {
 
   void send_sync(std::size_t count) {
     for (std::size_t i = 0; i < count; ++i) {
-      const auto begin = Clock::now();
+      const auto begin = BenchClock::now();
       note(producer_.send(message()));
-      micros_.push_back(std::chrono::duration<double, std::micro>(Clock::now() - begin).count());
+      micros_.push_back(std::chrono::duration<double, std::micro>(BenchClock::now() - begin).count());
     }
   }
 
@@ -105,13 +105,13 @@ class Client {
 };
 
 void measure(const Section& section) {
-  Client client(section);
+  BenchClient client(section);
   client.send(section.warm_up);
-  const auto begin = Clock::now();
+  const auto begin = BenchClock::now();
   const double cpu = cpu_seconds();
   client.send(section.count);
   const double used = cpu_seconds() - cpu;
-  const double elapsed = std::chrono::duration<double>(Clock::now() - begin).count();
+  const double elapsed = std::chrono::duration<double>(BenchClock::now() - begin).count();
   std::cout << "{\"sent\": " << section.count << ", \"failed\": " << client.failed() << ", \"seconds\": " << elapsed
             << ", \"cpu_seconds\": " << used << ", \"p50_us\": " << client.percentile(50) << ", \"p99_us\": " << client.percentile(99)
             << ", \"peak_kib\": " << peak_kib() << "}\n";

@@ -19,7 +19,7 @@ namespace {
 
 /// Copies a text to a member of a result. Cuts a text that is too long, but not within a character of UTF-8.
 template <std::size_t size>
-void put(char (&to)[size], std::string_view text) {
+void copy_text(char (&to)[size], std::string_view text) {
   std::size_t length = std::min(text.size(), size - 1);
   if (length < text.size())
     while (length > 0 && (static_cast<unsigned char>(text[length]) & 0xC0) == 0x80) --length;
@@ -30,46 +30,46 @@ void put(char (&to)[size], std::string_view text) {
 sidestep_result result_of(const SendResult& sent) {
   sidestep_result result{};
   if (sent.error) {
-    put(result.error, net::text(sent.error->kind));
-    put(result.text, sent.error->part.empty() ? sent.error->text : sent.error->part + ": " + sent.error->text);
+    copy_text(result.error, net::text(sent.error->kind));
+    copy_text(result.text, sent.error->part.empty() ? sent.error->text : sent.error->part + ": " + sent.error->text);
   }
   result.may_be_stored = sent.may_be_stored;
   result.queue = sent.queue.id;
-  put(result.broker, sent.queue.broker);
+  copy_text(result.broker, sent.queue.broker);
   result.offset = sent.queue_offset;
-  put(result.message_id, sent.message_id);
+  copy_text(result.message_id, sent.message_id);
   return result;
 }
 
 sidestep_result failure(std::string_view kind, std::string_view text) {
   sidestep_result result{};
-  put(result.error, kind);
-  put(result.text, text);
+  copy_text(result.error, kind);
+  copy_text(result.text, text);
   return result;
 }
 
-std::string text_or_none(const char* text) { return text ? text : ""; }
+std::string or_empty(const char* text) { return text ? text : ""; }
 
-Message message_of(const sidestep_message& given) {
-  Message message{.topic = text_or_none(given.topic), .body = {}, .tags = text_or_none(given.tag), .delay = given.delay};
-  if (given.body) message.body.assign(given.body, given.body_size);
-  if (given.key) message.keys.emplace_back(given.key);
-  for (const char* const* pair = given.properties; pair && *pair; pair += 2) {
+Message message_of(const sidestep_message& input) {
+  Message message{.topic = or_empty(input.topic), .body = {}, .tags = or_empty(input.tag), .delay = input.delay};
+  if (input.body) message.body.assign(input.body, input.body_size);
+  if (input.key) message.keys.emplace_back(input.key);
+  for (const char* const* pair = input.properties; pair && *pair; pair += 2) {
     if (!pair[1]) throw std::invalid_argument("the property '" + std::string(*pair) + "' has no value");
     message.properties[pair[0]] = pair[1];
   }
   return message;
 }
 
-SendOptions options_of(const sidestep_message& given) {
+SendOptions options_of(const sidestep_message& input) {
   SendOptions options;
-  if (given.order_key) options.selector = net::by_key(given.order_key);
+  if (input.order_key) options.selector = net::by_key(input.order_key);
   return options;
 }
 
 /// Runs `work`, whose exceptions must not reach C. Returns the failure, if there is one.
 template <class Work>
-std::optional<sidestep_result> caught(Work&& work) {
+std::optional<sidestep_result> catch_errors(Work&& work) {
   try {
     work();
     return std::nullopt;
@@ -91,7 +91,7 @@ using namespace sidestep::c;
 
 sidestep_producer* sidestep_create(const char* const* settings, sidestep_result* result) {
   std::unique_ptr<sidestep_producer> created;
-  const auto failed = caught([&] {
+  const auto failed = catch_errors([&] {
     created.reset(new sidestep_producer{Producer(read_settings(settings))});
     created->producer.start();
   });
@@ -100,13 +100,13 @@ sidestep_producer* sidestep_create(const char* const* settings, sidestep_result*
 }
 
 int sidestep_send(sidestep_producer* producer, const sidestep_message* message, sidestep_result* result) {
-  const auto failed = caught([&] { *result = result_of(producer->producer.send(message_of(*message), options_of(*message))); });
+  const auto failed = catch_errors([&] { *result = result_of(producer->producer.send(message_of(*message), options_of(*message))); });
   if (failed) *result = *failed;
   return result->error[0] == '\0' ? 0 : 1;
 }
 
 void sidestep_send_async(sidestep_producer* producer, const sidestep_message* message, sidestep_done done, void* context) {
-  const auto failed = caught([&] {
+  const auto failed = catch_errors([&] {
     producer->producer.async_send(message_of(*message), options_of(*message), [done, context](const SendResult& sent) {
       const sidestep_result result = result_of(sent);
       done(context, &result);
@@ -117,7 +117,7 @@ void sidestep_send_async(sidestep_producer* producer, const sidestep_message* me
 
 int sidestep_flush(sidestep_producer* producer, int64_t limit) {
   bool ended = false;
-  const auto failed = caught([&] { ended = producer->producer.flush(limit); });
+  const auto failed = catch_errors([&] { ended = producer->producer.flush(limit); });
   return ended && !failed ? 0 : 1;
 }
 

@@ -23,7 +23,7 @@ Setter number(Number Settings::*member) {
 }
 
 /// The values between commas.
-std::vector<std::string> parts(const std::string& value) {
+std::vector<std::string> split_at_commas(const std::string& value) {
   std::vector<std::string> all(1);
   for (const char c : value) {
     if (c == ',')
@@ -34,7 +34,7 @@ std::vector<std::string> parts(const std::string& value) {
   return all;
 }
 
-bool truth(const std::string& name, const std::string& value) {
+bool parse_bool(const std::string& name, const std::string& value) {
   if (value != "true" && value != "false") throw SettingsError(name, "must be true or false, not '" + value + "'");
   return value == "true";
 }
@@ -45,33 +45,34 @@ Setter text(std::string Settings::*member) {
 
 /// The credentials or the TLS settings. The first setting of a part creates it.
 template <class Part>
-Part& part_of(std::optional<Part>& part) {
+Part& get_or_create(std::optional<Part>& part) {
   return part ? *part : part.emplace();
 }
 
 template <class Part>
 Setter text(std::optional<Part> Settings::*part, std::string Part::*member) {
-  return [part, member](Settings& settings, const std::string&, const std::string& value) { part_of(settings.*part).*member = value; };
+  return
+      [part, member](Settings& settings, const std::string&, const std::string& value) { get_or_create(settings.*part).*member = value; };
 }
 
-void turn_tls(Settings& settings, const std::string& name, const std::string& value) {
-  if (truth(name, value))
-    part_of(settings.tls);
+void set_tls(Settings& settings, const std::string& name, const std::string& value) {
+  if (parse_bool(name, value))
+    get_or_create(settings.tls);
   else
     settings.tls.reset();
 }
 
 /// The latencies or the isolations.
-Setter steps(std::vector<std::int64_t> core::Ladder::*member) {
+Setter ladder_column(std::vector<std::int64_t> core::Ladder::*member) {
   return [member](Settings& settings, const std::string& name, const std::string& value) {
-    std::vector<std::int64_t>& all = part_of(settings.ladder).*member;
+    std::vector<std::int64_t>& all = get_or_create(settings.ladder).*member;
     all.clear();
-    for (const std::string& part : parts(value)) read_number(name, part, all.emplace_back());
+    for (const std::string& part : split_at_commas(value)) read_number(name, part, all.emplace_back());
   };
 }
 
 void map_addresses(Settings& settings, const std::string& name, const std::string& value) {
-  for (const std::string& part : parts(value))
+  for (const std::string& part : split_at_commas(value))
     if (!net::map_broker_address(settings, part)) throw SettingsError(name, "must consist of FROM=TO, not '" + part + "'");
 }
 
@@ -84,11 +85,12 @@ const std::map<std::string, Setter, std::less<>>& setters() {
       {"timeout", number(&Settings::timeout)},
       {"retries", number(&Settings::retries)},
       {"async_retries", number(&Settings::async_retries)},
-      {"retry_not_ok", [](Settings& s, const auto& name, const auto& value) { s.retry_not_ok = truth(name, value); }},
+      {"retry_not_ok", [](Settings& settings, const auto& name, const auto& value) { settings.retry_not_ok = parse_bool(name, value); }},
       {"attempt_cap", number(&Settings::attempt_cap)},
-      {"ladder.latency", steps(&core::Ladder::latency)},
-      {"ladder.isolation", steps(&core::Ladder::isolation)},
-      {"ladder.error", [](Settings& s, const auto& name, const auto& value) { read_number(name, value, part_of(s.ladder).error); }},
+      {"ladder.latency", ladder_column(&core::Ladder::latency)},
+      {"ladder.isolation", ladder_column(&core::Ladder::isolation)},
+      {"ladder.error",
+       [](Settings& settings, const auto& name, const auto& value) { read_number(name, value, get_or_create(settings.ladder).error); }},
       {"max_message_size", number(&Settings::max_message_size)},
       {"compress_above", number(&Settings::compress_above)},
       {"compression_level", number(&Settings::compression_level)},
@@ -105,8 +107,9 @@ const std::map<std::string, Setter, std::less<>>& setters() {
       {"credentials.access_key", text(&Settings::credentials, &net::Credentials::access_key)},
       {"credentials.secret_key", text(&Settings::credentials, &net::Credentials::secret_key)},
       {"credentials.security_token", text(&Settings::credentials, &net::Credentials::security_token)},
-      {"tls", turn_tls},
-      {"tls.verify", [](Settings& s, const auto& name, const auto& value) { part_of(s.tls).verify = truth(name, value); }},
+      {"tls", set_tls},
+      {"tls.verify",
+       [](Settings& settings, const auto& name, const auto& value) { get_or_create(settings.tls).verify = parse_bool(name, value); }},
       {"tls.ca_file", text(&Settings::tls, &net::Tls::ca_file)},
       {"tls.server_name", text(&Settings::tls, &net::Tls::server_name)},
       {"tls.certificate_file", text(&Settings::tls, &net::Tls::certificate_file)},

@@ -19,13 +19,13 @@ struct Skip {
   std::string reason;
 };
 /// The case has no expectation for such a client. Not counted.
-struct Foreign {};
+struct NotApplicable {};
 /// Sends the case `sent` and judges the outcomes.
-struct Question {
+struct PlannedCase {
   Case sent;
   std::function<std::optional<Difference>(const std::vector<core::Outcome>& got)> judge;
 };
-using Plan = std::variant<Question, Skip, Foreign>;
+using Plan = std::variant<PlannedCase, Skip, NotApplicable>;
 
 /// `hello` must outlive the plan.
 Plan plan(const Case& c, std::string_view revision, const Hello& hello);
@@ -41,13 +41,13 @@ const std::vector<std::string>& requirements_of(const Case& c, std::string_view 
 bool ill_formed(const core::Outcome& outcome);
 
 /// A case that the adapter can execute, and its outcomes.
-struct Fitted {
+struct ReducedCase {
   Case sent;
   std::vector<core::Outcome> expected;
 };
-/// Leaves out what the adapter does not have. `expected`: the outcomes of the whole case. Explained in plan_fit.cpp.
-std::variant<Fitted, Skip, Foreign> fit(const Case& c, const core::Revision& revision, const std::vector<core::Outcome>& expected,
-                                        const Hello& hello);
+/// Leaves out what the adapter does not have. `expected`: the outcomes of the whole case. Explained in plan_reduce.cpp.
+std::variant<ReducedCase, Skip, NotApplicable> reduce_case(const Case& c, const core::Revision& revision,
+                                                           const std::vector<core::Outcome>& expected, const Hello& hello);
 
 /// The only position of the latency switch that the client has. nullopt: it has the switch, or follows `strict`, which has none.
 std::optional<bool> fixed_switch(const Hello& hello);

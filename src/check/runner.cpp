@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include "check/plan.h"
-#include "check/report/alike.h"
+#include "check/report/diagrams.h"
 #include "check/report/failure.h"
-#include "check/report/scenes.h"
+#include "check/report/similar_releases.h"
 #include "core/revision.h"
 #include "json/printable.h"
 
@@ -22,45 +22,45 @@ class ProfileRun {
   }
 
   void run() {
-    for (std::size_t i = 0; i < questions_.size(); ++i) {
-      judge(report_.cases[asked_[i]], questions_[i], adapter_.run(questions_[i].sent));
-      if (options_.progress) options_.progress(profile_, i + 1, questions_.size());
+    for (std::size_t i = 0; i < planned_cases_.size(); ++i) {
+      judge(report_.cases[report_indices_[i]], planned_cases_[i], adapter_.run(planned_cases_[i].sent));
+      if (options_.progress) options_.progress(profile_, i + 1, planned_cases_.size());
     }
   }
 
  private:
   void plan_case(const Case& c) {
     Plan planned = plan(c, profile_, hello_);
-    if (std::holds_alternative<Foreign>(planned)) return;
+    if (std::holds_alternative<NotApplicable>(planned)) return;
     CaseReport entry;
     entry.original = &c;
     entry.profile = profile_;
     if (auto* skip = std::get_if<Skip>(&planned)) {
-      entry.verdict = Verdict::skipped;
+      entry.status = CaseStatus::skipped;
       entry.reason = skip->reason;
     } else {
-      asked_.push_back(report_.cases.size());
-      questions_.push_back(std::get<Question>(std::move(planned)));
+      report_indices_.push_back(report_.cases.size());
+      planned_cases_.push_back(std::get<PlannedCase>(std::move(planned)));
     }
     report_.cases.push_back(std::move(entry));
   }
 
-  void judge(CaseReport& entry, const Question& question, const CaseResult& result) {
+  void judge(CaseReport& entry, const PlannedCase& planned_case, const CaseResult& result) {
     std::optional<Difference> difference;
-    if (result.kind == CaseResult::Kind::outcomes) difference = question.judge(result.outcomes);
+    if (result.kind == CaseResult::Kind::outcomes) difference = planned_case.judge(result.outcomes);
     if (result.kind == CaseResult::Kind::outcomes && !difference) return;
     entry.reason = result.detail;
     entry.kind = result.kind;
-    entry.verdict = result.kind == CaseResult::Kind::not_run ? Verdict::not_run : Verdict::failed;
-    if (entry.verdict == Verdict::not_run) return;
+    entry.status = result.kind == CaseResult::Kind::not_run ? CaseStatus::not_run : CaseStatus::failed;
+    if (entry.status == CaseStatus::not_run) return;
     entry.known = options_.known_failures.contains(entry.original->id);
-    entry.events = question.sent.events.size();
+    entry.events = planned_case.sent.events.size();
     if (difference) {
-      entry.harm = harm_of(*difference);
-      entry.scenes = scenes_of(question.sent, profile_, result.outcomes, *difference);
-      entry.like = releases_like(question.sent, result.outcomes, difference->event + 1, hello_);
+      entry.impact = impact_of(*difference);
+      entry.diagrams = diagrams_of(planned_case.sent, profile_, result.outcomes, *difference);
+      entry.similar_releases = find_similar_releases(planned_case.sent, result.outcomes, difference->event + 1, hello_);
     }
-    entry.story = failure_story({*entry.original, profile_, question.sent.events, result, difference});
+    entry.description = describe_failure({*entry.original, profile_, planned_case.sent.events, result, difference});
   }
 
   const CheckOptions& options_;
@@ -68,8 +68,8 @@ class ProfileRun {
   Report& report_;
   std::string profile_;
   Hello hello_;  ///< referred to by the questions
-  std::vector<Question> questions_;
-  std::vector<std::size_t> asked_;  ///< indices into report_.cases
+  std::vector<PlannedCase> planned_cases_;
+  std::vector<std::size_t> report_indices_;  ///< indices into report_.cases
 };
 
 void check_profile(const std::string& profile, const std::vector<Case>& cases, const CheckOptions& options, Report& report) {
@@ -93,8 +93,8 @@ std::vector<std::string> stale_entries(const std::vector<Case>& cases, const Rep
     bool passed = false, failed = false;
     for (const CaseReport& entry : report.cases) {
       if (entry.original->id != id) continue;
-      passed |= entry.verdict == Verdict::passed;
-      failed |= entry.verdict == Verdict::failed;
+      passed |= entry.status == CaseStatus::passed;
+      failed |= entry.status == CaseStatus::failed;
     }
     if (!exists) stale.push_back(id + ": no vector has this id");
     if (passed && !failed) stale.push_back(id + ": passes");
@@ -104,13 +104,13 @@ std::vector<std::string> stale_entries(const std::vector<Case>& cases, const Rep
 
 }  // namespace
 
-std::size_t Report::count(Verdict verdict) const {
-  return static_cast<std::size_t>(std::ranges::count(cases, verdict, &CaseReport::verdict));
+std::size_t Report::count(CaseStatus status) const {
+  return static_cast<std::size_t>(std::ranges::count(cases, status, &CaseReport::status));
 }
 
 std::size_t Report::unexpected() const {
   return static_cast<std::size_t>(
-      std::ranges::count_if(cases, [](const CaseReport& c) { return c.verdict == Verdict::failed && !c.known; }));
+      std::ranges::count_if(cases, [](const CaseReport& c) { return c.status == CaseStatus::failed && !c.known; }));
 }
 
 Report check_adapter(const std::vector<Case>& cases, const CheckOptions& options) {

@@ -57,25 +57,27 @@ void AccessArguments::apply(net::Settings& settings) const {
   settings.tls->key_password = from_environment("SIDESTEP_KEY_PASSWORD");
 }
 
-void add_access_options(CLI::App& command, AccessArguments& a) {
-  command.add_option("--credentials", a.credentials, "a file with the lines accessKey: … and secretKey: … for servers with access control")
+void add_access_options(CLI::App& command, AccessArguments& arguments) {
+  command
+      .add_option("--credentials", arguments.credentials,
+                  "a file with the lines accessKey: … and secretKey: … for servers with access control")
       ->check(not_empty())
       ->type_name("FILE");
-  add_repeated(command, "--broker-address", a.broker_addresses,
+  add_repeated(command, "--broker-address", arguments.broker_addresses,
                "connect to TO if a route names the broker address FROM; each a host:port, or only a host")
       ->type_name("FROM=TO");
-  const auto tls = command.add_flag("--tls", a.encrypted, "encrypt all connections");
+  const auto tls = command.add_flag("--tls", arguments.encrypted, "encrypt all connections");
   const auto file = [&](const char* name, std::string& value, const char* description) {
     return command.add_option(name, value, description)->check(not_empty())->needs(tls)->type_name("FILE");
   };
-  file("--ca", a.tls.ca_file, "trust the authorities in this PEM file instead of those of the system");
-  command.add_option("--server-name", a.tls.server_name, "the name in the servers' certificates, if it is not the host's name")
+  file("--ca", arguments.tls.ca_file, "trust the authorities in this PEM file instead of those of the system");
+  command.add_option("--server-name", arguments.tls.server_name, "the name in the servers' certificates, if it is not the host's name")
       ->check(not_empty())
       ->needs(tls)
       ->type_name("NAME");
-  const auto own = file("--certificate", a.tls.certificate_file, "your own certificate, if the servers want one");
-  file("--key", a.tls.key_file, "the private key of your own certificate")->needs(own);
-  command.add_flag("--insecure", a.insecure, "accept any certificate")->needs(tls);
+  const auto own = file("--certificate", arguments.tls.certificate_file, "your own certificate, if the servers want one");
+  file("--key", arguments.tls.key_file, "the private key of your own certificate")->needs(own);
+  command.add_flag("--insecure", arguments.insecure, "accept any certificate")->needs(tls);
 }
 
 }  // namespace sidestep::cli

@@ -24,7 +24,7 @@ void AdapterCommand::add_to(CLI::App& command) {
 }
 
 check::AdapterOptions AdapterCommand::options() const {
-  check::guard_adapters();
+  check::start_adapter_watchdog();
   check::AdapterOptions options;
   options.command = command_;
   const auto milliseconds = [](double seconds) { return std::chrono::milliseconds(static_cast<std::int64_t>(seconds * 1000)); };

@@ -7,9 +7,9 @@ class App;
 
 namespace sidestep::cli {
 
-inline constexpr int kGood = 0;         ///< the port conforms, or there is no difference
-inline constexpr int kBad = 1;          ///< the port does not conform, or there is a difference
-inline constexpr int kCouldNotRun = 2;  ///< wrong arguments, an unreadable file, or an unusable adapter
+inline constexpr int kExitSuccess = 0;      ///< the port conforms, or there is no difference
+inline constexpr int kExitFailure = 1;      ///< the port does not conform, or there is a difference
+inline constexpr int kExitCouldNotRun = 2;  ///< wrong arguments, an unreadable file, or an unusable adapter
 
 void add_check(CLI::App& app, int& exit_code);
 void add_diff(CLI::App& app, int& exit_code);

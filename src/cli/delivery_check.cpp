@@ -9,7 +9,7 @@
 
 namespace sidestep::cli {
 
-int check_whole_sends(check::delivery::Options options, const DeliveryFiles& files, bool allow_skips) {
+int run_delivery_check(check::delivery::Options options, const DeliveryFiles& files, bool allow_skips) {
   Progress progress;
   options.progress = [&](std::size_t done, std::size_t all) { progress.at("profile delivery", done, all); };
   const check::delivery::DeliveryReport report = check::delivery::check_delivery(options);
@@ -28,7 +28,7 @@ int check_whole_sends(check::delivery::Options options, const DeliveryFiles& fil
   if (!files.markdown.empty()) check::delivery::write_markdown(report, files.markdown);
   if (!files.failures.empty())
     for (const std::string& file : check::delivery::save_failures(report, files.failures)) std::cout << "written to " << file << "\n";
-  return report.clean() && (allow_skips || !report.skipped()) ? kGood : kBad;
+  return report.clean() && (allow_skips || !report.skipped()) ? kExitSuccess : kExitFailure;
 }
 
 }  // namespace sidestep::cli

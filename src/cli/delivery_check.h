@@ -14,6 +14,6 @@ struct DeliveryFiles {
 };
 
 /// Judges whole sends, prints the report and returns the exit code.
-int check_whole_sends(check::delivery::Options options, const DeliveryFiles& files, bool allow_skips);
+int run_delivery_check(check::delivery::Options options, const DeliveryFiles& files, bool allow_skips);
 
 }  // namespace sidestep::cli

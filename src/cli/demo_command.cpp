@@ -31,44 +31,44 @@ void slow_down(embedded::Cluster& servers, net::Millis delay) {
 }
 
 /// Counts messages by the second in which they were sent.
-class Seconds {
+class CountsBySecond {
  public:
   void add(int second, const net::SendResult& result) {
     const std::lock_guard lock(mutex_);
-    Second& one = seconds_[second];
+    SecondCounts& counts = seconds_[second];
     if (result.error)
-      ++one.failed;
+      ++counts.failed;
     else
-      ++one.stored[result.queue.broker];
-    one.slowest = std::max(one.slowest, result.time.total);
+      ++counts.stored[result.queue.broker];
+    counts.slowest = std::max(counts.slowest, result.time.total);
   }
   std::vector<std::string> row(int second, const std::string& what) {
     const std::lock_guard lock(mutex_);
-    Second& one = seconds_[second];
+    SecondCounts& counts = seconds_[second];
     std::vector<std::string> cells{std::to_string(second) + " s", what};
-    for (const char* name : {"a", "b", "c"}) cells.push_back(std::to_string(one.stored[name]));
-    cells.push_back(std::to_string(one.failed));
-    cells.push_back(std::to_string(one.slowest) + " ms");
+    for (const char* name : {"a", "b", "c"}) cells.push_back(std::to_string(counts.stored[name]));
+    cells.push_back(std::to_string(counts.failed));
+    cells.push_back(std::to_string(counts.slowest) + " ms");
     return cells;
   }
 
  private:
-  struct Second {
+  struct SecondCounts {
     std::map<std::string, int> stored;
     int failed = 0;
     net::Millis slowest = 0;
   };
   std::mutex mutex_;
-  std::map<int, Second> seconds_;
+  std::map<int, SecondCounts> seconds_;
 };
 
-std::string happening(int second) {
+std::string describe_second(int second) {
   if (second == kSlowFrom) return "b answers " + std::to_string(kSlow) + " ms late";
   if (second == kSlowTo) return "b answers promptly again";
   return "";
 }
 
-void send_for_a_second(net::Producer& producer, Seconds& seconds, int second) {
+void send_for_a_second(net::Producer& producer, CountsBySecond& seconds, int second) {
   const auto begin = std::chrono::steady_clock::now();
   for (int i = 0; i < kRate && !interrupted(); ++i) {
     std::this_thread::sleep_until(begin + i * (1000ms / kRate));
@@ -79,13 +79,13 @@ void send_for_a_second(net::Producer& producer, Seconds& seconds, int second) {
 }
 
 int run_demo() {
-  note_interrupts();
+  catch_interrupts();
   embedded::Cluster servers(3);
   servers.with([](embedded::Cluster& s) { s.publish("Demo", 2); });
   net::Settings settings;
   settings.name_servers = servers.name_servers();
   settings.ladder = core::Ladder{{100}, {2000}, 10000};  // shorter isolations than usual, so that the traffic returns within the demo
-  Seconds seconds;
+  CountsBySecond seconds;
   std::vector<std::vector<std::string>> rows{{"from", "what happens", "a", "b", "c", "failed", "slowest"}};
   {
     net::Producer producer(settings);
@@ -98,9 +98,9 @@ int run_demo() {
     }
     while (producer.pending() > 0) std::this_thread::sleep_for(10ms);
   }
-  for (int second = 0; second < kEnd; ++second) rows.push_back(seconds.row(second, happening(second)));
+  for (int second = 0; second < kEnd; ++second) rows.push_back(seconds.row(second, describe_second(second)));
   std::cout << check::table(rows, 2);
-  return kGood;
+  return kExitSuccess;
 }
 
 }  // namespace

@@ -16,7 +16,7 @@ extern "C" void note(int) {
 
 }  // namespace
 
-void note_interrupts() {
+void catch_interrupts() {
   for (const int signal : {SIGINT, SIGTERM}) std::signal(signal, note);
 }
 

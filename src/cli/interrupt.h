@@ -4,7 +4,7 @@
 namespace sidestep::cli {
 
 /// From now on the first SIGINT or SIGTERM only makes interrupted() true. The second one ends the program.
-void note_interrupts();
+void catch_interrupts();
 bool interrupted();
 
 }  // namespace sidestep::cli

@@ -4,15 +4,15 @@
 
 namespace sidestep::cli {
 
-void PrintableStream::pass_on(std::size_t size) {
-  const std::string text = printable(std::string_view(held_).substr(0, size));
-  held_.erase(0, size);
-  if (below_->sputn(text.data(), static_cast<std::streamsize>(text.size())) != static_cast<std::streamsize>(text.size())) good_ = false;
+void PrintableStream::write_through(std::size_t size) {
+  const std::string text = printable(std::string_view(pending_).substr(0, size));
+  pending_.erase(0, size);
+  if (original_->sputn(text.data(), static_cast<std::streamsize>(text.size())) != static_cast<std::streamsize>(text.size())) good_ = false;
 }
 
 bool PrintableStream::finish() {
-  pass_on(held_.size());
-  if (below_->pubsync() != 0) good_ = false;
+  write_through(pending_.size());
+  if (original_->pubsync() != 0) good_ = false;
   return good_;
 }
 
@@ -24,14 +24,14 @@ std::streambuf::int_type PrintableStream::overflow(int_type c) {
 }
 
 std::streamsize PrintableStream::xsputn(const char* text, std::streamsize size) {
-  held_.append(text, static_cast<std::size_t>(size));
+  pending_.append(text, static_cast<std::size_t>(size));
   // A line feed is never part of a multi-byte character, so a whole line can be converted by itself.
-  if (const std::size_t end = held_.rfind('\n'); end != std::string::npos) pass_on(end + 1);
+  if (const std::size_t end = pending_.rfind('\n'); end != std::string::npos) write_through(end + 1);
   return size;
 }
 
 int PrintableStream::sync() {
-  if (below_->pubsync() != 0) good_ = false;
+  if (original_->pubsync() != 0) good_ = false;
   return good_ ? 0 : -1;
 }
 

@@ -10,10 +10,10 @@ namespace sidestep::cli {
 /// Replaces the buffer of a stream during its lifetime. Writes whole lines at once, and the rest in finish().
 class PrintableStream : public std::streambuf {
  public:
-  explicit PrintableStream(std::ostream& stream) : stream_(stream), below_(stream.rdbuf(this)) {}
+  explicit PrintableStream(std::ostream& stream) : stream_(stream), original_(stream.rdbuf(this)) {}
   ~PrintableStream() override {
     finish();
-    stream_.rdbuf(below_);
+    stream_.rdbuf(original_);
   }
   PrintableStream(const PrintableStream&) = delete;
   PrintableStream& operator=(const PrintableStream&) = delete;
@@ -27,11 +27,11 @@ class PrintableStream : public std::streambuf {
   int sync() override;
 
  private:
-  void pass_on(std::size_t size);
+  void write_through(std::size_t size);
 
   std::ostream& stream_;
-  std::streambuf* below_;
-  std::string held_;
+  std::streambuf* original_;
+  std::string pending_;
   bool good_ = true;
 };
 

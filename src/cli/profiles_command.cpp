@@ -62,7 +62,7 @@ void add_profiles(CLI::App& app, int& exit_code) {
       show_json();
     else
       show_tables();
-    exit_code = kGood;
+    exit_code = kExitSuccess;
   });
 }
 

@@ -15,7 +15,7 @@ void Progress::at(const std::string& what, std::size_t done, std::size_t all) {
   if (due()) std::cerr << what << ": " << done << " of " << all << "\n";
 }
 
-void Progress::say(const std::function<std::string()>& words) {
+void Progress::print(const std::function<std::string()>& words) {
   if (due()) std::cerr << words() << "\n";
 }
 

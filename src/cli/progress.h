@@ -13,7 +13,7 @@ class Progress {
  public:
   void at(const std::string& what, std::size_t done, std::size_t all);
   /// Calls `words` only if a line is due.
-  void say(const std::function<std::string()>& words);
+  void print(const std::function<std::string()>& words);
 
  private:
   bool due();

@@ -23,23 +23,23 @@ class SendTally {
   std::string report(const std::string& done = "stored") const;
 
  private:
-  struct Broker {
+  struct BrokerCounts {
     std::size_t stored = 0;
     std::map<std::string, std::size_t> failed;  ///< attempts, by observation
   };
 
   /// The broker of a queue. After the first 100 brokers, all others count as one.
-  Broker& broker_of(const core::QueueName& queue);
+  BrokerCounts& broker_of(const core::QueueName& queue);
 
   const std::chrono::steady_clock::time_point began_ = std::chrono::steady_clock::now();
   mutable std::mutex mutex_;
-  std::map<std::string, Broker> brokers_;
-  struct Error {
+  std::map<std::string, BrokerCounts> brokers_;
+  struct ErrorCounts {
     std::size_t count = 0;
     std::string last;  ///< text of the last error; the texts may differ
   };
-  std::map<std::string, Error> errors_;       ///< by kind and code
-  std::map<net::Millis, std::size_t> times_;  ///< number of sends by duration
+  std::map<std::string, ErrorCounts> errors_;  ///< by kind and code
+  std::map<net::Millis, std::size_t> times_;   ///< number of sends by duration
   std::size_t stored_ = 0, ended_ = 0;
 };
 

@@ -56,7 +56,7 @@ boost::json::object stored(embedded::Cluster& cluster) {
   return {{"stored", queues}};
 }
 
-boost::json::object follow(embedded::Cluster& cluster, const boost::json::object& event) {
+boost::json::object execute_control_event(embedded::Cluster& cluster, const boost::json::object& event) {
   const std::string kind(event.at("do").as_string());
   if (kind == "route") return publish(cluster, event);
   if (kind == "stored") return stored(cluster);
@@ -73,9 +73,9 @@ boost::json::object answer(embedded::Cluster& cluster, const std::string& line) 
   boost::json::object answer;
   cluster.with([&](embedded::Cluster& servers) {
     try {
-      answer = follow(servers, check::parse_document(line).as_object());
-    } catch (const std::exception& wrong) {
-      answer = {{"error", wrong.what()}};
+      answer = execute_control_event(servers, check::parse_document(line).as_object());
+    } catch (const std::exception& error) {
+      answer = {{"error", error.what()}};
     }
   });
   return answer;
@@ -83,7 +83,7 @@ boost::json::object answer(embedded::Cluster& cluster, const std::string& line) 
 
 }  // namespace
 
-void follow_events(embedded::Cluster& cluster) {
+void run_control_loop(embedded::Cluster& cluster) {
   for (std::string line; std::getline(std::cin, line);) std::cout << boost::json::serialize(answer(cluster, line)) << "\n" << std::flush;
 }
 

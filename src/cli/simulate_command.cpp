@@ -68,13 +68,13 @@ std::vector<NamedScenario> scenarios_of(const std::vector<std::string>& asked) {
   return found;
 }
 
-std::vector<simulate::Client> clients_of(const SimulateArguments& arguments) {
+std::vector<simulate::ClientConfig> clients_of(const SimulateArguments& arguments) {
   std::vector<std::string> names = arguments.clients;
   if (names.empty() && arguments.clients_file.empty()) names = {"strict", "strict-off", "5.5.0", "5.5.0-off"};
-  std::vector<simulate::Client> clients;
+  std::vector<simulate::ClientConfig> clients;
   for (const std::string& name : names) clients.push_back(simulate::client_named(name));
   if (arguments.clients_file.empty()) return clients;
-  for (simulate::Client& client : simulate::load_clients(arguments.clients_file)) clients.push_back(std::move(client));
+  for (simulate::ClientConfig& client : simulate::load_clients(arguments.clients_file)) clients.push_back(std::move(client));
   return clients;
 }
 
@@ -84,8 +84,8 @@ void list_scenarios(const std::vector<NamedScenario>& scenarios) {
   std::cout << check::table(rows, 2);
 }
 
-void write_csv(const std::string& file, void (*write)(std::ostream&, const std::vector<simulate::Run>&),
-               const std::vector<simulate::Run>& runs) {
+void write_csv(const std::string& file, void (*write)(std::ostream&, const std::vector<simulate::SimulationRun>&),
+               const std::vector<simulate::SimulationRun>& runs) {
   if (file.empty()) return;
   std::ofstream out(file);
   write(out, runs);
@@ -95,14 +95,14 @@ void write_csv(const std::string& file, void (*write)(std::ostream&, const std::
 void run_simulate(const SimulateArguments& arguments) {
   const std::vector<NamedScenario> scenarios = scenarios_of(arguments.scenarios);
   if (arguments.list) return list_scenarios(scenarios);
-  const std::vector<simulate::Client> clients = clients_of(arguments);
+  const std::vector<simulate::ClientConfig> clients = clients_of(arguments);
   Progress progress;
-  std::vector<simulate::Run> all;
+  std::vector<simulate::SimulationRun> all;
   for (auto [name, scenario] : scenarios) {
     scenario.brokers = arguments.brokers.value_or(scenario.brokers);
     scenario.load = arguments.load.value_or(scenario.load);
-    std::vector<simulate::Run> runs;
-    for (const simulate::Client& client : clients) {
+    std::vector<simulate::SimulationRun> runs;
+    for (const simulate::ClientConfig& client : clients) {
       progress.at("runs", all.size() + runs.size(), scenarios.size() * clients.size());
       runs.push_back({name, scenario, client, simulate::simulate(scenario, client, arguments.seed)});
     }
@@ -135,7 +135,7 @@ void add_simulate(CLI::App& app, int& exit_code) {
   command->add_option("--seconds", arguments->seconds_file, "write a line for each second as CSV")->type_name("FILE");
   command->callback([arguments, &exit_code] {
     run_simulate(*arguments);
-    exit_code = kGood;
+    exit_code = kExitSuccess;
   });
 }
 

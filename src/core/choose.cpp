@@ -8,20 +8,21 @@
 namespace sidestep::core {
 
 LadderView ladder(const Revision& revision, const Settings& settings) {
-  const LadderView& usual = revision.strict() || revision.selection->choices.short_ladder ? kShortLadder : kLongLadder;
-  if (!settings.ladder) return usual;
-  const Ladder& own = *settings.ladder;
-  return {own.latency.data(), own.isolation.data(), static_cast<std::uint32_t>(own.latency.size()), usual.error_latency, own.error};
+  const LadderView& standard = revision.strict() || revision.selection->choices.short_ladder ? kShortLadder : kLongLadder;
+  if (!settings.ladder) return standard;
+  const Ladder& configured = *settings.ladder;
+  return {configured.latency.data(), configured.isolation.data(), static_cast<std::uint32_t>(configured.latency.size()),
+          standard.error_latency, configured.error};
 }
 
 bool well_formed(const Settings& settings) {
   if (!settings.ladder) return true;
-  const Ladder& own = *settings.ladder;
-  const auto spans = [](const std::vector<std::int64_t>& ms) {
+  const Ladder& configured = *settings.ladder;
+  const auto in_range = [](const std::vector<std::int64_t>& ms) {
     return std::all_of(ms.begin(), ms.end(), [](std::int64_t t) { return t >= 0 && t < kTimeEnd; });
   };
-  return own.latency.size() == own.isolation.size() && std::is_sorted(own.latency.begin(), own.latency.end()) && spans(own.latency) &&
-         spans(own.isolation) && spans({own.error});
+  return configured.latency.size() == configured.isolation.size() && std::is_sorted(configured.latency.begin(), configured.latency.end()) &&
+         in_range(configured.latency) && in_range(configured.isolation) && in_range({configured.error});
 }
 
 FaultItem update(const FaultItem& item, const Observe& event, Millis now, const Revision& revision, const Settings& settings) {

@@ -1,5 +1,6 @@
 // Chooses for each operation between the rule (core/rule) and the code for the Java releases (core/java).
 // No other file of the core checks whether a revision is `strict`.
+// Java: MQFaultStrategy. Its methods are select(), update() and ladder() here, and World holds its state.
 #pragma once
 
 #include <variant>
@@ -15,6 +16,7 @@
 namespace sidestep::core {
 
 /// [SE-1] Selects a message queue. `trace` receives each probe and each step; pass a NoTrace if you don't need them.
+/// Java: MQFaultStrategy.selectOneMessageQueue.
 template <class Trace>
 constexpr Selection select(const SelectionView& view, const SelectionRequest& request, const Revision& revision, Trace& trace) {
   if (revision.strict()) return select_strict(view, request, trace);
@@ -24,23 +26,24 @@ constexpr Selection select(const SelectionView& view, const SelectionRequest& re
 /// [IX-9] The caller slot whose cursor counts. In `strict` all sends of a topic share one.
 constexpr std::int32_t cursor_slot(std::int32_t slot, const Revision& revision) { return revision.strict() ? 0 : slot; }
 
-/// [FT-27] Whether the names of brokers without a route are forgotten. Sends of Java revisions may still use an old publish info [SL-19].
-constexpr bool forgets_names(const Revision& revision) { return revision.strict(); }
+/// [FT-27] Whether the names of brokers without a route are released. Sends of Java revisions may still use an old publish info [SL-19].
+constexpr bool releases_unused_names(const Revision& revision) { return revision.strict(); }
 /// [RT-6] Whether a route that equals the topic's latest one never changes anything.
 constexpr bool ignores_equal_routes(const Revision& revision) { return revision.strict(); }
 
-/// [FT-9] [FT-10] Whether a broker is available at `now`.
+/// [FT-9] [FT-10] Whether a broker is available at `now`. Java: LatencyFaultTolerance.isAvailable.
 constexpr bool available(const FaultItem& item, Millis now, const Revision& revision) {
   return revision.strict() ? available(item, now) : available(item, now, revision.selection->choices.availability);
 }
 
 /// [FT-2] [FT-3] [FT-12] The ladder of the revision, or the configured one. The result may point into `settings`.
+/// Java: MQFaultStrategy.getLatencyMax and getNotAvailableDuration.
 LadderView ladder(const Revision& revision, const Settings& settings);
 
 /// [FT-18] Whether the configured ladder is well-formed.
 bool well_formed(const Settings& settings);
 
-/// Returns the fault item of a broker after an observation that belongs to no send.
+/// Returns the fault item of a broker after an observation that belongs to no send. Java: MQFaultStrategy.updateFaultItem.
 FaultItem update(const FaultItem& item, const Observe& event, Millis now, const Revision& revision, const Settings& settings);
 
 /// What a round of the detector does with one broker. `resolved`: the broker has an address; `alive`: it answers a probe.

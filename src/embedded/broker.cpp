@@ -9,7 +9,7 @@ namespace sidestep::embedded {
 
 namespace {
 
-constexpr Millis kPatience = 200;  ///< the default of a real broker's waitTimeMillsInSendQueue
+constexpr Millis kMaxQueueWait = 200;  ///< the default of a real broker's waitTimeMillsInSendQueue
 
 }  // namespace
 
@@ -22,17 +22,17 @@ bool is_send(const wire::Command& request) {
 Reaction busy(Millis delay) {
   return {.kind = Reaction::Kind::refuse,
           .delay = delay,
-          .code = static_cast<std::int32_t>(wire::ResponseCode::system_busy),
+          .code = wire::to_int(wire::ResponseCode::system_busy),
           .remark = "[TIMEOUT_CLEAN_QUEUE]broker busy, start flow control for a while"};
 }
 
-Reaction Broker::usual(const wire::Command& request) {
+Reaction Broker::default_reaction(const wire::Command& request) {
   if (rate_ <= 0 || !is_send(request)) return {};
   const auto arrived = static_cast<double>(now());
-  const double start = std::max(free_, arrived);
-  if (start - arrived > kPatience) return busy(kPatience);
-  free_ = start + 1000 / rate_;
-  return {.delay = static_cast<Millis>(free_ - arrived)};
+  const double start = std::max(idle_at_, arrived);
+  if (start - arrived > kMaxQueueWait) return busy(kMaxQueueWait);
+  idle_at_ = start + 1000 / rate_;
+  return {.delay = static_cast<Millis>(idle_at_ - arrived)};
 }
 
 std::optional<wire::Command> Broker::serve(const wire::Command& request) {
@@ -43,7 +43,7 @@ std::optional<wire::Command> Broker::serve(const wire::Command& request) {
   }
   switch (wire::RequestCode{request.code}) {
     case wire::RequestCode::heart_beat: ++heartbeats_; break;
-    case wire::RequestCode::unregister_client: ++goodbyes_; break;
+    case wire::RequestCode::unregister_client: ++unregistrations_; break;
     default: return wire::answer_to(request, wire::ResponseCode::request_code_not_supported, "this test broker only stores messages");
   }
   if (request.oneway) return std::nullopt;
@@ -60,7 +60,7 @@ wire::Command Broker::store(const wire::Command& request) {
   answer.region = "DefaultRegion";
   if (message->properties.find("TIMER_DEL") != std::string::npos)  // timed delivery
     answer.recall_handle = "recall " + wire::read_properties(message->properties)->at("UNIQ_KEY");
-  if (!forgets_) stored_.push_back(std::move(*message));
+  if (!discards_) stored_.push_back(std::move(*message));
   return wire::answer_to(request, answer);
 }
 

@@ -25,9 +25,9 @@ class Broker final : public Server {
   /// The stored send requests, in order. A batch is one request.
   const std::vector<wire::SendRequest>& stored() const { return stored_; }
   std::size_t heartbeats() const { return heartbeats_; }
-  std::size_t goodbyes() const { return goodbyes_; }
-  /// If `forget` is true, the broker only counts messages and does not keep them.
-  void forget_bodies(bool forget) { forgets_ = forget; }
+  std::size_t unregistrations() const { return unregistrations_; }
+  /// If `discard` is true, the broker only counts messages and does not keep them.
+  void discard_messages(bool discard) { discards_ = discard; }
   std::size_t count() const { return count_; }
   /// The broker stores at most `rate` messages a second, one after the other. Like a real broker, it answers "busy" to a message that has
   /// waited 200 ms. 0: no limit.
@@ -35,16 +35,16 @@ class Broker final : public Server {
 
  private:
   std::optional<wire::Command> serve(const wire::Command& request) override;
-  Reaction usual(const wire::Command& request) override;
+  Reaction default_reaction(const wire::Command& request) override;
   wire::Command store(const wire::Command& request);
 
   std::string name_;
   std::vector<wire::SendRequest> stored_;
   std::map<std::pair<std::string, std::int32_t>, std::int64_t> offsets_;  ///< the next queue offset, by topic and queue id
-  std::size_t count_ = 0, heartbeats_ = 0, goodbyes_ = 0;
-  bool forgets_ = false;
+  std::size_t count_ = 0, heartbeats_ = 0, unregistrations_ = 0;
+  bool discards_ = false;
   double rate_ = 0;
-  double free_ = 0;  ///< when the broker has stored all messages that have arrived, in ms
+  double idle_at_ = 0;  ///< when the broker has stored all messages that have arrived, in ms
 };
 
 }  // namespace sidestep::embedded

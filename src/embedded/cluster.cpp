@@ -11,17 +11,18 @@ namespace {
 constexpr const char* kHost = "127.0.0.1";
 
 /// An address of this machine that other programs hardly use: they can't take the port of a broker that is down.
-std::string quiet_host() {
+std::string random_loopback_host() {
   std::random_device random;
   return "127." + std::to_string(1 + random() % 254) + "." + std::to_string(random() % 256) + ".1";
 }
 
 }  // namespace
 
-Cluster::Cluster(std::size_t brokers, std::uint16_t port, Millis silence) : name_server_(environment_, {kHost, port}), silence_(silence) {
+Cluster::Cluster(std::size_t brokers, std::uint16_t port, Millis idle_timeout)
+    : name_server_(environment_, {kHost, port}), idle_timeout_(idle_timeout) {
   for (std::size_t i = 0; i < brokers; ++i)
     brokers_.push_back(std::make_unique<Broker>(environment_, std::string(1, static_cast<char>('a' + i)), Address{kHost, 0}));
-  close_silent();
+  close_idle();
   thread_ = std::thread([this] { context_.run(); });
 }
 
@@ -30,10 +31,10 @@ Cluster::~Cluster() {
   thread_.join();
 }
 
-void Cluster::close_silent() {
-  name_server_.close_silent(silence_);
-  for (const auto& broker : brokers_) broker->close_silent(silence_);
-  next_look_ = environment_.after(silence_ / 4 + 1, [this] { close_silent(); });
+void Cluster::close_idle() {
+  name_server_.close_idle(idle_timeout_);
+  for (const auto& broker : brokers_) broker->close_idle(idle_timeout_);
+  idle_timer_ = environment_.after(idle_timeout_ / 4 + 1, [this] { close_idle(); });
 }
 
 void Cluster::with(const std::function<void(Cluster&)>& work) {
@@ -46,10 +47,10 @@ void Cluster::with(const std::function<void(Cluster&)>& work) {
 }
 
 void Cluster::publish(const std::string& topic, std::int32_t queues) {
-  std::vector<std::pair<std::string, Address>> places;
-  places.reserve(brokers_.size());
-  for (const auto& broker : brokers_) places.emplace_back(broker->name(), broker->address());
-  name_server_.set_route(topic, route_over(places, queues));
+  std::vector<std::pair<std::string, Address>> addresses;
+  addresses.reserve(brokers_.size());
+  for (const auto& broker : brokers_) addresses.emplace_back(broker->name(), broker->address());
+  name_server_.set_route(topic, make_route(addresses, queues));
 }
 
 void Cluster::publish(const std::string& topic, core::RouteData route) {
@@ -65,9 +66,9 @@ void Cluster::publish(const std::string& topic, core::RouteData route) {
 Broker& Cluster::broker(const std::string& name) {
   const auto found = std::ranges::find(brokers_, name, &Broker::name);
   if (found != brokers_.end()) return **found;
-  Broker& fresh = *brokers_.emplace_back(std::make_unique<Broker>(environment_, name, Address{quiet_host(), 0}));
-  fresh.limit(rate_);
-  return fresh;
+  Broker& added = *brokers_.emplace_back(std::make_unique<Broker>(environment_, name, Address{random_loopback_host(), 0}));
+  added.limit(rate_);
+  return added;
 }
 
 void Cluster::limit(double rate) {

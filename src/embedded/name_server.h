@@ -22,6 +22,6 @@ class NameServer final : public Server {
 };
 
 /// Builds the route of a topic with `queues` readable and writable message queues on each broker. `brokers` has names and addresses.
-core::RouteData route_over(const std::vector<std::pair<std::string, Address>>& brokers, std::int32_t queues);
+core::RouteData make_route(const std::vector<std::pair<std::string, Address>>& brokers, std::int32_t queues);
 
 }  // namespace sidestep::embedded

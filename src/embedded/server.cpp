@@ -15,44 +15,46 @@ Server::Server(Environment& environment, const Address& at) : environment_(&envi
 Server::~Server() { stop(); }
 
 void Server::start() {
-  if (!listener_) listener_ = environment_->listen(address_, [this](std::unique_ptr<net::Stream> stream) { accepted(std::move(stream)); });
+  if (!listener_) listener_ = environment_->listen(address_, [this](std::unique_ptr<net::Stream> stream) { on_accept(std::move(stream)); });
 }
 
 void Server::stop() {
   listener_.reset();
   delayed_.clear();
-  frozen_work_.clear();
+  deferred_work_.clear();
   for (const Session& session : std::exchange(sessions_, {})) session->close();
 }
 
-void Server::close_silent(Millis span) {
+void Server::close_idle(Millis idle_timeout) {
   for (const Session& session : std::set(sessions_)) {
-    if (environment_->now() - session->last_used() >= span) session->close();
+    if (environment_->now() - session->last_used() >= idle_timeout) session->close();
   }
 }
 
 void Server::freeze(bool frozen) {
   frozen_ = frozen;
   if (frozen) return;
-  for (const auto& work : std::exchange(frozen_work_, {})) work();
+  for (const auto& work : std::exchange(deferred_work_, {})) work();
 }
 
-void Server::accepted(std::unique_ptr<net::Stream> stream) {
-  net::Connection::Owner owner;
-  owner.closed = [this](net::Connection& c) { sessions_.erase(c.shared_from_this()); };
-  owner.requested = [this](net::Connection& c, const wire::Command& request) { requested(c.shared_from_this(), request); };
-  const auto session = std::make_shared<net::Connection>(*environment_, Address{}, std::move(stream), std::move(owner));
+void Server::on_accept(std::unique_ptr<net::Stream> stream) {
+  net::Connection::Callbacks callbacks;
+  callbacks.on_close = [this](net::Connection& connection) { sessions_.erase(connection.shared_from_this()); };
+  callbacks.on_request = [this](net::Connection& connection, const wire::Command& request) {
+    on_request(connection.shared_from_this(), request);
+  };
+  const auto session = std::make_shared<net::Connection>(*environment_, Address{}, std::move(stream), std::move(callbacks));
   sessions_.insert(session);
   session->start();
 }
 
-void Server::requested(const Session& session, const wire::Command& request) {
+void Server::on_request(const Session& session, const wire::Command& request) {
   ++requests_;
   if (frozen_) {
-    frozen_work_.push_back([this, session, request] { requested(session, request); });
+    deferred_work_.push_back([this, session, request] { on_request(session, request); });
     return;
   }
-  const Reaction reaction = react_ ? react_(request) : usual(request);
+  const Reaction reaction = react_ ? react_(request) : default_reaction(request);
   if (reaction.delay <= 0) return perform(session, request, reaction);
   const std::uint64_t number = delays_++;
   delayed_[number] = environment_->after(reaction.delay, [this, number, session, request, reaction] {
@@ -63,7 +65,7 @@ void Server::requested(const Session& session, const wire::Command& request) {
 
 void Server::perform(const Session& session, const wire::Command& request, const Reaction& reaction) {
   if (frozen_) {
-    frozen_work_.push_back([this, session, request, reaction] { perform(session, request, reaction); });
+    deferred_work_.push_back([this, session, request, reaction] { perform(session, request, reaction); });
     return;
   }
   switch (reaction.kind) {
@@ -75,9 +77,9 @@ void Server::perform(const Session& session, const wire::Command& request, const
     case Reaction::Kind::half:
     case Reaction::Kind::serve:
     default:
-      if (auto made = serve(request)) {
-        if (made->code == 0) made->code = static_cast<std::int32_t>(reaction.status);
-        answer(session, *made, reaction);
+      if (auto response = serve(request)) {
+        if (response->code == wire::to_int(wire::ResponseCode::success)) response->code = static_cast<std::int32_t>(reaction.status);
+        answer(session, *response, reaction);
       }
   }
 }

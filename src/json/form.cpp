@@ -20,18 +20,16 @@ ValueError::ValueError(Kind error_kind, const std::string& error_path, std::stri
       path(error_path),
       text(std::move(error_text)) {}
 
-void complain(const std::string& path, const std::string& text, Kind kind) {
-  throw ValueError(kind, path.empty() ? "document" : path, text);
-}
+void reject(const std::string& path, const std::string& text, Kind kind) { throw ValueError(kind, path.empty() ? "document" : path, text); }
 
 void check_size(std::string_view text, std::size_t limit, const std::string& path) {
   if (text.size() > limit)
-    complain(path, "has " + std::to_string(text.size()) + " bytes, more than the limit of " + std::to_string(limit), Kind::out_of_range);
+    reject(path, "has " + std::to_string(text.size()) + " bytes, more than the limit of " + std::to_string(limit), Kind::out_of_range);
 }
 
 Fields::Fields(const json::value& value, std::string path, ReadOptions options)
     : object_(value.if_object()), path_(std::move(path)), options_(options) {
-  if (object_ == nullptr) complain(path_, "must be an object", Kind::wrong_type);
+  if (object_ == nullptr) reject(path_, "must be an object", Kind::wrong_type);
 }
 
 const json::value* Fields::find(std::string_view name) {
@@ -41,9 +39,9 @@ const json::value* Fields::find(std::string_view name) {
   return value;
 }
 
-const json::value& Fields::need(std::string_view name) {
+const json::value& Fields::require(std::string_view name) {
   const json::value* value = find(name);
-  if (value == nullptr) complain(path_of(name), "is missing", Kind::missing);
+  if (value == nullptr) reject(path_of(name), "is missing", Kind::missing);
   return *value;
 }
 
@@ -52,31 +50,31 @@ std::string Fields::path_of(std::string_view name) const { return path_.empty() 
 void Fields::done() const {
   if (options_.lenient) return;
   for (const auto& member : *object_)
-    if (!known_.contains(view(member.key()))) complain(path_of(view(member.key())), "unknown member");
+    if (!known_.contains(view(member.key()))) reject(path_of(view(member.key())), "unknown member");
 }
 
 bool Form<bool>::read(const json::value& value, const std::string& path) {
-  if (!value.is_bool()) complain(path, "must be true or false", Kind::wrong_type);
+  if (!value.is_bool()) reject(path, "must be true or false", Kind::wrong_type);
   return value.get_bool();
 }
 
 std::int64_t Form<std::int64_t>::read(const json::value& value, const std::string& path) {
   const bool beyond = value.is_double() && std::abs(value.get_double()) >= 0x1p63;  // the parser turns longer integers into doubles
-  if (value.is_uint64() || beyond) complain(path, "is out of the range of int64", Kind::out_of_range);
+  if (value.is_uint64() || beyond) reject(path, "is out of the range of int64", Kind::out_of_range);
   if (!value.is_int64())
-    complain(path, "must be an integer without fraction or exponent", value.is_number() ? Kind::out_of_range : Kind::wrong_type);
+    reject(path, "must be an integer without fraction or exponent", value.is_number() ? Kind::out_of_range : Kind::wrong_type);
   return value.get_int64();
 }
 
 std::int32_t Form<std::int32_t>::read(const json::value& value, const std::string& path) {
   const std::int64_t wide = Form<std::int64_t>::read(value, path);
   if (wide < std::numeric_limits<std::int32_t>::min() || wide > std::numeric_limits<std::int32_t>::max())
-    complain(path, "is out of the range of int32", Kind::out_of_range);
+    reject(path, "is out of the range of int32", Kind::out_of_range);
   return static_cast<std::int32_t>(wide);
 }
 
 std::string Form<std::string>::read(const json::value& value, const std::string& path) {
-  if (!value.is_string()) complain(path, "must be a string", Kind::wrong_type);
+  if (!value.is_string()) reject(path, "must be a string", Kind::wrong_type);
   return std::string(view(value.get_string()));
 }
 
@@ -87,7 +85,7 @@ K read_key(std::string_view name, const std::string& path, const ReadOptions& op
     const char* end = name.data() + name.size();
     const auto [stop, error] = std::from_chars(name.data(), end, key);
     if (error != std::errc() || stop != end || (!options.lenient && std::to_string(key) != name))
-      complain(path + "." + std::string(name), "the member's name must be an integer", Kind::wrong_type);
+      reject(path + "." + std::string(name), "the member's name must be an integer", Kind::wrong_type);
     return key;
   } else {
     check_size(name, options.name_limit, path + "." + in_brief(name, 40));

@@ -35,7 +35,7 @@ struct ValueError : FormError {
 };
 
 /// Throws ValueError. The empty path is the whole document.
-[[noreturn]] void complain(const std::string& path, const std::string& text, ValueError::Kind kind = ValueError::Kind::illegal);
+[[noreturn]] void reject(const std::string& path, const std::string& text, ValueError::Kind kind = ValueError::Kind::illegal);
 
 /// Throws ValueError if `text` has more than `limit` bytes.
 void check_size(std::string_view text, std::size_t limit, const std::string& path);
@@ -43,7 +43,7 @@ void check_size(std::string_view text, std::size_t limit, const std::string& pat
 struct ReadOptions {
   /// For documents from servers and other clients: ignores unknown members, reads null as absent, and allows leading zeros in integer keys.
   bool lenient = false;
-  /// The most bytes of a member that is listed with v.maybe_name, and of a map's key if that is a string.
+  /// The most bytes of a member that is listed with v.optional_name, and of a map's key if that is a string.
   std::size_t name_limit = std::numeric_limits<std::size_t>::max();
 };
 
@@ -55,7 +55,7 @@ class Fields {
   /// nullptr: absent.
   const json::value* find(std::string_view name);
   /// Throws FormError if absent.
-  const json::value& need(std::string_view name);
+  const json::value& require(std::string_view name);
   std::string path_of(std::string_view name) const;
   const std::string& path() const { return path_; }
   const ReadOptions& options() const { return options_; }
@@ -70,8 +70,8 @@ class Fields {
 };
 
 /// Specialisations have `template <class V> static void list(V& v)`. It calls one function of `v` for each member, in the order of the
-/// protocol: v.need: required; v.maybe: optional, a default is not written; v.shown: optional, always written; v.nullable: required, may be
-/// null; v.maybe_name: like v.maybe, for a string that ReadOptions::name_limit applies to.
+/// protocol. v.optional does not write a default value; v.always_written is optional only when reading; v.nullable is required but may be
+/// null; v.optional_name is v.optional for a string that ReadOptions::name_limit applies to.
 template <class T>
 struct Members;
 
@@ -112,7 +112,7 @@ struct Form<std::string> {
   static json::value write(const std::string& value) { return json::value(value); }
 };
 
-/// For a null in a list or a map. Members that may be absent use v.maybe.
+/// For a null in a list or a map. Members that may be absent use v.optional.
 template <class T>
 struct Form<std::optional<T>> {
   static std::optional<T> read(const json::value& value, const std::string& path, const ReadOptions& options = {}) {
@@ -125,7 +125,7 @@ struct Form<std::optional<T>> {
 template <class T>
 struct Form<std::vector<T>> {
   static std::vector<T> read(const json::value& value, const std::string& path, const ReadOptions& options = {}) {
-    if (!value.is_array()) complain(path, "must be an array", ValueError::Kind::wrong_type);
+    if (!value.is_array()) reject(path, "must be an array", ValueError::Kind::wrong_type);
     std::vector<T> all;
     for (const json::value& element : value.get_array())
       all.push_back(read_value<T>(element, path + "[" + std::to_string(all.size()) + "]", options));
@@ -146,12 +146,12 @@ K read_key(std::string_view name, const std::string& path, const ReadOptions& op
 template <class K, class T>
 struct Form<std::map<K, T>> {
   static std::map<K, T> read(const json::value& value, const std::string& path, const ReadOptions& options = {}) {
-    if (!value.is_object()) complain(path, "must be an object", ValueError::Kind::wrong_type);
+    if (!value.is_object()) reject(path, "must be an object", ValueError::Kind::wrong_type);
     std::map<K, T> all;
     for (const auto& [name, element] : value.get_object()) {
       K key = read_key<K>(view(name), path, options);  // first, because the path of each value inside repeats the name
       const std::string where = path + "." + std::string(view(name));
-      if (!all.emplace(std::move(key), read_value<T>(element, where, options)).second) complain(where, "duplicate key");
+      if (!all.emplace(std::move(key), read_value<T>(element, where, options)).second) reject(where, "duplicate key");
     }
     return all;
   }
@@ -184,32 +184,32 @@ class MemberReader {
  public:
   MemberReader(Fields& fields, T& object) : fields_(fields), object_(object) {}
   template <class M>
-  void need(std::string_view name, M member) {
-    take(fields_.need(name), name, member);
+  void required(std::string_view name, M member) {
+    read_member(fields_.require(name), name, member);
   }
   template <class M>
-  void maybe(std::string_view name, M member) {
+  void optional(std::string_view name, M member) {
     const json::value* value = fields_.find(name);
     if (value == nullptr || (kNullIsAbsent<T> && value->is_null())) return;
-    take(*value, name, member);
+    read_member(*value, name, member);
   }
-  void maybe_name(std::string_view name, std::optional<std::string> T::*member) {
-    maybe(name, member);
+  void optional_name(std::string_view name, std::optional<std::string> T::*member) {
+    optional(name, member);
     if (const auto& text = object_.*member) check_size(*text, fields_.options().name_limit, fields_.path_of(name));
   }
   template <class M>
   void nullable(std::string_view name, M member) {
     auto& target = std::invoke(member, object_);
-    target = read_value<std::remove_cvref_t<decltype(target)>>(fields_.need(name), fields_.path_of(name), fields_.options());
+    target = read_value<std::remove_cvref_t<decltype(target)>>(fields_.require(name), fields_.path_of(name), fields_.options());
   }
   template <class M>
-  void shown(std::string_view name, M member) {
-    maybe(name, member);
+  void always_written(std::string_view name, M member) {
+    optional(name, member);
   }
 
  private:
   template <class M>
-  void take(const json::value& value, std::string_view name, M member) {
+  void read_member(const json::value& value, std::string_view name, M member) {
     auto& target = std::invoke(member, object_);
     using Target = std::remove_cvref_t<decltype(target)>;
     if constexpr (detail::IsOptional<Target>::value)
@@ -221,33 +221,33 @@ class MemberReader {
   T& object_;
 };
 
-/// Writes the members of `object`, except v.maybe members with their default.
+/// Writes the members of `object`, except v.optional members with their default.
 template <class T>
 class MemberWriter {
  public:
   MemberWriter(const T& object, json::object& out) : object_(object), out_(out) {}
   template <class M>
-  void need(std::string_view name, M member) {
-    put(name, std::invoke(member, object_));
+  void required(std::string_view name, M member) {
+    write_member(name, std::invoke(member, object_));
   }
   template <class M>
-  void maybe(std::string_view name, M member) {
-    const T fresh{};
-    if (std::invoke(member, object_) != std::invoke(member, fresh)) put(name, std::invoke(member, object_));
+  void optional(std::string_view name, M member) {
+    const T defaults{};
+    if (std::invoke(member, object_) != std::invoke(member, defaults)) write_member(name, std::invoke(member, object_));
   }
-  void maybe_name(std::string_view name, std::optional<std::string> T::*member) { maybe(name, member); }
+  void optional_name(std::string_view name, std::optional<std::string> T::*member) { optional(name, member); }
   template <class M>
   void nullable(std::string_view name, M member) {
-    put(name, std::invoke(member, object_));
+    write_member(name, std::invoke(member, object_));
   }
   template <class M>
-  void shown(std::string_view name, M member) {
-    put(name, std::invoke(member, object_));
+  void always_written(std::string_view name, M member) {
+    write_member(name, std::invoke(member, object_));
   }
 
  private:
   template <class V>
-  void put(std::string_view name, const V& value) {
+  void write_member(std::string_view name, const V& value) {
     out_[json::string_view(name.data(), name.size())] = Form<V>::write(value);
   }
   const T& object_;

@@ -16,12 +16,12 @@ namespace json = boost::json;
 using boost::system::error_code;
 
 /// Follows a parser by keys and indices. Stops at a duplicate key if these are refused.
-class Places {
+class PathTracker {
  public:
   static constexpr std::size_t max_object_size = std::size_t(-1), max_array_size = std::size_t(-1), max_key_size = std::size_t(-1),
                                max_string_size = std::size_t(-1);
 
-  explicit Places(DuplicateKeys duplicates) : duplicates_(duplicates) {}
+  explicit PathTracker(DuplicateKeys duplicates) : duplicates_(duplicates) {}
 
   bool found_duplicate() const { return found_duplicate_; }
   std::string path() const {
@@ -89,7 +89,7 @@ class Places {
   bool found_duplicate_ = false;
 };
 
-std::string explain(std::string_view text, const error_code& error) {
+std::string describe_syntax_error(std::string_view text, const error_code& error) {
   if (text.starts_with("\xEF\xBB\xBF")) return "starts with a byte order mark (U+FEFF), which JSON does not allow: remove it";
   if (error == json::error::extra_data) return "unexpected text after the end of the document";
   return "is not JSON: " + error.message();
@@ -103,13 +103,14 @@ json::value parse_json(std::string_view text, DuplicateKeys duplicates) {
   if (!error && duplicates == DuplicateKeys::last_counts) return document;
 
   // The parsed value shows neither places nor duplicate keys: a second pass looks for them.
-  json::basic_parser<Places> parser(json::parse_options{}, duplicates);
+  json::basic_parser<PathTracker> parser(json::parse_options{}, duplicates);
   error_code ignored;
   const std::size_t used = parser.write_some(false, text.data(), text.size(), ignored);
-  const Places& places = parser.handler();
-  if (places.found_duplicate()) throw JsonError(places.path(), used, "duplicate key");
-  if (error == json::error::extra_data) throw JsonError("document", text.find_first_not_of(" \t\r\n", used), explain(text, error));
-  if (error) throw JsonError(places.path(), used, explain(text, error));
+  const PathTracker& tracker = parser.handler();
+  if (tracker.found_duplicate()) throw JsonError(tracker.path(), used, "duplicate key");
+  if (error == json::error::extra_data)
+    throw JsonError("document", text.find_first_not_of(" \t\r\n", used), describe_syntax_error(text, error));
+  if (error) throw JsonError(tracker.path(), used, describe_syntax_error(text, error));
   return document;
 }
 

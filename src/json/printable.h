@@ -12,7 +12,7 @@ namespace sidestep {
 /// direction of text, such as U+202E, and the line breaks U+2028 and U+2029.
 std::string printable(std::string_view text);
 
-/// The same on one line of at most `most` bytes: a line feed becomes \x0a. Appends … if the text was cut.
-std::string in_brief(std::string_view text, std::size_t most = 1000);
+/// The same on one line of at most `max_bytes` bytes: a line feed becomes \x0a. Appends … if the text was cut.
+std::string in_brief(std::string_view text, std::size_t max_bytes = 1000);
 
 }  // namespace sidestep

@@ -19,40 +19,40 @@ template <>
 struct Members<core::QueueData> {
   template <class V>
   static void list(V& v) {
-    v.maybe_name("brokerName", &core::QueueData::broker_name);
-    v.need("readQueueNums", &core::QueueData::read_queue_nums);
-    v.need("writeQueueNums", &core::QueueData::write_queue_nums);
-    v.need("perm", &core::QueueData::perm);
-    v.maybe("topicSysFlag", &core::QueueData::topic_sys_flag);
+    v.optional_name("brokerName", &core::QueueData::broker_name);
+    v.required("readQueueNums", &core::QueueData::read_queue_nums);
+    v.required("writeQueueNums", &core::QueueData::write_queue_nums);
+    v.required("perm", &core::QueueData::perm);
+    v.optional("topicSysFlag", &core::QueueData::topic_sys_flag);
   }
 };
 template <>
 struct Members<core::BrokerData> {
   template <class V>
   static void list(V& v) {
-    v.maybe_name("brokerName", &core::BrokerData::broker_name);
-    v.maybe("brokerAddrs", &core::BrokerData::broker_addrs);
+    v.optional_name("brokerName", &core::BrokerData::broker_name);
+    v.optional("brokerAddrs", &core::BrokerData::broker_addrs);
   }
 };
 template <>
 struct Members<core::QueueMapping> {
   template <class V>
   static void list(V& v) {
-    v.maybe_name("bname", &core::QueueMapping::bname);
-    v.maybe_name("scope", &core::QueueMapping::scope);
-    v.need("epoch", &core::QueueMapping::epoch);
-    v.need("totalQueues", &core::QueueMapping::total_queues);
-    v.maybe("currIdMap", &core::QueueMapping::curr_id_map);
+    v.optional_name("bname", &core::QueueMapping::bname);
+    v.optional_name("scope", &core::QueueMapping::scope);
+    v.required("epoch", &core::QueueMapping::epoch);
+    v.required("totalQueues", &core::QueueMapping::total_queues);
+    v.optional("currIdMap", &core::QueueMapping::curr_id_map);
   }
 };
 template <>
 struct Members<core::RouteData> {
   template <class V>
   static void list(V& v) {
-    v.maybe("orderTopicConf", &core::RouteData::order_topic_conf);
-    v.maybe("queueDatas", &core::RouteData::queue_datas);
-    v.maybe("brokerDatas", &core::RouteData::broker_datas);
-    v.maybe("topicQueueMappingByBroker", &core::RouteData::topic_queue_mapping);
+    v.optional("orderTopicConf", &core::RouteData::order_topic_conf);
+    v.optional("queueDatas", &core::RouteData::queue_datas);
+    v.optional("brokerDatas", &core::RouteData::broker_datas);
+    v.optional("topicQueueMappingByBroker", &core::RouteData::topic_queue_mapping);
   }
 };
 

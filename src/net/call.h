@@ -12,7 +12,7 @@
 
 namespace sidestep::net {
 
-struct Stop;
+struct Cancellation;
 
 /// Runs a function of the user, and returns what the producer's thread has to do next.
 using UserWork = std::function<std::function<void()>()>;
@@ -22,12 +22,12 @@ struct Call {
   bool as_batch = false;
   core::Mode mode = core::Mode::sync;
   SendOptions options{};
-  std::optional<std::string> compressed{};    ///< the compressed body, if the message is sent compressed
-  std::shared_ptr<Stop> stop{};               ///< null if the user can't end the send early
-  std::function<void(UserWork)> to_caller{};  ///< hands the selector to a caller who waits; null if nobody waits
+  std::optional<std::string> compressed{};        ///< the compressed body, if the message is sent compressed
+  std::shared_ptr<Cancellation> cancellation{};   ///< null if the user can't end the send early
+  std::function<void(UserWork)> run_on_caller{};  ///< hands the selector to a caller who waits; null if nobody waits
 };
 
 /// Called exactly once.
-using Done = std::function<void(SendResult&&)>;
+using SendCallback = std::function<void(SendResult&&)>;
 
 }  // namespace sidestep::net

@@ -23,9 +23,9 @@ struct associated_executor;  // defined only if the user includes its header, as
 namespace sidestep::net::completion {
 
 /// The executor of a handler that has none. It calls the function at once.
-struct Direct {
+struct InlineExecutor {
   void execute(auto function) const noexcept { function(); }
-  bool operator==(const Direct&) const noexcept = default;
+  bool operator==(const InlineExecutor&) const noexcept = default;
 };
 
 template <class Handler>
@@ -50,9 +50,9 @@ struct Associated<Handler, Default> : boost::asio::associator<Associated, Handle
 
 template <class Handler>
 auto executor_of(const Handler& handler) {
-  using OfAsio = boost::asio::associated_executor<Handler, Direct>;
-  constexpr bool is_defined = requires { typename OfAsio::type; };
-  return std::conditional_t<is_defined, OfAsio, Associated<Handler, Direct>>::get(handler, Direct{});
+  using AsioAssociated = boost::asio::associated_executor<Handler, InlineExecutor>;
+  constexpr bool is_defined = requires { typename AsioAssociated::type; };
+  return std::conditional_t<is_defined, AsioAssociated, Associated<Handler, InlineExecutor>>::get(handler, InlineExecutor{});
 }
 
 /// Keeps an executor running, and runs functions on it. This form is for executors of the Networking TS, such as io_context::strand.
@@ -89,8 +89,8 @@ class Work<Executor> {
 
 /// A completion handler that waits for its call.
 template <class Handler>
-struct Held {
-  explicit Held(Handler to_call) : handler(std::move(to_call)), work(completion::executor_of(handler)) {}
+struct PendingHandler {
+  explicit PendingHandler(Handler callback) : handler(std::move(callback)), work(completion::executor_of(handler)) {}
   Handler handler;
   Work<decltype(completion::executor_of(handler))> work;
 };
@@ -98,12 +98,12 @@ struct Held {
 /// Wraps a completion handler in a function that can be copied. The handler runs on its associated executor, or directly if it has none.
 template <class Signature, class Handler>
 std::function<Signature> once(Handler handler) {
-  return [held = std::make_shared<Held<Handler>>(std::move(handler))](auto&&... result) {
-    held->work.run([held, ... values = std::forward<decltype(result)>(result)]() mutable {
+  return [pending = std::make_shared<PendingHandler<Handler>>(std::move(handler))](auto&&... result) {
+    pending->work.run([pending, ... values = std::forward<decltype(result)>(result)]() mutable {
 #if BOOST_VERSION >= 107700
-      if (auto slot = boost::asio::get_associated_cancellation_slot(held->handler); slot.is_connected()) slot.clear();
+      if (auto slot = boost::asio::get_associated_cancellation_slot(pending->handler); slot.is_connected()) slot.clear();
 #endif
-      std::move(held->handler)(std::move(values)...);
+      std::move(pending->handler)(std::move(values)...);
     });
   };
 }

@@ -42,14 +42,14 @@ struct KeySelector {
   std::size_t operator()(std::span<const core::QueueName> queues) const;
 };
 
-struct GivenOptions;
+struct OptionsRef;
 
 struct SendOptions {
   std::optional<std::int64_t> timeout{};   ///< ms for the whole send; absent: Settings::timeout
   std::optional<core::QueueName> queue{};  ///< send only to this queue
   Selector selector{};                     ///< chooses the queue for all attempts; set either `queue` or `selector`
 
-  operator GivenOptions() const;  ///< for async_send(); refers to this object
+  operator OptionsRef() const;  ///< for async_send(); refers to this object
 };
 
 }  // namespace sidestep::net

@@ -9,17 +9,17 @@ namespace sidestep::net {
 /// [PR-20] Limits the sends in flight, by number and by bytes. A send counts from the call on.
 class Permits {
  public:
-  Permits(std::size_t count, std::size_t bytes) : most_(count), most_bytes_(bytes) {}
+  Permits(std::size_t count, std::size_t bytes) : max_count_(count), max_bytes_(bytes) {}
   /// Returns false if the send would exceed the limits. A caller that `waits` for its send always gets a permit.
-  bool take(std::size_t bytes, bool waits) {
+  bool acquire(std::size_t bytes, bool waits) {
     const std::lock_guard lock(mutex_);
-    const bool is_within = count_ < most_ && bytes_ <= most_bytes_ && bytes <= most_bytes_ - bytes_;
-    if (!is_within && !waits) return false;
+    const bool fits = count_ < max_count_ && bytes_ <= max_bytes_ && bytes <= max_bytes_ - bytes_;
+    if (!fits && !waits) return false;
     ++count_;
     bytes_ += bytes;
     return true;
   }
-  void give_back(std::size_t bytes) {
+  void release(std::size_t bytes) {
     const std::lock_guard lock(mutex_);
     --count_;
     bytes_ -= bytes;
@@ -27,7 +27,7 @@ class Permits {
 
  private:
   std::mutex mutex_;
-  std::size_t most_, most_bytes_;
+  std::size_t max_count_, max_bytes_;
   std::size_t count_ = 0, bytes_ = 0;
 };
 

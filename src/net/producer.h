@@ -23,7 +23,7 @@
 #include "call.h"
 #include "completion.h"
 #include "counters.h"
-#include "given.h"
+#include "message_ref.h"
 #include "settings.h"
 
 namespace boost::asio {
@@ -77,25 +77,25 @@ class Producer {
   ///
   /// In a co_await, write `{.topic = "T"}` or the name of a variable, not `Message{.topic = "T"}`, which GCC 12 destroys twice.
   template <class Token>
-  auto async_send(GivenMessage message, GivenOptions options, Token&& token) {
-    return initiate(call_of(message.copy(), core::Mode::async, options.copy()), std::forward<Token>(token));
+  auto async_send(MessageRef message, OptionsRef options, Token&& token) {
+    return initiate(make_call(message.copy(), core::Mode::async, options.copy()), std::forward<Token>(token));
   }
   template <IsMessage M, class Token>
-  auto async_send(M&& message, GivenOptions options, Token&& token) {
-    return initiate(call_of(std::forward<M>(message), core::Mode::async, options.copy()), std::forward<Token>(token));
+  auto async_send(M&& message, OptionsRef options, Token&& token) {
+    return initiate(make_call(std::forward<M>(message), core::Mode::async, options.copy()), std::forward<Token>(token));
   }
   template <class Token>
-  auto async_send_batch(std::vector<Message> messages, GivenOptions options, Token&& token) {
+  auto async_send_batch(std::vector<Message> messages, OptionsRef options, Token&& token) {
     return initiate({std::move(messages), true, core::Mode::async, options.copy()}, std::forward<Token>(token));
   }
   /// Completes when the request was handed to the socket.
   template <class Token>
-  auto async_send_oneway(GivenMessage message, GivenOptions options, Token&& token) {
-    return initiate(call_of(message.copy(), core::Mode::oneway, options.copy()), std::forward<Token>(token));
+  auto async_send_oneway(MessageRef message, OptionsRef options, Token&& token) {
+    return initiate(make_call(message.copy(), core::Mode::oneway, options.copy()), std::forward<Token>(token));
   }
   template <IsMessage M, class Token>
-  auto async_send_oneway(M&& message, GivenOptions options, Token&& token) {
-    return initiate(call_of(std::forward<M>(message), core::Mode::oneway, options.copy()), std::forward<Token>(token));
+  auto async_send_oneway(M&& message, OptionsRef options, Token&& token) {
+    return initiate(make_call(std::forward<M>(message), core::Mode::oneway, options.copy()), std::forward<Token>(token));
   }
   /// These do the same as shutdown() and flush(), without blocking. `token` is a completion token for void().
   template <class Token>
@@ -124,19 +124,19 @@ class Producer {
   template <class Token>
   auto initiate(Call call, Token&& token) {
     return boost::asio::async_initiate<Token, void(SendResult)>(
-        [this](auto handler, Call made) {
+        [this](auto handler, Call pending_call) {
 #if BOOST_VERSION >= 107700
           if (auto slot = boost::asio::get_associated_cancellation_slot(handler); slot.is_connected())
-            slot.assign([stop = stopper(made)](boost::asio::cancellation_type) { stop(); });
+            slot.assign([cancel = make_canceller(pending_call)](boost::asio::cancellation_type) { cancel(); });
 #endif
-          begin(std::move(made), completion::once<void(SendResult&&)>(std::move(handler)));
+          begin(std::move(pending_call), completion::once<void(SendResult&&)>(std::move(handler)));
         },
         token, std::move(call));
   }
-  static Call call_of(Message message, core::Mode mode, SendOptions options);
+  static Call make_call(Message message, core::Mode mode, SendOptions options);
   /// Returns a function that ends the call early.
-  std::function<void()> stopper(Call& call);
-  void begin(Call call, Done done);
+  std::function<void()> make_canceller(Call& call);
+  void begin(Call call, SendCallback done);
   void begin_flush(std::function<void()> done);
   void begin_shutdown(Millis limit, std::function<void()> done);
   SendResult wait_for(Call call);

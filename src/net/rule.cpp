@@ -7,7 +7,7 @@ namespace sidestep::net {
 namespace {
 
 /// No event needs more random numbers than this: a selection draws one if the topic's cursor is new.
-constexpr std::size_t kDraws = 4;
+constexpr std::size_t kMaxDrawsPerEvent = 4;
 
 }  // namespace
 
@@ -18,9 +18,9 @@ core::Outcome Rule::step(const core::Event& event) {
   const Millis now = environment_->now();
   if (now != clock_) perform(core::SetClock{now});
   clock_ = now;
-  if (executor_.draws() < kDraws) {
+  if (executor_.draws() < kMaxDrawsPerEvent) {
     core::SupplyEntropy entropy;
-    for (std::size_t i = 0; i < 8 * kDraws; ++i) entropy.draws.push_back(environment_->draw());
+    for (std::size_t i = 0; i < 8 * kMaxDrawsPerEvent; ++i) entropy.draws.push_back(environment_->draw());
     perform(entropy);
   }
   return perform(event);

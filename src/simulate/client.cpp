@@ -10,26 +10,26 @@ namespace {
 
 constexpr std::string_view kOff = "-off";
 
-void check_client(const Client& client, const std::string& path) {
+void check_client(const ClientConfig& client, const std::string& path) {
   if (core::find_revision(client.revision) == nullptr)
-    complain(path + ".revision", "\"" + client.revision + "\" is no revision; see: sidestep profiles");
+    reject(path + ".revision", "\"" + client.revision + "\" is no revision; see: sidestep profiles");
   core::Executor rule(client.rules(), client.settings);
   if (std::holds_alternative<core::Fault>(rule.step(core::Inspect{})))
-    complain(path + ".settings.ladder", "needs as many isolations as latencies, all from 0 on, the latencies ascending");
-  if (client.timeout < 1 || client.timeout > 3'600'000) complain(path + ".timeout", "must be from 1 to 3600000 ms");
-  if (client.retries < 0 || client.retries > 100) complain(path + ".retries", "must be from 0 to 100");
+    reject(path + ".settings.ladder", "needs as many isolations as latencies, all from 0 on, the latencies ascending");
+  if (client.timeout < 1 || client.timeout > 3'600'000) reject(path + ".timeout", "must be from 1 to 3600000 ms");
+  if (client.retries < 0 || client.retries > 100) reject(path + ".retries", "must be from 0 to 100");
 }
 
-std::vector<Client> read_clients(std::string_view text) {
-  auto clients = Form<std::vector<Client>>::read(check::parse_document(text), "");
+std::vector<ClientConfig> read_clients(std::string_view text) {
+  auto clients = Form<std::vector<ClientConfig>>::read(check::parse_document(text), "");
   for (std::size_t i = 0; i < clients.size(); ++i) check_client(clients[i], "[" + std::to_string(i) + "]");
   return clients;
 }
 
 }  // namespace
 
-Client client_named(const std::string& name) {
-  Client client;
+ClientConfig client_named(const std::string& name) {
+  ClientConfig client;
   client.name = name;
   const bool off = name.ends_with(kOff);
   client.revision = off ? name.substr(0, name.size() - kOff.size()) : name;
@@ -40,6 +40,6 @@ Client client_named(const std::string& name) {
   return client;
 }
 
-std::vector<Client> load_clients(const std::string& file) { return read_from(file, read_clients); }
+std::vector<ClientConfig> load_clients(const std::string& file) { return read_from(file, read_clients); }
 
 }  // namespace sidestep::simulate

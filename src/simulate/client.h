@@ -1,4 +1,4 @@
-// Who sends in a simulation: a revision of the rule and how it is configured.
+// The client of a simulation: a revision of the rule and its settings.
 #pragma once
 
 #include <cstdint>
@@ -10,7 +10,7 @@
 
 namespace sidestep::simulate {
 
-struct Client {
+struct ClientConfig {
   std::string name;
   std::string revision;
   core::Settings settings;
@@ -23,9 +23,9 @@ struct Client {
 
 /// `5.5.0`, `strict`: the revision with isolation. `5.5.0-off`, `strict-off`: without isolation. Throws check::FormError if there is no
 /// such revision.
-Client client_named(const std::string& name);
+ClientConfig client_named(const std::string& name);
 
 /// Reads a JSON array of clients. Throws check::FormError that starts with the file's name.
-std::vector<Client> load_clients(const std::string& file);
+std::vector<ClientConfig> load_clients(const std::string& file);
 
 }  // namespace sidestep::simulate

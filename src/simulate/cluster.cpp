@@ -8,15 +8,15 @@ constexpr std::int32_t kReadable = 4, kReadableAndWritable = 6;
 
 }  // namespace
 
-Cluster::Cluster(const Scenario& scenario, std::uint64_t seed) {
+SimulatedCluster::SimulatedCluster(const Scenario& scenario, std::uint64_t seed) {
   for (std::int64_t number = 0; number < scenario.brokers; ++number) brokers_.emplace_back(scenario, broker_name(number), seed);
 }
 
-std::optional<core::RouteData> Cluster::route(Time now) const {
+std::optional<core::RouteData> SimulatedCluster::route(Time now) const {
   core::RouteData route;
   route.queue_datas.emplace();
   route.broker_datas.emplace();
-  for (const Broker& broker : brokers_) {
+  for (const SimulatedBroker& broker : brokers_) {
     if (!broker.registered(now)) continue;
     const std::int32_t queues = broker.queues(now);
     route.queue_datas->push_back({broker.name(), queues, queues, broker.writable(now) ? kReadableAndWritable : kReadable, 0});

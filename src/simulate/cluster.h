@@ -10,19 +10,19 @@
 
 namespace sidestep::simulate {
 
-class Cluster {
+class SimulatedCluster {
  public:
   /// `scenario` must outlive this object.
-  Cluster(const Scenario& scenario, std::uint64_t seed);
+  SimulatedCluster(const Scenario& scenario, std::uint64_t seed);
 
-  Broker& broker(std::int32_t number) { return brokers_[static_cast<std::size_t>(number)]; }
-  const Broker& broker(std::int32_t number) const { return brokers_[static_cast<std::size_t>(number)]; }
+  SimulatedBroker& broker(std::int32_t number) { return brokers_[static_cast<std::size_t>(number)]; }
+  const SimulatedBroker& broker(std::int32_t number) const { return brokers_[static_cast<std::size_t>(number)]; }
   std::int32_t size() const { return static_cast<std::int32_t>(brokers_.size()); }
   /// The topic's route; nullopt: no broker has the topic, so the name server does not know it.
   std::optional<core::RouteData> route(Time now) const;
 
  private:
-  std::vector<Broker> brokers_;
+  std::vector<SimulatedBroker> brokers_;
 };
 
 }  // namespace sidestep::simulate

@@ -8,41 +8,42 @@ constexpr Time kStrictRound = kSecond, kJavaRound = 3 * kSecond;
 constexpr Time kJavaCap = 200 * kMillisecond;
 
 /// `strict` waits as long as for an attempt.
-Time probe_cap(const Client& client) {
+Time probe_cap(const ClientConfig& client) {
   if (!client.rules().strict()) return kJavaCap;
   return (client.cap > 0 ? client.cap : client.timeout / (client.retries + 1)) * kMillisecond;
 }
 
 }  // namespace
 
-Detector::Detector(const Client& client, Agenda& agenda, const Cluster& cluster, const Routes& routes, Rule& rule, std::uint32_t producer)
+SimulatedDetector::SimulatedDetector(const ClientConfig& client, TaskQueue& tasks, const SimulatedCluster& cluster,
+                                     const SimulatedRoutes& routes, SimulatedRule& rule, std::uint32_t producer)
     : strict_(client.rules().strict()),
       cap_(probe_cap(client)),
-      agenda_(&agenda),
+      tasks_(&tasks),
       cluster_(&cluster),
       routes_(&routes),
       rule_(&rule),
       producer_(producer),
       probed_at_(static_cast<std::size_t>(cluster.size())) {}
 
-void Detector::look(Time now) {
-  agenda_->add(now + (strict_ ? kStrictRound : kJavaRound), {.kind = TaskKind::detect, .producer = producer_});
+void SimulatedDetector::run_round(Time now) {
+  tasks_->add(now + (strict_ ? kStrictRound : kJavaRound), {.kind = TaskKind::detect, .producer = producer_});
   const core::Outcome outcome = rule_->step(now, core::Detect{routes_->resolved(), strict_ ? std::vector<std::string>() : alive(now)});
   if (!strict_) return;
   if (const auto* detected = std::get_if<core::Detected>(&outcome))
     for (const std::string& name : detected->probed) probe(now, name);
 }
 
-void Detector::probe(Time now, const std::string& name) {
+void SimulatedDetector::probe(Time now, const std::string& name) {
   const std::int32_t broker = broker_number(name);
   probed_at_[static_cast<std::size_t>(broker)] = now;
-  const Reply reply = cluster_->broker(broker).heartbeat(now, *routes_->address(broker));
+  const BrokerReply reply = cluster_->broker(broker).heartbeat(now, *routes_->address(broker));
   const bool silent = reply.at - now > cap_;
-  agenda_->add(silent ? now + cap_ : reply.at,
-               {.kind = TaskKind::probe_ended, .what = silent ? core::What::silent : reply.what, .producer = producer_, .subject = broker});
+  tasks_->add(silent ? now + cap_ : reply.at,
+              {.kind = TaskKind::probe_ended, .what = silent ? core::What::silent : reply.what, .producer = producer_, .subject = broker});
 }
 
-void Detector::end_probe(Time now, std::int32_t broker, core::What what) {
+void SimulatedDetector::end_probe(Time now, std::int32_t broker, core::What what) {
   core::Observe event;
   event.broker = cluster_->broker(broker).name();
   event.sent = probed_at_[static_cast<std::size_t>(broker)] / kMillisecond;
@@ -52,11 +53,11 @@ void Detector::end_probe(Time now, std::int32_t broker, core::What what) {
   rule_->step(now, event);
 }
 
-std::vector<std::string> Detector::alive(Time now) const {
+std::vector<std::string> SimulatedDetector::alive(Time now) const {
   std::vector<std::string> names;
   for (std::int32_t b = 0; b < cluster_->size(); ++b) {
     if (!routes_->address(b)) continue;
-    const Reply reply = cluster_->broker(b).heartbeat(now, *routes_->address(b));
+    const BrokerReply reply = cluster_->broker(b).heartbeat(now, *routes_->address(b));
     if (reply.what == core::What::answer && reply.at - now <= cap_) names.push_back(cluster_->broker(b).name());
   }
   return names;

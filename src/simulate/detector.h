@@ -5,20 +5,21 @@
 #include <string>
 #include <vector>
 
-#include "simulate/agenda.h"
 #include "simulate/cluster.h"
 #include "simulate/routes.h"
 #include "simulate/rule.h"
+#include "simulate/task_queue.h"
 
 namespace sidestep::simulate {
 
-class Detector {
+class SimulatedDetector {
  public:
   /// All arguments must outlive this object.
-  Detector(const Client& client, Agenda& agenda, const Cluster& cluster, const Routes& routes, Rule& rule, std::uint32_t producer);
+  SimulatedDetector(const ClientConfig& client, TaskQueue& tasks, const SimulatedCluster& cluster, const SimulatedRoutes& routes,
+                    SimulatedRule& rule, std::uint32_t producer);
 
   /// Makes a round, and schedules the next one.
-  void look(Time now);
+  void run_round(Time now);
   void end_probe(Time now, std::int32_t broker, core::What what);
 
  private:
@@ -28,10 +29,10 @@ class Detector {
 
   bool strict_;
   Time cap_;  ///< how long a probe waits
-  Agenda* agenda_;
-  const Cluster* cluster_;
-  const Routes* routes_;
-  Rule* rule_;
+  TaskQueue* tasks_;
+  const SimulatedCluster* cluster_;
+  const SimulatedRoutes* routes_;
+  SimulatedRule* rule_;
   std::uint32_t producer_;
   std::vector<Time> probed_at_;  ///< by broker: when its latest probe started
 };

@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "check/random/dice.h"
+#include "check/random/random.h"
 #include "simulate/detector.h"
 #include "simulate/routes.h"
 #include "simulate/rule.h"
@@ -13,23 +13,23 @@
 namespace sidestep::simulate {
 
 /// What the producers of a simulation share.
-struct Stage {
+struct SimulationContext {
   const Scenario& scenario;
-  const Client& client;
+  const ClientConfig& client;
   std::uint64_t seed;
-  Agenda& agenda;
-  Cluster& cluster;
+  TaskQueue& tasks;
+  SimulatedCluster& cluster;
   Statistics& statistics;
 };
 
-class Producer {
+class SimulatedProducer {
  public:
-  /// Everything that `stage` refers to must outlive this object.
-  Producer(const Stage& stage, std::uint32_t number);
-  Producer(const Producer&) = delete;
-  Producer& operator=(const Producer&) = delete;
+  /// Everything that `context` refers to must outlive this object.
+  SimulatedProducer(const SimulationContext& context, std::uint32_t number);
+  SimulatedProducer(const SimulatedProducer&) = delete;
+  SimulatedProducer& operator=(const SimulatedProducer&) = delete;
 
-  void perform(Time now, const Task& task);
+  void run_task(Time now, const Task& task);
   std::size_t in_flight() const { return sends_.in_flight(); }
 
  private:
@@ -37,14 +37,14 @@ class Producer {
   void add_refused_message(Time at, std::int32_t trouble);
 
   const Scenario* scenario_;
-  Agenda* agenda_;
+  TaskQueue* tasks_;
   std::uint32_t number_;
-  check::SeededDice dice_;
+  check::SeededRandom random_;
   double pause_;  ///< µs from one message to the next, on average
-  Rule rule_;
-  Routes routes_;
-  Detector detector_;
-  Sends sends_;
+  SimulatedRule rule_;
+  SimulatedRoutes routes_;
+  SimulatedDetector detector_;
+  SimulatedSends sends_;
 };
 
 }  // namespace sidestep::simulate

@@ -10,7 +10,7 @@ namespace sidestep::simulate {
 
 namespace {
 
-constexpr std::size_t kMostColumns = 8;  ///< brokers that the table shows
+constexpr std::size_t kMaxBrokerColumns = 8;  ///< brokers that the table shows
 
 std::string with_digits(double value, int digits) {
   std::ostringstream text;
@@ -30,16 +30,16 @@ std::vector<std::string> head(std::size_t brokers) {
   return cells;
 }
 
-std::vector<std::string> row(const Run& run, std::size_t brokers) {
-  const Summary s = summarize(run.played, run.seconds);
+std::vector<std::string> row(const SimulationRun& run, std::size_t brokers) {
+  const Summary summary = summarize(run.played, run.seconds);
   std::vector<std::string> cells{run.client.name,
-                                 with_digits(s.failed_percent(), 2),
-                                 with_digits(s.attempts_per_message(), 2),
-                                 in_ms(s.p50),
-                                 in_ms(s.p90),
-                                 in_ms(s.p99),
-                                 s.recovery ? std::to_string(*s.recovery) : "never"};
-  for (std::size_t b = 0; b < brokers; ++b) cells.push_back(with_digits(share(s, b), 0));
+                                 with_digits(summary.failed_percent(), 2),
+                                 with_digits(summary.attempts_per_message(), 2),
+                                 in_ms(summary.p50),
+                                 in_ms(summary.p90),
+                                 in_ms(summary.p99),
+                                 summary.recovery ? std::to_string(*summary.recovery) : "never"};
+  for (std::size_t b = 0; b < brokers; ++b) cells.push_back(with_digits(share(summary, b), 0));
   return cells;
 }
 
@@ -50,39 +50,39 @@ std::string quoted(const std::string& text) {
   return out.str();
 }
 
-void write_run(std::ostream& out, const Run& run) {
+void write_run(std::ostream& out, const SimulationRun& run) {
   out << quoted(run.scenario) << ',' << run.played.brokers << ',' << run.played.load << ',' << quoted(run.client.name);
 }
 
 }  // namespace
 
-std::string table(const std::vector<Run>& runs) {
-  const std::size_t brokers = std::min(kMostColumns, static_cast<std::size_t>(runs.front().played.brokers));
+std::string table(const std::vector<SimulationRun>& runs) {
+  const std::size_t brokers = std::min(kMaxBrokerColumns, static_cast<std::size_t>(runs.front().played.brokers));
   std::vector<std::vector<std::string>> rows{head(brokers)};
-  for (const Run& run : runs) rows.push_back(row(run, brokers));
+  for (const SimulationRun& run : runs) rows.push_back(row(run, brokers));
   return check::table(rows, 1);
 }
 
-void write_summaries(std::ostream& out, const std::vector<Run>& runs) {
+void write_summaries(std::ostream& out, const std::vector<SimulationRun>& runs) {
   out << "scenario,brokers,load,client,messages,failed,attempts,p50_ms,p90_ms,p99_ms,recovery_s,share_of_a,stored_90_ms\n";
-  for (const Run& run : runs) {
-    const Summary s = summarize(run.played, run.seconds);
+  for (const SimulationRun& run : runs) {
+    const Summary summary = summarize(run.played, run.seconds);
     write_run(out, run);
-    out << ',' << s.messages << ',' << s.failed << ',' << s.attempts << ',' << in_ms(s.p50) << ',' << in_ms(s.p90) << ',' << in_ms(s.p99)
-        << ',' << (s.recovery ? std::to_string(*s.recovery) : "") << ',' << with_digits(share(s, 0), 1) << ','
-        << (s.stored_90 ? in_ms(*s.stored_90) : "") << '\n';
+    out << ',' << summary.messages << ',' << summary.failed << ',' << summary.attempts << ',' << in_ms(summary.p50) << ','
+        << in_ms(summary.p90) << ',' << in_ms(summary.p99) << ',' << (summary.recovery ? std::to_string(*summary.recovery) : "") << ','
+        << with_digits(share(summary, 0), 1) << ',' << (summary.stored_90 ? in_ms(*summary.stored_90) : "") << '\n';
   }
 }
 
-void write_seconds(std::ostream& out, const std::vector<Run>& runs) {
+void write_seconds(std::ostream& out, const std::vector<SimulationRun>& runs) {
   std::int64_t brokers = 0;
-  for (const Run& run : runs) brokers = std::max(brokers, run.played.brokers);
+  for (const SimulationRun& run : runs) brokers = std::max(brokers, run.played.brokers);
   out << "scenario,brokers,load,client,second,messages,failed,p50_ms,p90_ms,p99_ms";
   for (std::int64_t b = 0; b < brokers; ++b) out << ",to_" << broker_name(b);
   out << '\n';
-  for (const Run& run : runs) {
+  for (const SimulationRun& run : runs) {
     for (std::size_t i = 0; i < run.seconds.size(); ++i) {
-      const Second& second = run.seconds[i];
+      const SecondStats& second = run.seconds[i];
       std::vector<Time> times = second.times();
       write_run(out, run);
       out << ',' << i << ',' << second.begun << ',' << second.failed.size();

@@ -6,47 +6,49 @@ namespace sidestep::simulate {
 
 namespace {
 
-constexpr Time kLeastBetween = kSecond;
+constexpr Time kMinLookupInterval = kSecond;
 
 }  // namespace
 
-Routes::Routes(Agenda& agenda, const Cluster& cluster, Rule& rule, std::uint32_t producer)
-    : agenda_(&agenda), cluster_(&cluster), rule_(&rule), producer_(producer), addresses_(static_cast<std::size_t>(cluster.size())) {}
+SimulatedRoutes::SimulatedRoutes(TaskQueue& tasks, const SimulatedCluster& cluster, SimulatedRule& rule, std::uint32_t producer)
+    : tasks_(&tasks), cluster_(&cluster), rule_(&rule), producer_(producer), addresses_(static_cast<std::size_t>(cluster.size())) {}
 
-void Routes::start(Time first_poll) {
-  poll(0, turn_);
+void SimulatedRoutes::start(Time first_poll) {
+  poll(0, generation_);
   schedule(first_poll);
 }
 
-std::optional<core::RouteData> Routes::look_up(Time now) {
+std::optional<core::RouteData> SimulatedRoutes::look_up(Time now) {
   asked_at_ = now;
-  schedule(now + kPollRoutes);
+  schedule(now + kPollInterval);
   std::optional<core::RouteData> route = cluster_->route(now);
   if (!route) return route;
   for (std::int32_t b = 0; b < cluster_->size(); ++b) {
-    const Broker& broker = cluster_->broker(b);
+    const SimulatedBroker& broker = cluster_->broker(b);
     addresses_[static_cast<std::size_t>(b)] = broker.registered(now) ? std::optional(broker.address(now)) : std::nullopt;
   }
   return route;
 }
 
-void Routes::poll(Time now, std::uint32_t turn) {
-  if (turn != turn_) return;
+void SimulatedRoutes::poll(Time now, std::uint32_t generation) {
+  if (generation != generation_) return;
   core::SetRoute event;
   event.topic = kTopic;
   event.route = look_up(now);
   if (event.route) rule_->step(now, event);
 }
 
-void Routes::refresh(Time now) { schedule(std::max(now, asked_at_ + kLeastBetween)); }
+void SimulatedRoutes::refresh(Time now) { schedule(std::max(now, asked_at_ + kMinLookupInterval)); }
 
-std::vector<std::string> Routes::resolved() const {
+std::vector<std::string> SimulatedRoutes::resolved() const {
   std::vector<std::string> names;
   for (std::int32_t b = 0; b < cluster_->size(); ++b)
     if (address(b)) names.push_back(cluster_->broker(b).name());
   return names;
 }
 
-void Routes::schedule(Time at) { agenda_->add(at, {.kind = TaskKind::look_up, .producer = producer_, .turn = ++turn_}); }
+void SimulatedRoutes::schedule(Time at) {
+  tasks_->add(at, {.kind = TaskKind::look_up, .producer = producer_, .generation = ++generation_});
+}
 
 }  // namespace sidestep::simulate

@@ -6,25 +6,25 @@
 #include <string>
 #include <vector>
 
-#include "simulate/agenda.h"
 #include "simulate/cluster.h"
 #include "simulate/rule.h"
+#include "simulate/task_queue.h"
 
 namespace sidestep::simulate {
 
-inline constexpr Time kPollRoutes = 30 * kSecond;
+inline constexpr Time kPollInterval = 30 * kSecond;
 
-class Routes {
+class SimulatedRoutes {
  public:
   /// All arguments must outlive this object.
-  Routes(Agenda& agenda, const Cluster& cluster, Rule& rule, std::uint32_t producer);
+  SimulatedRoutes(TaskQueue& tasks, const SimulatedCluster& cluster, SimulatedRule& rule, std::uint32_t producer);
 
   /// The producer knows the route from the start, and asks again at `first_poll`.
   void start(Time first_poll);
-  /// Asks the name server now, and again after kPollRoutes. If no broker has the topic, the known addresses stay.
+  /// Asks the name server now, and again after kPollInterval. If no broker has the topic, the known addresses stay.
   std::optional<core::RouteData> look_up(Time now);
   /// Makes a look-up that was scheduled. Ignores it if another one was scheduled since then.
-  void poll(Time now, std::uint32_t turn);
+  void poll(Time now, std::uint32_t generation);
   /// Schedules an early look-up, at least a second after the previous one.
   void refresh(Time now);
 
@@ -36,13 +36,13 @@ class Routes {
  private:
   void schedule(Time at);
 
-  Agenda* agenda_;
-  const Cluster* cluster_;
-  Rule* rule_;
+  TaskQueue* tasks_;
+  const SimulatedCluster* cluster_;
+  SimulatedRule* rule_;
   std::uint32_t producer_;
   std::vector<std::optional<std::int32_t>> addresses_;
   Time asked_at_ = 0;
-  std::uint32_t turn_ = 0;
+  std::uint32_t generation_ = 0;
 };
 
 }  // namespace sidestep::simulate

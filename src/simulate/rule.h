@@ -5,19 +5,19 @@
 #include <string>
 #include <vector>
 
-#include "check/random/dice.h"
+#include "check/random/random.h"
 #include "core/executor.h"
-#include "simulate/agenda.h"
 #include "simulate/client.h"
+#include "simulate/task_queue.h"
 
 namespace sidestep::simulate {
 
 /// The topic of every message.
 inline const std::string kTopic = "T";
 
-class Rule {
+class SimulatedRule {
  public:
-  Rule(const Client& client, std::vector<std::string> brokers, std::uint64_t seed, std::int64_t producer);
+  SimulatedRule(const ClientConfig& client, std::vector<std::string> brokers, std::uint64_t seed, std::int64_t producer);
 
   /// Executes an event at `now`. Sets the clock and supplies draws first, as the networked producer does.
   core::Outcome step(Time now, const core::Event& event);
@@ -26,7 +26,7 @@ class Rule {
   void supply_entropy();
 
   core::Executor executor_;
-  check::SeededDice dice_;
+  check::SeededRandom random_;
   std::vector<std::string> brokers_;
   std::int64_t clock_ = -1;
 };

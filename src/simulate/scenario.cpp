@@ -10,15 +10,15 @@ namespace sidestep::simulate {
 
 namespace {
 
-constexpr std::int64_t kLongest = 3'600'000;  ///< ms: an hour
+constexpr std::int64_t kMaxDuration = 3'600'000;  ///< ms: an hour
 
-void within(const std::string& path, std::int64_t value, std::int64_t least, std::int64_t most) {
+void check_range(const std::string& path, std::int64_t value, std::int64_t least, std::int64_t most) {
   if (value < least || value > most)
-    complain(path, std::to_string(value) + " is not from " + std::to_string(least) + " to " + std::to_string(most));
+    reject(path, std::to_string(value) + " is not from " + std::to_string(least) + " to " + std::to_string(most));
 }
 
-/// A member that some kinds of trouble have: what may be in it, and which kind must have it.
-struct Part {
+/// A member that some kinds of trouble have: its range, and which kind must have it.
+struct TroubleMember {
   const char* name;
   std::optional<std::int64_t> Trouble::*member;
   TroubleKind kind;
@@ -26,22 +26,22 @@ struct Part {
   std::int64_t least, most;
 };
 
-constexpr Part kParts[] = {
-    {"delay", &Trouble::delay, TroubleKind::slow, true, 1, kLongest},
+constexpr TroubleMember kTroubleMembers[] = {
+    {"delay", &Trouble::delay, TroubleKind::slow, true, 1, kMaxDuration},
     {"one_in", &Trouble::one_in, TroubleKind::slow, false, 1, 1'000'000},
     {"queues", &Trouble::queues, TroubleKind::queues, true, 1, 1000},
-    {"every", &Trouble::every, TroubleKind::refused_messages, true, 1, kLongest},
+    {"every", &Trouble::every, TroubleKind::refused_messages, true, 1, kMaxDuration},
     {"code", &Trouble::code, TroubleKind::refused_messages, true, 1, std::numeric_limits<std::int32_t>::max()},
 };
 
-void check_parts(const Trouble& trouble, const std::string& path) {
+void check_members(const Trouble& trouble, const std::string& path) {
   const std::string kind(check::word(trouble.kind));
-  for (const Part& part : kParts) {
+  for (const TroubleMember& part : kTroubleMembers) {
     const auto& value = trouble.*part.member;
     const std::string where = path + "." + part.name;
-    if (value && trouble.kind != part.kind) complain(where, "does not belong to a trouble of kind " + kind);
-    if (!value && trouble.kind == part.kind && part.needed) complain(where, "is missing");
-    if (value) within(where, *value, part.least, part.most);
+    if (value && trouble.kind != part.kind) reject(where, "does not belong to a trouble of kind " + kind);
+    if (!value && trouble.kind == part.kind && part.needed) reject(where, "is missing");
+    if (value) check_range(where, *value, part.least, part.most);
   }
 }
 
@@ -54,19 +54,19 @@ bool is_broker(const std::string& name, std::int64_t brokers) {
 }
 void check_brokers(const Scenario& scenario, const Trouble& trouble, const std::string& path) {
   if (trouble.kind == TroubleKind::refused_messages && !trouble.brokers.empty())
-    complain(path, "does not belong to a trouble of kind refused_messages: every broker refuses them");
+    reject(path, "does not belong to a trouble of kind refused_messages: every broker refuses them");
   for (std::size_t i = 0; i < trouble.brokers.size(); ++i) {
     const std::string& name = trouble.brokers[i];
     if (!is_broker(name, scenario.brokers))
-      complain(path + "[" + std::to_string(i) + "]", "\"" + name + "\" is no broker: they are a to " + broker_name(scenario.brokers - 1));
+      reject(path + "[" + std::to_string(i) + "]", "\"" + name + "\" is no broker: they are a to " + broker_name(scenario.brokers - 1));
   }
 }
 
 void check_trouble(const Scenario& scenario, const Trouble& trouble, const std::string& path) {
-  within(path + ".from", trouble.from, 0, scenario.end - 1);
-  if (trouble.to) within(path + ".to", *trouble.to, trouble.from + 1, scenario.end);
+  check_range(path + ".from", trouble.from, 0, scenario.end - 1);
+  if (trouble.to) check_range(path + ".to", *trouble.to, trouble.from + 1, scenario.end);
   check_brokers(scenario, trouble, path + ".brokers");
-  check_parts(trouble, path);
+  check_members(trouble, path);
 }
 
 }  // namespace
@@ -93,16 +93,17 @@ std::int64_t Scenario::last_change() const {
   return last;
 }
 
-void check_ranges(const Scenario& s) {
-  within("brokers", s.brokers, 1, 100);
-  within("queues", s.queues, 1, 1000);
-  within("rate", s.rate, 1, 100'000);
-  within("busy_after", s.busy_after, 1, kLongest);
-  within("producers", s.producers, 1, 10'000);
-  within("load", s.load, 1, 1000);
-  within("late", s.late, 1, kLongest);
-  within("end", s.end, 1000, kLongest);
-  for (std::size_t i = 0; i < s.troubles.size(); ++i) check_trouble(s, s.troubles[i], "troubles[" + std::to_string(i) + "]");
+void check_ranges(const Scenario& scenario) {
+  check_range("brokers", scenario.brokers, 1, 100);
+  check_range("queues", scenario.queues, 1, 1000);
+  check_range("rate", scenario.rate, 1, 100'000);
+  check_range("busy_after", scenario.busy_after, 1, kMaxDuration);
+  check_range("producers", scenario.producers, 1, 10'000);
+  check_range("load", scenario.load, 1, 1000);
+  check_range("late", scenario.late, 1, kMaxDuration);
+  check_range("end", scenario.end, 1000, kMaxDuration);
+  for (std::size_t i = 0; i < scenario.troubles.size(); ++i)
+    check_trouble(scenario, scenario.troubles[i], "troubles[" + std::to_string(i) + "]");
 }
 
 Scenario read_scenario(std::string_view text) {

@@ -26,15 +26,15 @@ template <>
 struct Members<simulate::Trouble> {
   template <class V>
   static void list(V& v) {
-    v.need("kind", &simulate::Trouble::kind);
-    v.maybe("brokers", &simulate::Trouble::brokers);
-    v.maybe("from", &simulate::Trouble::from);
-    v.maybe("to", &simulate::Trouble::to);
-    v.maybe("delay", &simulate::Trouble::delay);
-    v.maybe("one_in", &simulate::Trouble::one_in);
-    v.maybe("queues", &simulate::Trouble::queues);
-    v.maybe("every", &simulate::Trouble::every);
-    v.maybe("code", &simulate::Trouble::code);
+    v.required("kind", &simulate::Trouble::kind);
+    v.optional("brokers", &simulate::Trouble::brokers);
+    v.optional("from", &simulate::Trouble::from);
+    v.optional("to", &simulate::Trouble::to);
+    v.optional("delay", &simulate::Trouble::delay);
+    v.optional("one_in", &simulate::Trouble::one_in);
+    v.optional("queues", &simulate::Trouble::queues);
+    v.optional("every", &simulate::Trouble::every);
+    v.optional("code", &simulate::Trouble::code);
   }
 };
 
@@ -42,29 +42,29 @@ template <>
 struct Members<simulate::Scenario> {
   template <class V>
   static void list(V& v) {
-    v.need("about", &simulate::Scenario::about);
-    v.maybe("brokers", &simulate::Scenario::brokers);
-    v.maybe("queues", &simulate::Scenario::queues);
-    v.maybe("rate", &simulate::Scenario::rate);
-    v.maybe("busy_after", &simulate::Scenario::busy_after);
-    v.maybe("producers", &simulate::Scenario::producers);
-    v.maybe("load", &simulate::Scenario::load);
-    v.maybe("late", &simulate::Scenario::late);
-    v.maybe("end", &simulate::Scenario::end);
-    v.maybe("troubles", &simulate::Scenario::troubles);
+    v.required("about", &simulate::Scenario::about);
+    v.optional("brokers", &simulate::Scenario::brokers);
+    v.optional("queues", &simulate::Scenario::queues);
+    v.optional("rate", &simulate::Scenario::rate);
+    v.optional("busy_after", &simulate::Scenario::busy_after);
+    v.optional("producers", &simulate::Scenario::producers);
+    v.optional("load", &simulate::Scenario::load);
+    v.optional("late", &simulate::Scenario::late);
+    v.optional("end", &simulate::Scenario::end);
+    v.optional("troubles", &simulate::Scenario::troubles);
   }
 };
 
 template <>
-struct Members<simulate::Client> {
+struct Members<simulate::ClientConfig> {
   template <class V>
   static void list(V& v) {
-    v.need("name", &simulate::Client::name);
-    v.need("revision", &simulate::Client::revision);
-    v.maybe("settings", &simulate::Client::settings);
-    v.maybe("timeout", &simulate::Client::timeout);
-    v.maybe("retries", &simulate::Client::retries);
-    v.maybe("cap", &simulate::Client::cap);
+    v.required("name", &simulate::ClientConfig::name);
+    v.required("revision", &simulate::ClientConfig::revision);
+    v.optional("settings", &simulate::ClientConfig::settings);
+    v.optional("timeout", &simulate::ClientConfig::timeout);
+    v.optional("retries", &simulate::ClientConfig::retries);
+    v.optional("cap", &simulate::ClientConfig::cap);
   }
 };
 

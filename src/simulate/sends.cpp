@@ -11,19 +11,13 @@ namespace {
 constexpr std::int32_t kThreads = 10;  ///< of a Java application, at least
 /// How late a timer wakes its send. Java's releases blame the next broker, too, if they see the timeout within its last millisecond
 /// [SL-24]: published clients did so after 18 of 100 timeouts (4.9.7) and after 44 (5.5.0).
-constexpr Time kWakeUp = 700;
+constexpr Time kTimerDelay = 700;
 
 }  // namespace
 
-Sends::Sends(const Client& client, Agenda& agenda, Cluster& cluster, Statistics& statistics, Routes& routes, Rule& rule,
-             std::uint32_t producer)
-    : client_(&client),
-      agenda_(&agenda),
-      cluster_(&cluster),
-      statistics_(&statistics),
-      routes_(&routes),
-      rule_(&rule),
-      producer_(producer) {
+SimulatedSends::SimulatedSends(const ClientConfig& client, TaskQueue& tasks, SimulatedCluster& cluster, Statistics& statistics,
+                               SimulatedRoutes& routes, SimulatedRule& rule, std::uint32_t producer)
+    : client_(&client), tasks_(&tasks), cluster_(&cluster), statistics_(&statistics), routes_(&routes), rule_(&rule), producer_(producer) {
   core::Begin begin;
   begin.message.topic = kTopic;
   begin.message.body_size = 1;
@@ -39,7 +33,7 @@ Sends::Sends(const Client& client, Agenda& agenda, Cluster& cluster, Statistics&
 
 /// The networked producer takes the slot that was used last. A Java application has a thread pool: the thread that was idle
 /// longest sends next.
-std::int32_t Sends::take_slot() {
+std::int32_t SimulatedSends::take_slot() {
   if (idle_.empty()) {
     idle_.push_back(static_cast<std::int32_t>(sends_.size()));
     sends_.emplace_back();
@@ -52,24 +46,24 @@ std::int32_t Sends::take_slot() {
   return slot;
 }
 
-void Sends::begin(Time now, std::int32_t refusal) {
+void SimulatedSends::begin(Time now, std::int32_t refusal) {
   const std::int32_t slot = take_slot();
   at(slot).began = now;
   at(slot).refusal = refusal;
   if (refusal == 0) statistics_->begun(now);
   std::get<core::Begin>(begin_).slot = slot;
-  carry_on(now, slot, rule_->step(now, begin_));
+  advance(now, slot, rule_->step(now, begin_));
 }
 
-void Sends::answered(Time now, const Task& task) {
-  if (at(task.subject).turn == task.turn) carry_on(now, task.subject, observe(now, task.subject, task.what, task.code));
+void SimulatedSends::answered(Time now, const Task& task) {
+  if (at(task.subject).generation == task.generation) advance(now, task.subject, observe(now, task.subject, task.what, task.code));
 }
 
-void Sends::timer(Time now, const Task& task) {
-  if (at(task.subject).turn == task.turn) carry_on(now, task.subject, rule_->step(now, core::Timer{task.subject}));
+void SimulatedSends::timer(Time now, const Task& task) {
+  if (at(task.subject).generation == task.generation) advance(now, task.subject, rule_->step(now, core::Timer{task.subject}));
 }
 
-void Sends::carry_on(Time now, std::int32_t slot, core::Outcome outcome) {
+void SimulatedSends::advance(Time now, std::int32_t slot, core::Outcome outcome) {
   for (;;) {
     if (const auto* next = std::get_if<core::Attempt>(&outcome)) {
       auto ended = attempt(now, slot, *next);
@@ -88,25 +82,25 @@ void Sends::carry_on(Time now, std::int32_t slot, core::Outcome outcome) {
   }
 }
 
-std::optional<core::Outcome> Sends::attempt(Time now, std::int32_t slot, const core::Attempt& attempt) {
+std::optional<core::Outcome> SimulatedSends::attempt(Time now, std::int32_t slot, const core::Attempt& attempt) {
   const std::int32_t broker = broker_number(attempt.queue.broker);
   Send& send = at(slot);
   if (send.refusal == 0) statistics_->attempt(now, broker);
   if (attempt.refresh) routes_->refresh(now);
   const std::optional<std::int32_t> address = routes_->address(broker);
   if (!address) return observe(now, slot, core::What::no_address, 0);
-  const Reply reply = cluster_->broker(broker).send(now, *address, attempt.queue.id, send.refusal);
+  const BrokerReply reply = cluster_->broker(broker).send(now, *address, attempt.queue.id, send.refusal);
   if (reply.what != core::What::connect_refused) observe(now, slot, core::What::handed_off, 0);
   send.deadline = now + attempt.limit * kMillisecond;
   if (reply.at < send.deadline)
     wait(reply.at, TaskKind::answer, slot, reply);
   else
-    wait(send.deadline + kWakeUp, TaskKind::timer, slot);
+    wait(send.deadline + kTimerDelay, TaskKind::timer, slot);
   return std::nullopt;
 }
 
 /// The name server answers at once. It has no route that could stand in for the topic's.
-core::Outcome Sends::look_up(Time now, std::int32_t slot, const core::Lookup& lookup) {
+core::Outcome SimulatedSends::look_up(Time now, std::int32_t slot, const core::Lookup& lookup) {
   core::SetRoute event;
   event.topic = kTopic;
   event.slot = slot;
@@ -116,14 +110,14 @@ core::Outcome Sends::look_up(Time now, std::int32_t slot, const core::Lookup& lo
   return rule_->step(now, event);
 }
 
-void Sends::finish(Time now, std::int32_t slot, const core::Finished& end) {
+void SimulatedSends::finish(Time now, std::int32_t slot, const core::Finished& end) {
   if (end.refresh) routes_->refresh(now);
   const Send& send = at(slot);
   if (send.refusal == 0) statistics_->ended(send.began, now, end.ending == core::Ending::answered);
   idle_.push_back(slot);
 }
 
-core::Outcome Sends::observe(Time now, std::int32_t slot, core::What what, std::int32_t code) {
+core::Outcome SimulatedSends::observe(Time now, std::int32_t slot, core::What what, std::int32_t code) {
   auto& event = std::get<core::Observe>(observe_);
   event.slot = slot;
   event.what = what;
@@ -131,9 +125,10 @@ core::Outcome Sends::observe(Time now, std::int32_t slot, core::What what, std::
   return rule_->step(now, observe_);
 }
 
-void Sends::wait(Time until, TaskKind kind, std::int32_t slot, const Reply& reply) {
-  agenda_->add(until,
-               {.kind = kind, .what = reply.what, .code = reply.code, .producer = producer_, .subject = slot, .turn = ++at(slot).turn});
+void SimulatedSends::wait(Time until, TaskKind kind, std::int32_t slot, const BrokerReply& reply) {
+  tasks_->add(
+      until,
+      {.kind = kind, .what = reply.what, .code = reply.code, .producer = producer_, .subject = slot, .generation = ++at(slot).generation});
 }
 
 }  // namespace sidestep::simulate

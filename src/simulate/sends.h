@@ -1,22 +1,23 @@
-// The sends of one producer: carries out what the rule asks for, and reports what came of it.
+// The sends of one producer: executes the rule's actions, and reports their results to the rule.
 #pragma once
 
 #include <cstdint>
 #include <deque>
 #include <vector>
 
-#include "simulate/agenda.h"
 #include "simulate/cluster.h"
 #include "simulate/routes.h"
 #include "simulate/rule.h"
 #include "simulate/statistics.h"
+#include "simulate/task_queue.h"
 
 namespace sidestep::simulate {
 
-class Sends {
+class SimulatedSends {
  public:
   /// All arguments must outlive this object.
-  Sends(const Client& client, Agenda& agenda, Cluster& cluster, Statistics& statistics, Routes& routes, Rule& rule, std::uint32_t producer);
+  SimulatedSends(const ClientConfig& client, TaskQueue& tasks, SimulatedCluster& cluster, Statistics& statistics, SimulatedRoutes& routes,
+                 SimulatedRule& rule, std::uint32_t producer);
 
   /// Sends a message. `refusal`: the code with which every broker refuses it; 0: none.
   void begin(Time now, std::int32_t refusal);
@@ -28,28 +29,28 @@ class Sends {
  private:
   struct Send {
     Time began = 0;
-    Time deadline = 0;       ///< when the limit of the attempt in flight has passed
-    std::uint32_t turn = 0;  ///< counts what the send has waited for
+    Time deadline = 0;             ///< when the limit of the attempt in flight has passed
+    std::uint32_t generation = 0;  ///< grows with each wait, so that earlier tasks become stale
     std::int32_t refusal = 0;
   };
 
   std::int32_t take_slot();
   Send& at(std::int32_t slot) { return sends_[static_cast<std::size_t>(slot)]; }
   /// Does what the rule asks for, until the send has to wait.
-  void carry_on(Time now, std::int32_t slot, core::Outcome outcome);
+  void advance(Time now, std::int32_t slot, core::Outcome outcome);
   /// Starts an attempt. Returns the rule's next outcome if the attempt ended at once.
   std::optional<core::Outcome> attempt(Time now, std::int32_t slot, const core::Attempt& attempt);
   core::Outcome look_up(Time now, std::int32_t slot, const core::Lookup& lookup);
   void finish(Time now, std::int32_t slot, const core::Finished& end);
   core::Outcome observe(Time now, std::int32_t slot, core::What what, std::int32_t code);
-  void wait(Time until, TaskKind kind, std::int32_t slot, const Reply& reply = {});
+  void wait(Time until, TaskKind kind, std::int32_t slot, const BrokerReply& reply = {});
 
-  const Client* client_;
-  Agenda* agenda_;
-  Cluster* cluster_;
+  const ClientConfig* client_;
+  TaskQueue* tasks_;
+  SimulatedCluster* cluster_;
   Statistics* statistics_;
-  Routes* routes_;
-  Rule* rule_;
+  SimulatedRoutes* routes_;
+  SimulatedRule* rule_;
   std::uint32_t producer_;
   core::Event begin_, observe_;    ///< events with the members that are the same for all sends
   std::vector<Send> sends_;        ///< by caller slot, which stands for a thread of the application

@@ -11,6 +11,6 @@
 namespace sidestep::simulate {
 
 /// The same arguments give the same result. Throws check::FormError if the scenario is out of range.
-std::vector<Second> simulate(const Scenario& scenario, const Client& client, std::uint64_t seed);
+std::vector<SecondStats> simulate(const Scenario& scenario, const ClientConfig& client, std::uint64_t seed);
 
 }  // namespace sidestep::simulate

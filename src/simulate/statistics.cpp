@@ -8,42 +8,42 @@ namespace sidestep::simulate {
 
 namespace {
 
-constexpr std::size_t kCalm = 5;  ///< seconds at the end that must be in order for a recovery
+constexpr std::size_t kStableSeconds = 5;  ///< seconds at the end that must be in order for a recovery
 /// Seconds at the end that are not counted: a message that waits until the end meets idle brokers.
-constexpr std::size_t kLast = 3;
+constexpr std::size_t kIgnoredSeconds = 3;
 
 /// Whether more than 1 % of a second's messages failed or were late.
-bool disturbed(const Second& second, Time late) {
+bool is_degraded(const SecondStats& second, Time late) {
   const auto slow = std::ranges::count_if(second.times(), [late](Time t) { return t > late; });
   return 100 * std::max<std::int64_t>(slow, std::ssize(second.failed)) > second.begun;
 }
 
-std::optional<std::int64_t> recovery(const Scenario& scenario, const std::vector<Second>& seconds) {
+std::optional<std::int64_t> recovery(const Scenario& scenario, const std::vector<SecondStats>& seconds) {
   const auto last_change = static_cast<std::size_t>(scenario.last_change() / 1000);
   std::size_t end = seconds.size();
-  while (end > last_change && !disturbed(seconds[end - 1], scenario.late * kMillisecond)) --end;
-  if (end + kCalm > seconds.size()) return std::nullopt;
+  while (end > last_change && !is_degraded(seconds[end - 1], scenario.late * kMillisecond)) --end;
+  if (end + kStableSeconds > seconds.size()) return std::nullopt;
   return static_cast<std::int64_t>(end - std::min(end, last_change));
 }
 
 }  // namespace
 
-std::vector<Time> Second::times() const {
+std::vector<Time> SecondStats::times() const {
   std::vector<Time> all = stored;
   all.insert(all.end(), failed.begin(), failed.end());
   return all;
 }
 
-std::int64_t Second::all_attempts() const { return std::accumulate(attempts.begin(), attempts.end(), std::int64_t{0}); }
+std::int64_t SecondStats::all_attempts() const { return std::accumulate(attempts.begin(), attempts.end(), std::int64_t{0}); }
 
 Statistics::Statistics(const Scenario& scenario) : seconds_(static_cast<std::size_t>((scenario.end + 999) / 1000)) {
-  for (Second& second : seconds_) second.attempts.resize(static_cast<std::size_t>(scenario.brokers));
+  for (SecondStats& second : seconds_) second.attempts.resize(static_cast<std::size_t>(scenario.brokers));
 }
 
-Second& Statistics::at(Time now) { return seconds_[std::min(static_cast<std::size_t>(now / kSecond), seconds_.size() - 1)]; }
+SecondStats& Statistics::at(Time now) { return seconds_[std::min(static_cast<std::size_t>(now / kSecond), seconds_.size() - 1)]; }
 
 void Statistics::ended(Time began, Time now, bool stored) {
-  Second& second = at(began);
+  SecondStats& second = at(began);
   (stored ? second.stored : second.failed).push_back(now - began);
 }
 
@@ -55,13 +55,13 @@ Time percentile(std::vector<Time>& times, double percent) {
   return *nth;
 }
 
-Summary summarize(const Scenario& scenario, const std::vector<Second>& seconds) {
+Summary summarize(const Scenario& scenario, const std::vector<SecondStats>& seconds) {
   Summary all;
   all.by_broker.resize(static_cast<std::size_t>(scenario.brokers));
   std::vector<Time> stored, failed;
-  const std::size_t counted = seconds.size() > 2 * kLast ? seconds.size() - kLast : seconds.size();
+  const std::size_t counted = seconds.size() > 2 * kIgnoredSeconds ? seconds.size() - kIgnoredSeconds : seconds.size();
   for (auto i = static_cast<std::size_t>(scenario.first_change() / 1000); i < counted; ++i) {
-    const Second& second = seconds[i];
+    const SecondStats& second = seconds[i];
     all.messages += second.begun;
     all.failed += std::ssize(second.failed);
     all.attempts += second.all_attempts();

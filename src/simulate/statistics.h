@@ -5,13 +5,13 @@
 #include <optional>
 #include <vector>
 
-#include "simulate/agenda.h"
 #include "simulate/scenario.h"
+#include "simulate/task_queue.h"
 
 namespace sidestep::simulate {
 
 /// The messages that were sent within one second, even if their outcome came later, and the attempts made within that second.
-struct Second {
+struct SecondStats {
   std::vector<Time> stored;  ///< for each stored message: the time from the call to the outcome
   std::vector<Time> failed;  ///< the same for each message that was not stored
   std::int64_t begun = 0;
@@ -30,13 +30,13 @@ class Statistics {
   void attempt(Time now, std::int32_t broker) { ++at(now).attempts[static_cast<std::size_t>(broker)]; }
   void ended(Time began, Time now, bool stored);
 
-  const std::vector<Second>& seconds() const { return seconds_; }
+  const std::vector<SecondStats>& seconds() const { return seconds_; }
 
  private:
   /// The second of a moment. What happens after the end of the simulation counts for the last second.
-  Second& at(Time now);
+  SecondStats& at(Time now);
 
-  std::vector<Second> seconds_;
+  std::vector<SecondStats> seconds_;
 };
 
 /// The time within which `percent` % of the messages had their outcome; 0 if there are none. Reorders `times`.
@@ -55,6 +55,6 @@ struct Summary {
   double attempts_per_message() const { return messages == 0 ? 0 : static_cast<double>(attempts) / static_cast<double>(messages); }
 };
 
-Summary summarize(const Scenario& scenario, const std::vector<Second>& seconds);
+Summary summarize(const Scenario& scenario, const std::vector<SecondStats>& seconds);
 
 }  // namespace sidestep::simulate

@@ -8,12 +8,12 @@ sidestep_library(wire
   compression.cpp
   decoder.cpp
   error.cpp
-  foreign.cpp
   frame.cpp
   heartbeat.cpp
   integer_keys.cpp
   json_header.cpp
   message_id.cpp
+  other_protocols.cpp
   properties.cpp
   requests.cpp
   route_reader.cpp

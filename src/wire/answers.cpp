@@ -16,7 +16,7 @@ ResponseCode store_status(const Command& answer) {
     case ResponseCode::flush_disk_timeout:
     case ResponseCode::slave_not_available:
     case ResponseCode::flush_slave_timeout: return code;
-    default: throw Failure(refusal(answer));
+    default: throw ErrorException(refusal(answer));
   }
 }
 
@@ -26,10 +26,10 @@ SendAnswer send_answer(const Command& answer) {
   SendAnswer read{.status = status, .message_id = ext.text("msgId")};
   read.queue_id = ext.integer<std::int32_t>("queueId");
   read.queue_offset = ext.integer<std::int64_t>("queueOffset");
-  read.transaction_id = ext.maybe_text("transactionId").value_or("");
-  read.region = ext.maybe_text("MSG_REGION").value_or("");
-  read.recall_handle = ext.maybe_text("recallHandle").value_or("");
-  read.trace_on = ext.maybe_text("TRACE_ON") != "false";
+  read.transaction_id = ext.optional_text("transactionId").value_or("");
+  read.region = ext.optional_text("MSG_REGION").value_or("");
+  read.recall_handle = ext.optional_text("recallHandle").value_or("");
+  read.trace_on = ext.optional_text("TRACE_ON") != "false";
   return read;
 }
 

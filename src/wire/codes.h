@@ -73,6 +73,10 @@ enum class ResponseCode : std::int32_t {
   go_away = 1500,
 };
 
+/// The code as a command holds it.
+constexpr std::int32_t to_int(RequestCode code) { return static_cast<std::int32_t>(code); }
+constexpr std::int32_t to_int(ResponseCode code) { return static_cast<std::int32_t>(code); }
+
 template <class Code>
 struct CodeName {
   Code code;

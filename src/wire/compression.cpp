@@ -11,7 +11,7 @@
 namespace sidestep::wire {
 namespace {
 
-constexpr std::size_t kFirstPiece = 16384;
+constexpr std::size_t kInitialBufferSize = 16384;
 
 Bytef* bytes_of(const char* text) {
   return reinterpret_cast<Bytef*>(const_cast<char*>(text));
@@ -36,7 +36,7 @@ std::string inflated(std::string_view body, std::size_t limit) {
   stream.avail_in = static_cast<uInt>(body.size());
   std::string out;
   for (int status = Z_OK; status != Z_STREAM_END;) {
-    if (stream.total_out == out.size()) out.resize(std::max(kFirstPiece, 2 * out.size()));
+    if (stream.total_out == out.size()) out.resize(std::max(kInitialBufferSize, 2 * out.size()));
     stream.next_out = bytes_of(out.data()) + stream.total_out;
     stream.avail_out = static_cast<uInt>(out.size() - stream.total_out);
     status = inflate(&stream, Z_NO_FLUSH);
@@ -50,7 +50,7 @@ std::string inflated(std::string_view body, std::size_t limit) {
   return out;
 }
 
-std::string plain(std::string_view body, std::int32_t flags, std::size_t limit) {
+std::string original_body(std::string_view body, std::int32_t flags, std::size_t limit) {
   if ((flags & sys_flag::kCompressed) == 0) return std::string(body);
   const std::int32_t type = flags & sys_flag::kCompressionMask;
   if (type != sys_flag::kZlib && type != 0)
@@ -65,7 +65,7 @@ Result<std::string> compress(std::string_view body, int level) {
 }
 
 Result<std::string> decompress(std::string_view body, std::int32_t flags, std::size_t limit) {
-  return attempt([&] { return plain(body, flags, limit); });
+  return attempt([&] { return original_body(body, flags, limit); });
 }
 
 }  // namespace sidestep::wire

@@ -4,30 +4,31 @@
 #include <cstring>
 
 #include "wire/bytes.h"
-#include "wire/foreign.h"
 #include "wire/header.h"
+#include "wire/other_protocols.h"
 
 namespace sidestep::wire {
 namespace {
 
-constexpr std::size_t kWord = 4;        // bytes of the frame's length, and of the mark after it
-constexpr std::size_t kKept = 1048576;  // a larger buffer is freed once it is empty
+constexpr std::size_t kFieldSize = 4;            // bytes of the frame's length, and of the field after it
+constexpr std::size_t kMaxIdleBuffer = 1048576;  // a larger buffer is freed once it is empty
 
 /// The four bytes after a frame's length: the header's type and length.
-struct Mark {
-  std::size_t header = 0;
+struct HeaderInfo {
+  std::size_t size = 0;
   HeaderForm form = HeaderForm::json;
 };
 
 void check_length(std::uint32_t length, std::size_t limit) {
-  if (length < kWord) fail(ErrorKind::frame_too_short, "length", "length " + std::to_string(length) + " leaves no room for a header");
-  if (length > limit - kWord)
-    fail(ErrorKind::frame_too_long, "length", "length " + std::to_string(length) + " is above the limit " + std::to_string(limit - kWord));
+  if (length < kFieldSize) fail(ErrorKind::frame_too_short, "length", "length " + std::to_string(length) + " leaves no room for a header");
+  if (length > limit - kFieldSize)
+    fail(ErrorKind::frame_too_long, "length",
+         "length " + std::to_string(length) + " is above the limit " + std::to_string(limit - kFieldSize));
 }
 
-Mark read_mark(std::uint32_t mark, std::uint32_t length) {
-  const std::uint32_t type = mark >> 24, header = mark & 0xFFFFFF;
-  if (header > length - kWord)
+HeaderInfo read_header_info(std::uint32_t field, std::uint32_t length) {
+  const std::uint32_t type = field >> 24, header = field & 0xFFFFFF;
+  if (header > length - kFieldSize)
     fail(ErrorKind::header_too_long, "header length",
          "header length " + std::to_string(header) + " reaches beyond its frame of length " + std::to_string(length));
   if (type > static_cast<std::uint32_t>(HeaderForm::binary))
@@ -61,24 +62,24 @@ Result<std::optional<Command>> Decoder::next() {
   Result<std::optional<Command>> taken = attempt([this] { return take(); });
   if (taken) return taken;
   failed_ = taken.error();
-  if (first_) failed_->text += foreign_hint({buffer_.data() + begin_, pending()});
+  if (first_) failed_->text += other_protocol_hint({buffer_.data() + begin_, pending()});
   begin_ = end_ = 0;
   buffer_ = std::vector<char>();
   return *failed_;
 }
 
 std::optional<Command> Decoder::take() {
-  const std::string_view seen(buffer_.data() + begin_, pending());
-  if (seen.size() < kWord) return std::nullopt;
-  const auto length = load_big<std::uint32_t>(seen.data());
+  const std::string_view bytes(buffer_.data() + begin_, pending());
+  if (bytes.size() < kFieldSize) return std::nullopt;
+  const auto length = load_big_endian<std::uint32_t>(bytes.data());
   check_length(length, limit_);
-  if (seen.size() < 2 * kWord) return std::nullopt;
-  const Mark mark = read_mark(load_big<std::uint32_t>(seen.data() + kWord), length);
-  if (seen.size() < kWord + length) return std::nullopt;
-  const std::string_view header = seen.substr(2 * kWord, mark.header);
-  Command command = mark.form == HeaderForm::json ? read_json_header(header) : read_binary_header(header);
-  command.body = seen.substr(2 * kWord + mark.header, length - kWord - mark.header);
-  consume(kWord + length);
+  if (bytes.size() < 2 * kFieldSize) return std::nullopt;
+  const HeaderInfo info = read_header_info(load_big_endian<std::uint32_t>(bytes.data() + kFieldSize), length);
+  if (bytes.size() < kFieldSize + length) return std::nullopt;
+  const std::string_view header = bytes.substr(2 * kFieldSize, info.size);
+  Command command = info.form == HeaderForm::json ? read_json_header(header) : read_binary_header(header);
+  command.body = bytes.substr(2 * kFieldSize + info.size, length - kFieldSize - info.size);
+  consume(kFieldSize + length);
   return command;
 }
 
@@ -87,7 +88,7 @@ void Decoder::consume(std::size_t size) {
   begin_ += size;
   if (begin_ < end_) return;
   begin_ = end_ = 0;
-  if (buffer_.size() > kKept) buffer_ = std::vector<char>();
+  if (buffer_.size() > kMaxIdleBuffer) buffer_ = std::vector<char>();
 }
 
 }  // namespace sidestep::wire

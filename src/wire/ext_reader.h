@@ -16,7 +16,7 @@ class ExtReader {
  public:
   explicit ExtReader(const ExtFields& ext) : ext_(ext) {}
 
-  std::optional<std::string> maybe_text(std::string_view name) const {
+  std::optional<std::string> optional_text(std::string_view name) const {
     const auto found = ext_.find(name);
     return found == ext_.end() ? std::nullopt : std::optional(found->second);
   }
@@ -36,7 +36,7 @@ class ExtReader {
     return ext_.contains(name) ? integer<Integer>(name) : absent;
   }
   /// As in Java, every text but "true" means false.
-  bool truth(std::string_view name) const { return maybe_text(name) == "true"; }
+  bool boolean(std::string_view name) const { return optional_text(name) == "true"; }
 
  private:
   static std::string part(std::string_view name) { return "extFields." + std::string(name); }

@@ -1,5 +1,5 @@
-// Inside this library, invalid values throw Failure. The public functions catch it in attempt() and return the error. Private to this
-// library.
+// Inside this library, invalid values throw ErrorException. The public functions catch it in attempt() and return the error. Private to
+// this library.
 #pragma once
 
 #include <exception>
@@ -10,22 +10,22 @@
 
 namespace sidestep::wire {
 
-struct Failure : std::exception {
-  explicit Failure(Error e) : error(std::move(e)) {}
+struct ErrorException : std::exception {
+  explicit ErrorException(Error cause) : error(std::move(cause)) {}
   const char* what() const noexcept override { return error.text.c_str(); }
   Error error;
 };
 
 [[noreturn]] inline void fail(ErrorKind kind, std::string part, std::string text) {
-  throw Failure({.kind = kind, .part = std::move(part), .text = std::move(text)});
+  throw ErrorException({.kind = kind, .part = std::move(part), .text = std::move(text)});
 }
 
-/// Returns the value of f(), or the error of the Failure that f() threw.
-template <class F>
-auto attempt(F&& f) -> Result<decltype(f())> {
+/// Returns the value of function(), or the error of the ErrorException that function() threw.
+template <class Function>
+auto attempt(Function&& function) -> Result<decltype(function())> {
   try {
-    return std::forward<F>(f)();
-  } catch (Failure& failure) {
+    return std::forward<Function>(function)();
+  } catch (ErrorException& failure) {
     return std::move(failure.error);
   }
 }

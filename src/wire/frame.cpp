@@ -10,10 +10,10 @@ namespace {
 constexpr std::size_t kHeaderLimit = 0xFFFFFF;  // 24 bits
 
 void check_texts(const Command& command) {
-  if (command.remark) need_utf8(*command.remark, "header.remark");
+  if (command.remark) require_utf8(*command.remark, "header.remark");
   for (const auto& [name, value] : command.ext) {
-    need_utf8(name, "header.extFields");
-    need_utf8(value, "header.extFields.", name);
+    require_utf8(name, "header.extFields");
+    require_utf8(value, "header.extFields.", name);
   }
 }
 
@@ -32,8 +32,8 @@ std::string frame_head(HeaderForm form, std::string_view header, std::size_t bod
          "a frame of " + std::to_string(length + 4) + " bytes is above the limit " + std::to_string(limit));
   std::string out;
   out.reserve(8 + header.size());
-  put_big(out, static_cast<std::uint32_t>(length));
-  put_big(out, (static_cast<std::uint32_t>(form) << 24) | static_cast<std::uint32_t>(header.size()));
+  append_big_endian(out, static_cast<std::uint32_t>(length));
+  append_big_endian(out, (static_cast<std::uint32_t>(form) << 24) | static_cast<std::uint32_t>(header.size()));
   return out.append(header);
 }
 

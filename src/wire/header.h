@@ -1,4 +1,4 @@
-// Reads and writes both forms of a header. Errors are thrown as Failure. Private to this library.
+// Reads and writes both forms of a header. Errors are thrown as ErrorException. Private to this library.
 #pragma once
 
 #include <cstddef>

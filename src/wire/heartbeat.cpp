@@ -26,17 +26,17 @@ template <>
 struct Members<wire::ProducerData> {
   template <class V>
   static void list(V& v) {
-    v.need("groupName", &wire::ProducerData::group_name);
+    v.required("groupName", &wire::ProducerData::group_name);
   }
 };
 template <>
 struct Members<wire::HeartbeatData> {
   template <class V>
   static void list(V& v) {
-    v.need("clientID", [](auto& data) -> auto& { return data.request.client_id; });
-    v.maybe("producerDataSet", &wire::HeartbeatData::producers);
-    v.maybe("heartbeatFingerprint", [](auto& data) -> auto& { return data.request.fingerprint; });
-    v.maybe("withoutSub", [](auto& data) -> auto& { return data.request.without_sub; });
+    v.required("clientID", [](auto& data) -> auto& { return data.request.client_id; });
+    v.optional("producerDataSet", &wire::HeartbeatData::producers);
+    v.optional("heartbeatFingerprint", [](auto& data) -> auto& { return data.request.fingerprint; });
+    v.optional("withoutSub", [](auto& data) -> auto& { return data.request.without_sub; });
   }
 };
 

@@ -20,7 +20,7 @@ constexpr std::size_t kUsualSize = 512;  ///< in bytes; most headers are smaller
 
 enum class ValueType : std::uint8_t { string, number, boolean, null };
 
-/// Receives the parser's events and fills a command. Throws Failure if a known field has the wrong type.
+/// Receives the parser's events and fills a command. Throws ErrorException if a known field has the wrong type.
 class HeaderHandler {
  public:
   static constexpr std::size_t max_object_size = std::size_t(-1), max_array_size = std::size_t(-1), max_key_size = std::size_t(-1),
@@ -31,7 +31,7 @@ class HeaderHandler {
   bool on_document_begin(error_code&) { return true; }
   bool on_document_end(error_code&) { return true; }
   bool on_object_begin(error_code&) {
-    if (depth_ > 0) open();
+    if (depth_ > 0) reject_container();
     ++depth_;
     in_ext_ = in_ext_ || (depth_ == 2 && is("extFields"));
     return true;
@@ -42,8 +42,8 @@ class HeaderHandler {
     return true;
   }
   bool on_array_begin(error_code&) {
-    if (depth_ == 0 || (depth_ == 1 && is("extFields"))) wrong("an object");
-    open();
+    if (depth_ == 0 || (depth_ == 1 && is("extFields"))) fail_wrong_type("an object");
+    reject_container();
     ++depth_;
     return true;
   }
@@ -53,7 +53,7 @@ class HeaderHandler {
   }
   bool on_key_part(json::string_view part, std::size_t, error_code&) { return collect(part); }
   bool on_key(json::string_view part, std::size_t, error_code&) {
-    name_ = whole(part);
+    name_ = complete_text(part);
     text_.clear();
     return true;
   }
@@ -64,9 +64,9 @@ class HeaderHandler {
     number_ = number;
     return value(ValueType::number, part);
   }
-  bool on_uint64(std::uint64_t, json::string_view part, error_code&) { return beyond(part); }
-  bool on_double(double, json::string_view part, error_code&) { return beyond(part); }
-  bool on_bool(bool truth, error_code&) { return value(ValueType::boolean, truth ? "true" : "false"); }
+  bool on_uint64(std::uint64_t, json::string_view part, error_code&) { return large_number(part); }
+  bool on_double(double, json::string_view part, error_code&) { return large_number(part); }
+  bool on_bool(bool flag, error_code&) { return value(ValueType::boolean, flag ? "true" : "false"); }
   bool on_null(error_code&) { return value(ValueType::null, ""); }
   bool on_comment_part(json::string_view, error_code&) { return true; }
   bool on_comment(json::string_view, error_code&) { return true; }
@@ -76,28 +76,28 @@ class HeaderHandler {
     if (depth_ == 0) return "header";
     return in_ext_ ? "header.extFields." + name_ : "header." + name_;
   }
-  [[noreturn]] void wrong(const char* wanted) const { fail(ErrorKind::wrong_type, path(), std::string("must be ") + wanted); }
+  [[noreturn]] void fail_wrong_type(const char* expected) const { fail(ErrorKind::wrong_type, path(), std::string("must be ") + expected); }
 
   bool collect(json::string_view part) {
     text_ += view(part);
     return true;
   }
   /// The text that ends with `last`. Most texts come in one part, and need no copy.
-  std::string_view whole(json::string_view last) { return text_.empty() ? view(last) : std::string_view(text_ += view(last)); }
+  std::string_view complete_text(json::string_view last) { return text_.empty() ? view(last) : std::string_view(text_ += view(last)); }
   /// Rejects an object or an array as the value of a known field.
-  void open() const {
-    if (in_ext_) wrong("a string, a number or a boolean");
-    if (depth_ == 1 && is_number()) wrong("an integer");
-    if (depth_ == 1 && is("remark")) wrong("a string");
+  void reject_container() const {
+    if (in_ext_) fail_wrong_type("a string, a number or a boolean");
+    if (depth_ == 1 && is_number()) fail_wrong_type("an integer");
+    if (depth_ == 1 && is("remark")) fail_wrong_type("a string");
   }
   /// Takes a number that does not fit into int64. In an extension field its text counts.
-  bool beyond(json::string_view part) {
+  bool large_number(json::string_view part) {
     number_.reset();
     return value(ValueType::number, part);
   }
   bool value(ValueType type, json::string_view last) {
-    if (depth_ == 0) wrong("an object");
-    const std::string_view text = whole(last);
+    if (depth_ == 0) fail_wrong_type("an object");
+    const std::string_view text = complete_text(last);
     if (in_ext_ && type == ValueType::null) command.ext.erase(name_);
     if (in_ext_ && type != ValueType::null) command.ext.insert_or_assign(command.ext.end(), name_, text);
     if (!in_ext_ && depth_ == 1 && type != ValueType::null) member(type, text);
@@ -113,12 +113,12 @@ class HeaderHandler {
     if (is("opaque")) command.opaque = integer(type, text);
     if (is("flag")) set_flag(command, integer(type, text));
     if (is("language")) command.language = language_of(text);
-    if (is("remark") && type != ValueType::string) wrong("a string");
+    if (is("remark") && type != ValueType::string) fail_wrong_type("a string");
     if (is("remark")) command.remark = text.empty() ? std::nullopt : std::optional<std::string>(text);
-    if (is("extFields")) wrong("an object");
+    if (is("extFields")) fail_wrong_type("an object");
   }
   std::int32_t integer(ValueType type, std::string_view text) const {
-    if (type != ValueType::number) wrong("an integer");
+    if (type != ValueType::number) fail_wrong_type("an integer");
     if (!number_ || *number_ < std::numeric_limits<std::int32_t>::min() || *number_ > std::numeric_limits<std::int32_t>::max())
       fail(ErrorKind::out_of_range, path(), std::string(text) + " does not fit into 32 bits");
     return static_cast<std::int32_t>(*number_);

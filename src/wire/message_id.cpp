@@ -21,10 +21,10 @@ std::string id(const ClientOrigin& origin, std::int64_t now, std::uint16_t count
   if (size != 4 && size != 16) fail(ErrorKind::out_of_range, "address", "has " + std::to_string(size) + " bytes, not 4 or 16");
   if (now < 0) fail(ErrorKind::out_of_range, "now", std::to_string(now) + " is before 1970");
   std::string bytes(origin.address.begin(), origin.address.end());
-  put_big(bytes, static_cast<std::uint16_t>(origin.pid));
-  put_big(bytes, origin.instance);
-  put_big(bytes, since_month_began(now));
-  put_big(bytes, counter);
+  append_big_endian(bytes, static_cast<std::uint16_t>(origin.pid));
+  append_big_endian(bytes, origin.instance);
+  append_big_endian(bytes, since_month_began(now));
+  append_big_endian(bytes, counter);
   std::string hex(2 * bytes.size(), '0');
   boost::algorithm::hex(bytes, hex.data());
   return hex;

@@ -8,28 +8,28 @@
 namespace sidestep::wire {
 namespace {
 
-std::string boolean(bool truth) { return truth ? "true" : "false"; }
+std::string boolean(bool value) { return value ? "true" : "false"; }
 
 Command command_of(RequestCode code) { return {.code = static_cast<std::int32_t>(code)}; }
 
 RequestCode code_of(const SendRequest& request) { return request.batch ? RequestCode::send_batch_message : RequestCode::send_message_v2; }
 
-/// Calls `take(name, value)` for each field of a send request, in the order of the names.
-template <class Request, class Take>
-void each_field(Request& request, Take take) {
-  take("a", request.group);
-  take("b", request.topic);
-  take("c", request.default_topic);
-  take("d", std::to_string(request.default_queue_nums));
-  take("e", std::to_string(request.queue_id));
-  take("f", std::to_string(request.sys_flag));
-  take("g", std::to_string(request.born));
-  take("h", std::to_string(request.flag));
-  take("i", request.properties);
-  take("j", std::to_string(request.reconsume_times));
-  take("k", boolean(request.unit_mode));
-  take("m", boolean(request.batch));
-  if (request.broker_name) take("n", *request.broker_name);
+/// Calls `visit(name, value)` for each field of a send request, in the order of the names.
+template <class Request, class Visit>
+void each_field(Request& request, Visit visit) {
+  visit("a", request.group);
+  visit("b", request.topic);
+  visit("c", request.default_topic);
+  visit("d", std::to_string(request.default_queue_nums));
+  visit("e", std::to_string(request.queue_id));
+  visit("f", std::to_string(request.sys_flag));
+  visit("g", std::to_string(request.born));
+  visit("h", std::to_string(request.flag));
+  visit("i", request.properties);
+  visit("j", std::to_string(request.reconsume_times));
+  visit("k", boolean(request.unit_mode));
+  visit("m", boolean(request.batch));
+  if (request.broker_name) visit("n", *request.broker_name);
 }
 
 /// The names of a send request's fields.
@@ -37,61 +37,61 @@ struct SendNames {
   std::string_view group, topic, default_topic, default_queue_nums, queue_id, sys_flag, born, flag, properties, reconsume_times, unit_mode,
       batch, broker_name;
 };
-constexpr SendNames kLetters{.group = "a",
-                             .topic = "b",
-                             .default_topic = "c",
-                             .default_queue_nums = "d",
-                             .queue_id = "e",
-                             .sys_flag = "f",
-                             .born = "g",
-                             .flag = "h",
-                             .properties = "i",
-                             .reconsume_times = "j",
-                             .unit_mode = "k",
-                             .batch = "m",
-                             .broker_name = "n"};
+constexpr SendNames kShortNames{.group = "a",
+                                .topic = "b",
+                                .default_topic = "c",
+                                .default_queue_nums = "d",
+                                .queue_id = "e",
+                                .sys_flag = "f",
+                                .born = "g",
+                                .flag = "h",
+                                .properties = "i",
+                                .reconsume_times = "j",
+                                .unit_mode = "k",
+                                .batch = "m",
+                                .broker_name = "n"};
 /// The names of request code 10, which some clients still use.
-constexpr SendNames kWords{.group = "producerGroup",
-                           .topic = "topic",
-                           .default_topic = "defaultTopic",
-                           .default_queue_nums = "defaultTopicQueueNums",
-                           .queue_id = "queueId",
-                           .sys_flag = "sysFlag",
-                           .born = "bornTimestamp",
-                           .flag = "flag",
-                           .properties = "properties",
-                           .reconsume_times = "reconsumeTimes",
-                           .unit_mode = "unitMode",
-                           .batch = "batch",
-                           .broker_name = "bname"};
+constexpr SendNames kLongNames{.group = "producerGroup",
+                               .topic = "topic",
+                               .default_topic = "defaultTopic",
+                               .default_queue_nums = "defaultTopicQueueNums",
+                               .queue_id = "queueId",
+                               .sys_flag = "sysFlag",
+                               .born = "bornTimestamp",
+                               .flag = "flag",
+                               .properties = "properties",
+                               .reconsume_times = "reconsumeTimes",
+                               .unit_mode = "unitMode",
+                               .batch = "batch",
+                               .broker_name = "bname"};
 
 SendRequest send_request(const Command& command) {
-  const SendNames& names = RequestCode{command.code} == RequestCode::send_message ? kWords : kLetters;
+  const SendNames& names = RequestCode{command.code} == RequestCode::send_message ? kLongNames : kShortNames;
   const ExtReader ext(command.ext);
-  SendRequest request{.group = ext.maybe_text(names.group).value_or(""), .topic = ext.text(names.topic)};
-  request.default_topic = ext.maybe_text(names.default_topic).value_or("");
+  SendRequest request{.group = ext.optional_text(names.group).value_or(""), .topic = ext.text(names.topic)};
+  request.default_topic = ext.optional_text(names.default_topic).value_or("");
   request.default_queue_nums = ext.integer<std::int32_t>(names.default_queue_nums, 0);
   request.queue_id = ext.integer<std::int32_t>(names.queue_id);
   request.sys_flag = ext.integer<std::int32_t>(names.sys_flag, 0);
   request.born = ext.integer<std::int64_t>(names.born, 0);
   request.flag = ext.integer<std::int32_t>(names.flag, 0);
-  request.properties = ext.maybe_text(names.properties).value_or("");
+  request.properties = ext.optional_text(names.properties).value_or("");
   request.reconsume_times = ext.integer<std::int32_t>(names.reconsume_times, 0);
-  request.unit_mode = ext.truth(names.unit_mode);
-  request.batch = ext.truth(names.batch);
-  request.broker_name = ext.maybe_text(names.broker_name);
+  request.unit_mode = ext.boolean(names.unit_mode);
+  request.batch = ext.boolean(names.batch);
+  request.broker_name = ext.optional_text(names.broker_name);
   request.body = command.body;
   return request;
 }
 
 UpdateTopicRequest update_topic_request(const ExtReader& ext) {
   UpdateTopicRequest request{.topic = ext.text("topic")};
-  request.default_topic = ext.maybe_text("defaultTopic").value_or("");
+  request.default_topic = ext.optional_text("defaultTopic").value_or("");
   request.read_queue_nums = ext.integer<std::int32_t>("readQueueNums");
   request.write_queue_nums = ext.integer<std::int32_t>("writeQueueNums");
   request.perm = ext.integer<std::int32_t>("perm");
   request.topic_sys_flag = ext.integer<std::int32_t>("topicSysFlag", 0);
-  request.order = ext.truth("order");
+  request.order = ext.boolean("order");
   return request;
 }
 
@@ -108,7 +108,7 @@ Result<std::string> encode_send_head(const SendRequest& request, const Command& 
   return attempt([&] {
     JsonHeader header(static_cast<std::int32_t>(code_of(request)));
     each_field(request, [&header](const char* name, std::string_view value) {
-      need_utf8(value, "header.extFields.", name);
+      require_utf8(value, "header.extFields.", name);
       header.field(name, value);
     });
     return frame_head(HeaderForm::json, std::move(header).end(rest), body_size, kFrameLimit);
@@ -129,7 +129,7 @@ Command to_command(const RouteRequest& request) {
 Result<RouteRequest> read_route_request(const Command& command) {
   return attempt([&] {
     const ExtReader ext(command.ext);
-    return RouteRequest{.topic = ext.text("topic"), .standard_json = ext.truth("acceptStandardJsonOnly")};
+    return RouteRequest{.topic = ext.text("topic"), .standard_json = ext.boolean("acceptStandardJsonOnly")};
   });
 }
 
@@ -143,7 +143,7 @@ Command to_command(const UnregisterRequest& request) {
 Result<UnregisterRequest> read_unregister_request(const Command& command) {
   return attempt([&] {
     const ExtReader ext(command.ext);
-    return UnregisterRequest{.client_id = ext.maybe_text("clientID").value_or(""), .producer_group = ext.maybe_text("producerGroup")};
+    return UnregisterRequest{.client_id = ext.optional_text("clientID").value_or(""), .producer_group = ext.optional_text("producerGroup")};
   });
 }
 

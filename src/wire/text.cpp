@@ -17,7 +17,7 @@ bool is_utf8(std::string_view text) {
   return true;
 }
 
-void need_utf8(std::string_view text, std::string_view part, std::string_view member) {
+void require_utf8(std::string_view text, std::string_view part, std::string_view member) {
   if (!is_utf8(text)) fail(ErrorKind::not_utf8, std::string(part).append(member), "is not UTF-8");
 }
 

@@ -12,7 +12,7 @@
 namespace sidestep::wire {
 
 /// Fails with `not_utf8` if `text` is not valid UTF-8. The error names `part`, followed by `member`.
-void need_utf8(std::string_view text, std::string_view part, std::string_view member = {});
+void require_utf8(std::string_view text, std::string_view part, std::string_view member = {});
 
 /// Reads a decimal integer. Apart from a leading minus sign, only digits are allowed.
 template <std::integral Integer>

@@ -28,7 +28,7 @@ struct CInterface : testing::Test {
     return producer != nullptr;
   }
   /// The text that create() gives for a wrong setting.
-  std::string refusal(std::vector<const char*> settings) {
+  std::string settings_error(std::vector<const char*> settings) {
     EXPECT_FALSE(create(std::move(settings)));
     EXPECT_STREQ(result.error, "bad_setting");
     return result.text;
@@ -69,21 +69,21 @@ TEST_F(CInterface, SendsAllPartsOfAMessage) {
 
 TEST_F(CInterface, ReportsAnAsyncSendOnceAndFlushWaitsForIt) {
   ASSERT_TRUE(create({"timeout", "60000"})) << result.text;
-  struct Seen {
+  struct CallbackLog {
     std::atomic<int> calls = 0;
     std::string error = "none";
-  } seen;
+  } log;
   const sidestep_message message{
       .topic = "T", .body = "hello", .body_size = 5, .tag = {}, .key = {}, .order_key = {}, .delay = 0, .properties = {}};
-  const auto note = [](void* context, const sidestep_result* sent) {
-    auto* to = static_cast<Seen*>(context);
+  const auto on_done = [](void* context, const sidestep_result* sent) {
+    auto* to = static_cast<CallbackLog*>(context);
     to->error = sent->error;
     ++to->calls;
   };
-  sidestep_send_async(producer, &message, note, &seen);
+  sidestep_send_async(producer, &message, on_done, &log);
   EXPECT_EQ(sidestep_flush(producer, 60000), 0);
-  EXPECT_EQ(seen.calls, 1);
-  EXPECT_EQ(seen.error, "");
+  EXPECT_EQ(log.calls, 1);
+  EXPECT_EQ(log.error, "");
 }
 
 TEST_F(CInterface, NamesTheErrorOfASend) {
@@ -118,14 +118,14 @@ TEST_F(CInterface, ReadsSettingsWithSeveralValues) {
 }
 
 TEST_F(CInterface, NamesAWrongSetting) {
-  EXPECT_EQ(refusal({"tiemout", "3"}), "tiemout: there is no such setting");
-  EXPECT_EQ(refusal({"timeout", "3s"}), "timeout: must be a number, not '3s'");
-  EXPECT_EQ(refusal({"tls", "yes"}), "tls: must be true or false, not 'yes'");
-  EXPECT_EQ(refusal({"retries"}), "retries: has no value");
-  EXPECT_EQ(refusal({"ladder.latency", "5,x"}), "ladder.latency: must be a number, not 'x'");
-  EXPECT_EQ(refusal({"ladder.latency", "5,50", "ladder.isolation", "100"}).substr(0, 34), "ladder: needs as many isolations a");
-  EXPECT_EQ(refusal({"broker_addresses", "10.1.2.3"}), "broker_addresses: must consist of FROM=TO, not '10.1.2.3'");
-  EXPECT_EQ(refusal({"timeout", "1"}), "timeout: must be from 10 to 1099511627776, not 1") << "checked by the producer itself";
+  EXPECT_EQ(settings_error({"tiemout", "3"}), "tiemout: there is no such setting");
+  EXPECT_EQ(settings_error({"timeout", "3s"}), "timeout: must be a number, not '3s'");
+  EXPECT_EQ(settings_error({"tls", "yes"}), "tls: must be true or false, not 'yes'");
+  EXPECT_EQ(settings_error({"retries"}), "retries: has no value");
+  EXPECT_EQ(settings_error({"ladder.latency", "5,x"}), "ladder.latency: must be a number, not 'x'");
+  EXPECT_EQ(settings_error({"ladder.latency", "5,50", "ladder.isolation", "100"}).substr(0, 34), "ladder: needs as many isolations a");
+  EXPECT_EQ(settings_error({"broker_addresses", "10.1.2.3"}), "broker_addresses: must consist of FROM=TO, not '10.1.2.3'");
+  EXPECT_EQ(settings_error({"timeout", "1"}), "timeout: must be from 10 to 1099511627776, not 1") << "checked by the producer itself";
 }
 
 }  // namespace

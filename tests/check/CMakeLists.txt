@@ -9,6 +9,7 @@ add_executable(check_test
   describe_test.cpp
   failures_test.cpp
   fixtures.cpp
+  explain_test.cpp
   generate_test.cpp
   json_form_test.cpp
   plan_test.cpp
@@ -16,7 +17,6 @@ add_executable(check_test
   runner_test.cpp
   schema_test.cpp
   shrink_test.cpp
-  story_test.cpp
   trace_test.cpp)
 target_compile_definitions(check_test PRIVATE
   TEST_ADAPTERS="${CMAKE_CURRENT_SOURCE_DIR}/adapters"

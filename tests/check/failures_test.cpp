@@ -1,13 +1,13 @@
 // A report names the requirements that a client breaks, the worst for users first, and the Java releases that behave like the client.
-#include "check/report/failures.h"
+#include "check/report/failure_groups.h"
 
 #include <gtest/gtest.h>
 
 #include <fstream>
 #include <iterator>
 
-#include "check/report/alike.h"
 #include "check/report/report.h"
+#include "check/report/similar_releases.h"
 #include "fixtures.h"
 
 namespace sidestep::check {
@@ -16,31 +16,31 @@ namespace {
 const core::Outcome kQueueA = core::Chosen{{"a", 0}}, kQueueB = core::Chosen{{"b", 0}}, kOtherQueueA = core::Chosen{{"a", 1}},
                     kQueueZ = core::Chosen{{"z", 0}};
 
-TEST(Harm, RanksWhatUsersSee) {
-  const auto harm = [](const core::Outcome& expected, const core::Outcome& got) { return harm_of({0, "", expected, got}); };
+TEST(Impact, RanksWhatUsersSee) {
+  const auto impact = [](const core::Outcome& expected, const core::Outcome& got) { return impact_of({0, "", expected, got}); };
   const core::Outcome attempt = core::Attempt{{"a", 0}, 1000, 2}, end = core::Finished{};
-  EXPECT_EQ(harm(attempt, end), Harm::send_fails);
-  EXPECT_EQ(harm(kQueueA, core::None{}), Harm::send_fails);
-  EXPECT_EQ(harm(kQueueA, core::Fault{}), Harm::send_fails);
-  EXPECT_EQ(harm(kQueueA, kQueueB), Harm::wrong_broker);
-  EXPECT_EQ(harm(kQueueA, kOtherQueueA), Harm::wrong_queue);
-  EXPECT_EQ(harm(core::Published{}, core::Fault{}), Harm::wrong_list);
-  EXPECT_EQ(harm(end, attempt), Harm::wrong_end);
-  EXPECT_EQ(harm(core::Snapshot{}, core::Snapshot{}), Harm::wrong_state);
+  EXPECT_EQ(impact(attempt, end), Impact::send_fails);
+  EXPECT_EQ(impact(kQueueA, core::None{}), Impact::send_fails);
+  EXPECT_EQ(impact(kQueueA, core::Fault{}), Impact::send_fails);
+  EXPECT_EQ(impact(kQueueA, kQueueB), Impact::wrong_broker);
+  EXPECT_EQ(impact(kQueueA, kOtherQueueA), Impact::wrong_queue);
+  EXPECT_EQ(impact(core::Published{}, core::Fault{}), Impact::wrong_list);
+  EXPECT_EQ(impact(end, attempt), Impact::wrong_end);
+  EXPECT_EQ(impact(core::Snapshot{}, core::Snapshot{}), Impact::wrong_state);
 }
 
 /// A report with a failure for each entry: id, requirements, harm, number of events.
-struct Failure {
+struct FailureSpec {
   const char* id;
   std::vector<std::string> requirements;
-  Harm harm;
+  Impact impact;
   std::size_t events;
 };
-struct Made {
+struct ReportFixture {
   std::vector<Case> cases;
   Report report;
-  explicit Made(const std::vector<Failure>& failures) {
-    for (const Failure& f : failures) {
+  explicit ReportFixture(const std::vector<FailureSpec>& failures) {
+    for (const FailureSpec& f : failures) {
       cases.push_back(clock_case(f.id, {1}));
       cases.back().requirements = f.requirements;
     }
@@ -48,64 +48,64 @@ struct Made {
       CaseReport entry;
       entry.original = &cases[i];
       entry.profile = "5.2.0";
-      entry.verdict = Verdict::failed;
-      entry.harm = failures[i].harm;
+      entry.status = CaseStatus::failed;
+      entry.impact = failures[i].impact;
       entry.events = failures[i].events;
-      entry.story = {failures[i].id};
+      entry.description = {failures[i].id};
       report.cases.push_back(entry);
     }
   }
 };
 
-TEST(Failures, TheWorstRequirementComesFirstWithItsShortestCase) {
-  const Made made({{"state", {"FT-1"}, Harm::wrong_state, 1},
-                   {"long", {"SL-74", "FT-1"}, Harm::send_fails, 9},
-                   {"short", {"SL-74"}, Harm::wrong_broker, 3},
-                   {"rare", {"SL-73", "SL-74"}, Harm::send_fails, 5}});
-  const std::vector<Failures> groups = group_failures(made.report);
+TEST(FailureGroup, TheWorstRequirementComesFirstWithItsShortestCase) {
+  const ReportFixture made({{"state", {"FT-1"}, Impact::wrong_state, 1},
+                            {"long", {"SL-74", "FT-1"}, Impact::send_fails, 9},
+                            {"short", {"SL-74"}, Impact::wrong_broker, 3},
+                            {"rare", {"SL-73", "SL-74"}, Impact::send_fails, 5}});
+  const std::vector<FailureGroup> groups = group_failures(made.report);
   ASSERT_EQ(groups.size(), 2U);
   EXPECT_EQ(groups[0].title(), "SL-74, 3 cases: sends fail that could succeed");
   EXPECT_EQ(groups[0].cases[0]->original->id, "short");
   EXPECT_EQ(groups[1].title(), "FT-1, 1 case: the state is wrong");
 }
 
-TEST(Failures, NamesTheKnownBug) {
-  Made made({{"plain", {"SL-74"}, Harm::send_fails, 1}, {"reported", {"SL-74"}, Harm::send_fails, 2}});
-  EXPECT_EQ(group_failures(made.report)[0].known_as(), "");
-  made.report.cases[0].like = "Java 4.0.0";
-  EXPECT_EQ(group_failures(made.report)[0].known_as(), "like Java 4.0.0");
+TEST(FailureGroup, NamesTheKnownBug) {
+  ReportFixture made({{"plain", {"SL-74"}, Impact::send_fails, 1}, {"reported", {"SL-74"}, Impact::send_fails, 2}});
+  EXPECT_EQ(group_failures(made.report)[0].known_bug(), "");
+  made.report.cases[0].similar_releases = "Java 4.0.0";
+  EXPECT_EQ(group_failures(made.report)[0].known_bug(), "like Java 4.0.0");
   made.cases[1].issue = "apache/rocketmq#1576";
-  EXPECT_EQ(group_failures(made.report)[0].known_as(), "public report: apache/rocketmq#1576");
-  made.report.cases[1].like = "Java 4.0.0 to 4.7.1";
-  EXPECT_EQ(group_failures(made.report)[0].known_as(), "like Java 4.0.0 to 4.7.1: apache/rocketmq#1576");
+  EXPECT_EQ(group_failures(made.report)[0].known_bug(), "public report: apache/rocketmq#1576");
+  made.report.cases[1].similar_releases = "Java 4.0.0 to 4.7.1";
+  EXPECT_EQ(group_failures(made.report)[0].known_bug(), "like Java 4.0.0 to 4.7.1: apache/rocketmq#1576");
 }
 
 /// A retry that returns to the broker that has just failed: apache/rocketmq#1576.
-TEST(Alike, FindsTheReleasesWithTheSameBug) {
+TEST(SimilarReleases, FindsTheReleasesWithTheSameBug) {
   Case c;
   c.events = {core::SetRoute{"T", 0, false, route_of({"a", "b"}, 2), std::nullopt, std::nullopt}, core::SetCursor{"T", 0, 0},
               core::Select{"T", 0, "a", true, {}, {}}, core::Select{"T", 0, "a", true, {}, {}}};
-  const auto like = [&](const core::Outcome& third, std::size_t events) {
+  const auto similar_releases = [&](const core::Outcome& third, std::size_t events) {
     const std::vector<core::Outcome> got = {core::Published{{{"a", 0}, {"a", 1}, {"b", 0}, {"b", 1}}, false, true}, core::Done{}, third,
                                             kQueueZ};
-    return releases_like(c, got, events, hello_of({}));
+    return find_similar_releases(c, got, events, hello_of({}));
   };
-  EXPECT_EQ(like(kOtherQueueA, 3), "Java 4.0.0 to 5.1.0");
-  EXPECT_EQ(like(kQueueB, 3), "Java 5.1.1 to 5.5.0");
-  EXPECT_EQ(like(kQueueZ, 3), "");
-  EXPECT_EQ(like(kQueueB, 4), "") << "no release takes the fourth outcome";
+  EXPECT_EQ(similar_releases(kOtherQueueA, 3), "Java 4.0.0 to 5.1.0");
+  EXPECT_EQ(similar_releases(kQueueB, 3), "Java 5.1.1 to 5.5.0");
+  EXPECT_EQ(similar_releases(kQueueZ, 3), "");
+  EXPECT_EQ(similar_releases(kQueueB, 4), "") << "no release takes the fourth outcome";
 }
 
 TEST(Markdown, IsShortAndShowsTextAsItIs) {
-  std::vector<Failure> failures;
+  std::vector<FailureSpec> failures;
   std::vector<std::string> names;
   for (int i = 0; i < 30; ++i) names.push_back("SL-" + std::to_string(100 + i));
-  for (const std::string& name : names) failures.push_back({"case", {name}, Harm::send_fails, 1});
-  Made made(failures);
+  for (const std::string& name : names) failures.push_back({"case", {name}, Impact::send_fails, 1});
+  ReportFixture made(failures);
   Hello hello = hello_of({});
   hello.name = "<b>|client";
   made.report.adapters = {hello};
-  for (CaseReport& entry : made.report.cases) entry.story = {"```", std::string(50000, 'x')};
+  for (CaseReport& entry : made.report.cases) entry.description = {"```", std::string(50000, 'x')};
   const std::string file = testing::TempDir() + "summary.md";
   write_markdown(made.report, file);
   std::ifstream in(file);

@@ -46,9 +46,9 @@ core::Observe refused(const char* broker) { return {broker, 0, 0, core::What::co
 std::string planned(const Case& c, const char* revision, const Hello& hello) {
   const Plan result = plan(c, revision, hello);
   if (const auto* skip = std::get_if<Skip>(&result)) return skip->reason;
-  if (std::holds_alternative<Foreign>(result)) return "foreign";
+  if (std::holds_alternative<NotApplicable>(result)) return "foreign";
   std::string words;
-  for (const core::Event& event : std::get<Question>(result).sent.events) words += std::string(word(event)) + " ";
+  for (const core::Event& event : std::get<PlannedCase>(result).sent.events) words += std::string(word(event)) + " ";
   return words;
 }
 
@@ -81,13 +81,13 @@ TEST(Plan, ClientWithoutIsolationGetsTheCasesWithTheSwitchOff) {
   EXPECT_EQ(planned(with_core(c, "5.2.0"), "5.2.0", hello), "route cursor select select select ");
   const Case healthy = selections(0);
   const Plan result = plan(healthy, "5.2.0", hello);
-  EXPECT_FALSE(std::get<Question>(result).sent.settings.latency_switch);
+  EXPECT_FALSE(std::get<PlannedCase>(result).sent.settings.latency_switch);
   hello.lacks = {"switch"};
   hello.events.insert("observe");
   EXPECT_EQ(planned(with_core(c, "5.2.0"), "5.2.0", hello), "has no latency switch") << "the case needs the switch to be off";
 }
 
-TEST(Plan, SkipsCasesThatNeedAnObservationThatTheClientCanNotTell) {
+TEST(Plan, SkipsCasesThatNeedAnObservationThatTheClientCanNotDistinguish) {
   Case c = selections(0);
   c.events.insert(c.events.begin() + 2, refused("b"));
   Hello hello = hello_of({});
@@ -105,10 +105,10 @@ TEST(Plan, SkipsCasesThatNeedALimitForEachAttempt) {
   hello.profile = "strict";
   hello.lacks = {"limit"};
   const Case one_attempt = with_core(c, "strict");
-  const Question question = std::get<Question>(plan(one_attempt, "strict", hello));
+  const PlannedCase planned_case = std::get<PlannedCase>(plan(one_attempt, "strict", hello));
   std::vector<core::Outcome> got = *expected_of(one_attempt, "strict");
   std::get<core::Attempt>(got.back()).limit = 3000;
-  EXPECT_EQ(question.judge(got), std::nullopt) << "the limit is not compared";
+  EXPECT_EQ(planned_case.judge(got), std::nullopt) << "the limit is not compared";
   c.events.insert(c.events.end(), {core::SetClock{1000}, core::Timer{}});
   EXPECT_EQ(planned(with_core(c, "strict"), "strict", hello), "has no limit for each attempt");
   hello.lacks = {};
@@ -157,7 +157,7 @@ TEST(Plan, SkipsCasesThatCheckOnlyHiddenState) {
   c.events.emplace_back(core::Inspect{});
   c.expect = {{{"5.2.0"}, core::run(*core::find_revision("5.2.0"), c.settings, c.events)}};
   Hello hello = hello_of({"items"});
-  EXPECT_TRUE(std::holds_alternative<Question>(plan(c, "5.2.0", hello)));
+  EXPECT_TRUE(std::holds_alternative<PlannedCase>(plan(c, "5.2.0", hello)));
   hello.exposes.clear();
   EXPECT_EQ(std::get<Skip>(plan(c, "5.2.0", hello)).reason, "exposes no state that the case checks");
 }
@@ -165,12 +165,12 @@ TEST(Plan, SkipsCasesThatCheckOnlyHiddenState) {
 TEST(Plan, ExactOutcomesMustEqualTheExpectation) {
   const Case c = selections(5);
   const Hello hello = hello_of({});
-  const Question question = std::get<Question>(plan(c, "5.2.0", hello));
-  EXPECT_EQ(question.sent, c);
+  const PlannedCase planned_case = std::get<PlannedCase>(plan(c, "5.2.0", hello));
+  EXPECT_EQ(planned_case.sent, c);
   std::vector<core::Outcome> good = *expected_of(c, "5.2.0");
-  EXPECT_EQ(question.judge(good), std::nullopt);
+  EXPECT_EQ(planned_case.judge(good), std::nullopt);
   good[3] = core::Chosen{{"c", 4}};
-  EXPECT_EQ(question.judge(good)->event, 3U);
+  EXPECT_EQ(planned_case.judge(good)->event, 3U);
 }
 
 TEST(Plan, CursorMayStartAnywhere) {
@@ -180,12 +180,12 @@ TEST(Plan, CursorMayStartAnywhere) {
   hello.events.erase("cursor");
   hello.events.erase("entropy");
   for (const char* profile : {"5.2.0", "strict"}) {
-    const Question question = std::get<Question>(plan(c, profile, hello));
-    EXPECT_EQ(question.sent.events.size(), 4U) << "the cursor is left out";
+    const PlannedCase planned_case = std::get<PlannedCase>(plan(c, profile, hello));
+    EXPECT_EQ(planned_case.sent.events.size(), 4U) << "the cursor is left out";
     for (std::size_t start = 0; start < 3; ++start)
-      EXPECT_EQ(question.judge(port_outcomes(start, 1)), std::nullopt) << profile << " " << start;
-    EXPECT_NE(question.judge(port_outcomes(0, 2)), std::nullopt) << "no start value explains steps of two";
-    EXPECT_NE(question.judge(port_outcomes(1, 0)), std::nullopt) << "no start value explains a cursor that stays";
+      EXPECT_EQ(planned_case.judge(port_outcomes(start, 1)), std::nullopt) << profile << " " << start;
+    EXPECT_NE(planned_case.judge(port_outcomes(0, 2)), std::nullopt) << "no start value explains steps of two";
+    EXPECT_NE(planned_case.judge(port_outcomes(1, 0)), std::nullopt) << "no start value explains a cursor that stays";
   }
 }
 
@@ -205,13 +205,13 @@ TEST(Plan, EachNewCursorMayStartElsewhere) {
   Hello hello = hello_of({});
   hello.cursor = Hello::Cursor::random;
   for (const char* profile : {"5.2.0", "strict"}) {
-    const Question question = std::get<Question>(plan(with_core(two_topics(), profile), profile, hello));
+    const PlannedCase planned_case = std::get<PlannedCase>(plan(with_core(two_topics(), profile), profile, hello));
     for (std::size_t start = 0; start < 3; ++start) {
       std::vector<core::Outcome> got = port_outcomes(2, 1);
       std::ranges::copy(port_outcomes(start, 1), std::back_inserter(got));
-      EXPECT_EQ(question.judge(got), std::nullopt) << profile << " " << start;
+      EXPECT_EQ(planned_case.judge(got), std::nullopt) << profile << " " << start;
       got.back() = got[got.size() - 2];
-      EXPECT_EQ(question.judge(got)->event, 7U) << "a queue is repeated";
+      EXPECT_EQ(planned_case.judge(got)->event, 7U) << "a queue is repeated";
     }
   }
 }
@@ -226,7 +226,7 @@ TEST(Plan, ANewCursorMayStartAnywhereInAListThatWasReplaced) {
   c.events = {route_event({"a", "b", "c"}, 1), begin, route_event({}, 0), seen};
   Hello hello = hello_of({});
   hello.cursor = Hello::Cursor::random;
-  const Question question = std::get<Question>(plan(with_core(c, "5.2.0"), "5.2.0", hello));
+  const PlannedCase planned_case = std::get<PlannedCase>(plan(with_core(c, "5.2.0"), "5.2.0", hello));
   std::set<std::string> brokers;
   for (std::int32_t start = 0; start < 3; ++start) {
     Case drawn = c;
@@ -234,7 +234,7 @@ TEST(Plan, ANewCursorMayStartAnywhereInAListThatWasReplaced) {
     std::vector<core::Outcome> got = *expected_of(with_core(drawn, "5.2.0"), "5.2.0");
     got.erase(got.begin());
     brokers.insert(std::get<core::Attempt>(got.back()).queue.broker);
-    EXPECT_EQ(question.judge(got), std::nullopt) << start;
+    EXPECT_EQ(planned_case.judge(got), std::nullopt) << start;
   }
   EXPECT_EQ(brokers.size(), 2U) << "the broker that failed is avoided";
 }

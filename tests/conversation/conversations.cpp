@@ -10,84 +10,84 @@ namespace sidestep::conversation {
 
 namespace {
 
-constexpr int kSilences = 4;  ///< the largest number of unanswered requests in a scenario
-constexpr Millis kOnewayPatience = 150, kSlowPatience = 3000, kPause = 5, kOthers = 40;
+constexpr int kMaxTimeouts = 4;  ///< the largest number of unanswered requests in a scenario
+constexpr Millis kOnewayWait = 150, kSlowConnectWait = 3000, kPollInterval = 5, kSettleTime = 40;
 /// After its start the client refreshes all routes once. The refresh must not coincide with a send, and would replace an empty queue list.
 constexpr Millis kStartUp = 100;
 
 /// The state of the producer, which is the same in all steps of a scenario.
-core::ServiceState service_of(const Scenario& scenario) {
-  for (const Step& step : scenario.steps)
+core::ServiceState service_of(const SendScenario& scenario) {
+  for (const ScenarioStep& step : scenario.steps)
     if (step.begin) return step.begin->service;
   return core::ServiceState::running;
 }
 
-bool no_writable_queue(const Scenario& scenario) {
+bool no_writable_queue(const SendScenario& scenario) {
   return std::ranges::all_of(scenario.brokers, [](const auto& broker) { return broker.second == 0; });
 }
 
 /// Waits for requests that may arrive after the end of their send, or never.
-void await_requests(const Record& record, Millis patience) {
-  for (Millis waited = 0; waited < patience && record.arrivals().empty(); waited += kPause)
-    std::this_thread::sleep_for(std::chrono::milliseconds(kPause));
-  std::this_thread::sleep_for(std::chrono::milliseconds(kOthers));
+void await_requests(const RequestLog& request_log, Millis max_wait) {
+  for (Millis waited = 0; waited < max_wait && request_log.arrivals().empty(); waited += kPollInterval)
+    std::this_thread::sleep_for(std::chrono::milliseconds(kPollInterval));
+  std::this_thread::sleep_for(std::chrono::milliseconds(kSettleTime));
 }
 
-Observed perform(JavaProducer& producer, Servers& servers, const Scenario& scenario, const Step& step) {
+Observed perform(JavaProducer& producer, Servers& servers, const SendScenario& scenario, const ScenarioStep& step) {
   if (step.counter) producer.set_counter(*step.counter);
   for (const std::int32_t draw : step.draws) producer.supply(draw);
-  servers.record().begin(step.answers);
+  servers.request_log().begin(step.answers);
   servers.begin();
   Observed observed;
   observed.report = producer.send(step);
-  if (!observed.report.status) await_requests(servers.record(), scenario.slow_connect.empty() ? kOnewayPatience : kSlowPatience);
-  observed.arrivals = servers.record().arrivals();
-  observed.lookups = servers.record().lookups();
+  if (!observed.report.status) await_requests(servers.request_log(), scenario.slow_connect.empty() ? kOnewayWait : kSlowConnectWait);
+  observed.arrivals = servers.request_log().arrivals();
+  observed.lookups = servers.request_log().lookups();
   observed.connected_at = servers.connected_at();
   return observed;
 }
 
 }  // namespace
 
-Played play(Reactor& reactor, JavaProducer& producer, const Scenario& scenario) {
+Recording play(Reactor& reactor, JavaProducer& producer, const SendScenario& scenario) {
   Servers servers(reactor, scenario);
   const net::Address name_server = servers.name_server();
-  Played played{&scenario, {}, {}, {}, servers.route()};
+  Recording recording{&scenario, {}, {}, {}, servers.route()};
   producer.open(scenario.settings, service_of(scenario), scenario.name_service == NameService::none ? nullptr : &name_server);
   if (!scenario.cached || no_writable_queue(scenario)) std::this_thread::sleep_for(std::chrono::milliseconds(kStartUp));
   if (scenario.cached) {
     producer.refresh();
-    played.first = servers.route();
+    recording.first = servers.route();
   }
-  for (const Step& step : scenario.steps) {
+  for (const ScenarioStep& step : scenario.steps) {
     Observed observed;
-    if (step.change != Change::none) {
-      played.refreshed.push_back(servers.change(step.change));
+    if (step.change != RouteChange::none) {
+      recording.refreshed.push_back(servers.change(step.change));
       observed.report.state = producer.refresh();
     } else {
-      played.refreshed.emplace_back();
+      recording.refreshed.emplace_back();
     }
     if (step.begin) observed = perform(producer, servers, scenario, step);
-    played.steps.push_back(std::move(observed));
+    recording.steps.push_back(std::move(observed));
   }
   producer.close();
-  return played;
+  return recording;
 }
 
 namespace {
 
-std::vector<std::string> judge_with(const Played& played, const core::Revision& revision, Chance chance) {
-  const Scenario& scenario = *played.scenario;
-  Replay replay(revision, scenario, chance);
-  if (played.first) replay.refresh(played.first, 0);
+std::vector<std::string> judge_with(const Recording& recording, const core::Revision& revision, ThreadTiming timing) {
+  const SendScenario& scenario = *recording.scenario;
+  Replay replay(revision, scenario, timing);
+  if (recording.first) replay.refresh(recording.first, 0);
   std::vector<std::string> all;
   for (std::size_t i = 0; i < scenario.steps.size(); ++i) {
-    const Step& step = scenario.steps[i];
-    const Observed& observed = played.steps[i];
-    if (step.change != Change::none) replay.refresh(played.refreshed[i], observed.report.begun);
+    const ScenarioStep& step = scenario.steps[i];
+    const Observed& observed = recording.steps[i];
+    if (step.change != RouteChange::none) replay.refresh(recording.refreshed[i], observed.report.begun);
     std::vector<std::string> found;
     if (step.begin)
-      found = differences(scenario, step, observed, replay.send(step, observed, played.route));
+      found = differences(scenario, step, observed, replay.send(step, observed, recording.route));
     else
       found = differences(observed.report.state, kTopic, replay.state().state, observed.report.begun);
     for (std::string& difference : found) all.push_back("step " + std::to_string(i + 1) + ", " + std::move(difference));
@@ -97,11 +97,11 @@ std::vector<std::string> judge_with(const Played& played, const core::Revision& 
 
 }  // namespace
 
-std::vector<std::string> judge(const Played& played, const core::Revision& revision) {
-  std::vector<std::string> found = judge_with(played, revision, {});
-  for (int punctual = 1; punctual <= kSilences && !found.empty(); ++punctual)
+std::vector<std::string> judge(const Recording& recording, const core::Revision& revision) {
+  std::vector<std::string> found = judge_with(recording, revision, {});
+  for (int exact_timeouts = 1; exact_timeouts <= kMaxTimeouts && !found.empty(); ++exact_timeouts)
     for (const bool unsent : {false, true})
-      if (judge_with(played, revision, {punctual, unsent}).empty()) found.clear();
+      if (judge_with(recording, revision, {exact_timeouts, unsent}).empty()) found.clear();
   return found;
 }
 

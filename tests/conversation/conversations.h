@@ -12,8 +12,8 @@
 namespace sidestep::conversation {
 
 /// The observations of one play.
-struct Played {
-  const Scenario* scenario = nullptr;
+struct Recording {
+  const SendScenario* scenario = nullptr;
   std::vector<Observed> steps;                            ///< one per step
   std::vector<std::optional<core::RouteData>> refreshed;  ///< one per step: the route after its refresh, if it has one
   std::optional<core::RouteData> first;                   ///< the route before the first step, if the client has one
@@ -21,9 +21,9 @@ struct Played {
 };
 
 /// Plays a scenario. Throws DriverError.
-Played play(Reactor& reactor, JavaProducer& producer, const Scenario& scenario);
+Recording play(Reactor& reactor, JavaProducer& producer, const SendScenario& scenario);
 
 /// The differences from the core's behaviour for this revision, as text. Empty: none.
-std::vector<std::string> judge(const Played& played, const core::Revision& revision);
+std::vector<std::string> judge(const Recording& recording, const core::Revision& revision);
 
 }  // namespace sidestep::conversation

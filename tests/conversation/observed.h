@@ -23,13 +23,13 @@ struct Arrival {
 };
 
 /// The client selected a queue, or found none.
-struct Selection {
+struct JavaSelection {
   Millis at = 0;
   std::optional<core::QueueName> queue;
 };
 
 /// The client updated the fault table.
-struct Update {
+struct FaultItemUpdate {
   Millis at = 0;
   std::string broker;
   Millis latency = 0;
@@ -37,7 +37,7 @@ struct Update {
   bool reachable = true;
 };
 
-struct Item {
+struct JavaFaultItem {
   Millis until = 0;
   Millis latency = 0;
   bool reachable = true;
@@ -47,7 +47,7 @@ struct Item {
 struct ClientState {
   std::optional<std::int32_t> cursor;
   std::vector<core::QueueName> queues;
-  std::map<std::string, Item> items;
+  std::map<std::string, JavaFaultItem> items;
 };
 
 /// The driver's report of a send: see ports/java-send/README.md.
@@ -59,8 +59,8 @@ struct SendReport {
   std::optional<std::string> error, message, cause, by;
   std::optional<std::int32_t> code;
   std::optional<bool> handed_over;  ///< if there is neither a result nor an error: whether the call returned
-  std::vector<Selection> selections;
-  std::vector<Update> updates;
+  std::vector<JavaSelection> selections;
+  std::vector<FaultItemUpdate> updates;
   ClientState state;
 };
 

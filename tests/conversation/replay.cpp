@@ -8,10 +8,10 @@ using core::What;
 
 namespace {
 
-constexpr Millis kScan = 1000;   ///< ms; interval at which Java looks for async time-outs, and their least delay
-constexpr Millis kSlow = 700;    ///< ms; connecting through a DelayedProxy takes at least this long
-constexpr Millis kEarly = 100;   ///< ms; an attempt of the client may start this much before the core's
-constexpr int kMostSteps = 100;  ///< a send with more steps is in an endless loop
+constexpr Millis kTimeoutScanInterval = 1000;  ///< ms; interval at which Java looks for async time-outs, and their least delay
+constexpr Millis kSlowConnectTime = 700;       ///< ms; connecting through a DelayedProxy takes at least this long
+constexpr Millis kMaxClientLead = 100;         ///< ms; an attempt of the client may start this much before the core's
+constexpr int kMaxSteps = 100;                 ///< a send with more steps is in an endless loop
 
 core::Observe observe(What what, std::int32_t code = 0) {
   core::Observe event;
@@ -28,8 +28,8 @@ Millis begun(const SendReport& report, bool cached) {
 }  // namespace
 
 /// The send that is being replayed.
-struct Replay::Sending {
-  const Step& step;
+struct Replay::SendInProgress {
+  const ScenarioStep& step;
   const Observed& observed;
   const core::RouteData& route;
   Replayed replayed{};
@@ -40,9 +40,9 @@ struct Replay::Sending {
   bool async() const { return step.begin->mode == core::Mode::async; }
 };
 
-Replay::Replay(const core::Revision& revision, const Scenario& scenario, Chance chance)
+Replay::Replay(const core::Revision& revision, const SendScenario& scenario, ThreadTiming timing)
     : scenario_(&scenario),
-      chance_(chance),
+      timing_(timing),
       counts_from_hand_over_(revision.send->choices.budget == core::Budget::per_attempt),
       executor_(revision, scenario.settings) {}
 
@@ -70,12 +70,12 @@ Replayed Replay::state() {
   return replayed;
 }
 
-Replayed Replay::send(const Step& planned, const Observed& observed, const core::RouteData& route) {
-  Sending sending{planned, observed, route};
+Replayed Replay::send(const ScenarioStep& planned, const Observed& observed, const core::RouteData& route) {
+  SendInProgress sending{planned, observed, route};
   executor_.step(core::SupplyEntropy{planned.draws, std::nullopt});
   if (planned.counter) executor_.step(core::SetCursor{kTopic, 0, *planned.counter});
   core::Outcome outcome = step(begun(observed.report, scenario_->cached), *planned.begin);
-  for (int i = 0; i < kMostSteps && sending.replayed.stuck.empty(); ++i) {
+  for (int i = 0; i < kMaxSteps && sending.replayed.stuck.empty(); ++i) {
     if (const auto* lookup = std::get_if<core::Lookup>(&outcome)) {
       outcome = look_up(*lookup, sending);
     } else if (const auto* attempted = std::get_if<core::Attempt>(&outcome)) {
@@ -92,7 +92,7 @@ Replayed Replay::send(const Step& planned, const Observed& observed, const core:
   return sending.replayed;
 }
 
-core::Outcome Replay::look_up(const core::Lookup& lookup, Sending& sending) {
+core::Outcome Replay::look_up(const core::Lookup& lookup, SendInProgress& sending) {
   if (!lookup.from_template) ++sending.replayed.lookups;
   core::SetRoute event;
   event.topic = sending.step.begin->message.topic.value_or("");
@@ -110,62 +110,62 @@ core::Outcome Replay::look_up(const core::Lookup& lookup, Sending& sending) {
   return step(now_ + takes, event);
 }
 
-bool Replay::is(const std::vector<std::string>& brokers, const std::string& broker) const {
+bool Replay::contains(const std::vector<std::string>& brokers, const std::string& broker) const {
   return std::find(brokers.begin(), brokers.end(), broker) != brokers.end();
 }
 
 /// When the client noticed an event that was due at `due`: the time of the resulting update of the fault table, if there is one.
-Millis Replay::seen(const Sending& sending, const std::string& broker, Millis due) {
-  for (const Update& update : sending.observed.report.updates)
+Millis Replay::noticed_at(const SendInProgress& sending, const std::string& broker, Millis due) {
+  for (const FaultItemUpdate& update : sending.observed.report.updates)
     if (update.broker == broker && update.at >= due && update.at <= due + kTolerance) return update.at;
   return due;
 }
 
-core::Outcome Replay::attempt(const core::Attempt& attempt, Sending& sending) {
+core::Outcome Replay::attempt(const core::Attempt& attempt, SendInProgress& sending) {
   const bool selected = !executor_.notes().empty();  // false for a resend after GO_AWAY and for a named queue
   const std::string& broker = attempt.queue.broker;
-  const bool nowhere = is(scenario_->nowhere, broker) || nowhere_.contains(broker), refusing = is(scenario_->refusing, broker);
+  const bool nowhere = contains(scenario_->nowhere, broker) || nowhere_.contains(broker), refusing = contains(scenario_->refusing, broker);
   sending.attempt_at = now_;
   sending.replayed.attempts.push_back({attempt.queue, now_, !nowhere && !refusing, selected});
   const bool allowed = scenario_->in_flight != 0 || attempt.limit > 0 || sending.step.begin->mode == core::Mode::sync;
   if (!nowhere && !refusing && !allowed) {
     sending.replayed.attempts.back().reaches_server = false;
-    return step(seen(sending, broker, now_), observe(What::flow_control));
+    return step(noticed_at(sending, broker, now_), observe(What::flow_control));
   }
-  if (nowhere || refusing) return step(seen(sending, broker, now_), observe(nowhere ? What::no_address : What::connect_refused));
+  if (nowhere || refusing) return step(noticed_at(sending, broker, now_), observe(nowhere ? What::no_address : What::connect_refused));
   return deliver(sending, attempt);
 }
 
 /// When the connection through the DelayedProxy was established, if the current attempt waited for it.
-std::optional<Millis> Replay::connected_at(const Sending& sending, const std::string& broker) {
+std::optional<Millis> Replay::connected_at(const SendInProgress& sending, const std::string& broker) {
   const auto found = sending.observed.connected_at.find(broker);
   if (found == sending.observed.connected_at.end() || found->second < sending.attempt_at) return std::nullopt;
   return found->second;
 }
 
 /// Some releases hand an async or oneway request over, and update the fault table, before they are connected. The time of this update.
-std::optional<Millis> Replay::handed_over_before(const Sending& sending, const std::string& broker, Millis connected_at) {
+std::optional<Millis> Replay::handed_over_before(const SendInProgress& sending, const std::string& broker, Millis connected_at) {
   if (sending.step.begin->mode == core::Mode::sync) return std::nullopt;
-  for (const Update& update : sending.observed.report.updates)
+  for (const FaultItemUpdate& update : sending.observed.report.updates)
     if (update.broker == broker && update.at >= sending.attempt_at && update.at + kTolerance < connected_at) return update.at;
   return std::nullopt;
 }
 
-core::Outcome Replay::deliver(Sending& sending, const core::Attempt& attempt) {
+core::Outcome Replay::deliver(SendInProgress& sending, const core::Attempt& attempt) {
   const std::string& broker = attempt.queue.broker;
   const std::vector<Arrival>& arrivals = sending.observed.arrivals;
   const std::size_t n = sending.answers;
   const std::optional<Millis> waited = connected_at(sending, broker);
-  if (waited && *waited - sending.attempt_at < kSlow) {
+  if (waited && *waited - sending.attempt_at < kSlowConnectTime) {
     sending.replayed.stuck = "connecting to " + broker + " took no more than " + std::to_string(*waited - sending.attempt_at) + " ms";
     return core::Waiting{};
   }
   if (waited && (n >= arrivals.size() || arrivals[n].broker != broker)) return connected_late(sending, attempt, *waited);
   ++sending.answers;
   if (n >= arrivals.size()) {
-    if (!sending.async() && attempt.limit <= 0 && chance_.unsent) {
+    if (!sending.async() && attempt.limit <= 0 && timing_.unsent) {
       sending.replayed.attempts.back().reaches_server = false;
-      return step(seen(sending, broker, now_), observe(What::silent));
+      return step(noticed_at(sending, broker, now_), observe(What::silent));
     }
     sending.replayed.stuck = "the core makes attempt " + std::to_string(sending.replayed.attempts.size()) + ", the client does not";
     return core::Waiting{};
@@ -176,11 +176,12 @@ core::Outcome Replay::deliver(Sending& sending, const core::Attempt& attempt) {
   core::Outcome outcome = step(sending.handed_at, observe(What::handed_off));
   if (!std::holds_alternative<core::Waiting>(outcome)) return outcome;
   if (sending.step.interrupt_after) return step(sending.observed.report.begun + *sending.step.interrupt_after, observe(What::interrupted));
-  return answer(sending, attempt, arrival, n < sending.step.answers.size() ? sending.step.answers[n] : Answer{});
+  return answer(sending, attempt, arrival, n < sending.step.answers.size() ? sending.step.answers[n] : ScriptedAnswer{});
 }
 
 /// Executes the broker's scripted answer to a request.
-core::Outcome Replay::answer(Sending& sending, const core::Attempt& attempt, const Arrival& arrival, const Answer& scripted) {
+core::Outcome Replay::answer(SendInProgress& sending, const core::Attempt& attempt, const Arrival& arrival,
+                             const ScriptedAnswer& scripted) {
   // The specification does not cover this: the client takes the time of an async answer after the user's callback has returned.
   const bool waits = sending.async() && scripted.what == What::answer;
   const Millis due = arrival.at + scripted.after + (waits ? sending.step.callback_time : 0);
@@ -188,34 +189,34 @@ core::Outcome Replay::answer(Sending& sending, const core::Attempt& attempt, con
   const bool late = !sending.async() && (attempt.limit <= 0 || due > since + attempt.limit);
   if (scripted.what == What::silent || late) return time_out(sending, attempt.limit);
   const What what = scripted.what == What::closed_fresh && !arrival.fresh ? What::closed_reused : scripted.what;
-  core::Outcome outcome = step(seen(sending, attempt.queue.broker, due), observe(what, scripted.code));
+  core::Outcome outcome = step(noticed_at(sending, attempt.queue.broker, due), observe(what, scripted.code));
   if (std::holds_alternative<core::Waiting>(outcome)) return time_out(sending, attempt.limit);  // old releases ignore a closed connection
   return outcome;
 }
 
 /// The connection was established, but no time was left for the request.
-core::Outcome Replay::connected_late(Sending& sending, const core::Attempt& attempt, Millis connected_at) {
+core::Outcome Replay::connected_late(SendInProgress& sending, const core::Attempt& attempt, Millis connected_at) {
   const std::string& broker = attempt.queue.broker;
   sending.replayed.attempts.back().reaches_server = false;
-  const Millis at = seen(sending, broker, connected_at);
+  const Millis at = noticed_at(sending, broker, connected_at);
   if (!sending.async()) return step(at, core::Timer{});
   if (const auto handed = handed_over_before(sending, broker, connected_at)) step(*handed, observe(What::handed_off));
   return step(at, observe(What::no_time));
 }
 
-core::Outcome Replay::time_out(Sending& sending, Millis limit) {
-  const Millis delay = sending.async() ? kScan : 0;
-  const bool later = sending.async() || chance_.punctual-- <= 0;
+core::Outcome Replay::time_out(SendInProgress& sending, Millis limit) {
+  const Millis delay = sending.async() ? kTimeoutScanInterval : 0;
+  const bool later = sending.async() || timing_.exact_timeouts-- <= 0;
   const Millis due = std::max(now_, sending.attempt_at + limit) + delay;
   // A late time-out is noticed at the time of the resulting update of the fault table.
-  Millis seen = due + (later ? 1 : 0);
-  for (const Update& update : sending.observed.report.updates)
-    if (update.at >= due - kEarly && later) {
-      seen = std::max(seen, update.at);
+  Millis noticed = due + (later ? 1 : 0);
+  for (const FaultItemUpdate& update : sending.observed.report.updates)
+    if (update.at >= due - kMaxClientLead && later) {
+      noticed = std::max(noticed, update.at);
       break;
     }
-  if (!sending.async() && limit <= 0 && chance_.unsent) return step(seen, observe(What::send_failed));
-  const core::Outcome outcome = step(seen, core::Timer{});
+  if (!sending.async() && limit <= 0 && timing_.unsent) return step(noticed, observe(What::send_failed));
+  const core::Outcome outcome = step(noticed, core::Timer{});
   if (!std::holds_alternative<core::Waiting>(outcome)) return outcome;
   return step(sending.handed_at + limit + delay, core::Timer{});  // for releases whose limit starts at the hand-over
 }

@@ -13,11 +13,11 @@ namespace sidestep::conversation {
 using core::Millis;
 
 /// What a broker does with one request. The n-th request gets the n-th answer, whichever broker it arrives at.
-struct Answer {
+struct ScriptedAnswer {
   core::What what = core::What::answer;  ///< answer, broker_error, undecodable, silent, or closed_fresh for any closed connection
   std::int32_t code = 0;
   Millis after = 0;  ///< delay in ms
-  bool operator==(const Answer&) const = default;
+  bool operator==(const ScriptedAnswer&) const = default;
 };
 
 enum class NameService : std::uint8_t {
@@ -27,21 +27,21 @@ enum class NameService : std::uint8_t {
 };
 
 /// A change of the topic's route.
-enum class Change : std::uint8_t { none, same, permuted, unknown, moved, nowhere, read_queues, write_queues };
+enum class RouteChange : std::uint8_t { none, same, permuted, unknown, moved, nowhere, read_queues, write_queues };
 
 /// One send, and the changes before it.
-struct Step {
-  Change change = Change::none;         ///< unless none, the client refreshes the route afterwards
-  std::optional<std::int32_t> counter;  ///< new value of the topic's counter
-  std::vector<std::int32_t> draws;      ///< random numbers for the client; when none is left: 0
+struct ScenarioStep {
+  RouteChange change = RouteChange::none;  ///< unless none, the client refreshes the route afterwards
+  std::optional<std::int32_t> counter;     ///< new value of the topic's counter
+  std::vector<std::int32_t> draws;         ///< random numbers for the client; when none is left: 0
   std::optional<core::Begin> begin;
-  std::vector<Answer> answers;
+  std::vector<ScriptedAnswer> answers;
   Millis callback_time = 0;               ///< duration of the user's callback, ms
   std::optional<Millis> interrupt_after;  ///< interrupt the calling thread after this many ms
-  bool operator==(const Step&) const = default;
+  bool operator==(const ScenarioStep&) const = default;
 };
 
-struct Scenario {
+struct SendScenario {
   std::string id, why;
   std::vector<std::string> requirements;
   core::Settings settings;
@@ -56,14 +56,14 @@ struct Scenario {
   bool cached = true;                     ///< the producer has a route before the first send
   Millis lookup_time = 0;                 ///< duration of a look-up, ms
   std::optional<std::int32_t> in_flight;  ///< the client's limit of async and oneway requests in flight
-  std::vector<Step> steps;
+  std::vector<ScenarioStep> steps;
   std::map<std::string, std::string> skip;  ///< release -> why it cannot be compared
-  bool operator==(const Scenario&) const = default;
+  bool operator==(const SendScenario&) const = default;
 };
 
 inline constexpr const char* kTopic = "T";
 
 /// Reads a file of scenarios. Throws check::FormError, which names the file and the bad part.
-std::vector<Scenario> load_scenarios(const std::string& file);
+std::vector<SendScenario> load_scenarios(const std::string& file);
 
 }  // namespace sidestep::conversation

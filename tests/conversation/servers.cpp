@@ -18,7 +18,7 @@ bool is_send(const wire::Command& request) {
   return code == wire::RequestCode::send_message || code == wire::RequestCode::send_message_v2;
 }
 
-bool holds(const std::vector<std::string>& names, const std::string& name) {
+bool contains_name(const std::vector<std::string>& names, const std::string& name) {
   return std::find(names.begin(), names.end(), name) != names.end();
 }
 
@@ -38,41 +38,41 @@ Reactor::~Reactor() {
   thread_.join();
 }
 
-// ---- Record ----
+// ---- RequestLog ----
 
-void Record::begin(std::vector<Answer> answers) {
+void RequestLog::begin(std::vector<ScriptedAnswer> answers) {
   const std::scoped_lock lock(mutex_);
   answers_ = std::move(answers);
   arrivals_.clear();
   lookups_ = 0;
 }
 
-Answer Record::arrived(Arrival arrival) {
+ScriptedAnswer RequestLog::arrived(Arrival arrival) {
   const std::scoped_lock lock(mutex_);
   const std::size_t n = arrivals_.size();
   arrivals_.push_back(std::move(arrival));
-  return n < answers_.size() ? answers_[n] : Answer{};
+  return n < answers_.size() ? answers_[n] : ScriptedAnswer{};
 }
 
-void Record::looked_up() {
+void RequestLog::looked_up() {
   const std::scoped_lock lock(mutex_);
   ++lookups_;
 }
 
-std::vector<Arrival> Record::arrivals() const {
+std::vector<Arrival> RequestLog::arrivals() const {
   const std::scoped_lock lock(mutex_);
   return arrivals_;
 }
 
-std::size_t Record::lookups() const {
+std::size_t RequestLog::lookups() const {
   const std::scoped_lock lock(mutex_);
   return lookups_;
 }
 
 // ---- ScriptedBroker ----
 
-ScriptedBroker::ScriptedBroker(net::Environment& environment, std::string name, Record& record)
-    : Server(environment, kLoopback), name_(std::move(name)), record_(&record) {
+ScriptedBroker::ScriptedBroker(net::Environment& environment, std::string name, RequestLog& request_log)
+    : Server(environment, kLoopback), name_(std::move(name)), request_log_(&request_log) {
   react([this](const wire::Command& request) { return reaction_to(request); });
 }
 
@@ -83,7 +83,7 @@ Reaction ScriptedBroker::reaction_to(const wire::Command& request) {
     arrival.queue_id = send->queue_id;
     arrival.header_broker = send->broker_name;
   }
-  const Answer scripted = record_->arrived(std::move(arrival));
+  const ScriptedAnswer scripted = request_log_->arrived(std::move(arrival));
   Reaction reaction;
   reaction.delay = scripted.after;
   switch (scripted.what) {
@@ -102,7 +102,7 @@ std::optional<wire::Command> ScriptedBroker::serve(const wire::Command& request)
   if (request.oneway) return std::nullopt;
   const auto found = answers_.extract(request.opaque);
   if (!found) return wire::answer_to(request, wire::ResponseCode::success);
-  const Answer& scripted = found.mapped();
+  const ScriptedAnswer& scripted = found.mapped();
   wire::SendAnswer answer;
   answer.status = wire::ResponseCode{scripted.code};
   answer.message_id = "7F00000100002A9F0000000000000000";
@@ -114,7 +114,7 @@ std::optional<wire::Command> ScriptedBroker::serve(const wire::Command& request)
 
 // ---- Servers ----
 
-Servers::Servers(Reactor& reactor, const Scenario& scenario) : reactor_(&reactor), scenario_(&scenario) {
+Servers::Servers(Reactor& reactor, const SendScenario& scenario) : reactor_(&reactor), scenario_(&scenario) {
   route_.queue_datas.emplace();
   route_.broker_datas.emplace();
   reactor.run([this] {
@@ -139,12 +139,12 @@ Servers::~Servers() {
 }
 
 void Servers::add_broker(const std::string& name, std::int32_t queues) {
-  auto broker = std::make_unique<ScriptedBroker>(reactor_->environment(), name, record_);
+  auto broker = std::make_unique<ScriptedBroker>(reactor_->environment(), name, request_log_);
   route_.queue_datas->push_back({name, queues, queues, 6, 0});
   std::optional<std::string> address = net::text(address_of(name, *broker));
-  if (holds(scenario_->nowhere, name)) address.reset();
+  if (contains_name(scenario_->nowhere, name)) address.reset();
   route_.broker_datas->push_back({name, {{{0, std::move(address)}}}});
-  if (holds(scenario_->refusing, name)) broker->stop();
+  if (contains_name(scenario_->refusing, name)) broker->stop();
   brokers_.emplace(name, std::move(broker));
 }
 
@@ -173,26 +173,26 @@ std::map<std::string, Millis> Servers::connected_at() {
 Reaction Servers::look_up(const wire::Command& request) {
   const auto asked = wire::read_route_request(request);
   if (!asked || asked->topic == core::kTemplateTopic) return {};
-  record_.looked_up();
+  request_log_.looked_up();
   Reaction reaction;
   reaction.delay = scenario_->lookup_time;
   return reaction;
 }
 
-std::optional<core::RouteData> Servers::change(Change change) {
+std::optional<core::RouteData> Servers::change(RouteChange change) {
   std::optional<core::RouteData> route = route_;
   switch (change) {
-    case Change::none:
-    case Change::same: break;
-    case Change::unknown: route.reset(); break;
-    case Change::permuted:
+    case RouteChange::none:
+    case RouteChange::same: break;
+    case RouteChange::unknown: route.reset(); break;
+    case RouteChange::permuted:
       std::reverse(route->queue_datas->begin(), route->queue_datas->end());
       std::reverse(route->broker_datas->begin(), route->broker_datas->end());
       break;
-    case Change::moved: route->broker_datas->front().broker_addrs->at(0) = "127.0.0.1:9"; break;
-    case Change::nowhere: route->broker_datas->front().broker_addrs->at(0).reset(); break;
-    case Change::read_queues: ++route->queue_datas->front().read_queue_nums; break;
-    case Change::write_queues: ++route->queue_datas->front().write_queue_nums; break;
+    case RouteChange::moved: route->broker_datas->front().broker_addrs->at(0) = "127.0.0.1:9"; break;
+    case RouteChange::nowhere: route->broker_datas->front().broker_addrs->at(0).reset(); break;
+    case RouteChange::read_queues: ++route->queue_datas->front().read_queue_nums; break;
+    case RouteChange::write_queues: ++route->queue_datas->front().write_queue_nums; break;
   }
   reactor_->run([this, &route] {
     if (route)

@@ -44,19 +44,19 @@ class Reactor {
 };
 
 /// The scripted answers of the current step, and the requests so far. Thread-safe.
-class Record {
+class RequestLog {
  public:
   /// Starts a new step.
-  void begin(std::vector<Answer> answers);
+  void begin(std::vector<ScriptedAnswer> answers);
   /// Records a request and returns its scripted answer. After the last one: success.
-  Answer arrived(Arrival arrival);
+  ScriptedAnswer arrived(Arrival arrival);
   void looked_up();
   std::vector<Arrival> arrivals() const;
   std::size_t lookups() const;
 
  private:
   mutable std::mutex mutex_;
-  std::vector<Answer> answers_;
+  std::vector<ScriptedAnswer> answers_;
   std::vector<Arrival> arrivals_;
   std::size_t lookups_ = 0;
 };
@@ -64,33 +64,33 @@ class Record {
 /// Answers send requests as scripted, and all other requests like a healthy broker.
 class ScriptedBroker final : public embedded::Server {
  public:
-  ScriptedBroker(net::Environment& environment, std::string name, Record& record);
+  ScriptedBroker(net::Environment& environment, std::string name, RequestLog& request_log);
 
  private:
   embedded::Reaction reaction_to(const wire::Command& request);
   std::optional<wire::Command> serve(const wire::Command& request) override;
 
   std::string name_;
-  Record* record_;
-  std::map<std::int32_t, Answer> answers_;  ///< request id -> scripted answer
+  RequestLog* request_log_;
+  std::map<std::int32_t, ScriptedAnswer> answers_;  ///< request id -> scripted answer
   bool used_ = false;
 };
 
 class Servers {
  public:
-  Servers(Reactor& reactor, const Scenario& scenario);
+  Servers(Reactor& reactor, const SendScenario& scenario);
   ~Servers();
   Servers(const Servers&) = delete;
   Servers& operator=(const Servers&) = delete;
 
-  Record& record() { return record_; }
+  RequestLog& request_log() { return request_log_; }
   net::Address name_server() const { return name_server_->address(); }
   /// Call this when a send begins: starts the timers that open the proxies.
   void begin();
   /// Broker -> time of the first connection through its proxy.
   std::map<std::string, Millis> connected_at();
   /// Changes the route of the topic and returns it. nullopt: the name server no longer knows the topic.
-  std::optional<core::RouteData> change(Change change);
+  std::optional<core::RouteData> change(RouteChange change);
   /// The original route of the topic.
   const core::RouteData& route() const { return route_; }
 
@@ -100,8 +100,8 @@ class Servers {
   embedded::Reaction look_up(const wire::Command& request);
 
   Reactor* reactor_;
-  const Scenario* scenario_;
-  Record record_;
+  const SendScenario* scenario_;
+  RequestLog request_log_;
   core::RouteData route_;
   std::unique_ptr<embedded::NameServer> name_server_;
   std::map<std::string, std::unique_ptr<ScriptedBroker>> brokers_;

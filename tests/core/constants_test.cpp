@@ -8,6 +8,7 @@
 #include <regex>
 #include <sstream>
 
+#include "core/java/codes.h"
 #include "core/java/fault_table.h"
 #include "core/java/send.h"
 #include "core/java/validation_rows.h"
@@ -53,13 +54,13 @@ const std::map<std::string, Numbers> kInCode{
     {"FT-18", {kTimeEnd}},
     {"QL-10", {kWritable}},
     {"QL-14", {kMaxQueues}},
-    {"SL-27", {kScanDelay}},
+    {"SL-27", {kTimeoutScanDelay}},
     {"SL-30", codes([](std::int32_t code) { return java_retries(code, {.retry_busy = false, .retry_go_away = false}); })},
-    {"SL-42", {kStaleLatency}},
+    {"SL-42", {kPreviousBrokerLatency}},
     {"SE-36", {kBusyLately, kManyBrokers, kManyBrokers / may_be_strained(kManyBrokers)}},
     {"SL-68", {kLeastTime}},
     {"SL-70", {kLeastTime}},
-    {"SL-75", joined({codes(strict_retries), {204, 205}})},
+    {"SL-75", joined({codes(strict_retries), {kNoBuyerId, kNotInCurrentUnit}})},
     {"SL-76", codes(refuses)},
     {"SL-77", joined({codes(stale_route), codes(mostly_other)})},
     {"SL-87", {kFirstPause, kLongestPause}},
@@ -101,7 +102,7 @@ std::int64_t newest_edition(std::istream& changelog) {
 }
 
 /// Empty if the text has these numbers one after the other.
-std::string complaint(const std::string& id, const std::string& text, const Numbers& in_code) {
+std::string mismatch(const std::string& id, const std::string& text, const Numbers& in_code) {
   const Numbers in_text = numbers_in(text);
   if (!std::ranges::search(in_text, in_code).empty()) return "";
   std::ostringstream out;
@@ -116,7 +117,7 @@ TEST(Constants, AreTheNumbersOfTheRequirements) {
   const std::map<std::string, std::string> texts = requirements();
   for (const auto& [id, in_code] : kInCode) {
     ASSERT_TRUE(texts.contains(id)) << id;
-    EXPECT_EQ(complaint(id, texts.at(id), in_code), "");
+    EXPECT_EQ(mismatch(id, texts.at(id), in_code), "");
   }
 }
 
@@ -136,9 +137,9 @@ TEST(Constants, TheLadderOfStrictMdIsTheDefaultOne) {
 
 TEST(Constants, AChangedTextOrConstantIsReported) {
   const std::string text = " from 5.1.4 a round starts 2000 ms later (SL-70), see #7812.";
-  EXPECT_EQ(complaint("DT-4", text, {2000}), "");
-  EXPECT_EQ(complaint("DT-4", text, {2001}), "DT-4: the text has 2000, the code has 2001");
-  EXPECT_EQ(complaint("DT-4", " 2500 ms later", {2000}), "DT-4: the text has 2500, the code has 2000");
+  EXPECT_EQ(mismatch("DT-4", text, {2000}), "");
+  EXPECT_EQ(mismatch("DT-4", text, {2001}), "DT-4: the text has 2000, the code has 2001");
+  EXPECT_EQ(mismatch("DT-4", " 2500 ms later", {2000}), "DT-4: the text has 2500, the code has 2000");
 }
 
 TEST(Constants, TheChangelogDescribesTheEditionOfStrict) {

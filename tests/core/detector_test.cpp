@@ -1,13 +1,13 @@
 // spec/detector.md
-#include "play.h"
+#include "core_driver.h"
 
 namespace sidestep::core {
 
 namespace {
 
-using test::Play;
+using test::CoreDriver;
 
-Detected round(Play& run, std::vector<std::string> resolved, std::vector<std::string> alive = {}) {
+Detected run_round(CoreDriver& run, std::vector<std::string> resolved, std::vector<std::string> alive = {}) {
   return std::get<Detected>(run.step(Detect{std::move(resolved), std::move(alive)}));
 }
 
@@ -19,64 +19,64 @@ Settings switched_on() {
 
 TEST(Detector, OnlyRevisionsWithADetectorProbe) {  // [DT-1]
   for (const auto& [revision, probes] : {std::pair("5.1.3", 0U), std::pair("5.1.4", 1U), std::pair("5.5.0", 1U), std::pair("strict", 1U)}) {
-    Play run(revision, switched_on());
+    CoreDriver run(revision, switched_on());
     run.at(1000).update("a", 990, true, false);
-    EXPECT_EQ(round(run, {"a"}).probed.size(), probes) << revision;
+    EXPECT_EQ(run_round(run, {"a"}).probed.size(), probes) << revision;
   }
-  Play off("5.5.0");
+  CoreDriver off("5.5.0");
   off.at(1000).update("a", 990, true, false);
-  EXPECT_EQ(round(off, {"a"}), Detected{});
+  EXPECT_EQ(run_round(off, {"a"}), Detected{});
 }
 
 TEST(Detector, JavaChecksABrokerAgainAfterTwoSeconds) {  // [DT-2] [DT-4]
-  Play run("5.2.0", switched_on());
+  CoreDriver run("5.2.0", switched_on());
   run.at(1000).update("a", 990, true, false);
-  EXPECT_EQ(round(run, {"a"}).probed.size(), 1U);
+  EXPECT_EQ(run_round(run, {"a"}).probed.size(), 1U);
   run.at(2999);
-  EXPECT_EQ(round(run, {"a"}, {"a"}).probed.size(), 0U);
+  EXPECT_EQ(run_round(run, {"a"}, {"a"}).probed.size(), 0U);
   EXPECT_FALSE(run.item("a").reachable);
   run.at(3000);
-  EXPECT_EQ(round(run, {"a"}, {"a"}).probed.size(), 1U);
+  EXPECT_EQ(run_round(run, {"a"}, {"a"}).probed.size(), 1U);
   EXPECT_TRUE(run.item("a").reachable);
 }
 
 TEST(Detector, JavaRemovesItemsOfBrokersWithoutAnAddress) {  // [DT-3]
-  Play run("5.2.0", switched_on());
+  CoreDriver run("5.2.0", switched_on());
   run.at(1000).update("a", 990, true, false);
-  EXPECT_EQ(round(run, {}), (Detected{{}, {"a"}}));
+  EXPECT_EQ(run_round(run, {}), (Detected{{}, {"a"}}));
   EXPECT_TRUE(run.state().items.empty());
 }
 
 // apache/rocketmq#11146: a failed probe must mark the broker as unreachable.
 TEST(Detector, Report_11146_AFailedProbeMakesABrokerUnreachable) {  // [DT-4] [DT-8]
-  Play java("5.5.0", switched_on());
+  CoreDriver java("5.5.0", switched_on());
   java.at(1000).update("a", 990, true, true);
-  round(java, {"a"}, {});
+  run_round(java, {"a"}, {});
   EXPECT_TRUE(java.item("a").reachable);  // in Java a failed probe changes nothing
-  Play run("strict");
+  CoreDriver run("strict");
   run.at(1000).observe("a", 990, What::connect_refused);
-  round(run, {"a"});
-  run.at(1100).observe("a", 1000, What::broker_error, 13).at(1200).observe("a", 1000, What::connect_refused, 0, true);
+  run_round(run, {"a"});
+  run.at(1100).observe("a", 1000, What::broker_error, kMessageIllegal).at(1200).observe("a", 1000, What::connect_refused, 0, true);
   EXPECT_FALSE(run.item("a").reachable);
 }
 
 TEST(Detector, StrictProbesIsolatedUnreachableBrokers) {  // [DT-6]
-  Play run("strict");
+  CoreDriver run("strict");
   run.at(1000).update("slow", 400, false).update("down", 990, true, false).update("fine", 990, false);
-  EXPECT_EQ(round(run, {"slow", "down", "fine"}), (Detected{{"down"}, {}}));
-  EXPECT_EQ(round(run, {}), Detected{});
+  EXPECT_EQ(run_round(run, {"slow", "down", "fine"}), (Detected{{"down"}, {}}));
+  EXPECT_EQ(run_round(run, {}), Detected{});
 }
 
 TEST(Detector, StrictHasOneProbeInFlightAndAPauseAfterIt) {  // [DT-7] [DT-8]
-  Play run("strict");
+  CoreDriver run("strict");
   run.at(1000).update("a", 990, true, false);
-  EXPECT_EQ(round(run, {"a"}).probed.size(), 1U);
+  EXPECT_EQ(run_round(run, {"a"}).probed.size(), 1U);
   run.at(5000);
-  EXPECT_EQ(round(run, {"a"}).probed.size(), 0U);
+  EXPECT_EQ(run_round(run, {"a"}).probed.size(), 0U);
   run.observe("a", 1000, What::connect_refused, 0, true).at(7999);
-  EXPECT_EQ(round(run, {"a"}).probed.size(), 0U);
+  EXPECT_EQ(run_round(run, {"a"}).probed.size(), 0U);
   run.at(8000);
-  EXPECT_EQ(round(run, {"a"}).probed.size(), 1U);
+  EXPECT_EQ(run_round(run, {"a"}).probed.size(), 1U);
 }
 
 }  // namespace

@@ -6,7 +6,7 @@ add_executable(sidestep_interop EXCLUDE_FROM_ALL
   contents.cpp
   load.cpp
   main.cpp
-  record.cpp
+  result_log.cpp
   ways.cpp)
 target_include_directories(sidestep_interop PRIVATE ${PROJECT_SOURCE_DIR})
 target_link_libraries(sidestep_interop PRIVATE sidestep::net Boost::json CLI11::CLI11 sidestep_warnings)

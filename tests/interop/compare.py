@@ -1,6 +1,6 @@
 """Compares the record of a client with the messages that the servers have stored.
 
-A record has one JSON line per message (written by record.cpp or Outcomes.java) and ends with {"sent": number of messages}. The stored
+A record has one JSON line per message (written by result_log.cpp or Outcomes.java) and ends with {"sent": number of messages}. The stored
 messages are one JSON line each (written by Stored.java). The property `n` numbers the messages.
 """
 import collections

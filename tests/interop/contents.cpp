@@ -10,11 +10,11 @@ using net::Message;
 
 namespace {
 
-constexpr std::size_t kLargest = 4194304;                           ///< bytes; the largest allowed body
-const std::string kNames = "\xC3\xA9\xE2\x82\xAC\xF0\x9F\x98\x80";  // é, the euro sign, a smiley: 2, 3 and 4 bytes in UTF-8
+constexpr std::size_t kMaxBodySize = 4194304;                          ///< bytes; the largest allowed body
+const std::string kNonAscii = "\xC3\xA9\xE2\x82\xAC\xF0\x9F\x98\x80";  // é, the euro sign, a smiley: 2, 3 and 4 bytes in UTF-8
 
 /// Random bytes, which cannot be compressed.
-std::string noise(std::size_t size) {
+std::string random_bytes(std::size_t size) {
   std::mt19937 random(1);
   std::string body(size, '\0');
   for (char& c : body) c = static_cast<char>(random());
@@ -33,21 +33,21 @@ void named_queue(Sender& sender) {
 }
 
 void by_key(Sender& sender) {
-  for (int i = 0; i < kEach; ++i) {
+  for (int i = 0; i < kMessagesPerKind; ++i) {
     Message message = sender.message();
-    Note note = sender.numbered("by key", message);
-    note.key = "order-" + kNames + std::to_string(i % 7);
-    note.properties["__SHARDINGKEY"] = note.key;
-    sender.send(note, std::move(message), {.selector = net::by_key(note.key)});
+    MessageInfo info = sender.register_message("by key", message);
+    info.key = "order-" + kNonAscii + std::to_string(i % 7);
+    info.properties["__SHARDINGKEY"] = info.key;
+    sender.send(info, std::move(message), {.selector = net::by_key(info.key)});
   }
 }
 
 void properties(Sender& sender) {
   Message message = sender.message();
   message.tags = "red";
-  message.keys = {"k1", "k2", kNames};
+  message.keys = {"k1", "k2", kNonAscii};
   message.flag = 7;
-  message.properties = {{"colour", "blue"}, {kNames, kNames}, {"blanks", " a  b "}, {"json", R"({"a":[1,"x"]})"}};
+  message.properties = {{"colour", "blue"}, {kNonAscii, kNonAscii}, {"blanks", " a  b "}, {"json", R"({"a":[1,"x"]})"}};
   sender.send("properties", std::move(message));
   Message many = sender.message();
   for (int i = 0; i < 200; ++i) many.properties["name-" + std::to_string(i)] = std::string(100, 'v');
@@ -73,26 +73,26 @@ void delayed(Sender& sender) {
 void bodies(Sender& sender) {
   sender.send("one byte", sender.message("x"));
   Message text = sender.message(std::string(200000, 'x'));
-  Note compressed = sender.numbered("compressed, 200 KB", text);
+  MessageInfo compressed = sender.register_message("compressed, 200 KB", text);
   compressed.compressed = true;
   sender.send(compressed, std::move(text));
-  Message half = sender.message(noise(kLargest / 2) + std::string(kLargest / 2, 'x'));
-  Note large = sender.numbered("compressed, 4 MiB", half);
+  Message half = sender.message(random_bytes(kMaxBodySize / 2) + std::string(kMaxBodySize / 2, 'x'));
+  MessageInfo large = sender.register_message("compressed, 4 MiB", half);
   large.compressed = true;
   sender.send(large, std::move(half));
-  Message raw = sender.message(noise(kLargest));
-  const Note largest = sender.numbered("4 MiB", raw);
+  Message raw = sender.message(random_bytes(kMaxBodySize));
+  const MessageInfo largest = sender.register_message("4 MiB", raw);
   sender.send(largest, std::move(raw));
 }
 
 /// The producer refuses the first message, the broker the second.
 void refused(Sender& sender) {
-  Message large = sender.message(std::string(kLargest + 1, 'x'));
-  Note too_large = sender.numbered("4 MiB + 1 byte", large);
+  Message large = sender.message(std::string(kMaxBodySize + 1, 'x'));
+  MessageInfo too_large = sender.register_message("4 MiB + 1 byte", large);
   too_large.stored = false;
   sender.send(too_large, std::move(large));
   Message nowhere = sender.message();
-  Note no_queue = sender.numbered("nonexistent queue", nowhere);
+  MessageInfo no_queue = sender.register_message("nonexistent queue", nowhere);
   no_queue.stored = false;
   sender.send(no_queue, std::move(nowhere), {.queue = core::QueueName{"broker-a", 99}});
 }

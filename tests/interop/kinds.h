@@ -5,7 +5,7 @@
 
 namespace sidestep::interop {
 
-inline constexpr int kEach = 20;  ///< messages per kind, where one is not enough
+inline constexpr int kMessagesPerKind = 20;  ///< messages per kind, where one is not enough
 
 /// In ways.cpp: sync; async with a callback, a future and a coroutine; oneway; in batches.
 void send_each_way(Sender& sender);

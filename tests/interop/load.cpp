@@ -14,8 +14,8 @@ constexpr net::Millis kPoll = 5000;  ///< ms between two route refreshes; java/L
 
 class LoadSender {
  public:
-  LoadSender(const Load& load, Record& record)
-      : load_(load), record_(record), producer_({.name_servers = load.name_servers, .group = "interop_load", .poll = kPoll}) {
+  LoadSender(const Load& load, ResultLog& log)
+      : load_(load), log_(log), producer_({.name_servers = load.name_servers, .group = "interop_load", .poll = kPoll}) {
     producer_.start();
   }
 
@@ -27,7 +27,7 @@ class LoadSender {
     }
     while (producer_.pending() > 0) std::this_thread::sleep_for(std::chrono::milliseconds(10));
     producer_.shutdown();
-    record_.end(n_);
+    log_.end(next_number_);
   }
 
  private:
@@ -41,33 +41,33 @@ class LoadSender {
     }
   }
 
-  std::pair<net::Message, Note> next(const std::string& kind) {
-    const std::int64_t n = n_++;
+  std::pair<net::Message, MessageInfo> next(const std::string& kind) {
+    const std::int64_t n = next_number_++;
     net::Message message{.topic = load_.topic, .body = std::string(kBody, static_cast<char>('a' + n % 26)), .tags = kind};
-    Note noted = note(n, kind, message);
-    return {std::move(message), std::move(noted)};
+    MessageInfo info = make_info(n, kind, message);
+    return {std::move(message), std::move(info)};
   }
 
   void send_async() {
-    auto [message, note] = next("async");
+    auto [message, info] = next("async");
     producer_.async_send(std::move(message), {},
-                         [this, note = std::move(note)](const net::SendResult& result) { record_.write(note, result); });
+                         [this, info = std::move(info)](const net::SendResult& result) { log_.write(info, result); });
   }
 
   void send_sync() {
-    auto [message, note] = next("sync");
-    record_.write(note, producer_.send(std::move(message)));
+    auto [message, info] = next("sync");
+    log_.write(info, producer_.send(std::move(message)));
   }
 
   const Load& load_;
-  Record& record_;
+  ResultLog& log_;
   net::Producer producer_;
-  std::atomic<std::int64_t> n_ = 0;
-  Clock::time_point began_ = Clock::now();
+  std::atomic<std::int64_t> next_number_ = 0;
+  std::chrono::steady_clock::time_point began_ = std::chrono::steady_clock::now();
 };
 
 }  // namespace
 
-void send_load(const Load& load, Record& record) { LoadSender(load, record).run(); }
+void send_load(const Load& load, ResultLog& log) { LoadSender(load, log).run(); }
 
 }  // namespace sidestep::interop

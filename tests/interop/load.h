@@ -4,7 +4,7 @@
 #include <chrono>
 #include <string>
 
-#include "tests/interop/record.h"
+#include "tests/interop/result_log.h"
 
 namespace sidestep::interop {
 
@@ -16,6 +16,6 @@ struct Load {
 };
 
 /// Sends, then waits for the last result.
-void send_load(const Load& load, Record& record);
+void send_load(const Load& load, ResultLog& log);
 
 }  // namespace sidestep::interop

@@ -8,12 +8,12 @@
 
 namespace sidestep::interop {
 
-void send_kinds(net::Settings settings, const std::string& topic, Record& record) {
-  Sender sender(std::move(settings), topic, record);
+void send_kinds(net::Settings settings, const std::string& topic, ResultLog& log) {
+  Sender sender(std::move(settings), topic, log);
   send_each_way(sender);
   send_each_content(sender);
   sender.producer().shutdown();
-  record.end(sender.sent());
+  log.end(sender.sent());
 }
 
 }  // namespace sidestep::interop
@@ -34,13 +34,13 @@ int main(int argc, char** argv) {
   load->add_option("--rate", rate, "messages per second")->check(CLI::Range(16, 16000))->capture_default_str();
   CLI11_PARSE(app, argc, argv);
   try {
-    sidestep::interop::Record record(file);
+    sidestep::interop::ResultLog log(file);
     if (kinds->parsed()) {
       sidestep::net::Settings settings{.name_servers = name_server, .group = "interop"};
       access.apply(settings);
-      sidestep::interop::send_kinds(std::move(settings), topic, record);
+      sidestep::interop::send_kinds(std::move(settings), topic, log);
     } else
-      sidestep::interop::send_load({name_server, topic, std::chrono::seconds(seconds), rate}, record);
+      sidestep::interop::send_load({name_server, topic, std::chrono::seconds(seconds), rate}, log);
   } catch (const std::exception& error) {
     std::cerr << "sidestep_interop: " << error.what() << '\n';
     return 1;

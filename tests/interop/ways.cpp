@@ -18,16 +18,16 @@ using net::SendResult;
 namespace {
 
 void sync(Sender& sender) {
-  for (int i = 0; i < kEach; ++i) sender.send("sync", sender.message());
+  for (int i = 0; i < kMessagesPerKind; ++i) sender.send("sync", sender.message());
 }
 
 void callback(Sender& sender) {
-  std::latch left(kEach);
-  for (int i = 0; i < kEach; ++i) {
+  std::latch left(kMessagesPerKind);
+  for (int i = 0; i < kMessagesPerKind; ++i) {
     Message message = sender.message();
-    const Note note = sender.numbered("callback", message);
-    sender.producer().async_send(std::move(message), {}, [&sender, note, &left](const SendResult& result) {
-      sender.record().write(note, result);
+    const MessageInfo info = sender.register_message("callback", message);
+    sender.producer().async_send(std::move(message), {}, [&sender, info, &left](const SendResult& result) {
+      sender.log().write(info, result);
       left.count_down();
     });
   }
@@ -35,13 +35,13 @@ void callback(Sender& sender) {
 }
 
 void future(Sender& sender) {
-  std::vector<std::pair<Note, std::future<SendResult>>> under_way;
-  for (int i = 0; i < kEach; ++i) {
+  std::vector<std::pair<MessageInfo, std::future<SendResult>>> in_flight;
+  for (int i = 0; i < kMessagesPerKind; ++i) {
     Message message = sender.message();
-    Note note = sender.numbered("future", message);
-    under_way.emplace_back(std::move(note), sender.producer().async_send(std::move(message), {}, asio::use_future));
+    MessageInfo info = sender.register_message("future", message);
+    in_flight.emplace_back(std::move(info), sender.producer().async_send(std::move(message), {}, asio::use_future));
   }
-  for (auto& [note, result] : under_way) sender.record().write(note, result.get());
+  for (auto& [info, result] : in_flight) sender.log().write(info, result.get());
 }
 
 /// With a producer that uses the io_context of the caller.
@@ -52,11 +52,11 @@ void coroutine(Sender& sender) {
   net::Producer producer(context, std::move(settings));
   producer.start();
   const auto sends = [&]() -> asio::awaitable<void> {
-    for (int i = 0; i < kEach; ++i) {
+    for (int i = 0; i < kMessagesPerKind; ++i) {
       Message message = sender.message();
-      const Note note = sender.numbered("co_await", message);
+      const MessageInfo info = sender.register_message("co_await", message);
       net::SendOptions options;  // GCC 12 destroys a braced temporary twice in a co_await
-      sender.record().write(note, co_await producer.async_send(std::move(message), std::move(options), asio::use_awaitable));
+      sender.log().write(info, co_await producer.async_send(std::move(message), std::move(options), asio::use_awaitable));
     }
     co_await producer.async_shutdown(asio::use_awaitable);
   };
@@ -65,40 +65,40 @@ void coroutine(Sender& sender) {
 }
 
 void oneway(Sender& sender) {
-  for (int i = 0; i < kEach; ++i) {
+  for (int i = 0; i < kMessagesPerKind; ++i) {
     Message message = sender.message();
-    const Note note = sender.numbered("oneway", message);
-    sender.record().write(note, sender.producer().send_oneway(std::move(message)));
+    const MessageInfo info = sender.register_message("oneway", message);
+    sender.log().write(info, sender.producer().send_oneway(std::move(message)));
   }
-  for (int i = 0; i < kEach; ++i) {
+  for (int i = 0; i < kMessagesPerKind; ++i) {
     Message message = sender.message();
-    const Note note = sender.numbered("oneway, async", message);
-    sender.record().write(note, sender.producer().async_send_oneway(std::move(message), {}, asio::use_future).get());
+    const MessageInfo info = sender.register_message("oneway, async", message);
+    sender.log().write(info, sender.producer().async_send_oneway(std::move(message), {}, asio::use_future).get());
   }
 }
 
-/// The messages of a batch, and their notes.
-std::pair<std::vector<Message>, std::vector<Note>> parts(Sender& sender, const std::string& kind) {
-  std::pair<std::vector<Message>, std::vector<Note>> batch;
-  for (int i = 0; i < kEach; ++i) {
+/// The messages of a batch, and what to remember of them.
+std::pair<std::vector<Message>, std::vector<MessageInfo>> parts(Sender& sender, const std::string& kind) {
+  std::pair<std::vector<Message>, std::vector<MessageInfo>> batch;
+  for (int i = 0; i < kMessagesPerKind; ++i) {
     Message message = sender.message();
     message.tags = "part";
     message.keys = {"part-" + std::to_string(i)};
-    batch.second.push_back(sender.numbered(kind, message));
+    batch.second.push_back(sender.register_message(kind, message));
     batch.first.push_back(std::move(message));
   }
   return batch;
 }
 
-void write(Sender& sender, const std::vector<Note>& notes, const SendResult& result) {
-  for (std::size_t i = 0; i < notes.size(); ++i) sender.record().write(notes[i], result, i);
+void write(Sender& sender, const std::vector<MessageInfo>& infos, const SendResult& result) {
+  for (std::size_t i = 0; i < infos.size(); ++i) sender.log().write(infos[i], result, i);
 }
 
 void batch(Sender& sender) {
-  auto [messages, notes] = parts(sender, "batch");
-  write(sender, notes, sender.producer().send_batch(std::move(messages)));
-  auto [later, later_notes] = parts(sender, "batch, async");
-  write(sender, later_notes, sender.producer().async_send_batch(std::move(later), {}, asio::use_future).get());
+  auto [messages, infos] = parts(sender, "batch");
+  write(sender, infos, sender.producer().send_batch(std::move(messages)));
+  auto [later, later_infos] = parts(sender, "batch, async");
+  write(sender, later_infos, sender.producer().async_send_batch(std::move(later), {}, asio::use_future).get());
 }
 
 }  // namespace

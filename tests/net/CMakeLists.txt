@@ -2,9 +2,9 @@ find_package(GTest REQUIRED)
 include(GoogleTest)
 
 add_library(sidestep_sim STATIC
+  sim_cluster.cpp
   sim_environment.cpp
-  sim_stream.cpp
-  world.cpp)
+  sim_stream.cpp)
 target_include_directories(sidestep_sim PUBLIC ${PROJECT_SOURCE_DIR} ${PROJECT_SOURCE_DIR}/src)
 target_link_libraries(sidestep_sim PUBLIC sidestep_embedded GTest::gtest PRIVATE sidestep_warnings)
 
@@ -13,26 +13,26 @@ add_executable(net_test
   backlog_test.cpp
   between_attempts_test.cpp
   cancellation_test.cpp
+  cluster_events_test.cpp
+  connection_failures_test.cpp
   connections_test.cpp
   dead_connections_test.cpp
   embedded_test.cpp
-  everyday_test.cpp
   every_step_test.cpp
-  exchange_test.cpp
   failing_steps.cpp
-  held_up_test.cpp
+  inconsistent_name_servers_test.cpp
+  late_timers_test.cpp
   limits_test.cpp
-  name_space_test.cpp
+  metrics_and_log_test.cpp
   name_servers_test.cpp
+  name_space_test.cpp
   producer_test.cpp
-  reports_test.cpp
   refused_messages_test.cpp
   retries_test.cpp
   route_updates_test.cpp
   routes_test.cpp
   send_kinds_test.cpp
-  shutdown_test.cpp
-  unknowing_name_servers_test.cpp)
+  shutdown_test.cpp)
 if(SIDESTEP_TLS)
   target_sources(net_test PRIVATE access_test.cpp)
 endif()
@@ -51,7 +51,7 @@ if(NOT SIDESTEP_SANITIZE)  # sanitizers have their own operator new
 endif()
 
 add_executable(net_vectors_test
-  vector_judge.cpp
+  vector_compare.cpp
   vector_limits.cpp
   vector_plan.cpp
   vector_play.cpp
@@ -62,11 +62,11 @@ gtest_discover_tests(net_vectors_test)
 
 # The tests with threads and real sockets, which ./dev test --tsan runs too.
 add_executable(net_threads_test
-  endings_test.cpp
   hooks_test.cpp
-  host_names_test.cpp
+  host_resolver_test.cpp
   lifetime_test.cpp
   real_sockets_test.cpp
+  teardown_test.cpp
   threads_test.cpp)
 if(SIDESTEP_SANITIZE)
   target_compile_definitions(net_threads_test PRIVATE SIDESTEP_SANITIZED)

@@ -6,7 +6,7 @@
 
 #include "net/secure/openssl.h"
 #include "net/secure/signer.h"
-#include "tests/net/world.h"
+#include "tests/net/sim_cluster.h"
 #include "wire/frame.h"
 #include "wire/signature.h"
 
@@ -42,7 +42,7 @@ TEST(Access, SignaturesAreThoseOfTheJavaClient) {
   temporary.security_token = "token-7";
   EXPECT_EQ(signature_of(wire::to_command(java_send()), body, temporary), "ZoLMXWUXFMAfTVKyQZZjd5BJhMc=");
   EXPECT_EQ(signature_of(wire::to_command(wire::UnregisterRequest{"10.0.0.1@DEFAULT@7", "orders"}), ""), "Ic6YcnhZMUu7L+IagXgvEejdee8=");
-  EXPECT_EQ(signature_of({.code = 34}, "{}"), "YaHekemal/fSZciKsXp0WNQnAE4=");
+  EXPECT_EQ(signature_of({.code = kHeartbeat}, "{}"), "YaHekemal/fSZciKsXp0WNQnAE4=");
 }
 
 // [PR-32]
@@ -66,55 +66,58 @@ TEST(Access, ASignedSendHasTheSameFieldsInBothForms) {
 }
 
 /// Counts the requests with a valid signature, by code. An invalid one fails the test.
-struct Guard {
+struct SignatureChecker {
   Reaction operator()(const wire::Command& request) const {
     const auto signature = request.ext.find("Signature");
     EXPECT_NE(signature, request.ext.end()) << "unsigned request " << request.code;
     if (signature == request.ext.end()) return {.kind = Reaction::Kind::refuse};
     EXPECT_EQ(signature->second, net::hmac_sha1(kAccount.secret_key, wire::signed_bytes(request.ext, request.body))) << request.code;
-    ++(*seen)[request.code];
+    ++(*counts)[request.code];
     return {};
   }
-  std::shared_ptr<std::map<std::int32_t, int>> seen = std::make_shared<std::map<std::int32_t, int>>();
+  std::shared_ptr<std::map<std::int32_t, int>> counts = std::make_shared<std::map<std::int32_t, int>>();
 };
 
 // [PR-32]
 TEST(Access, EveryRequestIsSigned) {
-  World world(1, 1);
-  const Guard guard;
-  world.name_server.react(guard);
-  world.broker(0).react(guard);
-  world.start({.credentials = kAccount});
-  ASSERT_TRUE(world.send({.topic = "T", .body = std::string(10000, 'x')}).ok()) << "compressed";
-  world.producer->async_send_oneway({.topic = "T", .body = "x"}, {}, [](const net::SendResult&) {});
-  world.producer->async_send_batch({{.topic = "T", .body = "x"}, {.topic = "T", .body = "y"}}, {}, [](const net::SendResult&) {});
-  world.environment.run_for(2000);
-  world.producer->async_shutdown([] {});
-  world.environment.run_for(2000);
-  for (const std::int32_t code : {105, 310, 320, 34, 35}) EXPECT_GT((*guard.seen)[code], 0) << code;
-  EXPECT_EQ((*guard.seen)[310], 2);
+  SimCluster sim(1, 1);
+  const SignatureChecker checker;
+  sim.name_server.react(checker);
+  sim.broker(0).react(checker);
+  sim.start({.credentials = kAccount});
+  ASSERT_TRUE(sim.send({.topic = "T", .body = std::string(10000, 'x')}).ok()) << "compressed";
+  sim.producer->async_send_oneway({.topic = "T", .body = "x"}, {}, [](const net::SendResult&) {});
+  sim.producer->async_send_batch({{.topic = "T", .body = "x"}, {.topic = "T", .body = "y"}}, {}, [](const net::SendResult&) {});
+  sim.environment.run_for(2000);
+  sim.producer->async_shutdown([] {});
+  sim.environment.run_for(2000);
+  for (const std::int32_t code : {kGetRouteInfo, kSendMessage, kSendBatchMessage, kUnregisterClient, kHeartbeat})
+    EXPECT_GT((*checker.counts)[code], 0) << code;
+  EXPECT_EQ((*checker.counts)[kSendMessage], 2);
 }
 
-std::string text_for(const std::string& remark, std::optional<Credentials> credentials) {
-  World world(1, 1);
-  world.start({.credentials = std::move(credentials)});
-  world.broker(0).react([remark](const wire::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .code = 1, .remark = remark}; });
-  return world.send().error->text;
+std::string error_text_for(const std::string& remark, std::optional<Credentials> credentials) {
+  SimCluster sim(1, 1);
+  sim.start({.credentials = std::move(credentials)});
+  sim.broker(0).react(
+      [remark](const wire::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .code = kSystemError, .remark = remark}; });
+  return sim.send().error->text;
 }
 
 // [PR-32] The remarks are those of brokers 4.9.7 and 5.4.0.
 TEST(Access, ARefusalNamesTheCause) {
   const std::string none = "the broker has access control, and this producer sends no access key; set Settings::credentials";
-  EXPECT_EQ(text_for("org.apache.rocketmq.acl.common.AclException: No accessKey is configured, org.apache", std::nullopt), none);
-  EXPECT_EQ(text_for("username cannot be null.", std::nullopt), none);
+  EXPECT_EQ(error_text_for("org.apache.rocketmq.acl.common.AclException: No accessKey is configured, org.apache", std::nullopt), none);
+  EXPECT_EQ(error_text_for("username cannot be null.", std::nullopt), none);
   const std::string unknown = "the broker does not know the access key 'producer-1'";
-  EXPECT_EQ(text_for("org.apache.rocketmq.acl.common.AclException: No acl config for producer-1, org.apache", kAccount), unknown);
-  EXPECT_EQ(text_for("User:producer-1 is not found.", kAccount), unknown);
+  EXPECT_EQ(error_text_for("org.apache.rocketmq.acl.common.AclException: No acl config for producer-1, org.apache", kAccount), unknown);
+  EXPECT_EQ(error_text_for("User:producer-1 is not found.", kAccount), unknown);
   const std::string wrong = "the signature does not match the access key 'producer-1'; check the secret key";
-  EXPECT_EQ(text_for("org.apache.rocketmq.acl.common.AclException: Check signature failed for accessKey=producer-1, org", kAccount), wrong);
-  EXPECT_EQ(text_for("check signature failed.", kAccount), wrong);
-  EXPECT_EQ(text_for("no space left", kAccount), "no space left");
-  EXPECT_EQ(text_for("no space left", std::nullopt), "no space left");
+  EXPECT_EQ(error_text_for("org.apache.rocketmq.acl.common.AclException: Check signature failed for accessKey=producer-1, org", kAccount),
+            wrong);
+  EXPECT_EQ(error_text_for("check signature failed.", kAccount), wrong);
+  EXPECT_EQ(error_text_for("no space left", kAccount), "no space left");
+  EXPECT_EQ(error_text_for("no space left", std::nullopt), "no space left");
 }
 
 template <class T>
@@ -122,7 +125,7 @@ concept Printable = requires(std::ostream& out, const T& value) { out << value; 
 static_assert(Printable<std::string> && !Printable<Credentials> && !Printable<net::Settings> && !Printable<net::Tls>,
               "these have secrets, which might get into a log");
 
-std::string problem_with(const Credentials& credentials) {
+std::string credentials_error(const Credentials& credentials) {
   try {
     net::check({.name_servers = "a:1", .credentials = credentials});
   } catch (const net::SettingsError& error) {
@@ -132,34 +135,34 @@ std::string problem_with(const Credentials& credentials) {
 }
 
 TEST(Access, IncompleteCredentialsAreRejectedWithoutShowingThem) {
-  EXPECT_EQ(problem_with(kAccount), "valid");
-  EXPECT_EQ(problem_with({.access_key = "", .secret_key = "hidden"}), "credentials.access_key: must not be empty");
-  EXPECT_EQ(problem_with({.access_key = "me", .secret_key = ""}), "credentials.secret_key: must not be empty");
-  EXPECT_EQ(problem_with({.access_key = "me", .secret_key = "hidden", .security_token = "hidden\xff"}),
+  EXPECT_EQ(credentials_error(kAccount), "valid");
+  EXPECT_EQ(credentials_error({.access_key = "", .secret_key = "hidden"}), "credentials.access_key: must not be empty");
+  EXPECT_EQ(credentials_error({.access_key = "me", .secret_key = ""}), "credentials.secret_key: must not be empty");
+  EXPECT_EQ(credentials_error({.access_key = "me", .secret_key = "hidden", .security_token = "hidden\xff"}),
             "credentials.security_token: must be valid UTF-8");
 }
 
 // [PR-32]
 TEST(Access, AServerThatQuotesTheTokenDoesNotRevealIt) {
   const Credentials account{"me", "hidden-1", "hidden-2"};
-  EXPECT_EQ(text_for("token hidden-2 has expired", account), "token *** has expired");
-  World world(1, 1);
-  world.start({.credentials = account});
-  world.name_server.react([](const wire::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .remark = "bad token hidden-2"}; });
-  const std::string text = world.send().error->text;
+  EXPECT_EQ(error_text_for("token hidden-2 has expired", account), "token *** has expired");
+  SimCluster sim(1, 1);
+  sim.start({.credentials = account});
+  sim.name_server.react([](const wire::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .remark = "bad token hidden-2"}; });
+  const std::string text = sim.send().error->text;
   EXPECT_NE(text.find("bad token ***"), std::string::npos) << text;
 }
 
 TEST(Access, TheLogShowsNoSecret) {
   std::string logged;
-  World world(1, 1);
-  world.start({.credentials = Credentials{"me", "hidden-1", "hidden-2"}, .log = [&logged](const std::string& line) { logged += line; }});
-  EXPECT_TRUE(world.send().ok());
+  SimCluster sim(1, 1);
+  sim.start({.credentials = Credentials{"me", "hidden-1", "hidden-2"}, .log = [&logged](const std::string& line) { logged += line; }});
+  EXPECT_TRUE(sim.send().ok());
   const auto refuse = [](const wire::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .remark = "check signature failed."}; };
-  world.name_server.react(refuse);
-  world.broker(0).react(refuse);
-  EXPECT_FALSE(world.send().ok());
-  world.environment.run_for(60000);
+  sim.name_server.react(refuse);
+  sim.broker(0).react(refuse);
+  EXPECT_FALSE(sim.send().ok());
+  sim.environment.run_for(60000);
   EXPECT_NE(logged.find("check signature failed"), std::string::npos) << logged;
   EXPECT_EQ(logged.find("hidden"), std::string::npos) << logged;
 }

@@ -8,7 +8,7 @@ namespace {
 
 using net::Address;
 
-std::string complaint(const std::string& list) {
+std::string list_error(const std::string& list) {
   try {
     net::check_name_servers(list);
   } catch (const net::SettingsError& error) {
@@ -32,18 +32,18 @@ TEST(NameServerList, AcceptsIpv6WithAndWithoutBrackets) {
 TEST(NameServerList, ErrorsNameTheInvalidAddress) {
   for (const std::string bad : {"a", "a:", "a:0", "a:65536", "a:-1", "a:1x", ":9876", "[::1]", "a b:1", "[]:1", "10.0.0.1:9876:9876",
                                 "ns:1:2", "fe80::1", "[ns:1]:2"}) {
-    EXPECT_NE(complaint("good:1;" + bad + ",other:2").find("'" + bad + "'"), std::string::npos)
-        << bad << ": " << complaint("good:1;" + bad);
+    EXPECT_NE(list_error("good:1;" + bad + ",other:2").find("'" + bad + "'"), std::string::npos)
+        << bad << ": " << list_error("good:1;" + bad);
   }
 }
 
 TEST(NameServerList, Report_ClientGo436_RejectsAnEmptyList) {
-  for (const std::string empty : {"", ";", " , ;"}) EXPECT_NE(complaint(empty), "");
+  for (const std::string empty : {"", ";", " , ;"}) EXPECT_NE(list_error(empty), "");
 }
 
 TEST(NameServerList, Report_235_RejectsAUrl) {
   for (const std::string url : {"http://ns.example:9876", "http://ns.example:8080/rocketmq/nsaddr"})
-    EXPECT_NE(complaint(url).find("'" + url + "'"), std::string::npos) << complaint(url);
+    EXPECT_NE(list_error(url).find("'" + url + "'"), std::string::npos) << list_error(url);
 }
 
 }  // namespace

@@ -1,7 +1,7 @@
 // What happens between two attempts of a send: it pauses, or it waits for a fresh route.
 #include <gtest/gtest.h>
 
-#include "tests/net/watched.h"
+#include "tests/net/watched_cluster.h"
 
 namespace sidestep::test {
 namespace {
@@ -11,29 +11,29 @@ using embedded::Reaction;
 using net::SendErrorKind;
 using net::SendResult;
 
-Reaction busy() { return {.kind = Reaction::Kind::refuse, .code = 2}; }
+Reaction busy() { return {.kind = Reaction::Kind::refuse, .code = kSystemBusy}; }
 
 /// One broker, which has stored a message. The next look-up may begin at once.
-struct Lone {
-  World world{1, 1};
+struct SingleBroker {
+  SimCluster sim{1, 1};
 
-  Lone() {
-    world.start();
-    EXPECT_TRUE(world.send().ok());
-    world.environment.run_for(1000);
+  SingleBroker() {
+    sim.start();
+    EXPECT_TRUE(sim.send().ok());
+    sim.environment.run_for(1000);
   }
   /// The broker is busy when the next `n` messages come.
-  void be_busy(int n) {
-    world.broker(0).react([left = n](const wire::Command&) mutable { return left-- > 0 ? busy() : Reaction{}; });
+  void answer_busy(int n) {
+    sim.broker(0).react([left = n](const wire::Command&) mutable { return left-- > 0 ? busy() : Reaction{}; });
   }
 };
 
 // [SL-87]
 TEST(BetweenAttempts, TheTimesOfASendAddUp) {
-  Lone w;
-  w.world.environment.set_latency(5);
-  w.be_busy(1);
-  const SendResult result = w.world.send();
+  SingleBroker fixture;
+  fixture.sim.environment.set_latency(5);
+  fixture.answer_busy(1);
+  const SendResult result = fixture.sim.send();
   ASSERT_TRUE(result.ok());
   ASSERT_EQ(result.attempts.size(), 2U);
   EXPECT_EQ(result.attempts[0].ended, 10);
@@ -46,54 +46,54 @@ TEST(BetweenAttempts, TheTimesOfASendAddUp) {
 // [SL-79] [PR-23]
 TEST(BetweenAttempts, AShutdownEndsASendThatPausesOrWaitsForARoute) {
   for (const bool pauses : {false, true}) {
-    Lone w;
-    w.be_busy(100);
-    if (!pauses) w.world.name_server.freeze(true);
+    SingleBroker fixture;
+    fixture.answer_busy(100);
+    if (!pauses) fixture.sim.name_server.freeze(true);
     std::vector<SendResult> results;
-    w.world.producer->async_send({.topic = "T", .body = "x"}, {}, [&results](SendResult r) { results.push_back(std::move(r)); });
-    w.world.environment.run_for(50);
+    fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {}, [&results](SendResult r) { results.push_back(std::move(r)); });
+    fixture.sim.environment.run_for(50);
     ASSERT_TRUE(results.empty());
-    w.world.producer->async_shutdown(0, [] {});
-    w.world.environment.run_for(10);
+    fixture.sim.producer->async_shutdown(0, [] {});
+    fixture.sim.environment.run_for(10);
     ASSERT_EQ(results.size(), 1U);
     EXPECT_EQ(results[0].error->kind, SendErrorKind::cancelled);
     EXPECT_EQ(results[0].time.total, 50);
     EXPECT_EQ(results[0].time.looking_up, pauses ? 0 : 50);
     ASSERT_EQ(results[0].attempts.size(), 1U);
     EXPECT_EQ(results[0].attempts[0].what, What::broker_error);
-    w.world.environment.run_for(10000);
+    fixture.sim.environment.run_for(10000);
     EXPECT_EQ(results.size(), 1U);
-    EXPECT_EQ(w.world.producer->pending(), 0U);
+    EXPECT_EQ(fixture.sim.producer->pending(), 0U);
   }
 }
 
 // [PR-30] [SL-87]
 TEST(BetweenAttempts, ALateAnswerEndsAPause) {
-  Lone w;
-  w.world.broker(0).react(
+  SingleBroker fixture;
+  fixture.sim.broker(0).react(
       [first = true](const wire::Command&) mutable { return Reaction{.delay = std::exchange(first, false) ? 1050 : 0}; });
-  const SendResult result = w.world.send();
+  const SendResult result = fixture.sim.send();
   ASSERT_TRUE(result.ok()) << result.error->text;
   EXPECT_EQ(result.time.total, 1050);
   ASSERT_EQ(result.attempts.size(), 1U);
   EXPECT_EQ(result.attempts[0].what, What::answer);
   EXPECT_EQ(result.offset_message_id, "a-1");
-  w.world.environment.run_for(5000);
-  EXPECT_EQ(w.world.broker(0).stored().size(), 2U) << "one earlier message, and this one once";
+  fixture.sim.environment.run_for(5000);
+  EXPECT_EQ(fixture.sim.broker(0).stored().size(), 2U) << "one earlier message, and this one once";
 }
 
 // [PR-27]
 TEST(BetweenAttempts, ALookUpThatBeganEarlierIsNotFresh) {
-  World world(1, 1);
-  embedded::Broker master(world.environment, "a", {"other-host", 10911});
-  world.start();
-  ASSERT_TRUE(world.send().ok());
-  world.environment.set_latency(10);
-  const Millis poll = world.environment.now() + 30000;  // the name server answers it at poll + 10 with the old route
-  world.environment.at(poll + 11, [&] { world.name_server.set_route("T", embedded::route_over({{"a", master.address()}}, 1)); });
-  world.broker(0).react([](const wire::Command&) { return busy(); });
-  world.environment.run_until(poll - 5);
-  const SendResult result = world.send();
+  SimCluster sim(1, 1);
+  embedded::Broker master(sim.environment, "a", {"other-host", 10911});
+  sim.start();
+  ASSERT_TRUE(sim.send().ok());
+  sim.environment.set_latency(10);
+  const Millis poll = sim.environment.now() + 30000;  // the name server answers it at poll + 10 with the old route
+  sim.environment.at(poll + 11, [&] { sim.name_server.set_route("T", embedded::make_route({{"a", master.address()}}, 1)); });
+  sim.broker(0).react([](const wire::Command&) { return busy(); });
+  sim.environment.run_until(poll - 5);
+  const SendResult result = sim.send();
   ASSERT_TRUE(result.ok());
   EXPECT_EQ(result.attempts.size(), 2U);
   EXPECT_EQ(master.stored().size(), 1U);
@@ -101,26 +101,26 @@ TEST(BetweenAttempts, ALookUpThatBeganEarlierIsNotFresh) {
 
 // [PR-27]
 TEST(BetweenAttempts, ManySendsCauseAtMostTenLookUpsASecond) {
-  Lone w;
-  w.be_busy(1 << 30);
-  const std::size_t before = w.world.name_server.requests();
+  SingleBroker fixture;
+  fixture.answer_busy(1 << 30);
+  const std::size_t before = fixture.sim.name_server.requests();
   std::size_t ended = 0;
   for (int i = 0; i < 1000; ++i) {
-    w.world.producer->async_send({.topic = "T", .body = "x"}, {}, [&ended](const SendResult&) { ++ended; });
-    w.world.environment.run_for(1);
+    fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {}, [&ended](const SendResult&) { ++ended; });
+    fixture.sim.environment.run_for(1);
   }
-  EXPECT_LE(w.world.name_server.requests(), before + 11) << "at 0, 100, 200, … 1000 ms";
-  EXPECT_GE(w.world.name_server.requests(), before + 9);
-  w.world.environment.run_for(3000);
+  EXPECT_LE(fixture.sim.name_server.requests(), before + 11) << "at 0, 100, 200, … 1000 ms";
+  EXPECT_GE(fixture.sim.name_server.requests(), before + 9);
+  fixture.sim.environment.run_for(3000);
   EXPECT_EQ(ended, 1000U);
 }
 
 // [PR-28]
 TEST(BetweenAttempts, ASilentNameServerLeavesTimeForFurtherAttempts) {
-  Lone w;
-  w.be_busy(1);
-  w.world.name_server.freeze(true);
-  const SendResult result = w.world.send();
+  SingleBroker fixture;
+  fixture.answer_busy(1);
+  fixture.sim.name_server.freeze(true);
+  const SendResult result = fixture.sim.send();
   ASSERT_TRUE(result.ok());
   EXPECT_EQ(result.time.looking_up, 1500) << "half of the timeout";
   EXPECT_EQ(result.time.total, 1600);
@@ -128,11 +128,11 @@ TEST(BetweenAttempts, ASilentNameServerLeavesTimeForFurtherAttempts) {
 
 // [SL-77]
 TEST(BetweenAttempts, ARefusedConnectAsksForTheNewAddressDuringTheSend) {
-  Lone w;
-  embedded::Broker master(w.world.environment, "a", {"other-host", 10911});
-  w.world.broker(0).stop();
-  w.world.name_server.set_route("T", embedded::route_over({{"a", master.address()}}, 1));
-  const SendResult result = w.world.send();
+  SingleBroker fixture;
+  embedded::Broker master(fixture.sim.environment, "a", {"other-host", 10911});
+  fixture.sim.broker(0).stop();
+  fixture.sim.name_server.set_route("T", embedded::make_route({{"a", master.address()}}, 1));
+  const SendResult result = fixture.sim.send();
   ASSERT_TRUE(result.ok());
   EXPECT_EQ(master.stored().size(), 1U);
   EXPECT_LE(result.time.total, 1000);

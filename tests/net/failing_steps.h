@@ -8,47 +8,47 @@
 #include <string>
 #include <vector>
 
-#include "net/shell.h"
+#include "net/client_instance.h"
 #include "tests/net/shadow.h"
-#include "tests/net/world.h"
+#include "tests/net/sim_cluster.h"
 
 namespace sidestep::test {
 
 using net::Call;
 using net::SendResult;
-using Complaints = std::vector<std::string>;
+using Violations = std::vector<std::string>;
 
 /// The results of one run.
-struct Course {
+struct RunResult {
   std::size_t sends = 0;
   std::size_t steps = 0;
-  Step step = Step::timer;             ///< the last step that failed …
+  IoStep step = IoStep::timer;         ///< the last step that failed …
   Millis failed_at = 0;                ///< … and when it failed
   std::set<std::string> blamable;      ///< brokers with a failure that says something about the broker
   std::optional<Millis> recovered;     ///< from this time on sends should succeed; absent if the producer was shut down
   std::vector<SendResult> afterwards;  ///< the results of the sends after `recovered`
   std::size_t outcomes = 0;
-  std::size_t ended_by_themselves = 0;  ///< sends that ended before the shutdown
-  std::size_t due_by_then = 0;          ///< sends that should have ended before the shutdown
-  Millis lateness = 0;                  ///< total delay of late timers
-  std::size_t left_pending = 0;         ///< pending long after all sends, before the shutdown
-  std::size_t left_at_the_end = 0;      ///< pending after the shutdown
+  std::size_t ended_before_shutdown = 0;    ///< sends that ended before the shutdown
+  std::size_t expected_to_end = 0;          ///< sends that should have ended before the shutdown
+  Millis lateness = 0;                      ///< total delay of late timers
+  std::size_t pending_before_shutdown = 0;  ///< pending long after all sends, before the shutdown
+  std::size_t pending_after_shutdown = 0;   ///< pending after the shutdown
   std::vector<SendResult> results;
   std::set<std::string> blamed;
   bool replays = false;  ///< whether the core had the same outcomes when it replayed the trace
 };
 
 /// The faults of a run, by the number of the step.
-using Faults = std::map<std::size_t, Fault>;
+using FaultsByStep = std::map<std::size_t, IoFault>;
 
 /// The sends of a conversation.
 struct Script {
   std::vector<Call> calls;
-  std::size_t quick = 2;            ///< the pause after the first `quick` sends is 10 ms, later 4 s
-  bool shutdown_meanwhile = false;  ///< the producer shuts down during the last send
+  std::size_t quick = 2;              ///< the pause after the first `quick` sends is 10 ms, later 4 s
+  bool shutdown_during_send = false;  ///< the producer shuts down during the last send
   /// Called before send number `i`, to change the servers or the settings.
-  std::function<void(World& world, net::Shell& shell, std::size_t i)> meanwhile{};
-  std::set<std::string> troubled{};  ///< brokers that may be blamed because of `meanwhile`
+  std::function<void(SimCluster& sim, net::ClientInstance& client, std::size_t i)> before_send{};
+  std::set<std::string> failing_brokers{};  ///< brokers that may be blamed because of `before_send`
 };
 
 /// Two async sends and a oneway send, twice.
@@ -60,30 +60,30 @@ const Script& varied();
 const Script& eventful();
 
 /// Two name servers, two brokers, and routes for a topic and the template.
-class Conversation {
+class FaultyRun {
  public:
-  Conversation();
+  FaultyRun();
   /// If `timers` is false, no timer ever runs.
-  void fail_at(const Faults& faults, bool timers);
-  Course run(const Script& script);
-  World& world() { return world_; }
+  void fail_at(const FaultsByStep& faults, bool timers);
+  RunResult run(const Script& script);
+  SimCluster& sim() { return sim_; }
 
  private:
-  void send_afterwards(net::Shell& shell);
-  void rest(net::Shell& shell);
+  void send_afterwards(net::ClientInstance& client);
+  void wait_until_idle(net::ClientInstance& client);
 
-  Course course_;
-  Shadow shadow_;
-  struct Line {
+  RunResult report_;
+  ShadowExecutor shadow_;
+  struct ConnectionState {
     Millis opened = 0;
     int reads = 0;
   };
-  std::map<Address, Line> lines_;  ///< the latest connection to each address
-  World world_;
+  std::map<Address, ConnectionState> connections_;  ///< the latest connection to each address
+  SimCluster sim_;
   embedded::NameServer second_;
 };
 
 /// Returns what is wrong with a run; empty if nothing is.
-Complaints wrong_with(const Course& course);
+Violations find_violations(const RunResult& report);
 
 }  // namespace sidestep::test

@@ -18,7 +18,7 @@ using net::SendResult;
 using namespace std::chrono_literals;
 
 /// User code that blocks until a second message was sent, at most 10 s.
-struct Slow {
+struct BlockingHook {
   std::promise<void> second_was_sent;
   std::shared_future<void> second = second_was_sent.get_future().share();
   std::atomic<bool> has_begun = false, in_time = false;
@@ -29,13 +29,13 @@ struct Slow {
   }
 };
 
-struct Hooked {
+struct SlowHookFixture {
   embedded::Cluster servers{1};
-  Slow slow;
+  BlockingHook slow;
   std::unique_ptr<net::Producer> producer;
 
-  Hooked() {
-    servers.with([](embedded::Cluster& s) { s.publish("T", 1); });
+  SlowHookFixture() {
+    servers.with([](embedded::Cluster& cluster) { cluster.publish("T", 1); });
     net::Settings settings{.name_servers = servers.name_servers()};
     settings.validate = [this](const net::Message& message) {
       if (message.tags == "checked slowly") slow.block();
@@ -54,49 +54,49 @@ struct Hooked {
   }
 };
 
-constexpr net::Millis kPatient = 60000;
+constexpr net::Millis kLongTimeout = 60000;
 
 // [PR-43]
 TEST(Hooks, ASlowSelectorDelaysOnlyItsOwnMessage) {
-  Hooked h;
-  const net::Selector selector = [&h](std::span<const core::QueueName>) {
-    h.slow.block();
+  SlowHookFixture fixture;
+  const net::Selector selector = [&fixture](std::span<const core::QueueName>) {
+    fixture.slow.block();
     return std::size_t{0};
   };
-  h.expect_no_delay(
-      h.producer->async_send({.topic = "T", .body = "first"}, {.timeout = kPatient, .selector = selector}, boost::asio::use_future));
+  fixture.expect_no_delay(fixture.producer->async_send({.topic = "T", .body = "first"}, {.timeout = kLongTimeout, .selector = selector},
+                                                       boost::asio::use_future));
 }
 
 // [PR-43]
 TEST(Hooks, ASlowCheckDelaysOnlyItsOwnMessage) {
-  Hooked h;
+  SlowHookFixture fixture;
   const net::Message first{.topic = "T", .body = "first", .tags = "checked slowly"};
-  h.expect_no_delay(std::async(std::launch::async, [&] { return h.producer->send(first, {.timeout = kPatient}); }));
+  fixture.expect_no_delay(std::async(std::launch::async, [&] { return fixture.producer->send(first, {.timeout = kLongTimeout}); }));
 }
 
 // [PR-43]
 TEST(Hooks, ASlowCheckOfAMessageSentByACallbackDelaysOnlyThatMessage) {
-  Hooked h;
+  SlowHookFixture fixture;
   const net::Message first{.topic = "T", .body = "first", .tags = "checked slowly"};
   std::promise<SendResult> outcome;
   std::promise<void> begun;
-  h.producer->async_send({.topic = "T", .body = "x"}, {}, [&](const SendResult&) {
-    h.producer->async_send(first, {.timeout = kPatient}, [&outcome](SendResult result) { outcome.set_value(std::move(result)); });
+  fixture.producer->async_send({.topic = "T", .body = "x"}, {}, [&](const SendResult&) {
+    fixture.producer->async_send(first, {.timeout = kLongTimeout}, [&outcome](SendResult result) { outcome.set_value(std::move(result)); });
     begun.set_value();
   });
   begun.get_future().wait();
-  h.expect_no_delay(outcome.get_future());
+  fixture.expect_no_delay(outcome.get_future());
 }
 
 /// User code that hangs until the end of the test.
-struct Hanging {
+struct HangingHookFixture {
   std::promise<void> end;
   std::shared_future<void> over = end.get_future().share();
   embedded::Cluster servers{1};
   std::unique_ptr<net::Producer> producer;
 
-  Hanging() {
-    servers.with([](embedded::Cluster& s) { s.publish("T", 1); });
+  HangingHookFixture() {
+    servers.with([](embedded::Cluster& cluster) { cluster.publish("T", 1); });
     net::Settings settings{.name_servers = servers.name_servers()};
     settings.validate = [over = over](const net::Message& message) {
       if (message.tags == "hangs") over.wait();
@@ -113,7 +113,7 @@ struct Hanging {
     };
     return producer->async_flush(boost::asio::use_future(begin)).get();
   }
-  ~Hanging() {
+  ~HangingHookFixture() {
     end.set_value();
     producer.reset();
   }
@@ -121,35 +121,35 @@ struct Hanging {
 
 // [PR-43]
 TEST(Hooks, ASendEndsAtItsTimeoutEvenIfItsCheckHangs) {
-  Hanging h;
-  const SendResult result = h.send(50).get();
+  HangingHookFixture fixture;
+  const SendResult result = fixture.send(50).get();
   ASSERT_FALSE(result.ok());
   EXPECT_EQ(result.error->kind, net::SendErrorKind::timed_out);
   EXPECT_GE(result.time.total, 50);
   EXPECT_FALSE(result.may_be_stored);
-  EXPECT_TRUE(h.producer->send({.topic = "T", .body = "x"}).ok());
-  h.servers.with([](embedded::Cluster& s) { EXPECT_EQ(s.broker(0).count(), 1U); });
+  EXPECT_TRUE(fixture.producer->send({.topic = "T", .body = "x"}).ok());
+  fixture.servers.with([](embedded::Cluster& cluster) { EXPECT_EQ(cluster.broker(0).count(), 1U); });
 }
 
 // [PR-43]
 TEST(Hooks, AnAsyncSendEndsAtItsTimeoutEvenIfItsCheckHangs) {
-  Hanging h;
+  HangingHookFixture fixture;
   std::promise<SendResult> outcome;
   std::thread caller([&] {
-    h.producer->async_send({.topic = "T", .body = "x", .tags = "hangs"}, {.timeout = 50},
-                           [&outcome](SendResult result) { outcome.set_value(std::move(result)); });
+    fixture.producer->async_send({.topic = "T", .body = "x", .tags = "hangs"}, {.timeout = 50},
+                                 [&outcome](SendResult result) { outcome.set_value(std::move(result)); });
   });
   EXPECT_EQ(outcome.get_future().get().error->kind, net::SendErrorKind::timed_out);
-  h.end.set_value();
+  fixture.end.set_value();
   caller.join();
-  h.end = {};
+  fixture.end = {};
 }
 
 // [PR-23] [PR-43]
 TEST(Hooks, AShutdownDoesNotWaitForAHangingCheck) {
-  Hanging h;
-  auto first = h.send(kPatient);
-  h.producer->shutdown(50);
+  HangingHookFixture fixture;
+  auto first = fixture.send(kLongTimeout);
+  fixture.producer->shutdown(50);
   const auto kind = first.get().error->kind;
   EXPECT_TRUE(kind == net::SendErrorKind::cancelled || kind == net::SendErrorKind::shut_down);
 }
@@ -158,50 +158,51 @@ TEST(Hooks, TheEnvironmentLeavesAHangingFunctionBehind) {
   std::promise<void> begun, end, ended;
   boost::asio::io_context context;
   auto environment = std::make_unique<net::AsioEnvironment>(context, 1);
-  bool is_told = false;
+  bool was_called = false;
   environment->run_blocking([&]() -> std::function<void()> {
     begun.set_value();
     end.get_future().wait();
-    return [&is_told, told = std::shared_ptr<void>(nullptr, [&ended](void*) { ended.set_value(); })] { is_told = true; };
+    return [&was_called, on_destroy = std::shared_ptr<void>(nullptr, [&ended](void*) { ended.set_value(); })] { was_called = true; };
   });
   begun.get_future().wait();
   environment.reset();
   end.set_value();
   ended.get_future().wait();
   context.run();
-  EXPECT_FALSE(is_told);
+  EXPECT_FALSE(was_called);
 }
 
 // [PR-23]
 TEST(Hooks, AShutdownWaitsForASendThatIsBeingChecked) {
-  Hooked h;
+  SlowHookFixture fixture;
   const net::Message checked{.topic = "T", .body = "first", .tags = "checked slowly"};
-  auto first = std::async(std::launch::async, [&] { return h.producer->send(checked, {.timeout = kPatient}); });
-  while (!h.slow.has_begun) std::this_thread::yield();
-  h.producer->async_shutdown([] {});
-  EXPECT_EQ(h.producer->send({.topic = "T", .body = "late"}).error.value().kind, net::SendErrorKind::shut_down);
-  h.slow.second_was_sent.set_value();
+  auto first = std::async(std::launch::async, [&] { return fixture.producer->send(checked, {.timeout = kLongTimeout}); });
+  while (!fixture.slow.has_begun) std::this_thread::yield();
+  fixture.producer->async_shutdown([] {});
+  EXPECT_EQ(fixture.producer->send({.topic = "T", .body = "late"}).error.value().kind, net::SendErrorKind::shut_down);
+  fixture.slow.second_was_sent.set_value();
   EXPECT_TRUE(first.get().ok());
 }
 
 // [PR-48]
 TEST(Hooks, ASendCanBeCancelledWhileItsCheckHangs) {
   boost::asio::cancellation_signal signal;
-  Hanging h;
-  auto outcome = h.send(10000, signal.slot());
-  h.producer->async_send({.topic = "T", .body = "x"}, {},
-                         [&signal](const SendResult&) { signal.emit(boost::asio::cancellation_type::terminal); });
+  HangingHookFixture fixture;
+  auto outcome = fixture.send(10000, signal.slot());
+  fixture.producer->async_send({.topic = "T", .body = "x"}, {},
+                               [&signal](const SendResult&) { signal.emit(boost::asio::cancellation_type::terminal); });
   EXPECT_EQ(outcome.get().error.value().kind, net::SendErrorKind::cancelled);
 }
 
 // [PR-43]
 TEST(Hooks, ABlockingSendRunsThemOnTheCallersThread) {
   std::vector<std::thread::id> threads;
-  const auto note = [&threads] { threads.push_back(std::this_thread::get_id()); };
-  Hooked h;
-  net::Producer producer({.name_servers = h.servers.name_servers(), .validate = [&](const net::Message&) { return note(), std::nullopt; }});
+  const auto record_thread = [&threads] { threads.push_back(std::this_thread::get_id()); };
+  SlowHookFixture fixture;
+  net::Producer producer(
+      {.name_servers = fixture.servers.name_servers(), .validate = [&](const net::Message&) { return record_thread(), std::nullopt; }});
   producer.start();
-  const net::Selector selector = [&](std::span<const core::QueueName>) { return note(), std::size_t{0}; };
+  const net::Selector selector = [&](std::span<const core::QueueName>) { return record_thread(), std::size_t{0}; };
   EXPECT_TRUE(producer.send({.topic = "T", .body = "x"}, {.selector = selector}).ok());
   EXPECT_FALSE(producer.send({.topic = "unknown", .body = "x"}, {.selector = selector}).ok()) << "ends without a call of the selector";
   EXPECT_EQ(threads, std::vector(3, std::this_thread::get_id()));
@@ -209,17 +210,17 @@ TEST(Hooks, ABlockingSendRunsThemOnTheCallersThread) {
 
 // [PR-43]
 TEST(Hooks, ABlockingSendThatTimesOutReturnsAfterItsSelector) {
-  Hooked h;
-  ASSERT_TRUE(h.producer->send({.topic = "T", .body = "x"}).ok());
+  SlowHookFixture fixture;
+  ASSERT_TRUE(fixture.producer->send({.topic = "T", .body = "x"}).ok());
   std::atomic<bool> runs = false;
   const net::Selector too_slow = [&](std::span<const core::QueueName>) {
     runs = true;
-    h.producer->flush(kPatient);
+    fixture.producer->flush(kLongTimeout);
     std::this_thread::sleep_for(50ms);
     runs = false;
     return std::size_t{0};
   };
-  const SendResult result = h.producer->send({.topic = "T", .body = "x"}, {.timeout = 200, .selector = too_slow});
+  const SendResult result = fixture.producer->send({.topic = "T", .body = "x"}, {.timeout = 200, .selector = too_slow});
   EXPECT_FALSE(runs);
   EXPECT_EQ(result.error.value().kind, net::SendErrorKind::timed_out);
   EXPECT_FALSE(result.may_be_stored);

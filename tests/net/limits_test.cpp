@@ -4,7 +4,7 @@
 
 #include <limits>
 
-#include "tests/net/watched.h"
+#include "tests/net/watched_cluster.h"
 
 namespace sidestep::test {
 namespace {
@@ -16,18 +16,20 @@ using net::SendResult;
 // ---- Time ----
 
 TEST(Deadline, CoversLookUpConnectingAndAllAttempts) {
-  World world(3, 1);
-  world.name_server.react([](const wire::Command&) { return Reaction{.delay = 700}; });
-  world.environment.inject([](Step step, std::size_t, const Address& peer) {
-    const bool stuck = step == Step::connect && peer.host == "host-a";
-    return stuck ? Fault{Fault::Kind::silence} : step == Step::connect && peer.host == "host-b" ? Fault{Fault::Kind::late, 400} : Fault{};
+  SimCluster sim(3, 1);
+  sim.name_server.react([](const wire::Command&) { return Reaction{.delay = 700}; });
+  sim.environment.inject([](IoStep step, std::size_t, const Address& peer) {
+    const bool stuck = step == IoStep::connect && peer.host == "host-a";
+    return stuck                                              ? IoFault{IoFault::Kind::silence}
+           : step == IoStep::connect && peer.host == "host-b" ? IoFault{IoFault::Kind::late, 400}
+                                                              : IoFault{};
   });
-  for (std::size_t i = 1; i < 3; ++i) world.broker(i).freeze(true);
-  world.environment.set_draws({0});
-  world.start();
-  const SendResult result = world.send();
+  for (std::size_t i = 1; i < 3; ++i) sim.broker(i).freeze(true);
+  sim.environment.set_draws({0});
+  sim.start();
+  const SendResult result = sim.send();
   EXPECT_EQ(result.error->kind, SendErrorKind::no_answer);
-  EXPECT_EQ(route_taken(result), "a b c");
+  EXPECT_EQ(brokers_tried(result), "a b c");
   EXPECT_EQ(result.time.total, 3000);
   EXPECT_EQ(result.time.looking_up, 700);
   EXPECT_EQ(result.attempts[0].what, core::What::silent) << "connecting took the attempt's whole time";
@@ -37,76 +39,76 @@ TEST(Deadline, CoversLookUpConnectingAndAllAttempts) {
 }
 
 TEST(Deadline, Report_4839_TimeOnABusyThreadCounts) {
-  World world;
-  world.start();
-  ASSERT_TRUE(world.send().ok());
-  const std::size_t before = world.broker(0).requests() + world.broker(1).requests();
-  world.environment.delay_posts(4000);
-  const SendResult late = world.send();
+  SimCluster sim;
+  sim.start();
+  ASSERT_TRUE(sim.send().ok());
+  const std::size_t before = sim.broker(0).requests() + sim.broker(1).requests();
+  sim.environment.delay_posts(4000);
+  const SendResult late = sim.send();
   EXPECT_EQ(late.error->kind, SendErrorKind::timed_out);
   EXPECT_EQ(late.time.total, 4000);
   EXPECT_EQ(late.attempts.size(), 0U);
-  EXPECT_EQ(world.send({.topic = "T", .body = "x"}, {.selector = net::by_key("k")}).error->kind, SendErrorKind::timed_out);
-  EXPECT_EQ(world.broker(0).requests() + world.broker(1).requests() - world.broker(0).heartbeats() - world.broker(1).heartbeats(), before);
-  world.environment.delay_posts(1000);
-  for (std::size_t i = 0; i < 2; ++i) world.broker(i).freeze(true);
-  EXPECT_EQ(world.send().time.total, 3000) << "the timeout counts from the call on";
+  EXPECT_EQ(sim.send({.topic = "T", .body = "x"}, {.selector = net::by_key("k")}).error->kind, SendErrorKind::timed_out);
+  EXPECT_EQ(sim.broker(0).requests() + sim.broker(1).requests() - sim.broker(0).heartbeats() - sim.broker(1).heartbeats(), before);
+  sim.environment.delay_posts(1000);
+  for (std::size_t i = 0; i < 2; ++i) sim.broker(i).freeze(true);
+  EXPECT_EQ(sim.send().time.total, 3000) << "the timeout counts from the call on";
 }
 
 // [PR-1]
-TEST(Deadline, APunctualBrokerIsNotBlamedIfLittleTimeIsLeft) {
-  Watched w;
-  w.warm_up();
-  w.world.environment.delay_posts(2970);
-  w.world.environment.set_latency(8);
-  const SendResult result = w.send();
+TEST(Deadline, AFastBrokerIsNotBlamedIfLittleTimeIsLeft) {
+  WatchedCluster fixture;
+  fixture.warm_up();
+  fixture.sim.environment.delay_posts(2970);
+  fixture.sim.environment.set_latency(8);
+  const SendResult result = fixture.send();
   EXPECT_TRUE(result.ok());
   EXPECT_EQ(result.time.total, 2970 + 16);
-  EXPECT_TRUE(w.shadow.blamed().empty());
+  EXPECT_TRUE(fixture.shadow.blamed().empty());
 }
 
 // [PR-2]
 TEST(Deadline, ABrokerIsNotBlamedIfLittleTimeIsLeftToConnect) {
-  Watched w({.attempt_cap = 1000});
-  w.faults = [](Step step, std::size_t, const Address& to) {
-    return step == Step::connect && to.host != "names" ? Fault{Fault::Kind::late, 40} : Fault{};
+  WatchedCluster fixture({.attempt_cap = 1000});
+  fixture.faults = [](IoStep step, std::size_t, const Address& to) {
+    return step == IoStep::connect && to.host != "names" ? IoFault{IoFault::Kind::late, 40} : IoFault{};
   };
-  const SendResult result = w.world.send({.topic = "T", .body = "x"}, {.timeout = 30});
+  const SendResult result = fixture.sim.send({.topic = "T", .body = "x"}, {.timeout = 30});
   EXPECT_EQ(result.error->kind, SendErrorKind::no_answer);
   EXPECT_FALSE(result.attempts.back().connected);
-  EXPECT_TRUE(w.shadow.blamed().empty());
+  EXPECT_TRUE(fixture.shadow.blamed().empty());
 }
 
 TEST(Deadline, Report_760_HoldsIfAllBrokersAreSilent) {
-  World world(3, 1);
-  world.start();
-  for (std::size_t i = 0; i < 3; ++i) world.broker(i).freeze(true);
-  const SendResult result = world.send({.topic = "T", .body = "x"}, {.timeout = 1000});
+  SimCluster sim(3, 1);
+  sim.start();
+  for (std::size_t i = 0; i < 3; ++i) sim.broker(i).freeze(true);
+  const SendResult result = sim.send({.topic = "T", .body = "x"}, {.timeout = 1000});
   EXPECT_EQ(result.time.total, 1000);
   EXPECT_EQ(result.attempts.size(), 3U);
 }
 
 TEST(Deadline, Report_ClientGo701_TheTimeoutOfTheCallReplacesTheSetting) {
-  World world;
+  SimCluster sim;
   net::Settings settings;
   settings.async_retries = 0;
-  world.start(settings);
-  for (std::size_t i = 0; i < 2; ++i) world.broker(i).react([](const wire::Command&) { return Reaction{.delay = 5000}; });
-  const SendResult slow = world.send({.topic = "T", .body = "x"}, {.timeout = 10000});
+  sim.start(settings);
+  for (std::size_t i = 0; i < 2; ++i) sim.broker(i).react([](const wire::Command&) { return Reaction{.delay = 5000}; });
+  const SendResult slow = sim.send({.topic = "T", .body = "x"}, {.timeout = 10000});
   EXPECT_TRUE(slow.ok());
   EXPECT_EQ(slow.time.total, 5000);
-  const SendResult short_one = world.send({.topic = "T", .body = "x"}, {.timeout = 500});
+  const SendResult short_one = sim.send({.topic = "T", .body = "x"}, {.timeout = 500});
   EXPECT_EQ(short_one.error->kind, SendErrorKind::no_answer);
   EXPECT_EQ(short_one.time.total, 500);
 }
 
 TEST(Deadline, Report_ClientCpp52_HoldsOnASlowNetwork) {
-  World world;
-  world.environment.set_latency(3000);
+  SimCluster sim;
+  sim.environment.set_latency(3000);
   net::Settings settings;
   settings.async_retries = 6;
-  world.start(settings);
-  const SendResult result = world.send({.topic = "T", .body = "x"}, {.timeout = 1000});
+  sim.start(settings);
+  const SendResult result = sim.send({.topic = "T", .body = "x"}, {.timeout = 1000});
   EXPECT_EQ(result.error->kind, SendErrorKind::timed_out);
   EXPECT_LE(result.time.total, 1000);
 }
@@ -114,107 +116,107 @@ TEST(Deadline, Report_ClientCpp52_HoldsOnASlowNetwork) {
 // ---- Sends in flight ----
 
 /// Starts `n` sends at once. Returns how many end with `too_much_in_flight`.
-int refused(World& world, int n, std::size_t size) {
+int refused(SimCluster& sim, int n, std::size_t size) {
   auto count = std::make_shared<int>(0);
   for (int i = 0; i < n; ++i)
-    world.producer->async_send({.topic = "T", .body = std::string(size, 'x')}, {}, [count](const SendResult& r) {
+    sim.producer->async_send({.topic = "T", .body = std::string(size, 'x')}, {}, [count](const SendResult& r) {
       *count += r.error && r.error->kind == SendErrorKind::too_much_in_flight ? 1 : 0;
     });
-  world.environment.run_for(5000);
+  sim.environment.run_for(5000);
   return *count;
 }
 
 TEST(InFlight, IsLimitedByCount) {
-  World world;
+  SimCluster sim;
   net::Settings settings;
   settings.max_in_flight = 10;
-  world.start(settings);
-  EXPECT_EQ(refused(world, 15, 1), 5);
-  EXPECT_EQ(world.producer->pending(), 0U);
-  EXPECT_EQ(refused(world, 10, 1), 0) << "sends that have ended no longer count";
+  sim.start(settings);
+  EXPECT_EQ(refused(sim, 15, 1), 5);
+  EXPECT_EQ(sim.producer->pending(), 0U);
+  EXPECT_EQ(refused(sim, 10, 1), 0) << "sends that have ended no longer count";
 }
 
 // [PR-20]
 TEST(InFlight, RefusedSendsDoNotCount) {
-  World world;
+  SimCluster sim;
   net::Settings settings;
   settings.max_in_flight = 1;
-  world.start(settings);
+  sim.start(settings);
   std::vector<SendResult> results;
   const auto send = [&] {
-    world.producer->async_send({.topic = "T", .body = "x"}, {}, [&results](SendResult r) { results.push_back(std::move(r)); });
+    sim.producer->async_send({.topic = "T", .body = "x"}, {}, [&results](SendResult r) { results.push_back(std::move(r)); });
   };
   send();
-  world.environment.delay_posts(100);  // the refused sends end later than the first one
+  sim.environment.delay_posts(100);  // the refused sends end later than the first one
   for (int i = 0; i < 5; ++i) send();
-  EXPECT_EQ(world.producer->pending(), 6U);
-  world.environment.run_for(50);
+  EXPECT_EQ(sim.producer->pending(), 6U);
+  sim.environment.run_for(50);
   ASSERT_EQ(results.size(), 1U);
   send();
-  world.environment.run_for(1000);
+  sim.environment.run_for(1000);
   ASSERT_EQ(results.size(), 7U);
   EXPECT_EQ(std::ranges::count_if(results, &SendResult::ok), 2);
-  EXPECT_EQ(world.producer->pending(), 0U);
+  EXPECT_EQ(sim.producer->pending(), 0U);
 }
 
 TEST(InFlight, BlockingSendsAreNeverRefused) {
-  World world;
+  SimCluster sim;
   net::Settings settings;
   settings.max_in_flight = 1;
-  world.start(settings);
-  world.broker(0).freeze(true);
-  world.broker(1).freeze(true);
-  world.producer->async_send({.topic = "T", .body = "x"}, {}, [](const SendResult&) {});
-  EXPECT_EQ(world.send_sync().error->kind, SendErrorKind::no_answer);
+  sim.start(settings);
+  sim.broker(0).freeze(true);
+  sim.broker(1).freeze(true);
+  sim.producer->async_send({.topic = "T", .body = "x"}, {}, [](const SendResult&) {});
+  EXPECT_EQ(sim.send_sync().error->kind, SendErrorKind::no_answer);
 }
 
 TEST(InFlight, IsLimitedByBytes) {
-  World world;
+  SimCluster sim;
   net::Settings settings;
   settings.max_bytes_in_flight = 1000;
-  world.start(settings);
-  EXPECT_EQ(refused(world, 12, 100), 2);
-  EXPECT_EQ(refused(world, 1, 1001), 1);
-  EXPECT_EQ(refused(world, 10, 100), 0);
+  sim.start(settings);
+  EXPECT_EQ(refused(sim, 12, 100), 2);
+  EXPECT_EQ(refused(sim, 1, 1001), 1);
+  EXPECT_EQ(refused(sim, 10, 100), 0);
 }
 
 // ---- The detector ----
 
 TEST(Detector, KeepsAFrozenBrokerIsolatedUntilItAnswers) {
-  World world;
-  world.start();
-  for (int i = 0; i < 2; ++i) ASSERT_TRUE(world.send().ok());
-  world.broker(0).freeze(true);
+  SimCluster sim;
+  sim.start();
+  for (int i = 0; i < 2; ++i) ASSERT_TRUE(sim.send().ok());
+  sim.broker(0).freeze(true);
   int hit = 0;
   for (int i = 0; i < 600; ++i) {
-    const SendResult result = world.send();
+    const SendResult result = sim.send();
     ASSERT_TRUE(result.ok());
     hit += result.attempts.size() > 1 ? 1 : 0;
-    world.environment.run_for(100);
+    sim.environment.run_for(100);
   }
   EXPECT_EQ(hit, 1) << "only one attempt fails within a minute";
-  world.broker(0).freeze(false);
-  const Millis thawed = world.environment.now();
-  while (world.send().queue.broker != "a" && world.environment.now() < thawed + 60000) world.environment.run_for(100);
-  EXPECT_LE(world.environment.now() - thawed, 15000);
+  sim.broker(0).freeze(false);
+  const Millis thawed = sim.environment.now();
+  while (sim.send().queue.broker != "a" && sim.environment.now() < thawed + 60000) sim.environment.run_for(100);
+  EXPECT_LE(sim.environment.now() - thawed, 15000);
 }
 
 TEST(Detector, Report_8804_TwentyDeadBrokersDelayNeitherSendsNorOtherProbes) {
-  World world(21, 1);
+  SimCluster sim(21, 1);
   net::Settings settings;
   settings.async_retries = 30;
-  world.start(settings);
-  for (std::size_t i = 1; i < 21; ++i) world.broker(i).stop();
+  sim.start(settings);
+  for (std::size_t i = 1; i < 21; ++i) sim.broker(i).stop();
   for (int i = 0; i < 200; ++i) {
-    const SendResult result = world.send();
+    const SendResult result = sim.send();
     ASSERT_TRUE(result.ok());
     EXPECT_EQ(result.time.total, 0);
-    world.environment.run_for(200);
+    sim.environment.run_for(200);
   }
-  world.broker(7).start();
-  const Millis back = world.environment.now();
-  while (world.send().queue.broker != "h" && world.environment.now() < back + 60000) world.environment.run_for(100);
-  EXPECT_LE(world.environment.now() - back, 15000);
+  sim.broker(7).start();
+  const Millis back = sim.environment.now();
+  while (sim.send().queue.broker != "h" && sim.environment.now() < back + 60000) sim.environment.run_for(100);
+  EXPECT_LE(sim.environment.now() - back, 15000);
 }
 
 // ---- Settings ----
@@ -257,58 +259,58 @@ TEST(Settings, ErrorsNameTheInvalidSetting) {
 }
 
 TEST(Settings, RejectsASendTimeoutAboveTheLongestTimeSpan) {
-  World world;
-  world.start();
-  const auto error = world.send({.topic = "T", .body = "x"}, {.timeout = net::kLongest + 1, .selector = net::by_key("k")}).error;
+  SimCluster sim;
+  sim.start();
+  const auto error = sim.send({.topic = "T", .body = "x"}, {.timeout = net::kLongest + 1, .selector = net::by_key("k")}).error;
   EXPECT_EQ(error->kind, SendErrorKind::invalid_message);
   EXPECT_EQ(error->part, "timeout");
-  EXPECT_TRUE(world.send({.topic = "T", .body = "x"}, {.timeout = net::kLongest, .selector = net::by_key("k")}).ok());
+  EXPECT_TRUE(sim.send({.topic = "T", .body = "x"}, {.timeout = net::kLongest, .selector = net::by_key("k")}).ok());
 }
 
 // [PR-11] [PR-24]
 TEST(Settings, IdleConnectionsCloseEvenWithRareHeartbeats) {
-  World world(1, 1);
-  world.start({.heartbeat = 600000});
-  ASSERT_TRUE(world.send().ok());
-  world.environment.run_for(80000);
-  EXPECT_EQ(world.broker(0).connections(), 1U);
-  world.environment.run_for(40000);
-  EXPECT_EQ(world.broker(0).connections(), 0U) << "brokers would close the connection after 120 s";
-  ASSERT_TRUE(world.send().ok());
-  world.environment.run_for(600000);
-  EXPECT_EQ(world.broker(0).heartbeats(), 1U) << "after 1 s; later there was no connection when a heartbeat was due";
+  SimCluster sim(1, 1);
+  sim.start({.heartbeat = 600000});
+  ASSERT_TRUE(sim.send().ok());
+  sim.environment.run_for(80000);
+  EXPECT_EQ(sim.broker(0).connections(), 1U);
+  sim.environment.run_for(40000);
+  EXPECT_EQ(sim.broker(0).connections(), 0U) << "brokers would close the connection after 120 s";
+  ASSERT_TRUE(sim.send().ok());
+  sim.environment.run_for(600000);
+  EXPECT_EQ(sim.broker(0).heartbeats(), 1U) << "after 1 s; later there was no connection when a heartbeat was due";
 }
 
 TEST(Settings, RejectsAnExtremeSendTimeout) {
-  World world;
-  world.start();
-  world.environment.delay_posts(1);
+  SimCluster sim;
+  sim.start();
+  sim.environment.delay_posts(1);
   for (const std::int64_t timeout : {std::int64_t{1} << 61, std::numeric_limits<std::int64_t>::min()}) {
-    const SendResult result = world.send({.topic = "T", .body = "x"}, {.timeout = timeout});
+    const SendResult result = sim.send({.topic = "T", .body = "x"}, {.timeout = timeout});
     EXPECT_EQ(result.error->kind, SendErrorKind::invalid_message);
     EXPECT_EQ(result.error->part, "timeout");
   }
-  EXPECT_EQ(world.send({.topic = "T", .body = "x"}, {.timeout = -5}).error->kind, SendErrorKind::timed_out);
+  EXPECT_EQ(sim.send({.topic = "T", .body = "x"}, {.timeout = -5}).error->kind, SendErrorKind::timed_out);
 }
 
 TEST(Settings, NameServersMayBeSetBeforeStart) {
-  World world;
-  world.create();
-  world.producer->set_name_servers("nowhere:1");
-  world.producer->start();
-  EXPECT_EQ(world.send().error->kind, SendErrorKind::no_name_server);
+  SimCluster sim;
+  sim.create();
+  sim.producer->set_name_servers("nowhere:1");
+  sim.producer->start();
+  EXPECT_EQ(sim.send().error->kind, SendErrorKind::no_name_server);
 }
 
 TEST(Settings, Report_8366_ASecondStartHasNoEffectAndIsRefusedAfterAShutdown) {
-  World world;
-  world.start();
-  world.producer->set_name_servers("nowhere:1");
-  world.producer->start();
-  EXPECT_EQ(world.send().error->kind, SendErrorKind::no_name_server) << "the second start() keeps the new list";
-  world.producer->async_shutdown([] {});
-  world.environment.run_for(1000);
-  EXPECT_THROW(world.producer->start(), std::logic_error);
-  EXPECT_EQ(world.send().error->kind, SendErrorKind::shut_down);
+  SimCluster sim;
+  sim.start();
+  sim.producer->set_name_servers("nowhere:1");
+  sim.producer->start();
+  EXPECT_EQ(sim.send().error->kind, SendErrorKind::no_name_server) << "the second start() keeps the new list";
+  sim.producer->async_shutdown([] {});
+  sim.environment.run_for(1000);
+  EXPECT_THROW(sim.producer->start(), std::logic_error);
+  EXPECT_EQ(sim.send().error->kind, SendErrorKind::shut_down);
 }
 
 }  // namespace

@@ -6,8 +6,8 @@
 #include <new>
 
 #include "embedded/cluster.h"
-#include "net/io/host_names.h"
-#include "tests/net/world.h"
+#include "net/io/host_resolver.h"
+#include "tests/net/sim_cluster.h"
 
 namespace {
 
@@ -31,14 +31,14 @@ namespace {
 using net::SendResult;
 
 constexpr std::int32_t kQueues = 20000;
-constexpr std::size_t kList = kQueues * sizeof(core::QueueName);  ///< bytes
+constexpr std::size_t kListBytes = kQueues * sizeof(core::QueueName);  ///< bytes
 
 /// Begins 200 sends at once, and expects that all succeed. Returns the bytes that were allocated meanwhile.
-std::size_t cost_of_burst(World& world, const net::SendOptions& options) {
+std::size_t cost_of_burst(SimCluster& sim, const net::SendOptions& options) {
   const std::size_t before = allocated;
   for (int i = 0; i < 200; ++i)
-    world.producer->async_send({.topic = "T", .body = "x"}, options, [](const SendResult& result) { EXPECT_TRUE(result.ok()); });
-  world.environment.run_for(4000);
+    sim.producer->async_send({.topic = "T", .body = "x"}, options, [](const SendResult& result) { EXPECT_TRUE(result.ok()); });
+  sim.environment.run_for(4000);
   return allocated - before;
 }
 
@@ -49,62 +49,62 @@ void refuse_a_burst(embedded::Broker& broker) {
 
 // [PR-49]
 TEST(Memory, SelectorsShareOneQueueList) {
-  World world{1, kQueues};
-  world.start();
-  EXPECT_LT(cost_of_burst(world, {.selector = [](std::span<const core::QueueName>) { return std::size_t{0}; }}), 100 * kList);
+  SimCluster sim{1, kQueues};
+  sim.start();
+  EXPECT_LT(cost_of_burst(sim, {.selector = [](std::span<const core::QueueName>) { return std::size_t{0}; }}), 100 * kListBytes);
 }
 
 // [PR-49]
 TEST(Memory, SendsThatWaitForAFreshRouteShareOneQueueList) {
-  World world{1, kQueues};
-  world.environment.set_latency(10);
-  world.start();
-  refuse_a_burst(world.broker(0));
-  EXPECT_LT(cost_of_burst(world, {}), 100 * kList);
-  EXPECT_GT(world.name_server.requests(), 1U);
+  SimCluster sim{1, kQueues};
+  sim.environment.set_latency(10);
+  sim.start();
+  refuse_a_burst(sim.broker(0));
+  EXPECT_LT(cost_of_burst(sim, {}), 100 * kListBytes);
+  EXPECT_GT(sim.name_server.requests(), 1U);
 }
 
 // [PR-49]
 TEST(Memory, SendsThatWaitForAFreshRouteDoNotCopyIt) {
-  World world{1, 1};
-  core::RouteData route = world.route_on({0});
+  SimCluster sim{1, 1};
+  core::RouteData route = sim.route_on({0});
   for (int i = 0; i < 2000; ++i) route.broker_datas->push_back({.broker_name = std::to_string(i), .broker_addrs = {{{1, "slave:1"}}}});
-  world.name_server.set_route("T", route);
-  world.environment.set_latency(10);
-  world.start();
-  const std::size_t with_look_up = cost_of_burst(world, {});
-  refuse_a_burst(world.broker(0));
-  EXPECT_LT(cost_of_burst(world, {}), 3 * with_look_up);
-  EXPECT_GT(world.name_server.requests(), 1U);
+  sim.name_server.set_route("T", route);
+  sim.environment.set_latency(10);
+  sim.start();
+  const std::size_t with_look_up = cost_of_burst(sim, {});
+  refuse_a_burst(sim.broker(0));
+  EXPECT_LT(cost_of_burst(sim, {}), 3 * with_look_up);
+  EXPECT_GT(sim.name_server.requests(), 1U);
 }
 
 // [PR-49]
 TEST(Memory, SendsThatWaitForAFreshRouteDoNotEachRefuseIt) {
-  World world{2, 1};
-  world.name_server.set_route("T", world.route_on({0}));
-  world.environment.set_latency(10);
-  world.start();
-  ASSERT_TRUE(world.send().ok());
-  world.publish("T", 2 * kQueues);  // too many for two brokers
-  refuse_a_burst(world.broker(0));
-  EXPECT_LT(cost_of_burst(world, {}), 100 * kList);
-  EXPECT_GT(world.name_server.requests(), 1U);
+  SimCluster sim{2, 1};
+  sim.name_server.set_route("T", sim.route_on({0}));
+  sim.environment.set_latency(10);
+  sim.start();
+  ASSERT_TRUE(sim.send().ok());
+  sim.publish("T", 2 * kQueues);  // too many for two brokers
+  refuse_a_burst(sim.broker(0));
+  EXPECT_LT(cost_of_burst(sim, {}), 100 * kListBytes);
+  EXPECT_GT(sim.name_server.requests(), 1U);
 }
 
 /// A producer that has sent one message over real sockets.
-struct Running {
+struct RunningProducer {
   std::atomic<int> outcomes = 0;
   embedded::Cluster servers{1};
   net::Producer producer{{.name_servers = servers.name_servers(), .timeout = 10000}};
 
   /// `failing`: the number of the allocation that will fail on the producer's thread.
-  explicit Running(int failing = 0) {
-    servers.with([](embedded::Cluster& s) { s.publish("T", 1); });
+  explicit RunningProducer(int failing = 0) {
+    servers.with([](embedded::Cluster& cluster) { cluster.publish("T", 1); });
     producer.start();
     producer.async_send({.topic = "T", .body = "x"}, {}, [failing](const SendResult&) { fails_in = failing; });
     while (producer.pending() > 0) std::this_thread::yield();
   }
-  ~Running() { producer.shutdown(0); }
+  ~RunningProducer() { producer.shutdown(0); }
   void send() {
     producer.async_send({.topic = "T", .body = "x"}, {}, [this](const SendResult&) {
       fails_in = 0;
@@ -115,7 +115,7 @@ struct Running {
 
 // [PR-53]
 TEST(Memory, ACallerWithoutMemoryLeavesNoSendPending) {
-  Running running;
+  RunningProducer running;
   int failing = 0;
   while (running.outcomes == 0) {
     try {
@@ -133,7 +133,7 @@ TEST(Memory, ACallerWithoutMemoryLeavesNoSendPending) {
 TEST(Memory, ASendEndsWhicheverAllocationOfTheProducerFails) {
   std::size_t lost = 0;
   for (int failing = 1; failing <= 150; ++failing) {
-    Running running(failing);
+    RunningProducer running(failing);
     running.send();
     ASSERT_TRUE(running.producer.flush(20000)) << "allocation " << failing;
     EXPECT_EQ(running.outcomes, 1);
@@ -154,7 +154,7 @@ TEST(Memory, TheDestructorReturnsWithoutMemory) {
 // [PR-53]
 TEST(Memory, ADestructorWithoutMemoryStillWaitsForASelector) {
   embedded::Cluster servers{1};
-  servers.with([](embedded::Cluster& s) { s.publish("T", 1); });
+  servers.with([](embedded::Cluster& cluster) { cluster.publish("T", 1); });
   boost::asio::io_context context;
   std::optional<net::Producer> producer(std::in_place, context, net::Settings{.name_servers = servers.name_servers(), .timeout = 20000});
   producer->start();
@@ -177,11 +177,11 @@ TEST(Memory, ADestructorWithoutMemoryStillWaitsForASelector) {
 TEST(Memory, ALookUpOfAHostEndsIfItsThreadHasNoMemory) {
   boost::asio::io_context context;
   const auto guard = boost::asio::make_work_guard(context);
-  net::HostNames names(boost::asio::make_strand(context), [](const std::string&) -> net::HostFound {
+  net::HostResolver resolver(boost::asio::make_strand(context), [](const std::string&) -> net::ResolveResult {
     fails_in = 1;
     return net::IoError::not_resolved;
   });
-  names.look_up("a-name-whose-copy-needs-memory", [&context](const net::HostFound&) { context.stop(); });
+  resolver.resolve("a-name-whose-copy-needs-memory", [&context](const net::ResolveResult&) { context.stop(); });
   context.run_for(std::chrono::seconds(20));
   EXPECT_TRUE(context.stopped());
 }

@@ -3,27 +3,27 @@
 
 #include <gtest/gtest.h>
 
-#include "tests/net/world.h"
+#include "tests/net/sim_cluster.h"
 
 namespace sidestep::test {
 namespace {
 
 // [PR-34]
-TEST(Shared, BrokersAreFoundAtTheMappedAddress) {
-  World world(2, 1);
-  const core::RouteData route = embedded::route_over({{"a", {"10.0.0.1", 1}}, {"b", {"10.0.0.2", 10911}}}, 1);
-  world.name_server.set_route("T", route);
-  world.start({.broker_addresses = {{"10.0.0.1:1", "host-a:10911"}, {"10.0.0.2", "host-b"}}});
+TEST(SharedCluster, BrokersAreFoundAtTheMappedAddress) {
+  SimCluster sim(2, 1);
+  const core::RouteData route = embedded::make_route({{"a", {"10.0.0.1", 1}}, {"b", {"10.0.0.2", 10911}}}, 1);
+  sim.name_server.set_route("T", route);
+  sim.start({.broker_addresses = {{"10.0.0.1:1", "host-a:10911"}, {"10.0.0.2", "host-b"}}});
   for (int i = 0; i < 2; ++i) {
-    const net::SendResult result = world.send();
+    const net::SendResult result = sim.send();
     ASSERT_TRUE(result.ok()) << result.error->text;
     EXPECT_EQ(result.attempts.size(), 1U);
   }
-  EXPECT_EQ(world.broker(0).stored().size(), 1U);
-  EXPECT_EQ(world.broker(1).stored().size(), 1U);
+  EXPECT_EQ(sim.broker(0).stored().size(), 1U);
+  EXPECT_EQ(sim.broker(1).stored().size(), 1U);
 }
 
-std::string mapping(const std::string& from, const std::string& to) {
+std::string check_mapping(const std::string& from, const std::string& to) {
   try {
     net::check({.name_servers = "a:1", .broker_addresses = {{from, to}}});
   } catch (const net::SettingsError& error) {
@@ -33,16 +33,16 @@ std::string mapping(const std::string& from, const std::string& to) {
 }
 
 // [PR-34]
-TEST(Shared, BothSidesOfAMappingHaveAPortOrNeither) {
-  EXPECT_EQ(mapping("10.0.0.1:1", "b:2"), "valid");
-  EXPECT_EQ(mapping("10.0.0.1", "b"), "valid");
-  EXPECT_EQ(mapping("10.0.0.1:1", "b"), "broker_addresses: '10.0.0.1:1' to 'b': expected host:port, but the port is missing");
-  EXPECT_NE(mapping("10.0.0.1", "b:2"), "valid");
-  EXPECT_NE(mapping("", "b"), "valid");
+TEST(SharedCluster, BothSidesOfAMappingHaveAPortOrNeither) {
+  EXPECT_EQ(check_mapping("10.0.0.1:1", "b:2"), "valid");
+  EXPECT_EQ(check_mapping("10.0.0.1", "b"), "valid");
+  EXPECT_EQ(check_mapping("10.0.0.1:1", "b"), "broker_addresses: '10.0.0.1:1' to 'b': expected host:port, but the port is missing");
+  EXPECT_NE(check_mapping("10.0.0.1", "b:2"), "valid");
+  EXPECT_NE(check_mapping("", "b"), "valid");
 }
 
 // [PR-35] The names are those of NamespaceUtil in the published Java client 4.9.7.
-TEST(Shared, NamesInANamespaceAreThoseOfTheJavaClient) {
+TEST(SharedCluster, NamesInANamespaceAreThoseOfTheJavaClient) {
   const std::pair<const char*, const char*> names[] = {{"T", "ns%T"},
                                                        {"other%T", "ns%other%T"},
                                                        {"ns%T", "ns%T"},
@@ -61,19 +61,19 @@ TEST(Shared, NamesInANamespaceAreThoseOfTheJavaClient) {
 }
 
 // [PR-35]
-TEST(Shared, AProducerStaysInItsNamespace) {
-  World world(1, 1);
-  world.publish("ns%T", 1);
-  world.start({.group = "g", .name_space = "ns"});
+TEST(SharedCluster, AProducerStaysInItsNamespace) {
+  SimCluster sim(1, 1);
+  sim.publish("ns%T", 1);
+  sim.start({.group = "g", .name_space = "ns"});
   std::string groups;
-  world.broker(0).react([&groups](const wire::Command& request) {
-    if (request.code == 34) groups = wire::read_heartbeat(request)->producer_groups.at(0);
+  sim.broker(0).react([&groups](const wire::Command& request) {
+    if (request.code == kHeartbeat) groups = wire::read_heartbeat(request)->producer_groups.at(0);
     return embedded::Reaction{};
   });
-  ASSERT_TRUE(world.send().ok());
-  world.environment.run_for(2000);
-  EXPECT_EQ(world.broker(0).stored().at(0).topic, "ns%T");
-  EXPECT_EQ(world.broker(0).stored().at(0).group, "ns%g");
+  ASSERT_TRUE(sim.send().ok());
+  sim.environment.run_for(2000);
+  EXPECT_EQ(sim.broker(0).stored().at(0).topic, "ns%T");
+  EXPECT_EQ(sim.broker(0).stored().at(0).group, "ns%g");
   EXPECT_EQ(groups, "ns%g");
 }
 

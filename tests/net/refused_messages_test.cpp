@@ -1,7 +1,7 @@
 // Messages that brokers would store but never deliver, or that harm a broker, are refused. Delays and keys have members of their own.
 #include <gtest/gtest.h>
 
-#include "tests/net/world.h"
+#include "tests/net/sim_cluster.h"
 
 namespace sidestep::test {
 namespace {
@@ -10,22 +10,22 @@ using net::Message;
 using net::SendError;
 using net::SendResult;
 
-struct Strict {
-  World world;
+struct StartedProducer {
+  SimCluster sim;
 
-  Strict() { world.start(); }
+  StartedProducer() { sim.start(); }
   SendError error(Message message, net::SendOptions options = {}) {
-    return world.send(std::move(message), std::move(options)).error.value_or(SendError{});
+    return sim.send(std::move(message), std::move(options)).error.value_or(SendError{});
   }
   SendError batch_error(std::vector<Message> messages) {
     SendError error;
-    world.producer->async_send_batch(std::move(messages), {}, [&error](const SendResult& r) { error = r.error.value_or(SendError{}); });
-    world.environment.run_for(1000);
+    sim.producer->async_send_batch(std::move(messages), {}, [&error](const SendResult& r) { error = r.error.value_or(SendError{}); });
+    sim.environment.run_for(1000);
     return error;
   }
   /// The properties of the only stored message.
   wire::Properties stored() {
-    for (const auto& broker : world.brokers) {
+    for (const auto& broker : sim.brokers) {
       if (!broker->stored().empty()) return *wire::read_properties(broker->stored().back().properties);
     }
     return {};
@@ -34,67 +34,68 @@ struct Strict {
 
 // [PR-44]
 TEST(Refused, PropertiesThatRocketMqItselfUses) {
-  Strict s;
+  StartedProducer fixture;
   for (const std::string name : {"TRAN_MSG", "REAL_TOPIC", "PGROUP", "INNER_NUM", "UNIQ_KEY", "1ST_POP_TIME", "__RMQ.TRANSIENT.X"}) {
-    const SendError error = s.error({.topic = "T", .body = "x", .properties = {{name, "1"}}});
+    const SendError error = fixture.error({.topic = "T", .body = "x", .properties = {{name, "1"}}});
     EXPECT_EQ(error.part, "properties." + name);
     EXPECT_EQ(error.text, "reserved for RocketMQ itself; if you copy a message, leave this property out");
   }
-  EXPECT_EQ(s.error({.topic = "T", .body = "x", .properties = {{"DELAY", "1"}}}).text, "reserved: set Message::delay_level instead");
-  EXPECT_EQ(s.world.name_server.requests(), 0U);
-  EXPECT_TRUE(s.world.send({.topic = "T", .body = "x", .properties = {{"TRAN", "1"}}}).ok());
+  EXPECT_EQ(fixture.error({.topic = "T", .body = "x", .properties = {{"DELAY", "1"}}}).text, "reserved: set Message::delay_level instead");
+  EXPECT_EQ(fixture.sim.name_server.requests(), 0U);
+  EXPECT_TRUE(fixture.sim.send({.topic = "T", .body = "x", .properties = {{"TRAN", "1"}}}).ok());
 }
 
 // [PR-44]
 TEST(Refused, OnlyOneDelayCanBeSet) {
-  EXPECT_EQ(Strict().error({.topic = "T", .body = "x", .delay_level = 1, .delay = 1}).part, "delay");
-  EXPECT_EQ(Strict().error({.topic = "T", .body = "x", .delay = 1, .deliver_at = 1}).part, "delay");
-  EXPECT_EQ(Strict().error({.topic = "T", .body = "x", .deliver_at = -1}).part, "deliver_at");
-  Strict in_a_while, at_a_time;
-  const SendResult result = in_a_while.world.send({.topic = "T", .body = "x", .delay = 5000});
+  EXPECT_EQ(StartedProducer().error({.topic = "T", .body = "x", .delay_level = 1, .delay = 1}).part, "delay");
+  EXPECT_EQ(StartedProducer().error({.topic = "T", .body = "x", .delay = 1, .deliver_at = 1}).part, "delay");
+  EXPECT_EQ(StartedProducer().error({.topic = "T", .body = "x", .deliver_at = -1}).part, "deliver_at");
+  StartedProducer in_a_while, at_a_time;
+  const SendResult result = in_a_while.sim.send({.topic = "T", .body = "x", .delay = 5000});
   EXPECT_EQ(in_a_while.stored().at("TIMER_DELAY_MS"), "5000");
   EXPECT_EQ(result.recall_handle, "recall " + result.message_id);
-  EXPECT_TRUE(at_a_time.world.send({.topic = "T", .body = "x", .deliver_at = 1700000000000}).ok());
+  EXPECT_TRUE(at_a_time.sim.send({.topic = "T", .body = "x", .deliver_at = 1700000000000}).ok());
   EXPECT_EQ(at_a_time.stored().at("TIMER_DELIVER_MS"), "1700000000000");
 }
 
 // [PR-44]
 TEST(Refused, ASecondShardingKey) {
-  Strict s;
+  StartedProducer fixture;
   const wire::Properties own = {{"__SHARDINGKEY", "other"}};
-  EXPECT_EQ(s.error({.topic = "T", .body = "x", .properties = own}, {.selector = net::by_key("k")}).part, "properties.__SHARDINGKEY");
-  EXPECT_TRUE(s.world.send({.topic = "T", .body = "x"}, {.selector = net::by_key("k")}).ok());
-  EXPECT_EQ(s.stored().at("__SHARDINGKEY"), "k");
+  EXPECT_EQ(fixture.error({.topic = "T", .body = "x", .properties = own}, {.selector = net::by_key("k")}).part, "properties.__SHARDINGKEY");
+  EXPECT_TRUE(fixture.sim.send({.topic = "T", .body = "x"}, {.selector = net::by_key("k")}).ok());
+  EXPECT_EQ(fixture.stored().at("__SHARDINGKEY"), "k");
 }
 
 // [PR-45]
 TEST(Refused, MessagesToTheTimerOfTheBroker) {
-  Strict s;
-  for (const char* topic : {"rmq_sys_wheel_timer", "rmq_sys_TRACE_DATA"}) s.world.publish(topic, 1);
-  EXPECT_EQ(s.error({.topic = "rmq_sys_wheel_timer", .body = "x"}).part, "topic");
-  EXPECT_EQ(s.batch_error({{.topic = "rmq_sys_wheel_timer", .body = "x"}}).part, "messages[0].topic");
-  EXPECT_TRUE(s.world.send({.topic = "rmq_sys_TRACE_DATA", .body = "x"}).ok());
+  StartedProducer fixture;
+  for (const char* topic : {"rmq_sys_wheel_timer", "rmq_sys_TRACE_DATA"}) fixture.sim.publish(topic, 1);
+  EXPECT_EQ(fixture.error({.topic = "rmq_sys_wheel_timer", .body = "x"}).part, "topic");
+  EXPECT_EQ(fixture.batch_error({{.topic = "rmq_sys_wheel_timer", .body = "x"}}).part, "messages[0].topic");
+  EXPECT_TRUE(fixture.sim.send({.topic = "rmq_sys_TRACE_DATA", .body = "x"}).ok());
 }
 
 // [PR-46]
 TEST(Refused, MoreThan32767BytesOfProperties) {
-  Strict s;
-  ASSERT_TRUE(s.world.send({.topic = "T", .body = "x", .properties = {{"p", "v"}}}).ok());
-  const std::size_t rest = wire::write_properties(s.stored())->size() - 1;
-  EXPECT_TRUE(s.world.send({.topic = "T", .body = "x", .properties = {{"p", std::string(32767 - rest, 'v')}}}).ok());
-  const SendError error = s.error({.topic = "T", .body = "x", .properties = {{"p", std::string(32768 - rest, 'v')}}});
+  StartedProducer fixture;
+  ASSERT_TRUE(fixture.sim.send({.topic = "T", .body = "x", .properties = {{"p", "v"}}}).ok());
+  const std::size_t rest = wire::write_properties(fixture.stored())->size() - 1;
+  EXPECT_TRUE(fixture.sim.send({.topic = "T", .body = "x", .properties = {{"p", std::string(32767 - rest, 'v')}}}).ok());
+  const SendError error = fixture.error({.topic = "T", .body = "x", .properties = {{"p", std::string(32768 - rest, 'v')}}});
   EXPECT_EQ(error.part, "properties");
   EXPECT_EQ(error.text, "take 32768 bytes with names, keys and tags, but brokers accept at most 32767");
 }
 
 // [PR-46]
 TEST(Refused, WhatNoSubscriptionMatchesAndNoBatchMayContain) {
-  Strict s;
-  for (const char* tags : {"a||b", " a", "a ", " "}) EXPECT_EQ(s.error({.topic = "T", .body = "x", .tags = tags}).part, "tags") << tags;
-  EXPECT_TRUE(s.world.send({.topic = "T", .body = "x", .tags = "a|b"}).ok());
-  EXPECT_EQ(s.batch_error({{.topic = "%RETRY%g", .body = "x"}}).part, "messages[0].topic");
-  EXPECT_EQ(s.batch_error({{.topic = "T", .body = "x", .delay = 1}}).part, "messages[0].delay");
-  EXPECT_EQ(s.batch_error({{.topic = "T", .body = "x", .deliver_at = 1}}).part, "messages[0].deliver_at");
+  StartedProducer fixture;
+  for (const char* tags : {"a||b", " a", "a ", " "})
+    EXPECT_EQ(fixture.error({.topic = "T", .body = "x", .tags = tags}).part, "tags") << tags;
+  EXPECT_TRUE(fixture.sim.send({.topic = "T", .body = "x", .tags = "a|b"}).ok());
+  EXPECT_EQ(fixture.batch_error({{.topic = "%RETRY%g", .body = "x"}}).part, "messages[0].topic");
+  EXPECT_EQ(fixture.batch_error({{.topic = "T", .body = "x", .delay = 1}}).part, "messages[0].delay");
+  EXPECT_EQ(fixture.batch_error({{.topic = "T", .body = "x", .deliver_at = 1}}).part, "messages[0].deliver_at");
 }
 
 }  // namespace

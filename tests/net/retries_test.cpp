@@ -4,7 +4,7 @@
 #include <map>
 
 #include "tests/net/shadow.h"
-#include "tests/net/world.h"
+#include "tests/net/sim_cluster.h"
 
 namespace sidestep::test {
 namespace {
@@ -17,20 +17,20 @@ using net::SendStatus;
 Reaction refusal(std::int32_t code) { return {.kind = Reaction::Kind::refuse, .code = code}; }
 
 /// Brokers that all react in the same way. Counts the requests.
-struct Alike {
+struct UniformBrokers {
   int requests = 0;
   std::vector<std::int32_t> queue_ids;
-  World world;
+  SimCluster sim;
 
-  explicit Alike(const net::Settings& settings = {}, std::size_t brokers = 3) : world(brokers, 1) {
-    world.start(settings);
-    world.environment.run_for(1);  // start() has drawn its random numbers by now
+  explicit UniformBrokers(const net::Settings& settings = {}, std::size_t brokers = 3) : sim(brokers, 1) {
+    sim.start(settings);
+    sim.environment.run_for(1);  // start() has drawn its random numbers by now
   }
   void react(Reaction reaction) {
-    for (std::size_t i = 0; i < world.brokers.size(); ++i) react(i, reaction);
+    for (std::size_t i = 0; i < sim.brokers.size(); ++i) react(i, reaction);
   }
   void react(std::size_t broker, Reaction reaction) {
-    world.broker(broker).react([this, reaction](const wire::Command& command) {
+    sim.broker(broker).react([this, reaction](const wire::Command& command) {
       const auto request = wire::read_send_request(command);
       if (!request) return Reaction{};
       ++requests;
@@ -41,15 +41,27 @@ struct Alike {
 };
 
 TEST(Retries, Report_5838_RetriesOnlyIfAnotherBrokerMayHelp) {
-  // The number of attempts until another broker stores the message; 1: the send ends with the error. After 1500 the broker is asked twice.
-  const std::map<std::int32_t, std::size_t> expected = {{1, 2},   {2, 2},   {14, 2},   {16, 2}, {17, 2}, {29, 2}, {204, 2},
-                                                        {205, 2}, {215, 2}, {1500, 3}, {13, 1}, {3, 1},  {999, 1}};
+  // The number of attempts until another broker stores the message; 1: the send ends with the error. After GO_AWAY the broker is asked
+  // twice.
+  const std::map<std::int32_t, std::size_t> expected = {{kSystemError, 2},
+                                                        {kSystemBusy, 2},
+                                                        {kServiceNotAvailable, 2},
+                                                        {kNoPermission, 2},
+                                                        {kTopicNotExist, 2},
+                                                        {kInvalidParameter, 2},
+                                                        {kNoBuyerId, 2},
+                                                        {kNotInCurrentUnit, 2},
+                                                        {kFlowControl, 2},
+                                                        {kGoAway, 3},
+                                                        {kMessageIllegal, 1},
+                                                        {kRequestCodeNotSupported, 1},
+                                                        {999, 1}};
   for (const auto& [code, attempts] : expected) {
     const bool again = attempts > 1;
-    Alike w;
-    w.world.environment.set_draws({0});
-    w.react(0, refusal(code));
-    const SendResult result = w.world.send();
+    UniformBrokers fixture;
+    fixture.sim.environment.set_draws({0});
+    fixture.react(0, refusal(code));
+    const SendResult result = fixture.sim.send();
     EXPECT_EQ(result.ok(), again) << code;
     EXPECT_EQ(result.attempts.size(), attempts) << code;
     EXPECT_EQ(result.error ? result.error->code : 0, again ? 0 : code);
@@ -57,27 +69,27 @@ TEST(Retries, Report_5838_RetriesOnlyIfAnotherBrokerMayHelp) {
 }
 
 TEST(Retries, Report_C35_ARefusedMessageDoesNotIsolateTheBroker) {
-  Alike w;
-  w.react(refusal(13));
-  for (int i = 0; i < 3; ++i) EXPECT_EQ(w.world.send().error->code, 13);
-  w.react({});
+  UniformBrokers fixture;
+  fixture.react(refusal(kMessageIllegal));
+  for (int i = 0; i < 3; ++i) EXPECT_EQ(fixture.sim.send().error->code, kMessageIllegal);
+  fixture.react({});
   std::map<std::string, int> shares;
-  for (int i = 0; i < 6; ++i) ++shares[w.world.send().queue.broker];
+  for (int i = 0; i < 6; ++i) ++shares[fixture.sim.send().queue.broker];
   EXPECT_EQ(shares, (std::map<std::string, int>{{"a", 2}, {"b", 2}, {"c", 2}}));
 }
 
 TEST(Retries, Report_3556_RetriesAnAsyncSendToADeadBroker) {
   for (const bool dead : {true, false}) {
-    Alike w({}, 2);
-    w.world.environment.set_draws({0});
-    if (dead) w.world.broker(0).stop();
+    UniformBrokers fixture({}, 2);
+    fixture.sim.environment.set_draws({0});
+    if (dead) fixture.sim.broker(0).stop();
     if (!dead)
-      w.world.environment.inject([](Step step, std::size_t, const Address& peer) {
-        return step == Step::write && peer.host == "host-a" ? Fault{Fault::Kind::failed} : Fault{};
+      fixture.sim.environment.inject([](IoStep step, std::size_t, const Address& peer) {
+        return step == IoStep::write && peer.host == "host-a" ? IoFault{IoFault::Kind::failed} : IoFault{};
       });
-    const SendResult result = w.world.send();
+    const SendResult result = fixture.sim.send();
     ASSERT_TRUE(result.ok());
-    EXPECT_EQ(route_taken(result), "a b");
+    EXPECT_EQ(brokers_tried(result), "a b");
     EXPECT_EQ(result.time.total, 0);
   }
 }
@@ -85,28 +97,28 @@ TEST(Retries, Report_3556_RetriesAnAsyncSendToADeadBroker) {
 TEST(Retries, Report_1781_ARetryMayUseAllRemainingTime) {
   net::Settings settings;
   settings.async_retries = 1;
-  Alike w(settings, 2);
-  w.world.environment.set_draws({0});
-  w.react(0, {.kind = Reaction::Kind::refuse, .delay = 100, .code = 14});
-  w.react(1, {.delay = 2899});
-  const SendResult result = w.world.send();
+  UniformBrokers fixture(settings, 2);
+  fixture.sim.environment.set_draws({0});
+  fixture.react(0, {.kind = Reaction::Kind::refuse, .delay = 100, .code = kServiceNotAvailable});
+  fixture.react(1, {.delay = 2899});
+  const SendResult result = fixture.sim.send();
   ASSERT_TRUE(result.ok());
   EXPECT_EQ(result.time.total, 2999);
 }
 
 TEST(Retries, Report_1497_ARetryNamesAQueueOfTheNewBroker) {
-  Alike w({}, 2);
-  w.world.name_server.set_route("T", [&] {
-    core::RouteData route = embedded::route_over({{"a", w.world.broker(0).address()}, {"b", w.world.broker(1).address()}}, 2);
+  UniformBrokers fixture({}, 2);
+  fixture.sim.name_server.set_route("T", [&] {
+    core::RouteData route = embedded::make_route({{"a", fixture.sim.broker(0).address()}, {"b", fixture.sim.broker(1).address()}}, 2);
     route.queue_datas->at(0).write_queue_nums = route.queue_datas->at(0).read_queue_nums = 8;
     return route;
   }());
-  w.world.environment.set_draws({7});
-  w.react(0, refusal(14));
-  w.react(1, {});
-  const SendResult result = w.world.send();
+  fixture.sim.environment.set_draws({7});
+  fixture.react(0, refusal(kServiceNotAvailable));
+  fixture.react(1, {});
+  const SendResult result = fixture.sim.send();
   ASSERT_TRUE(result.ok());
-  EXPECT_EQ(w.queue_ids, (std::vector<std::int32_t>{7, 0}));
+  EXPECT_EQ(fixture.queue_ids, (std::vector<std::int32_t>{7, 0}));
   EXPECT_EQ(result.queue, (core::QueueName{"b", 0}));
 }
 
@@ -114,17 +126,18 @@ TEST(Retries, Report_Rust6455_SendsAsManyRequestsAsTheModeAllows) {
   net::Settings settings;
   settings.retries = 1;
   settings.async_retries = 3;
-  Alike w(settings);
-  w.react(refusal(14));
-  EXPECT_EQ(w.world.send().attempts.size(), 4U);
-  EXPECT_EQ(w.requests, 4);
-  EXPECT_EQ(w.world.send_sync().attempts.size(), 2U);
-  EXPECT_EQ(w.requests, 6);
+  UniformBrokers fixture(settings);
+  fixture.react(refusal(kServiceNotAvailable));
+  EXPECT_EQ(fixture.sim.send().attempts.size(), 4U);
+  EXPECT_EQ(fixture.requests, 4);
+  EXPECT_EQ(fixture.sim.send_sync().attempts.size(), 2U);
+  EXPECT_EQ(fixture.requests, 6);
   int outcomes = 0;
-  w.world.producer->async_send_oneway({.topic = "T", .body = "x"}, {}, [&outcomes](const SendResult& r) { outcomes += r.ok() ? 1 : 0; });
-  w.world.environment.run_for(5000);
+  fixture.sim.producer->async_send_oneway({.topic = "T", .body = "x"}, {},
+                                          [&outcomes](const SendResult& r) { outcomes += r.ok() ? 1 : 0; });
+  fixture.sim.environment.run_for(5000);
   EXPECT_EQ(outcomes, 1);
-  EXPECT_EQ(w.requests, 7);
+  EXPECT_EQ(fixture.requests, 7);
 }
 
 TEST(Retries, Report_4337_RetriesAnUnsafeStoreOnlyIfConfigured) {
@@ -132,23 +145,23 @@ TEST(Retries, Report_4337_RetriesAnUnsafeStoreOnlyIfConfigured) {
     net::Settings settings;
     settings.async_retries = 1;
     settings.retry_not_ok = again;
-    Alike w(settings);
-    w.react({.status = wire::ResponseCode::flush_disk_timeout});
-    const SendResult result = w.world.send();
+    UniformBrokers fixture(settings);
+    fixture.react({.status = wire::ResponseCode::flush_disk_timeout});
+    const SendResult result = fixture.sim.send();
     EXPECT_TRUE(result.ok());
     EXPECT_EQ(result.status, SendStatus::flush_disk_timeout);
-    EXPECT_EQ(w.requests, again ? 2 : 1);
+    EXPECT_EQ(fixture.requests, again ? 2 : 1);
   }
 }
 
 TEST(Retries, Report_4337_ALaterErrorDoesNotHideAStoredMessage) {
   net::Settings settings;
   settings.retry_not_ok = true;
-  Alike w(settings);
-  w.world.environment.set_draws({0});
-  w.react(refusal(14));
-  w.react(0, {.status = wire::ResponseCode::slave_not_available});
-  const SendResult result = w.world.send();
+  UniformBrokers fixture(settings);
+  fixture.sim.environment.set_draws({0});
+  fixture.react(refusal(kServiceNotAvailable));
+  fixture.react(0, {.status = wire::ResponseCode::slave_not_available});
+  const SendResult result = fixture.sim.send();
   EXPECT_TRUE(result.ok());
   EXPECT_EQ(result.status, SendStatus::slave_not_available);
   EXPECT_EQ(result.queue.broker, "a");
@@ -156,56 +169,56 @@ TEST(Retries, Report_4337_ALaterErrorDoesNotHideAStoredMessage) {
 }
 
 TEST(Retries, Report_1362_ReportsTheLastError) {
-  const std::vector<std::pair<Reaction, SendErrorKind>> causes = {{refusal(14), SendErrorKind::broker_error},
+  const std::vector<std::pair<Reaction, SendErrorKind>> causes = {{refusal(kServiceNotAvailable), SendErrorKind::broker_error},
                                                                   {{.kind = Reaction::Kind::silence}, SendErrorKind::no_answer},
                                                                   {{.kind = Reaction::Kind::close}, SendErrorKind::connection_lost},
                                                                   {{.kind = Reaction::Kind::garbage}, SendErrorKind::connection_lost}};
   for (const auto& [reaction, kind] : causes) {
     net::Settings settings;
     settings.async_retries = 1;
-    Alike w(settings, 2);
-    w.world.environment.set_draws({0});
-    w.world.broker(0).stop();
-    w.react(1, reaction);
-    const SendResult result = w.world.send();
+    UniformBrokers fixture(settings, 2);
+    fixture.sim.environment.set_draws({0});
+    fixture.sim.broker(0).stop();
+    fixture.react(1, reaction);
+    const SendResult result = fixture.sim.send();
     EXPECT_EQ(result.error->kind, kind);
-    EXPECT_EQ(route_taken(result), "a b a b") << "attempts that reach no broker do not count";
+    EXPECT_EQ(brokers_tried(result), "a b a b") << "attempts that reach no broker do not count";
   }
 }
 
 TEST(Retries, Report_ClientGo_GoesOnIfABrokerHasNoAddress) {
-  Alike w({}, 2);
-  ASSERT_TRUE(w.world.send().ok());
-  core::RouteData other = embedded::route_over({{"a", w.world.broker(0).address()}}, 1);
+  UniformBrokers fixture({}, 2);
+  ASSERT_TRUE(fixture.sim.send().ok());
+  core::RouteData other = embedded::make_route({{"a", fixture.sim.broker(0).address()}}, 1);
   other.broker_datas->at(0).broker_addrs = {{1, "host-a:10911"}};
-  w.world.name_server.set_route("U", other);
-  w.world.send({.topic = "U", .body = "x"});  // the route of U says that broker a no longer has an address
+  fixture.sim.name_server.set_route("U", other);
+  fixture.sim.send({.topic = "U", .body = "x"});  // the route of U says that broker a no longer has an address
   int missed = 0;
   for (int i = 0; i < 4; ++i) {
-    const SendResult result = w.world.send();
+    const SendResult result = fixture.sim.send();
     ASSERT_TRUE(result.ok());
     EXPECT_EQ(result.queue.broker, "b");
     missed += result.attempts.size() == 2 ? 1 : 0;
   }
   EXPECT_GE(missed, 1);
-  w.world.environment.run_for(2000);
-  EXPECT_GE(w.world.name_server.requests(), 3U) << "the route is looked up early";
+  fixture.sim.environment.run_for(2000);
+  EXPECT_GE(fixture.sim.name_server.requests(), 3U) << "the route is looked up early";
 }
 
 // [PR-5]
 TEST(Retries, RunningOutOfSocketsBlamesNoBroker) {
-  Shadow shadow;
+  ShadowExecutor shadow;
   net::Settings settings;
   settings.watch = [&shadow](const core::Event& event, const core::Outcome& outcome) { shadow.step(event, outcome); };
-  World world;
-  world.start(settings);
-  ASSERT_TRUE(world.send().ok());
-  for (std::size_t i = 0; i < 2; ++i) world.broker(i).stop();
-  for (std::size_t i = 0; i < 2; ++i) world.broker(i).start();
-  world.environment.run_for(10);
-  world.environment.inject(
-      [](Step step, std::size_t, const Address&) { return step == Step::connect ? Fault{Fault::Kind::failed} : Fault{}; });
-  EXPECT_EQ(world.send().error->kind, SendErrorKind::connect_failed);
+  SimCluster sim;
+  sim.start(settings);
+  ASSERT_TRUE(sim.send().ok());
+  for (std::size_t i = 0; i < 2; ++i) sim.broker(i).stop();
+  for (std::size_t i = 0; i < 2; ++i) sim.broker(i).start();
+  sim.environment.run_for(10);
+  sim.environment.inject(
+      [](IoStep step, std::size_t, const Address&) { return step == IoStep::connect ? IoFault{IoFault::Kind::failed} : IoFault{}; });
+  EXPECT_EQ(sim.send().error->kind, SendErrorKind::connect_failed);
   EXPECT_TRUE(shadow.blamed().empty());
 }
 

@@ -3,7 +3,7 @@
 
 #include <set>
 
-#include "tests/net/world.h"
+#include "tests/net/sim_cluster.h"
 
 namespace sidestep::test {
 namespace {
@@ -16,10 +16,10 @@ using net::SendResult;
 std::string topic_of(const wire::Command& request) { return wire::read_route_request(request)->topic; }
 
 /// Sends `sends` messages, and returns the brokers that stored them.
-std::set<std::string> brokers_of(World& world, int sends, const std::string& topic = "T") {
+std::set<std::string> brokers_of(SimCluster& sim, int sends, const std::string& topic = "T") {
   std::set<std::string> names;
   for (int i = 0; i < sends; ++i) {
-    const SendResult result = world.send({.topic = topic, .body = "x"});
+    const SendResult result = sim.send({.topic = topic, .body = "x"});
     EXPECT_TRUE(result.ok()) << (result.error ? result.error->text : "");
     names.insert(result.queue.broker);
   }
@@ -28,156 +28,156 @@ std::set<std::string> brokers_of(World& world, int sends, const std::string& top
 
 // [PR-14]
 TEST(Routes, SimultaneousSendsShareOneLookUp) {
-  World world;
-  world.environment.set_latency(5);
-  world.start();
+  SimCluster sim;
+  sim.environment.set_latency(5);
+  sim.start();
   int stored = 0;
   for (int i = 0; i < 20; ++i)
-    world.producer->async_send({.topic = "T", .body = "x"}, {}, [&stored](const SendResult& r) { stored += r.ok() ? 1 : 0; });
+    sim.producer->async_send({.topic = "T", .body = "x"}, {}, [&stored](const SendResult& r) { stored += r.ok() ? 1 : 0; });
   for (int i = 0; i < 5; ++i)
-    world.producer->async_send({.topic = "T", .body = "x"}, {.selector = net::by_key("k")},
-                               [&stored](const SendResult& r) { stored += r.ok() ? 1 : 0; });
-  world.environment.run_for(100);
+    sim.producer->async_send({.topic = "T", .body = "x"}, {.selector = net::by_key("k")},
+                             [&stored](const SendResult& r) { stored += r.ok() ? 1 : 0; });
+  sim.environment.run_for(100);
   EXPECT_EQ(stored, 25);
-  EXPECT_EQ(world.name_server.requests(), 1U);
+  EXPECT_EQ(sim.name_server.requests(), 1U);
 }
 
 // [PR-15]
 TEST(Routes, PollsAKnownTopicEveryThirtySeconds) {
-  World world;
-  world.start();
-  ASSERT_TRUE(world.send().ok());
-  world.environment.run_for(29999);
-  EXPECT_EQ(world.name_server.requests(), 1U);
-  world.environment.run_for(1);
-  EXPECT_EQ(world.name_server.requests(), 2U);
-  world.environment.run_for(300000);
-  EXPECT_EQ(world.name_server.requests(), 12U);
+  SimCluster sim;
+  sim.start();
+  ASSERT_TRUE(sim.send().ok());
+  sim.environment.run_for(29999);
+  EXPECT_EQ(sim.name_server.requests(), 1U);
+  sim.environment.run_for(1);
+  EXPECT_EQ(sim.name_server.requests(), 2U);
+  sim.environment.run_for(300000);
+  EXPECT_EQ(sim.name_server.requests(), 12U);
 }
 
 // [PR-15]
 TEST(Routes, RefreshesEarlyAtMostOnceASecond) {
-  World world;
-  world.broker(0).react([](const wire::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .code = 1}; });
-  world.start();
+  SimCluster sim;
+  sim.broker(0).react([](const wire::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .code = kSystemError}; });
+  sim.start();
   for (int i = 0; i < 100; ++i) {
-    EXPECT_TRUE(world.send().ok()) << "broker b stores the message, so no send waits for a look-up";
-    world.environment.run_for(100);
+    EXPECT_TRUE(sim.send().ok()) << "broker b stores the message, so no send waits for a look-up";
+    sim.environment.run_for(100);
   }
-  EXPECT_GE(world.name_server.requests(), 10U);
-  EXPECT_LE(world.name_server.requests(), 12U);
+  EXPECT_GE(sim.name_server.requests(), 10U);
+  EXPECT_LE(sim.name_server.requests(), 12U);
 }
 
 TEST(Routes, Report_ClientCpp222_KeepsAGoodRouteAfterAnyInvalidAnswer) {
-  World world;
-  world.start();
-  ASSERT_TRUE(world.send().ok());
+  SimCluster sim;
+  sim.start();
+  ASSERT_TRUE(sim.send().ok());
   using Kind = Reaction::Kind;
-  for (const Reaction& bad :
-       {Reaction{.kind = Kind::refuse, .code = 17}, Reaction{.kind = Kind::refuse, .code = 1}, Reaction{.kind = Kind::refuse, .code = 0},
-        Reaction{.kind = Kind::silence}, Reaction{.kind = Kind::close}, Reaction{.kind = Kind::garbage}, Reaction{.kind = Kind::half}}) {
-    world.name_server.react([bad](const wire::Command&) { return bad; });
-    const std::size_t before = world.name_server.requests();
-    world.environment.run_for(70000);
-    EXPECT_GE(world.name_server.requests(), before + 2) << "the name server is asked again";
-    EXPECT_EQ(brokers_of(world, 4).size(), 2U);
+  for (const Reaction& bad : {Reaction{.kind = Kind::refuse, .code = kTopicNotExist}, Reaction{.kind = Kind::refuse, .code = kSystemError},
+                              Reaction{.kind = Kind::refuse, .code = kSuccess}, Reaction{.kind = Kind::silence},
+                              Reaction{.kind = Kind::close}, Reaction{.kind = Kind::garbage}, Reaction{.kind = Kind::half}}) {
+    sim.name_server.react([bad](const wire::Command&) { return bad; });
+    const std::size_t before = sim.name_server.requests();
+    sim.environment.run_for(70000);
+    EXPECT_GE(sim.name_server.requests(), before + 2) << "the name server is asked again";
+    EXPECT_EQ(brokers_of(sim, 4).size(), 2U);
   }
-  world.name_server.stop();
-  world.environment.run_for(70000);
-  EXPECT_EQ(brokers_of(world, 4).size(), 2U);
-  world.name_server.start();
-  world.name_server.react({});
-  world.name_server.set_route("T", world.route_on({1}));
-  world.environment.run_for(31000);
-  EXPECT_EQ(brokers_of(world, 4), std::set<std::string>{"b"});
+  sim.name_server.stop();
+  sim.environment.run_for(70000);
+  EXPECT_EQ(brokers_of(sim, 4).size(), 2U);
+  sim.name_server.start();
+  sim.name_server.react({});
+  sim.name_server.set_route("T", sim.route_on({1}));
+  sim.environment.run_for(31000);
+  EXPECT_EQ(brokers_of(sim, 4), std::set<std::string>{"b"});
 }
 
 TEST(Routes, IgnoresInvalidRouteData) {
-  World world;
-  world.start();
-  ASSERT_TRUE(world.send().ok());
-  core::RouteData bad = world.route_on({0});
+  SimCluster sim;
+  sim.start();
+  ASSERT_TRUE(sim.send().ok());
+  core::RouteData bad = sim.route_on({0});
   bad.queue_datas->at(0).broker_name.reset();
-  world.name_server.set_route("T", bad);
-  world.environment.run_for(31000);
-  EXPECT_EQ(brokers_of(world, 4).size(), 2U);
-  world.name_server.set_route("U", bad);
-  const SendResult first = world.send({.topic = "U", .body = "x"});
+  sim.name_server.set_route("T", bad);
+  sim.environment.run_for(31000);
+  EXPECT_EQ(brokers_of(sim, 4).size(), 2U);
+  sim.name_server.set_route("U", bad);
+  const SendResult first = sim.send({.topic = "U", .body = "x"});
   EXPECT_EQ(first.error->kind, SendErrorKind::bad_route);
   EXPECT_NE(first.error->part, "");
 }
 
 // [PR-16]
 TEST(Routes, AFailingLookUpDoesNotDelayOtherTopics) {
-  World world;
-  world.publish("U", 1);
+  SimCluster sim;
+  sim.publish("U", 1);
   std::size_t polls = 0;
-  world.name_server.react([&polls](const wire::Command& request) {
+  sim.name_server.react([&polls](const wire::Command& request) {
     polls += topic_of(request) == "T" ? 1 : 0;
     return Reaction{.kind = topic_of(request) == "U" && polls > 0 ? Reaction::Kind::silence : Reaction::Kind::serve};
   });
-  world.start();
-  ASSERT_TRUE(world.send({.topic = "U", .body = "x"}).ok());
-  ASSERT_TRUE(world.send().ok());
-  world.environment.run_for(300500);
+  sim.start();
+  ASSERT_TRUE(sim.send({.topic = "U", .body = "x"}).ok());
+  ASSERT_TRUE(sim.send().ok());
+  sim.environment.run_for(300500);
   EXPECT_EQ(polls, 11U);
-  EXPECT_EQ(brokers_of(world, 4, "U").size(), 2U);
+  EXPECT_EQ(brokers_of(sim, 4, "U").size(), 2U);
 }
 
 TEST(Routes, KeepsTheCursorIfTheQueuesStayTheSame) {
-  World world(2, 2);
+  SimCluster sim(2, 2);
   net::Settings settings;
   settings.poll = 10;
-  world.start(settings);
+  sim.start(settings);
   std::vector<core::QueueName> taken;
   for (int i = 0; i < 8; ++i) {
-    taken.push_back(world.send().queue);
-    world.environment.run_for(25);
+    taken.push_back(sim.send().queue);
+    sim.environment.run_for(25);
   }
   for (std::size_t i = 0; i < 4; ++i) EXPECT_EQ(taken[i], taken[i + 4]);
   EXPECT_EQ(std::set<core::QueueName>(taken.begin(), taken.end()).size(), 4U);
 }
 
 TEST(Routes, Report_1377_LeavesABrokerThatLosesWritePermission) {
-  std::size_t refused = 0;  // outlives the world, which may still ask broker a while it ends
-  World world;
-  world.start();
-  ASSERT_EQ(brokers_of(world, 2).size(), 2U);
-  core::RouteData route = world.route_on({0, 1});
+  std::size_t refused = 0;  // outlives the cluster, which may still ask broker a while it ends
+  SimCluster sim;
+  sim.start();
+  ASSERT_EQ(brokers_of(sim, 2).size(), 2U);
+  core::RouteData route = sim.route_on({0, 1});
   route.queue_datas->at(0).perm = 4;
-  world.name_server.set_route("T", route);
-  world.broker(0).react([&refused](const wire::Command& request) {
+  sim.name_server.set_route("T", route);
+  sim.broker(0).react([&refused](const wire::Command& request) {
     refused += request.oneway ? 0 : 1;
-    return Reaction{.kind = Reaction::Kind::refuse, .code = 16};
+    return Reaction{.kind = Reaction::Kind::refuse, .code = kNoPermission};
   });
   for (int i = 0; i < 40; ++i) {
-    EXPECT_EQ(brokers_of(world, 1), std::set<std::string>{"b"});
-    world.environment.run_for(100);
+    EXPECT_EQ(brokers_of(sim, 1), std::set<std::string>{"b"});
+    sim.environment.run_for(100);
   }
   EXPECT_LE(refused, 6U) << "half of the sends within one second";
   EXPECT_GE(refused, 1U);
 }
 
 TEST(Routes, Report_3003_SendsNothingToABrokerWithoutAMaster) {
-  World world;
-  core::RouteData route = world.route_on({0, 1});
+  SimCluster sim;
+  core::RouteData route = sim.route_on({0, 1});
   route.broker_datas->at(0).broker_addrs = {{1, "host-a:10911"}};
-  world.name_server.set_route("T", route);
-  world.start();
-  EXPECT_EQ(brokers_of(world, 6), std::set<std::string>{"b"});
+  sim.name_server.set_route("T", route);
+  sim.start();
+  EXPECT_EQ(brokers_of(sim, 6), std::set<std::string>{"b"});
   route.broker_datas->at(1).broker_addrs = {{1, "host-b:10911"}};
-  world.name_server.set_route("U", route);
-  EXPECT_EQ(world.send({.topic = "U", .body = "x"}).error->kind, SendErrorKind::no_route);
+  sim.name_server.set_route("U", route);
+  EXPECT_EQ(sim.send({.topic = "U", .body = "x"}).error->kind, SendErrorKind::no_route);
 }
 
 TEST(Routes, TreatsAnInvalidAddressAsMissing) {
-  World world;
-  core::RouteData route = world.route_on({0, 1});
+  SimCluster sim;
+  core::RouteData route = sim.route_on({0, 1});
   route.broker_datas->at(0).broker_addrs = {{0, "no port"}};
-  world.name_server.set_route("T", route);
-  world.start();
-  EXPECT_EQ(brokers_of(world, 6), std::set<std::string>{"b"});
-  const SendResult named = world.send({.topic = "T", .body = "x"}, {.queue = core::QueueName{"a", 0}});
+  sim.name_server.set_route("T", route);
+  sim.start();
+  EXPECT_EQ(brokers_of(sim, 6), std::set<std::string>{"b"});
+  const SendResult named = sim.send({.topic = "T", .body = "x"}, {.queue = core::QueueName{"a", 0}});
   EXPECT_EQ(named.error->kind, net::SendErrorKind::no_address);
   EXPECT_EQ(named.error->text, "the route has an invalid master address, 'no port': expected host:port, but the port is missing: broker a");
 }
@@ -185,40 +185,40 @@ TEST(Routes, TreatsAnInvalidAddressAsMissing) {
 // [PR-49]
 TEST(Routes, AllSendsThatWaitForATopicShareOneQueueList) {
   for (const char* topic : {"T", "new"}) {
-    World world;
-    world.environment.set_latency(10);
-    world.publish("TBW102", 2);
+    SimCluster sim;
+    sim.environment.set_latency(10);
+    sim.publish("TBW102", 2);
     int routes = 0;
     net::Settings settings;
     settings.watch = [&routes](const core::Event& event, const core::Outcome&) {
       routes += std::holds_alternative<core::SetRoute>(event) ? 1 : 0;
     };
-    world.start(settings);
+    sim.start(settings);
     int stored = 0;
     for (int i = 0; i < 1000; ++i)
-      world.producer->async_send({.topic = topic, .body = "x"}, {}, [&stored](const SendResult& result) { stored += result.ok() ? 1 : 0; });
-    world.environment.run_for(1000);
+      sim.producer->async_send({.topic = topic, .body = "x"}, {}, [&stored](const SendResult& result) { stored += result.ok() ? 1 : 0; });
+    sim.environment.run_for(1000);
     EXPECT_EQ(stored, 1000) << topic;
     EXPECT_LE(routes, 5) << topic;
-    world.producer.reset();
-    world.environment.run_for(1000);
+    sim.producer.reset();
+    sim.environment.run_for(1000);
   }
 }
 
 // [PR-43]
 TEST(Routes, SendsWithAKeyKeepTheirOrderWhileTheTemplateIsLookedUp) {
-  World world(1, 1);
-  world.environment.set_latency(10);
-  world.publish("TBW102", 1);
-  world.start();
+  SimCluster sim(1, 1);
+  sim.environment.set_latency(10);
+  sim.publish("TBW102", 1);
+  sim.start();
   std::string sent, stored;
   for (char body = 'a'; body <= 'z'; ++body) {
     sent += body;
-    world.producer->async_send({.topic = "new", .body = {body}}, {.selector = net::by_key("k")}, [](const SendResult&) {});
-    world.environment.run_for(7);
+    sim.producer->async_send({.topic = "new", .body = {body}}, {.selector = net::by_key("k")}, [](const SendResult&) {});
+    sim.environment.run_for(7);
   }
-  world.environment.run_for(1000);
-  for (const auto& message : world.broker(0).stored()) stored += message.body;
+  sim.environment.run_for(1000);
+  for (const auto& message : sim.broker(0).stored()) stored += message.body;
   EXPECT_EQ(stored, sent);
 }
 

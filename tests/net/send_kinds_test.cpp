@@ -4,7 +4,7 @@
 #include <random>
 #include <set>
 
-#include "tests/net/world.h"
+#include "tests/net/sim_cluster.h"
 #include "wire/batch.h"
 #include "wire/compression.h"
 
@@ -17,13 +17,13 @@ using net::SendErrorKind;
 using net::SendResult;
 
 /// Records all send requests, in order.
-struct Kept {
+struct RecordingBrokers {
   std::vector<wire::SendRequest> requests;
   std::vector<Reaction> reactions;  ///< to the first requests; later ones are served
-  World world;
+  SimCluster sim;
 
-  explicit Kept(std::size_t brokers = 2, std::int32_t queues = 2, const net::Settings& settings = {}) : world(brokers, queues) {
-    for (const auto& broker : world.brokers) {
+  explicit RecordingBrokers(std::size_t brokers = 2, std::int32_t queues = 2, const net::Settings& settings = {}) : sim(brokers, queues) {
+    for (const auto& broker : sim.brokers) {
       broker->react([this](const wire::Command& command) {
         const auto request = wire::read_send_request(command);
         if (!request) return Reaction{};
@@ -31,7 +31,7 @@ struct Kept {
         return requests.size() <= reactions.size() ? reactions[requests.size() - 1] : Reaction{};
       });
     }
-    world.start(settings);
+    sim.start(settings);
   }
 };
 
@@ -44,25 +44,26 @@ std::string random_body(std::size_t size) {
   return body;
 }
 
-SendResult send_batch(World& world, std::vector<net::Message> messages) {
+SendResult send_batch(SimCluster& sim, std::vector<net::Message> messages) {
   std::optional<SendResult> outcome;
-  world.producer->async_send_batch(std::move(messages), {}, [&outcome](SendResult r) { outcome = std::move(r); });
-  world.environment.run_for(5000);
+  sim.producer->async_send_batch(std::move(messages), {}, [&outcome](SendResult r) { outcome = std::move(r); });
+  sim.environment.run_for(5000);
   return *outcome;
 }
 
 TEST(SendKinds, Report_ClientCpp186_MarksABatchAndDoesNotCompressIt) {
   net::Settings settings;
   settings.compress_above = 10;
-  Kept k(2, 2, settings);
+  RecordingBrokers fixture(2, 2, settings);
   const std::string large(1000, 'x');
-  const SendResult result = send_batch(
-      k.world, {{.topic = "T", .body = large, .tags = "one"}, {.topic = "T", .body = large}, {.topic = "T", .body = "3", .keys = {"k"}}});
+  const SendResult result =
+      send_batch(fixture.sim,
+                 {{.topic = "T", .body = large, .tags = "one"}, {.topic = "T", .body = large}, {.topic = "T", .body = "3", .keys = {"k"}}});
   ASSERT_TRUE(result.ok());
-  ASSERT_EQ(k.requests.size(), 1U);
-  EXPECT_TRUE(k.requests[0].batch);
-  EXPECT_EQ(k.requests[0].sys_flag, 0);
-  const auto messages = wire::read_batch(k.requests[0].body);
+  ASSERT_EQ(fixture.requests.size(), 1U);
+  EXPECT_TRUE(fixture.requests[0].batch);
+  EXPECT_EQ(fixture.requests[0].sys_flag, 0);
+  const auto messages = wire::read_batch(fixture.requests[0].body);
   ASSERT_TRUE(messages);
   ASSERT_EQ(messages->size(), 3U);
   EXPECT_EQ(messages->at(0).body, large);
@@ -73,66 +74,66 @@ TEST(SendKinds, Report_ClientCpp186_MarksABatchAndDoesNotCompressIt) {
 }
 
 TEST(SendKinds, ErrorsNameTheInvalidPartOfABatch) {
-  Kept k;
-  EXPECT_EQ(send_batch(k.world, {}).error->part, "messages");
-  EXPECT_EQ(send_batch(k.world, {{.topic = "T", .body = "1"}, {.topic = "T", .body = ""}}).error->part, "messages[1].body");
-  EXPECT_EQ(send_batch(k.world, {{.topic = "T", .body = "1"}, {.topic = "U", .body = "2"}}).error->part, "messages[1].topic");
-  EXPECT_EQ(send_batch(k.world, {{.topic = "T", .body = "1", .delay_level = 3}}).error->part, "messages[0].delay_level");
-  EXPECT_EQ(send_batch(k.world, {{.topic = "T", .body = "1"}, {.topic = "T", .body = "2", .wait_stored = false}}).error->part,
+  RecordingBrokers fixture;
+  EXPECT_EQ(send_batch(fixture.sim, {}).error->part, "messages");
+  EXPECT_EQ(send_batch(fixture.sim, {{.topic = "T", .body = "1"}, {.topic = "T", .body = ""}}).error->part, "messages[1].body");
+  EXPECT_EQ(send_batch(fixture.sim, {{.topic = "T", .body = "1"}, {.topic = "U", .body = "2"}}).error->part, "messages[1].topic");
+  EXPECT_EQ(send_batch(fixture.sim, {{.topic = "T", .body = "1", .delay_level = 3}}).error->part, "messages[0].delay_level");
+  EXPECT_EQ(send_batch(fixture.sim, {{.topic = "T", .body = "1"}, {.topic = "T", .body = "2", .wait_stored = false}}).error->part,
             "messages[1].wait_stored");
-  EXPECT_TRUE(k.requests.empty());
+  EXPECT_TRUE(fixture.requests.empty());
 }
 
 // [PR-22]
 TEST(SendKinds, Report_Externals66_CompressesABodyOnceForAllAttempts) {
-  Kept k;
-  k.reactions = {{.kind = Reaction::Kind::refuse, .code = 14}, {.kind = Reaction::Kind::close}};
+  RecordingBrokers fixture;
+  fixture.reactions = {{.kind = Reaction::Kind::refuse, .code = kServiceNotAvailable}, {.kind = Reaction::Kind::close}};
   const std::string body = random_body(1 << 20) + std::string(1 << 10, 'x');  // larger than the threshold even when compressed
   const net::Message message{.topic = "T", .body = body};
-  const SendResult result = k.world.send(message);
+  const SendResult result = fixture.sim.send(message);
   ASSERT_TRUE(result.ok());
-  ASSERT_EQ(k.requests.size(), 3U);
-  for (const wire::SendRequest& request : k.requests) {
+  ASSERT_EQ(fixture.requests.size(), 3U);
+  for (const wire::SendRequest& request : fixture.requests) {
     EXPECT_EQ(request.sys_flag, wire::kZlibBody);
-    EXPECT_EQ(request.body, k.requests[0].body);
+    EXPECT_EQ(request.body, fixture.requests[0].body);
     EXPECT_EQ(properties_of(request).at("UNIQ_KEY"), result.message_id);
   }
-  EXPECT_EQ(*wire::decompress(k.requests[0].body, k.requests[0].sys_flag, body.size()), body);
+  EXPECT_EQ(*wire::decompress(fixture.requests[0].body, fixture.requests[0].sys_flag, body.size()), body);
   EXPECT_EQ(message.body, body) << "the user's message is unchanged";
 }
 
 // [PR-22]
 TEST(SendKinds, SendsABodyUnchangedIfCompressingDoesNotHelp) {
-  Kept k;
+  RecordingBrokers fixture;
   const std::string largest = random_body(static_cast<std::size_t>(net::Settings().max_message_size));
-  ASSERT_TRUE(k.world.send({.topic = "T", .body = largest}).ok());
-  EXPECT_EQ(k.requests[0].sys_flag, 0);
-  EXPECT_EQ(k.requests[0].body, largest) << "brokers accept no larger body";
+  ASSERT_TRUE(fixture.sim.send({.topic = "T", .body = largest}).ok());
+  EXPECT_EQ(fixture.requests[0].sys_flag, 0);
+  EXPECT_EQ(fixture.requests[0].body, largest) << "brokers accept no larger body";
 }
 
 TEST(SendKinds, CompressesOnlyBodiesAboveTheThreshold) {
-  Kept k;
-  ASSERT_TRUE(k.world.send({.topic = "T", .body = std::string(4096, 'x')}).ok());
-  ASSERT_TRUE(k.world.send({.topic = "T", .body = std::string(4097, 'x')}).ok());
-  EXPECT_EQ(k.requests[0].sys_flag, 0);
-  EXPECT_EQ(k.requests[1].sys_flag, wire::kZlibBody);
+  RecordingBrokers fixture;
+  ASSERT_TRUE(fixture.sim.send({.topic = "T", .body = std::string(4096, 'x')}).ok());
+  ASSERT_TRUE(fixture.sim.send({.topic = "T", .body = std::string(4097, 'x')}).ok());
+  EXPECT_EQ(fixture.requests[0].sys_flag, 0);
+  EXPECT_EQ(fixture.requests[1].sys_flag, wire::kZlibBody);
 }
 
 TEST(SendKinds, SendsAllMembersAndPropertiesOfAMessage) {
-  Kept k;
+  RecordingBrokers fixture;
   net::Message message{.topic = "T", .body = "x", .tags = "red", .keys = {"k1", "k2"}, .delay_level = 3, .wait_stored = false, .flag = 7};
   message.properties = {{"colour", "blue"}};
-  const SendResult result = k.world.send(message);
+  const SendResult result = fixture.sim.send(message);
   ASSERT_TRUE(result.ok());
   const wire::Properties expected = {{"KEYS", "k1 k2"}, {"TAGS", "red"}, {"DELAY", "3"}, {"WAIT", "false"}, {"UNIQ_KEY", result.message_id},
                                      {"colour", "blue"}};
-  EXPECT_EQ(properties_of(k.requests[0]), expected);
-  EXPECT_EQ(k.requests[0].flag, 7);
+  EXPECT_EQ(properties_of(fixture.requests[0]), expected);
+  EXPECT_EQ(fixture.requests[0].flag, 7);
 }
 
 TEST(SendKinds, ErrorsNameTheInvalidPartOfAMessage) {
-  Kept k;
-  const auto part = [&k](net::Message message) { return k.world.send(std::move(message)).error.value_or(net::SendError{}).part; };
+  RecordingBrokers fixture;
+  const auto part = [&fixture](net::Message message) { return fixture.sim.send(std::move(message)).error.value_or(net::SendError{}).part; };
   EXPECT_EQ(part({.topic = "", .body = "x"}), "topic");
   EXPECT_EQ(part({.topic = std::string(128, 'x'), .body = "x"}), "topic");
   EXPECT_EQ(part({.topic = "T", .body = ""}), "body");
@@ -145,64 +146,64 @@ TEST(SendKinds, ErrorsNameTheInvalidPartOfAMessage) {
   EXPECT_EQ(part({.topic = "T", .body = "x", .tags = "\xff"}), "tags");
   EXPECT_EQ(part({.topic = "T", .body = "x", .keys = {"\xff"}}), "keys");
   EXPECT_EQ(part({.topic = "T", .body = "x", .properties = {{"a", "\xff"}}}), "properties.a");
-  EXPECT_TRUE(k.requests.empty());
-  EXPECT_EQ(k.world.name_server.requests(), 0U);
+  EXPECT_TRUE(fixture.requests.empty());
+  EXPECT_EQ(fixture.sim.name_server.requests(), 0U);
 }
 
 TEST(SendKinds, AMessageTooLargeForAFrameEndsOnlyItsOwnSend) {
   net::Settings settings;
   settings.max_message_size = 16777216;
   settings.compress_above = net::kLongest;
-  Kept k(2, 2, settings);
-  const SendResult large = k.world.send({.topic = "T", .body = std::string(16777216, 'x')});
+  RecordingBrokers fixture(2, 2, settings);
+  const SendResult large = fixture.sim.send({.topic = "T", .body = std::string(16777216, 'x')});
   EXPECT_EQ(large.error->kind, SendErrorKind::invalid_message);
   EXPECT_NE(large.error->text.find("above the limit"), std::string::npos) << large.error->text;
   EXPECT_EQ(large.attempts.size(), 1U);
-  EXPECT_TRUE(k.requests.empty());
-  EXPECT_TRUE(k.world.send().ok());
+  EXPECT_TRUE(fixture.requests.empty());
+  EXPECT_TRUE(fixture.sim.send().ok());
 }
 
 TEST(SendKinds, GivesEachMessageItsOwnId) {
-  Kept k;
+  RecordingBrokers fixture;
   std::set<std::string> ids;
-  for (int i = 0; i < 1000; ++i) ids.insert(k.world.send().message_id);
+  for (int i = 0; i < 1000; ++i) ids.insert(fixture.sim.send().message_id);
   EXPECT_EQ(ids.size(), 1000U);
 }
 
 TEST(SendKinds, SendsOnlyToTheNamedQueue) {
-  Kept k;
-  EXPECT_EQ(k.world.send({.topic = "T", .body = "x"}, {.queue = QueueName{"b", 1}}).queue, (QueueName{"b", 1}));
-  const Reaction refusal{.kind = Reaction::Kind::refuse, .code = 14};
-  k.reactions = {{}, refusal, refusal, refusal};
-  const SendResult refused = k.world.send({.topic = "T", .body = "x"}, {.queue = QueueName{"b", 1}});
+  RecordingBrokers fixture;
+  EXPECT_EQ(fixture.sim.send({.topic = "T", .body = "x"}, {.queue = QueueName{"b", 1}}).queue, (QueueName{"b", 1}));
+  const Reaction refusal{.kind = Reaction::Kind::refuse, .code = kServiceNotAvailable};
+  fixture.reactions = {{}, refusal, refusal, refusal};
+  const SendResult refused = fixture.sim.send({.topic = "T", .body = "x"}, {.queue = QueueName{"b", 1}});
   ASSERT_TRUE(refused.error);
-  EXPECT_EQ(refused.error->code, 14);
-  EXPECT_EQ(route_taken(refused), "b b b");
-  const SendResult lost = k.world.send({.topic = "T", .body = "x"}, {.queue = QueueName{"z", 0}});
+  EXPECT_EQ(refused.error->code, kServiceNotAvailable);
+  EXPECT_EQ(brokers_tried(refused), "b b b");
+  const SendResult lost = fixture.sim.send({.topic = "T", .body = "x"}, {.queue = QueueName{"z", 0}});
   EXPECT_EQ(lost.error->kind, SendErrorKind::no_address);
   EXPECT_EQ(lost.error->text, "no route has an address for the master: broker z");
-  EXPECT_EQ(k.requests.size(), 4U);
+  EXPECT_EQ(fixture.requests.size(), 4U);
 }
 
 TEST(SendKinds, Report_1999_AKeySelectsTheSameQueueWhateverTheRoutesOrder) {
   std::vector<std::set<QueueName>> chosen;
   for (const bool reversed : {false, true}) {
-    Kept k(3, 2);
-    std::vector<std::pair<std::string, Address>> places;
-    for (const auto& broker : k.world.brokers) places.emplace_back(broker->name(), broker->address());
-    if (reversed) std::reverse(places.begin(), places.end());
-    k.world.name_server.set_route("T", embedded::route_over(places, 2));
+    RecordingBrokers fixture(3, 2);
+    std::vector<std::pair<std::string, Address>> addresses;
+    for (const auto& broker : fixture.sim.brokers) addresses.emplace_back(broker->name(), broker->address());
+    if (reversed) std::reverse(addresses.begin(), addresses.end());
+    fixture.sim.name_server.set_route("T", embedded::make_route(addresses, 2));
     std::set<QueueName>& queues = chosen.emplace_back();
-    for (int i = 0; i < 5; ++i) queues.insert(k.world.send({.topic = "T", .body = "x"}, {.selector = net::by_key("7")}).queue);
+    for (int i = 0; i < 5; ++i) queues.insert(fixture.sim.send({.topic = "T", .body = "x"}, {.selector = net::by_key("7")}).queue);
     EXPECT_EQ(queues.size(), 1U);
   }
   EXPECT_EQ(chosen[0], chosen[1]);
 }
 
 TEST(SendKinds, Report_3559_ReportsASelectorThatThrowsOrChoosesNoQueue) {
-  Kept k;
-  const auto error = [&k](net::Selector selector, const std::string& topic = "T") {
-    return k.world.send({.topic = topic, .body = "x"}, {.selector = std::move(selector)}).error.value_or(net::SendError{});
+  RecordingBrokers fixture;
+  const auto error = [&fixture](net::Selector selector, const std::string& topic = "T") {
+    return fixture.sim.send({.topic = topic, .body = "x"}, {.selector = std::move(selector)}).error.value_or(net::SendError{});
   };
   const auto none = error([](std::span<const QueueName> queues) { return queues.size(); });
   EXPECT_EQ(none.kind, SendErrorKind::invalid_message);
@@ -210,63 +211,63 @@ TEST(SendKinds, Report_3559_ReportsASelectorThatThrowsOrChoosesNoQueue) {
   const auto thrown = error([](std::span<const QueueName>) -> std::size_t { throw std::runtime_error("no luck"); });
   EXPECT_EQ(thrown.kind, SendErrorKind::invalid_message);
   EXPECT_EQ(thrown.text, "the selector threw: no luck");
-  const auto both = k.world.send({.topic = "T", .body = "x"}, {.queue = QueueName{"a", 0}, .selector = net::by_key("k")}).error;
+  const auto both = fixture.sim.send({.topic = "T", .body = "x"}, {.queue = QueueName{"a", 0}, .selector = net::by_key("k")}).error;
   ASSERT_TRUE(both);
   EXPECT_EQ(both->part, "selector");
   int asked = 0;
-  k.world.publish("U", 0);
+  fixture.sim.publish("U", 0);
   const auto empty = error([&asked](std::span<const QueueName>) -> std::size_t { return static_cast<std::size_t>(asked++); }, "U");
   EXPECT_EQ(empty.kind, SendErrorKind::no_route);
   EXPECT_EQ(asked, 0) << "a selector never gets an empty list";
-  EXPECT_TRUE(k.requests.empty());
+  EXPECT_TRUE(fixture.requests.empty());
 }
 
 // [PR-25]
 TEST(SendKinds, ReportsTheSameErrorsWithAndWithoutASelector) {
   for (const bool selects : {false, true}) {
-    Kept k;
+    RecordingBrokers fixture;
     net::SendOptions options;
     options.timeout = 700;
     if (selects) options.selector = net::by_key("k");
     const auto error = [&](const std::string& topic) {
-      return k.world.send({.topic = topic, .body = "x"}, options).error.value_or(net::SendError{});
+      return fixture.sim.send({.topic = topic, .body = "x"}, options).error.value_or(net::SendError{});
     };
-    core::RouteData bad = embedded::route_over({{"a", k.world.broker(0).address()}}, 1);
+    core::RouteData bad = embedded::make_route({{"a", fixture.sim.broker(0).address()}}, 1);
     bad.queue_datas->front().broker_name.reset();
-    k.world.name_server.set_route("bad", bad);
+    fixture.sim.name_server.set_route("bad", bad);
     EXPECT_EQ(error("bad").kind, SendErrorKind::bad_route) << selects;
     EXPECT_EQ(error("bad").part, "queueDatas[0].brokerName") << selects;
-    k.world.publish("closed", 0);
+    fixture.sim.publish("closed", 0);
     EXPECT_EQ(error("closed").kind, SendErrorKind::no_route) << selects;
     EXPECT_EQ(error("closed").text, "the topic has no writable message queue") << selects;
-    k.world.name_server.freeze(true);
+    fixture.sim.name_server.freeze(true);
     EXPECT_EQ(error("U").kind, SendErrorKind::timed_out) << selects;
-    k.world.name_server.freeze(false);
-    k.world.environment.set_latency(5);
-    const SendResult good = k.world.send({.topic = "T", .body = "x"}, options);
+    fixture.sim.name_server.freeze(false);
+    fixture.sim.environment.set_latency(5);
+    const SendResult good = fixture.sim.send({.topic = "T", .body = "x"}, options);
     EXPECT_TRUE(good.ok());
     EXPECT_GE(good.time.looking_up, 10) << selects;
   }
 }
 
 TEST(SendKinds, ANamedQueueNeedNotBeInTheRoute) {
-  Kept k;
-  k.world.publish("closed", 0);
+  RecordingBrokers fixture;
+  fixture.sim.publish("closed", 0);
   net::SendOptions options;
   options.queue = QueueName{"a", 0};
-  for (int i = 0; i < 2; ++i) EXPECT_TRUE(k.world.send({.topic = "closed", .body = "x"}, options).ok()) << i;
+  for (int i = 0; i < 2; ++i) EXPECT_TRUE(fixture.sim.send({.topic = "closed", .body = "x"}, options).ok()) << i;
 }
 
 TEST(SendKinds, ASendThatEndsDuringTheLookUpReportsItsIdAndTimes) {
   for (const bool shuts_down : {false, true}) {
-    Kept k;
-    k.world.name_server.freeze(true);
+    RecordingBrokers fixture;
+    fixture.sim.name_server.freeze(true);
     std::optional<SendResult> outcome;
-    k.world.producer->async_send({.topic = "U", .body = "x"}, {.timeout = 700, .selector = net::by_key("k")},
-                                 [&outcome](SendResult result) { outcome = std::move(result); });
-    k.world.environment.run_for(400);
-    if (shuts_down) k.world.producer->async_shutdown(0, [] {});
-    k.world.environment.run_for(1000);
+    fixture.sim.producer->async_send({.topic = "U", .body = "x"}, {.timeout = 700, .selector = net::by_key("k")},
+                                     [&outcome](SendResult result) { outcome = std::move(result); });
+    fixture.sim.environment.run_for(400);
+    if (shuts_down) fixture.sim.producer->async_shutdown(0, [] {});
+    fixture.sim.environment.run_for(1000);
     ASSERT_TRUE(outcome.has_value());
     EXPECT_FALSE(outcome->message_id.empty());
     EXPECT_EQ(outcome->time.total, shuts_down ? 400 : 700);
@@ -275,9 +276,9 @@ TEST(SendKinds, ASendThatEndsDuringTheLookUpReportsItsIdAndTimes) {
 }
 
 TEST(SendKinds, TimesOfAttemptsCountFromTheCall) {
-  Kept k;
-  k.world.name_server.react([](const wire::Command&) { return embedded::Reaction{.delay = 300}; });
-  const SendResult result = k.world.send({.topic = "T", .body = "x"}, {.selector = net::by_key("k")});
+  RecordingBrokers fixture;
+  fixture.sim.name_server.react([](const wire::Command&) { return embedded::Reaction{.delay = 300}; });
+  const SendResult result = fixture.sim.send({.topic = "T", .body = "x"}, {.selector = net::by_key("k")});
   ASSERT_TRUE(result.ok());
   EXPECT_EQ(result.time.looking_up, 300);
   EXPECT_EQ(result.attempts.at(0).started, 300);
@@ -286,28 +287,28 @@ TEST(SendKinds, TimesOfAttemptsCountFromTheCall) {
 
 // [PR-21]
 TEST(SendKinds, AnInvalidMessageCausesNoLookUp) {
-  Kept k;
+  RecordingBrokers fixture;
   net::SendOptions chosen, named;
   chosen.selector = [](std::span<const QueueName>) -> std::size_t { throw std::logic_error("asked"); };
   named.queue = QueueName{"not-known-yet", 0};
   for (const net::SendOptions& options : {chosen, named}) {
-    const SendResult result = k.world.send({.topic = "no topic", .body = "x"}, options);
+    const SendResult result = fixture.sim.send({.topic = "no topic", .body = "x"}, options);
     EXPECT_EQ(result.error->kind, SendErrorKind::invalid_message);
     EXPECT_EQ(result.error->part, "topic");
-    EXPECT_EQ(k.world.name_server.requests(), 0U);
+    EXPECT_EQ(fixture.sim.name_server.requests(), 0U);
   }
 }
 
 TEST(SendKinds, RejectsAnInvalidNamedQueue) {
-  Kept k;
+  RecordingBrokers fixture;
   for (const QueueName& queue : {QueueName{"a", -1}, QueueName{"", 0}}) {
     net::SendOptions options;
     options.queue = queue;
-    const SendResult result = k.world.send({.topic = "T", .body = "x"}, options);
+    const SendResult result = fixture.sim.send({.topic = "T", .body = "x"}, options);
     EXPECT_EQ(result.error->kind, SendErrorKind::invalid_message);
     EXPECT_EQ(result.error->part, "queue");
   }
-  EXPECT_TRUE(k.requests.empty());
+  EXPECT_TRUE(fixture.requests.empty());
 }
 
 TEST(SendKinds, TheUsersValidationComesFirstAndMayThrow) {
@@ -317,27 +318,28 @@ TEST(SendKinds, TheUsersValidationComesFirstAndMayThrow) {
     if (message.body == "odd") throw 1;
     return message.body == "bad" ? std::optional<std::string>("no bad ones") : std::nullopt;
   };
-  Kept k(2, 2, settings);
-  EXPECT_TRUE(k.world.send().ok());
-  const SendResult bad = k.world.send({.topic = "T", .body = "bad"});
+  RecordingBrokers fixture(2, 2, settings);
+  EXPECT_TRUE(fixture.sim.send().ok());
+  const SendResult bad = fixture.sim.send({.topic = "T", .body = "bad"});
   EXPECT_EQ(bad.error->kind, SendErrorKind::refused_by_hook);
   EXPECT_EQ(bad.error->text, "no bad ones");
-  EXPECT_EQ(k.world.send({.topic = "T", .body = "odd"}).error->kind, SendErrorKind::refused_by_hook);
-  const SendResult thrown = k.world.send({.topic = "T", .body = "throw"});
+  EXPECT_EQ(fixture.sim.send({.topic = "T", .body = "odd"}).error->kind, SendErrorKind::refused_by_hook);
+  const SendResult thrown = fixture.sim.send({.topic = "T", .body = "throw"});
   EXPECT_EQ(thrown.error->kind, SendErrorKind::refused_by_hook);
   EXPECT_EQ(thrown.error->text, "Settings::validate threw: out of order");
-  EXPECT_EQ(send_batch(k.world, {{.topic = "T", .body = "1"}, {.topic = "T", .body = "bad"}}).error->kind, SendErrorKind::refused_by_hook);
-  EXPECT_EQ(k.requests.size(), 1U);
+  EXPECT_EQ(send_batch(fixture.sim, {{.topic = "T", .body = "1"}, {.topic = "T", .body = "bad"}}).error->kind,
+            SendErrorKind::refused_by_hook);
+  EXPECT_EQ(fixture.requests.size(), 1U);
 }
 
 TEST(Oneway, CountsNoTimeTwice) {
-  World world(1, 1);
-  world.environment.set_latency(50);
-  world.start();
+  SimCluster sim(1, 1);
+  sim.environment.set_latency(50);
+  sim.start();
   SendResult result;
-  world.producer->async_send_oneway({.topic = "T", .body = "x"}, {.selector = net::by_key("k")},
-                                    [&](SendResult r) { result = std::move(r); });
-  world.environment.run_for(1000);
+  sim.producer->async_send_oneway({.topic = "T", .body = "x"}, {.selector = net::by_key("k")},
+                                  [&](SendResult r) { result = std::move(r); });
+  sim.environment.run_for(1000);
   ASSERT_TRUE(result.ok());
   EXPECT_GT(result.time.looking_up, 0);
   EXPECT_EQ(result.time.in_flight, 0);

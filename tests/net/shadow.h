@@ -9,7 +9,7 @@
 
 namespace sidestep::test {
 
-class Shadow {
+class ShadowExecutor {
  public:
   void step(const core::Event& event, const core::Outcome& outcome) { same_ = executor_.step(event) == outcome && same_; }
   /// Whether all outcomes were equal.

@@ -60,35 +60,36 @@ std::int32_t SimEnvironment::draw() {
 }
 
 std::unique_ptr<net::Timer> SimEnvironment::after(Millis delay, std::function<void()> work) {
-  const Fault fault = fault_of(Step::timer, {});
+  const IoFault fault = fault_of(IoStep::timer, {});
   const Millis late = fault.delay + (lateness_ ? lateness_(delay) : 0);
   return std::make_unique<SimTimer>(*this, delay + late, std::move(work));
 }
 
 std::unique_ptr<net::Connecting> SimEnvironment::connect(const Address& to, std::shared_ptr<const net::TlsContext> tls, Millis limit,
                                                          net::Connected done) {
-  const Fault name = fault_of(Step::resolve, to);
-  const bool is_known = name.kind != Fault::Kind::not_resolved;
-  const Fault fault = is_known ? fault_of(Step::connect, to) : Fault{name.kind};
+  const IoFault name = fault_of(IoStep::resolve, to);
+  const bool is_known = name.kind != IoFault::Kind::not_resolved;
+  const IoFault fault = is_known ? fault_of(IoStep::connect, to) : IoFault{name.kind};
   auto connecting = std::make_unique<SimConnecting>(std::move(done));
-  const Millis takes = latency_ + name.delay + fault.delay;
-  const bool never = name.kind == Fault::Kind::silence || fault.kind == Fault::Kind::silence || takes > limit;
-  at(now_ + (never ? limit : takes), [this, to, weak = std::weak_ptr(connecting->done), never, fault, encrypted = tls != nullptr] {
-    const auto end = weak.lock();
-    if (end && never) return (*end)(IoError::timed_out);
-    if (end && encrypted) return (*end)(IoError::no_tls);  // the simulated servers have no TLS
-    if (end) arrive(to, *end, fault.kind);
-  });
+  const Millis duration = latency_ + name.delay + fault.delay;
+  const bool times_out = name.kind == IoFault::Kind::silence || fault.kind == IoFault::Kind::silence || duration > limit;
+  at(now_ + (times_out ? limit : duration),
+     [this, to, weak = std::weak_ptr(connecting->done), times_out, fault, encrypted = tls != nullptr] {
+       const auto end = weak.lock();
+       if (end && times_out) return (*end)(IoError::timed_out);
+       if (end && encrypted) return (*end)(IoError::no_tls);  // the simulated servers have no TLS
+       if (end) complete_connect(to, *end, fault.kind);
+     });
   return connecting;
 }
 
-void SimEnvironment::arrive(const Address& named, const net::Connected& done, Fault::Kind fault) {
+void SimEnvironment::complete_connect(const Address& named, const net::Connected& done, IoFault::Kind fault) {
   const auto hosts = hosts_.find(named.host);
-  const Address to = hosts == hosts_.end() ? named : Address{hosts->second[turns_[named.host] % hosts->second.size()], named.port};
-  if (fault == Fault::Kind::not_resolved) return done(IoError::not_resolved);
-  if (fault == Fault::Kind::failed) return done(IoError::failed);
+  const Address to = hosts == hosts_.end() ? named : Address{hosts->second[rotations_[named.host] % hosts->second.size()], named.port};
+  if (fault == IoFault::Kind::not_resolved) return done(IoError::not_resolved);
+  if (fault == IoFault::Kind::failed) return done(IoError::failed);
   const auto found = listeners_.find(to);
-  if (fault == Fault::Kind::refused || found == listeners_.end()) return done(IoError::refused);
+  if (fault == IoFault::Kind::refused || found == listeners_.end()) return done(IoError::refused);
   auto [client, server] = sim_pipe(*this, to);
   const auto accept = found->second;
   (*accept)(std::move(server));
@@ -96,18 +97,18 @@ void SimEnvironment::arrive(const Address& named, const net::Connected& done, Fa
 }
 
 std::unique_ptr<net::Listener> SimEnvironment::listen(const Address& at, std::function<void(std::unique_ptr<net::Stream>)> accepted) {
-  const Address place{at.host, at.port == 0 ? next_port_++ : at.port};
-  listeners_[place] = std::make_shared<std::function<void(std::unique_ptr<net::Stream>)>>(std::move(accepted));
-  return std::make_unique<SimListener>(*this, place);
+  const Address bound{at.host, at.port == 0 ? next_port_++ : at.port};
+  listeners_[bound] = std::make_shared<std::function<void(std::unique_ptr<net::Stream>)>>(std::move(accepted));
+  return std::make_unique<SimListener>(*this, bound);
 }
 
 void SimEnvironment::at(Millis moment, std::function<void()> work) {
   if (!closing_) due_.emplace(std::pair(moment, order_++), std::move(work));
 }
 
-Fault SimEnvironment::fault_of(Step step, const Address& peer) {
+IoFault SimEnvironment::fault_of(IoStep step, const Address& peer) {
   const std::size_t number = steps_++;
-  return faults_ ? faults_(step, number, peer) : Fault{};
+  return faults_ ? faults_(step, number, peer) : IoFault{};
 }
 
 bool SimEnvironment::run_next(Millis until) {

@@ -8,42 +8,42 @@ namespace sidestep::test {
 namespace {
 
 /// One end of a connection. Pending events hold only weak pointers to this state, so they have no effect once the stream is destroyed.
-struct End {
+struct Endpoint {
   std::string inbox;
-  bool over = false;  ///< the other side closed the connection; the rest of the inbox can still be read
+  bool peer_closed = false;  ///< the other side closed the connection; the rest of the inbox can still be read
   bool stuck = false;
   std::span<char> into;
   std::function<void(std::optional<IoError>, std::size_t)> reader;
-  Fault fault;  ///< of the current read
+  IoFault fault;  ///< of the current read
 
   void end_read(std::optional<IoError> error, std::size_t size) {
     if (auto done = std::exchange(reader, nullptr)) done(error, size);
   }
 };
-using Ends = std::weak_ptr<End>;
+using WeakEndpoint = std::weak_ptr<Endpoint>;
 
-void spoil(End& end) {
-  if (end.fault.kind == Fault::Kind::garbage) std::fill(end.inbox.begin(), end.inbox.end(), '\xff');
-  if (end.fault.kind != Fault::Kind::half) return;
+void apply_fault(Endpoint& end) {
+  if (end.fault.kind == IoFault::Kind::garbage) std::fill(end.inbox.begin(), end.inbox.end(), '\xff');
+  if (end.fault.kind != IoFault::Kind::half) return;
   end.inbox.resize(end.inbox.size() / 2);
-  end.over = true;
+  end.peer_closed = true;
 }
 
 /// Completes the pending read, if there is one and data or the end of the connection has arrived.
-void serve(SimEnvironment& environment, const Ends& weak) {
+void serve(SimEnvironment& environment, const WeakEndpoint& weak) {
   const auto end = weak.lock();
-  if (!end || !end->reader || end->stuck || (end->inbox.empty() && !end->over)) return;
-  if (end->fault.kind == Fault::Kind::silence) {
+  if (!end || !end->reader || end->stuck || (end->inbox.empty() && !end->peer_closed)) return;
+  if (end->fault.kind == IoFault::Kind::silence) {
     end->stuck = true;
     return;
   }
-  if (end->fault.kind == Fault::Kind::late) {
+  if (end->fault.kind == IoFault::Kind::late) {
     environment.at(environment.now() + std::exchange(end->fault, {}).delay, [&environment, weak] { serve(environment, weak); });
     return;
   }
-  if (end->fault.kind == Fault::Kind::closed) return end->end_read(IoError::closed, 0);
-  if (end->fault.kind == Fault::Kind::failed) return end->end_read(IoError::failed, 0);
-  spoil(*end);
+  if (end->fault.kind == IoFault::Kind::closed) return end->end_read(IoError::closed, 0);
+  if (end->fault.kind == IoFault::Kind::failed) return end->end_read(IoError::failed, 0);
+  apply_fault(*end);
   end->fault = {};
   if (end->inbox.empty()) return end->end_read(IoError::closed, 0);
   const std::size_t size = std::min(end->into.size(), end->inbox.size());
@@ -58,7 +58,7 @@ class SimStream final : public net::Stream {
       : environment_(&environment), connected_to_(std::move(connected_to)) {}
   ~SimStream() override {
     environment_->at(environment_->now() + environment_->latency(), [environment = environment_, peer = peer_] {
-      if (const auto end = peer.lock()) end->over = true;
+      if (const auto end = peer.lock()) end->peer_closed = true;
       serve(*environment, peer);
     });
   }
@@ -66,27 +66,27 @@ class SimStream final : public net::Stream {
   void read(std::span<char> into, std::function<void(std::optional<IoError>, std::size_t)> done) override {
     end_->into = into;
     end_->reader = std::move(done);
-    end_->fault = fault_of(Step::read);
-    environment_->post([environment = environment_, weak = Ends(end_)] { serve(*environment, weak); });
+    end_->fault = fault_of(IoStep::read);
+    environment_->post([environment = environment_, weak = WeakEndpoint(end_)] { serve(*environment, weak); });
   }
 
   void write(std::vector<Bytes> pieces, std::function<void(std::optional<IoError>)> done) override {
-    const Fault fault = fault_of(Step::write);
-    if (fault.kind == Fault::Kind::silence) return;
-    environment_->note_write(pieces.size());
+    const IoFault fault = fault_of(IoStep::write);
+    if (fault.kind == IoFault::Kind::silence) return;
+    environment_->record_write(pieces.size());
     std::string bytes;
     for (const Bytes& piece : pieces) bytes += *piece;
     std::optional<IoError> error;
-    if (fault.kind == Fault::Kind::closed || fault.kind == Fault::Kind::half) error = IoError::closed;
-    if (fault.kind == Fault::Kind::failed) error = IoError::failed;
-    if (error) bytes.resize(fault.kind == Fault::Kind::half ? bytes.size() / 2 : 0);
+    if (fault.kind == IoFault::Kind::closed || fault.kind == IoFault::Kind::half) error = IoError::closed;
+    if (fault.kind == IoFault::Kind::failed) error = IoError::failed;
+    if (error) bytes.resize(fault.kind == IoFault::Kind::half ? bytes.size() / 2 : 0);
     const Millis moment = environment_->now() + environment_->latency() + fault.delay;
     environment_->at(moment, [environment = environment_, peer = peer_, bytes] {
       if (const auto end = peer.lock()) end->inbox += bytes;
       serve(*environment, peer);
     });
-    const Millis told = connected_to_ ? environment_->written_delay() : 0;
-    environment_->at(environment_->now() + fault.delay + told, [weak = Ends(end_), done = std::move(done), error] {
+    const Millis report_delay = connected_to_ ? environment_->written_delay() : 0;
+    environment_->at(environment_->now() + fault.delay + report_delay, [weak = WeakEndpoint(end_), done = std::move(done), error] {
       if (!weak.expired()) done(error);
     });
   }
@@ -97,12 +97,12 @@ class SimStream final : public net::Stream {
   }
 
  private:
-  Fault fault_of(Step step) { return connected_to_ ? environment_->fault_of(step, *connected_to_) : Fault{}; }
+  IoFault fault_of(IoStep step) { return connected_to_ ? environment_->fault_of(step, *connected_to_) : IoFault{}; }
 
   SimEnvironment* environment_;
   std::optional<Address> connected_to_;  ///< set only at the client's end
-  std::shared_ptr<End> end_ = std::make_shared<End>();
-  Ends peer_;
+  std::shared_ptr<Endpoint> end_ = std::make_shared<Endpoint>();
+  WeakEndpoint peer_;
 };
 
 }  // namespace

@@ -29,13 +29,13 @@ using net::SendErrorKind;
 using net::SendResult;
 
 /// Brokers a and b with the topic T.
-struct Loopback : embedded::Cluster {
-  Loopback() : Cluster(2) {
+struct TwoBrokers : embedded::Cluster {
+  TwoBrokers() : Cluster(2) {
     with([](Cluster& servers) { servers.publish("T", 2); });
   }
 };
 
-net::Settings settings_for(const Loopback& servers) {
+net::Settings settings_for(const TwoBrokers& servers) {
   net::Settings settings;
   settings.name_servers = servers.name_servers();
   settings.poll = 50;
@@ -44,8 +44,8 @@ net::Settings settings_for(const Loopback& servers) {
   return settings;
 }
 
-struct Counts {
-  std::atomic<int> asked{0}, ended{0}, stored{0}, failed{0};  ///< a oneway message is never reported as stored
+struct SendCounts {
+  std::atomic<int> started{0}, ended{0}, stored{0}, failed{0};  ///< a oneway message is never reported as stored
   void end(const SendResult& result) {
     ++ended;
     ++(result.ok() ? stored : failed);
@@ -57,15 +57,15 @@ struct Counts {
 };
 
 /// How many of the ids are from this broker.
-std::size_t given_by(const embedded::Broker& broker, const std::set<std::string>& ids) {
-  std::size_t given = 0;
-  for (std::size_t i = 0; i < broker.count(); ++i) given += ids.count(broker.name() + "-" + std::to_string(i));
-  return given;
+std::size_t count_ids_from(const embedded::Broker& broker, const std::set<std::string>& ids) {
+  std::size_t found = 0;
+  for (std::size_t i = 0; i < broker.count(); ++i) found += ids.count(broker.name() + "-" + std::to_string(i));
+  return found;
 }
 
-void send_many(net::Producer& producer, Counts& counts, const std::atomic<bool>& stop, int seed) {
+void send_many(net::Producer& producer, SendCounts& counts, const std::atomic<bool>& stop, int seed) {
   for (int i = seed; !stop; ++i) {
-    ++counts.asked;
+    ++counts.started;
     if (i % 3 == 0) {
       counts.end(producer.send({.topic = "T", .body = "sync"}));
     } else if (i % 3 == 1) {
@@ -79,8 +79,8 @@ void send_many(net::Producer& producer, Counts& counts, const std::atomic<bool>&
 }
 
 TEST(Threads, Report_4154_6290_ClientGo815_EightThreadsSendWhileBrokersAndRoutesChange) {
-  Loopback servers;
-  Counts counts;
+  TwoBrokers servers;
+  SendCounts counts;
   std::atomic<bool> stop{false};
   {
     net::Producer producer(settings_for(servers));
@@ -88,11 +88,11 @@ TEST(Threads, Report_4154_6290_ClientGo815_EightThreadsSendWhileBrokersAndRoutes
     std::vector<std::thread> threads;
     for (int t = 0; t < 8; ++t) threads.emplace_back([&, t] { send_many(producer, counts, stop, t); });
     for (int round = 0; round < 6; ++round) {
-      servers.with([&](embedded::Cluster& s) { s.publish("T", 2 + round % 3); });
-      servers.with([&](embedded::Cluster& s) { s.broker(round % 2 == 0 ? 0 : 1).stop(); });
+      servers.with([&](embedded::Cluster& cluster) { cluster.publish("T", 2 + round % 3); });
+      servers.with([&](embedded::Cluster& cluster) { cluster.broker(round % 2 == 0 ? 0 : 1).stop(); });
       producer.set_name_servers(servers.name_servers() + ";127.0.0.1:1");
       std::this_thread::sleep_for(60ms);
-      servers.with([&](embedded::Cluster& s) { s.broker(round % 2 == 0 ? 0 : 1).start(); });
+      servers.with([&](embedded::Cluster& cluster) { cluster.broker(round % 2 == 0 ? 0 : 1).start(); });
       std::this_thread::sleep_for(40ms);
     }
     producer.shutdown();  // while all eight threads are still sending
@@ -101,15 +101,17 @@ TEST(Threads, Report_4154_6290_ClientGo815_EightThreadsSendWhileBrokersAndRoutes
     for (std::thread& thread : threads) thread.join();
     EXPECT_EQ(producer.pending(), 0U);
   }
-  EXPECT_EQ(counts.ended, counts.asked);
+  EXPECT_EQ(counts.ended, counts.started);
   EXPECT_GT(counts.stored, 100);
-  std::size_t given = 0;
-  servers.with([&](embedded::Cluster& s) { given = given_by(s.broker(0), counts.ids) + given_by(s.broker(1), counts.ids); });
-  EXPECT_EQ(given, static_cast<std::size_t>(counts.stored)) << "each message that was reported as stored is stored exactly once";
+  std::size_t found = 0;
+  servers.with([&](embedded::Cluster& cluster) {
+    found = count_ids_from(cluster.broker(0), counts.ids) + count_ids_from(cluster.broker(1), counts.ids);
+  });
+  EXPECT_EQ(found, static_cast<std::size_t>(counts.stored)) << "each message that was reported as stored is stored exactly once";
 }
 
 TEST(Threads, CompletionTokensWorkOnTheUsersContext) {
-  Loopback servers;
+  TwoBrokers servers;
   boost::asio::io_context context;
   net::Producer producer(context, settings_for(servers));
   producer.start();
@@ -138,9 +140,9 @@ TEST(Threads, ATimerCancelsAnAwaitedSend) {
   using boost::asio::use_awaitable;
   using boost::asio::experimental::awaitable_operators::operator||;
   embedded::Cluster servers(1);
-  servers.with([](embedded::Cluster& s) {
-    s.publish("T", 1);
-    s.broker(0).freeze(true);
+  servers.with([](embedded::Cluster& cluster) {
+    cluster.publish("T", 1);
+    cluster.broker(0).freeze(true);
   });
   boost::asio::io_context context;
   net::Producer producer(context, {.name_servers = servers.name_servers(), .timeout = 60000});
@@ -158,13 +160,13 @@ TEST(Threads, ATimerCancelsAnAwaitedSend) {
 #endif
 
 TEST(Threads, SeveralThreadsMayRunOneContext) {
-  Loopback servers;
+  TwoBrokers servers;
   boost::asio::io_context context;
-  Counts counts;
+  SendCounts counts;
   auto producer = std::make_unique<net::Producer>(context, settings_for(servers));
   producer->start();
   for (int i = 0; i < 500; ++i) {
-    ++counts.asked;
+    ++counts.started;
     producer->async_send({.topic = "T", .body = "x"}, {}, [&](const SendResult& result) {
       counts.end(result);
       if (counts.ended == 500) producer->async_shutdown([] {});
@@ -177,7 +179,7 @@ TEST(Threads, SeveralThreadsMayRunOneContext) {
 }
 
 TEST(Threads, SendThrowsOnTheProducersOwnThread) {
-  Loopback servers;
+  TwoBrokers servers;
   net::Producer producer(settings_for(servers));
   producer.start();
   std::promise<bool> refused;
@@ -193,7 +195,7 @@ TEST(Threads, SendThrowsOnTheProducersOwnThread) {
 }
 
 TEST(Threads, AProducerDestroyedByItsCallbackLeaksNothing) {
-  Loopback servers;
+  TwoBrokers servers;
   net::Settings settings = settings_for(servers);
   auto token = std::make_shared<int>();
   const std::weak_ptr<int> alive = token;
@@ -211,7 +213,7 @@ TEST(Threads, AProducerDestroyedByItsCallbackLeaksNothing) {
 }
 
 TEST(Threads, TheDestructorWaitsForAPendingShutdown) {
-  Loopback servers;
+  TwoBrokers servers;
   std::atomic<int> ends = 0;
   {
     net::Producer producer(settings_for(servers));

@@ -13,7 +13,7 @@
 #include "embedded/name_server.h"
 #include "net/io/asio_environment.h"
 #include "net/producer.h"
-#include "tests/net/tls_front.h"
+#include "tests/net/tls_proxy.h"
 
 namespace sidestep::test {
 namespace {
@@ -36,126 +36,126 @@ const std::string& certificates() {
   return made.folder;
 }
 
-/// A name server and a broker, each behind a TlsFront with the certificate `name`.
-struct Encrypted {
-  explicit Encrypted(const std::string& name = "server", bool wants_certificate = false)
-      : names_front(context, certificates(), name, wants_certificate, names.address()),
-        broker_front(context, certificates(), name, wants_certificate, broker.address()) {
-    names.set_route("T", embedded::route_over({{"a", broker_front.address()}}, 2));
+/// A name server and a broker, each behind a TlsProxy with the certificate `name`.
+struct TlsCluster {
+  explicit TlsCluster(const std::string& name = "server", bool wants_certificate = false)
+      : names_proxy(context, certificates(), name, wants_certificate, names.address()),
+        broker_proxy(context, certificates(), name, wants_certificate, broker.address()) {
+    names.set_route("T", embedded::make_route({{"a", broker_proxy.address()}}, 2));
     thread = std::thread([this] { context.run(); });
   }
-  ~Encrypted() {
+  ~TlsCluster() {
     context.stop();
     thread.join();
   }
-  Encrypted(const Encrypted&) = delete;
-  Encrypted& operator=(const Encrypted&) = delete;
+  TlsCluster(const TlsCluster&) = delete;
+  TlsCluster& operator=(const TlsCluster&) = delete;
 
   boost::asio::io_context context;
   boost::asio::executor_work_guard<boost::asio::io_context::executor_type> guard{context.get_executor()};
   net::AsioEnvironment environment{context};
   embedded::NameServer names{environment, {"127.0.0.1", 0}};
   embedded::Broker broker{environment, "a", {"127.0.0.1", 0}};
-  TlsFront names_front, broker_front;
+  TlsProxy names_proxy, broker_proxy;
   std::thread thread;
 };
 
 /// Sends a message and returns "stored", or the error's text.
-std::string sending(const net::Address& name_server, std::optional<Tls> tls, std::string body = "hello") {
+std::string send_result(const net::Address& name_server, std::optional<Tls> tls, std::string body = "hello") {
   net::Producer producer({.name_servers = net::text(name_server), .timeout = 10000, .tls = std::move(tls)});
   producer.start();
   const net::SendResult result = producer.send({.topic = "T", .body = std::move(body)});
   return result.ok() ? "stored" : result.error->text;
 }
 
-Tls trusting() { return {.ca_file = certificates() + "/ca.pem"}; }
+Tls trusting_test_ca() { return {.ca_file = certificates() + "/ca.pem"}; }
 
-#define EXPECT_SAYS(text, part) EXPECT_NE((text).find(part), std::string::npos) << (text)
+#define EXPECT_CONTAINS(text, part) EXPECT_NE((text).find(part), std::string::npos) << (text)
 
 // [PR-33]
 TEST(Tls, SendsToServersThatItTrusts) {
-  Encrypted servers;
-  EXPECT_EQ(sending(servers.names_front.address(), trusting()), "stored");
+  TlsCluster servers;
+  EXPECT_EQ(send_result(servers.names_proxy.address(), trusting_test_ca()), "stored");
   std::string large(3000000, 'x');  // does not become smaller when compressed
   for (std::size_t i = 0; i < large.size(); ++i) large[i] = static_cast<char>((i * i * 2654435761U) >> 13);
-  EXPECT_EQ(sending(servers.names_front.address(), trusting(), large), "stored");
-  const net::Address by_name{"localhost", servers.names_front.address().port};
-  EXPECT_SAYS(sending(by_name, trusting()), "the server's certificate is for another host");
-  Tls named = trusting();
+  EXPECT_EQ(send_result(servers.names_proxy.address(), trusting_test_ca(), large), "stored");
+  const net::Address by_name{"localhost", servers.names_proxy.address().port};
+  EXPECT_CONTAINS(send_result(by_name, trusting_test_ca()), "the server's certificate is for another host");
+  Tls named = trusting_test_ca();
   named.server_name = "server";
-  EXPECT_EQ(sending(by_name, named), "stored");
-  EXPECT_SAYS(sending(servers.names_front.address(), Tls{}), "no trusted authority has signed the server's certificate");
-  EXPECT_EQ(sending(servers.names_front.address(), Tls{.verify = false}), "stored");
+  EXPECT_EQ(send_result(by_name, named), "stored");
+  EXPECT_CONTAINS(send_result(servers.names_proxy.address(), Tls{}), "no trusted authority has signed the server's certificate");
+  EXPECT_EQ(send_result(servers.names_proxy.address(), Tls{.verify = false}), "stored");
 }
 
 // [PR-33]
 TEST(Tls, AnUnusualNameDoesNotTurnTheCheckOff) {
-  Encrypted servers;
+  TlsCluster servers;
   for (const std::string& name : {std::string("fe80::1%1"), std::string("a\0b", 3), std::string(1, '\0')}) {
-    Tls named = trusting();
+    Tls named = trusting_test_ca();
     named.server_name = name;
-    EXPECT_SAYS(sending(servers.names_front.address(), named), "the server's certificate is for another host");
+    EXPECT_CONTAINS(send_result(servers.names_proxy.address(), named), "the server's certificate is for another host");
   }
 }
 
 TEST(Tls, NamesTheServerInTheHandshake) {
-  Encrypted servers;
-  boost::asio::post(servers.context, [&servers] { servers.broker_front.require_server_name(); });
-  Tls named = trusting();
+  TlsCluster servers;
+  boost::asio::post(servers.context, [&servers] { servers.broker_proxy.require_server_name(); });
+  Tls named = trusting_test_ca();
   named.server_name = "server";
-  EXPECT_EQ(sending(servers.names_front.address(), named), "stored");
+  EXPECT_EQ(send_result(servers.names_proxy.address(), named), "stored");
 }
 
 TEST(Tls, TrustsTheAuthoritiesOfTheSystem) {
-  setenv("SSL_CERT_FILE", trusting().ca_file.c_str(), 1);
-  EXPECT_EQ(sending(Encrypted().names_front.address(), Tls{}), "stored");
+  setenv("SSL_CERT_FILE", trusting_test_ca().ca_file.c_str(), 1);
+  EXPECT_EQ(send_result(TlsCluster().names_proxy.address(), Tls{}), "stored");
   unsetenv("SSL_CERT_FILE");
 }
 
 // [PR-23]
 TEST(Tls, AGlobalProducerSendsItsMessagesAtTheEndOfTheProgram) {
-  Encrypted servers;
-  EXPECT_EQ(std::system((GLOBAL_PRODUCER " " + net::text(servers.names_front.address()) + " " + trusting().ca_file).c_str()), 0);
+  TlsCluster servers;
+  EXPECT_EQ(std::system((GLOBAL_PRODUCER " " + net::text(servers.names_proxy.address()) + " " + trusting_test_ca().ca_file).c_str()), 0);
   EXPECT_EQ(boost::asio::post(servers.context, boost::asio::use_future([&servers] { return servers.broker.count(); })).get(), 1U);
 }
 
 // [PR-33]
 TEST(Tls, AnExpiredCertificateIsRejected) {
-  Encrypted servers("expired");
-  EXPECT_SAYS(sending(servers.names_front.address(), trusting()), "the server's certificate has expired");
-  EXPECT_EQ(sending(servers.names_front.address(), Tls{.verify = false}), "stored");
+  TlsCluster servers("expired");
+  EXPECT_CONTAINS(send_result(servers.names_proxy.address(), trusting_test_ca()), "the server's certificate has expired");
+  EXPECT_EQ(send_result(servers.names_proxy.address(), Tls{.verify = false}), "stored");
 }
 
 // [PR-33]
 TEST(Tls, TheErrorSaysWhichSideHasNoTls) {
-  Encrypted servers;
-  EXPECT_SAYS(sending(servers.names_front.address(), std::nullopt), "if the server wants TLS, set Settings::tls");
-  EXPECT_SAYS(sending(servers.names.address(), trusting()), "if the server does not use TLS, unset Settings::tls");
+  TlsCluster servers;
+  EXPECT_CONTAINS(send_result(servers.names_proxy.address(), std::nullopt), "if the server wants TLS, set Settings::tls");
+  EXPECT_CONTAINS(send_result(servers.names.address(), trusting_test_ca()), "if the server does not use TLS, unset Settings::tls");
 }
 
 // [PR-33]
 TEST(Tls, ShowsItsOwnCertificateIfAServerWantsOne) {
-  Encrypted servers("server", true);
-  EXPECT_SAYS(sending(servers.names_front.address(), trusting()), "the server wants a client certificate that it trusts");
-  Tls own = trusting();
+  TlsCluster servers("server", true);
+  EXPECT_CONTAINS(send_result(servers.names_proxy.address(), trusting_test_ca()), "the server wants a client certificate that it trusts");
+  Tls own = trusting_test_ca();
   own.certificate_file = certificates() + "/client.pem";
   own.key_file = certificates() + "/client.key";
-  EXPECT_EQ(sending(servers.names_front.address(), own), "stored");
+  EXPECT_EQ(send_result(servers.names_proxy.address(), own), "stored");
   own.key_file = certificates() + "/locked.key";
   own.key_password = "opensesame";
-  EXPECT_EQ(sending(servers.names_front.address(), own), "stored");
+  EXPECT_EQ(send_result(servers.names_proxy.address(), own), "stored");
 }
 
 TEST(Tls, AServerThatDoesNotAnswerTheHandshakeTimesOut) {
   boost::asio::io_context context;
-  TlsFront::tcp::acceptor silent(context, {boost::asio::ip::make_address("127.0.0.1"), 0});
+  TlsProxy::tcp::acceptor silent(context, {boost::asio::ip::make_address("127.0.0.1"), 0});
   net::Producer producer(
       {.name_servers = "127.0.0.1:" + std::to_string(silent.local_endpoint().port()), .connect_timeout = 200, .tls = Tls{.verify = false}});
   producer.start();
-  EXPECT_SAYS(producer.send({.topic = "T", .body = "x"}).error->text, "connecting timed out");
+  EXPECT_CONTAINS(producer.send({.topic = "T", .body = "x"}).error->text, "connecting timed out");
 }
 
-std::string loading(const Tls& tls) {
+std::string load_result(const Tls& tls) {
   try {
     net::check({.name_servers = "a:1", .tls = tls});
   } catch (const net::SettingsError& error) {
@@ -166,13 +166,13 @@ std::string loading(const Tls& tls) {
 
 TEST(Tls, FilesThatCannotBeLoadedAreRejected) {
   const std::string folder = certificates();
-  EXPECT_EQ(loading(trusting()), "valid");
-  EXPECT_SAYS(loading({.ca_file = "/no/such/file"}), "tls.ca_file: '/no/such/file' could not be loaded as a PEM file");
-  EXPECT_SAYS(loading({.certificate_file = folder + "/client.pem"}), "tls.key_file: set both");
-  EXPECT_SAYS(loading({.certificate_file = folder + "/client.pem", .key_file = folder + "/server.key"}), "tls.key_file: ");
+  EXPECT_EQ(load_result(trusting_test_ca()), "valid");
+  EXPECT_CONTAINS(load_result({.ca_file = "/no/such/file"}), "tls.ca_file: '/no/such/file' could not be loaded as a PEM file");
+  EXPECT_CONTAINS(load_result({.certificate_file = folder + "/client.pem"}), "tls.key_file: set both");
+  EXPECT_CONTAINS(load_result({.certificate_file = folder + "/client.pem", .key_file = folder + "/server.key"}), "tls.key_file: ");
   const std::string locked =
-      loading({.certificate_file = folder + "/client.pem", .key_file = folder + "/locked.key", .key_password = "hidden"});
-  EXPECT_SAYS(locked, "tls.key_file: ");
+      load_result({.certificate_file = folder + "/client.pem", .key_file = folder + "/locked.key", .key_password = "hidden"});
+  EXPECT_CONTAINS(locked, "tls.key_file: ");
   EXPECT_EQ(locked.find("hidden"), std::string::npos);
 }
 

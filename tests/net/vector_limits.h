@@ -6,6 +6,6 @@
 namespace sidestep::test {
 
 /// Completes a plan with timeouts, and with the connections that must exist beforehand. Throws Unplayable.
-void fit_to_producer(Plan& plan);
+void fit_to_producer(CasePlan& plan);
 
 }  // namespace sidestep::test

@@ -3,8 +3,8 @@
 #include <thread>
 
 #include "tests/net/shadow.h"
-#include "tests/net/vector_judge.h"
-#include "tests/net/world.h"
+#include "tests/net/sim_cluster.h"
+#include "tests/net/vector_compare.h"
 
 namespace sidestep::test {
 
@@ -13,11 +13,11 @@ namespace {
 using core::What;
 using embedded::Reaction;
 
-constexpr const char* kWarmTopic = "warm";  ///< its route has all brokers, so that the producer can connect to them before the case
-constexpr const char* kGoneTopic = "gone";  ///< its route has brokers without a master
+constexpr const char* kConnectTopic = "warm";   ///< its route has all brokers, so that the producer can connect to them before the case
+constexpr const char* kNoMasterTopic = "gone";  ///< its route has brokers without a master
 
 /// Replaces the brokers' addresses: in the vectors, all brokers have the same one.
-core::RouteData placed(core::RouteData route) {
+core::RouteData with_sim_addresses(core::RouteData route) {
   if (!route.broker_datas) return route;
   for (core::BrokerData& broker : *route.broker_datas) {
     if (!broker.broker_addrs || !broker.broker_name) continue;
@@ -27,75 +27,76 @@ core::RouteData placed(core::RouteData route) {
   return route;
 }
 
-class Stage {
+class CasePlayer {
  public:
-  explicit Stage(const Plan& plan) : plan_(plan), world_(5, 1) {
-    world_.name_server.remove_route("T");
-    if (plan.cached) world_.name_server.set_route("T", placed(*plan.cached));
-    world_.name_server.react([this](const wire::Command& request) { return answer(request); });
-    for (const auto& broker : world_.brokers)
+  explicit CasePlayer(const CasePlan& plan) : plan_(plan), sim_(5, 1) {
+    sim_.name_server.remove_route("T");
+    if (plan.cached) sim_.name_server.set_route("T", with_sim_addresses(*plan.cached));
+    sim_.name_server.react([this](const wire::Command& request) { return answer(request); });
+    for (const auto& broker : sim_.brokers)
       broker->react([this, &broker](const wire::Command& request) { return react(*broker, request); });
-    world_.environment.inject([this](Step step, std::size_t, const Address& peer) { return fault(step, peer); });
-    world_.environment.delay_timers([this](Millis delay) { return lateness(delay); });
+    sim_.environment.inject([this](IoStep step, std::size_t, const Address& peer) { return fault(step, peer); });
+    sim_.environment.delay_timers([this](Millis delay) { return lateness(delay); });
   }
 
-  Course run() {
+  CaseResult run() {
     set_up();
     begin();
-    course_.results.resize(plan_.sends.size());
+    actual_.results.resize(plan_.sends.size());
     for (std::size_t i = 0; i < plan_.sends.size(); ++i) {
-      world_.environment.run_until(plan_.sends[i].second + shift_);
-      send(plan_.sends[i].first, course_.results[i]);
+      sim_.environment.run_until(plan_.sends[i].second + shift_);
+      send(plan_.sends[i].first, actual_.results[i]);
     }
     if (plan_.shutdown) {
-      world_.environment.run_until(*plan_.shutdown + shift_);
-      world_.producer->async_shutdown(0, [] {});
+      sim_.environment.run_until(*plan_.shutdown + shift_);
+      sim_.producer->async_shutdown(0, [] {});
     }
-    world_.environment.run_until(plan_.ends + shift_);
-    course_.shift = shift_;
-    course_.state = shadow_.state();
-    course_.pending = producer().pending();
-    const std::vector<Told> told = course_.told;
+    sim_.environment.run_until(plan_.ends + shift_);
+    actual_.shift = shift_;
+    actual_.state = shadow_.state();
+    actual_.pending = producer().pending();
+    const std::vector<TimedOutcome> outcomes = actual_.outcomes;
     end();
-    course_.told = told;
-    course_.replays = shadow_.same();
-    return course_;
+    actual_.outcomes = outcomes;
+    actual_.replays = shadow_.same();
+    return actual_;
   }
 
  private:
-  net::Producer& producer() { return *world_.producer; }
+  net::Producer& producer() { return *sim_.producer; }
   const core::Begin& first() const { return plan_.sends[0].first; }
 
   void set_up() {
     net::Settings settings = plan_.settings;
-    settings.watch = [this](const core::Event& event, const core::Outcome& outcome) { hear(event, outcome); };
-    world_.create(settings);
+    settings.watch = [this](const core::Event& event, const core::Outcome& outcome) { on_event(event, outcome); };
+    sim_.create(settings);
     if (first().service != core::ServiceState::not_started) producer().start();
-    world_.environment.run_for(2000);  // after the first heartbeat
-    world_.environment.set_draws({plan_.cursor});
+    sim_.environment.run_for(2000);  // after the first heartbeat
+    sim_.environment.set_draws({plan_.cursor});
     if (plan_.cached) look_up("T");
-    if (!plan_.warm.empty()) world_.publish(kWarmTopic, 1);
-    for (const std::string& broker : plan_.warm) world_.send({.topic = kWarmTopic, .body = "x"}, {.queue = core::QueueName{broker, 0}});
-    if (!plan_.homeless.empty()) {
-      core::RouteData gone = embedded::route_over({}, 1);
-      for (const std::string& broker : plan_.homeless) gone.broker_datas->push_back({broker, std::nullopt});
-      world_.name_server.set_route(kGoneTopic, gone);
-      look_up(kGoneTopic);
+    if (!plan_.connected.empty()) sim_.publish(kConnectTopic, 1);
+    for (const std::string& broker : plan_.connected)
+      sim_.send({.topic = kConnectTopic, .body = "x"}, {.queue = core::QueueName{broker, 0}});
+    if (!plan_.without_address.empty()) {
+      core::RouteData gone = embedded::make_route({}, 1);
+      for (const std::string& broker : plan_.without_address) gone.broker_datas->push_back({broker, std::nullopt});
+      sim_.name_server.set_route(kNoMasterTopic, gone);
+      look_up(kNoMasterTopic);
     }
     if (first().service == core::ServiceState::shut_down) {
       producer().async_shutdown([] {});
-      world_.environment.run_for(2000);
+      sim_.environment.run_for(2000);
     }
   }
 
   /// Makes the producer look up a topic: this selector chooses no queue, so the send ends without an attempt.
   void look_up(const std::string& topic) {
-    world_.send({.topic = topic, .body = "x"}, {.selector = [](std::span<const core::QueueName> queues) { return queues.size(); }});
+    sim_.send({.topic = topic, .body = "x"}, {.selector = [](std::span<const core::QueueName> queues) { return queues.size(); }});
   }
 
   void begin() {
-    world_.environment.run_for(2000);  // long enough that an early refresh runs at once
-    shift_ = world_.environment.now() - plan_.sends[0].second;
+    sim_.environment.run_for(2000);  // long enough that an early refresh runs at once
+    shift_ = sim_.environment.now() - plan_.sends[0].second;
     playing_ = true;
   }
 
@@ -105,21 +106,21 @@ class Stage {
     const auto done = [&results](net::SendResult result) { results.push_back(std::move(result)); };
     if (begin.mode == core::Mode::async) return producer().async_send(std::move(message), std::move(options), done);
     if (begin.mode == core::Mode::oneway) return producer().async_send_oneway(std::move(message), std::move(options), done);
-    const std::size_t posts = world_.environment.posts();
+    const std::size_t posts = sim_.environment.posts();
     callers_.emplace_back([this, message, options, &results] { results.push_back(producer().send(message, options)); });
-    while (world_.environment.posts() == posts) std::this_thread::yield();
+    while (sim_.environment.posts() == posts) std::this_thread::yield();
   }
 
   /// Shuts the producer down, so that all blocked calls return.
   void end() {
     producer().async_shutdown(0, [] {});
-    world_.environment.run_for(20000);
+    sim_.environment.run_for(20000);
     for (std::thread& caller : callers_) caller.join();
   }
 
   // ---- The simulated servers and network ----
 
-  void hear(const core::Event& event, const core::Outcome& outcome) {
+  void on_event(const core::Event& event, const core::Outcome& outcome) {
     shadow_.step(event, outcome);
     if (!playing_) return;
     const auto* waiting = std::get_if<core::Waiting>(&outcome);
@@ -135,25 +136,25 @@ class Stage {
     const bool of_the_send = std::holds_alternative<core::Begin>(event) || std::holds_alternative<core::Timer>(event) ||
                              (route && route->for_send) || (observe && !observe->broker);
     if (!of_the_send || std::holds_alternative<core::Waiting>(outcome)) return;
-    course_.told.push_back({outcome, world_.environment.now() - shift_});
+    actual_.outcomes.push_back({outcome, sim_.environment.now() - shift_});
   }
 
   const AttemptPlan* attempt() const {
     return attempts_ == 0 || attempts_ > plan_.attempts.size() ? nullptr : &plan_.attempts[attempts_ - 1];
   }
   const LookupPlan* lookup() const { return !looking_up_ || lookups_ > plan_.lookups.size() ? nullptr : &plan_.lookups[lookups_ - 1]; }
-  Millis until(Millis moment) const { return moment + shift_ - world_.environment.now(); }
+  Millis until(Millis moment) const { return moment + shift_ - sim_.environment.now(); }
 
   Reaction react(const embedded::Broker& broker, const wire::Command& request) {
     const auto message = wire::read_send_request(request);
     if (!playing_ || !message) return {};
-    course_.arrived.push_back({broker.name(), message->queue_id});
-    const AttemptPlan* a = attempt();
-    if (!a) return {};
-    if (!a->at) return {.kind = Reaction::Kind::silence};
-    Reaction reaction{.delay = until(*a->at), .code = a->code};
-    switch (a->what) {
-      case What::answer: reaction.status = wire::ResponseCode{a->code}; break;
+    actual_.arrived.push_back({broker.name(), message->queue_id});
+    const AttemptPlan* planned = attempt();
+    if (!planned) return {};
+    if (!planned->at) return {.kind = Reaction::Kind::silence};
+    Reaction reaction{.delay = until(*planned->at), .code = planned->code};
+    switch (planned->what) {
+      case What::answer: reaction.status = wire::ResponseCode{planned->code}; break;
       case What::broker_error: reaction.kind = Reaction::Kind::refuse; break;
       case What::closed_fresh:
       case What::closed_reused: reaction.kind = Reaction::Kind::close; break;
@@ -164,41 +165,44 @@ class Stage {
   }
 
   Reaction answer(const wire::Command& request) {
-    const LookupPlan* l = playing_ ? lookup() : nullptr;
-    if (!l) return {};
-    if (!l->at || l->failure == core::LookupFailure::timed_out) return {.kind = Reaction::Kind::silence};
-    const Millis delay = until(*l->at);
-    if (l->failure == core::LookupFailure::unknown_topic) return {.kind = Reaction::Kind::refuse, .delay = delay, .code = 17};
-    if (l->failure) return {.kind = Reaction::Kind::refuse, .delay = delay, .code = 1};
-    world_.name_server.set_route(wire::read_route_request(request)->topic, placed(*l->route));
+    const LookupPlan* look_up_plan = playing_ ? lookup() : nullptr;
+    if (!look_up_plan) return {};
+    if (!look_up_plan->at || look_up_plan->failure == core::LookupFailure::timed_out) return {.kind = Reaction::Kind::silence};
+    const Millis delay = until(*look_up_plan->at);
+    if (look_up_plan->failure == core::LookupFailure::unknown_topic)
+      return {.kind = Reaction::Kind::refuse, .delay = delay, .code = kTopicNotExist};
+    if (look_up_plan->failure) return {.kind = Reaction::Kind::refuse, .delay = delay, .code = kSystemError};
+    sim_.name_server.set_route(wire::read_route_request(request)->topic, with_sim_addresses(*look_up_plan->route));
     return {.delay = delay};
   }
 
-  Fault fault(Step step, const Address& peer) {
+  IoFault fault(IoStep step, const Address& peer) {
     if (!playing_) return {};
-    const LookupPlan* l = lookup();
-    if (l && step == Step::connect && l->failure == core::LookupFailure::connect_failed) return {Fault::Kind::refused, until(*l->at)};
-    const AttemptPlan* a = attempt();
-    if (!a || peer.host != "host-" + a->broker) return {};
-    const Millis delay = a->at ? until(*a->at) : 0;
-    if (step == Step::connect && a->what == What::connect_refused) return {Fault::Kind::refused, delay};
-    if (step == Step::connect && a->what == What::bad_argument) return {Fault::Kind::failed, delay};
-    if (step == Step::resolve && a->what == What::name_not_resolved) return {Fault::Kind::not_resolved, delay};
-    if (step == Step::connect && a->what == What::connect_timed_out) return {Fault::Kind::silence, 0};
-    if (step == Step::write && a->what == What::send_failed) return {Fault::Kind::failed, delay};
-    const bool stays_here = first().mode == core::Mode::oneway && a->what != What::handed_off;  // it can fail only while it is written
-    const bool closes = a->what == What::closed_fresh || a->what == What::closed_reused;
-    if (step == Step::write && stays_here) return {closes ? Fault::Kind::closed : Fault::Kind::silence, delay};
-    if (step == Step::write && a->stays_unwritten()) return {Fault::Kind::silence, 0};
-    if (step == Step::write && a->handed) return {Fault::Kind::late, until(*a->handed)};
+    const LookupPlan* look_up_plan = lookup();
+    if (look_up_plan && step == IoStep::connect && look_up_plan->failure == core::LookupFailure::connect_failed)
+      return {IoFault::Kind::refused, until(*look_up_plan->at)};
+    const AttemptPlan* planned = attempt();
+    if (!planned || peer.host != "host-" + planned->broker) return {};
+    const Millis delay = planned->at ? until(*planned->at) : 0;
+    if (step == IoStep::connect && planned->what == What::connect_refused) return {IoFault::Kind::refused, delay};
+    if (step == IoStep::connect && planned->what == What::bad_argument) return {IoFault::Kind::failed, delay};
+    if (step == IoStep::resolve && planned->what == What::name_not_resolved) return {IoFault::Kind::not_resolved, delay};
+    if (step == IoStep::connect && planned->what == What::connect_timed_out) return {IoFault::Kind::silence, 0};
+    if (step == IoStep::write && planned->what == What::send_failed) return {IoFault::Kind::failed, delay};
+    const bool stays_here =
+        first().mode == core::Mode::oneway && planned->what != What::handed_off;  // it can fail only while it is written
+    const bool closes = planned->what == What::closed_fresh || planned->what == What::closed_reused;
+    if (step == IoStep::write && stays_here) return {closes ? IoFault::Kind::closed : IoFault::Kind::silence, delay};
+    if (step == IoStep::write && planned->stays_unwritten()) return {IoFault::Kind::silence, 0};
+    if (step == IoStep::write && planned->handed) return {IoFault::Kind::late, until(*planned->handed)};
     return {};
   }
 
   /// The delay of the timer of the current look-up, pause or attempt, and how late the timer runs.
   std::pair<Millis, Millis> timer() const {
-    if (const LookupPlan* l = lookup()) return {l->limit, l->late};
+    if (const LookupPlan* look_up_plan = lookup()) return {look_up_plan->limit, look_up_plan->late};
     if (pausing_ && pauses_ <= plan_.pauses.size()) return {plan_.pauses[pauses_ - 1].length, plan_.pauses[pauses_ - 1].late};
-    if (const AttemptPlan* a = attempt()) return {a->attempt.limit, a->late};
+    if (const AttemptPlan* planned = attempt()) return {planned->attempt.limit, planned->late};
     return {-1, 0};
   }
 
@@ -210,10 +214,10 @@ class Stage {
     return late;
   }
 
-  const Plan& plan_;
-  Course course_;
-  Shadow shadow_;
-  World world_;
+  const CasePlan& plan_;
+  CaseResult actual_;
+  ShadowExecutor shadow_;
+  SimCluster sim_;
   bool playing_ = false, looking_up_ = false, pausing_ = false, armed_ = false;
   Millis shift_ = 0;
   std::size_t attempts_ = 0, lookups_ = 0, pauses_ = 0;
@@ -222,6 +226,6 @@ class Stage {
 
 }  // namespace
 
-std::vector<std::string> play(const Plan& plan) { return judge(plan, Stage(plan).run()); }
+std::vector<std::string> play(const CasePlan& plan) { return compare(plan, CasePlayer(plan).run()); }
 
 }  // namespace sidestep::test

@@ -9,6 +9,6 @@
 namespace sidestep::test {
 
 /// Describes all differences from the plan. Empty if there are none.
-std::vector<std::string> play(const Plan& plan);
+std::vector<std::string> play(const CasePlan& plan);
 
 }  // namespace sidestep::test

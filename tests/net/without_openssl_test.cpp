@@ -6,7 +6,7 @@
 namespace sidestep::test {
 namespace {
 
-std::string starting(net::Settings settings) {
+std::string start_result(net::Settings settings) {
   settings.name_servers = "127.0.0.1:1";
   net::Producer producer(std::move(settings));
   try {
@@ -19,9 +19,9 @@ std::string starting(net::Settings settings) {
 
 TEST(WithoutOpenssl, TlsAndCredentialsAreRejected) {
   const std::string missing = ": this build of sidestep has no OpenSSL; install OpenSSL and build again with -DSIDESTEP_TLS=ON";
-  EXPECT_EQ(starting({.tls = net::Tls{}}), "tls" + missing);
-  EXPECT_EQ(starting({.credentials = net::Credentials{"me", "secret"}}), "credentials" + missing);
-  EXPECT_EQ(starting({}), "started");
+  EXPECT_EQ(start_result({.tls = net::Tls{}}), "tls" + missing);
+  EXPECT_EQ(start_result({.credentials = net::Credentials{"me", "secret"}}), "credentials" + missing);
+  EXPECT_EQ(start_result({}), "started");
 }
 
 }  // namespace

@@ -1,79 +1,79 @@
-// Runs every sequence of three observations in every revision, mode and pace, and checks the limits that always hold.
-#include "machine.h"
+// Runs every sequence of three observations in every revision, mode and time step, and checks the limits that always hold.
+#include "send_driver.h"
 
 namespace sidestep::core::test {
 namespace {
 
-constexpr int kWhats = static_cast<int>(What::handed_off) + 1;
+constexpr int kObservationKinds = static_cast<int>(What::handed_off) + 1;
 
-struct Story {
+struct SequenceExplorer {
   SendRequest request;
-  Millis pace;
+  Millis time_step;
 
-  void expect_sound(const Machine& m, const Action& action) const {
+  void expect_within_limits(const SendDriver& send, const Action& action) const {
     ASSERT_NE(action.kind, SendActionKind::ignore);
     for (const Action::Booked& booked : action.bookings) ASSERT_NE(booked.broker, kNoBroker);
     if (action.kind == SendActionKind::attempt) {
-      ASSERT_EQ(action.attempt.number, m.state.attempts);
-      if (m.is_strict()) {
-        ASSERT_GE(request.timeout - m.now, 10);  // [SL-70]
-        ASSERT_LE(action.attempt.limit, request.timeout - m.now);
+      ASSERT_EQ(action.attempt.number, send.state.attempts);
+      if (send.is_strict()) {
+        ASSERT_GE(request.timeout - send.now, 10);  // [SL-70]
+        ASSERT_LE(action.attempt.limit, request.timeout - send.now);
         ASSERT_GT(action.attempt.limit, 0);
       }
     }
     if (action.kind == SendActionKind::finish) {
-      ASSERT_EQ(m.state.phase, SendPhase::done);
+      ASSERT_EQ(send.state.phase, SendPhase::done);
     }
-    if (m.is_strict()) {
-      ASSERT_LE(m.state.arrived, request.mode == Mode::oneway ? 1 : 3);  // [SL-65]
+    if (send.is_strict()) {
+      ASSERT_LE(send.state.arrived, request.mode == Mode::oneway ? 1 : 3);  // [SL-65]
     }
   }
 
   /// Answers selections and look-ups and waits for the end of pauses, until the next action is another one. Every second selection brings
   /// the broker of the latest attempt.
-  static Action settle(Machine& m, Action action) {
+  static Action run_to_next_attempt(SendDriver& send, Action action) {
     for (std::uint32_t next = 1;; ++next) {
       if (action.kind == SendActionKind::select) {
-        const std::uint32_t tried = next % 2 == 0 ? static_cast<std::uint32_t>(m.state.attempts) : 0;
-        action = m.selected(action.select.named ? action.select.queue : Queue{next % 3, 0}, tried);
+        const std::uint32_t tried = next % 2 == 0 ? static_cast<std::uint32_t>(send.state.attempts) : 0;
+        action = send.selected(action.select.named ? action.select.queue : Queue{next % 3, 0}, tried);
       } else if (action.kind == SendActionKind::lookup) {
-        action = m.looked_up(true);
-      } else if (m.state.phase == SendPhase::pausing) {
-        m.now += m.state.limit;
-        action = m.timer();
+        action = send.looked_up(true);
+      } else if (send.state.phase == SendPhase::pausing) {
+        send.now += send.state.limit;
+        action = send.timer();
       } else {
         return action;
       }
     }
   }
 
-  void go(const Machine& from, int depth) const {
+  void explore(const SendDriver& from, int depth) const {
     if (depth == 0 || from.state.phase == SendPhase::done) return;
-    for (int w = 0; w < kWhats; ++w) {
-      Machine m = from;
-      m.now += pace;
-      const Action action = m.observed(static_cast<What>(w), w % 2 == 0 ? 14 : 1500);
-      expect_sound(m, action);
-      const Action settled = settle(m, action);
-      expect_sound(m, settled);
+    for (int w = 0; w < kObservationKinds; ++w) {
+      SendDriver send = from;
+      send.now += time_step;
+      const Action action = send.observed(static_cast<What>(w), w % 2 == 0 ? kServiceNotAvailable : kGoAway);
+      expect_within_limits(send, action);
+      const Action next = run_to_next_attempt(send, action);
+      expect_within_limits(send, next);
       if (testing::Test::HasFatalFailure()) return;
-      go(m, depth - 1);
+      explore(send, depth - 1);
     }
   }
 };
 
 TEST(SendExhaustive, NoSequenceOfThreeObservationsBreaksALimit) {  // [SL-1] [SL-2]
   std::vector<std::string_view> names{"strict"};
-  for (const SendRow& r : send_rows()) names.emplace_back(r.name);
+  for (const SendRow& row : send_rows()) names.emplace_back(row.name);
   for (const std::string_view name : names) {
     for (const Mode mode : {Mode::sync, Mode::async, Mode::oneway}) {
       for (const bool is_named : {false, true}) {
-        for (const Millis pace : {0, 100, 1000, 4000}) {
-          const Story story{is_named ? named(mode, a1) : ready(mode), pace};
-          Machine m(name);
-          story.expect_sound(m, Story::settle(m, m.begin(story.request)));
-          story.go(m, 3);
-          ASSERT_FALSE(HasFatalFailure()) << name << ", mode " << static_cast<int>(mode) << ", pace " << pace;
+        for (const Millis time_step : {0, 100, 1000, 4000}) {
+          const SequenceExplorer explorer{is_named ? request_to_queue(mode, a1) : request_with_route(mode), time_step};
+          SendDriver send(name);
+          explorer.expect_within_limits(send, SequenceExplorer::run_to_next_attempt(send, send.begin(explorer.request)));
+          explorer.explore(send, 3);
+          ASSERT_FALSE(HasFatalFailure()) << name << ", mode " << static_cast<int>(mode) << ", pace " << time_step;
         }
       }
     }

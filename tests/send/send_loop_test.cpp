@@ -1,41 +1,41 @@
 // Java revisions: the rounds of the loop, in the order of spec/send-loop.md.
-#include "machine.h"
+#include "send_driver.h"
 
 namespace sidestep::core::test {
 namespace {
 
 TEST(SendRounds, ThereAreOnePlusRetries) {  // [SL-20] [SL-28]
-  for (const SendRow* r : rows("4.0.0", "5.4.0")) {
-    Machine m(r->choices);
-    m.sending(ready(), a0);
-    const Action second = m.observed(What::connect_refused);
+  for (const SendRow* row : rows_between("4.0.0", "5.4.0")) {
+    SendDriver send(row->choices);
+    send.begin_and_select(request_with_route(), a0);
+    const Action second = send.observed(What::connect_refused);
     EXPECT_EQ(second.select.last, a);
     EXPECT_TRUE(second.select.reset);
-    expect_attempt(m.selected(b0), b0, 3000, 2);
-    m.fails(What::connect_refused, c0);
-    expect_finish(m.observed(What::connect_refused), Ending::client_error, 10001, 3);
+    expect_attempt(send.selected(b0), b0, 3000, 2);
+    send.fail_and_select(What::connect_refused, c0);
+    expect_finish(send.observed(What::connect_refused), Ending::client_error, kClientConnectFailed, 3);
   }
 }
 
 TEST(SendRounds, NegativeRetriesEndWithAnError) {  // [SL-20]
-  for (const SendRow* r : rows("4.0.0", "5.4.0")) {
-    SendRequest request = ready();
+  for (const SendRow* row : rows_between("4.0.0", "5.4.0")) {
+    SendRequest request = request_with_route();
     request.retries = -1;
-    expect_finish(Machine(r->choices).begin(request), Ending::client_error, -1, 0);
+    expect_finish(SendDriver(row->choices).begin(request), Ending::client_error, -1, 0);
     request.retries = -2;
-    expect_finish(Machine(r->choices).begin(request), Ending::unchecked, 0, 0);
+    expect_finish(SendDriver(row->choices).begin(request), Ending::unchecked, 0, 0);
     request.cached = Cached::nothing;
-    Machine m(r->choices);
-    EXPECT_EQ(m.begin(request).kind, SendActionKind::lookup);
-    expect_finish(m.looked_up(true), Ending::unchecked, 0, 0);
-    request = ready(Mode::oneway);
+    SendDriver send(row->choices);
+    EXPECT_EQ(send.begin(request).kind, SendActionKind::lookup);
+    expect_finish(send.looked_up(true), Ending::unchecked, 0, 0);
+    request = request_with_route(Mode::oneway);
     request.retries = -2;
-    EXPECT_EQ(Machine(r->choices).begin(request).kind, SendActionKind::select);
+    EXPECT_EQ(SendDriver(row->choices).begin(request).kind, SendActionKind::select);
   }
 }
 
 TEST(SendBudget, CountsForEachAttemptUpTo420AndInTotalLater) {  // [SL-21] [SL-25]
-  Machine old("4.1.0");
+  SendDriver old("4.1.0");
   old.now = 100;
   old.begin({});
   old.now = 2000;  // a slow look-up does not shorten the attempt
@@ -49,7 +49,7 @@ TEST(SendBudget, CountsForEachAttemptUpTo420AndInTotalLater) {  // [SL-21] [SL-2
   EXPECT_EQ(old.timer().kind, SendActionKind::select);
   expect_attempt(old.selected(b0), b0, 3000, 2);
 
-  Machine total("4.3.0");
+  SendDriver total("4.3.0");
   total.now = 100;
   total.begin({});
   total.now = 1100;
@@ -62,99 +62,104 @@ TEST(SendBudget, CountsForEachAttemptUpTo420AndInTotalLater) {  // [SL-21] [SL-2
 }
 
 TEST(SendBudget, EndsTheLoopAsCallTimeoutOnceUsedUp) {  // [SL-22]
-  for (const SendRow* r : rows("4.3.0", "5.4.0")) {
-    Machine m(r->choices);
-    m.sending(ready(), a0);
-    m.now = 3001;
-    EXPECT_EQ(m.observed(What::connect_timed_out).kind, SendActionKind::select);
-    expect_finish(m.selected(b0), Ending::call_timeout, 0, 1);
+  for (const SendRow* row : rows_between("4.3.0", "5.4.0")) {
+    SendDriver send(row->choices);
+    send.begin_and_select(request_with_route(), a0);
+    send.now = 3001;
+    EXPECT_EQ(send.observed(What::connect_timed_out).kind, SendActionKind::select);
+    expect_finish(send.selected(b0), Ending::call_timeout, 0, 1);
   }
-  Machine old("4.1.0");
-  old.sending(ready(), a0);
+  SendDriver old("4.1.0");
+  old.begin_and_select(request_with_route(), a0);
   old.now = 3001;
-  expect_attempt(old.fails(What::connect_timed_out, b0), b0, 3000, 2);
+  expect_attempt(old.fail_and_select(What::connect_timed_out, b0), b0, 3000, 2);
 }
 
 TEST(SendBudget, CapLimitsEveryAttemptButTheLastFrom533) {  // [SL-23]
-  SendRequest request = ready();
+  SendRequest request = request_with_route();
   request.cap = 1000;
-  for (const SendRow* r : rows("5.3.3", "5.4.0")) {
-    Machine m(r->choices);
-    expect_attempt(m.sending(request, a0), a0, 1000, 1);
-    expect_attempt(m.fails(What::send_failed, b0), b0, 1000, 2);
-    m.now = 500;
-    expect_attempt(m.fails(What::send_failed, c0), c0, 2500, 3);
+  for (const SendRow* row : rows_between("5.3.3", "5.4.0")) {
+    SendDriver send(row->choices);
+    expect_attempt(send.begin_and_select(request, a0), a0, 1000, 1);
+    expect_attempt(send.fail_and_select(What::send_failed, b0), b0, 1000, 2);
+    send.now = 500;
+    expect_attempt(send.fail_and_select(What::send_failed, c0), c0, 2500, 3);
     SendRequest large = request;
     large.cap = 3001;
-    expect_attempt(Machine(r->choices).sending(large, a0), a0, 3000, 1);
+    expect_attempt(SendDriver(row->choices).begin_and_select(large, a0), a0, 3000, 1);
   }
-  for (const SendRow* r : rows("4.0.0", "5.3.2")) expect_attempt(Machine(r->choices).sending(request, a0), a0, 3000, 1);
+  for (const SendRow* row : rows_between("4.0.0", "5.3.2"))
+    expect_attempt(SendDriver(row->choices).begin_and_select(request, a0), a0, 3000, 1);
 }
 
 TEST(SendBudget, WithoutTimeAnAttemptFailsUnsentFrom514) {  // [SL-24]
-  for (const SendRow* r : rows("4.3.0", "5.1.2")) {
-    Machine m(r->choices);
-    m.sending(ready(), a0);
-    m.now = 3000;
-    EXPECT_EQ(m.timer().kind, SendActionKind::select);
-    expect_attempt(m.selected(b0), b0, 0, 2);
+  for (const SendRow* row : rows_between("4.3.0", "5.1.2")) {
+    SendDriver send(row->choices);
+    send.begin_and_select(request_with_route(), a0);
+    send.now = 3000;
+    EXPECT_EQ(send.timer().kind, SendActionKind::select);
+    expect_attempt(send.selected(b0), b0, 0, 2);
   }
-  for (const SendRow* r : rows("5.1.4", "5.4.0")) {
-    Machine m(r->choices);
-    m.sending(ready(), a0);
-    m.now = 3000;
-    EXPECT_EQ(m.timer().kind, SendActionKind::select);
-    const Action second = m.selected(b0);
+  for (const SendRow* row : rows_between("5.1.4", "5.4.0")) {
+    SendDriver send(row->choices);
+    send.begin_and_select(request_with_route(), a0);
+    send.now = 3000;
+    EXPECT_EQ(send.timer().kind, SendActionKind::select);
+    const Action second = send.selected(b0);
     EXPECT_EQ(second.kind, SendActionKind::select);
     EXPECT_EQ(second.select.last, b);
     expect_booking(second, 0, b, 0, true, true);
-    expect_finish(m.selected(c0), Ending::client_error, 10002, 1);
+    expect_finish(send.selected(c0), Ending::client_error, kClientTimeout, 1);
   }
-  SendRequest request = named(Mode::sync, a0);
+  SendRequest request = request_to_queue(Mode::sync, a0);
   request.timeout = 0;
-  expect_finish(Machine("5.4.0").begin(request), Ending::remoting_error, 10002, 0);
+  expect_finish(SendDriver("5.4.0").begin(request), Ending::remoting_error, kClientTimeout, 0);
 }
 
 TEST(SendBudget, DoesNotEndAOnewaySendThatConnects) {  // [SL-25]
-  Machine m("5.2.0");
-  m.sending(ready(Mode::oneway), a0);
-  m.now = 9000;
-  EXPECT_EQ(m.timer().kind, SendActionKind::wait);
+  SendDriver send("5.2.0");
+  send.begin_and_select(request_with_route(Mode::oneway), a0);
+  send.now = 9000;
+  EXPECT_EQ(send.timer().kind, SendActionKind::wait);
 }
 
 TEST(SendFailures, AClosedConnectionFailsAtOnceFrom512) {  // [SL-26]
   for (const What what : {What::closed_fresh, What::closed_reused}) {
-    for (const SendRow* r : rows("4.0.0", "4.9.3")) {
-      Machine m(r->choices);
-      m.sending(ready(), a0);
-      const Action action = m.observed(what);
+    for (const SendRow* row : rows_between("4.0.0", "4.9.3")) {
+      SendDriver send(row->choices);
+      send.begin_and_select(request_with_route(), a0);
+      const Action action = send.observed(what);
       EXPECT_EQ(action.kind, SendActionKind::wait);
       EXPECT_EQ(action.bookings.size(), 0U);
     }
-    for (const SendRow* r : rows("5.1.2", "5.4.0")) {
-      Machine m(r->choices);
-      m.sending(ready(), a0);
-      m.fails(what, b0);
-      m.fails(what, c0);
-      expect_finish(m.observed(what), Ending::client_error, -1, 3);
+    for (const SendRow* row : rows_between("5.1.2", "5.4.0")) {
+      SendDriver send(row->choices);
+      send.begin_and_select(request_with_route(), a0);
+      send.fail_and_select(what, b0);
+      send.fail_and_select(what, c0);
+      expect_finish(send.observed(what), Ending::client_error, -1, 3);
     }
   }
 }
 
 TEST(SendFailures, OnlySomeCodesAreRetried) {  // [SL-30] [SL-31]
-  for (const SendRow* r : rows("4.0.0", "5.4.0")) {
-    const std::string_view name = r->name;
+  for (const SendRow* row : rows_between("4.0.0", "5.4.0")) {
+    const std::string_view name = row->name;
     const bool busy = name >= "5.3.0";
     const bool go_away = name >= "5.3.1";
-    for (const std::int32_t code : {0, 1, 2, 3, 13, 14, 16, 17, 29, 204, 205, 206, 215, 1500}) {
-      const bool fixed = code == 1 || code == 14 || code == 16 || code == 17 || code == 204 || code == 205;
-      EXPECT_EQ(java_retries(code, r->choices), fixed || (code == 2 && busy) || (code == 1500 && go_away)) << name << ' ' << code;
+    for (const std::int32_t code :
+         {0, kSystemError, kSystemBusy, kRequestCodeNotSupported, kMessageIllegal, kServiceNotAvailable, kNoPermission, kTopicNotExist,
+          kInvalidParameter, kNoBuyerId, kNotInCurrentUnit, kConsumerNotOnline, kFlowControl, kGoAway}) {
+      const bool fixed = code == kSystemError || code == kServiceNotAvailable || code == kNoPermission || code == kTopicNotExist ||
+                         code == kNoBuyerId || code == kNotInCurrentUnit;
+      EXPECT_EQ(java_retries(code, row->choices), fixed || (code == kSystemBusy && busy) || (code == kGoAway && go_away))
+          << name << ' ' << code;
     }
-    Machine m(r->choices);
-    m.sending(ready(), a0);
-    EXPECT_EQ(m.observed(What::broker_error, 14).kind, SendActionKind::select);
-    m.selected(b0);
-    expect_finish(m.observed(What::broker_error, 13), Ending::broker_error, 13, 2);
+    SendDriver send(row->choices);
+    send.begin_and_select(request_with_route(), a0);
+    EXPECT_EQ(send.observed(What::broker_error, kServiceNotAvailable).kind, SendActionKind::select);
+    send.selected(b0);
+    expect_finish(send.observed(What::broker_error, kMessageIllegal), Ending::broker_error, kMessageIllegal, 2);
   }
 }
 
@@ -163,36 +168,42 @@ TEST(SendFailures, TheLastErrorDecidesTheCode) {  // [SL-32]
     What what;
     std::int32_t code, end;
   } const table[] = {
-      {What::broker_error, 14, 14},        {What::connect_refused, 0, 10001}, {What::connect_timed_out, 0, 10001},
-      {What::name_not_resolved, 0, 10001}, {What::silent, 0, 10002},          {What::no_time, 0, 10002},
-      {What::no_address, 0, 10003},        {What::bad_argument, 0, 10003},    {What::send_failed, 0, -1},
+      {What::broker_error, kServiceNotAvailable, kServiceNotAvailable},
+      {What::connect_refused, 0, kClientConnectFailed},
+      {What::connect_timed_out, 0, kClientConnectFailed},
+      {What::name_not_resolved, 0, kClientConnectFailed},
+      {What::silent, 0, kClientTimeout},
+      {What::no_time, 0, kClientTimeout},
+      {What::no_address, 0, kClientBrokerNotExist},
+      {What::bad_argument, 0, kClientBrokerNotExist},
+      {What::send_failed, 0, -1},
       {What::flow_control, 0, -1},
   };
-  for (const SendRow* r : rows("4.0.0", "5.4.0")) {
+  for (const SendRow* row : rows_between("4.0.0", "5.4.0")) {
     for (const auto& line : table) {
-      Machine m(r->choices);
-      SendRequest request = ready();
+      SendDriver send(row->choices);
+      SendRequest request = request_with_route();
       request.retries = 1;
-      m.sending(request, a0);
-      EXPECT_EQ(m.observed(line.what, line.code).kind, SendActionKind::select);
-      m.selected(b0);
-      expect_finish(m.observed(line.what, line.code), Ending::client_error, line.end, 2);
+      send.begin_and_select(request, a0);
+      EXPECT_EQ(send.observed(line.what, line.code).kind, SendActionKind::select);
+      send.selected(b0);
+      expect_finish(send.observed(line.what, line.code), Ending::client_error, line.end, 2);
     }
   }
 }
 
 TEST(SendFailures, AnUndecodableAnswerIsANullError) {  // [SL-29]
-  for (const SendRow* r : rows("4.0.0", "5.4.0")) {
+  for (const SendRow* row : rows_between("4.0.0", "5.4.0")) {
     for (const bool named : {false, true}) {
-      Machine m(r->choices);
-      SendRequest request = ready();
+      SendDriver send(row->choices);
+      SendRequest request = request_with_route();
       request.explicit_queue = named;
       request.queue = a0;
       if (named)
-        m.begin(request);
+        send.begin(request);
       else
-        m.sending(request, a0);
-      const Action end = m.observed(What::undecodable);
+        send.begin_and_select(request, a0);
+      const Action end = send.observed(What::undecodable);
       expect_finish(end, Ending::unchecked, 0, 1);
       EXPECT_TRUE(end.end.has_fault);
       EXPECT_EQ(end.end.fault, FaultKind::null);
@@ -202,89 +213,89 @@ TEST(SendFailures, AnUndecodableAnswerIsANullError) {  // [SL-29]
 }
 
 TEST(SendFailures, AnInterruptionOrACancellationEndsTheSend) {
-  for (const SendRow* r : rows("4.0.0", "5.4.0")) {
-    Machine m(r->choices);
-    m.sending(ready(), a0);
-    const Action interrupted = m.observed(What::interrupted);
+  for (const SendRow* row : rows_between("4.0.0", "5.4.0")) {
+    SendDriver send(row->choices);
+    send.begin_and_select(request_with_route(), a0);
+    const Action interrupted = send.observed(What::interrupted);
     expect_finish(interrupted, Ending::interrupted, 0, 1);
     expect_booking(interrupted, 0, a, 0, false, true);
-    Machine n(r->choices);
-    n.sending(ready(), a0);
-    const Action cancelled = n.observed(What::cancelled);
+    SendDriver other(row->choices);
+    other.begin_and_select(request_with_route(), a0);
+    const Action cancelled = other.observed(What::cancelled);
     expect_finish(cancelled, Ending::cancelled, 0, 1);
     EXPECT_EQ(cancelled.bookings.size(), 0U);
   }
 }
 
 TEST(SendGoAway, IsACodeLikeAnyOtherUpTo514) {  // [SL-33]
-  for (const SendRow* r : rows("4.0.0", "5.1.4")) {
-    Machine m(r->choices);
-    m.sending(ready(), a0);
-    expect_finish(m.observed(What::broker_error, 1500), Ending::broker_error, 1500, 1);
+  for (const SendRow* row : rows_between("4.0.0", "5.1.4")) {
+    SendDriver send(row->choices);
+    send.begin_and_select(request_with_route(), a0);
+    expect_finish(send.observed(What::broker_error, kGoAway), Ending::broker_error, kGoAway, 1);
   }
 }
 
 TEST(SendGoAway, LeadsToATransparentResendFrom520) {  // [SL-34] [SL-35]
-  for (const SendRow* r : rows("5.2.0", "5.4.0")) {
-    Machine m(r->choices);
-    m.sending(ready(), a0);
-    m.now = 100;
-    const Action resend = m.observed(What::broker_error, 1500);
+  for (const SendRow* row : rows_between("5.2.0", "5.4.0")) {
+    SendDriver send(row->choices);
+    send.begin_and_select(request_with_route(), a0);
+    send.now = 100;
+    const Action resend = send.observed(What::broker_error, kGoAway);
     expect_attempt(resend, a0, 2900, 2);
     EXPECT_EQ(resend.bookings.size(), 0U);
-    const Action second = m.observed(What::broker_error, 1500);
+    const Action second = send.observed(What::broker_error, kGoAway);
     ASSERT_EQ(second.bookings.size(), 1U);
-    EXPECT_EQ(second.bookings[0].reachable, r->choices.go_away == GoAway::send_error);
-    if (!r->choices.retry_go_away) {
-      expect_finish(second, Ending::broker_error, 1500, 2);
+    EXPECT_EQ(second.bookings[0].reachable, row->choices.go_away == GoAway::send_error);
+    if (!row->choices.retry_go_away) {
+      expect_finish(second, Ending::broker_error, kGoAway, 2);
       continue;
     }
     EXPECT_EQ(second.kind, SendActionKind::select);
-    m.selected(a0);
-    m.observed(What::broker_error, 1500);
-    EXPECT_EQ(m.observed(What::broker_error, 1500).kind, SendActionKind::select);
-    m.selected(a0);
-    m.observed(What::broker_error, 1500);
-    const std::int32_t code = r->choices.go_away == GoAway::send_error ? -1 : 1500;
-    expect_finish(m.observed(What::broker_error, 1500), Ending::client_error, code, 6);
+    send.selected(a0);
+    send.observed(What::broker_error, kGoAway);
+    EXPECT_EQ(send.observed(What::broker_error, kGoAway).kind, SendActionKind::select);
+    send.selected(a0);
+    send.observed(What::broker_error, kGoAway);
+    const std::int32_t code = row->choices.go_away == GoAway::send_error ? -1 : kGoAway;
+    expect_finish(send.observed(What::broker_error, kGoAway), Ending::client_error, code, 6);
   }
 }
 
 TEST(SendNotOk, IsTheResultDespiteLaterErrors) {  // [SL-36]
-  for (const SendRow* r : rows("4.0.0", "5.4.0")) {
-    SendRequest request = ready();
+  for (const SendRow* row : rows_between("4.0.0", "5.4.0")) {
+    SendRequest request = request_with_route();
     expect_finish(
         [&] {
-          Machine m(r->choices);
-          m.sending(request, a0);
-          return m.observed(What::answer, 10);
+          SendDriver send(row->choices);
+          send.begin_and_select(request, a0);
+          return send.observed(What::answer, kFlushDiskTimeout);
         }(),
-        Ending::answered, 10, 1);
+        Ending::answered, kFlushDiskTimeout, 1);
     request.retry_not_ok = true;
     expect_finish(
         [&] {
-          Machine m(r->choices);
-          m.sending(request, a0);
-          return m.observed(What::answer, 0);
+          SendDriver send(row->choices);
+          send.begin_and_select(request, a0);
+          return send.observed(What::answer, 0);
         }(),
         Ending::answered, 0, 1);
-    Machine m(r->choices);
-    m.sending(request, a0);
-    EXPECT_EQ(m.observed(What::answer, 10).kind, SendActionKind::select);
-    m.selected(b0);
-    EXPECT_EQ(m.observed(What::answer, 12).kind, SendActionKind::select);
-    m.selected(c0);
-    Machine refused = m;
-    expect_finish(m.observed(What::broker_error, 13), Ending::answered, 12, 3);
-    expect_finish(refused.observed(What::connect_refused), Ending::answered, 12, 3);
+    SendDriver send(row->choices);
+    send.begin_and_select(request, a0);
+    EXPECT_EQ(send.observed(What::answer, kFlushDiskTimeout).kind, SendActionKind::select);
+    send.selected(b0);
+    EXPECT_EQ(send.observed(What::answer, kFlushSlaveTimeout).kind, SendActionKind::select);
+    send.selected(c0);
+    SendDriver refused = send;
+    expect_finish(send.observed(What::broker_error, kMessageIllegal), Ending::answered, kFlushSlaveTimeout, 3);
+    expect_finish(refused.observed(What::connect_refused), Ending::answered, kFlushSlaveTimeout, 3);
   }
-  SendRequest request = ready();
+  SendRequest request = request_with_route();
   request.retry_not_ok = true;
-  Machine late("5.4.0");
-  late.sending(request, a0);
+  SendDriver late("5.4.0");
+  late.begin_and_select(request, a0);
   late.now = 3001;
-  late.observed(What::answer, 10);
-  expect_finish(late.selected(b0), Ending::answered, 10, 1);
+  late.observed(What::answer, kFlushDiskTimeout);
+  expect_finish(late.selected(b0), Ending::answered, kFlushDiskTimeout, 1);
 }
 
 }  // namespace

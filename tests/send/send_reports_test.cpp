@@ -1,46 +1,46 @@
 // Public reports about the send loop: what Java does, and what `strict` does.
 #include "core/executor.h"
-#include "machine.h"
+#include "send_driver.h"
 
 namespace sidestep::core::test {
 namespace {
 
 // Later attempts start with no time left, so that a message may be stored and yet reported as failed. [SL-24] [SL-70]
 TEST(SendReports, Report_1921_StrictStartsNoAttemptWithoutTime) {
-  for (const SendRow* r : rows("4.3.0", "5.1.2")) {
-    Machine m(r->choices);
-    m.sending(ready(), a0);
-    m.now = 3000;
-    m.timer();
-    expect_attempt(m.selected(b0), b0, 0, 2);
+  for (const SendRow* row : rows_between("4.3.0", "5.1.2")) {
+    SendDriver send(row->choices);
+    send.begin_and_select(request_with_route(), a0);
+    send.now = 3000;
+    send.timer();
+    expect_attempt(send.selected(b0), b0, 0, 2);
   }
-  Machine m("strict");
-  SendRequest request = ready();
+  SendDriver send("strict");
+  SendRequest request = request_with_route();
   request.cap = 3000;
-  m.sending(request, a0);
-  m.now = 3000;
-  expect_finish(m.timer(), Ending::client_error, 10002, 1);
+  send.begin_and_select(request, a0);
+  send.now = 3000;
+  expect_finish(send.timer(), Ending::client_error, kClientTimeout, 1);
 }
 
 // One silent broker uses up the whole timeout. [SL-23] [SL-68] [SL-71]
 TEST(SendReports, Report_4720_ASilentBrokerDoesNotUseUpTheTimeout) {
-  SendRequest request = ready();
-  for (const SendRow* r : rows("4.3.0", "5.4.0")) {
-    Machine m(r->choices);
-    m.sending(request, a0);
-    m.now = 2999;
-    EXPECT_EQ(m.timer().kind, SendActionKind::wait);
+  SendRequest request = request_with_route();
+  for (const SendRow* row : rows_between("4.3.0", "5.4.0")) {
+    SendDriver send(row->choices);
+    send.begin_and_select(request, a0);
+    send.now = 2999;
+    EXPECT_EQ(send.timer().kind, SendActionKind::wait);
   }
-  Machine m("strict");  // without any setting
-  m.sending(request, a0);
-  m.now = 1000;
-  EXPECT_EQ(m.timer().kind, SendActionKind::select);
-  m.selected(b0);
-  expect_finish(m.observed(What::answer), Ending::answered, 0, 2);
+  SendDriver send("strict");  // without any setting
+  send.begin_and_select(request, a0);
+  send.now = 1000;
+  EXPECT_EQ(send.timer().kind, SendActionKind::select);
+  send.selected(b0);
+  expect_finish(send.observed(What::answer), Ending::answered, 0, 2);
 
   request.cap = 1000;
-  Machine capped("5.3.3");
-  capped.sending(request, a0);
+  SendDriver capped("5.3.3");
+  capped.begin_and_select(request, a0);
   capped.now = 1000;
   EXPECT_EQ(capped.timer().kind, SendActionKind::select);
   expect_attempt(capped.selected(b0), b0, 1000, 2);
@@ -49,18 +49,18 @@ TEST(SendReports, Report_4720_ASilentBrokerDoesNotUseUpTheTimeout) {
 // The timeout counts for each attempt, not for the whole send. [SL-21] [SL-66]
 TEST(SendReports, Report_760_TheTimeoutIsThatOfTheWholeSend) {
   const auto total = [](std::string_view name) {
-    Machine m(name);
-    SendRequest request = ready();
+    SendDriver send(name);
+    SendRequest request = request_with_route();
     request.timeout = 1000;
-    m.sending(request, a0);
-    m.observed(What::handed_off);
-    while (m.state.phase != SendPhase::done && m.now < 5000) {
-      ++m.now;
-      Action action = m.timer();
-      while (action.kind == SendActionKind::select) action = m.selected(b0);
-      if (action.kind == SendActionKind::attempt) m.observed(What::handed_off);
+    send.begin_and_select(request, a0);
+    send.observed(What::handed_off);
+    while (send.state.phase != SendPhase::done && send.now < 5000) {
+      ++send.now;
+      Action action = send.timer();
+      while (action.kind == SendActionKind::select) action = send.selected(b0);
+      if (action.kind == SendActionKind::attempt) send.observed(What::handed_off);
     }
-    return m.now;
+    return send.now;
   };
   EXPECT_EQ(total("4.1.0"), 3000);
   EXPECT_LE(total("4.3.0"), 1001);
@@ -71,28 +71,29 @@ TEST(SendReports, Report_760_TheTimeoutIsThatOfTheWholeSend) {
 // A busy broker ends the send, without a retry. [SL-30] [SL-31] [SL-75]
 TEST(SendReports, Report_5838_ABusyBrokerLeadsToARetry) {
   const auto after = [](std::string_view name, std::int32_t code) {
-    Machine m(name);
-    m.sending(ready(), a0);
-    return m.observed(What::broker_error, code).kind;
+    SendDriver send(name);
+    send.begin_and_select(request_with_route(), a0);
+    return send.observed(What::broker_error, code).kind;
   };
-  EXPECT_EQ(after("5.2.0", 2), SendActionKind::finish);
+  EXPECT_EQ(after("5.2.0", kSystemBusy), SendActionKind::finish);
   for (const char* name : {"5.3.0", "strict"}) {
-    for (const std::int32_t code : {1, 2, 14, 16, 17, 205}) EXPECT_EQ(after(name, code), SendActionKind::select);
-    EXPECT_EQ(after(name, 13), SendActionKind::finish);
+    for (const std::int32_t code : {kSystemError, kSystemBusy, kServiceNotAvailable, kNoPermission, kTopicNotExist, kNotInCurrentUnit})
+      EXPECT_EQ(after(name, code), SendActionKind::select);
+    EXPECT_EQ(after(name, kMessageIllegal), SendActionKind::finish);
   }
 }
 
 // An async send to a dead broker is not retried. [SL-40] [SL-41] [SL-74]
 TEST(SendReports, Report_3556_AnAsyncSendToADeadBrokerIsRetried) {
-  Machine old("4.7.0");
-  old.sending(ready(Mode::async), a0);
-  expect_finish(old.observed(What::connect_refused), Ending::client_error, 10001, 1);
+  SendDriver old("4.7.0");
+  old.begin_and_select(request_with_route(Mode::async), a0);
+  expect_finish(old.observed(What::connect_refused), Ending::client_error, kClientConnectFailed, 1);
   for (const char* name : {"4.9.3", "5.4.0", "strict"}) {
     for (const What what : {What::connect_refused, What::send_failed}) {
-      Machine m(name);
-      m.sending(ready(Mode::async), a0);
-      m.fails(what, b0);
-      expect_finish(m.observed(What::answer), Ending::answered, 0, 2);
+      SendDriver send(name);
+      send.begin_and_select(request_with_route(Mode::async), a0);
+      send.fail_and_select(what, b0);
+      expect_finish(send.observed(What::answer), Ending::answered, 0, 2);
     }
   }
 }
@@ -100,10 +101,10 @@ TEST(SendReports, Report_3556_AnAsyncSendToADeadBrokerIsRetried) {
 // An async retry gets no time. [SL-38]
 TEST(SendReports, Report_1781_AnAsyncRetryGetsTime) {
   const auto limit = [](std::string_view name) {
-    Machine m(name);
-    m.sending(ready(Mode::async), a0);
-    m.now = 100;
-    return m.fails(What::send_failed, b0).attempt.limit;
+    SendDriver send(name);
+    send.begin_and_select(request_with_route(Mode::async), a0);
+    send.now = 100;
+    return send.fail_and_select(What::send_failed, b0).attempt.limit;
   };
   EXPECT_EQ(limit("4.6.0"), 0);
   EXPECT_EQ(limit("4.7.0"), 2900);
@@ -173,7 +174,7 @@ TEST(SendReports, Report_3179_WithoutATemplateThereIsNoRoute) {
     EXPECT_EQ(absent.step(unknown_topic()), Outcome(Lookup{"TBW102", true}));
     const auto end = std::get<Finished>(absent.step(unknown_topic()));
     EXPECT_EQ(end.ending, Ending::client_error) << name;
-    EXPECT_EQ(end.code, 10005) << name;
+    EXPECT_EQ(end.code, kClientNoRoute) << name;
     EXPECT_EQ(end.attempts, 0) << name;
   }
 }
@@ -184,21 +185,21 @@ TEST(SendReports, Report_5055_StrictAsksEachBrokerOfAnOldTemplateOnce) {
     Executor stale(*find_revision(name), {});
     stale.step(route_of({{"a", 2}, {"b", 2}}));
     Outcome last = stale.step(message(Mode::sync));
-    while (std::holds_alternative<Attempt>(last)) last = stale.step(observed(What::broker_error, 17));
+    while (std::holds_alternative<Attempt>(last)) last = stale.step(observed(What::broker_error, kTopicNotExist));
     if (std::holds_alternative<Lookup>(last)) last = stale.step(unknown_topic());  // `strict` asks for a fresh route first [SL-86]
     EXPECT_EQ(std::get<Finished>(last).attempts, attempts) << name;
-    EXPECT_EQ(std::get<Finished>(last).code, 17) << name;
+    EXPECT_EQ(std::get<Finished>(last).code, kTopicNotExist) << name;
   }
 }
 
 // A send makes too many attempts, or too few. [SL-65] [SL-60]
 TEST(SendReports, Report_Rust6455_ASendMakesOnePlusRetriesAttempts) {
   const auto requests = [](std::string_view name, Mode mode) {
-    Machine m(name);
-    Action action = m.sending(ready(mode), a0);
+    SendDriver send(name);
+    Action action = send.begin_and_select(request_with_route(mode), a0);
     while (action.kind != SendActionKind::finish) {
-      action = m.observed(What::send_failed);
-      if (action.kind == SendActionKind::select) action = m.selected(b0);
+      action = send.observed(What::send_failed);
+      if (action.kind == SendActionKind::select) action = send.selected(b0);
     }
     EXPECT_EQ(action.callbacks, 1);
     return action.end.attempts;
@@ -213,17 +214,17 @@ TEST(SendReports, Report_Rust6455_ASendMakesOnePlusRetriesAttempts) {
 // A status other than OK is not retried, or the result is lost. [SL-36] [SL-80] [SL-81]
 TEST(SendReports, Report_4337_AStatusOtherThanOkIsRetriedIfConfigured) {
   for (const char* name : {"4.0.0", "5.4.0", "strict"}) {
-    SendRequest request = ready();
+    SendRequest request = request_with_route();
     request.retries = 1;
-    Machine off(name);
-    off.sending(request, a0);
-    expect_finish(off.observed(What::answer, 10), Ending::answered, 10, 1);
+    SendDriver off(name);
+    off.begin_and_select(request, a0);
+    expect_finish(off.observed(What::answer, kFlushDiskTimeout), Ending::answered, kFlushDiskTimeout, 1);
     request.retry_not_ok = true;
-    Machine on(name);
-    on.sending(request, a0);
-    EXPECT_EQ(on.observed(What::answer, 10).kind, SendActionKind::select);
+    SendDriver on(name);
+    on.begin_and_select(request, a0);
+    EXPECT_EQ(on.observed(What::answer, kFlushDiskTimeout).kind, SendActionKind::select);
     on.selected(b0);
-    expect_finish(on.observed(What::answer, 10), Ending::answered, 10, 2);
+    expect_finish(on.observed(What::answer, kFlushDiskTimeout), Ending::answered, kFlushDiskTimeout, 2);
   }
 }
 
@@ -232,17 +233,19 @@ TEST(SendReports, Report_1362_TheLastErrorDecidesTheCode) {
   struct {
     What what;
     std::int32_t code, end;
-  } const table[] = {
-      {What::connect_refused, 0, 10001}, {What::silent, 0, 10002}, {What::broker_error, 14, 14}, {What::no_address, 0, 10003}};
+  } const table[] = {{What::connect_refused, 0, kClientConnectFailed},
+                     {What::silent, 0, kClientTimeout},
+                     {What::broker_error, kServiceNotAvailable, kServiceNotAvailable},
+                     {What::no_address, 0, kClientBrokerNotExist}};
   for (const char* name : {"5.4.0", "strict"}) {
     for (const auto& line : table) {
-      Machine m(name);
-      SendRequest request = ready();
+      SendDriver send(name);
+      SendRequest request = request_with_route();
       request.retries = 1;
-      m.sending(request, a0);
-      m.fails(What::send_failed, b0);
-      m.now = 2995;
-      const Action end = m.observed(line.what, line.code);
+      send.begin_and_select(request, a0);
+      send.fail_and_select(What::send_failed, b0);
+      send.now = 2995;
+      const Action end = send.observed(line.what, line.code);
       EXPECT_EQ(end.end.code, line.end);
       EXPECT_EQ(end.end.attempts, 2);
     }
@@ -252,102 +255,102 @@ TEST(SendReports, Report_1362_TheLastErrorDecidesTheCode) {
 // A missing address ends the send. It must lead to the next attempt instead. [SL-74] [SL-76] [SL-77]
 TEST(SendReports, Report_ClientGo_AMissingAddressLeadsToARetry) {
   for (const char* name : {"4.0.0", "5.4.0", "strict"}) {
-    Machine m(name);
-    m.sending(ready(), a0);
-    EXPECT_EQ(m.observed(What::no_address).kind, SendActionKind::select);
-    m.selected(b0);
-    expect_finish(m.observed(What::answer), Ending::answered, 0, 2);
+    SendDriver send(name);
+    send.begin_and_select(request_with_route(), a0);
+    EXPECT_EQ(send.observed(What::no_address).kind, SendActionKind::select);
+    send.selected(b0);
+    expect_finish(send.observed(What::answer), Ending::answered, 0, 2);
   }
 }
 
 // The timeout of the call has no effect. [SL-66]
 TEST(SendReports, Report_ClientGo701_TheTimeoutOfTheCallCounts) {
   for (const char* name : {"5.4.0", "strict"}) {
-    SendRequest request = ready(Mode::async);
+    SendRequest request = request_with_route(Mode::async);
     request.timeout = 10000;
     request.retries = 0;
-    Machine m(name);
-    m.sending(request, a0);
-    m.now = 5000;
-    EXPECT_EQ(m.timer().kind, SendActionKind::wait);
-    expect_finish(m.observed(What::answer), Ending::answered, 0, 1);
-    request = ready();
+    SendDriver send(name);
+    send.begin_and_select(request, a0);
+    send.now = 5000;
+    EXPECT_EQ(send.timer().kind, SendActionKind::wait);
+    expect_finish(send.observed(What::answer), Ending::answered, 0, 1);
+    request = request_with_route();
     request.timeout = 500;
     request.retries = 0;
-    Machine n(name);
-    n.sending(request, a0);
-    n.now = 500;
-    expect_finish(n.timer(), Ending::client_error, 10002, 1);
+    SendDriver other(name);
+    other.begin_and_select(request, a0);
+    other.now = 500;
+    expect_finish(other.timer(), Ending::client_error, kClientTimeout, 1);
   }
 }
 
 // The time before the first attempt is not counted. [SL-70]
 TEST(SendReports, Report_4839_TheTimeBeforeTheFirstAttemptCounts) {
   for (const auto& [name, counted] : {std::pair("4.1.0", false), std::pair("4.3.0", true)}) {
-    Machine java(name);
+    SendDriver java(name);
     java.begin({});
     java.now = 4000;
     EXPECT_EQ(java.looked_up(true).kind, SendActionKind::select);
     EXPECT_EQ(java.selected(a0).kind, counted ? SendActionKind::finish : SendActionKind::attempt) << name;
   }
-  Machine m("strict");
+  SendDriver send("strict");
   SendRequest request;
   request.mode = Mode::async;
-  m.begin(request);
-  m.now = 4000;
-  expect_finish(m.looked_up(true), Ending::call_timeout, 0, 0);
+  send.begin(request);
+  send.now = 4000;
+  expect_finish(send.looked_up(true), Ending::call_timeout, 0, 0);
 }
 
 // A failed look-up makes send() throw an unchecked error. [SL-15] [SL-64]
 TEST(SendReports, Report_7509_AFailedLookupIsAClientErrorInStrict) {
-  Machine java("5.4.0");
+  SendDriver java("5.4.0");
   java.begin({});
   expect_finish(java.lookup_failed(LookupFailure::timed_out), Ending::unchecked, 0, 0);
-  Machine m("strict");
-  m.begin({});
-  expect_finish(m.lookup_failed(LookupFailure::timed_out), Ending::client_error, 10005, 0);
+  SendDriver send("strict");
+  send.begin({});
+  expect_finish(send.lookup_failed(LookupFailure::timed_out), Ending::client_error, kClientNoRoute, 0);
 }
 
 // The error says "no route" although there is no name server. [SL-14] [SL-64]
 TEST(SendReports, Report_504_NoNameServerHasItsOwnCode) {
-  Machine java("4.3.1");  // treats the topic as unknown
+  SendDriver java("4.3.1");  // treats the topic as unknown
   java.begin({});
   EXPECT_EQ(java.lookup_failed(LookupFailure::no_name_server).kind, SendActionKind::lookup);
-  Machine m("strict");
-  m.begin({});
-  expect_finish(m.lookup_failed(LookupFailure::no_name_server), Ending::client_error, 10004, 0);
+  SendDriver send("strict");
+  send.begin({});
+  expect_finish(send.lookup_failed(LookupFailure::no_name_server), Ending::client_error, kClientNoNameServer, 0);
 }
 
 // A closed connection is noticed only at the timeout. [SL-26] [SL-74]
 TEST(SendReports, Report_3929_AClosedConnectionLeadsToARetryAtOnce) {
-  Machine old("4.9.3");
-  old.sending(ready(), a0);
+  SendDriver old("4.9.3");
+  old.begin_and_select(request_with_route(), a0);
   EXPECT_EQ(old.observed(What::closed_fresh).kind, SendActionKind::wait);
   for (const char* name : {"5.1.2", "strict"}) {
-    Machine m(name);
-    m.sending(ready(), a0);
-    m.fails(What::closed_fresh, b0);
-    expect_finish(m.observed(What::answer), Ending::answered, 0, 2);
+    SendDriver send(name);
+    send.begin_and_select(request_with_route(), a0);
+    send.fail_and_select(What::closed_fresh, b0);
+    expect_finish(send.observed(What::answer), Ending::answered, 0, 2);
   }
 }
 
 // A mistake of the client must not isolate the broker. [SL-50] [FT-11]
 TEST(SendReports, ARefusedMessageIsolatesTheBrokerOnlyInJava) {
-  Machine java("5.4.0");
-  java.sending(ready(), a0);
-  EXPECT_TRUE(java.observed(What::broker_error, 13).bookings[0].isolation);
-  Machine m("strict");
-  m.sending(ready(), a0);
-  const Action end = m.observed(What::broker_error, 13);
+  SendDriver java("5.4.0");
+  java.begin_and_select(request_with_route(), a0);
+  EXPECT_TRUE(java.observed(What::broker_error, kMessageIllegal).bookings[0].isolation);
+  SendDriver send("strict");
+  send.begin_and_select(request_with_route(), a0);
+  const Action end = send.observed(What::broker_error, kMessageIllegal);
   EXPECT_FALSE(end.bookings[0].observation.blames());
   EXPECT_EQ(end.bookings[0].observation.reach, Reach::yes);
 }
 
 // The action that asks for the next selection has the booking of the failure. [SL-2]
 TEST(SendReports, AFailureIsBookedBeforeTheNextSelection) {
-  Machine m("5.1.4");
-  m.sending(ready(), a0);
-  const Action action = m.observed(What::connect_refused);
+  SendDriver send("5.1.4");
+  send.begin_and_select(request_with_route(), a0);
+  const Action action = send.observed(What::connect_refused);
   EXPECT_EQ(action.kind, SendActionKind::select);
   expect_booking(action, 0, a, 0, true, true);
 }

@@ -1,21 +1,21 @@
 // The send loop of `strict`, in the order of spec/strict.md.
-#include "machine.h"
+#include "send_driver.h"
 
 namespace sidestep::core::test {
 namespace {
 
-Machine strict() { return Machine("strict"); }
+SendDriver strict() { return SendDriver("strict"); }
 
 TEST(Strict, EndsOnce) {  // [SL-60]
-  Machine m = strict();
-  m.sending(ready(Mode::async), a0);
-  expect_finish(m.observed(What::answer), Ending::answered, 0, 1);
-  EXPECT_EQ(m.observed(What::answer).kind, SendActionKind::ignore);
-  EXPECT_EQ(m.timer().kind, SendActionKind::ignore);
+  SendDriver send = strict();
+  send.begin_and_select(request_with_route(Mode::async), a0);
+  expect_finish(send.observed(What::answer), Ending::answered, 0, 1);
+  EXPECT_EQ(send.observed(What::answer).kind, SendActionKind::ignore);
+  EXPECT_EQ(send.timer().kind, SendActionKind::ignore);
 }
 
 TEST(Strict, ChecksItsStateBeforeTheMessage) {  // [SL-61] [SL-62]
-  SendRequest request = ready(Mode::async);
+  SendRequest request = request_with_route(Mode::async);
   request.verdict = {false, FaultKind::topic_blank, -1};
   request.service = ServiceState::shut_down;
   expect_finish(strict().begin(request), Ending::not_running, 0, 0);
@@ -27,44 +27,44 @@ TEST(Strict, ChecksItsStateBeforeTheMessage) {  // [SL-61] [SL-62]
 }
 
 TEST(Strict, LooksUpTheRouteOnlyWithoutAListOrANamedQueue) {  // [SL-63]
-  EXPECT_EQ(strict().begin(ready()).kind, SendActionKind::select);
-  SendRequest request = named(Mode::sync, a1);
+  EXPECT_EQ(strict().begin(request_with_route()).kind, SendActionKind::select);
+  SendRequest request = request_to_queue(Mode::sync, a1);
   request.cached = Cached::nothing;
   expect_attempt(strict().begin(request), a1, 3000, 1);
   for (const Cached cached : {Cached::nothing, Cached::empty}) {
     request = {};
     request.cached = cached;
-    Machine m = strict();
-    const Action action = m.begin(request);
+    SendDriver send = strict();
+    const Action action = send.begin(request);
     EXPECT_EQ(action.kind, SendActionKind::lookup);
     EXPECT_FALSE(action.from_template);
-    EXPECT_EQ(m.looked_up(true).kind, SendActionKind::select);
+    EXPECT_EQ(send.looked_up(true).kind, SendActionKind::select);
   }
 }
 
 TEST(Strict, EndsWithoutAnAttemptIfNoLookupGivesAQueue) {  // [SL-64]
-  Machine m = strict();
-  m.begin({});
-  EXPECT_TRUE(m.lookup_failed(LookupFailure::unknown_topic).from_template);
-  Machine found = m;
+  SendDriver send = strict();
+  send.begin({});
+  EXPECT_TRUE(send.lookup_failed(LookupFailure::unknown_topic).from_template);
+  SendDriver found = send;
   EXPECT_EQ(found.looked_up(true).kind, SendActionKind::select);
   for (const LookupFailure failure : {LookupFailure::unknown_topic, LookupFailure::no_name_server, LookupFailure::connect_failed,
                                       LookupFailure::timed_out, LookupFailure::bad_answer}) {
-    const std::int32_t code = failure == LookupFailure::no_name_server ? 10004 : 10005;
-    Machine second = m;
+    const std::int32_t code = failure == LookupFailure::no_name_server ? kClientNoNameServer : kClientNoRoute;
+    SendDriver second = send;
     expect_finish(second.lookup_failed(failure), Ending::client_error, code, 0);
     if (failure == LookupFailure::unknown_topic) continue;
-    Machine first = strict();
+    SendDriver first = strict();
     first.begin({});
     expect_finish(first.lookup_failed(failure), Ending::client_error, code, 0);
   }
-  Machine empty = strict();
+  SendDriver empty = strict();
   empty.begin({});
-  expect_finish(empty.looked_up(false), Ending::client_error, 10005, 0);
-  Machine broken = strict();
+  expect_finish(empty.looked_up(false), Ending::client_error, kClientNoRoute, 0);
+  SendDriver broken = strict();
   broken.begin({});
   const Action action = broken.lookup_fault(FaultKind::bad_route);
-  expect_finish(action, Ending::client_error, 10005, 0);
+  expect_finish(action, Ending::client_error, kClientNoRoute, 0);
   EXPECT_EQ(action.end.fault, FaultKind::bad_route);
 }
 
@@ -75,74 +75,74 @@ TEST(Strict, MakesOnePlusRetriesAttempts) {  // [SL-65]
     std::int32_t attempts;
   } const table[] = {{Mode::sync, 2, 3}, {Mode::async, 2, 3}, {Mode::oneway, 2, 1}, {Mode::sync, 0, 1}, {Mode::sync, -2, 1}};
   for (const auto& line : table) {
-    Machine m = strict();
-    SendRequest request = ready(line.mode);
+    SendDriver send = strict();
+    SendRequest request = request_with_route(line.mode);
     request.retries = line.retries;
-    Action action = m.sending(request, a0);
-    action = m.fails(What::connect_refused, a0);  // reached no broker
-    for (std::int32_t i = 1; i < line.attempts; ++i) action = m.fails(What::send_failed, b0);
-    expect_finish(m.observed(What::send_failed), Ending::client_error, -1, line.attempts + 1);
+    Action action = send.begin_and_select(request, a0);
+    action = send.fail_and_select(What::connect_refused, a0);  // reached no broker
+    for (std::int32_t i = 1; i < line.attempts; ++i) action = send.fail_and_select(What::send_failed, b0);
+    expect_finish(send.observed(What::send_failed), Ending::client_error, -1, line.attempts + 1);
   }
 }
 
 TEST(Strict, MakesAllAttemptsAtANamedQueue) {  // [SL-68] [SL-88]
-  Machine m = strict();
-  expect_attempt(m.begin(named(Mode::sync, a1)), a1, 3000, 1);
-  expect_attempt(m.observed(What::closed_reused), a1, 3000, 2);
-  Machine async = strict();
-  expect_attempt(async.begin(named(Mode::async, a1)), a1, 1000, 1);
+  SendDriver send = strict();
+  expect_attempt(send.begin(request_to_queue(Mode::sync, a1)), a1, 3000, 1);
+  expect_attempt(send.observed(What::closed_reused), a1, 3000, 2);
+  SendDriver async = strict();
+  expect_attempt(async.begin(request_to_queue(Mode::async, a1)), a1, 1000, 1);
 }
 
 TEST(Strict, LimitsAttemptsByCapAndBudget) {  // [SL-66] [SL-67] [SL-68] [SL-69]
-  Machine m = strict();
-  m.now = 50;
-  m.begin({});
-  m.now = 150;  // the look-up took 100 ms of the budget
-  m.looked_up(true);
-  expect_attempt(m.selected(a0), a0, 1000, 1);
-  m.now = 2150;
-  expect_attempt(m.fails(What::send_failed, b0), b0, 900, 2);
-  m.now = 2160;
-  expect_attempt(m.fails(What::send_failed, c0), c0, 890, 3);
+  SendDriver send = strict();
+  send.now = 50;
+  send.begin({});
+  send.now = 150;  // the look-up took 100 ms of the budget
+  send.looked_up(true);
+  expect_attempt(send.selected(a0), a0, 1000, 1);
+  send.now = 2150;
+  expect_attempt(send.fail_and_select(What::send_failed, b0), b0, 900, 2);
+  send.now = 2160;
+  expect_attempt(send.fail_and_select(What::send_failed, c0), c0, 890, 3);
 
-  SendRequest request = ready();
+  SendRequest request = request_with_route();
   request.cap = 200;
-  Machine capped = strict();
-  expect_attempt(capped.sending(request, a0), a0, 200, 1);
+  SendDriver capped = strict();
+  expect_attempt(capped.begin_and_select(request, a0), a0, 200, 1);
   capped.now = 100;
-  expect_attempt(capped.fails(What::send_failed, b0), b0, 200, 2);
-  expect_attempt(capped.fails(What::send_failed, c0), c0, 2900, 3);
+  expect_attempt(capped.fail_and_select(What::send_failed, b0), b0, 200, 2);
+  expect_attempt(capped.fail_and_select(What::send_failed, c0), c0, 2900, 3);
 
   request.cap = 0;  // not set: a third of the timeout
-  expect_attempt(strict().sending(request, a0), a0, 1000, 1);
+  expect_attempt(strict().begin_and_select(request, a0), a0, 1000, 1);
   request.timeout = 20;
-  expect_attempt(strict().sending(request, a0), a0, 10, 1);  // a third of the timeout would be less than 10 ms
+  expect_attempt(strict().begin_and_select(request, a0), a0, 10, 1);  // a third of the timeout would be less than 10 ms
 
-  Machine back = strict();
+  SendDriver back = strict();
   back.now = 5000;
-  back.sending(ready(), a0);
+  back.begin_and_select(request_with_route(), a0);
   back.now = 10;  // the clock is set back, and the budget does not grow
-  back.fails(What::send_failed, b0);
-  expect_attempt(back.fails(What::send_failed, c0), c0, 3000, 3);
+  back.fail_and_select(What::send_failed, b0);
+  expect_attempt(back.fail_and_select(What::send_failed, c0), c0, 3000, 3);
 }
 
 TEST(Strict, StartsNothingWithLessThanTenMsLeft) {  // [SL-70]
-  Machine m = strict();
-  m.sending(ready(), a0);
-  m.now = 2990;
-  expect_attempt(m.fails(What::send_failed, b0), b0, 10, 2);
-  m.now = 2991;
-  expect_finish(m.observed(What::send_failed), Ending::client_error, -1, 2);
+  SendDriver send = strict();
+  send.begin_and_select(request_with_route(), a0);
+  send.now = 2990;
+  expect_attempt(send.fail_and_select(What::send_failed, b0), b0, 10, 2);
+  send.now = 2991;
+  expect_finish(send.observed(What::send_failed), Ending::client_error, -1, 2);
 
-  SendRequest request = ready();
+  SendRequest request = request_with_route();
   request.timeout = 9;
   expect_finish(strict().begin(request), Ending::call_timeout, 0, 0);
 
-  Machine looking = strict();
+  SendDriver looking = strict();
   looking.begin({});
   looking.now = 2990;
   EXPECT_EQ(looking.timer().kind, SendActionKind::wait);
-  Machine late = looking;
+  SendDriver late = looking;
   late.now = 2991;
   expect_finish(late.looked_up(true), Ending::call_timeout, 0, 0);
   looking.now = 2991;
@@ -150,56 +150,56 @@ TEST(Strict, StartsNothingWithLessThanTenMsLeft) {  // [SL-70]
 }
 
 TEST(Strict, RetriesASilentAttemptAfterItsLimit) {  // [SL-71]
-  Machine m = strict();
-  m.sending(ready(), a0);
-  m.observed(What::handed_off);
-  m.now = 999;
-  EXPECT_EQ(m.timer().kind, SendActionKind::wait);
-  m.now = 1000;
-  const Action action = m.timer();
+  SendDriver send = strict();
+  send.begin_and_select(request_with_route(), a0);
+  send.observed(What::handed_off);
+  send.now = 999;
+  EXPECT_EQ(send.timer().kind, SendActionKind::wait);
+  send.now = 1000;
+  const Action action = send.timer();
   EXPECT_EQ(action.kind, SendActionKind::select);
   ASSERT_EQ(action.bookings.size(), 1U);
   EXPECT_EQ(action.bookings[0].observation.d, 10000);
-  m.selected(b0);
-  m.observed(What::handed_off);
-  m.now = 2000;
-  m.timer();
-  m.selected(c0);
-  m.now = 3000;
-  expect_finish(m.timer(), Ending::client_error, 10002, 3);
+  send.selected(b0);
+  send.observed(What::handed_off);
+  send.now = 2000;
+  send.timer();
+  send.selected(c0);
+  send.now = 3000;
+  expect_finish(send.timer(), Ending::client_error, kClientTimeout, 3);
 }
 
 TEST(Strict, EndsAOnewaySendAtTheHandOver) {  // [SL-72]
-  Machine m = strict();
-  m.sending(ready(Mode::oneway), a0);
-  const Action end = m.observed(What::handed_off);
+  SendDriver send = strict();
+  send.begin_and_select(request_with_route(Mode::oneway), a0);
+  const Action end = send.observed(What::handed_off);
   expect_finish(end, Ending::handed_over, 0, 1);
   EXPECT_EQ(end.bookings.size(), 0U);
   for (const Mode mode : {Mode::sync, Mode::async}) {
-    Machine n = strict();
-    n.sending(ready(mode), a0);
-    EXPECT_EQ(n.observed(What::handed_off).kind, SendActionKind::wait);
+    SendDriver other = strict();
+    other.begin_and_select(request_with_route(mode), a0);
+    EXPECT_EQ(other.observed(What::handed_off).kind, SendActionKind::wait);
   }
 }
 
 TEST(Strict, BooksEveryObservation) {  // [SL-73]
-  Machine m = strict();
-  m.now = 100;
-  m.sending(ready(), a0);
-  m.now = 700;
-  Machine connected = m;
+  SendDriver send = strict();
+  send.now = 100;
+  send.begin_and_select(request_with_route(), a0);
+  send.now = 700;
+  SendDriver connected = send;
   connected.observed(What::handed_off);
   connected.now = 800;
   const Action quick = connected.observed(What::answer);
   EXPECT_EQ(quick.bookings[0].observation.sent, 700);
   EXPECT_TRUE(quick.bookings[0].observation.good);
-  const Action slow = m.observed(What::answer);
+  const Action slow = send.observed(What::answer);
   EXPECT_EQ(slow.bookings[0].broker, a);
   EXPECT_EQ(slow.bookings[0].observation.sent, 100);
   EXPECT_EQ(slow.bookings[0].observation.d, 2000);
-  Machine named_queue = strict();
-  named_queue.begin(named(Mode::sync, a1));
-  EXPECT_FALSE(named_queue.observed(What::broker_error, 1).bookings[0].observation.blames());
+  SendDriver named_queue = strict();
+  named_queue.begin(request_to_queue(Mode::sync, a1));
+  EXPECT_FALSE(named_queue.observed(What::broker_error, kSystemError).bookings[0].observation.blames());
 }
 
 TEST(Strict, RetriesFailuresAndEndsWithTheLastOne) {  // [SL-74]
@@ -208,86 +208,95 @@ TEST(Strict, RetriesFailuresAndEndsWithTheLastOne) {  // [SL-74]
     Ending ending;
     std::int32_t code;
   } const table[] = {
-      {What::connect_refused, Ending::client_error, 10001},   {What::connect_timed_out, Ending::client_error, 10001},
-      {What::name_not_resolved, Ending::client_error, 10001}, {What::send_failed, Ending::client_error, -1},
-      {What::undecodable, Ending::client_error, -1},          {What::closed_fresh, Ending::client_error, -1},
-      {What::closed_reused, Ending::client_error, -1},        {What::silent, Ending::client_error, 10002},
-      {What::no_address, Ending::client_error, 10003},        {What::no_time, Ending::call_timeout, 0},
+      {What::connect_refused, Ending::client_error, kClientConnectFailed},
+      {What::connect_timed_out, Ending::client_error, kClientConnectFailed},
+      {What::name_not_resolved, Ending::client_error, kClientConnectFailed},
+      {What::send_failed, Ending::client_error, -1},
+      {What::undecodable, Ending::client_error, -1},
+      {What::closed_fresh, Ending::client_error, -1},
+      {What::closed_reused, Ending::client_error, -1},
+      {What::silent, Ending::client_error, kClientTimeout},
+      {What::no_address, Ending::client_error, kClientBrokerNotExist},
+      {What::no_time, Ending::call_timeout, 0},
   };
   for (const auto& line : table) {
-    Machine m = strict();
-    SendRequest request = ready();
+    SendDriver send = strict();
+    SendRequest request = request_with_route();
     request.retries = 1;
-    m.sending(request, a0);
-    m.fails(line.what, b0);
-    m.now = 2995;  // an attempt that reached no broker is followed by others until the time is over
-    expect_finish(m.observed(line.what), line.ending, line.code, 2);
+    send.begin_and_select(request, a0);
+    send.fail_and_select(line.what, b0);
+    send.now = 2995;  // an attempt that reached no broker is followed by others until the time is over
+    expect_finish(send.observed(line.what), line.ending, line.code, 2);
   }
 }
 
 TEST(Strict, RetriesTheCodesOfTheSpecification) {  // [SL-75] [SL-76] [SL-77]
-  for (const std::int32_t code : {0, 1, 2, 3, 13, 14, 16, 17, 29, 204, 205, 206, 215, 1500}) {
-    const bool refused = code == 16 || code == 17 || code == 204 || code == 205;
-    const bool retried = refused || code == 1 || code == 2 || code == 14 || code == 29 || code == 215;
-    Machine m = strict();
-    m.sending(ready(), a0);
-    const Action action = m.observed(What::broker_error, code);
+  for (const std::int32_t code :
+       {0, kSystemError, kSystemBusy, kRequestCodeNotSupported, kMessageIllegal, kServiceNotAvailable, kNoPermission, kTopicNotExist,
+        kInvalidParameter, kNoBuyerId, kNotInCurrentUnit, kConsumerNotOnline, kFlowControl, kGoAway}) {
+    const bool refused = code == kNoPermission || code == kTopicNotExist || code == kNoBuyerId || code == kNotInCurrentUnit;
+    const bool retried = refused || code == kSystemError || code == kSystemBusy || code == kServiceNotAvailable ||
+                         code == kInvalidParameter || code == kFlowControl;
+    SendDriver send = strict();
+    send.begin_and_select(request_with_route(), a0);
+    const Action action = send.observed(What::broker_error, code);
     EXPECT_EQ(action.refused, refused ? a : kNoBroker) << code;
-    EXPECT_EQ(action.refresh, code == 14 || code == 16 || code == 17 || code == 29) << code;
-    if (code == 1500)
+    EXPECT_EQ(action.refresh, code == kServiceNotAvailable || code == kNoPermission || code == kTopicNotExist || code == kInvalidParameter)
+        << code;
+    if (code == kGoAway)
       expect_attempt(action, a0, 1000, 2);  // [SL-85]
     else if (retried)
       EXPECT_EQ(action.kind, SendActionKind::select) << code;
     else
       expect_finish(action, Ending::broker_error, code, 1);
   }
-  Machine m = strict();
-  m.sending(ready(), a0);
-  const Action action = m.observed(What::no_address);
+  SendDriver send = strict();
+  send.begin_and_select(request_with_route(), a0);
+  const Action action = send.observed(What::no_address);
   EXPECT_EQ(action.refused, a);
   EXPECT_TRUE(action.refresh);
 }
 
 TEST(Strict, AsksForARefreshAfterSilenceBeforeTheHandOver) {  // [SL-77]
-  Machine m = strict();
-  m.sending(ready(), a0);
-  m.observed(What::handed_off);
-  EXPECT_FALSE(m.observed(What::silent).refresh);
-  m.selected(b0);
-  EXPECT_TRUE(m.observed(What::silent).refresh) << "only the previous attempt was handed over";
+  SendDriver send = strict();
+  send.begin_and_select(request_with_route(), a0);
+  send.observed(What::handed_off);
+  EXPECT_FALSE(send.observed(What::silent).refresh);
+  send.selected(b0);
+  EXPECT_TRUE(send.observed(What::silent).refresh) << "only the previous attempt was handed over";
 }
 
 TEST(Strict, EndsWithTheLastErrorIfNoCandidateIsLeft) {  // [SL-78]
-  Machine m = strict();
-  m.sending(ready(), a0);
-  m.observed(What::broker_error, 204);
-  expect_finish(m.none_selected(), Ending::broker_error, 204, 1);
+  SendDriver send = strict();
+  send.begin_and_select(request_with_route(), a0);
+  send.observed(What::broker_error, kNoBuyerId);
+  expect_finish(send.none_selected(), Ending::broker_error, kNoBuyerId, 1);
 }
 
 TEST(Strict, WaitsForAFreshRouteIfNoOtherBrokerIsLeft) {  // [SL-86]
-  Machine m = strict();
-  m.sending(ready(), a0);
-  EXPECT_EQ(m.observed(What::broker_error, 17).kind, SendActionKind::select);
-  EXPECT_EQ(m.none_selected().kind, SendActionKind::lookup);
-  Machine failed = m;
+  SendDriver send = strict();
+  send.begin_and_select(request_with_route(), a0);
+  EXPECT_EQ(send.observed(What::broker_error, kTopicNotExist).kind, SendActionKind::select);
+  EXPECT_EQ(send.none_selected().kind, SendActionKind::lookup);
+  SendDriver failed = send;
   EXPECT_EQ(failed.lookup_failed(LookupFailure::timed_out).kind, SendActionKind::select);
-  expect_finish(failed.none_selected(), Ending::broker_error, 17, 1);
-  EXPECT_EQ(m.looked_up(true).kind, SendActionKind::select);
-  expect_attempt(m.selected(b0), b0, 1000, 2);
+  expect_finish(failed.none_selected(), Ending::broker_error, kTopicNotExist, 1);
+  EXPECT_EQ(send.looked_up(true).kind, SendActionKind::select);
+  expect_attempt(send.selected(b0), b0, 1000, 2);
 }
 
 TEST(Strict, PausesBeforeItReturnsToABroker) {  // [SL-87]
-  Machine m = strict();
-  m.sending(ready(), a0);
-  m.observed(What::connect_refused);
+  SendDriver send = strict();
+  send.begin_and_select(request_with_route(), a0);
+  send.observed(What::connect_refused);
   for (const Millis length : {100, 200, 400, 800, 750}) {  // the last one is half of the remaining 1500 ms
-    EXPECT_EQ(m.selected(a0, static_cast<std::uint32_t>(m.state.attempts)).kind, SendActionKind::wait);
-    m.now += length - 1;
-    EXPECT_EQ(m.timer().kind, SendActionKind::wait);
-    m.now += 1;
-    EXPECT_EQ(m.timer().kind, SendActionKind::select);
-    EXPECT_EQ(m.selected(a0, static_cast<std::uint32_t>(m.state.attempts)).kind, SendActionKind::attempt);
-    m.observed(What::connect_refused);
+    EXPECT_EQ(send.selected(a0, static_cast<std::uint32_t>(send.state.attempts)).kind, SendActionKind::wait);
+    send.now += length - 1;
+    EXPECT_EQ(send.timer().kind, SendActionKind::wait);
+    send.now += 1;
+    EXPECT_EQ(send.timer().kind, SendActionKind::select);
+    EXPECT_EQ(send.selected(a0, static_cast<std::uint32_t>(send.state.attempts)).kind, SendActionKind::attempt);
+    send.observed(What::connect_refused);
   }
 }
 
@@ -296,58 +305,58 @@ TEST(Strict, EndsAtOnceIfARetryCannotHelp) {  // [SL-79]
     What what;
     Ending ending;
     std::int32_t code;
-  } const table[] = {{What::bad_argument, Ending::client_error, 10003},
-                     {What::flow_control, Ending::client_error, 10003},
+  } const table[] = {{What::bad_argument, Ending::client_error, kClientBrokerNotExist},
+                     {What::flow_control, Ending::client_error, kClientBrokerNotExist},
                      {What::interrupted, Ending::interrupted, 0},
                      {What::cancelled, Ending::cancelled, 0}};
   for (const auto& line : table) {
-    Machine m = strict();
-    m.sending(ready(), a0);
-    expect_finish(m.observed(line.what), line.ending, line.code, 1);
+    SendDriver send = strict();
+    send.begin_and_select(request_with_route(), a0);
+    expect_finish(send.observed(line.what), line.ending, line.code, 1);
   }
-  Machine m = strict();
-  m.begin({});
-  EXPECT_EQ(m.observed(What::answer).kind, SendActionKind::ignore);
-  Machine n = m;
-  expect_finish(m.observed(What::cancelled), Ending::cancelled, 0, 0);
-  expect_finish(n.observed(What::interrupted), Ending::interrupted, 0, 0);
+  SendDriver send = strict();
+  send.begin({});
+  EXPECT_EQ(send.observed(What::answer).kind, SendActionKind::ignore);
+  SendDriver other = send;
+  expect_finish(send.observed(What::cancelled), Ending::cancelled, 0, 0);
+  expect_finish(other.observed(What::interrupted), Ending::interrupted, 0, 0);
 }
 
 TEST(Strict, RetriesAStatusOtherThanOkIfConfigured) {  // [SL-80]
   for (const Mode mode : {Mode::sync, Mode::async}) {
-    Machine off = strict();
-    off.sending(ready(mode), a0);
-    expect_finish(off.observed(What::answer, 10), Ending::answered, 10, 1);
-    SendRequest request = ready(mode);
+    SendDriver off = strict();
+    off.begin_and_select(request_with_route(mode), a0);
+    expect_finish(off.observed(What::answer, kFlushDiskTimeout), Ending::answered, kFlushDiskTimeout, 1);
+    SendRequest request = request_with_route(mode);
     request.retry_not_ok = true;
-    Machine on = strict();
-    on.sending(request, a0);
-    EXPECT_EQ(on.observed(What::answer, 10).kind, SendActionKind::select);
+    SendDriver on = strict();
+    on.begin_and_select(request, a0);
+    EXPECT_EQ(on.observed(What::answer, kFlushDiskTimeout).kind, SendActionKind::select);
     on.selected(b0);
     expect_finish(on.observed(What::answer, 0), Ending::answered, 0, 2);
   }
 }
 
 TEST(Strict, EndsWithAStoredMessageAndNotWithALaterError) {  // [SL-81]
-  SendRequest request = ready();
+  SendRequest request = request_with_route();
   request.retry_not_ok = true;
-  Machine m = strict();
-  m.sending(request, a0);
-  m.observed(What::answer, 10);
-  m.selected(b0);
+  SendDriver send = strict();
+  send.begin_and_select(request, a0);
+  send.observed(What::answer, kFlushDiskTimeout);
+  send.selected(b0);
   for (const What what : {What::cancelled, What::interrupted, What::bad_argument}) {
-    Machine n = m;
-    expect_finish(n.observed(what), Ending::answered, 10, 2);
+    SendDriver other = send;
+    expect_finish(other.observed(what), Ending::answered, kFlushDiskTimeout, 2);
   }
-  Machine final_code = m;
-  expect_finish(final_code.observed(What::broker_error, 13), Ending::answered, 10, 2);
-  Machine late = m;
+  SendDriver final_code = send;
+  expect_finish(final_code.observed(What::broker_error, kMessageIllegal), Ending::answered, kFlushDiskTimeout, 2);
+  SendDriver late = send;
   late.now = 2995;
-  expect_finish(late.observed(What::send_failed), Ending::answered, 10, 2);
-  Machine latest = m;
-  latest.observed(What::answer, 12);
+  expect_finish(late.observed(What::send_failed), Ending::answered, kFlushDiskTimeout, 2);
+  SendDriver latest = send;
+  latest.observed(What::answer, kFlushSlaveTimeout);
   latest.selected(c0);
-  expect_finish(latest.observed(What::send_failed), Ending::answered, 12, 3);
+  expect_finish(latest.observed(What::send_failed), Ending::answered, kFlushSlaveTimeout, 3);
 }
 
 }  // namespace

@@ -6,6 +6,7 @@
 #include <filesystem>
 
 #include "check/json/json_form.h"
+#include "core/java/codes.h"
 #include "simulate/client.h"
 
 namespace sidestep::simulate {
@@ -30,7 +31,7 @@ TEST(Scenario, ReadsEveryMember) {
   Scenario expected{
       .about = "x", .brokers = 2, .queues = 1, .rate = 10, .busy_after = 300, .producers = 5, .load = 70, .late = 50, .end = 20000};
   expected.troubles = {{.kind = TroubleKind::slow, .brokers = {"b"}, .from = 5000, .to = 6000, .delay = 10, .one_in = 3},
-                       {.kind = TroubleKind::refused_messages, .every = 100, .code = 13},
+                       {.kind = TroubleKind::refused_messages, .every = 100, .code = core::kMessageIllegal},
                        {.kind = TroubleKind::queues, .queues = 3}};
   EXPECT_EQ(read, expected);
 }
@@ -48,7 +49,7 @@ TEST(Scenario, AnErrorNamesTheOffendingPart) {
   EXPECT_EQ(error_of_trouble(R"("kind": "pause", "delay": 5)"), "troubles[0].delay: does not belong to a trouble of kind pause");
 }
 
-TEST(Scenario, ThoseOfTheProjectAreGood) {
+TEST(Scenario, BuiltInScenariosAreValid) {
   int files = 0;
   for (const auto& entry : std::filesystem::directory_iterator(SCENARIOS)) {
     EXPECT_NO_THROW(load_scenario(entry.path().string())) << entry.path();
@@ -57,7 +58,7 @@ TEST(Scenario, ThoseOfTheProjectAreGood) {
   EXPECT_GT(files, 10);
 }
 
-TEST(Client, IsNamedAfterItsRevision) {
+TEST(ClientConfig, IsNamedAfterItsRevision) {
   EXPECT_TRUE(client_named("5.5.0").settings.latency_switch);
   EXPECT_FALSE(client_named("5.5.0-off").settings.latency_switch);
   EXPECT_EQ(client_named("strict-off").settings.ladder, core::Ladder{});

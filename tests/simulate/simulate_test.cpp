@@ -5,6 +5,7 @@
 
 #include <sstream>
 
+#include "core/java/codes.h"
 #include "simulate/report.h"
 
 namespace sidestep::simulate {
@@ -20,13 +21,13 @@ Summary summary_of(const Scenario& scenario, const std::string& client) {
 }
 
 std::string csv_of(const Scenario& scenario, const std::string& client, std::uint64_t seed) {
-  const Client named = client_named(client);
+  const ClientConfig named = client_named(client);
   std::ostringstream out;
   write_seconds(out, {{"test", scenario, named, simulate(scenario, named, seed)}});
   return out.str();
 }
 
-TEST(Simulation, ASeedDecidesEverything) {
+TEST(Simulation, IsDeterministicForASeed) {
   const Scenario scenario = scenario_with({{.kind = TroubleKind::slow, .brokers = {"a"}, .from = 5000, .delay = 300, .one_in = 2}});
   for (const std::string client : {"strict", "5.5.0", "4.9.3"}) {
     EXPECT_EQ(csv_of(scenario, client, 1), csv_of(scenario, client, 1)) << client;
@@ -42,13 +43,13 @@ TEST(Simulation, EachMessageHasOneOutcomeWhateverHappens) {
                                              {.kind = TroubleKind::new_master, .brokers = {"b"}, .from = 15000, .to = 17000},
                                              {.kind = TroubleKind::down, .from = 20000, .to = 22000},
                                              {.kind = TroubleKind::read_only, .from = 25000},
-                                             {.kind = TroubleKind::refused_messages, .every = 700, .code = 1}});
-    for (const Second& second : simulate(scenario, client_named(std::string(revision.name)), 1))
+                                             {.kind = TroubleKind::refused_messages, .every = 700, .code = core::kSystemError}});
+    for (const SecondStats& second : simulate(scenario, client_named(std::string(revision.name)), 1))
       ASSERT_EQ(second.begun, std::ssize(second.times())) << revision.name;
   }
 }
 
-TEST(Simulation, EveryClientMeetsTheSameLoad) {
+TEST(Simulation, EveryClientGetsTheSameLoad) {
   const Scenario scenario = scenario_with({{.kind = TroubleKind::grey, .brokers = {"a"}, .from = 5000}});
   const auto strict = simulate(scenario, client_named("strict"), 1), java = simulate(scenario, client_named("4.0.0"), 1);
   for (std::size_t i = 0; i < strict.size(); ++i) EXPECT_EQ(strict[i].begun, java[i].begun);

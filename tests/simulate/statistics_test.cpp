@@ -9,7 +9,7 @@ namespace sidestep::simulate {
 namespace {
 
 /// Ten messages a second for 20 s, each stored after 1 ms; those sent in one of `bad` fail.
-std::vector<Second> seconds_with(const Scenario& scenario, const std::vector<int>& bad) {
+std::vector<SecondStats> seconds_with(const Scenario& scenario, const std::vector<int>& bad) {
   Statistics statistics(scenario);
   for (int i = 0; i < 200; ++i) {
     const Time now = i * kSecond / 10;
@@ -22,7 +22,7 @@ std::vector<Second> seconds_with(const Scenario& scenario, const std::vector<int
 
 Scenario paused() { return {.end = 20000, .troubles = {{.kind = TroubleKind::pause, .from = 5000, .to = 7000}}}; }
 
-TEST(Percentile, IsTheValueWithinWhichSoManyAre) {
+TEST(Percentile, ReturnsTheValueAtTheRank) {
   std::vector<Time> times{5, 1, 4, 2, 3};
   EXPECT_EQ(percentile(times, 0), 1);
   EXPECT_EQ(percentile(times, 50), 3);

@@ -16,7 +16,7 @@ namespace fs = std::filesystem;
 std::vector<core::Outcome> run(const core::Revision& revision, const Case& c) { return core::run(revision, c.settings, c.events); }
 
 /// The core, with one outcome of 4.8.0 changed.
-std::vector<core::Outcome> differ(const core::Revision& revision, const Case& c) {
+std::vector<core::Outcome> run_with_changed_outcome(const core::Revision& revision, const Case& c) {
   std::vector<core::Outcome> outcomes = run(revision, c);
   if (revision.name == "4.8.0") outcomes.back() = core::None{};
   return outcomes;
@@ -32,10 +32,11 @@ Ranges ranges() {
 }
 
 Draft one_selection(std::vector<std::string> requirements) {
-  return draft("one", "selection", "a selection", std::move(requirements), {route(std::vector<Broker>{{"a", 1}}), cursor(0), select()});
+  return draft("one", "selection", "a selection", std::move(requirements),
+               {route(std::vector<RouteBroker>{{"a", 1}}), cursor(0), select()});
 }
 
-std::vector<std::string> complaints(Draft d, const Run& model = run) { return complete(d, ranges(), {run, model}); }
+std::vector<std::string> errors_of(Draft d, const CaseRunner& model = run) { return complete(d, ranges(), {run, model}); }
 
 /// A folder with an outdated file sound.json.
 class Files : public testing::Test {
@@ -47,12 +48,12 @@ class Files : public testing::Test {
   }
   void TearDown() override { fs::remove_all(folder); }
 
-  std::vector<std::string> write_both(const vectors::Run& model, bool check_only = false) const {
+  std::vector<std::string> write_both(const vectors::CaseRunner& model, bool check_only = false) const {
     Draft other = one_selection({"SE-1"});
     other.c.events = {clock(1)};
     return write_files(folder, {{"sound", {other}}, {"other", {one_selection({"SE-1"})}}}, ranges(), {run, model}, check_only);
   }
-  std::string sound() const {
+  std::string read_sound_json() const {
     std::ifstream in(folder / "sound.json");
     return {std::istreambuf_iterator<char>(in), {}};
   }
@@ -75,7 +76,7 @@ TEST(Complete, GroupsRevisionsWithEqualOutcomesAndRequirements) {
 }
 
 TEST(Complete, ReportsADifferenceBetweenCoreAndModel) {
-  const std::vector<std::string> all = complaints(one_selection({"SE-1"}), differ);
+  const std::vector<std::string> all = errors_of(one_selection({"SE-1"}), run_with_changed_outcome);
   ASSERT_EQ(all.size(), 1U);
   EXPECT_EQ(all[0], "selection/one, 4.8.0: core and model differ: event 2: {\"queue\":[\"a\",0]} against {\"none\":true}");
 }
@@ -83,33 +84,33 @@ TEST(Complete, ReportsADifferenceBetweenCoreAndModel) {
 TEST(Complete, ReportsADifferenceFromOutcomesDerivedByHand) {
   Draft d = one_selection({"SE-1"});
   d.by_hand = run(*core::find_revision("strict"), d.c);
-  EXPECT_TRUE(complaints(d).empty());
+  EXPECT_TRUE(errors_of(d).empty());
   d.by_hand.back() = core::None{};
-  ASSERT_EQ(complaints(d).size(), 1U);
-  EXPECT_EQ(complaints(d)[0].rfind("selection/one, strict: core and the outcomes derived by hand differ: event 2", 0), 0U);
+  ASSERT_EQ(errors_of(d).size(), 1U);
+  EXPECT_EQ(errors_of(d)[0].rfind("selection/one, strict: core and the outcomes derived by hand differ: event 2", 0), 0U);
 }
 
 TEST(Complete, ReportsARevisionWithoutARequirement) {
-  EXPECT_EQ(complaints(one_selection({"SE-2"})),
+  EXPECT_EQ(errors_of(one_selection({"SE-2"})),
             std::vector<std::string>{"selection/one, strict: none of the requirements of the case holds for this revision"});
 }
 
 TEST(Complete, ReportsAnUnknownOrUnusedRequirement) {
-  EXPECT_EQ(complaints(one_selection({"SE-1", "XX-99"})), std::vector<std::string>{"selection/one: XX-99 is not a requirement"});
+  EXPECT_EQ(errors_of(one_selection({"SE-1", "XX-99"})), std::vector<std::string>{"selection/one: XX-99 is not a requirement"});
   Draft d = one_selection({"SE-1", "SE-3"});
   d.revisions = For::java;
-  EXPECT_EQ(complaints(d), std::vector<std::string>{"selection/one: SE-3 holds for none of the revisions of the case"});
+  EXPECT_EQ(errors_of(d), std::vector<std::string>{"selection/one: SE-3 holds for none of the revisions of the case"});
 }
 
 TEST_F(Files, AreNotWrittenIfCoreAndModelDisagree) {
-  EXPECT_EQ(write_both(differ).size(), 2U);
-  EXPECT_EQ(sound(), "old");
+  EXPECT_EQ(write_both(run_with_changed_outcome).size(), 2U);
+  EXPECT_EQ(read_sound_json(), "old");
   EXPECT_FALSE(fs::exists(folder / "other.json"));
 }
 
 TEST_F(Files, AreUpToDateAfterWriting) {
   EXPECT_EQ(write_both(run, true).size(), 2U);
-  EXPECT_EQ(sound(), "old");
+  EXPECT_EQ(read_sound_json(), "old");
   EXPECT_TRUE(write_both(run).empty());
   EXPECT_TRUE(write_both(run, true).empty());
   EXPECT_EQ(check::load_cases((folder / "sound.json").string()).size(), 1U);

@@ -29,7 +29,7 @@ TEST(Answers, ReadsEveryRecordedAnswerToASend) {
     if (frame.request || frame.id.find("/send-") == std::string::npos) continue;
     const Command answer = test::decoded(frame.bytes);
     const Result<SendAnswer> result = read_send_answer(answer);
-    EXPECT_EQ(result.has_value(), answer.code == 0) << testing::PrintToString(frame);
+    EXPECT_EQ(result.has_value(), answer.code == to_int(ResponseCode::success)) << testing::PrintToString(frame);
     EXPECT_TRUE(result || result.error().code == answer.code) << testing::PrintToString(frame);
     (result ? read : refused) += 1;
   }
@@ -76,7 +76,7 @@ TEST(Answers, Report_ClientCpp222_DistinguishesARouteAnUnknownTopicAndAMissingBo
   for (const char* servers : {"4.9.7", "5.4.0"}) {
     for (const char* probe : {"java/json/route-TBW102", "java/binary/route-notexist", "name-server/route-notopic",
                               "name-server/route-emptytopic", "name-server/route-noext"})
-      EXPECT_EQ(read_route_answer(answer_of(servers, probe)).error().code, 17) << servers << probe;
+      EXPECT_EQ(read_route_answer(answer_of(servers, probe)).error().code, to_int(ResponseCode::topic_not_exist)) << servers << probe;
   }
   EXPECT_EQ(read_route_answer({}).error().kind, ErrorKind::not_json);
   EXPECT_EQ(read_route_answer({}).error().code, std::nullopt);
@@ -88,8 +88,8 @@ TEST(Answers, Report_ClientCpp222_DistinguishesARouteAnUnknownTopicAndAMissingBo
 TEST(Answers, ChecksAnswersWithoutData) {
   EXPECT_EQ(error_of(answer_of("5.4.0", "java/json/heartbeat-producer")), std::nullopt);
   EXPECT_EQ(error_of(answer_of("4.9.7", "java/binary/unregister-producer")), std::nullopt);
-  EXPECT_EQ(error_of(answer_of("4.9.7", "broker/heartbeat-bad"))->code, 1);
-  EXPECT_EQ(error_of(answer_of("5.4.0", "broker/unknown-code"))->code, 3);
+  EXPECT_EQ(error_of(answer_of("4.9.7", "broker/heartbeat-bad"))->code, to_int(ResponseCode::system_error));
+  EXPECT_EQ(error_of(answer_of("5.4.0", "broker/unknown-code"))->code, to_int(ResponseCode::request_code_not_supported));
 }
 
 TEST(Answers, ClientsReadBackWhatServersWrite) {

@@ -16,65 +16,65 @@ using namespace std::string_literals;
 using test::recorded;
 
 /// The commands decoded from a stream, and the error that ended it.
-struct Heard {
+struct DecodedStream {
   std::vector<Command> commands;
   std::optional<Error> error;
-  bool operator==(const Heard&) const = default;
+  bool operator==(const DecodedStream&) const = default;
 };
 
-Heard hear(const std::vector<std::string_view>& pieces, std::size_t limit = kFrameLimit) {
-  Heard heard;
+DecodedStream decode_stream(const std::vector<std::string_view>& pieces, std::size_t limit = kFrameLimit) {
+  DecodedStream result;
   Decoder decoder(limit);
   for (const std::string_view piece : pieces) {
     decoder.feed(piece);
     while (true) {
       Result<std::optional<Command>> next = decoder.next();
-      if (!next) heard.error = next.error();
+      if (!next) result.error = next.error();
       if (!next || !*next) break;
-      heard.commands.push_back(std::move(**next));
+      result.commands.push_back(std::move(**next));
     }
   }
-  return heard;
+  return result;
 }
 
 ErrorKind kind_of(std::string_view bytes, std::size_t limit = kFrameLimit) {
-  const Heard heard = hear({bytes}, limit);
-  EXPECT_TRUE(heard.error) << "no error";
-  return heard.error ? heard.error->kind : ErrorKind::refused;
+  const DecodedStream result = decode_stream({bytes}, limit);
+  EXPECT_TRUE(result.error) << "no error";
+  return result.error ? result.error->kind : ErrorKind::refused;
 }
 
-std::string text_of(std::string_view bytes) { return hear({bytes}).error.value_or(Error{}).text; }
+std::string text_of(std::string_view bytes) { return decode_stream({bytes}).error.value_or(Error{}).text; }
 
-std::string frame(std::uint32_t length, std::uint32_t mark, const std::string& rest) {
+std::string frame(std::uint32_t length, std::uint32_t type_and_size, const std::string& rest) {
   std::string words(8, '\0');
   boost::endian::store_big_u32(reinterpret_cast<unsigned char*>(words.data()), length);
-  boost::endian::store_big_u32(reinterpret_cast<unsigned char*>(words.data()) + 4, mark);
+  boost::endian::store_big_u32(reinterpret_cast<unsigned char*>(words.data()) + 4, type_and_size);
   return words + rest;
 }
 
 TEST(Decoder, SplitsAFrameIntoHeaderAndBody) {
-  const Heard heard = hear({frame(15, 7, R"({"a":1}body)")});
-  ASSERT_EQ(heard.commands.size(), 1U);
-  EXPECT_EQ(heard.commands[0].body, "body");
+  const DecodedStream result = decode_stream({frame(15, 7, R"({"a":1}body)")});
+  ASSERT_EQ(result.commands.size(), 1U);
+  EXPECT_EQ(result.commands[0].body, "body");
 }
 
 TEST(Decoder, ReadsBothHeaderFormsOnOneConnection) {
   const std::string json = recorded("4.9.7", "java/json/route-T4", true).bytes,
                     binary = recorded("4.9.7", "java/binary/route-T4", true).bytes;
-  const Heard heard = hear({json + binary + json});
-  ASSERT_EQ(heard.commands.size(), 3U);
-  EXPECT_EQ(heard.commands[0].form, HeaderForm::json);
-  EXPECT_EQ(heard.commands[1].form, HeaderForm::binary);
-  EXPECT_EQ(heard.commands[1].ext, heard.commands[2].ext);
+  const DecodedStream result = decode_stream({json + binary + json});
+  ASSERT_EQ(result.commands.size(), 3U);
+  EXPECT_EQ(result.commands[0].form, HeaderForm::json);
+  EXPECT_EQ(result.commands[1].form, HeaderForm::binary);
+  EXPECT_EQ(result.commands[1].ext, result.commands[2].ext);
 }
 
 TEST(Decoder, DecodesTheSameCommandsWhereverTheStreamIsSplit) {
   const std::string stream = recorded("5.4.0", "java/json/send-sync", true).bytes + recorded("5.4.0", "java/binary/send-sync", true).bytes;
-  const Heard whole = hear({stream});
+  const DecodedStream whole = decode_stream({stream});
   ASSERT_EQ(whole.commands.size(), 2U);
   for (std::size_t at = 1; at < stream.size(); ++at) {
     const std::string_view view = stream;
-    EXPECT_EQ(hear({view.substr(0, at), view.substr(at)}), whole) << at;
+    EXPECT_EQ(decode_stream({view.substr(0, at), view.substr(at)}), whole) << at;
   }
 }
 
@@ -82,31 +82,31 @@ TEST(Decoder, DecodesTheSameCommandsFromSingleBytes) {
   const std::string stream = recorded("4.9.7", "java/binary/send-batch", true).bytes + recorded("4.9.7", "java/json/route-T4", false).bytes;
   std::vector<std::string_view> bytes;
   for (std::size_t at = 0; at < stream.size(); ++at) bytes.push_back(std::string_view(stream).substr(at, 1));
-  EXPECT_EQ(hear(bytes), hear({stream}));
+  EXPECT_EQ(decode_stream(bytes), decode_stream({stream}));
 }
 
 TEST(Decoder, DecodesTheSameCommandsFromRandomPieces) {
   std::string stream;
   for (const test::Recorded& recording : recorded()) {
-    if (recording.id.starts_with("java/") && !recording.whole) stream += recording.bytes;
+    if (recording.id.starts_with("java/") && !recording.original_size) stream += recording.bytes;
   }
-  const Heard whole = hear({stream});
+  const DecodedStream whole = decode_stream({stream});
   ASSERT_GT(whole.commands.size(), 100U);
   std::mt19937 random(1);
   for (int round = 0; round < 50; ++round) {
     std::vector<std::string_view> pieces;
     for (std::string_view rest = stream; !rest.empty(); rest.remove_prefix(pieces.back().size()))
       pieces.push_back(rest.substr(0, 1 + random() % (round % 2 == 0 ? 9 : 5000)));
-    ASSERT_EQ(hear(pieces), whole) << round;
+    ASSERT_EQ(decode_stream(pieces), whole) << round;
   }
 }
 
 TEST(Decoder, TakesBytesThatWereReadIntoItsBuffer) {
   const std::string& stream = recorded("4.9.7", "java/json/send-sync", true).bytes;
   Decoder decoder;
-  const std::span<char> room = decoder.prepare(65536);
-  EXPECT_EQ(room.size(), 65536U);
-  std::ranges::copy(stream, room.begin());
+  const std::span<char> buffer = decoder.prepare(65536);
+  EXPECT_EQ(buffer.size(), 65536U);
+  std::ranges::copy(stream, buffer.begin());
   decoder.commit(stream.size());
   EXPECT_EQ(**decoder.next(), test::decoded(stream));
 }
@@ -117,12 +117,12 @@ TEST(Decoder, RejectsABadFrameLengthBeforeTheRestArrives) {
   EXPECT_EQ(kind_of("\0\0\0\3"s), ErrorKind::frame_too_short);
   EXPECT_EQ(kind_of("\xFF\xFF\xFF\xFF"), ErrorKind::frame_too_long);
   EXPECT_EQ(kind_of("\x00\xFF\xFF\xFD"s), ErrorKind::frame_too_long) << "a frame of 16777217 bytes, including its length field";
-  EXPECT_EQ(hear({"\x00\xFF\xFF\xFC"s}), Heard{}) << "a frame of 16777216 bytes";
+  EXPECT_EQ(decode_stream({"\x00\xFF\xFF\xFC"s}), DecodedStream{}) << "a frame of 16777216 bytes";
 }
 
 TEST(Decoder, EnforcesTheGivenLimit) {
   const std::string good = recorded("4.9.7", "java/json/route-T4", true).bytes;
-  EXPECT_EQ(hear({good}, good.size()).commands.size(), 1U);
+  EXPECT_EQ(decode_stream({good}, good.size()).commands.size(), 1U);
   EXPECT_EQ(kind_of(good, good.size() - 1), ErrorKind::frame_too_long);
 }
 
@@ -147,16 +147,17 @@ TEST(Decoder, RepeatsItsErrorAfterAFailure) {
 
 TEST(Decoder, DecodesGoodFramesBeforeABadOne) {
   const std::string good = recorded("4.9.7", "java/json/route-T4", true).bytes;
-  const Heard heard = hear({good + good + "\0\0\0\0"s + good});
-  EXPECT_EQ(heard.commands.size(), 2U);
-  ASSERT_TRUE(heard.error);
-  EXPECT_EQ(heard.error->part, "length");
+  const DecodedStream result = decode_stream({good + good + "\0\0\0\0"s + good});
+  EXPECT_EQ(result.commands.size(), 2U);
+  ASSERT_TRUE(result.error);
+  EXPECT_EQ(result.error->part, "length");
 }
 
 TEST(Decoder, ErrorsNameThePartOfTheFrame) {
   const auto part = [](const std::string& header) {
-    const Heard heard = hear({frame(static_cast<std::uint32_t>(4 + header.size()), static_cast<std::uint32_t>(header.size()), header)});
-    return heard.error ? heard.error->part : "none";
+    const DecodedStream result =
+        decode_stream({frame(static_cast<std::uint32_t>(4 + header.size()), static_cast<std::uint32_t>(header.size()), header)});
+    return result.error ? result.error->part : "none";
   };
   EXPECT_EQ(part("[]"), "header");
   EXPECT_EQ(part(R"({"opaque":"x"})"), "header.opaque");
@@ -179,8 +180,8 @@ TEST(Decoder, AllocatesOnlyForBytesThatHaveArrived) {
   const std::string announced = frame(kFrameLimit - 4, 100, std::string(1000, ' '));
   const std::string header(R"({"code":1,"remark":")"), binary(9, '\0');
   test::LargestAllocation largest;
-  EXPECT_EQ(hear({announced}), Heard{});
-  hear({frame(static_cast<std::uint32_t>(4 + binary.size() + 8), 0x01000011, binary + "\x7F\xFF\xFF\xFF"s + "\x7F\xFF\xFF\xFF"s)});
+  EXPECT_EQ(decode_stream({announced}), DecodedStream{});
+  decode_stream({frame(static_cast<std::uint32_t>(4 + binary.size() + 8), 0x01000011, binary + "\x7F\xFF\xFF\xFF"s + "\x7F\xFF\xFF\xFF"s)});
   EXPECT_LT(largest.bytes(), 8192U);
 }
 

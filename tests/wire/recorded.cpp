@@ -15,10 +15,10 @@ namespace {
 
 Recorded recorded_of(const std::string& servers, const std::string& line) {
   const boost::json::value row = boost::json::parse(line);
-  Recorded frame{.servers = servers, .id = boost::json::value_to<std::string>(row.at("id")), .bytes = {}, .whole = {}};
+  Recorded frame{.servers = servers, .id = boost::json::value_to<std::string>(row.at("id")), .bytes = {}, .original_size = {}};
   frame.request = row.at("side").as_string() == "request";
   boost::algorithm::unhex(boost::json::value_to<std::string>(row.at("hex")), std::back_inserter(frame.bytes));
-  if (const auto* whole = row.as_object().if_contains("whole")) frame.whole = whole->to_number<std::size_t>();
+  if (const auto* original_size = row.as_object().if_contains("whole")) frame.original_size = original_size->to_number<std::size_t>();
   return frame;
 }
 

@@ -16,73 +16,73 @@ namespace {
 using test::Recorded;
 using test::recorded;
 
-enum class Expected : std::uint8_t { command, more, error };
-struct Verdict {
-  Expected expected = Expected::command;
+enum class DecodeStatus : std::uint8_t { command, more, error };
+struct DecodeOutcome {
+  DecodeStatus status = DecodeStatus::command;
   ErrorKind kind = ErrorKind::refused;
 };
 
 /// What the decoder makes of the prober's bad frames. Servers behave alike: they answer a command, wait if more bytes are needed, and close
 /// the connection on an error. The only exception is `json-bigcode`, which servers read as the largest possible code.
-const std::map<std::string, Verdict> kBadFrames = {
-    {"bad-aftergood-json-array", {Expected::error, ErrorKind::wrong_type}},
-    {"bad-aftergood-json-bigcode", {Expected::error, ErrorKind::out_of_range}},
+const std::map<std::string, DecodeOutcome> kBadFrames = {
+    {"bad-aftergood-json-array", {DecodeStatus::error, ErrorKind::wrong_type}},
+    {"bad-aftergood-json-bigcode", {DecodeStatus::error, ErrorKind::out_of_range}},
     {"bad-aftergood-json-empty", {}},
     {"bad-aftergood-json-nocode", {}},
-    {"bad-aftergood-len0", {Expected::error, ErrorKind::frame_too_short}},
-    {"bad-aftergood-len16M-3", {Expected::error, ErrorKind::frame_too_long}},
-    {"bad-aftergood-len16M-4", {Expected::more}},
-    {"bad-aftergood-len3", {Expected::error, ErrorKind::frame_too_short}},
-    {"bad-aftergood-len4", {Expected::error, ErrorKind::cut}},
-    {"bad-aftergood-neg", {Expected::error, ErrorKind::frame_too_long}},
+    {"bad-aftergood-len0", {DecodeStatus::error, ErrorKind::frame_too_short}},
+    {"bad-aftergood-len16M-3", {DecodeStatus::error, ErrorKind::frame_too_long}},
+    {"bad-aftergood-len16M-4", {DecodeStatus::more}},
+    {"bad-aftergood-len3", {DecodeStatus::error, ErrorKind::frame_too_short}},
+    {"bad-aftergood-len4", {DecodeStatus::error, ErrorKind::cut}},
+    {"bad-aftergood-neg", {DecodeStatus::error, ErrorKind::frame_too_long}},
     {"bad-aftergood-unknown-resp", {}},
-    {"bad-binhdr-short", {Expected::error, ErrorKind::cut}},
-    {"bad-full-16M", {Expected::more}},
-    {"bad-full-16M+1", {Expected::error, ErrorKind::frame_too_long}},
-    {"bad-half", {Expected::more}},
-    {"bad-hdr-ffffff", {Expected::error, ErrorKind::header_too_long}},
-    {"bad-hdr-gt-frame", {Expected::error, ErrorKind::header_too_long}},
-    {"bad-hdr0", {Expected::error, ErrorKind::cut}},
-    {"bad-http", {Expected::error, ErrorKind::frame_too_long}},
-    {"bad-json", {Expected::error, ErrorKind::not_json}},
-    {"bad-json-array", {Expected::error, ErrorKind::wrong_type}},
+    {"bad-binhdr-short", {DecodeStatus::error, ErrorKind::cut}},
+    {"bad-full-16M", {DecodeStatus::more}},
+    {"bad-full-16M+1", {DecodeStatus::error, ErrorKind::frame_too_long}},
+    {"bad-half", {DecodeStatus::more}},
+    {"bad-hdr-ffffff", {DecodeStatus::error, ErrorKind::header_too_long}},
+    {"bad-hdr-gt-frame", {DecodeStatus::error, ErrorKind::header_too_long}},
+    {"bad-hdr0", {DecodeStatus::error, ErrorKind::cut}},
+    {"bad-http", {DecodeStatus::error, ErrorKind::frame_too_long}},
+    {"bad-json", {DecodeStatus::error, ErrorKind::not_json}},
+    {"bad-json-array", {DecodeStatus::error, ErrorKind::wrong_type}},
     {"bad-json-empty", {}},
-    {"bad-json-null", {Expected::error, ErrorKind::wrong_type}},
-    {"bad-len0", {Expected::error, ErrorKind::frame_too_short}},
-    {"bad-len0-then-good", {Expected::error, ErrorKind::frame_too_short}},
-    {"bad-len16M+1", {Expected::error, ErrorKind::frame_too_long}},
-    {"bad-len16M-3", {Expected::error, ErrorKind::frame_too_long}},
-    {"bad-len16M-exact-4", {Expected::more}},
-    {"bad-len1G", {Expected::error, ErrorKind::frame_too_long}},
-    {"bad-len3", {Expected::error, ErrorKind::frame_too_short}},
-    {"bad-len4", {Expected::error, ErrorKind::cut}},
-    {"bad-neg", {Expected::error, ErrorKind::frame_too_long}},
-    {"bad-tls", {Expected::error, ErrorKind::frame_too_long}},
-    {"bad-type2", {Expected::error, ErrorKind::serialize_type}},
-    {"bad-type255", {Expected::error, ErrorKind::serialize_type}},
+    {"bad-json-null", {DecodeStatus::error, ErrorKind::wrong_type}},
+    {"bad-len0", {DecodeStatus::error, ErrorKind::frame_too_short}},
+    {"bad-len0-then-good", {DecodeStatus::error, ErrorKind::frame_too_short}},
+    {"bad-len16M+1", {DecodeStatus::error, ErrorKind::frame_too_long}},
+    {"bad-len16M-3", {DecodeStatus::error, ErrorKind::frame_too_long}},
+    {"bad-len16M-exact-4", {DecodeStatus::more}},
+    {"bad-len1G", {DecodeStatus::error, ErrorKind::frame_too_long}},
+    {"bad-len3", {DecodeStatus::error, ErrorKind::frame_too_short}},
+    {"bad-len4", {DecodeStatus::error, ErrorKind::cut}},
+    {"bad-neg", {DecodeStatus::error, ErrorKind::frame_too_long}},
+    {"bad-tls", {DecodeStatus::error, ErrorKind::frame_too_long}},
+    {"bad-type2", {DecodeStatus::error, ErrorKind::serialize_type}},
+    {"bad-type255", {DecodeStatus::error, ErrorKind::serialize_type}},
 };
 
 std::string probe_of(const Recorded& frame) { return frame.id.substr(frame.id.find('/') + 1); }
 
-Verdict expected_of(const Recorded& frame) {
+DecodeOutcome expected_of(const Recorded& frame) {
   const std::string probe = probe_of(frame);
   if (frame.request && probe.starts_with("bad-")) return kBadFrames.at(probe);
-  return {frame.whole ? Expected::more : Expected::command};
+  return {frame.original_size ? DecodeStatus::more : DecodeStatus::command};
 }
 
-Verdict found_of(const Recorded& frame) {
+DecodeOutcome decode_outcome(const Recorded& frame) {
   Decoder decoder;
   decoder.feed(frame.bytes);
   const Result<std::optional<Command>> next = decoder.next();
-  if (!next) return {Expected::error, next.error().kind};
-  return {*next ? Expected::command : Expected::more};
+  if (!next) return {DecodeStatus::error, next.error().kind};
+  return {*next ? DecodeStatus::command : DecodeStatus::more};
 }
 
 TEST(Recorded, EveryFrameDecodesOrFailsAsExpected) {
   ASSERT_EQ(recorded().size(), 548U);
   for (const Recorded& frame : recorded()) {
-    const Verdict expected = expected_of(frame), found = found_of(frame);
-    EXPECT_EQ(found.expected, expected.expected) << testing::PrintToString(frame);
+    const DecodeOutcome expected = expected_of(frame), found = decode_outcome(frame);
+    EXPECT_EQ(found.status, expected.status) << testing::PrintToString(frame);
     EXPECT_EQ(word(found.kind), word(expected.kind)) << testing::PrintToString(frame);
   }
 }
@@ -93,7 +93,7 @@ TEST(Recorded, AnswersRepeatTheIdOfTheirRequest) {
     if (answer.request || probe_of(answer).starts_with("bad-")) continue;
     if (answer.id == "broker/send-bigprops") continue;  // its request was not recorded
     const Recorded& request = recorded(answer.servers, answer.id, true);
-    if (request.whole) continue;
+    if (request.original_size) continue;
     EXPECT_EQ(test::decoded(answer.bytes).opaque, test::decoded(request.bytes).opaque) << testing::PrintToString(answer);
     EXPECT_TRUE(test::decoded(answer.bytes).response);
     EXPECT_FALSE(test::decoded(request.bytes).response && answer.id.find("respflag") == std::string::npos);
@@ -105,7 +105,7 @@ TEST(Recorded, AnswersRepeatTheIdOfTheirRequest) {
 std::vector<Recorded> java_requests() {
   std::vector<Recorded> requests;
   for (const Recorded& frame : recorded()) {
-    if (frame.request && !frame.whole && frame.id.starts_with("java/")) requests.push_back(frame);
+    if (frame.request && !frame.original_size && frame.id.starts_with("java/")) requests.push_back(frame);
   }
   return requests;
 }
@@ -129,18 +129,18 @@ TEST(Recorded, Report_ClientGo1160_WritesJavasRequestsWithTheSameFields) {
     Command own = rebuilt(command);
     EXPECT_EQ(own.code, command.code) << testing::PrintToString(frame);
     EXPECT_EQ(own.ext, command.ext) << testing::PrintToString(frame);
-    if (command.code == static_cast<std::int32_t>(RequestCode::heart_beat))
+    if (command.code == to_int(RequestCode::heart_beat))
       EXPECT_EQ(boost::json::parse(own.body), boost::json::parse(command.body)) << testing::PrintToString(frame);
     else
       EXPECT_EQ(own.body, command.body) << testing::PrintToString(frame);
-    typed += command.code != static_cast<std::int32_t>(RequestCode::end_transaction);
+    typed += command.code != to_int(RequestCode::end_transaction);
   }
   EXPECT_EQ(typed, 60);
 }
 
 TEST(Recorded, ReencodedJavaFramesDecodeToTheSameCommands) {
   for (const Recorded& frame : recorded()) {
-    if (!frame.id.starts_with("java/") || frame.whole) continue;
+    if (!frame.id.starts_with("java/") || frame.original_size) continue;
     const Command command = test::decoded(frame.bytes);
     EXPECT_EQ(test::decoded(*encode(command)), command) << testing::PrintToString(frame);
   }
@@ -151,7 +151,7 @@ TEST(Recorded, WritesTheExactBytesOfJavasSends) {
   int sends = 0;
   for (const Recorded& frame : java_requests()) {
     const Command command = test::decoded(frame.bytes);
-    if (command.code != 310 && command.code != 320) continue;
+    if (command.code != to_int(RequestCode::send_message_v2) && command.code != to_int(RequestCode::send_batch_message)) continue;
     EXPECT_EQ(*encode(command), frame.bytes) << testing::PrintToString(frame);
     if (command.form == HeaderForm::json) {
       EXPECT_EQ(*encode_send_head(*read_send_request(command), command, command.body.size()) + command.body, frame.bytes)

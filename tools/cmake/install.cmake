@@ -15,7 +15,7 @@ endforeach()
 install(EXPORT sidestepWireTargets NAMESPACE sidestep:: DESTINATION ${package_dir})
 
 install(TARGETS sidestep_net EXPORT sidestepNetTargets)
-foreach(header call completion counters given message producer result settings)
+foreach(header call completion counters message message_ref producer result settings)
   install(FILES src/net/${header}.h DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/sidestep/net)
 endforeach()
 install(FILES src/net/secure/credentials.h src/net/secure/tls.h DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/sidestep/net/secure)

@@ -33,7 +33,7 @@ std::vector<Counterexample> health_counterexamples() {
                            then(probed_in_vain(false), {clock(11500), cursor(0), select()}))),
        goes_to("a", 10)});
   all.push_back({draft("one-bad-message-isolates-the-broker", "fault_table", "", {"FT-6", "FT-7", "FT-11"},
-                       then(two, {observed("a", 990, core::What::broker_error, 13), cursor(0), select()})),
+                       then(two, {observed("a", 990, core::What::broker_error, core::kMessageIllegal), cursor(0), select()})),
                  goes_past("a", 4)});
   all.push_back({with_detector(draft("detector-never-says-unreachable", "detector", "", {"FT-9", "DT-1", "DT-4", "FT-11", "SE-31"},
                                      then(probed_in_vain(true), {cursor(0), select()}))),

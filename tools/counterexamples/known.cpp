@@ -27,15 +27,15 @@ std::vector<std::string> columns(const std::string& line) {
   return all;
 }
 
-Kind kind_of(const std::string& name) {
-  if (name == "-") return Kind::sockets;
-  return name.starts_with("race-") ? Kind::race : Kind::vector;
+EvidenceKind kind_of(const std::string& name) {
+  if (name == "-") return EvidenceKind::sockets;
+  return name.starts_with("race-") ? EvidenceKind::race : EvidenceKind::vector;
 }
 
 /// Reads the list line by line.
-class List {
+class DefectListReader {
  public:
-  explicit List(std::string file) : file_(std::move(file)) {}
+  explicit DefectListReader(std::string file) : file_(std::move(file)) {}
 
   void read(const std::string& line) {
     ++number_;
@@ -48,10 +48,10 @@ class List {
     Known known{c[0], c[1], read_range(file_, number_, c[1]), c[2], c[3], c[4], kind_of(c[4]), c[5]};
     if (c[2] != "on" && c[2] != "off" && c[2] != "any") complain("latency switch: " + c[2] + " is neither on, off nor any");
     if (c[3] != "-" && !c[3].starts_with(kReports)) complain("reports must begin with " + std::string(kReports));
-    if (known.kind != Kind::sockets && !names_.insert(known.name).second) complain("duplicate case " + known.name);
-    if ((known.kind == Kind::race) != (known.on_jar == "-"))
+    if (known.kind != EvidenceKind::sockets && !names_.insert(known.name).second) complain("duplicate case " + known.name);
+    if ((known.kind == EvidenceKind::race) != (known.on_jar == "-"))
       complain("a race needs - in the column \"seen on the jar\", other lines a value");
-    if (known.kind == Kind::sockets && known.on_jar == kRun) complain("./dev run needs a case");
+    if (known.kind == EvidenceKind::sockets && known.on_jar == kRun) complain("./dev run needs a case");
     all.push_back(std::move(known));
   }
 
@@ -80,9 +80,9 @@ std::string links_of(const std::string& reports) {
 /// What shows the defect: the case for `sidestep explain`, the interleaving, or the scenario of the conversations.
 std::string place_of(const Known& known) {
   switch (known.kind) {
-    case Kind::vector: return "`" + known.name + "`";
-    case Kind::race: return "[two threads](interleavings.md)";
-    case Kind::sockets:
+    case EvidenceKind::vector: return "`" + known.name + "`";
+    case EvidenceKind::race: return "[two threads](interleavings.md)";
+    case EvidenceKind::sockets:
     default: return "[conversation](conversations.md) *" + known.on_jar + "*";
   }
 }
@@ -130,7 +130,7 @@ std::map<std::string, std::set<std::string>> equal_in(const std::filesystem::pat
 std::vector<Known> read_known(const std::filesystem::path& file) {
   std::ifstream in(file);
   if (!in) throw RangeError(file.string() + ": can't be read");
-  List list(file.filename().string());
+  DefectListReader list(file.filename().string());
   for (std::string line; std::getline(in, line);) list.read(line);
   if (list.all.empty()) throw RangeError(file.string() + ": the list is empty");
   return list.all;
@@ -138,7 +138,7 @@ std::vector<Known> read_known(const std::filesystem::path& file) {
 
 std::string misplaced(const Known& known, const std::string& group) {
   const bool executed = group != "send_loop";
-  if (known.kind != Kind::vector || executed == (known.on_jar == kRun)) return "";
+  if (known.kind != EvidenceKind::vector || executed == (known.on_jar == kRun)) return "";
   return known.name + (executed ? ": ./dev run executes this case; write \"run\"" : ": ./dev run executes no case of the send loop");
 }
 

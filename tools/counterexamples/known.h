@@ -10,7 +10,7 @@
 namespace sidestep::vectors {
 
 /// What shows a defect: a case, a race of two threads, or only a conversation over sockets.
-enum class Kind { vector, race, sockets };
+enum class EvidenceKind { vector, race, sockets };
 
 /// One line of the list.
 struct Known {
@@ -20,7 +20,7 @@ struct Known {
   std::string latency_switch;  ///< the position in which the defect shows: on, off or any
   std::string reports;         ///< apache/rocketmq#1576 #2046; `-`: none is known
   std::string name;            ///< id of the case, name of the race, or `-`
-  Kind kind = Kind::vector;
+  EvidenceKind kind = EvidenceKind::vector;
   std::string
       on_jar;  ///< what showed the defect on a published client: `run`, a scenario of the conversations, `read`: nothing; a race: `-`
 };

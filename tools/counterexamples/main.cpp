@@ -41,7 +41,7 @@ File cases_of(const std::vector<Known>& known, std::vector<std::string>& complai
   File file{"known", {}};
   std::vector<Counterexample> all = all_counterexamples();
   for (const Known& k : known) {
-    if (k.kind != Kind::vector) continue;
+    if (k.kind != EvidenceKind::vector) continue;
     const auto made = std::ranges::find_if(all, [&](const Counterexample& c) { return c.draft.c.id == k.name; });
     if (made == all.end()) {
       complaints.push_back(k.name + ": in defects.tsv, but no code makes this case");

@@ -68,7 +68,7 @@ std::vector<Counterexample> send_counterexamples() {
   core::Begin patient = message();
   patient.retry_not_ok = true;
   all.push_back({draft("status-not-ok-retried-on-the-same-broker", "send_loop", "", {"SL-36", "SL-80", "SE-8", "SE-17"},
-                       {clock(10000), route({{"a", 3}, {"b", 3}}), cursor(0), patient, seen(What::answer, 10)}),
+                       {clock(10000), route({{"a", 3}, {"b", 3}}), cursor(0), patient, seen(What::answer, core::kFlushDiskTimeout)}),
                  goes_to("a", 4)});
   all.push_back({dead_broker("client-error-marks-the-broker-reachable", Mode::sync, What::no_address), goes_to("a", 10)});
   all.push_back({dead_broker("hand-over-marks-the-broker-reachable", Mode::oneway, What::handed_off), goes_to("a", 10)});
@@ -82,7 +82,7 @@ std::vector<Counterexample> send_counterexamples() {
   all.push_back({looking_up("unreadable-order-conf-is-an-unchecked-error", found(conf)), ends_unchecked});
   all.push_back({looking_up("no-name-server-is-an-unchecked-error", lookup_fails(core::LookupFailure::no_name_server)), ends_unchecked});
   all.push_back({sending("go-away-is-not-retried", {"SL-31", "SL-33", "SL-34", "SL-35", "SL-75"},
-                         {begun(), seen(What::broker_error, 1500), seen(What::broker_error, 1500)}),
+                         {begun(), seen(What::broker_error, core::kGoAway), seen(What::broker_error, core::kGoAway)}),
                  [](const Outcomes& o) { return count_of(first_broker(o), o) == queues_of(o).size(); }});
   all.push_back({sending("oneway-to-a-dead-broker-is-reported-sent", {"SL-43", "SL-50", "SL-65", "SL-72", "SL-74"},
                          {begun(Mode::oneway), seen(What::connect_refused)}),

@@ -2,17 +2,17 @@
 
 namespace sidestep::vectors {
 
-std::vector<Broker> brokers(std::size_t n, std::int32_t queues) {
-  std::vector<Broker> all;
+std::vector<RouteBroker> brokers(std::size_t n, std::int32_t queues) {
+  std::vector<RouteBroker> all;
   for (std::size_t i = 0; i < n; ++i) all.push_back({std::string(1, static_cast<char>('a' + i)), queues});
   return all;
 }
 
-core::RouteData route_of(const std::vector<Broker>& brokers) {
+core::RouteData route_of(const std::vector<RouteBroker>& brokers) {
   core::RouteData data;
   data.queue_datas.emplace();
   data.broker_datas.emplace();
-  for (const Broker& b : brokers) {
+  for (const RouteBroker& b : brokers) {
     data.queue_datas->push_back({b.name, b.queues, b.queues, b.perm, 0});
     core::BrokerData broker{b.name, {}};
     broker.broker_addrs.emplace();
@@ -22,7 +22,7 @@ core::RouteData route_of(const std::vector<Broker>& brokers) {
   return data;
 }
 
-core::RouteData changed(const std::vector<Broker>& brokers, void (*change)(core::RouteData&)) {
+core::RouteData changed(const std::vector<RouteBroker>& brokers, void (*change)(core::RouteData&)) {
   core::RouteData data = route_of(brokers);
   change(data);
   return data;
@@ -34,7 +34,7 @@ Event route(core::RouteData data, const std::string& topic) {
   e.route = std::move(data);
   return e;
 }
-Event route(const std::vector<Broker>& brokers, const std::string& topic) { return route(route_of(brokers), topic); }
+Event route(const std::vector<RouteBroker>& brokers, const std::string& topic) { return route(route_of(brokers), topic); }
 Event template_route(core::RouteData data, std::int32_t n) {
   core::SetRoute e;
   e.topic = "T";
@@ -87,7 +87,7 @@ Event observation(const std::string& broker, Millis sent, core::What what, std::
 
 Event answered(const std::string& broker, Millis sent) { return observation(broker, sent, core::What::answer, 0, false, true); }
 Event failed(const std::string& broker, Millis sent, bool reachable) {
-  return reachable ? observation(broker, sent, core::What::broker_error, 14, true, true)
+  return reachable ? observation(broker, sent, core::What::broker_error, core::kServiceNotAvailable, true, true)
                    : observation(broker, sent, core::What::connect_refused, 0, true, false);
 }
 Event observed(const std::string& broker, Millis sent, core::What what, std::int32_t code) {

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "check/json/json_form.h"
+#include "core/java/codes.h"
 
 namespace sidestep::vectors {
 
@@ -22,7 +23,7 @@ inline constexpr std::int32_t kMax = 0x7FFFFFFF;
 inline constexpr std::int32_t kMin = -kMax - 1;
 
 /// A broker of a route: write queue number, permission, and whether it has a master.
-struct Broker {
+struct RouteBroker {
   std::string name;
   std::int32_t queues = 2;
   std::int32_t perm = 6;
@@ -30,12 +31,12 @@ struct Broker {
 };
 
 /// Brokers named a, b, c …, with this many queues each.
-std::vector<Broker> brokers(std::size_t n, std::int32_t queues);
-core::RouteData route_of(const std::vector<Broker>& brokers);
+std::vector<RouteBroker> brokers(std::size_t n, std::int32_t queues);
+core::RouteData route_of(const std::vector<RouteBroker>& brokers);
 /// The same, with a change.
-core::RouteData changed(const std::vector<Broker>& brokers, void (*change)(core::RouteData&));
+core::RouteData changed(const std::vector<RouteBroker>& brokers, void (*change)(core::RouteData&));
 Event route(core::RouteData data, const std::string& topic = "T");
-Event route(const std::vector<Broker>& brokers, const std::string& topic = "T");
+Event route(const std::vector<RouteBroker>& brokers, const std::string& topic = "T");
 /// A route of the template topic that stands in for the topic's own. `n`: the default queue number.
 Event template_route(core::RouteData data, std::int32_t n);
 Event clock(Millis now);

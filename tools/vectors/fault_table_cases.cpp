@@ -119,18 +119,20 @@ void observations(std::vector<Draft>& all) {
                         {clock(1000), observed("a", 990, what), state(), failed("b", 990), clock(1010), observed("b", 1005, what), state()},
                         For::strict));
   }
-  for (std::int32_t code : {1, 2, 13, 14, 16, 17, 29, 204, 205, 215, 1500, 3, 9999, -1}) {
+  for (std::int32_t code : {core::kSystemError, core::kSystemBusy, core::kMessageIllegal, core::kServiceNotAvailable, core::kNoPermission,
+                            core::kTopicNotExist, core::kInvalidParameter, core::kNoBuyerId, core::kNotInCurrentUnit, core::kFlowControl,
+                            core::kGoAway, core::kRequestCodeNotSupported, 9999, -1}) {
     core::Observe named = std::get<core::Observe>(observed("b", 990, What::broker_error, code));
     named.explicit_queue = true;
-    all.push_back(
-        draft("observe error " + std::to_string(code), "fault_table",
-              "the code " + std::to_string(code) +
-                  (code == 215 ? " changes no fault item"
-                               : " isolates the broker if it is about its own state, and otherwise only shows that it is reachable"),
-              {"FT-11"},
-              {clock(1000), observed("a", 990, What::broker_error, code), Event(named), state(), failed("a", 990), clock(1005),
-               observed("a", 1001, What::broker_error, code), state()},
-              For::strict));
+    all.push_back(draft("observe error " + std::to_string(code), "fault_table",
+                        "the code " + std::to_string(code) +
+                            (code == core::kFlowControl
+                                 ? " changes no fault item"
+                                 : " isolates the broker if it is about its own state, and otherwise only shows that it is reachable"),
+                        {"FT-11"},
+                        {clock(1000), observed("a", 990, What::broker_error, code), Event(named), state(), failed("a", 990), clock(1005),
+                         observed("a", 1001, What::broker_error, code), state()},
+                        For::strict));
   }
   for (Millis waited : {0, 49, 549, 550, 999, 1000, 1001, 5000}) {
     core::Observe silent = std::get<core::Observe>(observed("a", 100000 - waited, What::silent));

@@ -41,7 +41,9 @@ void ladder_edges(std::vector<Draft>& all) {
     all.push_back(with_ladder(draft(id, "fault_table", why, {"FT-11", "FT-12", "FT-13", "FT-14", "FT-16"}, std::move(events), For::strict),
                               forgiving));
   };
-  const auto seen = [&](const std::string& broker, What what) { return observed(broker, 995, what, what == What::broker_error ? 14 : 0); };
+  const auto seen = [&](const std::string& broker, What what) {
+    return observed(broker, 995, what, what == What::broker_error ? core::kServiceNotAvailable : 0);
+  };
   for (const auto& [what, name] : {std::pair(What::connect_refused, "connect_refused"), std::pair(What::broker_error, "broker_error")}) {
     add(std::string("errors earn nothing, ") + name,
         "if errors earn no isolation, an error sets the reachable flag but neither starts nor ends an isolation",

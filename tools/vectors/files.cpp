@@ -78,7 +78,7 @@ std::string content(const std::filesystem::path& file) {
 
 }  // namespace
 
-std::vector<std::string> complete(Draft& d, const Ranges& ranges, const Runs& runs) {
+std::vector<std::string> complete(Draft& d, const Ranges& ranges, const CaseRunners& runs) {
   std::vector<std::string> complaints;
   for (const core::Revision& revision : core::revisions()) {
     if (!applies(d, revision)) continue;
@@ -99,8 +99,8 @@ std::vector<std::string> complete(Draft& d, const Ranges& ranges, const Runs& ru
   return complaints;
 }
 
-std::vector<std::string> write_files(const std::filesystem::path& folder, std::vector<File> files, const Ranges& ranges, const Runs& runs,
-                                     bool check_only) {
+std::vector<std::string> write_files(const std::filesystem::path& folder, std::vector<File> files, const Ranges& ranges,
+                                     const CaseRunners& runs, bool check_only) {
   std::vector<std::string> complaints;
   for (File& file : files)
     for (Draft& d : file.drafts) std::ranges::copy(complete(d, ranges, runs), std::back_inserter(complaints));

@@ -13,10 +13,10 @@
 namespace sidestep::vectors {
 
 /// Executes a case as a revision.
-using Run = std::function<std::vector<core::Outcome>(const core::Revision&, const Case&)>;
+using CaseRunner = std::function<std::vector<core::Outcome>(const core::Revision&, const Case&)>;
 /// An outcome is written only if both agree on it.
-struct Runs {
-  Run core, model;
+struct CaseRunners {
+  CaseRunner core, model;
 };
 
 /// Cases of one vector file.
@@ -30,11 +30,11 @@ struct File {
 /// - an id is no requirement, or holds for no revision of the case;
 /// - none of the requirements holds for a revision of the case;
 /// - a client with the reported bug would pass the case.
-std::vector<std::string> complete(Draft& d, const Ranges& ranges, const Runs& runs);
+std::vector<std::string> complete(Draft& d, const Ranges& ranges, const CaseRunners& runs);
 
 /// Completes all drafts and writes the files. If there is a complaint, it writes none of them. With `check_only` it writes nothing, and a
 /// file that is out of date is a complaint. Returns the complaints.
-std::vector<std::string> write_files(const std::filesystem::path& folder, std::vector<File> files, const Ranges& ranges, const Runs& runs,
-                                     bool check_only);
+std::vector<std::string> write_files(const std::filesystem::path& folder, std::vector<File> files, const Ranges& ranges,
+                                     const CaseRunners& runs, bool check_only);
 
 }  // namespace sidestep::vectors

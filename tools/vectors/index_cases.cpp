@@ -5,8 +5,8 @@ namespace sidestep::vectors {
 
 namespace {
 
-std::vector<Broker> brokers_for(std::int32_t n) {
-  return n % 2 == 0 ? std::vector<Broker>{{"a", n / 2}, {"b", n / 2}} : std::vector<Broker>{{"a", n}};
+std::vector<RouteBroker> brokers_for(std::int32_t n) {
+  return n % 2 == 0 ? std::vector<RouteBroker>{{"a", n / 2}, {"b", n / 2}} : std::vector<RouteBroker>{{"a", n}};
 }
 
 /// Selections from a preset counter. The state after each selection shows the stored value.

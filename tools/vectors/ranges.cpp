@@ -11,15 +11,15 @@ namespace sidestep::vectors {
 
 namespace {
 
-using Version = std::array<int, 3>;
+using ReleaseNumber = std::array<int, 3>;
 
 constexpr std::string_view kStrict = "strict";
 
-Version version_of(const std::smatch& match, std::size_t first) {
+ReleaseNumber version_of(const std::smatch& match, std::size_t first) {
   return {std::stoi(match[first]), std::stoi(match[first + 1]), std::stoi(match[first + 2])};
 }
 
-Version version_of(std::string_view release) {
+ReleaseNumber version_of(std::string_view release) {
   static const std::regex kVersion(R"((\d+)\.(\d+)\.(\d+))");
   std::smatch match;
   const std::string text(release);
@@ -42,14 +42,14 @@ Range everything() {
 Range java() {
   return revisions_where([](std::string_view name) { return name != kStrict; });
 }
-Range releases_between(const Version& first, const Version& last) {
+Range releases_between(const ReleaseNumber& first, const ReleaseNumber& last) {
   return revisions_where([&](std::string_view name) { return name != kStrict && first <= version_of(name) && version_of(name) <= last; });
 }
 
 /// Reads one page line by line.
-class Page {
+class SpecPageReader {
  public:
-  Page(std::string name, Ranges& ranges, int number = 0) : name_(std::move(name)), ranges_(ranges), number_(number) {}
+  SpecPageReader(std::string name, Ranges& ranges, int number = 0) : name_(std::move(name)), ranges_(ranges), number_(number) {}
 
   void read(const std::string& line) {
     ++number_;
@@ -104,7 +104,7 @@ class Page {
     std::smatch match;
     if (!std::regex_match(text, match, kScope) || (match[1].matched && match[5].matched))
       complain("\"" + text + "\" is no range; use `strict`, Java revisions, up to V, from V, V to V, or V");
-    const Version version = version_of(match, 2);
+    const ReleaseNumber version = version_of(match, 2);
     if (match[1] == "up to") return releases_between({}, version);
     known(version, text);
     if (match[1] == "from") return releases_between(version, {999, 0, 0});
@@ -112,7 +112,7 @@ class Page {
   }
 
   /// A range must begin with a revision, because each revision is the first release with its behaviour.
-  void known(const Version& first, const std::string& text) const {
+  void known(const ReleaseNumber& first, const std::string& text) const {
     if (releases_between(first, first).empty())
       complain("\"" + text + "\" begins with a release that is no revision (sidestep profiles lists them)");
   }
@@ -126,13 +126,13 @@ class Page {
 }  // namespace
 
 void read_page(const std::string& name, std::istream& page, Ranges& ranges) {
-  Page reader(name, ranges);
+  SpecPageReader reader(name, ranges);
   for (std::string line; std::getline(page, line);) reader.read(line);
 }
 
 Range read_range(const std::string& name, int line, const std::string& text) {
   Ranges none;
-  return Page(name, none, line).range_of(text);
+  return SpecPageReader(name, none, line).range_of(text);
 }
 
 Ranges read_ranges(const std::filesystem::path& folder) {

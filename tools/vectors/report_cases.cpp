@@ -30,14 +30,14 @@ core::Outcome refreshing(core::Outcome outcome) {
   return outcome;
 }
 
-void extend(Story& story, const Story& more) { story.insert(story.end(), more.begin(), more.end()); }
+void extend(ExpectedSteps& story, const ExpectedSteps& more) { story.insert(story.end(), more.begin(), more.end()); }
 
 Evidence shown(const std::string& shows, const std::string& fixed, std::vector<Slip> slips) { return {shows, fixed, "", std::move(slips)}; }
 
 Evidence not_in_java(const std::string& why, std::vector<Slip> slips) { return {"", "", why, std::move(slips)}; }
 
 Draft report(const std::string& id, const std::string& issue, const std::string& group, const std::string& why,
-             std::vector<std::string> requirements, const Story& story, Evidence evidence, For revisions) {
+             std::vector<std::string> requirements, const ExpectedSteps& story, Evidence evidence, For revisions) {
   Draft d = draft("report " + id, group, why, std::move(requirements), {}, revisions);
   for (const auto& [event, outcome] : story) {
     d.c.events.push_back(event);

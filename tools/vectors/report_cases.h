@@ -28,9 +28,9 @@ core::Outcome unrouted(std::int32_t code, core::LookupFailure why);
 core::Outcome refreshing(core::Outcome outcome);
 
 /// Events, each with the outcome that strict must show.
-using Story = std::vector<std::pair<Event, core::Outcome>>;
+using ExpectedSteps = std::vector<std::pair<Event, core::Outcome>>;
 
-void extend(Story& story, const Story& more);
+void extend(ExpectedSteps& story, const ExpectedSteps& more);
 
 /// For slips that look the same in strict and in the current Java client.
 inline const std::vector<std::string> kBoth = {"strict", "5.5.0"};
@@ -41,7 +41,7 @@ Evidence shown(const std::string& shows, const std::string& fixed, std::vector<S
 Evidence not_in_java(const std::string& why, std::vector<Slip> slips);
 
 Draft report(const std::string& id, const std::string& issue, const std::string& group, const std::string& why,
-             std::vector<std::string> requirements, const Story& story, Evidence evidence, For revisions = For::all);
+             std::vector<std::string> requirements, const ExpectedSteps& story, Evidence evidence, For revisions = For::all);
 
 // The parts of report_cases.cpp.
 void add_selection_reports(std::vector<Draft>& all);

@@ -27,7 +27,7 @@ void isolation(std::vector<Draft>& all) {
                        "the code 13 is about the message, so that the broker stays available", {"FT-6", "FT-7", "FT-11"},
                        {{route({{"a", 2}, {"b", 2}}, "U"), two_out()},
                         {clock(1000), kDone},
-                        {observed("a", 990, core::What::broker_error, 13), kDone},
+                        {observed("a", 990, core::What::broker_error, core::kMessageIllegal), kDone},
                         {cursor(0, "U"), kDone},
                         {select("U"), q("a", 0)}},
                        shown("5.5.0", "strict")));
@@ -98,7 +98,7 @@ void detector(std::vector<Draft>& all) {
 /// Both sides of each step of the current ladder: the broker is isolated until 1 ms before the end, and available at the end.
 void ladder(std::vector<Draft>& all) {
   const auto add = [&](const std::string& what, const Event& seen, Millis isolation, const Evidence& evidence) {
-    Story story = {{two(), two_out()}, {clock(100000), kDone}, {seen, kDone}};
+    ExpectedSteps story = {{two(), two_out()}, {clock(100000), kDone}, {seen, kDone}};
     if (isolation > 0) extend(story, {{clock(100000 + isolation - 1), kDone}, {cursor(0), kDone}, {select(), q("b", 0)}});
     extend(story, {{clock(100000 + isolation), kDone}, {cursor(0), kDone}, {select(), q("a", 0)}});
     all.push_back(report("C32 " + what, "apache/rocketmq#6568", "fault_table",

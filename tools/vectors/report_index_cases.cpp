@@ -5,7 +5,7 @@ namespace sidestep::vectors {
 
 void add_index_reports(std::vector<Draft>& all) {
   const core::Outcome negative = core::Fault{core::FaultKind::index, "", std::nullopt};
-  Story wrap = {{route({{"a", 8}}), published({{"a", 8}})}, {cursor(kMax - 1), kDone}};  // MAX - 1 mod 8 = 6
+  ExpectedSteps wrap = {{route({{"a", 8}}), published({{"a", 8}})}, {cursor(kMax - 1), kDone}};  // MAX - 1 mod 8 = 6
   for (std::int32_t i = 0; i < 20; ++i) wrap.push_back({select(), q("a", (6 + i) % 8)});
   all.push_back(report("C22", "apache/rocketmq#2783", "index",
                        "when the counter passes its largest value, all eight queues still take turns",
@@ -13,7 +13,7 @@ void add_index_reports(std::vector<Draft>& all) {
                        shown("4.8.0", "4.9.4", {{{"strict"}, 5, {q("a", 7), q("a", 6), q("a", 0)}}})));
   for (std::int32_t n : {3, 5, 7}) {  // of one queue there is only one position
     const std::int32_t first = kMax % n;
-    Story story = {{route({{"a", n}}), published({{"a", n}})}, {cursor(kMax), kDone}};
+    ExpectedSteps story = {{route({{"a", n}}), published({{"a", n}})}, {cursor(kMax), kDone}};
     for (std::int32_t i = 0; i < 3; ++i) story.push_back({select(), q("a", (first + i) % n)});
     all.push_back(report("C23 n=" + std::to_string(n), "apache/rocketmq#4349", "index",
                          "a position is never negative, even when the counter passes its largest value", {"IX-5", "IX-7", "IX-9"}, story,
@@ -47,7 +47,7 @@ void add_index_reports(std::vector<Draft>& all) {
   // Equal routes, and routes that differ in one address. In Java a new address is a change and starts a new counter.
   core::RouteData moved = route_of({{"a", 3}});
   (*(*moved.broker_datas)[0].broker_addrs)[0] = "127.0.0.1:10921";
-  Story kept = {{route({{"a", 3}}), published({{"a", 3}})}, {cursor(1), kDone}};
+  ExpectedSteps kept = {{route({{"a", 3}}), published({{"a", 3}})}, {cursor(1), kDone}};
   for (std::int32_t i = 0; i < 6; ++i) {
     kept.push_back({i < 3 ? route({{"a", 3}}) : route(i % 2 == 0 ? route_of({{"a", 3}}) : moved), published({{"a", 3}}, false, false)});
     kept.push_back({select(), q("a", (1 + i) % 3)});

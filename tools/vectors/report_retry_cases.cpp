@@ -18,8 +18,8 @@ const std::vector<std::string> kBudget = {"SL-21", "SL-66"};
 
 /// A send at 10000 with three brokers of three queues, cursor 0: the story goes on at event 3.
 Draft loop(const std::string& id, const std::string& issue, const std::string& why, const std::vector<std::string>& requirements,
-           const Story& story, const Evidence& evidence) {
-  Story all = {
+           const ExpectedSteps& story, const Evidence& evidence) {
+  ExpectedSteps all = {
       {clock(10000), kDone}, {route({{"a", 3}, {"b", 3}, {"c", 3}}), published({{"a", 3}, {"b", 3}, {"c", 3}})}, {cursor(0), kDone}};
   extend(all, story);
   return report(id, issue, "send_loop", why, requirements, all, evidence);
@@ -37,7 +37,7 @@ void reported_times(std::vector<Draft>& all) {
   all.push_back(loop("C48", "apache/rocketmq#1921", "with no time left the send makes no further attempt", {"SL-24", "SL-70"},
                      {{with(Mode::sync, 3000, 2, 3000), attempt("a", 0, 3000, 1)},
                       {clock(13000), kDone},
-                      {timer(), refreshing(ended(Ending::client_error, 10002, {"a"}))}},
+                      {timer(), refreshing(ended(Ending::client_error, core::kClientTimeout, {"a"}))}},
                      shown("5.1.3", "5.1.4", {{{"strict"}, 5, {attempt("b", 0, 0, 2)}}})));
   all.push_back(loop("C49", "apache/rocketmq#4720",
                      "a silent broker uses up one cap and not the whole timeout, and the last attempt gets the rest",
@@ -63,7 +63,7 @@ void reported_times(std::vector<Draft>& all) {
                       {timer(), attempt("c", 0, 334, 3)},
                       {seen(What::handed_off), kWaiting},
                       {clock(11001), kDone},
-                      {timer(), ended(Ending::client_error, 10002, {"a", "b", "c"})}},
+                      {timer(), ended(Ending::client_error, core::kClientTimeout, {"a", "b", "c"})}},
                      shown("4.2.0", "4.3.0", {{{"strict"}, 12, {kWaiting}}})));
   all.push_back(loop("C54", "apache/rocketmq#1781", "the retry of an async send gets the rest of the time", {"SL-38", "SL-69"},
                      {{with(Mode::async, 3000, 1), attempt("a", 0, 1500, 1)},
@@ -71,7 +71,7 @@ void reported_times(std::vector<Draft>& all) {
                       {clock(10100), kDone},
                       {seen(What::send_failed), attempt("b", 0, 2900, 2)}},
                      shown("4.6.1", "4.7.0", {{{"strict"}, 6, {attempt("b", 0, 0, 2)}}})));
-  const Outcome too_early = ended(Ending::client_error, 10002, {"a"});
+  const Outcome too_early = ended(Ending::client_error, core::kClientTimeout, {"a"});
   all.push_back(loop("C64 async", "apache/rocketmq-client-go#701",
                      "an answer within the timeout of the call ends the send, however late it is", kBudget,
                      {{with(Mode::async, 10000, 0), attempt("a", 0, 10000, 1)},
@@ -83,7 +83,7 @@ void reported_times(std::vector<Draft>& all) {
   all.push_back(loop("C64 sync", "apache/rocketmq-client-go#1109", "a send does not wait longer than the timeout of the call", kBudget,
                      {{with(Mode::sync, 500, 0), attempt("a", 0, 500, 1)},
                       {clock(10500), kDone},
-                      {timer(), refreshing(ended(Ending::client_error, 10002, {"a"}))}},
+                      {timer(), refreshing(ended(Ending::client_error, core::kClientTimeout, {"a"}))}},
                      not_in_java("Java reads the call's timeout", {{kBoth, 5, {kWaiting}}})));
   all.push_back(loop("C117", "apache/rocketmq#3929", "a connection that the broker closes is a failure at once, and the send tries again",
                      {"SL-26", "SL-74"},
@@ -95,21 +95,23 @@ void reported_times(std::vector<Draft>& all) {
 }
 
 void reported_codes(std::vector<Draft>& all) {
-  all.push_back(loop("C52", "apache/rocketmq#5838", "the codes 2 and 205 lead to another broker, and the code 13 ends the send",
-                     {"SL-30", "SL-31", "SL-75"},
-                     {{with(Mode::sync, 3000, 3), attempt("a", 0, 750, 1)},
-                      {seen(What::broker_error, 2), attempt("b", 0, 750, 2)},
-                      {seen(What::broker_error, 205), attempt("c", 0, 750, 3)},
-                      {seen(What::broker_error, 13), refreshing(ended(Ending::broker_error, 13, {"a", "b", "c"}))}},
-                     shown("5.2.0", "5.3.0",
-                           {{{"strict"}, 4, {ended(Ending::broker_error, 2, {"a"})}},
-                            {{"strict"}, 5, {ended(Ending::broker_error, 205, {"a", "b"})}},
-                            {{"strict"}, 6, {attempt("c", 1, 3000, 4)}}})));
+  all.push_back(loop(
+      "C52", "apache/rocketmq#5838", "the codes 2 and 205 lead to another broker, and the code 13 ends the send",
+      {"SL-30", "SL-31", "SL-75"},
+      {{with(Mode::sync, 3000, 3), attempt("a", 0, 750, 1)},
+       {seen(What::broker_error, core::kSystemBusy), attempt("b", 0, 750, 2)},
+       {seen(What::broker_error, core::kNotInCurrentUnit), attempt("c", 0, 750, 3)},
+       {seen(What::broker_error, core::kMessageIllegal), refreshing(ended(Ending::broker_error, core::kMessageIllegal, {"a", "b", "c"}))}},
+      shown("5.2.0", "5.3.0",
+            {{{"strict"}, 4, {ended(Ending::broker_error, core::kSystemBusy, {"a"})}},
+             {{"strict"}, 5, {ended(Ending::broker_error, core::kNotInCurrentUnit, {"a", "b"})}},
+             {{"strict"}, 6, {attempt("c", 1, 3000, 4)}}})));
   const std::tuple<const char*, What, std::int32_t, Outcome> causes[] = {
-      {"refused", What::connect_refused, 0, refreshing(ended(Ending::client_error, 10001, {"a", "b"}))},
-      {"silent", What::silent, 0, refreshing(ended(Ending::client_error, 10002, {"a", "b"}))},
-      {"no address", What::no_address, 0, refreshing(ended(Ending::client_error, 10003, {"a", "b"}))},
-      {"broker", What::broker_error, 14, refreshing(ended(Ending::broker_error, 14, {"a", "b"}))},
+      {"refused", What::connect_refused, 0, refreshing(ended(Ending::client_error, core::kClientConnectFailed, {"a", "b"}))},
+      {"silent", What::silent, 0, refreshing(ended(Ending::client_error, core::kClientTimeout, {"a", "b"}))},
+      {"no address", What::no_address, 0, refreshing(ended(Ending::client_error, core::kClientBrokerNotExist, {"a", "b"}))},
+      {"broker", What::broker_error, core::kServiceNotAvailable,
+       refreshing(ended(Ending::broker_error, core::kServiceNotAvailable, {"a", "b"}))},
   };
   const Outcome of_the_first = ended(Ending::client_error, -1, {"a", "b"});
   for (const auto& [id, what, code, end] : causes) {
@@ -127,10 +129,10 @@ void reported_codes(std::vector<Draft>& all) {
                         {route({{"a", 3}, {"b", 3}}), published({{"a", 3}, {"b", 3}})},
                         {cursor(0), kDone},
                         {begun(), attempt("a", 0, 1000, 1)},
-                        {seen(What::broker_error, 16), refreshing(attempt("b", 0, 1000, 2))},
-                        {seen(What::broker_error, 14), core::Lookup{"T", false}}},
+                        {seen(What::broker_error, core::kNoPermission), refreshing(attempt("b", 0, 1000, 2))},
+                        {seen(What::broker_error, core::kServiceNotAvailable), core::Lookup{"T", false}}},
                        shown("5.5.0", "strict")));
-  const Outcome given_up = ended(Ending::client_error, 10003, {"a"});
+  const Outcome given_up = ended(Ending::client_error, core::kClientBrokerNotExist, {"a"});
   all.push_back(loop("C63", "apache/rocketmq-client-go: producer.go",
                      "a broker without an address is a failed attempt, and the send tries another broker",
                      {"SL-30", "SL-74", "SL-76", "SL-77"},
@@ -166,7 +168,7 @@ void async_retries(std::vector<Draft>& all) {
                       {seen(What::connect_refused), refreshing(attempt("b", 0, 1000, 2))},
                       {seen(What::handed_off), kWaiting},
                       {seen(What::answer), ended(Ending::answered, 0, {"a", "b"})}},
-                     shown("4.9.2", "4.9.3", {{{"strict"}, 4, {ended(Ending::client_error, 10001, {"a"})}}})));
+                     shown("4.9.2", "4.9.3", {{{"strict"}, 4, {ended(Ending::client_error, core::kClientConnectFailed, {"a"})}}})));
   // Position 6 is queue 6 of a, and index 7 is queue 7 of a: b has neither id.
   all.push_back(
       report("C56", "apache/rocketmq#1497", "send_loop", "the retry of an async send goes to a queue that its broker has",
@@ -199,15 +201,15 @@ void statuses(std::vector<Draft>& all) {
     core::Begin e = with(mode, 3000, 1);
     e.retry_not_ok = true;
     const Outcome lost = ended(Ending::client_error, -1, {"a", "b"});
-    const Outcome at_once = ended(Ending::answered, 10, {"a"});
+    const Outcome at_once = ended(Ending::answered, core::kFlushDiskTimeout, {"a"});
     const Evidence in_sync =
         not_in_java("Java's sync sends do this; a port lost the last result", {{kBoth, 4, {at_once}}, {kBoth, 5, {lost}}});
     all.push_back(loop("C59 " + word(mode), mode == Mode::sync ? "apache/rocketmq#4337" : "apache/rocketmq#2198",
                        "with retry_not_ok a status other than OK leads to another broker, and the last status is the result",
                        {"SL-36", "SL-80", "SL-81"},
                        {{e, attempt("a", 0, 1500, 1)},
-                        {seen(What::answer, 10), attempt("b", 0, 3000, 2)},
-                        {seen(What::answer, 10), ended(Ending::answered, 10, {"a", "b"})}},
+                        {seen(What::answer, core::kFlushDiskTimeout), attempt("b", 0, 3000, 2)},
+                        {seen(What::answer, core::kFlushDiskTimeout), ended(Ending::answered, core::kFlushDiskTimeout, {"a", "b"})}},
                        mode == Mode::sync ? in_sync : shown("5.5.0", "strict")));
   }
 }

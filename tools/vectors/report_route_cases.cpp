@@ -93,13 +93,14 @@ void add_validation_reports(std::vector<Draft>& all) {
       report("C95", "apache/rocketmq#1110", "validation", "a topic of 127 characters is accepted, and one of 128 is refused", {"VA-4"},
              {{check(std::string(127, 't'), 1), kDone}, {check(std::string(128, 't'), 1), refusal(FaultKind::topic_too_long, -1)}},
              shown("4.6.0", "4.6.1")));
-  all.push_back(report("C99", "apache/rocketmq-clients#858", "validation",
-                       "a null or an empty body is refused, and a body of one byte is accepted", {"VA-11"},
-                       {{check("T", std::nullopt), refusal(FaultKind::body_null, 13)},
-                        {check("T", 0), refusal(FaultKind::body_empty, 13)},
-                        {check("T", 1), kDone}},
-                       not_in_java("the rule is that of Java; other clients had the bug",
-                                   {{kBoth, 0, {kDone}}, {kBoth, 1, {kDone}}, {kBoth, 2, {refusal(FaultKind::body_empty, 13)}}})));
+  all.push_back(
+      report("C99", "apache/rocketmq-clients#858", "validation", "a null or an empty body is refused, and a body of one byte is accepted",
+             {"VA-11"},
+             {{check("T", std::nullopt), refusal(FaultKind::body_null, core::kMessageIllegal)},
+              {check("T", 0), refusal(FaultKind::body_empty, core::kMessageIllegal)},
+              {check("T", 1), kDone}},
+             not_in_java("the rule is that of Java; other clients had the bug",
+                         {{kBoth, 0, {kDone}}, {kBoth, 1, {kDone}}, {kBoth, 2, {refusal(FaultKind::body_empty, core::kMessageIllegal)}}})));
   all.push_back(report("C100", "apache/rocketmq#1976", "validation", "the client itself refuses a message to a system topic",
                        {"VA-1", "VA-7", "VA-8", "VA-9", "VA-14"},
                        {{check("SCHEDULE_TOPIC_XXXX", 1), refusal(FaultKind::topic_forbidden, -1)},

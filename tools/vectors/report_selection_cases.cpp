@@ -52,10 +52,10 @@ void retries(std::vector<Draft>& all) {
 }
 
 void isolated(std::vector<Draft>& all) {
-  Story skew = {{route({{"a", 3}, {"b", 3}}), published({{"a", 3}, {"b", 3}})},
-                {clock(100000), kDone},
-                {failed("b", 99000), kDone},
-                {cursor(0), kDone}};
+  ExpectedSteps skew = {{route({{"a", 3}, {"b", 3}}), published({{"a", 3}, {"b", 3}})},
+                        {clock(100000), kDone},
+                        {failed("b", 99000), kDone},
+                        {cursor(0), kDone}};
   for (int round = 0; round < 3; ++round) extend(skew, {{select(), q("a", 0)}, {select(), q("a", 1)}, {select(), q("a", 2)}});
   all.push_back(report("C03", "apache/rocketmq#5672", "selection",
                        "if one of two brokers is isolated, the queues of the other take equal turns", {"SE-7", "SE-17", "SE-34"}, skew,
@@ -96,11 +96,11 @@ void isolated(std::vector<Draft>& all) {
                         {retry("a"), q("b", 0)}},
                        shown("5.1.3", "5.1.4")));
   // The dead broker a has the lower latency. Without the reachable flag it looks better than b.
-  Story reach = {{route({{"a", 1}, {"b", 1}}), published({{"a", 1}, {"b", 1}})},
-                 {clock(100000), kDone},
-                 {failed("a", 99500), kDone},
-                 {failed("b", 99000, true), kDone},
-                 {cursor(0), kDone}};
+  ExpectedSteps reach = {{route({{"a", 1}, {"b", 1}}), published({{"a", 1}, {"b", 1}})},
+                         {clock(100000), kDone},
+                         {failed("a", 99500), kDone},
+                         {failed("b", 99000, true), kDone},
+                         {cursor(0), kDone}};
   for (int i = 0; i < 6; ++i) reach.push_back({select(), q("b", 0)});
   all.push_back(report("C08", "apache/rocketmq#6567", "selection", "of two isolated brokers the reachable one is chosen every time",
                        {"SE-11", "SE-18", "SE-31"}, reach, shown("5.1.3", "5.1.4")));

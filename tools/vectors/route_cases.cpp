@@ -5,7 +5,7 @@ namespace sidestep::vectors {
 
 namespace {
 
-const std::vector<Broker> kPlain = {{"b", 2}, {"a", 1}};
+const std::vector<RouteBroker> kPlain = {{"b", 2}, {"a", 1}};
 
 core::RouteData with_conf(std::optional<std::string> conf) {
   core::RouteData data = route_of({{"a", 2}, {"b", 2}});

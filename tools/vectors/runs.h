@@ -7,7 +7,7 @@
 
 namespace sidestep::vectors {
 
-inline Runs core_and_model() {
+inline CaseRunners core_and_model() {
   const auto by_model = [](const core::Revision& revision, const Case& c) {
     model::Model model(revision, c.settings);
     std::vector<core::Outcome> outcomes;

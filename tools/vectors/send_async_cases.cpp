@@ -11,7 +11,7 @@ namespace {
 void async_failures(std::vector<Draft>& all) {
   const std::vector<std::string> ids = {"SL-37", "SL-38", "SL-40", "SL-41", "SL-42", "SL-43", "SL-44", "SL-45", "SL-51", "SL-74"};
   for (const What what : whats()) {
-    const std::int32_t code = what == What::broker_error ? 14 : 0;
+    const std::int32_t code = what == What::broker_error ? core::kServiceNotAvailable : 0;
     all.push_back(story(
         "async, first " + word(what),
         "after " + word(what) + " before the hand-over an async send retries or ends, and charges the broker, as its revision requires",
@@ -41,7 +41,7 @@ void async_failures(std::vector<Draft>& all) {
   patient.retry_not_ok = true;
   all.push_back(story("async, status 10",
                       "with retry_not_ok a status other than OK is retried; an async send of Java ends with it all the same",
-                      {"SL-37", "SL-80"}, {patient, seen(What::answer, 10), seen(What::answer, 0)}));
+                      {"SL-37", "SL-80"}, {patient, seen(What::answer, core::kFlushDiskTimeout), seen(What::answer, 0)}));
 }
 
 void time_outs(std::vector<Draft>& all) {
@@ -80,7 +80,8 @@ void latencies(std::vector<Draft>& all) {
     all.push_back(
         story("async latency, " + word(what),
               "the latency of an async attempt counts from the hand-over; in Java from 5.2.0 it counts from the start of the attempt",
-              {"SL-52", "SL-73"}, {begun(Mode::async), clock(10600), seen(What::handed_off), state(), clock(10700), seen(what, 14)}));
+              {"SL-52", "SL-73"},
+              {begun(Mode::async), clock(10600), seen(What::handed_off), state(), clock(10700), seen(what, core::kServiceNotAvailable)}));
   }
 }
 

@@ -30,7 +30,7 @@ void named_queues(std::vector<Draft>& all) {
   const std::vector<std::string> ids = {"SL-12", "SL-29", "SL-32", "SL-53", "SL-63", "SL-65"};
   for (const What what : whats()) {
     for (const Mode mode : {Mode::sync, Mode::oneway, Mode::async}) {
-      const std::int32_t code = what == What::answer ? 10 : what == What::broker_error ? 1 : 0;
+      const std::int32_t code = what == What::answer ? core::kFlushDiskTimeout : what == What::broker_error ? core::kSystemError : 0;
       core::Begin e = to_queue(mode, "b", 0);
       e.retry_not_ok = true;
       std::vector<Event> events = {e, clock(10020), seen(what, code)};
@@ -110,13 +110,13 @@ void lookups(std::vector<Draft>& all) {
   add("template found", "an unknown topic uses the template's brokers, each with the smaller of the default and the read queue number",
       {"SL-16", "SL-64"}, {begun(), lookup_fails(LookupFailure::unknown_topic), found({{"a", 8}, {"b", 2}}, 4), seen(What::answer)});
   add("template without queues", "if the template topic has no writable queue, the send ends with client error 10005", {"SL-17", "SL-64"},
-      {begun(), lookup_fails(LookupFailure::unknown_topic), found(std::vector<Broker>{{"a", 4, 4}}, 4)});
+      {begun(), lookup_fails(LookupFailure::unknown_topic), found(std::vector<RouteBroker>{{"a", 4, 4}}, 4)});
   add("route without queues",
       "a route without a writable queue ends the send with client error 10005, and the template topic is not looked up", {"SL-17", "SL-64"},
-      {begun(), found(std::vector<Broker>{{"a", 4, 4}})});
+      {begun(), found(std::vector<RouteBroker>{{"a", 4, 4}})});
   add("cached list is empty, then unknown topic",
       "an unknown topic with an empty cached list leads to a look-up of the template topic; in Java it ends the send", {"SL-18", "SL-64"},
-      {route(std::vector<Broker>{{"a", 4, 4}}), begun(), lookup_fails(LookupFailure::unknown_topic)});
+      {route(std::vector<RouteBroker>{{"a", 4, 4}}), begun(), lookup_fails(LookupFailure::unknown_topic)});
   core::RouteData bad = route_of({{"a", 2}});
   bad.order_topic_conf = "a:x";
   add("unusable route", "an unusable route ends the send without an attempt; up to 4.5.2 it counts as an unknown topic",
@@ -204,7 +204,7 @@ void bookings(std::vector<Draft>& all) {
     plain.broker = "a";
     plain.sent = 9900;
     plain.what = what;
-    plain.code = what == What::broker_error ? 1500 : 0;
+    plain.code = what == What::broker_error ? core::kGoAway : 0;
     core::Observe named = plain;
     named.broker = "b";
     named.explicit_queue = true;

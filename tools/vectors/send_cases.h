@@ -26,7 +26,7 @@ core::Begin message(core::Mode mode = core::Mode::sync);
 Event begun(core::Mode mode = core::Mode::sync);
 core::Begin to_queue(core::Mode mode, const std::string& broker, std::int32_t id);
 /// The look-up that a send asked for brought this route. With a number it is the route of the template topic.
-Event found(const std::vector<Broker>& brokers, std::optional<std::int32_t> default_queue_nums = std::nullopt);
+Event found(const std::vector<RouteBroker>& brokers, std::optional<std::int32_t> default_queue_nums = std::nullopt);
 Event found(core::RouteData data);
 Event lookup_fails(core::LookupFailure failure);
 Event seen(core::What what, std::int32_t code = 0);

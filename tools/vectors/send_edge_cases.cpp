@@ -53,7 +53,7 @@ void silences(std::vector<Draft>& all) {
 
 void named_queue_edges(std::vector<Draft>& all) {
   for (const What what : whats()) {
-    const std::int32_t code = what == What::answer ? 10 : what == What::broker_error ? 1 : 0;
+    const std::int32_t code = what == What::answer ? core::kFlushDiskTimeout : what == What::broker_error ? core::kSystemError : 0;
     all.push_back(
         story("named queue, async, first " + word(what),
               "an async send to a named queue books " + word(what) + " only if it reaches the callback code; strict always books it",
@@ -66,7 +66,7 @@ void hand_overs(std::vector<Draft>& all) {
   core::Begin once = message(Mode::async);
   once.retries = 1;
   for (const What what : whats()) {
-    const std::int32_t code = what == What::broker_error ? 14 : 0;
+    const std::int32_t code = what == What::broker_error ? core::kServiceNotAvailable : 0;
     const std::vector<std::string> ids = {"SL-38", "SL-41", "SL-43", "SL-51", "SL-52", "SL-74"};
     all.push_back(story("async, refused, then " + word(what),
                         "after a refused connection and then " + word(what) +

@@ -10,7 +10,7 @@ namespace {
 
 void failures(std::vector<Draft>& all) {
   for (const What what : whats()) {
-    const std::int32_t code = what == What::broker_error ? 14 : 0;
+    const std::int32_t code = what == What::broker_error ? core::kServiceNotAvailable : 0;
     const std::vector<std::string> ids = {"SL-20", "SL-26", "SL-29", "SL-30", "SL-32", "SL-50", "SL-73", "SL-74", "SL-79"};
     const std::vector<Event> thrice = {begun(),          clock(10100), seen(what, code), clock(10200),
                                        seen(what, code), clock(10300), seen(what, code)};
@@ -54,7 +54,9 @@ void refreshes_during_sends(std::vector<Draft>& all) {
 }
 
 void codes(std::vector<Draft>& all) {
-  for (const std::int32_t code : {1, 2, 3, 13, 14, 16, 17, 29, 204, 205, 206, 215, 1500}) {
+  for (const std::int32_t code : {core::kSystemError, core::kSystemBusy, core::kRequestCodeNotSupported, core::kMessageIllegal,
+                                  core::kServiceNotAvailable, core::kNoPermission, core::kTopicNotExist, core::kInvalidParameter,
+                                  core::kNoBuyerId, core::kNotInCurrentUnit, core::kConsumerNotOnline, core::kFlowControl, core::kGoAway}) {
     const std::vector<std::string> ids = {"SL-30", "SL-31", "SL-33", "SL-34", "SL-35", "SL-50", "SL-75", "SL-76", "SL-77"};
     all.push_back(story(
         "code " + std::to_string(code),
@@ -66,7 +68,7 @@ void codes(std::vector<Draft>& all) {
   std::vector<Event> go_away = {begun()};
   for (int i = 0; i < 6; ++i) {
     go_away.push_back(clock(10010 + 10 * i));
-    go_away.push_back(seen(What::broker_error, 1500));
+    go_away.push_back(seen(What::broker_error, core::kGoAway));
   }
   const Draft d =
       story("go away, six times",
@@ -76,26 +78,27 @@ void codes(std::vector<Draft>& all) {
   Draft detecting = with_detector(d);
   detecting.c.id += "/detector";
   all.push_back(detecting);
-  all.push_back(
-      story("go away, then an answer", "after GO_AWAY the answer to the next request ends the send; Java up to 5.1.4 ends it at GO_AWAY",
-            {"SL-33", "SL-34", "SL-75"}, {begun(), clock(10100), seen(What::broker_error, 1500), clock(10150), seen(What::answer)}));
+  all.push_back(story(
+      "go away, then an answer", "after GO_AWAY the answer to the next request ends the send; Java up to 5.1.4 ends it at GO_AWAY",
+      {"SL-33", "SL-34", "SL-75"}, {begun(), clock(10100), seen(What::broker_error, core::kGoAway), clock(10150), seen(What::answer)}));
   all.push_back(story("go away, then silent",
                       "a request that Java sends again after GO_AWAY gets the rest of the limit; strict makes a new attempt",
                       {"SL-25", "SL-33", "SL-34", "SL-71", "SL-75"},
-                      {begun(), clock(10100), seen(What::broker_error, 1500), clock(12999), timer(), clock(13000), timer()}));
-  all.push_back(story("every broker refuses", "when every broker has refused the message, strict ends the send with the last error",
-                      {"SL-30", "SL-32", "SL-76", "SL-78"},
-                      {[] {
-                         core::Begin e = message();
-                         e.retries = 5;
-                         return e;
-                       }(),
-                       seen(What::broker_error, 17), seen(What::broker_error, 16), seen(What::no_address), state()}));
+                      {begun(), clock(10100), seen(What::broker_error, core::kGoAway), clock(12999), timer(), clock(13000), timer()}));
+  all.push_back(story(
+      "every broker refuses", "when every broker has refused the message, strict ends the send with the last error",
+      {"SL-30", "SL-32", "SL-76", "SL-78"},
+      {[] {
+         core::Begin e = message();
+         e.retries = 5;
+         return e;
+       }(),
+       seen(What::broker_error, core::kTopicNotExist), seen(What::broker_error, core::kNoPermission), seen(What::no_address), state()}));
 }
 
 /// A refresh between two attempts empties the list: Java goes on with the old list, strict ends with the last error.
 void emptied(std::vector<Draft>& all) {
-  const Event none = route(std::vector<Broker>{});
+  const Event none = route(std::vector<RouteBroker>{});
   all.push_back(story("list emptied, sync",
                       "if a refresh empties the list, the next attempt finds no queue and the send ends; Java goes on with the old list",
                       {"SL-19", "SL-78", "SL-82"}, {begun(), clock(10100), none, seen(What::connect_refused), state()}));
@@ -170,23 +173,25 @@ void not_ok(std::vector<Draft>& all) {
   const std::vector<std::string> ids = {"SL-36", "SL-80", "SL-81"};
   core::Begin e = message();
   e.retry_not_ok = true;
-  for (const std::int32_t code : {10, 11, 12}) {
+  for (const std::int32_t code : {core::kFlushDiskTimeout, core::kSlaveNotAvailable, core::kFlushSlaveTimeout}) {
     all.push_back(story("status " + std::to_string(code), "without retry_not_ok a status other than OK ends the send", ids,
                         {begun(), seen(What::answer, code)}));
-    all.push_back(story("status " + std::to_string(code) + " everywhere",
-                        "with retry_not_ok a status other than OK is retried, and the latest status is the result", ids,
-                        {e, seen(What::answer, 10), seen(What::answer, 11), seen(What::answer, code)}));
+    all.push_back(
+        story("status " + std::to_string(code) + " everywhere",
+              "with retry_not_ok a status other than OK is retried, and the latest status is the result", ids,
+              {e, seen(What::answer, core::kFlushDiskTimeout), seen(What::answer, core::kSlaveNotAvailable), seen(What::answer, code)}));
   }
   all.push_back(story("status 10, then 0", "with retry_not_ok, an answer with status OK after another status is the result", ids,
-                      {e, seen(What::answer, 10), seen(What::answer, 0)}));
+                      {e, seen(What::answer, core::kFlushDiskTimeout), seen(What::answer, 0)}));
   for (const What what : whats()) {
-    all.push_back(story("status 10, then " + word(what),
-                        "once an answer said that the message is stored, strict ends the send with its status and not with a later error",
-                        ids, {e, seen(What::answer, 10), seen(what, 13), seen(what, 13)}));
+    all.push_back(
+        story("status 10, then " + word(what),
+              "once an answer said that the message is stored, strict ends the send with its status and not with a later error", ids,
+              {e, seen(What::answer, core::kFlushDiskTimeout), seen(what, core::kMessageIllegal), seen(what, core::kMessageIllegal)}));
   }
   all.push_back(story("status 10, then the call times out",
                       "once an answer said that the message is stored, the send ends with its status and not as call timeout", ids,
-                      {e, clock(13001), seen(What::answer, 10)}));
+                      {e, clock(13001), seen(What::answer, core::kFlushDiskTimeout)}));
 }
 
 void interleaved(std::vector<Draft>& all) {
@@ -195,7 +200,7 @@ void interleaved(std::vector<Draft>& all) {
   core::Observe seen_by_second;
   seen_by_second.slot = 1;
   seen_by_second.what = What::broker_error;
-  seen_by_second.code = 14;
+  seen_by_second.code = core::kServiceNotAvailable;
   all.push_back(story("two sends", "each slot has its own send and its own cursor, and all slots share the fault table", {"SL-1", "SL-2"},
                       {begun(), second, seen_by_second, seen(What::connect_refused), seen(What::answer), seen_by_second, seen_by_second}));
   all.push_back(story("nothing in flight", "an event for a slot without a send is refused", {"SL-1", "SL-60"},

@@ -38,7 +38,7 @@ core::Begin to_queue(Mode mode, const std::string& broker, std::int32_t id) {
   e.queue = core::QueueName{broker, id};
   return e;
 }
-Event found(const std::vector<Broker>& brokers, std::optional<std::int32_t> default_queue_nums) {
+Event found(const std::vector<RouteBroker>& brokers, std::optional<std::int32_t> default_queue_nums) {
   core::SetRoute e = for_send();
   e.route = route_of(brokers);
   e.default_queue_nums = default_queue_nums;

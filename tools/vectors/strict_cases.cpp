@@ -58,7 +58,7 @@ void order(const Adder& add) {
 /// A broker is strained while it is isolated, and for 10 s after it was busy.
 void strained(const Adder& add) {
   const std::vector<std::string> ids = {"SE-36"};
-  const auto busy = [](const std::string& broker, Millis sent) { return observed(broker, sent, What::broker_error, 2); };
+  const auto busy = [](const std::string& broker, Millis sent) { return observed(broker, sent, What::broker_error, core::kSystemBusy); };
   add("one strained broker", "one isolated broker is avoided", ids, three({failed("a", 99900, true), select(), select(), select()}));
   add("two strained brokers of three", "if two of three brokers are isolated, every reachable broker gets its turn", ids,
       three({failed("a", 99900, true), failed("b", 99900, true), select(), select(), select()}));
@@ -94,7 +94,7 @@ void strained(const Adder& add) {
 
 /// A busy broker after the clock was set back, and with a configured ladder.
 void busy_edges(const Adder& add) {
-  const auto busy = [](Millis sent) { return observed("a", sent, What::broker_error, 2); };
+  const auto busy = [](Millis sent) { return observed("a", sent, What::broker_error, core::kSystemBusy); };
   add("busy, clock set back", "after the clock was set back, the last busy answer keeps its time", {"SE-36", "FT-13"},
       three({busy(99900), clock(90000), busy(89900), clock(109999), failed("b", 109990, true), cursor(1), select()}));
   add("busy, own ladder", "a busy broker is isolated for the shortest isolation of the ladder", {"FT-11", "FT-12"}, three({busy(99900)}));
@@ -150,7 +150,7 @@ void probes(const Adder& add) {
   answer_after("probe after a refused connect", "a broker that refused connects is available once it answers a probe",
                observed("a", 99990, What::connect_refused), answer);
   answer_after("error to a probe after a refused connect", "an error is an answer, too", observed("a", 99990, What::connect_refused),
-               probe_ended("a", 101000, What::broker_error, 2));
+               probe_ended("a", 101000, What::broker_error, core::kSystemBusy));
   for (const What what : {What::silent, What::closed_fresh, What::undecodable})
     answer_after("probe after " + std::string(what == What::silent         ? "silence"
                                               : what == What::closed_fresh ? "a closed connection"
@@ -175,12 +175,12 @@ void probes(const Adder& add) {
       {clock(100000), observed("a", 98000, What::silent), clock(101000), observed("a", 100500, What::answer), state()});
   add("old slow answer", "an answer to a message that is older than the blame can blame only a reachable broker again", {"FT-15"},
       {clock(100000), observed("a", 99990, What::connect_refused), clock(109000), observed("a", 100000, What::answer), state(),
-       observed("a", 100000, What::broker_error, 14), state(), observed("a", 100001, What::answer), state(), clock(109500),
-       observed("a", 100002, What::answer), state()});
+       observed("a", 100000, What::broker_error, core::kServiceNotAvailable), state(), observed("a", 100001, What::answer), state(),
+       clock(109500), observed("a", 100002, What::answer), state()});
   add("old busy answer", "\"system busy\" does not make an unreachable broker busy if its message is older than the blame",
       {"FT-15", "SE-36"},
-      {route(brokers(3, 1)), clock(100000), observed("a", 99400, What::silent), observed("a", 99800, What::broker_error, 2), clock(103000),
-       observed("b", 102400, What::answer), select(), select(), select()});
+      {route(brokers(3, 1)), clock(100000), observed("a", 99400, What::silent), observed("a", 99800, What::broker_error, core::kSystemBusy),
+       clock(103000), observed("b", 102400, What::answer), select(), select(), select()});
   add("old answer after a refused connect", "an answer to an older message does not stop the probes", {"FT-15", "DT-6"},
       {clock(100000), observed("a", 99990, What::connect_refused), clock(100010), observed("a", 99900, What::answer), clock(104000),
        detect({"a"})});

@@ -15,10 +15,10 @@ const core::Outcome kAsks = core::Lookup{"T", false};
 
 /// Adds a case: the clock is at 10000, the topic has queues on `brokers`, and the cursor is 0. Then comes the story `more`.
 void add(std::vector<Draft>& all, const std::string& id, const std::string& why, std::vector<std::string> ids,
-         const std::vector<std::pair<std::string, std::int32_t>>& brokers, const Story& more) {
-  std::vector<Broker> named;
+         const std::vector<std::pair<std::string, std::int32_t>>& brokers, const ExpectedSteps& more) {
+  std::vector<RouteBroker> named;
   for (const auto& [name, queues] : brokers) named.push_back({name, queues});
-  Story story = {{clock(10000), kDone}, {route(named), published(brokers)}, {cursor(0), kDone}};
+  ExpectedSteps story = {{clock(10000), kDone}, {route(named), published(brokers)}, {cursor(0), kDone}};
   extend(story, more);
   Draft d = draft("strict " + id, "send_loop", why, std::move(ids), {}, For::strict);
   for (const auto& [event, outcome] : story) {
@@ -29,52 +29,56 @@ void add(std::vector<Draft>& all, const std::string& id, const std::string& why,
 }
 
 /// A pause that begins at `now`, with timer events just before its end and at its end. `next`: the outcome at its end.
-Story pause(Millis now, Millis length, const core::Outcome& next) {
+ExpectedSteps pause(Millis now, Millis length, const core::Outcome& next) {
   return {{clock(now + length - 1), kDone}, {timer(), kWaiting}, {clock(now + length), kDone}, {timer(), next}};
 }
 
 void fresh_routes(std::vector<Draft>& all) {
-  for (const std::int32_t code : {2, 14}) {
-    Story story = {{begun(), attempt("a", 0, 1000, 1)}, {seen(What::broker_error, code), kAsks}, {found({{"a", 2}}), kWaiting}};
+  for (const std::int32_t code : {core::kSystemBusy, core::kServiceNotAvailable}) {
+    ExpectedSteps story = {{begun(), attempt("a", 0, 1000, 1)}, {seen(What::broker_error, code), kAsks}, {found({{"a", 2}}), kWaiting}};
     extend(story, pause(10000, 100, attempt("a", 1, 1000, 2)));
     extend(story, {{seen(What::answer), ended(Ending::answered, 0, {"a", "a"})}});
     add(all, "demoted master answers " + std::to_string(code), "if the only broker can't serve, the send waits for a fresh route",
         {"SL-86", "SL-87"}, {{"a", 2}}, story);
   }
-  Story shrunk = {
-      {cursor(7), kDone}, {begun(), attempt("a", 7, 1000, 1)}, {seen(What::broker_error, 29), kAsks}, {found({{"a", 2}}), kWaiting}};
+  ExpectedSteps shrunk = {{cursor(7), kDone},
+                          {begun(), attempt("a", 7, 1000, 1)},
+                          {seen(What::broker_error, core::kInvalidParameter), kAsks},
+                          {found({{"a", 2}}), kWaiting}};
   extend(shrunk, pause(10000, 100, attempt("a", 0, 1000, 2)));
   add(all, "queue is gone", "a broker that no longer has the queue gets the message for another queue", {"SL-75", "SL-86"}, {{"a", 8}},
       shrunk);
   add(all, "queue is gone, another broker", "another broker gets the message at once", {"SL-75", "SL-77"}, {{"a", 8}, {"b", 8}},
-      {{begun(), attempt("a", 0, 1000, 1)}, {seen(What::broker_error, 29), refreshing(attempt("b", 0, 1000, 2))}});
+      {{begun(), attempt("a", 0, 1000, 1)}, {seen(What::broker_error, core::kInvalidParameter), refreshing(attempt("b", 0, 1000, 2))}});
   add(all, "fresh route after all refused", "with a fresh route, every broker may take the message again", {"SL-76", "SL-86"},
       {{"a", 1}, {"b", 1}},
       {{begun(), attempt("a", 0, 1000, 1)},
-       {seen(What::broker_error, 16), refreshing(attempt("b", 0, 1000, 2))},
-       {seen(What::broker_error, 17), kAsks},
+       {seen(What::broker_error, core::kNoPermission), refreshing(attempt("b", 0, 1000, 2))},
+       {seen(What::broker_error, core::kTopicNotExist), kAsks},
        {found({{"a", 1}, {"b", 1}}), attempt("a", 0, 3000, 3)}});
-  const Story stale = {{begun(), attempt("a", 0, 1000, 1)}, {seen(What::broker_error, 29), refreshing(attempt("b", 0, 1000, 2))}};
-  Story last = stale;
-  extend(last, {{seen(What::broker_error, 29), kAsks}, {found({{"a", 2}, {"b", 2}, {"c", 2}}), attempt("c", 1, 3000, 3)}});
+  const ExpectedSteps stale = {{begun(), attempt("a", 0, 1000, 1)},
+                               {seen(What::broker_error, core::kInvalidParameter), refreshing(attempt("b", 0, 1000, 2))}};
+  ExpectedSteps last = stale;
+  extend(last,
+         {{seen(What::broker_error, core::kInvalidParameter), kAsks}, {found({{"a", 2}, {"b", 2}, {"c", 2}}), attempt("c", 1, 3000, 3)}});
   add(all, "fresh route for the last attempt", "if the route is out of date, the last attempt waits for a fresh one", {"SL-69", "SL-86"},
       {{"a", 8}, {"b", 8}, {"c", 8}}, last);
-  Story busy = stale;
-  extend(busy, {{seen(What::broker_error, 2), attempt("c", 0, 3000, 3)}});
+  ExpectedSteps busy = stale;
+  extend(busy, {{seen(What::broker_error, core::kSystemBusy), attempt("c", 0, 3000, 3)}});
   add(all, "busy before the last attempt", "after \"system busy\" the last attempt doesn't wait for a fresh route", {"SL-77", "SL-86"},
       {{"a", 8}, {"b", 8}, {"c", 8}}, busy);
   add(all, "no fresh route", "if the look-up fails, the send goes on with the old list", {"SL-78", "SL-86"}, {{"a", 1}},
       {{begun(), attempt("a", 0, 1000, 1)},
-       {seen(What::broker_error, 16), kAsks},
-       {lookup_fails(LookupFailure::timed_out), ended(Ending::broker_error, 16, {"a"})}});
+       {seen(What::broker_error, core::kNoPermission), kAsks},
+       {lookup_fails(LookupFailure::timed_out), ended(Ending::broker_error, core::kNoPermission, {"a"})}});
   add(all, "cancelled during a look-up", "the user can cancel a send that waits for a fresh route", {"SL-79", "SL-86"}, {{"a", 1}},
       {{begun(), attempt("a", 0, 1000, 1)},
-       {seen(What::broker_error, 14), kAsks},
+       {seen(What::broker_error, core::kServiceNotAvailable), kAsks},
        {seen(What::cancelled), ended(Ending::cancelled, 0, {"a"})}});
   add(all, "no answer to a look-up", "a send waits for a fresh route no longer than the cap, and then goes on with the old list",
       {"SL-86", "SL-87"}, {{"a", 1}},
       {{begun(), attempt("a", 0, 1000, 1)},
-       {seen(What::broker_error, 14), kAsks},
+       {seen(What::broker_error, core::kServiceNotAvailable), kAsks},
        {clock(10999), kDone},
        {timer(), kWaiting},
        {clock(11000), kDone},
@@ -85,11 +89,11 @@ void fresh_routes(std::vector<Draft>& all) {
       {"SL-70", "SL-86"}, {{"a", 1}},
       {{begun(), attempt("a", 0, 1000, 1)},
        {clock(12500), kDone},
-       {seen(What::broker_error, 14), kAsks},
+       {seen(What::broker_error, core::kServiceNotAvailable), kAsks},
        {clock(12999), kDone},
        {timer(), kWaiting},
        {clock(13000), kDone},
-       {timer(), ended(Ending::broker_error, 14, {"a"})}});
+       {timer(), ended(Ending::broker_error, core::kServiceNotAvailable, {"a"})}});
 }
 
 void first_routes(std::vector<Draft>& all) {
@@ -100,7 +104,7 @@ void first_routes(std::vector<Draft>& all) {
 }
 
 void pauses(std::vector<Draft>& all) {
-  Story alone = {{begun(), attempt("a", 0, 1000, 1)}, {seen(What::connect_refused), kWaiting}};
+  ExpectedSteps alone = {{begun(), attempt("a", 0, 1000, 1)}, {seen(What::connect_refused), kWaiting}};
   extend(alone, pause(10000, 100, refreshing(attempt("a", 0, 1000, 2))));
   extend(alone, {{seen(What::connect_refused), kWaiting}});
   extend(alone, pause(10100, 200, refreshing(attempt("a", 0, 1000, 3))));
@@ -111,7 +115,7 @@ void pauses(std::vector<Draft>& all) {
       {{"a", 1}}, alone);
   core::Begin patient = message();
   patient.timeout = 180000;
-  Story long_outage = {{patient, attempt("a", 0, 60000, 1)}};
+  ExpectedSteps long_outage = {{patient, attempt("a", 0, 60000, 1)}};
   Millis now = 10000;
   std::int32_t number = 1;
   std::vector<Millis> lengths = {100, 200, 400, 800};
@@ -123,9 +127,9 @@ void pauses(std::vector<Draft>& all) {
   }
   add(all, "long outage", "a pause takes at most 1 s, also after a minute: a length that doubled each time would overflow", {"SL-87"},
       {{"a", 1}}, long_outage);
-  Story both = {{begun(), attempt("a", 0, 1000, 1)},
-                {seen(What::connect_refused), refreshing(attempt("b", 0, 1000, 2))},
-                {seen(What::connect_refused), kWaiting}};
+  ExpectedSteps both = {{begun(), attempt("a", 0, 1000, 1)},
+                        {seen(What::connect_refused), refreshing(attempt("b", 0, 1000, 2))},
+                        {seen(What::connect_refused), kWaiting}};
   extend(both, pause(10000, 100, refreshing(attempt("a", 0, 1000, 3))));
   extend(both, {{seen(What::connect_refused), refreshing(attempt("b", 0, 1000, 4))}, {seen(What::connect_refused), kWaiting}});
   add(all, "both brokers refuse connects", "after a pause the send tries every broker again", {"SL-65", "SL-87", "SE-31"},
@@ -140,7 +144,7 @@ void pauses(std::vector<Draft>& all) {
        {timer(), refreshing(attempt("a", 0, 20, 2))},
        {seen(What::connect_refused), kWaiting},
        {clock(12991), kDone},
-       {timer(), refreshing(ended(Ending::client_error, 10001, {"a", "a"}))}});
+       {timer(), refreshing(ended(Ending::client_error, core::kClientConnectFailed, {"a", "a"}))}});
   add(all, "interrupted during a pause", "the user can interrupt a send that pauses", {"SL-79", "SL-87"}, {{"a", 1}},
       {{begun(), attempt("a", 0, 1000, 1)},
        {seen(What::connect_refused), kWaiting},
@@ -148,8 +152,8 @@ void pauses(std::vector<Draft>& all) {
   add(all, "third attempt", "with two busy brokers, the third attempt goes to the one that was not tried last", {"SE-31", "SL-87"},
       {{"a", 4}, {"b", 4}},
       {{begun(), attempt("a", 0, 1000, 1)},
-       {seen(What::broker_error, 2), attempt("b", 0, 1000, 2)},
-       {seen(What::broker_error, 2), attempt("a", 0, 3000, 3)}});
+       {seen(What::broker_error, core::kSystemBusy), attempt("b", 0, 1000, 2)},
+       {seen(What::broker_error, core::kSystemBusy), attempt("a", 0, 3000, 3)}});
 }
 
 void unreached(std::vector<Draft>& all) {
@@ -169,14 +173,14 @@ void queues_by_name(std::vector<Draft>& all) {
       {{to_queue(Mode::sync, "a", 0), attempt("a", 0, 3000, 1)},
        {seen(What::handed_off), kWaiting},
        {clock(10100), kDone},
-       {seen(What::broker_error, 1500), attempt("a", 0, 2900, 2)},
+       {seen(What::broker_error, core::kGoAway), attempt("a", 0, 2900, 2)},
        {seen(What::answer), ended(Ending::answered, 0, {"a", "a"})}});
   add(all, "go away twice", "a broker that asks for a new connection twice is left for another one", {"SL-85"}, {{"a", 1}, {"b", 1}},
       {{begun(), attempt("a", 0, 1000, 1)},
-       {seen(What::broker_error, 1500), attempt("a", 0, 1000, 2)},
-       {seen(What::broker_error, 1500), attempt("b", 0, 1000, 3)}});
+       {seen(What::broker_error, core::kGoAway), attempt("a", 0, 1000, 2)},
+       {seen(What::broker_error, core::kGoAway), attempt("b", 0, 1000, 3)}});
   add(all, "go away too late", "without 10 ms left in the attempt's limit, the send goes on elsewhere", {"SL-85"}, {{"a", 1}, {"b", 1}},
-      {{begun(), attempt("a", 0, 1000, 1)}, {clock(10991), kDone}, {seen(What::broker_error, 1500), attempt("b", 0, 1000, 2)}});
+      {{begun(), attempt("a", 0, 1000, 1)}, {clock(10991), kDone}, {seen(What::broker_error, core::kGoAway), attempt("b", 0, 1000, 2)}});
   add(all, "retry at a named queue", "the retries of a send go to the queue that the user named", {"SL-65", "SL-68", "SL-88"},
       {{"a", 1}, {"b", 1}},
       {{to_queue(Mode::async, "b", 0), attempt("b", 0, 1000, 1)},
@@ -184,9 +188,11 @@ void queues_by_name(std::vector<Draft>& all) {
        {seen(What::closed_reused), attempt("b", 0, 1000, 2)}});
   add(all, "named queue, not for this unit", "a broker that can't take the message for a named queue ends the send", {"SL-75", "SL-88"},
       {{"a", 1}, {"b", 1}},
-      {{to_queue(Mode::sync, "a", 0), attempt("a", 0, 3000, 1)}, {seen(What::broker_error, 205), ended(Ending::broker_error, 205, {"a"})}});
+      {{to_queue(Mode::sync, "a", 0), attempt("a", 0, 3000, 1)},
+       {seen(What::broker_error, core::kNotInCurrentUnit), ended(Ending::broker_error, core::kNotInCurrentUnit, {"a"})}});
   add(all, "named queue, no permission", "a send to a named queue waits for a fresh route, too", {"SL-75", "SL-86", "SL-88"},
-      {{"a", 1}, {"b", 1}}, {{to_queue(Mode::sync, "a", 0), attempt("a", 0, 3000, 1)}, {seen(What::broker_error, 16), kAsks}});
+      {{"a", 1}, {"b", 1}},
+      {{to_queue(Mode::sync, "a", 0), attempt("a", 0, 3000, 1)}, {seen(What::broker_error, core::kNoPermission), kAsks}});
 }
 
 core::RouteData static_topic() {

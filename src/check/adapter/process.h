@@ -16,14 +16,14 @@ struct StartError : std::runtime_error {
 };
 
 /// The answer to one line.
-struct Reply {
+struct ProcessReply {
   enum class Kind {
-    line,         ///< a line, without the line feed
-    exited,       ///< the process exited, or closed a pipe and was killed
-    silent,       ///< no complete line in time; the process group was killed
-    too_long,     ///< a line above the limit; the process group was killed
-    too_big,      ///< the process group used more memory than allowed, and was killed
-    unsolicited,  ///< there was output before the line was sent; the process group was killed
+    line,           ///< a line, without the line feed
+    exited,         ///< the process exited, or closed a pipe and was killed
+    silent,         ///< no complete line in time; the process group was killed
+    too_long,       ///< a line above the limit; the process group was killed
+    out_of_memory,  ///< the process group used more memory than allowed, and was killed
+    unsolicited,    ///< there was output before the line was sent; the process group was killed
   };
   Kind kind = Kind::line;
   std::string text;  ///< the line, or a description of the failure
@@ -46,7 +46,7 @@ class Process {
   Process& operator=(const Process&) = delete;
 
   /// Sends `line`, without a line feed, and waits up to `limit` for the answer. If the answer is not Kind::line, the process has ended.
-  Reply exchange(const std::string& line, std::chrono::milliseconds limit);
+  ProcessReply exchange(const std::string& line, std::chrono::milliseconds limit);
 
   /// Closes stdin, waits up to `grace` for the exit, then kills the process group. Describes unexpected output or a bad exit status.
   /// Empty: the process exited with 0.

@@ -6,19 +6,19 @@
 namespace sidestep::check {
 
 /// From now on SIGINT, SIGTERM, SIGHUP and SIGQUIT kill all adapters and end the program with 128 + signal. Ignored signals stay ignored.
-void end_with_adapters();
+void kill_adapters_on_signal();
 
 /// Starts a process that kills the adapters and their children when this program has ended, even by SIGKILL. Call it before the first
 /// adapter starts; later calls do nothing.
-void guard_adapters();
+void start_adapter_watchdog();
 
 /// Blocks these signals while a process starts, until its group is known.
-class HeldSignals {
+class BlockedSignals {
  public:
-  HeldSignals();
-  ~HeldSignals();
-  HeldSignals(const HeldSignals&) = delete;
-  HeldSignals& operator=(const HeldSignals&) = delete;
+  BlockedSignals();
+  ~BlockedSignals();
+  BlockedSignals(const BlockedSignals&) = delete;
+  BlockedSignals& operator=(const BlockedSignals&) = delete;
   /// For the child, before exec: restores the signals and makes the child end with its parent.
   void in_child() const;
 
@@ -27,7 +27,7 @@ class HeldSignals {
   pid_t parent_;
 };
 
-void remember_group(pid_t group);
-void forget_group(pid_t group);
+void register_group(pid_t group);
+void unregister_group(pid_t group);
 
 }  // namespace sidestep::check

@@ -75,7 +75,7 @@ bool wants(const Wanted& wanted, const Event& event) { return wanted.empty() || 
 SendAnswer answer_from_json(const json::value& value, const std::string& path) {
   Fields fields(value, path);
   SendAnswer answer;
-  answer.attempts = Form<Queues>::read(fields.need("attempts"), fields.path_of("attempts"));
+  answer.attempts = Form<Queues>::read(fields.require("attempts"), fields.path_of("attempts"));
   if (const json::value* error = fields.find("error"))
     answer.error = Form<std::optional<std::string>>::read(*error, fields.path_of("error"));
   fields.done();

@@ -17,38 +17,38 @@ template <>
 struct Members<check::delivery::NewList> {
   template <class V>
   static void list(V& v) {
-    v.need("queues", &check::delivery::NewList::queues);
-    v.maybe("read_only", &check::delivery::NewList::read_only);
-    v.maybe("backwards", &check::delivery::NewList::backwards);
+    v.required("queues", &check::delivery::NewList::queues);
+    v.optional("read_only", &check::delivery::NewList::read_only);
+    v.optional("backwards", &check::delivery::NewList::backwards);
   }
 };
 template <>
 struct Members<check::delivery::Down> {
   template <class V>
   static void list(V& v) {
-    v.need("brokers", &check::delivery::Down::brokers);
-    v.shown("how", &check::delivery::Down::how);
+    v.required("brokers", &check::delivery::Down::brokers);
+    v.always_written("how", &check::delivery::Down::how);
   }
 };
 template <>
 struct Members<check::delivery::Up> {
   template <class V>
   static void list(V& v) {
-    v.need("brokers", &check::delivery::Up::brokers);
+    v.required("brokers", &check::delivery::Up::brokers);
   }
 };
 template <>
 struct Members<check::delivery::Later> {
   template <class V>
   static void list(V& v) {
-    v.need("now", &check::delivery::Later::now);
+    v.required("now", &check::delivery::Later::now);
   }
 };
 template <>
 struct Members<check::delivery::SendOne> {
   template <class V>
   static void list(V& v) {
-    v.maybe("key", &check::delivery::SendOne::key);
+    v.optional("key", &check::delivery::SendOne::key);
   }
 };
 

@@ -4,14 +4,14 @@
 
 #include "check/delivery/cases.h"
 #include "check/delivery/history.h"
-#include "check/random/dice.h"
+#include "check/random/random.h"
 
 namespace sidestep::check::delivery {
 namespace {
 
 class CaseMaker {
  public:
-  explicit CaseMaker(SeededDice dice) : dice_(std::move(dice)) {}
+  explicit CaseMaker(SeededRandom dice) : dice_(std::move(dice)) {}
 
   std::vector<Event> make() {
     change_list();
@@ -53,7 +53,7 @@ class CaseMaker {
   }
   void pass_an_hour() { events_.push_back(Later{now_ += kHour}); }
 
-  SeededDice dice_;
+  SeededRandom dice_;
   std::vector<std::string> brokers_;
   std::int64_t now_ = 0;
   std::vector<Event> events_;
@@ -65,7 +65,7 @@ std::vector<DeliveryCase> random_cases(std::uint64_t seed, std::size_t count) {
   std::vector<DeliveryCase> cases;
   for (std::size_t k = 0; k < count; ++k)
     cases.push_back(
-        {"DL-4", "random case " + std::to_string(k + 1) + " of seed " + std::to_string(seed), CaseMaker(SeededDice(seed, k)).make()});
+        {"DL-4", "random case " + std::to_string(k + 1) + " of seed " + std::to_string(seed), CaseMaker(SeededRandom(seed, k)).make()});
   return cases;
 }
 

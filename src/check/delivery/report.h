@@ -4,13 +4,13 @@
 #include <string>
 #include <vector>
 
-#include "../report/scene.h"
+#include "../report/diagram.h"
 #include "delivery.h"
 
 namespace sidestep::check::delivery {
 
 /// Shows a failing case step by step: what happens, and what the client does.
-std::vector<Scene> scenes_of(const Failure& failure);
+std::vector<StepDiagram> scenes_of(const Failure& failure);
 /// The same in words, line by line.
 std::vector<std::string> tell(const Failure& failure);
 

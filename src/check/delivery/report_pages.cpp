@@ -10,7 +10,7 @@ namespace {
 void add_violation(pugi::xml_node body, const RequirementResult& result) {
   add_text(body, "h2", title_of(*result.requirement) + (result.known ? " (known failure)" : ""));
   for (const std::string& line : summary_of(result)) add_text(body, "p", line);
-  add_scenes(body, scenes_of(*result.failure));
+  add_diagrams(body, scenes_of(*result.failure));
   add_text(body, "pre", "=> " + result.failure->words, "bad");
 }
 

@@ -31,12 +31,12 @@ struct Form<check::delivery::Event> {
   using Event = check::delivery::Event;
   static Event read(const json::value& value, const std::string& path) {
     Fields fields(value, path);
-    const auto kind = Form<std::string>::read(fields.need("do"), fields.path_of("do"));
+    const auto kind = Form<std::string>::read(fields.require("do"), fields.path_of("do"));
     Event event;
     const bool known = [&]<std::size_t... I>(std::index_sequence<I...>) {
       return (read_if<std::variant_alternative_t<I, Event>>(kind, fields, event) || ...);
     }(std::make_index_sequence<std::variant_size_v<Event>>());
-    if (!known) complain(fields.path_of("do"), "unknown event \"" + kind + "\"");
+    if (!known) reject(fields.path_of("do"), "unknown event \"" + kind + "\"");
     fields.done();
     return event;
   }
@@ -62,12 +62,12 @@ std::string file_name(std::string_view requirement, const std::string& events) {
 }
 
 void check_broker(const std::string& name, const std::string& path) {
-  if (name.size() != 1 || name.front() < 'a' || name.front() > 'z') complain(path, "a broker's name must be a letter from a to z");
+  if (name.size() != 1 || name.front() < 'a' || name.front() > 'z') reject(path, "a broker's name must be a letter from a to z");
 }
 
 /// The addresses in a route follow from the names of the brokers, and the queue list from the number of queues of each.
 void check_names(const std::vector<Event>& events, const std::string& path) {
-  if (events.empty() || !std::holds_alternative<NewList>(events.front())) complain(path, "must begin with the event \"route\"");
+  if (events.empty() || !std::holds_alternative<NewList>(events.front())) reject(path, "must begin with the event \"route\"");
   for (std::size_t i = 0; i < events.size(); ++i) {
     const std::string where = path + "[" + std::to_string(i) + "]";
     if (const auto* down = std::get_if<Down>(&events[i]))
@@ -80,7 +80,7 @@ void check_names(const std::vector<Event>& events, const std::string& path) {
       check_broker(queue.broker, where + ".queues");
       const bool next = last != nullptr && queue.broker == last->broker ? queue.id == last->id + 1
                                                                         : queue.id == 0 && (last == nullptr || last->broker < queue.broker);
-      if (!next) complain(where + ".queues", "must be ordered by broker, and the queues of each broker must be numbered from 0");
+      if (!next) reject(where + ".queues", "must be ordered by broker, and the queues of each broker must be numbered from 0");
       last = &queue;
     }
   }
@@ -88,15 +88,15 @@ void check_names(const std::vector<Event>& events, const std::string& path) {
 
 DeliveryCase read_failure(const json::value& value, const std::string& path) {
   Fields fields(value, path);
-  const auto id = Form<std::string>::read(fields.need("requirement"), fields.path_of("requirement"));
+  const auto id = Form<std::string>::read(fields.require("requirement"), fields.path_of("requirement"));
   const auto requirement = std::ranges::find(requirements(), id, &Requirement::id);
-  if (requirement == requirements().end()) complain(fields.path_of("requirement"), "there is no requirement \"" + id + "\"");
-  DeliveryCase c{requirement->id, Form<std::string>::read(fields.need("name"), fields.path_of("name")), {}};
-  const auto processes = Form<std::int64_t>::read(fields.need("processes"), fields.path_of("processes"));
+  if (requirement == requirements().end()) reject(fields.path_of("requirement"), "there is no requirement \"" + id + "\"");
+  DeliveryCase c{requirement->id, Form<std::string>::read(fields.require("name"), fields.path_of("name")), {}};
+  const auto processes = Form<std::int64_t>::read(fields.require("processes"), fields.path_of("processes"));
   if (processes < 1 || processes > kMostProcesses)
-    complain(fields.path_of("processes"), "must be a number from 1 to " + std::to_string(kMostProcesses));
+    reject(fields.path_of("processes"), "must be a number from 1 to " + std::to_string(kMostProcesses));
   c.processes = static_cast<std::size_t>(processes);
-  c.events = Form<std::vector<Event>>::read(fields.need("events"), fields.path_of("events"));
+  c.events = Form<std::vector<Event>>::read(fields.require("events"), fields.path_of("events"));
   fields.done();
   check_names(c.events, fields.path_of("events"));
   return c;
@@ -108,9 +108,9 @@ DeliveryCase read_file_of_case(const std::string& file) {
     const json::value document = parse_document(text);
     Fields fields(document, "");
     const json::value* found = fields.find("delivery");
-    if (found == nullptr) complain("", "is no saved failure of the profile delivery; check it with the profile that it was saved for");
-    if (const auto version = Form<std::int64_t>::read(fields.need("version"), "version"); version != kVersion)
-      complain("version", "is " + std::to_string(version) + "; this program supports " + std::to_string(kVersion));
+    if (found == nullptr) reject("", "is no saved failure of the profile delivery; check it with the profile that it was saved for");
+    if (const auto version = Form<std::int64_t>::read(fields.require("version"), "version"); version != kVersion)
+      reject("version", "is " + std::to_string(version) + "; this program supports " + std::to_string(kVersion));
     fields.done();
     return read_failure(*found, "delivery");
   } catch (const FormError& error) {

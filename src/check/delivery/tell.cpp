@@ -36,11 +36,11 @@ std::string told(Outage how) {
   return "";
 }
 
-Trouble trouble_of(Outage how) {
+BrokerCondition trouble_of(Outage how) {
   switch (how) {
-    case Outage::silent: return Trouble::silent;
-    case Outage::busy: return Trouble::busy;
-    default: return Trouble::refuses;
+    case Outage::silent: return BrokerCondition::silent;
+    case Outage::busy: return BrokerCondition::busy;
+    default: return BrokerCondition::refuses;
   }
 }
 
@@ -55,7 +55,7 @@ class CaseTeller {
  public:
   explicit CaseTeller(const Failure& failure) : failure_(failure) {}
 
-  std::vector<Scene> scenes() {
+  std::vector<StepDiagram> scenes() {
     for (const Event& event : failure_.events) std::visit([this](const auto& one) { tell_one(one); }, event);
     end_row();
     return std::move(scenes_);
@@ -63,8 +63,8 @@ class CaseTeller {
 
  private:
   /// Adds a scene with the present state.
-  Scene& show(std::vector<std::string> words) {
-    return scenes_.emplace_back(Scene{.words = std::move(words), .queues = queues_, .trouble = trouble_});
+  StepDiagram& show(std::vector<std::string> words) {
+    return scenes_.emplace_back(StepDiagram{.words = std::move(words), .queues = queues_, .conditions = trouble_});
   }
   void tell_one(const NewList& list) {
     end_row();
@@ -119,9 +119,9 @@ class CaseTeller {
         show_sum({row.begin() + static_cast<std::ptrdiff_t>(i), row.end() - 1});
         i = row.size() - 1;
       }
-      Scene& scene = show({row[i].words + (row[i].times > 1 ? "  (" + std::to_string(row[i].times) + " times)" : "")});
+      StepDiagram& scene = show({row[i].words + (row[i].times > 1 ? "  (" + std::to_string(row[i].times) + " times)" : "")});
       for (const core::QueueName& queue : row[i].attempts)
-        scene.marks.push_back({queue, std::to_string(scene.marks.size() + 1), trouble_.contains(queue.broker)});
+        scene.labels.push_back({queue, std::to_string(scene.labels.size() + 1), trouble_.contains(queue.broker)});
     }
   }
   void show_sum(const std::vector<Group>& groups) {
@@ -131,26 +131,26 @@ class CaseTeller {
       sends += group.times;
       for (const core::QueueName& queue : group.attempts) attempts[queue] += group.times;
     }
-    Scene& scene = show({"… " + counted(sends, "more send")});
+    StepDiagram& scene = show({"… " + counted(sends, "more send")});
     for (const auto& [queue, times] : attempts)
-      scene.marks.push_back({queue, std::to_string(times) + "×", trouble_.contains(queue.broker)});
+      scene.labels.push_back({queue, std::to_string(times) + "×", trouble_.contains(queue.broker)});
   }
 
   const Failure& failure_;
   std::size_t told_ = 0;
   Queues queues_;
-  std::map<std::string, Trouble> trouble_;
+  std::map<std::string, BrokerCondition> trouble_;
   std::vector<Group> row_;
-  std::vector<Scene> scenes_;
+  std::vector<StepDiagram> scenes_;
 };
 
 }  // namespace
 
-std::vector<Scene> scenes_of(const Failure& failure) { return CaseTeller(failure).scenes(); }
+std::vector<StepDiagram> scenes_of(const Failure& failure) { return CaseTeller(failure).scenes(); }
 
 std::vector<std::string> tell(const Failure& failure) {
   std::vector<std::string> lines;
-  for (const Scene& scene : scenes_of(failure)) lines.insert(lines.end(), scene.words.begin(), scene.words.end());
+  for (const StepDiagram& scene : scenes_of(failure)) lines.insert(lines.end(), scene.words.begin(), scene.words.end());
   std::istringstream words("=> " + failure.words);
   for (std::string line; std::getline(words, line);)
     if (!line.empty()) lines.push_back(line);

@@ -31,7 +31,7 @@ inline void showValue(const Case& c, std::ostream& out) {
 inline std::vector<Case> shorter(const Case& c, const core::Revision& revision) {
   std::vector<Case> cases;
   for (std::size_t size = c.events.size() / 2; size > 0; size /= 2) {
-    for (std::vector<core::Event>& events : without_a_part(c.events, size)) {
+    for (std::vector<core::Event>& events : without_each_chunk(c.events, size)) {
       if (std::ranges::any_of(core::run(revision, c.settings, events), ill_formed)) continue;
       cases.push_back(c);
       cases.back().events = std::move(events);

@@ -10,7 +10,7 @@ namespace sidestep::check {
 
 /// Each list that lacks one part of `size` elements. Starts at the end, to delete the events after the fault first.
 template <class T>
-std::vector<std::vector<T>> without_a_part(const std::vector<T>& all, std::size_t size) {
+std::vector<std::vector<T>> without_each_chunk(const std::vector<T>& all, std::size_t size) {
   std::vector<std::vector<T>> rests;
   for (std::size_t end = all.size(); end > 0; end = end > size ? end - size : 0) {
     std::vector<T> rest = all;
@@ -28,7 +28,7 @@ bool delete_parts(std::vector<T>& all, StillFails still_fails, std::chrono::stea
   bool any = false;
   for (std::size_t size = std::max<std::size_t>(all.size() / 2, 1); size > 0; size /= 2) {
     while (!all.empty() && std::chrono::steady_clock::now() < deadline) {
-      std::vector<std::vector<T>> rests = without_a_part(all, size);
+      std::vector<std::vector<T>> rests = without_each_chunk(all, size);
       const std::vector<bool> fails = still_fails(rests);
       const auto found = std::ranges::find(fails, true);
       if (found == fails.end()) break;

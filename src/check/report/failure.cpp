@@ -17,8 +17,8 @@ void add_events(const FailedCase& failure, std::vector<std::string>& lines) {
   const std::size_t shown = failure.difference ? failure.difference->event + 1 : failure.sent.size();
   for (std::size_t i = 0; i < shown; ++i) {
     std::string line = "  " + std::to_string(i + 1) + ". " + describe(failure.sent[i]);
-    const bool told = failure.difference && i + 1 < shown && !std::holds_alternative<core::Done>(failure.result.outcomes[i]);
-    if (told) line += "  ->  " + describe(failure.result.outcomes[i]);
+    const bool show_outcome = failure.difference && i + 1 < shown && !std::holds_alternative<core::Done>(failure.result.outcomes[i]);
+    if (show_outcome) line += "  ->  " + describe(failure.result.outcomes[i]);
     lines.push_back(in_brief(line, kLongestLine));
   }
 }
@@ -33,7 +33,7 @@ std::vector<std::string> difference_lines(const Difference& difference) {
   return lines;
 }
 
-std::vector<std::string> failure_story(const FailedCase& failure) {
+std::vector<std::string> describe_failure(const FailedCase& failure) {
   const Case& c = failure.original;
   std::vector<std::string> lines{c.id + "  (" + c.group + ", profile " + failure.profile + ")"};
   if (!c.why.empty()) lines.push_back(c.why);

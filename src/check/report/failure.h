@@ -1,4 +1,4 @@
-// Tells what happened in a failing case.
+// Describes what happened in a failing case.
 #pragma once
 
 #include <optional>
@@ -20,7 +20,7 @@ struct FailedCase {
 
 /// Describes a failing case line by line: its purpose, the events, and the first wrong outcome or how the adapter failed. Long lines are
 /// cut, because an adapter can answer anything.
-std::vector<std::string> failure_story(const FailedCase& failure);
+std::vector<std::string> describe_failure(const FailedCase& failure);
 
 /// The expected and the wrong outcome, each in words and as JSON.
 std::vector<std::string> difference_lines(const Difference& difference);

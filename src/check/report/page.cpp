@@ -41,62 +41,62 @@ pre { white-space: pre-wrap; overflow-wrap: anywhere; font: 14px/1.45 ui-monospa
 
 constexpr std::size_t kShownBoxes = 16;  ///< of a broker, besides those with a mark
 
-struct Look {
+struct ConditionStyle {
   const char* style;
   const char* words;
 };
-Look look_of(Trouble trouble) {
-  switch (trouble) {
-    case Trouble::refuses: return {"broker refuses", "refuses connections"};
-    case Trouble::silent: return {"broker silent", "does not answer"};
-    case Trouble::busy: return {"broker busy", "is busy"};
-    case Trouble::isolated: return {"broker isolated", "is isolated"};
+ConditionStyle style_of(BrokerCondition condition) {
+  switch (condition) {
+    case BrokerCondition::refuses: return {"broker refuses", "refuses connections"};
+    case BrokerCondition::silent: return {"broker silent", "does not answer"};
+    case BrokerCondition::busy: return {"broker busy", "is busy"};
+    case BrokerCondition::isolated: return {"broker isolated", "is isolated"};
   }
   return {"broker", ""};
 }
 
-std::vector<const Mark*> marks_of(const Scene& scene, const core::QueueName& queue) {
-  std::vector<const Mark*> marks;
-  for (const Mark& mark : scene.marks)
-    if (mark.queue == queue) marks.push_back(&mark);
-  return marks;
+std::vector<const QueueLabel*> labels_of(const StepDiagram& diagram, const core::QueueName& queue) {
+  std::vector<const QueueLabel*> labels;
+  for (const QueueLabel& label : diagram.labels)
+    if (label.queue == queue) labels.push_back(&label);
+  return labels;
 }
 
-void add_queues(pugi::xml_node box, const Scene& scene, const std::set<core::QueueName>& queues) {
+void add_queues(pugi::xml_node box, const StepDiagram& diagram, const std::set<core::QueueName>& queues) {
   pugi::xml_node list = box.append_child("ul");
   list.append_attribute("class") = "queues";
   std::size_t shown = 0, hidden = 0;
   for (const core::QueueName& queue : queues) {
-    const std::vector<const Mark*> marks = marks_of(scene, queue);
-    if (marks.empty() && ++shown > kShownBoxes) {
+    const std::vector<const QueueLabel*> labels = labels_of(diagram, queue);
+    if (labels.empty() && ++shown > kShownBoxes) {
       ++hidden;
       continue;
     }
     pugi::xml_node item =
-        add_text(list, "li", std::to_string(queue.id) + (marks.empty() ? "" : " "), marks.empty() ? "queue" : "queue used");
-    for (const Mark* mark : marks) add_text(item, "span", mark->text, mark->wrong ? "mark wrong" : "mark");
+        add_text(list, "li", std::to_string(queue.id) + (labels.empty() ? "" : " "), labels.empty() ? "queue" : "queue used");
+    for (const QueueLabel* label : labels) add_text(item, "span", label->text, label->wrong ? "mark wrong" : "mark");
   }
   if (hidden > 0) add_text(list, "li", "and " + std::to_string(hidden) + " more", "faint");
 }
 
-void add_brokers(pugi::xml_node step, const Scene& scene) {
+void add_brokers(pugi::xml_node step, const StepDiagram& diagram) {
   std::map<std::string, std::set<core::QueueName>> brokers;
-  for (const core::QueueName& queue : scene.queues) brokers[queue.broker].insert(queue);
+  for (const core::QueueName& queue : diagram.queues) brokers[queue.broker].insert(queue);
   const std::size_t listed = brokers.size();
-  for (const Mark& mark : scene.marks) brokers[mark.queue.broker].insert(mark.queue);
+  for (const QueueLabel& label : diagram.labels) brokers[label.queue.broker].insert(label.queue);
   if (brokers.empty()) return;
   pugi::xml_node row = step.append_child("div");
   row.append_attribute("class") = "brokers";
   for (const auto& [name, queues] : brokers) {
-    const auto trouble = scene.trouble.find(name);
-    Look look = trouble == scene.trouble.end() ? Look{"broker up", "is up"} : look_of(trouble->second);
-    if (brokers.size() > listed && std::ranges::find(scene.queues, name, &core::QueueName::broker) == scene.queues.end())
+    const auto condition = diagram.conditions.find(name);
+    ConditionStyle look = condition == diagram.conditions.end() ? ConditionStyle{"broker up", "is up"} : style_of(condition->second);
+    if (brokers.size() > listed && std::ranges::find(diagram.queues, name, &core::QueueName::broker) == diagram.queues.end())
       look = {"broker unlisted", "is not in the list"};
     pugi::xml_node box = row.append_child("div");
     box.append_attribute("class") = look.style;
     add_text(box, "b", in_brief(name, 40));
     add_text(box, "span", look.words, "state");
-    add_queues(box, scene, queues);
+    add_queues(box, diagram, queues);
   }
 }
 
@@ -109,14 +109,14 @@ pugi::xml_node add_text(pugi::xml_node parent, const char* tag, const std::strin
   return node;
 }
 
-void add_scenes(pugi::xml_node parent, const std::vector<Scene>& scenes) {
+void add_diagrams(pugi::xml_node parent, const std::vector<StepDiagram>& diagrams) {
   pugi::xml_node list = parent.append_child("ol");
   list.append_attribute("class") = "steps";
-  for (const Scene& scene : scenes) {
+  for (const StepDiagram& diagram : diagrams) {
     pugi::xml_node step = list.append_child("li");
     step.append_attribute("class") = "step";
-    for (const std::string& line : scene.words) add_text(step, "div", line, "words");
-    add_brokers(step, scene);
+    for (const std::string& line : diagram.words) add_text(step, "div", line, "words");
+    add_brokers(step, diagram);
   }
 }
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "scene.h"
+#include "diagram.h"
 
 namespace sidestep::check {
 
@@ -13,7 +13,7 @@ namespace sidestep::check {
 pugi::xml_node add_text(pugi::xml_node parent, const char* tag, const std::string& text, const char* style = nullptr);
 
 /// Draws the queues and brokers of each step.
-void add_scenes(pugi::xml_node parent, const std::vector<Scene>& scenes);
+void add_diagrams(pugi::xml_node parent, const std::vector<StepDiagram>& diagrams);
 
 class Page {
  public:

@@ -25,7 +25,7 @@ std::vector<std::vector<std::string>> count_rows(const Report& report);
 
 /// The name and version of the adapter, and how many cases passed, failed and were skipped.
 std::string title_of(const Report& report);
-std::string verdict_of(const Report& report);
+std::string summary_of(const Report& report);
 
 /// The heading of errors that are no verdict about the client.
 inline constexpr std::string_view kAdapterErrors = "Errors of the adapter (a crash may also be one of the client)";

@@ -1,5 +1,5 @@
 // Writes a summary in Markdown, short enough for a comment on a pull request.
-#include "check/report/failures.h"
+#include "check/report/failure_groups.h"
 #include "check/report/markdown.h"
 #include "check/report/report.h"
 #include "check/text.h"
@@ -7,7 +7,7 @@
 namespace sidestep::check {
 namespace {
 
-constexpr std::size_t kMostGroups = 10;
+constexpr std::size_t kMaxGroups = 10;
 
 std::string table_of(const std::vector<std::vector<std::string>>& rows) {
   std::string text;
@@ -23,7 +23,9 @@ std::string table_of(const std::vector<std::vector<std::string>>& rows) {
   return text;
 }
 
-std::string example(const std::vector<const CaseReport*>& cases) { return foldable("The shortest case", join(cases.front()->story, "\n")); }
+std::string example(const std::vector<const CaseReport*>& cases) {
+  return foldable("The shortest case", join(cases.front()->description, "\n"));
+}
 
 std::string bullets(const std::string& title, const std::vector<std::string>& lines) {
   std::string text = lines.empty() ? "" : "\n**" + title + "**\n\n";
@@ -35,12 +37,12 @@ std::string bullets(const std::string& title, const std::vector<std::string>& li
 
 void write_markdown(const Report& report, const std::string& file) {
   std::string text = "### " + in_markdown(title_of(report)) + (report.clean() ? " conforms" : " does not conform") + "\n\n" +
-                     verdict_of(report) + "\n\n" + table_of(count_rows(report));
-  const std::vector<Failures> groups = group_failures(report);
-  for (std::size_t i = 0; i < groups.size() && i < kMostGroups; ++i) {
-    text += "\n**" + in_markdown(groups[i].title()) + "**  \n" + in_markdown(groups[i].known_as()) + "\n" + example(groups[i].cases);
+                     summary_of(report) + "\n\n" + table_of(count_rows(report));
+  const std::vector<FailureGroup> groups = group_failures(report);
+  for (std::size_t i = 0; i < groups.size() && i < kMaxGroups; ++i) {
+    text += "\n**" + in_markdown(groups[i].title()) + "**  \n" + in_markdown(groups[i].known_bug()) + "\n" + example(groups[i].cases);
   }
-  if (groups.size() > kMostGroups) text += "\n" + counted(groups.size() - kMostGroups, "more requirement") + " failed.\n";
+  if (groups.size() > kMaxGroups) text += "\n" + counted(groups.size() - kMaxGroups, "more requirement") + " failed.\n";
   text += bullets("Stale known failures", report.stale) + bullets(std::string(kAdapterErrors), adapter_errors(report));
   if (const auto cases = failures_of_adapter(report); !cases.empty()) text += example(cases);
   write_text(text, file);

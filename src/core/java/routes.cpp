@@ -12,10 +12,10 @@ namespace {
 
 const Fault kNull{FaultKind::null, "", std::nullopt};
 
-Fault as_fault(BadPart bad) { return {bad.kind, std::move(bad.java_part), std::nullopt}; }
+Fault as_fault(RouteError error) { return {error.kind, std::move(error.java_part), std::nullopt}; }
 
 /// [RT-10] Whether Java can sort the route by broker name. A single element needs no name, because it is compared with nothing.
-bool sortable(const RouteData& route) {
+bool is_sortable(const RouteData& route) {
   const auto named = [](const auto& list) {
     return !list || list->size() < 2 || std::all_of(list->begin(), list->end(), [](const auto& d) { return d.broker_name.has_value(); });
   };
@@ -29,10 +29,10 @@ std::optional<Fault> refresh_fault(const RouteData& route, const SelectionChoice
     if (!data.broker_name || !data.broker_addrs) return kNull;
   }
   if (!choices.static_topics || !route.topic_queue_mapping) return std::nullopt;
-  const BuiltList mapped = from_mapping(route);
-  const BadPart* bad = std::get_if<BadPart>(&mapped);
-  if (bad == nullptr || bad->kind == FaultKind::too_many_queues) return std::nullopt;  // [QL-14]: a mapping may be of any length
-  return as_fault(*bad);
+  const QueueListResult mapped = from_mapping(route);
+  const RouteError* error = std::get_if<RouteError>(&mapped);
+  if (error == nullptr || error->kind == FaultKind::too_many_queues) return std::nullopt;  // [QL-14]: a mapping may be of any length
+  return as_fault(*error);
 }
 
 /// [RT-6] The route sorted by broker name, for the comparison with another one.
@@ -50,8 +50,8 @@ RouteData normalised(RouteData route, const SelectionChoices& choices) {
 
 std::variant<PublishInfo, Fault> build_java(const RouteData& route, const SelectionChoices& choices) {
   if (const auto fault = refresh_fault(route, choices)) return *fault;
-  BuiltList built = build_list(route, choices.static_topics, false);
-  if (BadPart* bad = std::get_if<BadPart>(&built)) return as_fault(std::move(*bad));
+  QueueListResult built = build_list(route, choices.static_topics, false);
+  if (RouteError* error = std::get_if<RouteError>(&built)) return as_fault(std::move(*error));
   std::get<PublishInfo>(built).owners.clear();  // a static topic's queues count as those of its mock broker
   return std::get<PublishInfo>(std::move(built));
 }
@@ -59,7 +59,7 @@ std::variant<PublishInfo, Fault> build_java(const RouteData& route, const Select
 Refresh refresh_java(const KnownRoute& known, const RouteData& route, bool from_template, const SelectionChoices& choices) {
   if (from_template && !route.queue_datas) return {std::nullopt, kNull};  // [RT-12]
   if (known.route != nullptr) {
-    if (!sortable(*known.route) || !sortable(route)) return {std::nullopt, kNull};  // [RT-10]
+    if (!is_sortable(*known.route) || !is_sortable(route)) return {std::nullopt, kNull};  // [RT-10]
     const bool changed = normalised(*known.route, choices) != normalised(route, choices);
     if (!changed && !known.info.queues.empty()) return {};  // [RT-6]
   }
@@ -71,7 +71,7 @@ Refresh refresh_java(const KnownRoute& known, const RouteData& route, bool from_
   return refresh;
 }
 
-WriteNums write_nums_of(const PublishInfo& info, std::string_view broker, const SelectionChoices& choices) {
+WriteQueueNums write_queue_nums_of(const PublishInfo& info, std::string_view broker, const SelectionChoices& choices) {
   if (!info.queue_datas) return {true, -1};
   for (const QueueData& data : *info.queue_datas) {
     if (choices.writable_only && (data.perm & kWritable) == 0) continue;  // [SE-22]

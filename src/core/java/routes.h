@@ -1,4 +1,4 @@
-// How the Java releases take a route. Spec: spec/route.md (RT-6 .. RT-13), spec/selection.md (SE-21, SE-22).
+// How the Java releases apply new route data. Spec: spec/route.md (RT-6 .. RT-13), spec/selection.md (SE-21, SE-22).
 #pragma once
 
 #include <string_view>
@@ -17,12 +17,13 @@ std::variant<PublishInfo, Fault> build_java(const RouteData& route, const Select
 Refresh refresh_java(const KnownRoute& known, const RouteData& route, bool from_template, const SelectionChoices& choices);
 
 /// The result of a search for the write queue number of a broker.
-struct WriteNums {
-  bool null = false;        ///< the search is a null error
+struct WriteQueueNums {
+  bool null_error = false;  ///< the search is a null error
   std::int32_t value = -1;  ///< -1: the broker has no queue data
 };
 
 /// [SE-21] [SE-22] The write queue number of a broker in this topic.
-WriteNums write_nums_of(const PublishInfo& info, std::string_view broker, const SelectionChoices& choices);
+/// Java: TopicPublishInfo.getQueueIdByBroker; some releases call it getWriteQueueIdByBroker.
+WriteQueueNums write_queue_nums_of(const PublishInfo& info, std::string_view broker, const SelectionChoices& choices);
 
 }  // namespace sidestep::core

@@ -7,16 +7,16 @@ namespace sidestep::core {
 
 /// The state of a send. `total` is the number of rounds [SL-20]; `cap` is not used.
 struct JavaSendState : SendState {
-  bool detector = false;          ///< startDetectorEnable
-  std::int64_t tries = 0;         ///< the number of rounds that are over, or of failures of an async send
-  BrokerId previous = kNoBroker;  ///< the broker of the attempt before the latest one
-  bool in_callback = false;       ///< async: the first hand-over has ended, so that errors reach the callback
-  BrokerId owed = kNoBroker;      ///< async: the broker of the first hand-over, until that is booked
-  Millis owed_since = 0;          ///< when that hand-over started
-  std::int32_t callbacks = 0;     ///< how often the callback was called before the end
+  bool detector = false;                 ///< startDetectorEnable
+  std::int64_t tries = 0;                ///< the number of rounds that are over, or of failures of an async send
+  BrokerId previous = kNoBroker;         ///< the broker of the attempt before the latest one
+  bool in_callback = false;              ///< async: the first hand-over has ended, so that errors reach the callback
+  BrokerId unbooked_broker = kNoBroker;  ///< async: the broker of the first hand-over, until that is booked
+  Millis unbooked_since = 0;             ///< when that hand-over started
+  std::int32_t callbacks = 0;            ///< how often the callback was called before the end
 };
 
-/// An update of the fault table. The latency is in ms.
+/// An update of the fault table: one call of updateFaultItem in Java. The latency is in ms.
 struct Booking {
   BrokerId broker = kNoBroker;
   Millis latency = 0;

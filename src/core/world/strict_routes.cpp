@@ -54,9 +54,9 @@ Path missing_part(const RouteData& route) {
 
 std::variant<PublishInfo, Fault> build_strict(const RouteData& route) {
   if (Path path = missing_part(route)) return Fault{FaultKind::bad_route, std::move(*path), std::nullopt};
-  BuiltList built = build_list(route, true, true);
-  if (BadPart* bad = std::get_if<BadPart>(&built)) {
-    return Fault{FaultKind::too_many_queues, std::move(bad->path), std::nullopt};  // everything else was checked or left out before
+  QueueListResult built = build_list(route, true, true);
+  if (RouteError* error = std::get_if<RouteError>(&built)) {
+    return Fault{FaultKind::too_many_queues, std::move(error->path), std::nullopt};  // everything else was checked or left out before
   }
   PublishInfo& info = std::get<PublishInfo>(built);
   if (info.queues.empty() && !info.skipped.empty()) return Fault{FaultKind::bad_route, info.skipped.front(), std::nullopt};  // [QL-15]
@@ -81,7 +81,7 @@ Refresh refresh_strict(const KnownRoute& known, const RouteData& route) {
   refresh.skipped = info.skipped;
   if (known.route == nullptr || !same(info, known.info)) refresh.info = std::move(info);  // [RT-6]
   refresh.keeps_cursors = true;                                                           // [IX-9]
-  refresh.forgets_brokers = true;                                                         // [FT-27]
+  refresh.removes_lost_brokers = true;                                                    // [FT-27]
   return refresh;
 }
 

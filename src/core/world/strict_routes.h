@@ -1,4 +1,4 @@
-// How `strict` takes a route. Spec: spec/route.md (RT-6, RT-7). Not part of the public interface.
+// How `strict` applies new route data. Spec: spec/route.md (RT-6, RT-7). Not part of the public interface.
 #pragma once
 
 #include <variant>

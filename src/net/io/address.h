@@ -21,7 +21,7 @@ std::string text(const Address& address);
 /// Thrown for an invalid address.
 struct AddressError {
   std::string part;  ///< the invalid text
-  std::string complaint;
+  std::string message;
 };
 
 /// Reads `host:port`. For an IPv6 address, both `[address]:port` and `address:port` are accepted. Throws AddressError.

@@ -11,7 +11,7 @@ namespace sidestep::net {
 
 namespace {
 
-std::vector<std::uint8_t> own_address() {
+std::vector<std::uint8_t> local_address() {
   ifaddrs* list = nullptr;
   if (getifaddrs(&list) != 0) return {127, 0, 0, 1};
   const std::unique_ptr<ifaddrs, decltype(&freeifaddrs)> held(list, freeifaddrs);
@@ -28,6 +28,6 @@ std::vector<std::uint8_t> own_address() {
 
 }  // namespace
 
-wire::ClientOrigin own_origin(std::uint32_t instance) { return {own_address(), getpid(), instance}; }
+wire::ClientOrigin local_origin(std::uint32_t instance) { return {local_address(), getpid(), instance}; }
 
 }  // namespace sidestep::net

@@ -6,16 +6,16 @@
 
 namespace sidestep::net {
 
-void Routes::look_up_template(const std::string& topic, Found done) {
-  topics_[topic].stands_in = true;
+void Routes::look_up_template(const std::string& topic, RouteCallback done) {
+  topics_[topic].is_template = true;
   look_up(topic, std::move(done));
 }
 
-void Routes::stand_in(const std::string& topic, const Template& from, std::function<void(const RouteFound&)> done) {
-  look_up_template(from.topic, [this, topic, from, done = std::move(done)](const RouteFound& found) {
+void Routes::use_template(const std::string& topic, const Template& fallback, std::function<void(const RouteResult&)> done) {
+  look_up_template(fallback.topic, [this, topic, fallback, done = std::move(done)](const RouteResult& found) {
     core::SetRoute event;
     event.topic = topic;
-    event.default_queue_nums = from.queue_nums;
+    event.default_queue_nums = fallback.queue_nums;
     if (const auto* route = std::get_if<core::RouteData>(&found)) event.route = *route;
     if (event.route && !has_queues(topic)) publish(event);
     done(found);
@@ -24,24 +24,24 @@ void Routes::stand_in(const std::string& topic, const Template& from, std::funct
 
 std::optional<Template> Routes::template_of(const std::string& topic) const {
   const auto found = topics_.find(topic);
-  return found == topics_.end() ? std::nullopt : found->second.from;
+  return found == topics_.end() ? std::nullopt : found->second.fallback;
 }
 
 /// Handles the look-up of a template after a poll did not find the topic itself.
-void Routes::stood_in(const std::string& topic, const RouteFound& found) {
+void Routes::on_template_result(const std::string& topic, const RouteResult& found) {
   const auto known = topics_.find(topic);
-  if (known == topics_.end() || !known->second.from) return;  // the topic has its own route by now
-  Topic& entry = known->second;
-  count_unknown(entry, found);
-  if (!is_gone(entry)) return;
+  if (known == topics_.end() || !known->second.fallback) return;  // the topic has its own route by now
+  TopicState& entry = known->second;
+  count_miss(entry, found);
+  if (!is_deleted(entry)) return;
   drop(topic, entry);
-  if (!entry.in_flight) go_on(topic, entry);
+  if (!entry.in_flight) schedule_next(topic, entry);
 }
 
 void Routes::drop_template(const std::string& topic) {
-  const bool stands_in =
-      std::ranges::any_of(topics_, [&](const auto& named) { return named.second.from && named.second.from->topic == topic; });
-  if (!stands_in) brokers_->learn(topic, {});
+  const bool is_used =
+      std::ranges::any_of(topics_, [&](const auto& item) { return item.second.fallback && item.second.fallback->topic == topic; });
+  if (!is_used) brokers_->update(topic, {});
 }
 
 }  // namespace sidestep::net

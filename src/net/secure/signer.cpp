@@ -28,21 +28,21 @@ wire::Result<std::string> Signer::encode_send_head(const wire::SendRequest& requ
   return wire::encode_head(command, body.size());
 }
 
-void Signer::hide_token(std::string& remark) const {
+void Signer::redact_token(std::string& remark) const {
   if (credentials_) boost::algorithm::replace_all(remark, credentials_->security_token, "***");
 }
 
 /// Brokers 4.x and 5.x have different texts, and no response code of their own for these cases.
 std::optional<std::string> Signer::explain(std::string_view remark) const {
-  const auto says = [remark](std::string_view text) { return remark.find(text) != std::string_view::npos; };
+  const auto contains = [remark](std::string_view text) { return remark.find(text) != std::string_view::npos; };
   if (!credentials_) {
-    if (!says("No accessKey is configured") && !says("username cannot be null")) return std::nullopt;
+    if (!contains("No accessKey is configured") && !contains("username cannot be null")) return std::nullopt;
     return "the broker has access control, and this producer sends no access key; set Settings::credentials";
   }
   const std::string key = "'" + credentials_->access_key + "'";
-  if (says("No acl config for " + credentials_->access_key) || says("User:" + credentials_->access_key + " is not found"))
+  if (contains("No acl config for " + credentials_->access_key) || contains("User:" + credentials_->access_key + " is not found"))
     return "the broker does not know the access key " + key;
-  if (says("heck signature failed")) return "the signature does not match the access key " + key + "; check the secret key";
+  if (contains("heck signature failed")) return "the signature does not match the access key " + key + "; check the secret key";
   return std::nullopt;
 }
 

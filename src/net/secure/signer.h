@@ -20,7 +20,7 @@ class Signer {
   /// Does the same as wire::encode_send_head(), for a signed request.
   wire::Result<std::string> encode_send_head(const wire::SendRequest& request, const wire::Command& rest, std::string_view body) const;
   /// Replaces the security token in a server's remark, because errors and log lines quote remarks. Servers never get the secret key.
-  void hide_token(std::string& remark) const;
+  void redact_token(std::string& remark) const;
   /// Explains a broker's remark for the user if the broker refused the request because of the credentials. Otherwise returns nullopt.
   std::optional<std::string> explain(std::string_view remark) const;
 

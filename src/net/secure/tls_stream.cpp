@@ -18,11 +18,11 @@ using boost::system::error_code;
 
 namespace {
 
-constexpr std::size_t kRecord = 16384;  ///< the largest TLS record, in bytes
+constexpr std::size_t kMaxRecordSize = 16384;  ///< the largest TLS record, in bytes
 
 /// The operations in progress share ownership, because their next steps still use the stream after it was closed.
-struct Encrypted {
-  Encrypted(Socket socket, ssl::context& context) : stream(std::move(socket), context) {
+struct TlsSocket {
+  TlsSocket(Socket socket, ssl::context& context) : stream(std::move(socket), context) {
     error_code ignored;
     stream.lowest_layer().set_option(asio::ip::tcp::no_delay(true), ignored);
   }
@@ -32,7 +32,7 @@ struct Encrypted {
   }
 
   ssl::stream<Socket> stream;
-  std::array<char, kRecord> received{};
+  std::array<char, kMaxRecordSize> received{};
 };
 
 int refuse_certificate(int, X509_STORE_CTX* check) {
@@ -78,16 +78,16 @@ std::optional<IoError> certificate_error(error_code error, SSL* session) {
 
 class TlsStream final : public Stream {
  public:
-  explicit TlsStream(std::shared_ptr<Encrypted> encrypted) : encrypted_(std::move(encrypted)) {}
+  explicit TlsStream(std::shared_ptr<TlsSocket> socket) : socket_(std::move(socket)) {}
   TlsStream(const TlsStream&) = delete;
   TlsStream& operator=(const TlsStream&) = delete;
-  ~TlsStream() override { encrypted_->close(); }
+  ~TlsStream() override { socket_->close(); }
 
   /// Reads into a buffer of its own, because a last step may run after `into` was destroyed.
   void read(std::span<char> into, std::function<void(std::optional<IoError>, std::size_t)> done) override {
-    encrypted_->stream.async_read_some(
-        asio::buffer(encrypted_->received.data(), std::min(into.size(), kRecord)),
-        [alive = alive_.watch(), held = encrypted_, into, done = std::move(done)](error_code error, std::size_t size) {
+    socket_->stream.async_read_some(
+        asio::buffer(socket_->received.data(), std::min(into.size(), kMaxRecordSize)),
+        [alive = alive_.watch(), held = socket_, into, done = std::move(done)](error_code error, std::size_t size) {
           if (alive.expired()) return;
           std::copy_n(held->received.data(), size, into.data());
           done(result(error, *held), size);
@@ -99,50 +99,50 @@ class TlsStream final : public Stream {
     buffers.reserve(pieces.size());
     for (const Bytes& piece : pieces) buffers.emplace_back(piece->data(), piece->size());
     asio::async_write(
-        encrypted_->stream, buffers,
-        [alive = alive_.watch(), held = encrypted_, kept = std::move(pieces), done = std::move(done)](error_code error, std::size_t) {
+        socket_->stream, buffers,
+        [alive = alive_.watch(), held = socket_, kept = std::move(pieces), done = std::move(done)](error_code error, std::size_t) {
           if (!alive.expired()) done(result(error, *held));
         });
   }
 
  private:
-  static std::optional<IoError> result(error_code error, Encrypted& encrypted) {
+  static std::optional<IoError> result(error_code error, TlsSocket& socket) {
     if (!error) return std::nullopt;
     if (error == ssl::error::stream_truncated) return IoError::closed;
-    return certificate_error(error, encrypted.stream.native_handle()).value_or(*io_error(error));
+    return certificate_error(error, socket.stream.native_handle()).value_or(*io_error(error));
   }
 
-  Alive alive_;
-  std::shared_ptr<Encrypted> encrypted_;
+  LifetimeToken alive_;
+  std::shared_ptr<TlsSocket> socket_;
 };
 
 class Handshake final : public Connecting {
  public:
   Handshake(Socket socket, const TlsContext& tls, const std::string& host, Connected done)
-      : encrypted_(std::make_shared<Encrypted>(std::move(socket), tls.context)) {
-    expect_name(encrypted_->stream.native_handle(), tls.server_name.empty() ? host : tls.server_name);
-    encrypted_->stream.async_handshake(ssl::stream_base::client,
-                                       [this, alive = alive_.watch(), held = encrypted_, done = std::move(done)](error_code error) {
-                                         if (alive.expired()) return;
-                                         if (error)
-                                           return done(certificate_error(error, held->stream.native_handle()).value_or(IoError::no_tls));
-                                         done(std::make_unique<TlsStream>(std::move(encrypted_)));
-                                       });
+      : socket_(std::make_shared<TlsSocket>(std::move(socket), tls.context)) {
+    expect_name(socket_->stream.native_handle(), tls.server_name.empty() ? host : tls.server_name);
+    socket_->stream.async_handshake(ssl::stream_base::client,
+                                    [this, alive = alive_.watch(), held = socket_, done = std::move(done)](error_code error) {
+                                      if (alive.expired()) return;
+                                      if (error)
+                                        return done(certificate_error(error, held->stream.native_handle()).value_or(IoError::no_tls));
+                                      done(std::make_unique<TlsStream>(std::move(socket_)));
+                                    });
   }
   Handshake(const Handshake&) = delete;
   Handshake& operator=(const Handshake&) = delete;
   ~Handshake() override {
-    if (encrypted_) encrypted_->close();
+    if (socket_) socket_->close();
   }
 
  private:
-  Alive alive_;
-  std::shared_ptr<Encrypted> encrypted_;  ///< null after a successful handshake
+  LifetimeToken alive_;
+  std::shared_ptr<TlsSocket> socket_;  ///< null after a successful handshake
 };
 
 }  // namespace
 
-std::unique_ptr<Connecting> shake_hands(Socket socket, const TlsContext& tls, const std::string& host, Connected done) {
+std::unique_ptr<Connecting> start_handshake(Socket socket, const TlsContext& tls, const std::string& host, Connected done) {
   return std::make_unique<Handshake>(std::move(socket), tls, host, std::move(done));
 }
 

@@ -10,6 +10,6 @@ namespace sidestep::net {
 
 /// Performs the TLS handshake on a connected socket. `host` is the name that the user gave. The handshake has no time limit of its own:
 /// destroy the result to end it. [PR-33]
-std::unique_ptr<Connecting> shake_hands(Socket socket, const TlsContext& tls, const std::string& host, Connected done);
+std::unique_ptr<Connecting> start_handshake(Socket socket, const TlsContext& tls, const std::string& host, Connected done);
 
 }  // namespace sidestep::net

@@ -7,7 +7,7 @@ namespace sidestep::net {
 
 namespace {
 
-[[noreturn]] void lack_openssl(const char* setting) {
+[[noreturn]] void throw_no_openssl(const char* setting) {
   throw SettingsError(setting, "this build of sidestep has no OpenSSL; install OpenSSL and build again with -DSIDESTEP_TLS=ON");
 }
 
@@ -15,13 +15,13 @@ namespace {
 
 class TlsContext {};
 
-std::string hmac_sha1(std::string_view, std::string_view) { lack_openssl("credentials"); }
+std::string hmac_sha1(std::string_view, std::string_view) { throw_no_openssl("credentials"); }
 
 std::shared_ptr<const TlsContext> load_tls(const std::optional<Tls>& tls) {
-  if (tls) lack_openssl("tls");
+  if (tls) throw_no_openssl("tls");
   return nullptr;
 }
 
-std::unique_ptr<Connecting> shake_hands(Socket, const TlsContext&, const std::string&, Connected) { lack_openssl("tls"); }
+std::unique_ptr<Connecting> start_handshake(Socket, const TlsContext&, const std::string&, Connected) { throw_no_openssl("tls"); }
 
 }  // namespace sidestep::net

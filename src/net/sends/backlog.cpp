@@ -14,7 +14,7 @@ SendError no_room() {
 
 }  // namespace
 
-void Backlog::begin(SendOrder&& order, Done done) {
+void Backlog::begin(SendOrder&& order, SendCallback done) {
   if (order.mode != core::Mode::async && !order.queue) return sends_->begin(std::move(order), std::move(done));
   const SharedLine line = line_of(order);
   if (line->waiting.empty() && line->window.size() < window_) return start(line, ++last_, std::move(order), std::move(done));
@@ -36,7 +36,7 @@ Backlog::SharedLine Backlog::line_of(const SendOrder& order) {
 }
 
 /// A stored message takes all earlier sends out of the window. So a silent broker does not stop the sends to the others.
-void Backlog::start(const SharedLine& line, Number number, SendOrder&& order, Done done) {
+void Backlog::start(const SharedLine& line, Number number, SendOrder&& order, SendCallback done) {
   line->window.insert(line->window.end(), number);
   const bool gets_answer = order.mode != core::Mode::oneway;
   sends_->begin(std::move(order), [this, weak = std::weak_ptr(line), number, gets_answer, done = std::move(done)](SendResult&& result) {
@@ -50,9 +50,9 @@ void Backlog::start(const SharedLine& line, Number number, SendOrder&& order, Do
 }
 
 /// A third of the time is kept for the answer. Otherwise all sends would start too late while the overload lasts.
-void Backlog::wait(const SharedLine& line, Number number, SendOrder&& order, Done done) {
+void Backlog::wait(const SharedLine& line, Number number, SendOrder&& order, SendCallback done) {
   const std::weak_ptr weak(line);
-  if (order.stop) order.stop->act = [this, weak, number] { give_up(weak.lock(), number, cancelled(true, false)); };
+  if (order.stop) order.stop->on_cancel = [this, weak, number] { give_up(weak.lock(), number, cancelled(true, false)); };
   const Millis longest = (order.timeout - order.waited) * 2 / 3;
   auto limit = environment_->after(longest, [this, weak, number] { give_up(weak.lock(), number, no_room()); });
   const Millis called = environment_->now() - order.waited;

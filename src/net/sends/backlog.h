@@ -19,7 +19,7 @@ class Backlog {
       : environment_(&environment), rule_(&rule), sends_(&sends), window_(window) {}
 
   /// Starts a send now, or when its window has room. `done` is called exactly once, possibly from within this function.
-  void begin(SendOrder&& order, Done done);
+  void begin(SendOrder&& order, SendCallback done);
   /// Ends every waiting send with `cancelled` [PR-23].
   void cancel_all();
 
@@ -29,7 +29,7 @@ class Backlog {
 
   struct Waiting {
     SendOrder order;
-    Done done;
+    SendCallback done;
     Millis called;
     std::unique_ptr<Timer> limit;
   };
@@ -43,8 +43,8 @@ class Backlog {
   using SharedLine = std::shared_ptr<Line>;
 
   SharedLine line_of(const SendOrder& order);
-  void start(const SharedLine& line, Number number, SendOrder&& order, Done done);
-  void wait(const SharedLine& line, Number number, SendOrder&& order, Done done);
+  void start(const SharedLine& line, Number number, SendOrder&& order, SendCallback done);
+  void wait(const SharedLine& line, Number number, SendOrder&& order, SendCallback done);
   /// Ends a send, if it still waits. `line` may be null.
   void give_up(const SharedLine& line, Number number, SendError error);
   /// Call this after a send has left its line.

@@ -26,18 +26,18 @@ namespace {
 /// Whether the context runs until the send has ended, and the callback runs on `executor`.
 template <class Executor>
 bool calls_on(Producer& producer, asio::io_context& context, Executor executor) {
-  const auto there = std::make_shared<bool>(false);
+  const auto on_executor = std::make_shared<bool>(false);
   producer.async_send({.topic = "T", .body = "x"}, {},
-                      asio::bind_executor(executor, [=](const SendResult&) { *there = executor.running_in_this_thread(); }));
+                      asio::bind_executor(executor, [=](const SendResult&) { *on_executor = executor.running_in_this_thread(); }));
   context.restart();
   context.run();
-  return *there;
+  return *on_executor;
 }
 
 #if defined(BOOST_ASIO_HAS_CO_AWAIT)
-asio::awaitable<void> await_send(Producer& producer, asio::io_context& context, bool& there) {
+asio::awaitable<void> await_send(Producer& producer, asio::io_context& context, bool& on_executor) {
   const SendResult result = co_await producer.async_send({.topic = "T", .body = "x"}, {}, asio::use_awaitable);
-  there = result.error && context.get_executor().running_in_this_thread();
+  on_executor = result.error && context.get_executor().running_in_this_thread();
 }
 #endif
 
@@ -57,11 +57,11 @@ int main() {
   expect(calls_on(producer, context, asio::make_strand(context)), "a strand");
   expect(calls_on(producer, context, asio::io_context::strand(context)), "io_context::strand");
 #if defined(BOOST_ASIO_HAS_CO_AWAIT)
-  bool there = false;
-  asio::co_spawn(context, await_send(producer, context, there), asio::detached);
+  bool on_executor = false;
+  asio::co_spawn(context, await_send(producer, context, on_executor), asio::detached);
   context.restart();
   context.run();
-  expect(there, "use_awaitable");
+  expect(on_executor, "use_awaitable");
 #endif
 #if BOOST_VERSION >= 108100
   std::promise<bool> ok;

@@ -14,7 +14,7 @@ import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageClientIDSetter;
 import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
 
-/** Writes the same JSON lines as record.cpp. Thread-safe. */
+/** Writes the same JSON lines as result_log.cpp. Thread-safe. */
 final class Outcomes {
     private final BufferedWriter file;
     private final long began;

@@ -1,0 +1,194 @@
+// The producer of the harness `session`, its servers, and the results of its sends.
+#pragma once
+
+#include <algorithm>
+#include <boost/asio/bind_cancellation_slot.hpp>
+#include <boost/asio/cancellation_signal.hpp>
+#include <memory>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "core/java/codes.h"
+#include "embedded/broker.h"
+#include "embedded/name_server.h"
+#include "fuzz/harness.h"
+#include "net/producer.h"
+#include "tests/net/shadow.h"
+#include "tests/net/sim_environment.h"
+#include "wire/batch.h"
+#include "wire/compression.h"
+
+namespace sidestep::fuzz {
+
+struct TrackedSend {
+  std::string body;
+  int outcomes = 0;
+  net::Millis time_left = 0;  ///< of its timeout, when the result came
+  bool oneway = false;
+  bool met_corrupt_answer = false;  ///< a damaged answer may say "stored" or "refused" wrongly
+  net::SendResult result{};
+  boost::asio::cancellation_signal cancel{};
+};
+
+struct Session {
+  static constexpr std::size_t kBrokers = 3;
+  static constexpr net::Millis kLongestSend = 3000;
+
+  test::SimEnvironment environment;
+  embedded::NameServer name_server{environment, {"names", 9876}};
+  std::vector<std::unique_ptr<embedded::Broker>> brokers;
+  std::vector<std::unique_ptr<TrackedSend>> sends;
+  std::string topic;                   ///< of the messages, as the servers call it
+  std::set<std::string> faulty;        ///< the brokers that gave a reason to blame them
+  std::set<std::string> corrupting;    ///< the brokers that have damaged answers
+  bool routes_may_be_corrupt = false;  ///< a damaged route may give a healthy broker a wrong address
+  test::ShadowExecutor shadow;
+  std::unique_ptr<net::Producer> producer;
+
+  /// `options`: a bit for each setting that differs from its default.
+  explicit Session(std::uint8_t options) {
+    environment.set_latency(1);
+    for (const char* name : {"a", "b", "c"})
+      brokers.push_back(std::make_unique<embedded::Broker>(environment, name, net::Address{std::string("host-") + name, 10911}));
+    net::Settings settings;
+    settings.name_servers = "names:9876";
+    settings.origin = wire::ClientOrigin{{10, 0, 0, 1}, 7, 42};
+    settings.watch = [this](const core::Event& event, const core::Outcome& outcome) { watch(event, outcome); };
+    settings.log = [](const std::string& line) { require(!line.empty(), "an empty line is logged"); };
+    if ((options & 1U) != 0) settings.credentials = {"account", "secret", "token"};
+    if ((options & 2U) != 0) settings.broker_addresses = {{"host-a", "host-a"}, {"host-b:10911", "host-b:10911"}};
+    if ((options & 4U) != 0) settings.attempt_cap = 100;
+    if ((options & 8U) != 0) settings.retry_not_ok = true;
+    if ((options & 16U) != 0) settings.validate = [](const net::Message& m) { return m.flag == 0 ? std::nullopt : std::optional("flag"); };
+    if ((options & 32U) != 0) settings.max_in_flight = 2;
+    if ((options & 64U) != 0) settings.max_message_size = 100;
+    if ((options & 128U) != 0) settings.name_space = "shop";
+    topic = (options & 128U) != 0 ? "shop%T" : "T";
+    publish(topic, 7);
+    producer = std::make_unique<net::Producer>(environment, std::move(settings));
+    producer->start();
+  }
+  ~Session() {
+    producer.reset();
+    environment.run_for(60000);
+  }
+  Session(const Session&) = delete;
+  Session& operator=(const Session&) = delete;
+
+  /// Publishes a route over the brokers with a bit in `which`; none: the topic does not exist.
+  void publish(const std::string& name, std::uint8_t which) {
+    std::vector<std::pair<std::string, net::Address>> places;
+    for (std::size_t b = 0; b < kBrokers; ++b)
+      if ((which >> b & 1U) != 0) places.emplace_back(brokers[b]->name(), brokers[b]->address());
+    if (places.empty()) return name_server.remove_route(name);
+    name_server.set_route(name, embedded::make_route(places, 1 + which / 128));
+  }
+
+  /// From now on a server replaces one byte of each answer. The input chooses the place and the value.
+  void damage(const InputRecord& record) {
+    embedded::Reaction reaction;
+    reaction.damage = [record](std::string& frame) {
+      frame[(record.target / 4U * 256U + record.x) % frame.size()] = static_cast<char>(record.y);
+    };
+    const auto react = [reaction](const wire::Command&) { return reaction; };
+    if (const std::size_t target = record.target % (kBrokers + 1); target < kBrokers) {
+      faulty.insert(brokers[target]->name());
+      corrupting.insert(brokers[target]->name());
+      return brokers[target]->react(react);
+    }
+    routes_may_be_corrupt = true;
+    name_server.react(react);
+  }
+
+  /// A message whose body begins with the number of the send. `extra` chooses what else it has; from 6 on, the producer must refuse it.
+  static net::Message message(const std::string& number, const InputRecord& record, int extra) {
+    net::Message m{.topic = record.x % 16 == 3 ? "unknown" : "T", .body = number};
+    switch (extra) {
+      case 1: m.tags = "red", m.keys = {"k1", "k2"}, m.properties = {{"colour", "red"}}; break;
+      case 2: m.delay_level = 3, m.wait_stored = false; break;
+      case 3: m.delay = 5000, m.flag = 1; break;
+      case 4: m.deliver_at = 1; break;
+      case 5: m.body.append(5000, ' '); break;  // is compressed
+      case 6: m.delay_level = 1, m.delay = 1; break;
+      case 7: m.tags = " red"; break;
+      case 8: m.keys = {"two words"}; break;
+      case 9: m.properties = {{"KEYS", "k"}}; break;
+      case 10: m.properties = {{"a", std::string(40000, 'a')}}; break;
+      case 11: m.topic = "a topic"; break;
+      case 12: m.body.clear(); break;
+      case 20: m.topic = "rmq_sys_wheel_timer"; break;
+      case 21: m.topic = "SCHEDULE_TOPIC_XXXX"; break;
+      case 22: m.topic = " "; break;
+      case 23: m.topic = std::string(200, 'T'); break;
+      case 24: m.properties = {{"TRAN_MSG", "true"}}; break;
+      default: break;
+    }
+    return m;
+  }
+
+  /// Fault 2: an answer that says that the message is stored counts although the broker refused it. Fault 3: a short timeout is ignored.
+  void send(const InputRecord& record) {
+    TrackedSend& sent = *sends.emplace_back(std::make_unique<TrackedSend>());
+    const int extra = record.kind / 8;
+    const net::Message one = message(std::to_string(sends.size() - 1), record, extra);
+    sent.body = one.body;
+    sent.oneway = record.x % 8 == 7;
+    const net::Millis timeout = record.y % 4 == 0 ? 600 : kLongestSend;
+    const auto done = [this, &sent, deadline = environment.now() + timeout](net::SendResult result) {
+      sent.time_left = deadline - environment.now();
+      ++sent.outcomes;
+      sent.result = std::move(result);
+      for (const net::AttemptRecord& attempt : sent.result.attempts)
+        sent.met_corrupt_answer |= routes_may_be_corrupt ? !corrupting.empty() : corrupting.contains(attempt.queue.broker);
+      if (planted == 2 && sent.result.error && sent.result.error->code == core::kNoPermission) sent.result.error.reset();
+    };
+    net::SendOptions options;
+    options.timeout = planted == 3 ? kLongestSend : timeout;
+    if (record.x >= 224) options.queue = core::QueueName{brokers[record.y % kBrokers]->name(), 0};
+    if (extra == 13) options.selector = net::by_key("k");
+    if (extra == 25) options.selector = [](std::span<const core::QueueName> all) { return all.size(); };
+    if (sent.oneway) return producer->async_send_oneway(one, options, done);
+    if (extra >= 14 && extra < 20) return producer->async_send_batch({one, one}, options, done);
+    producer->async_send(one, options, boost::asio::bind_cancellation_slot(sent.cancel.slot(), done));
+  }
+
+  /// Everything else that a user may ask of the producer.
+  void command(const InputRecord& record) {
+    switch (record.x % 8) {
+      case 0:
+      case 1:
+      case 2:
+      case 3:
+        if (!sends.empty()) sends[record.y % sends.size()]->cancel.emit(boost::asio::cancellation_type::terminal);
+        return;
+      case 4: return producer->set_name_servers("other:9876;names:9876");
+      case 5: return producer->async_shutdown(kLongestSend, [] {});
+      default:
+        producer->async_flush([this, begun = sends.size()] {
+          for (std::size_t i = 0; i < begun; ++i) require(sends[i]->outcomes == 1, "a flush ends before a send that began earlier");
+        });
+    }
+  }
+
+  /// Whether a broker has the message, alone or in a batch.
+  bool is_stored(const std::string& body) const {
+    const auto has = [&body](const wire::SendRequest& request) {
+      if (!request.batch) return *wire::decompress(request.body, request.sys_flag, 10000) == body;
+      return wire::read_batch(request.body)->front().body == body;
+    };
+    return std::ranges::any_of(brokers, [&](const auto& broker) { return std::ranges::any_of(broker->stored(), has); });
+  }
+
+ private:
+  /// Fault 1: an error that concerns only one message blames the broker.
+  void watch(const core::Event& event, const core::Outcome& outcome) {
+    const auto* seen = std::get_if<core::Observe>(&event);
+    if (planted != 1 || seen == nullptr || seen->code != core::kMessageIllegal) return shadow.step(event, outcome);
+    core::Observe wrong = *seen;
+    wrong.code = core::kServiceNotAvailable;
+    shadow.step(wrong, outcome);
+  }
+};
+
+}  // namespace sidestep::fuzz

@@ -1,0 +1,144 @@
+// Leaves out of a case what an adapter does not have: events, parts of them, or a setting. The core executes what remains. Every outcome
+// must be as in the whole case, because only then the missing part did not matter. Otherwise the case is skipped.
+#include <algorithm>
+#include <map>
+
+#include "check/json/words.h"
+#include "check/plan.h"
+#include "core/executor.h"
+
+namespace sidestep::check {
+namespace {
+
+/// Events that only set where a cursor starts. plan_random.cpp deals with them.
+bool sets_cursor_start(const core::Event& event) {
+  return std::holds_alternative<core::SetCursor>(event) || std::holds_alternative<core::SupplyEntropy>(event);
+}
+
+/// Why the adapter can't execute an event. Empty: it can.
+std::string why_unsupported(const core::Event& event, const Hello& hello) {
+  if (sets_cursor_start(event)) return "";
+  if (!hello.events.contains(word(event))) return "does not execute " + std::string(word(event));
+  if (std::holds_alternative<core::SetClock>(event) && hello.lacks.contains("clock")) return "can't set the clock";
+  if (std::holds_alternative<core::TurnSwitch>(event) && fixed_switch(hello)) return "has no latency switch";
+  const auto* observe = std::get_if<core::Observe>(&event);
+  return observe != nullptr && hello.lacks.contains(word(observe->what))
+             ? "can't distinguish " + std::string(word(observe->what)) + " from other errors"
+             : "";
+}
+
+/// An observation without the two flags follows the send loop's table of observations.
+bool needs_the_send_loop(const core::Event& event, const Hello& hello) {
+  const auto* observe = std::get_if<core::Observe>(&event);
+  return observe != nullptr && observe->broker && !observe->isolation && hello.profile != "strict" && !hello.events.contains("begin");
+}
+
+/// Leaves out a part of an event that the adapter does not have. Returns the reason, or an empty text if nothing was
+/// left out.
+std::string remove_unsupported_part(core::Event& event, const Hello& hello) {
+  if (auto* route = std::get_if<core::SetRoute>(&event);
+      route != nullptr && hello.lacks.contains("static_topics") && route->route && route->route->topic_queue_mapping) {
+    route->route->topic_queue_mapping.reset();
+    return "has no static topics";
+  }
+  if (auto* entropy = std::get_if<core::SupplyEntropy>(&event);
+      entropy != nullptr && entropy->shuffle && !hello.events.contains("entropy")) {
+    entropy->shuffle.reset();
+    return "does not execute entropy";
+  }
+  return "";
+}
+
+/// Sets the latency switch to the only position that the client has. If this changes the case, returns the reason.
+std::string apply_fixed_switch(core::Settings& settings, const Hello& hello) {
+  const bool wanted = fixed_switch(hello).value_or(settings.latency_switch);
+  if (settings.latency_switch == wanted) return "";
+  settings.latency_switch = wanted;
+  return "has no latency switch";
+}
+
+/// The slot of the send that an event belongs to.
+std::optional<std::int32_t> slot_of_send(const core::Event& event) {
+  if (const auto* begin = std::get_if<core::Begin>(&event)) return begin->slot;
+  if (const auto* timer = std::get_if<core::Timer>(&event)) return timer->slot;
+  if (const auto* route = std::get_if<core::SetRoute>(&event); route != nullptr && route->for_send) return route->slot;
+  if (const auto* observe = std::get_if<core::Observe>(&event); observe != nullptr && !observe->broker) return observe->slot;
+  return std::nullopt;
+}
+
+/// Whether an attempt ends at its own limit, while the send still has time.
+bool needs_attempt_limits(const core::Revision& revision, const Case& c) {
+  struct Send {
+    std::int64_t end = 0;
+    bool in_flight = false;
+  };
+  std::map<std::int32_t, Send> sends;
+  std::int64_t now = 0;
+  core::Executor executor(revision, c.settings);
+  for (const core::Event& event : c.events) {
+    const core::Outcome outcome = executor.step(event);
+    if (const auto* clock = std::get_if<core::SetClock>(&event)) now = clock->now;
+    const std::optional<std::int32_t> slot = slot_of_send(event);
+    if (!slot) continue;
+    Send& send = sends[*slot];
+    if (const auto* begin = std::get_if<core::Begin>(&event)) send.end = now + begin->timeout;
+    const auto* waiting = std::get_if<core::Waiting>(&outcome);
+    if (waiting != nullptr && waiting->pause.value == 0) continue;  // nothing has changed
+    if (std::holds_alternative<core::Timer>(event) && send.in_flight && now < send.end) return true;
+    send.in_flight = std::holds_alternative<core::Attempt>(outcome);
+  }
+  return false;
+}
+
+/// Whether several threads use cursors of one topic.
+bool needs_thread_cursors(const core::Revision& revision, const Case& c) {
+  core::Executor executor(revision, c.settings);
+  return std::ranges::any_of(c.events, [&](const core::Event& event) {
+    executor.step(event);
+    const core::Outcome state = executor.step(core::Inspect{});
+    const auto* snapshot = std::get_if<core::Snapshot>(&state);
+    return snapshot != nullptr && std::ranges::any_of(snapshot->topics, [](const auto& topic) { return topic.second.cursors.size() > 1; });
+  });
+}
+
+/// An outcome that can be left out: it says nothing, or it only shows the state.
+bool can_be_omitted(const core::Outcome& outcome) {
+  return std::holds_alternative<core::Done>(outcome) || std::holds_alternative<core::Snapshot>(outcome);
+}
+
+}  // namespace
+
+std::optional<bool> fixed_switch(const Hello& hello) {
+  if (hello.profile == "strict") return std::nullopt;
+  if (hello.lacks.contains("isolation")) return false;
+  return hello.lacks.contains("switch") ? std::optional(true) : std::nullopt;
+}
+
+std::variant<ReducedCase, Skip, NotApplicable> reduce_case(const Case& c, const core::Revision& revision,
+                                                           const std::vector<core::Outcome>& expected, const Hello& hello) {
+  if (std::ranges::any_of(c.events, [&](const core::Event& event) { return needs_the_send_loop(event, hello); }))
+    return Skip{"does not execute begin, which decides how an observation counts"};
+  ReducedCase reduced{c, {}};
+  std::string reason = apply_fixed_switch(reduced.sent.settings, hello);
+  reduced.sent.events.clear();
+  const auto note = [&reason](std::string why) { reason = reason.empty() ? std::move(why) : reason; };
+  for (std::size_t i = 0; i < c.events.size(); ++i) {
+    if (std::string why = why_unsupported(c.events[i], hello); !why.empty()) {
+      if (!can_be_omitted(expected[i])) return Skip{std::move(why)};
+      note(std::move(why));
+      continue;
+    }
+    reduced.sent.events.push_back(c.events[i]);
+    note(remove_unsupported_part(reduced.sent.events.back(), hello));
+    reduced.expected.push_back(expected[i]);
+  }
+  if (hello.lacks.contains("limit") && needs_attempt_limits(revision, c)) return Skip{"has no limit for each attempt"};
+  if (hello.lacks.contains("thread_cursor") && needs_thread_cursors(revision, c)) return Skip{"has no cursor for each thread"};
+  if (reason.empty()) return reduced;
+  const std::vector<core::Outcome> remaining = core::run(revision, reduced.sent.settings, reduced.sent.events);
+  if (!first_difference(reduced.expected, remaining, hello)) return reduced;
+  if (hello.lacks.contains("isolation") && c.settings.latency_switch) return NotApplicable{};
+  return Skip{std::move(reason)};
+}
+
+}  // namespace sidestep::check

@@ -1,0 +1,19 @@
+// Shows the steps of a failing case that the rule judges.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "../compare.h"
+#include "../json/json_form.h"
+#include "diagram.h"
+
+namespace sidestep::check {
+
+/// The queues and the isolated brokers after each event, up to the difference. Empty if there is no queue to show, or if the client's
+/// earlier choices were right but are not those of the rule: then its cursors started elsewhere, and the kit does not know the client's
+/// state.
+std::vector<StepDiagram> diagrams_of(const Case& sent, const std::string& profile, const std::vector<core::Outcome>& outcomes,
+                                     const Difference& difference);
+
+}  // namespace sidestep::check

@@ -1,0 +1,15 @@
+// Explains a case step by step: each probe, the requirement that decides, and what changes. Shows where several revisions differ.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "../../core/revision.h"
+#include "../json/json_form.h"
+
+namespace sidestep::check {
+
+/// Needs at least one revision.
+std::string explain(const Case& c, const std::vector<const core::Revision*>& revisions);
+
+}  // namespace sidestep::check

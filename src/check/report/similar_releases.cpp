@@ -1,0 +1,47 @@
+#include "check/report/similar_releases.h"
+
+#include <map>
+#include <tuple>
+
+#include "check/plan.h"
+#include "check/text.h"
+#include "core/executor.h"
+
+namespace sidestep::check {
+namespace {
+
+bool gives_same_outcomes(const core::Revision& revision, Case c, const std::vector<core::Outcome>& got, const Hello& hello) {
+  c.expect = {Expectation{{std::string(revision.name)}, core::run(revision, c.settings, c.events)}};
+  const Plan planned = plan(c, revision.name, hello);
+  const auto* planned_case = std::get_if<PlannedCase>(&planned);
+  return planned_case != nullptr && planned_case->sent.events == c.events && !planned_case->judge(got);
+}
+
+}  // namespace
+
+std::string find_similar_releases(Case sent, std::vector<core::Outcome> got, std::size_t events, const Hello& hello) {
+  sent.events.erase(sent.events.begin() + static_cast<std::ptrdiff_t>(events), sent.events.end());
+  got.erase(got.begin() + static_cast<std::ptrdiff_t>(events), got.end());
+  std::map<std::tuple<const void*, const void*, const void*>, bool> rows;  // many releases share them
+  std::vector<std::string> ranges;
+  std::string_view first, last;
+  const auto close = [&] {
+    if (!first.empty()) ranges.push_back(std::string(first) + (first == last ? "" : " to " + std::string(last)));
+    first = {};
+  };
+  for (const core::Revision& revision : core::revisions()) {
+    if (revision.strict()) continue;
+    const auto [row, fresh] = rows.try_emplace({revision.selection, revision.send, revision.validation}, false);
+    if (fresh) row->second = gives_same_outcomes(revision, sent, got, hello);
+    if (!row->second) {
+      close();
+      continue;
+    }
+    if (first.empty()) first = revision.name;
+    last = revision.name;
+  }
+  close();
+  return ranges.empty() ? "" : "Java " + join(ranges, ", ");
+}
+
+}  // namespace sidestep::check

@@ -1,0 +1,66 @@
+// What a user may write in braces in a call of async_send().
+//
+// In `co_await producer.async_send({.topic = "T"}, {}, use_awaitable)`, GCC 12 copies the members of the braced temporaries bit by bit, and
+// destroys both copies. So the members of these types are numbers and references, for which this has no effect.
+#pragma once
+
+#include <concepts>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <type_traits>
+#include <vector>
+
+#include "message.h"
+
+namespace sidestep::net {
+
+template <class T>
+concept IsMessage = std::same_as<std::remove_cvref_t<T>, Message>;
+
+template <class T>
+inline const T kEmpty{};
+
+/// The members are those of Message.
+struct MessageRef {
+  const std::string& topic;
+  const std::string& body = kEmpty<std::string>;
+  const std::string& tags = kEmpty<std::string>;
+  const std::vector<std::string>& keys = kEmpty<std::vector<std::string>>;
+  std::int32_t delay_level = 0;
+  std::int64_t delay = 0;
+  std::int64_t deliver_at = 0;
+  bool wait_stored = true;
+  std::int32_t flag = 0;
+  const wire::Properties& properties = kEmpty<wire::Properties>;
+
+  Message copy() const;
+};
+
+/// A message queue: `{"broker-a", 0}`, or the name of a variable.
+class QueueRef {
+ public:
+  QueueRef() = default;
+  QueueRef(std::string_view broker, std::int32_t id) : broker_(broker), id_(id), is_set_(true) {}
+  QueueRef(const core::QueueName& queue) : QueueRef(queue.broker, queue.id) {}
+  QueueRef(core::QueueName&&) = delete;  ///< GCC 12 would destroy the broker's name twice; write `{"broker-a", 0}`
+
+  std::optional<core::QueueName> copy() const;
+
+ private:
+  std::string_view broker_;
+  std::int32_t id_ = 0;
+  bool is_set_ = false;
+};
+
+/// The members are those of SendOptions, which convert to this type.
+struct OptionsRef {
+  std::optional<std::int64_t> timeout{};
+  QueueRef queue{};
+  const Selector& selector = kEmpty<Selector>;
+
+  SendOptions copy() const;
+};
+
+}  // namespace sidestep::net

@@ -1,0 +1,60 @@
+// Virtual time, and the queue of scheduled tasks.
+#pragma once
+
+#include <cstdint>
+#include <queue>
+#include <vector>
+
+#include "core/rule/terms.h"
+
+namespace sidestep::simulate {
+
+/// µs from the simulation's start.
+using Time = std::int64_t;
+inline constexpr Time kMillisecond = 1000, kSecond = 1'000'000;
+inline constexpr Time kNever = INT64_MAX;
+
+/// The uses of random numbers. Each has its own stream, so that every client gets the same load.
+enum class RandomStream : std::uint8_t { messages, start_times, draws, broker };
+/// The stream's number within a seed. `of`: the number of the producer or broker that uses the stream.
+constexpr std::uint64_t stream_of(RandomStream stream, std::int64_t of) {
+  return static_cast<std::uint64_t>(of) * 4 + static_cast<std::uint64_t>(stream);
+}
+
+enum class TaskKind : std::uint8_t { message, refused_message, answer, timer, look_up, detect, probe_ended };
+
+/// What a producer does at some moment. The comment of a member names the kinds of task that use the member.
+struct Task {
+  TaskKind kind = TaskKind::message;
+  core::What what = core::What::answer;  ///< answer, probe_ended
+  std::int32_t code = 0;                 ///< answer
+  std::uint32_t producer = 0;
+  std::int32_t subject = 0;      ///< refused_message: the trouble; answer, timer: the caller slot; probe_ended: the broker
+  std::uint32_t generation = 0;  ///< answer, timer, look_up: the task is stale unless it has the subject's generation
+};
+
+/// Tasks in the order of their moments. Tasks of one moment come in the order in which they were added.
+class TaskQueue {
+ public:
+  void add(Time at, const Task& task) { entries_.push({at, added_++, task}); }
+  bool empty() const { return entries_.empty(); }
+  /// When the next task is due.
+  Time next() const { return entries_.top().at; }
+  Task take() {
+    const Task task = entries_.top().task;
+    entries_.pop();
+    return task;
+  }
+
+ private:
+  struct Entry {
+    Time at;
+    std::uint64_t number;
+    Task task;
+    bool operator<(const Entry& other) const { return at != other.at ? at > other.at : number > other.number; }
+  };
+  std::priority_queue<Entry> entries_;
+  std::uint64_t added_ = 0;
+};
+
+}  // namespace sidestep::simulate

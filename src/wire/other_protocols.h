@@ -1,0 +1,13 @@
+// Recognises clients and servers of another protocol on a RocketMQ port. Private to this library.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+namespace sidestep::wire {
+
+/// Returns the end of an error's text: "; the bytes look like TLS: wrong port or protocol". Returns an empty text if `first_bytes` match no
+/// known protocol.
+std::string other_protocol_hint(std::string_view first_bytes);
+
+}  // namespace sidestep::wire

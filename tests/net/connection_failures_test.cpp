@@ -1,0 +1,170 @@
+// How failing connections affect sends, and which brokers are blamed. Tests named Report_… reproduce public bug reports: spec/reports.md.
+#include <gtest/gtest.h>
+
+#include <set>
+
+#include "tests/net/watched_cluster.h"
+
+namespace sidestep::test {
+namespace {
+
+using core::What;
+using embedded::Reaction;
+using net::SendErrorKind;
+using net::SendResult;
+
+TEST(ConnectionFailures, FirstSendOpensTheConnections) {
+  WatchedCluster fixture;
+  fixture.sim.environment.run_for(100000);
+  EXPECT_TRUE(fixture.connects.empty());
+  ASSERT_TRUE(fixture.send().ok());
+  ASSERT_EQ(fixture.connects.size(), 2U);
+  EXPECT_EQ(fixture.connects[0], fixture.sim.name_server.address());
+}
+
+TEST(ConnectionFailures, Report_3929_RetriesAtOnceIfTheConnectionCloses) {
+  WatchedCluster fixture;
+  fixture.broker(0).react([](const wire::Command&) { return Reaction{.kind = Reaction::Kind::close, .delay = 20}; });
+  fixture.broker(1).react([](const wire::Command&) { return Reaction{.kind = Reaction::Kind::serve}; });
+  int retried = 0;
+  for (int i = 0; i < 2; ++i) {
+    const SendResult result = fixture.send();
+    ASSERT_TRUE(result.ok());
+    EXPECT_LE(result.time.total, 20);
+    retried += result.attempts.size() == 2 ? 1 : 0;
+  }
+  EXPECT_EQ(retried, 1);
+  EXPECT_EQ(fixture.shadow.blamed(), std::set<std::string>{"a"}) << "a fresh connection was closed, so the broker is at fault";
+}
+
+TEST(ConnectionFailures, Report_10289_DoesNotBlameABrokerThatClosesAnIdleConnection) {
+  WatchedCluster fixture;
+  fixture.warm_up();
+  for (std::size_t i = 0; i < 2; ++i) {
+    fixture.broker(i).stop();
+    fixture.broker(i).start();
+  }
+  fixture.sim.environment.run_for(10);
+  for (int i = 0; i < 4; ++i) {
+    const SendResult result = fixture.send();
+    EXPECT_TRUE(result.ok());
+    EXPECT_EQ(result.attempts.size(), 1U) << "the producer has noticed the closed connection, and opens a new one";
+  }
+  // If the broker closes the used connection during a send, the attempt fails, but the broker is still not to blame.
+  fixture.broker(0).react(
+      [n = 0](const wire::Command&) mutable { return Reaction{.kind = n++ == 0 ? Reaction::Kind::close : Reaction::Kind::serve}; });
+  int lost = 0;
+  for (int i = 0; i < 4; ++i) {
+    const SendResult result = fixture.send();
+    EXPECT_TRUE(result.ok());
+    for (const auto& attempt : result.attempts) lost += attempt.what == What::closed_reused ? 1 : 0;
+  }
+  EXPECT_EQ(lost, 1);
+  EXPECT_TRUE(fixture.shadow.blamed().empty());
+}
+
+TEST(ConnectionFailures, ReconnectsToABrokerThatAskedItToGoAway) {
+  std::vector<std::optional<SendResult>> outcomes(2);
+  WatchedCluster fixture;
+  fixture.warm_up();
+  // The first request waits for its answer on the connection that the second one's answer retires.
+  fixture.broker(0).react([n = 0](const wire::Command&) mutable {
+    ++n;
+    if (n == 1) return Reaction{.delay = 50};
+    if (n == 2) return Reaction{.kind = Reaction::Kind::refuse, .code = kGoAway};
+    return Reaction{};
+  });
+  const std::size_t before = fixture.connects.size();
+  for (auto& outcome : outcomes)
+    fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {.queue = {"a", 0}},
+                                     [&outcome](SendResult r) { outcome = std::move(r); });
+  fixture.sim.environment.run_for(10);
+  EXPECT_FALSE(outcomes[0]) << "requests that are pending on the old connection may end";
+  ASSERT_TRUE(outcomes[1]);
+  EXPECT_TRUE(outcomes[1]->ok());
+  EXPECT_EQ(outcomes[1]->attempts.size(), 2U);
+  EXPECT_TRUE(fixture.sim.send({.topic = "T", .body = "x"}, {.queue = core::QueueName{"a", 0}}).ok());
+  EXPECT_EQ(fixture.connects.size(), before + 1);
+  fixture.sim.environment.run_for(100);
+  ASSERT_TRUE(outcomes[0]);
+  EXPECT_TRUE(outcomes[0]->ok());
+}
+
+TEST(ConnectionFailures, Report_85_ALateAnswerCountsForItsOwnAttempt) {
+  std::vector<std::int32_t> ids;
+  WatchedCluster fixture;
+  for (std::size_t i = 0; i < 2; ++i) {
+    fixture.broker(i).react([&ids](const wire::Command& request) {
+      if (!request.oneway) ids.push_back(request.opaque);      // a oneway request is a heartbeat
+      return Reaction{.delay = ids.size() == 1 ? 1500 : 700};  // the first answer arrives during the second attempt
+    });
+  }
+  const SendResult result = fixture.send();
+  ASSERT_TRUE(result.ok());
+  ASSERT_EQ(result.attempts.size(), 2U);
+  EXPECT_EQ(result.time.total, 1500);
+  EXPECT_EQ(result.queue.broker, result.attempts[0].queue.broker);
+  EXPECT_EQ(std::set<std::int32_t>(ids.begin(), ids.end()).size(), 2U);
+}
+
+TEST(ConnectionFailures, Report_6784_ErrorNamesTheOtherProtocol) {
+  SimEnvironment environment;
+  std::vector<std::unique_ptr<net::Stream>> streams;
+  const auto listener = environment.listen({"web", 80}, [&](std::unique_ptr<net::Stream> stream) {
+    stream->write({std::make_shared<const std::string>("HTTP/1.1 400 Bad Request\r\n\r\n")}, [](auto) {});
+    streams.push_back(std::move(stream));
+  });
+  embedded::NameServer names(environment, {"names", 9876});
+  names.set_route("T", embedded::make_route({{"a", {"web", 80}}}, 1));
+  net::Settings settings;
+  settings.name_servers = "names:9876";
+  settings.retries = 0;
+  net::Producer producer(environment, settings);
+  producer.start();
+  std::optional<SendResult> outcome;
+  producer.async_send({.topic = "T", .body = "x"}, {}, [&outcome](SendResult r) { outcome = std::move(r); });
+  environment.run_for(5000);
+  ASSERT_TRUE(outcome && outcome->error);
+  EXPECT_EQ(outcome->error->kind, SendErrorKind::connection_lost);
+  EXPECT_NE(outcome->error->text.find("HTTP"), std::string::npos) << outcome->error->text;
+  EXPECT_NE(outcome->error->text.find("broker a at web:80"), std::string::npos) << outcome->error->text;
+  producer.async_shutdown([] {});
+  environment.run_for(1000);
+}
+
+TEST(ConnectionFailures, Report_2240_ErrorNamesTheBrokerAndItsAddress) {
+  WatchedCluster fixture;
+  for (std::size_t i = 0; i < 2; ++i) fixture.broker(i).stop();
+  const SendResult refused = fixture.send();
+  ASSERT_FALSE(refused.ok());
+  EXPECT_EQ(refused.error->kind, SendErrorKind::connect_failed);
+  const std::string last = refused.attempts.back().queue.broker;
+  EXPECT_EQ(refused.error->text, "connection refused: broker " + last + " at host-" + last + ":10911");
+  for (std::size_t i = 0; i < 2; ++i) {
+    fixture.broker(i).start();
+    fixture.broker(i).freeze(true);
+  }
+  const SendResult silent = fixture.send();
+  EXPECT_EQ(silent.error->kind, SendErrorKind::no_answer);
+  EXPECT_NE(silent.error->text.find("no answer within 1000 ms: broker "), std::string::npos) << silent.error->text;
+}
+
+// [PR-24]
+TEST(ConnectionFailures, SendsHeartbeatsToBrokersInRoutesAndUnregistersAtTheEnd) {
+  WatchedCluster fixture;
+  fixture.warm_up();
+  fixture.sim.environment.run_for(61500);
+  EXPECT_EQ(fixture.broker(0).heartbeats(), 3U);
+  EXPECT_EQ(fixture.broker(1).heartbeats(), 3U);
+  fixture.sim.name_server.set_route("T", embedded::make_route({{"a", fixture.broker(0).address()}}, 1));
+  fixture.sim.environment.run_for(240000);
+  EXPECT_GE(fixture.broker(0).heartbeats(), 10U);
+  EXPECT_LE(fixture.broker(1).heartbeats(), 4U) << "no route names this broker any more";
+  fixture.sim.producer->async_shutdown([] {});
+  fixture.sim.environment.run_for(1000);
+  EXPECT_EQ(fixture.broker(0).unregistrations(), 1U);
+  EXPECT_EQ(fixture.broker(1).unregistrations(), 0U) << "its idle connection was closed long before";
+}
+
+}  // namespace
+}  // namespace sidestep::test

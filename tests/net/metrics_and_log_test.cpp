@@ -1,0 +1,126 @@
+// What a producer reports about its work: counters and log lines.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+
+#include "examples/prometheus.h"
+#include "tests/net/sim_cluster.h"
+
+namespace sidestep::test {
+namespace {
+
+using embedded::Reaction;
+using net::Counters;
+using net::SendErrorKind;
+
+TEST(MetricsAndLog, CountersAddUp) {
+  SimCluster sim;
+  sim.environment.set_latency(10);
+  sim.start();
+  Millis total = 0;
+  for (int i = 0; i < 3; ++i) total += sim.send().time.total;
+  for (std::size_t i = 0; i < 2; ++i)
+    sim.broker(i).react([](const wire::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .code = kServiceNotAvailable}; });
+  EXPECT_FALSE(sim.send().ok());
+  EXPECT_FALSE(sim.send({.topic = "", .body = "x"}).ok());
+  sim.producer->async_send({.topic = "T", .body = "x"}, {}, [](const net::SendResult&) {});
+  const Counters counters = sim.producer->counters();
+  EXPECT_EQ(counters.sent, 3U);
+  EXPECT_EQ(counters.failed,
+            (std::map<SendErrorKind, std::uint64_t>{{SendErrorKind::broker_error, 1}, {SendErrorKind::invalid_message, 1}}));
+  EXPECT_EQ(counters.attempts, 3U + 3U);
+  EXPECT_EQ(counters.in_flight, 1U);
+  EXPECT_EQ(counters.took.front(), 0U) << "no send took 1 ms or less";
+  EXPECT_EQ(counters.took.back(), 3U);
+  EXPECT_EQ(counters.total_time, total);
+}
+
+TEST(MetricsAndLog, TheLogHasConnectionsLookUpsAndIsolations) {
+  SimCluster sim;
+  std::vector<std::string> lines;
+  net::Settings settings;
+  settings.log = [&lines](const std::string& line) { lines.push_back(line); };
+  sim.start(settings);
+  EXPECT_TRUE(sim.send().ok());
+  EXPECT_TRUE(sim.send().ok());
+  sim.broker(0).stop();
+  for (int i = 0; i < 4; ++i) EXPECT_TRUE(sim.send().ok());
+  sim.environment.run_for(1500);
+  EXPECT_EQ(sim.producer->counters().isolated, std::set<std::string>{"a"});
+  sim.broker(0).start();
+  sim.environment.run_for(60000);
+  EXPECT_TRUE(sim.producer->counters().isolated.empty());
+  for (const char* expected : {"connected: names:9876", "looked up topic T: found", "connected: host-a:10911", "disconnected: host-a:10911",
+                               "connection refused: host-a:10911", "isolated: broker a", "no longer isolated: broker a"})
+    EXPECT_EQ(std::ranges::count(lines, expected) > 0, true) << expected;
+  sim.producer.reset();
+  sim.environment.run_for(1000);
+}
+
+TEST(MetricsAndLog, TheLogSaysWhyASilentConnectionWasClosed) {
+  std::vector<std::string> lines;
+  SimCluster sim(1, 1);
+  sim.start({.log = [&lines](const std::string& line) { lines.push_back(line); }});
+  EXPECT_TRUE(sim.send().ok());
+  sim.broker(0).freeze(true);
+  EXPECT_FALSE(sim.send().ok());
+  sim.environment.run_for(100);
+  EXPECT_GT(std::ranges::count(lines, "disconnected: host-a:10911: no answer came in time"), 0);
+}
+
+TEST(MetricsAndLog, TextsOfServersAreShortened) {
+  std::size_t longest = 0;
+  SimCluster sim;
+  sim.start({.log = [&longest](const std::string& line) { longest = std::max(longest, line.size()); }});
+  for (embedded::Server* server : std::initializer_list<embedded::Server*>{&sim.name_server, &sim.broker(0), &sim.broker(1)}) {
+    const bool names = server == &sim.name_server;
+    server->react([](const wire::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .remark = std::string(100000, 'x')}; });
+    const net::SendResult result = sim.send({.topic = names ? "U" : "T", .body = "x"});
+    ASSERT_EQ(result.ok(), server == &sim.broker(0)) << "the other broker takes the message";
+    EXPECT_LE(result.error ? result.error->text.size() : 0, 4003U);
+    if (names) server->react({});
+  }
+  EXPECT_GT(longest, 500U);
+  EXPECT_LE(longest, 1003U);
+}
+
+// [PR-54]
+TEST(MetricsAndLog, TextsOfServersCannotForgeALine) {
+  std::string logged;
+  SimCluster sim;
+  sim.start({.log = [&logged](const std::string& line) { logged += line; }});
+  EXPECT_TRUE(sim.send().ok());
+  const auto forge = [](const wire::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .remark = "a\n\x1b\u202E\u202Cz"}; };
+  sim.name_server.react(forge);
+  for (const auto& broker : sim.brokers) broker->react(forge);
+  const std::string error = sim.send().error.value().text;
+  sim.environment.run_for(30000);
+  for (const std::string& text : {error, logged}) EXPECT_NE(text.find("a\\x0a\\x1b\\u202e\\u202cz"), std::string::npos) << text;
+}
+
+TEST(MetricsAndLog, ErrorsAboutOurLimitsNameTheLimit) {
+  SimCluster sim(1, 70000);
+  sim.start({.max_message_size = 10, .max_in_flight = 1});
+  const auto error = [&sim](const std::string& body) { return sim.send({.topic = "T", .body = body}).error.value(); };
+  EXPECT_EQ(error("x").part, "queueDatas[0].writeQueueNums");
+  EXPECT_EQ(error("x").text, "the topic has more message queues than this producer takes: the limit is 65536");
+  EXPECT_EQ(error(std::string(11, 'x')).text, "is larger than Settings::max_message_size, 10 bytes");
+  sim.producer->async_send({.topic = "T", .body = "x"}, {}, [](const net::SendResult&) {});
+  EXPECT_NE(error("x").text.find("max_in_flight (1)"), std::string::npos);
+}
+
+TEST(MetricsAndLog, EachWayToEndAnAttemptHasAText) {
+  std::set<std::string> texts;
+  for (int i = 0; i <= static_cast<int>(core::What::handed_off); ++i) texts.insert(net::text(static_cast<core::What>(i)));
+  EXPECT_EQ(texts.size(), 15U) << "two pairs share a text";
+  EXPECT_FALSE(texts.contains(""));
+}
+
+TEST(MetricsAndLog, TheNameOfABrokerCannotAddAMetric) {
+  net::Counters counters;
+  counters.isolated = {"a\"} 1\nforged\\"};
+  EXPECT_NE(prometheus(counters).find(R"(rocketmq_isolated{broker="a\"} 1 forged\\"} 1)"), std::string::npos) << prometheus(counters);
+}
+
+}  // namespace
+}  // namespace sidestep::test

@@ -1,0 +1,72 @@
+#include "tests/net/sim_cluster.h"
+
+#include <gtest/gtest.h>
+
+#include <thread>
+
+namespace sidestep::test {
+
+SimCluster::SimCluster(std::size_t count, std::int32_t queues) : name_server(environment, {"names", 9876}) {
+  for (std::size_t i = 0; i < count; ++i) {
+    const std::string name(1, static_cast<char>('a' + i));
+    brokers.push_back(std::make_unique<embedded::Broker>(environment, name, Address{"host-" + name, 10911}));
+  }
+  publish("T", queues);
+}
+
+SimCluster::~SimCluster() {
+  producer.reset();
+  environment.run_for(10000);
+}
+
+void SimCluster::publish(const std::string& topic, std::int32_t queues) {
+  std::vector<std::pair<std::string, Address>> addresses;
+  for (const auto& broker : brokers) addresses.emplace_back(broker->name(), broker->address());
+  name_server.set_route(topic, embedded::make_route(addresses, queues));
+}
+
+core::RouteData SimCluster::route_on(const std::vector<std::size_t>& chosen) const {
+  std::vector<std::pair<std::string, Address>> addresses;
+  for (const std::size_t i : chosen) addresses.emplace_back(brokers.at(i)->name(), brokers.at(i)->address());
+  return embedded::make_route(addresses, 1);
+}
+
+net::Producer& SimCluster::create(net::Settings settings) {
+  if (settings.name_servers.empty()) settings.name_servers = net::text(name_server.address());
+  settings.origin = wire::ClientOrigin{{10, 0, 0, 1}, 7, 42};
+  producer = std::make_unique<net::Producer>(environment, std::move(settings));
+  return *producer;
+}
+
+net::Producer& SimCluster::start(net::Settings settings) {
+  create(std::move(settings)).start();
+  return *producer;
+}
+
+net::SendResult SimCluster::send(net::Message message, net::SendOptions options) {
+  std::optional<net::SendResult> outcome;
+  producer->async_send(std::move(message), std::move(options), [&outcome](net::SendResult result) {
+    EXPECT_FALSE(outcome) << "the send has a second outcome";
+    outcome = std::move(result);
+  });
+  EXPECT_TRUE(environment.run_until(environment.now() + 60000, [&] { return outcome.has_value(); })) << "the send does not end";
+  return outcome.value_or(net::SendResult{});
+}
+
+net::SendResult SimCluster::send_sync(net::Message message, net::SendOptions options) {
+  net::SendResult result;
+  const std::size_t posts = environment.posts();
+  std::thread caller([&] { result = producer->send(std::move(message), std::move(options)); });
+  while (environment.posts() == posts) std::this_thread::yield();
+  EXPECT_TRUE(environment.run_until(environment.now() + 60000, [&] { return producer->pending() == 0; })) << "the send does not end";
+  caller.join();
+  return result;
+}
+
+std::string brokers_tried(const net::SendResult& result) {
+  std::string text;
+  for (const net::AttemptRecord& attempt : result.attempts) text += (text.empty() ? "" : " ") + attempt.queue.broker;
+  return text;
+}
+
+}  // namespace sidestep::test

@@ -1,0 +1,47 @@
+// A producer, a name server and brokers in one simulated network.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "embedded/broker.h"
+#include "embedded/name_server.h"
+#include "net/producer.h"
+#include "tests/net/codes.h"
+#include "tests/net/sim_environment.h"
+
+namespace sidestep::test {
+
+/// The brokers are named `a`, `b`, … and all have the topic `T`.
+struct SimCluster {
+  explicit SimCluster(std::size_t brokers = 2, std::int32_t queues = 2);
+  ~SimCluster();
+  SimCluster(const SimCluster&) = delete;
+  SimCluster& operator=(const SimCluster&) = delete;
+
+  /// Creates a producer, and completes its settings with name server and origin.
+  net::Producer& create(net::Settings settings = {});
+  /// Creates and starts a producer.
+  net::Producer& start(net::Settings settings = {});
+  /// Sends a message with async_send(), and runs the simulation until the send ends. The test fails if that takes more than a minute.
+  net::SendResult send(net::Message message = {.topic = "T", .body = "hello"}, net::SendOptions options = {});
+  /// Sends a message with the blocking send(), on a separate thread.
+  net::SendResult send_sync(net::Message message = {.topic = "T", .body = "hello"}, net::SendOptions options = {});
+  /// Sets the route of a topic: `queues` message queues on every broker.
+  void publish(const std::string& topic, std::int32_t queues);
+  /// Builds a route with one message queue on each of these brokers.
+  core::RouteData route_on(const std::vector<std::size_t>& chosen) const;
+  embedded::Broker& broker(std::size_t i) { return *brokers.at(i); }
+
+  SimEnvironment environment;
+  embedded::NameServer name_server;
+  std::vector<std::unique_ptr<embedded::Broker>> brokers;
+  std::unique_ptr<net::Producer> producer;
+};
+
+/// Returns the brokers of a result's attempts: "a b a".
+std::string brokers_tried(const net::SendResult& result);
+
+}  // namespace sidestep::test

@@ -1,0 +1,161 @@
+// What remains of a producer after its end: nothing, also in a child process.
+#include <gtest/gtest.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <boost/asio/executor_work_guard.hpp>
+#include <boost/asio/io_context.hpp>
+#include <future>
+#include <new>
+#include <thread>
+
+#include "embedded/cluster.h"
+#include "net/io/asio_environment.h"
+#include "net/producer.h"
+
+namespace sidestep::test {
+namespace {
+
+using net::SendErrorKind;
+using net::SendResult;
+
+/// A broker with the topic T.
+struct OneBroker : embedded::Cluster {
+  OneBroker() : Cluster(1) {
+    with([](Cluster& servers) { servers.publish("T", 1); });
+  }
+  net::Settings settings() const { return {.name_servers = name_servers()}; }
+};
+
+TEST(Teardown, AfterAShutdownNothingUsesTheEnvironment) {
+  OneBroker servers;
+  boost::asio::io_context context;
+  auto work = boost::asio::make_work_guard(context);
+  std::thread thread([&context] { context.run(); });
+  auto environment = std::make_unique<net::AsioEnvironment>(context);
+  {
+    net::Producer producer(*environment, servers.settings());
+    producer.start();
+    EXPECT_TRUE(producer.send({.topic = "T", .body = "x"}).ok());
+    producer.shutdown();
+  }
+  environment.reset();
+  work.reset();
+  thread.join();
+}
+
+// [PR-23]
+TEST(Teardown, AfterAShutdownNoCallNeedsTheContext) {
+  boost::asio::io_context context;
+  {
+    net::Producer producer(context, {.name_servers = "127.0.0.1:1"});
+    producer.start();
+    producer.async_shutdown([] {});
+    context.run();
+    auto calls = std::async(std::launch::async, [&producer] {
+      producer.shutdown();
+      return producer.send({.topic = "T", .body = "x"});
+    });
+    while (calls.wait_for(std::chrono::seconds(1)) != std::future_status::ready) {
+      context.restart();
+      EXPECT_EQ(context.poll(), 0U) << "a call waits for the context";
+    }
+    EXPECT_EQ(calls.get().error.value().kind, SendErrorKind::shut_down);
+  }
+  context.restart();
+  EXPECT_EQ(context.poll(), 0U) << "the destructor has left work behind";
+}
+
+// [PR-41]
+TEST(Teardown, AFlushWaitsAtMostAsLongAsItsLimit) {
+  std::atomic<bool> ended = false;  // outlives the producer, which completes the pending send
+  OneBroker servers;
+  net::Producer producer(servers.settings());
+  producer.start();
+  EXPECT_TRUE(producer.flush(0)) << "there is nothing to wait for";
+  const auto end = [&ended](const SendResult&) { ended = true; };
+  producer.async_send({.topic = "T", .body = "x"}, {}, end);
+  EXPECT_TRUE(producer.flush(60000));
+  EXPECT_TRUE(ended);
+  servers.with([](embedded::Cluster& cluster) { cluster.broker(0).freeze(true); });
+  producer.async_send({.topic = "T", .body = "x"}, {}, end);
+  EXPECT_FALSE(producer.flush(50));
+}
+
+/// Runs `test` in a child process. Returns its result, or false if the child takes longer than 10 s.
+bool in_child(const std::function<bool()>& test) {
+  const pid_t child = fork();
+  if (child == 0) {
+    alarm(10);
+    _exit(test() ? 0 : 1);
+  }
+  int status = 0;
+  waitpid(child, &status, 0);
+  return WIFEXITED(status) && WEXITSTATUS(status) == 0;
+}
+
+// [PR-42]
+TEST(Teardown, InAChildProcessSendsFailAndTheDestructorReturns) {
+  OneBroker servers;
+  const auto state = std::make_shared<int>();
+  net::Settings settings = servers.settings();
+  settings.log = [state](const std::string&) {};
+  auto producer = std::make_unique<net::Producer>(settings);
+  producer->start();
+  EXPECT_TRUE(producer->send({.topic = "T", .body = "x"}).ok());
+  EXPECT_TRUE(in_child([&producer, &state] {
+    const auto owners = state.use_count();
+    int refused = producer->send({.topic = "T", .body = "x"}).ok() ? 0 : 1;
+    producer->async_send({.topic = "T", .body = "x"}, {}, [&refused](const SendResult& result) { refused += result.ok() ? 0 : 1; });
+    const bool has_no_counts = producer->counters().sent == 0;
+    producer->shutdown();
+    producer.reset();
+    const bool destroys_nothing = state.use_count() == owners;  // the parent's thread may have been in the middle of a change
+    return refused == 2 && has_no_counts && destroys_nothing;
+  }));
+  EXPECT_TRUE(producer->send({.topic = "T", .body = "x"}).ok()) << "the parent's producer goes on";
+}
+
+// [PR-53]
+TEST(Teardown, ALackOfMemoryEndsTheSendsAndNotTheProcess) {
+  OneBroker servers;
+  std::size_t lost = 0;
+  for (int at = 0; at < 40; ++at) {
+    int events = 0;
+    net::Settings settings = servers.settings();
+    settings.watch = [&events, at](const core::Event&, const core::Outcome&) {
+      if (events++ == at) throw std::bad_alloc();
+    };
+    net::Producer producer(settings);
+    producer.start();
+    std::atomic<int> outcomes = 0;
+    for (int i = 0; i < 3; ++i) producer.async_send({.topic = "T", .body = "x"}, {}, [&outcomes](const SendResult&) { ++outcomes; });
+    ASSERT_TRUE(producer.flush(60000)) << "at event " << at;
+    EXPECT_EQ(outcomes, 3);
+    producer.send({.topic = "T", .body = "x"});  // may be the one that is lost
+    EXPECT_TRUE(producer.send({.topic = "T", .body = "x"}).ok() || events <= at + 1) << "at event " << at;
+    lost += producer.counters().failed[SendErrorKind::out_of_memory];
+  }
+  EXPECT_GT(lost, 0U);
+}
+
+// [PR-23] [PR-41]
+TEST(Teardown, TheLargestLimitMeansToWait) {
+  std::atomic<int> stored = 0;
+  const auto count = [&stored](const SendResult& result) { stored += result.ok() ? 1 : 0; };
+  const net::Selector slowly = [](std::span<const core::QueueName>) {
+    std::this_thread::sleep_for(std::chrono::milliseconds(50));
+    return std::size_t{0};
+  };
+  OneBroker servers;
+  net::Producer producer(servers.settings());
+  producer.start();
+  producer.async_send({.topic = "T", .body = "x"}, {.timeout = 60000, .selector = slowly}, count);
+  EXPECT_TRUE(producer.flush(INT64_MAX));
+  producer.async_send({.topic = "T", .body = "x"}, {.timeout = 60000, .selector = slowly}, count);
+  producer.shutdown(INT64_MAX);
+  EXPECT_EQ(stored, 2);
+}
+
+}  // namespace
+}  // namespace sidestep::test
