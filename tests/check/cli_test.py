@@ -271,6 +271,13 @@ Does not conform.
         self.assertEqual(code, 1)
         self.assertIn("small-round, 5.1.4, at event 3", out)
 
+    def test_replay_compares_cursors(self):
+        events = [{"do": "cursor", "topic": "T", "value": 5}, {"do": "state"}]
+        for cursor, code in (5, 0), (6, 1):
+            state = {"topics": {"T": {"queues": [], "cursors": {"0": cursor}}}, "items": {}}
+            case = {"id": "cursor", "group": "index", "events": events, "expect": [{"for": ["5.2.0"], "outcomes": [{}, {"state": state}]}]}
+            self.assertEqual(run("replay", vector_file(self.folder, [case]))[0], code)
+
     def test_explain(self):
         code, out, _ = run("explain", "small-round", "--vectors", SMALL, "--revision", "5.2.0", "--revision", "strict")
         self.assertEqual(code, 0)
