@@ -1,8 +1,6 @@
 # Each folder lists its own tests.
 add_subdirectory(net)
-if(SIDESTEP_SANITIZE)
-  add_compile_options(-O0)  # with sanitizers these tests compile three times as fast without optimization, and run half as fast
-endif()
+add_compile_options(-O0)  # the other tests take longer to optimize than to run
 add_subdirectory(check)
 add_subdirectory(core)
 add_subdirectory(send)

@@ -1,5 +1,6 @@
 # The program that writes spec/vectors/*.json, and the test that these files are up to date.
 find_package(CLI11 REQUIRED)
+add_compile_options(-O0)  # the cases take longer to optimize than to run
 
 # Everything except the cases. The tests use it, too.
 add_library(sidestep_vector_files STATIC build.cpp evidence.cpp files.cpp ranges.cpp send_words.cpp)
