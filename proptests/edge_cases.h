@@ -4,8 +4,8 @@
 #include <cstddef>
 
 #include "check/json/json_form.h"
-#include "check/random/random.h"
 #include "check/random/generate_events.h"
+#include "check/random/random.h"
 #include "core/revision.h"
 
 namespace sidestep::proptests {

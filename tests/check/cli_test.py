@@ -275,7 +275,7 @@ Does not conform.
         events = [{"do": "cursor", "topic": "T", "value": 5}, {"do": "state"}]
         for cursor, code in (5, 0), (6, 1):
             state = {"topics": {"T": {"queues": [], "cursors": {"0": cursor}}}, "items": {}}
-            case = {"id": "cursor", "group": "index", "events": events, "expect": [{"for": ["5.2.0"], "outcomes": [{}, {"state": state}]}]}
+            case = {"id": "cursor", "group": "index", "events": events, "expect": [{"for": ["5.2.0"], "outcomes": [{}, state]}]}
             self.assertEqual(run("replay", vector_file(self.folder, [case]))[0], code)
 
     def test_explain(self):
