@@ -10,22 +10,20 @@ BenchWorld::BenchWorld(const WorldShape& shape) {
     item.present = true;
     item.isolated_until = broker < shape.isolated ? kNow + 600'000 : 0;
     item.reachable = broker >= shape.isolated || shape.reachable;
-    item.latency = 10;
     items_.push_back(item);
+    java_items_.push_back({.isolated_until = item.isolated_until, .latency = 10, .present = true, .reachable = item.reachable});
     order_.push_back(broker);
     write_nums_.push_back(static_cast<std::int32_t>(each));
   }
   blocks_ = core::Blocks(queues_);
   view.list = {queues_.data(), shape.queues, blocks_.ends.data(), blocks_.brokers.data(), shape.brokers};
   view.table = {items_.data(), shape.brokers};
-  view.order = {order_.data(), shape.brokers};
-  view.write_nums = write_nums_.data();
-  request.now = kNow;
-  request.cursor = {0, true};
-  request.pick_cursor = {0, true};
-  request.latency_switch = shape.latency_switch;
+  java_view = {{queues_.data(), shape.queues}, {java_items_.data(), shape.brokers}, {order_.data(), shape.brokers}, write_nums_.data()};
+  request.now = java_request.now = kNow;
+  request.cursor = java_request.cursor = java_request.pick_cursor = {0, true};
+  java_request.latency_switch = shape.latency_switch;
   if (!shape.last) return;
-  request.last = shape.brokers - 1;
+  java_request.last = shape.brokers - 1;
   marks_.resize(shape.brokers);
   marks_.back().tried = 1;  // `strict` reads the marks instead of `last`
   view.marks = marks_.data();

@@ -91,7 +91,7 @@ struct SelectionState {
     for (core::BrokerId b = 0; b < brokers; ++b) ids[b] = b;
   }
 
-  core::SelectionView view() const { return {{queues, size, block_end, ids, brokers}, {items, brokers}, {}, nullptr, marks}; }
+  core::SelectionView view() const { return {{queues, size, block_end, ids, brokers}, {items, brokers}, marks}; }
   /// The position at which a selection starts.
   std::uint32_t start() const {
     const std::int64_t value = cursor.set ? cursor.value : draw;
@@ -100,14 +100,18 @@ struct SelectionState {
   /// The newest Java client keeps S3, too. It also avoids isolated brokers as long as its index does not wrap.
   void select_as_java(const InputRecord& record) const {
     static constexpr core::SelectionChoices kNewest = core::selection_row::r5_2_0();
-    core::SelectionRequest request;
+    core::JavaFaultItem java_items[kMaxBrokers];
+    for (core::BrokerId b = 0; b < brokers; ++b)
+      java_items[b] = {.isolated_until = items[b].isolated_until, .reachable = items[b].reachable};
+    core::JavaSelectionRequest request;
     request.now = planted == 2 ? core::kTimeEnd - 1 : now;
     request.cursor.set = true;
     request.cursor.value = record.x;
     request.last = record.target % brokers;
     core::NoTrace trace;
-    const core::Selection selection = core::select_java(view(), request, kNewest, trace);
-    require(selection.kind == core::SelectionKind::queue && std::count(queues, queues + size, selection.queue) == 1,
+    const core::JavaSelectionResult selection =
+        core::select_java({{queues, size}, {java_items, brokers}, {}, nullptr}, request, kNewest, trace);
+    require(selection.fault == core::JavaFault::none && std::count(queues, queues + size, selection.queue) == 1,
             "S3: Java chooses no queue of the list");
     for (core::BrokerId b = 0; b < brokers; ++b)
       if (b != request.last && expected[b].reachable && expected[b].health(now) == 0)

@@ -1,4 +1,4 @@
-(* The words that the send loops of all releases share: a request, events and actions (src/core/rule/send_types.h). *)
+(* The words that the send loops of all releases share: a request, events and actions (src/core/rule/send_events.h). *)
 From Coq Require Import ZArith List Bool.
 From Sidestep Require Import Index Choices FaultTable Selection SendChoices Blame.
 Import ListNotations.

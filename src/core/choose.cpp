@@ -3,16 +3,34 @@
 #include <algorithm>
 
 #include "core/java/routes.h"
+#include "core/world/java_steps.h"
+#include "core/world/steps.h"
 #include "core/world/strict_routes.h"
+#include "core/world/strict_steps.h"
 
 namespace sidestep::core {
 
-LadderView ladder(const Revision& revision, const Settings& settings) {
-  const LadderView& standard = revision.strict() || revision.selection->choices.short_ladder ? kShortLadder : kLongLadder;
-  if (!settings.ladder) return standard;
-  const Ladder& configured = *settings.ladder;
-  return {configured.latency.data(), configured.isolation.data(), static_cast<std::uint32_t>(configured.latency.size()),
-          standard.error_latency, configured.error};
+Outcome select_queue(World& world, const Select& event, std::vector<ProbeNote>& notes) {
+  if (event.slot < 0) return bad_event("slot");
+  return world.revision->strict() ? select_queue_strict(world, event, notes) : select_queue_java(world, event, notes);
+}
+
+Outcome observe_broker(World& world, const Observe& event) {
+  if (!is_valid_time(event.sent)) return bad_event("sent");
+  return world.revision->strict() ? observe_broker_strict(world, event) : observe_broker_java(world, event);
+}
+
+Outcome detect_round(World& world, const Detect& event) {
+  return world.revision->strict() ? detect_round_strict(world, event) : detect_round_java(world, event);
+}
+
+Outcome pick_broker(World& world) {
+  if (world.revision->strict()) return None{};  // [FT-26]
+  return pick_broker_java(world);
+}
+
+void show_fault_items(World& world, Snapshot& snapshot) {
+  return world.revision->strict() ? show_fault_items_strict(world, snapshot) : show_fault_items_java(world, snapshot);
 }
 
 bool well_formed(const Settings& settings) {
@@ -23,32 +41,6 @@ bool well_formed(const Settings& settings) {
   };
   return configured.latency.size() == configured.isolation.size() && std::is_sorted(configured.latency.begin(), configured.latency.end()) &&
          in_range(configured.latency) && in_range(configured.isolation) && in_range({configured.error});
-}
-
-FaultItem update(const FaultItem& item, const Observe& event, Millis now, const Revision& revision, const Settings& settings) {
-  if (revision.strict()) {
-    const FaultItem before = event.probe ? end_probe(item, now) : item;
-    const Source source = event.probe ? Source::probe : Source::send;
-    return update_strict(before, observe_strict(source, event.what, event.code, event.sent, now, event.cap, ladder(revision, settings)));
-  }
-  const JavaBooking booking =
-      book_java(event.what, Mode::sync, event.code, revision.send->choices, settings.detector, event.explicit_queue);
-  if (!settings.latency_switch || (!booking.books && !event.isolation)) return item;  // [FT-5]
-  return update_java(item,
-                     {now, now - event.sent, event.isolation.value_or(booking.isolation), event.reachable.value_or(booking.reachable)},
-                     ladder(revision, settings), revision.selection->choices.update);
-}
-
-Detection detect(const FaultItem& item, Millis now, bool resolved, bool alive, const Revision& revision, const Settings& settings) {
-  if (revision.strict()) return detect_strict(item, now, resolved);
-  if (!revision.selection->choices.detector || !settings.detector) return {item};  // [DT-1]
-  return detect_java(item, now, resolved, alive);
-}
-
-bool has_pick(const Revision& revision) { return !revision.strict(); }
-
-bool selection_picks(const Revision& revision, const Settings& settings) {
-  return has_pick(revision) && revision.selection->choices.fallback != Fallback::tiers && settings.latency_switch;
 }
 
 Refresh refresh(const KnownRoute& known, const RouteData& route, bool from_template, const Revision& revision) {

@@ -32,7 +32,7 @@ Numbers joined(std::initializer_list<Numbers> parts) {
   return all;
 }
 
-Numbers steps(const LadderView& ladder) {
+Numbers steps(const auto& ladder) {
   return joined({{ladder.latency, ladder.latency + ladder.size}, {ladder.isolation, ladder.isolation + ladder.size}});
 }
 
@@ -49,8 +49,8 @@ Numbers codes(Holds holds) {
 const std::map<std::string, Numbers> kInCode{
     {"DT-4", {kDetectInterval}},
     {"DT-8", {kProbePause}},
-    {"FT-2", joined({steps(kLongLadder), {kLongLadder.error_latency}})},
-    {"FT-3", joined({steps(kShortLadder), {kShortLadder.error_latency, kShortLadder.error}})},
+    {"FT-2", joined({steps(kJavaLongLadder), {kJavaLongLadder.error_latency}})},
+    {"FT-3", joined({steps(kJavaShortLadder), {kJavaShortLadder.error_latency, kShortLadder.error}})},
     {"FT-18", {kTimeEnd}},
     {"QL-10", {kWritable}},
     {"QL-14", {kMaxQueues}},
@@ -123,6 +123,7 @@ TEST(Constants, AreTheNumbersOfTheRequirements) {
 
 /// strict.md repeats the steps of FT-3 that isolate a broker.
 TEST(Constants, TheLadderOfStrictMdIsTheDefaultOne) {
+  EXPECT_EQ(steps(kShortLadder), steps(kJavaShortLadder)) << "FT-3 has the same steps for both";
   std::ostringstream latencies, isolations;
   for (std::uint32_t k = 0; k < kLadderSteps; ++k) {
     if (kShortIsolation[k] == 0) continue;

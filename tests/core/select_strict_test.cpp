@@ -87,8 +87,6 @@ TEST(SelectStrict, ChoosesTheFirstCandidateInOrder) {  // [SE-30] [SE-31] [SE-32
         ASSERT_EQ(selection.position, position) << code << " " << n << " " << cursor;
         ASSERT_EQ(selection.kind, position == kNoPosition ? SelectionKind::none : SelectionKind::queue);
         ASSERT_EQ(selection.cursor.value, static_cast<std::int32_t>(position == kNoPosition ? cursor : (position + 1) % n));
-        ASSERT_EQ(selection.overwritten, kNoPosition);
-        ASSERT_EQ(selection.evicted, kNoBroker);
       }
     }
   }

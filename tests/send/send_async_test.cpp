@@ -180,7 +180,7 @@ TEST(SendAsync, ARetryThatCannotConnectIsolatesThePreviousBroker) {  // [SL-42]
     send.begin_and_select(request_with_route(Mode::async), a0);
     send.observed(What::handed_off);
     send.fail_and_select(What::send_failed, b0);
-    const Millis limit = send.state.limit;
+    const Millis limit = send.java.limit;
     send.now = 50;
     SendDriver late = send;
     const Action retry = send.observed(What::connect_refused);

@@ -8,8 +8,10 @@
 #include <string_view>
 #include <vector>
 
-#include "core/choose.h"
 #include "core/java/codes.h"
+#include "core/java/send.h"
+#include "core/revision.h"
+#include "core/rule/send.h"
 
 namespace sidestep::core {
 
@@ -120,19 +122,23 @@ class SendDriver {
   }
 
   bool is_strict() const { return !choices_.has_value(); }
+  bool is_looking_up() const { return is_strict() ? state.phase == SendPhase::looking_up : java.phase == JavaSendPhase::looking_up; }
+  bool is_done() const { return is_strict() ? state.phase == SendPhase::done : java.phase == JavaSendPhase::done; }
+  std::int32_t attempts() const { return is_strict() ? state.attempts : java.attempts; }
 
   Millis now = 0;
-  JavaSendState state;
+  SendState state;  ///< of `strict`
+  JavaSendState java;
 
  private:
   Action take(const SendEvent& event) {
     if (choices_) {
-      const JavaSendStep step = JavaSend{state, *choices_, now, {}}.step(event);
-      state = step.state;
+      const JavaSendStep step = JavaSend{java, *choices_, now, {}}.step(event);
+      java = step.state;
       return Action(step.action);
     }
     const SendStep step = StrictSend{state, kShortLadder, now, {}}.step(event);
-    static_cast<SendState&>(state) = step.state;
+    state = step.state;
     return Action(step.action);
   }
   std::optional<SendChoices> choices_;  ///< nullopt for `strict`

@@ -14,7 +14,7 @@ struct SequenceExplorer {
     ASSERT_NE(action.kind, SendActionKind::ignore);
     for (const Action::Booked& booked : action.bookings) ASSERT_NE(booked.broker, kNoBroker);
     if (action.kind == SendActionKind::attempt) {
-      ASSERT_EQ(action.attempt.number, send.state.attempts);
+      ASSERT_EQ(action.attempt.number, send.attempts());
       if (send.is_strict()) {
         ASSERT_GE(request.timeout - send.now, 10);  // [SL-70]
         ASSERT_LE(action.attempt.limit, request.timeout - send.now);
@@ -22,7 +22,7 @@ struct SequenceExplorer {
       }
     }
     if (action.kind == SendActionKind::finish) {
-      ASSERT_EQ(send.state.phase, SendPhase::done);
+      ASSERT_TRUE(send.is_done());
     }
     if (send.is_strict()) {
       ASSERT_LE(send.state.arrived, request.mode == Mode::oneway ? 1 : 3);  // [SL-65]
@@ -34,7 +34,7 @@ struct SequenceExplorer {
   static Action run_to_next_attempt(SendDriver& send, Action action) {
     for (std::uint32_t next = 1;; ++next) {
       if (action.kind == SendActionKind::select) {
-        const std::uint32_t tried = next % 2 == 0 ? static_cast<std::uint32_t>(send.state.attempts) : 0;
+        const std::uint32_t tried = next % 2 == 0 ? static_cast<std::uint32_t>(send.attempts()) : 0;
         action = send.selected(action.select.named ? action.select.queue : Queue{next % 3, 0}, tried);
       } else if (action.kind == SendActionKind::lookup) {
         action = send.looked_up(true);
@@ -48,7 +48,7 @@ struct SequenceExplorer {
   }
 
   void explore(const SendDriver& from, int depth) const {
-    if (depth == 0 || from.state.phase == SendPhase::done) return;
+    if (depth == 0 || from.is_done()) return;
     for (int w = 0; w < kObservationKinds; ++w) {
       SendDriver send = from;
       send.now += time_step;

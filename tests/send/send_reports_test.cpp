@@ -54,7 +54,7 @@ TEST(SendReports, Report_760_TheTimeoutIsThatOfTheWholeSend) {
     request.timeout = 1000;
     send.begin_and_select(request, a0);
     send.observed(What::handed_off);
-    while (send.state.phase != SendPhase::done && send.now < 5000) {
+    while (!send.is_done() && send.now < 5000) {
       ++send.now;
       Action action = send.timer();
       while (action.kind == SendActionKind::select) action = send.selected(b0);

@@ -1,0 +1,135 @@
+// The events of a send loop, and the parts of its actions. Spec: spec/strict.md (SL).
+//
+// The send loop does no I/O: it receives events and returns actions, and its caller carries them out. The caller also numbers the brokers,
+// and keeps the queue list, the cursor and the marks of the brokers.
+// All times are in ms. A moment `now` is 0 <= now < kTimeEnd; a timeout and a cap are between -kTimeEnd and kTimeEnd.
+#pragma once
+
+#include "validate.h"
+
+namespace sidestep::core {
+
+/// What the producer already has when the send begins: no route of the topic, an empty queue list, or a list with queues.
+enum class Cached : std::uint8_t { nothing, empty, queues };
+
+struct SendRequest {
+  Mode mode = Mode::sync;
+  ServiceState service = ServiceState::running;
+  Verdict verdict;              ///< the result of validate()
+  Millis timeout = 3000;        ///< [SL-66] the budget of the whole send
+  std::int32_t retries = 2;     ///< further attempts, of those that may reach a broker
+  bool retry_not_ok = false;    ///< [SL-80] try again after a store status other than OK
+  Millis cap = -1;              ///< [SL-68] the longest time of an attempt; 0 or less: not set
+  bool explicit_queue = false;  ///< the user named `queue`
+  Queue queue;
+  Cached cached = Cached::nothing;
+};
+
+enum class SendEventKind : std::uint8_t { begin, looked_up, selected, observed, timer };
+constexpr std::uint32_t bit(SendEventKind kind) { return 1U << static_cast<std::uint32_t>(kind); }
+
+enum class LookupResult : std::uint8_t { queues, empty, failed, fault };
+enum class SelectResult : std::uint8_t { queue, none };
+
+/// An event. The comment of a member names the events that use the member. The functions below build events.
+struct SendEvent {
+  SendEventKind kind = SendEventKind::timer;
+  Millis now = 0;
+  SendRequest request;                                   ///< begin
+  LookupResult lookup = LookupResult::queues;            ///< looked_up
+  LookupFailure failure = LookupFailure::unknown_topic;  ///< looked_up with LookupResult::failed
+  SelectResult selection = SelectResult::queue;          ///< selected
+  Queue queue;                                           ///< selected with SelectResult::queue
+  std::uint32_t tried = 0;                               ///< the same: the number of the last attempt at its broker; 0: none
+  FaultKind fault = FaultKind::null;                     ///< looked_up with LookupResult::fault
+  What what = What::answer;                              ///< observed
+  std::int32_t code = 0;                                 ///< observed
+};
+
+constexpr SendEvent send_begin(Millis now, SendRequest request) {
+  SendEvent e;
+  e.kind = SendEventKind::begin;
+  e.now = now;
+  e.request = request;
+  return e;
+}
+/// The look-up brought a route. `queues`: its queue list is not empty.
+constexpr SendEvent send_looked_up(Millis now, bool queues) {
+  SendEvent e;
+  e.kind = SendEventKind::looked_up;
+  e.now = now;
+  e.lookup = queues ? LookupResult::queues : LookupResult::empty;
+  return e;
+}
+constexpr SendEvent send_lookup_failed(Millis now, LookupFailure failure) {
+  SendEvent e;
+  e.kind = SendEventKind::looked_up;
+  e.now = now;
+  e.lookup = LookupResult::failed;
+  e.failure = failure;
+  return e;
+}
+/// The look-up brought bad route data.
+constexpr SendEvent send_lookup_fault(Millis now, FaultKind fault) {
+  SendEvent e;
+  e.kind = SendEventKind::looked_up;
+  e.now = now;
+  e.lookup = LookupResult::fault;
+  e.fault = fault;
+  return e;
+}
+constexpr SendEvent send_selected(Millis now, Queue queue, std::uint32_t tried) {
+  SendEvent e;
+  e.kind = SendEventKind::selected;
+  e.now = now;
+  e.queue = queue;
+  e.tried = tried;
+  return e;
+}
+constexpr SendEvent send_none_selected(Millis now) {
+  SendEvent e;
+  e.kind = SendEventKind::selected;
+  e.now = now;
+  e.selection = SelectResult::none;
+  return e;
+}
+constexpr SendEvent send_observed(Millis now, What what, std::int32_t code) {
+  SendEvent e;
+  e.kind = SendEventKind::observed;
+  e.now = now;
+  e.what = what;
+  e.code = code;
+  return e;
+}
+constexpr SendEvent send_timer(Millis now) {
+  SendEvent e;
+  e.now = now;
+  return e;
+}
+
+enum class SendActionKind : std::uint8_t {
+  ignore,   ///< the event did not fit the phase, and nothing changed
+  wait,     ///< wait for the next event
+  lookup,   ///< look up the route; the event `looked_up` brings the result
+  select,   ///< select a queue; the event `selected` brings the result, at once
+  attempt,  ///< send the message to a queue; the event `observed` brings the result
+  finish,   ///< the send is over
+};
+
+/// An attempt: send the message to `queue` and wait at most `limit` ms.
+struct SendAttempt {
+  Queue queue;
+  Millis limit = 0;
+  std::int32_t number = 0;  ///< the first attempt has number 1
+};
+
+/// How a send ended.
+struct SendEnd {
+  Ending ending = Ending::answered;
+  std::int32_t code = 0;      ///< 0 if the ending has no code
+  std::int32_t attempts = 0;  ///< the number of attempts made
+  bool has_fault = false;     ///< whether `fault` is set
+  FaultKind fault = FaultKind::null;
+};
+
+}  // namespace sidestep::core

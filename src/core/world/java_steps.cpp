@@ -1,0 +1,148 @@
+#include "core/world/java_steps.h"
+
+#include <algorithm>
+#include <set>
+
+#include "core/java/booking.h"
+#include "core/java/routes.h"
+#include "core/java/select.h"
+#include "core/world/notes.h"
+#include "core/world/steps.h"
+
+namespace sidestep::core {
+
+namespace {
+
+/// What a selection needs for pick, apart from the fault items.
+struct PickInputs {
+  std::vector<BrokerId> order;           ///< the order of the items in the fault table
+  std::vector<std::int32_t> write_nums;  ///< as in JavaSelectionView
+};
+
+/// Whether a selection may fall back to pick. If all brokers of the list are available, a first selection takes the first queue that it
+/// sees.
+bool may_pick(World& world, const ActivePublishInfo& from, BrokerId last) {
+  const SelectionChoices& choices = world.revision->selection->choices;
+  if (choices.fallback == Fallback::tiers || !world.settings.latency_switch) return false;
+  const auto is_available = [&](const Queue& queue) {
+    return available(world.java_items.at(queue.broker), world.now, choices.availability);
+  };
+  return last != kNoBroker || from.list.empty() || !std::all_of(from.list.begin(), from.list.end(), is_available);
+}
+
+PickInputs pick_inputs(const World& world, const PublishInfo& info) {
+  const SelectionChoices& choices = world.revision->selection->choices;
+  PickInputs inputs{world.pick_order(choices.pick_shuffles), {}};
+  inputs.write_nums.reserve(world.names.size());
+  for (BrokerId b = 0; b < world.names.size(); ++b) {
+    const WriteQueueNums found = write_queue_nums_of(info, world.names.name(b), choices);
+    inputs.write_nums.push_back(found.null_error ? kWriteNumsNull : std::max(found.value, -1));
+  }
+  return inputs;
+}
+
+Fault fault_of(JavaFault fault) { return {fault == JavaFault::arithmetic ? FaultKind::arithmetic : FaultKind::index, "", std::nullopt}; }
+
+}  // namespace
+
+JavaLadder ladder_java(const SelectionChoices& choices, const Settings& settings) {
+  const JavaLadder& standard = choices.short_ladder ? kJavaShortLadder : kJavaLongLadder;
+  const LadderSteps steps = ladder_steps(settings, {standard.latency, standard.isolation, standard.size});
+  return {steps.latency, steps.isolation, steps.size, standard.error_latency};
+}
+
+void apply_booking(World& world, const Booking& booking) {
+  if (!world.settings.latency_switch) return;  // [FT-5]
+  const SelectionChoices& choices = world.revision->selection->choices;
+  const JavaUpdate update{world.now, booking.latency, booking.isolation, booking.reachable};
+  world.java_items.put(booking.broker,
+                       update_java(world.java_items.at(booking.broker), update, ladder_java(choices, world.settings), choices.update));
+}
+
+JavaSelectionResult select_in_java(World& world, ActivePublishInfo& from, std::int32_t slot, BrokerId last, bool reset,
+                                   std::vector<ProbeNote>& notes) {
+  const PickInputs pick = may_pick(world, from, last) ? pick_inputs(world, from.info) : PickInputs{};
+  const JavaSelectionView view{
+      .list = {from.list.data(), static_cast<std::uint32_t>(from.list.size())},
+      .table = world.java_items.table(world.names.size()),
+      .order = {pick.order.data(), static_cast<std::uint32_t>(pick.order.size())},
+      .write_nums = pick.write_nums.data(),
+  };
+  const JavaSelectionRequest request{
+      .now = world.now,
+      .cursor = counter_of(from.cursors, slot),
+      .pick_cursor = counter_of(world.pick_cursors, slot),
+      .draws = world.entropy.view(),
+      .last = last,
+      .reset = reset,
+      .latency_switch = world.settings.latency_switch,
+  };
+  NotesTrace trace{&notes};
+  const JavaSelectionResult selection = select_java(view, request, world.revision->selection->choices, trace);
+  from.cursors[slot] = selection.cursor;  // [SE-2]
+  if (selection.pick_cursor.set) world.pick_cursors[slot] = selection.pick_cursor;
+  world.entropy.take(selection.drawn);
+  if (selection.overwritten != kNoPosition) from.list[selection.overwritten] = selection.queue;
+  if (selection.evicted != kNoBroker) world.java_items.remove(selection.evicted);
+  return selection;
+}
+
+Outcome select_queue_java(World& world, const Select& event, std::vector<ProbeNote>& notes) {
+  const BrokerId last = event.last ? world.names.id(*event.last) : kNoBroker;
+  const JavaSelectionResult selection = select_in_java(world, *world.topics[event.topic].active, event.slot, last, event.reset, notes);
+  if (selection.fault != JavaFault::none) return fault_of(selection.fault);
+  return Chosen{{world.names.name(selection.queue.broker), selection.queue.id}};
+}
+
+Outcome observe_broker_java(World& world, const Observe& event) {
+  const JavaBooking booking =
+      book_java(event.what, Mode::sync, event.code, world.revision->send->choices, world.settings.detector, event.explicit_queue);
+  if (!booking.books && !event.isolation) return Done{};
+  apply_booking(world, {world.names.id(*event.broker), world.now - event.sent, event.isolation.value_or(booking.isolation),
+                        event.reachable.value_or(booking.reachable)});
+  return Done{};
+}
+
+Outcome detect_round_java(World& world, const Detect& event) {
+  Detected detected;
+  if (!world.revision->selection->choices.detector || !world.settings.detector) return detected;  // [DT-1]
+  const std::set<std::string_view> resolved(event.resolved.begin(), event.resolved.end());
+  const std::set<std::string_view> alive(event.alive.begin(), event.alive.end());
+  for (const BrokerId broker : world.java_items.by_name(world.names)) {
+    const std::string& name = world.names.name(broker);
+    const JavaDetection detection = detect_java(world.java_items.at(broker), world.now, resolved.contains(name), alive.contains(name));
+    if (detection.probed) detected.probed.push_back(name);
+    if (detection.removed) detected.removed.push_back(name);
+    world.java_items.put(broker, detection.item);
+  }
+  return detected;
+}
+
+Outcome pick_broker_java(World& world) {
+  const SelectionChoices& choices = world.revision->selection->choices;
+  const std::vector<BrokerId> order = world.pick_order(choices.pick_shuffles);
+  const TableOrder view{order.data(), static_cast<std::uint32_t>(order.size())};
+  Counter& cursor = world.pick_cursors[0];
+  const PickResult picked = pick(world.java_items.table(world.names.size()), view, cursor, world.entropy.view(), world.now, choices);
+  cursor = picked.counter;
+  world.entropy.take(picked.drawn);
+  if (picked.fault != JavaFault::none) return fault_of(picked.fault);
+  if (picked.broker == kNoBroker) return None{};
+  return Picked{world.names.name(picked.broker)};
+}
+
+void show_fault_items_java(World& world, Snapshot& snapshot) {
+  const Availability availability = world.revision->selection->choices.availability;
+  for (const BrokerId broker : world.java_items.by_name(world.names)) {
+    const JavaFaultItem& item = world.java_items.at(broker);
+    snapshot.items[world.names.name(broker)] = {.until = item.isolated_until,
+                                                .blamed_at = std::nullopt,
+                                                .latency = item.latency,
+                                                .next_check = item.next_check,
+                                                .reachable = item.reachable,
+                                                .available = available(item, world.now, availability)};
+  }
+  if (const Counter counter = counter_of(world.pick_cursors, 0); counter.set) snapshot.pick_cursor = counter.value;
+}
+
+}  // namespace sidestep::core

@@ -1,0 +1,30 @@
+// How the Java revisions execute the events about the fault table and selections. Not part of the public interface.
+#pragma once
+
+#include <vector>
+
+#include "../java/selection.h"
+#include "../java/send_types.h"
+#include "world.h"
+
+namespace sidestep::core {
+
+/// [FT-2] [FT-3] [FT-4] The ladder of the release, or the configured one. The result may point into `settings`.
+/// Java: MQFaultStrategy.getLatencyMax and getNotAvailableDuration.
+JavaLadder ladder_java(const SelectionChoices& choices, const Settings& settings);
+
+/// Updates the fault table, unless the latency switch is off [FT-5].
+void apply_booking(World& world, const Booking& booking);
+
+/// Selects a queue from a publish info with the counters of a caller slot, and applies the effects of the selection.
+JavaSelectionResult select_in_java(World& world, ActivePublishInfo& from, std::int32_t slot, BrokerId last, bool reset,
+                                   std::vector<ProbeNote>& notes);
+
+Outcome select_queue_java(World& world, const Select& event, std::vector<ProbeNote>& notes);
+Outcome observe_broker_java(World& world, const Observe& event);
+Outcome detect_round_java(World& world, const Detect& event);
+Outcome pick_broker_java(World& world);
+/// Also shows the counter of pick.
+void show_fault_items_java(World& world, Snapshot& snapshot);
+
+}  // namespace sidestep::core
