@@ -62,6 +62,12 @@ void secure(Settings& settings) {
   settings.tls = {.ca_file = "/etc/rocketmq/ca.pem"};
 }
 
+void use_java_rule(Settings& settings) {
+  settings.rule = "4.9.8";
+  settings.latency_switch = true;                                            // sendLatencyFaultEnable
+  settings.ladder = {.latency = {550, 3000}, .isolation = {30000, 180000}};  // latencyMax, notAvailableDuration
+}
+
 /// Returns whether the message is stored. Throws if only a person can help.
 bool send_again_if_safe(Producer& producer, const Message& message) {
   for (int i = 0; i < 3; ++i) {
@@ -83,6 +89,7 @@ int main(int argc, char** argv) {
   settings.name_servers = argv[1];
   settings.log = [](const std::string& line) { std::cerr << line << "\n"; };
   if (std::getenv("SECRET_KEY")) secure(settings);
+  if (std::getenv("JAVA_RULE")) use_java_rule(settings);
   Producer producer(settings);
   producer.start();
   const std::string topic = argv[2];

@@ -39,6 +39,10 @@ bool parse_bool(const std::string& name, const std::string& value) {
   return value == "true";
 }
 
+Setter flag(bool Settings::*member) {
+  return [member](Settings& settings, const std::string& name, const std::string& value) { settings.*member = parse_bool(name, value); };
+}
+
 Setter text(std::string Settings::*member) {
   return [member](Settings& settings, const std::string&, const std::string& value) { settings.*member = value; };
 }
@@ -85,8 +89,11 @@ const std::map<std::string, Setter, std::less<>>& setters() {
       {"timeout", number(&Settings::timeout)},
       {"retries", number(&Settings::retries)},
       {"async_retries", number(&Settings::async_retries)},
-      {"retry_not_ok", [](Settings& settings, const auto& name, const auto& value) { settings.retry_not_ok = parse_bool(name, value); }},
+      {"retry_not_ok", flag(&Settings::retry_not_ok)},
       {"attempt_cap", number(&Settings::attempt_cap)},
+      {"rule", text(&Settings::rule)},
+      {"latency_switch", flag(&Settings::latency_switch)},
+      {"detector", flag(&Settings::detector)},
       {"ladder.latency", ladder_column(&core::Ladder::latency)},
       {"ladder.isolation", ladder_column(&core::Ladder::isolation)},
       {"ladder.error",

@@ -10,6 +10,7 @@
 #include "check/text.h"
 #include "cli/commands.h"
 #include "cli/interrupt.h"
+#include "cli/rule_option.h"
 #include "embedded/cluster.h"
 #include "net/producer.h"
 
@@ -78,11 +79,10 @@ void send_for_a_second(net::Producer& producer, CountsBySecond& seconds, int sec
   std::this_thread::sleep_until(begin + 1000ms);
 }
 
-int run_demo() {
+int run_demo(net::Settings settings) {
   catch_interrupts();
   embedded::Cluster servers(3);
   servers.with([](embedded::Cluster& s) { s.publish("Demo", 2); });
-  net::Settings settings;
   settings.name_servers = servers.name_servers();
   settings.ladder = core::Ladder{{100}, {2000}, 10000};  // shorter isolations than usual, so that the traffic returns within the demo
   CountsBySecond seconds;
@@ -107,7 +107,9 @@ int run_demo() {
 
 void add_demo(CLI::App& app, int& exit_code) {
   CLI::App* command = app.add_subcommand("demo", "Watch traffic leave a slow broker and return, on three local test brokers");
-  command->callback([&exit_code] { exit_code = run_demo(); });
+  const auto settings = std::make_shared<net::Settings>();
+  add_rule_option(*command, *settings);
+  command->callback([settings, &exit_code] { exit_code = run_demo(*settings); });
 }
 
 }  // namespace sidestep::cli

@@ -85,7 +85,7 @@ ClientInstance::ClientInstance(Environment& environment, Settings settings, wire
       settings_(normalized(std::move(settings))),
       client_id_(client_id(settings_, origin)),
       preparer_(settings_, std::move(origin)),
-      rule_(environment, rule_settings(settings_), settings_.watch),
+      rule_(environment, settings_),
       brokers_(settings_.broker_addresses),
       signer_(settings_.credentials),
       connections_(environment, {.connect = settings_.connect_timeout}, &signer_),

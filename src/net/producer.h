@@ -1,4 +1,4 @@
-// A RocketMQ producer: a small networked client that follows the rule `strict`.
+// A RocketMQ producer: a small networked client that follows the rule `strict`, or on request that of a Java release.
 //
 //   sidestep::net::Producer producer({.name_servers = "127.0.0.1:9876"});
 //   producer.start();

@@ -1,26 +1,38 @@
 #include "net/rule.h"
 
-#include <utility>
+#include <algorithm>
 
 namespace sidestep::net {
 
 namespace {
 
-/// No event needs more random numbers than this: a selection draws one if the topic's cursor is new.
-constexpr std::size_t kMaxDrawsPerEvent = 4;
+/// A selection draws a random number for each counter or cursor that is new.
+constexpr std::size_t kDrawsForCursors = 4;
+
+/// The constructor of a producer accepts any settings. start() then refuses an unknown rule.
+const core::Revision* revision_of(const Settings& settings) {
+  const core::Revision* named = core::find_revision(settings.rule);
+  return named ? named : core::find_revision("strict");
+}
 
 }  // namespace
 
-Rule::Rule(Environment& environment, core::Settings settings, Watch watch)
-    : environment_(&environment), executor_(*core::find_revision("strict"), std::move(settings)), watch_(std::move(watch)) {}
+Rule::Rule(Environment& environment, const Settings& settings)
+    : environment_(&environment),
+      revision_(revision_of(settings)),
+      executor_(*revision_, rule_settings(settings)),
+      watch_(settings.watch),
+      detector_(settings.detector),
+      // A Java release draws for each retry, too. If the time is used up, all retries happen within one event.
+      draws_per_event_(kDrawsForCursors + static_cast<std::size_t>(is_java() ? std::clamp(settings.retries, 0, core::kMaxRetries) : 0)) {}
 
 core::Outcome Rule::step(const core::Event& event) {
   const Millis now = environment_->now();
   if (now != clock_) perform(core::SetClock{now});
   clock_ = now;
-  if (executor_.draws() < kMaxDrawsPerEvent) {
+  if (executor_.draws() < draws_per_event_) {
     core::SupplyEntropy entropy;
-    for (std::size_t i = 0; i < 8 * kMaxDrawsPerEvent; ++i) entropy.draws.push_back(environment_->draw());
+    for (std::size_t i = 0; i < 8 * draws_per_event_; ++i) entropy.draws.push_back(environment_->draw());
     perform(entropy);
   }
   return perform(event);
@@ -28,15 +40,24 @@ core::Outcome Rule::step(const core::Event& event) {
 
 std::set<std::string> Rule::isolated(const std::function<bool(const std::string&)>& has_route) {
   std::set<std::string> brokers;
-  const core::Outcome outcome = executor_.step(core::Inspect{});  // not reported to `watch_`, because it changes nothing
-  for (const auto& [name, item] : std::get<core::Snapshot>(outcome).items) {
-    if (!has_route(name))
-      step(core::Remove{name});
-    else if (!item.available)
-      brokers.insert(name);
+  for (const auto& [name, item] : inspect().items) {
+    if (!has_route(name) && !is_java()) step(core::Remove{name});
+    if (has_route(name) && !item.available) brokers.insert(name);
   }
   return brokers;
 }
+
+std::vector<std::string> Rule::due_for_probe() {
+  std::vector<std::string> brokers;
+  if (!detector_) return brokers;
+  for (const auto& [name, item] : inspect().items) {
+    if (!item.reachable && item.next_check <= environment_->now()) brokers.push_back(name);
+  }
+  return brokers;
+}
+
+/// Not reported to `watch_`, because it changes nothing.
+core::Snapshot Rule::inspect() { return std::get<core::Snapshot>(executor_.step(core::Inspect{})); }
 
 core::Outcome Rule::perform(const core::Event& event) {
   core::Outcome outcome = executor_.step(event);

@@ -117,6 +117,11 @@ TEST_F(CInterface, ReadsSettingsWithSeveralValues) {
   EXPECT_STREQ(result.error, "connect_failed") << "each broker is looked for at another address: " << result.text;
 }
 
+TEST_F(CInterface, ReadsTheSettingsOfAJavaRelease) {
+  EXPECT_EQ(settings_error({"rule", "4.9.8", "detector", "true"}).substr(0, 31), "detector: 4.9.8 has no detector");
+  EXPECT_TRUE(create({"rule", "5.5.0", "latency_switch", "true", "detector", "true"})) << result.text;
+}
+
 TEST_F(CInterface, NamesAWrongSetting) {
   EXPECT_EQ(settings_error({"tiemout", "3"}), "tiemout: there is no such setting");
   EXPECT_EQ(settings_error({"timeout", "3s"}), "timeout: must be a number, not '3s'");

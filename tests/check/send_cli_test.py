@@ -123,6 +123,30 @@ class Sends(unittest.TestCase):
         code, out, _ = run("replay", self.trace)
         self.assertEqual((code, out), (0, f"{len(lines) - 2} events, 0 differences\n"))
 
+    def test_the_trace_of_a_java_release_replays_with_that_release(self):
+        tables = "--latency-max", "50,550", "--not-available-duration", "0,9000"
+        ladder = {"latency": [50, 550], "isolation": [0, 9000], "error": 0}
+        for options, release, settings in ((("--rule", "4.2.0-off"), "4.2.0", {"latency_switch": False}),
+                                           (("--rule", "5.5.0", "--async", "--detector", *tables), "5.5.0", {"detector": True, "ladder": ladder})):
+            code, out, err = self.send("--count", "30", "--trace", self.trace, *options)
+            self.assertEqual(code, 0, out + err)
+            lines = content(self.trace).splitlines()
+            self.assertEqual(json.loads(lines[0]), {"trace": 1, "revision": release, "settings": settings})
+            self.assertEqual(run("replay", self.trace)[:2], (0, f"{len(lines) - 2} events, 0 differences\n"))
+            self.assertEqual(run("replay", self.trace, "--revision", "strict")[0], 1)
+
+    def test_a_wrong_rule_is_reported_with_the_remedy(self):
+        for options, words in ((("--rule", "4.5"), "rule: '4.5' is unknown; use one of 4.0.0, "),
+                               (("--rule", "strict-off"), "such as 5.5.0-off"),
+                               (("--rule", "4.9.8", "--detector"), "from 5.1.4 on"),
+                               (("--latency-max", "50", "--not-available-duration", "0"), "--rule 5.5.0"),
+                               (("--rule", "4.9.8", "--latency-max", "50"), "requires --not-available-duration"),
+                               (("--rule", "4.9.8", "--latency-max", "50,100", "--not-available-duration", "0"), "as many isolations")):
+            code, _, err = self.send(*options)
+            self.assertEqual(code, 2, options)
+            self.assertIn(words, err)
+        self.assertIn("rule: '4.5' is unknown", run("demo", "--rule", "4.5")[2])
+
     def test_an_incomplete_or_changed_trace_is_reported(self):
         self.assertEqual(self.send("--count", "5", "--trace", self.trace)[0], 0)
         text = content(self.trace)

@@ -21,6 +21,8 @@ add_executable(net_test
   every_step_test.cpp
   failing_steps.cpp
   inconsistent_name_servers_test.cpp
+  java_rule_test.cpp
+  java_troubles_test.cpp
   late_timers_test.cpp
   limits_test.cpp
   metrics_and_log_test.cpp

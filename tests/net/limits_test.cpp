@@ -253,6 +253,9 @@ TEST(Settings, ErrorsNameTheInvalidSetting) {
   EXPECT_EQ(part([](net::Settings& s) { s.connect_timeout = 0; }), "connect_timeout");
   EXPECT_EQ(part([](net::Settings& s) { s.name_server_timeout = 0; }), "name_server_timeout");
   EXPECT_EQ(part([](net::Settings& s) { s.ladder = core::Ladder{{50, 40}, {1, 2}, 10}; }), "ladder");
+  EXPECT_EQ(part([](net::Settings& s) { s.rule = "4.5"; }), "rule");
+  EXPECT_EQ(part([](net::Settings& s) { s.rule = "5.1.3", s.detector = true; }), "detector");
+  EXPECT_EQ(part([](net::Settings& s) { s.rule = "5.1.4", s.detector = true; }), "none");
   EXPECT_EQ(part([](net::Settings& s) { s.max_in_flight = 0; }), "max_in_flight");
   EXPECT_EQ(part([](net::Settings& s) { s.max_bytes_in_flight = 0; }), "max_bytes_in_flight");
   EXPECT_EQ(part([](net::Settings& s) { s.window = 0; }), "window");

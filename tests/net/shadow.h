@@ -11,6 +11,9 @@ namespace sidestep::test {
 
 class ShadowExecutor {
  public:
+  ShadowExecutor() : ShadowExecutor(net::Settings{}) {}
+  explicit ShadowExecutor(const net::Settings& settings) : executor_(*core::find_revision(settings.rule), net::rule_settings(settings)) {}
+
   void step(const core::Event& event, const core::Outcome& outcome) { same_ = executor_.step(event) == outcome && same_; }
   /// Whether all outcomes were equal.
   bool same() const { return same_; }
@@ -25,7 +28,7 @@ class ShadowExecutor {
   }
 
  private:
-  core::Executor executor_{*core::find_revision("strict"), net::rule_settings({})};
+  core::Executor executor_;
   bool same_ = true;
 };
 

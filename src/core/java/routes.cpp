@@ -52,8 +52,9 @@ std::variant<PublishInfo, Fault> build_java(const RouteData& route, const Select
   if (const auto fault = refresh_fault(route, choices)) return *fault;
   QueueListResult built = build_list(route, choices.static_topics, false);
   if (RouteError* error = std::get_if<RouteError>(&built)) return as_fault(std::move(*error));
-  std::get<PublishInfo>(built).owners.clear();  // a static topic's queues count as those of its mock broker
-  return std::get<PublishInfo>(std::move(built));
+  PublishInfo& info = std::get<PublishInfo>(built);
+  info.endpoints = std::exchange(info.owners, {});  // a static topic's queues count as those of its mock broker
+  return std::move(info);
 }
 
 Refresh refresh_java(const KnownRoute& known, const RouteData& route, bool from_template, const SelectionChoices& choices) {

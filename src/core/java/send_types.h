@@ -75,6 +75,7 @@ struct JavaSendAction {
   bool from_template = false;  ///< lookup: look up the template topic instead of the topic
   JavaSelect select;           ///< select
   SendAttempt attempt;         ///< attempt
+  Millis left = 0;             ///< wait, after a timer: the ms until the attempt times out
   SendEnd end;                 ///< finish
   std::int32_t callbacks = 1;  ///< finish: how often the callback was called
 };

@@ -1,0 +1,125 @@
+// Every Java release as the producer's rule, while servers and network fail at random. [PR-56] [PR-58] [PR-59]
+#include <gtest/gtest.h>
+
+#include <map>
+#include <random>
+
+#include "net/client_instance.h"
+#include "tests/net/shadow.h"
+#include "tests/net/sim_cluster.h"
+
+namespace sidestep::test {
+namespace {
+
+using embedded::Reaction;
+
+class TroubledRun {
+ public:
+  TroubledRun(net::Settings settings, unsigned seed) : random_(seed), shadow_(settings) {
+    settings.watch = [this](const core::Event& event, const core::Outcome& outcome) { shadow_.step(event, outcome); };
+    sim_.publish("TBW102", 2);
+    sim_.environment.set_latency(1);
+    sim_.environment.inject([this](IoStep step, std::size_t, const Address&) { return fault_of(step); });
+    sim_.name_server.react([this](const wire::Command&) { return reaction(); });
+    for (const auto& broker : sim_.brokers) broker->react([this](const wire::Command&) { return reaction(); });
+    client_.emplace(sim_.environment, settings, wire::ClientOrigin{{10, 0, 0, 1}, 7, 42});
+    client_->start({sim_.name_server.address()}, nullptr);
+  }
+
+  /// Makes sends of all kinds that overlap, and cancels some. Returns how many succeeded.
+  int check_sends(int count) {
+    for (int i = 0; i < count; ++i) {
+      const auto cancellation = begin(std::to_string(i));
+      sim_.environment.run_for(one_of<Millis>({0, 1, 50, 700}));
+      if (random_() % 10 == 0) cancellation->request();
+    }
+    sim_.environment.run_for(60000);
+    client_->shut_down([] {});
+    sim_.environment.run_for(10000);
+    EXPECT_EQ(client_->pending(), 0U);
+    EXPECT_TRUE(shadow_.same()) << "the trace does not replay";
+    int succeeded = 0;
+    for (const auto& [body, send] : sends_) {
+      EXPECT_EQ(send.results.size(), 1U) << "send " << body;
+      for (const net::SendResult& result : send.results) check(body, send, result);
+      succeeded += !send.results.empty() && send.results[0].ok() ? 1 : 0;
+    }
+    return succeeded;
+  }
+
+ private:
+  struct Send {
+    core::Mode mode = core::Mode::sync;
+    Millis timeout = 0;
+    std::vector<net::SendResult> results;
+  };
+
+  template <class T>
+  T one_of(std::initializer_list<T> values) {
+    return values.begin()[random_() % values.size()];
+  }
+  Reaction reaction() {
+    using Kind = Reaction::Kind;
+    if (random_() % 3 != 0) return {};
+    return {.kind = one_of({Kind::serve, Kind::refuse, Kind::refuse, Kind::silence, Kind::close, Kind::garbage, Kind::half}),
+            .delay = one_of<Millis>({0, 0, 600, 3500}),
+            .code = one_of({kSystemBusy, kServiceNotAvailable, kTopicNotExist, kMessageIllegal, kGoAway})};
+  }
+  IoFault fault_of(IoStep step) {
+    using Kind = IoFault::Kind;
+    if (step == IoStep::connect && random_() % 4 == 0) return {one_of({Kind::refused, Kind::failed, Kind::silence})};
+    if (step == IoStep::write && random_() % 20 == 0) return {one_of({Kind::closed, Kind::failed, Kind::half, Kind::silence})};
+    return {};
+  }
+
+  std::shared_ptr<net::Cancellation> begin(const std::string& body) {
+    Send& send = sends_[body];
+    send.mode = one_of({core::Mode::sync, core::Mode::async, core::Mode::oneway});
+    send.timeout = one_of<Millis>({0, 300, 3000, 3000, 3000});
+    net::Call call{.messages = {{.topic = one_of({"T", "T", "T", "new"}), .body = body}}, .mode = send.mode};
+    call.options.timeout = send.timeout;
+    if (random_() % 5 == 0) call.options.queue = core::QueueName{one_of({"a", "nobody"}), 0};
+    const auto cancellation = call.cancellation = std::make_shared<net::Cancellation>();
+    client_->send(std::move(call), sim_.environment.now(), false,
+                  [&send](net::SendResult result) { send.results.push_back(std::move(result)); });
+    return cancellation;
+  }
+
+  void check(const std::string& body, const Send& send, const net::SendResult& result) const {
+    SCOPED_TRACE("send " + body + ": " + (result.error ? result.error->text : "ok"));
+    const bool stored = std::ranges::any_of(
+        sim_.brokers, [&body](const auto& broker) { return std::ranges::count(broker->stored(), body, &wire::SendRequest::body) > 0; });
+    EXPECT_LE(result.time.total, send.timeout + 3 * (2 * send.timeout + 1000));
+    if (result.ok()) {
+      EXPECT_TRUE(send.mode == core::Mode::oneway ? result.attempts.back().sent.has_value() : stored);
+      return;
+    }
+    EXPECT_TRUE(result.may_be_stored || !stored);
+    EXPECT_NE(result.error->text, "");
+    EXPECT_NE(result.error->kind, net::SendErrorKind::invalid_message) << "the rule has refused an event";
+  }
+
+  std::mt19937 random_;
+  ShadowExecutor shadow_;
+  std::map<std::string, Send> sends_;  ///< by the body of the message
+  SimCluster sim_{3};
+  std::optional<net::ClientInstance> client_;
+};
+
+TEST(JavaTroubles, EachSendOfEachReleaseEndsOnceInTimeAndHonestly) {
+  unsigned seed = 0;
+  for (const core::Revision& revision : core::revisions()) {
+    if (revision.strict()) continue;
+    int succeeded = 0;
+    for (const bool on : {false, true}) {
+      SCOPED_TRACE(std::string(revision.name) + (on ? ", switch on" : ", switch off"));
+      const bool detector = on && revision.selection->choices.detector;
+      succeeded += TroubledRun({.rule = std::string(revision.name), .latency_switch = on, .detector = detector}, ++seed).check_sends(80);
+    }
+    EXPECT_GT(succeeded, 16) << revision.name;
+    EXPECT_LT(succeeded, 144) << revision.name;
+  }
+}
+
+}  // namespace
+}  // namespace sidestep::test
