@@ -12,6 +12,7 @@ find_package(GTest REQUIRED)
 find_package(rapidcheck REQUIRED)
 
 add_executable(sidestep_proptests
+  counter_slot_test.cpp
   coverage.cpp
   must_be_reached.cpp
   planted_choice_test.cpp
