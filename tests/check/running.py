@@ -22,7 +22,7 @@ def run(*arguments):
 
 
 def adapter(program, *arguments):
-    return ["--", *([sys.executable, "-B"] if program.endswith(".py") else []), program, *arguments]
+    return ["--", *([] if program == JAVA else [sys.executable, "-B"]), program, *arguments]
 
 
 def misbehaving(way):
