@@ -87,17 +87,16 @@ def totals(report):
 
 
 @functools.cache
-def cases_with_sends():
-    """The ids of the cases that the adapter for published clients can't execute."""
-    files = [file for file in (*pathlib.Path("spec/vectors").glob("*.json"), *DEFECTS.glob("*.json")) if file.name != "schema.json"]
-    return {case["id"] for file in files for case in json.loads(file.read_text(encoding="utf-8"))["cases"]
-            if case["group"] == "send_loop" or any(event["do"] == "begin" for event in case["events"])}
+def cases_without_sends():
+    """The ids of the vectors and known defects that the adapter for published clients must execute."""
+    files = [DEFECTS / "known.json", *(file for file in pathlib.Path("spec/vectors").glob("*.json") if file.name != "schema.json")]
+    return {case["id"] for file in files for case in json.loads(file.read_text(encoding="utf-8"))["cases"] if case["group"] != "send_loop"}
 
 
 def skips_only_sends(port):
-    """Whether a published client executed all other cases. Without this, an adapter that executes nothing would conform."""
+    """Without this check, an adapter that executes nothing would conform."""
     tests = [test for report in ("xml", "defects.xml") for test in xml.etree.ElementTree.parse(REPORT / f"{port.name}.{report}").iter("testcase")]
-    return {test.get("name") for test in tests if test.find("skipped") is not None} <= cases_with_sends()
+    return not any(test.find("skipped") is not None and test.get("name") in cases_without_sends() for test in tests)
 
 
 def shows_its_bug(port):
