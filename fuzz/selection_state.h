@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "core/java/codes.h"
+#include "core/rule/codes.h"
 #include "core/java/select.h"
 #include "core/java/selection_rows.h"
 #include "core/rule/fault_table.h"

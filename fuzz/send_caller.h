@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "core/java/codes.h"
+#include "core/rule/codes.h"
 #include "core/rule/send.h"
 #include "fuzz/harness.h"
 

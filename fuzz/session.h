@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "core/java/codes.h"
+#include "core/rule/codes.h"
 #include "embedded/broker.h"
 #include "embedded/name_server.h"
 #include "fuzz/harness.h"

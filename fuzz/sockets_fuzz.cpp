@@ -4,7 +4,7 @@
 #include <deque>
 #include <string>
 
-#include "core/java/codes.h"
+#include "core/rule/codes.h"
 #include "embedded/cluster.h"
 #include "fuzz/harness.h"
 #include "net/producer.h"

@@ -21,11 +21,11 @@ Outcome observe_broker(World& world, const Observe& event) {
 }
 
 Outcome detect_round(World& world, const Detect& event) {
-  return world.revision->strict() ? detect_round_strict(world, event) : detect_round_java(world, event);
+  return world.revision->strict() ? Outcome{Detected{}} : detect_round_java(world, event);
 }
 
 Outcome pick_broker(World& world) {
-  if (world.revision->strict()) return None{};  // [FT-26]
+  if (world.revision->strict()) return None{};
   return pick_broker_java(world);
 }
 
@@ -33,14 +33,13 @@ void show_fault_items(World& world, Snapshot& snapshot) {
   return world.revision->strict() ? show_fault_items_strict(world, snapshot) : show_fault_items_java(world, snapshot);
 }
 
-bool well_formed(const Settings& settings) {
-  if (!settings.ladder) return true;
-  const Ladder& configured = *settings.ladder;
-  const auto in_range = [](const std::vector<std::int64_t>& ms) {
-    return std::all_of(ms.begin(), ms.end(), [](std::int64_t t) { return t >= 0 && t < kTimeEnd; });
-  };
-  return configured.latency.size() == configured.isolation.size() && std::is_sorted(configured.latency.begin(), configured.latency.end()) &&
-         in_range(configured.latency) && in_range(configured.isolation) && in_range({configured.error});
+const char* invalid_setting(const Settings& settings, const Revision& revision) {
+  if (revision.strict()) return settings.tolerance < 1 || settings.tolerance > kMaxCost ? "tolerance" : nullptr;
+  if (!settings.ladder) return nullptr;
+  const Ladder& ladder = *settings.ladder;
+  const bool valid = ladder.latency.size() == ladder.isolation.size() && std::ranges::is_sorted(ladder.latency) &&
+                     std::ranges::all_of(ladder.latency, is_valid_time) && std::ranges::all_of(ladder.isolation, is_valid_time);
+  return valid ? nullptr : "ladder";
 }
 
 Refresh refresh(const KnownRoute& known, const RouteData& route, bool from_template, const Revision& revision) {

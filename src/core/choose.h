@@ -9,7 +9,7 @@
 #include "event.h"
 #include "java/send_types.h"
 #include "revision.h"
-#include "rule/send_types.h"
+#include "rule/send.h"
 #include "world/world.h"
 
 namespace sidestep::core {
@@ -23,16 +23,16 @@ Outcome pick_broker(World& world);
 /// Adds the fault items to a snapshot.
 void show_fault_items(World& world, Snapshot& snapshot);
 
-/// [IX-9] The caller slot whose cursor counts. In `strict` all sends of a topic share one.
+/// [ST-13] The caller slot whose cursor counts. In `strict` all sends of a topic share one.
 constexpr std::int32_t cursor_slot(std::int32_t slot, const Revision& revision) { return revision.strict() ? 0 : slot; }
 
-/// [FT-27] Whether the names of brokers without a route are released. Sends of Java revisions may still use an old publish info [SL-19].
+/// [ST-6] Whether the names of brokers without a route are released. Sends of Java revisions may still use an old publish info [SL-19].
 constexpr bool releases_unused_names(const Revision& revision) { return revision.strict(); }
 /// [RT-6] Whether a route that equals the topic's latest one never changes anything.
 constexpr bool ignores_equal_routes(const Revision& revision) { return revision.strict(); }
 
-/// [FT-18] Whether the configured ladder is well-formed.
-bool well_formed(const Settings& settings);
+/// [FT-18] [ST-8] The name of the setting that is invalid for this revision; nullptr if all are valid.
+const char* invalid_setting(const Settings& settings, const Revision& revision);
 
 /// [RT-6] Compares new route data with the known route of a topic and decides whether they replace the publish info.
 Refresh refresh(const KnownRoute& known, const RouteData& route, bool from_template, const Revision& revision);

@@ -18,11 +18,10 @@ struct QueueName {
   auto operator<=>(const QueueName&) const = default;
 };
 
-/// A ladder that the user configured [FT-12].
+/// A ladder that the user configured for a Java revision [FT-4].
 struct Ladder {
   std::vector<std::int64_t> latency;    ///< ms, not descending
   std::vector<std::int64_t> isolation;  ///< ms, as many as latencies
-  std::int64_t error = 0;               ///< `strict`: the isolation that an error earns, in ms
   bool operator==(const Ladder&) const = default;
 };
 

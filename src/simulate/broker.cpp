@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/java/codes.h"
+#include "core/rule/codes.h"
 
 namespace sidestep::simulate {
 

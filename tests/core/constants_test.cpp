@@ -8,7 +8,7 @@
 #include <regex>
 #include <sstream>
 
-#include "core/java/codes.h"
+#include "core/rule/codes.h"
 #include "core/java/fault_table.h"
 #include "core/java/send.h"
 #include "core/java/validation_rows.h"

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/executor.h"
-#include "core/java/codes.h"
+#include "core/rule/codes.h"
 
 namespace sidestep::core::test {
 

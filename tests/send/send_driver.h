@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/java/codes.h"
+#include "core/rule/codes.h"
 #include "core/java/send.h"
 #include "core/revision.h"
 #include "core/rule/send.h"

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "core/java/codes.h"
+#include "core/rule/codes.h"
 
 namespace sidestep::simulate {
 namespace {

@@ -6,7 +6,7 @@
 #include <filesystem>
 
 #include "check/json/json_form.h"
-#include "core/java/codes.h"
+#include "core/rule/codes.h"
 #include "simulate/client.h"
 
 namespace sidestep::simulate {

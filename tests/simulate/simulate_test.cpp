@@ -5,7 +5,7 @@
 
 #include <sstream>
 
-#include "core/java/codes.h"
+#include "core/rule/codes.h"
 #include "simulate/report.h"
 
 namespace sidestep::simulate {

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "check/json/json_form.h"
-#include "core/java/codes.h"
+#include "core/rule/codes.h"
 
 namespace sidestep::vectors {
 

@@ -1,7 +1,7 @@
 // What a selection of the Java releases reads and what it returns. Spec: spec/selection.md (SE-1, SE-2).
 #pragma once
 
-#include "../rule/cursor.h"
+#include "draws.h"
 #include "fault_table.h"
 
 namespace sidestep::core {
@@ -82,6 +82,12 @@ enum class JavaReason : std::uint8_t {
   empty_list,
   reset,
   second_pass,
+};
+
+/// A selection reports its steps to a trace. This trace records nothing.
+struct NoTrace {
+  constexpr void probe(std::int32_t, std::uint32_t, JavaReason) {}
+  constexpr void rule(JavaReason) {}
 };
 
 }  // namespace sidestep::core

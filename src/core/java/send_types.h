@@ -7,6 +7,7 @@ namespace sidestep::core {
 
 enum class JavaSendPhase : std::uint8_t { idle, looking_up, looking_up_template, selecting, in_flight, done };
 
+constexpr std::uint32_t bit(SendEventKind kind) { return 1U << static_cast<std::uint32_t>(kind); }
 /// The bits of the events that fit a phase. A send that waits for a route can't be interrupted or cancelled.
 constexpr std::uint32_t fitting_events(JavaSendPhase phase) {
   switch (phase) {
@@ -66,6 +67,13 @@ struct JavaSelect {
   bool reset = false;         ///< reset the counter first
   bool named = false;         ///< the user named `queue`: take it without a selection
   Queue queue;
+};
+
+/// An attempt: send the message to `queue` and wait at most `limit` ms.
+struct SendAttempt {
+  Queue queue;
+  Millis limit = 0;
+  std::int32_t number = 0;  ///< the first attempt has number 1
 };
 
 /// [SL-2] What the caller does next: it carries out the bookings in their order, and then `kind`.

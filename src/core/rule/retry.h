@@ -1,68 +1,53 @@
-// How often a send tries, how long, and what an error means for it. Spec: spec/strict.md (SL-65 .. SL-87).
+// How often a send tries, how long it waits, and what an error means for it. Spec: spec/strict-send.md.
 #pragma once
 
-#include "terms.h"
-#include "types.h"
+#include "fault_table.h"
 
 namespace sidestep::core {
 
-/// [SL-70] No attempt starts with less time than this, in ms.
-inline constexpr Millis kLeastTime = 10;
-/// [SL-87] The first and the longest pause of a send, in ms.
-inline constexpr Millis kFirstPause = 100;
-inline constexpr Millis kLongestPause = 1000;
+inline constexpr Millis kLeastTime = 10;       ///< [ST-18] nothing starts with less time left
+inline constexpr Millis kLateTimer = 100;      ///< [ST-26] an event that is later shows that the client was held up
+inline constexpr Millis kFirstPause = 100;     ///< [ST-32]
+inline constexpr Millis kLongestPause = 1000;  ///< [ST-32]
 
-/// [SL-75] Whether the send tries again after the error code.
-constexpr bool strict_retries(std::int32_t code) {
-  switch (code) {
-    case 1:
-    case 2:
-    case 14:
-    case 16:
-    case 17:
-    case 29:
-    case 204:
-    case 205:
-    case 215:
-    case kGoAway: return true;
-    default: return false;
-  }
+/// [ST-29] Whether the broker can't take this message at all.
+constexpr bool refuses_message(std::int32_t code) {
+  return code == kNoPermission || code == kTopicNotExist || code == kNoBuyerId || code == kNotInCurrentUnit;
 }
 
-/// [SL-76] Whether the broker can't take this message at all.
-constexpr bool refuses(std::int32_t code) { return code == 16 || code == 17 || code == 204 || code == 205; }
+/// [ST-30] [ST-31] Whether the error code may come from a route that is out of date, and whether it mostly has other causes.
+constexpr bool mostly_has_other_causes(std::int32_t code) { return code == kSystemError || code == kSystemBusy; }
+constexpr bool may_mean_stale_route(std::int32_t code) {
+  return mostly_has_other_causes(code) || code == kServiceNotAvailable || code == kNoPermission || code == kTopicNotExist ||
+         code == kInvalidParameter;
+}
 
-/// [SL-77] Whether the error code may come from an outdated route. The codes 1 and 2 mostly have other causes.
-constexpr bool stale_route(std::int32_t code) { return code == 1 || code == 2 || code == 14 || code == 16 || code == 17 || code == 29; }
-constexpr bool mostly_other(std::int32_t code) { return code == 1 || code == 2; }
+/// [ST-28] Whether the send tries again after the error code.
+constexpr bool is_retried(std::int32_t code, bool explicit_queue) {
+  return may_mean_stale_route(code) || code == kFlowControl || code == kGoAway || (refuses_message(code) && !explicit_queue);
+}
 
 constexpr bool connect_failed(What what) {
   return what == What::connect_refused || what == What::connect_timed_out || what == What::name_not_resolved;
 }
 
-/// [SL-65] Whether the broker may have received the message, so that the attempt counts. `handed`: the request was handed to the socket.
-constexpr bool may_have_arrived(What what, bool handed) {
-  if (what == What::silent) return handed;
-  return !connect_failed(what) && what != What::no_address && what != What::no_time;
-}
+/// [ST-19] Whether the broker may have received the message, so that the attempt counts.
+constexpr bool may_have_arrived(What what) { return !connect_failed(what) && what != What::no_address && what != What::no_time; }
 
-/// [SL-65] How many attempts of a send may reach a broker, at least 1.
+/// [ST-19] How many attempts of a send may reach a broker, at least 1.
 constexpr std::int64_t strict_attempts(Mode mode, std::int32_t retries) {
   return mode == Mode::oneway || retries < 0 ? 1 : std::int64_t{1} + retries;
 }
 
-/// [SL-68] The cap: the longest time in ms of every attempt except the last. `cap`: the setting; 0 or less if it is not set.
-constexpr Millis strict_cap(Mode mode, bool explicit_queue, std::int32_t retries, Millis cap, Millis timeout) {
-  const std::int64_t parts = mode == Mode::sync && explicit_queue ? 1 : strict_attempts(mode, retries);
-  const Millis share = cap > 0 ? cap : timeout / parts;
-  return share < kLeastTime ? kLeastTime : share;
+/// [ST-20] The cap in ms. `cap`: the setting; 0 or less if it is not set.
+constexpr Millis strict_cap(Mode mode, std::int32_t retries, Millis cap, Millis timeout) {
+  return max(cap > 0 ? cap : timeout / strict_attempts(mode, retries), kLeastTime);
 }
 
-/// [SL-87] The length of a send's next pause in ms. `pauses`: the number of pauses that the send has made before.
-constexpr Millis pause_after(std::int32_t pauses) {
-  Millis length = kFirstPause;
-  for (std::int32_t i = 0; i < pauses && length < kLongestPause; ++i) length *= 2;
-  return length < kLongestPause ? length : kLongestPause;
+/// [ST-23] Whether a send may try this broker beside an attempt that has waited for `wait` ms. `patience`: the cap or the remaining time.
+constexpr bool is_much_faster(const FaultItem& item, Millis wait, Millis patience, Millis now, Millis tolerance) {
+  if (item.last == AttemptResult::none && wait < 3 * patience) return false;
+  return wait > much_more_than(expected_cost(item, now), tolerance);
 }
 
 }  // namespace sidestep::core

@@ -1,4 +1,4 @@
-// The events of a send loop, and the parts of its actions. Spec: spec/strict.md (SL).
+// The events of a send loop, and the parts of its actions. Spec: spec/strict-send.md, spec/send-loop.md.
 //
 // The send loop does no I/O: it receives events and returns actions, and its caller carries them out. The caller also numbers the brokers,
 // and keeps the queue list, the cursor and the marks of the brokers.
@@ -16,17 +16,16 @@ struct SendRequest {
   Mode mode = Mode::sync;
   ServiceState service = ServiceState::running;
   Verdict verdict;              ///< the result of validate()
-  Millis timeout = 3000;        ///< [SL-66] the budget of the whole send
+  Millis timeout = 3000;        ///< [ST-18] for the whole send
   std::int32_t retries = 2;     ///< further attempts, of those that may reach a broker
-  bool retry_not_ok = false;    ///< [SL-80] try again after a store status other than OK
-  Millis cap = -1;              ///< [SL-68] the longest time of an attempt; 0 or less: not set
+  bool retry_not_ok = false;    ///< [ST-27] try again after a store status other than OK
+  Millis cap = -1;              ///< [ST-20] 0 or less: not set
   bool explicit_queue = false;  ///< the user named `queue`
   Queue queue;
   Cached cached = Cached::nothing;
 };
 
 enum class SendEventKind : std::uint8_t { begin, looked_up, selected, observed, timer };
-constexpr std::uint32_t bit(SendEventKind kind) { return 1U << static_cast<std::uint32_t>(kind); }
 
 enum class LookupResult : std::uint8_t { queues, empty, failed, fault };
 enum class SelectResult : std::uint8_t { queue, none };
@@ -40,10 +39,11 @@ struct SendEvent {
   LookupFailure failure = LookupFailure::unknown_topic;  ///< looked_up with LookupResult::failed
   SelectResult selection = SelectResult::queue;          ///< selected
   Queue queue;                                           ///< selected with SelectResult::queue
-  std::uint32_t tried = 0;                               ///< the same: the number of the last attempt at its broker; 0: none
+  std::int32_t tried = 0;                                ///< the same: the number of the last attempt at its broker; 0: none
   FaultKind fault = FaultKind::null;                     ///< looked_up with LookupResult::fault
   What what = What::answer;                              ///< observed
   std::int32_t code = 0;                                 ///< observed
+  std::int32_t attempt = 0;                              ///< observed: the number of the attempt; 0: the last one that is open
 };
 
 constexpr SendEvent send_begin(Millis now, SendRequest request) {
@@ -78,7 +78,7 @@ constexpr SendEvent send_lookup_fault(Millis now, FaultKind fault) {
   e.fault = fault;
   return e;
 }
-constexpr SendEvent send_selected(Millis now, Queue queue, std::uint32_t tried) {
+constexpr SendEvent send_selected(Millis now, Queue queue, std::int32_t tried) {
   SendEvent e;
   e.kind = SendEventKind::selected;
   e.now = now;
@@ -93,12 +93,13 @@ constexpr SendEvent send_none_selected(Millis now) {
   e.selection = SelectResult::none;
   return e;
 }
-constexpr SendEvent send_observed(Millis now, What what, std::int32_t code) {
+constexpr SendEvent send_observed(Millis now, What what, std::int32_t code, std::int32_t attempt = 0) {
   SendEvent e;
   e.kind = SendEventKind::observed;
   e.now = now;
   e.what = what;
   e.code = code;
+  e.attempt = attempt;
   return e;
 }
 constexpr SendEvent send_timer(Millis now) {
@@ -114,13 +115,6 @@ enum class SendActionKind : std::uint8_t {
   select,   ///< select a queue; the event `selected` brings the result, at once
   attempt,  ///< send the message to a queue; the event `observed` brings the result
   finish,   ///< the send is over
-};
-
-/// An attempt: send the message to `queue` and wait at most `limit` ms.
-struct SendAttempt {
-  Queue queue;
-  Millis limit = 0;
-  std::int32_t number = 0;  ///< the first attempt has number 1
 };
 
 /// How a send ended.

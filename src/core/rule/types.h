@@ -1,8 +1,7 @@
 // The values that the rule works on: moments, brokers and queues. Spec: spec/vocabulary.md.
 //
-// The headers of this folder build on each other. Read them in this order: types, terms, ladder, observe, fault_table, cursor,
-// selection, select, validation_choices, validate, retry, send_events, send_types, send. A struct with a pointer `data` does not own the
-// memory.
+// Read the headers of this folder in this order: types, terms, codes, fault_table, select, validation_choices, validate, send_events,
+// retry, send. A struct with a pointer does not own the memory.
 #pragma once
 
 #include <cstddef>
@@ -29,10 +28,9 @@ struct Queue {
   constexpr bool operator==(const Queue& other) const { return broker == other.broker && id == other.id; }
 };
 
-/// A selection reports its steps to a trace. This trace records nothing.
-struct NoTrace {
-  constexpr void probe(std::int32_t, std::uint32_t, auto) {}
-  constexpr void rule(auto) {}
-};
+constexpr Millis min(Millis a, Millis b) { return a < b ? a : b; }
+constexpr Millis max(Millis a, Millis b) { return a < b ? b : a; }
+/// [ST-1] The time since a moment. It is not negative if the clock was set back.
+constexpr Millis elapsed(Millis since, Millis now) { return max(now - since, 0); }
 
 }  // namespace sidestep::core

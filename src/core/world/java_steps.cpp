@@ -136,7 +136,6 @@ void show_fault_items_java(World& world, Snapshot& snapshot) {
   for (const BrokerId broker : world.java_items.by_name(world.names)) {
     const JavaFaultItem& item = world.java_items.at(broker);
     snapshot.items[world.names.name(broker)] = {.until = item.isolated_until,
-                                                .blamed_at = std::nullopt,
                                                 .latency = item.latency,
                                                 .next_check = item.next_check,
                                                 .reachable = item.reachable,

@@ -80,8 +80,8 @@ Refresh refresh_strict(const KnownRoute& known, const RouteData& route) {
   PublishInfo& info = std::get<PublishInfo>(built);
   refresh.skipped = info.skipped;
   if (known.route == nullptr || !same(info, known.info)) refresh.info = std::move(info);  // [RT-6]
-  refresh.keeps_cursors = true;                                                           // [IX-9]
-  refresh.removes_lost_brokers = true;                                                    // [FT-27]
+  refresh.keeps_cursors = true;                                                           // [ST-13]
+  refresh.removes_lost_brokers = true;                                                    // [ST-6]
   return refresh;
 }
 

@@ -1,85 +1,99 @@
 #include "core/world/strict_steps.h"
 
-#include <algorithm>
-#include <set>
-
-#include "core/rule/select.h"
-#include "core/world/notes.h"
 #include "core/world/steps.h"
 
 namespace sidestep::core {
 
-LadderView ladder_strict(const Settings& settings) {
-  const LadderSteps steps = ladder_steps(settings, {kShortLadder.latency, kShortLadder.isolation, kShortLadder.size});
-  return {steps.latency, steps.isolation, steps.size, settings.ladder ? settings.ladder->error : kShortLadder.error};
-}
+namespace {
 
-Mark& mark_of(std::vector<MarkedBroker>& marks, BrokerId broker) {
-  const auto found = std::ranges::find(marks, broker, &MarkedBroker::broker);
-  return found == marks.end() ? marks.emplace_back(MarkedBroker{broker, {}}).mark : found->mark;
-}
-
-Selection select_in_strict(World& world, ActivePublishInfo& from, const std::vector<MarkedBroker>& marks, std::vector<ProbeNote>& notes) {
+SelectionView view_of(World& world, const ActivePublishInfo& from, bool is_retry) {
   world.strict_items.resize(world.names.size());
   world.marks.resize(world.names.size());
-  for (const MarkedBroker& marked : marks) world.marks[marked.broker] = marked.mark;
-  SelectionView view;
-  view.list = {from.list.data(), static_cast<std::uint32_t>(from.list.size()), from.blocks.ends.data(), from.blocks.brokers.data(),
-               static_cast<std::uint32_t>(from.blocks.brokers.size())};
-  view.table = {world.strict_items.data(), static_cast<std::uint32_t>(world.strict_items.size())};
-  view.marks = marks.empty() ? nullptr : world.marks.data();
-  NotesTrace trace{&notes};
-  const Selection selection = select_strict(view, {world.now, counter_of(from.cursors, 0), world.entropy.view()}, trace);  // [IX-9]
-  for (const MarkedBroker& marked : marks) world.marks[marked.broker] = {};
-  if (selection.cursor.set) from.cursors[0] = selection.cursor;  // [SE-2]
-  world.entropy.take(selection.drawn);
-  return selection;
+  return {from.turn.view(), world.strict_items.data(),     world.marks.data(),
+          is_retry,         {world.now, world.selections}, world.settings.tolerance};
+}
+
+const char* describe_rank(const Rank& rank) {
+  if (rank.health == Health::isolated) return rank.tried > 0 ? "tried, and isolated (ST-10, ST-14)" : "isolated (ST-10)";
+  if (rank.tried > 0) return "tried (ST-14)";
+  return rank.health == Health::doubtful ? "available, but not known to store promptly (ST-14)" : "available (ST-10)";
+}
+
+/// Notes the next queue of each broker, for `sidestep explain`.
+void note_ranks(const SelectionView& view, std::uint32_t cursor, std::vector<ProbeNote>& notes) {
+  const Millis threshold = threshold_of(view);
+  for (std::uint32_t seat = 0; seat < view.turn.seats; ++seat) {
+    const TurnBroker& broker = view.turn.brokers[seat];
+    const Rank rank = rank_of(view, cursor, threshold, broker);
+    notes.push_back({static_cast<std::int32_t>(cursor), view.turn.entries[(cursor + rank.distance) % view.turn.size].position,
+                     view.marks[broker.id].excluded ? "no candidate: refused, or an attempt is open (ST-14)" : describe_rank(rank)});
+  }
+}
+
+}  // namespace
+
+std::uint32_t select_in_strict(World& world, ActivePublishInfo& from, bool is_retry, std::vector<ProbeNote>& notes) {
+  const SelectionView view = view_of(world, from, is_retry);
+  if (view.turn.size == 0) return kNoPosition;
+  Counter& counter = from.cursors[0];
+  if (!counter.set) {  // [ST-13]
+    counter = {static_cast<std::int32_t>(place_of(world.entropy.view().at(0), view.turn.size)), true};
+    world.entropy.take(1);
+  }
+  const std::uint32_t cursor = place_of(counter.value, view.turn.size);
+  const std::uint32_t place = select_strict(view, cursor);
+  if (place != cursor) note_ranks(view, cursor, notes);
+  if (place != kNoPosition) notes.push_back({static_cast<std::int32_t>(cursor), view.turn.entries[place].position, "taken (ST-14)"});
+  return place;
+}
+
+QueueName take_place(const World& world, ActivePublishInfo& from, std::uint32_t place) {
+  const Turn turn = from.turn.view();
+  from.cursors[0].value = static_cast<std::int32_t>((place + 1) % turn.size);
+  const std::uint32_t position = turn.entries[place].position;
+  return queue_name_of(world, from, from.list[position], position);
 }
 
 Outcome select_queue_strict(World& world, const Select& event, std::vector<ProbeNote>& notes) {
-  std::vector<MarkedBroker> marks;
-  std::uint32_t attempt = 0;
-  for (const std::string& name : event.tried) mark_of(marks, world.names.id(name)).tried = ++attempt;
-  for (const std::string& name : event.refused) mark_of(marks, world.names.id(name)).refused = true;
+  const auto mark_of = [&world](const std::string& name) -> Mark& {
+    const BrokerId broker = world.names.id(name);
+    world.marks.resize(world.names.size());
+    return world.marks[broker];
+  };
+  std::int32_t attempt = 0;
+  for (const std::string& name : event.tried) mark_of(name).tried = ++attempt;
+  for (const std::string& name : event.refused) mark_of(name).excluded = true;
   ActivePublishInfo& from = *world.topics[event.topic].active;
-  const Selection selection = select_in_strict(world, from, marks, notes);
-  if (selection.kind == SelectionKind::none) return None{};
-  return Chosen{queue_name_of(world, from, selection.queue, selection.position)};
+  const std::uint32_t place = select_in_strict(world, from, !event.tried.empty(), notes);
+  for (const std::string& name : event.tried) mark_of(name) = {};
+  for (const std::string& name : event.refused) mark_of(name) = {};
+  if (place == kNoPosition) return None{};
+  ++world.selections;  // [ST-15]
+  return Chosen{take_place(world, from, place)};
 }
 
 Outcome observe_broker_strict(World& world, const Observe& event) {
   FaultItem& item = world.strict_item(world.names.id(*event.broker));
-  if (event.probe) item = end_probe(item, world.now);
-  const Source source = event.probe ? Source::probe : Source::send;
-  item =
-      update_strict(item, observe_strict(source, event.what, event.code, event.sent, world.now, event.cap, ladder_strict(world.settings)));
+  item = record_attempt(item, {event.sent, world.selections});
+  if (event.what != What::handed_off)
+    item = record_result(item, result_of(event.what, event.code), elapsed(event.sent, world.now), world.now);
   return Done{};
 }
 
-Outcome detect_round_strict(World& world, const Detect& event) {
-  Detected detected;
-  const std::set<std::string_view> resolved(event.resolved.begin(), event.resolved.end());
-  for (BrokerId broker = 0; broker < world.strict_items.size(); ++broker) {
-    const std::string& name = world.names.name(broker);
-    const Detection detection = detect_strict(world.strict_items[broker], world.now, resolved.contains(name));
-    if (detection.probed) detected.probed.push_back(name);
-    world.strict_items[broker] = detection.item;
+void show_fault_items_strict(World& world, Snapshot& snapshot) {
+  std::vector<bool> isolated(world.names.size());
+  for (const auto& [name, topic] : world.topics) {
+    const SelectionView view = view_of(world, *topic.active, false);
+    const Millis threshold = threshold_of(view);
+    for (const TurnBroker& broker : topic.active->turn.brokers()) {
+      if (is_isolated(view.table[broker.id], threshold, view.now)) isolated[broker.id] = true;
+    }
   }
-  std::ranges::sort(detected.probed);
-  return detected;
-}
-
-void show_fault_items_strict(const World& world, Snapshot& snapshot) {
-  const auto time_or_never = [](Millis t) { return t == kNever ? std::nullopt : std::optional(t); };
-  for (BrokerId broker = 0; broker < world.strict_items.size(); ++broker) {
-    const FaultItem& item = world.strict_items[broker];
-    if (!item.present) continue;
-    snapshot.items[world.names.name(broker)] = {.until = time_or_never(item.isolated_until),
-                                                .blamed_at = time_or_never(item.blamed_at),
-                                                .next_check = item.next_check,
-                                                .reachable = item.reachable,
-                                                .available = available(item, world.now),
-                                                .probing = item.probing};
+  for (BrokerId broker = 0; broker < isolated.size(); ++broker) {
+    const FaultItem& item = world.strict_item(broker);
+    if (!is_present(item)) continue;
+    snapshot.items[world.names.name(broker)] = {
+        .until = std::nullopt, .latency = current_cost(item, world.now), .reachable = !is_failing(item), .available = !isolated[broker]};
   }
 }
 

@@ -3,28 +3,20 @@
 
 #include <vector>
 
-#include "../rule/selection.h"
 #include "world.h"
 
 namespace sidestep::core {
 
-/// [FT-3] [FT-12] The default ladder, or the configured one. The result may point into `settings`.
-LadderView ladder_strict(const Settings& settings);
+/// Whether the item says anything about its broker.
+constexpr bool is_present(const FaultItem& item) { return item.last != AttemptResult::none || item.silent_since != kNever; }
 
-/// The mark of a broker that a send has tried, or that refused the message.
-struct MarkedBroker {
-  BrokerId broker = kNoBroker;
-  Mark mark;
-};
-/// Returns the mark of a broker, which is added if it is not there.
-Mark& mark_of(std::vector<MarkedBroker>& marks, BrokerId broker);
-
-/// Selects a queue from a publish info and applies the effects of the selection.
-Selection select_in_strict(World& world, ActivePublishInfo& from, const std::vector<MarkedBroker>& marks, std::vector<ProbeNote>& notes);
+/// Returns the place of the chosen queue in the topic's turn, or kNoPosition. Reads `world.marks`.
+std::uint32_t select_in_strict(World& world, ActivePublishInfo& from, bool is_retry, std::vector<ProbeNote>& notes);
+/// [ST-15] Moves the cursor past this place in the turn, and returns its queue.
+QueueName take_place(const World& world, ActivePublishInfo& from, std::uint32_t place);
 
 Outcome select_queue_strict(World& world, const Select& event, std::vector<ProbeNote>& notes);
 Outcome observe_broker_strict(World& world, const Observe& event);
-Outcome detect_round_strict(World& world, const Detect& event);
-void show_fault_items_strict(const World& world, Snapshot& snapshot);
+void show_fault_items_strict(World& world, Snapshot& snapshot);
 
 }  // namespace sidestep::core

@@ -3,9 +3,6 @@
 
 #include <cstdint>
 
-#include "../rule/terms.h"
-#include "../rule/validate.h"
-
 namespace sidestep::core {
 
 // Store statuses: the broker has stored the message. Java: ResponseCode.
@@ -14,10 +11,11 @@ inline constexpr std::int32_t kFlushDiskTimeout = 10;
 inline constexpr std::int32_t kSlaveNotAvailable = 11;
 inline constexpr std::int32_t kFlushSlaveTimeout = 12;
 
-// Error codes of a broker. Java: ResponseCode. The included headers define kGoAway and kMessageIllegal.
+// Error codes of a broker. Java: ResponseCode.
 inline constexpr std::int32_t kSystemError = 1;
 inline constexpr std::int32_t kSystemBusy = 2;
 inline constexpr std::int32_t kRequestCodeNotSupported = 3;
+inline constexpr std::int32_t kMessageIllegal = 13;
 inline constexpr std::int32_t kServiceNotAvailable = 14;
 inline constexpr std::int32_t kNoPermission = 16;
 inline constexpr std::int32_t kTopicNotExist = 17;
@@ -26,6 +24,7 @@ inline constexpr std::int32_t kNoBuyerId = 204;
 inline constexpr std::int32_t kNotInCurrentUnit = 205;
 inline constexpr std::int32_t kConsumerNotOnline = 206;
 inline constexpr std::int32_t kFlowControl = 215;
+inline constexpr std::int32_t kGoAway = 1500;  ///< the broker asks for a new connection
 
 // Error codes of the client. Java: ClientErrorCode.
 inline constexpr std::int32_t kClientConnectFailed = 10001;
