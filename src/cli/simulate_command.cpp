@@ -1,12 +1,15 @@
 // sidestep simulate: what clients do under load while brokers are in trouble.
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <charconv>
 #include <filesystem>
 #include <fstream>
 #include <iostream>
 #include <limits>
 #include <memory>
 #include <optional>
+#include <string_view>
+#include <thread>
 
 #include "check/text.h"
 #include "cli/built_in.h"
@@ -14,32 +17,44 @@
 #include "cli/numbers.h"
 #include "cli/progress.h"
 #include "cli/repeated_option.h"
+#include "simulate/random_scenario.h"
 #include "simulate/report.h"
+#include "simulate/rivals.h"
 #include "simulate/simulate.h"
 
 namespace sidestep::cli {
 namespace {
 
 namespace fs = std::filesystem;
+using simulate::NamedScenario;
 
 constexpr const char* kSimulateFooter =
-    R"(The figures count from the first trouble on. Failed sends are among the times. Recovery: seconds after the last change until 99 % of each
-second's messages are stored within 100 ms. A client is a revision (see: sidestep profiles). 5.5.0-off is the revision without isolation:
-sendLatencyFaultEnable=false, which is the default of every Java release.
+    R"(The figures count from the first trouble on. Failed sends are among the times; in the mean they count as their timeout. Recovery: seconds
+after the last change until 99 % of each second's messages are stored within 100 ms. Twice: messages that are stored more than once.
+Queues: the fullest queue minus the emptiest one, in % of the average.
+
+A client is a revision (see: sidestep profiles). 5.5.0-off is the revision without isolation: sendLatencyFaultEnable=false, which is the
+default of every Java release. The clients round-robin, kafka, envoy and peak-ewma are rivals: our simple versions of published algorithms,
+in the send loop of strict. The rival oracle knows the true state of every broker.
+
+--random plays the scenarios random-1, random-2 and so on of the seed. It compares each client with 5.5.0-off and with the oracle, and lists
+the scenarios that the first client loses.
+
 Scenarios and clients of your own: docs/simulator.md.
-Example: sidestep simulate pause grey --client 5.5.0 --client 5.5.0-off)";
+Examples: sidestep simulate pause grey --client 5.5.0 --client 5.5.0-off
+          sidestep simulate --random 300 --seed 7
+          sidestep simulate random-12 --seed 7 --print)";
+
+constexpr std::string_view kRandomPrefix = "random-";
 
 struct SimulateArguments {
   std::vector<std::string> scenarios, clients;
   std::string clients_file, summary_file, seconds_file;
   std::optional<std::int64_t> brokers, load;
+  std::uint64_t random = 0;  ///< the number of random scenarios
   std::uint64_t seed = 1;
-  bool list = false;
-};
-
-struct NamedScenario {
-  std::string name;
-  simulate::Scenario scenario;
+  std::size_t jobs = std::max(1U, std::thread::hardware_concurrency());
+  bool list = false, print = false;
 };
 
 std::string name_of(const std::string& file) { return fs::path(file).stem().string(); }
@@ -50,32 +65,58 @@ std::vector<NamedScenario> built_in() {
   return all;
 }
 
-/// The scenarios asked for, each a file or a name; all that are compiled into the program if none is.
-std::vector<NamedScenario> scenarios_of(const std::vector<std::string>& asked) {
-  const std::vector<NamedScenario> known = built_in();
-  if (asked.empty()) return known;
-  std::vector<NamedScenario> found;
+NamedScenario random_one(std::uint64_t seed, std::uint64_t number) {
+  return {std::string(kRandomPrefix) + std::to_string(number), simulate::random_scenario(seed, number)};
+}
+
+/// `name`: a file, a built-in scenario, or a random one.
+NamedScenario scenario_named(const std::string& name, std::uint64_t seed) {
   std::error_code error;
-  for (const std::string& name : asked) {
-    const auto named = std::ranges::find(known, name, &NamedScenario::name);
-    if (fs::is_regular_file(name, error))
-      found.push_back({name_of(name), simulate::load_scenario(name)});
-    else if (named != known.end())
-      found.push_back(*named);
-    else
-      throw check::FormError(name + ": neither a file nor a scenario; see: sidestep simulate --list");
+  if (fs::is_regular_file(name, error)) return {name_of(name), simulate::load_scenario(name)};
+  for (NamedScenario& known : built_in())
+    if (known.name == name) return std::move(known);
+  std::uint64_t number = 0;
+  if (name.starts_with(kRandomPrefix)) std::from_chars(name.data() + kRandomPrefix.size(), name.data() + name.size(), number);
+  if (NamedScenario drawn = random_one(seed, number); drawn.name == name) return drawn;
+  throw check::FormError(name + ": neither a file nor a scenario; see: sidestep simulate --list");
+}
+
+/// Whether a trouble names a broker that the scenario does not have.
+bool lacks_brokers(const NamedScenario& named) {
+  const auto is_missing = [&](const std::string& broker) { return simulate::broker_number(broker) >= named.scenario.brokers; };
+  return std::ranges::any_of(named.scenario.troubles,
+                             [&](const simulate::Trouble& trouble) { return std::ranges::any_of(trouble.brokers, is_missing); });
+}
+
+/// The scenarios asked for. If none is: all that are compiled into the program, except those that need more than --brokers.
+std::vector<NamedScenario> scenarios_of(const SimulateArguments& arguments) {
+  std::vector<NamedScenario> found;
+  for (std::uint64_t number = 1; number <= arguments.random; ++number) found.push_back(random_one(arguments.seed, number));
+  for (const std::string& name : arguments.scenarios) found.push_back(scenario_named(name, arguments.seed));
+  const bool asked = !found.empty();
+  if (!asked) found = built_in();
+  for (auto& [name, scenario] : found) {
+    scenario.brokers = arguments.brokers.value_or(scenario.brokers);
+    scenario.load = arguments.load.value_or(scenario.load);
   }
+  if (!asked) std::erase_if(found, lacks_brokers);
   return found;
 }
 
+std::vector<std::string> default_clients(const SimulateArguments& arguments) {
+  if (arguments.random == 0) return {"strict", "strict-off", "5.5.0", "5.5.0-off"};
+  std::vector<std::string> names = simulate::rival_names();
+  names.insert(names.begin(), {"strict", simulate::kJavaDefault});
+  return names;
+}
+
 std::vector<simulate::ClientConfig> clients_of(const SimulateArguments& arguments) {
-  std::vector<std::string> names = arguments.clients;
-  if (names.empty() && arguments.clients_file.empty()) names = {"strict", "strict-off", "5.5.0", "5.5.0-off"};
+  const bool asked = !arguments.clients.empty() || !arguments.clients_file.empty();
+  const std::vector<std::string> names = asked ? arguments.clients : default_clients(arguments);
   std::vector<simulate::ClientConfig> clients;
   for (const std::string& name : names) clients.push_back(simulate::client_named(name));
-  if (arguments.clients_file.empty()) return clients;
-  for (simulate::ClientConfig& client : simulate::load_clients(arguments.clients_file)) clients.push_back(std::move(client));
-  return clients;
+  if (!arguments.clients_file.empty()) std::ranges::move(simulate::load_clients(arguments.clients_file), std::back_inserter(clients));
+  return arguments.random == 0 ? clients : simulate::with_baselines(clients);
 }
 
 void list_scenarios(const std::vector<NamedScenario>& scenarios) {
@@ -84,36 +125,35 @@ void list_scenarios(const std::vector<NamedScenario>& scenarios) {
   std::cout << check::table(rows, 2);
 }
 
-void write_csv(const std::string& file, void (*write)(std::ostream&, const std::vector<simulate::SimulationRun>&),
-               const std::vector<simulate::SimulationRun>& runs) {
+void write_csv(const std::string& file, void (*write)(std::ostream&, const std::vector<simulate::PlayedScenario>&),
+               const std::vector<simulate::PlayedScenario>& played) {
   if (file.empty()) return;
   std::ofstream out(file);
-  write(out, runs);
+  write(out, played);
   if (!out.flush()) throw check::FormError(file + ": can't be written");
 }
 
+void print_scenarios(const std::vector<NamedScenario>& scenarios) {
+  for (const auto& [name, scenario] : scenarios) std::cout << simulate::write_scenario(scenario) << "\n";
+}
+
 void run_simulate(const SimulateArguments& arguments) {
-  const std::vector<NamedScenario> scenarios = scenarios_of(arguments.scenarios);
+  const std::vector<NamedScenario> scenarios = scenarios_of(arguments);
   if (arguments.list) return list_scenarios(scenarios);
-  const std::vector<simulate::ClientConfig> clients = clients_of(arguments);
+  if (arguments.print) return print_scenarios(scenarios);
   Progress progress;
-  std::vector<simulate::SimulationRun> all;
-  for (auto [name, scenario] : scenarios) {
-    scenario.brokers = arguments.brokers.value_or(scenario.brokers);
-    scenario.load = arguments.load.value_or(scenario.load);
-    std::vector<simulate::SimulationRun> runs;
-    for (const simulate::ClientConfig& client : clients) {
-      progress.at("runs", all.size() + runs.size(), scenarios.size() * clients.size());
-      runs.push_back({name, scenario, client, simulate::simulate(scenario, client, arguments.seed)});
-    }
-    std::cout << name << ": " << scenario.about << "\n"
-              << check::counted(static_cast<std::size_t>(scenario.brokers), "broker") << ", " << scenario.load << " % load, "
-              << check::counted(static_cast<std::size_t>(scenario.producers), "producer") << "\n\n"
-              << simulate::table(runs) << "\n";
-    std::ranges::move(runs, std::back_inserter(all));
+  const simulate::PlayOptions options{.seed = arguments.seed,
+                                      .jobs = arguments.jobs,
+                                      .keep_seconds = !arguments.seconds_file.empty(),
+                                      .progress = [&](std::size_t done, std::size_t all) { progress.at("runs", done, all); }};
+  const std::vector<simulate::PlayedScenario> played = simulate::play(scenarios, clients_of(arguments), options);
+  if (arguments.random > 0) {
+    std::cout << simulate::comparison_report(simulate::compare(played));
+  } else {
+    for (const simulate::PlayedScenario& one : played) std::cout << simulate::scenario_report(one) << "\n";
   }
-  write_csv(arguments.summary_file, simulate::write_summaries, all);
-  write_csv(arguments.seconds_file, simulate::write_seconds, all);
+  write_csv(arguments.summary_file, simulate::write_summaries, played);
+  write_csv(arguments.seconds_file, simulate::write_seconds, played);
 }
 
 }  // namespace
@@ -124,7 +164,10 @@ void add_simulate(CLI::App& app, int& exit_code) {
   command->footer(kSimulateFooter);
   command->add_option("SCENARIO", arguments->scenarios, "names of scenarios, or files; default: every scenario")->type_name("");
   command->add_flag("--list", arguments->list, "list the scenarios");
-  add_repeated(*command, "--client", arguments->clients, "a client; default: strict, strict-off, 5.5.0, 5.5.0-off")->type_name("NAME");
+  command->add_flag("--print", arguments->print, "print each scenario as a scenario file, and do not play it");
+  add_repeated(*command, "--client", arguments->clients,
+               "a client; default: strict, strict-off, 5.5.0, 5.5.0-off; with --random: strict and the rivals")
+      ->type_name("NAME");
   command->add_option("--clients", arguments->clients_file, "a file with clients and their settings")->type_name("FILE");
   command->add_option("--brokers", arguments->brokers, "instead of the scenario's number of brokers")->type_name("N");
   command->add_option("--load", arguments->load, "instead of the scenario's load, in % of what the brokers can store")->type_name("N");
@@ -133,6 +176,13 @@ void add_simulate(CLI::App& app, int& exit_code) {
       ->capture_default_str();
   command->add_option("--csv", arguments->summary_file, "write the tables as CSV")->type_name("FILE");
   command->add_option("--seconds", arguments->seconds_file, "write a line for each second as CSV")->type_name("FILE");
+  command->add_option("--random", arguments->random, "play N random scenarios, and print a summary")
+      ->check(within<std::uint64_t>(1, 100'000, "a number of scenarios from 1 to 100000"))
+      ->type_name("N")
+      ->excludes("SCENARIO", "--brokers", "--load", "--seconds");
+  command->add_option("--jobs", arguments->jobs, "how many runs are played at a time; default: one for each core")
+      ->check(within<std::size_t>(1, 1024, "a number of threads from 1 to 1024"))
+      ->type_name("N");
   command->callback([arguments, &exit_code] {
     run_simulate(*arguments);
     exit_code = kExitSuccess;

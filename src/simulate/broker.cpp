@@ -4,86 +4,100 @@
 #include <utility>
 
 #include "core/java/codes.h"
+#include "simulate/chance.h"
 
 namespace sidestep::simulate {
 
 namespace {
 
-constexpr Time kNetworkDelay = 250;  ///< between a producer and a broker
-
-bool ends_process(TroubleKind kind) { return kind == TroubleKind::down || kind == TroubleKind::new_master; }
-
-Time end_of(const Trouble& trouble) { return trouble.to ? *trouble.to * kMillisecond : kNever; }
+/// What an error costs in a forecast. The price is high, because the send may have no retry left.
+constexpr Time kErrorPrice = kSecond;
 
 }  // namespace
 
 SimulatedBroker::SimulatedBroker(const Scenario& scenario, std::string name, std::uint64_t seed)
-    : scenario_(&scenario), name_(std::move(name)), random_(seed, stream_of(RandomStream::broker, 'a' + broker_number(name_))) {
-  for (const Trouble& trouble : scenario.troubles)
-    if (trouble.brokers.empty() || std::ranges::find(trouble.brokers, name_) != trouble.brokers.end()) troubles_.push_back(&trouble);
+    : scenario_(&scenario),
+      name_(std::move(name)),
+      troubles_(scenario, name_),
+      random_(seed, stream_of(RandomStream::broker, 'a' + broker_number(name_))) {
+  for (const Topic& topic : scenario.topics)
+    queues_.push_back(includes(topic.brokers, name_) ? static_cast<std::int32_t>(topic.queues.value_or(scenario.queues)) : 0);
 }
 
-const Trouble* SimulatedBroker::active(TroubleKind kind, Time now) const {
-  for (const Trouble* trouble : troubles_)
-    if (trouble->kind == kind && now >= trouble->from * kMillisecond && now < end_of(*trouble)) return trouble;
-  return nullptr;
+std::int32_t SimulatedBroker::queues(Time now, std::int32_t topic) const {
+  const std::int32_t usual = queues_[static_cast<std::size_t>(topic)];
+  const Trouble* changed = troubles_.active(TroubleKind::queues, now);
+  return changed != nullptr && usual > 0 ? static_cast<std::int32_t>(*changed->queues) : usual;
 }
 
-Time SimulatedBroker::resumes_at(Time now) const {
-  while (const Trouble* pause = active(TroubleKind::pause, now)) now = end_of(*pause);
-  return now;
+Time SimulatedBroker::service_time(Time now) const {
+  const Trouble* weak = troubles_.active(TroubleKind::weak, now);
+  return kSecond / (weak != nullptr ? *weak->rate : scenario_->rate);
 }
 
-Time SimulatedBroker::next_crash(Time now) const {
-  Time next = kNever;
-  for (const Trouble* trouble : troubles_)
-    if (ends_process(trouble->kind) && trouble->from * kMillisecond > now) next = std::min(next, trouble->from * kMillisecond);
-  return next;
-}
-
-std::int32_t SimulatedBroker::address(Time now) const {
-  return static_cast<std::int32_t>(std::ranges::count_if(
-      troubles_, [now](const Trouble* trouble) { return trouble->kind == TroubleKind::new_master && now >= end_of(*trouble); }));
-}
-
-std::int32_t SimulatedBroker::queues(Time now) const {
-  const Trouble* changed = active(TroubleKind::queues, now);
-  return static_cast<std::int32_t>(changed != nullptr ? *changed->queues : scenario_->queues);
-}
-
-BrokerReply SimulatedBroker::send(Time now, std::int32_t address, std::int32_t queue, std::int32_t refusal) {
-  const Time arrived = now + kNetworkDelay;
-  if (!registered(arrived) || address != this->address(arrived)) return {arrived + kNetworkDelay, core::What::connect_refused};
-  return deliver(arrived, process(arrived, queue, refusal));
+BrokerReply SimulatedBroker::send(Time now, std::int32_t address, const BrokerRequest& request) {
+  const Time arrived = now + network_delay();
+  if (!registered(arrived) || address != this->address(arrived)) return {arrived + network_delay(), core::What::connect_refused};
+  BrokerReply reply = process(arrived, request);
+  if (has(TroubleKind::mute, arrived)) reply.at = kNever;
+  return deliver(arrived, reply);
 }
 
 BrokerReply SimulatedBroker::heartbeat(Time now, std::int32_t address) const {
-  const Time arrived = now + kNetworkDelay;
-  if (!registered(arrived) || address != this->address(arrived)) return {arrived + kNetworkDelay, core::What::connect_refused};
+  const Time arrived = now + network_delay();
+  if (!registered(arrived) || address != this->address(arrived)) return {arrived + network_delay(), core::What::connect_refused};
   return deliver(arrived, {resumes_at(arrived)});
 }
 
-BrokerReply SimulatedBroker::process(Time arrived, std::int32_t queue, std::int32_t refusal) {
-  if (active(TroubleKind::grey, arrived) != nullptr) return {};
+Time SimulatedBroker::forecast(Time now) const {
+  const Time arrived = now + network_delay();
+  if (!registered(arrived) || silent(arrived)) return kNever;
+  const Time read = resumes_at(arrived), start = resumes_at(std::max(idle_at_, read));
+  if (start == kNever || start - read > max_wait() || has(TroubleKind::busy, read) || !writable(read)) return kNever;
+  Time time = start - now + service_time(start) + network_delay();
+  if (const Trouble* slow = troubles_.active(TroubleKind::slow, start)) time += *slow->delay * kMillisecond / slow->one_in.value_or(1);
+  const Trouble* error = troubles_.active(TroubleKind::error, read);
+  if (error == nullptr) return time;
+  return error->one_in.value_or(1) == 1 ? kNever : time + kErrorPrice / *error->one_in;
+}
+
+BrokerReply SimulatedBroker::process(Time arrived, const BrokerRequest& request) {
+  if (has(TroubleKind::grey, arrived)) return {};
   const Time read = resumes_at(arrived);
   if (read == kNever) return {};
-  const Time max_wait = scenario_->busy_after * kMillisecond;
-  if (active(TroubleKind::busy, read) != nullptr) return {resumes_at(read + max_wait), core::What::broker_error, core::kSystemBusy};
-  if (!writable(read)) return {read, core::What::broker_error, core::kNoPermission};
-  if (queue >= queues(read)) return {read, core::What::broker_error, core::kSystemError};
-  if (refusal != 0) return {read, core::What::broker_error, refusal};
+  const auto busy = [&] { return BrokerReply{resumes_at(read + max_wait()), core::What::broker_error, core::kSystemBusy}; };
+  if (has(TroubleKind::busy, read)) return busy();
+  if (const std::int32_t code = error_code(read, request)) return {read, core::What::broker_error, code};
   const Time start = resumes_at(std::max(idle_at_, read));
-  if (start - read > max_wait) return {resumes_at(read + max_wait), core::What::broker_error, core::kSystemBusy};
-  idle_at_ = resumes_at(start + kSecond / scenario_->rate);
-  const Trouble* slow = active(TroubleKind::slow, start);
-  const bool late = slow != nullptr && random_.between(1, slow->one_in.value_or(1)) == 1;
-  return {idle_at_ + (late ? *slow->delay * kMillisecond : 0)};
+  if (start - read <= max_wait()) return store(start);
+  if (start != kNever) idle_at_ += service_time(read) * scenario_->busy_cost / 100;
+  return busy();
+}
+
+std::int32_t SimulatedBroker::error_code(Time read, const BrokerRequest& request) {
+  if (!writable(read)) return core::kNoPermission;
+  const std::int32_t count = queues(read, request.topic);
+  if (count == 0) return core::kTopicNotExist;
+  if (request.queue >= count) return core::kSystemError;
+  if (request.refusal != 0) return request.refusal;
+  const Trouble* error = troubles_.active(TroubleKind::error, read);
+  return error != nullptr && one_in(random_, error->one_in.value_or(1)) ? static_cast<std::int32_t>(*error->code) : 0;
+}
+
+BrokerReply SimulatedBroker::store(Time start) {
+  const Time usual = service_time(start), varying = usual * scenario_->spread / 100;
+  const Time drawn = varying == 0 ? 0 : static_cast<Time>(exponential(random_, static_cast<double>(varying)));
+  idle_at_ = resumes_at(start + usual - varying + drawn);
+  if (idle_at_ == kNever) return {};
+  const Trouble* slow = troubles_.active(TroubleKind::slow, start);
+  const bool late = slow != nullptr && one_in(random_, slow->one_in.value_or(1));
+  return {.at = idle_at_ + (late ? *slow->delay * kMillisecond : 0), .stored_at = idle_at_};
 }
 
 BrokerReply SimulatedBroker::deliver(Time arrived, BrokerReply reply) const {
-  const Time end = next_crash(arrived);
-  if (end < reply.at) return {end + kNetworkDelay, core::What::closed_reused};
-  if (reply.at != kNever) reply.at += kNetworkDelay;
+  const Time crash = std::min(troubles_.next_start(TroubleKind::down, arrived), troubles_.next_start(TroubleKind::new_master, arrived));
+  if (crash < reply.at) return {crash + network_delay(), core::What::closed_reused, 0, reply.stored_at <= crash ? reply.stored_at : kNever};
+  if (reply.at != kNever) reply.at += network_delay();
   return reply;
 }
 

@@ -6,17 +6,24 @@
 #include <vector>
 
 #include "check/random/random.h"
-#include "core/event.h"
 #include "simulate/scenario.h"
-#include "simulate/task_queue.h"
+#include "simulate/timeline.h"
 
 namespace sidestep::simulate {
+
+/// A message, and the queue that an attempt names.
+struct BrokerRequest {
+  std::int32_t topic = 0;  ///< the position in the scenario's topics
+  std::int32_t queue = 0;
+  std::int32_t refusal = 0;  ///< the code with which every broker refuses this message; 0: none
+};
 
 /// What a producer sees of a request, and when. `at` is kNever if no answer comes.
 struct BrokerReply {
   Time at = kNever;
   core::What what = core::What::answer;
   std::int32_t code = 0;
+  Time stored_at = kNever;  ///< when the broker stores the message, whatever the producer sees
 };
 
 class SimulatedBroker {
@@ -26,33 +33,44 @@ class SimulatedBroker {
 
   const std::string& name() const { return name_; }
 
-  /// A message for queue `queue`, sent at `now` to the broker's address number `address`. `refusal`: the code with which every broker
-  /// refuses this message; 0: none.
-  BrokerReply send(Time now, std::int32_t address, std::int32_t queue, std::int32_t refusal);
+  /// A message that is sent at `now` to the broker's address number `address`.
+  BrokerReply send(Time now, std::int32_t address, const BrokerRequest& request);
   /// A heartbeat, or any other request that a grey broker answers too.
   BrokerReply heartbeat(Time now, std::int32_t address) const;
+  /// For the oracle: how long a message that is sent at `now` waits for its confirmation, on average. kNever: no confirmation comes.
+  Time forecast(Time now) const;
+  /// Whether the broker leaves sends without an answer.
+  bool silent(Time now) const { return has(TroubleKind::grey, now) || has(TroubleKind::mute, now); }
 
   /// Whether the name server lists the broker.
-  bool registered(Time now) const { return active(TroubleKind::down, now) == nullptr && active(TroubleKind::new_master, now) == nullptr; }
+  bool registered(Time now) const { return !has(TroubleKind::down, now) && !has(TroubleKind::new_master, now); }
   /// The number of the broker's current address: each new master has another address.
-  std::int32_t address(Time now) const;
-  /// How many queues the topic has on this broker.
-  std::int32_t queues(Time now) const;
-  bool writable(Time now) const { return active(TroubleKind::read_only, now) == nullptr; }
+  std::int32_t address(Time now) const { return troubles_.ended(TroubleKind::new_master, now); }
+  /// How many queues a topic has on this broker; 0: the broker does not have the topic.
+  std::int32_t queues(Time now, std::int32_t topic) const;
+  bool writable(Time now) const { return !has(TroubleKind::read_only, now); }
 
  private:
-  const Trouble* active(TroubleKind kind, Time now) const;
+  bool has(TroubleKind kind, Time now) const { return troubles_.active(kind, now) != nullptr; }
   /// The first moment from `now` on at which the process runs.
-  Time resumes_at(Time now) const;
-  /// The next moment after `now` at which the process ends.
-  Time next_crash(Time now) const;
-  BrokerReply process(Time arrived, std::int32_t queue, std::int32_t refusal);
+  Time resumes_at(Time now) const { return troubles_.free_of(TroubleKind::pause, now); }
+  /// From a producer to the broker, or back.
+  Time network_delay() const { return scenario_->round_trip_us / 2; }
+  Time max_wait() const { return scenario_->busy_after * kMillisecond; }
+  /// The average time for storing a message.
+  Time service_time(Time now) const;
+
+  BrokerReply process(Time arrived, const BrokerRequest& request);
+  /// The code with which the broker refuses a request at once; 0: none.
+  std::int32_t error_code(Time read, const BrokerRequest& request);
+  BrokerReply store(Time start);
   /// Adds the time of the way back. If the process ends before it has answered, the connection is closed instead.
   BrokerReply deliver(Time arrived, BrokerReply reply) const;
 
   const Scenario* scenario_;
   std::string name_;
-  std::vector<const Trouble*> troubles_;
+  Timeline troubles_;
+  std::vector<std::int32_t> queues_;  ///< by topic
   check::SeededRandom random_;
   Time idle_at_ = 0;  ///< when the broker has stored all messages that have arrived
 };

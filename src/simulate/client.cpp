@@ -1,7 +1,11 @@
 #include "simulate/client.h"
 
+#include <algorithm>
+
 #include "check/json/json_document.h"
+#include "check/text.h"
 #include "core/executor.h"
+#include "simulate/rivals.h"
 #include "simulate/scenario_form.h"
 
 namespace sidestep::simulate {
@@ -10,14 +14,22 @@ namespace {
 
 constexpr std::string_view kOff = "-off";
 
+bool is_rival(const std::string& name) { return std::ranges::count(rival_names(), name) > 0; }
+
+std::string known_names() { return "see: sidestep profiles. The rivals are " + check::join(rival_names(), ", "); }
+
 void check_client(const ClientConfig& client, const std::string& path) {
-  if (core::find_revision(client.revision) == nullptr)
-    reject(path + ".revision", "\"" + client.revision + "\" is no revision; see: sidestep profiles");
-  core::Executor rule(client.rules(), client.settings);
-  if (std::holds_alternative<core::Fault>(rule.step(core::Inspect{})))
-    reject(path + ".settings.ladder", "needs as many isolations as latencies, all from 0 on, the latencies ascending");
-  if (client.timeout < 1 || client.timeout > 3'600'000) reject(path + ".timeout", "must be from 1 to 3600000 ms");
-  if (client.retries < 0 || client.retries > 100) reject(path + ".retries", "must be from 0 to 100");
+  if (client.rules() != nullptr) {
+    core::Executor rule(*client.rules(), client.settings);
+    if (std::holds_alternative<core::Fault>(rule.step(core::Inspect{})))
+      reject(path + ".settings.ladder", "needs as many isolations as latencies, all from 0 on, the latencies ascending");
+  } else if (!is_rival(client.revision)) {
+    reject(path + ".revision", "\"" + client.revision + "\" is no revision; " + known_names());
+  } else if (client.settings != core::Settings{}) {
+    reject(path + ".settings", "a rival has no settings");
+  }
+  if (client.timeout && (*client.timeout < 1 || *client.timeout > 3'600'000)) reject(path + ".timeout", "must be from 1 to 3600000 ms");
+  if (client.retries && (*client.retries < 0 || *client.retries > 100)) reject(path + ".retries", "must be from 0 to 100");
 }
 
 std::vector<ClientConfig> read_clients(std::string_view text) {
@@ -28,15 +40,18 @@ std::vector<ClientConfig> read_clients(std::string_view text) {
 
 }  // namespace
 
+/// Java closes from 4.9.1 on. That release has no row of its own, so 4.9.2 is the first one here.
+bool ClientConfig::closes_on_timeout() const { return close_on_timeout.value_or(java() && rules() >= core::find_revision("4.9.2")); }
+
 ClientConfig client_named(const std::string& name) {
   ClientConfig client;
   client.name = name;
   const bool off = name.ends_with(kOff);
   client.revision = off ? name.substr(0, name.size() - kOff.size()) : name;
-  if (core::find_revision(client.revision) == nullptr) throw check::FormError(name + ": no such revision; see: sidestep profiles");
+  if (client.rules() == nullptr && !is_rival(name)) throw check::FormError(name + ": no such revision; " + known_names());
   if (!off) return client;
   client.settings.latency_switch = false;
-  if (client.rules().strict()) client.settings.ladder = core::Ladder{};  // strict has no switch, but its ladder may be empty
+  if (client.strict()) client.settings.ladder = core::Ladder{};  // strict has no switch, but its ladder may be empty
   return client;
 }
 

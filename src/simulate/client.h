@@ -1,7 +1,8 @@
-// The client of a simulation: a revision of the rule and its settings.
+// The client of a simulation: a revision of the rule or a rival, and its settings.
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -12,17 +13,24 @@ namespace sidestep::simulate {
 
 struct ClientConfig {
   std::string name;
-  std::string revision;
+  std::string revision;  ///< a revision of the core, or a rival
   core::Settings settings;
-  std::int64_t timeout = 3000;
-  std::int32_t retries = 2;
-  std::int64_t cap = -1;  ///< the longest time of an attempt in ms; -1: the revision's default
+  std::optional<std::int64_t> timeout;   ///< ms; absent: as in the scenario
+  std::optional<std::int32_t> retries;   ///< absent: as in the scenario
+  std::int64_t cap = -1;                 ///< the longest time of an attempt in ms; -1: the revision's default
+  std::optional<bool> close_on_timeout;  ///< absent: as in the revision
+  bool operator==(const ClientConfig&) const = default;
 
-  const core::Revision& rules() const { return *core::find_revision(revision); }
+  /// nullptr for a rival.
+  const core::Revision* rules() const { return core::find_revision(revision); }
+  bool strict() const { return rules() != nullptr && rules()->strict(); }
+  bool java() const { return rules() != nullptr && !rules()->strict(); }
+  /// Whether the timeout of a sync attempt closes the connection to its broker. Java: clientCloseSocketIfTimeout.
+  bool closes_on_timeout() const;
 };
 
-/// `5.5.0`, `strict`: the revision with isolation. `5.5.0-off`, `strict-off`: without isolation. Throws check::FormError if there is no
-/// such revision.
+/// `5.5.0`, `strict`: the revision with isolation. `5.5.0-off`, `strict-off`: without isolation. `kafka`: a rival. Throws check::FormError
+/// if there is no such revision or rival.
 ClientConfig client_named(const std::string& name);
 
 /// Reads a JSON array of clients. Throws check::FormError that starts with the file's name.

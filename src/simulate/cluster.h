@@ -3,12 +3,19 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "core/event.h"
 #include "simulate/broker.h"
 
 namespace sidestep::simulate {
+
+/// The values of `perm` in a route.
+inline constexpr std::int32_t kReadable = 4, kReadableAndWritable = 6;
+
+/// The name of a topic. `topic`: its position in the scenario's topics.
+inline std::string topic_name(std::int32_t topic) { return "T" + std::to_string(topic); }
 
 class SimulatedCluster {
  public:
@@ -18,11 +25,14 @@ class SimulatedCluster {
   SimulatedBroker& broker(std::int32_t number) { return brokers_[static_cast<std::size_t>(number)]; }
   const SimulatedBroker& broker(std::int32_t number) const { return brokers_[static_cast<std::size_t>(number)]; }
   std::int32_t size() const { return static_cast<std::int32_t>(brokers_.size()); }
-  /// The topic's route; nullopt: no broker has the topic, so the name server does not know it.
-  std::optional<core::RouteData> route(Time now) const;
+  /// A topic's route; nullopt: no broker has the topic, so the name server does not know it.
+  std::optional<core::RouteData> route(Time now, std::int32_t topic) const;
+  /// The topic of a new message. A topic is drawn in proportion to the number of its brokers.
+  std::int32_t draw_topic(check::Random& random) const { return topics_.back() == 0 ? 0 : random.of(topics_); }
 
  private:
   std::vector<SimulatedBroker> brokers_;
+  std::vector<std::int32_t> topics_;  ///< each topic once for each of its brokers, ascending
 };
 
 }  // namespace sidestep::simulate

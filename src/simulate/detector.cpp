@@ -8,23 +8,22 @@ constexpr Time kStrictRound = kSecond, kJavaRound = 3 * kSecond;
 constexpr Time kJavaCap = 200 * kMillisecond;
 
 /// `strict` waits as long as for an attempt.
-Time probe_cap(const ClientConfig& client) {
-  if (!client.rules().strict()) return kJavaCap;
-  return (client.cap > 0 ? client.cap : client.timeout / (client.retries + 1)) * kMillisecond;
+Time probe_cap(const ClientConfig& client, const Scenario& scenario) {
+  if (!client.strict()) return kJavaCap;
+  return (client.cap > 0 ? client.cap : scenario.timeout / (scenario.retries + 1)) * kMillisecond;
 }
 
 }  // namespace
 
-SimulatedDetector::SimulatedDetector(const ClientConfig& client, TaskQueue& tasks, const SimulatedCluster& cluster,
-                                     const SimulatedRoutes& routes, SimulatedRule& rule, std::uint32_t producer)
-    : strict_(client.rules().strict()),
-      cap_(probe_cap(client)),
-      tasks_(&tasks),
-      cluster_(&cluster),
+SimulatedDetector::SimulatedDetector(SimulationContext& context, const SimulatedRoutes& routes, SimulatedRule& rule, std::uint32_t producer)
+    : strict_(context.client.strict()),
+      cap_(probe_cap(context.client, context.scenario)),
+      tasks_(&context.tasks),
+      cluster_(&context.cluster),
       routes_(&routes),
       rule_(&rule),
       producer_(producer),
-      probed_at_(static_cast<std::size_t>(cluster.size())) {}
+      probed_at_(static_cast<std::size_t>(context.cluster.size())) {}
 
 void SimulatedDetector::run_round(Time now) {
   tasks_->add(now + (strict_ ? kStrictRound : kJavaRound), {.kind = TaskKind::detect, .producer = producer_});

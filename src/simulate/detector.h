@@ -5,18 +5,16 @@
 #include <string>
 #include <vector>
 
-#include "simulate/cluster.h"
+#include "simulate/context.h"
 #include "simulate/routes.h"
 #include "simulate/rule.h"
-#include "simulate/task_queue.h"
 
 namespace sidestep::simulate {
 
 class SimulatedDetector {
  public:
   /// All arguments must outlive this object.
-  SimulatedDetector(const ClientConfig& client, TaskQueue& tasks, const SimulatedCluster& cluster, const SimulatedRoutes& routes,
-                    SimulatedRule& rule, std::uint32_t producer);
+  SimulatedDetector(SimulationContext& context, const SimulatedRoutes& routes, SimulatedRule& rule, std::uint32_t producer);
 
   /// Makes a round, and schedules the next one.
   void run_round(Time now);

@@ -1,73 +1,103 @@
 #include "simulate/producer.h"
 
-#include <cmath>
+#include <algorithm>
+
+#include "simulate/chance.h"
 
 namespace sidestep::simulate {
 
 namespace {
 
-std::vector<std::string> broker_names(std::int64_t brokers) {
-  std::vector<std::string> names;
-  for (std::int64_t number = 0; number < brokers; ++number) names.push_back(broker_name(number));
-  return names;
+constexpr Time kThreadsStartWithin = 10 * kMillisecond;
+
+std::int64_t peak_load(const Scenario& scenario) {
+  std::int64_t peak = scenario.load;
+  for (const Trouble& trouble : scenario.troubles) peak = std::max(peak, trouble.load.value_or(0));
+  return peak;
 }
 
-/// The average time in µs from one message of a producer to its next. All producers together send `load` % of what the brokers can store.
-double mean_pause(const Scenario& scenario) {
-  return 1e6 * 100 * static_cast<double>(scenario.producers) / static_cast<double>(scenario.load * scenario.rate * scenario.brokers);
+/// The average time in µs from one message of a producer to its next, if all producers together send `load` % of what the brokers can
+/// store.
+double mean_pause(const Scenario& scenario, std::int64_t load) {
+  return 1e6 * 100 * static_cast<double>(scenario.producers) / static_cast<double>(load * scenario.rate * scenario.brokers);
 }
 
 }  // namespace
 
-SimulatedProducer::SimulatedProducer(const SimulationContext& context, std::uint32_t number)
-    : scenario_(&context.scenario),
-      tasks_(&context.tasks),
+SimulatedProducer::SimulatedProducer(SimulationContext& context, std::uint32_t number)
+    : context_(&context),
       number_(number),
       random_(context.seed, stream_of(RandomStream::messages, number)),
-      pause_(mean_pause(context.scenario)),
-      rule_(context.client, broker_names(context.scenario.brokers), context.seed, number),
-      routes_(context.tasks, context.cluster, rule_, number),
-      detector_(context.client, context.tasks, context.cluster, routes_, rule_, number),
-      sends_(context.client, context.tasks, context.cluster, context.statistics, routes_, rule_, number) {
+      peak_load_(peak_load(context.scenario)),
+      pause_(mean_pause(context.scenario, peak_load_)),
+      rule_(make_rule(context, number)),
+      routes_(context, *rule_, number),
+      detector_(context, routes_, *rule_, number),
+      sends_(context, routes_, *rule_, number) {
+  const Scenario& scenario = context.scenario;
   check::SeededRandom start_times(context.seed, stream_of(RandomStream::start_times, number));
   routes_.start(start_times.between(0, kPollInterval));
-  if (context.client.rules().strict() || context.client.settings.detector)
-    tasks_->add(start_times.between(0, kSecond), {.kind = TaskKind::detect, .producer = number});
-  for (std::size_t i = 0; i < scenario_->troubles.size(); ++i) {
-    const Trouble& trouble = scenario_->troubles[i];
-    if (trouble.kind == TroubleKind::refused_messages)
+  const Time first_round = start_times.between(0, kSecond);  // drawn for every client, so that all get the same load
+  if (context.client.strict() || context.client.settings.detector)
+    context.tasks.add(first_round, {.kind = TaskKind::detect, .producer = number});
+  for (std::size_t i = 0; i < scenario.troubles.size(); ++i) {
+    const Trouble& trouble = scenario.troubles[i];
+    if (trouble.every)
       add_refused_message((trouble.from + start_times.between(0, *trouble.every)) * kMillisecond, static_cast<std::int32_t>(i));
   }
-  add_message(0);
+  for (std::int64_t thread = 0; thread < scenario.threads; ++thread)
+    context.tasks.add(start_times.between(0, kThreadsStartWithin), {.kind = TaskKind::message, .producer = number});
+  if (scenario.threads == 0) add_message(0);
 }
 
 void SimulatedProducer::run_task(Time now, const Task& task) {
+  if (const Time resumes = context_->troubles.free_of(TroubleKind::client_pause, now); resumes > now)
+    return context_->tasks.add(resumes, task);
   switch (task.kind) {
-    case TaskKind::message: sends_.begin(now, 0); return add_message(now);
+    case TaskKind::message: return send_message(now);
     case TaskKind::refused_message: {
-      const Trouble& trouble = scenario_->troubles[static_cast<std::size_t>(task.subject)];
-      sends_.begin(now, static_cast<std::int32_t>(*trouble.code));
+      const Trouble& trouble = context_->scenario.troubles[static_cast<std::size_t>(task.subject)];
+      sends_.begin(now, {.topic = context_->cluster.draw_topic(random_), .refusal = static_cast<std::int32_t>(*trouble.code)});
       return add_refused_message(now + *trouble.every * kMillisecond, task.subject);
     }
     case TaskKind::answer: return sends_.answered(now, task);
     case TaskKind::timer: return sends_.timer(now, task);
-    case TaskKind::look_up: return routes_.poll(now, task.generation);
+    case TaskKind::look_up: return routes_.poll(now, task.subject, task.generation);
     case TaskKind::detect: return detector_.run_round(now);
     case TaskKind::probe_ended:
     default: return detector_.end_probe(now, task.subject, task.what);
   }
 }
 
-/// Adds the next message. The time until then is exponentially distributed, because users send independently of each other.
+void SimulatedProducer::send_message(Time now) {
+  const Scenario& scenario = context_->scenario;
+  Message message{.topic = context_->cluster.draw_topic(random_), .awaited = scenario.threads > 0};
+  for (const Trouble& trouble : scenario.troubles) {
+    if (trouble.kind != TroubleKind::refused_messages || !trouble.one_in) continue;
+    const bool holds = now >= trouble.from * kMillisecond && now < trouble.to.value_or(scenario.end) * kMillisecond;
+    if (holds && one_in(random_, *trouble.one_in)) message.refusal = static_cast<std::int32_t>(*trouble.code);
+  }
+  sends_.begin(now, message);
+  if (!message.awaited) add_message(now);
+}
+
+/// Adds the next message. The time until then is exponentially distributed, because users send independently of each other. Moments are
+/// drawn for the peak load, and some are skipped. So a surge also reaches a producer whose previous message is long ago.
 void SimulatedProducer::add_message(Time now) {
-  const double share = static_cast<double>(random_.below(std::size_t{1} << 53U)) * 0x1p-53;
-  const Time at = now + static_cast<Time>(-std::log1p(-share) * pause_);
-  if (at < scenario_->end * kMillisecond) tasks_->add(at, {.kind = TaskKind::message, .producer = number_});
+  for (Time at = now;;) {
+    at += static_cast<Time>(exponential(random_, pause_));
+    if (at >= context_->scenario.end * kMillisecond) return;
+    const Trouble* surge = context_->troubles.active(TroubleKind::surge, at);
+    const std::int64_t load = surge != nullptr ? *surge->load : context_->scenario.load;
+    if (load == peak_load_ || random_.between(1, peak_load_) <= load)
+      return context_->tasks.add(at, {.kind = TaskKind::message, .producer = number_});
+  }
 }
 
 void SimulatedProducer::add_refused_message(Time at, std::int32_t trouble) {
-  const std::int64_t end = scenario_->troubles[static_cast<std::size_t>(trouble)].to.value_or(scenario_->end);
-  if (at < end * kMillisecond) tasks_->add(at, {.kind = TaskKind::refused_message, .producer = number_, .subject = trouble});
+  const Scenario& scenario = context_->scenario;
+  const std::int64_t end = scenario.troubles[static_cast<std::size_t>(trouble)].to.value_or(scenario.end);
+  if (at < end * kMillisecond) context_->tasks.add(at, {.kind = TaskKind::refused_message, .producer = number_, .subject = trouble});
 }
 
 }  // namespace sidestep::simulate

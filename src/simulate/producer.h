@@ -1,31 +1,22 @@
-// A producer under load: messages come at random moments; its rule, routes, detector and sends do the rest.
+// A producer under load: messages come at random moments, or from threads that wait for each send. Its rule, routes, detector and sends do
+// the rest.
 #pragma once
 
 #include <cstdint>
+#include <memory>
 
 #include "check/random/random.h"
+#include "simulate/context.h"
 #include "simulate/detector.h"
 #include "simulate/routes.h"
 #include "simulate/rule.h"
-#include "simulate/scenario.h"
 #include "simulate/sends.h"
 
 namespace sidestep::simulate {
 
-/// What the producers of a simulation share.
-struct SimulationContext {
-  const Scenario& scenario;
-  const ClientConfig& client;
-  std::uint64_t seed;
-  TaskQueue& tasks;
-  SimulatedCluster& cluster;
-  Statistics& statistics;
-};
-
 class SimulatedProducer {
  public:
-  /// Everything that `context` refers to must outlive this object.
-  SimulatedProducer(const SimulationContext& context, std::uint32_t number);
+  SimulatedProducer(SimulationContext& context, std::uint32_t number);
   SimulatedProducer(const SimulatedProducer&) = delete;
   SimulatedProducer& operator=(const SimulatedProducer&) = delete;
 
@@ -33,15 +24,16 @@ class SimulatedProducer {
   std::size_t in_flight() const { return sends_.in_flight(); }
 
  private:
+  void send_message(Time now);
   void add_message(Time now);
   void add_refused_message(Time at, std::int32_t trouble);
 
-  const Scenario* scenario_;
-  TaskQueue* tasks_;
+  SimulationContext* context_;
   std::uint32_t number_;
   check::SeededRandom random_;
-  double pause_;  ///< µs from one message to the next, on average
-  SimulatedRule rule_;
+  std::int64_t peak_load_;  ///< %: the highest load, with surges
+  double pause_;            ///< µs from one message to the next at this load, on average
+  std::unique_ptr<SimulatedRule> rule_;
   SimulatedRoutes routes_;
   SimulatedDetector detector_;
   SimulatedSends sends_;

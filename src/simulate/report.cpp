@@ -18,6 +18,8 @@ std::string with_digits(double value, int digits) {
   return text.str();
 }
 
+std::string with_digits(std::optional<double> value, int digits) { return value ? with_digits(*value, digits) : ""; }
+
 std::string in_ms(Time time) { return std::to_string((time + kMillisecond / 2) / kMillisecond); }
 
 double share(const Summary& summary, std::size_t broker) {
@@ -25,20 +27,25 @@ double share(const Summary& summary, std::size_t broker) {
 }
 
 std::vector<std::string> head(std::size_t brokers) {
-  std::vector<std::string> cells{"client", "failed %", "attempts", "p50 ms", "p90 ms", "p99 ms", "recovery s"};
+  std::vector<std::string> cells{"client",     "failed %", "attempts", "p50 ms", "p90 ms",  "p99 ms",
+                                 "recovery s", "twice %",  "mean ms",  "per s",  "queues %"};
   for (std::size_t b = 0; b < brokers; ++b) cells.push_back(broker_name(static_cast<std::int64_t>(b)) + " %");
   return cells;
 }
 
 std::vector<std::string> row(const SimulationRun& run, std::size_t brokers) {
-  const Summary summary = summarize(run.played, run.seconds);
+  const Summary& summary = run.summary;
   std::vector<std::string> cells{run.client.name,
                                  with_digits(summary.failed_percent(), 2),
-                                 with_digits(summary.attempts_per_message(), 2),
+                                 with_digits(summary.per_message(summary.attempts), 2),
                                  in_ms(summary.p50),
                                  in_ms(summary.p90),
                                  in_ms(summary.p99),
-                                 summary.recovery ? std::to_string(*summary.recovery) : "never"};
+                                 summary.recovery ? std::to_string(*summary.recovery) : "never",
+                                 with_digits(summary.stored_twice_percent(), 2),
+                                 with_digits(summary.mean / kMillisecond, 1),
+                                 with_digits(summary.per_second, 0),
+                                 with_digits(summary.queues_differ, 1)};
   for (std::size_t b = 0; b < brokers; ++b) cells.push_back(with_digits(share(summary, b), 0));
   return cells;
 }
@@ -50,48 +57,96 @@ std::string quoted(const std::string& text) {
   return out.str();
 }
 
-void write_run(std::ostream& out, const SimulationRun& run) {
-  out << quoted(run.scenario) << ',' << run.played.brokers << ',' << run.played.load << ',' << quoted(run.client.name);
+void write_run(std::ostream& out, const PlayedScenario& played, const SimulationRun& run) {
+  out << quoted(played.name) << ',' << played.scenario.brokers << ',' << played.scenario.load << ',' << quoted(run.client.name);
+}
+
+void write_summary(std::ostream& out, const Summary& summary) {
+  out << ',' << summary.messages << ',' << summary.failed << ',' << summary.attempts << ',' << in_ms(summary.p50) << ','
+      << in_ms(summary.p90) << ',' << in_ms(summary.p99) << ',' << (summary.recovery ? std::to_string(*summary.recovery) : "") << ','
+      << with_digits(share(summary, 0), 1) << ',' << (summary.stored_90 ? in_ms(*summary.stored_90) : "") << ',' << summary.copies << ','
+      << summary.stored_twice << ',' << with_digits(summary.mean / kMillisecond, 3) << ',' << with_digits(summary.per_second, 1) << ','
+      << with_digits(summary.queues_differ, 1);
+}
+
+void write_second(std::ostream& out, const SecondStats& second, std::size_t broker_columns) {
+  std::vector<Time> times = second.times();
+  out << ',' << second.begun << ',' << second.failed.size();
+  for (const double percent : {50, 90, 99}) out << ',' << in_ms(percentile(times, percent));
+  for (const std::int64_t attempts : second.attempts) out << ',' << attempts;
+  out << std::string(broker_columns - second.attempts.size(), ',');
+}
+
+std::string counted(std::int64_t n, const std::string& noun) { return check::counted(static_cast<std::size_t>(n), noun); }
+
+/// "60 % load, 20 producers", or "4 producers with 2 threads".
+std::string senders(const Scenario& scenario) {
+  const std::string producers = counted(scenario.producers, "producer");
+  if (scenario.threads > 0) return producers + " with " + counted(scenario.threads, "thread");
+  return std::to_string(scenario.load) + " % load, " + producers;
+}
+
+std::string losses_report(const Standing& standing) {
+  const std::string head = standing.client + " fails more messages than " + kJavaDefault + ", by over " + with_digits(kNoise, 1) +
+                           " points, in " + check::counted(standing.losses.size(), "scenario") + ".\n";
+  if (standing.losses.empty()) return head;
+  std::vector<std::vector<std::string>> rows{{"scenario", "senders", "what happens", "failed %", kJavaDefault}};
+  for (const Loss& loss : standing.losses) {
+    const auto& [name, scenario] = *loss.scenario;
+    rows.push_back(
+        {name, senders(scenario), scenario.about, with_digits(loss.failed_percent, 2), with_digits(loss.java_failed_percent, 2)});
+  }
+  return head + "\n" + check::table(rows, 3);
 }
 
 }  // namespace
 
-std::string table(const std::vector<SimulationRun>& runs) {
-  const std::size_t brokers = std::min(kMaxBrokerColumns, static_cast<std::size_t>(runs.front().played.brokers));
+std::string scenario_report(const PlayedScenario& played) {
+  const Scenario& scenario = played.scenario;
+  const std::size_t brokers = std::min(kMaxBrokerColumns, static_cast<std::size_t>(scenario.brokers));
   std::vector<std::vector<std::string>> rows{head(brokers)};
-  for (const SimulationRun& run : runs) rows.push_back(row(run, brokers));
-  return check::table(rows, 1);
+  for (const SimulationRun& run : played.runs) rows.push_back(row(run, brokers));
+  return played.name + ": " + scenario.about + "\n" + counted(scenario.brokers, "broker") + ", " + senders(scenario) + "\n\n" +
+         check::table(rows, 1);
 }
 
-void write_summaries(std::ostream& out, const std::vector<SimulationRun>& runs) {
-  out << "scenario,brokers,load,client,messages,failed,attempts,p50_ms,p90_ms,p99_ms,recovery_s,share_of_a,stored_90_ms\n";
-  for (const SimulationRun& run : runs) {
-    const Summary summary = summarize(run.played, run.seconds);
-    write_run(out, run);
-    out << ',' << summary.messages << ',' << summary.failed << ',' << summary.attempts << ',' << in_ms(summary.p50) << ','
-        << in_ms(summary.p90) << ',' << in_ms(summary.p99) << ',' << (summary.recovery ? std::to_string(*summary.recovery) : "") << ','
-        << with_digits(share(summary, 0), 1) << ',' << (summary.stored_90 ? in_ms(*summary.stored_90) : "") << '\n';
+std::string comparison_report(const std::vector<Standing>& standings) {
+  std::vector<std::vector<std::string>> rows{
+      {"client", "time x oracle", "failed %", "stored twice %", std::string("fails more than ") + kJavaDefault, "queues differ %"}};
+  for (const Standing& standing : standings) {
+    rows.push_back({standing.client, with_digits(standing.time, 2), with_digits(standing.failed_percent, 2),
+                    with_digits(standing.stored_twice_percent, 2), std::to_string(standing.losses.size()),
+                    with_digits(standing.queues_differ, 1)});
+  }
+  return check::table(rows, 1) + "\n" + losses_report(standings.front());
+}
+
+void write_summaries(std::ostream& out, const std::vector<PlayedScenario>& all) {
+  out << "scenario,brokers,load,client,messages,failed,attempts,p50_ms,p90_ms,p99_ms,recovery_s,share_of_a,stored_90_ms,"
+         "copies,stored_twice,mean_ms,per_second,queues_differ,threads\n";
+  for (const PlayedScenario& played : all) {
+    for (const SimulationRun& run : played.runs) {
+      write_run(out, played, run);
+      write_summary(out, run.summary);
+      out << ',' << played.scenario.threads << '\n';
+    }
   }
 }
 
-void write_seconds(std::ostream& out, const std::vector<SimulationRun>& runs) {
+void write_seconds(std::ostream& out, const std::vector<PlayedScenario>& all) {
   std::int64_t brokers = 0;
-  for (const SimulationRun& run : runs) brokers = std::max(brokers, run.played.brokers);
+  for (const PlayedScenario& played : all) brokers = std::max(brokers, played.scenario.brokers);
   out << "scenario,brokers,load,client,second,messages,failed,p50_ms,p90_ms,p99_ms";
   for (std::int64_t b = 0; b < brokers; ++b) out << ",to_" << broker_name(b);
   out << '\n';
-  for (const SimulationRun& run : runs) {
-    for (std::size_t i = 0; i < run.seconds.size(); ++i) {
-      const SecondStats& second = run.seconds[i];
-      std::vector<Time> times = second.times();
-      write_run(out, run);
-      out << ',' << i << ',' << second.begun << ',' << second.failed.size();
-      for (const double percent : {50, 90, 99}) out << ',' << in_ms(percentile(times, percent));
-      for (std::int64_t b = 0; b < brokers; ++b) {
-        out << ',';
-        if (b < run.played.brokers) out << second.attempts[static_cast<std::size_t>(b)];
+  for (const PlayedScenario& played : all) {
+    for (const SimulationRun& run : played.runs) {
+      for (std::size_t i = 0; i < run.seconds.size(); ++i) {
+        write_run(out, played, run);
+        out << ',' << i;
+        write_second(out, run.seconds[i], static_cast<std::size_t>(brokers));
+        out << '\n';
       }
-      out << '\n';
     }
   }
 }

@@ -1,30 +1,23 @@
-// Results as a table for people, and as CSV for other tools.
+// Results as tables for people, and as CSV for other tools.
 #pragma once
 
 #include <ostream>
 #include <string>
 #include <vector>
 
-#include "simulate/client.h"
-#include "simulate/scenario.h"
-#include "simulate/statistics.h"
+#include "simulate/comparison.h"
+#include "simulate/simulate.h"
 
 namespace sidestep::simulate {
 
-/// A scenario played by one client.
-struct SimulationRun {
-  std::string scenario;  ///< the name of the scenario
-  Scenario played;
-  ClientConfig client;
-  std::vector<SecondStats> seconds;
-};
-
-/// The clients of one scenario side by side.
-std::string table(const std::vector<SimulationRun>& runs);
+/// What happens in a scenario, and its clients side by side.
+std::string scenario_report(const PlayedScenario& played);
+/// A line for each client, and then the losses of the first client. `standings` must not be empty.
+std::string comparison_report(const std::vector<Standing>& standings);
 
 /// A line for each run.
-void write_summaries(std::ostream& out, const std::vector<SimulationRun>& runs);
+void write_summaries(std::ostream& out, const std::vector<PlayedScenario>& all);
 /// A line for each second of each run. All runs have columns for as many brokers as the largest scenario.
-void write_seconds(std::ostream& out, const std::vector<SimulationRun>& runs);
+void write_seconds(std::ostream& out, const std::vector<PlayedScenario>& all);
 
 }  // namespace sidestep::simulate

@@ -1,4 +1,4 @@
-// What one producer knows of the topic's route and of the brokers' addresses, and when it asks the name server.
+// What one producer knows of the topics' routes and of the brokers' addresses, and when it asks the name server.
 #pragma once
 
 #include <cstdint>
@@ -6,27 +6,27 @@
 #include <string>
 #include <vector>
 
-#include "simulate/cluster.h"
+#include "simulate/context.h"
 #include "simulate/rule.h"
-#include "simulate/task_queue.h"
 
 namespace sidestep::simulate {
 
 inline constexpr Time kPollInterval = 30 * kSecond;
 
+/// A `topic` is a position in the scenario's topics.
 class SimulatedRoutes {
  public:
   /// All arguments must outlive this object.
-  SimulatedRoutes(TaskQueue& tasks, const SimulatedCluster& cluster, SimulatedRule& rule, std::uint32_t producer);
+  SimulatedRoutes(SimulationContext& context, SimulatedRule& rule, std::uint32_t producer);
 
-  /// The producer knows the route from the start, and asks again at `first_poll`.
+  /// The producer knows the routes from the start, and asks again at `first_poll`.
   void start(Time first_poll);
   /// Asks the name server now, and again after kPollInterval. If no broker has the topic, the known addresses stay.
-  std::optional<core::RouteData> look_up(Time now);
+  std::optional<core::RouteData> look_up(Time now, std::int32_t topic);
   /// Makes a look-up that was scheduled. Ignores it if another one was scheduled since then.
-  void poll(Time now, std::uint32_t generation);
+  void poll(Time now, std::int32_t topic, std::uint32_t generation);
   /// Schedules an early look-up, at least a second after the previous one.
-  void refresh(Time now);
+  void refresh(Time now, std::int32_t topic);
 
   /// The address under which the producer knows the broker; nullopt: none.
   std::optional<std::int32_t> address(std::int32_t broker) const { return addresses_[static_cast<std::size_t>(broker)]; }
@@ -34,15 +34,20 @@ class SimulatedRoutes {
   std::vector<std::string> resolved() const;
 
  private:
-  void schedule(Time at);
+  struct Lookups {
+    Time asked_at = 0;
+    std::uint32_t generation = 0;  ///< of the look-up that was scheduled last
+  };
+
+  Lookups& lookups(std::int32_t topic) { return lookups_[static_cast<std::size_t>(topic)]; }
+  void schedule(Time at, std::int32_t topic);
 
   TaskQueue* tasks_;
   const SimulatedCluster* cluster_;
   SimulatedRule* rule_;
   std::uint32_t producer_;
   std::vector<std::optional<std::int32_t>> addresses_;
-  Time asked_at_ = 0;
-  std::uint32_t generation_ = 0;
+  std::vector<Lookups> lookups_;  ///< by topic
 };
 
 }  // namespace sidestep::simulate

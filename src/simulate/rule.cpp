@@ -1,6 +1,11 @@
 #include "simulate/rule.h"
 
-#include <utility>
+#include <string>
+#include <vector>
+
+#include "core/executor.h"
+#include "simulate/chance.h"
+#include "simulate/rival_rule.h"
 
 namespace sidestep::simulate {
 
@@ -8,26 +13,44 @@ namespace {
 
 constexpr std::size_t kDraws = 4;  ///< more than one event takes
 
+/// The core's executor, with virtual time and seeded random numbers.
+class CoreRule final : public SimulatedRule {
+ public:
+  CoreRule(const SimulationContext& context, std::uint32_t producer)
+      : executor_(*context.client.rules(), context.client.settings), random_(context.seed, stream_of(RandomStream::draws, producer)) {
+    for (std::int32_t b = 0; b < context.cluster.size(); ++b) brokers_.push_back(context.cluster.broker(b).name());
+  }
+
+  /// Sets the clock and supplies draws first, as the networked producer does.
+  core::Outcome step(Time now, const core::Event& event) override {
+    const std::int64_t clock = now / kMillisecond;
+    if (clock != clock_) executor_.step(core::SetClock{clock});
+    clock_ = clock;
+    if (executor_.draws() < kDraws) supply_entropy();
+    return executor_.step(event);
+  }
+
+ private:
+  /// Releases up to 4.9.3 shuffle their fault items, too.
+  void supply_entropy() {
+    core::SupplyEntropy entropy;
+    for (std::size_t i = 0; i < 8 * kDraws; ++i) entropy.draws.push_back(static_cast<std::int32_t>(random_.below(std::size_t{1} << 32U)));
+    random_.shuffle(brokers_);
+    entropy.shuffle = brokers_;
+    executor_.step(entropy);
+  }
+
+  core::Executor executor_;
+  check::SeededRandom random_;
+  std::vector<std::string> brokers_;
+  std::int64_t clock_ = -1;
+};
+
 }  // namespace
 
-SimulatedRule::SimulatedRule(const ClientConfig& client, std::vector<std::string> brokers, std::uint64_t seed, std::int64_t producer)
-    : executor_(client.rules(), client.settings), random_(seed, stream_of(RandomStream::draws, producer)), brokers_(std::move(brokers)) {}
-
-core::Outcome SimulatedRule::step(Time now, const core::Event& event) {
-  const std::int64_t clock = now / kMillisecond;
-  if (clock != clock_) executor_.step(core::SetClock{clock});
-  clock_ = clock;
-  if (executor_.draws() < kDraws) supply_entropy();
-  return executor_.step(event);
-}
-
-/// Releases up to 4.9.3 shuffle their fault items, too.
-void SimulatedRule::supply_entropy() {
-  core::SupplyEntropy entropy;
-  for (std::size_t i = 0; i < 8 * kDraws; ++i) entropy.draws.push_back(static_cast<std::int32_t>(random_.below(std::size_t{1} << 32U)));
-  random_.shuffle(brokers_);
-  entropy.shuffle = brokers_;
-  executor_.step(entropy);
+std::unique_ptr<SimulatedRule> make_rule(const SimulationContext& context, std::uint32_t producer) {
+  if (context.client.rules() == nullptr) return std::make_unique<RivalRule>(context, producer);
+  return std::make_unique<CoreRule>(context, producer);
 }
 
 }  // namespace sidestep::simulate

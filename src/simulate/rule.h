@@ -1,34 +1,22 @@
-// The rule of one producer: the core's executor, with virtual time and seeded random numbers.
+// What decides for one producer: the core's executor, or a rival. Both take the core's events, and return its outcomes.
 #pragma once
 
 #include <cstdint>
-#include <string>
-#include <vector>
+#include <memory>
 
-#include "check/random/random.h"
-#include "core/executor.h"
-#include "simulate/client.h"
-#include "simulate/task_queue.h"
+#include "core/event.h"
+#include "simulate/context.h"
 
 namespace sidestep::simulate {
 
-/// The topic of every message.
-inline const std::string kTopic = "T";
-
 class SimulatedRule {
  public:
-  SimulatedRule(const ClientConfig& client, std::vector<std::string> brokers, std::uint64_t seed, std::int64_t producer);
-
-  /// Executes an event at `now`. Sets the clock and supplies draws first, as the networked producer does.
-  core::Outcome step(Time now, const core::Event& event);
-
- private:
-  void supply_entropy();
-
-  core::Executor executor_;
-  check::SeededRandom random_;
-  std::vector<std::string> brokers_;
-  std::int64_t clock_ = -1;
+  virtual ~SimulatedRule() = default;
+  /// Executes an event at `now`.
+  virtual core::Outcome step(Time now, const core::Event& event) = 0;
 };
+
+/// The rule of the context's client, for the producer with this number.
+std::unique_ptr<SimulatedRule> make_rule(const SimulationContext& context, std::uint32_t producer);
 
 }  // namespace sidestep::simulate

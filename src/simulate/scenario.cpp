@@ -1,6 +1,8 @@
 #include "simulate/scenario.h"
 
 #include <algorithm>
+#include <boost/json/serialize.hpp>
+#include <initializer_list>
 #include <limits>
 
 #include "check/json/json_document.h"
@@ -11,38 +13,61 @@ namespace sidestep::simulate {
 namespace {
 
 constexpr std::int64_t kMaxDuration = 3'600'000;  ///< ms: an hour
+constexpr std::int64_t kMaxQueues = 1000, kMaxRate = 100'000, kMaxLoad = 1000;
 
 void check_range(const std::string& path, std::int64_t value, std::int64_t least, std::int64_t most) {
   if (value < least || value > most)
     reject(path, std::to_string(value) + " is not from " + std::to_string(least) + " to " + std::to_string(most));
 }
 
-/// A member that some kinds of trouble have: its range, and which kind must have it.
+/// A set of kinds of trouble, with a bit for each.
+constexpr std::uint32_t kinds(std::initializer_list<TroubleKind> all) {
+  std::uint32_t bits = 0;
+  for (const TroubleKind kind : all) bits |= 1U << static_cast<std::uint32_t>(kind);
+  return bits;
+}
+
+constexpr bool is_among(TroubleKind kind, std::uint32_t set) { return (kinds({kind}) & set) != 0; }
+
+/// A member that some kinds of trouble have: the kinds that must have it, the kinds that may have it, and its range.
 struct TroubleMember {
   const char* name;
   std::optional<std::int64_t> Trouble::*member;
-  TroubleKind kind;
-  bool needed;
+  std::uint32_t required_by, optional_for;
   std::int64_t least, most;
 };
 
+constexpr std::uint32_t kMayFlap = ~kinds({TroubleKind::new_master, TroubleKind::refused_messages});
+
 constexpr TroubleMember kTroubleMembers[] = {
-    {"delay", &Trouble::delay, TroubleKind::slow, true, 1, kMaxDuration},
-    {"one_in", &Trouble::one_in, TroubleKind::slow, false, 1, 1'000'000},
-    {"queues", &Trouble::queues, TroubleKind::queues, true, 1, 1000},
-    {"every", &Trouble::every, TroubleKind::refused_messages, true, 1, kMaxDuration},
-    {"code", &Trouble::code, TroubleKind::refused_messages, true, 1, std::numeric_limits<std::int32_t>::max()},
+    {"period", &Trouble::period, 0, kMayFlap, 2, kMaxDuration},
+    {"lasts", &Trouble::lasts, 0, kMayFlap, 1, kMaxDuration},
+    {"delay", &Trouble::delay, kinds({TroubleKind::slow}), 0, 1, kMaxDuration},
+    {"one_in", &Trouble::one_in, 0, kinds({TroubleKind::slow, TroubleKind::error, TroubleKind::refused_messages}), 1, 1'000'000},
+    {"queues", &Trouble::queues, kinds({TroubleKind::queues}), 0, 1, kMaxQueues},
+    {"every", &Trouble::every, 0, kinds({TroubleKind::refused_messages}), 1, kMaxDuration},
+    {"code", &Trouble::code, kinds({TroubleKind::error, TroubleKind::refused_messages}), 0, 1, std::numeric_limits<std::int32_t>::max()},
+    {"rate", &Trouble::rate, kinds({TroubleKind::weak}), 0, 1, kMaxRate},
+    {"load", &Trouble::load, kinds({TroubleKind::surge}), 0, 1, kMaxLoad},
 };
 
+[[noreturn]] void reject_for_kind(const std::string& path, TroubleKind kind) {
+  reject(path, "does not belong to a trouble of kind " + std::string(check::word(kind)));
+}
+
 void check_members(const Trouble& trouble, const std::string& path) {
-  const std::string kind(check::word(trouble.kind));
   for (const TroubleMember& part : kTroubleMembers) {
     const auto& value = trouble.*part.member;
     const std::string where = path + "." + part.name;
-    if (value && trouble.kind != part.kind) reject(where, "does not belong to a trouble of kind " + kind);
-    if (!value && trouble.kind == part.kind && part.needed) reject(where, "is missing");
+    if (value && !is_among(trouble.kind, part.required_by | part.optional_for)) reject_for_kind(where, trouble.kind);
+    if (!value && is_among(trouble.kind, part.required_by)) reject(where, "is missing");
     if (value) check_range(where, *value, part.least, part.most);
   }
+  if (trouble.period.has_value() != trouble.lasts.has_value()) reject(path, "needs both period and lasts, or neither");
+  if (trouble.period) check_range(path + ".lasts", *trouble.lasts, 1, *trouble.period - 1);
+  if (trouble.kind == TroubleKind::refused_messages && trouble.every.has_value() == trouble.one_in.has_value())
+    reject(path, "needs either every or one_in");
+  if (trouble.kind == TroubleKind::client_pause && !trouble.to && !trouble.period) reject(path, "needs to or period, or no send ever ends");
 }
 
 constexpr std::int32_t kLetters = 26;
@@ -52,21 +77,28 @@ bool is_broker(const std::string& name, std::int64_t brokers) {
     if (broker_name(number) == name) return true;
   return false;
 }
-void check_brokers(const Scenario& scenario, const Trouble& trouble, const std::string& path) {
-  if (trouble.kind == TroubleKind::refused_messages && !trouble.brokers.empty())
-    reject(path, "does not belong to a trouble of kind refused_messages: every broker refuses them");
-  for (std::size_t i = 0; i < trouble.brokers.size(); ++i) {
-    const std::string& name = trouble.brokers[i];
-    if (!is_broker(name, scenario.brokers))
-      reject(path + "[" + std::to_string(i) + "]", "\"" + name + "\" is no broker: they are a to " + broker_name(scenario.brokers - 1));
+
+void check_brokers(const Scenario& scenario, const std::vector<std::string>& names, const std::string& path) {
+  for (std::size_t i = 0; i < names.size(); ++i) {
+    if (!is_broker(names[i], scenario.brokers))
+      reject(path + "[" + std::to_string(i) + "]", "\"" + names[i] + "\" is no broker: they are a to " + broker_name(scenario.brokers - 1));
   }
 }
 
 void check_trouble(const Scenario& scenario, const Trouble& trouble, const std::string& path) {
   check_range(path + ".from", trouble.from, 0, scenario.end - 1);
   if (trouble.to) check_range(path + ".to", *trouble.to, trouble.from + 1, scenario.end);
-  check_brokers(scenario, trouble, path + ".brokers");
+  if (of_producers(trouble.kind) && !trouble.brokers.empty()) reject_for_kind(path + ".brokers", trouble.kind);
+  check_brokers(scenario, trouble.brokers, path + ".brokers");
   check_members(trouble, path);
+  if (trouble.kind == TroubleKind::surge && scenario.threads > 0) reject(path, "a surge changes the load; remove it, or the threads");
+}
+
+void check_topic(const Scenario& scenario, const Topic& topic, const std::string& path) {
+  check_brokers(scenario, topic.brokers, path + ".brokers");
+  if (topic.queues) check_range(path + ".queues", *topic.queues, 1, kMaxQueues);
+  if (topic.mode.value_or(scenario.mode) == core::Mode::oneway && scenario.threads > 0)
+    reject(topic.mode ? path + ".mode" : "mode", "threads can't wait for oneway sends; use load instead of threads");
 }
 
 }  // namespace
@@ -79,6 +111,10 @@ std::string broker_name(std::int64_t number) {
 std::int32_t broker_number(const std::string& name) {
   const std::int32_t round = name.size() == 1 ? 0 : std::stoi(name.substr(1)) - 1;
   return name.front() - 'a' + round * kLetters;
+}
+
+bool includes(const std::vector<std::string>& brokers, const std::string& name) {
+  return brokers.empty() || std::ranges::find(brokers, name) != brokers.end();
 }
 
 std::int64_t Scenario::first_change() const {
@@ -95,13 +131,22 @@ std::int64_t Scenario::last_change() const {
 
 void check_ranges(const Scenario& scenario) {
   check_range("brokers", scenario.brokers, 1, 100);
-  check_range("queues", scenario.queues, 1, 1000);
-  check_range("rate", scenario.rate, 1, 100'000);
+  check_range("queues", scenario.queues, 1, kMaxQueues);
+  check_range("rate", scenario.rate, 1, kMaxRate);
+  check_range("spread", scenario.spread, 0, 100);
   check_range("busy_after", scenario.busy_after, 1, kMaxDuration);
+  check_range("busy_cost", scenario.busy_cost, 0, 100);
+  check_range("round_trip_us", scenario.round_trip_us, 10, 10'000'000);
   check_range("producers", scenario.producers, 1, 10'000);
-  check_range("load", scenario.load, 1, 1000);
+  check_range("load", scenario.load, 1, kMaxLoad);
+  check_range("threads", scenario.threads, 0, 1000);
+  check_range("timeout", scenario.timeout, 1, kMaxDuration);
+  check_range("retries", scenario.retries, 0, 100);
   check_range("late", scenario.late, 1, kMaxDuration);
   check_range("end", scenario.end, 1000, kMaxDuration);
+  if (scenario.count_from) check_range("count_from", *scenario.count_from, 0, scenario.end - 1);
+  if (scenario.topics.empty() || scenario.topics.size() > 100) reject("topics", "must have from 1 to 100 topics");
+  for (std::size_t i = 0; i < scenario.topics.size(); ++i) check_topic(scenario, scenario.topics[i], "topics[" + std::to_string(i) + "]");
   for (std::size_t i = 0; i < scenario.troubles.size(); ++i)
     check_trouble(scenario, scenario.troubles[i], "troubles[" + std::to_string(i) + "]");
 }
@@ -113,5 +158,7 @@ Scenario read_scenario(std::string_view text) {
 }
 
 Scenario load_scenario(const std::string& file) { return read_from(file, read_scenario); }
+
+std::string write_scenario(const Scenario& scenario) { return json::serialize(Form<Scenario>::write(scenario)); }
 
 }  // namespace sidestep::simulate

@@ -4,46 +4,76 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
+
+#include "core/rule/terms.h"
 
 namespace sidestep::simulate {
 
 enum class TroubleKind : std::uint8_t {
-  pause,             ///< the process stops, and goes on later
-  down,              ///< no process: connections are refused, and the name server forgets the broker; with `from` 0 the broker joins later
-  new_master,        ///< as `down`; afterwards the broker has another address
-  grey,              ///< answers heartbeats, but no sends
-  busy,              ///< answers every send with "system busy"
-  slow,              ///< answers `delay` ms late: every answer, or one in `one_in`
-  read_only,         ///< the topic can't be written on these brokers
-  queues,            ///< the topic has `queues` queues on these brokers
-  refused_messages,  ///< each producer sends, every `every` ms, a message that each broker refuses with `code`
+  // Troubles of brokers.
+  pause,       ///< the process stops, and goes on later
+  down,        ///< no process: connections are refused, and the name server forgets the broker; with `from` 0 the broker joins later
+  new_master,  ///< as `down`; afterwards the broker has another address
+  grey,        ///< answers heartbeats, but neither stores nor answers sends
+  mute,        ///< stores messages and answers heartbeats, but answers no sends
+  busy,        ///< answers every send with "system busy"
+  error,       ///< answers with `code`: every send, or one in `one_in`
+  slow,        ///< answers `delay` ms late: every answer, or one in `one_in`
+  weak,        ///< stores only `rate` messages a second
+  read_only,   ///< no topic can be written on these brokers
+  queues,      ///< each topic has `queues` queues on these brokers
+  // Troubles of all producers.
+  refused_messages,  ///< every broker refuses some messages with `code`: one in `one_in`, or one more of each producer every `every` ms
+  surge,             ///< the load is `load` %
+  client_pause,      ///< the processes of the producers stop, and go on later
 };
+
+constexpr bool of_producers(TroubleKind kind) { return kind >= TroubleKind::refused_messages; }
 
 /// Times in ms from the simulation's start.
 struct Trouble {
   TroubleKind kind = TroubleKind::pause;
   std::vector<std::string> brokers{};  ///< empty: all
   std::int64_t from = 0;
-  std::optional<std::int64_t> to{};  ///< absent: until the end
-  std::optional<std::int64_t> delay{}, one_in{}, queues{}, every{}, code{};
+  std::optional<std::int64_t> to{};               ///< absent: until the end
+  std::optional<std::int64_t> period{}, lasts{};  ///< flapping: the trouble holds only for the first `lasts` ms of every `period` ms
+  std::optional<std::int64_t> delay{}, one_in{}, queues{}, every{}, code{}, rate{}, load{};
   bool operator==(const Trouble&) const = default;
+};
+
+/// A topic gets messages in proportion to the number of its brokers.
+struct Topic {
+  std::vector<std::string> brokers{};    ///< empty: all
+  std::optional<std::int64_t> queues{};  ///< absent: as in the scenario
+  std::optional<core::Mode> mode{};      ///< absent: as in the scenario
+  bool operator==(const Topic&) const = default;
 };
 
 struct Scenario {
   std::string about{};
-  std::int64_t brokers = 3;       ///< named a, b, c …, z, a2, b2 …
-  std::int64_t queues = 4;        ///< of the topic, on each broker
-  std::int64_t rate = 500;        ///< messages a second that a broker stores
-  std::int64_t busy_after = 200;  ///< ms in a broker's queue after which it answers "system busy"
+  std::int64_t brokers = 3;          ///< named a, b, c …, z, a2, b2 …
+  std::int64_t queues = 4;           ///< of a topic, on each of its brokers
+  std::int64_t rate = 500;           ///< messages a second that a broker stores
+  std::int64_t spread = 0;           ///< % of the time for storing a message that is exponentially distributed; the rest is fixed
+  std::int64_t busy_after = 200;     ///< ms in a broker's queue after which it answers "system busy"
+  std::int64_t busy_cost = 0;        ///< what this answer costs the broker, in % of the time for storing a message
+  std::int64_t round_trip_us = 500;  ///< from a producer to a broker and back
   std::int64_t producers = 20;
-  std::int64_t load = 60;   ///< % of what all brokers can store
-  std::int64_t late = 100;  ///< ms after which a message counts as late
+  std::int64_t load = 60;    ///< % of what all brokers can store; not used if there are `threads`
+  std::int64_t threads = 0;  ///< of each producer: a thread sends its next message when the last one is done
+  core::Mode mode = core::Mode::sync;
+  std::int64_t timeout = 3000;  ///< ms for a send
+  std::int32_t retries = 2;
+  std::int64_t late = 100;                   ///< ms after which a message counts as late
+  std::optional<std::int64_t> count_from{};  ///< ms; absent: the results count from the first change that a trouble makes
   std::int64_t end = 60000;
+  std::vector<Topic> topics = std::vector<Topic>(1);
   std::vector<Trouble> troubles{};
   bool operator==(const Scenario&) const = default;
 
-  /// The moments of the first and of the last change that a trouble makes.
+  /// The moments of the first and of the last change that a trouble makes, apart from its flapping.
   std::int64_t first_change() const;
   std::int64_t last_change() const;
 };
@@ -51,11 +81,15 @@ struct Scenario {
 /// `a` for 0, `z` for 25, `a2` for 26.
 std::string broker_name(std::int64_t number);
 std::int32_t broker_number(const std::string& name);
+/// Whether the `brokers` of a trouble or of a topic include this broker.
+bool includes(const std::vector<std::string>& brokers, const std::string& name);
 
 /// Throws check::FormError naming the offending part: an unknown or missing member, a wrong type, a value out of range.
 Scenario read_scenario(std::string_view text);
 /// Reads a scenario from a file. An error starts with the file's name.
 Scenario load_scenario(const std::string& file);
+/// One line of JSON that read_scenario() accepts. Members with their default are left out.
+std::string write_scenario(const Scenario& scenario);
 /// Throws check::FormError naming the first member that is out of range.
 void check_ranges(const Scenario& scenario);
 

@@ -15,11 +15,16 @@ inline constexpr auto check::kWords<simulate::TroubleKind> = std::to_array<check
     {simulate::TroubleKind::down, "down"},
     {simulate::TroubleKind::new_master, "new_master"},
     {simulate::TroubleKind::grey, "grey"},
+    {simulate::TroubleKind::mute, "mute"},
     {simulate::TroubleKind::busy, "busy"},
+    {simulate::TroubleKind::error, "error"},
     {simulate::TroubleKind::slow, "slow"},
+    {simulate::TroubleKind::weak, "weak"},
     {simulate::TroubleKind::read_only, "read_only"},
     {simulate::TroubleKind::queues, "queues"},
     {simulate::TroubleKind::refused_messages, "refused_messages"},
+    {simulate::TroubleKind::surge, "surge"},
+    {simulate::TroubleKind::client_pause, "client_pause"},
 });
 
 template <>
@@ -30,11 +35,25 @@ struct Members<simulate::Trouble> {
     v.optional("brokers", &simulate::Trouble::brokers);
     v.optional("from", &simulate::Trouble::from);
     v.optional("to", &simulate::Trouble::to);
+    v.optional("period", &simulate::Trouble::period);
+    v.optional("lasts", &simulate::Trouble::lasts);
     v.optional("delay", &simulate::Trouble::delay);
     v.optional("one_in", &simulate::Trouble::one_in);
     v.optional("queues", &simulate::Trouble::queues);
     v.optional("every", &simulate::Trouble::every);
     v.optional("code", &simulate::Trouble::code);
+    v.optional("rate", &simulate::Trouble::rate);
+    v.optional("load", &simulate::Trouble::load);
+  }
+};
+
+template <>
+struct Members<simulate::Topic> {
+  template <class V>
+  static void list(V& v) {
+    v.optional("brokers", &simulate::Topic::brokers);
+    v.optional("queues", &simulate::Topic::queues);
+    v.optional("mode", &simulate::Topic::mode);
   }
 };
 
@@ -46,11 +65,20 @@ struct Members<simulate::Scenario> {
     v.optional("brokers", &simulate::Scenario::brokers);
     v.optional("queues", &simulate::Scenario::queues);
     v.optional("rate", &simulate::Scenario::rate);
+    v.optional("spread", &simulate::Scenario::spread);
     v.optional("busy_after", &simulate::Scenario::busy_after);
+    v.optional("busy_cost", &simulate::Scenario::busy_cost);
+    v.optional("round_trip_us", &simulate::Scenario::round_trip_us);
     v.optional("producers", &simulate::Scenario::producers);
     v.optional("load", &simulate::Scenario::load);
+    v.optional("threads", &simulate::Scenario::threads);
+    v.optional("mode", &simulate::Scenario::mode);
+    v.optional("timeout", &simulate::Scenario::timeout);
+    v.optional("retries", &simulate::Scenario::retries);
     v.optional("late", &simulate::Scenario::late);
+    v.optional("count_from", &simulate::Scenario::count_from);
     v.optional("end", &simulate::Scenario::end);
+    v.optional("topics", &simulate::Scenario::topics);
     v.optional("troubles", &simulate::Scenario::troubles);
   }
 };
@@ -65,6 +93,7 @@ struct Members<simulate::ClientConfig> {
     v.optional("timeout", &simulate::ClientConfig::timeout);
     v.optional("retries", &simulate::ClientConfig::retries);
     v.optional("cap", &simulate::ClientConfig::cap);
+    v.optional("close_on_timeout", &simulate::ClientConfig::close_on_timeout);
   }
 };
 

@@ -4,29 +4,40 @@
 #include <stdexcept>
 #include <utility>
 
+#include "core/java/send.h"
+
 namespace sidestep::simulate {
 
 namespace {
 
-constexpr std::int32_t kThreads = 10;  ///< of a Java application, at least
+constexpr std::int32_t kThreads = 10;  ///< in the pool of a Java application, at least
 /// How late a timer wakes its send. Java's releases blame the next broker, too, if they see the timeout within its last millisecond
 /// [SL-24]: published clients did so after 18 of 100 timeouts (4.9.7) and after 44 (5.5.0).
 constexpr Time kTimerDelay = 700;
+/// A thread rests after a failed send. Otherwise it would spin if sends fail at once.
+constexpr Time kRestAfterFailure = 10 * kMillisecond;
 
 }  // namespace
 
-SimulatedSends::SimulatedSends(const ClientConfig& client, TaskQueue& tasks, SimulatedCluster& cluster, Statistics& statistics,
-                               SimulatedRoutes& routes, SimulatedRule& rule, std::uint32_t producer)
-    : client_(&client), tasks_(&tasks), cluster_(&cluster), statistics_(&statistics), routes_(&routes), rule_(&rule), producer_(producer) {
-  core::Begin begin;
-  begin.message.topic = kTopic;
-  begin.message.body_size = 1;
-  begin.timeout = client.timeout;
-  begin.retries = client.retries;
-  begin.cap = client.cap;
-  begin_ = begin;
-  observe_ = core::Observe{};
-  if (client.rules().strict()) return;
+SimulatedSends::SimulatedSends(SimulationContext& context, SimulatedRoutes& routes, SimulatedRule& rule, std::uint32_t producer)
+    : context_(&context),
+      routes_(&routes),
+      rule_(&rule),
+      producer_(producer),
+      java_(context.client.java()),
+      closes_on_timeout_(context.client.closes_on_timeout()) {
+  const Scenario& scenario = context.scenario;
+  for (const Topic& topic : scenario.topics) {
+    core::Begin begin;
+    begin.message.topic = topic_name(static_cast<std::int32_t>(begin_.size()));
+    begin.message.body_size = 1;
+    begin.mode = topic.mode.value_or(scenario.mode);
+    begin.timeout = scenario.timeout;
+    begin.retries = scenario.retries;
+    begin.cap = context.client.cap;
+    begin_.emplace_back(begin);
+  }
+  if (!java_ || scenario.threads > 0) return;
   sends_.resize(kThreads);
   for (std::int32_t slot = 0; slot < kThreads; ++slot) idle_.push_back(slot);
 }
@@ -38,29 +49,46 @@ std::int32_t SimulatedSends::take_slot() {
     idle_.push_back(static_cast<std::int32_t>(sends_.size()));
     sends_.emplace_back();
   }
-  const std::int32_t slot = client_->rules().strict() ? idle_.back() : idle_.front();
-  if (client_->rules().strict())
-    idle_.pop_back();
-  else
+  const std::int32_t slot = java_ ? idle_.front() : idle_.back();
+  if (java_)
     idle_.pop_front();
+  else
+    idle_.pop_back();
   return slot;
 }
 
-void SimulatedSends::begin(Time now, std::int32_t refusal) {
+void SimulatedSends::begin(Time now, const Message& message) {
   const std::int32_t slot = take_slot();
-  at(slot).began = now;
-  at(slot).refusal = refusal;
-  if (refusal == 0) statistics_->begun(now);
-  std::get<core::Begin>(begin_).slot = slot;
-  advance(now, slot, rule_->step(now, begin_));
+  core::Event& event = begin_[static_cast<std::size_t>(message.topic)];
+  auto& request = std::get<core::Begin>(event);
+  request.slot = slot;
+  at(slot) = {.message = message, .mode = request.mode, .began = now, .generation = at(slot).generation};
+  if (message.refusal == 0) context_->statistics.begun(now);
+  advance(now, slot, rule_->step(now, event));
 }
 
 void SimulatedSends::answered(Time now, const Task& task) {
-  if (at(task.subject).generation == task.generation) advance(now, task.subject, observe(now, task.subject, task.what, task.code));
+  Send& send = at(task.subject);
+  if (send.generation != task.generation) return;
+  send.connection.reset();
+  advance(now, task.subject, observe(now, task.subject, task.what, task.code));
 }
 
 void SimulatedSends::timer(Time now, const Task& task) {
-  if (at(task.subject).generation == task.generation) advance(now, task.subject, rule_->step(now, core::Timer{task.subject}));
+  Send& send = at(task.subject);
+  if (send.generation != task.generation) return;
+  const std::optional<std::int32_t> silent = std::exchange(send.connection, std::nullopt);
+  if (silent && closes_on_timeout_ && send.mode == core::Mode::sync) close_connection(now, *silent);
+  advance(now, task.subject, rule_->step(now, core::Timer{task.subject}));
+}
+
+/// Java: NettyRemotingAbstract.failFast. All releases report these requests as not sent, also those that miss a close by the broker.
+void SimulatedSends::close_connection(Time now, std::int32_t broker) {
+  for (std::int32_t slot = 0; slot < std::ssize(sends_); ++slot) {
+    if (at(slot).connection != broker) continue;
+    at(slot).connection.reset();
+    wait(now, TaskKind::answer, slot, {.what = core::What::send_failed});
+  }
 }
 
 void SimulatedSends::advance(Time now, std::int32_t slot, core::Outcome outcome) {
@@ -85,36 +113,57 @@ void SimulatedSends::advance(Time now, std::int32_t slot, core::Outcome outcome)
 std::optional<core::Outcome> SimulatedSends::attempt(Time now, std::int32_t slot, const core::Attempt& attempt) {
   const std::int32_t broker = broker_number(attempt.queue.broker);
   Send& send = at(slot);
-  if (send.refusal == 0) statistics_->attempt(now, broker);
-  if (attempt.refresh) routes_->refresh(now);
+  if (send.message.refusal == 0) context_->statistics.attempt(now, broker);
+  if (attempt.refresh) routes_->refresh(now, send.message.topic);
   const std::optional<std::int32_t> address = routes_->address(broker);
   if (!address) return observe(now, slot, core::What::no_address, 0);
-  const BrokerReply reply = cluster_->broker(broker).send(now, *address, attempt.queue.id, send.refusal);
-  if (reply.what != core::What::connect_refused) observe(now, slot, core::What::handed_off, 0);
-  send.deadline = now + attempt.limit * kMillisecond;
-  if (reply.at < send.deadline)
+  const BrokerReply reply = transmit(now, send, broker, *address, attempt.queue.id);
+  const bool oneway = send.mode == core::Mode::oneway;
+  if (reply.what != core::What::connect_refused) {
+    core::Outcome handed_off = observe(now, slot, core::What::handed_off, 0);
+    if (oneway) return handed_off;
+    send.connection = broker;
+  }
+  const core::Millis unnoticed = java_ && send.mode == core::Mode::async ? core::kTimeoutScanDelay : 0;  // [SL-27]
+  send.deadline = now + (attempt.limit + unnoticed) * kMillisecond;
+  if (reply.at < send.deadline || oneway)  // Java has no timer for a oneway send
     wait(reply.at, TaskKind::answer, slot, reply);
   else
     wait(send.deadline + kTimerDelay, TaskKind::timer, slot);
   return std::nullopt;
 }
 
-/// The name server answers at once. It has no route that could stand in for the topic's.
-core::Outcome SimulatedSends::look_up(Time now, std::int32_t slot, const core::Lookup& lookup) {
-  core::SetRoute event;
-  event.topic = kTopic;
-  event.slot = slot;
-  event.for_send = true;
-  if (!lookup.from_template) event.route = routes_->look_up(now);
-  if (!event.route) event.failure = core::LookupFailure::unknown_topic;
-  return rule_->step(now, event);
+BrokerReply SimulatedSends::transmit(Time now, Send& send, std::int32_t broker, std::int32_t address, std::int32_t queue) {
+  const BrokerReply reply = context_->cluster.broker(broker).send(now, address, {send.message.topic, queue, send.message.refusal});
+  if (reply.stored_at == kNever) return reply;
+  send.stored_at = std::min(send.stored_at, reply.stored_at);
+  context_->statistics.copy_stored(send.began, {send.message.topic, broker, queue}, ++send.copies);
+  return reply;
 }
 
+/// The name server answers at once. It has no route that could stand in for the topic's.
+core::Outcome SimulatedSends::look_up(Time now, std::int32_t slot, const core::Lookup& lookup) {
+  const std::int32_t topic = at(slot).message.topic;
+  core::SetRoute event;
+  event.topic = topic_name(topic);
+  event.slot = slot;
+  event.for_send = true;
+  if (!lookup.from_template) event.route = routes_->look_up(now, topic);
+  if (!event.route) event.failure = core::LookupFailure::unknown_topic;
+  return rule_->step(now, std::move(event));
+}
+
+/// The caller of a oneway send learns nothing, so the results count what the broker does with the message.
 void SimulatedSends::finish(Time now, std::int32_t slot, const core::Finished& end) {
-  if (end.refresh) routes_->refresh(now);
   const Send& send = at(slot);
-  if (send.refusal == 0) statistics_->ended(send.began, now, end.ending == core::Ending::answered);
+  if (end.refresh) routes_->refresh(now, send.message.topic);
+  const bool oneway_stored = send.mode == core::Mode::oneway && send.copies > 0;
+  const bool stored = oneway_stored || end.ending == core::Ending::answered;
+  if (send.message.refusal == 0) context_->statistics.ended(send.began, oneway_stored ? send.stored_at : now, stored);
   idle_.push_back(slot);
+  const Time next = stored ? now : now + kRestAfterFailure;
+  if (send.message.awaited && next < context_->scenario.end * kMillisecond)
+    context_->tasks.add(next, {.kind = TaskKind::message, .producer = producer_});
 }
 
 core::Outcome SimulatedSends::observe(Time now, std::int32_t slot, core::What what, std::int32_t code) {
@@ -126,7 +175,7 @@ core::Outcome SimulatedSends::observe(Time now, std::int32_t slot, core::What wh
 }
 
 void SimulatedSends::wait(Time until, TaskKind kind, std::int32_t slot, const BrokerReply& reply) {
-  tasks_->add(
+  context_->tasks.add(
       until,
       {.kind = kind, .what = reply.what, .code = reply.code, .producer = producer_, .subject = slot, .generation = ++at(slot).generation});
 }

@@ -3,24 +3,27 @@
 
 #include <cstdint>
 #include <deque>
+#include <optional>
 #include <vector>
 
-#include "simulate/cluster.h"
+#include "simulate/context.h"
 #include "simulate/routes.h"
 #include "simulate/rule.h"
-#include "simulate/statistics.h"
-#include "simulate/task_queue.h"
 
 namespace sidestep::simulate {
+
+struct Message {
+  std::int32_t topic = 0;    ///< the position in the scenario's topics
+  std::int32_t refusal = 0;  ///< the code with which every broker refuses the message; 0: none. The results count only the others
+  bool awaited = false;      ///< a thread sends its next message when this one is done
+};
 
 class SimulatedSends {
  public:
   /// All arguments must outlive this object.
-  SimulatedSends(const ClientConfig& client, TaskQueue& tasks, SimulatedCluster& cluster, Statistics& statistics, SimulatedRoutes& routes,
-                 SimulatedRule& rule, std::uint32_t producer);
+  SimulatedSends(SimulationContext& context, SimulatedRoutes& routes, SimulatedRule& rule, std::uint32_t producer);
 
-  /// Sends a message. `refusal`: the code with which every broker refuses it; 0: none.
-  void begin(Time now, std::int32_t refusal);
+  void begin(Time now, const Message& message);
   void answered(Time now, const Task& task);
   void timer(Time now, const Task& task);
 
@@ -28,10 +31,14 @@ class SimulatedSends {
 
  private:
   struct Send {
+    Message message{};
+    core::Mode mode = core::Mode::sync;
     Time began = 0;
-    Time deadline = 0;             ///< when the limit of the attempt in flight has passed
-    std::uint32_t generation = 0;  ///< grows with each wait, so that earlier tasks become stale
-    std::int32_t refusal = 0;
+    Time deadline = 0;                         ///< when the client notices that the limit of the attempt in flight has passed
+    std::optional<std::int32_t> connection{};  ///< the broker on whose connection the send waits for an answer
+    std::int32_t copies = 0;                   ///< how many of its attempts the brokers store
+    Time stored_at = kNever;                   ///< the first of these copies
+    std::uint32_t generation = 0;              ///< grows with each wait, so that earlier tasks become stale
   };
 
   std::int32_t take_slot();
@@ -40,19 +47,22 @@ class SimulatedSends {
   void advance(Time now, std::int32_t slot, core::Outcome outcome);
   /// Starts an attempt. Returns the rule's next outcome if the attempt ended at once.
   std::optional<core::Outcome> attempt(Time now, std::int32_t slot, const core::Attempt& attempt);
+  /// Hands the message to a broker, and counts the copy if the broker stores it.
+  BrokerReply transmit(Time now, Send& send, std::int32_t broker, std::int32_t address, std::int32_t queue);
+  /// The sends that wait on the connection fail at once. The broker still processes their requests.
+  void close_connection(Time now, std::int32_t broker);
   core::Outcome look_up(Time now, std::int32_t slot, const core::Lookup& lookup);
   void finish(Time now, std::int32_t slot, const core::Finished& end);
   core::Outcome observe(Time now, std::int32_t slot, core::What what, std::int32_t code);
   void wait(Time until, TaskKind kind, std::int32_t slot, const BrokerReply& reply = {});
 
-  const ClientConfig* client_;
-  TaskQueue* tasks_;
-  SimulatedCluster* cluster_;
-  Statistics* statistics_;
+  SimulationContext* context_;
   SimulatedRoutes* routes_;
   SimulatedRule* rule_;
   std::uint32_t producer_;
-  core::Event begin_, observe_;    ///< events with the members that are the same for all sends
+  bool java_, closes_on_timeout_;
+  std::vector<core::Event> begin_;  ///< by topic: the event with the members that are the same for all sends
+  core::Event observe_ = core::Observe{};
   std::vector<Send> sends_;        ///< by caller slot, which stands for a thread of the application
   std::deque<std::int32_t> idle_;  ///< free slots; the slot that was used last is at the end
 };

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <limits>
 #include <numeric>
+#include <utility>
 
 namespace sidestep::simulate {
 
@@ -10,7 +11,7 @@ namespace {
 
 constexpr std::size_t kStableSeconds = 5;  ///< seconds at the end that must be in order for a recovery
 /// Seconds at the end that are not counted: a message that waits until the end meets idle brokers.
-constexpr std::size_t kIgnoredSeconds = 3;
+constexpr std::int64_t kIgnoredSeconds = 3;
 
 /// Whether more than 1 % of a second's messages failed or were late.
 bool is_degraded(const SecondStats& second, Time late) {
@@ -26,6 +27,16 @@ std::optional<std::int64_t> recovery(const Scenario& scenario, const std::vector
   return static_cast<std::int64_t>(end - std::min(end, last_change));
 }
 
+/// How many queues of the topic on this broker Summary::queues_differ compares.
+std::int64_t compared_queues(const Scenario& scenario, const Topic& topic, const std::string& broker) {
+  std::int64_t queues = includes(topic.brokers, broker) ? topic.queues.value_or(scenario.queues) : 0;
+  for (const Trouble& trouble : scenario.troubles) {
+    if (!includes(trouble.brokers, broker)) continue;
+    queues = trouble.brokers.empty() ? std::min(queues, trouble.queues.value_or(queues)) : 0;
+  }
+  return queues;
+}
+
 }  // namespace
 
 std::vector<Time> SecondStats::times() const {
@@ -36,11 +47,29 @@ std::vector<Time> SecondStats::times() const {
 
 std::int64_t SecondStats::all_attempts() const { return std::accumulate(attempts.begin(), attempts.end(), std::int64_t{0}); }
 
-Statistics::Statistics(const Scenario& scenario) : seconds_(static_cast<std::size_t>((scenario.end + 999) / 1000)) {
-  for (SecondStats& second : seconds_) second.attempts.resize(static_cast<std::size_t>(scenario.brokers));
+Statistics::Statistics(Scenario scenario)
+    : scenario_(std::move(scenario)),
+      seconds_(static_cast<std::size_t>((scenario_.end + 999) / 1000)),
+      count_from_(scenario_.count_from.value_or(scenario_.first_change()) / 1000),
+      count_to_(std::ssize(seconds_) - (std::ssize(seconds_) > 2 * kIgnoredSeconds ? kIgnoredSeconds : 0)) {
+  for (SecondStats& second : seconds_) second.attempts.resize(static_cast<std::size_t>(scenario_.brokers));
+  for (const Topic& topic : scenario_.topics) {
+    auto& brokers = copies_.emplace_back();
+    for (std::int64_t b = 0; b < scenario_.brokers; ++b)
+      brokers.emplace_back(static_cast<std::size_t>(compared_queues(scenario_, topic, broker_name(b))));
+  }
 }
 
 SecondStats& Statistics::at(Time now) { return seconds_[std::min(static_cast<std::size_t>(now / kSecond), seconds_.size() - 1)]; }
+
+void Statistics::copy_stored(Time began, const TopicQueue& queue, std::int32_t copy) {
+  SecondStats& second = at(began);
+  ++second.copies;
+  if (copy == 2) ++second.stored_twice;
+  if (began < count_from_ * kSecond || began >= count_to_ * kSecond) return;
+  std::vector<std::int64_t>& queues = copies_[static_cast<std::size_t>(queue.topic)][static_cast<std::size_t>(queue.broker)];
+  if (queue.id >= 0 && queue.id < std::ssize(queues)) ++queues[static_cast<std::size_t>(queue.id)];
+}
 
 void Statistics::ended(Time began, Time now, bool stored) {
   SecondStats& second = at(began);
@@ -55,20 +84,36 @@ Time percentile(std::vector<Time>& times, double percent) {
   return *nth;
 }
 
-Summary summarize(const Scenario& scenario, const std::vector<SecondStats>& seconds) {
+std::optional<double> Statistics::queues_differ() const {
+  std::optional<double> most;
+  for (const auto& brokers : copies_) {
+    std::vector<std::int64_t> queues;
+    for (const auto& of_broker : brokers) queues.insert(queues.end(), of_broker.begin(), of_broker.end());
+    const std::int64_t sum = std::accumulate(queues.begin(), queues.end(), std::int64_t{0});
+    if (sum == 0) continue;
+    const auto [emptiest, fullest] = std::ranges::minmax(queues);
+    most = std::max(most.value_or(0), static_cast<double>(100 * (fullest - emptiest) * std::ssize(queues)) / static_cast<double>(sum));
+  }
+  return most;
+}
+
+Summary Statistics::summary() const {
   Summary all;
-  all.by_broker.resize(static_cast<std::size_t>(scenario.brokers));
+  all.by_broker.resize(static_cast<std::size_t>(scenario_.brokers));
   std::vector<Time> stored, failed;
-  const std::size_t counted = seconds.size() > 2 * kIgnoredSeconds ? seconds.size() - kIgnoredSeconds : seconds.size();
-  for (auto i = static_cast<std::size_t>(scenario.first_change() / 1000); i < counted; ++i) {
-    const SecondStats& second = seconds[i];
+  for (std::int64_t i = count_from_; i < count_to_; ++i) {
+    const SecondStats& second = seconds_[static_cast<std::size_t>(i)];
     all.messages += second.begun;
     all.failed += std::ssize(second.failed);
     all.attempts += second.all_attempts();
+    all.copies += second.copies;
+    all.stored_twice += second.stored_twice;
     std::ranges::transform(all.by_broker, second.attempts, all.by_broker.begin(), std::plus());
     stored.insert(stored.end(), second.stored.begin(), second.stored.end());
     failed.insert(failed.end(), second.failed.begin(), second.failed.end());
   }
+  all.mean = all.per_message(std::accumulate(stored.begin(), stored.end(), all.failed * scenario_.timeout * kMillisecond));
+  all.per_second = static_cast<double>(stored.size()) / static_cast<double>(std::max<std::int64_t>(1, count_to_ - count_from_));
   std::vector<Time> times = stored;
   times.insert(times.end(), failed.begin(), failed.end());
   all.p50 = percentile(times, 50);
@@ -77,7 +122,8 @@ Summary summarize(const Scenario& scenario, const std::vector<SecondStats>& seco
   constexpr Time kFailed = std::numeric_limits<Time>::max();
   stored.resize(times.size(), kFailed);
   if (const Time stored_90 = percentile(stored, 90); stored_90 != kFailed) all.stored_90 = stored_90;
-  all.recovery = recovery(scenario, seconds);
+  all.recovery = recovery(scenario_, seconds_);
+  all.queues_differ = queues_differ();
   return all;
 }
 

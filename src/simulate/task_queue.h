@@ -14,13 +14,6 @@ using Time = std::int64_t;
 inline constexpr Time kMillisecond = 1000, kSecond = 1'000'000;
 inline constexpr Time kNever = INT64_MAX;
 
-/// The uses of random numbers. Each has its own stream, so that every client gets the same load.
-enum class RandomStream : std::uint8_t { messages, start_times, draws, broker };
-/// The stream's number within a seed. `of`: the number of the producer or broker that uses the stream.
-constexpr std::uint64_t stream_of(RandomStream stream, std::int64_t of) {
-  return static_cast<std::uint64_t>(of) * 4 + static_cast<std::uint64_t>(stream);
-}
-
 enum class TaskKind : std::uint8_t { message, refused_message, answer, timer, look_up, detect, probe_ended };
 
 /// What a producer does at some moment. The comment of a member names the kinds of task that use the member.
@@ -29,7 +22,7 @@ struct Task {
   core::What what = core::What::answer;  ///< answer, probe_ended
   std::int32_t code = 0;                 ///< answer
   std::uint32_t producer = 0;
-  std::int32_t subject = 0;      ///< refused_message: the trouble; answer, timer: the caller slot; probe_ended: the broker
+  std::int32_t subject = 0;  ///< refused_message: the trouble; answer, timer: the caller slot; look_up: the topic; probe_ended: the broker
   std::uint32_t generation = 0;  ///< answer, timer, look_up: the task is stale unless it has the subject's generation
 };
 

@@ -3,7 +3,7 @@ find_package(GTest REQUIRED)
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 include(GoogleTest)
 
-add_executable(simulate_test broker_test.cpp scenario_test.cpp simulate_test.cpp statistics_test.cpp)
+add_executable(simulate_test broker_test.cpp comparison_test.cpp rivals_test.cpp scenario_test.cpp simulate_test.cpp statistics_test.cpp)
 target_compile_definitions(simulate_test PRIVATE SCENARIOS="${PROJECT_SOURCE_DIR}/src/simulate/scenarios")
 target_link_libraries(simulate_test PRIVATE sidestep::simulate GTest::gtest_main $<BUILD_INTERFACE:sidestep_warnings>)
 gtest_discover_tests(simulate_test PROPERTIES LABELS simulate)

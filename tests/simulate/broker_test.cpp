@@ -3,6 +3,9 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
+#include <numeric>
+
 #include "core/java/codes.h"
 
 namespace sidestep::simulate {
@@ -19,7 +22,7 @@ struct BrokerFixture {
 
   explicit BrokerFixture(std::vector<Trouble> troubles = {}) : scenario{.troubles = std::move(troubles)}, broker(scenario, "a", 1) {}
   BrokerReply send(Time now, std::int32_t queue = 0, std::int32_t refusal = 0) {
-    return broker.send(now, broker.address(now), queue, refusal);
+    return broker.send(now, broker.address(now), {.queue = queue, .refusal = refusal});
   }
 };
 
@@ -59,8 +62,8 @@ TEST(SimulatedBroker, ANewMasterHasAnotherAddress) {
   BrokerFixture fixture({{.kind = TroubleKind::new_master, .from = 1000, .to = 3000}});
   EXPECT_EQ(fixture.broker.address(0), 0);
   EXPECT_EQ(fixture.broker.address(3 * kSecond), 1);
-  EXPECT_EQ(fixture.broker.send(3 * kSecond, 0, 0, 0).what, What::connect_refused);
-  EXPECT_EQ(fixture.broker.send(3 * kSecond, 1, 0, 0).what, What::answer);
+  EXPECT_EQ(fixture.broker.send(3 * kSecond, 0, {}).what, What::connect_refused);
+  EXPECT_EQ(fixture.broker.send(3 * kSecond, 1, {}).what, What::answer);
 }
 
 TEST(SimulatedBroker, AnswersOnlyHeartbeatsWhileGrey) {
@@ -86,6 +89,79 @@ TEST(SimulatedBroker, DelaysAllAnswersOrOneInN) {
   for (int i = 0; i < 1000; ++i) late += rarely.send(i * kSecond).at > i * kSecond + 700 * kMillisecond ? 1 : 0;
   EXPECT_GT(late, 70);
   EXPECT_LT(late, 130);
+}
+
+TEST(SimulatedBroker, StoresButDoesNotAnswerWhileMute) {
+  BrokerFixture fixture({{.kind = TroubleKind::mute, .to = 1000}, {.kind = TroubleKind::down, .from = 2000}});
+  const BrokerReply reply = fixture.send(0);
+  EXPECT_EQ(reply.stored_at, 2000 + kRoundTrip / 2);
+  EXPECT_EQ(reply.at, 2 * kSecond + kRoundTrip / 2) << "only the crash ends the silence";
+  EXPECT_EQ(fixture.broker.heartbeat(0, 0).at, kRoundTrip);
+  EXPECT_EQ(fixture.send(2 * kSecond - 1000).stored_at, kNever) << "the crash comes first";
+}
+
+TEST(SimulatedBroker, AnswersAShareOfTheMessagesWithAnError) {
+  BrokerFixture fixture({{.kind = TroubleKind::error, .one_in = 4, .code = core::kSystemError}});
+  int errors = 0;
+  for (int i = 0; i < 1000; ++i) {
+    const BrokerReply reply = fixture.send(i * kSecond);
+    errors += reply.code == core::kSystemError && reply.stored_at == kNever ? 1 : 0;
+  }
+  EXPECT_NEAR(errors, 250, 50);
+}
+
+TEST(SimulatedBroker, StoresSlowlyWhileWeak) {
+  BrokerFixture fixture({{.kind = TroubleKind::weak, .rate = 100}});
+  fixture.send(0);
+  EXPECT_EQ(fixture.send(0).at, 20 * kMillisecond + kRoundTrip);
+}
+
+TEST(SimulatedBroker, AFlappingTroubleComesBackInEachPeriod) {
+  BrokerFixture fixture({{.kind = TroubleKind::down, .from = 1000, .to = 8000, .period = 3000, .lasts = 500}});
+  for (const Time ms : {1000, 1499, 4000, 7499}) EXPECT_FALSE(fixture.broker.registered(ms * kMillisecond)) << ms;
+  for (const Time ms : {999, 1500, 3999, 10000}) EXPECT_TRUE(fixture.broker.registered(ms * kMillisecond)) << ms;
+  EXPECT_EQ(fixture.send(4 * kSecond - 1000).what, What::closed_reused);
+  EXPECT_EQ(fixture.send(10 * kSecond - 1000).what, What::answer);
+}
+
+TEST(SimulatedBroker, PausesThatFillEachOthersGapsEndWithTheScenario) {
+  BrokerFixture fixture({{.kind = TroubleKind::pause, .period = 1000, .lasts = 600},
+                         {.kind = TroubleKind::pause, .from = 500, .period = 1000, .lasts = 600}});
+  EXPECT_EQ(fixture.broker.heartbeat(0, 0).at, 60 * kSecond + kRoundTrip / 2);
+}
+
+TEST(SimulatedBroker, HasTheRoundTripAndTheSpreadOfItsScenario) {
+  const Scenario scenario{.spread = 50, .round_trip_us = 40'000};
+  SimulatedBroker broker(scenario, "a", 1);
+  std::vector<Time> times;
+  for (int i = 0; i < 1000; ++i) times.push_back(broker.send(i * kSecond, 0, {}).at - i * kSecond - 40'000);
+  EXPECT_NEAR(static_cast<double>(std::ranges::min(times)), 1000, 20) << "half of the time is fixed";
+  EXPECT_NEAR(std::accumulate(times.begin(), times.end(), 0.0) / 1000, 2000, 100);
+}
+
+TEST(SimulatedBroker, ABusyAnswerCanCostTime) {
+  const Scenario scenario{.busy_after = 1, .busy_cost = 25};
+  SimulatedBroker broker(scenario, "a", 1);
+  broker.send(0, 0, {});
+  EXPECT_EQ(broker.send(0, 0, {}).code, core::kSystemBusy);
+  EXPECT_EQ(broker.send(2000, 0, {}).at, 2000 + 500 + 2000 + kRoundTrip);
+}
+
+TEST(SimulatedBroker, HasOnlyItsOwnTopics) {
+  const Scenario scenario{.topics = {{.brokers = {"b"}}, {.queues = 8}}};
+  SimulatedBroker broker(scenario, "a", 1);
+  EXPECT_EQ(broker.send(0, 0, {.topic = 0}).code, core::kTopicNotExist);
+  EXPECT_EQ(broker.send(0, 0, {.topic = 1, .queue = 7}).what, What::answer);
+}
+
+TEST(SimulatedBroker, ForecastsWhenItConfirmsAMessage) {
+  BrokerFixture slow({{.kind = TroubleKind::slow, .delay = 700}, {.kind = TroubleKind::pause, .to = 100}});
+  for (int i = 0; i < 3; ++i) {
+    const Time forecast = slow.broker.forecast(0);
+    EXPECT_EQ(forecast, slow.send(0).at);
+  }
+  for (const TroubleKind kind : {TroubleKind::down, TroubleKind::grey, TroubleKind::mute, TroubleKind::busy, TroubleKind::read_only})
+    EXPECT_EQ(BrokerFixture({{.kind = kind}}).broker.forecast(0), kNever);
 }
 
 }  // namespace

@@ -59,15 +59,37 @@ class Simulate(unittest.TestCase):
         self.assertEqual(code, 0)
         self.assertIn("\nshort ", out)
 
+    def test_sums_up_random_scenarios(self):
+        code, out, _ = run("--random", "3", "--client", "kafka", "--csv", os.path.join(self.folder, "runs.csv"))
+        self.assertEqual(code, 0)
+        self.assertRegex(out, r"\nkafka .*\n5.5.0-off .*\noracle +1.00 .*\n\nkafka fails more messages than 5.5.0-off")
+        self.assertEqual([line["scenario"] for line in self.lines("runs.csv")], [f"random-{n}" for n in (1, 2, 3) for _ in range(3)])
+
+    def test_a_random_scenario_gives_the_same_figures_as_a_file(self):
+        options = ("--seed", "5", "--client", "strict", "--csv")
+        run("--random", "2", *options, os.path.join(self.folder, "all.csv"))
+        mine = self.file("random-2.json", json.loads(run("random-2", "--seed", "5", "--print")[1]))
+        run(mine, *options, os.path.join(self.folder, "one.csv"))
+        self.assertEqual(self.lines("one.csv"), [self.lines("all.csv")[3]])
+
+    def test_leaves_out_built_in_scenarios_that_need_more_brokers(self):
+        self.assertIn("zone-busy-4of9", run("--list", "--brokers", "4")[1])
+        self.assertNotIn("zone-busy-4of9", run("--list", "--brokers", "3")[1])
+
     def test_names_what_is_wrong(self):
         wrong = self.file("wrong.json", {**SHORT, "laod": 50})
         ladder = self.file("ladder.json", [{"name": "x", "revision": "5.5.0", "settings": {"ladder": {"latency": [5], "isolation": [], "error": 0}}}])
+        rival = self.file("rival.json", [{"name": "x", "revision": "kafka", "settings": {"detector": True}}])
         mine = self.file("mine.json", SHORT)
         for arguments, complaint in [((wrong,), "wrong.json: laod: unknown member"),
                                      (("no-such",), "no-such: neither a file nor a scenario; see: sidestep simulate --list"),
                                      ((mine, "--client", "5.5"), "5.5: no such revision; see: sidestep profiles"),
                                      ((mine, "--clients", ladder), "ladder.json: [0].settings.ladder: "),
-                                     ((mine, "--load", "0"), "load: 0 is not from 1 to 1000")]:
+                                     ((mine, "--clients", rival), "rival.json: [0].settings: a rival has no settings"),
+                                     (("random-1x",), "random-1x: neither a file nor a scenario"),
+                                     (("--random", "0"), "0 is not a number of scenarios from 1 to 100000"),
+                                     (("--random", "1", "pause"), "excludes"),
+                                     ((mine, "--load", "0"), "mine: load: 0 is not from 1 to 1000")]:
             with self.subTest(complaint):
                 code, _, err = run(*arguments)
                 self.assertEqual(code, 2)

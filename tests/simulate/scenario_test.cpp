@@ -8,6 +8,7 @@
 #include "check/json/json_form.h"
 #include "core/java/codes.h"
 #include "simulate/client.h"
+#include "simulate/random_scenario.h"
 
 namespace sidestep::simulate {
 namespace {
@@ -36,6 +37,40 @@ TEST(Scenario, ReadsEveryMember) {
   EXPECT_EQ(read, expected);
 }
 
+TEST(Scenario, ReadsTheMembersAboutSendsTopicsAndFlapping) {
+  const Scenario read = read_scenario(R"({"about": "x", "spread": 50, "busy_cost": 30, "round_trip_us": 40, "mode": "async", "timeout": 600,
+    "retries": 1, "count_from": 7000, "topics": [{}, {"brokers": ["c"], "queues": 2, "mode": "oneway"}],
+    "troubles": [{"kind": "weak", "rate": 7, "period": 900, "lasts": 100}, {"kind": "surge", "load": 150}]})");
+  Scenario expected{.about = "x",
+                    .spread = 50,
+                    .busy_cost = 30,
+                    .round_trip_us = 40,
+                    .mode = core::Mode::async,
+                    .timeout = 600,
+                    .retries = 1,
+                    .count_from = 7000};
+  expected.topics = {{}, {.brokers = {"c"}, .queues = 2, .mode = core::Mode::oneway}};
+  expected.troubles = {{.kind = TroubleKind::weak, .period = 900, .lasts = 100, .rate = 7}, {.kind = TroubleKind::surge, .load = 150}};
+  EXPECT_EQ(read, expected);
+}
+
+TEST(Scenario, RefusesMembersThatDoNotFitTogether) {
+  EXPECT_EQ(error_of_trouble(R"("kind": "grey", "period": 5)"), "troubles[0]: needs both period and lasts, or neither");
+  EXPECT_EQ(error_of_trouble(R"("kind": "grey", "period": 5, "lasts": 5)"), "troubles[0].lasts: 5 is not from 1 to 4");
+  EXPECT_EQ(error_of_trouble(R"("kind": "new_master", "period": 5, "lasts": 1)"),
+            "troubles[0].period: does not belong to a trouble of kind new_master");
+  EXPECT_EQ(error_of_trouble(R"("kind": "refused_messages", "code": 1)"), "troubles[0]: needs either every or one_in");
+  EXPECT_EQ(error_of_trouble(R"("kind": "client_pause")"), "troubles[0]: needs to or period, or no send ever ends");
+  EXPECT_EQ(error_of_trouble(R"("kind": "surge", "load": 5, "brokers": ["a"])"),
+            "troubles[0].brokers: does not belong to a trouble of kind surge");
+  EXPECT_EQ(error_of(R"({"about": "", "threads": 1, "troubles": [{"kind": "surge", "load": 5}]})"),
+            "troubles[0]: a surge changes the load; remove it, or the threads");
+  EXPECT_EQ(error_of(R"({"about": "", "threads": 1, "mode": "oneway"})"),
+            "mode: threads can't wait for oneway sends; use load instead of threads");
+  EXPECT_EQ(error_of(R"({"about": "", "topics": []})"), "topics: must have from 1 to 100 topics");
+  EXPECT_EQ(error_of(R"({"about": "", "topics": [{"brokers": ["d"]}]})"), "topics[0].brokers[0]: \"d\" is no broker: they are a to c");
+}
+
 TEST(Scenario, AnErrorNamesTheOffendingPart) {
   EXPECT_EQ(error_of("{}"), "about: is missing");
   EXPECT_EQ(error_of(R"({"about": "", "laod": 3})"), "laod: unknown member");
@@ -58,11 +93,41 @@ TEST(Scenario, BuiltInScenariosAreValid) {
   EXPECT_GT(files, 10);
 }
 
+TEST(RandomScenario, IsAValidScenarioFile) {
+  for (std::uint64_t number = 1; number <= 300; ++number) {
+    const Scenario drawn = random_scenario(1, number);
+    ASSERT_EQ(read_scenario(write_scenario(drawn)), drawn) << write_scenario(drawn);
+  }
+}
+
+TEST(RandomScenario, DependsOnSeedAndNumber) {
+  EXPECT_EQ(random_scenario(1, 2), random_scenario(1, 2));
+  EXPECT_NE(random_scenario(1, 2), random_scenario(1, 3));
+  EXPECT_NE(random_scenario(1, 2), random_scenario(2, 2));
+}
+
+TEST(RandomScenario, CoversSizesSendsAndTroubles) {
+  std::string all;
+  for (std::uint64_t number = 1; number <= 300; ++number) all += write_scenario(random_scenario(1, number));
+  for (const char* part : {R"("brokers":2,)", R"("brokers":16,)", R"("producers":300,)", R"("threads":8,)", R"("mode":"oneway")",
+                           R"("topics":[{},{"brokers")", R"("period")", "no trouble"})
+    EXPECT_NE(all.find(part), std::string::npos) << part;
+  for (const std::string kind :
+       {"slow", "grey", "mute", "down", "pause", "busy", "error", "weak", "refused_messages", "client_pause", "surge"})
+    EXPECT_NE(all.find(R"("kind":")" + kind), std::string::npos) << kind;
+}
+
+TEST(ClientConfig, JavaClosesAfterATimeoutFromRelease491) {
+  for (const char* name : {"4.9.2", "4.9.8", "5.0.0", "5.5.0-off"}) EXPECT_TRUE(client_named(name).closes_on_timeout()) << name;
+  for (const char* name : {"4.0.0", "4.9.0", "strict", "kafka"}) EXPECT_FALSE(client_named(name).closes_on_timeout()) << name;
+}
+
 TEST(ClientConfig, IsNamedAfterItsRevision) {
   EXPECT_TRUE(client_named("5.5.0").settings.latency_switch);
   EXPECT_FALSE(client_named("5.5.0-off").settings.latency_switch);
   EXPECT_EQ(client_named("strict-off").settings.ladder, core::Ladder{});
   EXPECT_THROW(client_named("5.5"), check::FormError);
+  EXPECT_THROW(client_named("kafka-off"), check::FormError);
 }
 
 }  // namespace

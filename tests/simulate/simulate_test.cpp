@@ -6,52 +6,54 @@
 #include <sstream>
 
 #include "core/java/codes.h"
+#include "runs.h"
 #include "simulate/report.h"
+#include "simulate/rivals.h"
 
 namespace sidestep::simulate {
 namespace {
 
-/// Three brokers of 100 messages a second for 30 s.
-Scenario scenario_with(std::vector<Trouble> troubles) {
-  return {.rate = 100, .producers = 5, .end = 30000, .troubles = std::move(troubles)};
-}
-
-Summary summary_of(const Scenario& scenario, const std::string& client) {
-  return summarize(scenario, simulate(scenario, client_named(client), 1));
-}
+Scenario grey_broker() { return scenario_with({{.kind = TroubleKind::grey, .brokers = {"a"}, .from = 5000}}); }
 
 std::string csv_of(const Scenario& scenario, const std::string& client, std::uint64_t seed) {
-  const ClientConfig named = client_named(client);
   std::ostringstream out;
-  write_seconds(out, {{"test", scenario, named, simulate(scenario, named, seed)}});
+  write_seconds(out, play({{"test", scenario}}, {client_named(client)}, {.seed = seed, .keep_seconds = true}));
   return out.str();
 }
 
 TEST(Simulation, IsDeterministicForASeed) {
   const Scenario scenario = scenario_with({{.kind = TroubleKind::slow, .brokers = {"a"}, .from = 5000, .delay = 300, .one_in = 2}});
-  for (const std::string client : {"strict", "5.5.0", "4.9.3"}) {
+  for (const std::string client : {"strict", "5.5.0", "4.9.3", "peak-ewma"}) {
     EXPECT_EQ(csv_of(scenario, client, 1), csv_of(scenario, client, 1)) << client;
     EXPECT_NE(csv_of(scenario, client, 1), csv_of(scenario, client, 2)) << client;
   }
 }
 
+TEST(Simulation, DoesNotDependOnTheNumberOfThreads) {
+  const std::vector<NamedScenario> scenarios{{"calm", scenario_with({})}, {"grey", grey_broker()}};
+  const auto csv = [&](std::size_t jobs) {
+    std::ostringstream out;
+    write_summaries(out, play(scenarios, {client_named("strict"), client_named("5.5.0"), client_named("kafka")}, {.jobs = jobs}));
+    return out.str();
+  };
+  EXPECT_EQ(csv(1), csv(4));
+}
+
 TEST(Simulation, EachMessageHasOneOutcomeWhateverHappens) {
-  for (const core::Revision& revision : core::revisions()) {
-    const Scenario scenario = scenario_with({{.kind = TroubleKind::grey, .brokers = {"a"}, .from = 2000, .to = 9000},
-                                             {.kind = TroubleKind::down, .brokers = {"a"}, .from = 5000, .to = 8000},
-                                             {.kind = TroubleKind::pause, .from = 10000, .to = 14000},
-                                             {.kind = TroubleKind::new_master, .brokers = {"b"}, .from = 15000, .to = 17000},
-                                             {.kind = TroubleKind::down, .from = 20000, .to = 22000},
-                                             {.kind = TroubleKind::read_only, .from = 25000},
-                                             {.kind = TroubleKind::refused_messages, .every = 700, .code = core::kSystemError}});
-    for (const SecondStats& second : simulate(scenario, client_named(std::string(revision.name)), 1))
-      ASSERT_EQ(second.begun, std::ssize(second.times())) << revision.name;
+  Scenario scenario = scenario_with(every_trouble());
+  std::vector<std::string> clients = rival_names();
+  for (const core::Revision& revision : core::revisions()) clients.emplace_back(revision.name);
+  const std::vector<Topic> of_each_mode{
+      {}, {.brokers = {"a", "b"}, .mode = core::Mode::async}, {.brokers = {"b", "c"}, .mode = core::Mode::oneway}};
+  for (const std::vector<Topic>& topics : {scenario.topics, of_each_mode}) {
+    scenario.topics = topics;
+    for (const std::string& client : clients)
+      for (const SecondStats& second : seconds_of(scenario, client)) ASSERT_EQ(second.begun, std::ssize(second.times())) << client;
   }
 }
 
 TEST(Simulation, EveryClientGetsTheSameLoad) {
-  const Scenario scenario = scenario_with({{.kind = TroubleKind::grey, .brokers = {"a"}, .from = 5000}});
-  const auto strict = simulate(scenario, client_named("strict"), 1), java = simulate(scenario, client_named("4.0.0"), 1);
+  const auto strict = seconds_of(grey_broker(), "strict"), java = seconds_of(grey_broker(), "4.0.0");
   for (std::size_t i = 0; i < strict.size(); ++i) EXPECT_EQ(strict[i].begun, java[i].begun);
 }
 
@@ -80,9 +82,109 @@ TEST(Simulation, IsolationTakesTheTrafficFromASlowBroker) {
 
 TEST(Simulation, StrictLooksAStaleRouteUpAtOnceAndJavaWaitsForTheNextPoll) {
   const Scenario read_only = scenario_with({{.kind = TroubleKind::read_only, .brokers = {"a"}, .from = 5000}});
-  const auto sent_to_a = [&](const std::string& client) { return simulate(read_only, client_named(client), 1)[8].attempts[0]; };
+  const auto sent_to_a = [&](const std::string& client) { return seconds_of(read_only, client)[8].attempts[0]; };
   EXPECT_EQ(sent_to_a("strict-off"), 0);
   EXPECT_GT(sent_to_a("5.5.0-off"), 10);
+}
+
+TEST(Simulation, AThreadWaitsForEachSend) {
+  const Scenario scenario{.brokers = 1, .round_trip_us = 98'000, .producers = 2, .threads = 3, .end = 10000};
+  EXPECT_NEAR(summary_of(scenario, "strict").per_second, 6 * 10, 1) << "six threads, and 100 ms for a send";
+}
+
+TEST(Simulation, ASurgeChangesTheLoadWhileItLasts) {
+  Scenario scenario = scenario_with({{.kind = TroubleKind::surge, .from = 5000, .to = 6000, .load = 200}});
+  scenario.producers = 300;
+  scenario.load = 10;
+  const auto seconds = seconds_of(scenario, "round-robin");
+  EXPECT_NEAR(static_cast<double>(seconds[5].begun), 600, 80);
+  EXPECT_NEAR(static_cast<double>(seconds[6].begun), 30, 20);
+}
+
+TEST(Simulation, APausedClientSendsNothingAndSeesItsAnswersLate) {
+  const auto seconds = seconds_of(scenario_with({{.kind = TroubleKind::client_pause, .from = 5000, .to = 6000}}), "strict");
+  EXPECT_EQ(seconds[5].begun, 0);
+  EXPECT_GT(std::ranges::max(seconds[4].times()), kSecond);
+}
+
+TEST(Simulation, RefusedMessagesAreNotCounted) {
+  const Summary summary =
+      summary_of(scenario_with({{.kind = TroubleKind::refused_messages, .one_in = 2, .code = core::kMessageIllegal}}), "strict");
+  EXPECT_EQ(summary.failed, 0);
+  EXPECT_NEAR(summary.per_second, 90, 10) << "half of 180 messages a second";
+}
+
+TEST(Simulation, ATopicGetsMessagesInProportionToItsBrokers) {
+  Scenario scenario = scenario_with({});
+  scenario.brokers = 4;
+  scenario.load = 30;
+  scenario.topics = {{.brokers = {"a"}}, {.brokers = {"a", "b", "c"}, .queues = 1}};
+  for (const char* client : {"strict", "5.5.0", "round-robin"}) {
+    const Summary summary = summary_of(scenario, client);
+    EXPECT_EQ(summary.attempts, summary.messages) << client;
+    EXPECT_NEAR(summary.per_message(summary.by_broker[0]), 0.5, 0.03) << client;
+    EXPECT_EQ(summary.by_broker[3], 0) << client;
+  }
+}
+
+TEST(Simulation, AOnewayMessageFailsIfNoBrokerStoresIt) {
+  Scenario scenario = scenario_with({{.kind = TroubleKind::grey, .brokers = {"a"}}, {.kind = TroubleKind::mute, .brokers = {"b"}}});
+  scenario.mode = core::Mode::oneway;
+  for (const char* client : {"strict", "5.5.0", "envoy"}) {
+    const Summary summary = summary_of(scenario, client);
+    EXPECT_EQ(summary.failed, summary.by_broker[0]) << client;
+    EXPECT_NEAR(summary.failed_percent(), 33, 3) << client;
+    EXPECT_GE(summary.p50, 10 * kMillisecond) << client << ": the time until the broker has stored it";
+  }
+}
+
+TEST(Simulation, ARetryBesideAMuteBrokerStoresASecondCopy) {
+  Scenario scenario = scenario_with({{.kind = TroubleKind::mute, .brokers = {"a"}}});
+  scenario.load = 20;
+  const Summary summary = summary_of(scenario, "round-robin");
+  EXPECT_GT(summary.stored_twice_percent(), 30);
+  EXPECT_EQ(summary.copies, summary.messages + summary.stored_twice);
+}
+
+TEST(Simulation, TheTimeoutOfAClientReplacesThatOfTheScenario) {
+  Scenario scenario = scenario_with({{.kind = TroubleKind::grey}});
+  scenario.timeout = 500;
+  scenario.retries = 0;
+  ClientConfig client = client_named("strict");
+  EXPECT_EQ(simulate(scenario, client, 1).summary().p99 / kMillisecond, 500);
+  client.timeout = 800;
+  client.retries = 1;
+  const Summary summary = simulate(scenario, client, 1).summary();
+  EXPECT_NEAR(static_cast<double>(summary.p99), 800 * kMillisecond, 2 * kMillisecond);
+  EXPECT_NEAR(summary.per_message(summary.attempts), 2, 0.1);
+}
+
+TEST(Simulation, AfterATimeoutJavaRetriesTheOtherSendsOfTheConnection) {
+  Scenario scenario = grey_broker();
+  scenario.rate = 500;
+  scenario.load = 20;
+  for (const char* name : {"4.9.8-off", "5.5.0-off"}) {
+    ClientConfig client = client_named(name);
+    const Summary closing = simulate(scenario, client, 1).summary();
+    client.close_on_timeout = false;
+    const Summary waiting = simulate(scenario, client, 1).summary();
+    EXPECT_NEAR(waiting.per_message(waiting.attempts), 1, 0.1) << name << ": a timeout leaves no time for a retry";
+    EXPECT_GT(closing.per_message(closing.attempts), 1.1) << name;
+    EXPECT_LT(closing.failed, waiting.failed / 2) << name;
+  }
+}
+
+TEST(Simulation, AnAsyncSendOfJavaNoticesItsTimeoutLateAndClosesNothing) {
+  Scenario scenario = grey_broker();
+  scenario.load = 20;
+  scenario.mode = core::Mode::async;
+  ClientConfig capped = client_named("5.5.0-off");
+  capped.cap = 1000;
+  const Summary summary = simulate(scenario, capped, 1).summary();
+  EXPECT_EQ(summary.failed, summary.by_broker[0]);
+  EXPECT_EQ(summary.p90 / kMillisecond, 4000);
+  scenario.troubles = {{.kind = TroubleKind::slow, .delay = 3500}};
+  EXPECT_EQ(simulate(scenario, capped, 1).summary().failed, 0) << "an answer counts until the timeout is noticed";
 }
 
 }  // namespace

@@ -9,7 +9,7 @@ namespace sidestep::simulate {
 namespace {
 
 /// Ten messages a second for 20 s, each stored after 1 ms; those sent in one of `bad` fail.
-std::vector<SecondStats> seconds_with(const Scenario& scenario, const std::vector<int>& bad) {
+Summary summary_with(const Scenario& scenario, const std::vector<int>& bad) {
   Statistics statistics(scenario);
   for (int i = 0; i < 200; ++i) {
     const Time now = i * kSecond / 10;
@@ -17,7 +17,7 @@ std::vector<SecondStats> seconds_with(const Scenario& scenario, const std::vecto
     statistics.attempt(now, i % 3);
     statistics.ended(now, now + kMillisecond, std::ranges::find(bad, i / 10) == bad.end());
   }
-  return statistics.seconds();
+  return statistics.summary();
 }
 
 Scenario paused() { return {.end = 20000, .troubles = {{.kind = TroubleKind::pause, .from = 5000, .to = 7000}}}; }
@@ -32,7 +32,7 @@ TEST(Percentile, ReturnsTheValueAtTheRank) {
 }
 
 TEST(Summary, CountsFromTheFirstTroubleOn) {
-  const Summary summary = summarize(paused(), seconds_with(paused(), {2, 6}));
+  const Summary summary = summary_with(paused(), {2, 6});
   EXPECT_EQ(summary.messages, 120) << "the last 3 s do not count";
   EXPECT_EQ(summary.failed, 10);
   EXPECT_EQ(summary.attempts, 120);
@@ -40,18 +40,45 @@ TEST(Summary, CountsFromTheFirstTroubleOn) {
 }
 
 TEST(Summary, FailedMessagesAreNeverStored) {
-  EXPECT_EQ(summarize(paused(), seconds_with(paused(), {6})).stored_90, kMillisecond);
-  const Summary summary = summarize(paused(), seconds_with(paused(), {6, 7}));
+  EXPECT_EQ(summary_with(paused(), {6}).stored_90, kMillisecond);
+  const Summary summary = summary_with(paused(), {6, 7});
   EXPECT_EQ(summary.p90, kMillisecond);
   EXPECT_EQ(summary.stored_90, std::nullopt) << "20 of 120 messages failed";
 }
 
 TEST(Summary, RecoveryLastsUntilTheLastBadSecond) {
-  const auto recovery = [](const std::vector<int>& bad) { return summarize(paused(), seconds_with(paused(), bad)).recovery; };
+  const auto recovery = [](const std::vector<int>& bad) { return summary_with(paused(), bad).recovery; };
   EXPECT_EQ(recovery({}), 0);
   EXPECT_EQ(recovery({5, 6}), 0) << "the trouble itself does not count";
   EXPECT_EQ(recovery({7, 9}), 3);
   EXPECT_EQ(recovery({7, 17}), std::nullopt) << "too close to the end";
+}
+
+TEST(Summary, CountsFromTheMomentThatTheScenarioNames) {
+  Scenario scenario = paused();
+  scenario.count_from = 2000;
+  EXPECT_EQ(summary_with(scenario, {}).messages, 150);
+}
+
+TEST(Summary, AFailedSendCountsAsItsTimeoutAndNotForTheThroughput) {
+  const Summary summary = summary_with(paused(), {6, 7, 8});
+  EXPECT_DOUBLE_EQ(summary.mean, 0.75 * kMillisecond + 0.25 * 3 * kSecond);
+  EXPECT_DOUBLE_EQ(summary.per_second, 7.5);
+}
+
+TEST(Summary, CountsAMessageWithThreeCopiesOnce) {
+  Statistics statistics({});
+  for (const std::int32_t copy : {1, 1, 2, 3}) statistics.copy_stored(0, {}, copy);
+  EXPECT_EQ(statistics.summary().copies, 4);
+  EXPECT_EQ(statistics.summary().stored_twice, 1);
+}
+
+TEST(Summary, ComparesTheQueuesOfBrokersThatNoTroubleNames) {
+  Statistics statistics({.brokers = 2, .queues = 2, .troubles = {{.kind = TroubleKind::grey, .brokers = {"a"}, .from = 5000}}});
+  EXPECT_EQ(statistics.summary().queues_differ, std::nullopt);
+  for (const std::int32_t id : {0, 0, 0, 1, 1}) statistics.copy_stored(5 * kSecond, {.broker = 1, .id = id}, 1);
+  statistics.copy_stored(4 * kSecond, {.broker = 1}, 1);
+  EXPECT_EQ(statistics.summary().queues_differ, 40.0) << "3 - 2 is 40 % of 2.5";
 }
 
 }  // namespace

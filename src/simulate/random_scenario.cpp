@@ -1,0 +1,134 @@
+#include "simulate/random_scenario.h"
+
+#include <algorithm>
+#include <cmath>
+
+#include "check/text.h"
+#include "core/java/codes.h"
+#include "simulate/chance.h"
+#include "simulate/scenario_form.h"
+
+namespace sidestep::simulate {
+
+namespace {
+
+constexpr std::int64_t kWarmUp = 5000, kRandomEnd = 43000;  ///< ms
+/// A scenario with more messages a second is drawn again, because its runs take long.
+constexpr std::int64_t kMostMessages = 1800;
+constexpr std::int64_t kUsualLoadOfThreads = 70;  ///< %
+
+/// The brokers, and the load that the producers put on them.
+void draw_size(check::Random& random, Scenario& scenario) {
+  std::int64_t load = 0;
+  do {
+    scenario.brokers = random.of({2, 3, 4, 5, 8, 12, 16});
+    scenario.rate = random.of({100, 300, 1000});
+    scenario.threads = random.percent(25) ? random.of({1, 2, 8}) : 0;
+    load = scenario.threads > 0 ? kUsualLoadOfThreads : random.of({5, 10, 20, 30, 45, 60, 75, 90});
+  } while (scenario.brokers * scenario.rate * load > 100 * kMostMessages);
+  if (scenario.threads == 0) scenario.load = load;
+  scenario.producers = scenario.threads > 0 ? random.of({1, 3, 10}) : random.of({1, 3, 10, 50, 300});
+}
+
+/// Most users keep the defaults.
+void draw_settings(check::Random& random, Scenario& scenario) {
+  scenario.queues = random.of({1, 2, 4, 8, 16});
+  scenario.round_trip_us = random.of({300, 300, 2000, 10'000, 40'000});
+  scenario.spread = random.of({0, 50, 100});
+  if (random.percent(30)) scenario.busy_after = random.of({500, 1000, 3000});
+  if (random.percent(30)) scenario.retries = random.of({0, 1, 4});
+  if (random.percent(25)) scenario.timeout = random.of({1000, 10'000});
+}
+
+/// The names of `count` brokers, in the order of their numbers.
+std::vector<std::string> draw_brokers(check::Random& random, const Scenario& scenario, std::int64_t count) {
+  std::vector<std::string> names;
+  for (std::int64_t b = 0; b < scenario.brokers; ++b)
+    if (random.between(1, scenario.brokers - b) <= count - std::ssize(names)) names.push_back(broker_name(b));
+  return names;
+}
+
+/// The first topic is on all brokers. Every broker has equally many topics, so that its load is that of the scenario.
+void draw_topics(check::Random& random, Scenario& scenario) {
+  if (scenario.brokers >= 4 && random.percent(25)) {
+    const Topic some{.brokers = draw_brokers(random, scenario, random.between(2, scenario.brokers - 2))};
+    Topic others{.queues = random.of({1, 4, 16})};
+    for (std::int64_t b = 0; b < scenario.brokers; ++b)
+      if (!includes(some.brokers, broker_name(b))) others.brokers.push_back(broker_name(b));
+    scenario.topics.insert(scenario.topics.end(), {some, others});
+  }
+  // Oneway sends come only beside sends that get answers. Without answers, no rule but the oracle could notice a trouble.
+  if (scenario.threads == 0 && random.percent(10)) scenario.topics.push_back({.mode = core::Mode::oneway});
+}
+
+void draw_times(check::Random& random, Trouble& trouble) {
+  using enum TroubleKind;
+  trouble.from = kWarmUp + random.between(0, 10'000);
+  if (trouble.kind != refused_messages && random.percent(20)) {
+    trouble.period = random.between(3000, 12'000);
+    trouble.lasts = random.between(200, 2000);
+  } else if (trouble.kind == pause || trouble.kind == client_pause || trouble.kind == surge) {
+    trouble.to = trouble.from + random.between(300, 4000);
+  } else if (one_in(random, 3)) {
+    trouble.to = trouble.from + random.between(3000, 20'000);
+  }
+}
+
+void draw_strength(check::Random& random, const Scenario& scenario, Trouble& trouble) {
+  switch (trouble.kind) {
+    case TroubleKind::slow:
+      trouble.delay = std::llround(30 * std::pow(80, uniform(random)));  // from 30 to 2400 ms, each doubling as likely as the next
+      if (random.percent(50)) trouble.one_in = random.of({2, 10, 100});
+      break;
+    case TroubleKind::error:
+      trouble.code = random.of({core::kSystemError, core::kSystemError, core::kSystemBusy, core::kServiceNotAvailable});
+      if (trouble.code == core::kSystemError) trouble.one_in = random.of({1, 2, 10});
+      break;
+    case TroubleKind::refused_messages:
+      trouble.code = core::kSystemError;
+      trouble.one_in = random.of({50, 1000});
+      break;
+    case TroubleKind::weak: trouble.rate = scenario.rate * random.between(10, 70) / 100; break;
+    case TroubleKind::surge: trouble.load = scenario.load * random.between(150, 300) / 100; break;
+    default: break;
+  }
+}
+
+Trouble draw_trouble(check::Random& random, const Scenario& scenario) {
+  using enum TroubleKind;
+  Trouble trouble;
+  do {
+    trouble.kind = random.of({slow, slow, slow, grey, mute, down, down, pause, busy, error, weak, refused_messages, client_pause, surge});
+  } while (trouble.kind == surge && scenario.threads > 0);
+  const bool of_all = of_producers(trouble.kind) || ((trouble.kind == slow || trouble.kind == pause) && random.percent(15));
+  if (!of_all) trouble.brokers = draw_brokers(random, scenario, random.percent(50) ? 1 : random.between(1, scenario.brokers / 2));
+  draw_times(random, trouble);
+  draw_strength(random, scenario, trouble);
+  return trouble;
+}
+
+/// "2 of 8 slow, 1 of 8 down (flapping), surge".
+std::string describe(const Scenario& scenario) {
+  std::vector<std::string> parts;
+  for (const Trouble& trouble : scenario.troubles) {
+    const std::int64_t brokers = trouble.brokers.empty() ? scenario.brokers : std::ssize(trouble.brokers);
+    const std::string who = of_producers(trouble.kind) ? "" : std::to_string(brokers) + " of " + std::to_string(scenario.brokers) + " ";
+    parts.push_back(who + std::string(check::word(trouble.kind)) + (trouble.period ? " (flapping)" : ""));
+  }
+  return parts.empty() ? "no trouble" : check::join(parts, ", ");
+}
+
+}  // namespace
+
+Scenario random_scenario(std::uint64_t seed, std::uint64_t number) {
+  check::SeededRandom random(seed, ~number);  // the low numbers are the streams of a run
+  Scenario scenario{.count_from = kWarmUp, .end = kRandomEnd};
+  draw_size(random, scenario);
+  draw_settings(random, scenario);
+  draw_topics(random, scenario);
+  for (int left = random.of({0, 1, 1, 1, 1, 2, 2, 3}); left > 0; --left) scenario.troubles.push_back(draw_trouble(random, scenario));
+  scenario.about = describe(scenario);
+  return scenario;
+}
+
+}  // namespace sidestep::simulate

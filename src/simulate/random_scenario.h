@@ -1,0 +1,13 @@
+// Random scenarios, so that a rule is judged on cases that nobody has tuned it for.
+#pragma once
+
+#include <cstdint>
+
+#include "simulate/scenario.h"
+
+namespace sidestep::simulate {
+
+/// The scenario with this number, of this seed. It has 2 to 16 brokers and up to three troubles, and its results count for 35 s.
+Scenario random_scenario(std::uint64_t seed, std::uint64_t number);
+
+}  // namespace sidestep::simulate

@@ -1,0 +1,193 @@
+#include "simulate/rivals.h"
+
+#include <algorithm>
+#include <cmath>
+#include <string_view>
+
+namespace sidestep::simulate {
+
+namespace {
+
+/// Removes the candidates that are `bad`, unless all are.
+void avoid(Candidates& candidates, auto bad) {
+  if (!std::ranges::all_of(candidates, bad)) std::erase_if(candidates, bad);
+}
+
+/// "The power of two choices": the cheaper one of two random candidates.
+RivalChoice cheaper_of_two(check::Random& random, const Candidates& candidates, auto cost) {
+  const std::size_t size = candidates.size();
+  if (size == 1) return {candidates.front()};
+  const std::size_t first = random.below(size), second = (first + 1 + random.below(size - 1)) % size;
+  return {cost(candidates[second]) < cost(candidates[first]) ? candidates[second] : candidates[first]};
+}
+
+/// A rival that remembers a `Record` of each broker.
+template <class Record>
+class RivalWith : public Rival {
+ public:
+  explicit RivalWith(const RivalContext& context) : Rival(context), records_(static_cast<std::size_t>(context.cluster.size())) {}
+
+ protected:
+  Record& record(std::int32_t broker) { return records_[static_cast<std::size_t>(broker)]; }
+  const std::vector<Record>& records() const { return records_; }
+
+ private:
+  std::vector<Record> records_;
+};
+
+/// The brokers take turns, whatever their health.
+class RoundRobin final : public Rival {
+ public:
+  using Rival::Rival;
+
+  std::optional<RivalChoice> choose(Time, Candidates& candidates) override { return RivalChoice{candidates.front()}; }
+};
+
+/// After Kafka's adaptive partitioner (KIP-794): the shorter a backlog, the likelier the broker. The backlog is the attempts in flight.
+class Kafka final : public Rival {
+ public:
+  using Rival::Rival;
+
+  std::optional<RivalChoice> choose(Time, Candidates& candidates) override {
+    std::int64_t longest = 0, total = 0;
+    for (const std::int32_t broker : candidates) longest = std::max(longest, in_flight(broker));
+    const auto weight = [&](std::int32_t broker) { return longest + 1 - in_flight(broker); };
+    for (const std::int32_t broker : candidates) total += weight(broker);
+    auto drawn = candidates.begin();
+    for (std::int64_t rest = context().random.between(1, total); rest > weight(*drawn); ++drawn) rest -= weight(*drawn);
+    return RivalChoice{*drawn};
+  }
+};
+
+struct Outlier {
+  std::int32_t failures = 0;  ///< in a row
+  std::int32_t ejections = 0;
+  Time ejected_until = 0;
+};
+
+/// After Envoy's "least request" with outlier detection: failures in a row eject a broker, each time for longer.
+class Envoy final : public RivalWith<Outlier> {
+ public:
+  using RivalWith::RivalWith;
+
+  std::optional<RivalChoice> choose(Time now, Candidates& candidates) override {
+    avoid(candidates, [&](std::int32_t broker) { return now < record(broker).ejected_until; });
+    return cheaper_of_two(context().random, candidates, [&](std::int32_t broker) { return in_flight(broker); });
+  }
+
+ private:
+  static constexpr std::int32_t kFailuresInARow = 5;
+  static constexpr Time kBaseEjection = 30 * kSecond;
+
+  void learn(Time now, std::int32_t broker, bool stored, Time) override {
+    Outlier& outlier = record(broker);
+    outlier.failures = stored ? 0 : outlier.failures + 1;
+    if (outlier.failures < kFailuresInARow || now < outlier.ejected_until || !may_eject(now)) return;
+    outlier.failures = 0;
+    outlier.ejected_until = now + kBaseEjection * ++outlier.ejections;
+  }
+
+  /// A tenth of the brokers may be ejected, and always one.
+  bool may_eject(Time now) const {
+    const auto ejected = std::ranges::count_if(records(), [now](const Outlier& outlier) { return now < outlier.ejected_until; });
+    return ejected == 0 || 10 * (ejected + 1) <= std::ssize(records());
+  }
+};
+
+struct PeakLatency {
+  double average = 0;  ///< µs; 0: no attempt has ended yet
+  Time updated_at = 0;
+  std::int32_t failures = 0;  ///< in a row
+  std::int32_t removals = 0;  ///< since the last success
+  Time removed_until = 0;
+};
+
+/// After Finagle and Linkerd: a broker costs its latency times its attempts in flight. The latency is a moving average that jumps to each
+/// peak. Failures in a row remove a broker, each time for twice as long.
+class PeakEwma final : public RivalWith<PeakLatency> {
+ public:
+  using RivalWith::RivalWith;
+
+  std::optional<RivalChoice> choose(Time now, Candidates& candidates) override {
+    avoid(candidates, [&](std::int32_t broker) { return now < record(broker).removed_until; });
+    return cheaper_of_two(context().random, candidates, [&](std::int32_t broker) { return cost(now, broker); });
+  }
+
+ private:
+  static constexpr double kDecayTime = 10.0 * kSecond;
+  static constexpr double kUnknownLatency = 1e12;  ///< keeps further messages from a broker until its first attempt has ended
+  static constexpr std::int32_t kFailuresInARow = 5, kMaxDoublings = 6;
+  static constexpr Time kFirstRemoval = 5 * kSecond;
+
+  /// The weight that the average has left at `now`.
+  static double decay(const PeakLatency& peak, Time now) { return std::exp(static_cast<double>(peak.updated_at - now) / kDecayTime); }
+
+  double cost(Time now, std::int32_t broker) {
+    const PeakLatency& peak = record(broker);
+    const auto open = static_cast<double>(in_flight(broker));
+    return peak.average == 0 ? kUnknownLatency * open : peak.average * decay(peak, now) * (open + 1);
+  }
+
+  void learn(Time now, std::int32_t broker, bool stored, Time took) override {
+    PeakLatency& peak = record(broker);
+    const double weight = decay(peak, now), latency = static_cast<double>(took);
+    peak.average = latency > peak.average * weight ? latency : std::lerp(latency, peak.average, weight);
+    peak.updated_at = now;
+    peak.failures = stored ? 0 : peak.failures + 1;
+    if (stored) peak.removals = 0;
+    if (peak.failures >= kFailuresInARow && now >= peak.removed_until)
+      peak.removed_until = now + (kFirstRemoval << std::min(peak.removals++, kMaxDoublings));
+  }
+};
+
+/// Knows the true state of every broker, takes the broker that confirms first, and waits for that answer. The oracle does not plan ahead,
+/// so it is a yardstick, and no proved limit.
+class Oracle final : public Rival {
+ public:
+  using Rival::Rival;
+
+  std::optional<RivalChoice> choose(Time now, Candidates& candidates) override {
+    const SimulatedCluster& cluster = context().cluster;
+    std::optional<RivalChoice> best;
+    Time soonest = context().scenario.timeout * kMillisecond;
+    for (const std::int32_t broker : candidates) {
+      const Time forecast = cluster.broker(broker).forecast(now);
+      if (forecast >= soonest) continue;
+      soonest = forecast;
+      best = {broker, 3 * forecast};  // a forecast is only an average
+    }
+    if (best || context().scenario.busy_cost > 0) return best;  // a hopeless attempt would take time from the other messages
+    avoid(candidates, [&](std::int32_t broker) { return cluster.broker(broker).silent(now); });
+    return RivalChoice{candidates.front()};
+  }
+};
+
+struct NamedRival {
+  std::string_view name;
+  std::unique_ptr<Rival> (*make)(const RivalContext&);
+};
+
+template <class T>
+std::unique_ptr<Rival> construct(const RivalContext& context) {
+  return std::make_unique<T>(context);
+}
+
+constexpr NamedRival kRivals[] = {
+    {"round-robin", construct<RoundRobin>}, {"kafka", construct<Kafka>},   {"envoy", construct<Envoy>},
+    {"peak-ewma", construct<PeakEwma>},     {"oracle", construct<Oracle>},
+};
+
+}  // namespace
+
+std::vector<std::string> rival_names() {
+  std::vector<std::string> names;
+  for (const NamedRival& rival : kRivals) names.emplace_back(rival.name);
+  return names;
+}
+
+std::unique_ptr<Rival> make_rival(const std::string& name, const RivalContext& context) {
+  const auto* found = std::ranges::find(kRivals, name, &NamedRival::name);
+  return found == std::end(kRivals) ? nullptr : found->make(context);
+}
+
+}  // namespace sidestep::simulate

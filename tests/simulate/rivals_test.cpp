@@ -1,0 +1,113 @@
+// The choices of each rival, and the send loop that they share with `strict`.
+#include "simulate/rivals.h"
+
+#include <gtest/gtest.h>
+
+#include "runs.h"
+
+namespace sidestep::simulate {
+namespace {
+
+/// A rival with two brokers.
+struct RivalFixture {
+  Scenario scenario{.brokers = 2};
+  SimulatedCluster cluster{scenario, 1};
+  check::SeededRandom random{1, 0};
+  std::unique_ptr<Rival> rival;
+
+  explicit RivalFixture(const std::string& name) : rival(make_rival(name, {scenario, cluster, random})) {}
+
+  void end_attempts(int count, Time now, std::int32_t broker, bool stored, Time took = kMillisecond) {
+    for (int i = 0; i < count; ++i) {
+      rival->attempt_began(broker);
+      rival->attempt_ended(now, broker, stored, took);
+    }
+  }
+  /// Of 1000 choices.
+  int choices_of_a(Time now) {
+    int count = 0;
+    for (int i = 0; i < 1000; ++i) {
+      Candidates candidates{0, 1};
+      count += rival->choose(now, candidates)->broker == 0 ? 1 : 0;
+    }
+    return count;
+  }
+};
+
+TEST(Rivals, WithOneBrokerEachDoesWhatStrictDoes) {
+  Scenario scenario = scenario_with(every_trouble());
+  scenario.brokers = 1;
+  for (Trouble& trouble : scenario.troubles) trouble.brokers.clear();
+  const auto strict = seconds_of(scenario, "strict-off");
+  for (const char* name : {"round-robin", "kafka", "envoy", "peak-ewma"}) {
+    const auto rival = seconds_of(scenario, name);
+    for (std::size_t i = 0; i < strict.size(); ++i) {
+      ASSERT_EQ(rival[i].stored, strict[i].stored) << name << " in second " << i;
+      ASSERT_EQ(rival[i].failed, strict[i].failed) << name << " in second " << i;
+      ASSERT_EQ(rival[i].attempts, strict[i].attempts) << name << " in second " << i;
+    }
+  }
+}
+
+TEST(Rivals, ARetryGoesToABrokerThatWasNotTried) {
+  Scenario scenario = scenario_with({{.kind = TroubleKind::error, .brokers = {"a", "b"}, .code = core::kServiceNotAvailable}});
+  scenario.load = 10;
+  for (const std::string& name : rival_names()) EXPECT_EQ(summary_of(scenario, name).failed, 0) << name;
+}
+
+TEST(Rivals, RoundRobinFillsAllQueuesEvenly) { EXPECT_LT(summary_of(scenario_with({}), "round-robin").queues_differ.value(), 1.5); }
+
+TEST(Rivals, KafkaWeighsBrokersByTheirBacklog) {
+  RivalFixture kafka("kafka");
+  EXPECT_NEAR(kafka.choices_of_a(0), 500, 50);
+  for (int i = 0; i < 3; ++i) kafka.rival->attempt_began(0);
+  EXPECT_NEAR(kafka.choices_of_a(0), 200, 50) << "the weights are 1 and 4";
+}
+
+TEST(Rivals, EnvoyTakesTheFewerRequestsAndEjectsOneBroker) {
+  RivalFixture envoy("envoy");
+  envoy.rival->attempt_began(1);
+  envoy.end_attempts(4, 0, 0, false);
+  EXPECT_EQ(envoy.choices_of_a(0), 1000);
+  envoy.end_attempts(1, 0, 0, false);
+  envoy.end_attempts(5, 0, 1, false);
+  EXPECT_EQ(envoy.choices_of_a(29 * kSecond), 0);
+  EXPECT_EQ(envoy.choices_of_a(30 * kSecond), 1000);
+}
+
+TEST(Rivals, PeakEwmaAvoidsABrokerFromItsFirstSlowAnswerUntilThePeakHasFaded) {
+  RivalFixture ewma("peak-ewma");
+  ewma.end_attempts(10, 0, 0, true, kMillisecond);
+  ewma.end_attempts(10, 0, 1, true, 2 * kMillisecond);
+  EXPECT_EQ(ewma.choices_of_a(0), 1000);
+  ewma.end_attempts(1, 0, 0, true, 100 * kMillisecond);
+  ewma.end_attempts(1, 30 * kSecond, 1, true, 2 * kMillisecond);
+  EXPECT_EQ(ewma.choices_of_a(30 * kSecond), 0);
+  ewma.end_attempts(1, 50 * kSecond, 1, true, 2 * kMillisecond);
+  EXPECT_EQ(ewma.choices_of_a(50 * kSecond), 1000);
+}
+
+TEST(Rivals, PeakEwmaRemovesABrokerThatFailsQuickly) {
+  RivalFixture ewma("peak-ewma");
+  ewma.end_attempts(5, 0, 0, false, kMillisecond);
+  ewma.end_attempts(1, 0, 1, true, 2 * kMillisecond);
+  EXPECT_EQ(ewma.choices_of_a(4 * kSecond), 0);
+  EXPECT_EQ(ewma.choices_of_a(5 * kSecond), 1000);
+}
+
+TEST(Rivals, TheOracleAvoidsTroubleAndWaitsIfAllBrokersAreSlow) {
+  EXPECT_EQ(summary_of(scenario_with({{.kind = TroubleKind::slow, .brokers = {"a"}, .delay = 700}}), "oracle").by_broker[0], 0);
+  const Summary all_slow = summary_of(scenario_with({{.kind = TroubleKind::slow, .delay = 1100}}), "oracle");
+  EXPECT_EQ(all_slow.failed, 0);
+  EXPECT_EQ(all_slow.stored_twice, 0);
+}
+
+TEST(Rivals, TheOracleSparesBrokersACostlyBusyAnswer) {
+  Scenario overload = scenario_with({});
+  overload.load = 125;
+  overload.busy_cost = 30;
+  EXPECT_NEAR(summary_of(overload, "oracle").per_second, 300, 5);
+}
+
+}  // namespace
+}  // namespace sidestep::simulate
