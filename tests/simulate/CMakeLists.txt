@@ -9,7 +9,7 @@ target_link_libraries(simulate_test PRIVATE sidestep::simulate GTest::gtest_main
 gtest_discover_tests(simulate_test PROPERTIES LABELS simulate)
 
 add_test(NAME simulate.cli COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/cli_test.py $<TARGET_FILE:sidestep>)
-add_test(NAME simulate.load COMMAND Python3::Interpreter -B ${PROJECT_SOURCE_DIR}/tools/simulate/load.py $<TARGET_FILE:sidestep> --quick)
+add_test(NAME simulate.load COMMAND Python3::Interpreter -B ${PROJECT_SOURCE_DIR}/tools/simulate/load.py $<TARGET_FILE:sidestep>)
 add_test(NAME simulate.page COMMAND Python3::Interpreter -B ${PROJECT_SOURCE_DIR}/tests/house/readme.py ${PROJECT_SOURCE_DIR}
   --page docs/simulator.md --bin $<TARGET_FILE_DIR:sidestep>)
 set_tests_properties(simulate.cli simulate.load simulate.page PROPERTIES LABELS simulate)
