@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
-#include "core/rule/codes.h"
 #include "core/java/select.h"
 #include "core/java/selection_rows.h"
+#include "core/rule/codes.h"
 #include "core/rule/fault_table.h"
 #include "core/rule/select.h"
 #include "fuzz/harness.h"
@@ -42,11 +42,11 @@ struct ExpectedHealth {
     const bool not_connected = what >= What::connect_refused && what <= What::send_failed;
     const bool no_answer = what == What::undecodable || what == What::closed_fresh || what == What::silent;
     const Millis waited = std::max(now - sent, Millis{0}), by_time = core::duration(core::kShortLadder, waited);
-    Millis isolation = not_connected || no_answer ? 10000 : 0;  // [FT-11]
+    Millis isolation = not_connected || no_answer ? 10000 : 0;  // [ST-2]
     if (what == What::silent && waited < kCap) isolation = by_time;
     if (what == What::answer) isolation = probe ? 0 : by_time;
     if (what == What::broker_error && !probe) isolation = code == core::kSystemBusy ? 2000 : code == core::kServiceNotAvailable ? 10000 : 0;
-    if ((answered && sent <= blamed && (isolation == 0 || !reachable)) || code == core::kFlowControl) return;  // [FT-15] [FT-11]
+    if ((answered && sent <= blamed && (isolation == 0 || !reachable)) || code == core::kFlowControl) return;  // [FT-15] [ST-2]
     if (answered ? probe && (reachable || unanswered) : isolation == 0) return;
     if (what == What::broker_error && code == core::kSystemBusy) busy_at = std::max(busy_at, now);
     if (isolation > 0) until = std::max(until, now + isolation);

@@ -32,7 +32,7 @@ struct Caller {
   std::uint32_t tried[kBrokers] = {};
   Millis attempt_end = 0;  ///< the end of its limit
   bool handed = false;     ///< the message of this attempt was handed to the socket
-  bool resends = false;    ///< this attempt repeats the last one over a new connection [SL-85]
+  bool resends = false;    ///< this attempt repeats the last one over a new connection [ST-33]
   bool no_candidate = false;
 
   Millis left() const { return request.timeout - (now - started); }
@@ -114,7 +114,7 @@ struct Caller {
     }
     const bool unreached = (event.what >= What::connect_refused && event.what <= What::name_not_resolved) ||
                            event.what == What::no_address || event.what == What::no_time;
-    // [SL-85]
+    // [ST-33]
     resends = event.kind == SendEventKind::observed && event.what == What::broker_error && event.code == kGoAway && !resends &&
               attempt_end - now >= 10;
     if (!resends) arrived += silent ? (handed ? 1 : 0) : unreached ? 0 : 1;

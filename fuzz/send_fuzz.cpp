@@ -22,7 +22,7 @@ void check_end(const Caller& caller, const SendEnd& end) {
   require(handed_over == (caller.request.mode == Mode::oneway && caller.handed),
           "S10: the result differs from what became of a oneway message");
   require(end.attempts == caller.attempts, "S9: the result counts the attempts wrongly");
-  const bool must_end = caller.left() < 10 || caller.arrived >= caller.allowed() || caller.no_candidate || caller.is_final();  // [SL-70]
+  const bool must_end = caller.left() < 10 || caller.arrived >= caller.allowed() || caller.no_candidate || caller.is_final();  // [ST-18]
   require(handed_over || must_end, "S8: the send gives up too early");
 }
 

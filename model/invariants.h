@@ -38,7 +38,7 @@ class Invariants {
     std::int64_t arrived = 0;            ///< how many attempts may have reached a broker
     core::Observe last;                  ///< what was seen of the last attempt that is over
     std::vector<std::string> refused;    ///< the brokers that have refused the message
-    bool resends = false;                ///< the attempt repeats the last one over a new connection [SL-85]
+    bool resends = false;                ///< the attempt repeats the last one over a new connection [ST-33]
     bool had_fresh_route = false;        ///< a route came after an attempt, so the brokers in `refused` may take the message again
     std::optional<std::int32_t> stored;  ///< the latest store status that a broker gave
   };

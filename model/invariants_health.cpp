@@ -12,7 +12,7 @@ using namespace core;
 
 namespace {
 
-/// `strict`: whether the observation never changes a fault item [FT-16].
+/// `strict`: whether the observation never changes a fault item [ST-4].
 bool is_ignored(const Observe& seen) {
   switch (seen.what) {
     case What::broker_error: return seen.code == kFlowControl;
@@ -75,7 +75,7 @@ void Invariants::check_health(CheckedStep& step) const {
     if (item.blamed_at != old.blamed_at) step.expect(old.until <= item.until, "a blame never makes an isolation end earlier");
     step.expect(!item.blamed_at || item.until.has_value(), "a broker that was blamed has an end of its isolation");
   }
-  // In `strict`, a route can lose a broker [FT-27].
+  // In `strict`, a route can lose a broker [ST-6].
   const bool may_remove = std::holds_alternative<Remove>(step.event) || std::holds_alternative<Detect>(step.event) ||
                           (revision_.strict() && std::holds_alternative<SetRoute>(step.event)) ||
                           (!list_is_safe() && !std::holds_alternative<SetClock>(step.event));

@@ -35,7 +35,7 @@ Outcome perform(World& world, const SupplyEntropy& event) {
 
 Outcome perform(World& world, const SetCursor& event) {
   if (event.topic) {
-    info_of(world, *event.topic).cursors[world.revision->strict() ? 0 : event.slot] = event.value;  // [IX-9]
+    info_of(world, *event.topic).cursors[world.revision->strict() ? 0 : event.slot] = event.value;  // [ST-13]
   } else if (!world.revision->strict()) {
     world.pick_counters[event.slot] = event.value;
   }

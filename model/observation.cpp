@@ -1,4 +1,4 @@
-// What an observation says about a broker, and how it changes the fault item: `strict` (spec/strict.md, FT-11 to FT-19 and FT-28).
+// What an observation says about a broker, and how it changes the fault item: `strict` (spec/strict.md, ST-2 to FT-19 and FT-28).
 #include <algorithm>
 
 #include "model/codes.h"
@@ -12,7 +12,7 @@ using core::Ladder;
 using core::Observe;
 using core::What;
 
-/// One row of the table [FT-11].
+/// One row of the table [ST-2].
 struct HealthEffect {
   std::optional<bool> reachable;  ///< nullopt: no change
   std::int64_t isolation = 0;     ///< in ms; 0: none
@@ -74,7 +74,7 @@ bool is_stale_answer(const FaultItem& item, const Observe& seen) {
   return is_answer(seen.what) && item.blamed_at && seen.sent <= *item.blamed_at;
 }
 
-/// [FT-13]
+/// [ST-4]
 void blame(const World& world, FaultItem& item, std::int64_t isolation) {
   item.until = std::max(item.until.value_or(0), world.now + isolation);
   item.blamed_at = std::max(item.blamed_at.value_or(0), world.now);
@@ -82,7 +82,7 @@ void blame(const World& world, FaultItem& item, std::int64_t isolation) {
 
 void record_busy(const World& world, FaultItem& item) { item.busy_at = std::max(item.busy_at.value_or(0), world.now); }
 
-/// [FT-14] An isolation that is already over stays as it was.
+/// [ST-4] An isolation that is already over stays as it was.
 void end_isolation(World& world, FaultItem& item) {
   const bool isolated = item.until && world.now < *item.until;
   world.record_branch(isolated ? "observe.clears" : "observe.reached");
@@ -115,9 +115,9 @@ void note_attempt(World& world, const std::string& broker, core::Mode mode, std:
 }
 
 void observe(World& world, const Observe& seen) {
-  const std::int64_t waited = std::max<std::int64_t>(0, world.now - seen.sent);  // [FT-17]
+  const std::int64_t waited = std::max<std::int64_t>(0, world.now - seen.sent);  // [ST-1]
   const HealthEffect effect = effect_of(ladder_of(world), seen, waited);
-  if (!effect.reachable) return world.record_branch("observe.nothing");  // [FT-16]
+  if (!effect.reachable) return world.record_branch("observe.nothing");  // [ST-4]
   if (seen.probe && is_answer(seen.what)) return probe_answered(world, seen);
 
   FaultItem& item = item_of(world, *seen.broker);

@@ -34,12 +34,12 @@ LastError error_of(What what, std::int32_t code) {
 }
 
 bool is_final(What what, std::int32_t code, bool named) {
-  if (what == What::bad_argument || what == What::flow_control) return true;  // [SL-79]
+  if (what == What::bad_argument || what == What::flow_control) return true;  // [ST-34]
   if (what != What::broker_error) return false;
   if (named && (code == kNoBuyerId || code == kNotInCurrentUnit)) return true;
   return !is_code(what, code,
                   {kSystemError, kSystemBusy, kServiceNotAvailable, kNoPermission, kTopicNotExist, kInvalidParameter, kNoBuyerId,
-                   kNotInCurrentUnit, kFlowControl, kGoAway});  // [SL-75]
+                   kNotInCurrentUnit, kFlowControl, kGoAway});  // [ST-28]
 }
 
 bool is_answer(What what) { return what == What::answer || what == What::broker_error; }
@@ -52,12 +52,12 @@ std::optional<Ending> ending_if_aborted(What what) {
 
 bool is_go_away(What what, std::int32_t code) { return is_code(what, code, {kGoAway}); }
 
-/// [SL-76]
+/// [ST-29]
 bool refuses_message(What what, std::int32_t code) {
   return what == What::no_address || is_code(what, code, {kNoPermission, kTopicNotExist, kNoBuyerId, kNotInCurrentUnit});
 }
 
-/// [SL-77]
+/// [ST-30]
 bool suggests_stale_route(What what, std::int32_t code) {
   return what == What::no_address ||
          is_code(what, code, {kSystemError, kSystemBusy, kServiceNotAvailable, kNoPermission, kTopicNotExist, kInvalidParameter});

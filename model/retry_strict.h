@@ -1,4 +1,4 @@
-// What an observation of an attempt means for its send in `strict` (spec/strict.md, SL-65 and SL-74 to SL-79).
+// What an observation of an attempt means for its send in `strict` (spec/strict.md, ST-19 and ST-35 to ST-34).
 #pragma once
 
 #include <cstdint>
@@ -30,7 +30,7 @@ bool suggests_stale_route(core::What what, std::int32_t code);
 
 /// Whether the connection could not be opened. `handed_off`: the request was handed to the socket.
 bool failed_to_connect(core::What what, bool handed_off);
-/// Whether the attempt certainly reached no broker, so that it uses up no retry [SL-65]. `handed_off`: as above.
+/// Whether the attempt certainly reached no broker, so that it uses up no retry [ST-19]. `handed_off`: as above.
 bool reached_no_broker(core::What what, bool handed_off);
 
 }  // namespace sidestep::model

@@ -98,7 +98,7 @@ std::set<std::string> brokers_of(const std::optional<RouteData>& route) {
   return brokers;
 }
 
-/// `strict`: removes the fault items of the brokers that no route has any more [FT-27].
+/// `strict`: removes the fault items of the brokers that no route has any more [ST-6].
 void remove_items_of_lost_brokers(World& world, const std::set<std::string>& brokers_before) {
   std::set<std::string> brokers;
   for (const auto& [name, topic] : world.topics) brokers.merge(brokers_of(topic.route));

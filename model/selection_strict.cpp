@@ -1,4 +1,4 @@
-// Selection in `strict` (spec/strict.md, SE-30 to SE-37).
+// Selection in `strict` (spec/strict.md, ST-14 to SE-37).
 #include <algorithm>
 #include <set>
 #include <utility>
@@ -16,7 +16,7 @@ using core::QueueName;
 enum Health { available = 0, reachable = 1, unreachable = 2 };
 
 /// The rank of a candidate: the number of the last attempt at its broker (0: none), then the health of the
-/// broker. The smallest rank is the best [SE-31].
+/// broker. The smallest rank is the best [ST-14].
 using Rank = std::pair<std::size_t, Health>;
 
 std::size_t last_attempt(const SelectionRequest& request, const std::string& broker) {
@@ -73,30 +73,30 @@ std::string_view branch_of(const Rank& rank) {
 }  // namespace
 
 std::optional<Selected> select_strict(World& world, PublishInfo& info, const SelectionRequest& request) {
-  const auto is_candidate = [&](const QueueName& queue) { return !contains(request.refused, owner_of(info, queue)); };  // [SE-30]
+  const auto is_candidate = [&](const QueueName& queue) { return !contains(request.refused, owner_of(info, queue)); };  // [ST-14]
   if (std::none_of(info.queues.begin(), info.queues.end(), is_candidate)) {
     world.record_branch("takes.none");
-    return std::nullopt;  // [SE-35]
+    return std::nullopt;  // [ST-14]
   }
   const Health needed = worst_needed(world, info);
 
   const auto n = static_cast<std::int64_t>(info.queues.size());
-  const std::int64_t start = mod(info.cursors.contains(0) ? info.cursors[0] : world.draw(), n);  // [IX-9]
+  const std::int64_t start = mod(info.cursors.contains(0) ? info.cursors[0] : world.draw(), n);  // [ST-13]
   std::optional<Rank> best;
   std::int64_t chosen = 0;
-  for (std::int64_t step = 0; step < n; ++step) {  // [SE-32]
+  for (std::int64_t step = 0; step < n; ++step) {  // [ST-12]
     const std::int64_t position = mod(start + step, n);
     const QueueName& queue = info.queues[static_cast<std::size_t>(position)];
     if (!is_candidate(queue)) continue;
     const std::string broker = owner_of(info, queue);
     const Health health = health_of(world, broker);
     const Rank rank{last_attempt(request, broker), health <= needed ? available : health};
-    if (best && *best <= rank) continue;  // [SE-33]
+    if (best && *best <= rank) continue;  // [ST-14]
     best = rank;
     chosen = position;
   }
   world.record_branch(branch_of(*best));
-  info.cursors[0] = static_cast<std::int32_t>(mod(chosen + 1, n));  // [SE-34]
+  info.cursors[0] = static_cast<std::int32_t>(mod(chosen + 1, n));  // [ST-15]
   return Selected{info.queues[static_cast<std::size_t>(chosen)], static_cast<std::size_t>(chosen)};
 }
 

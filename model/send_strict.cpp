@@ -1,4 +1,4 @@
-// The send loop of `strict` (spec/strict.md, SL-60 to SL-88). retry_strict.cpp says what an observation means for the send.
+// The send loop of `strict` (spec/strict.md, ST-16 to ST-24). retry_strict.cpp says what an observation means for the send.
 #include <algorithm>
 
 #include "model/codes.h"
@@ -12,17 +12,17 @@ using namespace core;
 
 namespace {
 
-constexpr std::int64_t kLeastTime = 10;  // [SL-70]
+constexpr std::int64_t kLeastTime = 10;  // [ST-18]
 
 // ---- Time ----
 
 /// The time in ms since a moment. It is 0 if the clock was set back meanwhile.
 std::int64_t since(const World& world, std::int64_t moment) { return std::max<std::int64_t>(0, world.now - moment); }
 
-/// The rest of the budget in ms [SL-66].
+/// The rest of the budget in ms [ST-18].
 std::int64_t left(const World& world, const Send& send) { return send.begin.timeout - since(world, send.started); }
 
-/// [SL-68]
+/// [ST-20]
 std::int64_t cap_of(const Begin& begin, std::int64_t attempts) {
   const bool gets_whole_timeout = begin.mode == Mode::sync && begin.queue;
   const std::int64_t share = begin.timeout / (gets_whole_timeout ? 1 : attempts);
@@ -32,7 +32,7 @@ std::int64_t cap_of(const Begin& begin, std::int64_t attempts) {
 // ---- The next attempt ----
 
 Outcome end_with_last_error(World& world, Send& send) { return finish_unless_stored(world, send, send.error, send.error_code); }
-/// [SL-70]
+/// [ST-18]
 Outcome no_time_left(World& world, Send& send) {
   return send.attempts == 0 ? finish(world, send, Ending::call_timeout, 0) : end_with_last_error(world, send);
 }
@@ -49,7 +49,7 @@ void wait_at_most(const World& world, Send& send, std::int64_t length) {
   send.strict.longest_wait = std::min(length, left(world, send));
 }
 
-/// [SL-86] Waits for a fresh route. This look-up replaces the early refresh that the next attempt would ask for.
+/// [ST-31] Waits for a fresh route. This look-up replaces the early refresh that the next attempt would ask for.
 Outcome look_up_again(World& world, Send& send) {
   send.strict.route_is_stale = false;
   send.strict.refresh_at_end = false;
@@ -59,7 +59,7 @@ Outcome look_up_again(World& world, Send& send) {
 }
 
 Outcome pause(World& world, Send& send) {
-  constexpr std::int64_t kLengths[] = {100, 200, 400, 800, 1000};  // [SL-87]
+  constexpr std::int64_t kLengths[] = {100, 200, 400, 800, 1000};  // [ST-32]
   StrictSendState& strict = send.strict;
   wait_at_most(world, send, std::min(kLengths[std::min<std::int64_t>(strict.pauses, 4)], left(world, send) / 2));
   ++strict.pauses;
@@ -68,7 +68,7 @@ Outcome pause(World& world, Send& send) {
   return Waiting{};
 }
 
-/// Whether the send pauses before an attempt at `broker` [SL-87]. `again`: the last attempt was at this broker, too.
+/// Whether the send pauses before an attempt at `broker` [ST-32]. `again`: the last attempt was at this broker, too.
 bool needs_pause(const StrictSendState& strict, const std::string& broker, bool again) {
   const bool tried = again ? !strict.since_pause.empty() : contains(strict.since_pause, broker);
   return tried && !strict.was_closed && (again || strict.reached_none);
@@ -76,7 +76,7 @@ bool needs_pause(const StrictSendState& strict, const std::string& broker, bool 
 
 /// The queue for the next attempt; nullopt if there is no candidate.
 std::optional<QueueName> choose(World& world, Send& send) {
-  if (send.named()) return send.begin.queue;  // [SL-88]
+  if (send.named()) return send.begin.queue;  // [ST-24]
   PublishInfo& info = *world.topics[*send.begin.message.topic].info;
   const auto selected = select(world, info, SelectionRequest{send.begin.slot, std::nullopt, false, send.brokers, send.strict.refused});
   if (!selected) return std::nullopt;
@@ -92,12 +92,12 @@ Outcome attempt(World& world, Send& send, const QueueName& queue, const std::str
 /// Starts the next attempt, or the look-up or the pause that must come before it. Ends the send if no attempt is possible.
 Outcome continue_send(World& world, Send& send) {
   StrictSendState& strict = send.strict;
-  if (strict.arrived >= strict.allowed) return end_with_last_error(world, send);  // [SL-65]
-  if (left(world, send) < kLeastTime) return no_time_left(world, send);           // [SL-70]
+  if (strict.arrived >= strict.allowed) return end_with_last_error(world, send);  // [ST-19]
+  if (left(world, send) < kLeastTime) return no_time_left(world, send);           // [ST-18]
   const std::optional<QueueName> queue = choose(world, send);
   if (!queue && !strict.route_is_stale) {
     world.record_branch("send.no_candidate");
-    return end_with_last_error(world, send);  // [SL-78]
+    return end_with_last_error(world, send);  // [ST-34]
   }
   if (!queue) {
     world.record_branch("send.looks_up_for_candidate");
@@ -116,12 +116,12 @@ Outcome continue_send(World& world, Send& send) {
     return pause(world, send);
   }
   strict.since_pause.push_back(broker);
-  return attempt(world, send, *queue, broker, is_last ? left(world, send) : std::min(left(world, send), strict.cap));  // [SL-67] [SL-69]
+  return attempt(world, send, *queue, broker, is_last ? left(world, send) : std::min(left(world, send), strict.cap));  // [ST-21]
 }
 
 // ---- After an attempt ----
 
-/// [SL-73] [SL-83]
+/// [ST-25]
 void book_observation(World& world, const Send& send, What what, std::int32_t code) {
   const AttemptState& last_attempt = *send.last_attempt;
   Observe seen;
@@ -133,7 +133,7 @@ void book_observation(World& world, const Send& send, What what, std::int32_t co
   observe(world, seen);
 }
 
-/// [SL-85] Sends the message to the same queue and broker again, in the time that the attempt has left.
+/// [ST-33] Sends the message to the same queue and broker again, in the time that the attempt has left.
 Outcome resend(World& world, Send& send, std::int64_t limit) {
   world.record_branch("send.resends");
   const std::string broker = send.brokers.back();
@@ -154,12 +154,12 @@ void record_attempt_result(Send& send, What what, std::int32_t code) {
   if (!suggests_stale_route(what, code)) return;
   strict.route_is_stale = true;
   const bool can_wait = what == What::broker_error && (code == kSystemError || code == kSystemBusy);
-  (can_wait ? strict.refresh_at_end : send.refresh) = true;  // [SL-77]
+  (can_wait ? strict.refresh_at_end : send.refresh) = true;  // [ST-30]
 }
 
 Outcome answered(World& world, Send& send, std::int32_t status) {
-  if (status == kSuccess || !send.begin.retry_not_ok) return finish(world, send, Ending::answered, status);  // [SL-80]
-  send.stored_status = status;                                                                               // [SL-81]
+  if (status == kSuccess || !send.begin.retry_not_ok) return finish(world, send, Ending::answered, status);  // [ST-27]
+  send.stored_status = status;                                                                               // [ST-27]
   return continue_send(world, send);
 }
 
@@ -171,7 +171,7 @@ Outcome strict_begin(World& world, Send& send) {
   send.strict.cap = cap_of(send.begin, send.strict.allowed);
   const std::string& topic = *send.begin.message.topic;
   const bool has_list = world.topics.contains(topic) && !world.topics[topic].info->queues.empty();
-  if (send.named() || has_list) return continue_send(world, send);  // [SL-63]
+  if (send.named() || has_list) return continue_send(world, send);  // [ST-17]
   return look_up_route(world, send, SendPhase::route);
 }
 
@@ -189,7 +189,7 @@ Outcome strict_looked_up(World& world, Send& send, const SetRoute& answer) {
     return look_up_route(world, send, SendPhase::template_route);
   const std::int32_t code = answer.failure == LookupFailure::no_name_server ? kClientNoNameServer : kClientNoRoute;
   const auto* fault = std::get_if<Fault>(&route_outcome);
-  return finish(world, send, Ending::client_error, code, fault == nullptr ? std::nullopt : std::optional(*fault));  // [SL-64]
+  return finish(world, send, Ending::client_error, code, fault == nullptr ? std::nullopt : std::optional(*fault));  // [ST-17]
 }
 
 Outcome strict_observed(World& world, Send& send, What what, std::int32_t code) {
@@ -197,10 +197,10 @@ Outcome strict_observed(World& world, Send& send, What what, std::int32_t code) 
   if (send.phase != SendPhase::answer) {
     if (!aborted) return bad_event("slot");
     world.record_branch(send.phase == SendPhase::pause ? "send.given_up_in_pause" : "send.given_up_in_look_up");
-    return finish_unless_stored(world, send, *aborted, 0);  // [SL-79]
+    return finish_unless_stored(world, send, *aborted, 0);  // [ST-34]
   }
   if (what == What::handed_off) {
-    if (send.begin.mode == Mode::oneway) return finish(world, send, Ending::handed_over, 0);  // [SL-72]
+    if (send.begin.mode == Mode::oneway) return finish(world, send, Ending::handed_over, 0);  // [ST-22]
     send.last_attempt->handed_off = world.now;
     return Waiting{};
   }
@@ -219,7 +219,7 @@ Outcome strict_observed(World& world, Send& send, What what, std::int32_t code) 
 Outcome strict_timer(World& world, Send& send) {
   if (send.phase == SendPhase::answer) {
     if (since(world, send.last_attempt->started) < send.last_attempt->limit) return Waiting{};
-    return strict_observed(world, send, What::silent, 0);  // [SL-71]
+    return strict_observed(world, send, What::silent, 0);  // [ST-23]
   }
   if (send.phase == SendPhase::pause || send.phase == SendPhase::fresh_route) {
     if (since(world, send.strict.waits_since) < send.strict.longest_wait) return Waiting{};

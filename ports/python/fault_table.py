@@ -81,7 +81,7 @@ class FaultTable:
         return busy_at != NEVER and now - busy_at < BUSY_LATELY
 
     def isolation_for(self, what, code, waited, cap):
-        """The isolation that an observation earns. None: the observation says nothing about the broker. [FT-11]"""
+        """The isolation that an observation earns. None: the observation says nothing about the broker. [ST-2]"""
         if what == "answer":
             return self.ladder.isolation_for(waited)
         if what == "broker_error":
@@ -95,8 +95,8 @@ class FaultTable:
         if probe:
             self.end_probe(item, now)
         answered = what in ("answer", "broker_error")
-        d = self.isolation_for(what, code, max(0, now - sent), cap)  # [FT-17]
-        if d is None or (probe and answered and (item.reachable or item.unanswered)):  # [FT-16] [FT-19]
+        d = self.isolation_for(what, code, max(0, now - sent), cap)  # [ST-1]
+        if d is None or (probe and answered and (item.reachable or item.unanswered)):  # [ST-4] [FT-19]
             return
         if answered and self.is_old(item, sent) and not (item.reachable and d > 0):  # [FT-15]
             return
@@ -106,7 +106,7 @@ class FaultTable:
         item.reachable = answered
         item.unanswered = item.unanswered if probe else what in UNANSWERED
         if answered and (probe or (what == "answer" and d == 0)):
-            item.isolated_until = min(item.isolated_until, now)  # [FT-14]
+            item.isolated_until = min(item.isolated_until, now)  # [ST-4]
         elif d > 0:
             self.blame(item, now, d)
 
@@ -123,7 +123,7 @@ class FaultTable:
             item.next_check = now + PROBE_INTERVAL  # [DT-8]
 
     def blame(self, item, now, d):
-        item.isolated_until = max(item.isolated_until, now + d)  # [FT-13]
+        item.isolated_until = max(item.isolated_until, now + d)  # [ST-4]
         item.blamed_at = max(item.blamed_at, now)
 
     def is_old(self, item, sent):

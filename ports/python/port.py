@@ -69,7 +69,7 @@ class Port:
         return {}
 
     def cursor(self, event):
-        """All slots share the cursor of a topic. [IX-9] Without a topic the event means the cursor of `pick`, which `strict` lacks."""
+        """All slots share the cursor of a topic. [ST-13] Without a topic the event means the cursor of `pick`, which `strict` lacks."""
         topic, _, value = event.text("topic", None), slot_of(event), event.integer("value")
         if topic is not None:
             self.info(topic).cursor = value
@@ -104,7 +104,7 @@ class Port:
         before = self.routes.get(topic)
         changed = before is None or info != self.topics[topic]
         self.routes[topic], self.topics[topic] = data, info
-        for broker in brokers_of(before).difference(*map(brokers_of, self.routes.values())):  # [FT-27]
+        for broker in brokers_of(before).difference(*map(brokers_of, self.routes.values())):  # [ST-6]
             self.table.remove(broker)
         return {"queues": [list(queue) for queue in info.queues], "order": info.order, "changed": changed}
 

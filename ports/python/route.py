@@ -12,7 +12,7 @@ GLOBAL_SCOPE = "__global__"
 
 @dataclass
 class PublishInfo:
-    """The message queues of a topic, and the cursor that all sends of the topic share. [IX-9]"""
+    """The message queues of a topic, and the cursor that all sends of the topic share. [ST-13]"""
     queues: list = field(default_factory=list)
     owners: list = field(default_factory=list)  # the broker that has each queue
     order: bool = False

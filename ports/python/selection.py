@@ -18,19 +18,19 @@ def select(info, draws, table, now, tried, refused):
     Brokers without an attempt come first, then the broker whose last attempt is longest ago. Of equal brokers the healthiest wins. Of equal
     queues the first in turn wins."""
     brokers = info.owners
-    candidates = [i for i, broker in enumerate(brokers) if broker not in refused]  # [SE-30]
+    candidates = [i for i, broker in enumerate(brokers) if broker not in refused]  # [ST-14]
     if not candidates:
         return None
     n = len(brokers)
-    start = (draws.take() if info.cursor is None else info.cursor) % n  # [IX-9]
+    start = (draws.take() if info.cursor is None else info.cursor) % n  # [ST-13]
     last_attempt = {broker: number for number, broker in enumerate(tried, 1)}
     best_health = worst_needed(set(brokers), table, now)
 
-    def rank(i):  # [SE-31]
+    def rank(i):  # [ST-14]
         return (last_attempt.get(brokers[i], 0), max(best_health, table.health(brokers[i], now)), (i - start) % n)
 
     chosen = min(candidates, key=rank)
-    info.cursor = (chosen + 1) % n  # [SE-34]
+    info.cursor = (chosen + 1) % n  # [ST-15]
     return chosen
 
 

@@ -83,9 +83,9 @@ bool needs_attempt_limits(const core::Revision& revision, const Case& c) {
     Send& send = sends[*slot];
     if (const auto* begin = std::get_if<core::Begin>(&event)) send.end = now + begin->timeout;
     const auto* waiting = std::get_if<core::Waiting>(&outcome);
-    if (waiting != nullptr && waiting->pause.value == 0) continue;  // nothing has changed
+    if (waiting != nullptr && waiting->limit == 0) continue;  // nothing has changed
     if (std::holds_alternative<core::Timer>(event) && send.in_flight && now < send.end) return true;
-    send.in_flight = std::holds_alternative<core::Attempt>(outcome);
+    send.in_flight = std::holds_alternative<core::Attempt>(outcome) || (waiting != nullptr && send.in_flight);
   }
   return false;
 }

@@ -198,7 +198,7 @@ void ClientInstance::on_route_result(const std::shared_ptr<PendingSelection>& se
                             SendError{SendErrorKind::timed_out, 0, "selector", "the send timed out before its selector returned"});
   selection->looked_up = selection->result(environment_->now()).time.looking_up;
   const auto* queues = found != nullptr ? std::get_if<SharedQueues>(found) : nullptr;
-  // A queue that the user named need not be in the list [SL-63].
+  // A queue that the user named need not be in the list [ST-17].
   if (!selection->selector && queues) return finish_selection(selection, std::nullopt);
   auto error = no_queues(found, routes_.name_server_status());
   if (error) return finish_selection(selection, std::move(error));

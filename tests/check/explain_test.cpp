@@ -51,10 +51,10 @@ TEST(Explain, NamesTheRequirementOfEachProbe) {
       {"5.1.4", false, "a/0: passed over: isolated (FT-9)"},
       {"5.1.4", true, "a/0: passed over: its isolation is over, but it was unreachable (FT-10)"},
       {"5.2.0", true, "a/0: taken (SE-17)"},
-      {"strict", false, "a/0: isolated and unreachable (SE-31)"},
-      {"strict", false, "b/0: available (SE-31)"},
-      {"strict", false, "b/0: taken: the first of the best rank (SE-33)"},
-      {"strict", true, "a/0: taken: the first of the best rank (SE-33)"},
+      {"strict", false, "a/0: isolated and unreachable (ST-14)"},
+      {"strict", false, "b/0: available (ST-14)"},
+      {"strict", false, "b/0: taken: the first of the best rank (ST-14)"},
+      {"strict", true, "a/0: taken: the first of the best rank (ST-14)"},
   };
   for (const auto& [revision, late, words] : expected) {
     const std::string explanation = explanation_of(revision, late);

@@ -59,18 +59,18 @@ struct ReportFixture {
 
 TEST(FailureGroup, TheWorstRequirementComesFirstWithItsShortestCase) {
   const ReportFixture made({{"state", {"FT-1"}, Impact::wrong_state, 1},
-                            {"long", {"SL-74", "FT-1"}, Impact::send_fails, 9},
-                            {"short", {"SL-74"}, Impact::wrong_broker, 3},
-                            {"rare", {"SL-73", "SL-74"}, Impact::send_fails, 5}});
+                            {"long", {"ST-35", "FT-1"}, Impact::send_fails, 9},
+                            {"short", {"ST-35"}, Impact::wrong_broker, 3},
+                            {"rare", {"ST-25", "ST-35"}, Impact::send_fails, 5}});
   const std::vector<FailureGroup> groups = group_failures(made.report);
   ASSERT_EQ(groups.size(), 2U);
-  EXPECT_EQ(groups[0].title(), "SL-74, 3 cases: sends fail that could succeed");
+  EXPECT_EQ(groups[0].title(), "ST-35, 3 cases: sends fail that could succeed");
   EXPECT_EQ(groups[0].cases[0]->original->id, "short");
   EXPECT_EQ(groups[1].title(), "FT-1, 1 case: the state is wrong");
 }
 
 TEST(FailureGroup, NamesTheKnownBug) {
-  ReportFixture made({{"plain", {"SL-74"}, Impact::send_fails, 1}, {"reported", {"SL-74"}, Impact::send_fails, 2}});
+  ReportFixture made({{"plain", {"ST-35"}, Impact::send_fails, 1}, {"reported", {"ST-35"}, Impact::send_fails, 2}});
   EXPECT_EQ(group_failures(made.report)[0].known_bug(), "");
   made.report.cases[0].similar_releases = "Java 4.0.0";
   EXPECT_EQ(group_failures(made.report)[0].known_bug(), "like Java 4.0.0");

@@ -8,11 +8,11 @@
 #include <regex>
 #include <sstream>
 
-#include "core/rule/codes.h"
 #include "core/java/fault_table.h"
 #include "core/java/send.h"
 #include "core/java/validation_rows.h"
 #include "core/revision.h"
+#include "core/rule/codes.h"
 #include "core/rule/fault_table.h"
 #include "core/rule/ladder.h"
 #include "core/rule/select.h"
@@ -58,17 +58,17 @@ const std::map<std::string, Numbers> kInCode{
     {"SL-30", codes([](std::int32_t code) { return java_retries(code, {.retry_busy = false, .retry_go_away = false}); })},
     {"SL-42", {kPreviousBrokerLatency}},
     {"SE-36", {kBusyLately, kManyBrokers, kManyBrokers / may_be_strained(kManyBrokers)}},
-    {"SL-68", {kLeastTime}},
-    {"SL-70", {kLeastTime}},
-    {"SL-75", joined({codes(strict_retries), {kNoBuyerId, kNotInCurrentUnit}})},
-    {"SL-76", codes(refuses)},
-    {"SL-77", joined({codes(stale_route), codes(mostly_other)})},
-    {"SL-87", {kFirstPause, kLongestPause}},
+    {"ST-20", {kLeastTime}},
+    {"ST-18", {kLeastTime}},
+    {"ST-28", joined({codes(strict_retries), {kNoBuyerId, kNotInCurrentUnit}})},
+    {"ST-29", codes(refuses)},
+    {"ST-30", joined({codes(stale_route), codes(mostly_other)})},
+    {"ST-32", {kFirstPause, kLongestPause}},
     {"VA-4", {std::end(kValidationRows)[-1].choices.topic_length, kValidationRows[0].choices.topic_length}},
     {"VA-13", {kTopicIllegal, kMessageIllegal}},
 };
 
-/// The numbers of a text, without versions (5.1.4), requirements (SL-70) and reports (#1921).
+/// The numbers of a text, without versions (5.1.4), requirements (ST-18) and reports (#1921).
 Numbers numbers_in(const std::string& text) {
   static const std::regex kToken(R"([A-Z]+-\d+|#\d+|\d+(?:\.\d+)+|2\^(\d+)|(-?\d+))");
   Numbers found;
@@ -137,7 +137,7 @@ TEST(Constants, TheLadderOfStrictMdIsTheDefaultOne) {
 }
 
 TEST(Constants, AChangedTextOrConstantIsReported) {
-  const std::string text = " from 5.1.4 a round starts 2000 ms later (SL-70), see #7812.";
+  const std::string text = " from 5.1.4 a round starts 2000 ms later (ST-18), see #7812.";
   EXPECT_EQ(mismatch("DT-4", text, {2000}), "");
   EXPECT_EQ(mismatch("DT-4", text, {2001}), "DT-4: the text has 2000, the code has 2001");
   EXPECT_EQ(mismatch("DT-4", " 2500 ms later", {2000}), "DT-4: the text has 2500, the code has 2000");

@@ -75,7 +75,7 @@ std::uint32_t first_in_order(const BrokerStates& states, const OwnedQueueList& l
 }
 
 /// Checks every health and every mark of three brokers, with lists of up to five queues and every cursor.
-TEST(SelectStrict, ChoosesTheFirstCandidateInOrder) {  // [SE-30] [SE-31] [SE-32] [SE-33] [SE-34] [SE-35] [SE-36] [SE-37]
+TEST(SelectStrict, ChoosesTheFirstCandidateInOrder) {  // [ST-14] [ST-12] [ST-14] [ST-15] [ST-14] [SE-36] [SE-37]
   const std::vector<Queue> all = {{0, 0}, {0, 1}, {1, 0}, {2, 0}, {2, 1}};
   for (std::uint32_t n = 1; n <= 5; ++n) {
     const OwnedQueueList list({all.begin(), all.begin() + n});
@@ -110,7 +110,7 @@ TEST(SelectStrict, IsAConstantExpression) {  // [SE-1]
   static_assert(selection.queue == Queue{1, 0} && selection.cursor.value == 0 && selection.drawn == 1);
 }
 
-TEST(SelectStrict, WithoutACandidateNoDrawIsUsed) {  // [SE-35]
+TEST(SelectStrict, WithoutACandidateNoDrawIsUsed) {  // [ST-14]
   CoreDriver run("strict");
   run.brokers({"a", "b"}, 1).draws({1});
   EXPECT_EQ(run.select(std::nullopt, false, {}, {"a", "b"}), "none");
@@ -119,7 +119,7 @@ TEST(SelectStrict, WithoutACandidateNoDrawIsUsed) {  // [SE-35]
 }
 
 // hooligan520/rocketmq-client4cpp-linux#1: if there is only one broker, a retry must go to it again.
-TEST(SelectStrict, Report_Client4cpp1_ASingleBrokerIsTriedAgain) {  // [SE-31]
+TEST(SelectStrict, Report_Client4cpp1_ASingleBrokerIsTriedAgain) {  // [ST-14]
   CoreDriver run("strict");
   run.brokers({"a"}, 4).cursor(0);
   EXPECT_EQ((Strings{run.select(), run.select("a", true, {"a"}), run.select("a", true, {"a"})}), (Strings{"a0", "a1", "a2"}));
@@ -130,7 +130,7 @@ TEST(SelectStrict, Report_Client4cpp1_ASingleBrokerIsTriedAgain) {  // [SE-31]
 }
 
 // apache/rocketmq#4139: a retry goes to a dead broker, although another one can be reached.
-TEST(SelectStrict, Report_4139_ARetryGoesToTheReachableBroker) {  // [SE-31]
+TEST(SelectStrict, Report_4139_ARetryGoesToTheReachableBroker) {  // [ST-14]
   CoreDriver run("strict");
   run.brokers({"a", "b", "c"}, 1).at(1000).update("b", 900, true, true).update("c", 990, true, false).cursor(0);
   EXPECT_EQ(run.select("a", true, {"a"}), "b0");
@@ -142,7 +142,7 @@ TEST(SelectStrict, Report_4139_ARetryGoesToTheReachableBroker) {  // [SE-31]
 }
 
 // apache/rocketmq#6567: if all brokers are isolated, a reachable one must be chosen.
-TEST(SelectStrict, Report_6567_AReachableBrokerIsBetterThanADeadOne) {  // [SE-31]
+TEST(SelectStrict, Report_6567_AReachableBrokerIsBetterThanADeadOne) {  // [ST-14]
   CoreDriver run("strict");
   run.brokers({"a", "b"}, 1).at(1000).observe("a", 300, What::answer).observe("b", 990, What::connect_refused).cursor(1);
   for (int i = 0; i < 10; ++i) EXPECT_EQ(run.select(), "a0");
@@ -154,7 +154,7 @@ TEST(SelectStrict, Report_6567_AReachableBrokerIsBetterThanADeadOne) {  // [SE-3
 }
 
 // apache/rocketmq-client-go#736, #1013: retries must avoid the brokers that failed.
-TEST(SelectStrict, Report_ClientGo736_RetriesLeaveTheDeadBroker) {  // [SE-31]
+TEST(SelectStrict, Report_ClientGo736_RetriesLeaveTheDeadBroker) {  // [ST-14]
   CoreDriver run("strict");
   run.brokers({"a", "b"}, 2).cursor(0);
   EXPECT_EQ(run.select(), "a0");
@@ -162,7 +162,7 @@ TEST(SelectStrict, Report_ClientGo736_RetriesLeaveTheDeadBroker) {  // [SE-31]
 }
 
 // apache/rocketmq-client-go producer/selector.go: new producers must not all start at the same queue.
-TEST(SelectStrict, Report_ClientGoSelector_FreshProducersSpread) {  // [IX-9]
+TEST(SelectStrict, Report_ClientGoSelector_FreshProducersSpread) {  // [ST-13]
   std::map<std::string, int> counts;
   for (std::int32_t draw = -4000; draw < 4000; ++draw) ++counts[CoreDriver("strict").brokers({"a", "b"}, 4).draws({draw}).select()];
   EXPECT_EQ(counts.size(), 8U);
@@ -170,7 +170,7 @@ TEST(SelectStrict, Report_ClientGoSelector_FreshProducersSpread) {  // [IX-9]
 }
 
 // Retries use all queues of the other broker equally, because the cursor moves to the queue after the chosen one.
-TEST(SelectStrict, RetriesFavourNoQueue) {  // [SE-34]
+TEST(SelectStrict, RetriesFavourNoQueue) {  // [ST-15]
   std::map<std::string, int> counts;
   CoreDriver run("strict");
   run.brokers({"a", "b"}, 3).cursor(0);

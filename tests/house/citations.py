@@ -8,7 +8,7 @@ import re
 
 import tree
 
-PREFIXES = "RT|QL|IX|SE|FT|DT|SL|VA|PR|DL"
+PREFIXES = "ST|RT|QL|IX|SE|FT|DT|SL|VA|PR|DL"
 ID = re.compile(rf"\b(?:{PREFIXES})-\d+\b")
 REQUIREMENT = re.compile(rf"^- \*\*((?:{PREFIXES})-\d+)\*\*", re.MULTILINE)
 CITATION = re.compile(rf"\[((?:{PREFIXES})-\d+(?:, (?:{PREFIXES})-\d+)*)\]")

@@ -28,7 +28,7 @@ struct SingleBroker {
   }
 };
 
-// [SL-87]
+// [ST-32]
 TEST(BetweenAttempts, TheTimesOfASendAddUp) {
   SingleBroker fixture;
   fixture.sim.environment.set_latency(5);
@@ -43,7 +43,7 @@ TEST(BetweenAttempts, TheTimesOfASendAddUp) {
   EXPECT_EQ(result.time.total, 130);
 }
 
-// [SL-79] [PR-23]
+// [ST-34] [PR-23]
 TEST(BetweenAttempts, AShutdownEndsASendThatPausesOrWaitsForARoute) {
   for (const bool pauses : {false, true}) {
     SingleBroker fixture;
@@ -67,7 +67,7 @@ TEST(BetweenAttempts, AShutdownEndsASendThatPausesOrWaitsForARoute) {
   }
 }
 
-// [PR-30] [SL-87]
+// [PR-30] [ST-32]
 TEST(BetweenAttempts, ALateAnswerEndsAPause) {
   SingleBroker fixture;
   fixture.sim.broker(0).react(
@@ -126,7 +126,7 @@ TEST(BetweenAttempts, ASilentNameServerLeavesTimeForFurtherAttempts) {
   EXPECT_EQ(result.time.total, 1600);
 }
 
-// [SL-77]
+// [ST-30]
 TEST(BetweenAttempts, ARefusedConnectAsksForTheNewAddressDuringTheSend) {
   SingleBroker fixture;
   embedded::Broker master(fixture.sim.environment, "a", {"other-host", 10911});

@@ -36,7 +36,7 @@ SendResult send_oneway(SimCluster& sim) {
   return result;
 }
 
-// [SL-86]
+// [ST-31]
 TEST(ClusterEvents, ANewMasterGetsTheMessageThatTheOldOneRefuses) {
   for (const std::int32_t code : {kSystemBusy, kServiceNotAvailable}) {
     SimCluster sim(1, 1);
@@ -53,7 +53,7 @@ TEST(ClusterEvents, ANewMasterGetsTheMessageThatTheOldOneRefuses) {
   }
 }
 
-// [SL-86]
+// [ST-31]
 TEST(ClusterEvents, ATopicMayLoseQueues) {
   for (const std::int32_t code : {kInvalidParameter, kSystemError}) {
     for (const std::size_t brokers : {1U, 2U, 3U}) {
@@ -77,7 +77,7 @@ TEST(ClusterEvents, ATopicMayLoseQueues) {
   }
 }
 
-// [SL-65] [SL-87]
+// [ST-19] [ST-32]
 TEST(ClusterEvents, TheOnlyBrokerMayRestart) {
   WatchedCluster fixture({}, 1, 1);
   ASSERT_TRUE(fixture.send().ok());
@@ -121,7 +121,7 @@ TEST(ClusterEvents, ALateErrorDoesNotEndTheSend) {
   }
 }
 
-// [PR-30] [SL-80]
+// [PR-30] [ST-27]
 TEST(ClusterEvents, ALateStatusDoesNotEndASendThatWantsABetterOne) {
   for (const bool retry_not_ok : {false, true}) {
     SimCluster sim(2, 1);
@@ -154,7 +154,7 @@ TEST(ClusterEvents, AFailedSendSaysWhetherTheMessageMayBeStored) {
   EXPECT_FALSE(refused.may_be_stored);
 }
 
-// [SL-65]
+// [ST-19]
 TEST(ClusterEvents, BrokersWithoutAnAddressCostNoAttempts) {
   SimCluster sim(6, 1);
   core::RouteData route = sim.route_on({0, 1, 2, 3, 4, 5});
@@ -170,7 +170,7 @@ TEST(ClusterEvents, BrokersWithoutAnAddressCostNoAttempts) {
   EXPECT_EQ(sim.broker(5).stored().size(), 12U);
 }
 
-// [SL-85]
+// [ST-33]
 TEST(ClusterEvents, ABrokerThatAsksForANewConnectionGetsTheMessageAgain) {
   SimCluster sim;
   sim.start({.retries = 0, .async_retries = 0});
@@ -185,7 +185,7 @@ TEST(ClusterEvents, ABrokerThatAsksForANewConnectionGetsTheMessageAgain) {
   }
 }
 
-// [SL-88]
+// [ST-24]
 TEST(ClusterEvents, AnAsyncSendToANamedQueueIsRetriedThere) {
   SimCluster sim;
   sim.start();
@@ -254,7 +254,7 @@ TEST(ClusterEvents, ANamedQueueOfAKnownStaticTopicNeedsNoLookUp) {
   EXPECT_EQ(sim.broker(1).stored().size(), stored + 3);
 }
 
-// [IX-9]
+// [ST-13]
 TEST(ClusterEvents, ABurstUsesAllQueuesEvenly) {
   SimCluster sim(2, 4);
   sim.environment.set_draws({});  // all draws are 0, so separate cursors would all begin at the same queue
@@ -267,7 +267,7 @@ TEST(ClusterEvents, ABurstUsesAllQueuesEvenly) {
   for (const auto& [queue, count] : shares) EXPECT_EQ(count, 10) << queue.broker << "/" << queue.id;
 }
 
-// [FT-27]
+// [ST-6]
 TEST(ClusterEvents, ABrokerThatLeavesTheClusterIsForgotten) {
   WatchedCluster fixture;
   fixture.broker(0).stop();
@@ -281,7 +281,7 @@ TEST(ClusterEvents, ABrokerThatLeavesTheClusterIsForgotten) {
   EXPECT_EQ(fixture.connects_to(fixture.broker(0).address()), probes);
 }
 
-// [SE-31]
+// [ST-14]
 TEST(ClusterEvents, OfTwoBusyBrokersTheThirdAttemptAsksTheFirstAgain) {
   SimCluster sim;
   sim.environment.set_draws({0});

@@ -118,7 +118,7 @@ TEST(RouteUpdates, Report_6657_FollowsTheTemplateToOtherBrokers) {
   EXPECT_EQ(fixture.stored, (Shares{{"c", 4}}));
 }
 
-// [PR-17] [SL-86]
+// [PR-17] [ST-31]
 TEST(RouteUpdates, Report_6657_AnUnknownTopicErrorMakesTheSendFollowTheTemplate) {
   ChangingRoutes fixture(true);
   EXPECT_EQ(fixture.send(2), 0);

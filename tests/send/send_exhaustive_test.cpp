@@ -16,7 +16,7 @@ struct SequenceExplorer {
     if (action.kind == SendActionKind::attempt) {
       ASSERT_EQ(action.attempt.number, send.attempts());
       if (send.is_strict()) {
-        ASSERT_GE(request.timeout - send.now, 10);  // [SL-70]
+        ASSERT_GE(request.timeout - send.now, 10);  // [ST-18]
         ASSERT_LE(action.attempt.limit, request.timeout - send.now);
         ASSERT_GT(action.attempt.limit, 0);
       }
@@ -25,7 +25,7 @@ struct SequenceExplorer {
       ASSERT_TRUE(send.is_done());
     }
     if (send.is_strict()) {
-      ASSERT_LE(send.state.arrived, request.mode == Mode::oneway ? 1 : 3);  // [SL-65]
+      ASSERT_LE(send.state.arrived, request.mode == Mode::oneway ? 1 : 3);  // [ST-19]
     }
   }
 

@@ -5,7 +5,7 @@
 namespace sidestep::core::test {
 namespace {
 
-// Later attempts start with no time left, so that a message may be stored and yet reported as failed. [SL-24] [SL-70]
+// Later attempts start with no time left, so that a message may be stored and yet reported as failed. [SL-24] [ST-18]
 TEST(SendReports, Report_1921_StrictStartsNoAttemptWithoutTime) {
   for (const SendRow* row : rows_between("4.3.0", "5.1.2")) {
     SendDriver send(row->choices);
@@ -22,7 +22,7 @@ TEST(SendReports, Report_1921_StrictStartsNoAttemptWithoutTime) {
   expect_finish(send.timer(), Ending::client_error, kClientTimeout, 1);
 }
 
-// One silent broker uses up the whole timeout. [SL-23] [SL-68] [SL-71]
+// One silent broker uses up the whole timeout. [SL-23] [ST-20] [ST-23]
 TEST(SendReports, Report_4720_ASilentBrokerDoesNotUseUpTheTimeout) {
   SendRequest request = request_with_route();
   for (const SendRow* row : rows_between("4.3.0", "5.4.0")) {
@@ -46,7 +46,7 @@ TEST(SendReports, Report_4720_ASilentBrokerDoesNotUseUpTheTimeout) {
   expect_attempt(capped.selected(b0), b0, 1000, 2);
 }
 
-// The timeout counts for each attempt, not for the whole send. [SL-21] [SL-66]
+// The timeout counts for each attempt, not for the whole send. [SL-21] [ST-18]
 TEST(SendReports, Report_760_TheTimeoutIsThatOfTheWholeSend) {
   const auto total = [](std::string_view name) {
     SendDriver send(name);
@@ -68,7 +68,7 @@ TEST(SendReports, Report_760_TheTimeoutIsThatOfTheWholeSend) {
   EXPECT_EQ(total("strict"), 1000);
 }
 
-// A busy broker ends the send, without a retry. [SL-30] [SL-31] [SL-75]
+// A busy broker ends the send, without a retry. [SL-30] [SL-31] [ST-28]
 TEST(SendReports, Report_5838_ABusyBrokerLeadsToARetry) {
   const auto after = [](std::string_view name, std::int32_t code) {
     SendDriver send(name);
@@ -83,7 +83,7 @@ TEST(SendReports, Report_5838_ABusyBrokerLeadsToARetry) {
   }
 }
 
-// An async send to a dead broker is not retried. [SL-40] [SL-41] [SL-74]
+// An async send to a dead broker is not retried. [SL-40] [SL-41] [ST-35]
 TEST(SendReports, Report_3556_AnAsyncSendToADeadBrokerIsRetried) {
   SendDriver old("4.7.0");
   old.begin_and_select(request_with_route(Mode::async), a0);
@@ -148,7 +148,7 @@ SetRoute unknown_topic() {
   return e;
 }
 
-// An async retry keeps the queue id of the first broker. Here each attempt must have a queue of its own broker. [SL-38] [SL-67]
+// An async retry keeps the queue id of the first broker. Here each attempt must have a queue of its own broker. [SL-38] [ST-21]
 TEST(SendReports, Report_1497_AnAsyncRetryGetsAQueueOfItsOwnBroker) {
   for (const char* name : {"5.5.0", "strict"}) {
     for (std::int32_t cursor = 0; cursor < 10; ++cursor) {
@@ -166,7 +166,7 @@ TEST(SendReports, Report_1497_AnAsyncRetryGetsAQueueOfItsOwnBroker) {
   }
 }
 
-// If the template topic has no route either, the send ends without another look-up. [SL-18] [SL-64]
+// If the template topic has no route either, the send ends without another look-up. [SL-18] [ST-17]
 TEST(SendReports, Report_3179_WithoutATemplateThereIsNoRoute) {
   for (const char* name : {"4.2.0", "4.7.1", "5.5.0", "strict"}) {
     Executor absent(*find_revision(name), {});
@@ -179,20 +179,20 @@ TEST(SendReports, Report_3179_WithoutATemplateThereIsNoRoute) {
   }
 }
 
-// The route of the template topic is out of date, and its brokers refuse the topic. `strict` makes one attempt at each. [SL-76] [SL-78]
+// The route of the template topic is out of date, and its brokers refuse the topic. `strict` makes one attempt at each. [ST-29] [ST-34]
 TEST(SendReports, Report_5055_StrictAsksEachBrokerOfAnOldTemplateOnce) {
   for (const auto& [name, attempts] : {std::pair("5.5.0", 3), std::pair("strict", 2)}) {
     Executor stale(*find_revision(name), {});
     stale.step(route_of({{"a", 2}, {"b", 2}}));
     Outcome last = stale.step(message(Mode::sync));
     while (std::holds_alternative<Attempt>(last)) last = stale.step(observed(What::broker_error, kTopicNotExist));
-    if (std::holds_alternative<Lookup>(last)) last = stale.step(unknown_topic());  // `strict` asks for a fresh route first [SL-86]
+    if (std::holds_alternative<Lookup>(last)) last = stale.step(unknown_topic());  // `strict` asks for a fresh route first [ST-31]
     EXPECT_EQ(std::get<Finished>(last).attempts, attempts) << name;
     EXPECT_EQ(std::get<Finished>(last).code, kTopicNotExist) << name;
   }
 }
 
-// A send makes too many attempts, or too few. [SL-65] [SL-60]
+// A send makes too many attempts, or too few. [ST-19] [ST-16]
 TEST(SendReports, Report_Rust6455_ASendMakesOnePlusRetriesAttempts) {
   const auto requests = [](std::string_view name, Mode mode) {
     SendDriver send(name);
@@ -211,7 +211,7 @@ TEST(SendReports, Report_Rust6455_ASendMakesOnePlusRetriesAttempts) {
   }
 }
 
-// A status other than OK is not retried, or the result is lost. [SL-36] [SL-80] [SL-81]
+// A status other than OK is not retried, or the result is lost. [SL-36] [ST-27]
 TEST(SendReports, Report_4337_AStatusOtherThanOkIsRetriedIfConfigured) {
   for (const char* name : {"4.0.0", "5.4.0", "strict"}) {
     SendRequest request = request_with_route();
@@ -228,7 +228,7 @@ TEST(SendReports, Report_4337_AStatusOtherThanOkIsRetriedIfConfigured) {
   }
 }
 
-// The send ends with the wrong code after its last attempt. [SL-32] [SL-74]
+// The send ends with the wrong code after its last attempt. [SL-32] [ST-35]
 TEST(SendReports, Report_1362_TheLastErrorDecidesTheCode) {
   struct {
     What what;
@@ -252,7 +252,7 @@ TEST(SendReports, Report_1362_TheLastErrorDecidesTheCode) {
   }
 }
 
-// A missing address ends the send. It must lead to the next attempt instead. [SL-74] [SL-76] [SL-77]
+// A missing address ends the send. It must lead to the next attempt instead. [ST-35] [ST-29] [ST-30]
 TEST(SendReports, Report_ClientGo_AMissingAddressLeadsToARetry) {
   for (const char* name : {"4.0.0", "5.4.0", "strict"}) {
     SendDriver send(name);
@@ -263,7 +263,7 @@ TEST(SendReports, Report_ClientGo_AMissingAddressLeadsToARetry) {
   }
 }
 
-// The timeout of the call has no effect. [SL-66]
+// The timeout of the call has no effect. [ST-18]
 TEST(SendReports, Report_ClientGo701_TheTimeoutOfTheCallCounts) {
   for (const char* name : {"5.4.0", "strict"}) {
     SendRequest request = request_with_route(Mode::async);
@@ -284,7 +284,7 @@ TEST(SendReports, Report_ClientGo701_TheTimeoutOfTheCallCounts) {
   }
 }
 
-// The time before the first attempt is not counted. [SL-70]
+// The time before the first attempt is not counted. [ST-18]
 TEST(SendReports, Report_4839_TheTimeBeforeTheFirstAttemptCounts) {
   for (const auto& [name, counted] : {std::pair("4.1.0", false), std::pair("4.3.0", true)}) {
     SendDriver java(name);
@@ -301,7 +301,7 @@ TEST(SendReports, Report_4839_TheTimeBeforeTheFirstAttemptCounts) {
   expect_finish(send.looked_up(true), Ending::call_timeout, 0, 0);
 }
 
-// A failed look-up makes send() throw an unchecked error. [SL-15] [SL-64]
+// A failed look-up makes send() throw an unchecked error. [SL-15] [ST-17]
 TEST(SendReports, Report_7509_AFailedLookupIsAClientErrorInStrict) {
   SendDriver java("5.4.0");
   java.begin({});
@@ -311,7 +311,7 @@ TEST(SendReports, Report_7509_AFailedLookupIsAClientErrorInStrict) {
   expect_finish(send.lookup_failed(LookupFailure::timed_out), Ending::client_error, kClientNoRoute, 0);
 }
 
-// The error says "no route" although there is no name server. [SL-14] [SL-64]
+// The error says "no route" although there is no name server. [SL-14] [ST-17]
 TEST(SendReports, Report_504_NoNameServerHasItsOwnCode) {
   SendDriver java("4.3.1");  // treats the topic as unknown
   java.begin({});
@@ -321,7 +321,7 @@ TEST(SendReports, Report_504_NoNameServerHasItsOwnCode) {
   expect_finish(send.lookup_failed(LookupFailure::no_name_server), Ending::client_error, kClientNoNameServer, 0);
 }
 
-// A closed connection is noticed only at the timeout. [SL-26] [SL-74]
+// A closed connection is noticed only at the timeout. [SL-26] [ST-35]
 TEST(SendReports, Report_3929_AClosedConnectionLeadsToARetryAtOnce) {
   SendDriver old("4.9.3");
   old.begin_and_select(request_with_route(), a0);
@@ -334,7 +334,7 @@ TEST(SendReports, Report_3929_AClosedConnectionLeadsToARetryAtOnce) {
   }
 }
 
-// A mistake of the client must not isolate the broker. [SL-50] [FT-11]
+// A mistake of the client must not isolate the broker. [SL-50] [ST-2]
 TEST(SendReports, ARefusedMessageIsolatesTheBrokerOnlyInJava) {
   SendDriver java("5.4.0");
   java.begin_and_select(request_with_route(), a0);

@@ -6,7 +6,7 @@ namespace {
 
 SendDriver strict() { return SendDriver("strict"); }
 
-TEST(Strict, EndsOnce) {  // [SL-60]
+TEST(Strict, EndsOnce) {  // [ST-16]
   SendDriver send = strict();
   send.begin_and_select(request_with_route(Mode::async), a0);
   expect_finish(send.observed(What::answer), Ending::answered, 0, 1);
@@ -14,7 +14,7 @@ TEST(Strict, EndsOnce) {  // [SL-60]
   EXPECT_EQ(send.timer().kind, SendActionKind::ignore);
 }
 
-TEST(Strict, ChecksItsStateBeforeTheMessage) {  // [SL-61] [SL-62]
+TEST(Strict, ChecksItsStateBeforeTheMessage) {  // [ST-16]
   SendRequest request = request_with_route(Mode::async);
   request.verdict = {false, FaultKind::topic_blank, -1};
   request.service = ServiceState::shut_down;
@@ -26,7 +26,7 @@ TEST(Strict, ChecksItsStateBeforeTheMessage) {  // [SL-61] [SL-62]
   EXPECT_EQ(invalid.end.fault, FaultKind::topic_blank);
 }
 
-TEST(Strict, LooksUpTheRouteOnlyWithoutAListOrANamedQueue) {  // [SL-63]
+TEST(Strict, LooksUpTheRouteOnlyWithoutAListOrANamedQueue) {  // [ST-17]
   EXPECT_EQ(strict().begin(request_with_route()).kind, SendActionKind::select);
   SendRequest request = request_to_queue(Mode::sync, a1);
   request.cached = Cached::nothing;
@@ -42,7 +42,7 @@ TEST(Strict, LooksUpTheRouteOnlyWithoutAListOrANamedQueue) {  // [SL-63]
   }
 }
 
-TEST(Strict, EndsWithoutAnAttemptIfNoLookupGivesAQueue) {  // [SL-64]
+TEST(Strict, EndsWithoutAnAttemptIfNoLookupGivesAQueue) {  // [ST-17]
   SendDriver send = strict();
   send.begin({});
   EXPECT_TRUE(send.lookup_failed(LookupFailure::unknown_topic).from_template);
@@ -68,7 +68,7 @@ TEST(Strict, EndsWithoutAnAttemptIfNoLookupGivesAQueue) {  // [SL-64]
   EXPECT_EQ(action.end.fault, FaultKind::bad_route);
 }
 
-TEST(Strict, MakesOnePlusRetriesAttempts) {  // [SL-65]
+TEST(Strict, MakesOnePlusRetriesAttempts) {  // [ST-19]
   struct {
     Mode mode;
     std::int32_t retries;
@@ -85,7 +85,7 @@ TEST(Strict, MakesOnePlusRetriesAttempts) {  // [SL-65]
   }
 }
 
-TEST(Strict, MakesAllAttemptsAtANamedQueue) {  // [SL-68] [SL-88]
+TEST(Strict, MakesAllAttemptsAtANamedQueue) {  // [ST-20] [ST-24]
   SendDriver send = strict();
   expect_attempt(send.begin(request_to_queue(Mode::sync, a1)), a1, 3000, 1);
   expect_attempt(send.observed(What::closed_reused), a1, 3000, 2);
@@ -93,7 +93,7 @@ TEST(Strict, MakesAllAttemptsAtANamedQueue) {  // [SL-68] [SL-88]
   expect_attempt(async.begin(request_to_queue(Mode::async, a1)), a1, 1000, 1);
 }
 
-TEST(Strict, LimitsAttemptsByCapAndBudget) {  // [SL-66] [SL-67] [SL-68] [SL-69]
+TEST(Strict, LimitsAttemptsByCapAndBudget) {  // [ST-18] [ST-21] [ST-20] [ST-21]
   SendDriver send = strict();
   send.now = 50;
   send.begin({});
@@ -126,7 +126,7 @@ TEST(Strict, LimitsAttemptsByCapAndBudget) {  // [SL-66] [SL-67] [SL-68] [SL-69]
   expect_attempt(back.fail_and_select(What::send_failed, c0), c0, 3000, 3);
 }
 
-TEST(Strict, StartsNothingWithLessThanTenMsLeft) {  // [SL-70]
+TEST(Strict, StartsNothingWithLessThanTenMsLeft) {  // [ST-18]
   SendDriver send = strict();
   send.begin_and_select(request_with_route(), a0);
   send.now = 2990;
@@ -149,7 +149,7 @@ TEST(Strict, StartsNothingWithLessThanTenMsLeft) {  // [SL-70]
   expect_finish(looking.timer(), Ending::call_timeout, 0, 0);
 }
 
-TEST(Strict, RetriesASilentAttemptAfterItsLimit) {  // [SL-71]
+TEST(Strict, RetriesASilentAttemptAfterItsLimit) {  // [ST-23]
   SendDriver send = strict();
   send.begin_and_select(request_with_route(), a0);
   send.observed(What::handed_off);
@@ -169,7 +169,7 @@ TEST(Strict, RetriesASilentAttemptAfterItsLimit) {  // [SL-71]
   expect_finish(send.timer(), Ending::client_error, kClientTimeout, 3);
 }
 
-TEST(Strict, EndsAOnewaySendAtTheHandOver) {  // [SL-72]
+TEST(Strict, EndsAOnewaySendAtTheHandOver) {  // [ST-22]
   SendDriver send = strict();
   send.begin_and_select(request_with_route(Mode::oneway), a0);
   const Action end = send.observed(What::handed_off);
@@ -182,7 +182,7 @@ TEST(Strict, EndsAOnewaySendAtTheHandOver) {  // [SL-72]
   }
 }
 
-TEST(Strict, BooksEveryObservation) {  // [SL-73]
+TEST(Strict, BooksEveryObservation) {  // [ST-25]
   SendDriver send = strict();
   send.now = 100;
   send.begin_and_select(request_with_route(), a0);
@@ -202,7 +202,7 @@ TEST(Strict, BooksEveryObservation) {  // [SL-73]
   EXPECT_FALSE(named_queue.observed(What::broker_error, kSystemError).bookings[0].observation.blames());
 }
 
-TEST(Strict, RetriesFailuresAndEndsWithTheLastOne) {  // [SL-74]
+TEST(Strict, RetriesFailuresAndEndsWithTheLastOne) {  // [ST-35]
   struct {
     What what;
     Ending ending;
@@ -230,7 +230,7 @@ TEST(Strict, RetriesFailuresAndEndsWithTheLastOne) {  // [SL-74]
   }
 }
 
-TEST(Strict, RetriesTheCodesOfTheSpecification) {  // [SL-75] [SL-76] [SL-77]
+TEST(Strict, RetriesTheCodesOfTheSpecification) {  // [ST-28] [ST-29] [ST-30]
   for (const std::int32_t code :
        {0, kSystemError, kSystemBusy, kRequestCodeNotSupported, kMessageIllegal, kServiceNotAvailable, kNoPermission, kTopicNotExist,
         kInvalidParameter, kNoBuyerId, kNotInCurrentUnit, kConsumerNotOnline, kFlowControl, kGoAway}) {
@@ -244,7 +244,7 @@ TEST(Strict, RetriesTheCodesOfTheSpecification) {  // [SL-75] [SL-76] [SL-77]
     EXPECT_EQ(action.refresh, code == kServiceNotAvailable || code == kNoPermission || code == kTopicNotExist || code == kInvalidParameter)
         << code;
     if (code == kGoAway)
-      expect_attempt(action, a0, 1000, 2);  // [SL-85]
+      expect_attempt(action, a0, 1000, 2);  // [ST-33]
     else if (retried)
       EXPECT_EQ(action.kind, SendActionKind::select) << code;
     else
@@ -257,7 +257,7 @@ TEST(Strict, RetriesTheCodesOfTheSpecification) {  // [SL-75] [SL-76] [SL-77]
   EXPECT_TRUE(action.refresh);
 }
 
-TEST(Strict, AsksForARefreshAfterSilenceBeforeTheHandOver) {  // [SL-77]
+TEST(Strict, AsksForARefreshAfterSilenceBeforeTheHandOver) {  // [ST-30]
   SendDriver send = strict();
   send.begin_and_select(request_with_route(), a0);
   send.observed(What::handed_off);
@@ -266,14 +266,14 @@ TEST(Strict, AsksForARefreshAfterSilenceBeforeTheHandOver) {  // [SL-77]
   EXPECT_TRUE(send.observed(What::silent).refresh) << "only the previous attempt was handed over";
 }
 
-TEST(Strict, EndsWithTheLastErrorIfNoCandidateIsLeft) {  // [SL-78]
+TEST(Strict, EndsWithTheLastErrorIfNoCandidateIsLeft) {  // [ST-34]
   SendDriver send = strict();
   send.begin_and_select(request_with_route(), a0);
   send.observed(What::broker_error, kNoBuyerId);
   expect_finish(send.none_selected(), Ending::broker_error, kNoBuyerId, 1);
 }
 
-TEST(Strict, WaitsForAFreshRouteIfNoOtherBrokerIsLeft) {  // [SL-86]
+TEST(Strict, WaitsForAFreshRouteIfNoOtherBrokerIsLeft) {  // [ST-31]
   SendDriver send = strict();
   send.begin_and_select(request_with_route(), a0);
   EXPECT_EQ(send.observed(What::broker_error, kTopicNotExist).kind, SendActionKind::select);
@@ -285,7 +285,7 @@ TEST(Strict, WaitsForAFreshRouteIfNoOtherBrokerIsLeft) {  // [SL-86]
   expect_attempt(send.selected(b0), b0, 1000, 2);
 }
 
-TEST(Strict, PausesBeforeItReturnsToABroker) {  // [SL-87]
+TEST(Strict, PausesBeforeItReturnsToABroker) {  // [ST-32]
   SendDriver send = strict();
   send.begin_and_select(request_with_route(), a0);
   send.observed(What::connect_refused);
@@ -300,7 +300,7 @@ TEST(Strict, PausesBeforeItReturnsToABroker) {  // [SL-87]
   }
 }
 
-TEST(Strict, EndsAtOnceIfARetryCannotHelp) {  // [SL-79]
+TEST(Strict, EndsAtOnceIfARetryCannotHelp) {  // [ST-34]
   struct {
     What what;
     Ending ending;
@@ -322,7 +322,7 @@ TEST(Strict, EndsAtOnceIfARetryCannotHelp) {  // [SL-79]
   expect_finish(other.observed(What::interrupted), Ending::interrupted, 0, 0);
 }
 
-TEST(Strict, RetriesAStatusOtherThanOkIfConfigured) {  // [SL-80]
+TEST(Strict, RetriesAStatusOtherThanOkIfConfigured) {  // [ST-27]
   for (const Mode mode : {Mode::sync, Mode::async}) {
     SendDriver off = strict();
     off.begin_and_select(request_with_route(mode), a0);
@@ -337,7 +337,7 @@ TEST(Strict, RetriesAStatusOtherThanOkIfConfigured) {  // [SL-80]
   }
 }
 
-TEST(Strict, EndsWithAStoredMessageAndNotWithALaterError) {  // [SL-81]
+TEST(Strict, EndsWithAStoredMessageAndNotWithALaterError) {  // [ST-27]
   SendRequest request = request_with_route();
   request.retry_not_ok = true;
   SendDriver send = strict();

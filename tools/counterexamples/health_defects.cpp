@@ -29,20 +29,20 @@ std::vector<Counterexample> health_counterexamples() {
                        then(two, {failed("a", 990), clock(1000000000000), cursor(0), select()})),
                  goes_past("a", 5)});
   all.push_back(
-      {with_detector(draft("dead-broker-back-after-ten-seconds", "detector", "", {"FT-9", "FT-10", "DT-1", "DT-4", "DT-6", "FT-11"},
+      {with_detector(draft("dead-broker-back-after-ten-seconds", "detector", "", {"FT-9", "FT-10", "DT-1", "DT-4", "DT-6", "ST-2"},
                            then(probed_in_vain(false), {clock(11500), cursor(0), select()}))),
        goes_to("a", 10)});
-  all.push_back({draft("one-bad-message-isolates-the-broker", "fault_table", "", {"FT-6", "FT-7", "FT-11"},
+  all.push_back({draft("one-bad-message-isolates-the-broker", "fault_table", "", {"FT-6", "FT-7", "ST-2"},
                        then(two, {observed("a", 990, core::What::broker_error, core::kMessageIllegal), cursor(0), select()})),
                  goes_past("a", 4)});
-  all.push_back({with_detector(draft("detector-never-says-unreachable", "detector", "", {"FT-9", "DT-1", "DT-4", "FT-11", "SE-31"},
+  all.push_back({with_detector(draft("detector-never-says-unreachable", "detector", "", {"FT-9", "DT-1", "DT-4", "ST-2", "ST-14"},
                                      then(probed_in_vain(true), {cursor(0), select()}))),
                  goes_to("a", 9)});
   core::Observe by_the_row;
   by_the_row.broker = "a";
   by_the_row.sent = 900;
   by_the_row.what = core::What::send_failed;
-  all.push_back({with_detector(draft("detector-switch-has-no-effect", "send_loop", "", {"FT-8", "FT-11", "SE-11", "SE-31"},
+  all.push_back({with_detector(draft("detector-switch-has-no-effect", "send_loop", "", {"FT-8", "ST-2", "SE-11", "ST-14"},
                                      then(two, {Event(by_the_row), failed("b", 990, true), cursor(0), select()}))),
                  goes_to("a", 5)});
   core::RouteData moved = route_of({{"a", 3}});

@@ -17,13 +17,13 @@ Draft sending(const std::string& id, std::vector<std::string> requirements, cons
 }
 
 Draft looking_up(const std::string& id, const Event& found) {
-  return draft(id, "send_loop", "", {"SL-14", "SL-15", "SL-64"}, {begun(), found});
+  return draft(id, "send_loop", "", {"SL-14", "SL-15", "ST-17"}, {begun(), found});
 }
 
 /// Topic T has only broker a, which is dead. A send to it ends with an event that says nothing about a. Topic U also has b, which is
 /// reachable.
 Draft dead_broker(const std::string& id, Mode mode, What what) {
-  return draft(id, "send_loop", "", {"SL-50", "SL-73", "FT-11", "SE-31"},
+  return draft(id, "send_loop", "", {"SL-50", "ST-25", "ST-2", "ST-14"},
                {clock(10000), route({{"a", 2}}), route({{"a", 2}, {"b", 2}}, "U"), failed("a", 9990), failed("b", 9990, true), cursor(0),
                 cursor(0, "U"), begun(mode), clock(10600), seen(what), select("U")});
 }
@@ -67,40 +67,40 @@ std::vector<Counterexample> send_counterexamples() {
   std::vector<Counterexample> all;
   core::Begin patient = message();
   patient.retry_not_ok = true;
-  all.push_back({draft("status-not-ok-retried-on-the-same-broker", "send_loop", "", {"SL-36", "SL-80", "SE-8", "SE-17"},
+  all.push_back({draft("status-not-ok-retried-on-the-same-broker", "send_loop", "", {"SL-36", "ST-27", "SE-8", "SE-17"},
                        {clock(10000), route({{"a", 3}, {"b", 3}}), cursor(0), patient, seen(What::answer, core::kFlushDiskTimeout)}),
                  goes_to("a", 4)});
   all.push_back({dead_broker("client-error-marks-the-broker-reachable", Mode::sync, What::no_address), goes_to("a", 10)});
   all.push_back({dead_broker("hand-over-marks-the-broker-reachable", Mode::oneway, What::handed_off), goes_to("a", 10)});
   all.push_back({dead_broker("interruption-marks-the-broker-reachable", Mode::sync, What::interrupted), goes_to("a", 10)});
-  all.push_back({sending("first-timeout-uses-up-the-time", {"SL-21", "SL-24", "SL-25", "SL-68", "SL-71"},
+  all.push_back({sending("first-timeout-uses-up-the-time", {"SL-21", "SL-24", "SL-25", "ST-20", "ST-23"},
                          {begun(), clock(11000), timer(), clock(13000), timer()}),
                  never_retried_in_time});
-  all.push_back({sending("attempt-without-time", {"SL-21", "SL-24", "SL-70"}, {begun(), clock(13000), timer()}), begins_with_nothing_left});
+  all.push_back({sending("attempt-without-time", {"SL-21", "SL-24", "ST-18"}, {begun(), clock(13000), timer()}), begins_with_nothing_left});
   core::RouteData conf = route_of({{"a", 2}});
   conf.order_topic_conf = "a:two";
   all.push_back({looking_up("unreadable-order-conf-is-an-unchecked-error", found(conf)), ends_unchecked});
   all.push_back({looking_up("no-name-server-is-an-unchecked-error", lookup_fails(core::LookupFailure::no_name_server)), ends_unchecked});
-  all.push_back({sending("go-away-is-not-retried", {"SL-31", "SL-33", "SL-34", "SL-35", "SL-75"},
+  all.push_back({sending("go-away-is-not-retried", {"SL-31", "SL-33", "SL-34", "SL-35", "ST-28"},
                          {begun(), seen(What::broker_error, core::kGoAway), seen(What::broker_error, core::kGoAway)}),
                  [](const Outcomes& o) { return count_of(first_broker(o), o) == queues_of(o).size(); }});
-  all.push_back({sending("oneway-to-a-dead-broker-is-reported-sent", {"SL-43", "SL-50", "SL-65", "SL-72", "SL-74"},
+  all.push_back({sending("oneway-to-a-dead-broker-is-reported-sent", {"SL-43", "SL-50", "ST-19", "ST-22", "ST-35"},
                          {begun(Mode::oneway), seen(What::connect_refused)}),
                  [](const Outcomes& o) {
                    const core::Finished* end = last_finish(o);
                    return end != nullptr && end->ending == core::Ending::handed_over;
                  }});
-  all.push_back({sending("closed-connection-noticed-at-the-timeout", {"SL-26", "SL-74"}, {begun(), clock(10100), seen(What::closed_fresh)}),
+  all.push_back({sending("closed-connection-noticed-at-the-timeout", {"SL-26", "ST-35"}, {begun(), clock(10100), seen(What::closed_fresh)}),
                  [](const Outcomes& o) { return std::holds_alternative<core::Waiting>(o[5]); }});
-  all.push_back({sending("connecting-counts-as-latency", {"SL-50", "SL-73"},
+  all.push_back({sending("connecting-counts-as-latency", {"SL-50", "ST-25"},
                          {begun(), clock(10700), seen(What::handed_off), clock(10710), seen(What::answer)}),
                  [](const Outcomes& o) { return isolated(first_broker(o), o); }});
   core::Begin none = message();
   none.retries = -1;
   all.push_back(
-      {sending("minus-one-retries-send-nothing", {"SL-20", "SL-65"}, {none}), [](const Outcomes& o) { return queues_of(o).empty(); }});
+      {sending("minus-one-retries-send-nothing", {"SL-20", "ST-19"}, {none}), [](const Outcomes& o) { return queues_of(o).empty(); }});
   none.retries = -2;
-  all.push_back({sending("minus-two-retries-are-an-unchecked-error", {"SL-20", "SL-65"}, {none}), ends_unchecked});
+  all.push_back({sending("minus-two-retries-are-an-unchecked-error", {"SL-20", "ST-19"}, {none}), ends_unchecked});
   return all;
 }
 
@@ -108,26 +108,26 @@ std::vector<Counterexample> async_counterexamples() {
   std::vector<Counterexample> all;
   const Event refused = seen(What::connect_refused);
   const Event handed = seen(What::handed_off);
-  all.push_back({sending("flow-control-isolates-the-broker", {"SL-40", "SL-41", "SL-45", "SL-50", "SL-51", "SL-79"},
+  all.push_back({sending("flow-control-isolates-the-broker", {"SL-40", "SL-41", "SL-45", "SL-50", "SL-51", "ST-34"},
                          {begun(Mode::async), seen(What::flow_control)}),
                  [](const Outcomes& o) { return isolated(first_broker(o), o); }});
-  all.push_back({sending("retry-ends-an-isolation", {"SL-40", "SL-41", "SL-43", "SL-51", "SL-74"},
+  all.push_back({sending("retry-ends-an-isolation", {"SL-40", "SL-41", "SL-43", "SL-51", "ST-35"},
                          {begun(Mode::async), clock(10010), refused, clock(10020), handed}),
                  [](const Outcomes& o) { return !isolated(first_broker(o), o); }});
-  all.push_back({sending("async-timeout-is-not-retried", {"SL-27", "SL-38", "SL-39", "SL-71"},
+  all.push_back({sending("async-timeout-is-not-retried", {"SL-27", "SL-38", "SL-39", "ST-23"},
                          {begun(Mode::async), handed, clock(11000), timer(), clock(14000), timer()}),
                  never_retried_in_time});
-  all.push_back({sending("unasked-broker-blamed-for-lack-of-time", {"SL-27", "SL-39", "SL-42", "SL-44", "SL-51", "SL-71"},
+  all.push_back({sending("unasked-broker-blamed-for-lack-of-time", {"SL-27", "SL-39", "SL-42", "SL-44", "SL-51", "ST-23"},
                          {begun(Mode::async), handed, clock(14000), timer()}),
                  another_is_isolated});
   all.push_back(
-      {sending("callback-fires-twice", {"SL-40", "SL-41", "SL-44", "SL-60"}, {begun(Mode::async), clock(13001), seen(What::no_time)}),
+      {sending("callback-fires-twice", {"SL-40", "SL-41", "SL-44", "ST-16"}, {begun(Mode::async), clock(13001), seen(What::no_time)}),
        [](const Outcomes& o) {
          const core::Finished* end = last_finish(o);
          return end != nullptr && end->callbacks > 1;
        }});
   all.push_back(
-      {sending("refused-connection-ends-an-async-send", {"SL-38", "SL-40", "SL-41", "SL-43", "SL-74"}, {begun(Mode::async), refused}),
+      {sending("refused-connection-ends-an-async-send", {"SL-38", "SL-40", "SL-41", "SL-43", "ST-35"}, {begun(Mode::async), refused}),
        [](const Outcomes& o) { return queues_of(o).size() == 1; }});
   return all;
 }

@@ -5,7 +5,7 @@ namespace sidestep::vectors {
 
 namespace {
 
-const std::vector<std::string> kLadder = {"FT-1", "FT-2", "FT-3", "FT-4", "FT-11"};
+const std::vector<std::string> kLadder = {"FT-1", "FT-2", "FT-3", "FT-4", "ST-2"};
 
 /// The latency of every step of both ladders, and 1 ms less and more.
 std::vector<Millis> edges() {
@@ -44,13 +44,13 @@ void ladders(std::vector<Draft>& all) {
   std::vector<Event> events = {clock(1000000), failed("a", 999000), state()};
   for (const Event& e : around_ends(1000000)) events.push_back(e);
   all.push_back(draft("end of isolation after an error", "fault_table",
-                      "an error isolates the broker to the last ms, and in 5.1.4 until it is reachable", {"FT-4", "FT-9", "FT-10", "FT-11"},
+                      "an error isolates the broker to the last ms, and in 5.1.4 until it is reachable", {"FT-4", "FT-9", "FT-10", "ST-2"},
                       events));
   all.push_back(draft("latency below zero", "fault_table", "an answer earlier than its request isolates nobody: the clock was set back",
-                      {"FT-17", "FT-1"}, {clock(100), answered("a", 500), state()}));
+                      {"ST-1", "FT-1"}, {clock(100), answered("a", 500), state()}));
   all.push_back(switched_off(draft("update with the switch off", "fault_table",
                                    "while the latency switch is off, Java's fault table takes no update; strict has no such switch",
-                                   {"FT-5", "FT-11"}, {clock(1000), failed("a", 0), state()})));
+                                   {"FT-5", "ST-2"}, {clock(1000), failed("a", 0), state()})));
   all.push_back(draft("switch turned off and on", "fault_table",
                       "while the latency switch is off, Java's fault table takes no update and keeps what it has", {"FT-5", "FT-9"},
                       {clock(1000), failed("a", 900), turn(false), state(), clock(1010), failed("b", 1005), answered("a", 1005), state(),
@@ -61,34 +61,34 @@ void meetings(std::vector<Draft>& all) {
   all.push_back(
       draft("quick success after an error", "fault_table",
             "a quick answer ends the isolation up to 5.1.3, not from 5.1.4; in strict it does if the request was sent after the blame",
-            {"FT-6", "FT-7", "FT-14"}, {clock(1000), failed("a", 900), state(), clock(1010), answered("a", 1005), state()}));
+            {"FT-6", "FT-7", "ST-4"}, {clock(1000), failed("a", 900), state(), clock(1010), answered("a", 1005), state()}));
   all.push_back(
       draft("late success after an error", "fault_table",
             "in strict the answer to a request that was sent before the blame does not end the isolation", {"FT-6", "FT-7", "FT-15"},
             {clock(1000), failed("a", 900), clock(1010), answered("a", 990), state(), clock(1020), answered("a", 1000), state()}));
   all.push_back(draft("shorter isolation after a longer", "fault_table",
-                      "a shorter isolation does not cut a longer one short, except up to 5.1.3", {"FT-6", "FT-7", "FT-13"},
+                      "a shorter isolation does not cut a longer one short, except up to 5.1.3", {"FT-6", "FT-7", "ST-4"},
                       {clock(100000), failed("a", 99000), state(), clock(100700), answered("a", 100100), state()}));
   all.push_back(draft("longer isolation after a shorter", "fault_table", "a longer isolation replaces a shorter one",
-                      {"FT-6", "FT-7", "FT-13"},
+                      {"FT-6", "FT-7", "ST-4"},
                       {clock(100000), answered("a", 99400), state(), clock(100100), failed("a", 99500), state()}));
-  all.push_back(draft("equal ends", "fault_table", "an isolation with the same end changes nothing", {"FT-6", "FT-7", "FT-13"},
+  all.push_back(draft("equal ends", "fault_table", "an isolation with the same end changes nothing", {"FT-6", "FT-7", "ST-4"},
                       {clock(100000), failed("a", 99000), clock(100000), failed("a", 99000), state()}));
   all.push_back(draft("clock set back", "fault_table",
                       "a new blame after the clock was set back does not cut the isolation short, except up to 5.1.3",
-                      {"FT-6", "FT-7", "FT-13"}, {clock(100000), failed("a", 99000), clock(90000), failed("a", 89000), state()}));
+                      {"FT-6", "FT-7", "ST-4"}, {clock(100000), failed("a", 99000), clock(90000), failed("a", 89000), state()}));
   all.push_back(
       draft("clear before the end", "fault_table",
-            "in strict the first good answer ends the isolation, and later ones leave that end as it is", {"FT-6", "FT-7", "FT-14"},
+            "in strict the first good answer ends the isolation, and later ones leave that end as it is", {"FT-6", "FT-7", "ST-4"},
             {clock(1000), failed("a", 900), clock(1010), answered("a", 1001), state(), clock(1030), answered("a", 1011), state()}));
   all.push_back(draft("clear after the end", "fault_table",
                       "a good answer leaves the end of an isolation that is already over as it was, except up to 5.1.3",
-                      {"FT-6", "FT-7", "FT-14"}, {clock(1000), failed("a", 900), clock(30000), answered("a", 29990), state()}));
+                      {"FT-6", "FT-7", "ST-4"}, {clock(1000), failed("a", 900), clock(30000), answered("a", 29990), state()}));
   all.push_back(draft("first update without isolation", "fault_table", "from 5.1.4 a first update without isolation leaves the end at 0",
-                      {"FT-6", "FT-7", "FT-11"}, {clock(1000), answered("a", 990), state()}));
+                      {"FT-6", "FT-7", "ST-2"}, {clock(1000), answered("a", 990), state()}));
   all.push_back(draft("reachable flag", "fault_table",
                       "from 5.1.4 every update sets the reachable flag, and in 5.1.4 only a reachable broker is available",
-                      {"FT-6", "FT-8", "FT-10", "FT-11"},
+                      {"FT-6", "FT-8", "FT-10", "ST-2"},
                       {clock(1000), failed("a", 900, false), state(), clock(20000), state(), answered("a", 19990), state(),
                        failed("a", 19990, true), state(), clock(40000), state()}));
   all.push_back(draft("remove", "fault_table", "a removed fault item is forgotten, and the next observation creates a new one", {"FT-9"},
@@ -115,7 +115,7 @@ void observations(std::vector<Draft>& all) {
                                                 {What::handed_off, "handed_off"}};
   for (const auto& [what, name] : kinds) {
     all.push_back(draft(std::string("observe ") + name, "fault_table",
-                        std::string(name) + " changes a new broker, and an isolated one, as the table of FT-11 says", {"FT-11", "FT-16"},
+                        std::string(name) + " changes a new broker, and an isolated one, as the table of ST-2 says", {"ST-2", "ST-4"},
                         {clock(1000), observed("a", 990, what), state(), failed("b", 990), clock(1010), observed("b", 1005, what), state()},
                         For::strict));
   }
@@ -129,7 +129,7 @@ void observations(std::vector<Draft>& all) {
                             (code == core::kFlowControl
                                  ? " changes no fault item"
                                  : " isolates the broker if it is about its own state, and otherwise only shows that it is reachable"),
-                        {"FT-11"},
+                        {"ST-2"},
                         {clock(1000), observed("a", 990, What::broker_error, code), Event(named), state(), failed("a", 990), clock(1005),
                          observed("a", 1001, What::broker_error, code), state()},
                         For::strict));
@@ -138,7 +138,7 @@ void observations(std::vector<Draft>& all) {
     core::Observe silent = std::get<core::Observe>(observed("a", 100000 - waited, What::silent));
     silent.cap = 1000;
     all.push_back(draft("silent for " + std::to_string(waited), "fault_table",
-                        "silence of 1000 ms, the cap, or more counts as an error, and shorter silence counts as a latency", {"FT-11"},
+                        "silence of 1000 ms, the cap, or more counts as an error, and shorter silence counts as a latency", {"ST-2"},
                         {clock(100000), Event(silent), state()}, For::strict));
   }
 }

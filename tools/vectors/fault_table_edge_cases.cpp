@@ -15,15 +15,15 @@ Event silent(const std::string& broker, Millis sent, Millis cap) {
 }
 
 void moments(std::vector<Draft>& all) {
-  all.push_back(draft("blamed at zero", "fault_table", "a blame at time 0 counts like any other", {"FT-4", "FT-11", "FT-13", "FT-15"},
+  all.push_back(draft("blamed at zero", "fault_table", "a blame at time 0 counts like any other", {"FT-4", "ST-2", "ST-4", "FT-15"},
                       {failed("a", 0), state(), answered("a", 0), state(), clock(5), answered("a", 1), state()}));
   all.push_back(draft("clock set back, far", "fault_table",
-                      "an observation long before its request counts as latency 0, because the clock was set back", {"FT-1", "FT-17"},
+                      "an observation long before its request counts as latency 0, because the clock was set back", {"FT-1", "ST-1"},
                       {clock(100), answered("a", 5000), silent("b", 5000, 1000), state()}, For::strict));
-  all.push_back(draft("clock set back, cap 0", "fault_table", "silence of 0 ms counts as an error if the cap is 0", {"FT-11", "FT-17"},
+  all.push_back(draft("clock set back, cap 0", "fault_table", "silence of 0 ms counts as an error if the cap is 0", {"ST-2", "ST-1"},
                       {clock(100), silent("a", 700, 0), state()}, For::strict));
   all.push_back(with_ladder(draft("clock set back, first step 0", "fault_table", "a latency of 0 earns the isolation of a step at 0",
-                                  {"FT-12", "FT-17"}, {clock(100), answered("a", 700), state()}, For::strict),
+                                  {"FT-12", "ST-1"}, {clock(100), answered("a", 700), state()}, For::strict),
                             {{0, 20}, {5, 700}, 900}));
 }
 
@@ -38,8 +38,7 @@ void ladder_edges(std::vector<Draft>& all) {
   // With this ladder an error earns no isolation: it only sets the reachable flag.
   const core::Ladder forgiving{{10, 20}, {0, 700}, 0};
   const auto add = [&](const std::string& id, const std::string& why, std::vector<Event> events) {
-    all.push_back(with_ladder(draft(id, "fault_table", why, {"FT-11", "FT-12", "FT-13", "FT-14", "FT-16"}, std::move(events), For::strict),
-                              forgiving));
+    all.push_back(with_ladder(draft(id, "fault_table", why, {"ST-2", "FT-12", "ST-4"}, std::move(events), For::strict), forgiving));
   };
   const auto seen = [&](const std::string& broker, What what) {
     return observed(broker, 995, what, what == What::broker_error ? core::kServiceNotAvailable : 0);

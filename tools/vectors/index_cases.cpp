@@ -16,7 +16,7 @@ Draft walk(const std::string& id, const std::string& why, std::int32_t n, std::i
     events.push_back(select());
     events.push_back(state());
   }
-  Draft d = draft(id, "index", why, {"IX-1", "IX-2", "IX-3", "IX-4", "IX-5", "IX-6", "IX-7", "IX-9", "SE-3"}, events);
+  Draft d = draft(id, "index", why, {"IX-1", "IX-2", "IX-3", "IX-4", "IX-5", "IX-6", "IX-7", "ST-13", "SE-3"}, events);
   return on ? d : switched_off(d);
 }
 
@@ -49,17 +49,17 @@ std::vector<Draft> index_cases() {
   for (std::int32_t drawn : {0, 7, -7, kMax, kMin, kMin + 1}) {
     all.push_back(draft("first use draws " + std::to_string(drawn), "index",
                         "a new counter starts from the draw, and the second selection goes on from there",
-                        {"IX-2", "IX-3", "IX-4", "IX-5", "IX-6", "IX-9"},
+                        {"IX-2", "IX-3", "IX-4", "IX-5", "IX-6", "ST-13"},
                         {route({{"a", 2}, {"b", 3}}), entropy({drawn, 3}), select(), state(), select(), state()}));
     all.push_back(draft("reset draws " + std::to_string(drawn), "index",
                         "from 5.1.4 a retry resets the counter to a value made from the draw; other revisions take no draw",
-                        {"IX-8", "SE-7", "SE-20", "SE-31"},
+                        {"IX-8", "SE-7", "SE-20", "ST-14"},
                         {route({{"a", 2}, {"b", 3}}), cursor(1), entropy({drawn}), retry("a"), state()}));
   }
   all.push_back(draft("no draw left", "index", "if no draw is left, a new counter starts as if the draw were 0",
-                      {"IX-2", "IX-3", "IX-4", "IX-5", "IX-6", "IX-9"}, {route({{"a", 2}, {"b", 3}}), select(), state()}));
+                      {"IX-2", "IX-3", "IX-4", "IX-5", "IX-6", "ST-13"}, {route({{"a", 2}, {"b", 3}}), select(), state()}));
   all.push_back(draft(
-      "slots", "index", "each caller slot has its own counter for each topic", {"IX-9", "RT-1"},
+      "slots", "index", "each caller slot has its own counter for each topic", {"ST-13", "RT-1"},
       {route({{"a", 4}}), route({{"a", 4}}, "U"), cursor(0), cursor(1, "T", 1), cursor(2, "U"), select(), state(), select("U"), state()}));
   return all;
 }

@@ -106,7 +106,7 @@ std::vector<Draft> detector_cases() {
   strict("probe fails", "a failed probe isolates the broker anew, and the next probe starts only after a pause", {"DT-8"},
          with({detect({"a"}), clock(1200), Event(probe_failed), state(), clock(1199 + core::kProbePause), detect({"a"}),
                clock(1200 + core::kProbePause), detect({"a"}), state()}));
-  strict("probe answers", "the answer to a probe that was sent after the blame ends the isolation", {"DT-8", "FT-14"},
+  strict("probe answers", "the answer to a probe that was sent after the blame ends the isolation", {"DT-8", "ST-4"},
          {clock(900), failed("a", 800), clock(1000), detect({"a"}), clock(1010), Event(probe_answered), state(), detect({"a"})});
   strict("probe of nothing", "the result of a probe that no round started counts as an observation and delays no other probe", {"DT-8"},
          {clock(1000), failed("a", 800), clock(1010), Event(probe_failed), state()});

@@ -24,7 +24,7 @@ void isolation(std::vector<Draft>& all) {
                         {select(), q("a", 0)}},
                        shown("5.1.4", "5.2.0", {{{"strict"}, 10, {q("b", 0)}}})));
   all.push_back(report("C35", "apache/rocketmq: DefaultMQProducerImpl", "fault_table",
-                       "the code 13 is about the message, so that the broker stays available", {"FT-6", "FT-7", "FT-11"},
+                       "the code 13 is about the message, so that the broker stays available", {"FT-6", "FT-7", "ST-2"},
                        {{route({{"a", 2}, {"b", 2}}, "U"), two_out()},
                         {clock(1000), kDone},
                         {observed("a", 990, core::What::broker_error, core::kMessageIllegal), kDone},
@@ -35,7 +35,7 @@ void isolation(std::vector<Draft>& all) {
   all.push_back(
       report("C36", "stackoverflow 61515065", "fault_table",
              "an answer after 600 ms isolates the broker for 2 s (up to 5.1.3: 30 s), and an answer after 40 ms does not",
-             {"FT-2", "FT-3", "FT-11"},
+             {"FT-2", "FT-3", "ST-2"},
              {{two(), two_out()},
               {clock(1000), kDone},
               {answered("a", 400), kDone},
@@ -52,7 +52,7 @@ void isolation(std::vector<Draft>& all) {
                          {{kBoth, 5, {q("a", 0), q("a", 1)}}, {{"5.1.3"}, 5, {q("a", 0), q("a", 1)}}, {kBoth, 11, {q("b", 0)}}})));
   all.push_back(report("C47", "apache/rocketmq-clients: 5758a561", "fault_table",
                        "a broker is isolated right after a failure, and available again after the first good answer to a later request",
-                       {"FT-6", "FT-7", "FT-13", "FT-14"},
+                       {"FT-6", "FT-7", "ST-4"},
                        {{two(), two_out()},
                         {clock(1000), kDone},
                         {failed("a", 990), kDone},
@@ -78,7 +78,7 @@ void detector(std::vector<Draft>& all) {
   const core::Outcome nothing_probed = core::Detected{};
   all.push_back(with_detector(report("C31", "apache/rocketmq#11146", "fault_table",
                                      "a failed probe marks the broker as unreachable, and an answered probe marks it as reachable again",
-                                     {"DT-1", "DT-4", "DT-8", "FT-11"},
+                                     {"DT-1", "DT-4", "DT-8", "ST-2"},
                                      {{two(), two_out()},
                                       {clock(1000), kDone},
                                       {failed("a", 990, true), kDone},

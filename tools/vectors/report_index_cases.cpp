@@ -9,18 +9,18 @@ void add_index_reports(std::vector<Draft>& all) {
   for (std::int32_t i = 0; i < 20; ++i) wrap.push_back({select(), q("a", (6 + i) % 8)});
   all.push_back(report("C22", "apache/rocketmq#2783", "index",
                        "when the counter passes its largest value, all eight queues still take turns",
-                       {"IX-2", "IX-3", "IX-4", "IX-5", "IX-6", "IX-9"}, wrap,
+                       {"IX-2", "IX-3", "IX-4", "IX-5", "IX-6", "ST-13"}, wrap,
                        shown("4.8.0", "4.9.4", {{{"strict"}, 5, {q("a", 7), q("a", 6), q("a", 0)}}})));
   for (std::int32_t n : {3, 5, 7}) {  // of one queue there is only one position
     const std::int32_t first = kMax % n;
     ExpectedSteps story = {{route({{"a", n}}), published({{"a", n}})}, {cursor(kMax), kDone}};
     for (std::int32_t i = 0; i < 3; ++i) story.push_back({select(), q("a", (first + i) % n)});
     all.push_back(report("C23 n=" + std::to_string(n), "apache/rocketmq#4349", "index",
-                         "a position is never negative, even when the counter passes its largest value", {"IX-5", "IX-7", "IX-9"}, story,
+                         "a position is never negative, even when the counter passes its largest value", {"IX-5", "IX-7", "ST-13"}, story,
                          shown("4.9.3", "4.9.4", {{{"strict"}, 3, {negative, q("a", kMin % n)}}})));
   }
   all.push_back(report("C23 queue id", "apache/rocketmq#4349", "index",
-                       "a queue id is never negative, even when the counter passes its largest value", {"SE-11", "SE-13", "SE-17", "IX-9"},
+                       "a queue id is never negative, even when the counter passes its largest value", {"SE-11", "SE-13", "SE-17", "ST-13"},
                        {{route({{"a", 3}}), published({{"a", 3}})},
                         {clock(1000), kDone},
                         {failed("a", 990), kDone},
@@ -31,7 +31,7 @@ void add_index_reports(std::vector<Draft>& all) {
   // MAX mod 3 = 1 is the position of b, and 0 that of a. So a copy of the index that is stepped beyond MAX never comes to c.
   // b has the better item, so that a plain selection and a pick have different results.
   all.push_back(report("C24", "apache/rocketmq#5716", "index",
-                       "the only available broker is chosen, even when the counter passes its largest value", {"IX-7", "SE-10", "SE-31"},
+                       "the only available broker is chosen, even when the counter passes its largest value", {"IX-7", "SE-10", "ST-14"},
                        {{route({{"a", 1}, {"b", 1}, {"c", 1}}), published({{"a", 1}, {"b", 1}, {"c", 1}})},
                         {clock(100000), kDone},
                         {failed("a", 99000), kDone},
@@ -41,7 +41,7 @@ void add_index_reports(std::vector<Draft>& all) {
                         {select(), q("c", 0)}},
                        shown("5.1.3", "5.1.4")));
   all.push_back(report("C25", "apache/rocketmq-client-go: internal/route.go", "index",
-                       "selections go on in turn when the counter passes its largest value", {"IX-7", "IX-9"},
+                       "selections go on in turn when the counter passes its largest value", {"IX-7", "ST-13"},
                        {{route({{"a", 4}}), published({{"a", 4}})}, {cursor(kMax), kDone}, {select(), q("a", 3)}, {select(), q("a", 0)}},
                        shown("4.9.3", "4.9.4", {{{"5.5.0"}, 2, {negative}}, {{"strict"}, 3, {negative}}})));
   // Equal routes, and routes that differ in one address. In Java a new address is a change and starts a new counter.

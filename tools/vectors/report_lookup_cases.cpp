@@ -14,10 +14,10 @@ void add_lookup_reports(std::vector<Draft>& all) {
   const auto add = [&](const std::string& id, const std::string& issue, const std::string& why, const std::vector<std::string>& ids,
                        const ExpectedSteps& story,
                        const Evidence& evidence) { all.push_back(report(id, issue, "send_loop", why, ids, story, evidence)); };
-  const std::vector<std::string> ids = {"SL-14", "SL-15", "SL-64", "SL-84"};
+  const std::vector<std::string> ids = {"SL-14", "SL-15", "ST-17"};
   const Outcome asked = core::Lookup{"T", false};
   const Outcome for_template = core::Lookup{"TBW102", true};
-  add("C67", "apache/rocketmq#4839", "the time before the first attempt counts towards the timeout", {"SL-21", "SL-22", "SL-66", "SL-70"},
+  add("C67", "apache/rocketmq#4839", "the time before the first attempt counts towards the timeout", {"SL-21", "SL-22", "ST-18"},
       {{clock(10000), kDone}, {begun(Mode::async), asked}, {clock(14000), kDone}, {found({{"a", 3}}), ended(Ending::call_timeout, 0, {})}},
       shown("4.2.0", "4.3.0", {{{"strict"}, 3, {attempt("a", 0, 1000, 1), attempt("a", 0, 3000, 1)}}}));
   add("C78 send", "apache/rocketmq-client-cpp#222", "an answer without a body is a failed look-up, not an unknown topic", ids,
@@ -41,7 +41,7 @@ void add_lookup_reports(std::vector<Draft>& all) {
       not_in_java("the report was about Java logging this error too often", {{kBoth, 2, {for_template, ended(Ending::unchecked, 0, {})}}}));
   add("C88 stale", "apache/rocketmq#5055",
       "each broker of an outdated template route is tried once, and if all answer 17, the send ends with 17",
-      {"SL-16", "SL-64", "SL-76", "SL-77", "SL-78"},
+      {"SL-16", "ST-17", "ST-29", "ST-30", "ST-34"},
       {{begun(), asked},
        {lookup_fails(LookupFailure::unknown_topic), for_template},
        {found({{"a", 3}, {"b", 3}}, 4), attempt("a", 0, 1000, 1)},

@@ -14,7 +14,7 @@ using core::Mode;
 using core::Outcome;
 using core::What;
 
-const std::vector<std::string> kBudget = {"SL-21", "SL-66"};
+const std::vector<std::string> kBudget = {"SL-21", "ST-18"};
 
 /// A send at 10000 with three brokers of three queues, cursor 0: the story goes on at event 3.
 Draft loop(const std::string& id, const std::string& issue, const std::string& why, const std::vector<std::string>& requirements,
@@ -34,14 +34,14 @@ core::Begin with(Mode mode, Millis timeout, std::int32_t retries, Millis cap = -
 }
 
 void reported_times(std::vector<Draft>& all) {
-  all.push_back(loop("C48", "apache/rocketmq#1921", "with no time left the send makes no further attempt", {"SL-24", "SL-70"},
+  all.push_back(loop("C48", "apache/rocketmq#1921", "with no time left the send makes no further attempt", {"SL-24", "ST-18"},
                      {{with(Mode::sync, 3000, 2, 3000), attempt("a", 0, 3000, 1)},
                       {clock(13000), kDone},
                       {timer(), refreshing(ended(Ending::client_error, core::kClientTimeout, {"a"}))}},
                      shown("5.1.3", "5.1.4", {{{"strict"}, 5, {attempt("b", 0, 0, 2)}}})));
   all.push_back(loop("C49", "apache/rocketmq#4720",
                      "a silent broker uses up one cap and not the whole timeout, and the last attempt gets the rest",
-                     {"SL-21", "SL-23", "SL-68", "SL-69", "SL-71"},
+                     {"SL-21", "SL-23", "ST-20", "ST-21", "ST-23"},
                      {{with(Mode::sync, 3000, 2, 500), attempt("a", 0, 500, 1)},
                       {seen(What::handed_off), kWaiting},
                       {clock(10500), kDone},
@@ -65,7 +65,7 @@ void reported_times(std::vector<Draft>& all) {
                       {clock(11001), kDone},
                       {timer(), ended(Ending::client_error, core::kClientTimeout, {"a", "b", "c"})}},
                      shown("4.2.0", "4.3.0", {{{"strict"}, 12, {kWaiting}}})));
-  all.push_back(loop("C54", "apache/rocketmq#1781", "the retry of an async send gets the rest of the time", {"SL-38", "SL-69"},
+  all.push_back(loop("C54", "apache/rocketmq#1781", "the retry of an async send gets the rest of the time", {"SL-38", "ST-21"},
                      {{with(Mode::async, 3000, 1), attempt("a", 0, 1500, 1)},
                       {seen(What::handed_off), kWaiting},
                       {clock(10100), kDone},
@@ -86,7 +86,7 @@ void reported_times(std::vector<Draft>& all) {
                       {timer(), refreshing(ended(Ending::client_error, core::kClientTimeout, {"a"}))}},
                      not_in_java("Java reads the call's timeout", {{kBoth, 5, {kWaiting}}})));
   all.push_back(loop("C117", "apache/rocketmq#3929", "a connection that the broker closes is a failure at once, and the send tries again",
-                     {"SL-26", "SL-74"},
+                     {"SL-26", "ST-35"},
                      {{begun(), attempt("a", 0, 1000, 1)},
                       {clock(10100), kDone},
                       {seen(What::closed_fresh), attempt("b", 0, 1000, 2)},
@@ -97,7 +97,7 @@ void reported_times(std::vector<Draft>& all) {
 void reported_codes(std::vector<Draft>& all) {
   all.push_back(loop(
       "C52", "apache/rocketmq#5838", "the codes 2 and 205 lead to another broker, and the code 13 ends the send",
-      {"SL-30", "SL-31", "SL-75"},
+      {"SL-30", "SL-31", "ST-28"},
       {{with(Mode::sync, 3000, 3), attempt("a", 0, 750, 1)},
        {seen(What::broker_error, core::kSystemBusy), attempt("b", 0, 750, 2)},
        {seen(What::broker_error, core::kNotInCurrentUnit), attempt("c", 0, 750, 3)},
@@ -116,7 +116,7 @@ void reported_codes(std::vector<Draft>& all) {
   const Outcome of_the_first = ended(Ending::client_error, -1, {"a", "b"});
   for (const auto& [id, what, code, end] : causes) {
     all.push_back(loop(std::string("C62 ") + id, "apache/rocketmq#1362",
-                       "after its last attempt the send ends with the code of the last error", {"SL-32", "SL-74", "SL-77"},
+                       "after its last attempt the send ends with the code of the last error", {"SL-32", "ST-35", "ST-30"},
                        {{with(Mode::sync, 3000, 1), attempt("a", 0, 1500, 1)},
                         {seen(What::closed_fresh), attempt("b", 0, 3000, 2)},
                         {clock(12995), kDone},
@@ -124,7 +124,7 @@ void reported_codes(std::vector<Draft>& all) {
                        not_in_java("every Java release here has the right code for each cause", {{kBoth, 6, {of_the_first}}})));
   }
   all.push_back(report("C85 send", "apache/rocketmq#1377", "send_loop", "a broker that answers 16 gets no further attempt of this send",
-                       {"SL-30", "SL-75", "SL-76", "SL-77", "SE-30"},
+                       {"SL-30", "ST-28", "ST-29", "ST-30", "ST-14"},
                        {{clock(10000), kDone},
                         {route({{"a", 3}, {"b", 3}}), published({{"a", 3}, {"b", 3}})},
                         {cursor(0), kDone},
@@ -135,7 +135,7 @@ void reported_codes(std::vector<Draft>& all) {
   const Outcome given_up = ended(Ending::client_error, core::kClientBrokerNotExist, {"a"});
   all.push_back(loop("C63", "apache/rocketmq-client-go: producer.go",
                      "a broker without an address is a failed attempt, and the send tries another broker",
-                     {"SL-30", "SL-74", "SL-76", "SL-77"},
+                     {"SL-30", "ST-35", "ST-29", "ST-30"},
                      {{begun(), attempt("a", 0, 1000, 1)},
                       {seen(What::no_address), refreshing(attempt("b", 0, 1000, 2))},
                       {seen(What::answer), ended(Ending::answered, 0, {"a", "b"})}},
@@ -151,7 +151,7 @@ void detector_switch(std::vector<Draft>& all) {
   all.push_back(with_detector(
       report("C131", "apache/rocketmq#7813", "send_loop",
              "with the detector on, a failed send marks its broker as unreachable, so that of two isolated brokers the other one is chosen",
-             {"SL-50", "FT-11", "SE-31"},
+             {"SL-50", "ST-2", "ST-14"},
              {{clock(10000), kDone},
               {route({{"a", 2}, {"b", 2}}), published({{"a", 2}, {"b", 2}})},
               {Event(by_the_row), kDone},
@@ -163,7 +163,7 @@ void detector_switch(std::vector<Draft>& all) {
 
 void async_retries(std::vector<Draft>& all) {
   all.push_back(loop("C53", "apache/rocketmq#3556", "an async send retries after a refused connection",
-                     {"SL-38", "SL-40", "SL-41", "SL-43", "SL-74", "SL-77"},
+                     {"SL-38", "SL-40", "SL-41", "SL-43", "ST-35", "ST-30"},
                      {{begun(Mode::async), attempt("a", 0, 1000, 1)},
                       {seen(What::connect_refused), refreshing(attempt("b", 0, 1000, 2))},
                       {seen(What::handed_off), kWaiting},
@@ -172,7 +172,7 @@ void async_retries(std::vector<Draft>& all) {
   // Position 6 is queue 6 of a, and index 7 is queue 7 of a: b has neither id.
   all.push_back(
       report("C56", "apache/rocketmq#1497", "send_loop", "the retry of an async send goes to a queue that its broker has",
-             {"SL-37", "SL-38", "SL-67", "SE-31"},
+             {"SL-37", "SL-38", "ST-21", "ST-14"},
              {{clock(10000), kDone},
               {route({{"a", 8}, {"b", 2}}), published({{"a", 8}, {"b", 2}})},
               {cursor(6), kDone},
@@ -182,7 +182,7 @@ void async_retries(std::vector<Draft>& all) {
              not_in_java("Java selects a queue of b, too; that its header keeps the id of a's queue can't be seen in these events",
                          {{{"strict"}, 5, {attempt("b", 6, 1000, 2)}}, {{"5.5.0"}, 5, {attempt("b", 7, 3000, 2)}}})));
   all.push_back(loop("C58 async", "mxsm/rocketmq-rust#6455", "an async send makes at most 1 + retries attempts and calls its callback once",
-                     {"SL-38", "SL-60", "SL-65"},
+                     {"SL-38", "ST-16", "ST-19"},
                      {{begun(Mode::async), attempt("a", 0, 1000, 1)},
                       {seen(What::send_failed), attempt("b", 0, 1000, 2)},
                       {seen(What::send_failed), attempt("c", 0, 3000, 3)},
@@ -191,7 +191,7 @@ void async_retries(std::vector<Draft>& all) {
                                  {{kBoth, 4, {ended(Ending::client_error, -1, {"a"})}}, {{"strict"}, 6, {attempt("c", 1, 3000, 4)}}})));
   const Outcome again = attempt("b", 0, 1000, 2);
   all.push_back(loop("C58 oneway", "mxsm/rocketmq-rust#6455", "a oneway send makes one attempt, whatever retries says",
-                     {"SL-20", "SL-65", "SL-72"},
+                     {"SL-20", "ST-19", "ST-22"},
                      {{begun(Mode::oneway), attempt("a", 0, 3000, 1)}, {seen(What::send_failed), ended(Ending::client_error, -1, {"a"})}},
                      not_in_java("only a port had the bug: it counted retries in every mode", {{kBoth, 4, {again}}})));
 }
@@ -206,7 +206,7 @@ void statuses(std::vector<Draft>& all) {
         not_in_java("Java's sync sends do this; a port lost the last result", {{kBoth, 4, {at_once}}, {kBoth, 5, {lost}}});
     all.push_back(loop("C59 " + word(mode), mode == Mode::sync ? "apache/rocketmq#4337" : "apache/rocketmq#2198",
                        "with retry_not_ok a status other than OK leads to another broker, and the last status is the result",
-                       {"SL-36", "SL-80", "SL-81"},
+                       {"SL-36", "ST-27"},
                        {{e, attempt("a", 0, 1500, 1)},
                         {seen(What::answer, core::kFlushDiskTimeout), attempt("b", 0, 3000, 2)},
                         {seen(What::answer, core::kFlushDiskTimeout), ended(Ending::answered, core::kFlushDiskTimeout, {"a", "b"})}},

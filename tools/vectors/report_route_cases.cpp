@@ -64,14 +64,14 @@ void add_route_reports(std::vector<Draft>& all) {
   const Outcome slaves_too = published({{"a", 4}, {"b", 2}});
   all.push_back(report(
       "C83", "apache/rocketmq#3003", "route", "a broker without a master gives no queue, and without any master the list is empty",
-      {"QL-11", "SE-35", "SE-4"},
+      {"QL-11", "ST-14", "SE-4"},
       {{route({{"a", 4, 6, false}, {"b", 2}}), published({{"b", 2}})}, {route({{"a", 4, 6, false}}), published({})}, {select(), kNone}},
       not_in_java("Java looks for a master", {{kBoth, 0, {slaves_too}}})));
   const Outcome unchanged = published({{"a", 2}, {"b", 2}}, false, false);
   all.push_back(
       report("C85", "apache/rocketmq#1377", "route",
              "a broker that becomes read-only leaves the list with the next refresh, and a send that it refused avoids it before that",
-             {"QL-10", "RT-6", "SE-30"},
+             {"QL-10", "RT-6", "ST-14"},
              {{route({{"a", 2}, {"b", 2}}), published({{"a", 2}, {"b", 2}})},
               {cursor(0), kDone},
               {select_refused({"a"}), q("b", 0)},

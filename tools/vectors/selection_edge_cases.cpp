@@ -31,13 +31,13 @@ std::vector<std::string> characters(char from, char to) {
 
 std::vector<Draft> selection_edge_cases() {
   std::vector<Draft> all;
-  all.push_back(draft("two slots", "selection", "each caller slot selects with its own cursor", {"IX-9", "SE-1", "SE-2", "SE-3"},
+  all.push_back(draft("two slots", "selection", "each caller slot selects with its own cursor", {"ST-13", "SE-1", "SE-2", "SE-3"},
                       {route({{"a", 4}}), cursor(0), cursor(2, "T", 1), select_in(1), select(), select_in(1), select(), state()}));
   all.push_back(draft("draws in two events", "selection", "draws are used in the order in which they came, even if they came in two events",
-                      {"IX-6", "IX-9", "SE-2"},
+                      {"IX-6", "ST-13", "SE-2"},
                       {route({{"a", 4}}), entropy({1}), entropy({2, 3}), select(), select_in(1), select_in(2), state()}));
   all.push_back(draft("list of one queue", "selection", "a new cursor takes a draw even if the list has only one queue",
-                      {"IX-6", "IX-9", "SE-2"},
+                      {"IX-6", "ST-13", "SE-2"},
                       {route({{"a", 1}}), route({{"a", 4}}, "U"), entropy({3, 2}), select(), select("U"), state()}));
   return all;
 }

@@ -9,7 +9,7 @@ using core::What;
 namespace {
 
 void async_failures(std::vector<Draft>& all) {
-  const std::vector<std::string> ids = {"SL-37", "SL-38", "SL-40", "SL-41", "SL-42", "SL-43", "SL-44", "SL-45", "SL-51", "SL-74"};
+  const std::vector<std::string> ids = {"SL-37", "SL-38", "SL-40", "SL-41", "SL-42", "SL-43", "SL-44", "SL-45", "SL-51", "ST-35"};
   for (const What what : whats()) {
     const std::int32_t code = what == What::broker_error ? core::kServiceNotAvailable : 0;
     all.push_back(story(
@@ -34,18 +34,18 @@ void async_failures(std::vector<Draft>& all) {
   all.push_back(
       story("async, refused, then handed off",
             "a refused connection is retried; from 4.9.3 to 5.2.0 Java books the first hand-over only when the second one returns",
-            {"SL-40", "SL-41", "SL-43", "SL-74"},
+            {"SL-40", "SL-41", "SL-43", "ST-35"},
             {begun(Mode::async), clock(10010), seen(What::connect_refused), state(), clock(10020), seen(What::handed_off), state(),
              clock(10030), seen(What::answer)}));
   core::Begin patient = message(Mode::async);
   patient.retry_not_ok = true;
   all.push_back(story("async, status 10",
                       "with retry_not_ok a status other than OK is retried; an async send of Java ends with it all the same",
-                      {"SL-37", "SL-80"}, {patient, seen(What::answer, core::kFlushDiskTimeout), seen(What::answer, 0)}));
+                      {"SL-37", "ST-27"}, {patient, seen(What::answer, core::kFlushDiskTimeout), seen(What::answer, 0)}));
 }
 
 void time_outs(std::vector<Draft>& all) {
-  const std::vector<std::string> ids = {"SL-27", "SL-38", "SL-39", "SL-42", "SL-44", "SL-71"};
+  const std::vector<std::string> ids = {"SL-27", "SL-38", "SL-39", "SL-42", "SL-44", "ST-23"};
   std::vector<Event> silent = {begun(Mode::async), seen(What::handed_off)};
   for (const Millis t : {1000, 2000, 3000, 3999, 4000, 4999, 5000, 6000}) {
     silent.push_back(clock(10000 + t));
@@ -68,10 +68,10 @@ void time_outs(std::vector<Draft>& all) {
                       {begun(Mode::async), seen(What::handed_off), clock(10100), seen(What::silent), seen(What::answer)}));
   all.push_back(story("async, silent at the limit",
                       "an async send with 0 ms left is not retried; up to 5.3.1 Java retries it with a limit of 0",
-                      {"SL-38", "SL-39", "SL-71", "SL-74"},
+                      {"SL-38", "SL-39", "ST-23", "ST-35"},
                       {begun(Mode::async), seen(What::handed_off), clock(13000), seen(What::silent), seen(What::answer)}));
   all.push_back(story("async, slow connect", "the limit of an async attempt counts from its start, and up to 4.2.0 from the hand-over",
-                      {"SL-21", "SL-27", "SL-71"},
+                      {"SL-21", "SL-27", "ST-23"},
                       {begun(Mode::async), clock(10500), seen(What::handed_off), clock(14000), timer(), clock(14500), timer()}));
 }
 
@@ -80,7 +80,7 @@ void latencies(std::vector<Draft>& all) {
     all.push_back(
         story("async latency, " + word(what),
               "the latency of an async attempt counts from the hand-over; in Java from 5.2.0 it counts from the start of the attempt",
-              {"SL-52", "SL-73"},
+              {"SL-52", "ST-25"},
               {begun(Mode::async), clock(10600), seen(What::handed_off), state(), clock(10700), seen(what, core::kServiceNotAvailable)}));
   }
 }

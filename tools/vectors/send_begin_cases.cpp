@@ -17,17 +17,17 @@ void refused(std::vector<Draft>& all) {
       e.message.body_size = 0;
       const std::string state = service == core::ServiceState::not_started ? "not started" : "shut down";
       all.push_back(story(state + ", " + word(mode), "a producer that is not running ends the send and does not validate the message",
-                          {"SL-10", "SL-40", "SL-49", "SL-61"}, {e}));
+                          {"SL-10", "SL-40", "SL-49", "ST-16"}, {e}));
     }
     core::Begin e = message(mode);
     e.message.body_size = 0;
     all.push_back(story("invalid, " + word(mode), "an invalid message ends the send with the code of the fault",
-                        {"SL-11", "SL-40", "SL-62", "VA-11"}, {e}));
+                        {"SL-11", "SL-40", "ST-16", "VA-11"}, {e}));
   }
 }
 
 void named_queues(std::vector<Draft>& all) {
-  const std::vector<std::string> ids = {"SL-12", "SL-29", "SL-32", "SL-53", "SL-63", "SL-65"};
+  const std::vector<std::string> ids = {"SL-12", "SL-29", "SL-32", "SL-53", "ST-17", "ST-19"};
   for (const What what : whats()) {
     for (const Mode mode : {Mode::sync, Mode::oneway, Mode::async}) {
       const std::int32_t code = what == What::answer ? core::kFlushDiskTimeout : what == What::broker_error ? core::kSystemError : 0;
@@ -41,17 +41,17 @@ void named_queues(std::vector<Draft>& all) {
   }
   all.push_back(story("named queue, async, refused at once",
                       "after a refused connection an async send tries its named queue again; in Java only from 4.9.3 on",
-                      {"SL-40", "SL-41", "SL-53", "SL-65", "SL-74"}, {to_queue(Mode::async, "b", 0), seen(What::connect_refused)}));
+                      {"SL-40", "SL-41", "SL-53", "ST-19", "ST-35"}, {to_queue(Mode::async, "b", 0), seen(What::connect_refused)}));
   all.push_back(story("named queue, async, silent after 100 ms",
                       "if its named queue is silent, an async send tries it again; Java 4.0.0 ends with a null error",
-                      {"SL-46", "SL-65", "SL-74"},
+                      {"SL-46", "ST-19", "ST-35"},
                       {to_queue(Mode::async, "b", 0), seen(What::handed_off), clock(10100), seen(What::silent)}));
   core::Begin nothing = to_queue(Mode::sync, "b", 0);
   nothing.timeout = 0;
   all.push_back(story("named queue, timeout 0",
-                      "a sync send without any time makes no attempt; up to 5.1.3 Java makes one with a limit of 0", {"SL-24", "SL-70"},
+                      "a sync send without any time makes no attempt; up to 5.1.3 Java makes one with a limit of 0", {"SL-24", "ST-18"},
                       {nothing}));
-  all.push_back(draft("named queue, topic unknown", "send_loop", "a send to a named queue needs no look-up", {"SL-12", "SL-63"},
+  all.push_back(draft("named queue, topic unknown", "send_loop", "a send to a named queue needs no look-up", {"SL-12", "ST-17"},
                       {to_queue(Mode::sync, "z", 3), seen(What::answer), state()}));
 }
 
@@ -63,12 +63,12 @@ void no_timeout(std::vector<Draft>& all) {
       core::Begin plain = message(mode);
       plain.timeout = timeout;
       all.push_back(story(word(mode) + suffix, "strict makes no attempt with less than 10 ms left; Java checks the time from 4.3.0 on",
-                          {"SL-21", "SL-22", "SL-47", "SL-70"}, {plain}));
+                          {"SL-21", "SL-22", "SL-47", "ST-18"}, {plain}));
       core::Begin named = to_queue(mode, "b", 0);
       named.timeout = timeout;
       all.push_back(story("named queue, " + word(mode) + suffix,
                           "strict makes no attempt at a named queue with less than 10 ms left; Java checks the time from 4.3.0 on",
-                          {"SL-12", "SL-48", "SL-70"}, {named}));
+                          {"SL-12", "SL-48", "ST-18"}, {named}));
     }
   }
   core::Begin stopped = message(Mode::async);
@@ -76,12 +76,12 @@ void no_timeout(std::vector<Draft>& all) {
   stopped.service = core::ServiceState::shut_down;
   all.push_back(story("shut down, async, timeout 0",
                       "a producer that was shut down ends an async send as not running; Java's send() throws instead from 4.3.0",
-                      {"SL-10", "SL-49", "SL-61"}, {stopped}));
+                      {"SL-10", "SL-49", "ST-16"}, {stopped}));
   stopped.queue = core::QueueName{"b", 0};
   all.push_back(
       story("shut down, async, named queue, timeout 0",
             "a producer that was shut down ends an async send to a named queue as not running; Java's send() throws instead from 4.3.0",
-            {"SL-10", "SL-49", "SL-61"}, {stopped}));
+            {"SL-10", "SL-49", "ST-16"}, {stopped}));
 }
 
 void lookups(std::vector<Draft>& all) {
@@ -89,12 +89,12 @@ void lookups(std::vector<Draft>& all) {
     events.push_back(state());
     all.push_back(draft(id, "send_loop", why, std::move(ids), std::move(events)));
   };
-  add("cached list", "a cached queue list is used without a look-up", {"SL-13", "SL-63"}, {route({{"a", 2}}), begun(), seen(What::answer)});
-  add("no list", "a topic without a queue list is looked up, and the time for it counts (in Java from 4.3.0)", {"SL-13", "SL-21", "SL-66"},
+  add("cached list", "a cached queue list is used without a look-up", {"SL-13", "ST-17"}, {route({{"a", 2}}), begun(), seen(What::answer)});
+  add("no list", "a topic without a queue list is looked up, and the time for it counts (in Java from 4.3.0)", {"SL-13", "SL-21", "ST-18"},
       {begun(), clock(1000), timer(), found({{"a", 2}}), seen(What::answer)});
   const std::vector<LookupFailure> failures = {LookupFailure::unknown_topic, LookupFailure::no_name_server, LookupFailure::connect_failed,
                                                LookupFailure::timed_out, LookupFailure::bad_answer};
-  const std::vector<std::string> ids = {"SL-14", "SL-15", "SL-16", "SL-18", "SL-64", "SL-84"};
+  const std::vector<std::string> ids = {"SL-14", "SL-15", "SL-16", "SL-18", "ST-17"};
   for (const LookupFailure first : failures) {
     for (const Mode mode : {Mode::sync, Mode::async}) {
       add("look-up: " + word(first) + ", " + word(mode),
@@ -108,28 +108,28 @@ void lookups(std::vector<Draft>& all) {
   add("twice no name server", "without a name server the send ends with client error 10004; from 4.6.0 Java throws an unchecked error", ids,
       {begun(), lookup_fails(LookupFailure::no_name_server), lookup_fails(LookupFailure::no_name_server)});
   add("template found", "an unknown topic uses the template's brokers, each with the smaller of the default and the read queue number",
-      {"SL-16", "SL-64"}, {begun(), lookup_fails(LookupFailure::unknown_topic), found({{"a", 8}, {"b", 2}}, 4), seen(What::answer)});
-  add("template without queues", "if the template topic has no writable queue, the send ends with client error 10005", {"SL-17", "SL-64"},
+      {"SL-16", "ST-17"}, {begun(), lookup_fails(LookupFailure::unknown_topic), found({{"a", 8}, {"b", 2}}, 4), seen(What::answer)});
+  add("template without queues", "if the template topic has no writable queue, the send ends with client error 10005", {"SL-17", "ST-17"},
       {begun(), lookup_fails(LookupFailure::unknown_topic), found(std::vector<RouteBroker>{{"a", 4, 4}}, 4)});
   add("route without queues",
-      "a route without a writable queue ends the send with client error 10005, and the template topic is not looked up", {"SL-17", "SL-64"},
+      "a route without a writable queue ends the send with client error 10005, and the template topic is not looked up", {"SL-17", "ST-17"},
       {begun(), found(std::vector<RouteBroker>{{"a", 4, 4}})});
   add("cached list is empty, then unknown topic",
-      "an unknown topic with an empty cached list leads to a look-up of the template topic; in Java it ends the send", {"SL-18", "SL-64"},
+      "an unknown topic with an empty cached list leads to a look-up of the template topic; in Java it ends the send", {"SL-18", "ST-17"},
       {route(std::vector<RouteBroker>{{"a", 4, 4}}), begun(), lookup_fails(LookupFailure::unknown_topic)});
   core::RouteData bad = route_of({{"a", 2}});
   bad.order_topic_conf = "a:x";
   add("unusable route", "an unusable route ends the send without an attempt; up to 4.5.2 it counts as an unknown topic",
-      {"SL-14", "SL-15", "SL-64"}, {begun(), found(bad)});
-  add("unusable template", "an unusable route of the template topic ends the send without an attempt", {"SL-14", "SL-15", "SL-64"},
+      {"SL-14", "SL-15", "ST-17"}, {begun(), found(bad)});
+  add("unusable template", "an unusable route of the template topic ends the send without an attempt", {"SL-14", "SL-15", "ST-17"},
       {begun(), lookup_fails(LookupFailure::unknown_topic), found(bad)});
-  add("slow look-up", "strict stops waiting for a look-up when less than 10 ms are left", {"SL-21", "SL-22", "SL-70"},
+  add("slow look-up", "strict stops waiting for a look-up when less than 10 ms are left", {"SL-21", "SL-22", "ST-18"},
       {begun(), clock(2990), timer(), clock(2991), timer(), found({{"a", 2}})});
   add("look-up longer than the timeout", "a look-up that takes longer than the timeout ends the send as call timeout (in Java from 4.3.0)",
-      {"SL-21", "SL-22", "SL-70"}, {begun(), clock(3001), found({{"a", 2}})});
-  add("cancelled in the look-up", "a cancellation during a look-up ends the send in strict; Java can't cancel a look-up", {"SL-1", "SL-79"},
+      {"SL-21", "SL-22", "ST-18"}, {begun(), clock(3001), found({{"a", 2}})});
+  add("cancelled in the look-up", "a cancellation during a look-up ends the send in strict; Java can't cancel a look-up", {"SL-1", "ST-34"},
       {begun(), seen(What::cancelled)});
-  add("interrupted in the look-up", "an interruption during a look-up ends the send in strict; Java goes on waiting", {"SL-1", "SL-79"},
+  add("interrupted in the look-up", "an interruption during a look-up ends the send in strict; Java goes on waiting", {"SL-1", "ST-34"},
       {begun(), seen(What::interrupted)});
 }
 
@@ -139,12 +139,12 @@ void edges_of_looking_up(std::vector<Draft>& all) {
     core::Begin hurried = message();
     hurried.timeout = timeout;
     all.push_back(draft("time-out " + std::to_string(timeout) + ", no route", "send_loop",
-                        "strict starts no look-up with less than 10 ms left", {"SL-16", "SL-70"},
+                        "strict starts no look-up with less than 10 ms left", {"SL-16", "ST-18"},
                         {hurried, lookup_fails(core::LookupFailure::unknown_topic)}));
   }
   for (const core::Millis passed : {2990, 2991}) {
     all.push_back(draft("unknown topic after " + std::to_string(passed), "send_loop",
-                        "strict starts no look-up of the template topic with less than 10 ms left", {"SL-16", "SL-64", "SL-70"},
+                        "strict starts no look-up of the template topic with less than 10 ms left", {"SL-16", "ST-17", "ST-18"},
                         {begun(), clock(passed), lookup_fails(core::LookupFailure::unknown_topic)}));
   }
   core::RouteData half = route_of({{"a", 2}});
@@ -152,11 +152,11 @@ void edges_of_looking_up(std::vector<Draft>& all) {
   half.queue_datas.reset();
   all.push_back(draft("list of a failed refresh", "send_loop",
                       "a list from an order configuration without queue data is used; up to 4.9.2 it is used although the refresh failed",
-                      {"RT-13", "SL-13", "SL-63"}, {route(half), cursor(0), begun(), state()}));
+                      {"RT-13", "SL-13", "ST-17"}, {route(half), cursor(0), begun(), state()}));
   half.order_topic_conf = "a:0";
   all.push_back(draft("empty list of a failed refresh", "send_loop",
                       "an empty list from an order configuration leads to a look-up, also up to 4.9.2, where the refresh failed",
-                      {"RT-13", "SL-13", "SL-64"}, {route(half), begun(), lookup_fails(core::LookupFailure::unknown_topic)}));
+                      {"RT-13", "SL-13", "ST-17"}, {route(half), begun(), lookup_fails(core::LookupFailure::unknown_topic)}));
 }
 
 /// Events with invalid members, and events for sends that do not exist.

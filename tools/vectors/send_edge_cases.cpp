@@ -23,7 +23,7 @@ Event seen_in(std::int32_t slot, What what) {
 void slots(std::vector<Draft>& all) {
   for (const Mode mode : {Mode::sync, Mode::async, Mode::oneway}) {
     all.push_back(story("cursors of two slots, " + word(mode), "every selection of a send uses the cursor of the send's slot",
-                        {"SL-1", "IX-9", "SE-2"},
+                        {"SL-1", "ST-13", "SE-2"},
                         {cursor(2, "T", 1), in_slot(message(mode), 1), message(mode), seen_in(1, What::handed_off),
                          seen_in(1, What::send_failed), seen_in(0, What::handed_off), seen_in(0, What::send_failed)}));
   }
@@ -35,10 +35,10 @@ void tried(std::vector<Draft>& all) {
   const Event lost = seen(What::closed_reused);  // does not charge the broker, which stays available
   all.push_back(story("every broker tried before counts",
                       "strict retries on the broker that was not tried yet, even if the cursor is at another one",
-                      {"SL-28", "SL-74", "SE-31"}, {begun(), lost, cursor(0), lost, lost}));
+                      {"SL-28", "ST-35", "ST-14"}, {begun(), lost, cursor(0), lost, lost}));
   core::Begin patient = message();
   patient.retries = 3;
-  all.push_back(story("every broker tried", "once every broker was tried, the cursor alone decides in strict", {"SL-28", "SL-74", "SE-31"},
+  all.push_back(story("every broker tried", "once every broker was tried, the cursor alone decides in strict", {"SL-28", "ST-35", "ST-14"},
                       {patient, lost, cursor(0), lost, cursor(1), lost, lost}));
 }
 
@@ -46,7 +46,7 @@ void silences(std::vector<Draft>& all) {
   for (const Millis began : {11999, 12000, 12001, 12500}) {
     all.push_back(story("last attempt from " + std::to_string(began - 10000) + ", silent",
                         "silence is compared with the cap of 1000 ms in strict, even if the last attempt had another limit",
-                        {"SL-25", "SL-69", "SL-73", "SL-83", "FT-11"},
+                        {"SL-25", "ST-21", "ST-25", "ST-2"},
                         {begun(), clock(began), seen(What::closed_reused), seen(What::closed_reused), clock(13000), timer()}));
   }
 }
@@ -57,7 +57,7 @@ void named_queue_edges(std::vector<Draft>& all) {
     all.push_back(
         story("named queue, async, first " + word(what),
               "an async send to a named queue books " + word(what) + " only if it reaches the callback code; strict always books it",
-              {"SL-12", "SL-40", "SL-41", "SL-53", "SL-65"}, {to_queue(Mode::async, "b", 0), clock(10020), seen(what, code)}));
+              {"SL-12", "SL-40", "SL-41", "SL-53", "ST-19"}, {to_queue(Mode::async, "b", 0), clock(10020), seen(what, code)}));
   }
 }
 
@@ -67,7 +67,7 @@ void hand_overs(std::vector<Draft>& all) {
   once.retries = 1;
   for (const What what : whats()) {
     const std::int32_t code = what == What::broker_error ? core::kServiceNotAvailable : 0;
-    const std::vector<std::string> ids = {"SL-38", "SL-41", "SL-43", "SL-51", "SL-52", "SL-74"};
+    const std::vector<std::string> ids = {"SL-38", "SL-41", "SL-43", "SL-51", "SL-52", "ST-35"};
     all.push_back(story("async, refused, then " + word(what),
                         "after a refused connection and then " + word(what) +
                             ", an async send ends or retries, and books each hand-over, as its revision requires",
@@ -91,12 +91,12 @@ void many_rounds(std::vector<Draft>& all) {
   all.push_back(
       story("timeout 0, retries 1000",
             "a send without any time ends at once, however many retries it has; up to 5.1.3 Java makes an attempt with a limit of 0",
-            {"SL-20", "SL-24", "SL-70"}, {e}));
+            {"SL-20", "SL-24", "ST-18"}, {e}));
   core::Begin late = message(Mode::async);
   late.retries = 1000;
   all.push_back(story("async, silent, retries 1000",
                       "an async send whose time is used up ends at once from 4.7.0, however many retries it has",
-                      {"SL-27", "SL-38", "SL-44", "SL-71"}, {late, seen(What::handed_off), clock(14001), timer()}));
+                      {"SL-27", "SL-38", "SL-44", "ST-23"}, {late, seen(What::handed_off), clock(14001), timer()}));
 }
 
 }  // namespace

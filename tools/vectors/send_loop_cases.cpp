@@ -11,7 +11,7 @@ namespace {
 void failures(std::vector<Draft>& all) {
   for (const What what : whats()) {
     const std::int32_t code = what == What::broker_error ? core::kServiceNotAvailable : 0;
-    const std::vector<std::string> ids = {"SL-20", "SL-26", "SL-29", "SL-30", "SL-32", "SL-50", "SL-73", "SL-74", "SL-79"};
+    const std::vector<std::string> ids = {"SL-20", "SL-26", "SL-29", "SL-30", "SL-32", "SL-50", "ST-25", "ST-35", "ST-34"};
     const std::vector<Event> thrice = {begun(),          clock(10100), seen(what, code), clock(10200),
                                        seen(what, code), clock(10300), seen(what, code)};
     const Draft d =
@@ -27,15 +27,15 @@ void failures(std::vector<Draft>& all) {
                         {begun(), clock(10100), seen(what, code), clock(10150), seen(What::answer)}));
     all.push_back(story("oneway, " + word(what),
                         "a oneway send makes one attempt; from 5.3.0 Java reports it as sent even if the connection failed",
-                        {"SL-20", "SL-43", "SL-50", "SL-65", "SL-72"}, {begun(Mode::oneway), clock(10100), seen(what, code)}));
+                        {"SL-20", "SL-43", "SL-50", "ST-19", "ST-22"}, {begun(Mode::oneway), clock(10100), seen(what, code)}));
     core::Begin once = message();
     once.retries = 0;
     all.push_back(story("sync without retries, " + word(what),
-                        "a sync send without retries ends with the code that belongs to " + word(what), {"SL-32", "SL-74"},
+                        "a sync send without retries ends with the code that belongs to " + word(what), {"SL-32", "ST-35"},
                         {once, seen(what, code)}));
   }
   all.push_back(story("oneway, nothing seen",
-                      "a oneway send that is not handed over ends at its timeout in strict; in Java it goes on waiting", {"SL-25", "SL-71"},
+                      "a oneway send that is not handed over ends at its timeout in strict; in Java it goes on waiting", {"SL-25", "ST-23"},
                       {begun(Mode::oneway), clock(13000), timer()}));
 }
 
@@ -49,7 +49,7 @@ void refreshes_during_sends(std::vector<Draft>& all) {
     events.insert(events.end(), rest.begin(), rest.end());
     all.push_back(story("refresh during a send, " + word(mode),
                         "after a refresh the next attempt of a send selects from the new list; Java goes on with the old one",
-                        {"SL-19", "SL-82"}, events));
+                        {"SL-19", "ST-14"}, events));
   }
 }
 
@@ -57,7 +57,7 @@ void codes(std::vector<Draft>& all) {
   for (const std::int32_t code : {core::kSystemError, core::kSystemBusy, core::kRequestCodeNotSupported, core::kMessageIllegal,
                                   core::kServiceNotAvailable, core::kNoPermission, core::kTopicNotExist, core::kInvalidParameter,
                                   core::kNoBuyerId, core::kNotInCurrentUnit, core::kConsumerNotOnline, core::kFlowControl, core::kGoAway}) {
-    const std::vector<std::string> ids = {"SL-30", "SL-31", "SL-33", "SL-34", "SL-35", "SL-50", "SL-75", "SL-76", "SL-77"};
+    const std::vector<std::string> ids = {"SL-30", "SL-31", "SL-33", "SL-34", "SL-35", "SL-50", "ST-28", "ST-29", "ST-30"};
     all.push_back(story(
         "code " + std::to_string(code),
         "the code " + std::to_string(code) +
@@ -73,21 +73,21 @@ void codes(std::vector<Draft>& all) {
   const Draft d =
       story("go away, six times",
             "GO_AWAY leads to another broker in strict; Java ends the send, or sends the request once more to the same broker first",
-            {"SL-33", "SL-34", "SL-35", "SL-75"}, go_away);
+            {"SL-33", "SL-34", "SL-35", "ST-28"}, go_away);
   all.push_back(d);
   Draft detecting = with_detector(d);
   detecting.c.id += "/detector";
   all.push_back(detecting);
   all.push_back(story(
       "go away, then an answer", "after GO_AWAY the answer to the next request ends the send; Java up to 5.1.4 ends it at GO_AWAY",
-      {"SL-33", "SL-34", "SL-75"}, {begun(), clock(10100), seen(What::broker_error, core::kGoAway), clock(10150), seen(What::answer)}));
+      {"SL-33", "SL-34", "ST-28"}, {begun(), clock(10100), seen(What::broker_error, core::kGoAway), clock(10150), seen(What::answer)}));
   all.push_back(story("go away, then silent",
                       "a request that Java sends again after GO_AWAY gets the rest of the limit; strict makes a new attempt",
-                      {"SL-25", "SL-33", "SL-34", "SL-71", "SL-75"},
+                      {"SL-25", "SL-33", "SL-34", "ST-23", "ST-28"},
                       {begun(), clock(10100), seen(What::broker_error, core::kGoAway), clock(12999), timer(), clock(13000), timer()}));
   all.push_back(story(
       "every broker refuses", "when every broker has refused the message, strict ends the send with the last error",
-      {"SL-30", "SL-32", "SL-76", "SL-78"},
+      {"SL-30", "SL-32", "ST-29", "ST-34"},
       {[] {
          core::Begin e = message();
          e.retries = 5;
@@ -101,17 +101,17 @@ void emptied(std::vector<Draft>& all) {
   const Event none = route(std::vector<RouteBroker>{});
   all.push_back(story("list emptied, sync",
                       "if a refresh empties the list, the next attempt finds no queue and the send ends; Java goes on with the old list",
-                      {"SL-19", "SL-78", "SL-82"}, {begun(), clock(10100), none, seen(What::connect_refused), state()}));
+                      {"SL-19", "ST-34", "ST-14"}, {begun(), clock(10100), none, seen(What::connect_refused), state()}));
   all.push_back(story("list emptied, async",
                       "if a refresh empties the list, an async send finds no queue for its retry and ends; Java goes on with the old list",
-                      {"SL-19", "SL-78", "SL-82"},
+                      {"SL-19", "ST-34", "ST-14"},
                       {begun(Mode::async), seen(What::handed_off), clock(10100), none, seen(What::send_failed), state()}));
   all.push_back(story("ended, then another send", "an event for a send that has ended is refused, and the next send can begin in its slot",
                       {"SL-1"}, {begun(), begun(), seen(What::answer), seen(What::answer), timer(), begun(), seen(What::answer)}));
 }
 
 void budget(std::vector<Draft>& all) {
-  const std::vector<std::string> ids = {"SL-21", "SL-22", "SL-24", "SL-25", "SL-66", "SL-67", "SL-68", "SL-69", "SL-70", "SL-71"};
+  const std::vector<std::string> ids = {"SL-21", "SL-22", "SL-24", "SL-25", "ST-18", "ST-21", "ST-20", "ST-21", "ST-18", "ST-23"};
   std::vector<Event> silent = {begun(), seen(What::handed_off)};
   for (const Millis t : {999, 1000, 1999, 2000, 2999, 3000, 3001, 5999, 6000, 6001, 8999, 9000}) {
     silent.push_back(clock(10000 + t));
@@ -124,11 +124,11 @@ void budget(std::vector<Draft>& all) {
                       "an attempt whose silence is noticed after the timeout leaves no time for another one, except up to 4.2.0", ids,
                       {begun(), clock(13001), timer(), timer()}));
   all.push_back(story(
-      "slow connect", "the limit of an attempt counts from its start, and up to 4.2.0 from the hand-over", {"SL-21", "SL-25", "SL-71"},
+      "slow connect", "the limit of an attempt counts from its start, and up to 4.2.0 from the hand-over", {"SL-21", "SL-25", "ST-23"},
       {begun(), clock(10900), seen(What::handed_off), clock(11000), timer(), clock(13000), timer(), clock(13900), timer()}));
   for (const Millis t : {1, 900}) {
     all.push_back(story("silent, handed over after " + std::to_string(t),
-                        "a silent attempt counts as unanswered since its start, with the time for connecting", {"SL-25", "SL-71", "SL-83"},
+                        "a silent attempt counts as unanswered since its start, with the time for connecting", {"SL-25", "ST-23", "ST-25"},
                         {begun(), clock(10000 + t), seen(What::handed_off), clock(11000), timer()}));
   }
   core::Begin brief = message();
@@ -142,7 +142,7 @@ void budget(std::vector<Draft>& all) {
     e.cap = cap;
     all.push_back(story("cap " + std::to_string(cap),
                         "the cap limits every attempt but the last, which gets the rest of the time; Java has a cap from 5.3.3",
-                        {"SL-23", "SL-24", "SL-67", "SL-68", "SL-69"},
+                        {"SL-23", "SL-24", "ST-21", "ST-20", "ST-21"},
                         {e, clock(10000 + cap), timer(), clock(10000 + 2 * cap), timer(), clock(13000), timer()}));
   }
   for (const Millis timeout : {-1, 0, 9, 10, 20, 30}) {
@@ -158,19 +158,19 @@ void budget(std::vector<Draft>& all) {
     for (int i = 0; i < 6; ++i) events.push_back(seen(What::connect_refused));
     all.push_back(story("retries " + std::to_string(retries),
                         "a send makes 1 + retries attempts at most; with retries below 0 strict makes one and Java none",
-                        {"SL-20", "SL-65"}, events));
+                        {"SL-20", "ST-19"}, events));
   }
   core::Begin unknown = message();
   unknown.retries = -2;
   all.push_back(draft("retries -2, route looked up", "send_loop",
                       "with -2 retries strict makes one attempt; Java throws an unchecked error, but only after the look-up",
-                      {"SL-20", "SL-65"}, {unknown, found({{"a", 1}}), state()}));
+                      {"SL-20", "ST-19"}, {unknown, found({{"a", 1}}), state()}));
   all.push_back(story("clock set back", "a clock that was set back does not lengthen the time of a send; in Java it does",
-                      {"SL-21", "SL-66"}, {begun(), clock(9000), seen(What::send_failed), seen(What::send_failed), seen(What::answer)}));
+                      {"SL-21", "ST-18"}, {begun(), clock(9000), seen(What::send_failed), seen(What::send_failed), seen(What::answer)}));
 }
 
 void not_ok(std::vector<Draft>& all) {
-  const std::vector<std::string> ids = {"SL-36", "SL-80", "SL-81"};
+  const std::vector<std::string> ids = {"SL-36", "ST-27"};
   core::Begin e = message();
   e.retry_not_ok = true;
   for (const std::int32_t code : {core::kFlushDiskTimeout, core::kSlaveNotAvailable, core::kFlushSlaveTimeout}) {
@@ -203,7 +203,7 @@ void interleaved(std::vector<Draft>& all) {
   seen_by_second.code = core::kServiceNotAvailable;
   all.push_back(story("two sends", "each slot has its own send and its own cursor, and all slots share the fault table", {"SL-1", "SL-2"},
                       {begun(), second, seen_by_second, seen(What::connect_refused), seen(What::answer), seen_by_second, seen_by_second}));
-  all.push_back(story("nothing in flight", "an event for a slot without a send is refused", {"SL-1", "SL-60"},
+  all.push_back(story("nothing in flight", "an event for a slot without a send is refused", {"SL-1", "ST-16"},
                       {seen(What::answer), timer(), begun(), begun(), seen(What::answer), timer()}));
 }
 

@@ -28,9 +28,9 @@ std::vector<Event> three(const std::vector<Event>& more) {
   return events;
 }
 
-/// Compares each criterion of SE-31 with the next one. The scan from the cursor meets the worse queue first.
+/// Compares each criterion of ST-14 with the next one. The scan from the cursor meets the worse queue first.
 void order(const Adder& add) {
-  const std::vector<std::string> ids = {"SE-31"};
+  const std::vector<std::string> ids = {"ST-14"};
   add("untried first", "a broker that was not tried comes first", ids, three({retry("b", {"a", "b"})}));
   add("untried and reachable before tried and available", "a broker that was not tried comes first, even if it is isolated", ids,
       three({failed("c", 99900, true), retry("b", {"a", "b"})}));
@@ -42,16 +42,16 @@ void order(const Adder& add) {
       three({failed("a", 99900, true), select()}));
   add("reachable before unreachable", "if no broker is available, a reachable one comes first", ids,
       three({failed("a", 99900), failed("b", 99900, true), failed("c", 99900), select()}));
-  add("all unreachable", "if no broker can be reached, the queue at the cursor is chosen", {"SE-31", "SE-33"},
+  add("all unreachable", "if no broker can be reached, the queue at the cursor is chosen", {"ST-14"},
       three({failed("a", 99900), failed("b", 99900), failed("c", 99900), cursor(1), select()}));
-  add("tried and refused", "a broker that was neither tried nor refused the message is chosen", {"SE-30", "SE-31"},
+  add("tried and refused", "a broker that was neither tried nor refused the message is chosen", {"ST-14"},
       three({select_refused({"a"}, {"c"})}));
-  add("refused is no candidate", "a broker that refused the message is passed over", {"SE-30"}, three({cursor(1), select_refused({"b"})}));
-  add("all refused", "if every broker refused the message, the selection returns none and the cursor stays", {"SE-30", "SE-35"},
+  add("refused is no candidate", "a broker that refused the message is passed over", {"ST-14"}, three({cursor(1), select_refused({"b"})}));
+  add("all refused", "if every broker refused the message, the selection returns none and the cursor stays", {"ST-14"},
       three({cursor(2), select_refused({"a", "b", "c"})}));
-  add("all refused, never used", "if every broker refused the message, the selection takes no draw", {"SE-35", "SE-32"},
+  add("all refused, never used", "if every broker refused the message, the selection takes no draw", {"ST-14", "ST-12"},
       {route(brokers(2, 1)), entropy({1}), select_refused({"a", "b"}), state(), select(), state()});
-  add("refused beats isolated", "if the only available broker refused the message, an isolated one is chosen", {"SE-30", "SE-31"},
+  add("refused beats isolated", "if the only available broker refused the message, an isolated one is chosen", {"ST-14"},
       three({failed("b", 99900), failed("c", 99900), select_refused({"a"})}));
 }
 
@@ -95,30 +95,30 @@ void strained(const Adder& add) {
 /// A busy broker after the clock was set back, and with a configured ladder.
 void busy_edges(const Adder& add) {
   const auto busy = [](Millis sent) { return observed("a", sent, What::broker_error, core::kSystemBusy); };
-  add("busy, clock set back", "after the clock was set back, the last busy answer keeps its time", {"SE-36", "FT-13"},
+  add("busy, clock set back", "after the clock was set back, the last busy answer keeps its time", {"SE-36", "ST-4"},
       three({busy(99900), clock(90000), busy(89900), clock(109999), failed("b", 109990, true), cursor(1), select()}));
-  add("busy, own ladder", "a busy broker is isolated for the shortest isolation of the ladder", {"FT-11", "FT-12"}, three({busy(99900)}));
+  add("busy, own ladder", "a busy broker is isolated for the shortest isolation of the ladder", {"ST-2", "FT-12"}, three({busy(99900)}));
 }
 
 void turns(const Adder& add) {
   for (const std::int32_t from : {-7, -3, -1, 0, 2, 3, 5, kMax, kMin}) {
     add("cursor " + std::to_string(from), "the cursor is read modulo the size of the list, and the position is never negative",
-        {"IX-9", "SE-32", "SE-34"}, three({cursor(from), state(), select(), state(), select()}));
+        {"ST-13", "ST-12", "ST-15"}, three({cursor(from), state(), select(), state(), select()}));
   }
   std::vector<Event> round = {route(brokers(2, 3)), clock(100000), failed("a", 99900), cursor(0)};
   for (int i = 0; i < 6; ++i) round.push_back(select());
-  add("fair behind an isolated block", "with broker a isolated, each queue of b gets one turn in every round", {"SE-34"}, round);
+  add("fair behind an isolated block", "with broker a isolated, each queue of b gets one turn in every round", {"ST-15"}, round);
   std::vector<Event> retries = {route(brokers(2, 2)), cursor(0)};
   for (int i = 0; i < 4; ++i) append(retries, {select(), retry("a", {"a"})});
   retries.push_back(state());
-  add("fair through retries", "a retry moves the cursor past the queue that it chose, so that all queues get equal turns", {"SE-34"},
+  add("fair through retries", "a retry moves the cursor past the queue that it chose, so that all queues get equal turns", {"ST-15"},
       retries);
   for (const std::int32_t queues : {32, 64, 500}) {
     std::vector<Event> events = {route(brokers(4, queues / 4)), clock(100000), cursor(queues - 2)};
     append(events, {select(), select(), select(), failed("a", 99900), select(), cursor(queues / 2 - 1), select(), select(),
                     failed("c", 99900, true)});
     append(events, {select(), state()});
-    add(std::to_string(queues) + " queues", "every queue of a long list gets its turn", {"SE-32", "SE-33", "SE-34"}, events);
+    add(std::to_string(queues) + " queues", "every queue of a long list gets its turn", {"ST-12", "ST-14", "ST-15"}, events);
   }
 }
 
@@ -142,7 +142,7 @@ Event probe_ended(const std::string& broker, Millis sent, What what, std::int32_
 }
 
 void probes(const Adder& add) {
-  const std::vector<std::string> ids = {"FT-19", "FT-14"};
+  const std::vector<std::string> ids = {"FT-19", "ST-4"};
   const auto answer_after = [&](const std::string& id, const std::string& why, const Event& before, const Event& probe) {
     add(id, why, ids, {clock(100000), before, clock(101000), detect({"a"}), clock(101010), probe, state(), clock(104010), detect({"a"})});
   };
@@ -167,11 +167,11 @@ void probes(const Adder& add) {
        probe_ended("a", 101000, What::silent), state(), clock(105000), detect({"a"}), clock(105010), probe_ended("a", 105000, What::answer),
        state()});
   add("route changes during a probe", "a broker that left the route and came back during a probe is available once it answers a probe",
-      {"FT-19", "FT-27"},
+      {"FT-19", "ST-6"},
       {route(brokers(2, 1)), clock(100000), observed("a", 99990, What::connect_refused), clock(101000), detect({"a"}), route({{"b", 1}}),
        route(brokers(2, 1)), clock(101010), probe_ended("a", 101000, What::connect_refused), state(), clock(105000), detect({"a"}),
        clock(105010), probe_ended("a", 105000, What::answer), state()});
-  add("message after silence", "an answer to a later message ends the isolation after silence", {"FT-14", "FT-15"},
+  add("message after silence", "an answer to a later message ends the isolation after silence", {"ST-4", "FT-15"},
       {clock(100000), observed("a", 98000, What::silent), clock(101000), observed("a", 100500, What::answer), state()});
   add("old slow answer", "an answer to a message that is older than the blame can blame only a reachable broker again", {"FT-15"},
       {clock(100000), observed("a", 99990, What::connect_refused), clock(109000), observed("a", 100000, What::answer), state(),
@@ -196,7 +196,7 @@ core::RouteData conf_route(const std::string& conf, bool named) {
 }
 
 void routes(const Adder& add) {
-  const std::vector<std::string> ids = {"FT-27"};
+  const std::vector<std::string> ids = {"ST-6"};
   const std::vector<Event> start = {route(brokers(3, 1)), clock(100000), failed("a", 99900), failed("c", 99900, true)};
   const auto then = [&](std::vector<Event> more) {
     std::vector<Event> events = start;

@@ -29,13 +29,13 @@ std::vector<Draft> strict_health_limit_cases() {
   };
   const core::Ladder short_steps{{50, 100, 200}, {1, 5, 3}, 5000};
   return {
-      with_ladder(item("isolation of 1 ms", "the shortest isolation may be that of the lowest latency", {"FT-11", "FT-12", "FT-13"},
+      with_ladder(item("isolation of 1 ms", "the shortest isolation may be that of the lowest latency", {"ST-2", "FT-12", "ST-4"},
                        observed("a", 99990, What::broker_error, core::kSystemBusy)),
                   short_steps),
-      with_ladder(item("silence of 60 ms", "a silence that earns 1 ms says that the broker can't be reached", {"FT-11", "FT-12"},
+      with_ladder(item("silence of 60 ms", "a silence that earns 1 ms says that the broker can't be reached", {"ST-2", "FT-12"},
                        observed("a", 99940, What::silent)),
                   short_steps),
-      with_ladder(item("answer before its request", "after the clock was set back, a latency counts as 0 and not as 1", {"FT-17"},
+      with_ladder(item("answer before its request", "after the clock was set back, a latency counts as 0 and not as 1", {"ST-1"},
                        observed("a", 100010, What::answer)),
                   {{1}, {700}, 5000}),
       draft("strict old error after a refused connect", "fault_table",
@@ -47,7 +47,7 @@ std::vector<Draft> strict_health_limit_cases() {
 }
 
 std::vector<Draft> strict_selection_limit_cases() {
-  return {draft("strict one draw for each topic", "selection", "only the first selection of a topic takes a draw", {"IX-9", "SE-32"},
+  return {draft("strict one draw for each topic", "selection", "only the first selection of a topic takes a draw", {"ST-13", "ST-12"},
                 {route(brokers(3, 1)), route(brokers(3, 1), "U"), entropy({5, 7}), select(), select(), select("U"), state()}, For::strict)};
 }
 
@@ -57,28 +57,28 @@ std::vector<Draft> strict_send_limit_cases() {
   core::Begin patient = message();
   patient.retries = 5;
   return {
-      sends("named queue, code 215", "the code 215 is retried, also at a queue that the user named", {"SL-75", "SL-88"}, 2,
+      sends("named queue, code 215", "the code 215 is retried, also at a queue that the user named", {"ST-28", "ST-24"}, 2,
             {to_queue(core::Mode::sync, "a", 0), seen(What::broker_error, core::kFlowControl), clock(10100), timer()}),
       sends("code 1, then 14", "after the code 1 the finish asks for a refresh, even if an attempt has asked for one after the code 14",
-            {"SL-77"}, 4,
+            {"ST-30"}, 4,
             {patient, seen(What::broker_error, core::kSystemError), seen(What::broker_error, core::kServiceNotAvailable),
              seen(What::answer)}),
       sends("refused with 204", "a broker that answers 204 can't take the message, so the only broker is not asked again",
-            {"SL-75", "SL-76", "SL-78"}, 1, {begun(), seen(What::broker_error, core::kNoBuyerId), state()}),
-      sends("cap of 1 ms", "a cap of 1 ms is set, and an attempt gets 10 ms", {"SL-68"}, 2, {capped}),
-      sends("new connection with 10 ms left", "10 ms are enough to send the message again over a new connection", {"SL-85", "SL-70"}, 2,
+            {"ST-28", "ST-29", "ST-34"}, 1, {begun(), seen(What::broker_error, core::kNoBuyerId), state()}),
+      sends("cap of 1 ms", "a cap of 1 ms is set, and an attempt gets 10 ms", {"ST-20"}, 2, {capped}),
+      sends("new connection with 10 ms left", "10 ms are enough to send the message again over a new connection", {"ST-33", "ST-18"}, 2,
             {begun(), clock(10990), seen(What::broker_error, core::kGoAway)}),
-      sends("new connection with 9 ms left", "9 ms are not enough for it", {"SL-85", "SL-70"}, 2,
+      sends("new connection with 9 ms left", "9 ms are not enough for it", {"ST-33", "ST-18"}, 2,
             {begun(), clock(10991), seen(What::broker_error, core::kGoAway)}),
-      sends("half a pause", "with 150 ms left, the pause takes 75 ms", {"SL-87"}, 1,
+      sends("half a pause", "with 150 ms left, the pause takes 75 ms", {"ST-32"}, 1,
             {begun(), clock(12850), seen(What::connect_refused), clock(12924), timer(), clock(12925), timer()}),
-      sends("whole pause", "with 250 ms left, the pause takes 100 ms", {"SL-87"}, 1,
+      sends("whole pause", "with 250 ms left, the pause takes 100 ms", {"ST-32"}, 1,
             {begun(), clock(12750), seen(What::connect_refused), clock(12849), timer(), clock(12850), timer()}),
-      sends("route during a pause", "a pause waits for no look-up, so a route does not end it", {"SL-1", "SL-87"}, 1,
+      sends("route during a pause", "a pause waits for no look-up, so a route does not end it", {"SL-1", "ST-32"}, 1,
             {begun(), seen(What::connect_refused), found(route_of(brokers(1, 1))), clock(10100), timer()}),
-      sends("bad route, no time left", "a look-up that brings a bad route does not give the send more time", {"SL-86", "SL-70"}, 1,
+      sends("bad route, no time left", "a look-up that brings a bad route does not give the send more time", {"ST-31", "ST-18"}, 1,
             {begun(), clock(12500), seen(What::broker_error, core::kInvalidParameter), clock(12995), found(bad_route())}),
-      sends("all refused, the look-up takes time", "the send waits for the fresh route, although no broker is left", {"SL-78", "SL-86"}, 2,
+      sends("all refused, the look-up takes time", "the send waits for the fresh route, although no broker is left", {"ST-34", "ST-31"}, 2,
             {begun(), seen(What::broker_error, core::kNoPermission), seen(What::broker_error, core::kTopicNotExist),
              clock(core::kClientConnectFailed), timer(), clock(11000), timer()}),
   };

@@ -39,18 +39,18 @@ void fresh_routes(std::vector<Draft>& all) {
     extend(story, pause(10000, 100, attempt("a", 1, 1000, 2)));
     extend(story, {{seen(What::answer), ended(Ending::answered, 0, {"a", "a"})}});
     add(all, "demoted master answers " + std::to_string(code), "if the only broker can't serve, the send waits for a fresh route",
-        {"SL-86", "SL-87"}, {{"a", 2}}, story);
+        {"ST-31", "ST-32"}, {{"a", 2}}, story);
   }
   ExpectedSteps shrunk = {{cursor(7), kDone},
                           {begun(), attempt("a", 7, 1000, 1)},
                           {seen(What::broker_error, core::kInvalidParameter), kAsks},
                           {found({{"a", 2}}), kWaiting}};
   extend(shrunk, pause(10000, 100, attempt("a", 0, 1000, 2)));
-  add(all, "queue is gone", "a broker that no longer has the queue gets the message for another queue", {"SL-75", "SL-86"}, {{"a", 8}},
+  add(all, "queue is gone", "a broker that no longer has the queue gets the message for another queue", {"ST-28", "ST-31"}, {{"a", 8}},
       shrunk);
-  add(all, "queue is gone, another broker", "another broker gets the message at once", {"SL-75", "SL-77"}, {{"a", 8}, {"b", 8}},
+  add(all, "queue is gone, another broker", "another broker gets the message at once", {"ST-28", "ST-30"}, {{"a", 8}, {"b", 8}},
       {{begun(), attempt("a", 0, 1000, 1)}, {seen(What::broker_error, core::kInvalidParameter), refreshing(attempt("b", 0, 1000, 2))}});
-  add(all, "fresh route after all refused", "with a fresh route, every broker may take the message again", {"SL-76", "SL-86"},
+  add(all, "fresh route after all refused", "with a fresh route, every broker may take the message again", {"ST-29", "ST-31"},
       {{"a", 1}, {"b", 1}},
       {{begun(), attempt("a", 0, 1000, 1)},
        {seen(What::broker_error, core::kNoPermission), refreshing(attempt("b", 0, 1000, 2))},
@@ -61,22 +61,22 @@ void fresh_routes(std::vector<Draft>& all) {
   ExpectedSteps last = stale;
   extend(last,
          {{seen(What::broker_error, core::kInvalidParameter), kAsks}, {found({{"a", 2}, {"b", 2}, {"c", 2}}), attempt("c", 1, 3000, 3)}});
-  add(all, "fresh route for the last attempt", "if the route is out of date, the last attempt waits for a fresh one", {"SL-69", "SL-86"},
+  add(all, "fresh route for the last attempt", "if the route is out of date, the last attempt waits for a fresh one", {"ST-21", "ST-31"},
       {{"a", 8}, {"b", 8}, {"c", 8}}, last);
   ExpectedSteps busy = stale;
   extend(busy, {{seen(What::broker_error, core::kSystemBusy), attempt("c", 0, 3000, 3)}});
-  add(all, "busy before the last attempt", "after \"system busy\" the last attempt doesn't wait for a fresh route", {"SL-77", "SL-86"},
+  add(all, "busy before the last attempt", "after \"system busy\" the last attempt doesn't wait for a fresh route", {"ST-30", "ST-31"},
       {{"a", 8}, {"b", 8}, {"c", 8}}, busy);
-  add(all, "no fresh route", "if the look-up fails, the send goes on with the old list", {"SL-78", "SL-86"}, {{"a", 1}},
+  add(all, "no fresh route", "if the look-up fails, the send goes on with the old list", {"ST-34", "ST-31"}, {{"a", 1}},
       {{begun(), attempt("a", 0, 1000, 1)},
        {seen(What::broker_error, core::kNoPermission), kAsks},
        {lookup_fails(LookupFailure::timed_out), ended(Ending::broker_error, core::kNoPermission, {"a"})}});
-  add(all, "cancelled during a look-up", "the user can cancel a send that waits for a fresh route", {"SL-79", "SL-86"}, {{"a", 1}},
+  add(all, "cancelled during a look-up", "the user can cancel a send that waits for a fresh route", {"ST-34", "ST-31"}, {{"a", 1}},
       {{begun(), attempt("a", 0, 1000, 1)},
        {seen(What::broker_error, core::kServiceNotAvailable), kAsks},
        {seen(What::cancelled), ended(Ending::cancelled, 0, {"a"})}});
   add(all, "no answer to a look-up", "a send waits for a fresh route no longer than the cap, and then goes on with the old list",
-      {"SL-86", "SL-87"}, {{"a", 1}},
+      {"ST-31", "ST-32"}, {{"a", 1}},
       {{begun(), attempt("a", 0, 1000, 1)},
        {seen(What::broker_error, core::kServiceNotAvailable), kAsks},
        {clock(10999), kDone},
@@ -86,7 +86,7 @@ void fresh_routes(std::vector<Draft>& all) {
        {clock(11100), kDone},
        {timer(), attempt("a", 0, 1000, 2)}});
   add(all, "no time for a fresh route", "a send that waits for a fresh route until its time is over ends with its last error",
-      {"SL-70", "SL-86"}, {{"a", 1}},
+      {"ST-18", "ST-31"}, {{"a", 1}},
       {{begun(), attempt("a", 0, 1000, 1)},
        {clock(12500), kDone},
        {seen(What::broker_error, core::kServiceNotAvailable), kAsks},
@@ -98,7 +98,7 @@ void fresh_routes(std::vector<Draft>& all) {
 
 void first_routes(std::vector<Draft>& all) {
   all.push_back(draft("strict no answer about the template topic", "send_loop",
-                      "a send waits for the template topic's route until its time is over", {"SL-64", "SL-70"},
+                      "a send waits for the template topic's route until its time is over", {"ST-17", "ST-18"},
                       {clock(10000), begun(), lookup_fails(LookupFailure::unknown_topic), clock(12990), timer(), clock(12991), timer()},
                       For::strict));
 }
@@ -111,7 +111,7 @@ void pauses(std::vector<Draft>& all) {
   extend(alone, {{seen(What::connect_refused), kWaiting}});
   extend(alone, pause(10300, 400, refreshing(attempt("a", 0, 1000, 4))));
   extend(alone, {{seen(What::answer), ended(Ending::answered, 0, {"a", "a", "a", "a"})}});
-  add(all, "only broker refuses connects", "refused connects use up no retries, and each pause takes twice as long", {"SL-65", "SL-87"},
+  add(all, "only broker refuses connects", "refused connects use up no retries, and each pause takes twice as long", {"ST-19", "ST-32"},
       {{"a", 1}}, alone);
   core::Begin patient = message();
   patient.timeout = 180000;
@@ -125,16 +125,16 @@ void pauses(std::vector<Draft>& all) {
     extend(long_outage, pause(now, length, refreshing(attempt("a", 0, 60000, ++number))));
     now += length;
   }
-  add(all, "long outage", "a pause takes at most 1 s, also after a minute: a length that doubled each time would overflow", {"SL-87"},
+  add(all, "long outage", "a pause takes at most 1 s, also after a minute: a length that doubled each time would overflow", {"ST-32"},
       {{"a", 1}}, long_outage);
   ExpectedSteps both = {{begun(), attempt("a", 0, 1000, 1)},
                         {seen(What::connect_refused), refreshing(attempt("b", 0, 1000, 2))},
                         {seen(What::connect_refused), kWaiting}};
   extend(both, pause(10000, 100, refreshing(attempt("a", 0, 1000, 3))));
   extend(both, {{seen(What::connect_refused), refreshing(attempt("b", 0, 1000, 4))}, {seen(What::connect_refused), kWaiting}});
-  add(all, "both brokers refuse connects", "after a pause the send tries every broker again", {"SL-65", "SL-87", "SE-31"},
+  add(all, "both brokers refuse connects", "after a pause the send tries every broker again", {"ST-19", "ST-32", "ST-14"},
       {{"a", 1}, {"b", 1}}, both);
-  add(all, "end of the last pause", "a pause takes at most half of the remaining time", {"SL-70", "SL-87"}, {{"a", 1}},
+  add(all, "end of the last pause", "a pause takes at most half of the remaining time", {"ST-18", "ST-32"}, {{"a", 1}},
       {{begun(), attempt("a", 0, 1000, 1)},
        {clock(12960), kDone},
        {seen(What::connect_refused), kWaiting},
@@ -145,11 +145,11 @@ void pauses(std::vector<Draft>& all) {
        {seen(What::connect_refused), kWaiting},
        {clock(12991), kDone},
        {timer(), refreshing(ended(Ending::client_error, core::kClientConnectFailed, {"a", "a"}))}});
-  add(all, "interrupted during a pause", "the user can interrupt a send that pauses", {"SL-79", "SL-87"}, {{"a", 1}},
+  add(all, "interrupted during a pause", "the user can interrupt a send that pauses", {"ST-34", "ST-32"}, {{"a", 1}},
       {{begun(), attempt("a", 0, 1000, 1)},
        {seen(What::connect_refused), kWaiting},
        {seen(What::interrupted), refreshing(ended(Ending::interrupted, 0, {"a"}))}});
-  add(all, "third attempt", "with two busy brokers, the third attempt goes to the one that was not tried last", {"SE-31", "SL-87"},
+  add(all, "third attempt", "with two busy brokers, the third attempt goes to the one that was not tried last", {"ST-14", "ST-32"},
       {{"a", 4}, {"b", 4}},
       {{begun(), attempt("a", 0, 1000, 1)},
        {seen(What::broker_error, core::kSystemBusy), attempt("b", 0, 1000, 2)},
@@ -159,7 +159,7 @@ void pauses(std::vector<Draft>& all) {
 void unreached(std::vector<Draft>& all) {
   for (const Mode mode : {Mode::sync, Mode::oneway}) {
     const Millis limit = mode == Mode::sync ? 1000 : 3000;
-    add(all, "three brokers without an address, " + word(mode), "brokers without an address use up no attempts", {"SL-65", "SL-76"},
+    add(all, "three brokers without an address, " + word(mode), "brokers without an address use up no attempts", {"ST-19", "ST-29"},
         {{"a", 1}, {"b", 1}, {"c", 1}, {"z", 1}},
         {{message(mode), attempt("a", 0, limit, 1)},
          {seen(What::no_address), refreshing(attempt("b", 0, limit, 2))},
@@ -169,28 +169,28 @@ void unreached(std::vector<Draft>& all) {
 }
 
 void queues_by_name(std::vector<Draft>& all) {
-  add(all, "go away, named queue", "the message goes to the same queue over a new connection", {"SL-85", "SL-88"}, {{"a", 1}, {"b", 1}},
+  add(all, "go away, named queue", "the message goes to the same queue over a new connection", {"ST-33", "ST-24"}, {{"a", 1}, {"b", 1}},
       {{to_queue(Mode::sync, "a", 0), attempt("a", 0, 3000, 1)},
        {seen(What::handed_off), kWaiting},
        {clock(10100), kDone},
        {seen(What::broker_error, core::kGoAway), attempt("a", 0, 2900, 2)},
        {seen(What::answer), ended(Ending::answered, 0, {"a", "a"})}});
-  add(all, "go away twice", "a broker that asks for a new connection twice is left for another one", {"SL-85"}, {{"a", 1}, {"b", 1}},
+  add(all, "go away twice", "a broker that asks for a new connection twice is left for another one", {"ST-33"}, {{"a", 1}, {"b", 1}},
       {{begun(), attempt("a", 0, 1000, 1)},
        {seen(What::broker_error, core::kGoAway), attempt("a", 0, 1000, 2)},
        {seen(What::broker_error, core::kGoAway), attempt("b", 0, 1000, 3)}});
-  add(all, "go away too late", "without 10 ms left in the attempt's limit, the send goes on elsewhere", {"SL-85"}, {{"a", 1}, {"b", 1}},
+  add(all, "go away too late", "without 10 ms left in the attempt's limit, the send goes on elsewhere", {"ST-33"}, {{"a", 1}, {"b", 1}},
       {{begun(), attempt("a", 0, 1000, 1)}, {clock(10991), kDone}, {seen(What::broker_error, core::kGoAway), attempt("b", 0, 1000, 2)}});
-  add(all, "retry at a named queue", "the retries of a send go to the queue that the user named", {"SL-65", "SL-68", "SL-88"},
+  add(all, "retry at a named queue", "the retries of a send go to the queue that the user named", {"ST-19", "ST-20", "ST-24"},
       {{"a", 1}, {"b", 1}},
       {{to_queue(Mode::async, "b", 0), attempt("b", 0, 1000, 1)},
        {seen(What::handed_off), kWaiting},
        {seen(What::closed_reused), attempt("b", 0, 1000, 2)}});
-  add(all, "named queue, not for this unit", "a broker that can't take the message for a named queue ends the send", {"SL-75", "SL-88"},
+  add(all, "named queue, not for this unit", "a broker that can't take the message for a named queue ends the send", {"ST-28", "ST-24"},
       {{"a", 1}, {"b", 1}},
       {{to_queue(Mode::sync, "a", 0), attempt("a", 0, 3000, 1)},
        {seen(What::broker_error, core::kNotInCurrentUnit), ended(Ending::broker_error, core::kNotInCurrentUnit, {"a"})}});
-  add(all, "named queue, no permission", "a send to a named queue waits for a fresh route, too", {"SL-75", "SL-86", "SL-88"},
+  add(all, "named queue, no permission", "a send to a named queue waits for a fresh route, too", {"ST-28", "ST-31", "ST-24"},
       {{"a", 1}, {"b", 1}},
       {{to_queue(Mode::sync, "a", 0), attempt("a", 0, 3000, 1)}, {seen(What::broker_error, core::kNoPermission), kAsks}});
 }
@@ -204,7 +204,7 @@ core::RouteData static_topic() {
 }
 
 void owned_queues(std::vector<Draft>& all) {
-  const std::vector<std::string> ids = {"QL-16", "SL-73"};
+  const std::vector<std::string> ids = {"QL-16", "ST-25"};
   all.push_back(draft("strict static topic", "send_loop", "a static topic's queue belongs to its owner, who is blamed and counts as tried",
                       ids, {route(static_topic()), cursor(0), begun(), seen(What::connect_refused), state()}, For::strict));
   all.push_back(

@@ -14,7 +14,7 @@ struct FailureGroup {
   Impact impact = Impact::wrong_state;
   std::vector<const CaseReport*> cases;  ///< the best example first: not a known failure, short, with a public report
 
-  /// "SL-74, 17 cases: sends fail that could succeed"
+  /// "ST-35, 17 cases: sends fail that could succeed"
   std::string title() const;
   /// "like Java 4.9.4 to 5.1.3: apache/rocketmq#6568", "public report: …", or empty.
   std::string known_bug() const;
