@@ -6,7 +6,6 @@ add_library(sidestep_simulate STATIC
   client.cpp
   cluster.cpp
   comparison.cpp
-  detector.cpp
   producer.cpp
   random_scenario.cpp
   report.cpp

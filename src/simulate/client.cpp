@@ -18,11 +18,19 @@ bool is_rival(const std::string& name) { return std::ranges::count(rival_names()
 
 std::string known_names() { return "see: sidestep profiles. The rivals are " + check::join(rival_names(), ", "); }
 
+void check_settings(const core::Revision& revision, const core::Settings& settings, const std::string& path) {
+  core::Settings of_java = settings;
+  of_java.tolerance = core::kDefaultTolerance;
+  if (revision.strict() && of_java != core::Settings{}) reject(path, "strict has only the setting tolerance");
+  if (!revision.strict() && of_java != settings) reject(path + ".tolerance", "is a setting of strict only");
+  if (!std::holds_alternative<core::Fault>(core::Executor(revision, settings).step(core::Inspect{}))) return;
+  if (revision.strict()) reject(path + ".tolerance", "must be from 1 to 1000000 ms");
+  reject(path + ".ladder", "needs as many isolations as latencies, all from 0 on, the latencies ascending");
+}
+
 void check_client(const ClientConfig& client, const std::string& path) {
   if (client.rules() != nullptr) {
-    core::Executor rule(*client.rules(), client.settings);
-    if (std::holds_alternative<core::Fault>(rule.step(core::Inspect{})))
-      reject(path + ".settings.ladder", "needs as many isolations as latencies, all from 0 on, the latencies ascending");
+    check_settings(*client.rules(), client.settings, path + ".settings");
   } else if (!is_rival(client.revision)) {
     reject(path + ".revision", "\"" + client.revision + "\" is no revision; " + known_names());
   } else if (client.settings != core::Settings{}) {
@@ -49,9 +57,8 @@ ClientConfig client_named(const std::string& name) {
   const bool off = name.ends_with(kOff);
   client.revision = off ? name.substr(0, name.size() - kOff.size()) : name;
   if (client.rules() == nullptr && !is_rival(name)) throw check::FormError(name + ": no such revision; " + known_names());
-  if (!off) return client;
-  client.settings.latency_switch = false;
-  if (client.strict()) client.settings.ladder = core::Ladder{};  // strict has no switch, but its ladder may be empty
+  if (off && client.java()) client.settings.latency_switch = false;
+  if (off && !client.java()) client.revision = "round-robin";  // strict has no switch
   return client;
 }
 

@@ -23,14 +23,13 @@ struct ClientConfig {
 
   /// nullptr for a rival.
   const core::Revision* rules() const { return core::find_revision(revision); }
-  bool strict() const { return rules() != nullptr && rules()->strict(); }
   bool java() const { return rules() != nullptr && !rules()->strict(); }
   /// Whether the timeout of a sync attempt closes the connection to its broker. Java: clientCloseSocketIfTimeout.
   bool closes_on_timeout() const;
 };
 
-/// `5.5.0`, `strict`: the revision with isolation. `5.5.0-off`, `strict-off`: without isolation. `kafka`: a rival. Throws check::FormError
-/// if there is no such revision or rival.
+/// `5.5.0`, `strict`: the revision with isolation. `5.5.0-off`: without isolation. `kafka`: a rival. `strict-off`: round robin, in the send
+/// loop of `strict`. Throws check::FormError if there is no such revision or rival.
 ClientConfig client_named(const std::string& name);
 
 /// Reads a JSON array of clients. Throws check::FormError that starts with the file's name.

@@ -9,6 +9,7 @@ namespace sidestep::simulate {
 namespace {
 
 constexpr Time kThreadsStartWithin = 10 * kMillisecond;
+constexpr Time kDetectInterval = 3 * kSecond, kDetectTimeout = 200 * kMillisecond;
 
 std::int64_t peak_load(const Scenario& scenario) {
   std::int64_t peak = scenario.load;
@@ -32,14 +33,12 @@ SimulatedProducer::SimulatedProducer(SimulationContext& context, std::uint32_t n
       pause_(mean_pause(context.scenario, peak_load_)),
       rule_(make_rule(context, number)),
       routes_(context, *rule_, number),
-      detector_(context, routes_, *rule_, number),
       sends_(context, routes_, *rule_, number) {
   const Scenario& scenario = context.scenario;
   check::SeededRandom start_times(context.seed, stream_of(RandomStream::start_times, number));
   routes_.start(start_times.between(0, kPollInterval));
   const Time first_round = start_times.between(0, kSecond);  // drawn for every client, so that all get the same load
-  if (context.client.strict() || context.client.settings.detector)
-    context.tasks.add(first_round, {.kind = TaskKind::detect, .producer = number});
+  if (context.client.settings.detector) context.tasks.add(first_round, {.kind = TaskKind::detect, .producer = number});
   for (std::size_t i = 0; i < scenario.troubles.size(); ++i) {
     const Trouble& trouble = scenario.troubles[i];
     if (trouble.every)
@@ -63,9 +62,8 @@ void SimulatedProducer::run_task(Time now, const Task& task) {
     case TaskKind::answer: return sends_.answered(now, task);
     case TaskKind::timer: return sends_.timer(now, task);
     case TaskKind::look_up: return routes_.poll(now, task.subject, task.generation);
-    case TaskKind::detect: return detector_.run_round(now);
-    case TaskKind::probe_ended:
-    default: return detector_.end_probe(now, task.subject, task.what);
+    case TaskKind::detect:
+    default: return detect(now);
   }
 }
 
@@ -98,6 +96,19 @@ void SimulatedProducer::add_refused_message(Time at, std::int32_t trouble) {
   const Scenario& scenario = context_->scenario;
   const std::int64_t end = scenario.troubles[static_cast<std::size_t>(trouble)].to.value_or(scenario.end);
   if (at < end * kMillisecond) context_->tasks.add(at, {.kind = TaskKind::refused_message, .producer = number_, .subject = trouble});
+}
+
+void SimulatedProducer::detect(Time now) {
+  context_->tasks.add(now + kDetectInterval, {.kind = TaskKind::detect, .producer = number_});
+  core::Detect round;
+  for (std::int32_t b = 0; b < context_->cluster.size(); ++b) {
+    if (!routes_.address(b)) continue;
+    const SimulatedBroker& broker = context_->cluster.broker(b);
+    const BrokerReply reply = broker.heartbeat(now, *routes_.address(b));
+    round.resolved.push_back(broker.name());
+    if (reply.what == core::What::answer && reply.at - now <= kDetectTimeout) round.alive.push_back(broker.name());
+  }
+  rule_->step(now, round);
 }
 
 }  // namespace sidestep::simulate

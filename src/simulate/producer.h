@@ -1,5 +1,4 @@
-// A producer under load: messages come at random moments, or from threads that wait for each send. Its rule, routes, detector and sends do
-// the rest.
+// A producer under load: messages come at random moments, or from threads that wait for each send. Its rule, routes and sends do the rest.
 #pragma once
 
 #include <cstdint>
@@ -7,7 +6,6 @@
 
 #include "check/random/random.h"
 #include "simulate/context.h"
-#include "simulate/detector.h"
 #include "simulate/routes.h"
 #include "simulate/rule.h"
 #include "simulate/sends.h"
@@ -27,6 +25,8 @@ class SimulatedProducer {
   void send_message(Time now);
   void add_message(Time now);
   void add_refused_message(Time at, std::int32_t trouble);
+  /// Makes a round of Java's detector, and schedules the next one.
+  void detect(Time now);
 
   SimulationContext* context_;
   std::uint32_t number_;
@@ -35,7 +35,6 @@ class SimulatedProducer {
   double pause_;            ///< µs from one message to the next at this load, on average
   std::unique_ptr<SimulatedRule> rule_;
   SimulatedRoutes routes_;
-  SimulatedDetector detector_;
   SimulatedSends sends_;
 };
 

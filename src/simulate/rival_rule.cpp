@@ -1,27 +1,20 @@
 #include "simulate/rival_rule.h"
 
 #include <algorithm>
-#include <utility>
 
-#include "core/rule/send.h"
 #include "simulate/chance.h"
 
 namespace sidestep::simulate {
 
-namespace {
-
-bool expects_answer(const core::SendState& state) { return state.request.mode != core::Mode::oneway; }
-
-}  // namespace
-
 RivalRule::RivalRule(const SimulationContext& context, std::uint32_t producer)
     : context_(&context),
       random_(context.seed, stream_of(RandomStream::draws, producer)),
-      rival_(make_rival(context.client.revision, {context.scenario, context.cluster, random_})) {}
+      rival_(make_rival(context.client.revision, {context.scenario, context.cluster, random_})),
+      items_(static_cast<std::size_t>(context.cluster.size())) {}
 
 core::Outcome RivalRule::step(Time now, const core::Event& event) {
   if (const auto* seen = std::get_if<core::Observe>(&event))
-    return drive(now, send_of(seen->slot), core::send_observed(now / kMillisecond, seen->what, seen->code));
+    return drive(now, send_of(seen->slot), core::send_observed(now / kMillisecond, seen->what, seen->code, seen->attempt));
   if (const auto* timer = std::get_if<core::Timer>(&event)) return drive(now, send_of(timer->slot), core::send_timer(now / kMillisecond));
   if (const auto* route = std::get_if<core::SetRoute>(&event)) return set_route(now, *route);
   return begin(now, std::get<core::Begin>(event));
@@ -58,7 +51,8 @@ core::Outcome RivalRule::begin(Time now, const core::Begin& event) {
   send.state = {};
   send.topic = *event.message.topic;
   send.route = &route_of(send.topic);
-  send.marks.assign(send.route->brokers.size(), {});
+  send.attempts.clear();
+  send.awaited_since.clear();
   core::SendRequest request;
   request.mode = event.mode;
   request.verdict.ok = true;
@@ -69,63 +63,79 @@ core::Outcome RivalRule::begin(Time now, const core::Begin& event) {
   return drive(now, send, core::send_begin(now / kMillisecond, request));
 }
 
-core::Outcome RivalRule::drive(Time now, Send& send, core::SendEvent event) {
-  for (;; event = select(now, send)) {
-    const auto [state, action] = core::StrictSend{send.state, {}, event.now, {}}.step(event);
-    send.state = state;
-    if (action.observed != core::kNoBroker && expects_answer(state)) {
-      const bool stored = event.kind == core::SendEventKind::observed && event.what == core::What::answer;
-      rival_->attempt_ended(now, static_cast<std::int32_t>(action.observed), stored, now - send.attempt_began);
-    }
-    if (action.refused != core::kNoBroker) send.marks[action.refused].refused = true;
-    if (action.fresh_route) std::ranges::for_each(send.marks, [](core::Mark& mark) { mark.refused = false; });
-    send.refresh = send.refresh || action.refresh;
-    if (action.kind != core::SendActionKind::select) return outcome_of(now, send, action);
+core::Outcome RivalRule::drive(Time now, Send& send, const core::SendEvent& event) {
+  core::SendAction action = step_loop(now, send, event);
+  if (action.kind == core::SendActionKind::select) action = select_and_step(now, send);
+  if (action.kind == core::SendActionKind::wait) return core::Waiting{action.limit, action.refresh};
+  if (action.kind == core::SendActionKind::lookup) return core::Lookup{send.topic, action.from_template, action.limit};
+  if (action.kind == core::SendActionKind::attempt) {
+    const core::Queue queue = send.attempts.back().queue;
+    const std::string& broker = context_->cluster.broker(static_cast<std::int32_t>(queue.broker)).name();
+    return core::Attempt{{broker, queue.id}, action.limit, send.state.attempts, action.refresh};
   }
+  core::Finished end;
+  end.ending = action.end.ending;
+  end.refresh = action.refresh;
+  return end;
 }
 
-core::Outcome RivalRule::outcome_of(Time now, Send& send, const core::SendAction& action) {
-  if (action.kind == core::SendActionKind::wait)
-    return core::Waiting{{send.state.phase == core::SendPhase::pausing ? send.state.limit : 0}};
-  const bool refresh = std::exchange(send.refresh, false);
-  if (action.kind == core::SendActionKind::lookup) return core::Lookup{send.topic, action.from_template};
-  if (action.kind == core::SendActionKind::finish) {
-    core::Finished end;
-    end.ending = action.end.ending;
-    end.refresh = refresh;
-    return end;
+core::SendAction RivalRule::step_loop(Time now, Send& send, const core::SendEvent& event) {
+  core::FaultTable table{items_.data()};
+  send.attempts.emplace_back();
+  const core::SendAction action = core::StrictSend{send.state, send.attempts.data(), table, event.now}.step(event);
+  send.attempts.resize(static_cast<std::size_t>(send.state.attempts));
+  for (std::size_t i = 0; i < send.awaited_since.size(); ++i) {
+    if (send.attempts[i].open || send.awaited_since[i] == kNever) continue;
+    const bool stored = event.what == core::What::answer && static_cast<std::size_t>(event.attempt) == i + 1;
+    rival_->attempt_ended(now, static_cast<std::int32_t>(send.attempts[i].queue.broker), stored, now - send.awaited_since[i]);
+    send.awaited_since[i] = kNever;
   }
-  const core::SendAttempt& attempt = action.attempt;
-  const auto broker = static_cast<std::int32_t>(attempt.queue.broker);
-  send.marks[attempt.queue.broker].tried = static_cast<std::uint32_t>(attempt.number);
-  send.attempt_began = now;
-  if (expects_answer(send.state)) rival_->attempt_began(broker);
-  return core::Attempt{{context_->cluster.broker(broker).name(), attempt.queue.id}, attempt.limit, attempt.number, refresh};
+  if (action.kind == core::SendActionKind::attempt && send.state.request.mode != core::Mode::oneway) {
+    send.awaited_since.push_back(now);
+    rival_->attempt_began(static_cast<std::int32_t>(send.attempts.back().queue.broker));
+  }
+  return action;
 }
 
-/// As in `strict`, the candidates are the brokers that the send has not tried, or else the broker that it tried longest ago.
-core::SendEvent RivalRule::select(Time now, Send& send) {
-  Route& route = *send.route;
+core::SendAction RivalRule::select_and_step(Time now, Send& send) {
+  find_candidates(send);
+  const std::optional<RivalChoice> choice = candidates_.empty() ? std::nullopt : rival_->choose(now, candidates_);
+  if (!choice) return step_loop(now, send, core::send_none_selected(now / kMillisecond));
+  const auto broker = static_cast<core::BrokerId>(choice->broker);
+  if (choice->forecast) trust_forecast(send, broker, *choice->forecast);
+  Queues& queues = send.route->brokers[broker];
+  const core::Queue queue{broker, queues.next % queues.count};
+  const core::SendAction action = step_loop(now, send, core::send_selected(now / kMillisecond, queue, marks_[broker].tried));
+  if (action.kind == core::SendActionKind::attempt) {  // [ST-15]
+    send.route->turn = broker + 1;
+    queues.next = queue.id + 1;
+  }
+  return action;
+}
+
+/// [ST-14] As in `strict`: the brokers that the send has not tried, or else the broker that it tried longest ago.
+void RivalRule::find_candidates(const Send& send) {
+  const Route& route = *send.route;
   const std::size_t size = route.brokers.size();
-  std::uint32_t oldest = UINT32_MAX;
+  marks_.assign(size, {});
+  std::int32_t number = 0, oldest = INT32_MAX;
+  for (const core::AttemptState& attempt : send.attempts)
+    marks_[attempt.queue.broker] = core::with_attempt(marks_[attempt.queue.broker], attempt, ++number);
   candidates_.clear();
   for (std::size_t i = route.turn; i < route.turn + size; ++i) {
     const std::size_t broker = i < size ? i : i - size;
-    const core::Mark& mark = send.marks[broker];
-    if (route.brokers[broker].count == 0 || mark.refused || mark.tried > oldest) continue;
+    const core::Mark& mark = marks_[broker];
+    if (route.brokers[broker].count == 0 || mark.excluded || mark.tried > oldest) continue;
     if (mark.tried < oldest) candidates_.clear();
     oldest = mark.tried;
     candidates_.push_back(static_cast<std::int32_t>(broker));
   }
-  const std::optional<RivalChoice> choice = candidates_.empty() ? std::nullopt : rival_->choose(now, candidates_);
-  if (!choice) return core::send_none_selected(now / kMillisecond);
-  const auto broker = static_cast<core::BrokerId>(choice->broker);
-  route.turn = broker + 1;
-  Queues& queues = route.brokers[broker];
-  const std::int32_t id = queues.next % queues.count;
-  queues.next = id + 1;
-  send.state.cap = std::max(send.state.cap, choice->patience / kMillisecond);
-  return core::send_selected(now / kMillisecond, {broker, id}, oldest);
+}
+
+/// The oracle must not lose by what the loop has not seen. So the forecast replaces the fault item, and the send waits for the answer.
+void RivalRule::trust_forecast(Send& send, std::size_t broker, Time forecast) {
+  items_[broker] = {.last = core::AttemptResult::stored, .latest = std::min(forecast / kMillisecond, core::kMaxCost)};
+  if (forecast != kNever) send.state.cap = std::max(send.state.cap, 3 * forecast / kMillisecond);  // a forecast is only an average
 }
 
 }  // namespace sidestep::simulate

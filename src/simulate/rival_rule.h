@@ -1,5 +1,6 @@
 // A rival in the send loop of `strict`. The loop decides about retries, limits and routes; the rival chooses the broker, and the queues of
-// a broker take turns. No other file of the simulator knows core::StrictSend.
+// a broker take turns. The loop has its own fault table, to decide about a second open attempt [ST-23]. No other file of the simulator
+// knows core::StrictSend.
 #pragma once
 
 #include <cstdint>
@@ -8,8 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "core/rule/selection.h"
-#include "core/rule/send_types.h"
+#include "core/rule/send.h"
 #include "simulate/rivals.h"
 #include "simulate/rule.h"
 
@@ -37,9 +37,8 @@ class RivalRule final : public SimulatedRule {
     core::SendState state;
     std::string topic;
     Route* route = nullptr;
-    std::vector<core::Mark> marks;  ///< by broker
-    Time attempt_began = 0;
-    bool refresh = false;  ///< the next attempt, or the end, asks for an early refresh of the route
+    std::vector<core::AttemptState> attempts;
+    std::vector<Time> awaited_since;  ///< by attempt; kNever: the rival expects no answer to it, or no longer
   };
 
   Send& send_of(std::int32_t slot);
@@ -47,16 +46,22 @@ class RivalRule final : public SimulatedRule {
   core::Outcome set_route(Time now, const core::SetRoute& event);
   core::Outcome begin(Time now, const core::Begin& event);
   /// Steps the send loop until its next action needs the caller.
-  core::Outcome drive(Time now, Send& send, core::SendEvent event);
-  core::Outcome outcome_of(Time now, Send& send, const core::SendAction& action);
-  core::SendEvent select(Time now, Send& send);
+  core::Outcome drive(Time now, Send& send, const core::SendEvent& event);
+  /// Steps the send loop once, and shows the rival the attempts that begin and end.
+  core::SendAction step_loop(Time now, Send& send, const core::SendEvent& event);
+  core::SendAction select_and_step(Time now, Send& send);
+  /// Fills `marks_` and `candidates_`.
+  void find_candidates(const Send& send);
+  void trust_forecast(Send& send, std::size_t broker, Time forecast);
 
   const SimulationContext* context_;
   check::SeededRandom random_;
   std::unique_ptr<Rival> rival_;
   std::map<std::string, Route> routes_;  ///< by topic
   std::vector<Send> sends_;              ///< by caller slot
-  Candidates candidates_;                ///< a buffer for select()
+  std::vector<core::FaultItem> items_;   ///< by broker
+  std::vector<core::Mark> marks_;        ///< by broker: a buffer for a selection
+  Candidates candidates_;                ///< another one
 };
 
 }  // namespace sidestep::simulate

@@ -154,11 +154,11 @@ class Oracle final : public Rival {
       const Time forecast = cluster.broker(broker).forecast(now);
       if (forecast >= soonest) continue;
       soonest = forecast;
-      best = {broker, 3 * forecast};  // a forecast is only an average
+      best = {broker, forecast};
     }
     if (best || context().scenario.busy_cost > 0) return best;  // a hopeless attempt would take time from the other messages
     avoid(candidates, [&](std::int32_t broker) { return cluster.broker(broker).silent(now); });
-    return RivalChoice{candidates.front()};
+    return RivalChoice{candidates.front(), kNever};
   }
 };
 

@@ -18,7 +18,7 @@ using Candidates = std::vector<std::int32_t>;
 
 struct RivalChoice {
   std::int32_t broker = 0;
-  Time patience = 0;  ///< only the oracle: the send waits at least so long for the answer, if it has the time
+  std::optional<Time> forecast{};  ///< only the oracle: how long the broker needs for its confirmation, on average, or kNever
 };
 
 /// What a rival may use. All of it must outlive the rival. Only the oracle looks at the state of the brokers.
@@ -34,7 +34,7 @@ class Rival {
   explicit Rival(const RivalContext& context) : context_(context), in_flight_(static_cast<std::size_t>(context.cluster.size())) {}
   virtual ~Rival() = default;
 
-  /// May remove candidates. nullopt: the send gives up.
+  /// May remove candidates. nullopt: no attempt starts. The send may also wait instead of using the choice.
   virtual std::optional<RivalChoice> choose(Time now, Candidates& candidates) = 0;
 
   /// An attempt that expects an answer has begun.

@@ -51,13 +51,6 @@ void SimulatedRoutes::refresh(Time now, std::int32_t topic) {
   schedule(std::max(now, lookups(topic).asked_at + kMinLookupInterval), topic);
 }
 
-std::vector<std::string> SimulatedRoutes::resolved() const {
-  std::vector<std::string> names;
-  for (std::int32_t b = 0; b < cluster_->size(); ++b)
-    if (address(b)) names.push_back(cluster_->broker(b).name());
-  return names;
-}
-
 void SimulatedRoutes::schedule(Time at, std::int32_t topic) {
   tasks_->add(at, {.kind = TaskKind::look_up, .producer = producer_, .subject = topic, .generation = ++lookups(topic).generation});
 }

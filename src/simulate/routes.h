@@ -3,7 +3,6 @@
 
 #include <cstdint>
 #include <optional>
-#include <string>
 #include <vector>
 
 #include "simulate/context.h"
@@ -30,8 +29,6 @@ class SimulatedRoutes {
 
   /// The address under which the producer knows the broker; nullopt: none.
   std::optional<std::int32_t> address(std::int32_t broker) const { return addresses_[static_cast<std::size_t>(broker)]; }
-  /// The brokers with an address.
-  std::vector<std::string> resolved() const;
 
  private:
   struct Lookups {

@@ -62,21 +62,21 @@ void SimulatedSends::begin(Time now, const Message& message) {
   core::Event& event = begin_[static_cast<std::size_t>(message.topic)];
   auto& request = std::get<core::Begin>(event);
   request.slot = slot;
-  at(slot) = {.message = message, .mode = request.mode, .began = now, .generation = at(slot).generation};
+  at(slot) = {.message = message, .mode = request.mode, .began = now, .answers = at(slot).answers, .timers = at(slot).timers};
   if (message.refusal == 0) context_->statistics.begun(now);
   advance(now, slot, rule_->step(now, event));
 }
 
 void SimulatedSends::answered(Time now, const Task& task) {
   Send& send = at(task.subject);
-  if (send.generation != task.generation) return;
+  if (send.answers != task.generation) return;
   send.connection.reset();
-  advance(now, task.subject, observe(now, task.subject, task.what, task.code));
+  advance(now, task.subject, observe(now, task.subject, task.attempt, task.what, task.code));
 }
 
 void SimulatedSends::timer(Time now, const Task& task) {
   Send& send = at(task.subject);
-  if (send.generation != task.generation) return;
+  if (send.timers != task.generation) return;
   const std::optional<std::int32_t> silent = std::exchange(send.connection, std::nullopt);
   if (silent && closes_on_timeout_ && send.mode == core::Mode::sync) close_connection(now, *silent);
   advance(now, task.subject, rule_->step(now, core::Timer{task.subject}));
@@ -87,11 +87,14 @@ void SimulatedSends::close_connection(Time now, std::int32_t broker) {
   for (std::int32_t slot = 0; slot < std::ssize(sends_); ++slot) {
     if (at(slot).connection != broker) continue;
     at(slot).connection.reset();
-    wait(now, TaskKind::answer, slot, {.what = core::What::send_failed});
+    ++at(slot).answers;
+    ++at(slot).timers;
+    add_answer(slot, 0, {now, core::What::send_failed});
   }
 }
 
 void SimulatedSends::advance(Time now, std::int32_t slot, core::Outcome outcome) {
+  ++at(slot).timers;
   for (;;) {
     if (const auto* next = std::get_if<core::Attempt>(&outcome)) {
       auto ended = attempt(now, slot, *next);
@@ -102,8 +105,8 @@ void SimulatedSends::advance(Time now, std::int32_t slot, core::Outcome outcome)
     } else if (const auto* end = std::get_if<core::Finished>(&outcome)) {
       return finish(now, slot, *end);
     } else if (const auto* waiting = std::get_if<core::Waiting>(&outcome)) {
-      const Time later = waiting->pause.value > 0 ? now + waiting->pause.value * kMillisecond : at(slot).deadline;
-      return wait(std::max(later, now + kMillisecond), TaskKind::timer, slot);
+      if (waiting->refresh) routes_->refresh(now, at(slot).message.topic);
+      return set_timer(java_ ? std::max(at(slot).deadline, now) : now + waiting->limit * kMillisecond, slot);  // [ST-26]
     } else {
       throw std::logic_error("the rule has no next step for a send");
     }
@@ -116,20 +119,19 @@ std::optional<core::Outcome> SimulatedSends::attempt(Time now, std::int32_t slot
   if (send.message.refusal == 0) context_->statistics.attempt(now, broker);
   if (attempt.refresh) routes_->refresh(now, send.message.topic);
   const std::optional<std::int32_t> address = routes_->address(broker);
-  if (!address) return observe(now, slot, core::What::no_address, 0);
+  if (!address) return observe(now, slot, attempt.attempt, core::What::no_address);
   const BrokerReply reply = transmit(now, send, broker, *address, attempt.queue.id);
   const bool oneway = send.mode == core::Mode::oneway;
-  if (reply.what != core::What::connect_refused) {
-    core::Outcome handed_off = observe(now, slot, core::What::handed_off, 0);
+  if (reply.what != core::What::connect_refused && (java_ || oneway)) {  // [ST-22] otherwise a hand-over at the start changes nothing
+    core::Outcome handed_off = observe(now, slot, attempt.attempt, core::What::handed_off);
     if (oneway) return handed_off;
     send.connection = broker;
   }
   const core::Millis unnoticed = java_ && send.mode == core::Mode::async ? core::kTimeoutScanDelay : 0;  // [SL-27]
   send.deadline = now + (attempt.limit + unnoticed) * kMillisecond;
-  if (reply.at < send.deadline || oneway)  // Java has no timer for a oneway send
-    wait(reply.at, TaskKind::answer, slot, reply);
-  else
-    wait(send.deadline + kTimerDelay, TaskKind::timer, slot);
+  const bool in_time = reply.at < send.deadline || (java_ && oneway);                       // Java has no timer for a oneway send
+  if (in_time || (!java_ && reply.at != kNever)) add_answer(slot, attempt.attempt, reply);  // [ST-34] only Java ignores a late answer
+  if (!in_time) set_timer(send.deadline, slot);
   return std::nullopt;
 }
 
@@ -155,7 +157,8 @@ core::Outcome SimulatedSends::look_up(Time now, std::int32_t slot, const core::L
 
 /// The caller of a oneway send learns nothing, so the results count what the broker does with the message.
 void SimulatedSends::finish(Time now, std::int32_t slot, const core::Finished& end) {
-  const Send& send = at(slot);
+  Send& send = at(slot);
+  ++send.answers;
   if (end.refresh) routes_->refresh(now, send.message.topic);
   const bool oneway_stored = send.mode == core::Mode::oneway && send.copies > 0;
   const bool stored = oneway_stored || end.ending == core::Ending::answered;
@@ -166,18 +169,21 @@ void SimulatedSends::finish(Time now, std::int32_t slot, const core::Finished& e
     context_->tasks.add(next, {.kind = TaskKind::message, .producer = producer_});
 }
 
-core::Outcome SimulatedSends::observe(Time now, std::int32_t slot, core::What what, std::int32_t code) {
+core::Outcome SimulatedSends::observe(Time now, std::int32_t slot, std::int32_t attempt, core::What what, std::int32_t code) {
   auto& event = std::get<core::Observe>(observe_);
   event.slot = slot;
+  event.attempt = attempt;
   event.what = what;
   event.code = code;
   return rule_->step(now, observe_);
 }
 
-void SimulatedSends::wait(Time until, TaskKind kind, std::int32_t slot, const BrokerReply& reply) {
-  context_->tasks.add(
-      until,
-      {.kind = kind, .what = reply.what, .code = reply.code, .producer = producer_, .subject = slot, .generation = ++at(slot).generation});
+void SimulatedSends::add_answer(std::int32_t slot, std::int32_t attempt, const BrokerReply& reply) {
+  context_->tasks.add(reply.at, {TaskKind::answer, reply.what, reply.code, attempt, producer_, slot, at(slot).answers});
+}
+
+void SimulatedSends::set_timer(Time due, std::int32_t slot) {
+  context_->tasks.add(due + kTimerDelay, {.kind = TaskKind::timer, .producer = producer_, .subject = slot, .generation = at(slot).timers});
 }
 
 }  // namespace sidestep::simulate

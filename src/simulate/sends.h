@@ -34,11 +34,12 @@ class SimulatedSends {
     Message message{};
     core::Mode mode = core::Mode::sync;
     Time began = 0;
-    Time deadline = 0;                         ///< when the client notices that the limit of the attempt in flight has passed
-    std::optional<std::int32_t> connection{};  ///< the broker on whose connection the send waits for an answer
     std::int32_t copies = 0;                   ///< how many of its attempts the brokers store
     Time stored_at = kNever;                   ///< the first of these copies
-    std::uint32_t generation = 0;              ///< grows with each wait, so that earlier tasks become stale
+    Time deadline = 0;                         ///< when the client notices that the limit of the latest attempt has passed
+    std::optional<std::int32_t> connection{};  ///< Java: the broker on whose connection the send waits for an answer
+    std::uint32_t answers = 0;                 ///< the generation of its answers; it grows when the send gives up all open attempts
+    std::uint32_t timers = 0;                  ///< the generation of its timer; it grows with each action of the rule
   };
 
   std::int32_t take_slot();
@@ -53,8 +54,9 @@ class SimulatedSends {
   void close_connection(Time now, std::int32_t broker);
   core::Outcome look_up(Time now, std::int32_t slot, const core::Lookup& lookup);
   void finish(Time now, std::int32_t slot, const core::Finished& end);
-  core::Outcome observe(Time now, std::int32_t slot, core::What what, std::int32_t code);
-  void wait(Time until, TaskKind kind, std::int32_t slot, const BrokerReply& reply = {});
+  core::Outcome observe(Time now, std::int32_t slot, std::int32_t attempt, core::What what, std::int32_t code = 0);
+  void add_answer(std::int32_t slot, std::int32_t attempt, const BrokerReply& reply);
+  void set_timer(Time due, std::int32_t slot);
 
   SimulationContext* context_;
   SimulatedRoutes* routes_;
