@@ -2,15 +2,14 @@
 add_library(sidestep_model STATIC
   detector.cpp
   fault_table.cpp
+  fault_table_strict.cpp
   index.cpp
   invariants.cpp
-  invariants_choice.cpp
   invariants_health.cpp
   invariants_send.cpp
   invariants_strict.cpp
   java_text.cpp
   model.cpp
-  observation.cpp
   queue_list.cpp
   retry_strict.cpp
   route.cpp

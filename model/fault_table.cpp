@@ -1,8 +1,7 @@
-// Fault items: availability, Java's updates and pick (spec/fault-table.md).
+// Java's fault items: availability, updates and pick (spec/fault-table.md).
 #include <algorithm>
 
 #include "model/java_text.h"
-#include "model/ladders.h"
 #include "model/world.h"
 
 namespace sidestep::model {
@@ -13,8 +12,20 @@ using core::FaultKind;
 using core::Ladder;
 using core::UpdateKind;
 
-const Ladder& standard_ladder(const World& world) {
-  return world.revision->strict() || world.choices.short_ladder ? kShortLadder : kLongLadder;
+const Ladder kLongLadder{{50, 100, 550, 1000, 2000, 3000, 15000}, {0, 0, 30000, 60000, 120000, 180000, 600000}};  // [FT-2]
+const Ladder kShortLadder{{50, 100, 550, 1800, 3000, 5000, 15000}, {0, 0, 2000, 5000, 6000, 10000, 30000}};       // [FT-3]
+
+/// The latency in ms that an error counts as, also with a configured ladder [FT-4].
+std::int64_t latency_of_error(const World& world) { return world.choices.short_ladder ? 10000 : 30000; }
+
+/// The isolation in ms that a latency earns [FT-1].
+std::int64_t duration_for(const World& world, std::int64_t latency) {
+  const Ladder ladder = world.settings.ladder.value_or(world.choices.short_ladder ? kShortLadder : kLongLadder);
+  std::int64_t duration = 0;
+  for (std::size_t step = 0; step < ladder.latency.size(); ++step) {
+    if (latency >= ladder.latency[step]) duration = ladder.isolation[step];
+  }
+  return duration;
 }
 
 /// The number of buckets of Java's hash table, if `items` is the largest number of items that it ever had (FT-22).
@@ -50,8 +61,6 @@ bool sorts_before(const World& world, const FaultItem& a, const FaultItem& b) {
   return a.until < b.until;
 }
 
-}  // namespace
-
 FaultItem* find_item(World& world, const std::string& broker) {
   for (FaultItem& item : world.items) {
     if (item.broker == broker) return &item;
@@ -59,6 +68,7 @@ FaultItem* find_item(World& world, const std::string& broker) {
   return nullptr;
 }
 
+/// The fault item of the broker. Creates it if there is none.
 FaultItem& item_of(World& world, const std::string& broker) {
   if (FaultItem* found = find_item(world, broker)) return *found;
   world.items.emplace_back().broker = broker;
@@ -66,7 +76,10 @@ FaultItem& item_of(World& world, const std::string& broker) {
   return world.items.back();
 }
 
+}  // namespace
+
 void remove_item(World& world, const std::string& broker) {
+  world.strict_items.erase(broker);
   std::erase_if(world.items, [&](const FaultItem& item) { return item.broker == broker; });
 }
 
@@ -86,22 +99,12 @@ bool is_reachable(World& world, const std::string& broker) {
   return item == nullptr || item->reachable;
 }
 
-Ladder ladder_of(const World& world) { return world.settings.ladder.value_or(standard_ladder(world)); }
-
-std::int64_t duration_for(const Ladder& ladder, std::int64_t latency) {
-  std::int64_t duration = 0;
-  for (std::size_t step = 0; step < ladder.latency.size(); ++step) {
-    if (latency >= ladder.latency[step]) duration = ladder.isolation[step];
-  }
-  return duration;
-}
-
 void update_item(World& world, const std::string& broker, std::int64_t latency, bool isolation, bool reachable) {
   if (!world.settings.latency_switch) {
     world.record_branch("update.switched_off");
     return;
   }
-  const std::int64_t duration = duration_for(ladder_of(world), isolation ? standard_ladder(world).error : latency);
+  const std::int64_t duration = duration_for(world, isolation ? latency_of_error(world) : latency);
   FaultItem& item = item_of(world, broker);
   item.latency = latency;
   if (world.choices.update == UpdateKind::overwrite) {

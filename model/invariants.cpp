@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "model/codes.h"
 #include "model/invariants_step.h"
 
 namespace sidestep::model {
@@ -41,21 +40,15 @@ Invariants::Invariants(const Revision& revision, Settings settings)
 bool Invariants::list_is_safe() const { return revision_.strict() || choices_.fallback == Fallback::tiers || !settings_.latency_switch; }
 
 std::vector<std::string> Invariants::check(const Event& event, const Outcome& outcome, const Snapshot& before, const Snapshot& after) {
-  const std::optional<Snapshot> booked = revision_.strict() ? before_trial(outcome, before, after) : std::nullopt;
-  CheckedStep step{event, outcome, before, after, booked ? *booked : after, {}};
+  CheckedStep step{event, outcome, before, after, {}};
   if (const auto* clock = std::get_if<SetClock>(&event); clock && std::holds_alternative<Done>(outcome)) now_ = clock->now;
   if (const auto* turned = std::get_if<TurnSwitch>(&event)) settings_.latency_switch = turned->on;
   if (const auto* select = std::get_if<Select>(&event)) check_selection(step, *select);
-  if (const auto* observation = std::get_if<Observe>(&event); observation && observation->broker) check_observation(step, *observation);
-  if (revision_.strict()) {
-    const std::optional<Observe> observation = observation_in(event);
-    if (observation && observation->what == What::broker_error && observation->code == kSystemBusy)
-      record_busy(*observation->broker, after);
-    check_blames(step, observation);
-    check_trial(step);
+  if (!revision_.strict()) {
+    if (const auto* observation = std::get_if<Observe>(&event); observation && observation->broker) check_observation(step, *observation);
+    check_health(step);
+    check_detector(step);
   }
-  check_health(step);
-  check_detector(step);
   check_refusal(step);
   check_send(step);
   return step.violations;
@@ -68,7 +61,8 @@ void Invariants::check_selection(CheckedStep& step, const Select& select) const 
   step.expect(only_slot_moved(step.before, step.after, select, revision_.strict() ? 0 : select.slot),
               "a selection changes no other topic and no other caller slot");
 
-  if (const auto* chosen = std::get_if<Chosen>(&step.outcome); chosen && list_is_safe()) {
+  const auto* chosen = std::get_if<Chosen>(&step.outcome);
+  if (chosen != nullptr && list_is_safe()) {
     step.expect(std::find(list.begin(), list.end(), chosen->queue) != list.end(), "the chosen queue is in the list");
   }
   if (list_is_safe() || choices_.fallback == Fallback::pick_copy) {
@@ -76,11 +70,17 @@ void Invariants::check_selection(CheckedStep& step, const Select& select) const 
   } else {
     step.expect(differences(list, list_after) <= 1, "a selection changes at most one entry of the list");
   }
-  if (list_is_safe()) step.expect(step.before.items == step.after.items, "a selection does not change the fault table");
-  if (!list.empty() && !revision_.strict() && choices_.position == PositionKind::abs_clamped) {
-    step.expect(std::holds_alternative<Chosen>(step.outcome), "a selection from a list with queues chooses a queue");
+  if (revision_.strict()) {
+    std::vector<std::string> no_alternatives = select.tried;
+    no_alternatives.insert(no_alternatives.end(), select.refused.begin(), select.refused.end());
+    if (chosen != nullptr) check_choice(step, select.topic, chosen->queue, no_alternatives);
+    return step.expect(chosen != nullptr || list.empty() || !select.refused.empty(),
+                       "a selection with a candidate chooses a queue [ST-14]");
   }
-  if (revision_.strict()) check_strict_selection(step, select);
+  if (list_is_safe()) step.expect(step.before.items == step.after.items, "a selection does not change the fault table");
+  if (!list.empty() && choices_.position == PositionKind::abs_clamped) {
+    step.expect(chosen != nullptr, "a selection from a list with queues chooses a queue");
+  }
 }
 
 void Invariants::check_refusal(CheckedStep& step) const {

@@ -24,8 +24,7 @@ bool is_bad_event(const Outcome& outcome) {
   return fault && fault->kind == FaultKind::bad_event;
 }
 
-}  // namespace
-
+/// The caller slot of the send that the event is about; nullopt: the event is about no send.
 std::optional<std::int32_t> slot_of(const Event& event) {
   if (const auto* begin = std::get_if<Begin>(&event)) return begin->slot;
   if (const auto* timer = std::get_if<Timer>(&event)) return timer->slot;
@@ -33,6 +32,8 @@ std::optional<std::int32_t> slot_of(const Event& event) {
   if (const auto* seen = std::get_if<Observe>(&event); seen && !seen->broker) return seen->slot;
   return std::nullopt;
 }
+
+}  // namespace
 
 void Invariants::check_send(CheckedStep& step) {
   if (list_is_safe() && !std::holds_alternative<SetRoute>(step.event)) {
@@ -50,7 +51,10 @@ void Invariants::check_send(CheckedStep& step) {
   step.expect(sends_.contains(*slot), "a send ends once and has no outcome afterwards");
   if (!sends_.contains(*slot)) return;
   SendHistory& send = sends_[*slot];
-  if (revision_.strict()) update_history(step, send);
+  if (revision_.strict()) {
+    follow_observation(step, send);
+    check_strict_action(step, send);
+  }
   if (keeps_answer(step.event, step.outcome)) send.kept = true;
   if (const auto* attempt = std::get_if<Attempt>(&step.outcome)) {
     step.expect(attempt->attempt == send.attempts + 1, "the number of an attempt is one more than that of the previous attempt");

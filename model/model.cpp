@@ -63,10 +63,12 @@ Outcome perform(World& world, const Validate& event) {
 Outcome perform(World& world, const Begin& event) { return begin_send(world, event); }
 
 Outcome perform(World& world, const Select& event) {
-  const SelectionRequest request{event.slot, event.last, event.reset, event.tried, event.refused};
-  const std::optional<Selected> selected = select(world, info_of(world, event.topic), request);
-  if (!selected) return None{};
-  return Chosen{selected->queue};
+  PublishInfo& info = info_of(world, event.topic);
+  if (!world.revision->strict()) return Chosen{select(world, info, {event.slot, event.last, event.reset}).queue};
+  const std::optional<StrictChoice> choice = select_strict(world, info, event.tried, event.refused);
+  if (!choice) return None{};
+  use_choice(world, info, *choice);
+  return Chosen{choice->queue};
 }
 
 Outcome perform(World& world, const Observe& event) {
@@ -76,8 +78,8 @@ Outcome perform(World& world, const Observe& event) {
     book(world, event);
     return Done{};
   }
-  if (event.probe) end_probe(world, *event.broker);
-  observe(world, event);
+  record_start(world, *event.broker, event.sent);
+  if (event.what != What::handed_off) record_result(world, *event.broker, result_of(event.what, event.code), world.since(event.sent));
   return Done{};
 }
 
@@ -99,12 +101,10 @@ Outcome perform(World& world, const Pick&) {
 ItemState item_state_of(const World& world, const FaultItem& item) {
   ItemState state;
   state.until = item.until;
-  state.blamed_at = item.blamed_at;
   state.latency = item.latency;
   state.next_check = item.next_check;
   state.reachable = item.reachable;
   state.available = is_available(world, item);
-  state.probing = item.probing;
   return state;
 }
 
@@ -113,6 +113,7 @@ Outcome perform(World& world, const Inspect&) {
   for (const auto& [name, topic] : world.topics) {
     snapshot.topics[name] = TopicState{topic.info->queues, topic.info->cursors};
   }
+  if (world.revision->strict()) snapshot.items = strict_item_states(world);
   for (const FaultItem& item : world.items) snapshot.items[item.broker] = item_state_of(world, item);
   if (world.pick_counters.contains(0)) snapshot.pick_cursor = world.pick_counters.at(0);
   return snapshot;
@@ -127,7 +128,7 @@ bool is_well_formed(const std::optional<Ladder>& ladder) {
     if (ladder->latency[step] < below || !is_valid_time(ladder->latency[step]) || !is_valid_time(ladder->isolation[step])) return false;
     below = ladder->latency[step];
   }
-  return is_valid_time(ladder->error);
+  return true;
 }
 
 /// Whether an event has a negative caller slot.
@@ -153,7 +154,10 @@ const std::vector<std::string_view>& Model::branches() const { return state_->wo
 
 Outcome Model::step(const Event& event) {
   state_->world.branches.clear();
-  if (!is_well_formed(state_->world.settings.ladder)) return bad_event("ladder");
+  const Settings& settings = state_->world.settings;
+  const bool strict = state_->world.revision->strict();
+  if (!strict && !is_well_formed(settings.ladder)) return bad_event("ladder");
+  if (strict && (settings.tolerance < 1 || settings.tolerance > 1000000)) return bad_event("tolerance");  // [ST-8]
   return std::visit(
       [&](const auto& alternative) -> Outcome {
         if (has_bad_slot(alternative)) return bad_event("slot");

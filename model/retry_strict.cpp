@@ -4,6 +4,7 @@
 #include <initializer_list>
 
 #include "model/codes.h"
+#include "model/send_loop.h"
 
 namespace sidestep::model {
 
@@ -18,6 +19,17 @@ bool is_code(What what, std::int32_t code, std::initializer_list<std::int32_t> c
 
 }  // namespace
 
+/// [ST-19]
+std::int64_t attempts_allowed(const core::Begin& begin) {
+  return begin.mode == core::Mode::oneway || begin.retries < 0 ? 1 : 1 + std::int64_t{begin.retries};
+}
+
+/// [ST-20]
+std::int64_t cap_of(const core::Begin& begin) {
+  return std::max<std::int64_t>(10, begin.cap > 0 ? begin.cap : begin.timeout / attempts_allowed(begin));
+}
+
+/// [ST-35]
 LastError error_of(What what, std::int32_t code) {
   switch (what) {
     case What::broker_error: return {Ending::broker_error, code};
@@ -33,16 +45,15 @@ LastError error_of(What what, std::int32_t code) {
   }
 }
 
+/// [ST-28]
 bool is_final(What what, std::int32_t code, bool named) {
-  if (what == What::bad_argument || what == What::flow_control) return true;  // [ST-34]
+  if (what == What::bad_argument || what == What::flow_control) return true;
   if (what != What::broker_error) return false;
   if (named && (code == kNoBuyerId || code == kNotInCurrentUnit)) return true;
   return !is_code(what, code,
                   {kSystemError, kSystemBusy, kServiceNotAvailable, kNoPermission, kTopicNotExist, kInvalidParameter, kNoBuyerId,
-                   kNotInCurrentUnit, kFlowControl, kGoAway});  // [ST-28]
+                   kNotInCurrentUnit, kFlowControl, kGoAway});
 }
-
-bool is_answer(What what) { return what == What::answer || what == What::broker_error; }
 
 std::optional<Ending> ending_if_aborted(What what) {
   if (what == What::interrupted) return Ending::interrupted;
@@ -57,19 +68,13 @@ bool refuses_message(What what, std::int32_t code) {
   return what == What::no_address || is_code(what, code, {kNoPermission, kTopicNotExist, kNoBuyerId, kNotInCurrentUnit});
 }
 
-/// [ST-30]
+/// [ST-31]
 bool suggests_stale_route(What what, std::int32_t code) {
   return what == What::no_address ||
          is_code(what, code, {kSystemError, kSystemBusy, kServiceNotAvailable, kNoPermission, kTopicNotExist, kInvalidParameter});
 }
 
-bool failed_to_connect(What what, bool handed_off) {
-  if (what == What::silent) return !handed_off;
-  return what == What::connect_refused || what == What::connect_timed_out || what == What::name_not_resolved;
-}
-
-bool reached_no_broker(What what, bool handed_off) {
-  return failed_to_connect(what, handed_off) || what == What::no_address || what == What::no_time;
-}
+/// [ST-19]
+bool reached_no_broker(What what) { return is_connect_failure(what) || what == What::no_address || what == What::no_time; }
 
 }  // namespace sidestep::model

@@ -1,4 +1,4 @@
-// What an observation of an attempt means for its send in `strict` (spec/strict.md, ST-19 and ST-35 to ST-34).
+// The limits of a send in `strict`, and what an observation of an attempt means for the send (spec/strict-send.md).
 #pragma once
 
 #include <cstdint>
@@ -7,6 +7,11 @@
 #include "core/event.h"
 
 namespace sidestep::model {
+
+/// How many attempts may reach a broker.
+std::int64_t attempts_allowed(const core::Begin& begin);
+/// The cap in ms.
+std::int64_t cap_of(const core::Begin& begin);
 
 /// The error with which the send ends if there is no next attempt.
 struct LastError {
@@ -17,8 +22,6 @@ LastError error_of(core::What what, std::int32_t code);
 
 /// Whether another attempt would not help. `named`: the user named the queue.
 bool is_final(core::What what, std::int32_t code, bool named);
-/// Whether the broker answered.
-bool is_answer(core::What what);
 /// The ending if the user interrupted or cancelled the send.
 std::optional<core::Ending> ending_if_aborted(core::What what);
 /// Whether the broker asks for a new connection.
@@ -27,10 +30,7 @@ bool is_go_away(core::What what, std::int32_t code);
 bool refuses_message(core::What what, std::int32_t code);
 /// Whether the route may be out of date, because of the broker's answer or because the broker has no address.
 bool suggests_stale_route(core::What what, std::int32_t code);
-
-/// Whether the connection could not be opened. `handed_off`: the request was handed to the socket.
-bool failed_to_connect(core::What what, bool handed_off);
-/// Whether the attempt certainly reached no broker, so that it uses up no retry [ST-19]. `handed_off`: as above.
-bool reached_no_broker(core::What what, bool handed_off);
+/// Whether the attempt certainly reached no broker, so that it uses up no retry.
+bool reached_no_broker(core::What what);
 
 }  // namespace sidestep::model

@@ -104,7 +104,7 @@ void remove_items_of_lost_brokers(World& world, const std::set<std::string>& bro
   for (const auto& [name, topic] : world.topics) brokers.merge(brokers_of(topic.route));
   for (const std::string& broker : brokers_before) {
     if (brokers.contains(broker)) continue;
-    world.record_branch(find_item(world, broker) == nullptr ? "route.loses_broker" : "route.forgets_broker");
+    world.record_branch(world.strict_items.contains(broker) ? "route.forgets_broker" : "route.loses_broker");
     remove_item(world, broker);
   }
 }

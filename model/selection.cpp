@@ -152,8 +152,7 @@ Selected by_tiers(World& world, PublishInfo& info, const SelectionRequest& reque
 
 }  // namespace
 
-std::optional<Selected> select(World& world, PublishInfo& info, const SelectionRequest& request) {
-  if (world.revision->strict()) return select_strict(world, info, request);
+Selected select(World& world, PublishInfo& info, const SelectionRequest& request) {
   if (world.choices.fallback == Fallback::tiers) return by_tiers(world, info, request);
   return world.settings.latency_switch ? walk_available(world, info, request) : walk_past_last(world, info, request);
 }

@@ -1,9 +1,7 @@
-// Selection in `strict` (spec/strict.md, ST-14 to SE-37).
+// Selection in `strict` (spec/strict-selection.md).
 #include <algorithm>
-#include <set>
-#include <utility>
+#include <tuple>
 
-#include "model/ladders.h"
 #include "model/names.h"
 #include "model/world.h"
 
@@ -12,92 +10,105 @@ namespace {
 
 using core::QueueName;
 
-/// The health of a broker: 0 is the best.
-enum Health { available = 0, reachable = 1, unreachable = 2 };
-
-/// The rank of a candidate: the number of the last attempt at its broker (0: none), then the health of the
-/// broker. The smallest rank is the best [ST-14].
-using Rank = std::pair<std::size_t, Health>;
-
-std::size_t last_attempt(const SelectionRequest& request, const std::string& broker) {
-  for (std::size_t number = request.tried.size(); number > 0; --number) {
-    if (request.tried[number - 1] == broker) return number;
-  }
-  return 0;
+/// [ST-11]
+std::size_t seat_of(std::size_t broker, std::size_t brokers) {
+  if (brokers <= 3) return broker;
+  const std::size_t half = (brokers + 1) / 2;
+  return broker < half ? 2 * broker : 2 * (broker - half) + 1;
 }
 
-/// Whether the broker answered "system busy" a short time ago.
-bool was_busy(World& world, const std::string& broker) {
-  const FaultItem* item = find_item(world, broker);
-  return item != nullptr && item->busy_at && world.now - *item->busy_at < kBusyWindow;
+/// A queue in the turn. Its key is numerator / denominator.
+struct Place {
+  QueueName queue;
+  std::size_t seat = 0;
+  std::size_t numerator = 0;
+  std::size_t denominator = 1;
+};
+
+/// [ST-12]
+std::vector<Place> turn_of(const PublishInfo& info) {
+  const std::vector<std::string> brokers = brokers_in(info);
+  std::vector<Place> turn;
+  for (std::size_t i = 0; i < brokers.size(); ++i) {
+    std::vector<QueueName> queues = info.queues;
+    std::erase_if(queues, [&](const QueueName& queue) { return owner_of(info, queue) != brokers[i]; });
+    const std::size_t seat = seat_of(i, brokers.size());
+    for (std::size_t k = 0; k < queues.size(); ++k) turn.push_back({queues[k], seat, k * brokers.size() + seat, queues.size()});
+  }
+  std::sort(turn.begin(), turn.end(), [](const Place& a, const Place& b) {
+    return std::pair(a.numerator * b.denominator, a.seat) < std::pair(b.numerator * a.denominator, b.seat);
+  });
+  return turn;
 }
 
-Health health_of(World& world, const std::string& broker) {
-  if (is_available(world, broker)) return available;
-  return is_reachable(world, broker) ? reachable : unreachable;
-}
+/// What a broker is by the criteria 2 and 3, the best first.
+enum class Standing { good, doubtful, isolated };
 
-/// The worst health that counts as available, because the list needs these brokers [SE-36] [SE-37].
-Health worst_needed(World& world, const PublishInfo& info) {
-  std::set<std::string> brokers;
-  for (const QueueName& queue : info.queues) brokers.insert(owner_of(info, queue));
-  std::size_t strained = 0, with_room = 0;
-  for (const std::string& broker : brokers) {
-    const bool busy = was_busy(world, broker);
-    const Health health = health_of(world, broker);
-    if (busy || health != available) ++strained;
-    if (!busy && health != unreachable) ++with_room;
-  }
-  const std::size_t allowed = brokers.size() < 10 ? 1 : brokers.size() / 5;
-  if (strained > 1 && strained <= allowed) world.record_branch("takes.one_in_five");
-  if (with_room == 0) {
-    world.record_branch("takes.all_busy");
-    return unreachable;
-  }
-  if (strained <= allowed) return available;
-  world.record_branch("takes.needed");
-  return reachable;
+/// The number of the send's last attempt at a broker (0: none), the broker's standing, and a cost. The smallest rank is the best.
+using Rank = std::tuple<std::size_t, Standing, std::int64_t>;
+
+/// [ST-14]
+Rank rank_of(World& world, const std::string& broker, const std::vector<std::string>& tried, std::optional<std::int64_t> threshold) {
+  const std::size_t attempt = last_attempt_at(tried, broker);
+  if (is_isolated(world, broker, threshold)) return {attempt, Standing::isolated, current_cost(world, broker)};
+  const bool works = strict_item(world, broker).last == Result::stored && expected_cost(world, broker) <= threshold;
+  if (tried.empty() || works) return {attempt, Standing::good, 0};
+  return {attempt, Standing::doubtful, expected_cost(world, broker)};
 }
 
 /// The branch to record for a selection that chooses a candidate with this rank.
 std::string_view branch_of(const Rank& rank) {
-  const bool tried = rank.first > 0;
-  switch (rank.second) {
-    case available: return tried ? "takes.available_tried" : "takes.available_untried";
-    case reachable: return tried ? "takes.reachable_tried" : "takes.reachable_untried";
-    case unreachable: return tried ? "takes.unreachable_tried" : "takes.unreachable_untried";
+  const bool tried = std::get<0>(rank) > 0;
+  switch (std::get<Standing>(rank)) {
+    case Standing::good: return tried ? "takes.good_tried" : "takes.good_untried";
+    case Standing::doubtful: return tried ? "takes.doubtful_tried" : "takes.doubtful_untried";
+    case Standing::isolated: return tried ? "takes.isolated_tried" : "takes.isolated_untried";
   }
   return "";
 }
 
 }  // namespace
 
-std::optional<Selected> select_strict(World& world, PublishInfo& info, const SelectionRequest& request) {
-  const auto is_candidate = [&](const QueueName& queue) { return !contains(request.refused, owner_of(info, queue)); };  // [ST-14]
-  if (std::none_of(info.queues.begin(), info.queues.end(), is_candidate)) {
-    world.record_branch("takes.none");
-    return std::nullopt;  // [ST-14]
+std::vector<std::string> brokers_in(const PublishInfo& info) {
+  std::vector<std::string> brokers;
+  for (const QueueName& queue : info.queues) {
+    if (!contains(brokers, owner_of(info, queue))) brokers.push_back(owner_of(info, queue));
   }
-  const Health needed = worst_needed(world, info);
+  return brokers;
+}
 
-  const auto n = static_cast<std::int64_t>(info.queues.size());
-  const std::int64_t start = mod(info.cursors.contains(0) ? info.cursors[0] : world.draw(), n);  // [ST-13]
+std::size_t last_attempt_at(const std::vector<std::string>& tried, const std::string& broker) {
+  return static_cast<std::size_t>(tried.rend() - std::find(tried.rbegin(), tried.rend(), broker));
+}
+
+std::optional<StrictChoice> select_strict(World& world, PublishInfo& info, const std::vector<std::string>& tried,
+                                          const std::vector<std::string>& no_candidates) {
+  const std::vector<Place> turn = turn_of(info);
+  const auto length = std::ssize(turn);
+  if (length > 0 && !info.cursors.contains(0)) info.cursors[0] = static_cast<std::int32_t>(mod(world.draw(), length));  // [ST-13]
+  const std::optional<std::int64_t> threshold = threshold_of(world, brokers_in(info));
+  if (length > 0 && !threshold) world.record_branch("takes.all_failing");
+
   std::optional<Rank> best;
-  std::int64_t chosen = 0;
-  for (std::int64_t step = 0; step < n; ++step) {  // [ST-12]
-    const std::int64_t position = mod(start + step, n);
-    const QueueName& queue = info.queues[static_cast<std::size_t>(position)];
-    if (!is_candidate(queue)) continue;
+  std::optional<StrictChoice> choice;
+  for (std::int64_t step = 0; step < length; ++step) {
+    const std::int64_t place = mod(info.cursors[0] + step, length);
+    const QueueName& queue = turn[static_cast<std::size_t>(place)].queue;
     const std::string broker = owner_of(info, queue);
-    const Health health = health_of(world, broker);
-    const Rank rank{last_attempt(request, broker), health <= needed ? available : health};
-    if (best && *best <= rank) continue;  // [ST-14]
+    if (contains(no_candidates, broker)) continue;
+    const Rank rank = rank_of(world, broker, tried, threshold);
+    if (best && *best <= rank) continue;
     best = rank;
-    chosen = position;
+    choice = StrictChoice{queue, broker, static_cast<std::int32_t>(mod(place + 1, length))};
   }
-  world.record_branch(branch_of(*best));
-  info.cursors[0] = static_cast<std::int32_t>(mod(chosen + 1, n));  // [ST-15]
-  return Selected{info.queues[static_cast<std::size_t>(chosen)], static_cast<std::size_t>(chosen)};
+  world.record_branch(best ? branch_of(*best) : "takes.none");
+  return choice;
+}
+
+/// [ST-15]
+void use_choice(World& world, PublishInfo& info, const StrictChoice& choice) {
+  info.cursors[0] = choice.next_place;
+  ++world.selections;
 }
 
 }  // namespace sidestep::model

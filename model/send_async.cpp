@@ -78,8 +78,7 @@ Outcome retry(World& world, Send& send, std::int64_t limit) {
   send.retrying = true;
   send.previous = send.last_attempt->queue.broker;
   QueueName queue = send.last_attempt->queue;
-  if (!send.named())
-    queue = select(world, publish_info_of(world, send), SelectionRequest{send.counter_slot(), send.previous, false, {}, {}})->queue;
+  if (!send.named()) queue = select(world, publish_info_of(world, send), SelectionRequest{send.counter_slot(), send.previous, false}).queue;
   if (limit >= 0) return start_attempt(world, send, queue, limit);
   send.last_attempt = AttemptState{queue, world.now, std::nullopt, limit, false};
   return no_time_for_retry(world, send);

@@ -66,7 +66,7 @@ Outcome next_round(World& world, Send& send) {
     } else {
       std::optional<std::string> last;
       if (send.last_attempt) last = send.last_attempt->queue.broker;
-      queue = select(world, publish_info_of(world, send), SelectionRequest{send.counter_slot(), last, retry, {}, {}})->queue;
+      queue = select(world, publish_info_of(world, send), SelectionRequest{send.counter_slot(), last, retry}).queue;
     }
     if (!send.named() && choices_of(world).budget == Budget::total && world.now - send.started > send.begin.timeout) {
       return finish_unless_stored(world, send, Ending::call_timeout, 0);

@@ -45,7 +45,7 @@ Outcome begin_send(World& world, const Begin& begin) {
 Outcome observe_attempt(World& world, const Observe& observation) {
   Send* send = send_of(world, observation.slot);
   if (send == nullptr) return no_send();
-  if (world.revision->strict()) return strict_observed(world, *send, observation.what, observation.code);
+  if (world.revision->strict()) return strict_observed(world, *send, observation);
   if (send->phase != SendPhase::answer) return no_send();
   return java_observed(world, *send, observation.what, observation.code);
 }
@@ -75,7 +75,7 @@ Outcome start_attempt(World& world, Send& send, const QueueName& queue, std::int
   if (send.async() && send.attempts == 0) send.unbooked = send.last_attempt;
   ++send.attempts;
   send.brokers.push_back(owner_of(world, *send.begin.message.topic, queue));
-  return Attempt{queue, limit, send.attempts, std::exchange(send.refresh, false)};
+  return Attempt{queue, limit, send.attempts};
 }
 
 Outcome finish(World& world, Send& send, Ending ending, std::int32_t code, std::optional<Fault> fault) {

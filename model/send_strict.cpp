@@ -1,8 +1,8 @@
-// The send loop of `strict` (spec/strict.md, ST-16 to ST-24). retry_strict.cpp says what an observation means for the send.
+// The send of `strict` (spec/strict-send.md). retry_strict.cpp says what an observation means for the send.
 #include <algorithm>
+#include <utility>
 
 #include "model/codes.h"
-#include "model/names.h"
 #include "model/retry_strict.h"
 #include "model/world.h"
 
@@ -12,221 +12,313 @@ using namespace core;
 
 namespace {
 
-constexpr std::int64_t kLeastTime = 10;  // [ST-18]
+constexpr std::int64_t kLeastTime = 10;     // [ST-18]
+constexpr std::int64_t kLatestEvent = 100;  // [ST-26]
 
-// ---- Time ----
+// ---- Time and attempts ----
 
-/// The time in ms since a moment. It is 0 if the clock was set back meanwhile.
-std::int64_t since(const World& world, std::int64_t moment) { return std::max<std::int64_t>(0, world.now - moment); }
+/// The remaining time in ms [ST-18].
+std::int64_t left(const World& world, const Send& send) { return send.begin.timeout - world.since(send.started); }
 
-/// The rest of the budget in ms [ST-18].
-std::int64_t left(const World& world, const Send& send) { return send.begin.timeout - since(world, send.started); }
+/// [ST-22]
+std::int64_t wait_of(const World& world, const StrictAttempt& attempt) { return world.since(attempt.waits_since); }
 
-/// [ST-20]
-std::int64_t cap_of(const Begin& begin, std::int64_t attempts) {
-  const bool gets_whole_timeout = begin.mode == Mode::sync && begin.queue;
-  const std::int64_t share = begin.timeout / (gets_whole_timeout ? 1 : attempts);
-  return std::max(kLeastTime, begin.cap > 0 ? begin.cap : share);
-}
-
-// ---- The next attempt ----
-
-Outcome end_with_last_error(World& world, Send& send) { return finish_unless_stored(world, send, send.error, send.error_code); }
-/// [ST-18]
-Outcome no_time_left(World& world, Send& send) {
-  return send.attempts == 0 ? finish(world, send, Ending::call_timeout, 0) : end_with_last_error(world, send);
-}
-
-Outcome look_up_route(World& world, Send& send, SendPhase phase) {
-  if (left(world, send) < kLeastTime) return no_time_left(world, send);
-  send.phase = phase;
-  if (phase == SendPhase::template_route) return Lookup{template_topic(world), true};
-  return Lookup{*send.begin.message.topic, false};
-}
-
-void wait_at_most(const World& world, Send& send, std::int64_t length) {
-  send.strict.waits_since = world.now;
-  send.strict.longest_wait = std::min(length, left(world, send));
-}
-
-/// [ST-31] Waits for a fresh route. This look-up replaces the early refresh that the next attempt would ask for.
-Outcome look_up_again(World& world, Send& send) {
-  send.strict.route_is_stale = false;
-  send.strict.refresh_at_end = false;
-  send.refresh = false;
-  wait_at_most(world, send, send.strict.cap);
-  return look_up_route(world, send, SendPhase::fresh_route);
-}
-
-Outcome pause(World& world, Send& send) {
-  constexpr std::int64_t kLengths[] = {100, 200, 400, 800, 1000};  // [ST-32]
-  StrictSendState& strict = send.strict;
-  wait_at_most(world, send, std::min(kLengths[std::min<std::int64_t>(strict.pauses, 4)], left(world, send) / 2));
-  ++strict.pauses;
-  strict.since_pause.clear();
-  send.phase = SendPhase::pause;
-  return Waiting{};
-}
-
-/// Whether the send pauses before an attempt at `broker` [ST-32]. `again`: the last attempt was at this broker, too.
-bool needs_pause(const StrictSendState& strict, const std::string& broker, bool again) {
-  const bool tried = again ? !strict.since_pause.empty() : contains(strict.since_pause, broker);
-  return tried && !strict.was_closed && (again || strict.reached_none);
-}
-
-/// The queue for the next attempt; nullopt if there is no candidate.
-std::optional<QueueName> choose(World& world, Send& send) {
-  if (send.named()) return send.begin.queue;  // [ST-24]
-  PublishInfo& info = *world.topics[*send.begin.message.topic].info;
-  const auto selected = select(world, info, SelectionRequest{send.begin.slot, std::nullopt, false, send.brokers, send.strict.refused});
-  if (!selected) return std::nullopt;
-  return selected->queue;
-}
-
-/// Starts an attempt at the broker that owns the queue. It may be a trial [FT-28].
-Outcome attempt(World& world, Send& send, const QueueName& queue, const std::string& broker, std::int64_t limit) {
-  note_attempt(world, broker, send.begin.mode, limit);
-  return start_attempt(world, send, queue, limit);
-}
-
-/// Starts the next attempt, or the look-up or the pause that must come before it. Ends the send if no attempt is possible.
-Outcome continue_send(World& world, Send& send) {
-  StrictSendState& strict = send.strict;
-  if (strict.arrived >= strict.allowed) return end_with_last_error(world, send);  // [ST-19]
-  if (left(world, send) < kLeastTime) return no_time_left(world, send);           // [ST-18]
-  const std::optional<QueueName> queue = choose(world, send);
-  if (!queue && !strict.route_is_stale) {
-    world.record_branch("send.no_candidate");
-    return end_with_last_error(world, send);  // [ST-34]
+/// The newest open attempt; nullptr if none is open [ST-22].
+const StrictAttempt* newest_open(const World& world, const Send& send) {
+  const StrictAttempt* newest = nullptr;
+  for (const StrictAttempt& attempt : send.strict.attempts) {
+    if (attempt.open && (newest == nullptr || wait_of(world, attempt) <= wait_of(world, *newest))) newest = &attempt;
   }
-  if (!queue) {
-    world.record_branch("send.looks_up_for_candidate");
-    return look_up_again(world, send);
-  }
-  const std::string broker = owner_of(world, *send.begin.message.topic, *queue);
-  const bool again = send.attempts > 0 && (send.named() || send.brokers.back() == broker);
-  const bool is_last = strict.arrived + 1 == strict.allowed;
-  const bool is_likely_stale = send.error == Ending::broker_error && send.error_code != kSystemError && send.error_code != kSystemBusy;
-  if (strict.route_is_stale && (again || (is_last && is_likely_stale))) {
-    world.record_branch(again ? "send.looks_up_for_other" : "send.looks_up_for_last_attempt");
-    return look_up_again(world, send);
-  }
-  if (needs_pause(strict, broker, again)) {
-    world.record_branch(again ? "send.pauses_for_last" : "send.pauses_for_tried");
-    return pause(world, send);
-  }
-  strict.since_pause.push_back(broker);
-  return attempt(world, send, *queue, broker, is_last ? left(world, send) : std::min(left(world, send), strict.cap));  // [ST-21]
+  return newest;
 }
 
-// ---- After an attempt ----
+/// How many more attempts may reach a broker [ST-19].
+std::int64_t attempts_left(const Send& send) {
+  return attempts_allowed(send.begin) - std::ranges::count(send.strict.attempts, true, &StrictAttempt::counts);
+}
+
+bool can_start_attempt(const World& world, const Send& send) {
+  if (send.named() && newest_open(world, send) != nullptr) return false;  // [ST-24]
+  return left(world, send) >= kLeastTime && attempts_left(send) > 0 && !send.strict.error_is_final;
+}
+
+/// [ST-26] Returns the limit of an action. No wait outlasts the timeout.
+std::int64_t set_timer(const World& world, Send& send, std::int64_t ms) {
+  const std::int64_t limit = std::min(ms, left(world, send));
+  send.strict.timer_at = world.now + limit;
+  return limit;
+}
+
+/// [ST-26]
+void notice_hold_up(World& world, Send& send) {
+  if (world.now - send.strict.timer_at <= kLatestEvent) return;
+  for (StrictAttempt& attempt : send.strict.attempts) {
+    if (attempt.open) world.record_branch("send.held_up");
+    attempt.held_up = true;
+  }
+}
+
+/// [ST-25] Ends the attempt with this number, and records its result.
+void close_attempt(World& world, Send& send, std::size_t number, Result result) {
+  StrictAttempt& attempt = send.strict.attempts[number - 1];
+  const std::string& broker = send.brokers[number - 1];
+  attempt.open = false;
+  const bool tried_before = std::count(send.brokers.begin(), send.brokers.begin() + static_cast<std::ptrdiff_t>(number), broker) > 1;
+  if (result == Result::rejected && tried_before) result = Result::neutral;
+  if (send.begin.mode == Mode::oneway) {
+    if (result == Result::neutral) return;
+    record_start(world, broker, attempt.waits_since);
+  }
+  record_result(world, broker, result, attempt.held_up ? 0 : wait_of(world, attempt));
+}
+
+// ---- Actions ----
 
 /// [ST-25]
-void book_observation(World& world, const Send& send, What what, std::int32_t code) {
-  const AttemptState& last_attempt = *send.last_attempt;
-  Observe seen;
-  seen.broker = send.brokers.back();
-  seen.sent = what == What::silent ? last_attempt.started : last_attempt.handed_off.value_or(last_attempt.started);
-  seen.what = what;
-  seen.code = code;
-  seen.cap = send.strict.cap;
-  observe(world, seen);
+void give_up_open_attempts(World& world, Send& send) {
+  for (std::size_t number = 1; number <= send.strict.attempts.size(); ++number) {
+    if (send.strict.attempts[number - 1].open) close_attempt(world, send, number, Result::unanswered);
+  }
 }
 
-/// [ST-33] Sends the message to the same queue and broker again, in the time that the attempt has left.
-Outcome resend(World& world, Send& send, std::int64_t limit) {
-  world.record_branch("send.resends");
-  const std::string broker = send.brokers.back();
-  const Outcome again = attempt(world, send, send.last_attempt->queue, broker, limit);
-  send.brokers.back() = broker;  // a route that came meanwhile may name another owner of the queue
-  send.last_attempt->resent = true;
-  return again;
+/// [ST-35]
+Outcome fail(World& world, Send& send) {
+  if (send.attempts == 0) return finish(world, send, Ending::call_timeout, 0);  // [ST-18]
+  const bool unanswered = newest_open(world, send) != nullptr && !send.strict.error_is_final;
+  if (unanswered) world.record_branch("send.ends_unanswered");
+  const LastError error = unanswered ? error_of(What::silent, 0) : LastError{send.error, send.error_code};
+  give_up_open_attempts(world, send);
+  return finish_unless_stored(world, send, error.ending, error.code);
 }
 
-/// Updates the state of the send after an attempt has ended.
-void record_attempt_result(Send& send, What what, std::int32_t code) {
+Outcome wait_for(const World& world, Send& send, std::int64_t ms) {
+  return Waiting{set_timer(world, send, ms), std::exchange(send.refresh, false)};
+}
+
+Outcome attempt_at(World& world, Send& send, const QueueName& queue, const std::string& broker) {
+  const std::int64_t share = send.attempts == 0 ? left(world, send) : 3 * left(world, send) / 4;  // [ST-21]
+  const std::int64_t limit = set_timer(world, send, std::min(cap_of(send.begin), share));
+  if (send.begin.mode != Mode::oneway) record_start(world, broker, world.now);  // [ST-25]
+  send.strict.attempts.push_back({queue, world.now, limit});
+  send.brokers.push_back(broker);
+  return Attempt{queue, limit, ++send.attempts, std::exchange(send.refresh, false)};
+}
+
+/// [ST-18] How long a look-up before the first attempt may still take, in ms.
+std::int64_t time_for_first_route(const World& world, const Send& send) { return left(world, send) - (kLeastTime - 1); }
+
+/// [ST-17]
+Outcome look_up_first_route(World& world, Send& send, SendPhase phase) {
+  if (left(world, send) < kLeastTime) return fail(world, send);
+  send.phase = phase;
+  const bool from_template = phase == SendPhase::template_route;
+  return Lookup{from_template ? template_topic(world) : *send.begin.message.topic, from_template,
+                set_timer(world, send, time_for_first_route(world, send))};
+}
+
+/// Starts a pause, or the wait for a fresh route, of at most half of the remaining time. Returns its length in ms.
+std::int64_t start_delay(const World& world, Send& send, SendPhase phase, std::int64_t longest) {
+  send.phase = phase;
+  send.strict.delayed_since = world.now;
+  return send.strict.delay = std::min(longest, left(world, send) / 2);
+}
+
+/// [ST-31]
+Outcome look_up_fresh_route(World& world, Send& send, std::string_view branch) {
+  world.record_branch(branch);
+  send.strict.route_is_stale = false;
+  send.refresh = send.strict.refresh_at_end = false;  // [ST-30]
+  return Lookup{*send.begin.message.topic, false, set_timer(world, send, start_delay(world, send, SendPhase::fresh_route, kEndOfTime))};
+}
+
+/// [ST-32]
+Outcome pause(World& world, Send& send, std::string_view branch) {
+  world.record_branch(branch);
   StrictSendState& strict = send.strict;
-  strict.reached_none = reached_no_broker(what, send.last_attempt->handed_off.has_value());
-  strict.was_closed = what == What::closed_reused;
-  if (!strict.reached_none) ++strict.arrived;
-  if (refuses_message(what, code)) strict.refused.push_back(send.brokers.back());
-  if (failed_to_connect(what, send.last_attempt->handed_off.has_value())) send.refresh = true;
-  if (!suggests_stale_route(what, code)) return;
-  strict.route_is_stale = true;
-  const bool can_wait = what == What::broker_error && (code == kSystemError || code == kSystemBusy);
-  (can_wait ? strict.refresh_at_end : send.refresh) = true;  // [ST-30]
+  strict.last_pause = std::clamp<std::int64_t>(2 * strict.last_pause, 100, 1000);
+  strict.attempts_before_pause = strict.attempts.size();
+  return wait_for(world, send, start_delay(world, send, SendPhase::pause, strict.last_pause));
 }
 
-Outcome answered(World& world, Send& send, std::int32_t status) {
-  if (status == kSuccess || !send.begin.retry_not_ok) return finish(world, send, Ending::answered, status);  // [ST-27]
-  send.stored_status = status;                                                                               // [ST-27]
-  return continue_send(world, send);
+/// [ST-23]
+Outcome select_again_later(World& world, Send& send, std::string_view branch) {
+  world.record_branch(branch);
+  return wait_for(world, send, std::max(cap_of(send.begin) / 10, kLeastTime));
+}
+
+// ---- The steps after an event ----
+
+/// [ST-23] `wait`: that of the newest open attempt.
+bool is_much_faster(const World& world, const Send& send, const std::string& broker, std::int64_t wait) {
+  const bool is_known = strict_item(world, broker).last.has_value();
+  const bool is_late = wait >= 3 * cap_of(send.begin) || wait >= 3 * left(world, send);
+  return wait > 2 * expected_cost(world, broker) + world.settings.tolerance && (is_known || is_late);
+}
+
+/// The look-up [ST-31] or the pause [ST-32] that comes instead of an attempt at a broker, if any. `last_attempt`: the number of the send's
+/// last attempt at this broker; 0: none.
+std::optional<Outcome> delay_before_attempt(World& world, Send& send, std::size_t last_attempt) {
+  const StrictSendState& strict = send.strict;
+  if (strict.failed_last == 0) return std::nullopt;
+  const bool failed_last = last_attempt == strict.failed_last;
+  const bool blames_route = send.error == Ending::broker_error && send.error_code != kSystemError && send.error_code != kSystemBusy;
+  if (strict.route_is_stale && failed_last) return look_up_fresh_route(world, send, "send.looks_up_for_other");
+  if (strict.route_is_stale && attempts_left(send) == 1 && blames_route)
+    return look_up_fresh_route(world, send, "send.looks_up_for_last_attempt");
+  if (last_attempt <= strict.attempts_before_pause) return std::nullopt;
+  if (failed_last && strict.failure != What::closed_reused) return pause(world, send, "send.pauses_for_last");
+  if (!failed_last && reached_no_broker(strict.failure)) return pause(world, send, "send.pauses_for_tried");
+  return std::nullopt;
+}
+
+/// The steps 5 and 6.
+Outcome select_and_attempt(World& world, Send& send) {
+  PublishInfo& info = *world.topics[*send.begin.message.topic].info;
+  std::vector<std::string> no_candidates = send.strict.refused;  // [ST-14]
+  for (std::size_t i = 0; i < send.brokers.size(); ++i) {
+    if (send.strict.attempts[i].open) no_candidates.push_back(send.brokers[i]);
+  }
+  const std::optional<StrictChoice> choice = select_strict(world, info, send.brokers, no_candidates);
+  const StrictAttempt* open = newest_open(world, send);
+  if (!choice) {
+    if (send.strict.route_is_stale) return look_up_fresh_route(world, send, "send.looks_up_for_candidate");
+    if (open != nullptr) return select_again_later(world, send, "send.waits_for_candidate");
+    world.record_branch("send.no_candidate");
+    return fail(world, send);
+  }
+  if (open != nullptr && !is_much_faster(world, send, choice->broker, wait_of(world, *open)))
+    return select_again_later(world, send, "send.waits_for_faster");
+  if (const auto delay = delay_before_attempt(world, send, last_attempt_at(send.brokers, choice->broker))) return *delay;
+  if (open != nullptr) world.record_branch(strict_item(world, choice->broker).last ? "send.adds_at_faster" : "send.adds_at_unknown");
+  use_choice(world, info, *choice);
+  return attempt_at(world, send, choice->queue, choice->broker);
+}
+
+/// The steps at the end of the page.
+Outcome continue_send(World& world, Send& send) {
+  StrictSendState& strict = send.strict;
+  const StrictAttempt* open = newest_open(world, send);
+  const bool is_overdue = open != nullptr && wait_of(world, *open) >= open->limit;
+  if (is_overdue && !std::exchange(strict.was_overdue, true)) send.refresh = true;  // [ST-30]
+
+  if (left(world, send) <= 0 || (open == nullptr && !can_start_attempt(world, send))) return fail(world, send);  // [ST-34]
+  if (send.phase == SendPhase::pause || send.phase == SendPhase::fresh_route) {
+    if (open != nullptr) world.record_branch("send.delayed_while_open");
+    if (const std::int64_t rest = strict.delay - world.since(strict.delayed_since); rest > 0) return wait_for(world, send, rest);
+    world.record_branch(send.phase == SendPhase::pause ? "send.ends_pause" : "send.late_route");
+  }
+  send.phase = SendPhase::answer;
+  if (open != nullptr && !is_overdue) return wait_for(world, send, open->limit - wait_of(world, *open));
+  if (!can_start_attempt(world, send)) {
+    world.record_branch(strict.error_is_final ? "send.waits_after_final" : "send.waits_for_open");
+    return wait_for(world, send, left(world, send));
+  }
+  if (!send.named()) return select_and_attempt(world, send);
+  if (const auto delay = delay_before_attempt(world, send, strict.attempts.size())) return *delay;  // [ST-24]
+  return attempt_at(world, send, *send.begin.queue, owner_of(world, *send.begin.message.topic, *send.begin.queue));
+}
+
+// ---- Results ----
+
+/// The number of the open attempt that an observation is about; 0: there is none.
+std::size_t observed_attempt(const Send& send, const Observe& seen) {
+  for (std::size_t number = send.strict.attempts.size(); number > 0; --number) {
+    if (send.strict.attempts[number - 1].open && (seen.attempt == 0 || std::cmp_equal(seen.attempt, number))) return number;
+  }
+  return 0;
+}
+
+/// [ST-33]
+Outcome repeat(World& world, Send& send, std::size_t number) {
+  world.record_branch("send.repeats");
+  send.strict.attempts[number - 1].counts = false;
+  const QueueName queue = send.strict.attempts[number - 1].queue;
+  const std::string broker = send.brokers[number - 1];
+  const Outcome repetition = attempt_at(world, send, queue, broker);
+  send.strict.attempts.back().is_repetition = true;
+  return repetition;
+}
+
+void remember_failure(Send& send, std::size_t number, What what, std::int32_t code) {
+  StrictSendState& strict = send.strict;
+  strict.failed_last = number;
+  strict.failure = what;
+  if (reached_no_broker(what)) strict.attempts[number - 1].counts = false;              // [ST-19]
+  if (refuses_message(what, code)) strict.refused.push_back(send.brokers[number - 1]);  // [ST-29]
+  if (is_connect_failure(what)) send.refresh = true;                                    // [ST-30]
+  if (suggests_stale_route(what, code)) {
+    strict.route_is_stale = true;  // [ST-31]
+    const bool can_wait = what == What::broker_error && (code == kSystemError || code == kSystemBusy);
+    (can_wait ? strict.refresh_at_end : send.refresh) = true;  // [ST-30]
+  }
+  if (what == What::answer) send.stored_status = code;        // [ST-27]
+  if (what == What::answer || strict.error_is_final) return;  // [ST-28]
+  const LastError error = error_of(what, code);
+  send.error = error.ending;
+  send.error_code = error.code;
+  strict.error_is_final = is_final(what, code, send.named());
 }
 
 }  // namespace
 
 Outcome strict_begin(World& world, Send& send) {
-  const bool once = send.begin.mode == Mode::oneway || send.begin.retries < 0;
-  send.strict.allowed = once ? 1 : 1 + std::int64_t{send.begin.retries};
-  send.strict.cap = cap_of(send.begin, send.strict.allowed);
   const std::string& topic = *send.begin.message.topic;
   const bool has_list = world.topics.contains(topic) && !world.topics[topic].info->queues.empty();
   if (send.named() || has_list) return continue_send(world, send);  // [ST-17]
-  return look_up_route(world, send, SendPhase::route);
+  return look_up_first_route(world, send, SendPhase::route);
 }
 
 Outcome strict_looked_up(World& world, Send& send, const SetRoute& answer) {
+  notice_hold_up(world, send);
   const Outcome route_outcome = answer.route ? apply_route(world, answer.topic, *answer.route, answer.default_queue_nums) : Done{};
   const auto* published = std::get_if<Published>(&route_outcome);
+  const bool has_queues = published != nullptr && !published->queues.empty();
   if (send.phase == SendPhase::fresh_route) {
-    world.record_branch(published != nullptr ? "send.fresh_route" : "send.no_fresh_route");
-    if (published != nullptr) send.strict.refused.clear();
+    world.record_branch(has_queues ? "send.fresh_route" : "send.no_fresh_route");
+    if (has_queues) send.strict.refused.clear();  // [ST-29]
+    send.phase = SendPhase::answer;
     return continue_send(world, send);
   }
   send.lookup_failure = answer.failure;
-  if (published != nullptr && !published->queues.empty()) return continue_send(world, send);
+  if (has_queues) return continue_send(world, send);
   if (answer.failure == LookupFailure::unknown_topic && send.phase == SendPhase::route)
-    return look_up_route(world, send, SendPhase::template_route);
+    return look_up_first_route(world, send, SendPhase::template_route);
   const std::int32_t code = answer.failure == LookupFailure::no_name_server ? kClientNoNameServer : kClientNoRoute;
   const auto* fault = std::get_if<Fault>(&route_outcome);
   return finish(world, send, Ending::client_error, code, fault == nullptr ? std::nullopt : std::optional(*fault));  // [ST-17]
 }
 
-Outcome strict_observed(World& world, Send& send, What what, std::int32_t code) {
-  const std::optional<Ending> aborted = ending_if_aborted(what);
-  if (send.phase != SendPhase::answer) {
-    if (!aborted) return bad_event("slot");
-    world.record_branch(send.phase == SendPhase::pause ? "send.given_up_in_pause" : "send.given_up_in_look_up");
-    return finish_unless_stored(world, send, *aborted, 0);  // [ST-34]
+Outcome strict_observed(World& world, Send& send, const Observe& seen) {
+  const std::size_t number = observed_attempt(send, seen);
+  const std::optional<Ending> aborted = ending_if_aborted(seen.what);
+  if (number == 0 && !aborted) return bad_event("slot");
+  notice_hold_up(world, send);
+  if (aborted) {  // [ST-34]
+    if (number == 0) world.record_branch(send.phase == SendPhase::pause ? "send.given_up_in_pause" : "send.given_up_otherwise");
+    give_up_open_attempts(world, send);
+    return finish_unless_stored(world, send, *aborted, 0);
   }
-  if (what == What::handed_off) {
-    if (send.begin.mode == Mode::oneway) return finish(world, send, Ending::handed_over, 0);  // [ST-22]
-    send.last_attempt->handed_off = world.now;
-    return Waiting{};
+  if (seen.what == What::handed_off) {  // [ST-22]
+    if (send.begin.mode == Mode::oneway) return finish(world, send, Ending::handed_over, 0);
+    send.strict.attempts[number - 1].waits_since = world.now;
+    return continue_send(world, send);
   }
-  book_observation(world, send, what, code);
-  const std::int64_t rest = send.last_attempt->limit - since(world, send.last_attempt->started);
-  if (is_go_away(what, code) && !send.last_attempt->resent && rest >= kLeastTime) return resend(world, send, rest);
-  record_attempt_result(send, what, code);
-  if (what == What::answer) return answered(world, send, code);
-  if (aborted) return finish_unless_stored(world, send, *aborted, 0);
-  const LastError error = error_of(what, code);
-  send.error = error.ending;
-  send.error_code = error.code;
-  return is_final(what, code, send.named()) ? end_with_last_error(world, send) : continue_send(world, send);
+  close_attempt(world, send, number, result_of(seen.what, seen.code));
+  if (seen.what == What::answer && (seen.code == kSuccess || !send.begin.retry_not_ok)) {  // [ST-27]
+    if (number < send.strict.attempts.size()) world.record_branch("send.late_answer");
+    give_up_open_attempts(world, send);
+    return finish(world, send, Ending::answered, seen.code);
+  }
+  const bool may_repeat = !send.strict.attempts[number - 1].is_repetition && !send.strict.error_is_final && left(world, send) >= kLeastTime;
+  if (is_go_away(seen.what, seen.code) && may_repeat) return repeat(world, send, number);
+  remember_failure(send, number, seen.what, seen.code);
+  return continue_send(world, send);
 }
 
 Outcome strict_timer(World& world, Send& send) {
-  if (send.phase == SendPhase::answer) {
-    if (since(world, send.last_attempt->started) < send.last_attempt->limit) return Waiting{};
-    return strict_observed(world, send, What::silent, 0);  // [ST-23]
-  }
-  if (send.phase == SendPhase::pause || send.phase == SendPhase::fresh_route) {
-    if (since(world, send.strict.waits_since) < send.strict.longest_wait) return Waiting{};
-    world.record_branch(send.phase == SendPhase::pause ? "send.ends_pause" : "send.late_route");
-    return continue_send(world, send);
-  }
-  return left(world, send) < kLeastTime ? no_time_left(world, send) : Outcome{Waiting{}};
+  notice_hold_up(world, send);
+  if (send.attempts > 0) return continue_send(world, send);
+  return left(world, send) < kLeastTime ? fail(world, send) : wait_for(world, send, time_for_first_route(world, send));
 }
 
 }  // namespace sidestep::model

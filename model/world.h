@@ -1,6 +1,7 @@
 // The state of the model, and the functions that change it, grouped by file. Brokers have names here, not numbers.
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <deque>
@@ -39,17 +40,27 @@ struct TopicEntry {
   std::shared_ptr<PublishInfo> info = std::make_shared<PublishInfo>();
 };
 
-/// The fault item of one broker.
+/// Java: the fault item of one broker.
 struct FaultItem {
   std::string broker;
   std::optional<std::int64_t> until;  ///< nullopt: never isolated
-  std::optional<std::int64_t> blamed_at;
   std::int64_t latency = 0;
   std::int64_t next_check = 0;
   bool reachable = true;
-  bool probing = false;
-  std::optional<std::int64_t> busy_at;  ///< `strict`: the last answer "system busy" [SE-36]
-  bool unanswered = false;              ///< `strict`: the latest failure of a message was a missing or invalid answer [FT-19]
+};
+
+/// `strict`: the result of an attempt [ST-2].
+enum class Result { stored, unsafe, rejected, busy, refused, failed, unanswered, neutral };
+
+/// `strict`: the fault item of one broker [ST-1].
+struct StrictItem {
+  std::optional<Result> last;
+  std::int64_t latest = 0;
+  std::int64_t cost = 0;
+  std::int64_t attempted_at = 0;
+  std::int64_t selections = 0;
+  std::optional<std::int64_t> silent_since;
+  std::optional<std::int64_t> busy_at;
 };
 
 /// The end of time: every moment is earlier.
@@ -63,12 +74,16 @@ struct World {
   std::deque<std::int32_t> draws;
   std::vector<std::string> shuffle;
   std::map<std::string, TopicEntry> topics;
-  std::vector<FaultItem> items;                        ///< the fault table, oldest item first
-  std::size_t max_items = 0;                           ///< the largest number of items so far
+  std::vector<FaultItem> items;                        ///< Java: the fault table, oldest item first
+  std::size_t max_items = 0;                           ///< Java: the largest number of items so far
+  std::map<std::string, StrictItem> strict_items;      ///< `strict`: the fault table, by broker
+  std::int64_t selections = 0;                         ///< `strict`: how many selections were used [ST-15]
   std::map<std::int32_t, std::int32_t> pick_counters;  ///< by caller slot
   std::map<std::int32_t, Send> sends;                  ///< by caller slot; a send that has ended is removed
   std::vector<std::string_view> branches;              ///< the branches that the current step took
 
+  /// The time in ms since a moment. It is 0 if the clock was set back meanwhile [ST-1].
+  std::int64_t since(std::int64_t moment) const { return std::max<std::int64_t>(0, now - moment); }
   /// The next draw, or 0 if none is left.
   std::int32_t draw();
   /// Records a branch in `branches`.
@@ -96,9 +111,6 @@ std::string owner_of(const PublishInfo& info, const core::QueueName& queue);
 std::string owner_of(const World& world, const std::string& topic, const core::QueueName& queue);
 
 // ---- fault_table.cpp ----
-FaultItem* find_item(World& world, const std::string& broker);
-/// The fault item of the broker. Creates it if there is none.
-FaultItem& item_of(World& world, const std::string& broker);
 void remove_item(World& world, const std::string& broker);
 bool is_available(const World& world, const FaultItem& item);
 bool is_available(World& world, const std::string& broker);
@@ -109,42 +121,54 @@ void update_item(World& world, const std::string& broker, std::int64_t latency, 
 std::vector<FaultItem> items_in_table_order(const World& world);
 /// Java's pickOneAtLeast. Returns nullopt if there is no broker to pick. Throws JavaError index if the index is negative.
 std::optional<std::string> pick(World& world, std::int32_t slot);
-/// The ladder in use. Its last number is the isolation after an error in `strict`.
-core::Ladder ladder_of(const World& world);
-/// The isolation in ms that a latency earns.
-std::int64_t duration_for(const core::Ladder& ladder, std::int64_t latency);
 
-// ---- observation.cpp ----
-/// `strict`: changes the fault item if the attempt that starts at the broker is a trial [FT-28].
-void note_attempt(World& world, const std::string& broker, core::Mode mode, std::int64_t limit);
-/// `strict`: applies an observation to the fault item of its broker.
-void observe(World& world, const core::Observe& seen);
+// ---- fault_table_strict.cpp ----
+/// The fault item of the broker, or a new one.
+StrictItem strict_item(const World& world, const std::string& broker);
+Result result_of(core::What what, std::int32_t code);
+void record_start(World& world, const std::string& broker, std::int64_t started);
+void record_result(World& world, const std::string& broker, Result result, std::int64_t latency);
+bool is_failing(const World& world, const std::string& broker);
+std::int64_t current_cost(const World& world, const std::string& broker);
+std::int64_t expected_cost(const World& world, const std::string& broker);
+/// The threshold of a topic with these brokers; nullopt if all of them are failing.
+std::optional<std::int64_t> threshold_of(const World& world, const std::vector<std::string>& brokers);
+bool is_isolated(World& world, const std::string& broker, std::optional<std::int64_t> threshold);
+/// The fault items as a snapshot shows them.
+std::map<std::string, core::ItemState> strict_item_states(World& world);
 
 // ---- detector.cpp ----
 core::Detected detect(World& world, const core::Detect& round);
-/// `strict`: the probe of `broker` ended.
-void end_probe(World& world, const std::string& broker);
 
 // ---- selection.cpp ----
-/// The arguments of a selection. Java reads `last` and `reset`. `strict` reads `refused`, and `tried`: the brokers of the attempts, in
-/// order.
+/// The arguments of a selection in Java.
 struct SelectionRequest {
   std::int32_t slot = 0;
   std::optional<std::string> last;
   bool reset = false;
-  std::vector<std::string> tried;
-  std::vector<std::string> refused;
 };
 /// The result of a selection.
 struct Selected {
   core::QueueName queue;
   std::optional<std::size_t> element;  ///< the position of `queue` in the list; nullopt: it is not in the list
 };
-/// Selects a queue. Returns nullopt if there is no candidate. Throws JavaError.
-std::optional<Selected> select(World& world, PublishInfo& info, const SelectionRequest& request);
+/// Selects a queue as Java does. Throws JavaError.
+Selected select(World& world, PublishInfo& info, const SelectionRequest& request);
 
 // ---- selection_strict.cpp ----
-std::optional<Selected> select_strict(World& world, PublishInfo& info, const SelectionRequest& request);
+/// The brokers of the list, in the order in which they first occur.
+std::vector<std::string> brokers_in(const PublishInfo& info);
+/// The number of the last attempt at the broker; 0: none. `tried`: the brokers of the attempts, in order.
+std::size_t last_attempt_at(const std::vector<std::string>& tried, const std::string& broker);
+struct StrictChoice {
+  core::QueueName queue;
+  std::string broker;           ///< the owner of the queue
+  std::int32_t next_place = 0;  ///< the place after the queue in the turn
+};
+/// Chooses a queue, but does not use it yet. Returns nullopt if there is no candidate.
+std::optional<StrictChoice> select_strict(World& world, PublishInfo& info, const std::vector<std::string>& tried,
+                                          const std::vector<std::string>& no_candidates);
+void use_choice(World& world, PublishInfo& info, const StrictChoice& choice);
 
 // ---- validation.cpp ----
 /// Returns nullopt if the message is valid.

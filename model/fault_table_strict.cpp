@@ -1,0 +1,159 @@
+// The fault table of `strict` (spec/strict-fault-table.md).
+#include <algorithm>
+
+#include "model/codes.h"
+#include "model/names.h"
+#include "model/world.h"
+
+namespace sidestep::model {
+
+using core::What;
+
+namespace {
+
+constexpr std::int64_t kLongestSpan = 1000000;        // [ST-1]
+constexpr std::int64_t kPenalty = 500;                // [ST-4]
+constexpr std::int64_t kBusyWindow = 10000;           // [ST-7]
+constexpr std::int64_t kLongestIsolation = 30000;     // [ST-9]
+constexpr std::int64_t kLongestAfterRefusal = 2000;   // [ST-9]
+constexpr std::int64_t kDurationPerSelection = 1000;  // [ST-10]
+
+std::int64_t silence(const World& world, const StrictItem& item) {
+  return item.silent_since ? std::min(world.since(*item.silent_since), kLongestSpan) : 0;
+}
+
+/// [ST-9]
+std::int64_t duration_of_isolation(const World& world, const std::string& broker, std::int64_t threshold) {
+  const StrictItem item = strict_item(world, broker);
+  const std::int64_t cost = current_cost(world, broker) + (is_failing(world, broker) ? threshold : 0);
+  const bool only_refused = item.last == Result::refused && !item.silent_since;
+  return std::clamp<std::int64_t>(cost * (cost - threshold) / threshold, 0, only_refused ? kLongestAfterRefusal : kLongestIsolation);
+}
+
+}  // namespace
+
+// ---- What the producer remembers ----
+
+StrictItem strict_item(const World& world, const std::string& broker) {
+  return world.strict_items.contains(broker) ? world.strict_items.at(broker) : StrictItem{};
+}
+
+/// [ST-2]
+Result result_of(What what, std::int32_t code) {
+  switch (what) {
+    case What::answer: return code == kSuccess ? Result::stored : Result::unsafe;
+    case What::broker_error:
+      if (code == kSystemError) return Result::rejected;
+      if (code == kSystemBusy) return Result::busy;
+      return code == kServiceNotAvailable ? Result::failed : Result::neutral;
+    case What::connect_refused: return Result::refused;
+    case What::connect_timed_out:
+    case What::name_not_resolved:
+    case What::send_failed:
+    case What::undecodable:
+    case What::closed_fresh: return Result::failed;
+    case What::silent:
+    case What::interrupted:
+    case What::cancelled: return Result::unanswered;
+    default: return Result::neutral;
+  }
+}
+
+/// [ST-3]
+void record_start(World& world, const std::string& broker, std::int64_t started) {
+  StrictItem& item = world.strict_items[broker];
+  item.attempted_at = std::max(item.attempted_at, started);
+  item.selections = world.selections;
+  if (!item.silent_since) item.silent_since = started;
+}
+
+/// [ST-4]
+void record_result(World& world, const std::string& broker, Result result, std::int64_t latency) {
+  StrictItem& item = world.strict_items[broker];
+  latency = std::min(latency, kLongestSpan);
+  if (result == Result::unanswered && silence(world, item) < latency) return world.record_branch("result.broken_silence");  // [ST-5]
+  item.silent_since.reset();
+  if (result == Result::rejected && (item.last == Result::rejected || is_failing(world, broker))) {
+    world.record_branch("result.rejected_again");
+    result = Result::failed;
+  }
+  const std::int64_t previous = item.latest;
+  switch (result) {
+    case Result::stored:
+    case Result::unsafe:
+      item.latest = latency + (result == Result::unsafe ? kPenalty : 0);
+      item.cost = std::min(previous, item.latest);
+      break;
+    case Result::busy:
+    case Result::failed:
+    case Result::refused: item.cost = item.latest = latency + kPenalty; break;
+    case Result::rejected: break;
+    case Result::unanswered:
+      item.latest = std::max(item.latest, latency);
+      item.cost = std::max(item.cost, latency);
+      break;
+    case Result::neutral: return;
+  }
+  item.last = result;
+  if (result == Result::busy) item.busy_at = world.now;
+}
+
+// ---- Isolation ----
+
+bool is_failing(const World& world, const std::string& broker) {
+  const std::optional<Result> last = strict_item(world, broker).last;
+  return last == Result::failed || last == Result::refused;
+}
+
+std::int64_t current_cost(const World& world, const std::string& broker) {
+  const StrictItem item = strict_item(world, broker);
+  return std::max(item.cost, silence(world, item));
+}
+
+std::int64_t expected_cost(const World& world, const std::string& broker) {
+  const StrictItem item = strict_item(world, broker);
+  return std::max(item.latest, silence(world, item));
+}
+
+/// [ST-7]
+std::optional<std::int64_t> threshold_of(const World& world, const std::vector<std::string>& brokers) {
+  std::vector<std::int64_t> costs;
+  for (const std::string& broker : brokers) {
+    if (is_failing(world, broker)) continue;
+    const std::optional<std::int64_t> busy_at = strict_item(world, broker).busy_at;
+    const bool was_busy = busy_at && world.since(*busy_at) < kBusyWindow;
+    costs.push_back(std::max(expected_cost(world, broker), was_busy ? kPenalty : 0));
+  }
+  if (costs.empty()) return std::nullopt;
+  return 2 * *std::min_element(costs.begin(), costs.end()) + world.settings.tolerance;
+}
+
+/// [ST-10]
+bool is_isolated(World& world, const std::string& broker, std::optional<std::int64_t> threshold) {
+  if (!threshold) return false;
+  const StrictItem item = strict_item(world, broker);
+  const std::int64_t duration = duration_of_isolation(world, broker, *threshold);
+  const bool by_time = world.since(item.attempted_at) < duration;
+  const bool by_selections = world.selections - item.selections < duration / kDurationPerSelection;
+  if (duration > 0) world.record_branch(by_time ? "isolation.by_time" : by_selections ? "isolation.by_selections" : "isolation.over");
+  return by_time || by_selections;
+}
+
+std::map<std::string, core::ItemState> strict_item_states(World& world) {
+  std::map<std::string, core::ItemState> states;
+  for (const auto& [broker, item] : world.strict_items) {
+    if (!item.last && !item.silent_since) continue;
+    states[broker].latency = current_cost(world, broker);
+    states[broker].reachable = !is_failing(world, broker);
+  }
+  for (const auto& [name, topic] : world.topics) {
+    const std::vector<std::string> brokers = brokers_in(*topic.info);
+    const std::optional<std::int64_t> threshold = threshold_of(world, brokers);
+    for (auto& [broker, state] : states) {
+      if (contains(brokers, broker) && is_isolated(world, broker, threshold)) state.available = false;
+    }
+  }
+  return states;
+}
+
+}  // namespace sidestep::model
