@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "model/codes.h"
+#include "model/names.h"
 #include "model/retry_strict.h"
 #include "model/world.h"
 
@@ -63,8 +64,7 @@ void close_attempt(World& world, Send& send, std::size_t number, Result result) 
   StrictAttempt& attempt = send.strict.attempts[number - 1];
   const std::string& broker = send.brokers[number - 1];
   attempt.open = false;
-  const bool tried_before = std::count(send.brokers.begin(), send.brokers.begin() + static_cast<std::ptrdiff_t>(number), broker) > 1;
-  if (result == Result::rejected && tried_before) result = Result::neutral;
+  if (result == Result::rejected && attempt.tried_before) result = Result::neutral;
   if (send.begin.mode == Mode::oneway) {
     if (result == Result::neutral) return;
     record_start(world, broker, attempt.waits_since);
@@ -98,8 +98,9 @@ Outcome wait_for(const World& world, Send& send, std::int64_t ms) {
 Outcome attempt_at(World& world, Send& send, const QueueName& queue, const std::string& broker) {
   const std::int64_t share = send.attempts == 0 ? left(world, send) : 3 * left(world, send) / 4;  // [ST-21]
   const std::int64_t limit = set_timer(world, send, std::min(cap_of(send.begin), share));
-  if (send.begin.mode != Mode::oneway) record_start(world, broker, world.now);  // [ST-25]
-  send.strict.attempts.push_back({queue, world.now, limit});
+  if (send.begin.mode != Mode::oneway) record_start(world, broker, world.now);                  // [ST-25]
+  const bool tried_before = send.named() ? send.attempts > 0 : contains(send.brokers, broker);  // [ST-24]
+  send.strict.attempts.push_back({queue, world.now, limit, tried_before});
   send.brokers.push_back(broker);
   return Attempt{queue, limit, ++send.attempts, std::exchange(send.refresh, false)};
 }
@@ -119,8 +120,9 @@ Outcome look_up_first_route(World& world, Send& send, SendPhase phase) {
 /// Starts a pause, or the wait for a fresh route, of at most half of the remaining time. Returns its length in ms.
 std::int64_t start_delay(const World& world, Send& send, SendPhase phase, std::int64_t longest) {
   send.phase = phase;
-  send.strict.delayed_since = world.now;
-  return send.strict.delay = std::min(longest, left(world, send) / 2);
+  const std::int64_t length = std::min(longest, left(world, send) / 2);
+  send.strict.delayed_until = world.now + length;
+  return length;
 }
 
 /// [ST-31]
@@ -204,7 +206,7 @@ Outcome continue_send(World& world, Send& send) {
   if (left(world, send) <= 0 || (open == nullptr && !can_start_attempt(world, send))) return fail(world, send);  // [ST-34]
   if (send.phase == SendPhase::pause || send.phase == SendPhase::fresh_route) {
     if (open != nullptr) world.record_branch("send.delayed_while_open");
-    if (const std::int64_t rest = strict.delay - world.since(strict.delayed_since); rest > 0) return wait_for(world, send, rest);
+    if (world.now < strict.delayed_until) return wait_for(world, send, strict.delayed_until - world.now);
     world.record_branch(send.phase == SendPhase::pause ? "send.ends_pause" : "send.late_route");
   }
   send.phase = SendPhase::answer;
@@ -236,6 +238,7 @@ Outcome repeat(World& world, Send& send, std::size_t number) {
   const std::string broker = send.brokers[number - 1];
   const Outcome repetition = attempt_at(world, send, queue, broker);
   send.strict.attempts.back().is_repetition = true;
+  send.strict.attempts.back().tried_before = send.strict.attempts[number - 1].tried_before;
   return repetition;
 }
 

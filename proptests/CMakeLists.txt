@@ -19,6 +19,7 @@ add_executable(sidestep_proptests
   planted_fault_test.cpp
   resend_test.cpp
   sequences_test.cpp
+  shares_test.cpp
   symmetry_test.cpp)
 target_link_libraries(sidestep_proptests PRIVATE sidestep::differential rapidcheck GTest::gtest_main $<BUILD_INTERFACE:sidestep_warnings>)
 

@@ -77,7 +77,7 @@ class EventMutator {
       case 3: event.sent = random_.of<std::int64_t>({-1, 0, event.sent + 1000, kEndOfTime}); break;
       case 4: event.what = random_.of(all_of<What>()); break;
       case 5: event.explicit_queue = !event.explicit_queue; break;
-      case 6: event.probe = !event.probe; break;
+      case 6: event.attempt = random_.of<std::int32_t>({-1, 0, 1, 2, 3}); break;
       case 7: mutate_flag(event.isolation); break;
       case 8: mutate_flag(event.reachable); break;
       default:
@@ -168,7 +168,8 @@ Settings edge_case_settings(Random& random, const Revision& revision) {
   if (!random.percent(25)) return settings;
   settings.latency_switch = random.percent(50);
   settings.detector = random.percent(50);
-  settings.ladder = random.of<Ladder>({{{0, 50, 50}, {10, 0, 700}, 0}, {{}, {}, 1}, {{0, 3000}, {0, kEndOfTime - 1}, kEndOfTime - 1}});
+  settings.ladder = random.of<Ladder>({{{0, 50, 50}, {10, 0, 700}}, {{}, {}}, {{0, 3000}, {0, kEndOfTime - 1}}});
+  if (revision.strict()) settings.tolerance = random.of<std::int64_t>({1, 50, 1000000});
   return settings;
 }
 

@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "check/json/words.h"
+#include "core/rule/codes.h"
 #include "proptests/differential.h"
 
 namespace sidestep::proptests {

@@ -1,6 +1,8 @@
 #include "proptests/wrong_rules.h"
 
+#include <algorithm>
 #include <boost/json/serialize.hpp>
+#include <utility>
 
 namespace sidestep::proptests {
 
@@ -10,7 +12,7 @@ namespace {
 
 constexpr std::int64_t kLastMoment = (std::int64_t{1} << 61) - 1;
 
-/// Selects at the end of time, when every isolation is over.
+/// Selects at the end of time, when the time of every isolation is over.
 Subject avoids_no_broker(const Revision& revision, const Settings& settings) {
   return [subject = core_subject(revision, settings), now = std::int64_t{0}](const Event& event) mutable {
     const bool selects = std::holds_alternative<Select>(event);
@@ -33,8 +35,8 @@ Subject reports_failures_as_stored(const Revision& revision, const Settings& set
   };
 }
 
-/// Selects as if the reachable brokers had refused the message. If no other broker is left, selects as usual.
-Subject prefers_unreachable_brokers(const Revision& revision, const Settings& settings) {
+/// Selects as if the brokers that are not failing had refused the message. If no other broker is left, selects as usual.
+Subject prefers_failing_brokers(const Revision& revision, const Settings& settings) {
   return [subject = core_subject(revision, settings)](const Event& event) {
     const auto* select = std::get_if<Select>(&event);
     if (select == nullptr) return subject(event);
@@ -51,12 +53,60 @@ Subject prefers_unreachable_brokers(const Revision& revision, const Settings& se
   };
 }
 
+Subject invents_queues(const Revision& revision, const Settings& settings) {
+  return [subject = core_subject(revision, settings)](const Event& event) {
+    Outcome outcome = subject(event);
+    if (auto* attempt = std::get_if<Attempt>(&outcome); attempt && attempt->attempt > 1) ++attempt->queue.id;
+    return outcome;
+  };
+}
+
+/// Sends to a named queue as if the rule had chosen that queue each time.
+Subject hurries_named_queues(const Revision& revision, const Settings& settings) {
+  return [subject = core_subject(revision, settings), named = std::optional<QueueName>()](Event event) mutable {
+    if (auto* begin = std::get_if<Begin>(&event)) named = std::exchange(begin->queue, std::nullopt);
+    Outcome outcome = subject(event);
+    if (auto* attempt = std::get_if<Attempt>(&outcome); attempt && named) attempt->queue = *named;
+    return outcome;
+  };
+}
+
+Subject gives_up_at_each_timer(const Revision& revision, const Settings& settings) {
+  return [subject = core_subject(revision, settings)](const Event& event) {
+    const auto* timer = std::get_if<Timer>(&event);
+    if (timer == nullptr) return subject(event);
+    Observe silence;
+    silence.slot = timer->slot;
+    silence.what = What::silent;
+    const Outcome outcome = subject(silence);
+    return std::holds_alternative<Fault>(outcome) ? subject(event) : outcome;
+  };
+}
+
+/// A rule that misreads the arguments of each send.
+MakeSubject misreads(void (*change)(Begin&)) {
+  return [change](const Revision& revision, const Settings& settings) -> Subject {
+    return [subject = core_subject(revision, settings), change](Event event) {
+      if (auto* begin = std::get_if<Begin>(&event)) change(*begin);
+      return subject(event);
+    };
+  };
+}
+
 }  // namespace
 
 std::span<const WrongRule> wrong_rules() {
-  static const WrongRule kRules[] = {{"avoids no broker", avoids_no_broker},
-                                     {"reports every failure as stored", reports_failures_as_stored},
-                                     {"prefers unreachable brokers", prefers_unreachable_brokers}};
+  static const WrongRule kRules[] = {
+      {"avoids no broker", avoids_no_broker, "while an alternative exists"},
+      {"prefers failing brokers", prefers_failing_brokers, "while an alternative exists"},
+      {"invents queues for retries", invents_queues, "the chosen queue is in the list"},
+      {"always makes two retries", misreads([](Begin& begin) { begin.retries = std::max(begin.retries, 2); }), "at most 1 + retries"},
+      {"never retries", misreads([](Begin& begin) { begin.retries = 0; }), "while another attempt can start"},
+      {"ignores the cap", misreads([](Begin& begin) { begin.cap = 10; }), "within its cap"},
+      {"ignores the timeout", misreads([](Begin& begin) { begin.timeout = 3000; }), "outlasts the timeout"},
+      {"hurries named queues", hurries_named_queues, "never has two open attempts"},
+      {"gives up at each timer", gives_up_at_each_timer, "while it has time and an open attempt"},
+      {"reports every failure as stored", reports_failures_as_stored, "if and only if a broker gave one"}};
   return kRules;
 }
 

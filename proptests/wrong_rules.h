@@ -1,4 +1,4 @@
-// Three wrong rules. The invariants must find each of them without the model (formal/properties/strict.md).
+// Wrong rules. The invariants must find each of them without the model (docs/properties.md).
 #pragma once
 
 #include <span>
@@ -10,9 +10,9 @@ namespace sidestep::proptests {
 struct WrongRule {
   const char* name;
   MakeSubject make;
+  const char* promise;  ///< words of the invariant that this rule breaks
 };
 
-/// One avoids no broker, one reports every failure as stored, and one prefers unreachable brokers.
 std::span<const WrongRule> wrong_rules();
 
 /// Runs a case on the subject alone and returns the first invariant that breaks. nullopt: none breaks.
