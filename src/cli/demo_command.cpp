@@ -84,7 +84,8 @@ int run_demo(net::Settings settings) {
   embedded::Cluster servers(3);
   servers.with([](embedded::Cluster& s) { s.publish("Demo", 2); });
   settings.name_servers = servers.name_servers();
-  settings.ladder = core::Ladder{{100}, {2000}, 10000};  // shorter isolations than usual, so that the traffic returns within the demo
+  // The isolations of a Java release are shorter than usual here, so that the traffic returns within the demo.
+  if (settings.rule != "strict") settings.ladder = core::Ladder{{100}, {2000}};
   CountsBySecond seconds;
   std::vector<std::vector<std::string>> rows{{"from", "what happens", "a", "b", "c", "failed", "slowest"}};
   {

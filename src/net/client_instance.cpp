@@ -14,12 +14,13 @@ namespace sidestep::net {
 namespace {
 
 constexpr Millis kFirstHeartbeatDelay = 1000;
+constexpr Millis kIsolatedInterval = 1000;  ///< between two updates of Counters::isolated
 constexpr Millis kIdleCheckInterval = 30000;  ///< the longest time between two searches for idle connections [PR-11]
 constexpr Millis kUnregisterTimeout = 500;    ///< how long a shutdown waits for the brokers' answers [PR-24]
 
 /// A probe waits as long for its answer as an attempt of a send.
 Millis probe_timeout(const Settings& settings) {
-  return core::strict_cap(core::Mode::sync, false, settings.retries, settings.attempt_cap, settings.timeout);
+  return core::strict_cap(core::Mode::sync, settings.retries, settings.attempt_cap, settings.timeout);
 }
 
 std::string client_id(const Settings& settings, const wire::ClientOrigin& origin) {
@@ -89,9 +90,10 @@ ClientInstance::ClientInstance(Environment& environment, Settings settings, wire
       brokers_(settings_.broker_addresses),
       signer_(settings_.credentials),
       connections_(environment, {.connect = settings_.connect_timeout}, &signer_),
+      checks_(environment, connections_, signer_, {client_id_, {settings_.group}}),
       name_servers_(environment, connections_, {}, settings_.name_server_timeout, settings_.timeout),
       routes_(environment, rule_, brokers_, name_servers_, {.poll = settings_.poll}),
-      sends_({environment, rule_, routes_, brokers_, connections_, signer_, settings_.default_queue_nums}),
+      sends_({environment, rule_, routes_, brokers_, connections_, checks_, signer_, settings_.default_queue_nums}),
       backlog_(environment, rule_, sends_, settings_.window),
       detector_(environment, rule_, brokers_, connections_, settings_.detect, probe_timeout(settings_), {client_id_, {settings_.group}}) {}
 
@@ -105,7 +107,8 @@ void ClientInstance::start(std::vector<Address> name_servers, std::shared_ptr<co
   name_servers_.replace(std::move(name_servers));
   connections_.set_log(settings_.log);
   routes_.set_log(settings_.log);
-  detector_.start([this] { update_isolated(); });
+  if (settings_.detector) detector_.start();
+  isolated_timer_ = environment_->after(kIsolatedInterval, [this] { update_isolated(); });
   periodic_timer_ = environment_->after(kFirstHeartbeatDelay, [this] { run_periodic_tasks(); });
 }
 
@@ -120,6 +123,8 @@ void ClientInstance::shut_down(std::function<void()> done) {
   refuse_sends();
   const bool was_running = std::exchange(was_started_, false);
   periodic_timer_.reset();
+  isolated_timer_.reset();
+  checks_.stop();
   detector_.stop();
   routes_.stop();
   name_servers_.stop();
@@ -237,6 +242,7 @@ void ClientInstance::finish_selection(const std::shared_ptr<PendingSelection>& s
 }
 
 void ClientInstance::update_isolated() {
+  isolated_timer_ = environment_->after(kIsolatedInterval, [this] { update_isolated(); });
   const std::set<std::string> before =
       std::exchange(isolated_, rule_.isolated([this](const std::string& broker) { return brokers_.has(broker); }));
   if (report_isolated_) report_isolated_(isolated_);

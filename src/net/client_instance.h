@@ -79,13 +79,15 @@ class ClientInstance {
   Brokers brokers_;
   Signer signer_;
   Connections connections_;
+  ConnectionChecks checks_;
   NameServers name_servers_;
   Routes routes_;
   Sends sends_;
   Backlog backlog_;
   Detector detector_;
   std::set<std::shared_ptr<PendingSelection>> selections_;
-  std::set<std::string> isolated_;  ///< as of the last round of the detector
+  std::set<std::string> isolated_;
+  std::unique_ptr<Timer> isolated_timer_;
   std::function<void(const std::set<std::string>&)> report_isolated_;
   std::unique_ptr<Timer> periodic_timer_;
   Millis next_heartbeat_ = 0;

@@ -22,7 +22,7 @@ struct Counters {
   std::size_t in_flight = 0;                         ///< sends without an outcome
   std::array<std::uint64_t, kBounds.size()> took{};  ///< sends without an error that took at most kBounds[i] ms
   Millis total_time = 0;                             ///< of all sends without an error, in ms
-  std::set<std::string> isolated{};                  ///< brokers that get no messages for now, as of the last round of the detector
+  std::set<std::string> isolated{};                  ///< brokers that get no messages for now, updated once a second
 };
 
 }  // namespace sidestep::net

@@ -22,14 +22,17 @@ Rule::Rule(Environment& environment, const Settings& settings)
       revision_(revision_of(settings)),
       executor_(*revision_, rule_settings(settings)),
       watch_(settings.watch),
-      detector_(settings.detector),
       // A Java release draws for each retry, too. If the time is used up, all retries happen within one event.
       draws_per_event_(kDrawsForCursors + static_cast<std::size_t>(is_java() ? std::clamp(settings.retries, 0, core::kMaxRetries) : 0)) {}
 
-core::Outcome Rule::step(const core::Event& event) {
+void Rule::set_clock() {
   const Millis now = environment_->now();
   if (now != clock_) perform(core::SetClock{now});
   clock_ = now;
+}
+
+core::Outcome Rule::step(const core::Event& event) {
+  set_clock();
   if (executor_.draws() < draws_per_event_) {
     core::SupplyEntropy entropy;
     for (std::size_t i = 0; i < 8 * draws_per_event_; ++i) entropy.draws.push_back(environment_->draw());
@@ -49,15 +52,17 @@ std::set<std::string> Rule::isolated(const std::function<bool(const std::string&
 
 std::vector<std::string> Rule::due_for_probe() {
   std::vector<std::string> brokers;
-  if (!detector_) return brokers;
   for (const auto& [name, item] : inspect().items) {
     if (!item.reachable && item.next_check <= environment_->now()) brokers.push_back(name);
   }
   return brokers;
 }
 
-/// Not reported to `watch_`, because it changes nothing.
-core::Snapshot Rule::inspect() { return std::get<core::Snapshot>(executor_.step(core::Inspect{})); }
+/// The inspection is not reported to `watch_`, because it changes nothing.
+core::Snapshot Rule::inspect() {
+  set_clock();
+  return std::get<core::Snapshot>(executor_.step(core::Inspect{}));
+}
 
 core::Outcome Rule::perform(const core::Event& event) {
   core::Outcome outcome = executor_.step(event);

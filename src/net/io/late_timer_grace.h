@@ -14,9 +14,6 @@ class LateTimerGrace {
   explicit LateTimerGrace(Millis due = 0) : due_(due) {}
   Millis due() const { return due_; }
 
-  /// Whether the server had no time to answer, because this thread was blocked and connected only after the timer was due. Call this after
-  /// connecting, and when the timer runs.
-  bool connected_too_late(Millis connected, Millis now) const { return is_late(now) && connected >= due_; }
   /// Call this when the timer runs; `connection` is null while connecting. Returns true if the timer is late and something may still be
   /// waiting to be read. Then set the timer again, for 0 ms. A peer that never stops sending delays the timer by at most 200 ms.
   bool should_keep_reading(const Connection* connection, Millis now) {
@@ -24,7 +21,7 @@ class LateTimerGrace {
   }
   /// The same. `reads`: how many times data has arrived so far.
   bool should_keep_reading(std::uint64_t reads, Millis now) {
-    if (!is_late(now)) return false;
+    if (now - due_ < kMinLateness) return false;
     if (!first_poll_) first_poll_ = now;
     if (now - *first_poll_ >= kMaxGrace) return false;
     empty_polls_ = reads == reads_ ? empty_polls_ + 1 : 0;
@@ -33,8 +30,6 @@ class LateTimerGrace {
   }
 
  private:
-  bool is_late(Millis now) const { return now - due_ >= kMinLateness; }
-
   static constexpr Millis kMinLateness = 20;
   static constexpr Millis kMaxGrace = 200;
   static constexpr int kMaxEmptyPolls = 3;  ///< calls in a row without new data

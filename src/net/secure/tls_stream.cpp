@@ -6,7 +6,6 @@
 #include <array>
 #include <boost/asio/ip/address.hpp>
 #include <boost/asio/ssl/stream.hpp>
-#include <boost/asio/write.hpp>
 
 #include "net/secure/tls_context.h"
 
@@ -33,6 +32,7 @@ struct TlsSocket {
 
   ssl::stream<Socket> stream;
   std::array<char, kMaxRecordSize> received{};
+  std::size_t unwritten = 0;
 };
 
 int refuse_certificate(int, X509_STORE_CTX* check) {
@@ -95,15 +95,14 @@ class TlsStream final : public Stream {
   }
 
   void write(std::vector<Bytes> pieces, std::function<void(std::optional<IoError>)> done) override {
-    std::vector<asio::const_buffer> buffers;
-    buffers.reserve(pieces.size());
-    for (const Bytes& piece : pieces) buffers.emplace_back(piece->data(), piece->size());
-    asio::async_write(
-        socket_->stream, buffers,
-        [alive = alive_.watch(), held = socket_, kept = std::move(pieces), done = std::move(done)](error_code error, std::size_t) {
-          if (!alive.expired()) done(result(error, *held));
-        });
+    write_pieces(socket_->stream, std::move(pieces), socket_->unwritten,
+                 [alive = alive_.watch(), held = socket_, done = std::move(done)](error_code error) {
+                   if (!alive.expired()) done(result(error, *held));
+                 });
   }
+
+  /// The system counts encrypted bytes, which are slightly more.
+  SendQueue send_queue() const override { return send_queue_of(socket_->stream.next_layer(), socket_->unwritten); }
 
  private:
   static std::optional<IoError> result(error_code error, TlsSocket& socket) {

@@ -1,4 +1,4 @@
-// Lets the sends of a burst wait in the producer. In a socket they would reach the limit of their attempt, and be sent again. [PR-55]
+// Lets the sends of a burst wait in the producer. In a socket their wait would count against the broker. [PR-55]
 #pragma once
 
 #include <cstdint>

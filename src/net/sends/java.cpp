@@ -8,16 +8,17 @@ namespace sidestep::net {
 
 /// [PR-58] The release decides when an attempt times out. It has no limit for a look-up or a oneway attempt.
 void Sends::java_timer(Sending& sending) {
-  if (sending.step == Step::look_up) return give_up_java_look_up(sending, core::Ending::call_timeout);
+  if (sending.look_up) return give_up_java_look_up(sending, core::Ending::call_timeout);
+  const OpenAttempt& attempt = *sending.open.front();
   core::Outcome outcome = tools_.rule.step(core::Timer{sending.slot});
   if (const auto* waiting = std::get_if<core::Waiting>(&outcome)) {
     if (waiting->left.value > 0) return arm(sending, waiting->left.value);
     core::Observe stuck;
     stuck.slot = sending.slot;
-    stuck.what = sending.connection ? core::What::silent : core::What::connect_timed_out;
+    stuck.what = attempt.connection ? core::What::silent : core::What::connect_timed_out;
     outcome = tools_.rule.step(stuck);
   }
-  unanswered(sending);
+  end_attempt(sending, attempt, core::What::silent);
   perform(sending, outcome);
 }
 
@@ -56,7 +57,6 @@ core::Finished Sends::real_ending(const Sending& sending, core::Finished finishe
   const AttemptRecord& last = attempts.back();
   if (finished.ending == Ending::handed_over && last.sent) return finished;
   if (last.what == core::What::broker_error) return ends_as(Ending::broker_error, last.code);
-  if (last.what == core::What::no_time) return ends_as(Ending::call_timeout, 0);
   return ends_as(Ending::client_error, core::java_error_code(last.what));
 }
 

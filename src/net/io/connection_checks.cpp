@@ -1,0 +1,80 @@
+#include "net/io/connection_checks.h"
+
+#include <utility>
+
+namespace sidestep::net {
+
+namespace {
+
+constexpr Millis kCheckStep = 100;
+constexpr Millis kLongestCheck = 3000;
+
+}  // namespace
+
+struct ConnectionChecks::Check {
+  std::shared_ptr<Connection> connection;
+  Millis began = 0;
+  std::uint64_t reads = 0;            ///< of the connection, when the check began
+  std::uint64_t bytes_sent = 0;       ///< of the connection, at the previous step
+  std::optional<Millis> answered_at;  ///< on the second connection
+  std::optional<Connections> second;  ///< has only that connection, which no send may use
+  std::unique_ptr<Timer> timer;
+};
+
+ConnectionChecks::ConnectionChecks(Environment& environment, Connections& connections, const Signer& signer,
+                                   const wire::Heartbeat& heartbeat)
+    : environment_(&environment),
+      connections_(&connections),
+      signer_(&signer),
+      heartbeat_(wire::to_command(heartbeat)),
+      heartbeat_body_(std::make_shared<const std::string>(std::exchange(heartbeat_.body, {}))) {}
+
+ConnectionChecks::~ConnectionChecks() = default;
+
+void ConnectionChecks::stop() { checks_.clear(); }
+
+void ConnectionChecks::suspect(const std::shared_ptr<Connection>& connection, Millis since) {
+  if (!connection->takes_requests() || connection->last_received() > since || checks_.contains(connection.get())) return;
+  Check& check = *checks_.emplace(connection.get(), std::make_unique<Check>()).first->second;
+  check.connection = connection;
+  check.began = environment_->now();
+  check.reads = connection->reads();
+  ask(*connection, {});
+  check.timer = environment_->after(kCheckStep, [this, &check] { step(check); });
+}
+
+void ConnectionChecks::step(Check& check) {
+  const std::shared_ptr<Connection> connection = check.connection;
+  const Millis now = environment_->now();
+  if (!connection->is_open() || connection->reads() != check.reads || now - check.began >= kLongestCheck) {
+    checks_.erase(connection.get());
+    return;
+  }
+  const std::uint64_t sent_before = std::exchange(check.bytes_sent, connection->bytes_sent());
+  if (check.answered_at && now - *check.answered_at >= kCheckStep && check.bytes_sent == sent_before) {
+    checks_.erase(connection.get());
+    return connection->give_up();
+  }
+  if (!check.second) ask_on_second_connection(check);
+  check.timer = environment_->after(kCheckStep, [this, &check] { step(check); });
+}
+
+void ConnectionChecks::ask(Connection& connection, RequestCallbacks request) {
+  heartbeat_.opaque = connections_->next_opaque();
+  connection.send(heartbeat_, heartbeat_body_, std::move(request));
+}
+
+/// The end of the check closes the second connection, so its callbacks must not use the check after an error.
+void ConnectionChecks::ask_on_second_connection(Check& check) {
+  check.second.emplace(*environment_, Connections::Limits{}, signer_);
+  check.second->encrypt(connections_->tls());
+  check.second->get(check.connection->peer(), [this, &check](const ConnectionOrError& result) {
+    const auto* opened = std::get_if<OpenConnection>(&result);
+    if (opened == nullptr) return;
+    ask(*opened->connection, {.done = [this, &check](const ResponseOrError& reply) {
+                                if (std::holds_alternative<wire::Command>(reply)) check.answered_at = environment_->now();
+                              }});
+  });
+}
+
+}  // namespace sidestep::net

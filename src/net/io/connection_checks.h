@@ -1,0 +1,39 @@
+// Tells a dead connection from a slow broker. [PR-7]
+#pragma once
+
+#include <map>
+#include <memory>
+
+#include "net/io/connections.h"
+#include "wire/requests.h"
+
+namespace sidestep::net {
+
+/// A slow broker answers a heartbeat. A paused one answers on no connection, but will answer the pending requests later. So a connection
+/// is given up only if it stays silent while the broker answers on a second one.
+class ConnectionChecks {
+ public:
+  /// The referenced objects must outlive this one.
+  ConnectionChecks(Environment& environment, Connections& connections, const Signer& signer, const wire::Heartbeat& heartbeat);
+  ~ConnectionChecks();
+
+  /// Reports that a request has waited in vain since `since`. Starts a check, unless something has arrived on the connection meanwhile.
+  void suspect(const std::shared_ptr<Connection>& connection, Millis since);
+  void stop();
+
+ private:
+  struct Check;
+
+  void step(Check& check);
+  void ask(Connection& connection, RequestCallbacks request);
+  void ask_on_second_connection(Check& check);
+
+  Environment* environment_;
+  Connections* connections_;
+  const Signer* signer_;
+  wire::Command heartbeat_;
+  Bytes heartbeat_body_;
+  std::map<const Connection*, std::unique_ptr<Check>> checks_;
+};
+
+}  // namespace sidestep::net
