@@ -8,7 +8,6 @@ namespace {
 /// A probe of broker a that got no answer within a second. Java keeps the item's flag.
 Event unanswered_probe(Millis sent, bool flag) {
   auto e = std::get<core::Observe>(observed("a", sent, core::What::silent));
-  e.probe = true;
   e.isolation = false;
   e.reachable = flag;
   return e;
@@ -25,26 +24,29 @@ std::vector<Event> probed_in_vain(bool reachable) {
 std::vector<Counterexample> health_counterexamples() {
   std::vector<Counterexample> all;
   const std::vector<Event> two = {route({{"a", 2}, {"b", 2}}), clock(1000)};
-  all.push_back({draft("excluded-permanently", "fault_table", "", {"FT-9", "FT-10"},
-                       then(two, {failed("a", 990), clock(1000000000000), cursor(0), select()})),
-                 goes_past("a", 5)});
-  all.push_back(
-      {with_detector(draft("dead-broker-back-after-ten-seconds", "detector", "", {"FT-9", "FT-10", "DT-1", "DT-4", "DT-6", "ST-2"},
-                           then(probed_in_vain(false), {clock(11500), cursor(0), select()}))),
-       goes_to("a", 10)});
+  Draft excluded = draft("excluded-permanently", "fault_table", "", {"FT-9", "FT-10", "ST-10"},
+                         then(two, {failed("a", 990), clock(1000000000000), cursor(0), select()}));
+  excluded.strict_events = then(excluded.c.events, {select(), select()});  // an isolation of strict also lasts for some selections
+  all.push_back({excluded, [](const Outcomes& o) { return count_of("a", o) == 0; }});
+  all.push_back({with_answers_for_strict(
+                     with_detector(draft("dead-broker-back-after-ten-seconds", "detector", "", {"FT-9", "FT-10", "DT-1", "DT-4", "ST-9"},
+                                         then(probed_in_vain(false), {clock(11500), cursor(0), select()})))),
+                 goes_to("a", 10)});
   all.push_back({draft("one-bad-message-isolates-the-broker", "fault_table", "", {"FT-6", "FT-7", "ST-2"},
                        then(two, {observed("a", 990, core::What::broker_error, core::kMessageIllegal), cursor(0), select()})),
                  goes_past("a", 4)});
-  all.push_back({with_detector(draft("detector-never-says-unreachable", "detector", "", {"FT-9", "DT-1", "DT-4", "ST-2", "ST-14"},
-                                     then(probed_in_vain(true), {cursor(0), select()}))),
+  all.push_back({with_answers_for_strict(
+                     with_detector(draft("detector-never-says-unreachable", "detector", "", {"FT-9", "DT-1", "DT-4", "ST-2", "ST-14"},
+                                         then(probed_in_vain(true), {cursor(0), select()})))),
                  goes_to("a", 9)});
   core::Observe by_the_row;
   by_the_row.broker = "a";
   by_the_row.sent = 900;
   by_the_row.what = core::What::send_failed;
-  all.push_back({with_detector(draft("detector-switch-has-no-effect", "send_loop", "", {"FT-8", "ST-2", "SE-11", "ST-14"},
-                                     then(two, {Event(by_the_row), failed("b", 990, true), cursor(0), select()}))),
-                 goes_to("a", 5)});
+  all.push_back(
+      {with_answers_for_strict(with_detector(draft("detector-switch-has-no-effect", "send_loop", "", {"FT-8", "ST-2", "SE-11", "ST-14"},
+                                                   then(two, {Event(by_the_row), failed("b", 990, true), cursor(0), select()})))),
+       goes_to("a", 5)});
   core::RouteData moved = route_of({{"a", 3}});
   (*(*moved.broker_datas)[0].broker_addrs)[0] = "127.0.0.1:10921";
   all.push_back(

@@ -84,7 +84,7 @@ int write_all(const fs::path& folder, bool check_only) {
   if (complaints.empty()) complaints = write_files(folder, {file}, read_ranges(root / "spec"), core_and_model(), check_only);
   if (complaints.empty()) write_page(root / "docs/java-bugs.md", known, check_only, complaints);
   for (const std::string& complaint : complaints) std::cerr << complaint << "\n";
-  std::cout << known.size() << " known defects, " << file.drafts.size() << " cases\n";
+  std::cout << known.size() << " known defects\n";
   return complaints.empty() ? 0 : 1;
 }
 

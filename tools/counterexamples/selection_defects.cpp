@@ -77,7 +77,7 @@ void of_the_fallback(std::vector<Counterexample>& all) {
   all.push_back(
       {selecting("isolation-erased-by-another-topic", {"SE-15", "SE-18", "ST-14"},
                  then(two_brokers(2, {failed("a", 99000), failed("b", 99000), failed("of-another-topic", 99990)}), {select(), state()})),
-       [](const Outcomes& o) { return !isolated("of-another-topic", o); }});
+       [](const Outcomes& o) { return !last_state(o).items.contains("of-another-topic"); }});
   all.push_back({selecting("broker-without-a-master-chosen", {"SE-11", "SE-13", "SE-18", "ST-14"},
                            {route({{"a", 1}, {"b", 4, 6, false}}), clock(100000), answered("a", 85000), answered("b", 97000), select()}),
                  goes_to("b", 4)});
@@ -88,7 +88,7 @@ void of_the_fallback(std::vector<Counterexample>& all) {
   all.push_back({selecting("empty-list-is-a-fault", {"SE-4", "ST-14"}, empty),
                  [](const Outcomes& o) { return std::holds_alternative<core::Fault>(o[4]); }});
   all.push_back({selecting("empty-list-erases-an-isolation", {"SE-4", "SE-15", "ST-14"}, empty),
-                 [](const Outcomes& o) { return !isolated("a", o); }});
+                 [](const Outcomes& o) { return !last_state(o).items.contains("a"); }});
 }
 
 /// The same events twice, with the brokers a and b, then Z and c. Sorted by name, a is before b and Z before c. But Java's fault table has
@@ -148,7 +148,7 @@ std::vector<Counterexample> wrap_counterexamples() {
                  [](const Outcomes& o) { return queue_at(o, 4).id < 0; }});
   std::vector<Event> six = {clock(100000)};
   for (const char* name : {"a", "b", "c", "d", "e", "f"}) six.push_back(answered(name, 99990));
-  all.push_back({draft("negative-index-of-pick", "pick", "", {"FT-23", "FT-24", "FT-25", "FT-26"}, then(six, {pick_cursor(kMax), pick()})),
+  all.push_back({draft("negative-index-of-pick", "pick", "", {"FT-23", "FT-24", "FT-25", "ST-14"}, then(six, {pick_cursor(kMax), pick()})),
                  [](const Outcomes& o) { return std::holds_alternative<core::Fault>(o.back()); }});
   all.push_back({draft("available-broker-missed-at-the-wrap", "selection", "", {"IX-7", "SE-7", "SE-10", "SE-17", "ST-14"},
                        then(three, {failed("a", 99000), failed("b", 99500), cursor(kMax - 1), select()})),

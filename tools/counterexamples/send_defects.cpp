@@ -23,9 +23,16 @@ Draft looking_up(const std::string& id, const Event& found) {
 /// Topic T has only broker a, which is dead. A send to it ends with an event that says nothing about a. Topic U also has b, which is
 /// reachable.
 Draft dead_broker(const std::string& id, Mode mode, What what) {
-  return draft(id, "send_loop", "", {"SL-50", "ST-25", "ST-2", "ST-14"},
-               {clock(10000), route({{"a", 2}}), route({{"a", 2}, {"b", 2}}, "U"), failed("a", 9990), failed("b", 9990, true), cursor(0),
-                cursor(0, "U"), begun(mode), clock(10600), seen(what), select("U")});
+  return with_answers_for_strict(
+      draft(id, "send_loop", "", {"SL-50", "ST-25", "ST-2", "ST-14"},
+            {clock(10000), route({{"a", 2}}), route({{"a", 2}, {"b", 2}}, "U"), failed("a", 9990), failed("b", 9990, true), cursor(0),
+             cursor(0, "U"), begun(mode), clock(10600), seen(what), select("U")}));
+}
+
+/// Strict makes a second attempt beside an open one only at a broker that is much faster. So in its case, b has answered before.
+Draft with_quick_b_for_strict(Draft d) {
+  d.strict_events = then({answered("b", 0)}, d.c.events);
+  return d;
 }
 
 bool ends_unchecked(const Outcomes& outcomes) {
@@ -73,8 +80,8 @@ std::vector<Counterexample> send_counterexamples() {
   all.push_back({dead_broker("client-error-marks-the-broker-reachable", Mode::sync, What::no_address), goes_to("a", 10)});
   all.push_back({dead_broker("hand-over-marks-the-broker-reachable", Mode::oneway, What::handed_off), goes_to("a", 10)});
   all.push_back({dead_broker("interruption-marks-the-broker-reachable", Mode::sync, What::interrupted), goes_to("a", 10)});
-  all.push_back({sending("first-timeout-uses-up-the-time", {"SL-21", "SL-24", "SL-25", "ST-20", "ST-23"},
-                         {begun(), clock(11000), timer(), clock(13000), timer()}),
+  all.push_back({with_quick_b_for_strict(sending("first-timeout-uses-up-the-time", {"SL-21", "SL-24", "SL-25", "ST-20", "ST-23"},
+                                                 {begun(), clock(11000), timer(), clock(13000), timer()})),
                  never_retried_in_time});
   all.push_back({sending("attempt-without-time", {"SL-21", "SL-24", "ST-18"}, {begun(), clock(13000), timer()}), begins_with_nothing_left});
   core::RouteData conf = route_of({{"a", 2}});
@@ -114,8 +121,8 @@ std::vector<Counterexample> async_counterexamples() {
   all.push_back({sending("retry-ends-an-isolation", {"SL-40", "SL-41", "SL-43", "SL-51", "ST-35"},
                          {begun(Mode::async), clock(10010), refused, clock(10020), handed}),
                  [](const Outcomes& o) { return !isolated(first_broker(o), o); }});
-  all.push_back({sending("async-timeout-is-not-retried", {"SL-27", "SL-38", "SL-39", "ST-23"},
-                         {begun(Mode::async), handed, clock(11000), timer(), clock(14000), timer()}),
+  all.push_back({with_quick_b_for_strict(sending("async-timeout-is-not-retried", {"SL-27", "SL-38", "SL-39", "ST-23"},
+                                                 {begun(Mode::async), handed, clock(11000), timer(), clock(14000), timer()})),
                  never_retried_in_time});
   all.push_back({sending("unasked-broker-blamed-for-lack-of-time", {"SL-27", "SL-39", "SL-42", "SL-44", "SL-51", "ST-23"},
                          {begun(Mode::async), handed, clock(14000), timer()}),

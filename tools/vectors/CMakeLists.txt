@@ -9,7 +9,6 @@ target_link_libraries(sidestep_vector_files PUBLIC sidestep::check PRIVATE sides
 
 add_executable(sidestep_vectors
   fault_table_cases.cpp
-  fault_table_edge_cases.cpp
   index_cases.cpp
   main.cpp
   pick_cases.cpp
@@ -30,10 +29,11 @@ add_executable(sidestep_vectors
   send_cases.cpp
   send_edge_cases.cpp
   send_loop_cases.cpp
-  strict_cases.cpp
-  strict_limit_cases.cpp
+  steps.cpp
+  strict_fault_table_cases.cpp
+  strict_open_attempt_cases.cpp
+  strict_selection_cases.cpp
   strict_send_cases.cpp
-  strict_trial_cases.cpp
   validation_cases.cpp)
 target_link_libraries(sidestep_vectors PRIVATE sidestep_vector_files sidestep_model CLI11::CLI11 sidestep_warnings)
 add_test(NAME vectors_are_current COMMAND sidestep_vectors --check ${PROJECT_SOURCE_DIR}/spec/vectors)

@@ -133,5 +133,23 @@ Draft with_ladder(Draft d, core::Ladder ladder) {
   d.c.settings.ladder = std::move(ladder);
   return d;
 }
+Draft with_tolerance(Draft d, Millis tolerance) {
+  d.c.settings.tolerance = tolerance;
+  return d;
+}
+
+Draft with_answers_for_strict(Draft d) {
+  d.strict_events = d.c.events;
+  for (Event& event : d.strict_events) {
+    const auto* seen = std::get_if<core::Observe>(&event);
+    if (seen != nullptr && seen->broker && event == failed(*seen->broker, seen->sent, true)) event = answered(*seen->broker, seen->sent);
+  }
+  return d;
+}
+
+std::vector<Draft> only_for_java(std::vector<Draft> all) {
+  for (Draft& d : all) d.revisions = For::java;
+  return all;
+}
 
 }  // namespace sidestep::vectors

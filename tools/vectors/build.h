@@ -3,6 +3,7 @@
 
 #include <functional>
 #include <initializer_list>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -91,8 +92,10 @@ struct Defect {
 struct Draft {
   Case c;
   For revisions = For::all;
-  /// Outcomes of strict that were derived by hand; may be empty.
-  std::vector<core::Outcome> by_hand;
+  /// If not empty, strict gets these events instead, in a case of its own. Its id ends with "/strict".
+  std::vector<Event> strict_events;
+  /// Outcomes of strict that were derived by hand, by the number of the event.
+  std::map<std::size_t, core::Outcome> by_hand;
   /// Needed if the case has an issue, unless the case is for a known defect.
   Evidence evidence;
   std::optional<Defect> defect{};
@@ -109,6 +112,10 @@ Draft route_case(const std::string& id, const std::string& why, std::vector<std:
 Draft switched_off(Draft d);
 Draft with_detector(Draft d);
 Draft with_ladder(Draft d, core::Ladder ladder);
+Draft with_tolerance(Draft d, Millis tolerance);
+/// Gives strict an answer in place of each failed() that is `reachable`. In strict, the code 14 is as bad as a refused connection.
+Draft with_answers_for_strict(Draft d);
+std::vector<Draft> only_for_java(std::vector<Draft> all);
 
 std::vector<Draft> route_cases();
 std::vector<Draft> index_cases();
@@ -116,18 +123,13 @@ std::vector<Draft> fault_table_cases();
 std::vector<Draft> pick_cases();
 std::vector<Draft> detector_cases();
 std::vector<Draft> selection_cases();
-std::vector<Draft> strict_cases();
-std::vector<Draft> strict_health_cases();
-std::vector<Draft> strict_health_limit_cases();
-std::vector<Draft> strict_selection_limit_cases();
+std::vector<Draft> strict_fault_table_cases();
+std::vector<Draft> strict_selection_cases();
 std::vector<Draft> report_cases();
 
 // Mistakes of ports that none of the cases above finds. Each function adds to the file of its group.
 std::vector<Draft> route_edge_cases();
 std::vector<Draft> refresh_edge_cases();
-std::vector<Draft> fault_table_edge_cases();
-std::vector<Draft> detector_edge_cases();
-std::vector<Draft> booking_edge_cases();
 std::vector<Draft> selection_edge_cases();
 std::vector<Draft> pick_edge_cases();
 

@@ -16,13 +16,19 @@ const std::vector<Outcome>* expected(const Draft& d, const std::string& revision
   return nullptr;
 }
 
+/// A wait or a look-up without its timer and its refresh, which only strict has. Other outcomes stay as they are.
+Outcome without_timer(Outcome outcome) {
+  if (auto* lookup = std::get_if<core::Lookup>(&outcome)) lookup->limit = 0;
+  return std::holds_alternative<core::Waiting>(outcome) ? core::Waiting{} : outcome;
+}
+
 /// The part of an outcome that Java and strict have in common: the broker, and how a send ended. Queue ids differ, because a counter steps
 /// before it is read and the position of strict steps after. Limits differ, because strict has its own cap. States differ, too.
 Outcome essence(const Outcome& outcome) {
   if (const auto* chosen = std::get_if<core::Chosen>(&outcome)) return core::Chosen{{chosen->queue.broker, 0}};
   if (const auto* attempt = std::get_if<core::Attempt>(&outcome)) return core::Attempt{{attempt->queue.broker, 0}, 0, attempt->attempt};
   if (std::holds_alternative<core::Snapshot>(outcome) || std::holds_alternative<core::Detected>(outcome)) return core::Done{};
-  return outcome;
+  return without_timer(outcome);
 }
 
 bool parted(const std::vector<Outcome>& shows, const std::vector<Outcome>& fixed, bool by_essence) {
@@ -60,7 +66,7 @@ void judge_slip(const Draft& d, const Slip& slip, const std::string& revision, s
   const std::string where = revision + ", event " + std::to_string(slip.event);
   if (right == nullptr || slip.event >= right->size() || slip.wrong.empty()) {
     found.push_back("has no valid slip for " + where);
-  } else if (std::find(slip.wrong.begin(), slip.wrong.end(), (*right)[slip.event]) != slip.wrong.end()) {
+  } else if (std::find(slip.wrong.begin(), slip.wrong.end(), without_timer((*right)[slip.event])) != slip.wrong.end()) {
     found.push_back("expects the outcome of a client with the bug: " + where);
   }
 }

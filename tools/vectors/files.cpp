@@ -27,6 +27,11 @@ std::string difference(const std::vector<core::Outcome>& left, const std::vector
   return left.size() == right.size() ? "" : "one has more outcomes than the other";
 }
 
+std::vector<core::Outcome> with_those_by_hand(std::vector<core::Outcome> outcomes, const Draft& d) {
+  for (const auto& [event, outcome] : d.by_hand) outcomes.at(event) = outcome;
+  return outcomes;
+}
+
 /// The requirements of the case that hold for this revision.
 std::vector<std::string> holding(const Case& c, const core::Revision& revision, const Ranges& ranges) {
   std::vector<std::string> ids = c.requirements;
@@ -37,15 +42,17 @@ std::vector<std::string> holding(const Case& c, const core::Revision& revision, 
   return ids;
 }
 
+bool is_held(const Case& c, const std::string& id) {
+  return std::ranges::any_of(c.expect, [&](const check::Expectation& e) { return std::ranges::count(e.requirements, id) > 0; });
+}
+
 /// Complaints about ids that are no requirement, or that hold for none of the revisions of the case.
 std::vector<std::string> idle(const Case& c, const Ranges& ranges) {
   std::vector<std::string> complaints;
   for (const std::string& id : c.requirements) {
-    const bool held =
-        std::ranges::any_of(c.expect, [&](const check::Expectation& e) { return std::ranges::count(e.requirements, id) > 0; });
     if (!ranges.contains(id)) {
       complaints.push_back(c.id + ": " + id + " is not a requirement");
-    } else if (!held) {
+    } else if (!is_held(c, id)) {
       complaints.push_back(c.id + ": " + id + " holds for none of the revisions of the case");
     }
   }
@@ -60,12 +67,33 @@ void put(Case& c, const core::Revision& revision, const check::Expectation& expe
   same->revisions.emplace_back(revision.name);
 }
 
+/// The case with the expectations of strict alone, or with those of the Java revisions alone.
+Case part_of(Case c, bool strict) {
+  for (check::Expectation& e : c.expect) std::erase_if(e.revisions, [&](const std::string& name) { return (name == "strict") != strict; });
+  std::erase_if(c.expect, [](const check::Expectation& e) { return e.revisions.empty(); });
+  std::erase_if(c.requirements, [&](const std::string& id) { return !is_held(c, id); });
+  return c;
+}
+
+/// The cases of completed drafts.
+std::vector<Case> written_cases(const std::vector<Draft>& drafts) {
+  std::vector<Case> cases;
+  for (const Draft& d : drafts) {
+    cases.push_back(d.strict_events.empty() ? d.c : part_of(d.c, false));
+    if (d.strict_events.empty()) continue;
+    Case& own = cases.emplace_back(part_of(d.c, true));
+    own.id += "/strict";
+    own.events = d.strict_events;
+  }
+  return cases;
+}
+
 /// One case a line, so that a diff shows the cases that changed.
-std::string document(const std::vector<Draft>& drafts) {
+std::string document(const std::vector<Case>& cases) {
   std::ostringstream out;
   out << "{\"version\":1,\"edition\":" << core::kStrictEdition << ",\"cases\":[\n";
-  for (std::size_t i = 0; i < drafts.size(); ++i) {
-    out << boost::json::serialize(check::to_json(drafts[i].c, true)) << (i + 1 < drafts.size() ? ",\n" : "\n");
+  for (std::size_t i = 0; i < cases.size(); ++i) {
+    out << boost::json::serialize(check::to_json(cases[i], true)) << (i + 1 < cases.size() ? ",\n" : "\n");
   }
   out << "]}\n";
   return out.str();
@@ -85,11 +113,13 @@ std::vector<std::string> complete(Draft& d, const Ranges& ranges, const CaseRunn
     const auto complain = [&](const std::string& what) {
       complaints.push_back(check::join({d.c.id, ", ", std::string(revision.name), ": ", what}, ""));
     };
-    const check::Expectation expectation{{}, runs.core(revision, d.c), holding(d.c, revision, ranges)};
-    const std::string in_model = difference(expectation.outcomes, runs.model(revision, d.c));
+    Case played;
+    played.settings = d.c.settings;
+    played.events = revision.strict() && !d.strict_events.empty() ? d.strict_events : d.c.events;
+    const check::Expectation expectation{{}, runs.core(revision, played), holding(d.c, revision, ranges)};
+    const std::string in_model = difference(expectation.outcomes, runs.model(revision, played));
     if (!in_model.empty()) complain("core and model differ: " + in_model);
-    const bool derived = revision.name == "strict" && !d.by_hand.empty();
-    const std::string by_hand = derived ? difference(expectation.outcomes, d.by_hand) : "";
+    const std::string by_hand = revision.strict() ? difference(expectation.outcomes, with_those_by_hand(expectation.outcomes, d)) : "";
     if (!by_hand.empty()) complain("core and the outcomes derived by hand differ: " + by_hand);
     if (expectation.requirements.empty()) complain("none of the requirements of the case holds for this revision");
     put(d.c, revision, expectation);
@@ -107,7 +137,7 @@ std::vector<std::string> write_files(const std::filesystem::path& folder, std::v
   if (!complaints.empty()) return complaints;
   for (const File& file : files) {
     const std::filesystem::path path = folder / (file.name + ".json");
-    const std::string now = document(file.drafts);
+    const std::string now = document(written_cases(file.drafts));
     if (!check_only) {
       std::ofstream out(path);
       out << now;

@@ -59,7 +59,7 @@ std::vector<Draft> index_cases() {
   all.push_back(draft("no draw left", "index", "if no draw is left, a new counter starts as if the draw were 0",
                       {"IX-2", "IX-3", "IX-4", "IX-5", "IX-6", "ST-13"}, {route({{"a", 2}, {"b", 3}}), select(), state()}));
   all.push_back(draft(
-      "slots", "index", "each caller slot has its own counter for each topic", {"ST-13", "RT-1"},
+      "slots", "index", "each caller slot has its own counter for each topic; strict has one cursor for each topic", {"ST-13", "RT-1"},
       {route({{"a", 4}}), route({{"a", 4}}, "U"), cursor(0), cursor(1, "T", 1), cursor(2, "U"), select(), state(), select("U"), state()}));
   return all;
 }

@@ -23,12 +23,12 @@ std::vector<Draft> joined(std::vector<std::vector<Draft>> parts) {
 std::vector<File> files() {
   return {{"route", joined({route_cases(), route_edge_cases(), refresh_edge_cases()})},
           {"index", index_cases()},
-          {"fault_table", joined({fault_table_cases(), fault_table_edge_cases(), strict_health_cases(), strict_health_limit_cases()})},
-          {"pick", joined({pick_cases(), pick_edge_cases()})},
-          {"detector", joined({detector_cases(), detector_edge_cases()})},
-          {"selection", joined({selection_cases(), strict_cases(), strict_selection_limit_cases(), selection_edge_cases()})},
-          {"validation", joined({validation_cases(), strict_validation_limit_cases()})},
-          {"send_loop", joined({send_cases(), strict_send_cases(), strict_send_limit_cases(), strict_trial_cases(), booking_edge_cases()})},
+          {"fault_table", joined({fault_table_cases(), strict_fault_table_cases()})},
+          {"pick", only_for_java(joined({pick_cases(), pick_edge_cases()}))},
+          {"detector", detector_cases()},
+          {"selection", joined({selection_cases(), strict_selection_cases(), selection_edge_cases()})},
+          {"validation", validation_cases()},
+          {"send_loop", joined({send_cases(), strict_send_cases(), strict_open_attempt_cases()})},
           {"reports", report_cases()}};
 }
 
@@ -41,7 +41,6 @@ int write_all(const std::filesystem::path& folder, bool check_only) {
     std::cerr << "No file was written.\n";
     return 1;
   }
-  for (const File& file : all) std::cout << file.name << ".json: " << file.drafts.size() << " cases\n";
   return 0;
 }
 

@@ -1,6 +1,5 @@
 // Java's pickOneAtLeast, and the rounds of the detector.
 #include "build.h"
-#include "core/rule/fault_table.h"
 
 namespace sidestep::vectors {
 
@@ -16,7 +15,7 @@ Draft rotation(std::int32_t n, std::int32_t from) {
   events.push_back(state());
   return draft(std::to_string(n) + " items from " + std::to_string(from), "pick",
                "up to 5.1.3 pick takes turns among the better half of the items; of two or three items it always takes the best",
-               {"FT-20", "FT-21", "FT-23", "FT-24", "FT-25", "FT-26"}, events);
+               {"FT-20", "FT-21", "FT-23", "FT-24", "FT-25"}, events);
 }
 
 }  // namespace
@@ -33,39 +32,38 @@ std::vector<Draft> pick_cases() {
     all.push_back(
         draft("6 items from " + std::to_string(from), "pick",
               "from 4.8.0 to 4.9.3 the counter may become negative after its largest value, and pick then ends with an index fault",
-              {"FT-23", "FT-24", "FT-25", "FT-26"}, events));
+              {"FT-23", "FT-24", "FT-25"}, events));
   }
   all.push_back(draft("first use draws", "pick", "the counter of pick takes its draw only once there are two items or more",
-                      {"FT-23", "FT-25", "FT-26"},
+                      {"FT-23", "FT-25"},
                       {clock(1000), entropy({1, -5}), answered("a", 990), pick(), state(), answered("b", 980), answered("c", 970),
                        answered("d", 960), pick(), state()}));
   all.push_back(draft("available first", "pick",
                       "up to 5.1.3 an available item with a high latency comes before an isolated one with a low latency",
-                      {"FT-21", "FT-25", "FT-26"}, {clock(100000), failed("a", 99990), answered("b", 99500), pick(), pick(), state()}));
+                      {"FT-21", "FT-25"}, {clock(100000), failed("a", 99990), answered("b", 99500), pick(), pick(), state()}));
   all.push_back(draft("latency before end", "pick",
                       "up to 5.1.3 the item with the lower latency comes first, even if its isolation ends later",
-                      {"FT-21", "FT-22", "FT-25", "FT-26"}, {clock(100000), failed("x", 99900), answered("y", 98000), pick(), state()}));
-  all.push_back(
-      draft("earlier end", "pick", "up to 5.1.3, of two items with equal latencies the one whose isolation ends earlier comes first",
-            {"FT-21", "FT-25", "FT-26"}, {clock(100000), failed("x", 99400), clock(100000), answered("y", 99400), pick(), state()}));
+                      {"FT-21", "FT-22", "FT-25"}, {clock(100000), failed("x", 99900), answered("y", 98000), pick(), state()}));
+  all.push_back(draft("earlier end", "pick",
+                      "up to 5.1.3, of two items with equal latencies the one whose isolation ends earlier comes first", {"FT-21", "FT-25"},
+                      {clock(100000), failed("x", 99400), clock(100000), answered("y", 99400), pick(), state()}));
   all.push_back(draft("full ties", "pick", "up to 5.1.3 equal items keep the order of the hash table, which follows from their names",
-                      {"FT-22", "FT-25", "FT-26"},
+                      {"FT-22", "FT-25"},
                       {clock(1000), answered("a10", 990), answered("B", 990), answered("a2", 990), answered("b", 990), cursor(0),
                        pick_cursor(-1), pick(), pick(), pick(), state()}));
   all.push_back(draft("one bucket", "pick", "up to 5.1.3 equal items in one hash bucket keep the order in which they came",
-                      {"FT-22", "FT-25", "FT-26"},
+                      {"FT-22", "FT-25"},
                       {clock(1000), answered("BB", 990), answered("Aa", 990), pick(), remove("BB"), answered("BB", 990), pick(), state()}));
-  all.push_back(draft("shuffled ties", "pick", "a revision that shuffles takes equal items in the order of the shuffle",
-                      {"FT-22", "FT-25", "FT-26"},
+  all.push_back(draft("shuffled ties", "pick", "a revision that shuffles takes equal items in the order of the shuffle", {"FT-22", "FT-25"},
                       {clock(1000), answered("a", 990), answered("b", 990), answered("c", 990), shuffle({"c", "b"}), pick(), pick_cursor(0),
                        pick(), shuffle({}), pick(), state()}));
-  all.push_back(draft("reachable", "pick", "from 5.1.4 pick returns the first reachable item, or none", {"FT-21", "FT-25", "FT-26"},
+  all.push_back(draft("reachable", "pick", "from 5.1.4 pick returns the first reachable item, or none", {"FT-21", "FT-25"},
                       {clock(1000), failed("a", 990, false), failed("b", 990, true), pick(), failed("b", 990, false), pick(), state()}));
   std::vector<Event> many = {clock(1000)};
   for (int i = 0; i < 24; ++i) many.push_back(answered("broker-" + std::to_string(i), 990));
   append(many, {pick_cursor(-1), pick(), pick(), pick(), pick(), state()});
   all.push_back(draft("24 items", "pick", "with 24 items the hash table has grown, which changes the order of equal items",
-                      {"FT-22", "FT-25", "FT-26"}, many));
+                      {"FT-22", "FT-25"}, many));
   return all;
 }
 
@@ -77,43 +75,29 @@ std::vector<Draft> detector_cases() {
     append(events, more);
     return events;
   };
-  all.push_back(draft("switched off", "detector",
-                      "a round of Java's detector does nothing while the detector is switched off; that of strict is always on", {"DT-1"},
+  all.push_back(draft("switched off", "detector", "a round of Java's detector does nothing while the detector is switched off", {"DT-1"},
                       with({detect({"a", "b", "c"}, {"a"}), state()})));
   all.push_back(with_detector(draft("finds one alive", "detector",
                                     "a broker that answers becomes reachable, and a broker that does not answer stays as it was",
-                                    {"DT-1", "DT-2", "DT-4", "DT-6"}, with({detect({"a", "b", "c"}, {"a", "b"}), state()}))));
+                                    {"DT-1", "DT-2", "DT-4"}, with({detect({"a", "b", "c"}, {"a", "b"}), state()}))));
   all.push_back(with_detector(draft("never says unreachable", "detector",
-                                    "a reachable broker stays reachable even if it does not answer the detector", {"DT-1", "DT-4", "DT-6"},
+                                    "a reachable broker stays reachable even if it does not answer the detector", {"DT-1", "DT-4"},
                                     with({detect({"a", "b", "c"}, {}), state()}))));
-  all.push_back(
-      with_detector(draft("no address", "detector", "a broker without an address loses its fault item in Java and keeps it in strict",
-                          {"DT-1", "DT-3", "DT-6"}, with({detect({"b"}, {}), state()}))));
+  all.push_back(with_detector(draft("no address", "detector", "a broker without an address loses its fault item  in Java", {"DT-1", "DT-3"},
+                                    with({detect({"b"}, {}), state()}))));
   for (Millis later : {1999, 2000, 2999, 3000}) {
     all.push_back(with_detector(draft("next check after " + std::to_string(later), "detector",
-                                      "a round leaves a broker alone until its next check is due", {"DT-1", "DT-2", "DT-4", "DT-6"},
+                                      "a round leaves a broker alone until its next check is due", {"DT-1", "DT-2", "DT-4"},
                                       with({detect({"a", "b", "c"}, {}), clock(1000 + later), detect({"a", "b", "c"}, {"a"}), state()}))));
   }
-  core::Observe probe_failed = std::get<core::Observe>(observed("a", 1000, core::What::connect_refused));
-  probe_failed.probe = true;
-  core::Observe probe_answered = std::get<core::Observe>(observed("a", 1000, core::What::answer));
-  probe_answered.probe = true;
-  const auto strict = [&](const std::string& id, const std::string& why, std::vector<std::string> ids, std::vector<Event> events) {
-    all.push_back(draft(id, "detector", why, std::move(ids), std::move(events), For::strict));
-  };
-  strict("one probe in flight", "a round starts no second probe of a broker while the first one is in flight", {"DT-7"},
-         with({detect({"a"}), state(), clock(1500), detect({"a"}), state()}));
-  strict("probe fails", "a failed probe isolates the broker anew, and the next probe starts only after a pause", {"DT-8"},
-         with({detect({"a"}), clock(1200), Event(probe_failed), state(), clock(1199 + core::kProbePause), detect({"a"}),
-               clock(1200 + core::kProbePause), detect({"a"}), state()}));
-  strict("probe answers", "the answer to a probe that was sent after the blame ends the isolation", {"DT-8", "ST-4"},
-         {clock(900), failed("a", 800), clock(1000), detect({"a"}), clock(1010), Event(probe_answered), state(), detect({"a"})});
-  strict("probe of nothing", "the result of a probe that no round started counts as an observation and delays no other probe", {"DT-8"},
-         {clock(1000), failed("a", 800), clock(1010), Event(probe_failed), state()});
-  strict("reachable ones are left alone", "a broker that is isolated because it was slow is reachable and needs no probe", {"DT-6"},
-         {clock(1000), answered("a", 300), state(), detect({"a"})});
-  strict("available ones are left alone", "a broker whose isolation is over needs no probe, because the next message tests it", {"DT-6"},
-         {clock(1000), failed("a", 900), clock(11000), detect({"a"}), state()});
+  all.push_back(with_detector(draft("clock set back, next check", "detector",
+                                    "after the clock was set back, no check is due before its old time", {"DT-1", "DT-2", "DT-4"},
+                                    {clock(1000), failed("a", 900), failed("b", 900, true), detect({"a", "b"}), clock(500),
+                                     detect({"a", "b"}, {"a", "b"}), state(), clock(3000), detect({"a", "b"}, {"a", "b"}), state()})));
+  all = only_for_java(all);
+  all.push_back(
+      with_detector(draft("strict has no detector", "detector", "in strict a round does nothing, whatever the setting `detector` says",
+                          {"DT-1"}, with({detect({"a"}, {"a"}), state()}), For::strict)));
   return all;
 }
 

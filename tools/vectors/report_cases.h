@@ -3,34 +3,17 @@
 // The outcomes of strict in these files are derived by hand from the text of each report. The generator writes no vector if core or model
 // show something else, or if a client with the reported bug would pass it.
 //
-// A broker has two queues or more wherever it matters which broker is chosen: cursor 0 means position 0 in strict and index 1 in Java, and
-// both must belong to a.
+// A broker has two queues or more wherever it matters which broker is chosen: cursor 0 means the first queue in strict and the second in
+// Java, and both must belong to a.
 #pragma once
 
-#include "build.h"
+#include "steps.h"
 
 namespace sidestep::vectors {
 
-inline const core::Outcome kDone = core::Done{};
-inline const core::Outcome kNone = core::None{};
-inline const core::Outcome kWaiting = core::Waiting{};
-
-core::Outcome q(const std::string& broker, std::int32_t id);
-/// A published list: for each broker, in order, its number of queues.
-core::Outcome published(const std::vector<std::pair<std::string, std::int32_t>>& blocks, bool order = false, bool changed = true);
-
-core::Outcome attempt(const std::string& broker, std::int32_t id, Millis limit, std::int32_t number);
-/// The end of a send that made one attempt at each of these brokers.
-core::Outcome ended(core::Ending ending, std::int32_t code, const std::vector<std::string>& brokers);
-/// The end of a send without a route, and why the look-up failed.
-core::Outcome unrouted(std::int32_t code, core::LookupFailure why);
-/// The same attempt or end, but with a request for an early refresh of the route.
-core::Outcome refreshing(core::Outcome outcome);
-
-/// Events, each with the outcome that strict must show.
-using ExpectedSteps = std::vector<std::pair<Event, core::Outcome>>;
-
-void extend(ExpectedSteps& story, const ExpectedSteps& more);
+/// For slips: a wait of any length, and a look-up of the template topic with any limit.
+inline const core::Outcome kWaiting = waiting(0);
+inline const core::Outcome kTemplateLookup = asking_for_template(0);
 
 /// For slips that look the same in strict and in the current Java client.
 inline const std::vector<std::string> kBoth = {"strict", "5.5.0"};
@@ -41,7 +24,9 @@ Evidence shown(const std::string& shows, const std::string& fixed, std::vector<S
 Evidence not_in_java(const std::string& why, std::vector<Slip> slips);
 
 Draft report(const std::string& id, const std::string& issue, const std::string& group, const std::string& why,
-             std::vector<std::string> requirements, const ExpectedSteps& story, Evidence evidence, For revisions = For::all);
+             std::vector<std::string> requirements, const Steps& story, Evidence evidence);
+/// The story of the report is only that of strict. The Java revisions get these events instead.
+Draft with_java_events(Draft d, std::vector<Event> events);
 
 // The parts of report_cases.cpp.
 void add_selection_reports(std::vector<Draft>& all);

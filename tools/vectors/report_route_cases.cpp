@@ -53,9 +53,9 @@ void add_route_reports(std::vector<Draft>& all) {
   all.push_back(report("C78 refresh", "apache/rocketmq-client-cpp#222", "route",
                        "a failed look-up leaves the queue list as it was, also if the answer had no body or the topic is unknown", {"RT-9"},
                        {{route({{"a", 2}}), published({{"a", 2}})},
-                        {cursor(0), kDone},
-                        {failed_refresh(core::LookupFailure::bad_answer), kDone},
-                        {failed_refresh(core::LookupFailure::unknown_topic), kDone},
+                        cursor(0),
+                        failed_refresh(core::LookupFailure::bad_answer),
+                        failed_refresh(core::LookupFailure::unknown_topic),
                         {select(), kept},
                         {route({{"a", 2}}), published({{"a", 2}}, false, false)}},
                        not_in_java("Java keeps the list", {{{"strict"}, 4, {kNone}},
@@ -73,10 +73,10 @@ void add_route_reports(std::vector<Draft>& all) {
              "a broker that becomes read-only leaves the list with the next refresh, and a send that it refused avoids it before that",
              {"QL-10", "RT-6", "ST-14"},
              {{route({{"a", 2}, {"b", 2}}), published({{"a", 2}, {"b", 2}})},
-              {cursor(0), kDone},
+              cursor(0),
               {select_refused({"a"}), q("b", 0)},
               {route({{"a", 2, 4}, {"b", 2}}), published({{"b", 2}})},
-              {cursor(0), kDone},
+              cursor(0),
               {select(), q("b", 0)}},
              shown("5.5.0", "strict", {{kBoth, 3, {unchanged}}})));
   const std::vector<Outcome> larger = {published({{"a", 8}}), published({{"a", 32}})};
@@ -89,18 +89,19 @@ void add_route_reports(std::vector<Draft>& all) {
 }
 
 void add_validation_reports(std::vector<Draft>& all) {
+  const Outcome accepted = core::Done{};
   all.push_back(
       report("C95", "apache/rocketmq#1110", "validation", "a topic of 127 characters is accepted, and one of 128 is refused", {"VA-4"},
-             {{check(std::string(127, 't'), 1), kDone}, {check(std::string(128, 't'), 1), refusal(FaultKind::topic_too_long, -1)}},
+             {{check(std::string(127, 't'), 1), accepted}, {check(std::string(128, 't'), 1), refusal(FaultKind::topic_too_long, -1)}},
              shown("4.6.0", "4.6.1")));
-  all.push_back(
-      report("C99", "apache/rocketmq-clients#858", "validation", "a null or an empty body is refused, and a body of one byte is accepted",
-             {"VA-11"},
-             {{check("T", std::nullopt), refusal(FaultKind::body_null, core::kMessageIllegal)},
-              {check("T", 0), refusal(FaultKind::body_empty, core::kMessageIllegal)},
-              {check("T", 1), kDone}},
-             not_in_java("the rule is that of Java; other clients had the bug",
-                         {{kBoth, 0, {kDone}}, {kBoth, 1, {kDone}}, {kBoth, 2, {refusal(FaultKind::body_empty, core::kMessageIllegal)}}})));
+  all.push_back(report(
+      "C99", "apache/rocketmq-clients#858", "validation", "a null or an empty body is refused, and a body of one byte is accepted",
+      {"VA-11"},
+      {{check("T", std::nullopt), refusal(FaultKind::body_null, core::kMessageIllegal)},
+       {check("T", 0), refusal(FaultKind::body_empty, core::kMessageIllegal)},
+       {check("T", 1), accepted}},
+      not_in_java("the rule is that of Java; other clients had the bug",
+                  {{kBoth, 0, {accepted}}, {kBoth, 1, {accepted}}, {kBoth, 2, {refusal(FaultKind::body_empty, core::kMessageIllegal)}}})));
   all.push_back(report("C100", "apache/rocketmq#1976", "validation", "the client itself refuses a message to a system topic",
                        {"VA-1", "VA-7", "VA-8", "VA-9", "VA-14"},
                        {{check("SCHEDULE_TOPIC_XXXX", 1), refusal(FaultKind::topic_forbidden, -1)},
@@ -110,7 +111,7 @@ void add_validation_reports(std::vector<Draft>& all) {
                        shown("4.7.0", "strict")));
   all.push_back(report("C101", "apache/rocketmq#1843", "validation",
                        "a retry topic is a valid topic for the client, and the broker decides about the message", {"VA-5"},
-                       {{check("%RETRY%group", 1), kDone}},
+                       {{check("%RETRY%group", 1), accepted}},
                        not_in_java("the broker had the bug, and a client must not refuse the topic in its place",
                                    {{kBoth, 0, {refusal(FaultKind::topic_forbidden, -1), refusal(FaultKind::topic_characters, -1)}}})));
 }

@@ -148,13 +148,15 @@ void reports_of_facts(std::vector<Draft>& all) {
             {"SE-7", "SE-17", "SE-18", "ST-14"},
             {route(brokers(3, 1)), clock(100000), failed("a", 99900), failed("b", 99900, true), cursor(kMax - 2), select(), state()}));
   all.push_back(draft("isolation over, still unreachable", "selection",
-                      "a broker whose isolation is over is chosen again even if it was unreachable, except in 5.1.4", {"FT-9", "FT-10"},
+                      "a broker whose isolation is over is chosen again even if it was unreachable, except in 5.1.4",
+                      {"FT-9", "FT-10", "ST-10"},
                       {route(brokers(2, 1)), clock(1000), failed("a", 900, false), cursor(-1), select(), clock(700000), cursor(-1),
                        select(), cursor(0), select(), state()}));
-  all.push_back(draft("isolated other preferred to the last", "selection",
-                      "a retry stays with the last broker if every other one is isolated; Java from 5.1.1 takes the isolated one",
-                      {"SE-8", "SE-17", "SE-18", "ST-14"},
-                      {route(brokers(2, 2)), clock(100000), failed("b", 99900, true), cursor(0), entropy({1}), retry("a"), state()}));
+  all.push_back(draft(
+      "isolated other preferred to the last", "selection",
+      "if every other broker is isolated, a retry takes an isolated one in strict and from 5.1.1; earlier releases stay with the last",
+      {"SE-8", "SE-17", "SE-18", "ST-14"},
+      {route(brokers(2, 2)), clock(100000), failed("b", 99900, true), cursor(0), entropy({1}), retry("a"), state()}));
   std::vector<Event> events = {route(brokers(2, 4)), clock(100000), failed("a", 99900), cursor(-1)};
   for (int i = 0; i < 8; ++i) events.push_back(select());
   events.push_back(state());
@@ -180,7 +182,7 @@ void reports_of_facts(std::vector<Draft>& all) {
   events = {route(mapped), cursor(0)};
   append(events, selections({"__syslo__s"}));
   all.push_back(draft("static topic", "selection",
-                      "all queues of a static topic belong to one mock broker, so that a retry finds no other broker",
+                      "all queues of a static topic belong to one mock broker, so that a retry of Java finds no other broker",
                       {"QL-7", "QL-9", "SE-17"}, events));
 }
 

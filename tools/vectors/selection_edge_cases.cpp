@@ -31,7 +31,8 @@ std::vector<std::string> characters(char from, char to) {
 
 std::vector<Draft> selection_edge_cases() {
   std::vector<Draft> all;
-  all.push_back(draft("two slots", "selection", "each caller slot selects with its own cursor", {"ST-13", "SE-1", "SE-2", "SE-3"},
+  all.push_back(draft("two slots", "selection", "each caller slot selects with its own cursor; in strict all slots share one",
+                      {"ST-13", "SE-1", "SE-2", "SE-3"},
                       {route({{"a", 4}}), cursor(0), cursor(2, "T", 1), select_in(1), select(), select_in(1), select(), state()}));
   all.push_back(draft("draws in two events", "selection", "draws are used in the order in which they came, even if they came in two events",
                       {"IX-6", "ST-13", "SE-2"},
@@ -44,7 +45,7 @@ std::vector<Draft> selection_edge_cases() {
 
 std::vector<Draft> pick_edge_cases() {
   std::vector<Draft> all;
-  const std::vector<std::string> ids = {"FT-22", "FT-25", "FT-26"};
+  const std::vector<std::string> ids = {"FT-22", "FT-25"};
   all.push_back(draft("draws leave the shuffle", "pick", "an event with draws alone keeps the shuffle that was set before", ids,
                       {clock(1000), answered("a", 990), answered("b", 990), answered("c", 990), shuffle({"c", "b"}), entropy({7}),
                        pick_cursor(-1), pick(), entropy({}), pick_cursor(-1), pick(), state()}));

@@ -52,8 +52,7 @@ void time_outs(std::vector<Draft>& all) {
     silent.push_back(timer());
   }
   all.push_back(story("async, all silent",
-                      "a silent attempt is retried in time in strict; Java notices the silence 1000 ms late, when no time is left", ids,
-                      silent));
+                      "if no broker answers, strict ends the send with its timeout; Java notices the silence 1000 ms later", ids, silent));
   for (const std::int32_t retries : {0, 1, 2, 3, 4, 5}) {
     core::Begin e = message(Mode::async);
     e.retries = retries;
@@ -70,7 +69,8 @@ void time_outs(std::vector<Draft>& all) {
                       "an async send with 0 ms left is not retried; up to 5.3.1 Java retries it with a limit of 0",
                       {"SL-38", "SL-39", "ST-23", "ST-35"},
                       {begun(Mode::async), seen(What::handed_off), clock(13000), seen(What::silent), seen(What::answer)}));
-  all.push_back(story("async, slow connect", "the limit of an async attempt counts from its start, and up to 4.2.0 from the hand-over",
+  all.push_back(story("async, slow connect",
+                      "the limit of an async attempt counts from its start; in strict and up to 4.2.0 it counts from the hand-over",
                       {"SL-21", "SL-27", "ST-23"},
                       {begun(Mode::async), clock(10500), seen(What::handed_off), clock(14000), timer(), clock(14500), timer()}));
 }

@@ -8,9 +8,7 @@ namespace sidestep::vectors {
 
 std::vector<Draft> send_cases();
 std::vector<Draft> strict_send_cases();
-std::vector<Draft> strict_send_limit_cases();
-std::vector<Draft> strict_trial_cases();
-std::vector<Draft> strict_validation_limit_cases();
+std::vector<Draft> strict_open_attempt_cases();
 std::vector<Draft> validation_cases();
 
 // The parts of send_cases.cpp: send_begin_cases.cpp, send_loop_cases.cpp, send_async_cases.cpp, send_edge_cases.cpp.
@@ -24,6 +22,8 @@ void add_edge_cases(std::vector<Draft>& all);
 /// A message to T with a body of 1 byte, in the mode given.
 core::Begin message(core::Mode mode = core::Mode::sync);
 Event begun(core::Mode mode = core::Mode::sync);
+/// A message with these limits. A cap of -1 is not set.
+core::Begin limited(Millis timeout, std::int32_t retries, Millis cap = -1, core::Mode mode = core::Mode::sync);
 core::Begin to_queue(core::Mode mode, const std::string& broker, std::int32_t id);
 /// The look-up that a send asked for brought this route. With a number it is the route of the template topic.
 Event found(const std::vector<RouteBroker>& brokers, std::optional<std::int32_t> default_queue_nums = std::nullopt);

@@ -1,4 +1,4 @@
-// Sends: cursors of caller slots, tried brokers, silence and the cap, late bookings of a hand-over, many retries without time.
+// Sends: cursors of caller slots, tried brokers, silence, late bookings of a hand-over, many retries without time, missing flags.
 #include "send_cases.h"
 
 namespace sidestep::vectors {
@@ -22,7 +22,8 @@ Event seen_in(std::int32_t slot, What what) {
 
 void slots(std::vector<Draft>& all) {
   for (const Mode mode : {Mode::sync, Mode::async, Mode::oneway}) {
-    all.push_back(story("cursors of two slots, " + word(mode), "every selection of a send uses the cursor of the send's slot",
+    all.push_back(story("cursors of two slots, " + word(mode),
+                        "every selection of a send uses the cursor of the send's slot; in strict all slots share one",
                         {"SL-1", "ST-13", "SE-2"},
                         {cursor(2, "T", 1), in_slot(message(mode), 1), message(mode), seen_in(1, What::handed_off),
                          seen_in(1, What::send_failed), seen_in(0, What::handed_off), seen_in(0, What::send_failed)}));
@@ -38,14 +39,14 @@ void tried(std::vector<Draft>& all) {
                       {"SL-28", "ST-35", "ST-14"}, {begun(), lost, cursor(0), lost, lost}));
   core::Begin patient = message();
   patient.retries = 3;
-  all.push_back(story("every broker tried", "once every broker was tried, the cursor alone decides in strict", {"SL-28", "ST-35", "ST-14"},
-                      {patient, lost, cursor(0), lost, cursor(1), lost, lost}));
+  all.push_back(story("every broker tried", "once every broker was tried, strict returns to the one whose last attempt is the oldest",
+                      {"SL-28", "ST-35", "ST-14"}, {patient, lost, cursor(0), lost, cursor(1), lost, lost}));
 }
 
 void silences(std::vector<Draft>& all) {
   for (const Millis began : {11999, 12000, 12001, 12500}) {
     all.push_back(story("last attempt from " + std::to_string(began - 10000) + ", silent",
-                        "silence is compared with the cap of 1000 ms in strict, even if the last attempt had another limit",
+                        "a last attempt without an answer ends with the timeout, and strict records its wait as the latency",
                         {"SL-25", "ST-21", "ST-25", "ST-2"},
                         {begun(), clock(began), seen(What::closed_reused), seen(What::closed_reused), clock(13000), timer()}));
   }
@@ -54,10 +55,10 @@ void silences(std::vector<Draft>& all) {
 void named_queue_edges(std::vector<Draft>& all) {
   for (const What what : whats()) {
     const std::int32_t code = what == What::answer ? core::kFlushDiskTimeout : what == What::broker_error ? core::kSystemError : 0;
-    all.push_back(
-        story("named queue, async, first " + word(what),
-              "an async send to a named queue books " + word(what) + " only if it reaches the callback code; strict always books it",
-              {"SL-12", "SL-40", "SL-41", "SL-53", "ST-19"}, {to_queue(Mode::async, "b", 0), clock(10020), seen(what, code)}));
+    all.push_back(story(
+        "named queue, async, first " + word(what),
+        "an async send to a named queue books " + word(what) + " only if it reaches the callback code; strict records it as for any queue",
+        {"SL-12", "SL-40", "SL-41", "SL-53", "ST-19"}, {to_queue(Mode::async, "b", 0), clock(10020), seen(what, code)}));
   }
 }
 
@@ -99,6 +100,30 @@ void many_rounds(std::vector<Draft>& all) {
                       {"SL-27", "SL-38", "SL-44", "ST-23"}, {late, seen(What::handed_off), clock(14001), timer()}));
 }
 
+/// Updates with only one of the two flags.
+void half_given(std::vector<Draft>& all) {
+  for (const bool reachable : {true, false}) {
+    for (const auto& [what, name] : {std::pair(What::answer, "answer"), std::pair(What::broker_error, "broker_error"),
+                                     std::pair(What::connect_refused, "connect_refused"), std::pair(What::cancelled, "cancelled")}) {
+      core::Observe e;
+      e.broker = "a";
+      e.sent = 9900;
+      e.what = what;
+      e.reachable = reachable;
+      core::Observe named = e;
+      named.broker = "b";
+      named.explicit_queue = true;
+      core::Observe isolating = e;
+      isolating.broker = "c";
+      isolating.isolation = true;
+      isolating.reachable.reset();
+      all.push_back(draft(std::string("only reachable ") + (reachable ? "true, " : "false, ") + name, "send_loop",
+                          "a missing flag has the value that the send loop gives to this observation", {"SL-50", "SL-53"},
+                          {clock(10000), Event(e), Event(named), Event(isolating), state()}, For::java));
+    }
+  }
+}
+
 }  // namespace
 
 void add_edge_cases(std::vector<Draft>& all) {
@@ -108,6 +133,7 @@ void add_edge_cases(std::vector<Draft>& all) {
   named_queue_edges(all);
   hand_overs(all);
   many_rounds(all);
+  half_given(all);
 }
 
 }  // namespace sidestep::vectors

@@ -25,14 +25,15 @@ void failures(std::vector<Draft>& all) {
     all.push_back(story("sync, " + word(what) + ", then an answer",
                         "if " + word(what) + " leads to a retry, the answer to the retry ends the send", ids,
                         {begun(), clock(10100), seen(what, code), clock(10150), seen(What::answer)}));
-    all.push_back(story("oneway, " + word(what),
-                        "a oneway send makes one attempt; from 5.3.0 Java reports it as sent even if the connection failed",
-                        {"SL-20", "SL-43", "SL-50", "ST-19", "ST-22"}, {begun(Mode::oneway), clock(10100), seen(what, code)}));
+    all.push_back(
+        story("oneway, " + word(what),
+              "at most one attempt of a oneway send reaches a broker; from 5.3.0 Java reports it as sent even if the connection failed",
+              {"SL-20", "SL-43", "SL-50", "ST-19", "ST-22"}, {begun(Mode::oneway), clock(10100), seen(what, code)}));
     core::Begin once = message();
     once.retries = 0;
     all.push_back(story("sync without retries, " + word(what),
-                        "a sync send without retries ends with the code that belongs to " + word(what), {"SL-32", "ST-35"},
-                        {once, seen(what, code)}));
+                        "if " + word(what) + " ends a sync send without retries, the send has the code that belongs to it",
+                        {"SL-32", "ST-35"}, {once, seen(what, code)}));
   }
   all.push_back(story("oneway, nothing seen",
                       "a oneway send that is not handed over ends at its timeout in strict; in Java it goes on waiting", {"SL-25", "ST-23"},
@@ -72,7 +73,7 @@ void codes(std::vector<Draft>& all) {
   }
   const Draft d =
       story("go away, six times",
-            "GO_AWAY leads to another broker in strict; Java ends the send, or sends the request once more to the same broker first",
+            "after GO_AWAY strict sends the request once more, and then tries another broker; what Java does depends on the release",
             {"SL-33", "SL-34", "SL-35", "ST-28"}, go_away);
   all.push_back(d);
   Draft detecting = with_detector(d);
@@ -86,7 +87,7 @@ void codes(std::vector<Draft>& all) {
                       {"SL-25", "SL-33", "SL-34", "ST-23", "ST-28"},
                       {begun(), clock(10100), seen(What::broker_error, core::kGoAway), clock(12999), timer(), clock(13000), timer()}));
   all.push_back(story(
-      "every broker refuses", "when every broker has refused the message, strict ends the send with the last error",
+      "every broker refuses", "when every broker has refused the message, strict looks up the route instead of another attempt",
       {"SL-30", "SL-32", "ST-29", "ST-34"},
       {[] {
          core::Begin e = message();
@@ -111,39 +112,39 @@ void emptied(std::vector<Draft>& all) {
 }
 
 void budget(std::vector<Draft>& all) {
-  const std::vector<std::string> ids = {"SL-21", "SL-22", "SL-24", "SL-25", "ST-18", "ST-21", "ST-20", "ST-21", "ST-18", "ST-23"};
+  const std::vector<std::string> ids = {"SL-21", "SL-22", "SL-24", "SL-25", "ST-18", "ST-20", "ST-21", "ST-23"};
   std::vector<Event> silent = {begun(), seen(What::handed_off)};
   for (const Millis t : {999, 1000, 1999, 2000, 2999, 3000, 3001, 5999, 6000, 6001, 8999, 9000}) {
     silent.push_back(clock(10000 + t));
     silent.push_back(timer());
   }
-  all.push_back(story("all silent",
-                      "silent brokers share the timeout; in Java the first one uses it up, and up to 4.2.0 each one has the whole timeout",
+  all.push_back(story("all silent", "if no broker answers, the send ends with its timeout; up to 4.2.0 each attempt has the whole timeout",
                       ids, silent));
   all.push_back(story("late time-out",
                       "an attempt whose silence is noticed after the timeout leaves no time for another one, except up to 4.2.0", ids,
                       {begun(), clock(13001), timer(), timer()}));
-  all.push_back(story(
-      "slow connect", "the limit of an attempt counts from its start, and up to 4.2.0 from the hand-over", {"SL-21", "SL-25", "ST-23"},
-      {begun(), clock(10900), seen(What::handed_off), clock(11000), timer(), clock(13000), timer(), clock(13900), timer()}));
+  all.push_back(
+      story("slow connect", "the limit of an attempt counts from its start; in strict and up to 4.2.0 it counts from the hand-over",
+            {"SL-21", "SL-25", "ST-23"},
+            {begun(), clock(10900), seen(What::handed_off), clock(11000), timer(), clock(13000), timer(), clock(13900), timer()}));
   for (const Millis t : {1, 900}) {
     all.push_back(story("silent, handed over after " + std::to_string(t),
-                        "a silent attempt counts as unanswered since its start, with the time for connecting", {"SL-25", "ST-23", "ST-25"},
-                        {begun(), clock(10000 + t), seen(What::handed_off), clock(11000), timer()}));
+                        "1000 ms after its start the attempt is still open, and in strict its broker has been silent since that start",
+                        {"SL-25", "ST-23", "ST-25"}, {begun(), clock(10000 + t), seen(What::handed_off), clock(11000), timer()}));
   }
   core::Begin brief = message();
   brief.timeout = 20;
-  all.push_back(story("time-out 20", "a timeout of 20 ms is enough for two attempts of 10 ms in strict", ids,
+  all.push_back(story("time-out 20", "a send with a timeout of 20 ms waits for its silent broker until the time is over", ids,
                       {brief, clock(10010), timer(), clock(10020), timer()}));
   all.push_back(story("nearly nothing left", "strict makes an attempt if 10 ms are left, but not if 9 ms are left", ids,
                       {begun(), clock(12990), seen(What::send_failed), clock(12991), seen(What::send_failed)}));
   for (const Millis cap : {0, 200, 1000, 3000, 5000}) {
     core::Begin e = message();
     e.cap = cap;
-    all.push_back(story("cap " + std::to_string(cap),
-                        "the cap limits every attempt but the last, which gets the rest of the time; Java has a cap from 5.3.3",
-                        {"SL-23", "SL-24", "ST-21", "ST-20", "ST-21"},
-                        {e, clock(10000 + cap), timer(), clock(10000 + 2 * cap), timer(), clock(13000), timer()}));
+    all.push_back(story(
+        "cap " + std::to_string(cap),
+        "the cap limits the wait before the next attempt; Java has a cap from 5.3.3, and its last attempt gets the rest of the time",
+        {"SL-23", "SL-24", "ST-20", "ST-21"}, {e, clock(10000 + cap), timer(), clock(10000 + 2 * cap), timer(), clock(13000), timer()}));
   }
   for (const Millis timeout : {-1, 0, 9, 10, 20, 30}) {
     core::Begin e = message();
@@ -156,9 +157,10 @@ void budget(std::vector<Draft>& all) {
     e.retries = retries;
     std::vector<Event> events = {e};
     for (int i = 0; i < 6; ++i) events.push_back(seen(What::connect_refused));
-    all.push_back(story("retries " + std::to_string(retries),
-                        "a send makes 1 + retries attempts at most; with retries below 0 strict makes one and Java none",
-                        {"SL-20", "ST-19"}, events));
+    all.push_back(
+        story("retries " + std::to_string(retries),
+              "Java makes 1 + retries attempts at most, and none with retries below 0; in strict a refused connection uses up no retry",
+              {"SL-20", "ST-19"}, events));
   }
   core::Begin unknown = message();
   unknown.retries = -2;
@@ -201,7 +203,7 @@ void interleaved(std::vector<Draft>& all) {
   seen_by_second.slot = 1;
   seen_by_second.what = What::broker_error;
   seen_by_second.code = core::kServiceNotAvailable;
-  all.push_back(story("two sends", "each slot has its own send and its own cursor, and all slots share the fault table", {"SL-1", "SL-2"},
+  all.push_back(story("two sends", "each slot has its own send, and all slots share the fault table", {"SL-1", "SL-2"},
                       {begun(), second, seen_by_second, seen(What::connect_refused), seen(What::answer), seen_by_second, seen_by_second}));
   all.push_back(story("nothing in flight", "an event for a slot without a send is refused", {"SL-1", "ST-16"},
                       {seen(What::answer), timer(), begun(), begun(), seen(What::answer), timer()}));

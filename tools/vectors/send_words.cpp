@@ -33,6 +33,13 @@ core::Begin message(Mode mode) {
   return e;
 }
 Event begun(Mode mode) { return message(mode); }
+core::Begin limited(Millis timeout, std::int32_t retries, Millis cap, Mode mode) {
+  core::Begin e = message(mode);
+  e.timeout = timeout;
+  e.retries = retries;
+  e.cap = cap;
+  return e;
+}
 core::Begin to_queue(Mode mode, const std::string& broker, std::int32_t id) {
   core::Begin e = message(mode);
   e.queue = core::QueueName{broker, id};

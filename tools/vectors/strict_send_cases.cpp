@@ -1,6 +1,8 @@
-// Sends in `strict` during everyday events of a cluster. The outcomes are derived by hand from the specification.
-#include "report_cases.h"
+// Sends in `strict` that have one open attempt at a time, in the order of spec/strict-send.md.
+#include <tuple>
+
 #include "send_cases.h"
+#include "steps.h"
 
 namespace sidestep::vectors {
 
@@ -11,188 +13,210 @@ using core::LookupFailure;
 using core::Mode;
 using core::What;
 
-const core::Outcome kAsks = core::Lookup{"T", false};
+Event answers_code(std::int32_t code) { return seen(What::broker_error, code); }
 
-/// Adds a case: the clock is at 10000, the topic has queues on `brokers`, and the cursor is 0. Then comes the story `more`.
-void add(std::vector<Draft>& all, const std::string& id, const std::string& why, std::vector<std::string> ids,
-         const std::vector<std::pair<std::string, std::int32_t>>& brokers, const ExpectedSteps& more) {
-  std::vector<RouteBroker> named;
-  for (const auto& [name, queues] : brokers) named.push_back({name, queues});
-  ExpectedSteps story = {{clock(10000), kDone}, {route(named), published(brokers)}, {cursor(0), kDone}};
-  extend(story, more);
-  Draft d = draft("strict " + id, "send_loop", why, std::move(ids), {}, For::strict);
-  for (const auto& [event, outcome] : story) {
-    d.c.events.push_back(event);
-    d.by_hand.push_back(outcome);
+/// The rest of a pause or a look-up, with timer events just before its end and at its end. `next`: the outcome at its end.
+Steps until(Millis end, const core::Outcome& next) { return {clock(end - 1), {timer(), waiting(1)}, clock(end), {timer(), next}}; }
+
+void first_routes(std::vector<Draft>& all) {
+  all.push_back(strict_case(
+      "no answer about the template topic", "send_loop", "a send waits for the template topic's route until less than 10 ms are left",
+      {"ST-17", "ST-18"},
+      in_order(
+          {{clock(10000), {begun(), asking(2991)}, clock(10500), {lookup_fails(LookupFailure::unknown_topic), asking_for_template(2491)}},
+           until(12991, core::Finished{Ending::call_timeout, 0, 0, 1, {}, {}, LookupFailure::unknown_topic, false})})));
+  for (const Millis left : {1001, 1000, 999, 10}) {
+    all.push_back(strict_case("first attempt with " + std::to_string(left) + " ms left", "send_loop",
+                              "the limit of the first attempt is the cap, or all of the remaining time if that is less", {"ST-18", "ST-21"},
+                              {begun(), clock(3000 - left), {found(brokers(1, 1)), attempt("a", 0, std::min<Millis>(left, 1000), 1)}}));
   }
-  all.push_back(std::move(d));
 }
 
-/// A pause that begins at `now`, with timer events just before its end and at its end. `next`: the outcome at its end.
-ExpectedSteps pause(Millis now, Millis length, const core::Outcome& next) {
-  return {{clock(now + length - 1), kDone}, {timer(), kWaiting}, {clock(now + length), kDone}, {timer(), next}};
+void attempts_and_limits(std::vector<Draft>& all) {
+  for (const Mode mode : {Mode::sync, Mode::oneway}) {
+    const Millis first = mode == Mode::sync ? 1000 : 3000, later = mode == Mode::sync ? 1000 : 2250;
+    for (const What what : {What::no_address, What::connect_refused, What::connect_timed_out, What::name_not_resolved, What::no_time}) {
+      const auto next = [&](const std::string& broker, std::int32_t number) {
+        return Step{seen(what), what == What::no_time ? attempt(broker, 0, later, number) : refreshing(attempt(broker, 0, later, number))};
+      };
+      all.push_back(strict_send("three times " + word(what) + ", " + word(mode),
+                                "an attempt that can't have reached a broker uses up no retry", {"ST-11", "ST-19", "ST-30"}, 4,
+                                {{begun(mode), attempt("a", 0, first, 1)}, next("c", 2), next("b", 3), next("d", 4)}));
+    }
+  }
+  const std::tuple<Millis, std::int32_t, Millis, Millis> caps[] = {
+      {3002, 2, -1, 1000}, {3003, 2, 0, 1001}, {3000, -1, -1, 3000}, {3000, 2, 1, 10}, {3000, 2, 11, 11}, {29, 2, -1, 10}, {33, 2, -1, 11}};
+  for (const auto& [timeout, retries, cap, limit] : caps) {
+    all.push_back(
+        strict_send("timeout " + std::to_string(timeout) + ", retries " + std::to_string(retries) + ", cap " + std::to_string(cap),
+                    "the cap is the user's if that is above 0, or else the timeout's share of one attempt; it is at least 10 ms", {"ST-20"},
+                    2, {{limited(timeout, retries, cap), attempt("a", 0, limit, 1)}}));
+  }
+  for (const auto& [left, limit] : {std::pair<Millis, Millis>{1335, 1000}, {1334, 1000}, {1333, 999}}) {
+    all.push_back(strict_send("retry with " + std::to_string(left) + " ms left",
+                              "the limit of a later attempt is the cap, or 3/4 of the remaining time if that is less, rounded down",
+                              {"ST-21"}, 2, {begun(), clock(13000 - left), {seen(What::closed_reused), attempt("b", 0, limit, 2)}}));
+  }
+}
+
+void queues_by_name(std::vector<Draft>& all) {
+  const auto add = [&](const std::string& id, const std::string& why, std::vector<std::string> ids, const Steps& steps) {
+    all.push_back(strict_send(id, why, std::move(ids), 2, in_order({{{to_queue(Mode::sync, "b", 0), attempt("b", 0, 1000, 1)}}, steps})));
+  };
+  add("retry at a named queue",
+      "the retries of a send go to the queue that the user named, after a pause unless a used connection was closed", {"ST-24", "ST-32"},
+      in_order({{{seen(What::closed_reused), attempt("b", 0, 1000, 2)}, {answers_code(core::kFlowControl), waiting(100)}},
+                until(10100, attempt("b", 0, 1000, 3))}));
+  add("go away, named queue", "the message goes to the same queue over a new connection", {"ST-24", "ST-33"},
+      {{answers_code(core::kGoAway), attempt("b", 0, 1000, 2)}, {seen(What::answer), stored({"b", "b"})}});
+  for (const std::int32_t code : {core::kNoBuyerId, core::kNotInCurrentUnit}) {
+    add("named queue, code " + std::to_string(code), "at a queue that the user named, the codes 204 and 205 are final", {"ST-24", "ST-28"},
+        {{answers_code(code), ended(Ending::broker_error, code, {"b"})}});
+  }
+  for (const std::int32_t code : {core::kNoPermission, core::kTopicNotExist}) {
+    add("named queue, code " + std::to_string(code), "a send to a named queue waits for a fresh route, and tries again whatever it brings",
+        {"ST-24", "ST-28", "ST-31"},
+        in_order({{{answers_code(code), asking(1500)}, {lookup_fails(LookupFailure::timed_out), waiting(100)}},
+                  until(10100, attempt("b", 0, 1000, 2))}));
+  }
+}
+
+void error_codes(std::vector<Draft>& all) {
+  for (const std::int32_t code : {-1, 0, 3, 13, 15, 18, 28, 30, 203, 206, 214, 216, 1499, 1501}) {
+    all.push_back(strict_send("final code " + std::to_string(code), "a code that is not retried ends the send", {"ST-28", "ST-35"}, 2,
+                              {begun(), {answers_code(code), ended(Ending::broker_error, code, {"a"})}}));
+  }
+  for (const std::int32_t code : {1, 2, 14, 16, 17, 29, 204, 205, 215}) {
+    const bool at_end = code == 1 || code == 2, at_once = !at_end && code < 204;
+    const core::Outcome second = attempt("b", 0, 1000, 2);
+    all.push_back(strict_send("refresh after code " + std::to_string(code),
+                              "after the codes 14, 16, 17 and 29 the next action asks for a refresh, and after 1 and 2 the finish",
+                              {"ST-28", "ST-30"}, 2,
+                              {begun(),
+                               {answers_code(code), at_once ? refreshing(second) : second},
+                               {seen(What::answer), at_end ? refreshing(stored({"a", "b"})) : stored({"a", "b"})}}));
+    all.push_back(strict_send("only broker answers " + std::to_string(code),
+                              "the code decides whether the send looks up the route, and whether the broker has refused the message",
+                              {"ST-29", "ST-31", "ST-32"}, 1,
+                              {begun(), answers_code(code), lookup_fails(LookupFailure::timed_out), clock(10100), timer()}));
+  }
+  all.push_back(strict_send("code 1, then 14", "after the code 1 the finish asks for a refresh, even if an attempt has asked for one",
+                            {"ST-30"}, 3,
+                            {{limited(3000, 5)},
+                             {answers_code(core::kSystemError), attempt("b", 0, 500, 2)},
+                             {answers_code(core::kServiceNotAvailable), refreshing(attempt("c", 0, 500, 3))},
+                             {seen(What::answer), refreshing(stored({"a", "b", "c"}))}}));
 }
 
 void fresh_routes(std::vector<Draft>& all) {
+  const auto add = [&](const std::string& id, const std::string& why, std::vector<std::string> ids, std::size_t n,
+                       std::initializer_list<Steps> parts) { all.push_back(strict_send(id, why, std::move(ids), n, in_order(parts))); };
   for (const std::int32_t code : {core::kSystemBusy, core::kServiceNotAvailable}) {
-    ExpectedSteps story = {{begun(), attempt("a", 0, 1000, 1)}, {seen(What::broker_error, code), kAsks}, {found({{"a", 2}}), kWaiting}};
-    extend(story, pause(10000, 100, attempt("a", 1, 1000, 2)));
-    extend(story, {{seen(What::answer), ended(Ending::answered, 0, {"a", "a"})}});
-    add(all, "demoted master answers " + std::to_string(code), "if the only broker can't serve, the send waits for a fresh route",
-        {"ST-31", "ST-32"}, {{"a", 2}}, story);
+    add("demoted master answers " + std::to_string(code),
+        "if the only broker can't serve, the send waits for a fresh route, which replaces the refresh, and then pauses",
+        {"ST-30", "ST-31", "ST-32"}, 1,
+        {{begun(), {answers_code(code), asking(1500)}, {found(brokers(1, 1)), waiting(100)}},
+         until(10100, attempt("a", 0, 1000, 2)),
+         {{seen(What::answer), stored({"a", "a"})}}});
   }
-  ExpectedSteps shrunk = {{cursor(7), kDone},
-                          {begun(), attempt("a", 7, 1000, 1)},
-                          {seen(What::broker_error, core::kInvalidParameter), kAsks},
-                          {found({{"a", 2}}), kWaiting}};
-  extend(shrunk, pause(10000, 100, attempt("a", 0, 1000, 2)));
-  add(all, "queue is gone", "a broker that no longer has the queue gets the message for another queue", {"ST-28", "ST-31"}, {{"a", 8}},
-      shrunk);
-  add(all, "queue is gone, another broker", "another broker gets the message at once", {"ST-28", "ST-30"}, {{"a", 8}, {"b", 8}},
-      {{begun(), attempt("a", 0, 1000, 1)}, {seen(What::broker_error, core::kInvalidParameter), refreshing(attempt("b", 0, 1000, 2))}});
-  add(all, "fresh route after all refused", "with a fresh route, every broker may take the message again", {"ST-29", "ST-31"},
-      {{"a", 1}, {"b", 1}},
-      {{begun(), attempt("a", 0, 1000, 1)},
-       {seen(What::broker_error, core::kNoPermission), refreshing(attempt("b", 0, 1000, 2))},
-       {seen(What::broker_error, core::kTopicNotExist), kAsks},
-       {found({{"a", 1}, {"b", 1}}), attempt("a", 0, 3000, 3)}});
-  const ExpectedSteps stale = {{begun(), attempt("a", 0, 1000, 1)},
-                               {seen(What::broker_error, core::kInvalidParameter), refreshing(attempt("b", 0, 1000, 2))}};
-  ExpectedSteps last = stale;
-  extend(last,
-         {{seen(What::broker_error, core::kInvalidParameter), kAsks}, {found({{"a", 2}, {"b", 2}, {"c", 2}}), attempt("c", 1, 3000, 3)}});
-  add(all, "fresh route for the last attempt", "if the route is out of date, the last attempt waits for a fresh one", {"ST-21", "ST-31"},
-      {{"a", 8}, {"b", 8}, {"c", 8}}, last);
-  ExpectedSteps busy = stale;
-  extend(busy, {{seen(What::broker_error, core::kSystemBusy), attempt("c", 0, 3000, 3)}});
-  add(all, "busy before the last attempt", "after \"system busy\" the last attempt doesn't wait for a fresh route", {"ST-30", "ST-31"},
-      {{"a", 8}, {"b", 8}, {"c", 8}}, busy);
-  add(all, "no fresh route", "if the look-up fails, the send goes on with the old list", {"ST-34", "ST-31"}, {{"a", 1}},
-      {{begun(), attempt("a", 0, 1000, 1)},
-       {seen(What::broker_error, core::kNoPermission), kAsks},
-       {lookup_fails(LookupFailure::timed_out), ended(Ending::broker_error, core::kNoPermission, {"a"})}});
-  add(all, "cancelled during a look-up", "the user can cancel a send that waits for a fresh route", {"ST-34", "ST-31"}, {{"a", 1}},
-      {{begun(), attempt("a", 0, 1000, 1)},
-       {seen(What::broker_error, core::kServiceNotAvailable), kAsks},
-       {seen(What::cancelled), ended(Ending::cancelled, 0, {"a"})}});
-  add(all, "no answer to a look-up", "a send waits for a fresh route no longer than the cap, and then goes on with the old list",
-      {"ST-31", "ST-32"}, {{"a", 1}},
-      {{begun(), attempt("a", 0, 1000, 1)},
-       {seen(What::broker_error, core::kServiceNotAvailable), kAsks},
-       {clock(10999), kDone},
-       {timer(), kWaiting},
-       {clock(11000), kDone},
-       {timer(), kWaiting},
-       {clock(11100), kDone},
-       {timer(), attempt("a", 0, 1000, 2)}});
-  add(all, "no time for a fresh route", "a send that waits for a fresh route until its time is over ends with its last error",
-      {"ST-18", "ST-31"}, {{"a", 1}},
-      {{begun(), attempt("a", 0, 1000, 1)},
-       {clock(12500), kDone},
-       {seen(What::broker_error, core::kServiceNotAvailable), kAsks},
-       {clock(12999), kDone},
-       {timer(), kWaiting},
-       {clock(13000), kDone},
-       {timer(), ended(Ending::broker_error, core::kServiceNotAvailable, {"a"})}});
-}
-
-void first_routes(std::vector<Draft>& all) {
-  all.push_back(draft("strict no answer about the template topic", "send_loop",
-                      "a send waits for the template topic's route until its time is over", {"ST-17", "ST-18"},
-                      {clock(10000), begun(), lookup_fails(LookupFailure::unknown_topic), clock(12990), timer(), clock(12991), timer()},
-                      For::strict));
+  add("queue is gone", "a broker that no longer has the queue gets the message for another queue", {"ST-28", "ST-31"}, 1,
+      {{route({{"a", 8}}),
+        cursor(7),
+        {begun(), attempt("a", 7, 1000, 1)},
+        {answers_code(core::kInvalidParameter), asking(1500)},
+        {found({{"a", 2}}), waiting(100)}},
+       until(10100, attempt("a", 0, 1000, 2))});
+  const Steps both_refuse = {begun(),
+                             {answers_code(core::kNoPermission), refreshing(attempt("b", 0, 1000, 2))},
+                             {answers_code(core::kTopicNotExist), asking(1500)}};
+  const core::Outcome with_17 = ended(Ending::broker_error, core::kTopicNotExist, {"a", "b"});
+  add("fresh route after all refused", "with a fresh route, every broker may take the message again", {"ST-29", "ST-31"}, 2,
+      {both_refuse, {{found(brokers(2, 1)), attempt("a", 0, 1000, 3)}}});
+  add("no fresh route after all refused", "if the look-up fails, the brokers have still refused the message", {"ST-29", "ST-31", "ST-34"},
+      2, {both_refuse, {{lookup_fails(LookupFailure::unknown_topic), with_17}}});
+  add("no answer after all refused", "a send waits for a fresh route for half of its remaining time", {"ST-31", "ST-34"}, 2,
+      {both_refuse, until(11500, with_17)});
+  add("empty route after all refused", "a fresh route without queues leaves no candidate", {"ST-29", "ST-31"}, 2,
+      {both_refuse, {{found(brokers(0, 0)), with_17}}});
+  add("bad route after all refused", "after bad route data the send ends with its last error, not with the fault", {"ST-29", "ST-31"}, 2,
+      {both_refuse, {{found(changed(brokers(1, 1), [](core::RouteData& d) { d.order_topic_conf = "a"; })), with_17}}});
+  add("cancelled during a look-up", "the user can cancel a send that waits for a fresh route", {"ST-31", "ST-34"}, 2,
+      {both_refuse, {{seen(What::cancelled), ended(Ending::cancelled, 0, {"a", "b"})}}});
+  add("fresh route too late", "a send that has less than 10 ms left after a look-up ends with its last error", {"ST-18", "ST-31"}, 2,
+      {both_refuse, {clock(12991), {found(brokers(2, 1)), with_17}}});
+  add("only broker has no address", "a broker without an address has refused the message, and the route is stale", {"ST-29", "ST-31"}, 1,
+      {{begun(), clock(10001), {seen(What::no_address), asking(1499)}},
+       until(11500, ended(Ending::client_error, core::kClientBrokerNotExist, {"a"}))});
+  add("route after its time", "when the wait for a fresh route is over, the send goes on with the old list", {"SL-1", "ST-31"}, 1,
+      {{begun(), {answers_code(core::kServiceNotAvailable), asking(1500)}},
+       until(11500, waiting(100)),
+       {{found(brokers(2, 1)), refused_event("slot")}},
+       until(11600, attempt("a", 0, 1000, 2)),
+       {{found(brokers(2, 1)), refused_event("slot")}}});
+  const Steps stale = {begun(), {answers_code(core::kInvalidParameter), refreshing(attempt("b", 0, 1000, 2))}};
+  add("fresh route for the last attempt", "after a code other than 1 and 2, the last attempt waits until a stale route is fresh", {"ST-31"},
+      3, {stale, {{answers_code(core::kFlowControl), asking(1500)}, {found(brokers(3, 1)), attempt("c", 0, 1000, 3)}}});
+  add("busy before the last attempt", "after the code 2, the last attempt does not wait for a fresh route", {"ST-31"}, 3,
+      {stale, {{answers_code(core::kSystemBusy), attempt("c", 0, 1000, 3)}}});
+  add("no code before the last attempt", "after an error without a code, the last attempt does not wait for a fresh route", {"ST-31"}, 3,
+      {stale, {{seen(What::closed_fresh), attempt("c", 0, 1000, 3)}}});
+  add("last attempt, route not stale", "the last attempt waits for no route unless the route is stale", {"ST-31"}, 3,
+      {{begun(), answers_code(core::kFlowControl), {answers_code(core::kFlowControl), attempt("c", 0, 1000, 3)}}});
+  add("refused before other attempts", "a broker that has refused the message stays no candidate, also after later attempts elsewhere",
+      {"ST-14", "ST-29"}, 2, {{{limited(3000, 5)}, answers_code(core::kNoBuyerId), {seen(What::closed_reused), attempt("b", 0, 500, 3)}}});
 }
 
 void pauses(std::vector<Draft>& all) {
-  ExpectedSteps alone = {{begun(), attempt("a", 0, 1000, 1)}, {seen(What::connect_refused), kWaiting}};
-  extend(alone, pause(10000, 100, refreshing(attempt("a", 0, 1000, 2))));
-  extend(alone, {{seen(What::connect_refused), kWaiting}});
-  extend(alone, pause(10100, 200, refreshing(attempt("a", 0, 1000, 3))));
-  extend(alone, {{seen(What::connect_refused), kWaiting}});
-  extend(alone, pause(10300, 400, refreshing(attempt("a", 0, 1000, 4))));
-  extend(alone, {{seen(What::answer), ended(Ending::answered, 0, {"a", "a", "a", "a"})}});
-  add(all, "only broker refuses connects", "refused connects use up no retries, and each pause takes twice as long", {"ST-19", "ST-32"},
-      {{"a", 1}}, alone);
-  core::Begin patient = message();
-  patient.timeout = 180000;
-  ExpectedSteps long_outage = {{patient, attempt("a", 0, 60000, 1)}};
+  Steps outage = {{limited(180000, 2), attempt("a", 0, 60000, 1)}};
   Millis now = 10000;
   std::int32_t number = 1;
   std::vector<Millis> lengths = {100, 200, 400, 800};
   lengths.resize(64, 1000);
   for (const Millis length : lengths) {
-    extend(long_outage, {{seen(What::connect_refused), kWaiting}});
-    extend(long_outage, pause(now, length, refreshing(attempt("a", 0, 60000, ++number))));
     now += length;
+    outage = in_order(
+        {outage, {{seen(What::connect_refused), refreshing(waiting(length))}, clock(now), {timer(), attempt("a", 0, 60000, ++number)}}});
   }
-  add(all, "long outage", "a pause takes at most 1 s, also after a minute: a length that doubled each time would overflow", {"ST-32"},
-      {{"a", 1}}, long_outage);
-  ExpectedSteps both = {{begun(), attempt("a", 0, 1000, 1)},
-                        {seen(What::connect_refused), refreshing(attempt("b", 0, 1000, 2))},
-                        {seen(What::connect_refused), kWaiting}};
-  extend(both, pause(10000, 100, refreshing(attempt("a", 0, 1000, 3))));
-  extend(both, {{seen(What::connect_refused), refreshing(attempt("b", 0, 1000, 4))}, {seen(What::connect_refused), kWaiting}});
-  add(all, "both brokers refuse connects", "after a pause the send tries every broker again", {"ST-19", "ST-32", "ST-14"},
-      {{"a", 1}, {"b", 1}}, both);
-  add(all, "end of the last pause", "a pause takes at most half of the remaining time", {"ST-18", "ST-32"}, {{"a", 1}},
-      {{begun(), attempt("a", 0, 1000, 1)},
-       {clock(12960), kDone},
-       {seen(What::connect_refused), kWaiting},
-       {clock(12979), kDone},
-       {timer(), kWaiting},
-       {clock(12980), kDone},
-       {timer(), refreshing(attempt("a", 0, 20, 2))},
-       {seen(What::connect_refused), kWaiting},
-       {clock(12991), kDone},
-       {timer(), refreshing(ended(Ending::client_error, core::kClientConnectFailed, {"a", "a"}))}});
-  add(all, "interrupted during a pause", "the user can interrupt a send that pauses", {"ST-34", "ST-32"}, {{"a", 1}},
-      {{begun(), attempt("a", 0, 1000, 1)},
-       {seen(What::connect_refused), kWaiting},
-       {seen(What::interrupted), refreshing(ended(Ending::interrupted, 0, {"a"}))}});
-  add(all, "third attempt", "with two busy brokers, the third attempt goes to the one that was not tried last", {"ST-14", "ST-32"},
-      {{"a", 4}, {"b", 4}},
-      {{begun(), attempt("a", 0, 1000, 1)},
-       {seen(What::broker_error, core::kSystemBusy), attempt("b", 0, 1000, 2)},
-       {seen(What::broker_error, core::kSystemBusy), attempt("a", 0, 3000, 3)}});
+  all.push_back(strict_send("long outage", "each pause takes twice as long, up to 1000 ms; a length that always doubled would overflow",
+                            {"ST-19", "ST-32"}, 1, outage));
+  const Event refusal = seen(What::connect_refused);
+  all.push_back(strict_send("both brokers refuse connects", "a send pauses when it has tried each broker since its last pause",
+                            {"ST-14", "ST-19", "ST-32"}, 2,
+                            in_order({{begun(), {refusal, refreshing(attempt("b", 0, 1000, 2))}, {refusal, refreshing(waiting(100))}},
+                                      until(10100, attempt("a", 0, 1000, 3)),
+                                      {{refusal, refreshing(attempt("b", 0, 1000, 4))}, {refusal, refreshing(waiting(200))}}})));
+  all.push_back(strict_send("both brokers busy", "after an attempt that counted, the send returns to another broker without a pause",
+                            {"ST-14", "ST-32"}, 2,
+                            {begun(), answers_code(core::kSystemBusy), {answers_code(core::kSystemBusy), attempt("a", 0, 1000, 3)}}));
+  for (const auto& [left, length] : {std::pair<Millis, Millis>{202, 100}, {200, 100}, {199, 99}}) {
+    all.push_back(strict_send("pause with " + std::to_string(left) + " ms left",
+                              "a pause takes at most half of the remaining time, rounded down", {"ST-32"}, 1,
+                              {begun(), clock(13000 - left), {refusal, refreshing(waiting(length))}}));
+  }
+  const Steps pausing = {begun(), {refusal, refreshing(waiting(100))}};
+  all.push_back(
+      strict_send("pause that ends too late", "a send that has less than 10 ms left after a pause ends with its last error",
+                  {"ST-18", "ST-32", "ST-35"}, 1,
+                  in_order({pausing, {clock(12991), {timer(), ended(Ending::client_error, core::kClientConnectFailed, {"a"})}}})));
+  all.push_back(strict_send("interrupted during a pause", "the user can interrupt a send that pauses", {"ST-32", "ST-34"}, 1,
+                            in_order({pausing, {{seen(What::interrupted), ended(Ending::interrupted, 0, {"a"})}}})));
+  all.push_back(strict_send("clock set back after a pause", "a pause that is over does not begin again", {"ST-32"}, 1,
+                            in_order({pausing, until(10100, attempt("a", 0, 1000, 2)), {clock(10050), {timer(), waiting(1000)}}})));
 }
 
-void unreached(std::vector<Draft>& all) {
-  for (const Mode mode : {Mode::sync, Mode::oneway}) {
-    const Millis limit = mode == Mode::sync ? 1000 : 3000;
-    add(all, "three brokers without an address, " + word(mode), "brokers without an address use up no attempts", {"ST-19", "ST-29"},
-        {{"a", 1}, {"b", 1}, {"c", 1}, {"z", 1}},
-        {{message(mode), attempt("a", 0, limit, 1)},
-         {seen(What::no_address), refreshing(attempt("b", 0, limit, 2))},
-         {seen(What::no_address), refreshing(attempt("c", 0, limit, 3))},
-         {seen(What::no_address), refreshing(attempt("z", 0, limit, 4))}});
+void new_connections(std::vector<Draft>& all) {
+  const Event go_away = answers_code(core::kGoAway);
+  all.push_back(strict_send(
+      "go away twice", "a broker that asks for a new connection twice is left for another one", {"ST-28", "ST-33"}, 2,
+      {begun(), {go_away, attempt("a", 0, 1000, 2)}, {go_away, attempt("b", 0, 1000, 3)}, {go_away, attempt("b", 0, 1000, 4)}}));
+  all.push_back(strict_send(
+      "go away without retries", "the repetition over a new connection needs no retry, and adds none", {"ST-19", "ST-33"}, 2,
+      {{limited(3000, 0)}, {go_away, attempt("a", 0, 2250, 2)}, {go_away, ended(Ending::broker_error, core::kGoAway, {"a", "a"})}}));
+  for (const Millis left : {10, 9}) {
+    all.push_back(strict_send(
+        "go away with " + std::to_string(left) + " ms left", "the repetition over a new connection needs 10 ms", {"ST-18", "ST-33"}, 2,
+        {begun(), clock(13000 - left), {go_away, left == 10 ? attempt("a", 0, 7, 2) : ended(Ending::broker_error, core::kGoAway, {"a"})}}));
   }
-}
-
-void queues_by_name(std::vector<Draft>& all) {
-  add(all, "go away, named queue", "the message goes to the same queue over a new connection", {"ST-33", "ST-24"}, {{"a", 1}, {"b", 1}},
-      {{to_queue(Mode::sync, "a", 0), attempt("a", 0, 3000, 1)},
-       {seen(What::handed_off), kWaiting},
-       {clock(10100), kDone},
-       {seen(What::broker_error, core::kGoAway), attempt("a", 0, 2900, 2)},
-       {seen(What::answer), ended(Ending::answered, 0, {"a", "a"})}});
-  add(all, "go away twice", "a broker that asks for a new connection twice is left for another one", {"ST-33"}, {{"a", 1}, {"b", 1}},
-      {{begun(), attempt("a", 0, 1000, 1)},
-       {seen(What::broker_error, core::kGoAway), attempt("a", 0, 1000, 2)},
-       {seen(What::broker_error, core::kGoAway), attempt("b", 0, 1000, 3)}});
-  add(all, "go away too late", "without 10 ms left in the attempt's limit, the send goes on elsewhere", {"ST-33"}, {{"a", 1}, {"b", 1}},
-      {{begun(), attempt("a", 0, 1000, 1)}, {clock(10991), kDone}, {seen(What::broker_error, core::kGoAway), attempt("b", 0, 1000, 2)}});
-  add(all, "retry at a named queue", "the retries of a send go to the queue that the user named", {"ST-19", "ST-20", "ST-24"},
-      {{"a", 1}, {"b", 1}},
-      {{to_queue(Mode::async, "b", 0), attempt("b", 0, 1000, 1)},
-       {seen(What::handed_off), kWaiting},
-       {seen(What::closed_reused), attempt("b", 0, 1000, 2)}});
-  add(all, "named queue, not for this unit", "a broker that can't take the message for a named queue ends the send", {"ST-28", "ST-24"},
-      {{"a", 1}, {"b", 1}},
-      {{to_queue(Mode::sync, "a", 0), attempt("a", 0, 3000, 1)},
-       {seen(What::broker_error, core::kNotInCurrentUnit), ended(Ending::broker_error, core::kNotInCurrentUnit, {"a"})}});
-  add(all, "named queue, no permission", "a send to a named queue waits for a fresh route, too", {"ST-28", "ST-31", "ST-24"},
-      {{"a", 1}, {"b", 1}},
-      {{to_queue(Mode::sync, "a", 0), attempt("a", 0, 3000, 1)}, {seen(What::broker_error, core::kNoPermission), kAsks}});
 }
 
 core::RouteData static_topic() {
@@ -204,35 +228,41 @@ core::RouteData static_topic() {
 }
 
 void owned_queues(std::vector<Draft>& all) {
-  const std::vector<std::string> ids = {"QL-16", "ST-25"};
-  all.push_back(draft("strict static topic", "send_loop", "a static topic's queue belongs to its owner, who is blamed and counts as tried",
-                      ids, {route(static_topic()), cursor(0), begun(), seen(What::connect_refused), state()}, For::strict));
-  all.push_back(
-      draft("strict static topic, named queue", "send_loop", "the owner of a named queue is blamed", ids,
-            {route(static_topic()), cursor(0), to_queue(Mode::oneway, "__syslo__global__", 3), seen(What::connect_refused), state()},
-            For::strict));
-  all.push_back(draft("strict static topic, unknown queue", "send_loop",
-                      "a queue that the list does not have belongs to the broker that the user named", ids,
-                      {route(static_topic()), to_queue(Mode::oneway, "a", 0), seen(What::connect_refused), state()}, For::strict));
-  all.push_back(draft("strict static topic, trial", "send_loop", "the owner of the queue gets the trial", {"QL-16", "FT-28"},
-                      {clock(10000), observed("a", 8000, What::silent), clock(20000), route(static_topic()), cursor(0), begun(), state()},
-                      For::strict));
+  const auto add = [&](const std::string& id, const std::string& why, const Steps& steps) {
+    all.push_back(strict_case("static topic" + id, "send_loop", why, {"QL-16", "ST-25"},
+                              in_order({{route(static_topic()), cursor(0)}, steps, {state()}})));
+  };
+  const std::string mock = "__syslo__global__";
+  const Event refusal = seen(What::connect_refused);
   core::RouteData moved = static_topic();
   moved.topic_queue_mapping->at("b").curr_id_map->emplace(0, 2);
   moved.topic_queue_mapping->at("b").epoch = 2;
-  all.push_back(draft("strict static topic, moved queue", "send_loop", "the entry with the largest epoch owns a queue", ids,
-                      {route(static_topic()), route(moved), cursor(0), begun(), seen(What::connect_refused), state()}, For::strict));
+  add("", "a static topic's queue belongs to its owner, which gets the result and counts as tried",
+      {{begun(), attempt(mock, 0, 1000, 1)}, {refusal, refreshing(attempt(mock, 2, 1000, 2))}});
+  add(", named queue", "the owner of a named queue gets the result", {{to_queue(Mode::oneway, mock, 3)}, refusal});
+  add(", unknown queue", "a queue that the list does not have belongs to the broker that the user named",
+      {{to_queue(Mode::oneway, "a", 0)}, refusal});
+  add(", moved queue", "the entry with the largest epoch owns a queue", {route(moved), begun(), refusal});
+  add(", named queue moves", "after a fresh route, the next attempt at a named queue goes to its new owner",
+      {{to_queue(Mode::sync, mock, 0)},
+       answers_code(core::kServiceNotAvailable),
+       found(moved),
+       clock(100),
+       timer(),
+       {seen(What::answer), stored({"a", "b"})}});
 }
 
 }  // namespace
 
 std::vector<Draft> strict_send_cases() {
   std::vector<Draft> all;
-  fresh_routes(all);
   first_routes(all);
-  pauses(all);
-  unreached(all);
+  attempts_and_limits(all);
   queues_by_name(all);
+  error_codes(all);
+  fresh_routes(all);
+  pauses(all);
+  new_connections(all);
   owned_queues(all);
   return all;
 }

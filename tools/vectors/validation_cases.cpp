@@ -18,6 +18,26 @@ std::string times(const std::string& unit, int n) {
   return text;
 }
 
+std::vector<Draft> unusual_characters() {
+  const auto times = [](const std::string& unit, int n) {
+    std::string text;
+    for (int i = 0; i < n; ++i) text += unit;
+    return core::Validate{true, text, 1, 4194304};
+  };
+  return {
+      draft("strict lengths at the limits of UTF-8", "validation",
+            "each character counts once or twice, whatever its number of bytes and its neighbours", {"VA-4", "VA-6"},
+            {times("\u0800", 127), times("\u0800", 128), times("\u00e9x", 63), times("\u00e9x", 64), times("\uffff", 127),
+             times("\U00010000", 63), times("\U00010000", 64)},
+            For::strict),
+      draft("strict first letter", "validation", "a topic that differs from the template topic in its first letter is accepted", {"VA-7"},
+            {times("XBW102", 1)}, For::strict),
+      draft("strict letters like blanks", "validation",
+            "a topic of capital letters is not blank, although the letter I ends with the same six bits as a tab", {"VA-3"},
+            {times("MILK", 1)}, For::strict),
+  };
+}
+
 }  // namespace
 
 std::vector<Draft> validation_cases() {
@@ -83,6 +103,7 @@ std::vector<Draft> validation_cases() {
                         {true, "T", 11, 10}}));
   all.push_back(draft("body of less than nothing", "validation", "a body with a negative size is refused as empty", {"VA-11"},
                       {to("T", -1), to("T", INT64_MIN)}, For::strict));
+  for (Draft& d : unusual_characters()) all.push_back(std::move(d));
   return all;
 }
 
