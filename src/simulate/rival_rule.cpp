@@ -119,8 +119,7 @@ void RivalRule::find_candidates(const Send& send) {
   const std::size_t size = route.brokers.size();
   marks_.assign(size, {});
   std::int32_t number = 0, oldest = INT32_MAX;
-  for (const core::AttemptState& attempt : send.attempts)
-    marks_[attempt.queue.broker] = core::with_attempt(marks_[attempt.queue.broker], attempt, ++number);
+  for (const core::AttemptState& attempt : send.attempts) marks_[attempt.queue.broker] = core::mark_after(attempt, ++number);
   candidates_.clear();
   for (std::size_t i = route.turn; i < route.turn + size; ++i) {
     const std::size_t broker = i < size ? i : i - size;
