@@ -17,7 +17,10 @@ Reaction stays_silent(const wire::Command&) { return {.kind = Reaction::Kind::si
 
 Reaction is_busy(const wire::Command& request) { return embedded::is_send(request) ? embedded::busy() : Reaction{}; }
 
-void bring_down(embedded::Broker& broker, const std::string& how) {
+Reaction is_grey(const wire::Command& request) { return embedded::is_send(request) ? stays_silent(request) : Reaction{}; }
+
+void bring_down(embedded::Broker& broker, const boost::json::object& event) {
+  const std::string how(event.at("how").as_string());
   if (how == "refused") {
     broker.stop();
   } else if (how == "silent") {
@@ -26,13 +29,19 @@ void bring_down(embedded::Broker& broker, const std::string& how) {
     broker.react(is_busy);
   } else if (how == "paused") {
     broker.freeze(true);
+  } else if (how == "grey") {
+    broker.react(is_grey);
+  } else if (how == "slow") {
+    if (!event.contains("delay")) throw std::invalid_argument("how: 'slow' needs the member delay, in ms");
+    broker.slow_down(event.at("delay").to_number<std::int32_t>());
   } else {
-    throw std::invalid_argument("how: '" + how + "' is not refused, silent, busy or paused");
+    throw std::invalid_argument("how: '" + how + "' is not refused, silent, busy, paused, grey or slow");
   }
 }
 
 void bring_up(embedded::Broker& broker) {
   broker.react({});
+  broker.slow_down(0);
   broker.start();
   broker.freeze(false);
 }
@@ -64,7 +73,7 @@ boost::json::object execute_control_event(embedded::Cluster& cluster, const boos
   for (const boost::json::value& name : event.at("brokers").as_array()) {
     embedded::Broker& broker = cluster.broker(std::string(name.as_string()));
     bring_up(broker);
-    if (kind == "down") bring_down(broker, std::string(event.at("how").as_string()));
+    if (kind == "down") bring_down(broker, event);
   }
   return {};
 }

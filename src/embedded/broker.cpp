@@ -7,12 +7,6 @@
 
 namespace sidestep::embedded {
 
-namespace {
-
-constexpr Millis kMaxQueueWait = 200;  ///< the default of a real broker's waitTimeMillsInSendQueue
-
-}  // namespace
-
 bool is_send(const wire::Command& request) {
   const wire::RequestCode code{request.code};
   return code == wire::RequestCode::send_message || code == wire::RequestCode::send_message_v2 ||
@@ -27,12 +21,13 @@ Reaction busy(Millis delay) {
 }
 
 Reaction Broker::default_reaction(const wire::Command& request) {
-  if (rate_ <= 0 || !is_send(request)) return {};
+  if (!is_send(request)) return {};
+  if (rate_ <= 0) return {.delay = delay_};
   const auto arrived = static_cast<double>(now());
   const double start = std::max(idle_at_, arrived);
-  if (start - arrived > kMaxQueueWait) return busy(kMaxQueueWait);
+  if (start - arrived > static_cast<double>(max_wait_)) return busy(max_wait_);
   idle_at_ = start + 1000 / rate_;
-  return {.delay = static_cast<Millis>(idle_at_ - arrived)};
+  return {.delay = static_cast<Millis>(idle_at_ - arrived) + delay_};
 }
 
 std::optional<wire::Command> Broker::serve(const wire::Command& request) {

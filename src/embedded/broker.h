@@ -17,6 +17,9 @@ bool is_send(const wire::Command& request);
 /// The answer of an overloaded broker, after `delay` ms.
 Reaction busy(Millis delay = 0);
 
+/// The default of a real broker's waitTimeMillsInSendQueue.
+inline constexpr Millis kMaxQueueWait = 200;
+
 class Broker final : public Server {
  public:
   Broker(Environment& environment, std::string name, const Address& at) : Server(environment, at), name_(std::move(name)) {}
@@ -30,8 +33,13 @@ class Broker final : public Server {
   void discard_messages(bool discard) { discards_ = discard; }
   std::size_t count() const { return count_; }
   /// The broker stores at most `rate` messages a second, one after the other. Like a real broker, it answers "busy" to a message that has
-  /// waited 200 ms. 0: no limit.
-  void limit(double rate) { rate_ = rate; }
+  /// waited `max_wait` ms. A rate of 0 is no limit.
+  void limit(double rate, Millis max_wait = kMaxQueueWait) {
+    rate_ = rate;
+    max_wait_ = max_wait;
+  }
+  /// The broker stores and confirms each message so many ms later.
+  void slow_down(Millis delay) { delay_ = delay; }
 
  private:
   std::optional<wire::Command> serve(const wire::Command& request) override;
@@ -44,6 +52,7 @@ class Broker final : public Server {
   std::size_t count_ = 0, heartbeats_ = 0, unregistrations_ = 0;
   bool discards_ = false;
   double rate_ = 0;
+  Millis max_wait_ = kMaxQueueWait, delay_ = 0;
   double idle_at_ = 0;  ///< when the broker has stored all messages that have arrived, in ms
 };
 

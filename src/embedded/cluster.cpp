@@ -67,13 +67,14 @@ Broker& Cluster::broker(const std::string& name) {
   const auto found = std::ranges::find(brokers_, name, &Broker::name);
   if (found != brokers_.end()) return **found;
   Broker& added = *brokers_.emplace_back(std::make_unique<Broker>(environment_, name, Address{random_loopback_host(), 0}));
-  added.limit(rate_);
+  added.limit(rate_, max_wait_);
   return added;
 }
 
-void Cluster::limit(double rate) {
+void Cluster::limit(double rate, Millis max_wait) {
   rate_ = rate;
-  for (const auto& broker : brokers_) broker->limit(rate);
+  max_wait_ = max_wait;
+  for (const auto& broker : brokers_) broker->limit(rate, max_wait);
 }
 
 }  // namespace sidestep::embedded

@@ -111,10 +111,12 @@ class Sends(unittest.TestCase):
         return self.stored()[0] == sent
 
     def test_traffic_is_spread_evenly_and_the_trace_replays(self):
-        code, out, _ = self.send("--count", "60", "--trace", self.trace)
+        # A busy machine must not make a broker look slow.
+        code, out, _ = self.send("--count", "60", "--tolerance", "3000", "--trace", self.trace)
         self.assertEqual(code, 0)
         self.assertEqual(os.stat(self.trace).st_mode & 0o777, 0o600)
         lines = content(self.trace).splitlines()
+        self.assertEqual(json.loads(lines[0])["settings"], {"tolerance": 3000})
         queues = [json.loads(line)["outcome"]["send"]["queue"] for line in lines[1:-1] if '"outcome":{"send"' in line]
         self.assertEqual(len(queues), 60)
         for queue in ([b, i] for b in "abc" for i in range(2)):
@@ -125,7 +127,7 @@ class Sends(unittest.TestCase):
 
     def test_the_trace_of_a_java_release_replays_with_that_release(self):
         tables = "--latency-max", "50,550", "--not-available-duration", "0,9000"
-        ladder = {"latency": [50, 550], "isolation": [0, 9000], "error": 0}
+        ladder = {"latency": [50, 550], "isolation": [0, 9000]}
         for options, release, settings in ((("--rule", "4.2.0-off"), "4.2.0", {"latency_switch": False}),
                                            (("--rule", "5.5.0", "--async", "--detector", *tables), "5.5.0", {"detector": True, "ladder": ladder})):
             code, out, err = self.send("--count", "30", "--trace", self.trace, *options)
@@ -138,6 +140,8 @@ class Sends(unittest.TestCase):
     def test_a_wrong_rule_is_reported_with_the_remedy(self):
         for options, words in ((("--rule", "4.5"), "rule: '4.5' is unknown; use one of 4.0.0, "),
                                (("--rule", "strict-off"), "such as 5.5.0-off"),
+                               (("--rule", "4.9.8", "--tolerance", "50"), "set rule to strict"),
+                               (("--tolerance", "0"), "tolerance: must be from 1 to 1000000"),
                                (("--rule", "4.9.8", "--detector"), "from 5.1.4 on"),
                                (("--latency-max", "50", "--not-available-duration", "0"), "--rule 5.5.0"),
                                (("--rule", "4.9.8", "--latency-max", "50"), "requires --not-available-duration"),
@@ -368,6 +372,13 @@ class Control(unittest.TestCase):
         self.assertNotEqual(self.tell({"do": "stored"}), {"stored": []}, "the brokers read what has arrived in between")
         self.assertEqual(self.sends()[0], 0)
 
+    def test_a_grey_or_slow_broker_lets_sends_time_out(self):
+        for how in ({"how": "grey"}, {"how": "slow", "delay": 5000}):
+            self.assertEqual(self.tell({"do": "down", "brokers": ["a", "b"], **how}), {})
+            self.assertIn("2 sent: 0 stored, 2 failed", self.sends()[1])
+            self.assertEqual(self.tell({"do": "up", "brokers": ["a", "b"]}), {})
+            self.assertEqual(self.sends()[0], 0)
+
     def test_reports_the_queue_of_each_stored_message(self):
         self.assertEqual(self.tell({"do": "stored"}), {"stored": []})
         self.sends()
@@ -376,7 +387,8 @@ class Control(unittest.TestCase):
         self.assertEqual(self.tell({"do": "stored"}), {"stored": [["a", 0], ["b", 0], ["b", 0], ["b", 0]]})
 
     def test_a_wrong_event_is_reported(self):
-        for event, words in (({"do": "dance"}, "there is no event 'dance'"), ({"do": "down", "brokers": ["a"], "how": "slow"}, "'slow'"),
+        for event, words in (({"do": "dance"}, "there is no event 'dance'"), ({"do": "down", "brokers": ["a"], "how": "tired"}, "'tired'"),
+                             ({"do": "down", "brokers": ["a"], "how": "slow"}, "needs the member delay"),
                              ({"do": "route", "topic": "T", "route": {"queueDatas": 1}}, "queueDatas")):
             self.assertIn(words, self.tell(event)["error"])
         self.assertEqual(self.sends()[0], 0, "nothing changed")
