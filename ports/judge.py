@@ -1,7 +1,7 @@
 """Judges ports with `sidestep` and prints a table, one line for each port. Their reports go to build/report.
 
     judge.py clients CASES   the published Java clients that ports/java/build.sh fetched, the sample port, the ports with planted bugs
-    judge.py oracle CASES    the rule extracted from the proofs, in the role of every revision
+    judge.py oracle CASES    the rules extracted from the proofs, in the role of every Java revision
 
 CASES is the number of random sequences that are compared after the vectors. Exit code 1: the result of a port is not the expected one.
 """
@@ -51,7 +51,8 @@ def clients(cases):
 
 def oracle(cases):
     for profile in releases():
-        yield Port(f"oracle-{profile}", profile, cases if profile == "strict" else cases // 10, ["build/proof/oracle"])
+        if profile != "strict":
+            yield Port(f"oracle-{profile}", profile, cases, ["build/proof/oracle"])
 
 
 @functools.cache

@@ -25,9 +25,6 @@ Proof.
   intro H. apply in_combine_seq in H. lia.
 Qed.
 
-Lemma numbered_snd l : map snd (numbered l) = l.
-Proof. unfold numbered. generalize 0%nat as a. induction l as [|h l IH]; simpl; intro a; [reflexivity|]. rewrite IH. reflexivity. Qed.
-
 Lemma round_perm {A} p (l : list A) : Permutation (round_from p l) l.
 Proof. unfold round_from. rewrite Permutation_app_comm. rewrite firstn_skipn. reflexivity. Qed.
 

@@ -1,4 +1,4 @@
-(* The fault table: items and ladders. And what the Java releases do with them: updates, availability, the pick and the detector
+(* The fault table of the Java releases: items, ladders, updates, availability, the pick and the detector
    (spec/fault-table.md, spec/detector.md). Times are in ms. *)
 From Coq Require Import ZArith List Bool.
 From Sidestep Require Import Index Choices.
@@ -14,31 +14,25 @@ Definition never : Z := -1.
 
 Record item := {
   isolated_until : Z;  (* the end of the isolation *)
-  blamed_at : Z;       (* the last blame *)
-  latency : Z;         (* Java only *)
-  busy_at : Z;         (* the last answer "system busy" *)
+  latency : Z;
   next_check : Z;      (* the detector does not probe the broker before this moment *)
   present : bool;      (* false: the broker has no fault item *)
-  reachable : bool;
-  probing : bool;      (* a probe of the detector is in flight *)
-  unanswered : bool }. (* the last blame came from a send that got no answer *)
-Definition fresh := {|
-  isolated_until := never; blamed_at := never; latency := 0; busy_at := never; next_check := 0; present := false; reachable := true; probing := false;
-  unanswered := false |}.
+  reachable : bool }.
+Definition fresh := {| isolated_until := never; latency := 0; next_check := 0; present := false; reachable := true |}.
 
 (* ---- Ladder: steps (latency, isolation) in ascending order ---- *)
 
-Record ladder := { steps : list (Z * Z); error_latency : Z; error : Z }.
+Record ladder := { steps : list (Z * Z); error_latency : Z }.
 
 (* [FT-1] The highest step that is not above the latency gives the isolation. A latency below the first step gives no isolation. *)
 Definition duration (l : ladder) (x : Z) : Z := fold_left (fun d step => if fst step <=? x then snd step else d) (steps l) 0.
 
 (* [FT-2] *)
 Definition long_ladder := {| steps := [(50, 0); (100, 0); (550, 30000); (1000, 60000); (2000, 120000); (3000, 180000); (15000, 600000)];
-  error_latency := 30000; error := 600000 |}.
+  error_latency := 30000 |}.
 (* [FT-3] *)
 Definition short_steps := {| steps := [(50, 0); (100, 0); (550, 2000); (1800, 5000); (3000, 6000); (5000, 10000); (15000, 30000)];
-  error_latency := 10000; error := 10000 |}.
+  error_latency := 10000 |}.
 Definition ladder_of (c : choices) : ladder := if short_ladder c then short_steps else long_ladder.
 
 (* ---- Updates in the Java revisions ---- *)
@@ -56,8 +50,7 @@ Definition update_java (c : choices) (l : ladder) (it : item) (u : java_update) 
               | Overwrite => u_now u + d (* [FT-6] *)
               | _ => if extends then u_now u + d else before (* [FT-7] *)
               end;
-     blamed_at := blamed_at it; latency := u_latency u; busy_at := busy_at it; next_check := next_check it; present := true; probing := probing it;
-     unanswered := unanswered it;
+     latency := u_latency u; next_check := next_check it; present := true;
      reachable := match update c with Overwrite => reachable it | _ => u_reachable u (* [FT-8] *) end |}.
 
 (* ---- Availability ---- *)
@@ -116,7 +109,6 @@ Record detection := { after : item; probed : bool; removed : bool }.
 Definition detect_java (it : item) (now : Z) (resolved alive : bool) : detection :=
   if now <? next_check it then {| after := it; probed := false; removed := false |}
   else if negb resolved then {| after := fresh; probed := false; removed := true |}
-  else {| after := {| isolated_until := isolated_until it; blamed_at := blamed_at it; latency := latency it; busy_at := busy_at it;
-                      next_check := now + 2000; present := present it; reachable := alive || reachable it; probing := probing it;
-                      unanswered := unanswered it |};
+  else {| after := {| isolated_until := isolated_until it; latency := latency it; next_check := now + 2000; present := present it;
+                      reachable := alive || reachable it |};
           probed := true; removed := false |}.

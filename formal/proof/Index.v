@@ -54,6 +54,3 @@ Definition position_of (kind : position_kind) (i n : Z) : Z :=
 
 (* [IX-8] *)
 Definition reset_value (d : Z) : Z := Z.land d int_max mod int_max.
-
-(* [IX-9] strict: the position that a cursor means in a list of n >= 1 queues. *)
-Definition cursor_position (v n : Z) : Z := v mod n.

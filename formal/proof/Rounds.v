@@ -1,4 +1,4 @@
-(* A round through a queue list: the queues with their positions, from a start to the end and then from the beginning [SE-32]. *)
+(* A round through a queue list: the queues with their positions, from a start to the end and then from the beginning. *)
 From Coq Require Import ZArith List Lia Arith.
 From Sidestep Require Import FaultTable Selection.
 Import ListNotations.

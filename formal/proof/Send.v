@@ -1,4 +1,4 @@
-(* The words that the send loops of all releases share: a request, events and actions (src/core/rule/send_events.h). *)
+(* The words that the send loops of all releases share: a request, events and actions. *)
 From Coq Require Import ZArith List Bool.
 From Sidestep Require Import Index Choices FaultTable Selection SendChoices Blame.
 Import ListNotations.
@@ -18,7 +18,7 @@ Record send_request := {
 
 Inductive event :=
   | Begin (rq : send_request) | LookedUp (r : lookup_result)
-  | Selected (q : option queue) (tried : Z)         (* strict: the number of the last attempt at the broker, or 0 *)
+  | Selected (q : option queue)
   | Observed (w : what) (code : Z) | Timer.
 
 Inductive ending :=
@@ -29,12 +29,11 @@ Inductive action :=
   | Ignore                                          (* the event does not fit the state; nothing changed *)
   | Wait
   | LookUp (template : bool)
-  | Select (l : option broker) (rs : bool) (n : option queue) (* Java: last broker, reset, and the queue that the user named, if any *)
+  | Select (l : option broker) (rs : bool) (n : option queue) (* last broker, reset, and the queue that the user named, if any *)
   | Attempt (q : queue) (limit number : Z)
   | Finish (e : ending) (code attempts callbacks : Z) (route_fault null_fault : bool).
 
-(* Refreshing: strict waits for a fresh route after an attempt [SL-86]. Pausing: strict waits before the next attempt [SL-87]. *)
-Inductive phase := Idle | LookingUp | LookingUpTemplate | Selecting | InFlight | Refreshing | Pausing | Done.
+Inductive phase := Idle | LookingUp | LookingUpTemplate | Selecting | InFlight | Done.
 
 Definition idle_request := {| s_mode := Sync; running := false; shut_down := false; invalid := None; timeout := 0; retries := 0; retry_not_ok := false;
   cap := 0; named := None; cached := NoList; with_detector := false |}.

@@ -266,7 +266,7 @@ Section Row.
     | Idle, Begin r => java_begin r
     | LookingUp, LookedUp r | LookingUpTemplate, LookedUp r => java_looked_up s r
     | LookingUp, Timer | LookingUpTemplate, Timer => (s, [], Wait)
-    | Selecting, Selected (Some q) _ => java_selected s q
+    | Selecting, Selected (Some q) => java_selected s q
     | InFlight, Observed w code => java_observed s w code
     | InFlight, Timer => java_timer s
     | _, _ => (s, [], Ignore)

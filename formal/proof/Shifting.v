@@ -11,7 +11,6 @@ Section Shift.
   (* In a revision that extends isolations [FT-7], an end that was never moved on stays 0. Such an isolation is over at any time. *)
   Definition moved (c : choices) (it it' : item) : Prop :=
     reachable it' = reachable it /\ latency it' = latency it /\ present it' = present it /\
-    moment_moved (blamed_at it) (blamed_at it') /\
     (moment_moved (isolated_until it) (isolated_until it') \/ (update c = Extend /\ isolated_until it <= 0 /\ isolated_until it' <= 0)).
 
   Lemma fresh_moved c : moved c fresh fresh.
@@ -24,7 +23,7 @@ Section Shift.
 
   Lemma available_moved c it it' t : moved c it it' -> a_time k t -> available c it' (t + k) = available c it t.
   Proof.
-    intros (R & _ & _ & _ & U) T. unfold available. rewrite R. f_equal. unfold moment_moved, a_time, never in *.
+    intros (R & _ & _ & U) T. unfold available. rewrite R. f_equal. unfold moment_moved, a_time, never in *.
     destruct U as [U|[_ U]]; bools; auto; exfalso; lia.
   Qed.
 
@@ -32,9 +31,9 @@ Section Shift.
     picked_before (t + k) a' b' = picked_before t a b.
   Proof.
     intros X A B T. assert (moment_moved (isolated_until a) (isolated_until a')) as Ua
-      by (destruct A as (_ & _ & _ & _ & [U|[U _]]); [exact U|contradiction]).
+      by (destruct A as (_ & _ & _ & [U|[U _]]); [exact U|contradiction]).
     assert (moment_moved (isolated_until b) (isolated_until b')) as Ub
-      by (destruct B as (_ & _ & _ & _ & [U|[U _]]); [exact U|contradiction]).
+      by (destruct B as (_ & _ & _ & [U|[U _]]); [exact U|contradiction]).
     destruct A as (_ & La & _). destruct B as (_ & Lb & _). unfold picked_before. rewrite La, Lb.
     assert ((isolated_until a' <=? t + k) = (isolated_until a <=? t)) as ->
       by (unfold moment_moved, a_time, never in *; bools; auto; exfalso; lia).
@@ -51,7 +50,7 @@ Section Shift.
     a_time k (u_now u) -> u_now u' = u_now u + k -> u_latency u' = u_latency u -> u_isolation u' = u_isolation u -> u_reachable u' = u_reachable u ->
     moved c (update_java c l it u) (update_java c l it' u').
   Proof.
-    intros D (R & La & Pr & Bl & U) T N Lt I Rc.
+    intros D (R & La & Pr & U) T N Lt I Rc.
     assert (earned_java l u' = earned_java l u) as E by (unfold earned_java; rewrite Lt, I; reflexivity).
     unfold moved, update_java. cbn. rewrite E, N, Lt, Rc, Pr. destruct (update c) eqn:X.
     - repeat split; auto. left. left. unfold a_time in *. lia.

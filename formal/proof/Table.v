@@ -1,7 +1,7 @@
 (* Every cell of the table with its theorem. Properties.v has the statements. *)
 From Coq Require Import List Bool String.
 From Sidestep Require Import Choices SendChoices Properties Cells FaultProperties JavaSelection JavaIndex JavaFar JavaFairness TiersFairness
-  Refutations FaultRefutations Shifting Skew SelectionProofs FaultProofs SendPromises RenamingProofs.
+  Refutations FaultRefutations Shifting Skew.
 Import ListNotations.
 Open Scope string_scope.
 
@@ -59,21 +59,6 @@ Proof. each_cell ltac:(first [holds "P12_off" P12_off | fails "P12_java_fails" P
 Definition cells_13 : line P13 java_releases.
 Proof. each_cell ltac:(holds "P13_holds" P13_holds). Defined.
 
-(* The promises of strict, with any ladder. *)
-Definition cells_strict : list (list string) :=
-  let say name {P} (c : cell P) := [name; "strict"; "-"; fst (shown c); snd (shown c)] in
-  [say "S1" (Holds _ "S1_holds" S1_holds);
-   say "S2" (Holds _ "S2_holds" S2_holds);
-   say "S3" (Holds _ "S3_holds" S3_holds);
-   say "S4" (Holds _ "S4_holds" S4_holds);
-   say "S5" (Holds _ "S5_holds" S5_holds);
-   say "S6" (Holds _ "S6_holds" S6_holds);
-   say "S7" (Holds _ "S7_holds" S7_holds);
-   say "S8" (Holds _ "S8_holds" S8_holds);
-   say "S9" (Holds _ "S9_holds" S9_holds);
-   say "S10" (Holds _ "S10_holds" S10_holds);
-   say "S11" (Holds _ "S11_holds" S11_holds)].
-
 (* Properties of some rows, at one position of the latency switch. *)
 Definition said_where (which : release -> bool) (part position theorem : string) (P : release -> Prop)
   (proof : forall v, which v = true -> P v) : list (list string) := flat_map (fun named =>
@@ -107,4 +92,4 @@ Definition table : list (list string) :=
   shown_line "9" P9 _ cells_9 ++
   shown_line "10.distinct" P10 _ cells_10 ++
   shown_line "12" P12 _ cells_12 ++
-  shown_line "13" P13 _ cells_13 ++ cells_strict ++ cells_skew.
+  shown_line "13" P13 _ cells_13 ++ cells_skew.

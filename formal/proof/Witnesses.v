@@ -8,12 +8,8 @@ Definition a : broker := 1%positive.
 Definition b : broker := 2%positive.
 Definition c : broker := 3%positive.
 
-Definition isolated := {|
-  isolated_until := 1000; blamed_at := never; latency := 0; busy_at := never; next_check := 0; present := true; reachable := true; probing := false;
-  unanswered := false |}.
-Definition unreachable := {|
-  isolated_until := 1000; blamed_at := never; latency := 0; busy_at := never; next_check := 0; present := true; reachable := false; probing := false;
-  unanswered := false |}.
+Definition isolated := {| isolated_until := 1000; latency := 0; next_check := 0; present := true; reachable := true |}.
+Definition unreachable := {| isolated_until := 1000; latency := 0; next_check := 0; present := true; reachable := false |}.
 Definition all_available : broker -> item := fun _ => fresh.
 Definition only_c_available : broker -> item := fun x => if same c x then fresh else isolated.
 Definition none_available : broker -> item := fun _ => isolated.

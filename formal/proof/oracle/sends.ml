@@ -1,5 +1,4 @@
-(* Sends: this file carries out the actions of the machine and returns the results to it. The machine of strict is extracted together with
-   its selection (StrictWorld.advance_with_trial). The machine of the Java revisions gets a new event after each selection (SendJava.java_step). *)
+(* Sends: this file carries out the actions of the machine (SendJava.java_step), and returns each result to it as a new event. *)
 open Rule
 open Members
 open Case
@@ -12,85 +11,43 @@ let ending_word = function
   | RemotingError -> "remoting_error" | CallTimeout -> "call_timeout" | EndsInterrupted -> "interrupted" | EndsCancelled -> "cancelled"
   | Invalid -> "invalid" | NotRunning -> "not_running" | Unchecked -> "unchecked"
 
-let phase_of send = match send.machine with Strict d -> d.machine.at_phase | Java s -> s.j_phase
+let phase_of send = send.machine.j_phase
 
-let finished t send refresh ending code attempts callbacks route_fault null_fault : json =
+let finished send ending code attempts callbacks route_fault null_fault : json =
   let fault = match send.refusal, send.route_fault with
     | Some (kind, code), _ when ending = Invalid -> ["fault", (`Assoc ["fault", `String kind; "code", `Int code] : json)]
     | _, Some members when route_fault -> ["fault", `Assoc members]
     | _ -> if null_fault then ["fault", `Assoc ["fault", `String "null"]] else [] in
-  let lookup = match send.lookup with Some w when is_strict t -> ["lookup", `String w] | _ -> [] in
   `Assoc ["finish", `Assoc (["ending", `String (ending_word ending); "code", Number.json code; "attempts", Number.json attempts;
-    "callbacks", Number.json callbacks; "brokers", `List (List.rev_map (fun b -> `String b) send.went_to)] @ fault @ lookup
-    @ refresh)]
+    "callbacks", Number.json callbacks; "brokers", `List (List.rev_map (fun b -> `String b) send.went_to)] @ fault)]
 
-(* `refresh`: the member of this name, if the outcome has it [SL-77]. *)
-let shown t send refresh = function
+let shown t send = function
   | Ignore | Rule.Select _ -> raise (bad_event "slot")
   | Wait -> `Assoc ["wait", `Bool true]
   | LookUp template ->
-      let name = if not template then send.of_topic else if not (is_strict t) && (release t).send_row.auto_create_key then "AUTO_CREATE_TOPIC_KEY" else "TBW102" in
+      let name = if not template then send.of_topic else if t.release.send_row.auto_create_key then "AUTO_CREATE_TOPIC_KEY" else "TBW102" in
       `Assoc ["lookup", `Assoc ["topic", `String name; "template", `Bool template]]
   | Attempt (q, limit, number) ->
       send.went_to <- name t (fst q) :: send.went_to;
-      let queue = if is_strict t then shown_queue send.queue else queue_json t q in
-      `Assoc ["send", `Assoc (["queue", queue; "limit", Number.json limit; "attempt", Number.json number] @ refresh)]
-  | Finish (ending, code, attempts, callbacks, route_fault, null_fault) ->
-      finished t send refresh ending code attempts callbacks route_fault null_fault
+      `Assoc ["send", `Assoc ["queue", queue_json t q; "limit", Number.json limit; "attempt", Number.json number]]
+  | Finish (ending, code, attempts, callbacks, route_fault, null_fault) -> finished send ending code attempts callbacks route_fault null_fault
 
 let key_of_topic t name = match Hashtbl.find_opt t.topics name with Some topic -> topic.key | None -> 0
 
-(* [QL-16] The broker that has the queue that the user named. *)
-let owner_of t name_of_topic queue = match Hashtbl.find_opt t.topics name_of_topic with
-  | Some { built = { owners = _ :: _ as owners; queues; _ }; _ } -> default (fst queue) (List.assoc_opt queue (List.combine queues owners))
-  | _ -> fst queue
-
-(* A route that came meanwhile may have given the named queue to another broker. *)
-let follow_owner t send (d : sender) = match d.machine.rq.named with
-  | Some (_, id) ->
-      let named = Some (broker t (owner_of t send.of_topic send.queue), id) in
-      { d with machine = { d.machine with rq = { d.machine.rq with named } } }
-  | None -> d
-
-(* The same function, but it calculates each value once. The proofs describe the marks after an event by the marks before it, twice for each
-   broker. Without this, the time of a send would double with each event. *)
-let once f =
-  let known = Hashtbl.create 8 in
-  fun b -> match Hashtbl.find_opt known b with
-    | Some value -> value
-    | None -> let value = f b in Hashtbl.add known b value; value
-
-let drive_strict t send d event =
-  let d = follow_owner t send d in
-  let (d, o), world = advance_with_trial t.ladder (z (key_of_topic t send.of_topic)) d t.clock event t.world in
-  send.machine <- Strict { d with marked = once d.marked };
-  t.world <- world;
-  (match o.does with
-   | Attempt _ when d.machine.rq.named = None && not d.machine.latest.resent -> send.queue <- selected_queue t (topic t send.of_topic)
-   | _ -> ());
-  send.refresh <- send.refresh || o.early_refresh;
-  let refresh = if send.refresh then ["refresh", `Bool true] else [] in
-  (match o.does with LookUp _ | Attempt _ -> send.refresh <- false | _ -> ());
-  shown t send refresh o.does
-
-let rec drive_java t send s event =
-  let (s, bookings), action = java_step (release t).send_row t.clock s event in
-  send.machine <- Java s;
+let rec drive t send event =
+  let (machine, bookings), action = java_step t.release.send_row t.clock send.machine event in
+  send.machine <- machine;
   List.iter (fun (((b, latency), isolation), reachable) -> update t b latency (isolation, reachable)) bookings;
   match action with
-  | Rule.Select (_, _, Some q) -> drive_java t send s (Selected (Some q, Z0))
+  | Rule.Select (_, _, Some q) -> drive t send (Selected (Some q))
   | Rule.Select (last, reset, None) ->
       let key = match send.keeps with Some key -> key | None -> key_of_topic t send.of_topic in (* [SL-19] *)
       send.keeps <- Some key;
       let request = { now = t.clock; last; reset; switch_on = t.switch_on; tried = []; refused = [] } in
       let answer, world = select_in (choices t) t.world (z key) (z send.slot) (pick_order t) request in
       t.world <- world;
-      drive_java t send s (Selected ((match answer with Chosen q -> Some q | _ -> None), Z0))
-  | action -> shown t send [] action
-
-let drive_send t send event = match send.machine with
-  | Strict d -> drive_strict t send d event
-  | Java s -> drive_java t send s event
+      drive t send (Selected (match answer with Chosen q -> Some q | _ -> None))
+  | action -> shown t send action
 
 let send_in t slot = match Hashtbl.find_opt t.sends slot with
   | Some send when phase_of send <> Done -> send
@@ -118,18 +75,17 @@ let begin_ t event =
     running = default true (word "service" ["running", true; "not_started", false; "shut_down", false] (text event "service"));
     shut_down = default false (word "service" ["running", false; "not_started", false; "shut_down", true] (text event "service"));
     invalid = Option.map (fun (_, code) -> z code) refusal; timeout; retries = z retries; cap;
-    retry_not_ok = default false (flag event "retry_not_ok"); named = Option.map (fun (b, id) -> (broker t (owner_of t name (b, id)), z id)) named;
+    retry_not_ok = default false (flag event "retry_not_ok"); named = Option.map (fun (b, id) -> (broker t b, z id)) named;
     cached; with_detector = t.detector } in
-  let machine = if is_strict t then Strict not_begun else Java java_idle in
-  let send = { slot; of_topic = name; machine; went_to = []; refresh = false; queue = default ("", 0) named; lookup = None; route_fault = None; refusal; keeps = None } in
+  let send = { slot; of_topic = name; machine = java_idle; went_to = []; route_fault = None; refusal; keeps = None } in
   Hashtbl.replace t.sends slot send;
-  drive_send t send (Begin request)
+  drive t send (Begin request)
 
-let timer t event = drive_send t (send_in t (slot_of t event)) Timer
+let timer t event = drive t (send_in t (slot_of t event)) Timer
 
 let observe t event = match text event "broker" with
   | Some b -> observe_broker t event b
-  | None -> drive_send t (send_in t (slot_of t event)) (Observed (what event, z (default 0 (int event "code"))))
+  | None -> drive t (send_in t (slot_of t event)) (Observed (what event, z (default 0 (int event "code"))))
 
 let route t event =
   let name = required "topic" (text event "topic") in
@@ -143,11 +99,10 @@ let route t event =
     | _ -> raise (bad_event "route")
   else begin
     let send = send_in t (slot_of t event) in
-    if not (List.mem (phase_of send) [LookingUp; LookingUpTemplate; Refreshing]) then raise (bad_event "slot");
+    if not (List.mem (phase_of send) [LookingUp; LookingUpTemplate]) then raise (bad_event "slot");
     if name <> send.of_topic then raise (bad_event "topic");
     if (data = None) = (failure = None) then raise (bad_event "route");
     send.route_fault <- None;
-    if phase_of send <> Refreshing then send.lookup <- failure; (* [SL-84] *)
     let result = match kind, data with
       | Some kind, _ -> LookupFailed kind
       | None, Some data ->
@@ -156,5 +111,5 @@ let route t event =
             if (info_of t (key_of_topic t name)).listed = [] then GotNothing else GotQueues
           with Route.Fault members -> send.route_fault <- Some members; LookupFault)
       | None, None -> LookupFault in
-    drive_send t send (LookedUp result)
+    drive t send (LookedUp result)
   end
