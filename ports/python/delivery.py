@@ -7,8 +7,7 @@ import zlib
 from members import Members
 from port import Port
 
-SEEN = {None: {"what": "answer"}, "refused": {"what": "connect_refused"}, "busy": {"what": "broker_error", "code": 2}, "silent": {"what": "handed_off"}}
-STEP = 10  # ms that pass while a send waits
+SEEN = {None: {"what": "answer"}, "refused": {"what": "connect_refused"}, "busy": {"what": "broker_error", "code": 2}, "silent": {"what": "silent"}}
 
 
 class DeliveryPort:
@@ -41,17 +40,22 @@ class DeliveryPort:
         return {}
 
     def clock(self, event):
-        """The detector probes the brokers once, then the route is looked up."""
-        for broker in self.do("detect", resolved=[name for name, _ in self.queues])["probed"]:
-            self.do("observe", broker=broker, sent=self.port.now, probe=True, **SEEN[self.outages.get(broker)])
+        """The route is looked up as the time passes."""
         self.do("clock", now=max(self.port.now, event.long("now")))
         for topic in self.port.topics:
             self.do("route", topic=topic, route=self.document)
         return {}
 
+    def attempt(self, request):
+        """A silent broker answers no heartbeat either, so this client closes the connection when the attempt has waited for its limit."""
+        outage = self.outages.get(request["queue"][0])
+        if outage == "silent":
+            self.do("clock", now=self.port.now + request["limit"])
+        return self.do("observe", **SEEN[outage])
+
     def send(self, event):
         topic, key, attempts = event.text("topic"), event.text("key", None), []
-        self.port.draws.waiting.append(random.randrange(2**31))  # the cursor starts anywhere
+        self.port.draws.append(random.randrange(2**31))  # the cursor starts anywhere
         named = {} if key is None or not self.queues else {"queue": self.queues[zlib.crc32(key.encode()) % len(self.queues)]}
         action = self.do("begin", topic=topic, body=1, **named)
         while "finish" not in action:
@@ -59,9 +63,9 @@ class DeliveryPort:
                 action = self.do("route", topic=topic, for_send=True, route=self.document)
             elif "send" in action:
                 attempts.append(action["send"]["queue"])
-                action = self.do("observe", **SEEN[self.outages.get(attempts[-1][0])])
+                action = self.attempt(action["send"])
             else:
-                self.do("clock", now=self.port.now + STEP)
+                self.do("clock", now=self.port.now + action["limit"])
                 action = self.do("timer")
         end = action["finish"]
         return {"attempts": attempts, "error": None if end["ending"] == "answered" else "%(ending)s, code %(code)d" % end}

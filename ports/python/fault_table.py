@@ -1,141 +1,121 @@
-"""The fault table: one fault item per broker, with the end of its isolation and a reachable flag. Spec: spec/strict.md and
-spec/fault-table.md (FT).
+"""The fault table: what an attempt costs at each broker, and which brokers are isolated. Spec: spec/strict-fault-table.md.
 
 All times are in ms.
 """
-from members import INT64, TIME_END
+from dataclasses import dataclass
+from typing import Optional
 
-LATENCY = (50, 100, 550, 1800, 3000, 5000, 15000)
-ISOLATION = (0, 0, 2000, 5000, 6000, 10000, 30000)  # ms; each belongs to the latency at the same position [FT-3]
-ERROR = 10000  # the isolation after an error
-NEVER = -1  # earlier than every time
-PROBE_INTERVAL = 3000  # [DT-8]
+TOLERANCE = 50  # [ST-8]
+LONGEST = 1000000  # the most that a latency or a silence counts as, and the largest tolerance [ST-1] [ST-8]
+PENALTY = 500  # [ST-4]
+BUSY_LATELY = 10000  # [ST-7]
+LONGEST_ISOLATION, LONGEST_AFTER_REFUSAL = 30000, 2000  # [ST-9]
+TIME_PER_SELECTION = 1000  # [ST-10]
 
-BUSY_LATELY = 10000  # ms: a broker counts as busy for so long after it answered "system busy" [SE-36]
-
-AVAILABLE, REACHABLE, UNREACHABLE = range(3)  # the health of a broker, the best first; the last two are isolated
-BUSY, NOT_AVAILABLE = 2, 14  # error codes of a broker that can't serve anybody now
-QUOTA_USED_UP = 215
-FAILURES = frozenset(["connect_refused", "connect_timed_out", "name_not_resolved", "send_failed", "undecodable", "closed_fresh"])
-UNANSWERED = frozenset(["undecodable", "closed_fresh", "silent"])  # the broker may have the message, but gave no valid answer
-
-
-class Ladder:
-    """Maps the latency of an answer to the time for which the broker is isolated."""
-
-    def __init__(self, latency=LATENCY, isolation=ISOLATION, error=ERROR):
-        self.latency, self.isolation, self.error = latency, isolation, error
-
-    @staticmethod
-    def read(settings):
-        ladder = settings.object("ladder", None)
-        if ladder is None:
-            return Ladder()
-        latency = ladder.integers("latency", bits=INT64)
-        isolation = ladder.integers("isolation", bits=INT64)
-        return Ladder(latency, isolation, ladder.long("error"))
-
-    def is_valid(self):
-        """Whether there is one isolation per latency, the latencies do not descend, and every time is in range."""
-        spans = all(0 <= ms < TIME_END for ms in [*self.latency, *self.isolation, self.error])
-        return spans and len(self.latency) == len(self.isolation) and list(self.latency) == sorted(self.latency)
-
-    def isolation_for(self, latency):
-        for step, isolation in reversed(list(zip(self.latency, self.isolation))):
-            if latency >= step:
-                return isolation
-        return 0
-
-    def shortest(self):
-        """The shortest isolation that a latency can earn."""
-        return min(filter(None, self.isolation), default=0)
+STORED, UNSAFE, REJECTED, BUSY, REFUSED, FAILED, UNANSWERED, NEUTRAL = (
+    "stored", "unsafe", "rejected", "busy", "refused", "failed", "unanswered", "neutral")
+RESULT_OF_CODE = {1: REJECTED, 2: BUSY, 14: FAILED}
+RESULT_OF_WHAT = {"connect_refused": REFUSED,
+                  **dict.fromkeys(["connect_timed_out", "name_not_resolved", "send_failed", "undecodable", "closed_fresh"], FAILED),
+                  **dict.fromkeys(["silent", "interrupted", "cancelled"], UNANSWERED)}
 
 
-class FaultItem:
-    def __init__(self):
-        self.isolated_until = NEVER
-        self.blamed_at = NEVER
-        self.busy_at = NEVER     # the last answer "system busy"
-        self.reachable = True
-        self.unanswered = False  # the latest failure of a message was a missing or invalid answer, so no probe ends the isolation
-        self.probing = False
-        self.next_check = 0
+def result_of(what, code):  # [ST-2]
+    if what == "answer":
+        return STORED if code == 0 else UNSAFE
+    return RESULT_OF_CODE.get(code, NEUTRAL) if what == "broker_error" else RESULT_OF_WHAT.get(what, NEUTRAL)
+
+
+def elapsed(since, now):
+    """At least 0, because the clock may have been set back. [ST-1]"""
+    return max(0, now - since)
+
+
+@dataclass
+class FaultItem:  # [ST-1]
+    last: Optional[str] = None  # the latest result
+    latest: int = 0             # what the latest attempt cost
+    cost: int = 0               # what counts against the broker
+    attempted_at: int = 0
+    selections: int = 0         # the producer's count at the latest attempt
+    silent_since: Optional[int] = None
+    busy_at: Optional[int] = None
+
+    def failing(self):
+        return self.last in (FAILED, REFUSED)
+
+    def silence(self, now):
+        return 0 if self.silent_since is None else min(elapsed(self.silent_since, now), LONGEST)
+
+    def current_cost(self, now):
+        return max(self.cost, self.silence(now))
+
+    def expected_cost(self, now):
+        return max(self.latest, self.silence(now))
+
+    def record(self, result, latency, now):  # [ST-4]
+        latency = min(latency, LONGEST)
+        if result == UNANSWERED and self.silence(now) < latency:  # [ST-5]
+            return
+        self.silent_since = None
+        if result == NEUTRAL:
+            return
+        if result == REJECTED and self.last in (REJECTED, FAILED, REFUSED):
+            result = FAILED
+        self.last = result
+        if result in (STORED, UNSAFE):
+            new = latency if result == STORED else latency + PENALTY
+            self.latest, self.cost = new, min(self.latest, new)
+        elif result in (BUSY, FAILED, REFUSED):
+            self.latest = self.cost = latency + PENALTY
+        elif result == UNANSWERED:
+            self.latest, self.cost = max(self.latest, latency), max(self.cost, latency)
+        if result == BUSY:
+            self.busy_at = now
+
+    def isolation(self, threshold, now):  # [ST-9]
+        cost = self.current_cost(now) + (threshold if self.failing() else 0)
+        longest = LONGEST_AFTER_REFUSAL if self.last == REFUSED and self.silent_since is None else LONGEST_ISOLATION
+        return min(max(0, cost * (cost - threshold) // threshold), longest)
 
 
 class FaultTable:
-    """An observation blames a broker, ends its isolation, or says nothing about the broker."""
-
-    def __init__(self, ladder):
-        self.ladder = ladder
+    def __init__(self, tolerance):
+        self.tolerance = tolerance
         self.items = {}
+        self.selections = 0  # of all topics [ST-15]
 
-    def health(self, broker, now):
-        item = self.items.get(broker, FaultItem())
-        if now >= item.isolated_until:
-            return AVAILABLE
-        return REACHABLE if item.reachable else UNREACHABLE
+    def item(self, broker):
+        return self.items.get(broker) or FaultItem()
 
-    def busy(self, broker, now):
-        """Whether a broker answered "system busy" a short time ago. [SE-36]"""
-        busy_at = self.items.get(broker, FaultItem()).busy_at
-        return busy_at != NEVER and now - busy_at < BUSY_LATELY
+    def start(self, broker, at):  # [ST-3]
+        item = self.items.setdefault(broker, FaultItem())
+        item.attempted_at, item.selections = max(item.attempted_at, at), self.selections
+        if item.silent_since is None:
+            item.silent_since = at
 
-    def isolation_for(self, what, code, waited, cap):
-        """The isolation that an observation earns. None: the observation says nothing about the broker. [ST-2]"""
-        if what == "answer":
-            return self.ladder.isolation_for(waited)
-        if what == "broker_error":
-            return {BUSY: self.ladder.shortest(), NOT_AVAILABLE: self.ladder.error, QUOTA_USED_UP: None}.get(code, 0)
-        if what == "silent":
-            return (self.ladder.error if waited >= cap else self.ladder.isolation_for(waited)) or None
-        return self.ladder.error if what in FAILURES else None
-
-    def observe(self, broker, sent, now, what, code, cap, probe=False):
-        item = self.items.get(broker, FaultItem())
-        if probe:
-            self.end_probe(item, now)
-        answered = what in ("answer", "broker_error")
-        d = self.isolation_for(what, code, max(0, now - sent), cap)  # [ST-1]
-        if d is None or (probe and answered and (item.reachable or item.unanswered)):  # [ST-4] [FT-19]
-            return
-        if answered and self.is_old(item, sent) and not (item.reachable and d > 0):  # [FT-15]
-            return
-        self.items[broker] = item
-        if what == "broker_error" and code == BUSY:
-            item.busy_at = max(item.busy_at, now)
-        item.reachable = answered
-        item.unanswered = item.unanswered if probe else what in UNANSWERED
-        if answered and (probe or (what == "answer" and d == 0)):
-            item.isolated_until = min(item.isolated_until, now)  # [ST-4]
-        elif d > 0:
-            self.blame(item, now, d)
-
-    def note_attempt(self, broker, mode, now, limit):
-        """The first message after the isolation of an unreachable broker is a trial: others avoid the broker until the answer is due. [FT-28]"""
-        item = self.items.get(broker, FaultItem())
-        if mode != "oneway" and not item.reachable and now >= item.isolated_until and self.ladder.error > 0:
-            item.isolated_until = now + min(limit, self.ladder.error)
-            item.reachable = True
-
-    def end_probe(self, item, now):
-        if item.probing:
-            item.probing = False
-            item.next_check = now + PROBE_INTERVAL  # [DT-8]
-
-    def blame(self, item, now, d):
-        item.isolated_until = max(item.isolated_until, now + d)  # [ST-4]
-        item.blamed_at = max(item.blamed_at, now)
-
-    def is_old(self, item, sent):
-        """Whether a request was sent at or before the last blame."""
-        return sent <= item.blamed_at
+    def record(self, broker, result, latency, now):
+        self.items.setdefault(broker, FaultItem()).record(result, latency, now)
 
     def remove(self, broker):
         self.items.pop(broker, None)
 
-    def show(self, now):
-        return {broker: {
-            "until": None if item.isolated_until == NEVER else item.isolated_until,
-            "blamed_at": None if item.blamed_at == NEVER else item.blamed_at,
-            "latency": 0, "next_check": item.next_check, "reachable": item.reachable,
-            "available": item.isolated_until <= now, "probing": item.probing} for broker, item in self.items.items()}
+    def acceptable(self, cost):
+        """The highest cost that is not much worse than `cost`. [ST-7] [ST-23]"""
+        return 2 * cost + self.tolerance
+
+    def threshold(self, brokers, now):
+        """The highest acceptable cost among these brokers. None: all are failing. [ST-7]"""
+        def standard(item):
+            busy = item.busy_at is not None and elapsed(item.busy_at, now) < BUSY_LATELY
+            return max(item.expected_cost(now), PENALTY if busy else 0)
+
+        costs = [standard(item) for item in map(self.item, brokers) if not item.failing()]
+        return self.acceptable(min(costs)) if costs else None
+
+    def isolated(self, broker, threshold, now):  # [ST-10]
+        if threshold is None:
+            return False
+        item = self.item(broker)
+        duration = item.isolation(threshold, now)
+        return elapsed(item.attempted_at, now) < duration or self.selections - item.selections < duration // TIME_PER_SELECTION

@@ -2,11 +2,10 @@
 
 To test a client of your own, replace these methods by calls into the client.
 """
-import detector
 import route_data
 import selection
 import validation
-from fault_table import FaultTable, Ladder
+from fault_table import LONGEST, TOLERANCE, FaultTable, elapsed, result_of
 from members import TIME_END, Fault
 from route import PublishInfo, publish_info
 from send import Send
@@ -37,22 +36,22 @@ def brokers_of(route):
 
 class Port:
     NAME, VERSION = "sidestep python port", "0.1.0"
-    EDITION = 2
+    EDITION = 3
     EXPOSES = ["queues", "cursor", "items"]
     EVENTS = ["clock", "entropy", "cursor", "switch", "route", "select", "observe", "remove", "pick", "detect", "validate", "begin", "timer",
               "state"]
 
     def __init__(self, settings):
         self.now = 0
-        self.draws = selection.Draws()
-        self.table = FaultTable(Ladder.read(settings))
+        self.draws = []   # the random numbers that the case supplies
+        self.table = FaultTable(settings.long("tolerance", TOLERANCE))
         self.topics = {}  # topic -> PublishInfo
         self.routes = {}  # topic -> RouteData
         self.sends = {}   # slot -> the send in flight
 
     def check_settings(self):
-        if not self.table.ladder.is_valid():  # [FT-18]
-            raise Fault("bad_event", "ladder")
+        if not 1 <= self.table.tolerance <= LONGEST:  # [ST-8]
+            raise Fault("bad_event", "tolerance")
 
     # ---- inputs ----
 
@@ -65,7 +64,7 @@ class Port:
         return {}
 
     def entropy(self, event):
-        self.draws.waiting.extend(event.integers("draws", []))
+        self.draws.extend(event.integers("draws", []))
         return {}
 
     def cursor(self, event):
@@ -91,9 +90,11 @@ class Port:
             send.check_look_up(topic)
         if (data is None) == (failure is None):
             raise Fault("bad_event", "route")
-        if send is not None:
-            return send.route_ended(failure, lambda: self.refresh(topic, data, nums))
-        return {} if data is None else self.refresh(topic, data, nums)
+        try:
+            outcome = {} if data is None else self.refresh(topic, data, nums)
+        except Fault as fault:
+            return fault.outcome() if send is None else send.route_ended(None, fault)
+        return outcome if send is None else send.route_ended(failure, None)
 
     def refresh(self, topic, data, default_queue_nums):
         """Replaces the route of a topic. Raises Fault if the route data is bad, and changes nothing then."""
@@ -133,8 +134,11 @@ class Port:
     def observe(self, event):
         what, code = event.word("what", WHAT), event.integer("code", 0)
         if "broker" not in event:
-            return self.send_in(slot_of(event)).observed(what, code)
-        self.table.observe(event.text("broker"), moment(event, "sent"), self.now, what, code, event.long("cap", 1000), event.flag("probe", False))
+            return self.send_in(slot_of(event)).observed(what, code, event.integer("attempt", 0))
+        broker, sent = event.text("broker"), moment(event, "sent")
+        self.table.start(broker, sent)
+        if what != "handed_off":
+            self.table.record(broker, result_of(what, code), elapsed(sent, self.now), self.now)
         return {}
 
     # ---- selection, fault table, state ----
@@ -142,25 +146,34 @@ class Port:
     def select(self, event):
         topic, _ = event.text("topic"), slot_of(event)
         info = self.info(topic)
-        position = self.position(info, event.texts("tried", []), event.texts("refused", []))
-        return {"none": True} if position is None else {"queue": list(info.queues[position])}
+        place = self.select_place(info, event.texts("tried", []), event.texts("refused", []))
+        return {"none": True} if place is None else {"queue": list(selection.use(info, self.table, place))}
 
-    def position(self, info, tried, refused):
-        """Where the selected queue is in the queue list, or None."""
-        return selection.select(info, self.draws, self.table, self.now, tried, refused)
+    def select_place(self, info, tried, excluded):
+        if info.cursor is None and info.queues:  # [ST-13]
+            info.cursor = (self.draws.pop(0) if self.draws else 0) % len(info.queues)
+        return selection.select(info, self.table, self.now, tried, excluded)
 
     def pick(self, event):
-        """`strict` chooses brokers only from the queue list. [FT-26]"""
+        """`strict` chooses brokers only from the queue list."""
         return {"none": True}
 
     def detect(self, event):
-        return detector.detect(self.table, self.now, event.texts("resolved", []))
+        """`strict` has no detector."""
+        return {"probed": [], "removed": []}
 
     def remove(self, event):
         self.table.remove(event.text("broker"))
         return {}
 
     def state(self, event):
-        topics = {topic: {"queues": [list(queue) for queue in info.queues], "cursors": {} if info.cursor is None else {"0": info.cursor}}
-                  for topic, info in self.topics.items()}
-        return {"topics": topics, "items": self.table.show(self.now)}
+        topics, isolated = {}, set()
+        for topic, info in self.topics.items():
+            topics[topic] = {"queues": [list(queue) for queue in info.queues], "cursors": {} if info.cursor is None else {"0": info.cursor}}
+            brokers = set(info.owners)
+            threshold = self.table.threshold(brokers, self.now)
+            isolated.update(broker for broker in brokers if self.table.isolated(broker, threshold, self.now))
+        items = {broker: {"until": None, "latency": item.current_cost(self.now), "next_check": 0, "reachable": not item.failing(),
+                          "available": broker not in isolated}
+                 for broker, item in self.table.items.items() if item.last is not None or item.silent_since is not None}
+        return {"topics": topics, "items": items}

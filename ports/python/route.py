@@ -1,9 +1,11 @@
 """Turns route data into publish info: the list of message queues that a producer chooses from. Spec: spec/route.md (QL)."""
 from dataclasses import dataclass, field
+from functools import cached_property
 from typing import Optional
 
 import java
 from members import Fault
+from selection import turn_of
 
 MAX_QUEUES = 65536
 STATIC_BROKER_PREFIX = "__syslo__"
@@ -16,7 +18,14 @@ class PublishInfo:
     queues: list = field(default_factory=list)
     owners: list = field(default_factory=list)  # the broker that has each queue
     order: bool = False
-    cursor: Optional[int] = None  # where the next selection starts; None: at random
+    cursor: Optional[int] = None  # the place in the turn where the next selection starts; None: at random
+
+    @cached_property
+    def turn(self):
+        return turn_of(self.owners)
+
+    def broker_at(self, place):
+        return self.owners[self.turn[place]]
 
     def owner(self, queue):
         """The broker that has a queue. [QL-16]"""

@@ -1,43 +1,46 @@
-"""Selects a message queue. Spec: spec/strict.md (SE, IX)."""
-from fault_table import AVAILABLE, REACHABLE, UNREACHABLE
+"""Selects a message queue. Spec: spec/strict-selection.md."""
+from collections import Counter
+from fractions import Fraction
+
+from fault_table import STORED
 
 
-class Draws:
-    """The random int32 numbers that a case supplies. After the last one every draw is 0."""
+def turn_of(owners):
+    """The positions of the queue list in the order of the turn. `owners` has the broker of each queue."""
+    counts = Counter(owners)  # in the order in which the brokers first occur
+    n, half = len(counts), (len(counts) + 1) // 2
+    seats = {broker: i if n <= 3 else 2 * i if i < half else 2 * (i - half) + 1 for i, broker in enumerate(counts)}  # [ST-11]
+    keys, seen = [], Counter()
+    for broker in owners:
+        keys.append((Fraction(seen[broker] * n + seats[broker], counts[broker]), seats[broker]))  # [ST-12]
+        seen[broker] += 1
+    return sorted(range(len(owners)), key=keys.__getitem__)
 
-    def __init__(self):
-        self.waiting = []
 
-    def take(self):
-        return self.waiting.pop(0) if self.waiting else 0
+def select(info, table, now, tried, excluded):
+    """The place of the best candidate in the turn, or None. Changes nothing.
 
-
-def select(info, draws, table, now, tried, refused):
-    """The position of the best candidate in the queue list, or None. Moves the cursor. `tried` has the broker of each attempt.
-
-    Brokers without an attempt come first, then the broker whose last attempt is longest ago. Of equal brokers the healthiest wins. Of equal
-    queues the first in turn wins."""
-    brokers = info.owners
-    candidates = [i for i, broker in enumerate(brokers) if broker not in refused]  # [ST-14]
-    if not candidates:
-        return None
-    n = len(brokers)
-    start = (draws.take() if info.cursor is None else info.cursor) % n  # [ST-13]
+    `tried` has the broker of each attempt of the send. The brokers in `excluded` are no candidates."""
+    brokers = set(info.owners)
+    threshold = table.threshold(brokers, now)
     last_attempt = {broker: number for number, broker in enumerate(tried, 1)}
-    best_health = worst_needed(set(brokers), table, now)
 
-    def rank(i):  # [ST-14]
-        return (last_attempt.get(brokers[i], 0), max(best_health, table.health(brokers[i], now)), (i - start) % n)
+    def health(broker):  # criteria 2 and 3; the lowest is the best
+        item = table.item(broker)
+        if table.isolated(broker, threshold, now):
+            return 2, item.current_cost(now)
+        if tried and not (item.last == STORED and item.expected_cost(now) <= threshold):
+            return 1, item.expected_cost(now)
+        return 0, 0
 
-    chosen = min(candidates, key=rank)
-    info.cursor = (chosen + 1) % n  # [ST-15]
-    return chosen
+    ranks = {broker: (last_attempt.get(broker, 0), health(broker)) for broker in brokers.difference(excluded)}  # [ST-14]
+    n = len(info.turn)
+    places = [(info.cursor + step) % n for step in range(n)]  # [ST-13]
+    return min((place for place in places if info.broker_at(place) in ranks), key=lambda place: ranks[info.broker_at(place)], default=None)
 
 
-def worst_needed(brokers, table, now):
-    """The worst health that counts as available, because the other brokers lack room. [SE-36] [SE-37]"""
-    busy = {broker for broker in brokers if table.busy(broker, now)}
-    if all(table.health(broker, now) == UNREACHABLE for broker in brokers - busy):
-        return UNREACHABLE
-    strained = sum(broker in busy or table.health(broker, now) != AVAILABLE for broker in brokers)
-    return REACHABLE if strained > (1 if len(brokers) < 10 else len(brokers) // 5) else AVAILABLE
+def use(info, table, place):
+    """The queue at a selected place. Moves the cursor, and counts the selection. [ST-15]"""
+    info.cursor = (place + 1) % len(info.turn)
+    table.selections += 1
+    return info.queues[info.turn[place]]

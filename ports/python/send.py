@@ -1,32 +1,37 @@
-"""The send loop. Spec: spec/strict.md (ST-16 to ST-24).
+"""One send. Spec: spec/strict-send.md.
 
 A send does no I/O. Each event (begin, route_ended, observed, timer) returns the next action as a dict: look up a route ("lookup"), send a
-request ("send"), wait ("wait"), or end the send ("finish").
+request ("send"), wait ("wait"), or end the send ("finish"). Read `next_step` first.
 """
+from dataclasses import dataclass
+
+import selection
 import validation
+from fault_table import NEUTRAL, REJECTED, UNANSWERED, elapsed, result_of
 from members import TIME_END, Fault
+from route import PublishInfo
 
 MOST_RETRIES = 1000
-# Error codes of the client itself.
-OTHER, CONNECT, TIMED_OUT, CLIENT, NO_NAME_SERVER, NO_ROUTE = -1, 10001, 10002, 10003, 10004, 10005
-CONNECT_FAILURES = frozenset(["connect_refused", "connect_timed_out", "name_not_resolved"])
-ROUTE, TEMPLATE, FRESH_ROUTE, PAUSE, ANSWER = "route", "template", "fresh route", "pause", "answer"  # values of Send.waiting_for
-LOOK_UPS = (ROUTE, TEMPLATE, FRESH_ROUTE)
-LEAST_TIME = 10  # ms; with less time left no attempt starts [ST-18]
+LEAST_TIME = 10  # ms; with less time left nothing starts [ST-18]
+HELD_UP = 100  # ms [ST-26]
 FIRST_PAUSE, LONGEST_PAUSE = 100, 1000  # ms [ST-32]
-GO_AWAY = 1500  # the broker asks for a new connection
-ELSEWHERE_CODES = frozenset([204, 205])  # only another broker can take this message
-REFUSING_CODES = ELSEWHERE_CODES | {16, 17}  # this broker can't take this message [ST-29]
-STALE_ROUTE_CODES = frozenset([1, 2, 14, 16, 17, 29])  # the route may be out of date [ST-30]
-MOSTLY_OTHER_CODES = frozenset([1, 2])  # these codes mostly have other causes than the route
-RETRIED_CODES = REFUSING_CODES | STALE_ROUTE_CODES | {215, GO_AWAY}  # [ST-28]
-REACHED_NO_BROKER = CONNECT_FAILURES | {"no_address", "no_time"}
-# How the send ends after an observation: at once (FINAL), or when no further attempt is possible (RETRIED).
-FINAL = {"bad_argument": ("client_error", CLIENT), "flow_control": ("client_error", CLIENT), "interrupted": ("interrupted", 0),
-         "cancelled": ("cancelled", 0)}
-RETRIED = {"no_address": ("client_error", CLIENT), "no_time": ("call_timeout", 0), "silent": ("client_error", TIMED_OUT),
-           **{what: ("client_error", CONNECT) for what in CONNECT_FAILURES},
-           **{what: ("client_error", OTHER) for what in ("send_failed", "undecodable", "closed_fresh", "closed_reused")}}
+ROUTE, TEMPLATE, FRESH_ROUTE, PAUSE = "route", "template", "fresh route", "pause"  # values of Send.waiting_for
+
+# Error codes of brokers.
+GO_AWAY = 1500  # the broker asks for a new connection [ST-33]
+ELSEWHERE_CODES = {204, 205}  # only another broker can take this message
+REFUSING_CODES = {16, 17} | ELSEWHERE_CODES  # [ST-29]
+ROUTE_CODES = {14, 16, 17, 29}  # the route is probably out of date [ST-30]
+SYSTEM_CODES = {1, 2}  # the route may be out of date, but these codes mostly have other causes
+RETRIED_CODES = ELSEWHERE_CODES | ROUTE_CODES | SYSTEM_CODES | {215, GO_AWAY}  # [ST-28]
+
+# Errors of the client itself. [ST-35]
+OTHER, CONNECT, TIMED_OUT, CLIENT, NO_NAME_SERVER, NO_ROUTE = (("client_error", code) for code in (-1, 10001, 10002, 10003, 10004, 10005))
+CALL_TIMEOUT = ("call_timeout", 0)
+CONNECT_FAILURES = {"connect_refused", "connect_timed_out", "name_not_resolved"}
+ERRORS = {**dict.fromkeys(CONNECT_FAILURES, CONNECT), "silent": TIMED_OUT, "no_time": CALL_TIMEOUT,
+          "no_address": CLIENT, "bad_argument": CLIENT, "flow_control": CLIENT}
+REACHED_NO_BROKER = CONNECT_FAILURES | {"no_address", "no_time"}  # [ST-19]
 
 
 def duration(event, name, default):
@@ -36,11 +41,24 @@ def duration(event, name, default):
     return value
 
 
+@dataclass
+class Attempt:
+    number: int
+    queue: tuple
+    broker: str       # the queue of a static topic names another broker
+    since: int        # the start, or the latest hand-over [ST-22]
+    limit: int
+    returns: bool     # the send had tried this broker before [ST-25]
+    repetition: bool  # [ST-33]
+    held_up: bool = False  # [ST-26]
+    what: str = ""    # how the attempt ended
+
+
 class Send:
     def __init__(self, port, slot, event):
         self.port, self.slot = port, slot
         self.message = validation.Message(event)
-        self.mode = event.word("mode", ("sync", "async", "oneway"), "sync")
+        self.oneway = event.word("mode", ("sync", "async", "oneway"), "sync") == "oneway"
         self.service = event.word("service", ("not_started", "running", "shut_down"), "running")
         self.timeout, cap = duration(event, "timeout", 3000), duration(event, "cap", -1)
         retries = event.integer("retries", 2)
@@ -48,34 +66,25 @@ class Send:
             raise Fault("bad_event", "retries")
         self.retry_not_ok = event.flag("retry_not_ok", False)
         self.named_queue = event.queue("queue")
-        self.total = 1 if self.mode == "oneway" or retries < 0 else 1 + retries  # [ST-19]
-        parts = 1 if self.mode == "sync" and self.named_queue is not None else self.total
-        self.cap = max(LEAST_TIME, cap if cap > 0 else self.timeout // parts)  # [ST-20]
-        self.began = port.now
-        self.waiting_for = None
-        self.since = self.limit = None  # the start and the limit of the latest attempt, pause or look-up of a fresh route
+        self.attempts_left = 1 if self.oneway or retries < 0 else 1 + retries  # that may reach a broker [ST-19]
+        self.cap = max(LEAST_TIME, cap if cap > 0 else self.timeout // self.attempts_left)  # [ST-20]
+        self.began = self.timer_due = port.now
 
-        self.brokers = []     # the broker of each request
-        self.refused = []     # brokers that can't take the message
-        self.arrived = 0      # attempts that may have reached a broker; only these are limited in number
-        self.rested = 0       # how many requests were sent before the latest pause
+        self.tried = []           # the broker of each attempt
+        self.open = []            # the open attempts, the oldest first
+        self.failed = None        # the attempt that failed last
+        self.refused = set()      # [ST-29]
+        self.error = CALL_TIMEOUT  # how the send ends if no attempt succeeds
+        self.final = False        # no attempt starts after this error [ST-28]
+        self.status = None        # the latest store status other than OK: the message is stored [ST-27]
+
+        self.waiting_for = self.waiting_until = None  # a look-up or a pause
+        self.lookup_failure = None
         self.next_pause = FIRST_PAUSE
-
-        # The latest attempt.
-        self.queue = None
-        self.broker = None    # the queue of a static topic names another broker
-        self.sent = None      # when the request counts as sent [ST-25]
-        self.handed = False   # whether the request was written to the socket
-        self.resent = False   # whether the request repeats the message over a new connection
-        self.seen = None      # how the attempt ended
-        self.reached = False  # whether the attempt may have reached a broker
-
-        self.stale = False          # the route may be out of date, and the send has not looked it up since
-        self.refresh = False        # the next attempt or the finish asks for an early refresh of the route
-        self.refresh_later = False  # the finish asks for an early refresh of the route
-        self.lookup_failure = None  # why the last look-up failed
-        self.kept = None            # the latest store status other than OK: the message is stored
-        self.error = ("call_timeout", 0)  # how the send ends if no attempt succeeds [ST-18]
+        self.rested = 0           # how many attempts were made before the latest pause
+        self.stale = False        # [ST-31]
+        self.refresh = self.refresh_at_finish = False  # which action asks for an early refresh of the route [ST-30]
+        self.overdue = False      # an attempt has waited for its limit, and the send has asked for a refresh
 
     # ---- events ----
 
@@ -83,185 +92,220 @@ class Send:
         if self.service != "running":  # [ST-16]
             return self.finish("not_running", 0)
         fault = validation.check(self.message)
-        if fault is not None:  # [ST-16]
+        if fault is not None:
             return self.finish("invalid", fault.code, fault)
-        return self.next_attempt() if self.named_queue is not None or self.has_queues() else self.look_up(ROUTE)  # [ST-17]
+        return self.next_step() if self.named_queue is not None or self.info().queues else self.first_look_up(ROUTE)  # [ST-17]
 
     def check_look_up(self, topic):
         """Raises Fault unless this send waits for the route of this topic."""
-        if self.waiting_for not in LOOK_UPS:
+        if self.waiting_for not in (ROUTE, TEMPLATE, FRESH_ROUTE):
             raise Fault("bad_event", "slot")
         if topic != self.message.topic:
             raise Fault("bad_event", "topic")
 
-    def route_ended(self, failure, refresh):
-        """The look-up ended, either with a failure or with route data, which `refresh` installs."""
-        if self.waiting_for != FRESH_ROUTE:  # [ST-17]
+    def route_ended(self, failure, fault):
+        """The look-up ended with a failure, with the fault of bad route data, or with a route that the topic has taken."""
+        self.check_delay()
+        looked_up, self.waiting_for = self.waiting_for, None
+        has_queues = failure is None and fault is None and self.info().queues
+        if has_queues:
+            self.refused.clear()  # [ST-29]
+        if looked_up != FRESH_ROUTE:
             self.lookup_failure = failure
-        if failure is not None:
-            return self.lookup_failed(failure)
-        try:
-            refresh()
-        except Fault as fault:
-            return self.lookup_failed(fault=fault)
-        if not self.has_queues():
-            return self.lookup_failed()
-        self.refused = []  # with a fresh route every broker may take the message again [ST-31]
-        return self.next_attempt()
-
-    def lookup_failed(self, failure=None, fault=None):
-        if self.waiting_for == FRESH_ROUTE:  # the send goes on with the list that it has [ST-31]
-            return self.next_attempt()
-        if failure == "unknown_topic" and self.waiting_for == ROUTE:
-            return self.look_up(TEMPLATE)
-        return self.finish("client_error", NO_NAME_SERVER if failure == "no_name_server" else NO_ROUTE, fault)  # [ST-17]
-
-    def observed(self, what, code):
-        if self.waiting_for != ANSWER:
-            return self.observed_between(what)
-        if what == "handed_off":
-            self.sent, self.handed = self.port.now, True
-            return self.finish("handed_over", 0) if self.mode == "oneway" else self.wait()  # [ST-22]
-        sent = self.since if what == "silent" else self.sent  # silence includes the time that connecting took [ST-25]
-        self.port.table.observe(self.broker, sent, self.port.now, what, code, self.cap)
-        if what == "broker_error" and code == GO_AWAY and not self.resent and self.limit_left() >= LEAST_TIME:  # [ST-33]
-            self.resent = True
-            return self.hand_over(self.limit_left())
-        self.seen, self.reached = what, self.handed if what == "silent" else what not in REACHED_NO_BROKER
-        self.arrived += self.reached
-        if what == "answer":
-            return self.answered(code)
-        if what == "broker_error":
-            return self.failed(code)
-        if what in FINAL:  # [ST-34]
-            return self.end_with(*FINAL[what])
-        if what == "no_address":
-            self.refused.append(self.broker)
-            self.stale = True
-        self.refresh = what == "no_address" or what in CONNECT_FAILURES or (what == "silent" and not self.handed)  # [ST-30]
-        self.error = RETRIED[what]
-        return self.next_attempt()
-
-    def observed_between(self, what):
-        """Between two attempts the caller can only give up."""
-        if what not in ("cancelled", "interrupted"):
-            raise Fault("bad_event", "slot")
-        return self.end_with(*FINAL[what])
-
-    def answered(self, code):
-        if code == 0 or not self.retry_not_ok:  # [ST-27]
-            return self.finish("answered", code)
-        self.kept = code  # [ST-27]
-        return self.next_attempt()
-
-    def failed(self, code):
-        """After an error code."""
-        if code not in RETRIED_CODES or (code in ELSEWHERE_CODES and self.named_queue is not None):  # [ST-28]
-            return self.end_with("broker_error", code)
-        if code in REFUSING_CODES:  # [ST-29]
-            self.refused.append(self.broker)
-        if code in STALE_ROUTE_CODES:  # [ST-30]
-            self.stale = True
-            self.refresh = code not in MOSTLY_OTHER_CODES
-            self.refresh_later = self.refresh_later or not self.refresh
-        self.error = ("broker_error", code)
-        return self.next_attempt()
+        if has_queues or looked_up == FRESH_ROUTE:
+            return self.next_step()
+        if failure == "unknown_topic" and looked_up == ROUTE:  # [ST-17]
+            return self.first_look_up(TEMPLATE)
+        return self.finish(*(NO_NAME_SERVER if failure == "no_name_server" else NO_ROUTE), fault)
 
     def timer(self):
+        self.check_delay()
         if self.waiting_for in (ROUTE, TEMPLATE):
-            return self.end() if self.remaining() < LEAST_TIME else self.wait()
-        if self.limit_left() > 0:
-            return self.wait()
-        return self.next_attempt() if self.waiting_for in (PAUSE, FRESH_ROUTE) else self.observed("silent", 0)
+            return self.fail(CALL_TIMEOUT) if self.remaining() < LEAST_TIME else self.wait(self.time_for_route())
+        return self.next_step()
 
-    # ---- attempts ----
+    def observed(self, what, code, number):
+        if what in ("interrupted", "cancelled"):  # [ST-34]
+            self.check_delay()
+            return self.fail((what, 0))
+        attempt = next((attempt for attempt in reversed(self.open) if number in (0, attempt.number)), None)
+        if attempt is None:
+            raise Fault("bad_event", "slot")
+        self.check_delay()
+        if what == "handed_off":  # [ST-22]
+            attempt.since = self.port.now
+            if not self.oneway:
+                return self.next_step()
+            self.open.clear()
+            return self.finish("handed_over", 0)
+        self.close(attempt, result_of(what, code))
+        if what == "answer" and (code == 0 or not self.retry_not_ok):  # [ST-27]
+            return self.finish("answered", code)
+        if (what, code) == ("broker_error", GO_AWAY) and not attempt.repetition and not self.final and self.remaining() >= LEAST_TIME:
+            return self.start(attempt.queue, attempt.broker, attempt.returns, repetition=True)  # [ST-33]
+        self.note_failure(attempt, what, code)
+        return self.next_step()
 
-    def has_queues(self):
-        topic = self.message.topic
-        return topic in self.port.routes and bool(self.port.topics[topic].queues)
+    def check_delay(self):
+        """A late event shows that the client itself was held up. [ST-26]"""
+        if self.port.now > self.timer_due + HELD_UP:
+            for attempt in self.open:
+                attempt.held_up = True
+
+    # ---- results ----
+
+    def close(self, attempt, result):
+        """Records the result of an attempt in the fault table. [ST-25]"""
+        self.open.remove(attempt)
+        if result == REJECTED and attempt.returns:
+            result = NEUTRAL
+        if self.oneway:
+            if result == NEUTRAL:
+                return
+            self.port.table.start(attempt.broker, attempt.since)
+        self.port.table.record(attempt.broker, result, 0 if attempt.held_up else self.waited(attempt), self.port.now)
+
+    def note_failure(self, attempt, what, code):
+        self.failed, attempt.what = attempt, what
+        if what in REACHED_NO_BROKER:
+            self.attempts_left += 1
+        if what == "answer":
+            self.status = code
+            return
+        if what != "broker_error":
+            code = None
+        if code in REFUSING_CODES or what == "no_address":  # [ST-29]
+            self.refused.add(attempt.broker)
+        self.refresh |= code in ROUTE_CODES or what == "no_address" or what in CONNECT_FAILURES  # [ST-30]
+        self.refresh_at_finish |= code in SYSTEM_CODES
+        self.stale |= code in ROUTE_CODES | SYSTEM_CODES or what == "no_address"  # [ST-31]
+        if self.final:
+            return
+        if code is None:  # [ST-28]
+            self.error, self.final = ERRORS.get(what, OTHER), what in ("bad_argument", "flow_control")
+        else:
+            self.error = ("broker_error", code)
+            self.final = code not in RETRIED_CODES or (code in ELSEWHERE_CODES and self.named_queue is not None)
+
+    # ---- the next step ----
+
+    def info(self):
+        return self.port.topics.get(self.message.topic) or PublishInfo()
 
     def remaining(self):
-        """The time left, in ms. Setting the clock back does not add time."""
-        return self.timeout - max(0, self.port.now - self.began)
+        return self.timeout - elapsed(self.began, self.port.now)
 
-    def limit_left(self):
-        """The rest of the limit of the latest attempt, pause or refresh, in ms."""
-        return self.limit - max(0, self.port.now - self.since)
+    def time_for_route(self):
+        """A look-up before the first attempt ends when too little time is left. [ST-18]"""
+        return self.remaining() - LEAST_TIME + 1
 
-    def select(self):
-        """(queue, broker) for the next attempt, or (None, None)."""
-        info = self.port.info(self.message.topic)  # [ST-14]
+    def waited(self, attempt):
+        return elapsed(attempt.since, self.port.now)
+
+    def next_step(self):
+        """Steps 1 to 4 of the specification."""
+        newest = min(reversed(self.open), key=self.waited, default=None)  # [ST-22]
+        rest_of_limit = 0 if newest is None else newest.limit - self.waited(newest)
+        if newest is not None and rest_of_limit <= 0 and not self.overdue:  # [ST-30]
+            self.overdue = self.refresh = True
+        may_start = self.remaining() >= LEAST_TIME and self.attempts_left > 0 and not self.final
+        if newest is None and not may_start:  # [ST-34]
+            return self.fail(self.error)
+        if self.remaining() <= 0:
+            return self.fail(self.error if self.final else TIMED_OUT)  # [ST-35]
+        if self.waiting_for is not None and self.port.now < self.waiting_until:
+            return self.wait(self.waiting_until - self.port.now)
+        self.waiting_for = None
+        if rest_of_limit > 0:
+            return self.wait(rest_of_limit)
+        if not may_start or (newest is not None and self.named_queue is not None):  # [ST-24]
+            return self.wait(self.remaining())
+        return self.next_attempt(newest)
+
+    def next_attempt(self, newest):
+        """Steps 5 and 6."""
+        info = self.info()
         if self.named_queue is not None:  # [ST-24]
-            return self.named_queue, info.owner(self.named_queue)
-        position = self.port.position(info, self.brokers, self.refused)
-        return (None, None) if position is None else (info.queues[position], info.owners[position])
+            place, broker, last_attempt = None, info.owner(self.named_queue), len(self.tried)
+        else:
+            place = self.port.select_place(info, self.tried, self.refused | {attempt.broker for attempt in self.open})
+            if place is None:
+                if self.stale:
+                    return self.look_up_fresh_route()
+                return self.fail(self.error) if newest is None else self.select_later()
+            broker = info.broker_at(place)
+            last_attempt = max((number for number, name in enumerate(self.tried, 1) if name == broker), default=0)
+        if newest is not None and not self.much_faster(broker, self.waited(newest)):
+            return self.select_later()
+        failed_last = self.failed is not None and self.failed.number == last_attempt
+        last_chance = self.attempts_left == 1 and self.error[0] == "broker_error" and self.error[1] not in SYSTEM_CODES
+        if self.stale and (failed_last or last_chance):  # [ST-31]
+            return self.look_up_fresh_route()
+        if last_attempt > self.rested and (self.failed.what != "closed_reused" if failed_last else self.failed.what in REACHED_NO_BROKER):
+            return self.pause()  # [ST-32]
+        self.attempts_left -= 1
+        return self.start(self.named_queue or selection.use(info, self.port.table, place), broker, returns=last_attempt > 0)
 
-    def next_attempt(self):
-        """Makes an attempt, unless a fresh route or a pause has to come first."""
-        if self.arrived == self.total or self.remaining() < LEAST_TIME:  # [ST-19] [ST-18]
-            return self.end()
-        queue, broker = self.select()
-        tried = self.brokers if self.named_queue is None else [broker] * len(self.brokers)  # [ST-24]
-        returns = tried[-1:] == [broker]  # the send would return to the broker that it has just left
-        last = self.arrived + 1 == self.total
-        needs_route = last and self.error[0] == "broker_error" and self.error[1] not in MOSTLY_OTHER_CODES
-        if self.stale and (queue is None or returns or needs_route):  # [ST-31]
-            self.stale = self.refresh = self.refresh_later = False
-            self.limit, self.since = min(self.remaining(), self.cap), self.port.now
-            return self.look_up(FRESH_ROUTE)
-        if queue is None:  # [ST-34]
-            return self.end()
-        if broker in tried[self.rested:] and (returns or not self.reached) and self.seen != "closed_reused":  # [ST-32]
-            return self.pause()
-        self.queue, self.broker, self.resent = queue, broker, False
-        return self.hand_over(self.remaining() if last else min(self.remaining(), self.cap))  # [ST-21]
+    def much_faster(self, broker, waited):  # [ST-23]
+        item = self.port.table.item(broker)
+        if item.last is None and waited < 3 * min(self.cap, self.remaining()):
+            return False
+        return waited > self.port.table.acceptable(item.expected_cost(self.port.now))
 
     # ---- actions ----
 
-    def look_up(self, waiting_for):
-        if self.remaining() < LEAST_TIME:  # [ST-18]
-            return self.end()
-        self.waiting_for = waiting_for
-        template = waiting_for == TEMPLATE
-        return {"lookup": {"topic": validation.TEMPLATE_TOPIC if template else self.message.topic, "template": template}}
+    def start(self, queue, broker, returns, repetition=False):
+        limit = min(self.cap, self.remaining() * 3 // 4 if self.tried else self.remaining())  # [ST-21]
+        self.tried.append(broker)
+        self.open.append(Attempt(len(self.tried), queue, broker, self.port.now, limit, returns, repetition))
+        if not self.oneway:  # [ST-25]
+            self.port.table.start(broker, self.port.now)
+        return {"send": {"queue": list(queue), **self.set_timer(limit), "attempt": len(self.tried), **self.take_refresh()}}
 
-    def hand_over(self, limit):
-        """Sends the message to `self.queue`; the answer must arrive within `limit` ms."""
-        self.since = self.sent = self.port.now
-        self.limit, self.handed = limit, False
-        self.port.table.note_attempt(self.broker, self.mode, self.port.now, limit)
-        self.brokers.append(self.broker)
-        self.waiting_for = ANSWER
-        send = {"queue": list(self.queue), "limit": limit, "attempt": len(self.brokers)}
-        if self.refresh:
-            send["refresh"], self.refresh = True, False
-        return {"send": send}
+    def first_look_up(self, which):
+        return self.fail(CALL_TIMEOUT) if self.remaining() < LEAST_TIME else self.look_up(which, self.time_for_route())  # [ST-18]
 
-    def pause(self):
-        self.limit = min(self.next_pause, self.remaining() // 2)
-        self.next_pause = min(2 * self.next_pause, LONGEST_PAUSE)
-        self.rested, self.since = len(self.brokers), self.port.now
-        self.waiting_for = PAUSE
-        return self.wait()
+    def look_up_fresh_route(self):  # [ST-31]
+        self.stale = self.refresh = self.refresh_at_finish = False
+        return self.look_up(FRESH_ROUTE, self.remaining() // 2)
 
-    def wait(self):
-        return {"wait": True}
+    def look_up(self, which, limit):
+        self.waiting_for, self.waiting_until = which, self.port.now + limit
+        topic = validation.TEMPLATE_TOPIC if which == TEMPLATE else self.message.topic
+        return {"lookup": {"topic": topic, "template": which == TEMPLATE, **self.set_timer(limit)}}
 
-    def end_with(self, ending, code):
-        self.error = (ending, code)
-        return self.end()
+    def pause(self):  # [ST-32]
+        limit = min(self.next_pause, self.remaining() // 2)
+        self.next_pause, self.rested = min(2 * self.next_pause, LONGEST_PAUSE), len(self.tried)
+        self.waiting_for, self.waiting_until = PAUSE, self.port.now + limit
+        return self.wait(limit)
 
-    def end(self):
-        """Ends the send after its last attempt. A store status other than OK counts more than a later error."""
-        return self.finish(*self.error) if self.kept is None else self.finish("answered", self.kept)
+    def select_later(self):  # [ST-23]
+        return self.wait(max(LEAST_TIME, self.cap // 10))
+
+    def wait(self, limit):
+        return {"wait": True, **self.set_timer(min(limit, self.remaining())), **self.take_refresh()}
+
+    def set_timer(self, limit):
+        self.timer_due = self.port.now + limit
+        return {"limit": limit}
+
+    def take_refresh(self):
+        due, self.refresh = self.refresh, False
+        return {"refresh": True} if due else {}
+
+    def fail(self, error):
+        """A store status other than OK counts more than any error, because the message is stored. [ST-27]"""
+        return self.finish(*error) if self.status is None else self.finish("answered", self.status)
 
     def finish(self, ending, code, fault=None):
         self.port.sends.pop(self.slot)
-        finish = {"ending": ending, "code": code, "attempts": len(self.brokers), "callbacks": 1, "brokers": self.brokers}
+        while self.open:
+            self.close(self.open[0], UNANSWERED)  # [ST-25]
+        finish = {"ending": ending, "code": code, "attempts": len(self.tried), "callbacks": 1, "brokers": self.tried}
         if fault is not None:
             finish["fault"] = fault.outcome()
-        if self.lookup_failure is not None:
+        if self.lookup_failure is not None:  # [ST-17]
             finish["lookup"] = self.lookup_failure
-        if self.refresh or self.refresh_later:  # [ST-30]
-            finish["refresh"] = True
-        return {"finish": finish}
+        self.refresh |= self.refresh_at_finish
+        return {"finish": {**finish, **self.take_refresh()}}

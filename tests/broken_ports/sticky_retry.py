@@ -6,16 +6,16 @@ import good_port  # noqa: F401
 from adapter import main
 from port import Port
 
-correct = Port.position
+correct = Port.select_place
 
 
-def position(port, info, tried, refused):
-    if tried and tried[-1] in info.owners and tried[-1] not in refused:
-        refused = set(info.owners) - {tried[-1]}
-    return correct(port, info, tried, refused)
+def select_place(port, info, tried, excluded):
+    if tried and tried[-1] in info.owners and tried[-1] not in excluded:
+        excluded = set(info.owners) - {tried[-1]}
+    return correct(port, info, tried, excluded)
 
 
-Port.position = position
+Port.select_place = select_place
 
 if __name__ == "__main__":
     main()

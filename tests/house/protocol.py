@@ -18,6 +18,7 @@ SESSION = re.compile(r"^```session\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 TABLE = re.compile(r"^\| `(\w+)` \|[^\n]*\n\|---[^\n]*\n((?:\|[^\n]*\n)*)", re.MULTILINE)
 ENUMS = {"failure": "failure", "mode": "mode", "service": "service", "what": "what", "ending": "ending", "fault": "fault_kind"}
 BAD_EVENT = re.compile(r'\bbad_event\("(\w+)"\)')
+INVALID_SETTING = re.compile(r"^const char\* invalid_setting\(.*?^}", re.MULTILINE | re.DOTALL)
 
 
 # ---- sessions ----
@@ -79,7 +80,8 @@ def words_of_the_schema(root):
 
 
 def parts_in_core(root):
-    return {part for file in tree.sources(root) if file.startswith("src/core/") for part in BAD_EVENT.findall(tree.text(root, file))}
+    settings = re.findall(r'"(\w+)"', INVALID_SETTING.search(tree.text(root, "src/core/choose.cpp"))[0])
+    return set(settings) | {part for file in tree.sources(root) if file.startswith("src/core/") for part in BAD_EVENT.findall(tree.text(root, file))}
 
 
 def check_words(root, page):
