@@ -19,6 +19,12 @@ core::Snapshot exposed_state(core::Snapshot state, const Hello& hello) {
   return state;
 }
 
+void hide_limit(core::Outcome& outcome) {
+  if (auto* attempt = std::get_if<core::Attempt>(&outcome)) attempt->limit = 0;
+  if (auto* lookup = std::get_if<core::Lookup>(&outcome)) lookup->limit = 0;
+  if (auto* waiting = std::get_if<core::Waiting>(&outcome)) waiting->limit = 0;
+}
+
 std::string join_path(const std::string& path, const std::string& rest) {
   return rest.empty() || rest.front() == '[' ? path + rest : path + "." + rest;
 }
@@ -54,7 +60,7 @@ bool exposes_part(const Hello& hello, std::string_view part) {
 core::Outcome visible(core::Outcome outcome, const Hello& hello) {
   if (std::holds_alternative<core::Published>(outcome) && !exposes_part(hello, "queues")) return core::Done{};
   if (auto* state = std::get_if<core::Snapshot>(&outcome)) outcome = exposed_state(std::move(*state), hello);
-  if (auto* attempt = std::get_if<core::Attempt>(&outcome); attempt != nullptr && hello.lacks.contains("limit")) attempt->limit = 0;
+  if (hello.lacks.contains("limit")) hide_limit(outcome);
   if (!hello.broker_only) return outcome;
   if (auto* chosen = std::get_if<core::Chosen>(&outcome)) chosen->queue.id = 0;
   if (auto* attempt = std::get_if<core::Attempt>(&outcome)) attempt->queue.id = 0;

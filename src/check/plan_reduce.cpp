@@ -2,6 +2,7 @@
 // must be as in the whole case, because only then the missing part did not matter. Otherwise the case is skipped.
 #include <algorithm>
 #include <map>
+#include <utility>
 
 #include "check/json/words.h"
 #include "check/plan.h"
@@ -15,12 +16,25 @@ bool sets_cursor_start(const core::Event& event) {
   return std::holds_alternative<core::SetCursor>(event) || std::holds_alternative<core::SupplyEntropy>(event);
 }
 
-/// Why the adapter can't execute an event. Empty: it can.
-std::string why_unsupported(const core::Event& event, const Hello& hello) {
+bool observes(const core::Event& event, core::What what) {
+  const auto* observe = std::get_if<core::Observe>(&event);
+  return observe != nullptr && observe->what == what;
+}
+
+/// The public interface of many clients does not show these events, so `strict` does not demand them [ST-22].
+bool is_optional(const core::Event& event, const Hello& hello) {
+  return hello.profile == "strict" && hello.events.contains("observe") &&
+         (observes(event, core::What::handed_off) || observes(event, core::What::closed_fresh));
+}
+
+/// Why the adapter can't execute an event with this outcome. Empty: it can.
+std::string why_unsupported(const core::Event& event, const core::Outcome& outcome, const Hello& hello) {
   if (sets_cursor_start(event)) return "";
   if (!hello.events.contains(word(event))) return "does not execute " + std::string(word(event));
   if (std::holds_alternative<core::SetClock>(event) && hello.lacks.contains("clock")) return "can't set the clock";
   if (std::holds_alternative<core::TurnSwitch>(event) && fixed_switch(hello)) return "has no latency switch";
+  const auto* finished = std::get_if<core::Finished>(&outcome);
+  if (finished != nullptr && finished->ending == core::Ending::handed_over) return "";  // every client sees the end of a oneway send
   const auto* observe = std::get_if<core::Observe>(&event);
   return observe != nullptr && hello.lacks.contains(word(observe->what))
              ? "can't distinguish " + std::string(word(observe->what)) + " from other errors"
@@ -66,26 +80,45 @@ std::optional<std::int32_t> slot_of_send(const core::Event& event) {
   return std::nullopt;
 }
 
-/// Whether an attempt ends at its own limit, while the send still has time.
+/// Follows one send up to the first event that depends on the limit of an attempt. Until then at most one attempt is open.
+struct LimitWatch {
+  std::int64_t end = 0, end_of_limit = 0;
+  bool open = false;
+
+  /// In `strict` the attempt stays open after its limit, but every later event may depend on the limit [ST-23, ST-26, ST-30].
+  bool reached_in_strict(std::int64_t now, const core::Event& event, const core::Outcome& outcome) {
+    if (open && end_of_limit <= now && end_of_limit < end) return true;
+    if (std::holds_alternative<core::Observe>(event) && !observes(event, core::What::handed_off)) open = false;
+    if (const auto* waiting = std::get_if<core::Waiting>(&outcome)) end_of_limit = now + waiting->limit;
+    if (const auto* attempt = std::get_if<core::Attempt>(&outcome)) {
+      open = true;
+      end_of_limit = now + attempt->limit;
+    }
+    return false;
+  }
+
+  /// In a Java revision a timer ends the attempt.
+  bool reached_in_java(std::int64_t now, const core::Event& event, const core::Outcome& outcome) {
+    if (std::holds_alternative<core::Waiting>(outcome)) return false;
+    const bool was_open = std::exchange(open, std::holds_alternative<core::Attempt>(outcome));
+    return was_open && std::holds_alternative<core::Timer>(event) && now < end;
+  }
+};
+
+/// Whether an attempt reaches its own limit before the timeout of its send.
 bool needs_attempt_limits(const core::Revision& revision, const Case& c) {
-  struct Send {
-    std::int64_t end = 0;
-    bool in_flight = false;
-  };
-  std::map<std::int32_t, Send> sends;
+  std::map<std::int32_t, LimitWatch> sends;
   std::int64_t now = 0;
   core::Executor executor(revision, c.settings);
   for (const core::Event& event : c.events) {
     const core::Outcome outcome = executor.step(event);
+    if (ill_formed(outcome)) continue;
     if (const auto* clock = std::get_if<core::SetClock>(&event)) now = clock->now;
     const std::optional<std::int32_t> slot = slot_of_send(event);
     if (!slot) continue;
-    Send& send = sends[*slot];
-    if (const auto* begin = std::get_if<core::Begin>(&event)) send.end = now + begin->timeout;
-    const auto* waiting = std::get_if<core::Waiting>(&outcome);
-    if (waiting != nullptr && waiting->limit == 0) continue;  // nothing has changed
-    if (std::holds_alternative<core::Timer>(event) && send.in_flight && now < send.end) return true;
-    send.in_flight = std::holds_alternative<core::Attempt>(outcome) || (waiting != nullptr && send.in_flight);
+    LimitWatch& send = sends[*slot];
+    if (const auto* begin = std::get_if<core::Begin>(&event)) send = LimitWatch{now + begin->timeout};
+    if (revision.strict() ? send.reached_in_strict(now, event, outcome) : send.reached_in_java(now, event, outcome)) return true;
   }
   return false;
 }
@@ -101,9 +134,10 @@ bool needs_thread_cursors(const core::Revision& revision, const Case& c) {
   });
 }
 
-/// An outcome that can be left out: it says nothing, or it only shows the state.
-bool can_be_omitted(const core::Outcome& outcome) {
-  return std::holds_alternative<core::Done>(outcome) || std::holds_alternative<core::Snapshot>(outcome);
+/// Whether an event can be left out: its outcome says nothing, only shows the state, or only confirms a hand-over.
+bool can_be_omitted(const core::Event& event, const core::Outcome& outcome) {
+  return std::holds_alternative<core::Done>(outcome) || std::holds_alternative<core::Snapshot>(outcome) ||
+         (observes(event, core::What::handed_off) && std::holds_alternative<core::Waiting>(outcome));
 }
 
 }  // namespace
@@ -123,9 +157,11 @@ std::variant<ReducedCase, Skip, NotApplicable> reduce_case(const Case& c, const 
   reduced.sent.events.clear();
   const auto note = [&reason](std::string why) { reason = reason.empty() ? std::move(why) : reason; };
   for (std::size_t i = 0; i < c.events.size(); ++i) {
-    if (std::string why = why_unsupported(c.events[i], hello); !why.empty()) {
-      if (!can_be_omitted(expected[i])) return Skip{std::move(why)};
-      note(std::move(why));
+    if (std::string why = why_unsupported(c.events[i], expected[i], hello); !why.empty()) {
+      const bool optional = is_optional(c.events[i], hello), needed = !can_be_omitted(c.events[i], expected[i]);
+      if (needed && optional) return NotApplicable{};
+      if (needed) return Skip{std::move(why)};
+      if (!optional) note(std::move(why));
       continue;
     }
     reduced.sent.events.push_back(c.events[i]);
@@ -134,10 +170,10 @@ std::variant<ReducedCase, Skip, NotApplicable> reduce_case(const Case& c, const 
   }
   if (hello.lacks.contains("limit") && needs_attempt_limits(revision, c)) return Skip{"has no limit for each attempt"};
   if (hello.lacks.contains("thread_cursor") && needs_thread_cursors(revision, c)) return Skip{"has no cursor for each thread"};
-  if (reason.empty()) return reduced;
+  if (reason.empty() && reduced.sent.events.size() == c.events.size()) return reduced;
   const std::vector<core::Outcome> remaining = core::run(revision, reduced.sent.settings, reduced.sent.events);
   if (!first_difference(reduced.expected, remaining, hello)) return reduced;
-  if (hello.lacks.contains("isolation") && c.settings.latency_switch) return NotApplicable{};
+  if (reason.empty() || (hello.lacks.contains("isolation") && c.settings.latency_switch)) return NotApplicable{};
   return Skip{std::move(reason)};
 }
 

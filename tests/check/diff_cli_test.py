@@ -57,7 +57,7 @@ class Diff(Scratch):
         crashes = changed_port("port.Port.remove = lambda *_: sys.exit('out of luck')")
         code, out, err = run("diff", "--profile", "strict", "--out", self.folder, *crashes)
         self.assertEqual(code, 1, out + err)
-        self.assertRegex(out, r"shrunk from 30 events to 1:\n(latency switch .*\n)?  1\. .*\nthe adapter exited with 1\nlast lines of stderr:\nout of luck\n")
+        self.assertRegex(out, r"shrunk from 30 events to 1:\n(tolerance .*\n)?  1\. .*\nthe adapter exited with 1\nlast lines of stderr:\nout of luck\n")
 
     def test_a_port_that_crashes_in_every_case_leaves_a_case_that_can_be_checked_again(self):
         crashes = changed_port("adapter.batch = lambda *_: sys.exit('out of luck')")

@@ -28,7 +28,7 @@ TEST(Explain, ShowsProbesOutcomesChangesAndTheFirstDifference) {
   EXPECT_NE(both.find("the first difference is at event 3"), std::string::npos) << both;
 }
 
-/// Explains a selection after broker a became unreachable and was isolated for 10 s. The selection is at 100 ms or, if `late`, at 20 s.
+/// Explains a selection after broker a refused a connection. The selection is at 100 ms or, if `late`, at 20 s.
 std::string explanation_of(const char* revision, bool late) {
   Case c;
   c.events = {core::SetRoute{"T", 0, false, route_of({"a", "b"}, 1), std::nullopt, std::nullopt}, core::SetClock{100}};
@@ -38,6 +38,8 @@ std::string explanation_of(const char* revision, bool late) {
   failed.isolation = true;
   failed.reachable = false;
   c.events.emplace_back(failed);
+  if (late && std::string_view(revision) == "strict")  // its isolation also lasts for some selections [ST-10]
+    c.events.insert(c.events.end(), 2, core::Select{"T", 0, std::nullopt, false, {}, {}});
   if (late) c.events.emplace_back(core::SetClock{20000});
   c.events.emplace_back(core::SetCursor{"T", 0, std::string_view(revision) == "strict" ? 0 : 1});
   c.events.emplace_back(core::Select{"T", 0, std::nullopt, false, {}, {}});
@@ -51,10 +53,10 @@ TEST(Explain, NamesTheRequirementOfEachProbe) {
       {"5.1.4", false, "a/0: passed over: isolated (FT-9)"},
       {"5.1.4", true, "a/0: passed over: its isolation is over, but it was unreachable (FT-10)"},
       {"5.2.0", true, "a/0: taken (SE-17)"},
-      {"strict", false, "a/0: isolated and unreachable (ST-14)"},
-      {"strict", false, "b/0: available (ST-14)"},
-      {"strict", false, "b/0: taken: the first of the best rank (ST-14)"},
-      {"strict", true, "a/0: taken: the first of the best rank (ST-14)"},
+      {"strict", false, "a/0: isolated (ST-10)"},
+      {"strict", false, "b/0: available (ST-10)"},
+      {"strict", false, "b/0: taken (ST-14)"},
+      {"strict", true, "a/0: taken (ST-14)"},
   };
   for (const auto& [revision, late, words] : expected) {
     const std::string explanation = explanation_of(revision, late);

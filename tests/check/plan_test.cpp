@@ -40,7 +40,7 @@ Case with_core(Case c, const char* revision) {
   return c;
 }
 
-core::Observe refused(const char* broker) { return {broker, 0, 0, core::What::connect_refused, 0, false, 1000, false, true, false}; }
+core::Observe refused(const char* broker) { return {broker, 0, 0, core::What::connect_refused, 0, 0, false, true, false}; }
 
 /// The reason why the case is skipped, or the words of the events that are sent.
 std::string planned(const Case& c, const char* revision, const Hello& hello) {
@@ -95,24 +95,67 @@ TEST(Plan, SkipsCasesThatNeedAnObservationThatTheClientCanNotDistinguish) {
   EXPECT_EQ(planned(with_core(c, "5.2.0"), "5.2.0", hello), "can't distinguish connect_refused from other errors");
 }
 
-TEST(Plan, SkipsCasesThatNeedALimitForEachAttempt) {
+/// A send to the brokers a and b, and these further events.
+Case send_with(const std::vector<core::Event>& events, const char* revision = "strict", core::Mode mode = core::Mode::sync) {
   core::Begin begin;
-  begin.message.topic = "T";
-  begin.message.body_size = 1;
-  Case c = selections(0);
-  c.events = {route_event({"a", "b"}, 1), core::SetCursor{"T", 0, 0}, begin};
-  Hello hello = hello_of({});
+  begin.message = {true, "T", 1, 4194304};
+  begin.mode = mode;
+  begin.cap = 1000;
+  Case c;
+  c.events = {route_event({"a", "b"}, 1), begin};
+  c.events.insert(c.events.end(), events.begin(), events.end());
+  return with_core(c, revision);
+}
+
+core::Observe seen(core::What what) {
+  core::Observe event;
+  event.what = what;
+  return event;
+}
+
+Hello strict_without(const char* feature) {
+  Hello hello = hello_of({"items"});
   hello.profile = "strict";
-  hello.lacks = {"limit"};
-  const Case one_attempt = with_core(c, "strict");
-  const PlannedCase planned_case = std::get<PlannedCase>(plan(one_attempt, "strict", hello));
-  std::vector<core::Outcome> got = *expected_of(one_attempt, "strict");
-  std::get<core::Attempt>(got.back()).limit = 3000;
-  EXPECT_EQ(planned_case.judge(got), std::nullopt) << "the limit is not compared";
-  c.events.insert(c.events.end(), {core::SetClock{1000}, core::Timer{}});
-  EXPECT_EQ(planned(with_core(c, "strict"), "strict", hello), "has no limit for each attempt");
-  hello.lacks = {};
-  EXPECT_EQ(planned(with_core(c, "strict"), "strict", hello), "route cursor begin clock timer ");
+  hello.lacks = {feature};
+  return hello;
+}
+
+TEST(Plan, ComparesNoLimitOfAClientWithoutLimits) {
+  const Hello hello = strict_without("limit");
+  const Case c = send_with({core::SetClock{999}, core::Timer{}});
+  std::vector<core::Outcome> got = *expected_of(c, "strict");
+  std::get<core::Attempt>(got[1]).limit = 3000;
+  std::get<core::Waiting>(got[3]).limit = 2001;
+  EXPECT_EQ(std::get<PlannedCase>(plan(c, "strict", hello)).judge(got), std::nullopt);
+}
+
+TEST(Plan, SkipsCasesThatNeedALimitForEachAttempt) {
+  const Hello hello = strict_without("limit");
+  const std::string skipped = "has no limit for each attempt";
+  EXPECT_EQ(planned(send_with({core::SetClock{1000}, core::Timer{}}), "strict", hello), skipped);
+  EXPECT_EQ(planned(send_with({core::SetClock{1200}, seen(core::What::answer)}), "strict", hello), skipped) << "the client was held up";
+  const core::Observe failure = seen(core::What::connect_refused);
+  EXPECT_EQ(planned(send_with({failure, failure, core::SetClock{100}, core::Timer{}}), "strict", hello),
+            "route begin observe observe clock timer ")
+      << "a pause is no attempt";
+  Hello java = hello_of({});
+  java.lacks = {"limit"};
+  EXPECT_EQ(planned(send_with({core::SetClock{999}, core::Timer{}}, "5.5.0"), "5.5.0", java), "route begin clock timer ");
+  EXPECT_EQ(planned(send_with({core::SetClock{1000}, core::Timer{}}, "5.5.0"), "5.5.0", java), skipped);
+}
+
+TEST(Plan, HandOversAreOptionalInStrict) {
+  const Hello hello = strict_without("handed_off");
+  const core::Observe handed = seen(core::What::handed_off), answer = seen(core::What::answer);
+  EXPECT_EQ(planned(send_with({handed, answer}), "strict", hello), "route begin observe ");
+  EXPECT_EQ(planned(send_with({core::SetClock{500}, handed, core::Timer{}}), "strict", hello), "foreign") << "the wait starts anew";
+  EXPECT_EQ(planned(send_with({handed}, "strict", core::Mode::oneway), "strict", hello), "route begin observe ");
+}
+
+TEST(Plan, NewConnectionsAreOptionalInStrict) {
+  EXPECT_EQ(planned(send_with({seen(core::What::closed_fresh)}), "strict", strict_without("closed_fresh")), "foreign");
+  EXPECT_EQ(planned(send_with({seen(core::What::closed_reused)}), "strict", strict_without("closed_reused")),
+            "can't distinguish closed_reused from other errors");
 }
 
 TEST(Plan, SkipsCasesThatNeedACursorForEachThread) {
@@ -220,10 +263,8 @@ TEST(Plan, EachNewCursorMayStartElsewhere) {
 TEST(Plan, ANewCursorMayStartAnywhereInAListThatWasReplaced) {
   core::Begin begin;
   begin.message = {true, "T", 1, 4194304};
-  core::Observe seen;
-  seen.what = core::What::connect_refused;
   Case c;
-  c.events = {route_event({"a", "b", "c"}, 1), begin, route_event({}, 0), seen};
+  c.events = {route_event({"a", "b", "c"}, 1), begin, route_event({}, 0), seen(core::What::connect_refused)};
   Hello hello = hello_of({});
   hello.cursor = Hello::Cursor::random;
   const PlannedCase planned_case = std::get<PlannedCase>(plan(with_core(c, "5.2.0"), "5.2.0", hello));

@@ -84,6 +84,7 @@ std::string heading(const Case& c, const std::vector<const core::Revision*>& rev
   const std::vector<std::string> requirements = requirements_of_any(c, revisions);
   if (!requirements.empty()) text += "requirements: " + join(requirements, ", ") + "\n";
   if (!c.issue.empty()) text += "public report: " + c.issue + "\n";
+  if (c.settings == core::Settings{} && revisions.size() == 1 && revisions.front()->strict()) return text + "\n";
   return text + "settings: " + describe(c.settings) + "\n\n";
 }
 
