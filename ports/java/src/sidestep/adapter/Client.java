@@ -42,6 +42,8 @@ final class Client {
     final Method select;
     final Method update;
     final Method setLatencySwitch;
+    final Method setLatencies;
+    final Method setIsolations;
     final Method setDetector;
     final Method startDetector;
     final Field toleranceOf;
@@ -96,6 +98,8 @@ final class Client {
         select = Reflect.method(strategyClass, "selectOneMessageQueue", hasDetector() ? 3 : 2);
         update = Reflect.method(strategyClass, "updateFaultItem", hasDetector() ? 4 : 3);
         setLatencySwitch = Reflect.method(strategyClass, "setSendLatencyFaultEnable", 1);
+        setLatencies = Reflect.method(strategyClass, "setLatencyMax", 1);
+        setIsolations = Reflect.method(strategyClass, "setNotAvailableDuration", 1);
         startDetector = Reflect.methodOrNull(strategyClass, "startDetector", 0);
         toleranceOf = Reflect.field(strategyClass, "latencyFaultTolerance");
         Class<?> toleranceClass = load("latency.LatencyFaultToleranceImpl");

@@ -144,6 +144,10 @@ final class Members {
         return ints;
     }
 
+    long[] longs(String member) {
+        return array(member).asList().stream().mapToLong(element -> asLong(element, member)).toArray();
+    }
+
     private String asString(JsonElement element, String member) {
         if (!element.isJsonPrimitive() || !element.getAsJsonPrimitive().isString()) {
             throw error(member, "not a string");

@@ -31,6 +31,12 @@ final class Outcomes {
         return fault;
     }
 
+    static JsonObject badEvent(String part) {
+        JsonObject fault = fault("bad_event");
+        fault.addProperty("part", part);
+        return fault;
+    }
+
     /** The fault for an exception of the client. Throws a {@link CaseError} if the protocol has no fault for this type. */
     static JsonObject fault(Throwable error) {
         if (error instanceof ArithmeticException) {
@@ -81,12 +87,10 @@ final class Outcomes {
     JsonObject item(Object item, boolean available) {
         JsonObject json = new JsonObject();
         json.addProperty("until", (Long) Reflect.get(client.itemUntil, item));
-        json.add("blamed_at", JsonNull.INSTANCE);
         json.addProperty("latency", (Long) Reflect.get(client.itemLatency, item));
         json.addProperty("next_check", client.itemNextCheck == null ? 0L : (Long) Reflect.get(client.itemNextCheck, item));
         json.addProperty("reachable", client.itemReachable == null || (Boolean) Reflect.get(client.itemReachable, item));
         json.addProperty("available", available);
-        json.addProperty("probing", false);
         return json;
     }
 }

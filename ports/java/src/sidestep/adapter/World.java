@@ -3,6 +3,7 @@ package sidestep.adapter;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -10,6 +11,7 @@ import java.util.TreeSet;
 
 /** Executes the events of a case on the client's classes. Each case starts from an empty state. */
 final class World {
+    private static final long TIME_END = 1L << 61;
     private static final Set<String> CASE =
             Set.of("settings", "events", "id", "group", "why", "requirements", "issue", "expect");
     private static final Map<String, Set<String>> EVENTS = Map.ofEntries(
@@ -19,8 +21,7 @@ final class World {
             Map.entry("switch", Set.of("do", "on")),
             Map.entry("route", Set.of("do", "topic", "slot", "for_send", "route", "failure", "default_queue_nums")),
             Map.entry("select", Set.of("do", "topic", "slot", "last", "reset", "tried", "refused")),
-            Map.entry("observe", Set.of("do", "broker", "slot", "sent", "what", "code", "explicit_queue", "cap", "probe",
-                    "isolation", "reachable")),
+            Map.entry("observe", Set.of("do", "broker", "slot", "sent", "what", "code", "explicit_queue", "isolation", "reachable")),
             Map.entry("remove", Set.of("do", "broker")),
             Map.entry("pick", Set.of("do")),
             Map.entry("detect", Set.of("do", "resolved", "alive")),
@@ -53,10 +54,12 @@ final class World {
     JsonArray run(JsonElement json) throws ReflectiveOperationException {
         Members from = Members.root(json);
         from.only(CASE);
-        begin(from.has("settings") ? from.members("settings") : null);
+        Members settings = from.has("settings") ? from.members("settings") : Members.root(new JsonObject());
+        begin(settings);
+        boolean valid = !settings.has("ladder") || setLadder(settings.members("ladder"));
         JsonArray results = new JsonArray();
         for (JsonElement event : from.array("events")) {
-            results.add(step(from.element(event, "events", results.size())));
+            results.add(valid ? step(from.element(event, "events", results.size())) : Outcomes.badEvent("ladder"));
         }
         return results;
     }
@@ -69,20 +72,26 @@ final class World {
         detector.use(strategy);
         tolerance = Reflect.get(client.toleranceOf, strategy);
         items = Client.map(Reflect.get(client.itemsOf, tolerance));
-        boolean latencySwitch = true;
-        boolean detectorSwitch = false;
-        if (settings != null) {
-            settings.only(Set.of("latency_switch", "detector", "ladder"));
-            latencySwitch = settings.flag("latency_switch", true);
-            detectorSwitch = settings.flag("detector", false);
-            if (settings.has("ladder")) {
-                throw settings.error("ladder", "only the profile strict has this setting");
-            }
-        }
-        Reflect.call(client.setLatencySwitch, strategy, latencySwitch);
+        settings.only(Set.of("latency_switch", "detector", "ladder", "tolerance"));
+        Reflect.call(client.setLatencySwitch, strategy, settings.flag("latency_switch", true));
         if (client.hasDetector()) {
-            Reflect.call(client.setDetector, strategy, detectorSwitch);
+            Reflect.call(client.setDetector, strategy, settings.flag("detector", false));
         }
+    }
+
+    /** Returns false for an invalid ladder. The client accepts any two arrays, so the adapter checks them. [FT-18] */
+    private boolean setLadder(Members ladder) {
+        ladder.only(Set.of("latency", "isolation"));
+        long[] latencies = ladder.longs("latency");
+        long[] isolations = ladder.longs("isolation");
+        Reflect.call(client.setLatencies, strategy, latencies);
+        Reflect.call(client.setIsolations, strategy, isolations);
+        boolean ascending = Arrays.equals(latencies, Arrays.stream(latencies).sorted().toArray());
+        return latencies.length == isolations.length && ascending && areTimes(latencies) && areTimes(isolations);
+    }
+
+    private static boolean areTimes(long[] values) {
+        return Arrays.stream(values).allMatch(ms -> 0 <= ms && ms < TIME_END);
     }
 
     private JsonObject step(Members event) {
