@@ -62,7 +62,7 @@ Result result_of(What what, std::int32_t code) {
 /// [ST-3]
 void record_start(World& world, const std::string& broker, std::int64_t started) {
   StrictItem& item = world.strict_items[broker];
-  item.attempted_at = std::max(item.attempted_at, started);
+  item.attempted_at = std::max(item.attempted_at.value_or(started), started);
   item.selections = world.selections;
   if (!item.silent_since) item.silent_since = started;
 }
@@ -133,7 +133,7 @@ bool is_isolated(World& world, const std::string& broker, std::optional<std::int
   if (!threshold) return false;
   const StrictItem item = strict_item(world, broker);
   const std::int64_t duration = duration_of_isolation(world, broker, *threshold);
-  const bool by_time = world.since(item.attempted_at) < duration;
+  const bool by_time = item.attempted_at && world.since(*item.attempted_at) < duration;
   const bool by_selections = world.selections - item.selections < duration / kDurationPerSelection;
   if (duration > 0) world.record_branch(by_time ? "isolation.by_time" : by_selections ? "isolation.by_selections" : "isolation.over");
   return by_time || by_selections;

@@ -57,7 +57,7 @@ struct StrictItem {
   std::optional<Result> last;
   std::int64_t latest = 0;
   std::int64_t cost = 0;
-  std::int64_t attempted_at = 0;
+  std::optional<std::int64_t> attempted_at;
   std::int64_t selections = 0;
   std::optional<std::int64_t> silent_since;
   std::optional<std::int64_t> busy_at;

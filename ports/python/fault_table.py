@@ -36,7 +36,7 @@ class FaultItem:  # [ST-1]
     last: Optional[str] = None  # the latest result
     latest: int = 0             # what the latest attempt cost
     cost: int = 0               # what counts against the broker
-    attempted_at: int = 0
+    attempted_at: Optional[int] = None
     selections: int = 0         # the producer's count at the latest attempt
     silent_since: Optional[int] = None
     busy_at: Optional[int] = None
@@ -90,7 +90,7 @@ class FaultTable:
 
     def start(self, broker, at):  # [ST-3]
         item = self.items.setdefault(broker, FaultItem())
-        item.attempted_at, item.selections = max(item.attempted_at, at), self.selections
+        item.attempted_at, item.selections = max(item.attempted_at or 0, at), self.selections
         if item.silent_since is None:
             item.silent_since = at
 
@@ -118,4 +118,5 @@ class FaultTable:
             return False
         item = self.item(broker)
         duration = item.isolation(threshold, now)
-        return elapsed(item.attempted_at, now) < duration or self.selections - item.selections < duration // TIME_PER_SELECTION
+        recent = item.attempted_at is not None and elapsed(item.attempted_at, now) < duration
+        return recent or self.selections - item.selections < duration // TIME_PER_SELECTION
