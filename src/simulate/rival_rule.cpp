@@ -14,8 +14,8 @@ RivalRule::RivalRule(const SimulationContext& context, std::uint32_t producer)
 
 core::Outcome RivalRule::step(Time now, const core::Event& event) {
   if (const auto* seen = std::get_if<core::Observe>(&event))
-    return drive(now, send_of(seen->slot), core::send_observed(now / kMillisecond, seen->what, seen->code, seen->attempt));
-  if (const auto* timer = std::get_if<core::Timer>(&event)) return drive(now, send_of(timer->slot), core::send_timer(now / kMillisecond));
+    return drive(now, send_of(seen->slot), core::send_observed(seen->what, seen->code, seen->attempt));
+  if (const auto* timer = std::get_if<core::Timer>(&event)) return drive(now, send_of(timer->slot), core::send_timer());
   if (const auto* route = std::get_if<core::SetRoute>(&event)) return set_route(now, *route);
   return begin(now, std::get<core::Begin>(event));
 }
@@ -36,14 +36,14 @@ RivalRule::Route& RivalRule::route_of(const std::string& topic) {
 }
 
 core::Outcome RivalRule::set_route(Time now, const core::SetRoute& event) {
-  if (!event.route) return drive(now, send_of(event.slot), core::send_lookup_failed(now / kMillisecond, *event.failure));
+  if (!event.route) return drive(now, send_of(event.slot), core::send_lookup_failed(*event.failure));
   std::vector<Queues>& brokers = route_of(event.topic).brokers;
   for (Queues& queues : brokers) queues.count = 0;
   for (const core::QueueData& data : *event.route->queue_datas)
     if (data.perm == kReadableAndWritable)
       brokers[static_cast<std::size_t>(broker_number(*data.broker_name))].count = data.write_queue_nums;
   if (!event.for_send) return core::Done{};
-  return drive(now, send_of(event.slot), core::send_looked_up(now / kMillisecond, std::ranges::any_of(brokers, &Queues::count)));
+  return drive(now, send_of(event.slot), core::send_looked_up(std::ranges::any_of(brokers, &Queues::count)));
 }
 
 core::Outcome RivalRule::begin(Time now, const core::Begin& event) {
@@ -60,7 +60,7 @@ core::Outcome RivalRule::begin(Time now, const core::Begin& event) {
   request.retries = event.retries;
   request.cap = event.cap;
   request.cached = std::ranges::any_of(send.route->brokers, &Queues::count) ? core::Cached::queues : core::Cached::empty;
-  return drive(now, send, core::send_begin(now / kMillisecond, request));
+  return drive(now, send, core::send_begin(request));
 }
 
 core::Outcome RivalRule::drive(Time now, Send& send, const core::SendEvent& event) {
@@ -82,7 +82,7 @@ core::Outcome RivalRule::drive(Time now, Send& send, const core::SendEvent& even
 core::SendAction RivalRule::step_loop(Time now, Send& send, const core::SendEvent& event) {
   core::FaultTable table{items_.data()};
   send.attempts.emplace_back();
-  const core::SendAction action = core::StrictSend{send.state, send.attempts.data(), table, event.now}.step(event);
+  const core::SendAction action = core::StrictSend{send.state, send.attempts.data(), table, now / kMillisecond}.step(event);
   send.attempts.resize(static_cast<std::size_t>(send.state.attempts));
   for (std::size_t i = 0; i < send.awaited_since.size(); ++i) {
     if (send.attempts[i].open || send.awaited_since[i] == kNever) continue;
@@ -100,12 +100,12 @@ core::SendAction RivalRule::step_loop(Time now, Send& send, const core::SendEven
 core::SendAction RivalRule::select_and_step(Time now, Send& send) {
   find_candidates(send);
   const std::optional<RivalChoice> choice = candidates_.empty() ? std::nullopt : rival_->choose(now, candidates_);
-  if (!choice) return step_loop(now, send, core::send_none_selected(now / kMillisecond));
+  if (!choice) return step_loop(now, send, core::send_none_selected());
   const auto broker = static_cast<core::BrokerId>(choice->broker);
   if (choice->forecast) trust_forecast(send, broker, *choice->forecast);
   Queues& queues = send.route->brokers[broker];
   const core::Queue queue{broker, queues.next % queues.count};
-  const core::SendAction action = step_loop(now, send, core::send_selected(now / kMillisecond, queue, marks_[broker].tried));
+  const core::SendAction action = step_loop(now, send, core::send_selected(queue, marks_[broker].tried));
   if (action.kind == core::SendActionKind::attempt) {  // [ST-15]
     send.route->turn = broker + 1;
     queues.next = queue.id + 1;

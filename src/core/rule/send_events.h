@@ -33,7 +33,6 @@ enum class SelectResult : std::uint8_t { queue, none };
 /// An event. The comment of a member names the events that use the member. The functions below build events.
 struct SendEvent {
   SendEventKind kind = SendEventKind::timer;
-  Millis now = 0;
   SendRequest request;                                   ///< begin
   LookupResult lookup = LookupResult::queues;            ///< looked_up
   LookupFailure failure = LookupFailure::unknown_topic;  ///< looked_up with LookupResult::failed
@@ -46,67 +45,56 @@ struct SendEvent {
   std::int32_t attempt = 0;                              ///< observed: the number of the attempt; 0: the last one that is open
 };
 
-constexpr SendEvent send_begin(Millis now, SendRequest request) {
+constexpr SendEvent send_begin(SendRequest request) {
   SendEvent e;
   e.kind = SendEventKind::begin;
-  e.now = now;
   e.request = request;
   return e;
 }
 /// The look-up brought a route. `queues`: its queue list is not empty.
-constexpr SendEvent send_looked_up(Millis now, bool queues) {
+constexpr SendEvent send_looked_up(bool queues) {
   SendEvent e;
   e.kind = SendEventKind::looked_up;
-  e.now = now;
   e.lookup = queues ? LookupResult::queues : LookupResult::empty;
   return e;
 }
-constexpr SendEvent send_lookup_failed(Millis now, LookupFailure failure) {
+constexpr SendEvent send_lookup_failed(LookupFailure failure) {
   SendEvent e;
   e.kind = SendEventKind::looked_up;
-  e.now = now;
   e.lookup = LookupResult::failed;
   e.failure = failure;
   return e;
 }
 /// The look-up brought bad route data.
-constexpr SendEvent send_lookup_fault(Millis now, FaultKind fault) {
+constexpr SendEvent send_lookup_fault(FaultKind fault) {
   SendEvent e;
   e.kind = SendEventKind::looked_up;
-  e.now = now;
   e.lookup = LookupResult::fault;
   e.fault = fault;
   return e;
 }
-constexpr SendEvent send_selected(Millis now, Queue queue, std::int32_t tried) {
+constexpr SendEvent send_selected(Queue queue, std::int32_t tried) {
   SendEvent e;
   e.kind = SendEventKind::selected;
-  e.now = now;
   e.queue = queue;
   e.tried = tried;
   return e;
 }
-constexpr SendEvent send_none_selected(Millis now) {
+constexpr SendEvent send_none_selected() {
   SendEvent e;
   e.kind = SendEventKind::selected;
-  e.now = now;
   e.selection = SelectResult::none;
   return e;
 }
-constexpr SendEvent send_observed(Millis now, What what, std::int32_t code, std::int32_t attempt = 0) {
+constexpr SendEvent send_observed(What what, std::int32_t code, std::int32_t attempt = 0) {
   SendEvent e;
   e.kind = SendEventKind::observed;
-  e.now = now;
   e.what = what;
   e.code = code;
   e.attempt = attempt;
   return e;
 }
-constexpr SendEvent send_timer(Millis now) {
-  SendEvent e;
-  e.now = now;
-  return e;
-}
+constexpr SendEvent send_timer() { return {}; }
 
 enum class SendActionKind : std::uint8_t {
   ignore,   ///< the event did not fit the phase, and nothing changed
