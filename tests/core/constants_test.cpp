@@ -14,7 +14,6 @@
 #include "core/revision.h"
 #include "core/rule/codes.h"
 #include "core/rule/fault_table.h"
-#include "core/rule/ladder.h"
 #include "core/rule/select.h"
 #include "core/rule/send.h"
 #include "core/rule/validate.h"
@@ -48,22 +47,35 @@ Numbers codes(Holds holds) {
 /// Each requirement with the numbers of the code that its text has, in this order.
 const std::map<std::string, Numbers> kInCode{
     {"DT-4", {kDetectInterval}},
-    {"DT-8", {kProbePause}},
     {"FT-2", joined({steps(kJavaLongLadder), {kJavaLongLadder.error_latency}})},
-    {"FT-3", joined({steps(kJavaShortLadder), {kJavaShortLadder.error_latency, kShortLadder.error}})},
+    {"FT-3", joined({steps(kJavaShortLadder), {kJavaShortLadder.error_latency}})},
     {"FT-18", {kTimeEnd}},
     {"QL-10", {kWritable}},
     {"QL-14", {kMaxQueues}},
     {"SL-27", {kTimeoutScanDelay}},
     {"SL-30", codes([](std::int32_t code) { return java_retries(code, {.retry_busy = false, .retry_go_away = false}); })},
     {"SL-42", {kPreviousBrokerLatency}},
-    {"SE-36", {kBusyLately, kManyBrokers, kManyBrokers / may_be_strained(kManyBrokers)}},
-    {"ST-20", {kLeastTime}},
+    {"ST-1", {kMaxCost}},
+    {"ST-4", {kPenalty}},
+    {"ST-7", {much_more_than(1, 0), kBusyMemory}},
+    {"ST-8", {kMaxCost, kDefaultTolerance}},
+    {"ST-9", {kMaxIsolation, kRefusedIsolation}},
+    {"ST-10", {kTimePerSelection}},
+    {"ST-17", {kClientNoNameServer, kClientNoRoute}},
     {"ST-18", {kLeastTime}},
-    {"ST-28", joined({codes(strict_retries), {kNoBuyerId, kNotInCurrentUnit}})},
-    {"ST-29", codes(refuses)},
-    {"ST-30", joined({codes(stale_route), codes(mostly_other)})},
+    {"ST-20", {kLeastTime}},
+    {"ST-23", {kLeastTime}},
+    {"ST-26", {kLateTimer}},
+    {"ST-28", joined({codes([](std::int32_t code) { return is_retried(code, false); }),
+                      codes([](std::int32_t code) { return is_retried(code, false) && !is_retried(code, true); })})},
+    {"ST-29", codes(refuses_message)},
+    {"ST-30", joined({codes([](std::int32_t code) { return may_mean_stale_route(code) && !mostly_has_other_causes(code); }),
+                      {1},  // "step 1"
+                      codes(mostly_has_other_causes)})},
+    {"ST-31", codes(may_mean_stale_route)},
     {"ST-32", {kFirstPause, kLongestPause}},
+    {"ST-33", {kGoAway, kLeastTime}},
+    {"ST-35", {kClientConnectFailed, kClientTimeout, kClientBrokerNotExist}},
     {"VA-4", {std::end(kValidationRows)[-1].choices.topic_length, kValidationRows[0].choices.topic_length}},
     {"VA-13", {kTopicIllegal, kMessageIllegal}},
 };
@@ -119,21 +131,6 @@ TEST(Constants, AreTheNumbersOfTheRequirements) {
     ASSERT_TRUE(texts.contains(id)) << id;
     EXPECT_EQ(mismatch(id, texts.at(id), in_code), "");
   }
-}
-
-/// strict.md repeats the steps of FT-3 that isolate a broker.
-TEST(Constants, TheLadderOfStrictMdIsTheDefaultOne) {
-  EXPECT_EQ(steps(kShortLadder), steps(kJavaShortLadder)) << "FT-3 has the same steps for both";
-  std::ostringstream latencies, isolations;
-  for (std::uint32_t k = 0; k < kLadderSteps; ++k) {
-    if (kShortIsolation[k] == 0) continue;
-    latencies << " | " << kShortLatency[k];
-    isolations << " | " << kShortIsolation[k];
-  }
-  std::ifstream in(std::filesystem::path(SPEC_PAGES) / "strict.md");
-  const std::string page(std::istreambuf_iterator<char>(in), {});
-  EXPECT_NE(page.find("| latency in ms, at least" + latencies.str() + " |\n"), std::string::npos) << latencies.str();
-  EXPECT_NE(page.find("| isolation in ms" + isolations.str() + " |\n"), std::string::npos) << isolations.str();
 }
 
 TEST(Constants, AChangedTextOrConstantIsReported) {

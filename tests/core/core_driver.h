@@ -48,15 +48,6 @@ class CoreDriver {
     e.reachable = reachable;
     return done(e);
   }
-  CoreDriver& observe(const std::string& broker, std::int64_t sent, What what, std::int32_t code = 0, bool probe = false) {
-    Observe e;
-    e.broker = broker;
-    e.sent = sent;
-    e.what = what;
-    e.code = code;
-    e.probe = probe;
-    return done(e);
-  }
 
   /// Selects and returns the outcome as text: "a0", "none", "arithmetic" or "index".
   std::string select(const std::optional<std::string>& last = std::nullopt, bool reset = false, std::vector<std::string> tried = {},

@@ -2,14 +2,13 @@ find_package(GTest REQUIRED)
 include(GoogleTest)
 
 add_executable(send_test
-  blame_test.cpp
+  bookings_test.cpp
   send_async_test.cpp
   send_begin_test.cpp
   send_exhaustive_test.cpp
   send_loop_test.cpp
   send_reports_test.cpp
   send_rows_test.cpp
-  send_strict_test.cpp
   validation_test.cpp)
 target_link_libraries(send_test PRIVATE sidestep::core sidestep_warnings GTest::gtest_main)
 target_compile_definitions(send_test PRIVATE SIDESTEP_PLAYED="${PROJECT_SOURCE_DIR}/tests/conversation/play.sh")

@@ -69,7 +69,7 @@ TEST(SendAsync, ATimeoutIsNoticedLate) {  // [SL-27] [SL-38] [SL-39] [SL-44]
     EXPECT_EQ(silent(row, send).kind, SendActionKind::select);
     const Action end = send.selected(b0);
     expect_finish(end, Ending::call_timeout, 0, 1);
-    EXPECT_EQ(end.bookings.size(), 0U);
+    EXPECT_EQ(end.bookings.size, 0U);
   }
   for (const SendRow* row : rows_between("4.9.3", "5.2.0")) {  // healthy brokers are isolated
     EXPECT_EQ(silent(row, send).kind, SendActionKind::select);
@@ -82,7 +82,7 @@ TEST(SendAsync, ATimeoutIsNoticedLate) {  // [SL-27] [SL-38] [SL-39] [SL-44]
     EXPECT_EQ(silent(row, send).kind, SendActionKind::select);
     const Action end = send.selected(b0);
     expect_finish(end, Ending::client_error, -1, 1, 2);
-    ASSERT_EQ(end.bookings.size(), 2U);
+    ASSERT_EQ(end.bookings.size, 2U);
     expect_booking(end, 1, b, 0, true, true);
   }
   for (const SendRow* row : rows_between("5.3.2", "5.4.0")) expect_finish(silent(row, send), Ending::client_error, -1, 1);
@@ -109,7 +109,7 @@ TEST(SendAsync, AFirstAttemptWithoutTimeFails) {  // [SL-44]
     expect_booking(action, 1, a, 3001, true, true);
     const std::string_view name = row->name;
     if (name < "5.4.0") {
-      ASSERT_EQ(action.bookings.size(), 3U);
+      ASSERT_EQ(action.bookings.size, 3U);
       expect_booking(action, 2, a, 3001, true, true);
     }
     if (name <= "5.3.1") {  // retried after the callback
@@ -128,7 +128,7 @@ TEST(SendAsync, AFirstConnectThatFailsIsRetriedFrom493) {  // [SL-40] [SL-41] [S
       send.begin_and_select(request_with_route(Mode::async), a0);
       const Action end = send.observed(what);
       expect_finish(end, Ending::client_error, kClientConnectFailed, 1, row->choices.async_on_executor ? 1 : 0);
-      ASSERT_EQ(end.bookings.size(), 1U);
+      ASSERT_EQ(end.bookings.size, 1U);
       expect_booking(end, 0, a, 0, true, true);
     }
     for (const SendRow* row : rows_between("4.9.3", "5.2.0")) {
@@ -137,18 +137,18 @@ TEST(SendAsync, AFirstConnectThatFailsIsRetriedFrom493) {  // [SL-40] [SL-41] [S
       send.now = 10;
       const Action retry = send.observed(what);
       EXPECT_EQ(retry.kind, SendActionKind::select);
-      ASSERT_EQ(retry.bookings.size(), 1U);
+      ASSERT_EQ(retry.bookings.size, 1U);
       expect_booking(retry, 0, a, 10, true, !row->choices.reachable_flag);
       expect_attempt(send.selected(b0), b0, 2990, 2);
       send.now = 20;
       const Action handed = send.observed(What::handed_off);
-      ASSERT_EQ(handed.bookings.size(), 1U);
+      ASSERT_EQ(handed.bookings.size, 1U);
       expect_booking(handed, 0, a, 20, false, true);  // this booking ends the isolation of a at once
       send.now = 30;
       const Action done = send.observed(What::answer, 0);
       expect_finish(done, Ending::answered, 0, 2);
-      ASSERT_EQ(done.bookings.size(), 1U);
-      EXPECT_EQ(done.bookings[0].broker, b);
+      ASSERT_EQ(done.bookings.size, 1U);
+      EXPECT_EQ(done.bookings.data[0].broker, b);
     }
     for (const SendRow* row : rows_between("5.3.0", "5.4.0")) {
       SendDriver send(row->choices);
@@ -169,7 +169,7 @@ TEST(SendAsync, EndsWithTheRawErrorIfEveryConnectFails) {  // [SL-41]
   send.fail_and_select(What::connect_refused, b0);
   const Action end = send.observed(What::connect_refused);
   expect_finish(end, Ending::remoting_error, kClientConnectFailed, 2);
-  ASSERT_EQ(end.bookings.size(), 2U);
+  ASSERT_EQ(end.bookings.size, 2U);
   expect_booking(end, 0, b, 0, true, false);
   expect_booking(end, 1, a, 0, false, true);
 }
@@ -185,13 +185,13 @@ TEST(SendAsync, ARetryThatCannotConnectIsolatesThePreviousBroker) {  // [SL-42]
     SendDriver late = send;
     const Action retry = send.observed(What::connect_refused);
     EXPECT_EQ(retry.kind, SendActionKind::select);
-    ASSERT_EQ(retry.bookings.size(), 1U);
+    ASSERT_EQ(retry.bookings.size, 1U);
     expect_booking(retry, 0, a, 3000, true, true);  // a is isolated, although b failed
     expect_attempt(send.selected(c0), c0, limit, 3);
     expect_finish(send.observed(What::connect_refused), Ending::remoting_error, kClientConnectFailed, 3);
     const Action end = late.observed(What::flow_control);
     expect_finish(end, Ending::call_timeout, 0, 2);
-    EXPECT_EQ(end.bookings.size(), 0U);
+    EXPECT_EQ(end.bookings.size, 0U);
   }
 }
 
@@ -203,11 +203,11 @@ TEST(SendAsync, AHandOverThatSucceededCannotFailLater) {  // [SL-38] [SL-42]
       send.observed(What::handed_off);
       const Action retry = send.observed(what);
       EXPECT_EQ(retry.kind, SendActionKind::select);
-      ASSERT_EQ(retry.bookings.size(), 1U);
-      EXPECT_EQ(retry.bookings[0].broker, a);
+      ASSERT_EQ(retry.bookings.size, 1U);
+      EXPECT_EQ(retry.bookings.data[0].broker, a);
       send.selected(b0);
       send.observed(What::handed_off);
-      EXPECT_EQ(send.observed(what).bookings[0].broker, b);
+      EXPECT_EQ(send.observed(what).bookings.data[0].broker, b);
     }
   }
 }
@@ -250,7 +250,7 @@ TEST(SendAsync, FlowControlIsRetriedOrFinal) {  // [SL-45] [SL-40]
         expect_finish(send.observed(What::flow_control), Ending::client_error, -1, 3);
     } else {
       expect_finish(action, Ending::client_error, -1, 1);
-      ASSERT_EQ(action.bookings.size(), 2U);
+      ASSERT_EQ(action.bookings.size, 2U);
       expect_booking(action, 1, a, 0, true, true);
     }
   }
@@ -260,7 +260,7 @@ TEST(SendAsync, ANamedQueueIsRetriedFrom410) {  // [SL-46] [SL-53]
   SendRequest request = request_to_queue(Mode::async, a1);
   SendDriver old("4.0.0");
   old.begin(request);
-  EXPECT_EQ(old.observed(What::handed_off).bookings.size(), 0U);
+  EXPECT_EQ(old.observed(What::handed_off).bookings.size, 0U);
   const Action lost = old.observed(What::silent);
   expect_finish(lost, Ending::unchecked, 0, 1, 0);
   EXPECT_EQ(lost.end.fault, FaultKind::null);
@@ -270,19 +270,19 @@ TEST(SendAsync, ANamedQueueIsRetriedFrom410) {  // [SL-46] [SL-53]
     expect_attempt(send.begin(request), a1, 3000, 1);
     send.observed(What::handed_off);
     const Action again = send.observed(What::send_failed);
-    ASSERT_EQ(again.bookings.size(), 1U);
+    ASSERT_EQ(again.bookings.size, 1U);
     EXPECT_TRUE(again.select.named);
     EXPECT_TRUE(again.select.queue == a1);
     send.selected(again.select.queue);
     const Action end = send.observed(What::answer, 0);
     expect_finish(end, Ending::answered, 0, 2);
-    ASSERT_EQ(end.bookings.size(), 1U);
+    ASSERT_EQ(end.bookings.size, 1U);
   }
   SendDriver refused("4.1.0");
   refused.begin(request);
   const Action thrown = refused.observed(What::connect_refused);
   expect_finish(thrown, Ending::remoting_error, kClientConnectFailed, 1, 0);
-  EXPECT_EQ(thrown.bookings.size(), 0U);
+  EXPECT_EQ(thrown.bookings.size, 0U);
 }
 
 TEST(SendAsync, OtherErrorsOfTheFirstAttemptAreFinal) {  // [SL-40]
@@ -329,8 +329,8 @@ TEST(SendAsync, LatencyCountsFromTheHandOverUpTo514) {  // [SL-52]
       expect_booking(send.observed(What::handed_off), 0, a, 100, false, true);
       send.now = 1150;
       const Action action = send.observed(what);
-      ASSERT_EQ(action.bookings.size(), 1U);
-      EXPECT_EQ(action.bookings[0].latency, std::string_view(row->name) < "5.2.0" ? 50 : 150);
+      ASSERT_EQ(action.bookings.size, 1U);
+      EXPECT_EQ(action.bookings.data[0].latency, std::string_view(row->name) < "5.2.0" ? 50 : 150);
     }
   }
 }

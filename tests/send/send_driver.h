@@ -1,17 +1,15 @@
-// Short functions for the events and actions of the send loop, for tests of `strict` and of the Java revisions.
+// Short functions for the events and actions of the send loop, for tests of the Java revisions.
 #pragma once
 
 #include <gtest/gtest.h>
 
-#include <optional>
 #include <ostream>
 #include <string_view>
 #include <vector>
 
-#include "core/rule/codes.h"
 #include "core/java/send.h"
 #include "core/revision.h"
-#include "core/rule/send.h"
+#include "core/rule/codes.h"
 
 namespace sidestep::core {
 
@@ -57,58 +55,20 @@ inline SendRequest request_to_queue(Mode mode, Queue queue) {
   return r;
 }
 
-/// An action of the send loop, of `strict` or of Java. It has the members of both.
-struct Action {
-  struct Booked : Booking {
-    StrictObservation observation;  ///< `strict` only
-  };
-
-  explicit Action(const JavaSendAction& java)
-      : kind(java.kind),
-        from_template(java.from_template),
-        select(java.select),
-        attempt(java.attempt),
-        end(java.end),
-        callbacks(java.callbacks) {
-    for (std::uint32_t i = 0; i < java.bookings.size; ++i) bookings.push_back({java.bookings.data[i], {}});
-  }
-  explicit Action(const SendAction& strict)
-      : kind(strict.kind),
-        refused(strict.refused),
-        refresh(strict.refresh),
-        from_template(strict.from_template),
-        attempt(strict.attempt),
-        end(strict.end) {
-    if (strict.observed != kNoBroker) bookings.push_back({{strict.observed}, strict.observation});
-  }
-
-  SendActionKind kind;
-  std::vector<Booked> bookings;
-  BrokerId refused = kNoBroker;
-  bool refresh = false;
-  bool from_template;
-  JavaSelect select;
-  SendAttempt attempt;
-  SendEnd end;
-  std::int32_t callbacks = 1;
-};
+using Action = JavaSendAction;
 
 class SendDriver {
  public:
   explicit SendDriver(const SendChoices& choices) : choices_(choices) {}
-  explicit SendDriver(std::string_view name) {
-    if (name != "strict") choices_ = send_choices(name);
-  }
+  explicit SendDriver(std::string_view name) : choices_(send_choices(name)) {}
 
-  Action begin(const SendRequest& request) { return take(send_begin(now, request)); }
-  Action looked_up(bool queues) { return take(send_looked_up(now, queues)); }
-  Action lookup_failed(LookupFailure failure) { return take(send_lookup_failed(now, failure)); }
-  Action lookup_fault(FaultKind fault) { return take(send_lookup_fault(now, fault)); }
-  /// `tried`: the number of the last attempt at the queue's broker.
-  Action selected(Queue queue, std::uint32_t tried = 0) { return take(send_selected(now, queue, tried)); }
-  Action none_selected() { return take(send_none_selected(now)); }
-  Action observed(What what, std::int32_t code = 0) { return take(send_observed(now, what, code)); }
-  Action timer() { return take(send_timer(now)); }
+  Action begin(const SendRequest& request) { return take(send_begin(request)); }
+  Action looked_up(bool queues) { return take(send_looked_up(queues)); }
+  Action lookup_failed(LookupFailure failure) { return take(send_lookup_failed(failure)); }
+  Action lookup_fault(FaultKind fault) { return take(send_lookup_fault(fault)); }
+  Action selected(Queue queue) { return take(send_selected(queue, 0)); }
+  Action observed(What what, std::int32_t code = 0) { return take(send_observed(what, code)); }
+  Action timer() { return take(send_timer()); }
 
   /// Begins a send and selects `queue` for its first attempt.
   Action begin_and_select(const SendRequest& request, Queue queue) {
@@ -121,27 +81,18 @@ class SendDriver {
     return selected(next);
   }
 
-  bool is_strict() const { return !choices_.has_value(); }
-  bool is_looking_up() const { return is_strict() ? state.phase == SendPhase::looking_up : java.phase == JavaSendPhase::looking_up; }
-  bool is_done() const { return is_strict() ? state.phase == SendPhase::done : java.phase == JavaSendPhase::done; }
-  std::int32_t attempts() const { return is_strict() ? state.attempts : java.attempts; }
+  bool is_done() const { return java.phase == JavaSendPhase::done; }
 
   Millis now = 0;
-  SendState state;  ///< of `strict`
   JavaSendState java;
 
  private:
   Action take(const SendEvent& event) {
-    if (choices_) {
-      const JavaSendStep step = JavaSend{java, *choices_, now, {}}.step(event);
-      java = step.state;
-      return Action(step.action);
-    }
-    const SendStep step = StrictSend{state, kShortLadder, now, {}}.step(event);
-    state = step.state;
-    return Action(step.action);
+    const JavaSendStep step = JavaSend{java, choices_, now, {}}.step(event);
+    java = step.state;
+    return step.action;
   }
-  std::optional<SendChoices> choices_;  ///< nullopt for `strict`
+  SendChoices choices_;
 };
 
 inline void expect_attempt(const Action& action, Queue queue, Millis limit, std::int32_t number) {
@@ -161,11 +112,11 @@ inline void expect_finish(const Action& action, Ending ending, std::int32_t code
 }
 
 inline void expect_booking(const Action& action, std::uint32_t i, BrokerId broker, Millis latency, bool isolation, bool reachable) {
-  ASSERT_LT(i, action.bookings.size());
-  EXPECT_EQ(action.bookings[i].broker, broker);
-  EXPECT_EQ(action.bookings[i].latency, latency);
-  EXPECT_EQ(action.bookings[i].isolation, isolation);
-  EXPECT_EQ(action.bookings[i].reachable, reachable);
+  ASSERT_LT(i, action.bookings.size);
+  EXPECT_EQ(action.bookings.data[i].broker, broker);
+  EXPECT_EQ(action.bookings.data[i].latency, latency);
+  EXPECT_EQ(action.bookings.data[i].isolation, isolation);
+  EXPECT_EQ(action.bookings.data[i].reachable, reachable);
 }
 
 }  // namespace test

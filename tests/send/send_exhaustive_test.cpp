@@ -1,4 +1,5 @@
 // Runs every sequence of three observations in every revision, mode and time step, and checks the limits that always hold.
+#include "core/rule/send.h"
 #include "send_driver.h"
 
 namespace sidestep::core::test {
@@ -6,75 +7,89 @@ namespace {
 
 constexpr int kObservationKinds = static_cast<int>(What::handed_off) + 1;
 
-struct SequenceExplorer {
-  SendRequest request;
-  Millis time_step;
+class JavaRun {
+ public:
+  JavaRun(const SendChoices& choices, const SendRequest& request) : send_(choices) { go_on(send_.begin(request)); }
+  bool is_done() const { return send_.is_done(); }
+  void observe(Millis later, What what, std::int32_t code) {
+    send_.now += later;
+    go_on(send_.observed(what, code));
+  }
 
-  void expect_within_limits(const SendDriver& send, const Action& action) const {
+ private:
+  /// Checks the action, and answers selections.
+  void go_on(const Action& action) {
     ASSERT_NE(action.kind, SendActionKind::ignore);
-    for (const Action::Booked& booked : action.bookings) ASSERT_NE(booked.broker, kNoBroker);
-    if (action.kind == SendActionKind::attempt) {
-      ASSERT_EQ(action.attempt.number, send.attempts());
-      if (send.is_strict()) {
-        ASSERT_GE(request.timeout - send.now, 10);  // [ST-18]
-        ASSERT_LE(action.attempt.limit, request.timeout - send.now);
-        ASSERT_GT(action.attempt.limit, 0);
-      }
-    }
-    if (action.kind == SendActionKind::finish) {
-      ASSERT_TRUE(send.is_done());
-    }
-    if (send.is_strict()) {
-      ASSERT_LE(send.state.arrived, request.mode == Mode::oneway ? 1 : 3);  // [ST-19]
-    }
+    for (std::uint32_t i = 0; i < action.bookings.size; ++i) ASSERT_NE(action.bookings.data[i].broker, kNoBroker);
+    ASSERT_TRUE(action.kind != SendActionKind::attempt || action.attempt.number == send_.java.attempts);
+    ASSERT_EQ(action.kind == SendActionKind::finish, is_done());
+    if (action.kind == SendActionKind::select)
+      go_on(send_.selected(action.select.named ? action.select.queue : Queue{++selections_ % 3, 0}));
   }
 
-  /// Answers selections and look-ups and waits for the end of pauses, until the next action is another one. Every second selection brings
-  /// the broker of the latest attempt.
-  static Action run_to_next_attempt(SendDriver& send, Action action) {
-    for (std::uint32_t next = 1;; ++next) {
-      if (action.kind == SendActionKind::select) {
-        const std::uint32_t tried = next % 2 == 0 ? static_cast<std::uint32_t>(send.attempts()) : 0;
-        action = send.selected(action.select.named ? action.select.queue : Queue{next % 3, 0}, tried);
-      } else if (action.kind == SendActionKind::lookup) {
-        action = send.looked_up(true);
-      } else if (send.state.phase == SendPhase::pausing) {
-        send.now += send.state.limit;
-        action = send.timer();
-      } else {
-        return action;
-      }
-    }
-  }
-
-  void explore(const SendDriver& from, int depth) const {
-    if (depth == 0 || from.is_done()) return;
-    for (int w = 0; w < kObservationKinds; ++w) {
-      SendDriver send = from;
-      send.now += time_step;
-      const Action action = send.observed(static_cast<What>(w), w % 2 == 0 ? kServiceNotAvailable : kGoAway);
-      expect_within_limits(send, action);
-      const Action next = run_to_next_attempt(send, action);
-      expect_within_limits(send, next);
-      if (testing::Test::HasFatalFailure()) return;
-      explore(send, depth - 1);
-    }
-  }
+  SendDriver send_;
+  BrokerId selections_ = 0;
 };
 
+class StrictRun {
+ public:
+  explicit StrictRun(const SendRequest& request) { go_on(send_begin(request)); }
+  bool is_done() const { return state_.phase == SendPhase::done; }
+  void observe(Millis later, What what, std::int32_t code) {
+    now_ += later;
+    const bool is_repeated = what == What::broker_error && code == kGoAway && attempts_[state_.attempts - 1].repeats == 0;
+    if (!may_have_arrived(what) || is_repeated) --counted_;
+    go_on(send_observed(what, code));
+  }
+
+ private:
+  /// Checks the action. Answers selections and look-ups, and waits for the end of pauses. Each second selection repeats the last broker.
+  void go_on(const SendEvent& event) {
+    FaultTable table{items_};
+    const SendAction action = StrictSend{state_, attempts_, table, now_}.step(event);
+    const Millis remaining = state_.request.timeout - now_;
+    ASSERT_NE(action.kind, SendActionKind::ignore);
+    ASSERT_EQ(action.kind == SendActionKind::finish, is_done());
+    if (is_done()) return;
+    if (action.kind == SendActionKind::select) return go_on(send_selected(a0, ++selections_ % 2 * state_.attempts));
+    ASSERT_GT(action.limit, 0);
+    ASSERT_LE(action.limit, remaining);  // [ST-18]
+    if (action.kind == SendActionKind::attempt) {
+      ASSERT_GE(remaining, 10);                                            // [ST-18]
+      ASSERT_LE(++counted_, state_.request.mode == Mode::oneway ? 1 : 3);  // [ST-19]
+    } else if (action.kind == SendActionKind::lookup) {
+      go_on(send_looked_up(true));
+    } else if (state_.phase == SendPhase::pausing) {
+      now_ += action.limit;
+      go_on(send_timer());
+    }
+  }
+
+  SendState state_;
+  AttemptState attempts_[5];
+  FaultItem items_[1];
+  Millis now_ = 0;
+  std::int32_t selections_ = 0;
+  int counted_ = 0;  ///< the attempts that may reach a broker
+};
+
+template <class Run>
+void explore(const Run& from, Millis time_step, int depth) {
+  if (depth == 0 || from.is_done()) return;
+  for (int what = 0; what < kObservationKinds && !testing::Test::HasFatalFailure(); ++what) {
+    Run run = from;
+    run.observe(time_step, static_cast<What>(what), depth % 2 == 0 ? kServiceNotAvailable : kGoAway);
+    explore(run, time_step, depth - 1);
+  }
+}
+
 TEST(SendExhaustive, NoSequenceOfThreeObservationsBreaksALimit) {  // [SL-1] [SL-2]
-  std::vector<std::string_view> names{"strict"};
-  for (const SendRow& row : send_rows()) names.emplace_back(row.name);
-  for (const std::string_view name : names) {
-    for (const Mode mode : {Mode::sync, Mode::async, Mode::oneway}) {
-      for (const bool is_named : {false, true}) {
-        for (const Millis time_step : {0, 100, 1000, 4000}) {
-          const SequenceExplorer explorer{is_named ? request_to_queue(mode, a1) : request_with_route(mode), time_step};
-          SendDriver send(name);
-          explorer.expect_within_limits(send, SequenceExplorer::run_to_next_attempt(send, send.begin(explorer.request)));
-          explorer.explore(send, 3);
-          ASSERT_FALSE(HasFatalFailure()) << name << ", mode " << static_cast<int>(mode) << ", pace " << time_step;
-        }
+  for (const Mode mode : {Mode::sync, Mode::async, Mode::oneway}) {
+    for (const SendRequest& request : {request_with_route(mode), request_to_queue(mode, a1)}) {
+      for (const Millis time_step : {0, 100, 1000, 4000}) {
+        SCOPED_TRACE("mode " + std::to_string(static_cast<int>(mode)) + ", pace " + std::to_string(time_step));
+        ASSERT_NO_FATAL_FAILURE(explore(StrictRun(request), time_step, 3));
+        for (const SendRow& row : send_rows()) ASSERT_NO_FATAL_FAILURE(explore(JavaRun(row.choices, request), time_step, 3)) << row.name;
       }
     }
   }

@@ -130,7 +130,7 @@ TEST(SendFailures, AClosedConnectionFailsAtOnceFrom512) {  // [SL-26]
       send.begin_and_select(request_with_route(), a0);
       const Action action = send.observed(what);
       EXPECT_EQ(action.kind, SendActionKind::wait);
-      EXPECT_EQ(action.bookings.size(), 0U);
+      EXPECT_EQ(action.bookings.size, 0U);
     }
     for (const SendRow* row : rows_between("5.1.2", "5.4.0")) {
       SendDriver send(row->choices);
@@ -207,7 +207,7 @@ TEST(SendFailures, AnUndecodableAnswerIsANullError) {  // [SL-29]
       expect_finish(end, Ending::unchecked, 0, 1);
       EXPECT_TRUE(end.end.has_fault);
       EXPECT_EQ(end.end.fault, FaultKind::null);
-      EXPECT_EQ(end.bookings.size(), 0U);
+      EXPECT_EQ(end.bookings.size, 0U);
     }
   }
 }
@@ -223,7 +223,7 @@ TEST(SendFailures, AnInterruptionOrACancellationEndsTheSend) {
     other.begin_and_select(request_with_route(), a0);
     const Action cancelled = other.observed(What::cancelled);
     expect_finish(cancelled, Ending::cancelled, 0, 1);
-    EXPECT_EQ(cancelled.bookings.size(), 0U);
+    EXPECT_EQ(cancelled.bookings.size, 0U);
   }
 }
 
@@ -242,10 +242,10 @@ TEST(SendGoAway, LeadsToATransparentResendFrom520) {  // [SL-34] [SL-35]
     send.now = 100;
     const Action resend = send.observed(What::broker_error, kGoAway);
     expect_attempt(resend, a0, 2900, 2);
-    EXPECT_EQ(resend.bookings.size(), 0U);
+    EXPECT_EQ(resend.bookings.size, 0U);
     const Action second = send.observed(What::broker_error, kGoAway);
-    ASSERT_EQ(second.bookings.size(), 1U);
-    EXPECT_EQ(second.bookings[0].reachable, row->choices.go_away == GoAway::send_error);
+    ASSERT_EQ(second.bookings.size, 1U);
+    EXPECT_EQ(second.bookings.data[0].reachable, row->choices.go_away == GoAway::send_error);
     if (!row->choices.retry_go_away) {
       expect_finish(second, Ending::broker_error, kGoAway, 2);
       continue;

@@ -1,12 +1,12 @@
-// Public reports about the send loop: what Java does, and what `strict` does.
+// Public reports about the send loop: what Java does. The vectors `report …` also say what `strict` does.
 #include "core/executor.h"
 #include "send_driver.h"
 
 namespace sidestep::core::test {
 namespace {
 
-// Later attempts start with no time left, so that a message may be stored and yet reported as failed. [SL-24] [ST-18]
-TEST(SendReports, Report_1921_StrictStartsNoAttemptWithoutTime) {
+// Later attempts start with no time left, so that a message may be stored and yet reported as failed. [SL-24]
+TEST(SendReports, Report_1921_AnAttemptStartsWithoutTime) {
   for (const SendRow* row : rows_between("4.3.0", "5.1.2")) {
     SendDriver send(row->choices);
     send.begin_and_select(request_with_route(), a0);
@@ -14,16 +14,10 @@ TEST(SendReports, Report_1921_StrictStartsNoAttemptWithoutTime) {
     send.timer();
     expect_attempt(send.selected(b0), b0, 0, 2);
   }
-  SendDriver send("strict");
-  SendRequest request = request_with_route();
-  request.cap = 3000;
-  send.begin_and_select(request, a0);
-  send.now = 3000;
-  expect_finish(send.timer(), Ending::client_error, kClientTimeout, 1);
 }
 
-// One silent broker uses up the whole timeout. [SL-23] [ST-20] [ST-23]
-TEST(SendReports, Report_4720_ASilentBrokerDoesNotUseUpTheTimeout) {
+// One silent broker uses up the whole timeout. [SL-23]
+TEST(SendReports, Report_4720_ASilentBrokerUsesUpTheTimeoutWithoutACap) {
   SendRequest request = request_with_route();
   for (const SendRow* row : rows_between("4.3.0", "5.4.0")) {
     SendDriver send(row->choices);
@@ -31,13 +25,6 @@ TEST(SendReports, Report_4720_ASilentBrokerDoesNotUseUpTheTimeout) {
     send.now = 2999;
     EXPECT_EQ(send.timer().kind, SendActionKind::wait);
   }
-  SendDriver send("strict");  // without any setting
-  send.begin_and_select(request, a0);
-  send.now = 1000;
-  EXPECT_EQ(send.timer().kind, SendActionKind::select);
-  send.selected(b0);
-  expect_finish(send.observed(What::answer), Ending::answered, 0, 2);
-
   request.cap = 1000;
   SendDriver capped("5.3.3");
   capped.begin_and_select(request, a0);
@@ -46,7 +33,7 @@ TEST(SendReports, Report_4720_ASilentBrokerDoesNotUseUpTheTimeout) {
   expect_attempt(capped.selected(b0), b0, 1000, 2);
 }
 
-// The timeout counts for each attempt, not for the whole send. [SL-21] [ST-18]
+// The timeout counts for each attempt, not for the whole send. [SL-21]
 TEST(SendReports, Report_760_TheTimeoutIsThatOfTheWholeSend) {
   const auto total = [](std::string_view name) {
     SendDriver send(name);
@@ -65,10 +52,9 @@ TEST(SendReports, Report_760_TheTimeoutIsThatOfTheWholeSend) {
   EXPECT_EQ(total("4.1.0"), 3000);
   EXPECT_LE(total("4.3.0"), 1001);
   EXPECT_EQ(total("5.4.0"), 1000);
-  EXPECT_EQ(total("strict"), 1000);
 }
 
-// A busy broker ends the send, without a retry. [SL-30] [SL-31] [ST-28]
+// A busy broker ends the send, without a retry. [SL-30] [SL-31]
 TEST(SendReports, Report_5838_ABusyBrokerLeadsToARetry) {
   const auto after = [](std::string_view name, std::int32_t code) {
     SendDriver send(name);
@@ -76,19 +62,19 @@ TEST(SendReports, Report_5838_ABusyBrokerLeadsToARetry) {
     return send.observed(What::broker_error, code).kind;
   };
   EXPECT_EQ(after("5.2.0", kSystemBusy), SendActionKind::finish);
-  for (const char* name : {"5.3.0", "strict"}) {
+  for (const char* name : {"5.3.0", "5.4.0"}) {
     for (const std::int32_t code : {kSystemError, kSystemBusy, kServiceNotAvailable, kNoPermission, kTopicNotExist, kNotInCurrentUnit})
       EXPECT_EQ(after(name, code), SendActionKind::select);
     EXPECT_EQ(after(name, kMessageIllegal), SendActionKind::finish);
   }
 }
 
-// An async send to a dead broker is not retried. [SL-40] [SL-41] [ST-35]
+// An async send to a dead broker is not retried. [SL-40] [SL-41]
 TEST(SendReports, Report_3556_AnAsyncSendToADeadBrokerIsRetried) {
   SendDriver old("4.7.0");
   old.begin_and_select(request_with_route(Mode::async), a0);
   expect_finish(old.observed(What::connect_refused), Ending::client_error, kClientConnectFailed, 1);
-  for (const char* name : {"4.9.3", "5.4.0", "strict"}) {
+  for (const char* name : {"4.9.3", "5.4.0"}) {
     for (const What what : {What::connect_refused, What::send_failed}) {
       SendDriver send(name);
       send.begin_and_select(request_with_route(Mode::async), a0);
@@ -108,7 +94,6 @@ TEST(SendReports, Report_1781_AnAsyncRetryGetsTime) {
   };
   EXPECT_EQ(limit("4.6.0"), 0);
   EXPECT_EQ(limit("4.7.0"), 2900);
-  EXPECT_EQ(limit("strict"), 1000);  // 2900 ms are left, but the cap is 1000 ms
 }
 
 /// A route with the given number of queues on each broker. All brokers are writable and have a master.
@@ -148,9 +133,9 @@ SetRoute unknown_topic() {
   return e;
 }
 
-// An async retry keeps the queue id of the first broker. Here each attempt must have a queue of its own broker. [SL-38] [ST-21]
+// An async retry keeps the queue id of the first broker. Here each attempt must have a queue of its own broker. [SL-38]
 TEST(SendReports, Report_1497_AnAsyncRetryGetsAQueueOfItsOwnBroker) {
-  for (const char* name : {"5.5.0", "strict"}) {
+  for (const char* name : {"5.2.0", "5.5.0"}) {
     for (std::int32_t cursor = 0; cursor < 10; ++cursor) {
       Executor run(*find_revision(name), {});
       run.step(route_of({{"a", 8}, {"b", 2}}));
@@ -166,9 +151,9 @@ TEST(SendReports, Report_1497_AnAsyncRetryGetsAQueueOfItsOwnBroker) {
   }
 }
 
-// If the template topic has no route either, the send ends without another look-up. [SL-18] [ST-17]
+// If the template topic has no route either, the send ends without another look-up. [SL-18]
 TEST(SendReports, Report_3179_WithoutATemplateThereIsNoRoute) {
-  for (const char* name : {"4.2.0", "4.7.1", "5.5.0", "strict"}) {
+  for (const char* name : {"4.2.0", "4.7.1", "5.5.0"}) {
     Executor absent(*find_revision(name), {});
     EXPECT_EQ(absent.step(message(Mode::sync)), Outcome(Lookup{"T"}));
     EXPECT_EQ(absent.step(unknown_topic()), Outcome(Lookup{"TBW102", true}));
@@ -179,20 +164,7 @@ TEST(SendReports, Report_3179_WithoutATemplateThereIsNoRoute) {
   }
 }
 
-// The route of the template topic is out of date, and its brokers refuse the topic. `strict` makes one attempt at each. [ST-29] [ST-34]
-TEST(SendReports, Report_5055_StrictAsksEachBrokerOfAnOldTemplateOnce) {
-  for (const auto& [name, attempts] : {std::pair("5.5.0", 3), std::pair("strict", 2)}) {
-    Executor stale(*find_revision(name), {});
-    stale.step(route_of({{"a", 2}, {"b", 2}}));
-    Outcome last = stale.step(message(Mode::sync));
-    while (std::holds_alternative<Attempt>(last)) last = stale.step(observed(What::broker_error, kTopicNotExist));
-    if (std::holds_alternative<Lookup>(last)) last = stale.step(unknown_topic());  // `strict` asks for a fresh route first [ST-31]
-    EXPECT_EQ(std::get<Finished>(last).attempts, attempts) << name;
-    EXPECT_EQ(std::get<Finished>(last).code, kTopicNotExist) << name;
-  }
-}
-
-// A send makes too many attempts, or too few. [ST-19] [ST-16]
+// A send makes too many attempts, or too few.
 TEST(SendReports, Report_Rust6455_ASendMakesOnePlusRetriesAttempts) {
   const auto requests = [](std::string_view name, Mode mode) {
     SendDriver send(name);
@@ -204,16 +176,16 @@ TEST(SendReports, Report_Rust6455_ASendMakesOnePlusRetriesAttempts) {
     EXPECT_EQ(action.callbacks, 1);
     return action.end.attempts;
   };
-  for (const char* name : {"5.4.0", "strict"}) {
+  for (const char* name : {"5.1.2", "5.4.0"}) {
     EXPECT_EQ(requests(name, Mode::sync), 3);
     EXPECT_EQ(requests(name, Mode::async), 3);
     EXPECT_EQ(requests(name, Mode::oneway), 1);
   }
 }
 
-// A status other than OK is not retried, or the result is lost. [SL-36] [ST-27]
+// A status other than OK is not retried, or the result is lost. [SL-36]
 TEST(SendReports, Report_4337_AStatusOtherThanOkIsRetriedIfConfigured) {
-  for (const char* name : {"4.0.0", "5.4.0", "strict"}) {
+  for (const char* name : {"4.0.0", "5.4.0"}) {
     SendRequest request = request_with_route();
     request.retries = 1;
     SendDriver off(name);
@@ -228,7 +200,7 @@ TEST(SendReports, Report_4337_AStatusOtherThanOkIsRetriedIfConfigured) {
   }
 }
 
-// The send ends with the wrong code after its last attempt. [SL-32] [ST-35]
+// The send ends with the wrong code after its last attempt. [SL-32]
 TEST(SendReports, Report_1362_TheLastErrorDecidesTheCode) {
   struct {
     What what;
@@ -237,7 +209,7 @@ TEST(SendReports, Report_1362_TheLastErrorDecidesTheCode) {
                      {What::silent, 0, kClientTimeout},
                      {What::broker_error, kServiceNotAvailable, kServiceNotAvailable},
                      {What::no_address, 0, kClientBrokerNotExist}};
-  for (const char* name : {"5.4.0", "strict"}) {
+  for (const char* name : {"5.1.2", "5.4.0"}) {
     for (const auto& line : table) {
       SendDriver send(name);
       SendRequest request = request_with_route();
@@ -252,9 +224,9 @@ TEST(SendReports, Report_1362_TheLastErrorDecidesTheCode) {
   }
 }
 
-// A missing address ends the send. It must lead to the next attempt instead. [ST-35] [ST-29] [ST-30]
+// A missing address ends the send. It must lead to the next attempt instead.
 TEST(SendReports, Report_ClientGo_AMissingAddressLeadsToARetry) {
-  for (const char* name : {"4.0.0", "5.4.0", "strict"}) {
+  for (const char* name : {"4.0.0", "5.4.0"}) {
     SendDriver send(name);
     send.begin_and_select(request_with_route(), a0);
     EXPECT_EQ(send.observed(What::no_address).kind, SendActionKind::select);
@@ -263,9 +235,9 @@ TEST(SendReports, Report_ClientGo_AMissingAddressLeadsToARetry) {
   }
 }
 
-// The timeout of the call has no effect. [ST-18]
+// The timeout of the call has no effect.
 TEST(SendReports, Report_ClientGo701_TheTimeoutOfTheCallCounts) {
-  for (const char* name : {"5.4.0", "strict"}) {
+  for (const char* name : {"5.1.2", "5.4.0"}) {
     SendRequest request = request_with_route(Mode::async);
     request.timeout = 10000;
     request.retries = 0;
@@ -284,7 +256,7 @@ TEST(SendReports, Report_ClientGo701_TheTimeoutOfTheCallCounts) {
   }
 }
 
-// The time before the first attempt is not counted. [ST-18]
+// The time before the first attempt is not counted.
 TEST(SendReports, Report_4839_TheTimeBeforeTheFirstAttemptCounts) {
   for (const auto& [name, counted] : {std::pair("4.1.0", false), std::pair("4.3.0", true)}) {
     SendDriver java(name);
@@ -293,57 +265,19 @@ TEST(SendReports, Report_4839_TheTimeBeforeTheFirstAttemptCounts) {
     EXPECT_EQ(java.looked_up(true).kind, SendActionKind::select);
     EXPECT_EQ(java.selected(a0).kind, counted ? SendActionKind::finish : SendActionKind::attempt) << name;
   }
-  SendDriver send("strict");
-  SendRequest request;
-  request.mode = Mode::async;
-  send.begin(request);
-  send.now = 4000;
-  expect_finish(send.looked_up(true), Ending::call_timeout, 0, 0);
 }
 
-// A failed look-up makes send() throw an unchecked error. [SL-15] [ST-17]
-TEST(SendReports, Report_7509_AFailedLookupIsAClientErrorInStrict) {
-  SendDriver java("5.4.0");
-  java.begin({});
-  expect_finish(java.lookup_failed(LookupFailure::timed_out), Ending::unchecked, 0, 0);
-  SendDriver send("strict");
-  send.begin({});
-  expect_finish(send.lookup_failed(LookupFailure::timed_out), Ending::client_error, kClientNoRoute, 0);
-}
-
-// The error says "no route" although there is no name server. [SL-14] [ST-17]
-TEST(SendReports, Report_504_NoNameServerHasItsOwnCode) {
-  SendDriver java("4.3.1");  // treats the topic as unknown
-  java.begin({});
-  EXPECT_EQ(java.lookup_failed(LookupFailure::no_name_server).kind, SendActionKind::lookup);
-  SendDriver send("strict");
-  send.begin({});
-  expect_finish(send.lookup_failed(LookupFailure::no_name_server), Ending::client_error, kClientNoNameServer, 0);
-}
-
-// A closed connection is noticed only at the timeout. [SL-26] [ST-35]
+// A closed connection is noticed only at the timeout. [SL-26]
 TEST(SendReports, Report_3929_AClosedConnectionLeadsToARetryAtOnce) {
   SendDriver old("4.9.3");
   old.begin_and_select(request_with_route(), a0);
   EXPECT_EQ(old.observed(What::closed_fresh).kind, SendActionKind::wait);
-  for (const char* name : {"5.1.2", "strict"}) {
+  for (const char* name : {"5.1.2", "5.4.0"}) {
     SendDriver send(name);
     send.begin_and_select(request_with_route(), a0);
     send.fail_and_select(What::closed_fresh, b0);
     expect_finish(send.observed(What::answer), Ending::answered, 0, 2);
   }
-}
-
-// A mistake of the client must not isolate the broker. [SL-50] [ST-2]
-TEST(SendReports, ARefusedMessageIsolatesTheBrokerOnlyInJava) {
-  SendDriver java("5.4.0");
-  java.begin_and_select(request_with_route(), a0);
-  EXPECT_TRUE(java.observed(What::broker_error, kMessageIllegal).bookings[0].isolation);
-  SendDriver send("strict");
-  send.begin_and_select(request_with_route(), a0);
-  const Action end = send.observed(What::broker_error, kMessageIllegal);
-  EXPECT_FALSE(end.bookings[0].observation.blames());
-  EXPECT_EQ(end.bookings[0].observation.reach, Reach::yes);
 }
 
 // The action that asks for the next selection has the booking of the failure. [SL-2]

@@ -83,9 +83,9 @@ TEST(Complete, ReportsADifferenceBetweenCoreAndModel) {
 
 TEST(Complete, ReportsADifferenceFromOutcomesDerivedByHand) {
   Draft d = one_selection({"SE-1"});
-  d.by_hand = run(*core::find_revision("strict"), d.c);
+  d.by_hand[2] = core::Chosen{{"a", 0}};
   EXPECT_TRUE(errors_of(d).empty());
-  d.by_hand.back() = core::None{};
+  d.by_hand[2] = core::None{};
   ASSERT_EQ(errors_of(d).size(), 1U);
   EXPECT_EQ(errors_of(d)[0].rfind("selection/one, strict: core and the outcomes derived by hand differ: event 2", 0), 0U);
 }
@@ -114,6 +114,21 @@ TEST_F(Files, AreUpToDateAfterWriting) {
   EXPECT_TRUE(write_both(run).empty());
   EXPECT_TRUE(write_both(run, true).empty());
   EXPECT_EQ(check::load_cases((folder / "sound.json").string()).size(), 1U);
+}
+
+TEST_F(Files, GiveStrictACaseOfItsOwnForItsOwnEvents) {
+  Draft d = one_selection({"SE-2", "SE-3"});
+  d.strict_events = {select()};
+  ASSERT_TRUE(write_files(folder, {{"sound", {d}}}, ranges(), {run, run}, false).empty());
+  const std::vector<Case> cases = check::load_cases((folder / "sound.json").string());
+  ASSERT_EQ(cases.size(), 2U);
+  EXPECT_EQ(cases[0].events, d.c.events);
+  EXPECT_EQ(cases[0].requirements, std::vector<std::string>{"SE-2"});
+  EXPECT_EQ(cases[1].id, "selection/one/strict");
+  EXPECT_EQ(cases[1].events, d.strict_events);
+  ASSERT_EQ(cases[1].expect.size(), 1U);
+  EXPECT_EQ(cases[1].expect[0].revisions, std::vector<std::string>{"strict"});
+  EXPECT_EQ(cases[1].expect[0].outcomes, std::vector<core::Outcome>{core::None{}});
 }
 
 }  // namespace

@@ -233,6 +233,11 @@ void lost_brokers(std::vector<Draft>& all) {
        route({{"h", 1}}),
        state(),
        {seen(What::closed_fresh), attempt("h", 0, 1000, 2)}});
+  all.push_back(strict_case("result after the route, broker returns", "fault_table",
+                            "a fault item that only a result has created has no `attempted_at`, so only selections count for its isolation",
+                            {"ST-1", "ST-6", "ST-10"},
+                            {route(brokers(2, 1)), cursor(0), begun(), route({{"b", 1}}), seen(What::connect_refused), route(brokers(2, 1)),
+                             cursor(0), a_is_chosen(), state()}));
 }
 
 void thresholds(std::vector<Draft>& all) {
@@ -260,7 +265,7 @@ void thresholds(std::vector<Draft>& all) {
   add("failing broker is no standard", "beside a failing broker, a slow broker is the best one, and the failing one is isolated",
       {slow("a", 5000), {failed("b", kNow, true), a_is_chosen(), a_is_chosen()}});
   add("all failing", "if all brokers are failing, none is isolated, whatever their costs",
-      {{failed("a", kNow - 900, true), failed("b", kNow), state(), a_is_chosen(), {select(), q("b", 0)}}});
+      {{failed("a", kNow - 5, true), neutral_at("a", kNow), failed("b", kNow), state(), a_is_chosen(), {select(), q("b", 0)}}});
   add("threshold of each topic", "only the brokers of a topic's list set its threshold, so a broker may be isolated for one topic only",
       {{route({{"a", 1}, {"c", 1}}, "U"), cursor(0, "U")},
        slow("a", 600),

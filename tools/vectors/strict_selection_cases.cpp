@@ -138,6 +138,8 @@ void criteria(std::vector<Draft>& all) {
       {failed("a", 99900), answers_in("b", 900), {after_trying({"c"}), q("b", 0)}});
   add("first attempt at a doubtful broker", "a first attempt takes the next broker that is not isolated, whatever its latest result",
       {failed("a", 99900), answers_in("b", 900), answers_in("c", 5), {select(), q("b", 0)}});
+  add("first attempt at a new broker", "a broker without a fault item is not isolated, also before the producer has counted a selection",
+      {failed("a", 99900), answers_in("c", 5), {select(), q("b", 0)}});
   add("retry at a known broker", "a retry prefers a broker that has stored a message to a broker without a result",
       {answers_in("b", 40), {after_trying({"c"}), q("b", 0)}});
   add("retry after a rejection", "a retry prefers a broker that has stored a message to one whose latest result is another one",

@@ -44,6 +44,9 @@ void attempts_and_limits(std::vector<Draft>& all) {
                                 {{begun(mode), attempt("a", 0, first, 1)}, next("c", 2), next("b", 3), next("d", 4)}));
     }
   }
+  all.push_back(
+      strict_send("no time after an error", "if the last attempt had no time left before sending, the send ends as call timeout", {"ST-35"},
+                  2, {begun(), seen(What::closed_fresh), clock(12995), {seen(What::no_time), ended(Ending::call_timeout, 0, {"a", "b"})}}));
   const std::tuple<Millis, std::int32_t, Millis, Millis> caps[] = {
       {3002, 2, -1, 1000}, {3003, 2, 0, 1001}, {3000, -1, -1, 3000}, {3000, 2, 1, 10}, {3000, 2, 11, 11}, {29, 2, -1, 10}, {33, 2, -1, 11}};
   for (const auto& [timeout, retries, cap, limit] : caps) {

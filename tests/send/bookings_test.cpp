@@ -1,91 +1,10 @@
-// What an observation does to its broker: the table of `strict` and the bookings of Java.
+// What an observation does to its broker: the bookings of Java.
 #include "core/java/booking.h"
 
 #include "send_driver.h"
 
 namespace sidestep::core::test {
 namespace {
-
-constexpr StrictObservation seen(What what, std::int32_t code = 0, Millis waited = 0, Source source = Source::send) {
-  return observe_strict(source, what, code, 100, 100 + waited, 1000, kShortLadder);
-}
-static_assert(seen(What::answer).good && !seen(What::answer).blames());
-
-TEST(Blame, ASlowAnswerBlamesAndAQuickOneClears) {  // [ST-2]
-  for (const std::int32_t code : {kSuccess, kFlushDiskTimeout, kSlaveNotAvailable, kFlushSlaveTimeout}) {
-    const StrictObservation quick = seen(What::answer, code, 549);
-    EXPECT_EQ(quick.reach, Reach::yes);
-    EXPECT_TRUE(quick.good);
-    EXPECT_FALSE(quick.blames());
-    EXPECT_EQ(quick.sent, 100);
-    EXPECT_EQ(quick.observed, 649);
-    const StrictObservation slow = seen(What::answer, code, 550);
-    EXPECT_TRUE(slow.blames());
-    EXPECT_FALSE(slow.good);
-    EXPECT_EQ(slow.d, 2000);
-  }
-}
-
-TEST(Blame, OnlySystemBusyAndServiceNotAvailableBlame) {  // [ST-2]
-  EXPECT_EQ(seen(What::broker_error, kSystemBusy).d, 2000);
-  EXPECT_TRUE(seen(What::broker_error, kSystemBusy).busy);
-  EXPECT_EQ(seen(What::broker_error, kServiceNotAvailable).d, 10000);
-  for (const std::int32_t code : {0, kSystemError, kRequestCodeNotSupported, kMessageIllegal, kNoPermission, kTopicNotExist,
-                                  kInvalidParameter, kNoBuyerId, kNotInCurrentUnit, kGoAway, -1}) {
-    const StrictObservation observation = seen(What::broker_error, code, 20000);
-    EXPECT_EQ(observation.reach, Reach::yes);
-    EXPECT_FALSE(observation.blames());
-    EXPECT_FALSE(observation.good);
-  }
-}
-
-TEST(Blame, TheCodeFlowControlChangesNothing) {  // [ST-2]
-  for (const Source source : {Source::send, Source::probe}) {
-    const StrictObservation observation = seen(What::broker_error, kFlowControl, 20000, source);
-    EXPECT_EQ(observation.reach, Reach::no_change);
-    EXPECT_FALSE(observation.blames());
-    EXPECT_FALSE(observation.good);
-  }
-}
-
-TEST(Blame, ASlowOrBusyAnswerToAProbeIsGood) {  // [FT-19] [DT-8]
-  EXPECT_TRUE(seen(What::answer, 0, 20000, Source::probe).good);
-  EXPECT_TRUE(seen(What::broker_error, kSystemBusy, 20000, Source::probe).good);
-  EXPECT_FALSE(seen(What::broker_error, kSystemBusy, 20000, Source::probe).blames());
-}
-
-TEST(Blame, TransportFailuresBlame) {  // [ST-2]
-  for (const What what : {What::connect_refused, What::connect_timed_out, What::name_not_resolved, What::send_failed, What::undecodable,
-                          What::closed_fresh}) {
-    EXPECT_EQ(seen(what).reach, Reach::no);
-    EXPECT_EQ(seen(what).d, 10000);
-    EXPECT_TRUE(seen(what).blames());
-  }
-}
-
-TEST(Blame, TheIsolationAfterATimeoutDependsOnTheWait) {  // [ST-2]
-  EXPECT_EQ(seen(What::silent, 0, 1000).d, 10000);
-  EXPECT_EQ(seen(What::silent, 0, 1000).reach, Reach::no);
-  EXPECT_EQ(seen(What::silent, 0, 999).d, 2000);
-  EXPECT_EQ(seen(What::silent, 0, 999).reach, Reach::no);
-  EXPECT_FALSE(seen(What::silent, 0, 549).blames());
-  EXPECT_EQ(seen(What::silent, 0, 549).reach, Reach::no_change);
-}
-
-TEST(Blame, OtherObservationsChangeNothing) {  // [ST-2]
-  for (const What what : {What::closed_reused, What::no_address, What::no_time, What::bad_argument, What::flow_control, What::interrupted,
-                          What::cancelled, What::handed_off}) {
-    const StrictObservation observation = seen(what, 0, 20000);
-    EXPECT_FALSE(observation.blames());
-    EXPECT_FALSE(observation.good);
-    EXPECT_EQ(observation.reach, Reach::no_change);
-  }
-}
-
-TEST(Blame, ObservedBeforeSentCountsAsLatencyZero) {  // [ST-1]
-  EXPECT_TRUE(seen(What::answer, 0, -20000).good);
-  EXPECT_EQ(seen(What::silent, 0, -20000).d, 0);
-}
 
 struct ExpectedBooking {
   What what;
