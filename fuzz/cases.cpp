@@ -61,16 +61,17 @@ check::Case selection_case(InputReader events, const std::string& input) {
   SelectionState state(events.next());
   const std::vector<std::string> brokers = names(state.brokers);
   Recorder recorder(revisions().back(), {});
-  recorder.add(route_event("T", state.brokers, state.size / state.brokers));
-  recorder.add(SupplyEntropy{{state.draw}, std::nullopt});
+  SetRoute route = route_event("T", state.brokers, 0);
+  for (const Queue& queue : state.queues) ++route.route->queue_datas->at(queue.broker).write_queue_nums;
+  recorder.add(route);
+  recorder.add(SupplyEntropy{{state.cursor}, std::nullopt});
   Select select{"T", 0, std::nullopt, false, {}, {}};
   while (!events.ended()) {
     const InputRecord e = events.next();
-    recorder.add(SetClock{state.now});
+    recorder.add(SetClock{state.now.time});
     if (const int kind = e.kind % 8; kind < 3) {
       const InputObservation seen = state.observation_of(e);
-      state.observe(e, kind == 2 ? Source::probe : Source::send);
-      recorder.add(Observe{brokers[seen.broker], 0, seen.sent, seen.what, seen.code, false, kCap, kind == 2, {}, {}});
+      recorder.add(Observe{brokers[seen.broker], 0, seen.sent, seen.what, seen.code, 0, false, {}, {}});
     } else if (kind == 3) {
       state.pass_time(e);
     } else if (kind == 4) {
@@ -89,7 +90,7 @@ check::Case selection_case(InputReader events, const std::string& input) {
 /// An event of the send in a slot, as the core's executor wants it. The executor selects the queues.
 core::Event of_send(const SendEvent& e, const std::string& topic, std::int32_t slot) {
   if (e.kind == SendEventKind::timer) return Timer{slot};
-  if (e.kind == SendEventKind::observed) return Observe{std::nullopt, slot, 0, e.what, e.code, false, 1000, false, {}, {}};
+  if (e.kind == SendEventKind::observed) return Observe{std::nullopt, slot, 0, e.what, e.code, e.attempt, false, {}, {}};
   if (e.kind == SendEventKind::looked_up) {
     SetRoute event = route_event(topic, Caller::kBrokers, e.lookup == LookupResult::queues ? 2 : 0);
     event.slot = slot;
@@ -110,8 +111,8 @@ check::Case send_case(InputReader events, const std::string& input) {
   Recorder recorder(revisions().back(), {});
   recorder.add(route_event("empty", Caller::kBrokers, 0));
   recorder.add(route_event("queues", Caller::kBrokers, 2));
+  Caller caller;
   for (std::int32_t slot = 0; !events.ended(); ++slot) {
-    Caller caller;
     recorder.add(SetClock{caller.now});
     SendEvent next = caller.begin(events.next());
     const Cached cached = next.request.cached;
@@ -119,7 +120,7 @@ check::Case send_case(InputReader events, const std::string& input) {
     for (InputRecord bytes;; bytes = events.next(), next = caller.event_of(bytes)) {
       recorder.add(SetClock{caller.now});
       recorder.add(of_send(next, topic, slot));
-      while (caller.step(next).kind == SendActionKind::select) next = caller.select(bytes);
+      if (caller.step(next).kind == SendActionKind::select) caller.step(caller.select(bytes));
       if (events.ended() || caller.send.phase == SendPhase::done) break;
     }
   }

@@ -21,7 +21,7 @@ void skip_wrap(proptests::EdgeCaseEvents& core, const core::Select& select) {
 }
 
 /// Executes an event on the core. Fault 1: the core forgets which broker has just failed, so that a retry may go back to it. Fault 3: a
-/// late answer counts as if its request had just been sent.
+/// slow answer counts as if its request had just been sent.
 core::Outcome step_with_fault(proptests::EdgeCaseEvents& core, core::Event event, std::int64_t now) {
   if (auto* select = std::get_if<core::Select>(&event)) {
     if (planted == 1) select->last.reset();
