@@ -44,12 +44,11 @@ def nanoseconds(ns):
     return f"{ns:9.1f}" if ns else f"{'-':>9}"
 
 
-def print_bitmaps(ours):
-    """Compares `strict` with a selection that keeps a bitmap of queues for each health. That selection does not pay for finding the health."""
-    print(f"\n{'ns per selection':50} {'bitmaps':>9} {'strict':>9} {'ratio':>9}")
-    for (row, world), ns in ours.items():
-        if row == "bitmaps":
-            print(f"{world:50} {ns:9.1f} {ours['strict', world]:9.1f} {ours['strict', world] / ns:9.1f}")
+def print_growth(ours):
+    """Shows that a selection of `strict` costs the same with few and with many queues."""
+    print(f"\n{'strict, 6 brokers, ns per selection':50} {'4 each':>9} {'1000 each':>9}")
+    for health in "all healthy", "one isolated":
+        print(f"{health:50}", *(nanoseconds(ours.get(("strict", f"{health}, 6 x {each} queues"))) for each in (4, 1000)))
 
 
 def print_version(ours, version, row, java):
@@ -83,7 +82,7 @@ def main():
     ours = of_rule(rule)
     print("No measured loop of sidestep's rule allocated memory.")
     print_wire(wire)
-    print_bitmaps(ours)
+    print_growth(ours)
     for version, row, path in args.clients:
         print_version(ours, version, row, of_java(path))
     if not args.clients:
