@@ -35,7 +35,7 @@ Queues: the fullest queue minus the emptiest one, in % of the average.
 
 A client is a revision (see: sidestep profiles). 5.5.0-off is the revision without isolation: sendLatencyFaultEnable=false, which is the
 default of every Java release. The clients round-robin, kafka, envoy and peak-ewma are rivals: our simple versions of published algorithms,
-in the send loop of strict. The rival oracle knows the true state of every broker.
+in the send loop of strict. strict-off is another name for round-robin. The rival oracle knows the true state of every broker.
 
 --random plays the scenarios random-1, random-2 and so on of the seed. It compares each client with 5.5.0-off and with the oracle, and lists
 the scenarios that the first client loses.

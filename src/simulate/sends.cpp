@@ -17,6 +17,9 @@ constexpr Time kTimerDelay = 700;
 /// A thread rests after a failed send. Otherwise it would spin if sends fail at once.
 constexpr Time kRestAfterFailure = 10 * kMillisecond;
 
+/// [SL-27] When Java notices the timeout of an async request. A timer scans the requests once a second.
+Time noticed_by_scan(Time timeout) { return ((timeout + core::kTimeoutScanDelay * kMillisecond) / kSecond + 1) * kSecond; }
+
 }  // namespace
 
 SimulatedSends::SimulatedSends(SimulationContext& context, SimulatedRoutes& routes, SimulatedRule& rule, std::uint32_t producer)
@@ -127,8 +130,8 @@ std::optional<core::Outcome> SimulatedSends::attempt(Time now, std::int32_t slot
     if (oneway) return handed_off;
     send.connection = broker;
   }
-  const core::Millis unnoticed = java_ && send.mode == core::Mode::async ? core::kTimeoutScanDelay : 0;  // [SL-27]
-  send.deadline = now + (attempt.limit + unnoticed) * kMillisecond;
+  send.deadline = now + attempt.limit * kMillisecond;
+  if (java_ && send.mode == core::Mode::async) send.deadline = noticed_by_scan(send.deadline);
   const bool in_time = reply.at < send.deadline || (java_ && oneway);                       // Java has no timer for a oneway send
   if (in_time || (!java_ && reply.at != kNever)) add_answer(slot, attempt.attempt, reply);  // [ST-34] only Java ignores a late answer
   if (!in_time) set_timer(send.deadline, slot);

@@ -38,7 +38,7 @@ TEST(Rivals, WithOneBrokerEachDoesWhatStrictDoes) {
   Scenario scenario = scenario_with(every_trouble());
   scenario.brokers = 1;
   for (Trouble& trouble : scenario.troubles) trouble.brokers.clear();
-  const auto strict = seconds_of(scenario, "strict-off");
+  const auto strict = seconds_of(scenario, "strict");
   for (const char* name : {"round-robin", "kafka", "envoy", "peak-ewma"}) {
     const auto rival = seconds_of(scenario, name);
     for (std::size_t i = 0; i < strict.size(); ++i) {
@@ -56,6 +56,19 @@ TEST(Rivals, ARetryGoesToABrokerThatWasNotTried) {
 }
 
 TEST(Rivals, RoundRobinFillsAllQueuesEvenly) { EXPECT_LT(summary_of(scenario_with({}), "round-robin").queues_differ.value(), 1.5); }
+
+TEST(Rivals, TheTurnStaysWhileASendWaits) {
+  const Summary summary = summary_of(scenario_with({{.kind = TroubleKind::slow, .delay = 1500}}), "round-robin");
+  EXPECT_LT(summary.queues_differ.value(), 3) << "each send selects five more times, and makes no further attempt";
+}
+
+TEST(Rivals, AnOpenAttemptEndsWithItsSend) {
+  Scenario scenario = scenario_with({{.kind = TroubleKind::grey, .brokers = {"a"}, .to = 3000}});
+  scenario.load = 20;
+  scenario.count_from = 10000;
+  const Summary summary = summary_of(scenario, "kafka");
+  EXPECT_NEAR(summary.per_message(summary.by_broker[0]), 0.33, 0.04) << "broker a has no backlog any more";
+}
 
 TEST(Rivals, KafkaWeighsBrokersByTheirBacklog) {
   RivalFixture kafka("kafka");

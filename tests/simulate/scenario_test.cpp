@@ -125,7 +125,7 @@ TEST(ClientConfig, JavaClosesAfterATimeoutFromRelease491) {
 TEST(ClientConfig, IsNamedAfterItsRevision) {
   EXPECT_TRUE(client_named("5.5.0").settings.latency_switch);
   EXPECT_FALSE(client_named("5.5.0-off").settings.latency_switch);
-  EXPECT_EQ(client_named("strict-off").settings.ladder, core::Ladder{});
+  EXPECT_EQ(client_named("strict-off").revision, "round-robin");
   EXPECT_THROW(client_named("5.5"), check::FormError);
   EXPECT_THROW(client_named("kafka-off"), check::FormError);
 }

@@ -83,7 +83,8 @@ TEST(Simulation, IsolationTakesTheTrafficFromASlowBroker) {
 TEST(Simulation, StrictLooksAStaleRouteUpAtOnceAndJavaWaitsForTheNextPoll) {
   const Scenario read_only = scenario_with({{.kind = TroubleKind::read_only, .brokers = {"a"}, .from = 5000}});
   const auto sent_to_a = [&](const std::string& client) { return seconds_of(read_only, client)[8].attempts[0]; };
-  EXPECT_EQ(sent_to_a("strict-off"), 0);
+  EXPECT_EQ(sent_to_a("strict"), 0);
+  EXPECT_EQ(sent_to_a("round-robin"), 0);
   EXPECT_GT(sent_to_a("5.5.0-off"), 10);
 }
 
@@ -153,10 +154,37 @@ TEST(Simulation, TheTimeoutOfAClientReplacesThatOfTheScenario) {
   ClientConfig client = client_named("strict");
   EXPECT_EQ(simulate(scenario, client, 1).summary().p99 / kMillisecond, 500);
   client.timeout = 800;
+  EXPECT_EQ(simulate(scenario, client, 1).summary().p99 / kMillisecond, 800);
+}
+
+TEST(Simulation, TheRetriesOfAClientReplaceThoseOfTheScenario) {
+  ClientConfig client = client_named("strict");
   client.retries = 1;
-  const Summary summary = simulate(scenario, client, 1).summary();
-  EXPECT_NEAR(static_cast<double>(summary.p99), 800 * kMillisecond, 2 * kMillisecond);
-  EXPECT_NEAR(summary.per_message(summary.attempts), 2, 0.1);
+  const Summary summary = simulate(scenario_with({{.kind = TroubleKind::error, .code = core::kSystemError}}), client, 1).summary();
+  EXPECT_NEAR(summary.per_message(summary.attempts), 2, 0.01);
+}
+
+TEST(Simulation, StrictTakesAnAnswerThatComesAfterTheLimit) {
+  Scenario scenario = scenario_with({{.kind = TroubleKind::slow, .brokers = {"a"}, .from = 5000, .delay = 1500},
+                                     {.kind = TroubleKind::grey, .brokers = {"b"}, .from = 5000}});
+  scenario.brokers = 2;
+  scenario.load = 20;
+  const std::vector<Time> times = seconds_of(scenario, "strict")[5].stored;
+  EXPECT_NEAR(static_cast<double>(std::ranges::min(times)), 1510 * kMillisecond, 5 * kMillisecond);
+  EXPECT_EQ(summary_of(scenario, "strict").stored_twice, 0);
+}
+
+TEST(Simulation, TheToleranceDecidesWhetherADistantBrokerGetsItsShare) {
+  Scenario scenario = scenario_with({{.kind = TroubleKind::slow, .brokers = {"a"}, .delay = 200}});
+  scenario.load = 20;
+  ClientConfig client = client_named("strict");
+  const auto share = [&] {
+    const Summary summary = simulate(scenario, client, 1).summary();
+    return summary.per_message(summary.by_broker[0]);
+  };
+  EXPECT_LT(share(), 0.2);
+  client.settings.tolerance = 300;
+  EXPECT_NEAR(share(), 0.333, 0.01);
 }
 
 TEST(Simulation, AfterATimeoutJavaRetriesTheOtherSendsOfTheConnection) {
@@ -182,7 +210,7 @@ TEST(Simulation, AnAsyncSendOfJavaNoticesItsTimeoutLateAndClosesNothing) {
   capped.cap = 1000;
   const Summary summary = simulate(scenario, capped, 1).summary();
   EXPECT_EQ(summary.failed, summary.by_broker[0]);
-  EXPECT_EQ(summary.p90 / kMillisecond, 4000);
+  EXPECT_NEAR(static_cast<double>(summary.p99), 5 * kSecond, 100 * kMillisecond) << "from 1 to 2 s after the timeout";
   scenario.troubles = {{.kind = TroubleKind::slow, .delay = 3500}};
   EXPECT_EQ(simulate(scenario, capped, 1).summary().failed, 0) << "an answer counts until the timeout is noticed";
 }

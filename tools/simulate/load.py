@@ -1,126 +1,146 @@
-"""Checks facts about clients under load, with the simulator.
+"""Checks the limits that `strict` must keep under load, and facts about other clients, with the simulator.
 
-    load.py SIDESTEP            the exit code is 1 if a fact does not hold
-    load.py SIDESTEP --write    updates the tables of docs/simulator.md instead
+    load.py SIDESTEP                    the named scenarios; the exit code is 1 if a limit is missed
+    load.py SIDESTEP --random FOLDER    also 900 random scenarios. FOLDER gets their results; results that it has already are used again
+    load.py … --write                   also updates the tables of docs/simulator.md: with --random that of the random scenarios, else the others
 """
 import argparse
-import collections
-import csv
+import json
 import os
-import subprocess
+import statistics
 import sys
-import tempfile
 
-ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "../.."))
-PAGE, MARK = os.path.join(ROOT, "docs/simulator.md"), "<!-- ./dev update -->\n"
-NOISE = 0.3  # % of the messages
-HARD_CASES = ("healthy-16-queues", "all-slow", "storm", "storm-one", "zone-busy-4of9", "zone-slow", "slow-500", "threads-zone", "rare-grey",
-              "overload-costly")
-COMPARED = ("strict", "5.5.0-off", "round-robin", "kafka", "envoy", "peak-ewma", "oracle")
+from results import NOISE, ROOT, markdown, named, output, read, simulate, verdict, write
 
-
-class Result:
-    """One line of `sidestep simulate --csv`."""
-
-    def __init__(self, line):
-        self.scenario, self.client = line["scenario"], line["client"]
-        self.failed = 100 * int(line["failed"]) / max(1, int(line["messages"]))
-        self.p90 = int(line["p90_ms"])  # failed messages count as done
-        self.mean = float(line["mean_ms"])  # failed messages count as their timeout
-        self.recovery = int(line["recovery_s"]) if line["recovery_s"] else None
-
-    def __str__(self):
-        return f"{self.failed:.1f} · {self.p90} · {'never' if self.recovery is None else self.recovery}"
+SEEDS, EACH = (101, 102, 103), 300  # never tune the rule with these seeds
+JAVA, RIVALS = "5.5.0-off", ("round-robin", "kafka", "envoy", "peak-ewma")
+COMPARED = ("strict", JAVA, *RIVALS, "oracle")
+NOTHING_FAILS = ("healthy-16-queues", "all-slow", "storm", "storm-one", "zone-busy-4of9")
+HARD_CASES = (*NOTHING_FAILS, "zone-slow", "slow-500", "threads-zone", "rare-grey", "rare-zone", "overload-costly")
 
 
-# ---- running ----
+# ---- named scenarios ----
 
-def simulate(sidestep, *arguments):
-    """Runs `sidestep simulate`. Returns its results, and the same as CSV text."""
-    with tempfile.TemporaryDirectory() as folder:
-        path = os.path.join(folder, "results.csv")
-        subprocess.run([sidestep, "simulate", *map(str, arguments), "--csv", path], stdout=subprocess.DEVNULL, check=True)
-        with open(path, encoding="utf-8") as stream:
-            text = stream.read()
-    return [Result(line) for line in csv.DictReader(text.splitlines())], text
-
-
-def named(clients):
-    return [word for client in clients for word in ("--client", client)]
+def limits_of_named(sidestep):
+    of = simulate(sidestep, *NOTHING_FAILS, "zone-slow", "slow-500", *named("strict"))
+    of |= simulate(sidestep, "threads-zone", *named("strict", "oracle"))
+    return {
+        **{f"{name}: strict fails at most {NOISE} %": of[name, "strict"].failed <= NOISE for name in NOTHING_FAILS},
+        "all-slow: strict stores at most 1 % twice": of["all-slow", "strict"].twice <= 1,
+        **{f"{name}: the p90 of strict is below 20 ms": of[name, "strict"].p90 < 20 for name in ("zone-slow", "slow-500")},
+        "threads-zone: strict keeps half of the oracle's throughput": 2 * of["threads-zone", "strict"].per_second >= of["threads-zone", "oracle"].per_second,
+    }
 
 
-# ---- the tables of the page ----
-
-def markdown(head, rows):
-    lines = ["| " + " | ".join(row) + " |\n" for row in (head, *rows)]
-    return lines[0] + "|---" * len(head) + "|\n" + "".join(lines[1:])
-
-
-def java_table(sidestep):
-    scenarios = ("pause", "crash", "slow", "busy")
-    arguments = (*scenarios, "--brokers", 6, "--clients", os.path.join(ROOT, "examples/clients.json"))
-    cells = collections.defaultdict(lambda: collections.defaultdict(list))
-    for load in (30, 60):
-        for result in simulate(sidestep, *arguments, "--load", load)[0]:
-            cells[result.client][load].append(str(result))
-    return markdown(("client", "load", *scenarios), [(client, f"{load} %", *row) for client, rows in cells.items() for load, row in rows.items()])
-
-
-def random_summary(sidestep):
-    """The command, and what it prints."""
-    arguments = "simulate --random 300 --seed 1"
-    printed = subprocess.run([sidestep, *arguments.split()], stdout=subprocess.PIPE, text=True, check=True).stdout
-    return f"```sh slow\nsidestep {arguments}\n```\n\n```text\n{printed}```\n"
-
-
-def hard_cases_table(sidestep):
-    cells = collections.defaultdict(list)
-    for result in simulate(sidestep, *HARD_CASES, *named(COMPARED))[0]:
-        cells[result.scenario].append(f"{result.failed:.1f} · {result.mean:.0f}")
-    return markdown(("scenario", *COMPARED), [(f"`{scenario}`", *row) for scenario, row in cells.items()])
-
-
-def write(sidestep):
-    """Each table stands between two marks."""
-    with open(PAGE, encoding="utf-8") as stream:
-        parts = stream.read().split(MARK)
-    parts[1::2] = [table(sidestep) for table in (java_table, random_summary, hard_cases_table)]
-    with open(PAGE, "w", encoding="utf-8") as stream:
-        stream.write(MARK.join(parts))
-    return 0
-
-
-# ---- what must hold ----
-
-def check(sidestep):
-    clients = named(("strict", "strict-off", "4.9.8", "5.5.0", "5.5.0-off"))
-    arguments = ("calm", "pause", "grey", *clients)
-    results, text = simulate(sidestep, *arguments)
-    of = {(result.scenario, result.client): result for result in results}
-    slow = {result.client: result for result in simulate(sidestep, "slow", "--load", 30, *clients)[0]}
-    held = {
-        "the same seed gives the same figures": simulate(sidestep, *arguments)[1] == text,
-        "nothing fails without trouble": all(result.failed == 0 for result in results if result.scenario == "calm"),
+def facts(sidestep):
+    clients = named("strict", "strict-off", "4.9.8", "5.5.0", JAVA)
+    of = simulate(sidestep, "calm", "pause", "grey", *clients) | simulate(sidestep, "slow", "--load", 30, *clients)
+    return {
+        "nothing fails without trouble": all(result.failed == 0 for result in of.values() if result.scenario == "calm"),
+        "without trouble strict fills the queues as evenly as round robin": of["calm", "strict"].queues_differ <= of["calm", "strict-off"].queues_differ + 1,
         "strict recovers from a pause at once": of["pause", "strict"].recovery in (0, 1, 2),
         "strict fails no more than without isolation": all(of[s, "strict"].failed < of[s, "strict-off"].failed + NOISE for s in ("pause", "grey")),
         "no send of strict fails beside a grey broker": of["grey", "strict"].failed < NOISE,
-        "without isolation nothing fails in a pause": of["pause", "strict-off"].failed == of["pause", "5.5.0-off"].failed == 0,
-        "without isolation a cluster recovers from a pause at once": of["pause", "5.5.0-off"].recovery in (0, 1, 2),
+        "without isolation nothing fails in a pause": of["pause", "strict-off"].failed == of["pause", JAVA].failed == 0,
+        "without isolation a cluster recovers from a pause at once": of["pause", JAVA].recovery in (0, 1, 2),
         "with isolation the clients of 5.5.0 keep it from recovering": of["pause", "5.5.0"].recovery is None,
         "a grey broker costs 4.9.8 little with isolation": of["grey", "4.9.8"].failed < 5,
-        "isolation avoids a slow broker if the others have room": max(slow["strict"].p90, slow["5.5.0"].p90) < 100 < 700 < slow["5.5.0-off"].p90,
+        "isolation avoids a slow broker if the others have room": max(of["slow", "strict"].p90, of["slow", "5.5.0"].p90) < 100 < 700 < of["slow", JAVA].p90,
     }
-    for what, holds in held.items():
-        print(f"{'holds' if holds else 'FAILS'}  {what}")
-    return 0 if all(held.values()) else 1
+
+
+def java_table(sidestep):
+    scenarios, rows = ("pause", "crash", "slow", "busy"), {}
+    for load in (30, 60):
+        for run in simulate(sidestep, *scenarios, "--brokers", 6, "--load", load, "--clients", os.path.join(ROOT, "examples/clients.json")).values():
+            cells = rows.setdefault(run.client, {}).setdefault(load, [])
+            cells.append(f"{run.failed:.1f} · {run.p90} · {'never' if run.recovery is None else run.recovery}")
+    return markdown(("client", "load", *scenarios), [(client, f"{load} %", *row) for client, loads in rows.items() for load, row in loads.items()])
+
+
+def hard_cases_table(sidestep):
+    of = simulate(sidestep, *HARD_CASES, *named(*COMPARED))
+    return markdown(("scenario", *COMPARED),
+                    [(f"`{name}`", *(f"{of[name, client].failed:.1f} · {of[name, client].mean:.0f}" for client in COMPARED)) for name in HARD_CASES])
+
+
+# ---- random scenarios: the figures of `sidestep simulate --random`, over several seeds ----
+
+class Played:
+    """A random scenario, and the result of each client."""
+
+    def __init__(self, seed, name, scenario, results):
+        self.seed, self.name, self.scenario = seed, name, scenario
+        self.of = {client: results[name, client] for client in COMPARED}
+        self.threads, self.load = scenario.get("threads", 0), scenario.get("load", 60)
+        self.is_calm = "troubles" not in scenario and not self.threads and self.load <= 60
+
+    def times_slower(self, client):
+        mine, oracle = self.of[client], self.of["oracle"]
+        return max(1, oracle.per_second) / max(1, mine.per_second) if self.threads else mine.mean / oracle.mean
+
+    def loss(self, client):
+        return self.of[client].failed - self.of[JAVA].failed
+
+
+class Standing:
+    def __init__(self, client, played):
+        self.time = statistics.geometric_mean(one.times_slower(client) for one in played)
+        self.failed = statistics.mean(one.of[client].failed for one in played)
+        self.twice = statistics.mean(one.of[client].twice for one in played)
+        self.losses = sorted((one for one in played if one.loss(client) > NOISE), key=lambda one: -one.loss(client))
+        self.queues_differ = statistics.median_high(one.of[client].queues_differ for one in played if one.is_calm)
+
+
+def play_random(sidestep, folder):
+    for seed in SEEDS:
+        path, arguments = os.path.join(folder, f"load-{seed}.csv"), ("--random", EACH, "--seed", seed)
+        if not os.path.exists(path):
+            output(sidestep, *arguments, *named(*COMPARED), "--csv", path)
+        results = read(path)
+        for number, line in enumerate(output(sidestep, *arguments, "--print").splitlines(), 1):
+            yield Played(seed, f"random-{number}", json.loads(line), results)
+
+
+def limits_of_random(of):
+    strict = of["strict"]
+    return {
+        f"strict takes at most 1.45 times the oracle's time: {strict.time:.3f}": strict.time <= 1.45,
+        "no rival is more than 3 % quicker": all(of[rival].time >= 0.97 * strict.time for rival in RIVALS),
+        "strict fails at most 0.4 points more than the oracle": strict.failed <= of["oracle"].failed + 0.4,
+        "strict fails fewer messages than each rival": all(strict.failed < of[rival].failed for rival in RIVALS),
+        f"strict fails more than {JAVA} in at most 4 % of the scenarios": len(strict.losses) <= 0.04 * EACH * len(SEEDS),
+        "without trouble the queues differ at most a point more than with round robin": strict.queues_differ <= of["round-robin"].queues_differ + 1,
+    }
+
+
+def random_tables(of):
+    standings = [(f"`{client}`", f"{one.time:.2f}", f"{one.failed:.2f}", f"{one.twice:.2f}", str(len(one.losses)), f"{one.queues_differ:.1f}")
+                 for client, one in of.items()]
+    losses = [(str(one.seed), f"`{one.name}`", "threads" if one.threads else f"{one.load} %", one.scenario["about"],
+               *(f"{one.of[client].failed:.1f}" for client in ("strict", JAVA, "oracle"))) for one in of["strict"].losses]
+    return [markdown(("client", "time × oracle", "failed %", "stored twice %", f"fails more than {JAVA}", "queues differ %"), standings),
+            markdown(("seed", "scenario", "load", "what happens", "strict", JAVA, "oracle"), losses)]
 
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("sidestep", metavar="SIDESTEP")
-    parser.add_argument("--write", action="store_true", help="write the tables of the page")
+    parser.add_argument("--random", metavar="FOLDER")
+    parser.add_argument("--write", action="store_true")
     args = parser.parse_args()
-    return (write if args.write else check)(args.sidestep)
+    held = facts(args.sidestep) | limits_of_named(args.sidestep)
+    if args.random:
+        played = list(play_random(args.sidestep, args.random))
+        standings = {client: Standing(client, played) for client in COMPARED}
+        held |= limits_of_random(standings)
+        tables = random_tables(standings)
+        print(*tables, sep="\n")
+        if args.write:
+            write("./dev slow load --write", tables)
+    elif args.write:
+        write("./dev update", [java_table(args.sidestep), hard_cases_table(args.sidestep)])
+    return verdict(held)
 
 
 if __name__ == "__main__":
