@@ -40,7 +40,7 @@ struct Session {
   std::vector<std::unique_ptr<embedded::Broker>> brokers;
   std::vector<std::unique_ptr<TrackedSend>> sends;
   std::string topic;                   ///< of the messages, as the servers call it
-  std::set<std::string> faulty;        ///< the brokers that gave a reason to blame them
+  std::set<std::string> faulty;        ///< the brokers that gave a reason to avoid them
   std::set<std::string> corrupting;    ///< the brokers that have damaged answers
   bool routes_may_be_corrupt = false;  ///< a damaged route may give a healthy broker a wrong address
   test::ShadowExecutor shadow;
@@ -181,7 +181,7 @@ struct Session {
   }
 
  private:
-  /// Fault 1: an error that concerns only one message blames the broker.
+  /// Fault 1: an error that concerns only one message counts against the broker.
   void watch(const core::Event& event, const core::Outcome& outcome) {
     const auto* seen = std::get_if<core::Observe>(&event);
     if (planted != 1 || seen == nullptr || seen->code != core::kMessageIllegal) return shadow.step(event, outcome);

@@ -1,5 +1,5 @@
 // A producer in virtual time, while its servers answer, refuse, fall silent, damage answers, and come back. Every send has one result in
-// time, the result matches what the brokers stored, and only a broker that gave a reason is blamed.
+// time, the result matches what the brokers stored, and only a broker that gave a reason is avoided.
 #include "fuzz/session.h"
 
 using namespace sidestep;
@@ -18,8 +18,9 @@ void change_reaction(Session& session, const InputRecord& record) {
   const std::size_t target = record.target % (Session::kBrokers + 1);
   if (target == Session::kBrokers) return session.name_server.react([reaction](const wire::Command&) { return reaction; });
   const bool refuses = reaction.kind == embedded::Reaction::Kind::refuse, serves = reaction.kind == embedded::Reaction::Kind::serve;
-  const bool overloaded = refuses && (reaction.code == core::kSystemBusy || reaction.code == core::kServiceNotAvailable);
-  if (reaction.delay > 20 || overloaded || !(refuses || serves)) session.faulty.insert(session.brokers[target]->name());
+  const bool is_own_fault =
+      reaction.code == core::kSystemError || reaction.code == core::kSystemBusy || reaction.code == core::kServiceNotAvailable;
+  if (reaction.delay > 20 || (refuses && is_own_fault) || !(refuses || serves)) session.faulty.insert(session.brokers[target]->name());
   session.brokers[target]->react([reaction](const wire::Command&) { return reaction; });
 }
 
@@ -50,8 +51,8 @@ void check_results(Session& session) {
   session.environment.run_for(Session::kLongestSend + 1);
   require(session.producer->pending() == 0, "a send does not end");
   require(planted == 1 || session.shadow.same(), "the core's outcomes differ when it replays the trace");
-  for (const std::string& name : session.shadow.blamed())
-    require(session.routes_may_be_corrupt || session.faulty.contains(name), "a broker is blamed without a reason");
+  for (const std::string& name : session.shadow.avoided())
+    require(session.routes_may_be_corrupt || session.faulty.contains(name), "a broker is avoided without a reason");
   for (const auto& one : session.sends) {
     const TrackedSend& sent = *one;
     require(sent.outcomes == 1, "a send has no result, or more than one");

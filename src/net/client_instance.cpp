@@ -14,7 +14,7 @@ namespace sidestep::net {
 namespace {
 
 constexpr Millis kFirstHeartbeatDelay = 1000;
-constexpr Millis kIsolatedInterval = 1000;  ///< between two updates of Counters::isolated
+constexpr Millis kIsolatedInterval = 1000;    ///< between two updates of Counters::isolated
 constexpr Millis kIdleCheckInterval = 30000;  ///< the longest time between two searches for idle connections [PR-11]
 constexpr Millis kUnregisterTimeout = 500;    ///< how long a shutdown waits for the brokers' answers [PR-24]
 

@@ -107,7 +107,7 @@ TEST_F(CInterface, NamesTheErrorOfASend) {
 }
 
 TEST_F(CInterface, ReadsSettingsWithSeveralValues) {
-  const std::vector<const char*> ladder{"ladder.latency", "550,3000", "ladder.isolation", "2000,6000", "ladder.error", "10000"};
+  const std::vector<const char*> ladder{"rule", "5.5.0", "ladder.latency", "550,3000", "ladder.isolation", "2000,6000"};
   ASSERT_TRUE(create(ladder)) << result.text;
   sidestep_destroy(std::exchange(producer, nullptr));
   ASSERT_TRUE(create({"broker_addresses", "10.1.2.3=example.com,127.0.0.1=127.0.0.2", "timeout", "500"})) << result.text;
@@ -122,13 +122,21 @@ TEST_F(CInterface, ReadsTheSettingsOfAJavaRelease) {
   EXPECT_TRUE(create({"rule", "5.5.0", "latency_switch", "true", "detector", "true"})) << result.text;
 }
 
+TEST_F(CInterface, ReadsTheTolerance) {
+  EXPECT_EQ(settings_error({"tolerance", "0"}), "tolerance: must be from 1 to 1000000, not 0");
+  EXPECT_EQ(settings_error({"ladder.latency", "5", "ladder.isolation", "100"}),
+            "ladder: strict has no ladder; set tolerance instead, or set rule to a Java release, such as 5.5.0");
+  EXPECT_TRUE(create({"tolerance", "200"})) << result.text;
+}
+
 TEST_F(CInterface, NamesAWrongSetting) {
   EXPECT_EQ(settings_error({"tiemout", "3"}), "tiemout: there is no such setting");
   EXPECT_EQ(settings_error({"timeout", "3s"}), "timeout: must be a number, not '3s'");
   EXPECT_EQ(settings_error({"tls", "yes"}), "tls: must be true or false, not 'yes'");
   EXPECT_EQ(settings_error({"retries"}), "retries: has no value");
   EXPECT_EQ(settings_error({"ladder.latency", "5,x"}), "ladder.latency: must be a number, not 'x'");
-  EXPECT_EQ(settings_error({"ladder.latency", "5,50", "ladder.isolation", "100"}).substr(0, 34), "ladder: needs as many isolations a");
+  EXPECT_EQ(settings_error({"rule", "5.5.0", "ladder.latency", "5,50", "ladder.isolation", "100"}).substr(0, 34),
+            "ladder: needs as many isolations a");
   EXPECT_EQ(settings_error({"broker_addresses", "10.1.2.3"}), "broker_addresses: must consist of FROM=TO, not '10.1.2.3'");
   EXPECT_EQ(settings_error({"timeout", "1"}), "timeout: must be from 10 to 1099511627776, not 1") << "checked by the producer itself";
 }

@@ -165,7 +165,7 @@ class Fault:
 ALL = [
     Fault("kill", "broker-a killed (SIGKILL), restarted after 3 s", 40, kill),
     Fault("terminate", "broker-a stopped (SIGTERM), then restarted", 45, terminate),
-    Fault("freeze", "broker-a frozen (SIGSTOP) for 12 s", 28, freeze),
+    Fault("freeze", "broker-a frozen (SIGSTOP) for 12 s", 40, freeze),  # silence may isolate for 30 s [ST-9]
     Fault("name-server", "name server killed (SIGKILL), restarted after 6 s", 20, name_server),
     Fault("read-only", "topic read-only on broker-a for 20 s, for the last 10 s on both", 36, read_only),
     Fault("more-queues", "4 new queues on each broker", 15, more_queues),

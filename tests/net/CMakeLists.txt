@@ -34,7 +34,8 @@ add_executable(net_test
   route_updates_test.cpp
   routes_test.cpp
   send_kinds_test.cpp
-  shutdown_test.cpp)
+  shutdown_test.cpp
+  troubles_test.cpp)
 if(SIDESTEP_TLS)
   target_sources(net_test PRIVATE access_test.cpp)
 endif()
@@ -52,12 +53,7 @@ if(NOT SIDESTEP_SANITIZE)  # sanitizers have their own operator new
   gtest_discover_tests(net_memory_test)
 endif()
 
-add_executable(net_vectors_test
-  vector_compare.cpp
-  vector_limits.cpp
-  vector_plan.cpp
-  vector_play.cpp
-  vectors_test.cpp)
+add_executable(net_vectors_test vector_play.cpp vectors_test.cpp)
 target_compile_definitions(net_vectors_test PRIVATE SPEC_VECTORS="${PROJECT_SOURCE_DIR}/spec/vectors")
 target_link_libraries(net_vectors_test PRIVATE sidestep_sim sidestep::check sidestep_warnings GTest::gtest_main)
 gtest_discover_tests(net_vectors_test)

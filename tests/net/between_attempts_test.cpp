@@ -67,19 +67,38 @@ TEST(BetweenAttempts, AShutdownEndsASendThatPausesOrWaitsForARoute) {
   }
 }
 
-// [PR-30] [ST-32]
-TEST(BetweenAttempts, ALateAnswerEndsAPause) {
-  SingleBroker fixture;
-  fixture.sim.broker(0).react(
-      [first = true](const wire::Command&) mutable { return Reaction{.delay = std::exchange(first, false) ? 1050 : 0}; });
-  const SendResult result = fixture.sim.send();
-  ASSERT_TRUE(result.ok()) << result.error->text;
-  EXPECT_EQ(result.time.total, 1050);
-  ASSERT_EQ(result.attempts.size(), 1U);
-  EXPECT_EQ(result.attempts[0].what, What::answer);
-  EXPECT_EQ(result.offset_message_id, "a-1");
-  fixture.sim.environment.run_for(5000);
-  EXPECT_EQ(fixture.sim.broker(0).stored().size(), 2U) << "one earlier message, and this one once";
+// [ST-31] [ST-32] [ST-34]
+TEST(BetweenAttempts, AnOpenAttemptEndsASendThatPausesOrWaitsForARoute) {
+  for (const bool pauses : {false, true}) {
+    SimCluster sim(2, 1);
+    sim.environment.set_draws({0});
+    sim.start();
+    sim.warm_up();
+    sim.broker(0).react([](const wire::Command&) { return Reaction{.delay = 1050}; });
+    const std::int32_t code = pauses ? kFlowControl : kSystemError;
+    sim.broker(1).react([code](const wire::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .code = code}; });
+    sim.name_server.freeze(true);
+    const SendResult result = sim.send();
+    ASSERT_TRUE(result.ok()) << result.error->text;
+    EXPECT_EQ(result.time.total, 1050);
+    EXPECT_EQ(result.time.looking_up, pauses ? 0 : 50);
+    EXPECT_EQ(brokers_tried(result), "a b");
+    EXPECT_EQ(result.offset_message_id, "a-1");
+  }
+}
+
+// [ST-28] [ST-35]
+TEST(BetweenAttempts, TheTextOfAnErrorIsThatOfItsAttempt) {
+  SimCluster sim(2, 1);
+  sim.environment.set_draws({0});
+  sim.start();
+  sim.warm_up();
+  sim.broker(0).react([](const wire::Command&) { return Reaction{Reaction::Kind::refuse, 1200, kMessageIllegal, "final"}; });
+  sim.broker(1).react([](const wire::Command&) { return Reaction{Reaction::Kind::refuse, 500, kSystemBusy, "later"}; });
+  const SendResult result = sim.send();
+  EXPECT_EQ(result.time.total, 1500);
+  EXPECT_EQ(result.error.value().code, kMessageIllegal);
+  EXPECT_EQ(result.error.value().text, "final");
 }
 
 // [PR-27]
@@ -115,11 +134,11 @@ TEST(BetweenAttempts, ManySendsCauseAtMostTenLookUpsASecond) {
   EXPECT_EQ(ended, 1000U);
 }
 
-// [PR-28]
-TEST(BetweenAttempts, ASilentNameServerLeavesTimeForFurtherAttempts) {
+// [ST-31]
+TEST(BetweenAttempts, ASlowNameServerLeavesTimeForFurtherAttempts) {
   SingleBroker fixture;
   fixture.answer_busy(1);
-  fixture.sim.name_server.freeze(true);
+  fixture.sim.name_server.react([](const wire::Command&) { return Reaction{.delay = 1550}; });  // the send pauses by then
   const SendResult result = fixture.sim.send();
   ASSERT_TRUE(result.ok());
   EXPECT_EQ(result.time.looking_up, 1500) << "half of the timeout";

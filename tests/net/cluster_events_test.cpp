@@ -90,10 +90,11 @@ TEST(ClusterEvents, TheOnlyBrokerMayRestart) {
   EXPECT_EQ(result.time.in_flight, 0) << "a pause is no time in flight";
 }
 
-// [PR-30]
+// [ST-23] [ST-34]
 TEST(ClusterEvents, BrokersThatAnswerAfterTheCapStillStoreTheMessage) {
   SimCluster sim(3, 1);
   sim.start();
+  sim.warm_up();
   for (const auto& broker : sim.brokers) broker->react([](const wire::Command&) { return Reaction{.delay = 1200}; });
   const SendResult result = sim.send();
   ASSERT_TRUE(result.ok()) << result.error->text;
@@ -106,12 +107,13 @@ TEST(ClusterEvents, BrokersThatAnswerAfterTheCapStillStoreTheMessage) {
   EXPECT_TRUE(sim.send().ok());
 }
 
-// [PR-30]
+// [ST-28] [ST-34]
 TEST(ClusterEvents, ALateErrorDoesNotEndTheSend) {
   for (const auto kind : {Reaction::Kind::refuse, Reaction::Kind::close}) {
     SimCluster sim(2, 1);
     sim.environment.set_draws({0});
     sim.start();
+    sim.warm_up();
     sim.broker(0).react([kind](const wire::Command&) { return Reaction{.kind = kind, .delay = 1200, .code = kMessageIllegal}; });
     sim.broker(1).react([](const wire::Command&) { return Reaction{.delay = 500}; });
     const SendResult result = sim.send();
@@ -121,12 +123,13 @@ TEST(ClusterEvents, ALateErrorDoesNotEndTheSend) {
   }
 }
 
-// [PR-30] [ST-27]
+// [ST-27]
 TEST(ClusterEvents, ALateStatusDoesNotEndASendThatWantsABetterOne) {
   for (const bool retry_not_ok : {false, true}) {
     SimCluster sim(2, 1);
     sim.environment.set_draws({0});
     sim.start({.retry_not_ok = retry_not_ok});
+    sim.warm_up();
     sim.broker(0).react([](const wire::Command&) { return Reaction{.delay = 1200, .status = wire::ResponseCode::flush_disk_timeout}; });
     sim.broker(1).react([](const wire::Command&) { return Reaction{.delay = 500}; });
     const SendResult result = sim.send();
@@ -276,9 +279,9 @@ TEST(ClusterEvents, ABrokerThatLeavesTheClusterIsForgotten) {
   fixture.sim.name_server.set_route("T", fixture.sim.route_on({1}));
   fixture.sim.environment.run_for(31000);
   EXPECT_FALSE(fixture.shadow.state().items.contains("a"));
-  const auto probes = fixture.connects_to(fixture.broker(0).address());
+  const auto connects = fixture.connects_to(fixture.broker(0).address());
   fixture.sim.environment.run_for(60000);
-  EXPECT_EQ(fixture.connects_to(fixture.broker(0).address()), probes);
+  EXPECT_EQ(fixture.connects_to(fixture.broker(0).address()), connects);
 }
 
 // [ST-14]

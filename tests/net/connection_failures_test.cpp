@@ -1,4 +1,4 @@
-// How failing connections affect sends, and which brokers are blamed. Tests named Report_… reproduce public bug reports: spec/reports.md.
+// How failing connections affect sends, and which brokers are avoided. Tests named Report_… reproduce public bug reports: spec/reports.md.
 #include <gtest/gtest.h>
 
 #include <set>
@@ -34,12 +34,12 @@ TEST(ConnectionFailures, Report_3929_RetriesAtOnceIfTheConnectionCloses) {
     retried += result.attempts.size() == 2 ? 1 : 0;
   }
   EXPECT_EQ(retried, 1);
-  EXPECT_EQ(fixture.shadow.blamed(), std::set<std::string>{"a"}) << "a fresh connection was closed, so the broker is at fault";
+  EXPECT_EQ(fixture.shadow.avoided(), std::set<std::string>{"a"}) << "a fresh connection was closed, so the broker is at fault";
 }
 
 TEST(ConnectionFailures, Report_10289_DoesNotBlameABrokerThatClosesAnIdleConnection) {
   WatchedCluster fixture;
-  fixture.warm_up();
+  fixture.sim.warm_up();
   for (std::size_t i = 0; i < 2; ++i) {
     fixture.broker(i).stop();
     fixture.broker(i).start();
@@ -50,7 +50,7 @@ TEST(ConnectionFailures, Report_10289_DoesNotBlameABrokerThatClosesAnIdleConnect
     EXPECT_TRUE(result.ok());
     EXPECT_EQ(result.attempts.size(), 1U) << "the producer has noticed the closed connection, and opens a new one";
   }
-  // If the broker closes the used connection during a send, the attempt fails, but the broker is still not to blame.
+  // If the broker closes the used connection during a send, the attempt fails, but that still says nothing about the broker.
   fixture.broker(0).react(
       [n = 0](const wire::Command&) mutable { return Reaction{.kind = n++ == 0 ? Reaction::Kind::close : Reaction::Kind::serve}; });
   int lost = 0;
@@ -60,13 +60,13 @@ TEST(ConnectionFailures, Report_10289_DoesNotBlameABrokerThatClosesAnIdleConnect
     for (const auto& attempt : result.attempts) lost += attempt.what == What::closed_reused ? 1 : 0;
   }
   EXPECT_EQ(lost, 1);
-  EXPECT_TRUE(fixture.shadow.blamed().empty());
+  EXPECT_TRUE(fixture.shadow.avoided().empty());
 }
 
 TEST(ConnectionFailures, ReconnectsToABrokerThatAskedItToGoAway) {
   std::vector<std::optional<SendResult>> outcomes(2);
   WatchedCluster fixture;
-  fixture.warm_up();
+  fixture.sim.warm_up();
   // The first request waits for its answer on the connection that the second one's answer retires.
   fixture.broker(0).react([n = 0](const wire::Command&) mutable {
     ++n;
@@ -93,9 +93,10 @@ TEST(ConnectionFailures, ReconnectsToABrokerThatAskedItToGoAway) {
 TEST(ConnectionFailures, Report_85_ALateAnswerCountsForItsOwnAttempt) {
   std::vector<std::int32_t> ids;
   WatchedCluster fixture;
+  fixture.sim.warm_up();
   for (std::size_t i = 0; i < 2; ++i) {
     fixture.broker(i).react([&ids](const wire::Command& request) {
-      if (!request.oneway) ids.push_back(request.opaque);      // a oneway request is a heartbeat
+      if (embedded::is_send(request)) ids.push_back(request.opaque);
       return Reaction{.delay = ids.size() == 1 ? 1500 : 700};  // the first answer arrives during the second attempt
     });
   }
@@ -146,13 +147,15 @@ TEST(ConnectionFailures, Report_2240_ErrorNamesTheBrokerAndItsAddress) {
   }
   const SendResult silent = fixture.send();
   EXPECT_EQ(silent.error->kind, SendErrorKind::no_answer);
-  EXPECT_NE(silent.error->text.find("no answer within 1000 ms: broker "), std::string::npos) << silent.error->text;
+  const net::AttemptRecord& newest = silent.attempts.back();
+  EXPECT_EQ(silent.error->text, "no answer within " + std::to_string(3000 - newest.started) + " ms: broker " + newest.queue.broker +
+                                    " at host-" + newest.queue.broker + ":10911");
 }
 
 // [PR-24]
 TEST(ConnectionFailures, SendsHeartbeatsToBrokersInRoutesAndUnregistersAtTheEnd) {
   WatchedCluster fixture;
-  fixture.warm_up();
+  fixture.sim.warm_up();
   fixture.sim.environment.run_for(61500);
   EXPECT_EQ(fixture.broker(0).heartbeats(), 3U);
   EXPECT_EQ(fixture.broker(1).heartbeats(), 3U);

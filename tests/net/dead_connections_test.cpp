@@ -20,15 +20,49 @@ SimEnvironment::FaultInjector silence_next_connection(const WatchedCluster& fixt
 // [PR-7]
 TEST(DeadConnection, ToTheOnlyBrokerCostsOneAttempt) {
   WatchedCluster fixture({}, 1, 1);
-  fixture.faults = silence_next_connection(fixture, fixture.broker(0).address());
+  fixture.sim.warm_up();
+  fixture.sim.environment.run_for(200);
+  fixture.faults = [first = true](IoStep step, std::size_t, const Address&) mutable {
+    return step == IoStep::write && std::exchange(first, false) ? IoFault{IoFault::Kind::silence} : IoFault{};
+  };
   const net::SendResult result = fixture.send();
   ASSERT_TRUE(result.ok());
   ASSERT_EQ(result.attempts.size(), 2U);
-  EXPECT_EQ(result.attempts[0].what, What::silent);
-  EXPECT_EQ(result.time.total, 1100) << "the limit of the attempt and a pause";
-  EXPECT_EQ(fixture.connects_to(fixture.broker(0).address()), 2);
+  EXPECT_EQ(result.attempts[0].what, What::closed_reused);
+  EXPECT_EQ(result.time.total, 1200) << "the limit of the attempt, and two steps of the check";
+  EXPECT_EQ(fixture.connects_to(fixture.broker(0).address()), 3) << "the dead connection, that of the check, and a new one";
   fixture.sim.environment.run_for(10);
-  EXPECT_EQ(fixture.broker(0).connections(), 1U) << "the dead connection is closed";
+  EXPECT_EQ(fixture.broker(0).connections(), 1U);
+}
+
+// [PR-7]
+TEST(DeadConnection, ThatTakesBytesGetsNoFurtherRequests) {
+  WatchedCluster fixture({}, 1, 1);
+  fixture.faults = silence_next_connection(fixture, fixture.broker(0).address());
+  const net::SendResult result = fixture.send();
+  EXPECT_EQ(result.error.value().kind, SendErrorKind::no_answer);
+  EXPECT_EQ(fixture.broker(0).count(), 1U) << "the answer might still have come";
+  EXPECT_EQ(fixture.send().time.total, 0);
+  EXPECT_EQ(fixture.broker(0).connections(), 1U);
+}
+
+// [PR-7]
+TEST(DeadConnection, IsNotAssumedWhileTheBrokerIsPaused) {
+  for (const Millis pause : {2500, 20000}) {
+    WatchedCluster fixture({}, 1, 1);
+    fixture.sim.warm_up();
+    fixture.broker(0).freeze(true);
+    const Millis end = fixture.sim.environment.now() + pause;
+    fixture.sim.environment.at(end, [&fixture] { fixture.broker(0).freeze(false); });
+    std::size_t sends = 1;
+    for (; fixture.sim.environment.now() < end; ++sends) EXPECT_EQ(fixture.send().attempts.size(), 1U);
+    fixture.sim.environment.run_for(1000);
+    const auto connects = fixture.connects_to(fixture.broker(0).address());
+    EXPECT_EQ(fixture.broker(0).count(), sends);
+    EXPECT_EQ(fixture.broker(0).connections(), 1U);
+    EXPECT_TRUE(fixture.send().ok());
+    EXPECT_EQ(fixture.connects_to(fixture.broker(0).address()), connects) << "the first connection is still in use";
+  }
 }
 
 TEST(DeadConnection, ToTheOnlyNameServerCostsOneLookUp) {
@@ -39,16 +73,18 @@ TEST(DeadConnection, ToTheOnlyNameServerCostsOneLookUp) {
   EXPECT_TRUE(fixture.send().ok());
 }
 
-/// Broker a is stopped until the producer blames it, then it starts again. The broker reacts with `reaction` to all requests on the next
-/// connection, and serves later connections normally.
+/// Broker a is stopped until a Java release finds it unreachable, then it starts again. The broker reacts with `reaction` to all requests
+/// on the next connection, and serves later connections normally.
 struct BadConnection {
   std::size_t bad_requests = 0;
-  WatchedCluster fixture;
+  WatchedCluster fixture{{.rule = "5.5.0", .latency_switch = true, .detector = true}};
 
   explicit BadConnection(const Reaction& reaction) {
-    fixture.warm_up();
+    fixture.sim.warm_up();
     fixture.broker(0).stop();
-    while (!fixture.shadow.blamed().contains("a")) EXPECT_TRUE(fixture.send().ok());
+    fixture.sim.environment.run_for(10);
+    for (int i = 0; i < 2; ++i) EXPECT_TRUE(fixture.sim.send_sync().ok());
+    EXPECT_FALSE(fixture.shadow.state().items.at("a").reachable);
     fixture.broker(0).start();
     const Address to = fixture.broker(0).address();
     fixture.broker(0).react([this, to, reaction, last = fixture.connects_to(to) + 1](const wire::Command&) {
@@ -70,7 +106,7 @@ TEST(DeadConnection, IsReplacedAfterASilentProbe) {
 TEST(GoAway, SendsReconnectAfterAProbeWasToldToGoAway) {
   BadConnection bad({.kind = Reaction::Kind::refuse, .code = kGoAway});
   bad.fixture.sim.environment.run_for(30000);
-  ASSERT_EQ(bad.bad_requests, 1U) << "the probe's answer shows that the broker is reachable, so there is no second probe";
+  ASSERT_EQ(bad.bad_requests, 1U);
   for (int i = 0; i < 4; ++i) EXPECT_EQ(bad.fixture.send().attempts.size(), 1U);
 }
 
@@ -86,7 +122,7 @@ TEST(DeadConnection, IsNotAssumedWhileOtherRequestsAreAnswered) {
   EXPECT_EQ(fixture.connects_to(fixture.broker(0).address()), 1);
 }
 
-TEST(DeadConnection, IsNotAssumedAfterAWaitShorterThanTheCap) {
+TEST(DeadConnection, IsNotAssumedAfterAShortTimeout) {
   WatchedCluster fixture({.attempt_cap = 1000}, 1, 1);
   ASSERT_TRUE(fixture.send().ok());
   fixture.sim.environment.set_latency(20);

@@ -1,7 +1,7 @@
 // Runs a conversation between producer and servers again and again. Each time, another step fails, in each way that it can fail. After
 // every run, find_violations() checks:
 // - each send had exactly one outcome, within its time limit, and nothing stays pending;
-// - only a broker that failed is blamed, and only for a failure that says something about the broker;
+// - only a broker that failed is avoided, and only for a failure that says something about the broker;
 // - later, every broker is used again.
 #include <gtest/gtest.h>
 
@@ -67,13 +67,13 @@ INSTANTIATE_TEST_SUITE_P(Of, EveryStep, testing::Values(&plain(), &varied(), &ev
   return std::string(script.param == &plain() ? "plain" : script.param == &varied() ? "varied" : "eventful");
 });
 
-TEST_P(EveryStep, WithoutFaultsStoresEverythingAndBlamesNoBroker) {
+TEST_P(EveryStep, WithoutFaultsStoresEverythingAndAvoidsNoBroker) {
   const RunResult report = run_with_faults(*GetParam(), {});
   EXPECT_EQ(find_violations(report), Violations());
   std::size_t stored = 0;
   for (const SendResult& result : report.results) stored += result.ok() ? 1 : 0;
   EXPECT_EQ(stored, report.expected_to_end);
-  EXPECT_EQ(report.blamed, GetParam()->failing_brokers);
+  EXPECT_EQ(report.avoided, GetParam()->failing_brokers);
 }
 
 TEST_P(EveryStep, MayFailAlone) {
@@ -121,12 +121,12 @@ TEST(EveryStepsChecks, FindASendThatNeverEnds) {
   EXPECT_EQ(found.at(1), "requests stay pending after all sends");
 }
 
-TEST(EveryStepsChecks, FindABrokerThatIsBlamedWithoutAFault) {
+TEST(EveryStepsChecks, FindABrokerThatIsAvoidedWithoutAFault) {
   FaultyRun scenario;
   scenario.fail_at({}, true);
   scenario.sim().broker(0).freeze(true);  // the checks do not know that this broker fails
   EXPECT_EQ(find_violations(scenario.run(plain())),
-            (Violations{"broker a is blamed without a reason", "the last two sends must use both brokers, but used: b b"}));
+            (Violations{"broker a is avoided without a reason", "the later sends do not use both brokers at their first attempt"}));
 }
 
 }  // namespace

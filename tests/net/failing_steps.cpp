@@ -1,5 +1,7 @@
 #include "tests/net/failing_steps.h"
 
+#include <algorithm>
+
 namespace sidestep::test {
 
 namespace {
@@ -10,17 +12,23 @@ Call call(net::Message message, core::Mode mode = core::Mode::async, net::SendOp
 
 constexpr Millis kLongestSend = 3000;
 
-/// Whether the fault says something about the broker, so that the broker may be blamed. `used`: the connection is older than all pending
+/// Whether the fault says something about the broker, so that the broker may be avoided. `used`: the connection is older than all pending
 /// sends, so the broker may close it because it was idle.
 bool is_brokers_fault(IoStep step, const IoFault& fault, bool used) {
   using Kind = IoFault::Kind;
   switch (fault.kind) {
-    case Kind::late: return fault.delay > (step == IoStep::connect || step == IoStep::resolve ? 600 : 60);
+    case Kind::late: return fault.delay > core::kDefaultTolerance;
     case Kind::closed:
     case Kind::half: return !used;
     case Kind::failed: return step == IoStep::write || (step == IoStep::read && !used);  // for connect: this machine has no socket left
     default: return true;
   }
+}
+
+std::set<std::string> brokers_used(const std::vector<SendResult>& results) {
+  std::set<std::string> used;
+  for (const SendResult& result : results) used.insert(brokers_tried(result));
+  return used;
 }
 
 }  // namespace
@@ -95,7 +103,7 @@ void FaultyRun::fail_at(const FaultsByStep& faults, bool timers) {
     report_.failed_at = now;
     if (step == IoStep::timer) report_.lateness += found->second.delay;
     for (const auto& broker : sim_.brokers)
-      if (broker->address() == peer && is_brokers_fault(step, found->second, used)) report_.blamable.insert(broker->name());
+      if (broker->address() == peer && is_brokers_fault(step, found->second, used)) report_.faulty.insert(broker->name());
     return found->second;
   });
 }
@@ -108,7 +116,7 @@ RunResult FaultyRun::run(const Script& script) {
   client.start({sim_.name_server.address(), second_.address()}, nullptr);
   report_.sends = script.calls.size();
   report_.expected_to_end = report_.sends - (script.shutdown_during_send ? 1 : 0);
-  report_.blamable.insert(script.failing_brokers.begin(), script.failing_brokers.end());
+  report_.faulty.insert(script.failing_brokers.begin(), script.failing_brokers.end());
   for (std::size_t i = 0; i < script.calls.size(); ++i) {
     if (i == report_.expected_to_end) wait_until_idle(client);
     if (script.before_send) script.before_send(sim_, client, i);
@@ -126,23 +134,26 @@ RunResult FaultyRun::run(const Script& script) {
   environment.run_for(20000);
   report_.steps = environment.steps();
   report_.pending_after_shutdown = client.pending();
-  report_.blamed = shadow_.blamed();
+  report_.avoided = shadow_.avoided();
   report_.replays = shadow_.same();
   return report_;
 }
 
-/// The first four sends may still meet the fault, for example in a read that began long ago. After a pause for isolations to end, the last
-/// two must succeed.
+/// The first four sends may still meet the fault, for example in a read that began long ago. An isolation then lasts for a time, and for up
+/// to 30 selections [ST-10].
 void FaultyRun::send_afterwards(net::ClientInstance& client) {
   report_.recovered = sim_.environment.now();
-  const auto keep = [this](SendResult result) { report_.afterwards.push_back(std::move(result)); };
-  for (int i = 0; i < 6; ++i) {
-    client.send(net::Call(plain().calls[0]), sim_.environment.now(), false, keep);
-    sim_.environment.run_for(i == 3 ? 60000 : 4000);
-  }
+  const auto send = [this, &client](const net::SendCallback& done) {
+    client.send(net::Call(plain().calls[0]), sim_.environment.now(), false, done);
+    sim_.environment.run_for(kLongestSend + 1);
+  };
+  for (int i = 0; i < 4; ++i) send([](SendResult&&) {});
+  sim_.environment.run_for(30000);
+  for (int i = 0; i < 32 && brokers_used(report_.afterwards).size() < 2; ++i)
+    send([this](SendResult&& result) { report_.afterwards.push_back(std::move(result)); });
 }
 
-/// Leaves time for heartbeats, polls and probes, and then for everything pending to end.
+/// Leaves time for heartbeats and polls, and then for everything pending to end.
 void FaultyRun::wait_until_idle(net::ClientInstance& client) {
   SimEnvironment& environment = sim_.environment;
   environment.run_for(40000);
@@ -162,13 +173,12 @@ Violations find_violations(const RunResult& report) {
   check(report.pending_after_shutdown == 0, "requests stay pending after the shutdown");
   check(report.replays, "the core's outcomes differ when it replays the trace");
   for (const SendResult& result : report.results) check(result.time.total <= 3000 + report.lateness, "a send took too long");
-  for (const std::string& broker : report.blamed)
-    check(report.blamable.contains(broker), "broker " + broker + " is blamed without a reason");
+  for (const std::string& broker : report.avoided)
+    check(report.faulty.contains(broker), "broker " + broker + " is avoided without a reason");
   if (!report.recovered || report.failed_at >= *report.recovered) return all;
-  check(report.afterwards.size() == 6, "the number of outcomes differs from the number of later sends");
-  std::string used;
-  for (std::size_t i = 4; i < report.afterwards.size(); ++i) used += (used.empty() ? "" : " ") + brokers_tried(report.afterwards[i]);
-  check(used == "a b" || used == "b a", "the last two sends must use both brokers, but used: " + used);
+  check(std::ranges::all_of(report.afterwards, &SendResult::ok), "a later send fails");
+  check(brokers_used(report.afterwards) == std::set<std::string>{"a", "b"},
+        "the later sends do not use both brokers at their first attempt");
   return all;
 }
 

@@ -24,9 +24,9 @@ struct RunResult {
   std::size_t steps = 0;
   IoStep step = IoStep::timer;         ///< the last step that failed …
   Millis failed_at = 0;                ///< … and when it failed
-  std::set<std::string> blamable;      ///< brokers with a failure that says something about the broker
+  std::set<std::string> faulty;        ///< brokers with a failure that says something about the broker
   std::optional<Millis> recovered;     ///< from this time on sends should succeed; absent if the producer was shut down
-  std::vector<SendResult> afterwards;  ///< the results of the sends after `recovered`
+  std::vector<SendResult> afterwards;  ///< the results of the sends long after `recovered`
   std::size_t outcomes = 0;
   std::size_t ended_before_shutdown = 0;    ///< sends that ended before the shutdown
   std::size_t expected_to_end = 0;          ///< sends that should have ended before the shutdown
@@ -34,7 +34,7 @@ struct RunResult {
   std::size_t pending_before_shutdown = 0;  ///< pending long after all sends, before the shutdown
   std::size_t pending_after_shutdown = 0;   ///< pending after the shutdown
   std::vector<SendResult> results;
-  std::set<std::string> blamed;
+  std::set<std::string> avoided;
   bool replays = false;  ///< whether the core had the same outcomes when it replayed the trace
 };
 
@@ -48,14 +48,14 @@ struct Script {
   bool shutdown_during_send = false;  ///< the producer shuts down during the last send
   /// Called before send number `i`, to change the servers or the settings.
   std::function<void(SimCluster& sim, net::ClientInstance& client, std::size_t i)> before_send{};
-  std::set<std::string> failing_brokers{};  ///< brokers that may be blamed because of `before_send`
+  std::set<std::string> failing_brokers{};  ///< brokers that may be avoided because of `before_send`
 };
 
 /// Two async sends and a oneway send, twice.
 const Script& plain();
 /// The other kinds of sends: to a new topic, as a batch, to a named queue, with a selector. The producer shuts down during the last send.
 const Script& varied();
-/// One broker stops and starts again, so that the detector probes it. The other broker and a name server ask their clients to go away. The
+/// One broker stops and starts again. The other broker and a name server ask their clients to go away. The
 /// list of name servers is replaced.
 const Script& eventful();
 

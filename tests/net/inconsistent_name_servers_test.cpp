@@ -221,7 +221,7 @@ TEST(NameServers, BrokersThatLeaveTheRouteLeakNoMemory) {
 // [PR-52]
 TEST(NameServers, ABrokerWithoutARouteIsForgottenEvenIfItAnswersLate) {
   WatchedCluster fixture({.timeout = 30000, .poll = 1000});
-  fixture.warm_up();
+  fixture.sim.warm_up();
   for (std::size_t i = 0; i < 2; ++i) fixture.broker(i).react([](const wire::Command&) { return Reaction{.delay = 5000}; });
   const std::string slow = fixture.send().queue.broker;
   ASSERT_TRUE(fixture.shadow.state().items.contains(slow));

@@ -35,9 +35,7 @@ TEST(Lifetime, DestroyedDuringAShutdown) {
 TEST(Lifetime, Report_7111_AnAttemptThatTimedOutLeavesNothingPending) {
   SimCluster sim;
   int ended = 0;
-  net::Settings settings;
-  settings.detect = 1000000;  // no probes, which would count as pending
-  net::ClientInstance client(sim.environment, settings, {{10, 0, 0, 1}, 7, 42});
+  net::ClientInstance client(sim.environment, {}, {{10, 0, 0, 1}, 7, 42});
   client.start({sim.name_server.address()}, nullptr);
   for (std::size_t i = 0; i < 2; ++i) sim.broker(i).freeze(true);
   for (const core::Mode mode : {core::Mode::sync, core::Mode::async, core::Mode::oneway})

@@ -1,4 +1,4 @@
-// The limits of a send: its timeout, the number of sends in flight, valid settings. Also the detector's pace. Tests named Report_…
+// The limits of a send: its timeout, the number of sends in flight, valid settings. Also how long a broker is avoided. Tests named Report_…
 // reproduce public bug reports: spec/reports.md.
 #include <gtest/gtest.h>
 
@@ -29,13 +29,14 @@ TEST(Deadline, CoversLookUpConnectingAndAllAttempts) {
   sim.start();
   const SendResult result = sim.send();
   EXPECT_EQ(result.error->kind, SendErrorKind::no_answer);
-  EXPECT_EQ(brokers_tried(result), "a b c");
+  ASSERT_EQ(brokers_tried(result), "a b c");
   EXPECT_EQ(result.time.total, 3000);
   EXPECT_EQ(result.time.looking_up, 700);
   EXPECT_EQ(result.attempts[0].what, core::What::silent) << "connecting took the attempt's whole time";
-  EXPECT_EQ(result.attempts[1].connected, 700 + 1000 + 400);
-  EXPECT_EQ(result.time.connecting, 1000 + 400);
-  EXPECT_EQ(result.time.in_flight, 600 + 300);
+  EXPECT_EQ(result.attempts[1].connected, 2500 + 400) << "an unknown broker is tried after three times the remaining time [ST-23]";
+  EXPECT_EQ(result.attempts[2].started, 2500 + 375) << "three quarters of the remaining time [ST-21]";
+  EXPECT_EQ(result.time.connecting, 2300 + 400);
+  EXPECT_EQ(result.time.in_flight, 100 + 125);
 }
 
 TEST(Deadline, Report_4839_TimeOnABusyThreadCounts) {
@@ -56,19 +57,19 @@ TEST(Deadline, Report_4839_TimeOnABusyThreadCounts) {
 }
 
 // [PR-1]
-TEST(Deadline, AFastBrokerIsNotBlamedIfLittleTimeIsLeft) {
+TEST(Deadline, AFastBrokerIsNotIsolatedIfLittleTimeIsLeft) {
   WatchedCluster fixture;
-  fixture.warm_up();
+  fixture.sim.warm_up();
   fixture.sim.environment.delay_posts(2970);
   fixture.sim.environment.set_latency(8);
   const SendResult result = fixture.send();
   EXPECT_TRUE(result.ok());
   EXPECT_EQ(result.time.total, 2970 + 16);
-  EXPECT_TRUE(fixture.shadow.blamed().empty());
+  EXPECT_TRUE(fixture.shadow.avoided().empty());
 }
 
 // [PR-2]
-TEST(Deadline, ABrokerIsNotBlamedIfLittleTimeIsLeftToConnect) {
+TEST(Deadline, ABrokerIsNotIsolatedIfLittleTimeIsLeftToConnect) {
   WatchedCluster fixture({.attempt_cap = 1000});
   fixture.faults = [](IoStep step, std::size_t, const Address& to) {
     return step == IoStep::connect && to.host != "names" ? IoFault{IoFault::Kind::late, 40} : IoFault{};
@@ -76,7 +77,7 @@ TEST(Deadline, ABrokerIsNotBlamedIfLittleTimeIsLeftToConnect) {
   const SendResult result = fixture.sim.send({.topic = "T", .body = "x"}, {.timeout = 30});
   EXPECT_EQ(result.error->kind, SendErrorKind::no_answer);
   EXPECT_FALSE(result.attempts.back().connected);
-  EXPECT_TRUE(fixture.shadow.blamed().empty());
+  EXPECT_TRUE(fixture.shadow.avoided().empty());
 }
 
 TEST(Deadline, Report_760_HoldsIfAllBrokersAreSilent) {
@@ -180,9 +181,10 @@ TEST(InFlight, IsLimitedByBytes) {
   EXPECT_EQ(refused(sim, 10, 100), 0);
 }
 
-// ---- The detector ----
+// ---- Isolation ----
 
-TEST(Detector, KeepsAFrozenBrokerIsolatedUntilItAnswers) {
+// [ST-9] [ST-10]
+TEST(Isolation, AFrozenBrokerGetsOneMessageAtATimeUntilItAnswers) {
   SimCluster sim;
   sim.start();
   for (int i = 0; i < 2; ++i) ASSERT_TRUE(sim.send().ok());
@@ -194,14 +196,14 @@ TEST(Detector, KeepsAFrozenBrokerIsolatedUntilItAnswers) {
     hit += result.attempts.size() > 1 ? 1 : 0;
     sim.environment.run_for(100);
   }
-  EXPECT_EQ(hit, 1) << "only one attempt fails within a minute";
+  EXPECT_EQ(hit, 4) << "a wait of 1 s isolates for 1000 * 950 / 50 ms";
   sim.broker(0).freeze(false);
   const Millis thawed = sim.environment.now();
   while (sim.send().queue.broker != "a" && sim.environment.now() < thawed + 60000) sim.environment.run_for(100);
-  EXPECT_LE(sim.environment.now() - thawed, 15000);
+  EXPECT_LE(sim.environment.now() - thawed, 19100);
 }
 
-TEST(Detector, Report_8804_TwentyDeadBrokersDelayNeitherSendsNorOtherProbes) {
+TEST(Isolation, TwentyDeadBrokersDelayNoSend) {
   SimCluster sim(21, 1);
   net::Settings settings;
   settings.async_retries = 30;
@@ -216,7 +218,23 @@ TEST(Detector, Report_8804_TwentyDeadBrokersDelayNeitherSendsNorOtherProbes) {
   sim.broker(7).start();
   const Millis back = sim.environment.now();
   while (sim.send().queue.broker != "h" && sim.environment.now() < back + 60000) sim.environment.run_for(100);
-  EXPECT_LE(sim.environment.now() - back, 15000);
+  EXPECT_LE(sim.environment.now() - back, 2500) << "a refused connection isolates for 2 s";
+}
+
+// [PR-60]
+TEST(Detector, Report_8804_TwentyDeadBrokersDelayNeitherSendsNorOtherProbes) {
+  WatchedCluster fixture({.retries = 30, .rule = "5.5.0", .latency_switch = true, .detector = true}, 1, 21);
+  for (std::size_t i = 1; i < 21; ++i) fixture.broker(i).stop();
+  for (int i = 0; i < 200; ++i) ASSERT_TRUE(fixture.sim.send_sync().ok());
+  ASSERT_FALSE(fixture.shadow.state().items.at("u").reachable);
+  for (std::size_t i = 1; i < 21; ++i) {
+    fixture.broker(i).start();
+    fixture.broker(i).freeze(i < 20);
+  }
+  fixture.sim.environment.run_for(1500);
+  EXPECT_EQ(fixture.send().time.total, 0) << "while the probes wait";
+  fixture.sim.environment.run_for(600);
+  EXPECT_TRUE(fixture.shadow.state().items.at("u").reachable);
 }
 
 // ---- Settings ----
@@ -252,7 +270,13 @@ TEST(Settings, ErrorsNameTheInvalidSetting) {
   EXPECT_EQ(part([](net::Settings& s) { s.detect = 0; }), "detect");
   EXPECT_EQ(part([](net::Settings& s) { s.connect_timeout = 0; }), "connect_timeout");
   EXPECT_EQ(part([](net::Settings& s) { s.name_server_timeout = 0; }), "name_server_timeout");
-  EXPECT_EQ(part([](net::Settings& s) { s.ladder = core::Ladder{{50, 40}, {1, 2}, 10}; }), "ladder");
+  EXPECT_EQ(part([](net::Settings& s) { s.rule = "5.5.0", s.ladder = core::Ladder{{50, 40}, {1, 2}}; }), "ladder");
+  EXPECT_EQ(part([](net::Settings& s) { s.ladder = core::Ladder{{50}, {1}}; }), "ladder");
+  EXPECT_EQ(part([](net::Settings& s) { s.tolerance = 0; }), "tolerance");
+  EXPECT_EQ(part([](net::Settings& s) { s.tolerance = 1000001; }), "tolerance");
+  EXPECT_EQ(part([](net::Settings& s) { s.tolerance = 1000000; }), "none");
+  EXPECT_EQ(part([](net::Settings& s) { s.rule = "5.5.0", s.tolerance = 50; }), "tolerance");
+  EXPECT_EQ(part([](net::Settings& s) { s.detector = true; }), "detector");
   EXPECT_EQ(part([](net::Settings& s) { s.rule = "4.5"; }), "rule");
   EXPECT_EQ(part([](net::Settings& s) { s.rule = "5.1.3", s.detector = true; }), "detector");
   EXPECT_EQ(part([](net::Settings& s) { s.rule = "5.1.4", s.detector = true; }), "none");

@@ -144,7 +144,8 @@ TEST(Memory, ASendEndsWhicheverAllocationOfTheProducerFails) {
 
 // [PR-53]
 TEST(Memory, TheDestructorReturnsWithoutMemory) {
-  std::optional<net::Producer> producer(std::in_place, net::Settings{.name_servers = "127.0.0.1:1", .detect = 10});
+  std::optional<net::Producer> producer(std::in_place,
+                                        net::Settings{.name_servers = "127.0.0.1:1", .rule = "5.5.0", .detector = true, .detect = 10});
   producer->start();
   is_exhausted = true;
   producer.reset();  // the detector's timer makes the producer's thread run out of memory, too

@@ -62,8 +62,10 @@ TEST(MetricsAndLog, TheLogSaysWhyASilentConnectionWasClosed) {
   SimCluster sim(1, 1);
   sim.start({.log = [&lines](const std::string& line) { lines.push_back(line); }});
   EXPECT_TRUE(sim.send().ok());
-  sim.broker(0).freeze(true);
-  EXPECT_FALSE(sim.send().ok());
+  sim.environment.inject([first = true](IoStep step, std::size_t, const Address&) mutable {
+    return step == IoStep::write && std::exchange(first, false) ? IoFault{IoFault::Kind::silence} : IoFault{};
+  });
+  EXPECT_TRUE(sim.send().ok());
   sim.environment.run_for(100);
   EXPECT_GT(std::ranges::count(lines, "disconnected: host-a:10911: no answer came in time"), 0);
 }

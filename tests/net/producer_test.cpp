@@ -81,7 +81,7 @@ TEST(Producer, RetriesOnAnotherBrokerWhenBusy) {
 TEST(Producer, LosesOneAttemptToAFrozenBroker) {
   SimCluster sim;
   sim.start();
-  ASSERT_TRUE(sim.send().ok());
+  sim.warm_up();
   sim.broker(0).freeze(true);
   for (int i = 0; i < 4; ++i) {
     const SendResult result = sim.send();
@@ -145,6 +145,18 @@ TEST(Producer, SmallMessagesShareAWrite) {
   EXPECT_EQ(sim.broker(0).count(), 101U);
   EXPECT_LE(writes, 3);
   EXPECT_EQ(sim.environment.max_pieces(), 1U) << "Asio needs a system call for every 16 pieces";
+}
+
+TEST(Producer, AHandOverSetsNoNewTimer) {
+  int timers = 0;
+  SimCluster sim{1, 1};
+  sim.start();
+  sim.warm_up();
+  sim.environment.delay_written(5);
+  sim.broker(0).react([](const wire::Command&) { return Reaction{.delay = 10}; });
+  sim.environment.delay_timers([&timers](Millis delay) { return timers += delay > 900 ? 1 : 0, Millis{0}; });
+  EXPECT_EQ(sim.send().attempts.at(0).sent, 5);
+  EXPECT_EQ(timers, 1);
 }
 
 TEST(Producer, LargeAndSmallBodiesKeepTheirPlaceInAWrite) {

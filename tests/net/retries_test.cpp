@@ -113,7 +113,7 @@ TEST(Retries, Report_1497_ARetryNamesAQueueOfTheNewBroker) {
     route.queue_datas->at(0).write_queue_nums = route.queue_datas->at(0).read_queue_nums = 8;
     return route;
   }());
-  fixture.sim.environment.set_draws({7});
+  fixture.sim.environment.set_draws({9});  // the last place of the turn
   fixture.react(0, refusal(kServiceNotAvailable));
   fixture.react(1, {});
   const SendResult result = fixture.sim.send();
@@ -182,7 +182,8 @@ TEST(Retries, Report_1362_ReportsTheLastError) {
     fixture.react(1, reaction);
     const SendResult result = fixture.sim.send();
     EXPECT_EQ(result.error->kind, kind);
-    EXPECT_EQ(brokers_tried(result), "a b a b") << "attempts that reach no broker do not count";
+    EXPECT_EQ(fixture.requests, reaction.kind == Reaction::Kind::silence ? 1 : 2) << "a broker with an open attempt is no candidate";
+    EXPECT_TRUE(brokers_tried(result).starts_with("a b a")) << "attempts that reach no broker do not count";
   }
 }
 
@@ -206,7 +207,7 @@ TEST(Retries, Report_ClientGo_GoesOnIfABrokerHasNoAddress) {
 }
 
 // [PR-5]
-TEST(Retries, RunningOutOfSocketsBlamesNoBroker) {
+TEST(Retries, RunningOutOfSocketsIsolatesNoBroker) {
   ShadowExecutor shadow;
   net::Settings settings;
   settings.watch = [&shadow](const core::Event& event, const core::Outcome& outcome) { shadow.step(event, outcome); };
@@ -219,7 +220,7 @@ TEST(Retries, RunningOutOfSocketsBlamesNoBroker) {
   sim.environment.inject(
       [](IoStep step, std::size_t, const Address&) { return step == IoStep::connect ? IoFault{IoFault::Kind::failed} : IoFault{}; });
   EXPECT_EQ(sim.send().error->kind, SendErrorKind::connect_failed);
-  EXPECT_TRUE(shadow.blamed().empty());
+  EXPECT_TRUE(shadow.avoided().empty());
 }
 
 }  // namespace

@@ -58,7 +58,7 @@ TEST(Routes, PollsAKnownTopicEveryThirtySeconds) {
 // [PR-15]
 TEST(Routes, RefreshesEarlyAtMostOnceASecond) {
   SimCluster sim;
-  sim.broker(0).react([](const wire::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .code = kSystemError}; });
+  sim.broker(0).react([](const wire::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .code = kNoPermission}; });
   sim.start();
   for (int i = 0; i < 100; ++i) {
     EXPECT_TRUE(sim.send().ok()) << "broker b stores the message, so no send waits for a look-up";
@@ -154,7 +154,7 @@ TEST(Routes, Report_1377_LeavesABrokerThatLosesWritePermission) {
     EXPECT_EQ(brokers_of(sim, 1), std::set<std::string>{"b"});
     sim.environment.run_for(100);
   }
-  EXPECT_LE(refused, 6U) << "half of the sends within one second";
+  EXPECT_LE(refused, 10U) << "only the sends within one second";
   EXPECT_GE(refused, 1U);
 }
 

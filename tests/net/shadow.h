@@ -14,22 +14,24 @@ class ShadowExecutor {
   ShadowExecutor() : ShadowExecutor(net::Settings{}) {}
   explicit ShadowExecutor(const net::Settings& settings) : executor_(*core::find_revision(settings.rule), net::rule_settings(settings)) {}
 
-  void step(const core::Event& event, const core::Outcome& outcome) { same_ = executor_.step(event) == outcome && same_; }
+  void step(const core::Event& event, const core::Outcome& outcome) {
+    same_ = executor_.step(event) == outcome && same_;
+    const auto* seen = std::get_if<core::Observe>(&event);
+    if (seen ? seen->what == core::What::handed_off : !std::holds_alternative<core::Timer>(event)) return;
+    for (const auto& [name, item] : state().items) {
+      if (!item.reachable || !item.available) avoided_.insert(name);
+    }
+  }
   /// Whether all outcomes were equal.
   bool same() const { return same_; }
   core::Snapshot state() { return std::get<core::Snapshot>(executor_.step(core::Inspect{})); }
-  /// The brokers that were blamed at some time.
-  std::set<std::string> blamed() {
-    std::set<std::string> names;
-    for (const auto& [name, item] : state().items) {
-      if (item.blamed_at) names.insert(name);
-    }
-    return names;
-  }
+  /// The brokers that were failing or isolated after some result or timer.
+  const std::set<std::string>& avoided() const { return avoided_; }
 
  private:
   core::Executor executor_;
   bool same_ = true;
+  std::set<std::string> avoided_;
 };
 
 }  // namespace sidestep::test

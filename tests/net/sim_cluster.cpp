@@ -63,6 +63,10 @@ net::SendResult SimCluster::send_sync(net::Message message, net::SendOptions opt
   return result;
 }
 
+void SimCluster::warm_up() {
+  for (std::size_t i = 0; i < brokers.size(); ++i) ASSERT_TRUE(send().ok());
+}
+
 std::string brokers_tried(const net::SendResult& result) {
   std::string text;
   for (const net::AttemptRecord& attempt : result.attempts) text += (text.empty() ? "" : " ") + attempt.queue.broker;

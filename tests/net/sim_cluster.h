@@ -29,6 +29,8 @@ struct SimCluster {
   net::SendResult send(net::Message message = {.topic = "T", .body = "hello"}, net::SendOptions options = {});
   /// Sends a message with the blocking send(), on a separate thread.
   net::SendResult send_sync(net::Message message = {.topic = "T", .body = "hello"}, net::SendOptions options = {});
+  /// Sends one message to each broker, so that each has a connection and a result [ST-23].
+  void warm_up();
   /// Sets the route of a topic: `queues` message queues on every broker.
   void publish(const std::string& topic, std::int32_t queues);
   /// Builds a route with one message queue on each of these brokers.

@@ -72,15 +72,20 @@ class SimStream final : public net::Stream {
 
   void write(std::vector<Bytes> pieces, std::function<void(std::optional<IoError>)> done) override {
     const IoFault fault = fault_of(IoStep::write);
-    if (fault.kind == IoFault::Kind::silence) return;
-    environment_->record_write(pieces.size());
     std::string bytes;
     for (const Bytes& piece : pieces) bytes += *piece;
+    if (fault.kind == IoFault::Kind::silence) {
+      stuck_ = bytes.size();
+      return;
+    }
+    environment_->record_write(pieces.size());
+    sent_at_ = std::max(sent_at_, environment_->now());
+    if (connected_to_ && environment_->link_rate() > 0) sent_at_ += std::ssize(bytes) / environment_->link_rate();
     std::optional<IoError> error;
     if (fault.kind == IoFault::Kind::closed || fault.kind == IoFault::Kind::half) error = IoError::closed;
     if (fault.kind == IoFault::Kind::failed) error = IoError::failed;
     if (error) bytes.resize(fault.kind == IoFault::Kind::half ? bytes.size() / 2 : 0);
-    const Millis moment = environment_->now() + environment_->latency() + fault.delay;
+    const Millis moment = sent_at_ + environment_->latency() + fault.delay;
     environment_->at(moment, [environment = environment_, peer = peer_, bytes] {
       if (const auto end = peer.lock()) end->inbox += bytes;
       serve(*environment, peer);
@@ -89,6 +94,11 @@ class SimStream final : public net::Stream {
     environment_->at(environment_->now() + fault.delay + report_delay, [weak = WeakEndpoint(end_), done = std::move(done), error] {
       if (!weak.expired()) done(error);
     });
+  }
+
+  net::SendQueue send_queue() const override {
+    const std::size_t unsent = stuck_ + static_cast<std::size_t>(core::elapsed(environment_->now(), sent_at_) * environment_->link_rate());
+    return {unsent, unsent};
   }
 
   static void join(SimStream& a, SimStream& b) {
@@ -103,6 +113,8 @@ class SimStream final : public net::Stream {
   std::optional<Address> connected_to_;  ///< set only at the client's end
   std::shared_ptr<Endpoint> end_ = std::make_shared<Endpoint>();
   WeakEndpoint peer_;
+  Millis sent_at_ = 0;     ///< when the bytes of all writes have left
+  std::size_t stuck_ = 0;  ///< the bytes of a write that never ends
 };
 
 }  // namespace

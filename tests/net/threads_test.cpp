@@ -40,7 +40,6 @@ net::Settings settings_for(const TwoBrokers& servers) {
   settings.name_servers = servers.name_servers();
   settings.poll = 50;
   settings.heartbeat = 50;
-  settings.detect = 20;
   return settings;
 }
 

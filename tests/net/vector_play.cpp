@@ -1,231 +1,321 @@
 #include "tests/net/vector_play.h"
 
-#include <thread>
+#include <boost/json/serialize.hpp>
 
-#include "tests/net/shadow.h"
-#include "tests/net/sim_cluster.h"
-#include "tests/net/vector_compare.h"
+#include "core/rule/retry.h"
+#include "embedded/name_server.h"
+#include "net/sends/sends.h"
+#include "tests/net/scripted_environment.h"
+#include "wire/answers.h"
+#include "wire/frame.h"
 
 namespace sidestep::test {
 
 namespace {
 
+using core::Ending;
+using core::Millis;
 using core::What;
-using embedded::Reaction;
+using net::SendErrorKind;
 
-constexpr const char* kConnectTopic = "warm";   ///< its route has all brokers, so that the producer can connect to them before the case
-constexpr const char* kNoMasterTopic = "gone";  ///< its route has brokers without a master
+constexpr std::uint16_t kNameServerPort = 65535;
 
-/// Replaces the brokers' addresses: in the vectors, all brokers have the same one.
-core::RouteData with_sim_addresses(core::RouteData route) {
-  if (!route.broker_datas) return route;
-  for (core::BrokerData& broker : *route.broker_datas) {
-    if (!broker.broker_addrs || !broker.broker_name) continue;
-    const auto master = broker.broker_addrs->find(0);
-    if (master != broker.broker_addrs->end() && master->second) master->second = "host-" + *broker.broker_name + ":10911";
+std::string to_text(const core::Outcome& outcome) { return boost::json::serialize(check::to_json(outcome)); }
+
+bool is_of_a_send(const core::Event& event) {
+  const auto* route = std::get_if<core::SetRoute>(&event);
+  const auto* observe = std::get_if<core::Observe>(&event);
+  return std::holds_alternative<core::Begin>(event) || std::holds_alternative<core::Timer>(event) || (route && route->for_send) ||
+         (observe && !observe->broker);
+}
+
+/// How the connect fails if an attempt ends in this way. `bad_argument`: this machine has no socket left.
+std::optional<net::IoError> connect_error(What what) {
+  switch (what) {
+    case What::connect_refused: return net::IoError::refused;
+    case What::connect_timed_out: return net::IoError::timed_out;
+    case What::name_not_resolved: return net::IoError::not_resolved;
+    case What::bad_argument: return net::IoError::failed;
+    default: return std::nullopt;
   }
-  return route;
+}
+
+/// An attempt of the case. It has a connection of its own: the port is its place among all attempts, from 1 on.
+struct PlannedAttempt {
+  core::Attempt attempt;
+  std::uint16_t port = 0;
+  bool is_handed_over = false;  ///< the case has the hand-over; otherwise the request is written at once
+  std::optional<What> end{};    ///< absent: the send or the case ends first
+  Millis ended = 0;
+  wire::Command request{};
+
+  bool is_connected() const { return !end || (end != What::no_address && !connect_error(*end)); }
+};
+
+/// The kind of error that the user should get.
+SendErrorKind kind_of(const core::Finished& end, core::ServiceState service, bool had_no_socket) {
+  switch (end.ending) {
+    case Ending::broker_error: return SendErrorKind::broker_error;
+    case Ending::call_timeout: return SendErrorKind::timed_out;
+    case Ending::cancelled: return SendErrorKind::cancelled;
+    case Ending::invalid: return SendErrorKind::invalid_message;
+    case Ending::not_running: return service == core::ServiceState::not_started ? SendErrorKind::not_started : SendErrorKind::shut_down;
+    default: break;
+  }
+  if (end.fault) return SendErrorKind::bad_route;
+  if (end.lookup) return *end.lookup == core::LookupFailure::unknown_topic ? SendErrorKind::no_route : SendErrorKind::no_name_server;
+  switch (end.code) {
+    case core::kClientConnectFailed: return SendErrorKind::connect_failed;
+    case core::kClientTimeout: return SendErrorKind::no_answer;
+    case core::kClientBrokerNotExist: return had_no_socket ? SendErrorKind::connect_failed : SendErrorKind::no_address;
+    case core::kClientNoRoute: return SendErrorKind::no_route;
+    default: return SendErrorKind::connection_lost;
+  }
 }
 
 class CasePlayer {
  public:
-  explicit CasePlayer(const CasePlan& plan) : plan_(plan), sim_(5, 1) {
-    sim_.name_server.remove_route("T");
-    if (plan.cached) sim_.name_server.set_route("T", with_sim_addresses(*plan.cached));
-    sim_.name_server.react([this](const wire::Command& request) { return answer(request); });
-    for (const auto& broker : sim_.brokers)
-      broker->react([this, &broker](const wire::Command& request) { return react(*broker, request); });
-    sim_.environment.inject([this](IoStep step, std::size_t, const Address& peer) { return fault(step, peer); });
-    sim_.environment.delay_timers([this](Millis delay) { return lateness(delay); });
+  CasePlayer(const check::Case& test_case, const std::vector<core::Outcome>& expected)
+      : events_(test_case.events),
+        expected_(expected),
+        rule_(environment_, {.tolerance = test_case.settings.tolerance, .watch = std::bind_front(&CasePlayer::watch, this)}),
+        sends_({environment_, rule_, routes_, brokers_, connections_, checks_, signer_, default_queue_nums()}) {
+    for (std::size_t i = 0; i < events_.size(); ++i) plan(i);
   }
 
-  CaseResult run() {
-    set_up();
-    begin();
-    actual_.results.resize(plan_.sends.size());
-    for (std::size_t i = 0; i < plan_.sends.size(); ++i) {
-      sim_.environment.run_until(plan_.sends[i].second + shift_);
-      send(plan_.sends[i].first, actual_.results[i]);
+  std::vector<std::string> run() {
+    for (index_ = 0; index_ < events_.size() && differences_.empty(); ++index_) {
+      const core::Event& event = events_[index_];
+      if (const auto* clock = std::get_if<core::SetClock>(&event)) {
+        if (clock->now < environment_.clock) throw Unplayable{"the clock goes backwards"};
+        environment_.clock = clock->now;
+      } else if (is_of_a_send(event)) {
+        play_event();
+      } else if (!std::holds_alternative<core::SupplyEntropy>(event)) {
+        compare({rule_.step(event)});
+      }
     }
-    if (plan_.shutdown) {
-      sim_.environment.run_until(*plan_.shutdown + shift_);
-      sim_.producer->async_shutdown(0, [] {});
-    }
-    sim_.environment.run_until(plan_.ends + shift_);
-    actual_.shift = shift_;
-    actual_.state = shadow_.state();
-    actual_.pending = producer().pending();
-    const std::vector<TimedOutcome> outcomes = actual_.outcomes;
-    end();
-    actual_.outcomes = outcomes;
-    actual_.replays = shadow_.same();
-    return actual_;
+    return differences_;
   }
 
  private:
-  net::Producer& producer() { return *sim_.producer; }
-  const core::Begin& first() const { return plan_.sends[0].first; }
-
-  void set_up() {
-    net::Settings settings = plan_.settings;
-    settings.watch = [this](const core::Event& event, const core::Outcome& outcome) { on_event(event, outcome); };
-    sim_.create(settings);
-    if (first().service != core::ServiceState::not_started) producer().start();
-    sim_.environment.run_for(2000);  // after the first heartbeat
-    sim_.environment.set_draws({plan_.cursor});
-    if (plan_.cached) look_up("T");
-    if (!plan_.connected.empty()) sim_.publish(kConnectTopic, 1);
-    for (const std::string& broker : plan_.connected)
-      sim_.send({.topic = kConnectTopic, .body = "x"}, {.queue = core::QueueName{broker, 0}});
-    if (!plan_.without_address.empty()) {
-      core::RouteData gone = embedded::make_route({}, 1);
-      for (const std::string& broker : plan_.without_address) gone.broker_datas->push_back({broker, std::nullopt});
-      sim_.name_server.set_route(kNoMasterTopic, gone);
-      look_up(kNoMasterTopic);
+  std::int32_t default_queue_nums() const {
+    for (const core::Event& event : events_) {
+      const auto* route = std::get_if<core::SetRoute>(&event);
+      if (route && route->for_send && route->default_queue_nums) return *route->default_queue_nums;
     }
-    if (first().service == core::ServiceState::shut_down) {
-      producer().async_shutdown([] {});
-      sim_.environment.run_for(2000);
+    return net::Settings{}.default_queue_nums;
+  }
+
+  /// The network must know beforehand how an attempt ends.
+  void plan(std::size_t i) {
+    if (const auto* entropy = std::get_if<core::SupplyEntropy>(&events_[i]))
+      environment_.draws.insert(environment_.draws.end(), entropy->draws.begin(), entropy->draws.end());
+    const auto* seen = std::get_if<core::Observe>(&events_[i]);
+    if (seen && !seen->broker && seen->what != What::cancelled && !std::holds_alternative<core::Fault>(expected_[i])) {
+      const auto found = std::find_if(attempts_.rbegin(), attempts_.rend(), [seen](const PlannedAttempt& planned) {
+        return !planned.end && (seen->attempt == 0 || seen->attempt == planned.attempt.attempt);
+      });
+      if (seen->what == What::interrupted) throw Unplayable{"a producer never reports this observation"};
+      if (found == attempts_.rend()) throw Unplayable{"several sends at a time"};
+      if (seen->what != What::handed_off) found->end = seen->what;
+      if (seen->what == What::handed_off && std::exchange(found->is_handed_over, true)) throw Unplayable{"a hand-over is repeated"};
+      if (found->is_handed_over && (!found->is_connected() || found->end == What::send_failed))
+        throw Unplayable{"a request is handed over, and then fails to be sent"};
+      observed_[i] = &*found;
     }
+    if (const auto* next = std::get_if<core::Attempt>(&expected_[i]))
+      started_[i] = &attempts_.emplace_back(PlannedAttempt{*next, static_cast<std::uint16_t>(attempts_.size() + 1)});
   }
 
-  /// Makes the producer look up a topic: this selector chooses no queue, so the send ends without an attempt.
-  void look_up(const std::string& topic) {
-    sim_.send({.topic = topic, .body = "x"}, {.selector = [](std::span<const core::QueueName> queues) { return queues.size(); }});
+  /// Gives the broker of a new attempt its address, just before the send asks for it.
+  void watch(const core::Event& event, const core::Outcome& outcome) {
+    if (!is_of_a_send(event)) return;
+    reported_.push_back(outcome);
+    std::visit(
+        [this](const auto& action) {
+          if constexpr (requires { action.limit; }) timer_at_ = environment_.clock + action.limit;
+        },
+        outcome);
+    const auto* next = std::get_if<core::Attempt>(&outcome);
+    if (!next || !started_.contains(index_)) return;
+    core::RouteData route = embedded::make_route({{next->broker.value, {"broker", started_[index_]->port}}}, 1);
+    if (started_[index_]->end == What::no_address) route.broker_datas->front().broker_addrs.reset();
+    brokers_.update("addresses", route);
   }
 
-  void begin() {
-    sim_.environment.run_for(2000);  // long enough that an early refresh runs at once
-    shift_ = sim_.environment.now() - plan_.sends[0].second;
-    playing_ = true;
+  void play_event() {
+    const core::Event& event = events_[index_];
+    const bool is_refused = std::holds_alternative<core::Fault>(expected_[index_]);
+    if (is_refused && std::holds_alternative<core::Begin>(event)) throw Unplayable{"a producer begins no such send"};
+    if (is_refused) return drop_late_event();
+    PlannedAttempt* const next = started_.contains(index_) ? started_[index_] : nullptr;
+    if (next && next->end == What::closed_reused) {
+      connections_.get({"broker", next->port}, [](const net::ConnectionOrError&) {});
+      environment_.peers[next->port].accept();
+    }
+    if (const auto* begin = std::get_if<core::Begin>(&event)) cause(*begin);
+    if (const auto* route = std::get_if<core::SetRoute>(&event)) cause(*route);
+    if (const auto* seen = std::get_if<core::Observe>(&event)) cause(*seen);
+    if (std::holds_alternative<core::Timer>(event)) {
+      const auto* waiting = std::get_if<core::Waiting>(&expected_[index_]);
+      if (environment_.clock < timer_at_ && waiting && !waiting->refresh) return;
+      if (environment_.clock < timer_at_) throw Unplayable{"a timer comes before the rule needs it"};
+      run_timers(core::kTimeEnd);
+    }
+    compare(std::exchange(reported_, {}));
+    if (!differences_.empty()) return;
+    if (next && next->is_connected()) connect(*next);
+    if (const auto* end = std::get_if<core::Finished>(&expected_[index_])) check_result(*end);
   }
 
-  void send(const core::Begin& begin, std::vector<net::SendResult>& results) {
-    net::Message message{.topic = *begin.message.topic, .body = std::string(static_cast<std::size_t>(*begin.message.body_size), 'x')};
-    net::SendOptions options{.timeout = begin.timeout, .queue = begin.queue};
-    const auto done = [&results](net::SendResult result) { results.push_back(std::move(result)); };
-    if (begin.mode == core::Mode::async) return producer().async_send(std::move(message), std::move(options), done);
-    if (begin.mode == core::Mode::oneway) return producer().async_send_oneway(std::move(message), std::move(options), done);
-    const std::size_t posts = sim_.environment.posts();
-    callers_.emplace_back([this, message, options, &results] { results.push_back(producer().send(message, options)); });
-    while (sim_.environment.posts() == posts) std::this_thread::yield();
+  void run_timers(Millis longest) {
+    environment_.run(longest, [this] { return !reported_.empty(); });
   }
 
-  /// Shuts the producer down, so that all blocked calls return.
-  void end() {
-    producer().async_shutdown(0, [] {});
-    sim_.environment.run_for(20000);
-    for (std::thread& caller : callers_) caller.join();
+  /// No send waits for the event. The rule must not hear of a late route.
+  void drop_late_event() {
+    if (std::holds_alternative<core::SetRoute>(events_[index_]) && sends_.in_flight() == 0) answer_look_up({});
+    require(std::exchange(reported_, {}).empty(), "the rule gets a late event");
   }
 
-  // ---- The simulated servers and network ----
-
-  void on_event(const core::Event& event, const core::Outcome& outcome) {
-    shadow_.step(event, outcome);
-    if (!playing_) return;
-    const auto* waiting = std::get_if<core::Waiting>(&outcome);
-    const bool pauses = waiting && waiting->pause.value > 0;
-    attempts_ += std::holds_alternative<core::Attempt>(outcome) ? 1 : 0;
-    lookups_ += std::holds_alternative<core::Lookup>(outcome) ? 1 : 0;
-    pauses_ += pauses ? 1 : 0;
-    if (!waiting || pauses) armed_ = false;
-    looking_up_ = std::holds_alternative<core::Lookup>(outcome) || (looking_up_ && waiting && !pauses);
-    pausing_ = pauses;
-    const auto* route = std::get_if<core::SetRoute>(&event);
-    const auto* observe = std::get_if<core::Observe>(&event);
-    const bool of_the_send = std::holds_alternative<core::Begin>(event) || std::holds_alternative<core::Timer>(event) ||
-                             (route && route->for_send) || (observe && !observe->broker);
-    if (!of_the_send || std::holds_alternative<core::Waiting>(outcome)) return;
-    actual_.outcomes.push_back({outcome, sim_.environment.now() - shift_});
+  void cause(const core::Begin& begin) {
+    if (sends_.in_flight() > 0) throw Unplayable{"several sends at a time"};
+    begin_ = begin;
+    began_ = environment_.clock;
+    results_.clear();
+    of_the_send_.clear();
+    net::SendOrder order{{}, begin.mode, begin.service, begin.timeout, begin.retries, begin.retry_not_ok, begin.cap, begin.queue};
+    order.prepared.facts = begin.message;
+    order.prepared.request.topic = begin.message.topic.value_or("");
+    order.prepared.body = std::make_shared<const std::string>("x");
+    sends_.begin(std::move(order), [this](net::SendResult&& result) { results_.push_back(std::move(result)); });
   }
 
-  const AttemptPlan* attempt() const {
-    return attempts_ == 0 || attempts_ > plan_.attempts.size() ? nullptr : &plan_.attempts[attempts_ - 1];
+  /// An older look-up or that of the template may come in between.
+  void cause(const core::SetRoute& route) {
+    if (route.failure && route.failure != core::LookupFailure::unknown_topic && route.failure != core::LookupFailure::bad_answer)
+      throw Unplayable{"the scripted name server always answers"};
+    if (route.route && !wire::read_route_answer(wire::answer_to({}, *route.route, wire::IntegerKeys::quoted)))
+      throw Unplayable{"the producer refuses the route before the rule gets it"};
+    for (int i = 0; i < 3 && reported_.empty(); ++i) answer_look_up(route);
   }
-  const LookupPlan* lookup() const { return !looking_up_ || lookups_ > plan_.lookups.size() ? nullptr : &plan_.lookups[lookups_ - 1]; }
-  Millis until(Millis moment) const { return moment + shift_ - sim_.environment.now(); }
 
-  Reaction react(const embedded::Broker& broker, const wire::Command& request) {
-    const auto message = wire::read_send_request(request);
-    if (!playing_ || !message) return {};
-    actual_.arrived.push_back({broker.name(), message->queue_id});
-    const AttemptPlan* planned = attempt();
-    if (!planned) return {};
-    if (!planned->at) return {.kind = Reaction::Kind::silence};
-    Reaction reaction{.delay = until(*planned->at), .code = planned->code};
-    switch (planned->what) {
-      case What::answer: reaction.status = wire::ResponseCode{planned->code}; break;
-      case What::broker_error: reaction.kind = Reaction::Kind::refuse; break;
+  void answer_look_up(const core::SetRoute& route) {
+    run_timers(0);
+    if (!environment_.peers.contains(kNameServerPort)) return;
+    ScriptedPeer& server = environment_.peers[kNameServerPort];
+    server.accept();
+    server.end_write();
+    const std::optional<wire::Command> request = *server.received.next();
+    if (!request) return;
+    const bool is_unknown = route.failure == core::LookupFailure::unknown_topic;
+    const auto code = is_unknown ? wire::ResponseCode::topic_not_exist : wire::ResponseCode::system_error;
+    server.send(*wire::encode(route.route ? answer_to(*request, *route.route, wire::IntegerKeys::quoted) : answer_to(*request, code)));
+  }
+
+  void cause(const core::Observe& seen) {
+    if (seen.what == What::cancelled) return sends_.cancel_all();
+    PlannedAttempt& planned = *observed_.at(index_);
+    planned.ended = environment_.clock;
+    if (seen.what == What::no_address) return run_timers(0);
+    ScriptedPeer& broker = environment_.peers[planned.port];
+    if (const auto error = connect_error(seen.what)) return broker.refuse(*error);
+    switch (seen.what) {
+      case What::handed_off: return broker.end_write();
+      case What::send_failed: return broker.end_write(net::IoError::failed);
       case What::closed_fresh:
-      case What::closed_reused: reaction.kind = Reaction::Kind::close; break;
-      case What::undecodable: reaction.kind = Reaction::Kind::garbage; break;
-      default: reaction.kind = Reaction::Kind::silence; break;
+      case What::closed_reused: return broker.close();
+      case What::undecodable: return broker.send("\xff\xff\xff\xff no frame");
+      case What::answer:
+      case What::broker_error: return broker.send(*wire::encode(answer_of(seen, planned.request)));
+      default: throw Unplayable{"a producer never reports this observation"};
     }
-    return reaction;
   }
 
-  Reaction answer(const wire::Command& request) {
-    const LookupPlan* look_up_plan = playing_ ? lookup() : nullptr;
-    if (!look_up_plan) return {};
-    if (!look_up_plan->at || look_up_plan->failure == core::LookupFailure::timed_out) return {.kind = Reaction::Kind::silence};
-    const Millis delay = until(*look_up_plan->at);
-    if (look_up_plan->failure == core::LookupFailure::unknown_topic)
-      return {.kind = Reaction::Kind::refuse, .delay = delay, .code = kTopicNotExist};
-    if (look_up_plan->failure) return {.kind = Reaction::Kind::refuse, .delay = delay, .code = kSystemError};
-    sim_.name_server.set_route(wire::read_route_request(request)->topic, with_sim_addresses(*look_up_plan->route));
-    return {.delay = delay};
+  wire::Command answer_of(const core::Observe& seen, const wire::Command& request) const {
+    if (begin_.mode == core::Mode::oneway) throw Unplayable{"a oneway message gets no answer"};
+    const bool is_stored = seen.code == core::kSuccess || (seen.code >= core::kFlushDiskTimeout && seen.code <= core::kFlushSlaveTimeout);
+    if (is_stored != (seen.what == What::answer)) throw Unplayable{"the code of an answer does not fit its kind"};
+    wire::SendAnswer stored;
+    stored.message_id = "id";
+    wire::Command answer = answer_to(request, stored);
+    answer.code = seen.code;
+    answer.remark = "a remark";
+    return answer;
   }
 
-  IoFault fault(IoStep step, const Address& peer) {
-    if (!playing_) return {};
-    const LookupPlan* look_up_plan = lookup();
-    if (look_up_plan && step == IoStep::connect && look_up_plan->failure == core::LookupFailure::connect_failed)
-      return {IoFault::Kind::refused, until(*look_up_plan->at)};
-    const AttemptPlan* planned = attempt();
-    if (!planned || peer.host != "host-" + planned->broker) return {};
-    const Millis delay = planned->at ? until(*planned->at) : 0;
-    if (step == IoStep::connect && planned->what == What::connect_refused) return {IoFault::Kind::refused, delay};
-    if (step == IoStep::connect && planned->what == What::bad_argument) return {IoFault::Kind::failed, delay};
-    if (step == IoStep::resolve && planned->what == What::name_not_resolved) return {IoFault::Kind::not_resolved, delay};
-    if (step == IoStep::connect && planned->what == What::connect_timed_out) return {IoFault::Kind::silence, 0};
-    if (step == IoStep::write && planned->what == What::send_failed) return {IoFault::Kind::failed, delay};
-    const bool stays_here =
-        first().mode == core::Mode::oneway && planned->what != What::handed_off;  // it can fail only while it is written
-    const bool closes = planned->what == What::closed_fresh || planned->what == What::closed_reused;
-    if (step == IoStep::write && stays_here) return {closes ? IoFault::Kind::closed : IoFault::Kind::silence, delay};
-    if (step == IoStep::write && planned->stays_unwritten()) return {IoFault::Kind::silence, 0};
-    if (step == IoStep::write && planned->handed) return {IoFault::Kind::late, until(*planned->handed)};
-    return {};
+  void connect(PlannedAttempt& planned) {
+    ScriptedPeer& broker = environment_.peers[planned.port];
+    broker.accept();
+    planned.request = broker.received.next()->value_or(wire::Command{});
+    const auto message = wire::read_send_request(planned.request);
+    require(message && message->queue_id == planned.attempt.queue.id, "the broker gets no request for the queue");
+    if (planned.is_handed_over || planned.end == What::send_failed || begin_.mode == core::Mode::oneway) return;
+    broker.end_write();
+    const std::vector<core::Outcome> outcomes = std::exchange(reported_, {});
+    require(outcomes.size() == 1 && std::holds_alternative<core::Waiting>(outcomes[0]), "the send does not wait after the hand-over");
   }
 
-  /// The delay of the timer of the current look-up, pause or attempt, and how late the timer runs.
-  std::pair<Millis, Millis> timer() const {
-    if (const LookupPlan* look_up_plan = lookup()) return {look_up_plan->limit, look_up_plan->late};
-    if (pausing_ && pauses_ <= plan_.pauses.size()) return {plan_.pauses[pauses_ - 1].length, plan_.pauses[pauses_ - 1].late};
-    if (const AttemptPlan* planned = attempt()) return {planned->attempt.limit, planned->late};
-    return {-1, 0};
+  void compare(const std::vector<core::Outcome>& outcomes) {
+    std::string got;
+    for (const core::Outcome& outcome : outcomes) got += to_text(outcome);
+    require(outcomes == std::vector{expected_[index_]}, "expected " + to_text(expected_[index_]) + ", got " + got);
+    if (started_.contains(index_)) of_the_send_.push_back(started_[index_]);
   }
 
-  /// How late a timer runs. Only the timer of the current step is late: the first one with its delay.
-  Millis lateness(Millis delay) {
-    const auto [expected, late] = timer();
-    if (!playing_ || armed_ || delay != expected) return 0;
-    armed_ = true;
-    return late;
+  /// The send must have exactly one result, which agrees with the rule's outcome.
+  void check_result(const core::Finished& end) {
+    if (results_.size() != 1 || results_[0].attempts.size() != of_the_send_.size()) return require(false, "the result is missing or wrong");
+    const net::SendResult& result = results_[0];
+    bool had_no_socket = false;
+    for (std::size_t i = 0; i < of_the_send_.size(); ++i) {
+      const PlannedAttempt& planned = *of_the_send_[i];
+      const net::AttemptRecord& record = result.attempts[i];
+      require(record.queue == planned.attempt.queue, "a record has another queue");
+      require(!planned.end || record.what == planned.end, "a record has another end");
+      require(began_ + record.ended == (planned.end ? planned.ended : environment_.clock), "a record has another time");
+      had_no_socket = had_no_socket || planned.end == What::bad_argument;
+    }
+    if (end.ending == Ending::answered || end.ending == Ending::handed_over)
+      return require(result.ok() && static_cast<std::int32_t>(result.status) == end.code, "the result has another status");
+    require(result.error && result.error->kind == kind_of(end, begin_.service, had_no_socket) && !result.error->text.empty() &&
+                (end.ending != Ending::broker_error || result.error->code == end.code),
+            "the result has another error");
   }
 
-  const CasePlan& plan_;
-  CaseResult actual_;
-  ShadowExecutor shadow_;
-  SimCluster sim_;
-  bool playing_ = false, looking_up_ = false, pausing_ = false, armed_ = false;
-  Millis shift_ = 0;
-  std::size_t attempts_ = 0, lookups_ = 0, pauses_ = 0;
-  std::vector<std::thread> callers_;
+  void require(bool holds, const std::string& difference) {
+    if (!holds) differences_.push_back("event " + std::to_string(index_) + ": " + difference);
+  }
+
+  const std::vector<core::Event>& events_;
+  const std::vector<core::Outcome>& expected_;
+  std::deque<PlannedAttempt> attempts_;
+  std::map<std::size_t, PlannedAttempt*> started_, observed_;  ///< by the event that starts or observes the attempt
+  std::size_t index_ = 0;                                      ///< of the current event
+  std::vector<core::Outcome> reported_;                        ///< by the producer's rule, for the current event
+  Millis timer_at_ = 0;                                        ///< when the rule needs its timer
+  core::Begin begin_;                                          ///< of the current send
+  Millis began_ = 0;
+  std::vector<const PlannedAttempt*> of_the_send_;
+  std::vector<net::SendResult> results_;
+  std::vector<std::string> differences_;
+
+  ScriptedEnvironment environment_;
+  net::Rule rule_;
+  net::Brokers brokers_;
+  net::Signer signer_{std::nullopt};
+  net::Connections connections_{environment_, {}};
+  net::ConnectionChecks checks_{environment_, connections_, signer_, {"client", {"group"}}};
+  net::NameServers name_servers_{environment_, connections_, {{"names", kNameServerPort}}, core::kTimeEnd, core::kTimeEnd};
+  net::Routes routes_{environment_, rule_, brokers_, name_servers_, {.poll = core::kTimeEnd, .min_between = 0, .min_for_sends = 0}};
+  net::Sends sends_;
 };
 
 }  // namespace
 
-std::vector<std::string> play(const CasePlan& plan) { return compare(plan, CasePlayer(plan).run()); }
+std::vector<std::string> play(const check::Case& test_case, const std::vector<core::Outcome>& expected) {
+  return CasePlayer(test_case, expected).run();
+}
 
 }  // namespace sidestep::test

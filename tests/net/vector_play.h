@@ -1,14 +1,19 @@
-// Plays a case of the vectors on a real producer. The embedded servers and the simulated network follow the plan of the case.
+// Plays a case of the vectors on the producer's sends, routes and connections. A scripted network causes each event of a send.
 #pragma once
 
 #include <string>
 #include <vector>
 
-#include "tests/net/vector_plan.h"
+#include "check/json/json_form.h"
 
 namespace sidestep::test {
 
-/// Describes all differences from the plan. Empty if there are none.
-std::vector<std::string> play(const CasePlan& plan);
+/// Thrown if a real producer can't play the case.
+struct Unplayable {
+  std::string reason;
+};
+
+/// Describes all differences from `expected`, which has an outcome for each event. Empty if there are none. Throws Unplayable.
+std::vector<std::string> play(const check::Case& test_case, const std::vector<core::Outcome>& expected);
 
 }  // namespace sidestep::test

@@ -29,10 +29,6 @@ struct WatchedCluster {
   net::SendResult send() { return sim.send(); }
   embedded::Broker& broker(std::size_t i) { return sim.broker(i); }
   auto connects_to(const Address& peer) const { return std::ranges::count(connects, peer); }
-  /// Sends two messages, so that both brokers have a connection.
-  void warm_up() {
-    for (int i = 0; i < 2; ++i) ASSERT_TRUE(send().ok());
-  }
 };
 
 }  // namespace sidestep::test

@@ -72,8 +72,8 @@ void ConnectionChecks::ask_on_second_connection(Check& check) {
     const auto* opened = std::get_if<OpenConnection>(&result);
     if (opened == nullptr) return;
     ask(*opened->connection, {.done = [this, &check](const ResponseOrError& reply) {
-                                if (std::holds_alternative<wire::Command>(reply)) check.answered_at = environment_->now();
-                              }});
+      if (std::holds_alternative<wire::Command>(reply)) check.answered_at = environment_->now();
+    }});
   });
 }
 

@@ -1,4 +1,4 @@
-// A small program that uses the library. One of two brokers is blamed, so the rule `strict` must select a message queue of the other one.
+// A small program that uses the library. One of two brokers is failing, so the rule `strict` must select a message queue of the other one.
 // Then the program encodes a send request for this queue, and asks a producer that was not started to send.
 #include <sidestep/core/executor.h>
 #include <sidestep/net/producer.h>

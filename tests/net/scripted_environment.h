@@ -1,0 +1,124 @@
+// An environment in which nothing happens by itself. The test ends each connect, write and read, and runs the timers.
+#pragma once
+
+#include <algorithm>
+#include <deque>
+#include <map>
+#include <stdexcept>
+#include <utility>
+
+#include "net/io/environment.h"
+#include "wire/decoder.h"
+
+namespace sidestep::test {
+
+/// The server's end of a connection. Each function does nothing unless the client waits for it.
+struct ScriptedPeer {
+  std::weak_ptr<net::Connected> connecting;
+  std::function<void(std::optional<net::IoError>)> writer;
+  std::function<void(std::optional<net::IoError>, std::size_t)> reader;
+  std::span<char> into;
+  wire::Decoder received;
+
+  struct ClientEnd final : net::Stream {
+    explicit ClientEnd(ScriptedPeer& other) : peer(&other) {}
+    ~ClientEnd() override {
+      peer->writer = nullptr;
+      peer->reader = nullptr;
+    }
+    void read(std::span<char> buffer, std::function<void(std::optional<net::IoError>, std::size_t)> done) override {
+      peer->into = buffer;
+      peer->reader = std::move(done);
+    }
+    void write(std::vector<net::Bytes> pieces, std::function<void(std::optional<net::IoError>)> done) override {
+      for (const net::Bytes& piece : pieces) peer->received.feed(*piece);
+      peer->writer = std::move(done);
+    }
+    net::SendQueue send_queue() const override { return {}; }
+
+    ScriptedPeer* peer;
+  };
+
+  void accept() {
+    if (const auto done = std::exchange(connecting, {}).lock()) (*done)(std::make_unique<ClientEnd>(*this));
+  }
+  void refuse(net::IoError error) {
+    if (const auto done = std::exchange(connecting, {}).lock()) (*done)(error);
+  }
+  void end_write(std::optional<net::IoError> error = std::nullopt) {
+    if (const auto done = std::exchange(writer, nullptr)) done(error);
+  }
+  void send(std::string_view bytes) {
+    while (reader && !bytes.empty()) {
+      const std::size_t size = bytes.copy(into.data(), into.size());
+      bytes.remove_prefix(size);
+      std::exchange(reader, nullptr)(std::nullopt, size);
+    }
+  }
+  void close() {
+    if (const auto done = std::exchange(reader, nullptr)) done(net::IoError::closed, 0);
+  }
+};
+
+class ScriptedEnvironment final : public net::Environment {
+ public:
+  net::Millis clock = 0;
+  std::deque<std::int32_t> draws;               ///< after the last one, each draw is 0
+  std::map<std::uint16_t, ScriptedPeer> peers;  ///< by port; only the first connect to a port can end
+
+  /// Runs the posted work and the timers that are due, until `done` returns true. Leaves out the timers with a delay above `longest`.
+  void run(net::Millis longest, const std::function<bool()>& done) {
+    const auto is_due = [&](const Work& work) { return work.at <= clock && work.delay <= longest; };
+    while (!done()) {
+      const auto next = std::ranges::find_if(work_, is_due);
+      if (next == work_.end()) return;
+      const auto callback = next->callback.lock();
+      work_.erase(next);
+      if (callback) (*callback)();
+    }
+  }
+
+  net::Millis now() const override { return clock; }
+  net::Millis wall_clock() const override { return clock; }
+  std::int32_t draw() override {
+    if (draws.empty()) return 0;
+    const std::int32_t next = draws.front();
+    draws.pop_front();
+    return next;
+  }
+  void post(std::function<void()> work) override { posted_.push_back(after(0, std::move(work))); }
+  std::unique_ptr<net::Timer> after(net::Millis delay, std::function<void()> work) override {
+    auto timer = std::make_unique<Owner<net::Timer, std::function<void()>>>(std::move(work));
+    work_.push_back({clock + delay, delay, timer->callback});
+    return timer;
+  }
+  std::unique_ptr<net::Connecting> connect(const net::Address& to, std::shared_ptr<const net::TlsContext>, net::Millis,
+                                           net::Connected done) override {
+    auto connecting = std::make_unique<Owner<net::Connecting, net::Connected>>(std::move(done));
+    if (!peers.contains(to.port)) peers[to.port].connecting = connecting->callback;
+    return connecting;
+  }
+  bool running_in_this_thread() const override { return true; }
+  std::size_t address_count(const std::string&) const override { return 1; }
+  void rotate_addresses(const std::string&) override {}
+  void run_blocking(std::function<std::function<void()>()>) override { throw std::logic_error("a script has no helper threads"); }
+  std::unique_ptr<net::Listener> listen(const net::Address&, std::function<void(std::unique_ptr<net::Stream>)>) override {
+    throw std::logic_error("a script has no listeners");
+  }
+
+ private:
+  template <class Handle, class Callback>
+  struct Owner final : Handle {
+    explicit Owner(Callback owned) : callback(std::make_shared<Callback>(std::move(owned))) {}
+    std::shared_ptr<Callback> callback;
+  };
+  struct Work {
+    net::Millis at, delay;
+    std::weak_ptr<std::function<void()>> callback;
+  };
+
+  std::vector<Work> work_;
+  std::vector<std::unique_ptr<net::Timer>> posted_;
+};
+
+}  // namespace sidestep::test
