@@ -16,5 +16,5 @@ target_include_directories(sidestep_mutants_runner PRIVATE ${PROJECT_SOURCE_DIR}
 target_link_libraries(sidestep_mutants_runner PUBLIC sidestep::check PRIVATE sidestep_warnings)
 add_executable(sidestep_mutants EXCLUDE_FROM_ALL ${sources} ${changed}/mutants.tsv)
 target_include_directories(sidestep_mutants BEFORE PRIVATE ${changed} ${PROJECT_SOURCE_DIR})
-target_compile_options(sidestep_mutants PRIVATE -w -O1)  # the switches cause many warnings, and compile slowly with -O3
+target_compile_options(sidestep_mutants PRIVATE -w -Wno-narrowing -O1)  # the switches cause many warnings, and compile slowly with -O3
 target_link_libraries(sidestep_mutants PRIVATE sidestep_mutants_runner)

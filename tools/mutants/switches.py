@@ -2,8 +2,8 @@
 
 SOURCE is the folder src. TARGET gets a copy of core with the changed headers, and the list mutants.tsv: number, file, line, place, change.
 
-Left out: a declaration, because nothing compiles without it; nullptr, the operator & and the size of a ladder, because the mutant would read
-invalid memory; and a number with a name, because the number is changed wherever the rule uses the name.
+Left out: a declaration, because nothing compiles without it; nullptr and the operator &, because the mutant would read invalid memory;
+and a number with a name, because the number is changed wherever the rule uses the name.
 """
 import json
 import pathlib
@@ -17,8 +17,8 @@ from header import Header
 # Operator: its function in switches.h, and the operator of the mutant.
 OPERATORS = {
     "<": ("less", "<="), "<=": ("at_most", "<"), ">": ("more", ">="), ">=": ("at_least", ">"), "==": ("equal", "!="), "!=": ("differ", "=="),
-    "+": ("plus", "-"), "-": ("minus", "+"), "/": ("divided", "*"), "%": ("remainder", "nothing"), "&&": ("both", "||"), "||": ("either", "&&"),
-    "&": ("common", "|"), "|": ("joined", "&"), "<<": ("left", ">>"), ">>": ("right", "<<"),
+    "+": ("plus", "-"), "-": ("minus", "+"), "*": ("times", "+"), "/": ("divided", "*"), "%": ("remainder", "nothing"),
+    "&&": ("both", "||"), "||": ("either", "&&"), "&": ("common", "|"), "|": ("joined", "&"), "<<": ("left", ">>"), ">>": ("right", "<<"),
     "+=": ("add", "-="), "-=": ("subtract", "+="), "*=": ("multiply", "/="),
 }
 UNARY = {"!": ("flag", "nothing"), "-": ("negative", "nothing"), "++": ("up", "--"), "--": ("down", "++")}
@@ -35,9 +35,10 @@ WRAPPERS = {"ImplicitCastExpr", "ParenExpr", "ExprWithCleanups", "MaterializeTem
 # These have no value of their own, or their parts have the switches.
 PLAIN = WRAPPERS | CALLS | {
     "ArraySubscriptExpr", "BreakStmt", "CXXConstructExpr", "CXXDefaultInitExpr", "CXXDependentScopeMemberExpr", "CXXFunctionalCastExpr",
-    "CXXNullPtrLiteralExpr", "CXXStaticCastExpr", "CXXThisExpr", "CaseStmt", "CompoundStmt", "ConditionalOperator", "DeclRefExpr", "DeclStmt",
-    "DefaultStmt", "IfStmt", "InitListExpr", "MemberExpr", "ReturnStmt", "SwitchStmt", "UnresolvedMemberExpr", "VarDecl"}
-USED_OUTSIDE = ("kTimeEnd",)  # a number with a name that only other parts of the core use
+    "CXXNullPtrLiteralExpr", "CXXStaticCastExpr", "CXXThisExpr", "CaseStmt", "CompoundStmt", "ConditionalOperator", "ContinueStmt",
+    "DeclRefExpr", "DeclStmt", "DefaultStmt", "IfStmt", "ImplicitValueInitExpr", "InitListExpr", "MemberExpr", "ReturnStmt",
+    "SwitchStmt", "UnresolvedMemberExpr", "VarDecl"}
+USED_OUTSIDE = ("kTimeEnd",)  # a number with a name that other parts of the core use
 SHOWN = 90  # characters
 
 
@@ -48,11 +49,15 @@ def bare(node):
     return node
 
 
+def callee(node):
+    return bare(node["inner"][0]).get("referencedDecl", {}).get("name", "")
+
+
 def operator(node):
     """The operator of an expression; "" if it has none."""
     if node["kind"] != "CXXOperatorCallExpr":
         return node.get("opcode", "")
-    return bare(node["inner"][0]).get("referencedDecl", {}).get("name", "").removeprefix("operator")
+    return callee(node).removeprefix("operator")
 
 
 def neighbours(node, found):
@@ -88,7 +93,12 @@ class Switches(Header):
 
     def table(self, node, span):
         """Whether a variable is an array, a struct or a text. If a mutant changes a value of it, the variable is filled again."""
-        if span is None or re.fullmatch(r"const (Millis|BrokerId|std::\w+)", node["type"]["qualType"]) and node["name"] not in USED_OUTSIDE:
+        if span is None:
+            return False
+        if re.fullmatch(r"const (Millis|BrokerId|std::\w+)", node["type"]["qualType"]) and node["name"] not in USED_OUTSIDE:
+            value = bare(node["inner"][0])
+            if value.get("referencedDecl", {}).get("name") in USED_OUTSIDE:
+                self.wrap(self.span(value), "unchanged::", "")
             return False
         self.replace(span[0], span[0] + len("inline constexpr "), f"MUTANTS_TABLE({node['name']}, ")
         self.replace(span[1], span[1] + 1, ")")
@@ -147,12 +157,17 @@ class Switches(Header):
         if function != "flag":
             self.replace(span[0], span[0] + len(node["opcode"]), "")
 
+    def extreme(self, node, span):
+        """A call of min or max gives always its first value, or always its second."""
+        numbers = [self.mutant(span[0], f"{self.shown(span)} gives its {which} value") for which in ("first", "second")]
+        self.replace(span[0], self.text.index("(", span[0]) + 1, f"mutants::extreme({numbers[0]}, {callee(node)}, ")
+
     def constant(self, node, span, around):
         function, named = LITERALS.get(node["kind"]), node.get("referencedDecl", {})
         if named.get("kind") == "EnumConstantDecl":
             other = self.shown(span).rpartition("::")[0] + "::" + self.neighbours[named["id"]]
             self.wrap(span, f"mutants::other({self.mutant(span[0], f'{self.shown(span)} becomes {other} in {around}')}, ", ")")
-        elif named.get("kind") == "VarDecl" and re.match("k(?!LadderSteps)[A-Z]", named["name"]) and not re.search(r"[\[*]|View", node["type"]["qualType"]):
+        elif named.get("kind") == "VarDecl" and re.match("k[A-Z]", named["name"]) and not re.search(r"[\[*]", node["type"]["qualType"]):
             function = "number"
         if function:
             self.wrap(span, f"mutants::{function}({self.mutant(span[0], f'{self.shown(span)} becomes {BECOMES[function]} in {around}')}, ", ")")
@@ -169,6 +184,8 @@ class Switches(Header):
             self.binary(node, span)
         elif kind == "UnaryOperator" and node["opcode"] in UNARY and not node.get("isPostfix"):
             self.unary(node, span)
+        elif kind == "CallExpr" and callee(node) in ("min", "max"):
+            self.extreme(node, span)
         elif kind in LOOPS:
             self.condition(parts[LOOPS[kind]], text, ("never",))
         elif kind not in PLAIN and kind not in LITERALS and (kind, operator(node)) not in {("BinaryOperator", "="), ("CXXOperatorCallExpr", "="), ("UnaryOperator", "&")}:

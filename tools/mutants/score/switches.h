@@ -37,7 +37,11 @@ void assign(T& to, const T& from) {
     to = from;
 }
 /// Declares the variable `name` of the rule. The lambda has a variable of the same name, whose value depends on the mutant that is on.
+/// `unchanged::name` is its value for constant expressions.
 #define MUTANTS_TABLE(name, ...)                            \
+  namespace unchanged {                                     \
+  inline constexpr __VA_ARGS__;                             \
+  }                                                         \
   inline constinit __VA_ARGS__;                             \
   inline const ::sidestep::mutants::Table table_##name{[] { \
     __VA_ARGS__;                                            \
@@ -82,6 +86,10 @@ constexpr auto plus(int m, const L& l, const R& r) -> decltype(l + r) {
 template <class L, class R>
 constexpr auto minus(int m, const L& l, const R& r) -> decltype(l - r) {
   return on(m) ? l + r : l - r;
+}
+template <class L, class R>
+constexpr auto times(int m, const L& l, const R& r) -> decltype(l * r) {
+  return on(m) ? l + r : l * r;
 }
 template <class L, class R>
 constexpr auto divided(int m, const L& l, const R& r) -> decltype(l / r) {
@@ -131,6 +139,14 @@ constexpr T& down(int m, T& value) {
 template <class T>
 constexpr T negative(int m, T value) {
   return on(m) ? value : -value;
+}
+
+/// `choose` is min or max. Mutant m gives the first value, and mutant m + 1 the second.
+template <class T>
+constexpr T extreme(int m, T (*choose)(T, T), std::type_identity_t<T> first, std::type_identity_t<T> second) {
+  const T chosen = choose(first, second);
+  if (chosen != first && on(m)) return first;
+  return chosen != second && on(m + 1) ? second : chosen;
 }
 
 // ---- Conditions ----
