@@ -163,9 +163,9 @@ std::optional<Outcome> delay_before_attempt(World& world, Send& send, std::size_
   const StrictSendState& strict = send.strict;
   if (strict.failed_last == 0) return std::nullopt;
   const bool failed_last = last_attempt == strict.failed_last;
-  const bool blames_route = send.error == Ending::broker_error && send.error_code != kSystemError && send.error_code != kSystemBusy;
+  const bool doubts_route = send.error == Ending::broker_error && send.error_code != kSystemError && send.error_code != kSystemBusy;
   if (strict.route_is_stale && failed_last) return look_up_fresh_route(world, send, "send.looks_up_for_other");
-  if (strict.route_is_stale && attempts_left(send) == 1 && blames_route)
+  if (strict.route_is_stale && attempts_left(send) == 1 && doubts_route)
     return look_up_fresh_route(world, send, "send.looks_up_for_last_attempt");
   if (last_attempt <= strict.attempts_before_pause) return std::nullopt;
   if (failed_last && strict.failure != What::closed_reused) return pause(world, send, "send.pauses_for_last");
