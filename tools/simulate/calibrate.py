@@ -27,8 +27,8 @@ CASES = {
     "pause": {"rate": 20, "load": 60, "troubles": [{"kind": "pause", "brokers": ["a"], "from": FROM, "to": FROM + 1000}]},
     "grey": {"troubles": [{"kind": "grey", "brokers": ["a"], "from": FROM}]},
     "slow": {"troubles": [{"kind": "slow", "brokers": ["a"], "from": FROM, "delay": 700}]},
-    "all slow": {"troubles": [{"kind": "slow", "brokers": ["a", "b", "c"], "from": FROM, "delay": 1100}]},
-    "long pause": {"rate": 20, "load": 80, "busy_after": 2000, "troubles": [{"kind": "pause", "brokers": ["a"], "from": FROM, "to": FROM + 5000}]},
+    "all slow": {"load": 2, "troubles": [{"kind": "slow", "brokers": ["a", "b", "c"], "from": FROM, "delay": 1100}]},
+    "long pause": {"rate": 12, "load": 80, "busy_after": 2000, "troubles": [{"kind": "pause", "brokers": ["a"], "from": FROM, "to": FROM + 5000}]},
 }
 ROUTE = {"queueDatas": [{"brokerName": name, "readQueueNums": 4, "writeQueueNums": 4, "perm": 6} for name in "abc"],
          "brokerDatas": [{"brokerName": name, "brokerAddrs": {"0": "127.0.0.1:1"}} for name in "abc"]}  # the servers replace the addresses
