@@ -11,7 +11,7 @@ using namespace core;
 
 namespace {
 
-bool is_available(const Snapshot& state, const std::string& broker) {
+bool shows_available(const Snapshot& state, const std::string& broker) {
   return !state.items.contains(broker) || state.items.at(broker).available;
 }
 
@@ -21,7 +21,7 @@ bool is_isolated_for(const Snapshot& state, const std::string& topic, const std:
   for (const auto& [name, other] : state.topics) {
     if (name != topic && std::ranges::any_of(other.queues, may_be_at_broker)) return false;
   }
-  return !is_available(state, broker);
+  return !shows_available(state, broker);
 }
 
 }  // namespace
@@ -30,7 +30,7 @@ void Invariants::check_choice(CheckedStep& step, const std::string& topic, const
                               const std::vector<std::string>& no_alternatives) {
   if (!is_isolated_for(step.before, topic, chosen.broker) || std::ranges::any_of(no_alternatives, is_mock)) return;
   for (const QueueName& queue : topic_in(step.before, topic).queues) {
-    step.expect(contains(no_alternatives, queue.broker) || !is_available(step.before, queue.broker),
+    step.expect(contains(no_alternatives, queue.broker) || !shows_available(step.before, queue.broker),
                 "an isolated broker is never chosen while an alternative exists [ST-14]");
   }
 }

@@ -152,9 +152,12 @@ Outcome select_again_later(World& world, Send& send, std::string_view branch) {
 
 /// [ST-23] `wait`: that of the newest open attempt.
 bool is_much_faster(const World& world, const Send& send, const std::string& broker, std::int64_t wait) {
-  const bool is_known = strict_item(world, broker).last.has_value();
+  const StrictItem item = strict_item(world, broker);
+  if (item.last && wait > 2 * expected_cost(world, broker) + world.settings.tolerance) return true;
+  const bool was_attempted = item.attempted_at && world.now - *item.attempted_at < wait;
+  const bool is_known = item.last == Result::stored || item.last == Result::unsafe || item.silent_since || was_attempted;
   const bool is_late = wait >= 3 * cap_of(send.begin) || wait >= 3 * left(world, send);
-  return wait > 2 * expected_cost(world, broker) + world.settings.tolerance && (is_known || is_late);
+  return !is_known && is_late;
 }
 
 /// The look-up [ST-31] or the pause [ST-32] that comes instead of an attempt at a broker, if any. `last_attempt`: the number of the send's
@@ -163,7 +166,7 @@ std::optional<Outcome> delay_before_attempt(World& world, Send& send, std::size_
   const StrictSendState& strict = send.strict;
   if (strict.failed_last == 0) return std::nullopt;
   const bool failed_last = last_attempt == strict.failed_last;
-  const bool doubts_route = send.error == Ending::broker_error && send.error_code != kSystemError && send.error_code != kSystemBusy;
+  const bool doubts_route = send.error == Ending::broker_error && send.error_code != kSystemBusy;
   if (strict.route_is_stale && failed_last) return look_up_fresh_route(world, send, "send.looks_up_for_other");
   if (strict.route_is_stale && attempts_left(send) == 1 && doubts_route)
     return look_up_fresh_route(world, send, "send.looks_up_for_last_attempt");

@@ -41,6 +41,9 @@ class FaultItem:  # [ST-1]
     silent_since: Optional[int] = None
     busy_at: Optional[int] = None
 
+    def has_stored(self):
+        return self.last in (STORED, UNSAFE)
+
     def failing(self):
         return self.last in (FAILED, REFUSED)
 

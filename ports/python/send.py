@@ -22,7 +22,8 @@ GO_AWAY = 1500  # the broker asks for a new connection [ST-33]
 ELSEWHERE_CODES = {204, 205}  # only another broker can take this message
 REFUSING_CODES = {16, 17} | ELSEWHERE_CODES  # [ST-29]
 ROUTE_CODES = {14, 16, 17, 29}  # the route is probably out of date [ST-30]
-SYSTEM_CODES = {1, 2}  # the route may be out of date, but these codes mostly have other causes
+SYSTEM_BUSY = 2
+SYSTEM_CODES = {1, SYSTEM_BUSY}  # the route may be out of date, but these codes mostly have other causes
 RETRIED_CODES = ELSEWHERE_CODES | ROUTE_CODES | SYSTEM_CODES | {215, GO_AWAY}  # [ST-28]
 
 # Errors of the client itself. [ST-35]
@@ -238,7 +239,7 @@ class Send:
         if newest is not None and not self.much_faster(broker, self.waited(newest)):
             return self.select_later()
         failed_last = self.failed is not None and self.failed.number == last_attempt
-        last_chance = self.attempts_left == 1 and self.error[0] == "broker_error" and self.error[1] not in SYSTEM_CODES
+        last_chance = self.attempts_left == 1 and self.error[0] == "broker_error" and self.error[1] != SYSTEM_BUSY
         if self.stale and (failed_last or last_chance):  # [ST-31]
             return self.look_up_fresh_route()
         if last_attempt > self.rested and (self.failed.what != "closed_reused" if failed_last else self.failed.what in REACHED_NO_BROKER):
@@ -248,9 +249,11 @@ class Send:
 
     def much_faster(self, broker, waited):  # [ST-23]
         item = self.port.table.item(broker)
-        if item.last is None and waited < 3 * min(self.cap, self.remaining()):
-            return False
-        return waited > self.port.table.acceptable(item.expected_cost(self.port.now))
+        attempted = item.attempted_at is not None and self.port.now - item.attempted_at < waited
+        known = item.has_stored() or item.silent_since is not None or attempted
+        if not known and waited >= 3 * min(self.cap, self.remaining()):
+            return True
+        return item.last is not None and waited > self.port.table.acceptable(item.expected_cost(self.port.now))
 
     # ---- actions ----
 

@@ -71,7 +71,6 @@ TEST(ClusterEvents, ATopicMayLoseQueues) {
       sim.publish("T", 8);
       sim.environment.run_for(31000);
       sim.publish("T", 2);
-      if (code == kSystemError) continue;  // this code mostly has other causes, so sends ask for a fresh route only when they end
       EXPECT_EQ(burst(sim, 100), 100) << brokers << " brokers";
     }
   }

@@ -104,6 +104,20 @@ void faster_brokers(std::vector<Draft>& all) {
       {{limited(3000, 2, 500)}, clock(11499), {timer(), refreshing(waiting(50))}, clock(11500), {timer(), attempt("b", 0, 500, 2)}});
   add("new broker, 3 times the remaining time", "a broker without a result is tried once the wait is 3 times the remaining time",
       {begun(), clock(12249), {timer(), refreshing(waiting(100))}, clock(12250), {timer(), attempt("b", 0, 562, 2)}});
+  const Steps late = {begun(), clock(12249), {timer(), refreshing(waiting(100))}, clock(12250)};
+  const Steps tries_b = {{timer(), attempt("b", 0, 562, 2)}}, waits = {{timer(), waiting(100)}};
+  add("broker gave no answer long ago", "a broker that gave no answer before this send is tried as late as a new one",
+      in_order({{observed("b", 7000, What::silent)}, late, tries_b}));
+  add("broker was slow long ago", "a broker that stored slowly is not tried beside an open attempt",
+      in_order({{answered("b", 7000)}, late, waits}));
+  add("broker was slow and unsafe long ago", "the same holds after a store status other than OK",
+      in_order({{observed("b", 7000, What::answer, core::kSlaveNotAvailable)}, late, waits}));
+  add("broker gave no answer at the start", "an attempt that is as old as the wait says nothing recent",
+      in_order({late, {observed("b", 10000, What::silent)}, tries_b}));
+  add("broker gave no answer meanwhile", "a broker that gave no answer during the wait is known to be slow",
+      in_order({late, {observed("b", 10001, What::silent)}, waits}));
+  add("new broker is silent", "a broker without a result is not tried while it is silent itself",
+      in_order({{observed("b", 9000, What::handed_off)}, late, waits}));
   for (const auto& [cap, again] : {std::pair<Millis, Millis>{99, 10}, {109, 10}, {110, 11}}) {
     all.push_back(strict_send("no other broker, cap " + std::to_string(cap),
                               "without a candidate, the send selects again after a tenth of the cap, rounded down, and at least 10 ms",

@@ -157,8 +157,10 @@ void fresh_routes(std::vector<Draft>& all) {
        until(11600, attempt("a", 0, 1000, 2)),
        {{found(brokers(2, 1)), refused_event("slot")}}});
   const Steps stale = {begun(), {answers_code(core::kInvalidParameter), refreshing(attempt("b", 0, 1000, 2))}};
-  add("fresh route for the last attempt", "after a code other than 1 and 2, the last attempt waits until a stale route is fresh", {"ST-31"},
-      3, {stale, {{answers_code(core::kFlowControl), asking(1500)}, {found(brokers(3, 1)), attempt("c", 0, 1000, 3)}}});
+  add("fresh route for the last attempt", "after a code other than 2, the last attempt waits until a stale route is fresh", {"ST-31"}, 3,
+      {stale, {{answers_code(core::kFlowControl), asking(1500)}, {found(brokers(3, 1)), attempt("c", 0, 1000, 3)}}});
+  add("code 1 before the last attempt", "the code 1 may mean that the queue is gone, so the last attempt waits for a fresh route",
+      {"ST-31"}, 3, {stale, {{answers_code(core::kSystemError), asking(1500)}}});
   add("busy before the last attempt", "after the code 2, the last attempt does not wait for a fresh route", {"ST-31"}, 3,
       {stale, {{answers_code(core::kSystemBusy), attempt("c", 0, 1000, 3)}}});
   add("no code before the last attempt", "after an error without a code, the last attempt does not wait for a fresh route", {"ST-31"}, 3,

@@ -47,6 +47,9 @@ struct JavaSendState {
   std::int32_t callbacks = 0;            ///< how often the callback was called before the end
 };
 
+/// Whether the event `looked_up` fits the send.
+constexpr bool waits_for_route(const JavaSendState& state) { return belongs(state.phase, SendEventKind::looked_up); }
+
 /// An update of the fault table: one call of updateFaultItem in Java. The latency is in ms.
 struct Booking {
   BrokerId broker = kNoBroker;

@@ -46,8 +46,10 @@ constexpr Millis strict_cap(Mode mode, std::int32_t retries, Millis cap, Millis 
 
 /// [ST-23] Whether a send may try this broker beside an attempt that has waited for `wait` ms. `patience`: the cap or the remaining time.
 constexpr bool is_much_faster(const FaultItem& item, Millis wait, Millis patience, Millis now, Millis tolerance) {
-  if (item.last == AttemptResult::none && wait < 3 * patience) return false;
-  return wait > much_more_than(expected_cost(item, now), tolerance);
+  const bool has_stored = item.last == AttemptResult::stored || item.last == AttemptResult::unsafe;
+  const bool is_unknown = !has_stored && item.silent_since == kNever && now - item.attempted_at >= wait;
+  if (is_unknown && wait >= 3 * patience) return true;
+  return item.last != AttemptResult::none && wait > much_more_than(expected_cost(item, now), tolerance);
 }
 
 }  // namespace sidestep::core
