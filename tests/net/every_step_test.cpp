@@ -126,7 +126,7 @@ TEST(EveryStepsChecks, FindABrokerThatIsAvoidedWithoutAFault) {
   scenario.fail_at({}, true);
   scenario.sim().broker(0).freeze(true);  // the checks do not know that this broker fails
   EXPECT_EQ(find_violations(scenario.run(plain())),
-            (Violations{"broker a is avoided without a reason", "the later sends do not use both brokers at their first attempt"}));
+            (Violations{"broker a is avoided without a reason", "the later sends do not use both brokers"}));
 }
 
 }  // namespace

@@ -27,7 +27,7 @@ bool is_brokers_fault(IoStep step, const IoFault& fault, bool used) {
 
 std::set<std::string> brokers_used(const std::vector<SendResult>& results) {
   std::set<std::string> used;
-  for (const SendResult& result : results) used.insert(brokers_tried(result));
+  for (const SendResult& result : results) used.insert(result.queue.broker);
   return used;
 }
 
@@ -139,8 +139,8 @@ RunResult FaultyRun::run(const Script& script) {
   return report_;
 }
 
-/// The first four sends may still meet the fault, for example in a read that began long ago. An isolation then lasts for a time, and for up
-/// to 30 selections [ST-10].
+/// The first four sends may still meet the fault, for example in a read that began long ago. An isolation lasts for up to 30 selections
+/// [ST-10]. So the fault of an isolated broker may be met even later, and isolate it once more.
 void FaultyRun::send_afterwards(net::ClientInstance& client) {
   report_.recovered = sim_.environment.now();
   const auto send = [this, &client](const net::SendCallback& done) {
@@ -149,7 +149,7 @@ void FaultyRun::send_afterwards(net::ClientInstance& client) {
   };
   for (int i = 0; i < 4; ++i) send([](SendResult&&) {});
   sim_.environment.run_for(30000);
-  for (int i = 0; i < 32 && brokers_used(report_.afterwards).size() < 2; ++i)
+  for (int i = 0; i < 100 && brokers_used(report_.afterwards).size() < 2; ++i)
     send([this](SendResult&& result) { report_.afterwards.push_back(std::move(result)); });
 }
 
@@ -177,8 +177,7 @@ Violations find_violations(const RunResult& report) {
     check(report.faulty.contains(broker), "broker " + broker + " is avoided without a reason");
   if (!report.recovered || report.failed_at >= *report.recovered) return all;
   check(std::ranges::all_of(report.afterwards, &SendResult::ok), "a later send fails");
-  check(brokers_used(report.afterwards) == std::set<std::string>{"a", "b"},
-        "the later sends do not use both brokers at their first attempt");
+  check(brokers_used(report.afterwards) == std::set<std::string>{"a", "b"}, "the later sends do not use both brokers");
   return all;
 }
 
