@@ -5,7 +5,7 @@ All times are in ms.
 from dataclasses import dataclass
 from typing import Optional
 
-TOLERANCE = 50  # [ST-8]
+TOLERANCE = 25  # [ST-8]
 LONGEST = 1000000  # the most that a latency or a silence counts as, and the largest tolerance [ST-1] [ST-8]
 PENALTY = 500  # [ST-4]
 BUSY_LATELY = 10000  # [ST-7]

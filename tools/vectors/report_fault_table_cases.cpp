@@ -119,9 +119,9 @@ void ladder(std::vector<Draft>& all) {
       with_java_events(report("C32 error", "apache/rocketmq#6568", "fault_table",
                               "an error isolates the broker for seconds, not for ten minutes as up to 5.1.3", {"FT-2", "FT-3", "ST-9"},
                               in_order({{two(), clock(100000), error, cursor(0)},
-                                        repeated(3, {{select(), q("b", 0)}, {select(), q("b", 1)}}),
-                                        {clock(110000), {select(), q("a", 0)}}}),
-                              shown("5.1.3", "5.1.4", {{{"strict"}, 11, {q("b", 0)}}})),
+                                        repeated(5, {{select(), q("b", 0)}, {select(), q("b", 1)}}),
+                                        {clock(111000), {select(), q("a", 0)}}}),
+                              shown("5.1.3", "5.1.4", {{{"strict"}, 15, {q("b", 0)}}})),
                        {two(), clock(100000), error, clock(109999), cursor(0), select(), clock(110000), cursor(0), select()}));
 }
 

@@ -10,10 +10,11 @@ using core::What;
 
 constexpr Millis kNow = 100000;
 
-/// The topic has a queue on a and one on b, and the cursor is at a. Broker b has answered twice within 5 ms: the threshold is 60 ms.
+/// The topic has a queue on a and one on b, and the cursor is at a. Broker b has answered twice within 5 ms. The tolerance is 50 ms, so
+/// that the threshold is a round 60 ms.
 Draft beside_b(const std::string& id, const std::string& why, std::vector<std::string> requirements, const Steps& steps) {
   const Steps start = {route(brokers(2, 1)), clock(kNow), cursor(0), answered("b", kNow - 5), answered("b", kNow - 5)};
-  return strict_case(id, "fault_table", why, std::move(requirements), in_order({start, steps}));
+  return with_tolerance(strict_case(id, "fault_table", why, std::move(requirements), in_order({start, steps})), 50);
 }
 
 /// The state of a case made with beside_b(), while the cursor is at a.
@@ -271,11 +272,11 @@ void thresholds(std::vector<Draft>& all) {
        slow("a", 600),
        slow("c", 600),
        {a_is_avoided(), {select("U"), q("a", 0)}, state()}});
-  for (const Millis cost : {50, 51}) {
+  for (const Millis cost : {25, 26}) {
     all.push_back(strict_case("cost " + std::to_string(cost) + " beside a new broker", "fault_table",
-                              "a broker without a result has the expected cost 0, so the threshold is the default tolerance of 50 ms",
+                              "a broker without a result has the expected cost 0, so the threshold is the default tolerance of 25 ms",
                               {"ST-7", "ST-8"},
-                              in_order({{route(brokers(2, 1)), clock(kNow), cursor(0)}, slow("a", cost), avoided_for(cost - 50)})));
+                              in_order({{route(brokers(2, 1)), clock(kNow), cursor(0)}, slow("a", cost), avoided_for(cost - 25)})));
   }
 }
 

@@ -89,6 +89,7 @@ void faster_brokers(std::vector<Draft>& all) {
   const Steps only_after_1000 = {clock(11000), {timer(), refreshing(waiting(100))}, clock(11001), {timer(), attempt("b", 0, 1000, 2)}};
   add("much faster", "a broker that needed 475 ms is much faster once the wait is more than 2 * 475 + 50 ms",
       in_order({{answered("b", 9525), begun()}, only_after_1000}));
+  all.back() = with_tolerance(all.back(), 50);
   add("much faster, tolerance 990", "the tolerance of the settings counts for a second attempt, too",
       in_order({one_open(), only_after_1000}));
   all.back() = with_tolerance(all.back(), 990);
@@ -229,7 +230,7 @@ void records(std::vector<Draft>& all) {
                               "a oneway attempt starts the isolation anew only if it fails; it records the count of selections at its end",
                               {"ST-25"}, 2,
                               in_order({{failed("a", 10000, true), clock(20000), {to_queue(Mode::oneway, "a", 0)}},
-                                        repeated(5, {{select(), q("b", 0)}}),
+                                        repeated(10, {{select(), q("b", 0)}}),
                                         {seen(what), clock(30000), {select(), q(what == What::send_failed ? "b" : "a", 0)}}})));
   }
   const Steps needs_two_selections = {clock(1000), failed("a", 1000), clock(10000)};

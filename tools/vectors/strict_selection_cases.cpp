@@ -141,16 +141,16 @@ void criteria(std::vector<Draft>& all) {
   add("first attempt at a new broker", "a broker without a fault item is not isolated, also before the producer has counted a selection",
       {failed("a", 99900), answers_in("c", 5), {select(), q("b", 0)}});
   add("retry at a known broker", "a retry prefers a broker that has stored a message to a broker without a result",
-      {answers_in("b", 40), {after_trying({"c"}), q("b", 0)}});
+      {answers_in("b", 20), {after_trying({"c"}), q("b", 0)}});
   add("retry after a rejection", "a retry prefers a broker that has stored a message to one whose latest result is another one",
       {answers_in("a", 5),
        observed("a", 99995, What::broker_error, core::kSystemError),
-       answers_in("b", 40),
+       answers_in("b", 20),
        {after_trying({"c"}), q("b", 0)}});
-  for (const Millis latency : {60, 61}) {
+  for (const Millis latency : {35, 36}) {
     add("retry, latest answer after " + std::to_string(latency),
-        "for a retry, all brokers that have stored a message within the threshold of 60 ms are equally good",
-        {answers_in("a", latency), answers_in("b", 5), answers_in("c", 5), {after_trying({"c"}), q(latency == 60 ? "a" : "b", 0)}});
+        "for a retry, all brokers that have stored a message within the threshold of 35 ms are equally good",
+        {answers_in("a", latency), answers_in("b", 5), answers_in("c", 5), {after_trying({"c"}), q(latency == 35 ? "a" : "b", 0)}});
   }
   add("retry at the less doubtful broker", "if no broker is known to store promptly, a retry takes the lowest expected cost",
       {answers_in("a", 301), answers_in("b", 300), {after_trying({"c"}), q("b", 0)}});
