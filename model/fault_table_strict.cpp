@@ -45,11 +45,11 @@ Result result_of(What what, std::int32_t code) {
     case What::broker_error:
       if (code == kSystemError) return Result::rejected;
       if (code == kSystemBusy) return Result::busy;
-      return code == kServiceNotAvailable ? Result::failed : Result::neutral;
+      return code == kServiceNotAvailable ? Result::failed : Result::declined;
     case What::connect_refused: return Result::refused;
     case What::connect_timed_out:
     case What::name_not_resolved:
-    case What::send_failed:
+    case What::send_failed: return Result::unreached;
     case What::undecodable:
     case What::closed_fresh: return Result::failed;
     case What::silent:
@@ -71,7 +71,8 @@ void record_start(World& world, const std::string& broker, std::int64_t started)
 void record_result(World& world, const std::string& broker, Result result, std::int64_t latency) {
   StrictItem& item = world.strict_items[broker];
   latency = std::min(latency, kLongestSpan);
-  if (result == Result::unanswered && silence(world, item) < latency) return world.record_branch("result.broken_silence");  // [ST-5]
+  const std::int64_t ended_silence = silence(world, item);
+  if (result == Result::unanswered && ended_silence < latency) return world.record_branch("result.broken_silence");  // [ST-5]
   item.silent_since.reset();
   if (result == Result::rejected && (item.last == Result::rejected || is_failing(world, broker))) {
     world.record_branch("result.rejected_again");
@@ -83,26 +84,38 @@ void record_result(World& world, const std::string& broker, Result result, std::
     case Result::unsafe:
       item.latest = latency + (result == Result::unsafe ? kPenalty : 0);
       item.cost = std::min(previous, item.latest);
+      item.declines = false;
       break;
     case Result::busy:
     case Result::failed:
+    case Result::unreached:
     case Result::refused: item.cost = item.latest = latency + kPenalty; break;
     case Result::rejected: break;
     case Result::unanswered:
-      item.latest = std::max(item.latest, latency);
-      item.cost = std::max(item.cost, latency);
+      item.latest = std::max(item.latest, ended_silence);
+      item.cost = std::max(item.cost, ended_silence);
       break;
+    case Result::declined: item.declines = true; return;
     case Result::neutral: return;
   }
   item.last = result;
   if (result == Result::busy) item.busy_at = world.now;
 }
 
+/// [ST-25]
+void record_hand_over(World& world, const std::string& broker) {
+  StrictItem& item = world.strict_items[broker];
+  if (item.last != Result::refused && item.last != Result::unreached) return;
+  if (item.attempted_at && world.since(*item.attempted_at) < kLongestIsolation) return;
+  item.last.reset();
+  item.latest = item.cost = 0;
+}
+
 // ---- Isolation ----
 
 bool is_failing(const World& world, const std::string& broker) {
   const std::optional<Result> last = strict_item(world, broker).last;
-  return last == Result::failed || last == Result::refused;
+  return last == Result::failed || last == Result::refused || last == Result::unreached;
 }
 
 std::int64_t current_cost(const World& world, const std::string& broker) {
@@ -119,7 +132,7 @@ std::int64_t expected_cost(const World& world, const std::string& broker) {
 std::optional<std::int64_t> threshold_of(const World& world, const std::vector<std::string>& brokers) {
   std::vector<std::int64_t> costs;
   for (const std::string& broker : brokers) {
-    if (is_failing(world, broker)) continue;
+    if (is_failing(world, broker) || strict_item(world, broker).declines) continue;
     const std::optional<std::int64_t> busy_at = strict_item(world, broker).busy_at;
     const bool was_busy = busy_at && world.since(*busy_at) < kBusyWindow;
     costs.push_back(std::max(expected_cost(world, broker), was_busy ? kPenalty : 0));

@@ -65,6 +65,7 @@ void close_attempt(World& world, Send& send, std::size_t number, Result result) 
   const std::string& broker = send.brokers[number - 1];
   attempt.open = false;
   if (result == Result::rejected && attempt.tried_before) result = Result::neutral;
+  if (result == Result::unanswered && attempt.held_up) result = Result::neutral;  // [ST-26]
   if (send.begin.mode == Mode::oneway) {
     if (result == Result::neutral) return;
     record_start(world, broker, attempt.waits_since);
@@ -305,7 +306,10 @@ Outcome strict_observed(World& world, Send& send, const Observe& seen) {
     return finish_unless_stored(world, send, *aborted, 0);
   }
   if (seen.what == What::handed_off) {  // [ST-22]
-    if (send.begin.mode == Mode::oneway) return finish(world, send, Ending::handed_over, 0);
+    if (send.begin.mode == Mode::oneway) {
+      record_hand_over(world, send.brokers[number - 1]);
+      return finish(world, send, Ending::handed_over, 0);
+    }
     send.strict.attempts[number - 1].waits_since = world.now;
     return continue_send(world, send);
   }

@@ -50,11 +50,12 @@ struct FaultItem {
 };
 
 /// `strict`: the result of an attempt [ST-2].
-enum class Result { stored, unsafe, rejected, busy, refused, failed, unanswered, neutral };
+enum class Result { stored, unsafe, rejected, busy, refused, unreached, failed, unanswered, declined, neutral };
 
 /// `strict`: the fault item of one broker [ST-1].
 struct StrictItem {
   std::optional<Result> last;
+  bool declines = false;
   std::int64_t latest = 0;
   std::int64_t cost = 0;
   std::optional<std::int64_t> attempted_at;
@@ -128,6 +129,7 @@ StrictItem strict_item(const World& world, const std::string& broker);
 Result result_of(core::What what, std::int32_t code);
 void record_start(World& world, const std::string& broker, std::int64_t started);
 void record_result(World& world, const std::string& broker, Result result, std::int64_t latency);
+void record_hand_over(World& world, const std::string& broker);
 bool is_failing(const World& world, const std::string& broker);
 std::int64_t current_cost(const World& world, const std::string& broker);
 std::int64_t expected_cost(const World& world, const std::string& broker);

@@ -12,18 +12,19 @@ BUSY_LATELY = 10000  # [ST-7]
 LONGEST_ISOLATION, LONGEST_AFTER_REFUSAL = 30000, 2000  # [ST-9]
 TIME_PER_SELECTION = 1000  # [ST-10]
 
-STORED, UNSAFE, REJECTED, BUSY, REFUSED, FAILED, UNANSWERED, NEUTRAL = (
-    "stored", "unsafe", "rejected", "busy", "refused", "failed", "unanswered", "neutral")
+STORED, UNSAFE, REJECTED, BUSY, REFUSED, UNREACHED, FAILED, UNANSWERED, DECLINED, NEUTRAL = (
+    "stored", "unsafe", "rejected", "busy", "refused", "unreached", "failed", "unanswered", "declined", "neutral")
 RESULT_OF_CODE = {1: REJECTED, 2: BUSY, 14: FAILED}
 RESULT_OF_WHAT = {"connect_refused": REFUSED,
-                  **dict.fromkeys(["connect_timed_out", "name_not_resolved", "send_failed", "undecodable", "closed_fresh"], FAILED),
+                  **dict.fromkeys(["connect_timed_out", "name_not_resolved", "send_failed"], UNREACHED),
+                  **dict.fromkeys(["undecodable", "closed_fresh"], FAILED),
                   **dict.fromkeys(["silent", "interrupted", "cancelled"], UNANSWERED)}
 
 
 def result_of(what, code):  # [ST-2]
     if what == "answer":
         return STORED if code == 0 else UNSAFE
-    return RESULT_OF_CODE.get(code, NEUTRAL) if what == "broker_error" else RESULT_OF_WHAT.get(what, NEUTRAL)
+    return RESULT_OF_CODE.get(code, DECLINED) if what == "broker_error" else RESULT_OF_WHAT.get(what, NEUTRAL)
 
 
 def elapsed(since, now):
@@ -34,6 +35,7 @@ def elapsed(since, now):
 @dataclass
 class FaultItem:  # [ST-1]
     last: Optional[str] = None  # the latest result
+    declines: bool = False      # it has declined a message, and has stored none since
     latest: int = 0             # what the latest attempt cost
     cost: int = 0               # what counts against the broker
     attempted_at: Optional[int] = None
@@ -45,7 +47,7 @@ class FaultItem:  # [ST-1]
         return self.last in (STORED, UNSAFE)
 
     def failing(self):
-        return self.last in (FAILED, REFUSED)
+        return self.last in (FAILED, REFUSED, UNREACHED)
 
     def silence(self, now):
         return 0 if self.silent_since is None else min(elapsed(self.silent_since, now), LONGEST)
@@ -57,24 +59,31 @@ class FaultItem:  # [ST-1]
         return max(self.latest, self.silence(now))
 
     def record(self, result, latency, now):  # [ST-4]
-        latency = min(latency, LONGEST)
-        if result == UNANSWERED and self.silence(now) < latency:  # [ST-5]
+        latency, silence = min(latency, LONGEST), self.silence(now)
+        if result == UNANSWERED and silence < latency:  # [ST-5]
             return
         self.silent_since = None
-        if result == NEUTRAL:
+        if result in (DECLINED, STORED, UNSAFE):
+            self.declines = result == DECLINED
+        if result in (NEUTRAL, DECLINED):
             return
-        if result == REJECTED and self.last in (REJECTED, FAILED, REFUSED):
+        if result == REJECTED and (self.last == REJECTED or self.failing()):
             result = FAILED
         self.last = result
         if result in (STORED, UNSAFE):
             new = latency if result == STORED else latency + PENALTY
             self.latest, self.cost = new, min(self.latest, new)
-        elif result in (BUSY, FAILED, REFUSED):
+        elif result in (BUSY, FAILED, REFUSED, UNREACHED):
             self.latest = self.cost = latency + PENALTY
         elif result == UNANSWERED:
-            self.latest, self.cost = max(self.latest, latency), max(self.cost, latency)
+            self.latest, self.cost = max(self.latest, silence), max(self.cost, silence)
         if result == BUSY:
             self.busy_at = now
+
+    def record_hand_over(self, now):  # [ST-25]
+        recent = self.attempted_at is not None and elapsed(self.attempted_at, now) < LONGEST_ISOLATION
+        if self.last in (REFUSED, UNREACHED) and not recent:
+            self.last, self.latest, self.cost = None, 0, 0
 
     def isolation(self, threshold, now):  # [ST-9]
         cost = self.current_cost(now) + (threshold if self.failing() else 0)
@@ -108,12 +117,12 @@ class FaultTable:
         return 2 * cost + self.tolerance
 
     def threshold(self, brokers, now):
-        """The highest acceptable cost among these brokers. None: all are failing. [ST-7]"""
+        """The highest acceptable cost among these brokers. None: none of them is a standard. [ST-7]"""
         def standard(item):
             busy = item.busy_at is not None and elapsed(item.busy_at, now) < BUSY_LATELY
             return max(item.expected_cost(now), PENALTY if busy else 0)
 
-        costs = [standard(item) for item in map(self.item, brokers) if not item.failing()]
+        costs = [standard(item) for item in map(self.item, brokers) if not item.failing() and not item.declines]
         return self.acceptable(min(costs)) if costs else None
 
     def isolated(self, broker, threshold, now):  # [ST-10]

@@ -138,6 +138,7 @@ class Send:
             if not self.oneway:
                 return self.next_step()
             self.open.clear()
+            self.port.table.item(attempt.broker).record_hand_over(self.port.now)
             return self.finish("handed_over", 0)
         self.close(attempt, result_of(what, code))
         if what == "answer" and (code == 0 or not self.retry_not_ok):  # [ST-27]
@@ -158,7 +159,7 @@ class Send:
     def close(self, attempt, result):
         """Records the result of an attempt in the fault table. [ST-25]"""
         self.open.remove(attempt)
-        if result == REJECTED and attempt.returns:
+        if (result == REJECTED and attempt.returns) or (result == UNANSWERED and attempt.held_up):  # [ST-26]
             result = NEUTRAL
         if self.oneway:
             if result == NEUTRAL:

@@ -186,7 +186,9 @@ TEST(InFlight, IsLimitedByBytes) {
 // [ST-9] [ST-10]
 TEST(Isolation, AFrozenBrokerGetsOneMessageAtATimeUntilItAnswers) {
   SimCluster sim;
-  sim.start();
+  net::Settings settings;
+  settings.tolerance = 50;
+  sim.start(settings);
   for (int i = 0; i < 2; ++i) ASSERT_TRUE(sim.send().ok());
   sim.broker(0).freeze(true);
   int hit = 0;

@@ -24,11 +24,14 @@ HARD_CASES = (*NOTHING_FAILS, "zone-slow", "slow-500", "threads-zone", "rare-gre
 def limits_of_named(sidestep):
     of = simulate(sidestep, *NOTHING_FAILS, "zone-slow", "slow-500", *named("strict"))
     of |= simulate(sidestep, "threads-zone", *named("strict", "oracle"))
+    of |= simulate(sidestep, "far-no-permission", *named("strict", "round-robin"))
     return {
         **{f"{name}: strict fails at most {NOISE} %": of[name, "strict"].failed <= NOISE for name in NOTHING_FAILS},
         "all-slow: strict stores at most 1 % twice": of["all-slow", "strict"].twice <= 1,
         **{f"{name}: the p90 of strict is below 20 ms": of[name, "strict"].p90 < 20 for name in ("zone-slow", "slow-500")},
         "threads-zone: strict keeps half of the oracle's throughput": 2 * of["threads-zone", "strict"].per_second >= of["threads-zone", "oracle"].per_second,
+        "far-no-permission: strict fails no more than round robin":
+            of["far-no-permission", "strict"].failed <= of["far-no-permission", "round-robin"].failed + NOISE,
     }
 
 

@@ -135,12 +135,13 @@ void results(std::vector<Draft>& all) {
   add("busy", What::broker_error, 2, a_isolated(600), a_isolated(600));
   add("refused", What::connect_refused, 0, a_failing(600), a_failing(600));
   add("failed", What::broker_error, 14, a_failing(600), a_failing(600));
-  for (const What what : {What::connect_timed_out, What::name_not_resolved, What::send_failed, What::undecodable, What::closed_fresh})
-    add("failed", what, 0, a_failing(600), a_failing(600));
+  for (const What what : {What::undecodable, What::closed_fresh}) add("failed", what, 0, a_failing(600), a_failing(600));
+  for (const What what : {What::connect_timed_out, What::name_not_resolved, What::send_failed})
+    add("unreached", what, 0, a_failing(600), a_failing(600));
   for (const What what : {What::silent, What::interrupted, What::cancelled}) add("unanswered", what, 0, a_available(100), a_available(100));
   const core::Outcome no_item = state_with_a(std::nullopt);
   for (const std::int32_t code : {-1, 0, 3, 13, 15, 16, 17, 29, 204, 205, 215, 1500, 9999})
-    add("neutral", What::broker_error, code, no_item, no_item);
+    add("declined", What::broker_error, code, no_item, no_item);
   for (const What what : {What::closed_reused, What::no_address, What::no_time, What::bad_argument, What::flow_control})
     add("neutral", what, 0, no_item, no_item);
 }
@@ -195,7 +196,22 @@ void changes_of_an_item(std::vector<Draft>& all) {
                            {handed_to("a", kNow - silence),
                             took("a", 200, What::silent),
                             clock(kNow + 50),
-                            {state(), a_isolated(silence < 200 ? silence + 50 : 200)}}));
+                            {state(), a_isolated(silence < 200 ? silence + 50 : silence)}}));
+  }
+  all.push_back(beside_b("young attempt cancelled", "an unanswered attempt costs the whole silence, however short its own wait", {"ST-4"},
+                         {handed_to("a", kNow - 2000), took("a", 1, What::cancelled), {state(), a_isolated(2000)}}));
+  for (const What what : {What::connect_refused, What::connect_timed_out, What::closed_fresh}) {
+    const auto oneway_after = [](Millis ms) {
+      return Steps{clock(kNow + ms), {to_queue(core::Mode::oneway, "a", 0)}, seen(What::handed_off)};
+    };
+    all.push_back(beside_b("oneway hand-over after " + word(what),
+                           "a oneway hand-over ends only a failure to connect, and only after 30000 ms", {"ST-25"},
+                           in_order({{took("a", 0, what)},
+                                     oneway_after(29999),
+                                     {{state(), a_failing(500)}},
+                                     oneway_after(30000),
+                                     {{state(), what == What::closed_fresh ? a_failing(500) : state_with_a(std::nullopt)}},
+                                     {handed_to("a", kNow + 30000), state(), took("a", 900), state()}})));
   }
   all.push_back(beside_b("one lost message", "a broker that has answered another message meanwhile has only lost one", {"ST-5"},
                          {begun(),
@@ -246,6 +262,13 @@ void thresholds(std::vector<Draft>& all) {
     all.push_back(beside_b(id, why, {"ST-7"}, in_order(parts)));
   };
   add("equally slow", "if all brokers are equally slow, none is isolated", {slow("a", 2000), slow("b", 2000), avoided_for(0)});
+  for (const std::int32_t status : {0, 10}) {
+    add("beside a broker that declines, until the status " + std::to_string(status),
+        "a broker that has declined a message is no standard until it stores one",
+        {slow("a", 2000),
+         {error_of("b", core::kNoPermission), neutral_at("b", kNow), a_is_chosen(), cursor(0)},
+         {error_of("b", core::kSystemError), a_is_chosen(), cursor(0), took("b", 5, What::answer, status), a_is_avoided()}});
+  }
   for (const Millis cost : {650, 651}) {
     const Millis duration = cost - 650;
     add("cost " + std::to_string(cost) + " beside one slow answer",

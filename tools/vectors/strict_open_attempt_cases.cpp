@@ -222,8 +222,7 @@ void records(std::vector<Draft>& all) {
                             {{limited(3000, 0)}, rejection, state(), {limited(3000, 0)}, go_away, rejection}));
   all.push_back(strict_send("error at a tried broker", "only a rejection is neutral at a broker that this send has tried before", {"ST-25"},
                             2, in_order({back_at_a, {seen(What::closed_fresh)}})));
-  all.push_back(strict_send("oneway is no silence", "a oneway attempt that is handed over leaves no trace in the fault table",
-                            {"ST-22", "ST-25"}, 2,
+  all.push_back(strict_send("oneway is no silence", "a oneway attempt that is handed over starts no silence", {"ST-22", "ST-25"}, 2,
                             {begun(Mode::oneway), clock(10900), state(), {seen(What::handed_off), ended(Ending::handed_over, 0, {"a"})}}));
   for (const What what : {What::handed_off, What::closed_reused, What::send_failed}) {
     all.push_back(strict_send("oneway at an isolated broker, " + word(what),
@@ -254,7 +253,7 @@ void late_events(std::vector<Draft>& all) {
     all.push_back(strict_send("answer " + std::to_string(late) + " ms after the timer", why + "the answer has the latency 0", {"ST-26"}, 2,
                               {answered("a", 8000), begun(), clock(11000 + late), seen(What::answer)}));
     all.push_back(strict_send("timer " + std::to_string(late) + " ms late",
-                              why + "the open attempts keep the latency 0, but not those that start afterwards", {"ST-26"}, 3,
+                              why + "the open attempts cost nothing, but not those that start afterwards", {"ST-26"}, 3,
                               in_order({two_open(), {clock(12000 + late), timer(), clock(12500), seen(What::cancelled)}})));
   }
   all.push_back(
