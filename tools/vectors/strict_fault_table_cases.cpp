@@ -200,19 +200,6 @@ void changes_of_an_item(std::vector<Draft>& all) {
   }
   all.push_back(beside_b("young attempt cancelled", "an unanswered attempt costs the whole silence, however short its own wait", {"ST-4"},
                          {handed_to("a", kNow - 2000), took("a", 1, What::cancelled), {state(), a_isolated(2000)}}));
-  for (const What what : {What::connect_refused, What::connect_timed_out, What::closed_fresh}) {
-    const auto oneway_after = [](Millis ms) {
-      return Steps{clock(kNow + ms), {to_queue(core::Mode::oneway, "a", 0)}, seen(What::handed_off)};
-    };
-    all.push_back(beside_b("oneway hand-over after " + word(what),
-                           "a oneway hand-over ends only a failure to connect, and only after 30000 ms", {"ST-25"},
-                           in_order({{took("a", 0, what)},
-                                     oneway_after(29999),
-                                     {{state(), a_failing(500)}},
-                                     oneway_after(30000),
-                                     {{state(), what == What::closed_fresh ? a_failing(500) : state_with_a(std::nullopt)}},
-                                     {handed_to("a", kNow + 30000), state(), took("a", 900), state()}})));
-  }
   all.push_back(beside_b("one lost message", "a broker that has answered another message meanwhile has only lost one", {"ST-5"},
                          {begun(),
                           clock(kNow + 500),
@@ -221,6 +208,30 @@ void changes_of_an_item(std::vector<Draft>& all) {
                           seen(What::cancelled),
                           cursor(0),
                           {state(), a_available(0)}}));
+}
+
+void oneway_hand_overs(std::vector<Draft>& all) {
+  const auto oneway_at = [](Millis now) { return Steps{clock(now), {to_queue(core::Mode::oneway, "a", 0)}, seen(What::handed_off)}; };
+  const auto add = [&](const std::string& id, What what, std::int32_t code, Millis at, const core::Outcome& afterwards) {
+    const Event failure = observed("a", at, what, code);
+    all.push_back(beside_b("oneway hand-over after " + id, "a oneway hand-over ends only a failure to connect, and only after 30000 ms",
+                           {"ST-25"},
+                           in_order({{clock(at), failure, failure},
+                                     oneway_at(at + 29999),
+                                     {{state(), a_failing(500)}},
+                                     oneway_at(at + 30000),
+                                     {{state(), afterwards}, handed_to("a", at + 30000), state(), answered("a", at + 29100), state()}})));
+  };
+  add("connect_refused", What::connect_refused, 0, 0, state_with_a(std::nullopt));
+  add("connect_timed_out", What::connect_timed_out, 0, kNow, state_with_a(std::nullopt));
+  add("closed_fresh", What::closed_fresh, 0, kNow, a_failing(500));
+  for (const std::int32_t code : {1, 14}) add("code " + std::to_string(code), What::broker_error, code, kNow, a_failing(500));
+  all.push_back(strict_case("oneway hand-over without an attempt", "fault_table",
+                            "without `attempted_at`, a oneway hand-over ends a failure to connect at once", {"ST-6", "ST-25"},
+                            in_order({{route(brokers(2, 1)), cursor(0), begun(), route({{"b", 1}}), seen(What::connect_refused),
+                                       seen(What::answer), route(brokers(2, 1)), state()},
+                                      oneway_at(0),
+                                      {state()}})));
 }
 
 /// A route with an order configuration. `named`: it has broker data for a, and broker data without a name. Otherwise it has no broker data.
@@ -365,6 +376,7 @@ std::vector<Draft> strict_fault_table_cases() {
   spans_of_time(all);
   results(all);
   changes_of_an_item(all);
+  oneway_hand_overs(all);
   lost_brokers(all);
   thresholds(all);
   tolerances(all);

@@ -213,9 +213,11 @@ void delays_beside_an_open_attempt(std::vector<Draft>& all) {
 void records(std::vector<Draft>& all) {
   const Event rejection = seen(What::broker_error, core::kSystemError);
   const Event go_away = seen(What::broker_error, core::kGoAway);
-  const Steps back_at_a = {begun(), rejection, rejection};
-  all.push_back(strict_send("one message rejected twice", "a rejection is neutral at a broker that this send has tried before", {"ST-25"},
-                            2, in_order({back_at_a, {clock(10200), rejection}})));
+  const Steps back_at_a = {begun(), rejection, rejection, {found(brokers(2, 1)), attempt("a", 0, 1000, 3)}};
+  all.push_back(strict_send(
+      "one message rejected twice", "a rejection is neutral at a broker that this send has tried before", {"ST-25"}, 2,
+      in_order(
+          {back_at_a, {clock(10200), rejection, answered("b", 9200), answered("b", 9200), observed("b", 10200, What::closed_reused)}})));
   all.push_back(strict_send("one message rejected twice, go away", "a new connection does not make a tried broker an untried one",
                             {"ST-25", "ST-33"}, 2, in_order({back_at_a, {go_away, rejection}})));
   all.push_back(strict_send("two messages rejected", "the rejections of two sends count, also over a new connection", {"ST-25", "ST-33"}, 1,
