@@ -51,7 +51,7 @@ using Rank = std::tuple<std::size_t, Standing, std::int64_t>;
 Rank rank_of(World& world, const std::string& broker, const std::vector<std::string>& tried, std::optional<std::int64_t> threshold) {
   const std::size_t attempt = last_attempt_at(tried, broker);
   if (is_isolated(world, broker, threshold)) return {attempt, Standing::isolated, current_cost(world, broker)};
-  const bool works = strict_item(world, broker).last == Result::stored && expected_cost(world, broker) <= threshold;
+  const bool works = strict_item(world, broker).last == Result::stored && (!threshold || expected_cost(world, broker) <= *threshold);
   if (tried.empty() || works) return {attempt, Standing::good, 0};
   return {attempt, Standing::doubtful, expected_cost(world, broker)};
 }
@@ -87,7 +87,7 @@ std::optional<StrictChoice> select_strict(World& world, PublishInfo& info, const
   const auto length = std::ssize(turn);
   if (length > 0 && !info.cursors.contains(0)) info.cursors[0] = static_cast<std::int32_t>(mod(world.draw(), length));  // [ST-13]
   const std::optional<std::int64_t> threshold = threshold_of(world, brokers_in(info));
-  if (length > 0 && !threshold) world.record_branch("takes.all_failing");
+  if (length > 0 && !threshold) world.record_branch("takes.no_threshold");
 
   std::optional<Rank> best;
   std::optional<StrictChoice> choice;

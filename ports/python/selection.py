@@ -29,7 +29,7 @@ def select(info, table, now, tried, excluded):
         item = table.item(broker)
         if table.isolated(broker, threshold, now):
             return 2, item.current_cost(now)
-        if tried and not (item.last == STORED and item.expected_cost(now) <= threshold):
+        if tried and not (item.last == STORED and (threshold is None or item.expected_cost(now) <= threshold)):
             return 1, item.expected_cost(now)
         return 0, 0
 

@@ -280,6 +280,9 @@ void thresholds(std::vector<Draft>& all) {
          {error_of("b", core::kNoPermission), neutral_at("b", kNow), a_is_chosen(), cursor(0)},
          {error_of("b", core::kSystemError), a_is_chosen(), cursor(0), took("b", 5, What::answer, status), a_is_avoided()}});
   }
+  all.push_back(beside_b(
+      "retry while all decline", "without a threshold, no broker that has stored a message is above it", {"ST-7", "ST-14"},
+      {took("a", 900), error_of("a", core::kNoPermission), error_of("b", core::kNoPermission), {select_refused({}, {"c"}), q("a", 0)}}));
   for (const Millis cost : {650, 651}) {
     const Millis duration = cost - 650;
     add("cost " + std::to_string(cost) + " beside one slow answer",
