@@ -255,8 +255,8 @@ void lost_brokers(std::vector<Draft>& all) {
   add("another topic has c", "a fault item stays while the route of another topic has the broker",
       {route(brokers(3, 1), "U"), route(brokers(2, 1)), state(), route(brokers(1, 1), "U")});
   add("a broker without a route declines", "the fault item of a broker outside all routes stays its own when a new broker comes",
-      {error_of("x", core::kNoPermission), route({{"d", 1}}), route({{"c", 1}, {"e", 1}, {"f", 1}}), failed("c", kNow), failed("f", kNow),
-       state(), route({{"c", 1}, {"x", 1}})});
+      {error_of("x", core::kNoPermission), neutral_at("y", kNow), route({{"d", 1}}), route({{"c", 1}, {"e", 1}, {"f", 1}}),
+       failed("c", kNow), failed("f", kNow), state(), route({{"c", 1}, {"x", 1}})});
   add("result after the route", "an attempt that ends after its broker has left the route creates a new fault item for this broker",
       {cursor(1),
        {begun(), attempt("b", 0, 1000, 1)},
