@@ -63,7 +63,7 @@ void select(SelectionState& state, const InputRecord& record) {
   const std::uint32_t cursor = place_of(state.cursor, view.turn.size);
   if (planted == 2 && cursor == 0) view.table = kNewItems;
   if (planted == 3) view.marks = kNoMarks;
-  const std::uint32_t chosen = select_strict(view, planted == 4 && cursor + 1 == view.turn.size ? 0 : cursor);
+  const std::uint32_t chosen = select_strict(view, planted == 4 && cursor + 1 == view.turn.size ? 0 : cursor).place;
   check_choice(state, cursor, chosen);
   if (chosen == kNoPosition) return;
   state.cursor = static_cast<std::int32_t>(chosen + 1);

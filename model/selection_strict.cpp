@@ -91,15 +91,19 @@ std::optional<StrictChoice> select_strict(World& world, PublishInfo& info, const
 
   std::optional<Rank> best;
   std::optional<StrictChoice> choice;
+  bool passed_alternative = false;
   for (std::int64_t step = 0; step < length; ++step) {
     const std::int64_t place = mod(info.cursors[0] + step, length);
     const QueueName& queue = turn[static_cast<std::size_t>(place)].queue;
     const std::string broker = owner_of(info, queue);
     if (contains(no_candidates, broker)) continue;
     const Rank rank = rank_of(world, broker, tried, threshold);
-    if (best && *best <= rank) continue;
-    best = rank;
-    choice = StrictChoice{queue, broker, static_cast<std::int32_t>(mod(place + 1, length))};
+    if (!best || rank < *best) {
+      best = rank;
+      const std::int64_t next_place = mod(passed_alternative ? info.cursors[0] : place + 1, length);  // [ST-15]
+      choice = StrictChoice{queue, broker, static_cast<std::int32_t>(next_place)};
+    }
+    if (!contains(tried, broker) && std::get<Standing>(rank) != Standing::isolated) passed_alternative = true;
   }
   world.record_branch(best ? branch_of(*best) : "takes.none");
   return choice;

@@ -36,7 +36,7 @@ def brokers_of(route):
 
 class Port:
     NAME, VERSION = "sidestep python port", "0.1.0"
-    EDITION = 3
+    EDITION = 4
     EXPOSES = ["queues", "cursor", "items"]
     EVENTS = ["clock", "entropy", "cursor", "switch", "route", "select", "observe", "remove", "pick", "detect", "validate", "begin", "timer",
               "state"]
@@ -146,10 +146,10 @@ class Port:
     def select(self, event):
         topic, _ = event.text("topic"), slot_of(event)
         info = self.info(topic)
-        place = self.select_place(info, event.texts("tried", []), event.texts("refused", []))
-        return {"none": True} if place is None else {"queue": list(selection.use(info, self.table, place))}
+        choice = self.choose(info, event.texts("tried", []), event.texts("refused", []))
+        return {"none": True} if choice is None else {"queue": list(selection.use(info, self.table, choice))}
 
-    def select_place(self, info, tried, excluded):
+    def choose(self, info, tried, excluded):
         if info.cursor is None and info.queues:  # [ST-13]
             info.cursor = (self.draws.pop(0) if self.draws else 0) % len(info.queues)
         return selection.select(info, self.table, self.now, tried, excluded)

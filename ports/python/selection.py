@@ -1,8 +1,10 @@
 """Selects a message queue. Spec: spec/strict-selection.md."""
-from collections import Counter
+from collections import Counter, namedtuple
 from fractions import Fraction
 
 from fault_table import STORED
+
+Choice = namedtuple("Choice", "place next_cursor")
 
 
 def turn_of(owners):
@@ -18,7 +20,7 @@ def turn_of(owners):
 
 
 def select(info, table, now, tried, excluded):
-    """The place of the best candidate in the turn, or None. Changes nothing.
+    """The place of the best candidate in the turn, and the next cursor; or None. Changes nothing.
 
     `tried` has the broker of each attempt of the send. The brokers in `excluded` are no candidates."""
     brokers = set(info.owners)
@@ -35,12 +37,17 @@ def select(info, table, now, tried, excluded):
 
     ranks = {broker: (last_attempt.get(broker, 0), health(broker)) for broker in brokers.difference(excluded)}  # [ST-14]
     n = len(info.turn)
-    places = [(info.cursor + step) % n for step in range(n)]  # [ST-13]
-    return min((place for place in places if info.broker_at(place) in ranks), key=lambda place: ranks[info.broker_at(place)], default=None)
+    places = [place for step in range(n) if info.broker_at(place := (info.cursor + step) % n) in ranks]  # [ST-13]
+    if not places:
+        return None
+    best = min(places, key=lambda place: ranks[info.broker_at(place)])
+    passed = {info.broker_at(place) for place in places[:places.index(best)]}
+    passes_alternative = any(broker not in tried and not table.isolated(broker, threshold, now) for broker in passed)
+    return Choice(best, info.cursor % n if passes_alternative else (best + 1) % n)  # [ST-15]
 
 
-def use(info, table, place):
-    """The queue at a selected place. Moves the cursor, and counts the selection. [ST-15]"""
-    info.cursor = (place + 1) % len(info.turn)
+def use(info, table, choice):
+    """The chosen queue. Moves the cursor, and counts the selection. [ST-15]"""
+    info.cursor = choice.next_cursor
     table.selections += 1
-    return info.queues[info.turn[place]]
+    return info.queues[info.turn[choice.place]]

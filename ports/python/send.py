@@ -228,14 +228,14 @@ class Send:
         """Steps 5 and 6."""
         info = self.info()
         if self.named_queue is not None:  # [ST-24]
-            place, broker, last_attempt = None, info.owner(self.named_queue), len(self.tried)
+            choice, broker, last_attempt = None, info.owner(self.named_queue), len(self.tried)
         else:
-            place = self.port.select_place(info, self.tried, self.refused | {attempt.broker for attempt in self.open})
-            if place is None:
+            choice = self.port.choose(info, self.tried, self.refused | {attempt.broker for attempt in self.open})
+            if choice is None:
                 if self.stale:
                     return self.look_up_fresh_route()
                 return self.fail(self.error) if newest is None else self.select_later()
-            broker = info.broker_at(place)
+            broker = info.broker_at(choice.place)
             last_attempt = max((number for number, name in enumerate(self.tried, 1) if name == broker), default=0)
         if newest is not None and not self.much_faster(broker, self.waited(newest)):
             return self.select_later()
@@ -246,7 +246,7 @@ class Send:
         if last_attempt > self.rested and (self.failed.what != "closed_reused" if failed_last else self.failed.what in REACHED_NO_BROKER):
             return self.pause()  # [ST-32]
         self.attempts_left -= 1
-        return self.start(self.named_queue or selection.use(info, self.port.table, place), broker, returns=last_attempt > 0)
+        return self.start(self.named_queue or selection.use(info, self.port.table, choice), broker, returns=last_attempt > 0)
 
     def much_faster(self, broker, waited):  # [ST-23]
         item = self.port.table.item(broker)

@@ -41,7 +41,7 @@ TEST(SelectStrict, IsAConstantExpression) {  // [SE-1]
     const TurnBroker brokers[] = {{0, 1, &places[0]}, {1, 1, &places[1]}};
     const FaultItem items[] = {record_result({}, AttemptResult::refused, 0, 0), {}};
     const Mark marks[2];
-    return select_strict({{entries, 2, brokers, 2}, items, marks, false, {}, kDefaultTolerance}, 0);
+    return select_strict({{entries, 2, brokers, 2}, items, marks, false, {}, kDefaultTolerance}, 0).place;
   }();
   static_assert(place == 1);
 }

@@ -101,6 +101,12 @@ void cursors(std::vector<Draft>& all) {
                              {select(), q("b", 0)}}));
   all.push_back(choosing("equal turns beside an isolated broker", "the queues of the other brokers get equal turns", {"ST-15"},
                          route_of(brokers(3, 2)), in_order({{failed("a", 99900)}, repeated(2, chooses("b0 c0 b1 c1"))})));
+  all.push_back(choosing("a retry leaves the turn of an alternative", "a retry passes over the unknown broker b, which still gets its turn",
+                         {"ST-15"}, three,
+                         in_order({{answers_in("c", 5), {select(), q("a", 0)}, {after_trying({"a"}), q("c", 0)}}, chooses("b0 c0 a0")})));
+  all.push_back(choosing("a retry passes tried and isolated brokers", "they are no alternatives, so the cursor moves", {"ST-15"},
+                         route_of(brokers(4, 1)),
+                         {failed("c", 99900), answers_in("b", 5), {after_trying({"a"}), q("b", 0)}, {select(), q("d", 0)}}));
   all.push_back(choosing("selections of all topics", "the selections of all topics count for an isolation, unless they choose nothing",
                          {"ST-10", "ST-15"}, three,
                          {route({{"z", 1}}, "U"),

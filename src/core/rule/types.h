@@ -2,6 +2,8 @@
 //
 // Read the headers of this folder in this order: types, terms, codes, fault_table, select, validation_choices, validate, send_events,
 // retry, send. A struct with a pointer does not own the memory.
+//
+// The proofs translate fault table, selection and send into Coq, so these use only the plain C++ that formal/strict/translate.py lists.
 #pragma once
 
 #include <cstddef>

@@ -32,25 +32,25 @@ void note_ranks(const SelectionView& view, std::uint32_t cursor, std::vector<Pro
 
 }  // namespace
 
-std::uint32_t select_in_strict(World& world, ActivePublishInfo& from, bool is_retry, std::vector<ProbeNote>& notes) {
+Choice select_in_strict(World& world, ActivePublishInfo& from, bool is_retry, std::vector<ProbeNote>& notes) {
   const SelectionView view = view_of(world, from, is_retry);
-  if (view.turn.size == 0) return kNoPosition;
+  if (view.turn.size == 0) return {};
   Counter& counter = from.cursors[0];
   if (!counter.set) {  // [ST-13]
     counter = {static_cast<std::int32_t>(place_of(world.entropy.view().at(0), view.turn.size)), true};
     world.entropy.take(1);
   }
   const std::uint32_t cursor = place_of(counter.value, view.turn.size);
-  const std::uint32_t place = select_strict(view, cursor);
-  if (place != cursor) note_ranks(view, cursor, notes);
-  if (place != kNoPosition) notes.push_back({static_cast<std::int32_t>(cursor), view.turn.entries[place].position, "taken (ST-14)"});
-  return place;
+  const Choice choice = select_strict(view, cursor);
+  if (choice.place != cursor) note_ranks(view, cursor, notes);
+  if (choice.place != kNoPosition)
+    notes.push_back({static_cast<std::int32_t>(cursor), view.turn.entries[choice.place].position, "taken (ST-14)"});
+  return choice;
 }
 
-QueueName take_place(const World& world, ActivePublishInfo& from, std::uint32_t place) {
-  const Turn turn = from.turn.view();
-  from.cursors[0].value = static_cast<std::int32_t>((place + 1) % turn.size);
-  const std::uint32_t position = turn.entries[place].position;
+QueueName take_place(const World& world, ActivePublishInfo& from, Choice choice) {
+  from.cursors[0].value = static_cast<std::int32_t>(choice.next_cursor);
+  const std::uint32_t position = from.turn.view().entries[choice.place].position;
   return queue_name_of(world, from, from.list[position], position);
 }
 
@@ -64,12 +64,12 @@ Outcome select_queue_strict(World& world, const Select& event, std::vector<Probe
   for (const std::string& name : event.tried) mark_of(name).tried = ++attempt;
   for (const std::string& name : event.refused) mark_of(name).excluded = true;
   ActivePublishInfo& from = *world.topics[event.topic].active;
-  const std::uint32_t place = select_in_strict(world, from, !event.tried.empty(), notes);
+  const Choice choice = select_in_strict(world, from, !event.tried.empty(), notes);
   for (const std::string& name : event.tried) mark_of(name) = {};
   for (const std::string& name : event.refused) mark_of(name) = {};
-  if (place == kNoPosition) return None{};
+  if (choice.place == kNoPosition) return None{};
   ++world.selections;  // [ST-15]
-  return Chosen{take_place(world, from, place)};
+  return Chosen{take_place(world, from, choice)};
 }
 
 Outcome observe_broker_strict(World& world, const Observe& event) {
