@@ -34,8 +34,7 @@ function(sidestep_fuzz subject faults library)
   endif()
 endfunction()
 
-sidestep_fuzz(selection 4 sidestep::core selection_fuzz.cpp)
-sidestep_fuzz(send 4 sidestep::core send_fuzz.cpp)
+sidestep_fuzz(properties 4 sidestep_story properties_fuzz.cpp)
 sidestep_fuzz(model 3 sidestep::differential model_fuzz.cpp)
 sidestep_fuzz(wire 3 sidestep::wire wire_fuzz.cpp wire_parts.cpp ${PROJECT_SOURCE_DIR}/tests/wire/largest_allocation.cpp)
 target_link_libraries(sidestep_wire_harness PUBLIC sidestep::model)
@@ -69,7 +68,7 @@ endif()
 # What the fuzzer needs to see new paths. The model only judges, so its paths do not count.
 # The caller of build.sh may have set it for the whole build.
 if(SIDESTEP_SANITIZE AND CMAKE_CXX_COMPILER_ID MATCHES Clang)
-  foreach(library sidestep_core sidestep_wire sidestep_net sidestep_check sidestep_selection_harness sidestep_send_harness sidestep_model_harness
+  foreach(library sidestep_core sidestep_wire sidestep_net sidestep_check sidestep_properties_harness sidestep_model_harness
       sidestep_wire_harness sidestep_session_harness sidestep_sockets_harness sidestep_kit_harness)
     target_compile_options(${library} PRIVATE -fsanitize=fuzzer-no-link -ffunction-sections)
   endforeach()
@@ -78,13 +77,13 @@ if(CMAKE_CXX_COMPILER_ID MATCHES Clang AND (SIDESTEP_SANITIZE OR CMAKE_CXX_FLAGS
   foreach(library sidestep_core sidestep_net sidestep_check sidestep_model_harness sidestep_session_harness sidestep_sockets_harness)
     target_compile_options(${library} PRIVATE -fsanitize-coverage-ignorelist=${CMAKE_CURRENT_SOURCE_DIR}/not_covered.txt)
   endforeach()
-  foreach(library sidestep_core sidestep_model sidestep_selection_harness sidestep_send_harness)
+  foreach(library sidestep_core sidestep_model sidestep_story sidestep_properties_harness)
     target_compile_options(${library} PRIVATE -O2)
   endforeach()
 endif()
 # Comparisons are traced only where inputs have magic words. Tracing costs up to half of the speed.
 if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
-  foreach(library sidestep_core sidestep_model sidestep_net sidestep_selection_harness sidestep_send_harness sidestep_model_harness
+  foreach(library sidestep_core sidestep_model sidestep_net sidestep_properties_harness sidestep_model_harness
       sidestep_session_harness sidestep_sockets_harness)
     target_compile_options(${library} PRIVATE -fno-sanitize-coverage=trace-cmp)
   endforeach()

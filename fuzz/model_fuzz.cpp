@@ -1,4 +1,5 @@
 // Core against model: both execute the same events, for any revision. Each outcome must be the same, and in the end the whole state.
+// In `strict` no event breaks a property either.
 #include <boost/json/serialize.hpp>
 #include <filesystem>
 
@@ -48,6 +49,7 @@ check::Case case_of(const std::uint8_t* data, std::size_t size) {
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   ModelInput input{InputReader(data, size)};
   model::Model model(input.revision, input.settings);
+  proptests::CheckedCore checked(input.revision, input.settings);
   std::int64_t now = 0;
   for (bool last = false; !last;) {
     last = input.bytes.ended();
@@ -55,6 +57,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     if (const auto* clock = std::get_if<core::SetClock>(&event)) now = clock->now;
     const core::Outcome of_core = planted == 0 ? input.core.step(event) : step_with_fault(input.core, event, now);
     const core::Outcome of_model = model.step(event);
+    if (input.revision.strict() && !last) checked(event);
+    require(checked.check().first_broken().empty(), checked.check().first_broken().c_str());
     if (of_core == of_model) continue;
     const std::string why = std::string(input.revision.name) + ": core " + boost::json::serialize(check::to_json(of_core)) + ", model " +
                             boost::json::serialize(check::to_json(of_model));

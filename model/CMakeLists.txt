@@ -4,10 +4,6 @@ add_library(sidestep_model STATIC
   fault_table.cpp
   fault_table_strict.cpp
   index.cpp
-  invariants.cpp
-  invariants_health.cpp
-  invariants_send.cpp
-  invariants_strict.cpp
   java_text.cpp
   model.cpp
   queue_list.cpp

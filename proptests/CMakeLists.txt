@@ -1,9 +1,11 @@
-# Property tests: core and model execute random cases, and the invariants are checked after each event.
-# Shared with the fuzz harnesses, so without RapidCheck.
-add_library(sidestep_differential STATIC differential.cpp edge_cases.cpp wrong_rules.cpp)
+# Property tests: the properties on random stories, and the core against the model on random sequences.
+# These two libraries are shared with the fuzz harnesses, so they need no RapidCheck.
+add_library(sidestep_story STATIC story.cpp)
+target_include_directories(sidestep_story PUBLIC ${PROJECT_SOURCE_DIR})
+target_link_libraries(sidestep_story PUBLIC sidestep::check PRIVATE sidestep_warnings)
+add_library(sidestep_differential STATIC differential.cpp edge_cases.cpp)
 add_library(sidestep::differential ALIAS sidestep_differential)
-target_include_directories(sidestep_differential PUBLIC ${PROJECT_SOURCE_DIR})
-target_link_libraries(sidestep_differential PUBLIC sidestep::core sidestep::model sidestep::check PRIVATE $<BUILD_INTERFACE:sidestep_warnings>)
+target_link_libraries(sidestep_differential PUBLIC sidestep_story sidestep::model PRIVATE sidestep_warnings)
 
 if(NOT SIDESTEP_TESTS)
   return()
@@ -11,17 +13,24 @@ endif()
 find_package(GTest REQUIRED)
 find_package(rapidcheck REQUIRED)
 
+add_library(sidestep_stories STATIC stories.cpp)
+target_link_libraries(sidestep_stories PUBLIC sidestep_story rapidcheck PRIVATE sidestep_warnings)
+
 add_executable(sidestep_proptests
   counter_slot_test.cpp
   coverage.cpp
   must_be_reached.cpp
   planted_choice_test.cpp
   planted_fault_test.cpp
+  properties_test.cpp
   resend_test.cpp
-  sequences_test.cpp
-  shares_test.cpp
-  symmetry_test.cpp)
-target_link_libraries(sidestep_proptests PRIVATE sidestep::differential rapidcheck GTest::gtest_main $<BUILD_INTERFACE:sidestep_warnings>)
+  sequences_test.cpp)
+target_link_libraries(sidestep_proptests PRIVATE sidestep::differential sidestep_stories GTest::gtest_main sidestep_warnings)
+add_test(NAME proptests.properties COMMAND sidestep_proptests --gtest_filter=Property.*)
+add_test(NAME proptests.model COMMAND sidestep_proptests --gtest_filter=-Property.*)
 
-# One process for all tests: what the sequences reach is counted over all of them.
-add_test(NAME proptests COMMAND sidestep_proptests)
+add_executable(sidestep_property_table property_table.cpp)
+target_link_libraries(sidestep_property_table PRIVATE sidestep_stories sidestep_warnings)
+if(NOT SIDESTEP_SANITIZE)
+  add_test(NAME proptests.table_is_current COMMAND sidestep_property_table --check ${PROJECT_SOURCE_DIR})
+endif()

@@ -1,4 +1,4 @@
-// Runs the core and the model side by side and checks the invariants after each event. Used by the property tests and the fuzzer.
+// Runs the core and the model side by side. Used by the property tests and the fuzzer.
 #pragma once
 
 #include <filesystem>
@@ -10,13 +10,10 @@
 
 #include "check/json/json_form.h"
 #include "core/executor.h"
-#include "model/invariants.h"
 #include "model/model.h"
+#include "proptests/story.h"
 
 namespace sidestep::proptests {
-
-/// Executes events; compared with the model.
-using Subject = std::function<core::Outcome(const core::Event&)>;
 
 /// A new subject for each case.
 using MakeSubject = std::function<Subject(const core::Revision&, const core::Settings&)>;
@@ -28,7 +25,7 @@ class Differential {
  public:
   Differential(const core::Revision& revision, const core::Settings& settings, Subject subject);
 
-  /// Executes an event on both sides and compares outcome and state. nullopt: they agree and no invariant is broken.
+  /// Executes an event on both sides and compares outcome and state. nullopt: they agree.
   std::optional<std::string> step(const core::Event& event);
 
   /// The model's last outcome, and the branches of the rule that led to it.
@@ -38,8 +35,6 @@ class Differential {
  private:
   Subject subject_;
   model::Model model_;
-  model::Invariants invariants_;
-  core::Snapshot before_;
   core::Outcome outcome_;
   std::vector<std::string_view> branches_;
 };

@@ -1,17 +1,16 @@
-// The property: on any sequence of events the core and the model agree, and no invariant breaks. Tested for every revision.
-// SIDESTEP_SEQUENCES: the number of sequences, over all revisions; SIDESTEP_SEED: the seed.
-#include <gtest/gtest.h>  // before RapidCheck, which refers to it
-#include <rapidcheck/gtest.h>
+// Core against model, as a state machine of RapidCheck: on any sequence of events both agree, for every revision. In `strict` no event
+// breaks a property either. Unlike stories, these sequences have every kind of event, odd routes, and ill-formed events.
+#include <gtest/gtest.h>
+#include <rapidcheck.h>
+#include <rapidcheck/state.h>
 
 #include <algorithm>
-#include <charconv>
-#include <cstdlib>
 #include <iostream>
-#include <stdexcept>
+#include <memory>
 #include <string>
-#include <string_view>
 #include <vector>
 
+#include "check/report/describe.h"
 #include "proptests/coverage.h"
 #include "proptests/differential.h"
 #include "proptests/edge_cases.h"
@@ -19,93 +18,101 @@
 namespace sidestep::proptests {
 namespace {
 
-/// Enough to reach the rarest branch a dozen times, so that an unreached branch is a bug and not bad luck.
-constexpr std::uint64_t kDefaultSequences = 60000;
-
-std::uint64_t number_from(const char* variable, std::uint64_t otherwise) {
-  const char* text = std::getenv(variable);
-  if (text == nullptr) return otherwise;
-  std::uint64_t number = 0;
-  const std::string_view digits(text);
-  const auto [end, error] = std::from_chars(digits.begin(), digits.end(), number);
-  if (error != std::errc() || end != digits.end()) throw std::invalid_argument(std::string(variable) + "=" + text + " is not a number");
-  return number;
-}
-
-std::uint64_t sequences() { return number_from("SIDESTEP_SEQUENCES", kDefaultSequences); }
-
-/// An eighth of all sequences for strict, our own revision. The others share the rest.
-std::uint64_t share_of(const core::Revision& revision) {
-  const std::uint64_t for_strict = sequences() / 8 + 1;
-  if (revision.strict()) return for_strict;
-  return (sequences() - for_strict) / (core::revisions().size() - 1) + 1;
-}
-
-/// What all tests of the program reached.
-struct RunStatistics {
-  Coverage coverage;
-  std::vector<std::size_t> lengths;
+/// Takes its choices from RapidCheck.
+class RapidRandom final : public check::Random {
+ public:
+  explicit RapidRandom(const rc::Random& from) : source(from) {}
+  std::size_t below(std::size_t n) override { return source.next() % n; }
+  rc::Random source;
 };
-RunStatistics& statistics() {
-  static RunStatistics all;
+
+/// The state from which the next event is generated: which sends are open, and what they wait for.
+struct Situation {
+  Situation(const core::Revision& revision, std::uint64_t seed)
+      : random(rc::Random(seed)), settings(edge_case_settings(random, revision)), events(random, revision, settings) {}
+  RapidRandom random;
+  core::Settings settings;
+  EdgeCaseEvents events;
+};
+using MachineState = std::unique_ptr<Situation>;
+
+struct BothSides {
+  BothSides(const core::Revision& of, const core::Settings& settings)
+      : revision(of), checked(of, settings), differential(of, settings, std::ref(checked)) {
+    so_far.settings = settings;
+  }
+  const core::Revision& revision;
+  CheckedCore checked;
+  Differential differential;
+  check::Case so_far;
+};
+
+struct GiveEvent : rc::state::Command<MachineState, BothSides> {
+  explicit GiveEvent(core::Event given) : event(std::move(given)) {}
+  void apply(MachineState& state) const override { state->events.step(event); }
+  void run(const MachineState&, BothSides& sides) const override {
+    sides.so_far.events.push_back(event);
+    std::string wrong = sides.differential.step(event).value_or("");
+    if (wrong.empty() && sides.revision.strict()) wrong = sides.checked.check().first_broken();
+    if (!wrong.empty())
+      RC_FAIL(wrong + "\nsidestep replay " + write_vector(sides.revision, sides.so_far, wrong, std::filesystem::current_path()));
+  }
+  void show(std::ostream& out) const override { out << check::describe(event); }
+  core::Event event;
+};
+
+using AnyCommand = std::shared_ptr<const GiveEvent::CommandType>;
+
+rc::Gen<AnyCommand> next_event(const MachineState& state) {
+  return [&state](const rc::Random& random, int) {
+    state->random.source = random;
+    return rc::shrinkable::just(AnyCommand(std::make_shared<GiveEvent>(state->events.draw())));
+  };
+}
+
+/// `strict` is our own revision, so it comes four times.
+std::vector<const core::Revision*> tested_revisions() {
+  std::vector<const core::Revision*> all(3, core::find_revision("strict"));
+  for (const core::Revision& revision : core::revisions()) all.push_back(&revision);
   return all;
 }
 
-class EveryRevision : public ::testing::TestWithParam<const core::Revision*> {};
+class CoreAndModel : public testing::TestWithParam<core::Revision> {};
 
-TEST_P(EveryRevision, CoreAndModelAgree) {
-  const core::Revision& revision = *GetParam();
-  rc::detail::TestParams params;
-  params.seed = number_from("SIDESTEP_SEED", 20240229);
-  params.maxSuccess = static_cast<int>(share_of(revision));
-  params.disableShrinking = true;  // shrink() knows which events depend on each other
-  std::string error;
-  const auto property = [&] {
-    const auto k = *rc::gen::resize(rc::kNominalSize, rc::gen::arbitrary<std::uint64_t>());
-    check::SeededRandom random(params.seed, k);
-    const check::Case c = edge_case(random, revision, 15 + k % 60);
-    statistics().lengths.push_back(c.events.size());
-    const auto found = first_difference(revision, c, core_subject, [&](const core::Event& event, const Differential& differential) {
-      statistics().coverage.count(revision, c.settings, event, differential);
-    });
-    if (!found) return;
-    const check::Case smallest = shrink(revision, c);
-    const std::string difference = first_difference(revision, smallest).value_or(*found);
-    error = difference + "\nsidestep replay " + write_vector(revision, smallest, difference, std::filesystem::current_path());
-    RC_FAIL(error);
-  };
-  const rc::detail::TestResult result = rc::detail::checkTestable(property, rc::detail::TestMetadata{}, params);
-  EXPECT_TRUE(result.is<rc::detail::SuccessResult>()) << error;
+TEST_P(CoreAndModel, Agree) {
+  const core::Revision& revision = *core::find_revision(GetParam().name);
+  EXPECT_TRUE(rc::check([&] {
+    for (auto left = std::ranges::count(tested_revisions(), &revision); left > 0; --left) {
+      const auto seed = *rc::gen::noShrink(rc::gen::resize(rc::kNominalSize, rc::gen::arbitrary<std::uint64_t>())).as("names and settings");
+      const auto start = [&revision, seed] { return std::make_unique<Situation>(revision, seed); };
+      BothSides sides(revision, start()->settings);
+      rc::state::runAll(*rc::gen::resize(90, rc::state::gen::commands(start, &next_event)), start, sides);
+    }
+  }));
 }
 
-INSTANTIATE_TEST_SUITE_P(Revisions, EveryRevision, ::testing::ValuesIn([] {
-                           std::vector<const core::Revision*> all;
-                           for (const core::Revision& revision : core::revisions()) all.push_back(&revision);
-                           return all;
-                         }()),
+INSTANTIATE_TEST_SUITE_P(Revisions, CoreAndModel, testing::ValuesIn(core::revisions().begin(), core::revisions().end()),
                          [](const auto& test) {
-                           std::string name(test.param->name);
-                           std::replace(name.begin(), name.end(), '.', '_');
+                           std::string name(test.param.name);
+                           std::ranges::replace(name, '.', '_');
                            return name;
                          });
 
-/// Prints after all tests how long the sequences were and what they reached.
-class Totals : public ::testing::Environment {
- public:
-  void TearDown() override {
-    std::vector<std::size_t>& lengths = statistics().lengths;
-    if (lengths.empty()) return;
-    std::nth_element(lengths.begin(), lengths.begin() + static_cast<std::ptrdiff_t>(lengths.size() / 2), lengths.end());
-    const std::size_t median = lengths[lengths.size() / 2];
-    std::cout << lengths.size() << " sequences, median length " << median << " events\n";
-    statistics().coverage.print(std::cout);
-    const bool all_ran = ::testing::GTEST_FLAG(filter) == "*" && sequences() >= kDefaultSequences;
-    if (!all_ran || ::testing::UnitTest::GetInstance()->failed_test_count() > 0) return;
-    EXPECT_GE(median, 30U);
-    EXPECT_TRUE(statistics().coverage.missing().empty()) << "the generated sequences miss the ways listed above";
+// The seed is fixed, so that bad luck can't fail this test.
+TEST(Sequences, ReachEveryBranch) {
+  Coverage coverage;
+  for (std::uint64_t k = 0; k < 2000 && (k % 50 != 0 || !coverage.missing().empty()); ++k) {
+    std::uint64_t seed = 0;
+    for (const core::Revision* revision : tested_revisions()) {
+      check::SeededRandom random(++seed, k);
+      const check::Case c = edge_case(random, *revision, 15 + k % 60);
+      const auto count = [&](const core::Event& event, const Differential& both) { coverage.count(*revision, c.settings, event, both); };
+      ASSERT_EQ(first_difference(*revision, c, core_subject, count), std::nullopt) << revision->name;
+    }
   }
-};
-const auto* const kTotals = ::testing::AddGlobalTestEnvironment(new Totals);
+  coverage.print(std::cout);
+  EXPECT_TRUE(coverage.missing().empty()) << "the generated sequences miss the branches listed above";
+}
 
 }  // namespace
 }  // namespace sidestep::proptests

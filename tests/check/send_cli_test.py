@@ -134,7 +134,8 @@ class Sends(unittest.TestCase):
             self.assertEqual(code, 0, out + err)
             lines = content(self.trace).splitlines()
             self.assertEqual(json.loads(lines[0]), {"trace": 1, "revision": release, "settings": settings})
-            self.assertEqual(run("replay", self.trace)[:2], (0, f"{len(lines) - 2} events, 0 differences\n"))
+            code, out, _ = run("replay", self.trace)
+            self.assertEqual((code, out.splitlines()[-1]), (0, f"{len(lines) - 2} events, 0 differences"))  # a slow answer may break a property
             self.assertEqual(run("replay", self.trace, "--revision", "strict")[0], 1)
 
     def test_a_wrong_rule_is_reported_with_the_remedy(self):
@@ -167,7 +168,9 @@ class Sends(unittest.TestCase):
         at = text.rindex('"queue":["')
         with open(self.trace, "w", encoding="utf-8") as stream:
             stream.write(text[:at] + '"queue":["z' + text[at + len('"queue":["') + 1:])
-        self.assertEqual(run("replay", self.trace)[0], 1)
+        code, out, _ = run("replay", self.trace)
+        self.assertEqual(code, 1)
+        self.assertIn("breaks property 9 (chosen queue exists): the topic's list has no queue z/", out)
 
     def test_after_an_interruption_send_prints_the_summary_and_ends_the_trace(self):
         process = subprocess.Popen([SIDESTEP, "send", "--name-server", self.server.address, "--topic", "T", "--count", "100000", "--rate", "200",

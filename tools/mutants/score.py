@@ -1,4 +1,6 @@
-"""Counts the mutants of the rule that the test vectors notice: python3 score.py PROGRAM MUTANTS VECTORS JOBS REPORT
+"""Counts the mutants of the rule that the test vectors notice, and those that the properties alone notice:
+
+python3 score.py PROGRAM MUTANTS VECTORS JOBS REPORT
 
 PROGRAM is sidestep_mutants, and MUTANTS the list that switches.py wrote. The file REPORT gets the case and the requirements that notice each mutant.
 A mutant that no vector notices must be in equivalent.tsv, with the reason
@@ -74,14 +76,19 @@ def main(program, mutants, vectors, jobs, report):
     listed = read(pathlib.Path(mutants).read_text(encoding="utf-8"))
     results = run(program, vectors, len(listed), int(jobs))
     counts, wrong = judge(listed, results, {tuple(key): why for *key, why in read(EQUIVALENT.read_text(encoding="utf-8"))[1:]})
+    stories = run(program, "--properties", len(listed), int(jobs))
+    by_properties = collections.Counter(file for number, file, *_ in listed if stories[number][0])
     requirements = collections.Counter(name for _, cited in results.values() for name in cited)
-    rows = [f"{file}:{line}\t{place}\t{change}\t{results[number][0]}\t{' '.join(results[number][1])}\n" for number, file, line, place, change in listed]
-    pathlib.Path(report).write_text("line\tplace\tchange\tnoticed by the case\trequirements\n" + "".join(rows), encoding="utf-8")
+    rows = [f"{file}:{line}\t{place}\t{change}\t{results[number][0]}\t{' '.join(results[number][1])}\t{stories[number][0]}\n"
+            for number, file, line, place, change in listed]
+    pathlib.Path(report).write_text("line\tplace\tchange\tnoticed by the case\trequirements\tnoticed by a property in\n" + "".join(rows), encoding="utf-8")
     print(f"Mutants noticed first by the vectors of each requirement ({report} lists them):")
     print("  " + "  ".join(f"{name} {count}" for name, count in sorted(requirements.items())))
-    print(f"\n{'src/core/rule':20} " + " ".join(f"{kind:>11}" for kind in KINDS))
+    print(f"\n{'src/core/rule':20} " + " ".join(f"{kind:>11}" for kind in KINDS) + "  by the properties alone")
     for shown in sorted({file for file, _ in counts}) + ["all"]:
-        print(f"{shown:20} " + " ".join(f"{sum(n for (file, of), n in counts.items() if of == kind and shown in (file, 'all')):11}" for kind in KINDS))
+        kinds = [sum(n for (file, of), n in counts.items() if of == kind and shown in (file, "all")) for kind in KINDS]
+        alone = by_properties.total() if shown == "all" else by_properties[shown]
+        print(f"{shown:20} " + " ".join(f"{count:11}" for count in kinds) + f" {alone:15} = {alone / sum(kinds):4.0%}")
     wrong = wrong or compare(PAGE.read_text(encoding="utf-8"), counts)
     if wrong:
         sys.exit("\n" + "\n".join(wrong))

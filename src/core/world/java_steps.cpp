@@ -41,6 +41,15 @@ PickInputs pick_inputs(const World& world, const PublishInfo& info) {
   return inputs;
 }
 
+std::vector<std::string> unavailable_brokers(World& world) {
+  std::vector<std::string> names;
+  for (const BrokerId broker : world.java_items.by_name(world.names)) {
+    if (!available(world.java_items.at(broker), world.now, world.revision->selection->choices.availability))
+      names.push_back(world.names.name(broker));
+  }
+  return names;
+}
+
 Fault fault_of(JavaFault fault) { return {fault == JavaFault::arithmetic ? FaultKind::arithmetic : FaultKind::index, "", std::nullopt}; }
 
 }  // namespace
@@ -61,6 +70,7 @@ void apply_booking(World& world, const Booking& booking) {
 
 JavaSelectionResult select_in_java(World& world, ActivePublishInfo& from, std::int32_t slot, BrokerId last, bool reset,
                                    std::vector<ProbeNote>& notes) {
+  if (world.isolated) *world.isolated = unavailable_brokers(world);
   const PickInputs pick = may_pick(world, from, last) ? pick_inputs(world, from.info) : PickInputs{};
   const JavaSelectionView view{
       .list = {from.list.data(), static_cast<std::uint32_t>(from.list.size())},

@@ -30,11 +30,23 @@ void note_ranks(const SelectionView& view, std::uint32_t cursor, std::vector<Pro
   }
 }
 
+/// The names of the list's brokers that are isolated.
+std::vector<std::string> isolated_in(const World& world, const SelectionView& view) {
+  const Millis threshold = threshold_of(view);
+  std::vector<std::string> names;
+  for (std::uint32_t seat = 0; seat < view.turn.seats; ++seat) {
+    const BrokerId broker = view.turn.brokers[seat].id;
+    if (is_isolated(view.table[broker], threshold, view.now)) names.push_back(world.names.name(broker));
+  }
+  return names;
+}
+
 }  // namespace
 
 Choice select_in_strict(World& world, ActivePublishInfo& from, bool is_retry, std::vector<ProbeNote>& notes) {
   const SelectionView view = view_of(world, from, is_retry);
   if (view.turn.size == 0) return {};
+  if (world.isolated) *world.isolated = isolated_in(world, view);
   Counter& counter = from.cursors[0];
   if (!counter.set) {  // [ST-13]
     counter = {static_cast<std::int32_t>(place_of(world.entropy.view().at(0), view.turn.size)), true};
@@ -83,11 +95,7 @@ Outcome observe_broker_strict(World& world, const Observe& event) {
 void show_fault_items_strict(World& world, Snapshot& snapshot) {
   std::vector<bool> isolated(world.names.size());
   for (const auto& [name, topic] : world.topics) {
-    const SelectionView view = view_of(world, *topic.active, false);
-    const Millis threshold = threshold_of(view);
-    for (const TurnBroker& broker : topic.active->turn.brokers()) {
-      if (is_isolated(view.table[broker.id], threshold, view.now)) isolated[broker.id] = true;
-    }
+    for (const std::string& broker : isolated_in(world, view_of(world, *topic.active, false))) isolated[world.names.id(broker)] = true;
   }
   for (BrokerId broker = 0; broker < isolated.size(); ++broker) {
     const FaultItem& item = world.strict_item(broker);

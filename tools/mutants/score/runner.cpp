@@ -1,6 +1,6 @@
 // Runs the vectors on mutants of the rule: sidestep_mutants VECTORS FIRST LAST. Prints for each mutant: its number, the first case that
 // notices it, the requirements of this case, and the signal that killed its process. The last three are empty if no case notices the
-// mutant.
+// mutant. With --properties in place of VECTORS, the cases are stories, and only a broken property notices a mutant.
 //
 // Each mutant gets a process of its own. A mutant that was killed runs again, at most 3 times, because the machine may be the cause.
 // score.py compares the runs.
@@ -12,9 +12,11 @@
 #include <cstdio>
 #include <cstdlib>
 #include <exception>
+#include <functional>
 
 #include "check/json/vectors.h"
 #include "core/executor.h"
+#include "proptests/stories.h"
 #include "tools/mutants/score/switches.h"
 
 namespace {
@@ -25,10 +27,13 @@ constexpr int kRuns = 3;
 constexpr int kUnnoticed = 0, kNoticed = 1;  ///< the exit codes of a mutant's process
 constexpr unsigned kPatience = 120;          ///< seconds of processor time, in case that an endless loop passes no switch
 
-/// The expectation of a case for one revision.
+constexpr std::size_t kStories = 2000;  ///< as many as ./dev test gives to each property
+
+/// A story, or the expectation of a case for one revision.
 struct Step {
-  const check::Case* which;
-  const check::Expectation* expected;
+  std::string id;
+  std::vector<std::string> requirements;
+  std::function<bool()> run;  ///< whether the rule passes
 };
 
 int active = 0;           ///< the mutant that is on; 0: none
@@ -48,9 +53,26 @@ std::vector<Step> steps_of(const std::vector<check::Case>& cases) {
   std::vector<Step> steps;
   for (const bool strict : {true, false}) {
     for (const check::Case& c : cases) {
-      for (const check::Expectation& e : c.expect)
-        if (core::find_revision(e.revisions.back())->strict() == strict) steps.push_back({&c, &e});
+      for (const check::Expectation& e : c.expect) {
+        const core::Revision& revision = *core::find_revision(e.revisions.back());
+        const auto passes = [&] { return core::run(revision, c.settings, c.events) == e.outcomes; };
+        if (revision.strict() == strict) steps.push_back({c.id, e.requirements.empty() ? c.requirements : e.requirements, passes});
+      }
     }
+  }
+  return steps;
+}
+
+std::vector<Step> story_steps() {
+  std::vector<Step> steps;
+  for (std::size_t k = 0; k < kStories; ++k) {
+    const auto passes = [story = proptests::fixed_story(k).value()] {
+      const core::Revision& strict = *core::find_revision("strict");
+      proptests::CheckedCore checked(strict, proptests::settings_of(story, strict));
+      proptests::play(story, strict, std::ref(checked));
+      return checked.check().first_broken().empty();
+    };
+    steps.push_back({"story " + std::to_string(k + 1), {}, passes});
   }
   return steps;
 }
@@ -58,8 +80,7 @@ std::vector<Step> steps_of(const std::vector<check::Case>& cases) {
 bool succeeds(const Step& step) {
   passed = 0;
   mutants::Table::fill_all();
-  return core::run(*core::find_revision(step.expected->revisions.back()), step.which->settings, step.which->events) ==
-         step.expected->outcomes;
+  return step.run();
 }
 
 /// The process of a mutant. The parent reads in `at` how far the process came.
@@ -76,9 +97,8 @@ bool succeeds(const Step& step) {
 }
 
 void print(int mutant, const Step& step, int signal) {
-  std::printf("%d\t%s\t", mutant, step.which->id.c_str());
-  for (const std::string& one : step.expected->requirements.empty() ? step.which->requirements : step.expected->requirements)
-    std::printf(" %s", one.c_str());
+  std::printf("%d\t%s\t", mutant, step.id.c_str());
+  for (const std::string& one : step.requirements) std::printf(" %s", one.c_str());
   std::printf("\t%s\n", signal == 0 ? "" : std::to_string(signal).c_str());
 }
 
@@ -118,11 +138,12 @@ bool mutants::is_on(int mutant) {
 int main(int argc, char** argv) {
   if (argc != 4) return 2;
   const int last = std::atoi(argv[3]);
-  const std::vector<check::Case> cases = check::load_vectors({argv[1]});
-  const std::vector<Step> steps = steps_of(cases);
+  const bool has_stories = std::string_view(argv[1]) == "--properties";
+  const std::vector<check::Case> cases = has_stories ? std::vector<check::Case>{} : check::load_vectors({argv[1]});
+  const std::vector<Step> steps = has_stories ? story_steps() : steps_of(cases);
   for (present = 0; present < steps.size(); ++present) {
     if (succeeds(steps[present])) continue;
-    std::fprintf(stderr, "the unchanged rule fails the case %s\n", steps[present].which->id.c_str());
+    std::fprintf(stderr, "the unchanged rule fails the case %s\n", steps[present].id.c_str());
     return 2;
   }
   recording = false;

@@ -1,0 +1,43 @@
+// The properties of src/check/properties.h hold for `strict` in every story.
+#include "fuzz/story_input.h"
+
+using namespace sidestep;
+using namespace sidestep::fuzz;
+
+namespace {
+
+/// The event as the core gets it. Fault 1: a refused connection says nothing about the broker. Fault 2: a send has one retry too many.
+/// Fault 3: a topic that a broker does not have counts against the broker. Fault 4: a status other than OK counts as OK.
+core::Event with_fault(core::Event event) {
+  if (auto* begin = std::get_if<core::Begin>(&event); begin && planted == 2) ++begin->retries;
+  auto* const seen = std::get_if<core::Observe>(&event);
+  if (seen && planted == 1 && seen->what == core::What::connect_refused) seen->what = core::What::no_time;
+  if (seen && planted == 3 && seen->code == 17) seen->code = 14;
+  if (seen && planted == 4 && seen->what == core::What::answer) seen->code = 0;
+  return event;
+}
+
+}  // namespace
+
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+  const proptests::Story story = story_of(InputReader(data, size));
+  const core::Revision& strict = core::revisions().back();
+  const core::Settings settings = proptests::settings_of(story, strict);
+  core::Executor core(strict, settings);
+  check::PropertyCheck properties(strict, settings);
+  std::vector<std::string> isolated;
+  const bool runs_twice = size > 0 && data[0] == 255;  // for the property that compares two runs
+  std::vector<core::Event> events;
+  const auto step = [&](const core::Event& event) {
+    core::Outcome outcome = planted == 0 ? core.step(event, &isolated) : core.step(with_fault(event), &isolated);
+    properties.step(event, outcome, isolated);
+    if (runs_twice) events.push_back(event);
+    return outcome;
+  };
+  proptests::play(story, strict, std::ref(step), kMostEvents);
+  if (!properties.first_broken().empty()) throw PropertyViolation(properties.first_broken());
+  if (!runs_twice) return 0;
+  const check::Finding finding = check::properties::names_and_dates_do_not_matter(strict, settings, events);
+  if (finding.kind == check::Finding::broken) throw PropertyViolation(finding.why);
+  return 0;
+}

@@ -1,0 +1,171 @@
+// Finds out which properties each row of the Java releases has: sidestep_property_table [--check] ROOT
+//
+// A property fails if it has a counterexample. The saved ones are replayed. For the other cells the program searches a fixed series of
+// stories, so no seed decides the table. It writes the counterexamples and the page. With --check it searches less and writes nothing.
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+#include <iostream>
+#include <stdexcept>
+
+#include "check/json/json_document.h"
+#include "check/plan.h"
+#include "proptests/stories.h"
+
+namespace sidestep::proptests {
+namespace {
+
+constexpr const char* kCasesFile = "formal/counterexamples/properties/java.json";
+constexpr const char* kPageFile = "docs/property-table.md";
+constexpr std::size_t kSearched = 2000, kSearchedByCheck = 100;
+constexpr std::size_t kColumns = check::kProperties.size() + 1;
+
+std::string property_of_column(std::size_t column) {
+  return std::string(column + 1 < kColumns ? check::kProperties[column].name : kNamesAndDates);
+}
+
+/// Releases with the same selection and the same send loop, and one position of the latency switch.
+struct TableRow {
+  const core::Revision* revision;  ///< the first of the releases
+  std::string_view last;
+  bool latency_switch;
+  std::array<check::Finding::Kind, kColumns> cells{};
+  std::array<std::size_t, kColumns> case_numbers{};
+};
+
+std::vector<TableRow> table_rows() {
+  std::vector<TableRow> rows;
+  for (const bool on : {true, false}) {
+    for (const core::Revision& revision : core::revisions().first(core::revisions().size() - 1)) {
+      if (rows.empty() || rows.back().revision->selection != revision.selection || rows.back().revision->send != revision.send)
+        rows.push_back({&revision, {}, on});
+      rows.back().last = revision.name;
+    }
+  }
+  rows.push_back({&core::revisions().back(), "strict", true});
+  return rows;
+}
+
+class TableMaker {
+ public:
+  TableMaker(std::vector<check::Case> saved, std::size_t searched) : saved_(std::move(saved)) {
+    for (std::size_t k = 0; k < searched; ++k) stories_.push_back(fixed_story(k).value());
+  }
+
+  void fill(TableRow& row) {
+    for (std::size_t column = 0; column < kColumns; ++column) {
+      for (const check::Case& c : saved_) {
+        if (row.cells[column] != check::Finding::broken && shows(c, row, column)) enter(c, row, column);
+      }
+    }
+    for (std::size_t k = 0; k < stories_.size(); ++k) search(row, k);
+  }
+
+  const std::vector<check::Case>& cases() const { return cases_; }
+
+ private:
+  /// A case counts for another release only if its outcomes are the same there. Or else its replies and timers would make no sense.
+  static bool shows(const check::Case& c, const TableRow& row, std::size_t column) {
+    const std::string property = property_of_column(column);
+    return c.id.starts_with(property + "/") && c.settings.latency_switch == row.latency_switch &&
+           core::run(*row.revision, c.settings, c.events) == c.expect.at(0).outcomes &&
+           finding_of(property, *row.revision, c).kind == check::Finding::broken;
+  }
+
+  void enter(const check::Case& c, TableRow& row, std::size_t column) {
+    auto known = std::ranges::find(cases_, c.id, &check::Case::id);
+    if (known == cases_.end()) {
+      known = cases_.insert(known, c);
+      known->expect.at(0).revisions.clear();
+    }
+    known->expect.at(0).revisions.emplace_back(row.revision->name);
+    row.cells[column] = check::Finding::broken;
+    row.case_numbers[column] = static_cast<std::size_t>(known - cases_.begin());
+  }
+
+  void search(TableRow& row, std::size_t k) {
+    const core::Revision& revision = *row.revision;
+    check::Case played;
+    played.settings = settings_of(stories_[k], revision, row.latency_switch);
+    CheckedCore checked(revision, played.settings);
+    play(stories_[k], revision, [&](const core::Event& event) { return checked(played.events.emplace_back(event)); });
+    for (std::size_t column = 0; column < kColumns; ++column) {
+      if (row.cells[column] == check::Finding::broken) continue;
+      const std::string property = property_of_column(column);
+      const check::Finding finding =
+          property == kNamesAndDates ? finding_of(property, revision, played) : checked.check().findings()[column];
+      row.cells[column] = std::max(row.cells[column], finding.kind);
+      if (finding.kind != check::Finding::broken) continue;
+      check::Case c = shrunk_case(fixed_story(k), property, revision, row.latency_switch);
+      c.id = property + "/" + std::string(revision.name) + (row.latency_switch ? "-on" : "-off");
+      c.expect = {{{}, core::run(revision, c.settings, c.events)}};
+      enter(saved_.emplace_back(c), row, column);
+    }
+  }
+
+  std::vector<check::Case> saved_, cases_;
+  std::vector<Story> stories_;
+};
+
+std::string table_page(const std::vector<TableRow>& rows) {
+  std::string page = R"(# Which release has which property
+
+`./dev update` writes this page. [properties.md](properties.md) explains the properties. The switch is `sendLatencyFaultEnable`.
+
+- **fails** links to a shrunk counterexample for the first release of the line. `./dev test` replays one for each row of releases.
+- **holds**: none of 2,000 random stories breaks the property. That is a test, and no proof.
+- A dash means that no story meets the condition of the property.
+
+To read a counterexample, type: `sidestep explain --vectors formal/counterexamples/properties/java.json CASE`
+
+| release | switch | 1 isolated | 2 avoidance | 3 return | 4 delivery | 5 equal shares | 6 no harm | 7 copies | 8 honest result | 9 queue exists | 9 names, dates |
+|---|---|---|---|---|---|---|---|---|---|---|---|
+)";
+  for (auto row = rows.begin(); row != rows.end();) {
+    const auto next =
+        std::find_if(row, rows.end(), [&](const TableRow& r) { return r.cells != row->cells || r.latency_switch != row->latency_switch; });
+    const std::string first(row->revision->name), last((next - 1)->last);
+    page += "| " + first + (first == last ? "" : " to " + last) + " | " +
+            (row->revision->strict() ? ""
+             : row->latency_switch   ? "on"
+                                     : "off") +
+            " |";
+    for (std::size_t column = 0; column < kColumns; ++column) {
+      const std::string link = "[fails](../" + std::string(kCasesFile) + "#L" + std::to_string(row->case_numbers[column] + 2) + ")";
+      page += " " + std::array<std::string, 3>{"–", "holds", link}[row->cells[column]] + " |";
+    }
+    page += "\n";
+    row = next;
+  }
+  return page;
+}
+
+void make_table(const std::filesystem::path& root, bool only_checks) {
+  const std::string cases_file = (root / kCasesFile).string(), page_file = (root / kPageFile).string();
+  const std::vector<check::Case> saved = std::filesystem::exists(cases_file) ? check::load_cases(cases_file) : std::vector<check::Case>{};
+  TableMaker maker(saved, only_checks ? kSearchedByCheck : kSearched);
+  std::vector<TableRow> rows = table_rows();
+  for (TableRow& row : rows) maker.fill(row);
+  if (only_checks) {
+    if (maker.cases() != saved || table_page(rows) != check::read_file(page_file))
+      throw std::runtime_error(page_file + " or its counterexamples are out of date; run: ./dev update");
+    return;
+  }
+  check::save_cases(cases_file, maker.cases());
+  if (!(std::ofstream(page_file) << table_page(rows) << std::flush)) throw std::runtime_error(page_file + " can't be written");
+}
+
+}  // namespace
+}  // namespace sidestep::proptests
+
+int main(int argc, char** argv) {
+  try {
+    const bool only_checks = argc == 3 && std::string_view(argv[1]) == "--check";
+    if (argc != 2 && !only_checks) throw std::runtime_error("usage: sidestep_property_table [--check] ROOT");
+    sidestep::proptests::make_table(argv[argc - 1], only_checks);
+    return 0;
+  } catch (const std::exception& error) {
+    std::cerr << error.what() << "\n";
+    return 1;
+  }
+}

@@ -1,0 +1,25 @@
+// RapidCheck's generator of stories.
+#pragma once
+
+#include <rapidcheck/Gen.h>
+
+#include <functional>
+#include <iosfwd>
+#include <optional>
+
+#include "proptests/story.h"
+
+namespace sidestep::proptests {
+
+rc::Gen<Story> stories();
+
+/// RapidCheck prints a failing story with it.
+void showValue(const Story& story, std::ostream& out);
+
+/// Story number `k` of a fixed series, for checks whose result must not depend on a seed.
+rc::Shrinkable<Story> fixed_story(std::size_t k);
+
+/// Shrinks the story as long as the property is broken, and returns its events up to the break.
+check::Case shrunk_case(const rc::Shrinkable<Story>& story, std::string_view property, const core::Revision& revision, bool latency_switch);
+
+}  // namespace sidestep::proptests

@@ -1,0 +1,85 @@
+// Stories: what happens to a producer and its brokers, as a list of steps. Every list is a story, so RapidCheck can generate and shrink
+// stories, and a fuzzer can read them from bytes. play() turns a story into events.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "check/json/json_form.h"
+#include "check/properties.h"
+#include "core/executor.h"
+
+namespace sidestep::proptests {
+
+/// `who`, `what` and `when` choose from the tables in story.cpp. In each table the first entry is the simplest.
+struct StoryStep {
+  enum Kind : std::uint8_t {
+    send,          ///< some sends, with a gap between them
+    pass_time,     ///< replies and timers come in time
+    broker_works,  ///< from now on, one broker stores after some delay
+    broker_fails,  ///< from now on, one broker gives some reply after some delay
+    reply_once,    ///< the same for the next attempt at one broker
+    all_work,      ///< from now on, all brokers store after some delay
+    bad_message,   ///< one send gets the same reply from every broker
+    configure,     ///< one setting of the later sends changes
+    change_route,  ///< one broker gets another number of queues
+    name_server,   ///< from now on, look-ups take some time, or fail
+    set_cursor,
+    // Only for `strict`: a Java client has no such events.
+    reply_now,   ///< any reply to any attempt, open or not
+    jump_clock,  ///< the client is held up, or its clock is set back
+    forget_broker,
+    kinds,
+  };
+  Kind kind = send;
+  std::uint8_t who = 0, what = 0, when = 0;
+};
+
+/// No table has more entries.
+inline constexpr std::uint8_t kChoices = 32;
+
+struct Story {
+  std::uint8_t brokers = 0, queues = 0, tolerance = 0;  ///< choices for the start
+  std::vector<StoryStep> steps;
+};
+
+/// Executes events.
+using Subject = std::function<core::Outcome(const core::Event&)>;
+
+core::Settings settings_of(const Story& story, const core::Revision& revision, bool latency_switch = true);
+
+/// Gives the events of the story to the subject, and reacts to its outcomes as brokers and timers would. Stops after `most` events.
+void play(const Story& story, const core::Revision& revision, const Subject& subject, std::size_t most = 6000);
+
+/// The core, with the properties checked after each event.
+class CheckedCore {
+ public:
+  CheckedCore(const core::Revision& revision, const core::Settings& settings) : core_(revision, settings), check_(revision, settings) {}
+  core::Outcome operator()(const core::Event& event);
+  const check::PropertyCheck& check() const { return check_; }
+
+ private:
+  core::Executor core_;
+  check::PropertyCheck check_;
+  std::vector<std::string> isolated_;
+};
+
+/// The events of a story on the core, without expectations.
+check::Case case_of(const Story& story, const core::Revision& revision, bool latency_switch = true);
+
+/// The name of the property that check::kProperties lacks, because it compares two runs.
+inline constexpr std::string_view kNamesAndDates = "names_and_dates_do_not_matter";
+
+/// What the property with this name says about the core in this case.
+check::Finding finding_of(std::string_view property, const core::Revision& revision, const check::Case& c);
+
+/// The case up to the event that breaks the property, without the events that the core ignores. Its `why` says what happened.
+check::Case cut_at_break(std::string_view property, const core::Revision& revision, check::Case c);
+
+/// The case in words: one line for each event and its outcome, with the time.
+std::string in_words(const core::Revision& revision, const check::Case& c);
+
+}  // namespace sidestep::proptests

@@ -1,0 +1,168 @@
+// What an outsider notes about a producer, from its events and their outcomes alone. Times are in ms.
+// The observer calls no function of the rule, and reads no fault item. formal/strict/Observer.v takes the same notes.
+#pragma once
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "../core/event.h"
+#include "../core/revision.h"
+
+namespace sidestep::check {
+
+/// The clock may have been set back.
+inline core::Millis passed_since(core::Millis since, core::Millis now) { return std::max<core::Millis>(now - since, 0); }
+/// Longer waits all count alike.
+inline constexpr core::Millis kLongestWait = 1000000;
+
+inline bool no_connection(core::What what) {
+  return what == core::What::connect_refused || what == core::What::connect_timed_out || what == core::What::name_not_resolved;
+}
+
+/// What the end of an attempt has shown of a broker.
+struct BrokerResult {
+  enum Kind : std::uint8_t {
+    untried,
+    stored,    ///< with the status OK; the answer took between `least` and `most`
+    unsafe,    ///< stored with another status
+    rejected,  ///< the code 1
+    busy,      ///< the code 2
+    failed,    ///< the code 14, no connection, or a broken one
+    given_up,  ///< the broker had answered nothing for the time `least`
+    unknown,
+  };
+  Kind kind = untried;
+  core::Millis least = 0, most = 0;
+};
+
+struct BrokerNotes {
+  std::string name;
+  BrokerResult last{}, before{};  ///< its two latest results
+  bool has_declined = false;      ///< since then it has given an error code that is about a message or a topic
+  core::Millis busy_at = core::kNever;
+  core::Millis tried_at = core::kNever;  ///< the start of its latest attempt
+  std::int64_t tried_after = 0;          ///< the number of selections until then
+  core::Millis asked_at = core::kNever;  ///< the start of the first attempt since an attempt has ended
+
+  core::Millis silence(core::Millis now) const {
+    return asked_at == core::kNever ? 0 : std::min(passed_since(asked_at, now), kLongestWait);
+  }
+};
+
+struct AttemptNotes {
+  BrokerNotes* target = nullptr;
+  core::QueueName queue{};
+  core::Millis since = 0;          ///< the start, or the latest hand-over
+  core::Millis time_at_start = 0;  ///< the time that the send had left
+  bool is_open = true;
+  bool is_resend = false;  ///< it follows the code 1500
+  bool returns = false;    ///< the send had tried this broker before
+  bool held_up = false;    ///< an event came more than 100 ms after the timer was due, so the client itself was slow
+};
+
+struct AttemptEnd {
+  core::What what = core::What::answer;
+  std::int32_t code = 0;
+};
+
+/// The three reasons for which a broker has a right to its share: properties 3, 5 and 6.
+enum class Right : std::uint8_t { recovered, as_fast, unharmed };
+
+/// A broker in the list of a topic. A *round* is the number of first attempts that the topic has had.
+struct ListedBroker {
+  struct QueueNotes {
+    std::int32_t id = 0;
+    std::int64_t chosen_in = 0;  ///< the round of its latest attempt
+  };
+  BrokerNotes* notes = nullptr;
+  std::vector<QueueNotes> queues{};          ///< the one that has waited longest comes first
+  std::array<std::int64_t, 3> owed_since{};  ///< by Right: the latest round in which the producer owed the broker nothing
+};
+
+struct TopicNotes {
+  std::optional<core::RouteData> route;
+  std::vector<core::QueueName> queues;
+  std::vector<std::string> owners;  ///< of each queue of a static topic [QL-16]
+  std::vector<ListedBroker> brokers;
+  std::int64_t round = 0;
+};
+
+struct SendNotes {
+  core::Begin request;
+  TopicNotes* topic = nullptr;
+  core::Millis began = 0;
+  core::Millis timer_due = 0;
+  core::Millis looks_up_until = core::kNever;  ///< kNever: no look-up is without an answer
+  std::vector<AttemptNotes> attempts{};
+  std::vector<AttemptEnd> ends{};       ///< in the order in which they came
+  std::size_t ends_before_look_up = 0;  ///< how many of them came before the latest look-up
+  bool is_open = false;
+  bool had_queues = false;     ///< at its start, or after a look-up
+  bool had_tried_all = false;  ///< it has waited when the list had no untried broker
+
+  bool is_oneway() const { return request.mode == core::Mode::oneway; }
+  core::Millis time_left(core::Millis now) const { return request.timeout - passed_since(began, now); }
+  bool has_tried(const BrokerNotes& broker) const {
+    return std::ranges::any_of(attempts, [&](const AttemptNotes& attempt) { return attempt.target == &broker; });
+  }
+  bool has_untried_broker() const {
+    return std::ranges::any_of(topic->brokers, [&](const ListedBroker& broker) { return !has_tried(*broker.notes); });
+  }
+};
+
+/// The moment between an event of a send and its action. The notes have the event, and not yet the action.
+struct SendMoment {
+  core::Millis now = 0, tolerance = 0;
+  std::int64_t selections = 0;
+  SendNotes& send;
+  const core::Outcome& action;
+  const std::vector<std::string>& isolated;  ///< the brokers that were isolated at the selection; only property 1 reads this
+  bool is_strict = true;
+  bool fits = false;  ///< the send waits for this event
+  bool is_timer = false, is_hand_over = false, aborts = false;
+  std::optional<AttemptNotes> resent{};  ///< the event is the code 1500 for this attempt, which is no resend itself
+  BrokerNotes* chosen = nullptr;         ///< where the action goes, if it is an attempt
+  std::optional<core::Millis> limit{};   ///< when the send needs its timer; a Java release says so only for an attempt
+
+  template <class Action>
+  const Action* does() const {
+    return std::get_if<Action>(&action);
+  }
+  /// The rule has chosen the queue of an attempt.
+  bool chooses() const { return chosen != nullptr && !send.request.queue && !resent; }
+  bool is_first() const { return send.attempts.empty(); }
+};
+
+class Observer {
+ public:
+  Observer(const core::Revision& revision, const core::Settings& settings) : revision_(revision), tolerance_(settings.tolerance) {}
+  Observer(const Observer&) = delete;  // the notes point to each other
+
+  /// Notes an event. If it is an event of a send, this returns the moment, and the caller then calls note_action().
+  std::optional<SendMoment> note_event(const core::Event& event, const core::Outcome& outcome, const std::vector<std::string>& isolated);
+  void note_action(const SendMoment& moment);
+
+ private:
+  void note_outside_sends(const core::Event& event, const core::Outcome& outcome);
+  bool note_route(const core::SetRoute& event);
+  void forget_lost_brokers(const core::RouteData& old_route);
+  void note_begin(SendNotes& send, const core::Begin& event);
+  void note_observation(SendMoment& moment, const core::Observe& event);
+  void end_attempt(const SendNotes& send, AttemptNotes& attempt, AttemptEnd end) const;
+  void give_up_attempts(SendNotes& send) const;
+  BrokerNotes& broker(const std::string& name);
+  BrokerNotes& target_of(const SendMoment& moment, const core::QueueName& queue);
+
+  const core::Revision& revision_;
+  core::Millis tolerance_, now_ = 0;
+  std::int64_t selections_ = 0;
+  std::map<std::string, BrokerNotes> brokers_;
+  std::map<std::string, TopicNotes> topics_;
+  std::map<std::int32_t, SendNotes> sends_;
+};
+
+}  // namespace sidestep::check

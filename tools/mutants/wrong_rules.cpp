@@ -1,0 +1,93 @@
+// The properties alone must catch each rule of wrong_rules.json, without model and vectors: sidestep_wrong_rules [--check] ROOT
+//
+// The program searches a fixed series of stories, and saves a shrunk counterexample for each wrong rule. With --check it replays the saved
+// ones instead of saving new ones.
+#include <algorithm>
+#include <iostream>
+#include <stdexcept>
+
+#include "check/json/json_document.h"
+#include "check/random/delete_parts.h"
+#include "proptests/stories.h"
+#include "tools/mutants/score/switches.h"
+
+namespace {
+
+using namespace sidestep;
+
+constexpr std::size_t kMostStories = 10000;
+
+int planted_rule = 0;  ///< from 1; 0: the right rule
+
+const core::Revision& strict_rule() { return *core::find_revision("strict"); }
+
+bool breaks(const std::string& property, const check::Case& c) {
+  return proptests::finding_of(property, strict_rule(), c).kind == check::Finding::broken;
+}
+
+/// The number of the first story that breaks the property.
+std::size_t first_story_against(const std::string& name, const std::string& property) {
+  for (std::size_t k = 0; k < kMostStories; ++k) {
+    if (breaks(property, proptests::case_of(proptests::fixed_story(k).value(), strict_rule()))) return k;
+  }
+  throw std::runtime_error("no story shows that the wrong rule " + name + " breaks " + property);
+}
+
+/// The proofs use these cases, too. So this also deletes single events.
+check::Case smallest_case(std::size_t story, const std::string& property) {
+  check::Case c = proptests::shrunk_case(proptests::fixed_story(story), property, strict_rule(), true);
+  const auto still_break = [&](const std::vector<std::vector<core::Event>>& rests) {
+    std::vector<bool> broken;
+    check::Case shorter = c;
+    for (auto rest = rests.begin(); rest != rests.end() && (broken.empty() || !broken.back()); ++rest) {
+      shorter.events = *rest;
+      broken.push_back(breaks(property, shorter));
+    }
+    return broken;
+  };
+  while (check::delete_parts(c.events, still_break, std::chrono::steady_clock::time_point::max())) {
+  }
+  return proptests::cut_at_break(property, strict_rule(), c);
+}
+
+void replay(const std::vector<check::Case>& saved, const std::string& name, const std::string& property) {
+  const auto c = std::ranges::find(saved, name, &check::Case::id);
+  if (c == saved.end() || !breaks(property, *c))
+    throw std::runtime_error("no saved case shows that the wrong rule " + name + " breaks " + property + "; run: ./dev update");
+  const int wrong = std::exchange(planted_rule, 0);
+  if (breaks(property, *c)) throw std::runtime_error("the right rule breaks " + property + ", too, in the case " + name);
+  planted_rule = wrong;
+}
+
+void catch_wrong_rules(const std::string& root, bool only_checks) {
+  const std::string file = root + "/formal/counterexamples/properties/wrong-rules.json";
+  std::vector<check::Case> cases = only_checks ? check::load_cases(file) : std::vector<check::Case>{};
+  const boost::json::value rules = check::parse_document(check::read_file(root + "/tools/mutants/wrong_rules.json"));
+  for (const boost::json::value& rule : rules.as_array()) {
+    ++planted_rule;
+    const std::string name(rule.at("name").as_string()), property(rule.at("property").as_string());
+    const std::size_t story = first_story_against(name, property);
+    std::cout << name << " breaks " << property << " in story " << story + 1 << std::endl;
+    if (only_checks)
+      replay(cases, name, property);
+    else
+      cases.emplace_back(smallest_case(story, property)).id = name;
+  }
+  if (!only_checks) check::save_cases(file, cases);
+}
+
+}  // namespace
+
+bool mutants::is_on(int mutant) { return mutant == planted_rule; }
+
+int main(int argc, char** argv) {
+  try {
+    const bool only_checks = argc == 3 && std::string_view(argv[1]) == "--check";
+    if (argc != 2 && !only_checks) throw std::runtime_error("usage: sidestep_wrong_rules [--check] ROOT");
+    catch_wrong_rules(argv[argc - 1], only_checks);
+    return 0;
+  } catch (const std::exception& error) {
+    std::cerr << error.what() << "\n";
+    return 1;
+  }
+}
