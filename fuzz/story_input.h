@@ -12,7 +12,7 @@ inline constexpr std::size_t kMostEvents = 100;
 /// The first four bytes decide the start, and each further four are one step.
 inline proptests::Story story_of(InputReader bytes) {
   const InputRecord start = bytes.next();
-  proptests::Story story{start.target, start.x, start.y, {}};
+  proptests::Story story{start.target, start.x, start.y, start.kind, {}};
   while (!bytes.ended()) {
     const InputRecord step = bytes.next();
     story.steps.push_back({static_cast<proptests::StoryStep::Kind>(step.kind % proptests::StoryStep::kinds), step.target, step.x, step.y});

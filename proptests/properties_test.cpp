@@ -53,10 +53,10 @@ class PropertyRun : public testing::Environment {
     const char* const chosen = std::getenv("RC_PARAMS");
     setenv("RC_PARAMS", ("max_success=2000 " + std::string(chosen ? chosen : "")).c_str(), 1);  // of two values, RapidCheck takes the last
   }
-  // Each condition is met in more than 30 % of the cases. With 200 cases, chance gives less than 10 % once in a billion runs.
+  // Each condition is met in more than 20 % of the stories. With 300 of them, chance gives less than 5 % not once in a billion runs.
   void TearDown() override {
     for (const auto& [property, tally] : tallies) {
-      EXPECT_TRUE(tally.cases < 200 || 10 * tally.at_stake >= tally.cases)
+      EXPECT_TRUE(tally.cases < 300 || 20 * tally.at_stake >= tally.cases)
           << "only " << tally.at_stake << " of " << tally.cases << " stories meet the condition of " << property
           << "; change the weights in proptests/stories.cpp";
     }

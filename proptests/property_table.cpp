@@ -58,7 +58,7 @@ class TableMaker {
         if (row.cells[column] != check::Finding::broken && shows(c, row, column)) enter(c, row, column);
       }
     }
-    for (std::size_t k = 0; k < stories_.size(); ++k) search(row, k);
+    search(row);
   }
 
   const std::vector<check::Case>& cases() const { return cases_; }
@@ -83,24 +83,37 @@ class TableMaker {
     row.case_numbers[column] = static_cast<std::size_t>(known - cases_.begin());
   }
 
-  void search(TableRow& row, std::size_t k) {
+  /// Shrinks the first few stories that break a property, and keeps the shortest case.
+  void search(TableRow& row) {
     const core::Revision& revision = *row.revision;
-    check::Case played;
-    played.settings = settings_of(stories_[k], revision, row.latency_switch);
-    CheckedCore checked(revision, played.settings);
-    play(stories_[k], revision, [&](const core::Event& event) { return checked(played.events.emplace_back(event)); });
+    std::array<std::vector<check::Case>, kColumns> found;
+    for (std::size_t k = 0; k < stories_.size(); ++k) {
+      const std::vector<check::Finding> findings = findings_in(stories_[k], row);
+      for (std::size_t column = 0; column < kColumns; ++column) {
+        if (findings[column].kind != check::Finding::broken)
+          row.cells[column] = std::max(row.cells[column], findings[column].kind);
+        else if (row.cells[column] != check::Finding::broken && found[column].size() < 10)
+          found[column].push_back(shrunk_case(fixed_story(k), property_of_column(column), revision, row.latency_switch));
+      }
+    }
     for (std::size_t column = 0; column < kColumns; ++column) {
-      if (row.cells[column] == check::Finding::broken) continue;
-      const std::string property = property_of_column(column);
-      const check::Finding finding =
-          property == kNamesAndDates ? finding_of(property, revision, played) : checked.check().findings()[column];
-      row.cells[column] = std::max(row.cells[column], finding.kind);
-      if (finding.kind != check::Finding::broken) continue;
-      check::Case c = shrunk_case(fixed_story(k), property, revision, row.latency_switch);
-      c.id = property + "/" + std::string(revision.name) + (row.latency_switch ? "-on" : "-off");
+      if (found[column].empty()) continue;
+      check::Case c = std::ranges::min(found[column], {}, [](const check::Case& one) { return one.events.size(); });
+      c.id = property_of_column(column) + "/" + std::string(revision.name) + (row.latency_switch ? "-on" : "-off");
       c.expect = {{{}, core::run(revision, c.settings, c.events)}};
       enter(saved_.emplace_back(c), row, column);
     }
+  }
+
+  /// By column.
+  static std::vector<check::Finding> findings_in(const Story& story, const TableRow& row) {
+    const core::Settings settings = settings_of(story, *row.revision, row.latency_switch);
+    CheckedCore checked(*row.revision, settings);
+    std::vector<core::Event> events;
+    play(story, *row.revision, [&](const core::Event& event) { return checked(events.emplace_back(event)); });
+    std::vector<check::Finding> findings(checked.check().findings().begin(), checked.check().findings().end());
+    findings.push_back(check::properties::names_and_dates_do_not_matter(*row.revision, settings, events));
+    return findings;
   }
 
   std::vector<check::Case> saved_, cases_;

@@ -27,7 +27,7 @@ rc::Gen<Story> stories() {
                                                       {2, StoryStep::jump_clock},
                                                       {1, StoryStep::forget_broker}});
   const auto step = construct<StoryStep>(kind, choice, choice, choice);
-  return construct<Story>(choice, choice, choice, scale(0.6, container<std::vector<StoryStep>>(step)));
+  return construct<Story>(choice, choice, choice, choice, scale(0.6, container<std::vector<StoryStep>>(step)));
 }
 
 void showValue(const Story& story, std::ostream& out) { out << "a story of " << check::counted(story.steps.size(), "step"); }

@@ -20,14 +20,16 @@ using Reply = check::AttemptEnd;
 constexpr Reply error_reply(std::int32_t code) { return {What::broker_error, code}; }
 
 // clang-format off
+// A Java release gets only the first 12 replies, and the first 3 values of each setting. So its counterexamples are everyday stories.
 constexpr Reply kReplies[] = {
     {What::connect_refused}, error_reply(1), error_reply(2), error_reply(17), {What::answer, 10}, error_reply(14), {What::send_failed},
-    error_reply(1500), {What::silent}, error_reply(13), {What::closed_reused}, {What::closed_fresh}, {What::connect_timed_out},
+    error_reply(13), {What::closed_reused}, {What::closed_fresh}, {What::connect_timed_out}, error_reply(1500), {What::silent},
     {What::name_not_resolved}, {What::undecodable}, {What::no_address}, error_reply(16), error_reply(29), error_reply(204), error_reply(205),
     error_reply(215), {What::no_time}, {What::bad_argument}, {What::flow_control}, {What::interrupted}, {What::cancelled},
     {What::answer, 0}, {What::handed_off}};
 // Many times lie at a limit of a property.
 constexpr Millis kDelays[] = {0, 1, 5, 20, 25, 26, 50, 100, 101, 300, 500, 600, 1000, 1500, 2500, 5000, 100000, 1200000};
+constexpr Millis kFirstDelays[] = {0, 1, 5, 0, 30, 100, 300, 1500};
 constexpr Millis kGaps[] = {0, 1, 10, 50, 100, 499, 500, 1000, 1999, 2000, 10000, 30000};
 constexpr std::size_t kTurn = 0;  ///< as many sends as the list has queues, and one more
 constexpr std::size_t kSendCounts[] = {1, 2, 3, kTurn, 4, 6, 10, 20, 35};
@@ -35,7 +37,6 @@ constexpr std::size_t kBrokerCounts[] = {2, 3, 2, 3, 4, 3, 5, 4, 2, 3, 1, 8, 16}
 constexpr std::int32_t kFirstQueues[] = {1, 1, 2, 1, 2, 4, 3};
 constexpr std::int32_t kLaterQueues[] = {0, 1, 2, 0, 1, 3, 4, 0, 1, 2, 5, 7, 8, 16, 0, 1, 2, 3, 4, 64, 300, 1000};
 constexpr Millis kTolerances[] = {25, 25, 25, 25, 1, 50, 200, 5000};
-// A Java release gets only the first three values of each setting, so that its counterexamples are everyday stories.
 constexpr Mode kModes[] = {Mode::sync, Mode::async, Mode::oneway};
 constexpr Millis kTimeouts[] = {3000, 1000, 10000, 300, 100, 30, 11, 10, 9, 0, 60000};
 constexpr std::int32_t kRetries[] = {2, 1, 0, 3, 5, -1, 16};
@@ -68,13 +69,15 @@ class Stage {
       topics_[0].queues[b] = entry(kFirstQueues, story.queues);
       topics_[1].queues[b] = b == 0 && brokers_ > 1 ? 0 : 1;
     }
+    behaviour_.fill({{}, entry(kFirstDelays, story.delay)});
     request_.message.body_size = 1;
     if (!strict_) request_.counter_slot = 0;  // all sends come from one thread, which is the best case for Java's shares
+    if (!strict_) timer_delay_ = story.tolerance % 2;  // Java has no tolerance. Its real timers are a little late, and that matters [SL-22]
     give(route_of_topic(topics_[0]));         // the second topic needs a look-up
   }
 
   void take(StoryStep step) {
-    const Behaviour works{{}, entry(kDelays, step.when)}, fails{entry(kReplies, step.what), works.delay};
+    const Behaviour works{{}, entry(kDelays, step.when)}, fails{reply_of(step.what), works.delay};
     const std::size_t broker = step.who % brokers_;
     if (!strict_ && step.kind >= StoryStep::reply_now) return;
     switch (step.kind) {
@@ -83,7 +86,7 @@ class Stage {
       case StoryStep::broker_works: behaviour_[broker] = works; return;
       case StoryStep::broker_fails: behaviour_[broker] = fails; return;
       case StoryStep::reply_once:
-        next_reply_[broker] = step.what % 2 == 0 ? works : Behaviour{entry(kReplies, step.what / 2), works.delay};
+        next_reply_[broker] = step.what % 2 == 0 ? works : Behaviour{reply_of(step.what / 2U), works.delay};
         return;
       case StoryStep::all_work: return behaviour_.fill(works);
       case StoryStep::bad_message: return wait_for(begin(fails));
@@ -121,6 +124,7 @@ class Stage {
     Reply seen{};
   };
 
+  Reply reply_of(std::size_t choice) const { return entry(kReplies, strict_ ? choice : choice % 12); }
   Topic& topic() { return topics_[uses_second_topic_ ? 1 : 0]; }
   OpenSend& send_in(std::int32_t slot) { return sends_[static_cast<std::size_t>(slot)]; }
 
@@ -152,9 +156,12 @@ class Stage {
   void change_route(StoryStep step) {
     const std::size_t broker = step.who % std::min(brokers_ + 1, kMostBrokers);
     brokers_ = std::max(brokers_, broker + 1);
+    const bool during_send = step.when % 4 == 2;
+    const std::int32_t slot = during_send ? begin(Behaviour{reply_of(step.when / 4U), 1}) : 0;
     std::int32_t& queues = topic().queues[broker];
     queues = std::min(entry(kLaterQueues, step.what), kMostQueues - topic().size() + queues);
     if (step.when % 4 != 3) give(route_of_topic(topic()));  // or else the producer learns it from its next look-up
+    if (during_send) wait_for(slot);
   }
 
   void configure(StoryStep step) {
@@ -239,7 +246,7 @@ class Stage {
 
   void set_timer(std::int32_t slot, Millis limit) {
     cancel(slot, Due::timer);
-    agenda_.push_back({now_ + std::max<Millis>(limit, 0), slot, Due::timer});
+    agenda_.push_back({now_ + std::max<Millis>(limit, 0) + timer_delay_, slot, Due::timer});
   }
 
   void react(std::int32_t slot, const Outcome& action) {
@@ -272,7 +279,7 @@ class Stage {
   const Subject& subject_;
   bool strict_;
   std::size_t events_left_, brokers_;
-  Millis now_ = 0;
+  Millis now_ = 0, timer_delay_ = 0;
   std::array<Topic, 2> topics_{{{"T"}, {"U"}}};
   bool uses_second_topic_ = false;
   std::array<Behaviour, kMostBrokers> behaviour_{};

@@ -25,7 +25,7 @@ struct StoryStep {
     all_work,      ///< from now on, all brokers store after some delay
     bad_message,   ///< one send gets the same reply from every broker
     configure,     ///< one setting of the later sends changes
-    change_route,  ///< one broker gets another number of queues
+    change_route,  ///< one broker gets another number of queues, perhaps while a send is open
     name_server,   ///< from now on, look-ups take some time, or fail
     set_cursor,
     // Only for `strict`: a Java client has no such events.
@@ -42,7 +42,7 @@ struct StoryStep {
 inline constexpr std::uint8_t kChoices = 32;
 
 struct Story {
-  std::uint8_t brokers = 0, queues = 0, tolerance = 0;  ///< choices for the start
+  std::uint8_t brokers = 0, queues = 0, delay = 0, tolerance = 0;  ///< choices for the start
   std::vector<StoryStep> steps;
 };
 
