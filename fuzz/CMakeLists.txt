@@ -87,4 +87,6 @@ if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
       sidestep_session_harness sidestep_sockets_harness)
     target_compile_options(${library} PRIVATE -fno-sanitize-coverage=trace-cmp)
   endforeach()
+  set_source_files_properties(../src/check/observer.cpp ../src/check/properties.cpp TARGET_DIRECTORY sidestep_check
+    PROPERTIES COMPILE_OPTIONS -fno-sanitize-coverage=trace-cmp)
 endif()

@@ -48,7 +48,7 @@ check::Case story_case(InputReader steps, const std::string& name) {
   const Revision& strict = revisions().back();
   Recorder recorder(strict, proptests::settings_of(story, strict));
   proptests::play(
-      story, strict, [&recorder](const core::Event& event) { return recorder.add(event); }, kMostEvents);
+      story, strict, [&recorder](const core::Event& event) { return recorder.add(event); }, kShortStory);
   return recorder.finish("properties", name);
 }
 

@@ -34,7 +34,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     if (runs_twice) events.push_back(event);
     return outcome;
   };
-  proptests::play(story, strict, std::ref(step), kMostEvents);
+  proptests::play(story, strict, std::ref(step), kShortStory);
   if (!properties.first_broken().empty()) throw PropertyViolation(properties.first_broken());
   if (!runs_twice) return 0;
   const check::Finding finding = check::properties::names_and_dates_do_not_matter(strict, settings, events);

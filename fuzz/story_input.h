@@ -7,7 +7,7 @@
 namespace sidestep::fuzz {
 
 /// A fuzzer finds more with many short runs than with a few long ones.
-inline constexpr std::size_t kMostEvents = 100;
+inline constexpr proptests::StoryLimits kShortStory{.events = 32, .brokers = 4, .queues = 16};
 
 /// The first four bytes decide the start, and each further four are one step.
 inline proptests::Story story_of(InputReader bytes) {

@@ -43,8 +43,8 @@ constexpr std::int32_t kRetries[] = {2, 1, 0, 3, 5, -1, 16};
 constexpr Millis kCaps[] = {-1, 1000, 100, 2000, 5000, 10, 5, 0};
 constexpr LookupFailure kLookupFailures[] = {LookupFailure::timed_out, LookupFailure::unknown_topic, LookupFailure::no_name_server};
 // clang-format on
-constexpr std::int32_t kMostQueues = 1000, kSlots = 4;
-constexpr std::size_t kMostBrokers = 17;
+constexpr std::int32_t kSlots = 4;
+constexpr std::size_t kMostBrokers = StoryLimits{}.brokers;
 
 template <class T, std::size_t N>
 T entry(const T (&table)[N], std::size_t choice) {
@@ -63,8 +63,8 @@ bool is_unsent(What what) {
 /// Plays the brokers, the name server, the timers and the user of one producer.
 class Stage {
  public:
-  Stage(const Story& story, const Revision& revision, const Subject& subject, std::size_t most)
-      : subject_(subject), strict_(revision.strict()), events_left_(most), brokers_(entry(kBrokerCounts, story.brokers)) {
+  Stage(const Story& story, const Revision& revision, const Subject& subject, StoryLimits limits)
+      : subject_(subject), strict_(revision.strict()), limits_(limits), brokers_(std::min(entry(kBrokerCounts, story.brokers), limits.brokers)) {
     for (std::size_t b = 0; b < brokers_; ++b) {
       topics_[0].queues[b] = entry(kFirstQueues, story.queues);
       topics_[1].queues[b] = b == 0 && brokers_ > 1 ? 0 : 1;
@@ -79,7 +79,7 @@ class Stage {
   void take(StoryStep step) {
     const Behaviour works{{}, entry(kDelays, step.when)}, fails{reply_of(step.what), works.delay};
     const std::size_t broker = step.who % brokers_;
-    if (!strict_ && step.kind >= StoryStep::reply_now) return;
+    if (events_left_ == 0 || (!strict_ && step.kind >= StoryStep::reply_now)) return;
     switch (step.kind) {
       case StoryStep::send: return send(entry(kSendCounts, step.what), entry(kGaps, step.when), step.who % 4 == 3);
       case StoryStep::pass_time: return pass(entry(kGaps, step.when));
@@ -154,12 +154,12 @@ class Stage {
   static std::size_t number_of(const std::string& broker) { return static_cast<std::size_t>(broker.at(0) - 'a'); }
 
   void change_route(StoryStep step) {
-    const std::size_t broker = step.who % std::min(brokers_ + 1, kMostBrokers);
+    const std::size_t broker = step.who % std::min(brokers_ + 1, limits_.brokers);
     brokers_ = std::max(brokers_, broker + 1);
     const bool during_send = step.when % 4 == 2;
     const std::int32_t slot = during_send ? begin(Behaviour{reply_of(step.when / 4U), 1}) : 0;
     std::int32_t& queues = topic().queues[broker];
-    queues = std::min(entry(kLaterQueues, step.what), kMostQueues - topic().size() + queues);
+    queues = std::min(entry(kLaterQueues, step.what), limits_.queues - topic().size() + queues);
     if (step.when % 4 != 3) give(route_of_topic(topic()));  // or else the producer learns it from its next look-up
     if (during_send) wait_for(slot);
   }
@@ -278,7 +278,8 @@ class Stage {
 
   const Subject& subject_;
   bool strict_;
-  std::size_t events_left_, brokers_;
+  StoryLimits limits_;
+  std::size_t events_left_ = limits_.events, brokers_;
   Millis now_ = 0, timer_delay_ = 0;
   std::array<Topic, 2> topics_{{{"T"}, {"U"}}};
   bool uses_second_topic_ = false;
@@ -299,8 +300,8 @@ Settings settings_of(const Story& story, const Revision& revision, bool latency_
   return settings;
 }
 
-void play(const Story& story, const Revision& revision, const Subject& subject, std::size_t most) {
-  Stage stage(story, revision, subject, most);
+void play(const Story& story, const Revision& revision, const Subject& subject, StoryLimits limits) {
+  Stage stage(story, revision, subject, limits);
   for (const StoryStep step : story.steps) stage.take(step);
 }
 

@@ -51,8 +51,15 @@ using Subject = std::function<core::Outcome(const core::Event&)>;
 
 core::Settings settings_of(const Story& story, const core::Revision& revision, bool latency_switch = true);
 
-/// Gives the events of the story to the subject, and reacts to its outcomes as brokers and timers would. Stops after `most` events.
-void play(const Story& story, const core::Revision& revision, const Subject& subject, std::size_t most = 6000);
+/// How large a story may become.
+struct StoryLimits {
+  std::size_t events = 6000;
+  std::size_t brokers = 17;    ///< at most 17
+  std::int32_t queues = 1000;  ///< in one list; at least 4 for each broker
+};
+
+/// Gives the events of the story to the subject, and reacts to its outcomes as brokers and timers would.
+void play(const Story& story, const core::Revision& revision, const Subject& subject, StoryLimits limits = {});
 
 /// The core, with the properties checked after each event.
 class CheckedCore {
