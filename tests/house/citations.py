@@ -12,7 +12,7 @@ PREFIXES = "ST|RT|QL|IX|SE|FT|DT|SL|VA|PR|DL"
 ID = re.compile(rf"\b(?:{PREFIXES})-\d+\b")
 REQUIREMENT = re.compile(rf"^- \*\*((?:{PREFIXES})-\d+)\*\*", re.MULTILINE)
 CITATION = re.compile(rf"\[((?:{PREFIXES})-\d+(?:, (?:{PREFIXES})-\d+)*)\]")
-CODE = ("src/", "model/", "proptests/", "fuzz/", "tests/", "bench/", "formal/proof/", "tools/")
+CODE = ("src/", "model/", "proptests/", "fuzz/", "tests/", "bench/", "formal/proof/", "formal/strict/", "tools/")
 TEXT = (".cpp", ".h", ".py", ".md", ".v", ".ml", ".txt", ".json", ".java")
 
 

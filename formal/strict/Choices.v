@@ -1,0 +1,192 @@
+(* What select_strict() chooses, for any view. *)
+From Strict Require Import Logic Items Turns.
+
+Module V := SelectionView.
+
+Section InAView.
+Variables (count : Z) (view : V.t).
+Notation turn := (V.turn view).
+Notation size := (Turn.size turn).
+Notation time := (Now.time (V.now view)).
+Notation item b := (get (V.table view) b).
+Notation tried b := (Mark.tried (get (V.marks view) b)).
+Notation excluded b := (Mark.excluded (get (V.marks view) b)).
+Notation id_at seat := (TurnBroker.id (seated turn seat)).
+
+Record view_ok : Prop := {
+  has_turn : turn_ok count turn;
+  has_ranges : size_of (V.table view) = count /\ size_of (V.marks view) = count /\ is_time time /\ Now.selections (V.now view) < i64_end /\
+               1 <= V.tolerance view <= 1000000;
+  has_items : forall b, in_range (Now.selections (V.now view)) (item b);
+  has_marks : forall b, 0 <= tried b /\ (V.is_retry view = false -> tried b = 0) }.
+Hypothesis Ok : view_ok.
+
+Definition beside seat := value (threshold_beside (item (id_at seat)) time (V.tolerance view)).
+Definition threshold := value (threshold_of view).
+#[global] Arguments threshold : simpl never. #[global] Arguments threshold_of : simpl never.
+
+Lemma beside_spec seat : gives (threshold_beside (item (id_at seat)) time (V.tolerance view)) (fun t =>
+  let i := item (id_at seat) in
+  (failing (FaultItem.last i) || FaultItem.declines i = true /\ t = time_end) \/
+  (failing (FaultItem.last i) || FaultItem.declines i = false /\ 2 * expected i time + V.tolerance view <= t <= 3001000 /\
+   (FaultItem.busy_at i = -1 \/ time - FaultItem.busy_at i >= 10000 -> t = 2 * expected i time + V.tolerance view))).
+Proof. pose proof (has_ranges Ok). eapply threshold_beside_spec; [apply Ok|lia..]. Qed.
+
+Definition is_lowest n t := (forall s, 0 <= s < n -> t <= beside s) /\ (t = time_end \/ exists s, 0 <= s < n /\ t = beside s).
+
+Lemma threshold_spec : gives (threshold_of view) (is_lowest (Turn.seats turn)).
+Proof.
+  pose proof (has_ranges Ok). pose proof (sizes (has_turn Ok)). enter. execute.
+  apply gives_for with (I := is_lowest); [lia|split; [lia|auto]| |intros; now execute].
+  intros s t S [Below Found]. pose proof (of_seat (has_turn Ok) s S). pose proof (proj1 (beside_spec s)). execute. fold (beside s). split.
+  - intros r R. destruct (Z.eq_dec r s) as [->|]; [|specialize (Below r)]; lia.
+  - destruct (Z_le_gt_dec (beside s) t); [right; exists s; lia|]. destruct Found as [|(r & ? & ?)]; [left|right; exists r]; lia.
+Qed.
+
+Lemma threshold_range : threshold = time_end \/ V.tolerance view <= threshold <= 3001000.
+Proof.
+  destruct threshold_spec as (_ & _ & [|(s & _ & Equal)]); [auto|]. unfold threshold. rewrite Equal.
+  pose proof (proj2 (beside_spec s)) as Beside. pose proof (silent_for_range (FaultItem.silent_since (item (id_at s))) time). cbn in Beside. unfold beside. lia.
+Qed.
+
+Lemma isolated_spec b : gives (is_isolated (item b) threshold (V.now view)) (fun isolated => exists d, is_duration (item b) threshold time d /\
+  isolated = negb (((FaultItem.attempted_at (item b) =? -1) || (passed_since (FaultItem.attempted_at (item b)) time >=? d)) &&
+                   (Now.selections (V.now view) - FaultItem.selections (item b) >=? Z.quot d 1000))).
+Proof.
+  pose proof (has_ranges Ok). pose proof threshold_range. pose proof (has_items Ok b). destruct (V.now view). apply is_isolated_spec; cbn in *; auto; lia.
+Qed.
+
+Lemma cheap_is_not_isolated b :
+  threshold = time_end \/ failing (FaultItem.last (item b)) = false /\ current (item b) time <= threshold -> isolated_in view b = false.
+Proof.
+  intros Cheap. destruct (isolated_spec b) as (_ & d & (_ & Zero & _) & Isolated). unfold isolated_in. fold threshold. rewrite Isolated, (Zero Cheap).
+  pose proof (has_items Ok b) as Range. clear - Range. unfold in_range in Range. change (Z.quot 0 1000) with 0. cbn. lia.
+Qed.
+
+(* [ST-14] Criterion 3. *)
+Definition works b := FaultItem.last (item b) = R.stored /\ expected (item b) time <= threshold.
+
+Section FromACursor.
+Variable cursor : Z.
+Hypothesis Cursor : 0 <= cursor < size.
+
+Definition rank seat := value (rank_of view cursor threshold (seated turn seat)).
+#[global] Arguments rank : simpl never.
+Definition is_rank seat r :=
+  let b := id_at seat in
+  is_distance (t := turn) cursor seat (Rank.distance r) /\ Rank.tried r = tried b /\
+  (Rank.health r = Health.isolated /\ isolated_in view b = true \/
+   Rank.health r = Health.doubtful /\ isolated_in view b = false /\ V.is_retry view = true /\ ~ works b \/
+   Rank.health r = Health.good /\ isolated_in view b = false /\ (V.is_retry view = true -> works b) /\ Rank.cost r = 0).
+
+Lemma rank_spec seat : 0 <= seat < Turn.seats turn -> gives (rank_of view cursor threshold (seated turn seat)) (is_rank seat).
+Proof.
+  intros S. pose proof (has_ranges Ok). pose proof (of_seat (has_turn Ok) seat S). pose proof (has_items Ok (id_at seat)) as Range. unfold in_range in Range.
+  destruct (distance_to_spec (has_turn Ok) cursor seat Cursor S). pose proof (proj1 (isolated_spec (id_at seat))).
+  enter. execute; (split; [assumption|]); unfold works, isolated_in; fold threshold; cbn; lia.
+Qed.
+
+#[global] Arguments rank_of : simpl never.
+
+Definition no_worse a b :=
+  Rank.tried a < Rank.tried b \/ Rank.tried a = Rank.tried b /\ (Rank.health a < Rank.health b \/ Rank.health a = Rank.health b /\
+  (Rank.cost a < Rank.cost b \/ Rank.cost a = Rank.cost b /\ Rank.distance a <= Rank.distance b)).
+Lemma is_better_spec a b : gives (is_better a b) (fun better => if better then no_worse a b else no_worse b a).
+Proof. enter. execute; unfold no_worse; arithmetic. Qed.
+Lemma no_worse_trans a b c : no_worse a b -> no_worse b c -> no_worse a c. Proof. unfold no_worse. lia. Qed.
+Lemma no_worse_refl a : no_worse a a. Proof. unfold no_worse. lia. Qed.
+
+Definition is_candidate n s := 0 <= s < n /\ excluded (id_at s) = false.
+Definition is_alternative s := Rank.tried (rank s) = 0 /\ Rank.health (rank s) <> Health.isolated.
+Definition is_best n (found : bool) best :=
+  if found then (exists s, is_candidate n s /\ best = rank s) /\ forall s, is_candidate n s -> no_worse best (rank s) else forall s, ~ is_candidate n s.
+Definition is_nearest n d :=
+  (forall s, is_candidate n s -> is_alternative s -> d <= Rank.distance (rank s)) /\
+  (d = size \/ exists s, is_candidate n s /\ is_alternative s /\ d = Rank.distance (rank s)).
+
+Lemma one_more n s : 0 <= n -> is_candidate (n + 1) s <-> is_candidate n s \/ s = n /\ excluded (id_at n) = false.
+Proof. unfold is_candidate. destruct (Z.eq_dec s n) as [->|]; lia. Qed.
+
+Lemma best_stays n found best :
+  0 <= n -> is_best n found best -> (excluded (id_at n) = false -> found = true /\ no_worse best (rank n)) -> is_best (n + 1) found best.
+Proof.
+  intros N Best New. destruct found; cbn; setoid_rewrite (one_more n _ N).
+  - destruct Best as [(s & ? & ?) Best]. split; [eauto|]. intros r [|[-> ?]]; [auto|now apply New].
+  - intros s [S|[_ S]]; [destruct (Best s S)|now destruct (New S)].
+Qed.
+Lemma best_changes n found best :
+  0 <= n -> is_best n found best -> excluded (id_at n) = false -> (found = true -> no_worse (rank n) best) -> is_best (n + 1) true (rank n).
+Proof.
+  intros N Best Candidate Better. cbn. setoid_rewrite (one_more n _ N). split; [eauto|]. intros s [S|[-> _]]; [|apply no_worse_refl].
+  destruct found; [apply no_worse_trans with best; [auto|now apply Best]|destruct (Best s S)].
+Qed.
+Lemma nearest_follows n d e :
+  0 <= n -> is_nearest n d ->
+  (excluded (id_at n) = false /\ is_alternative n /\ e = Rank.distance (rank n) /\ e <= d \/
+   e = d /\ (excluded (id_at n) = false -> is_alternative n -> d <= Rank.distance (rank n))) -> is_nearest (n + 1) e.
+Proof.
+  intros N [Below Found] New. unfold is_nearest. setoid_rewrite (one_more n _ N). destruct New as [(? & ? & ? & ?)|[-> ?]]; split; eauto 7.
+  - intros s [S|[-> _]] A; [specialize (Below s S A)|]; lia.
+  - intros s [|[-> ?]]; auto.
+  - destruct Found as [|(s & ? & ?)]; eauto.
+Qed.
+
+(* What the choice owes to each queue of a candidate that the send has not tried. *)
+Definition is_choice choice :=
+  let place := Choice.place choice in
+  let chosen := broker_of turn place in
+  (place = 4294967295 /\ forall s, ~ is_candidate (Turn.seats turn) s) \/
+  (0 <= place < size /\ 0 <= Choice.next_cursor choice < size /\
+   forall q, 0 <= q < size -> let b := broker_of turn q in excluded b = false -> tried b = 0 ->
+     tried chosen = 0 /\
+     (isolated_in view b = false ->
+        isolated_in view chosen = false /\ (V.is_retry view = true -> works b -> works chosen) /\
+        (q <> place -> steps size (Choice.next_cursor choice) q + (if V.is_retry view then 0 else 1) <= steps size cursor q))).
+
+Lemma best_is_choice best nearest :
+  is_best (Turn.seats turn) true best -> is_nearest (Turn.seats turn) nearest ->
+  0 <= Rank.distance best < size /\ forall place next, 0 <= place < size -> steps size cursor place = Rank.distance best ->
+    (nearest < Rank.distance best /\ next = cursor \/ Rank.distance best <= nearest /\ next = if place + 1 <? size then place + 1 else 0) ->
+    is_choice (Choice.make place next).
+Proof.
+  intros [(s & [S _] & ->) Best] [Nearest Found]. destruct (rank_spec s S) as (_ & ((p & P & Seat & Distance) & _) & Tried & Health). fold (rank s) in *.
+  split; [clear - Distance P Cursor; unfold steps in *; arithmetic|]. intros place next Place Steps Next.
+  assert (place = p) as -> by (clear - Distance Steps P Place Cursor; unfold steps in *; arithmetic). clear Steps Place.
+  right. cbn. unfold broker_of, broker_in. rewrite Seat. splits; try (clear - P Next Cursor; arithmetic); rename H into Q.
+  all: destruct (of_place (has_turn Ok) q Q) as (R & _); destruct (rank_spec _ R) as (_ & (_ & Least) & Tried' & Health').
+  all: fold (rank (seat_at turn q)) in *; specialize (Least q Q eq_refl); pose proof (Best _ (conj R H0)) as Better; unfold no_worse in Better.
+  all: pose proof (has_marks Ok (id_at s)) as [Marks _]; unfold works in *.
+  1-3: clear Next Found Distance Least; lia.
+  assert (nearest <= Rank.distance (rank (seat_at turn q))) as Near by (apply Nearest; [now split|unfold is_alternative; clear - Tried' Health' H1 H2; lia]).
+  assert (V.is_retry view = false -> Rank.distance (rank s) <= nearest) as First.
+  { intros Retry. destruct Found as [->|(r & C & [A A'] & ->)]; [clear - Distance P Cursor; unfold steps in *; arithmetic|].
+    pose proof (Best r C) as Better'. destruct (rank_spec r (proj1 C)) as (_ & _ & _ & Health''). fold (rank r) in *.
+    clear - Retry A A' Better' Health Health'' Marks Tried. unfold no_worse, works in *. lia. }
+  clear - First Near Least Next Distance P Q Cursor H3. unfold steps in *. arithmetic.
+Qed.
+
+Lemma select_strict_spec : gives (select_strict view cursor) is_choice.
+Proof.
+  pose proof (has_ranges Ok) as Ranges. pose proof (sizes (has_turn Ok)) as Sizes. destruct (of_place (has_turn Ok) cursor Cursor) as (S & _).
+  pose proof (of_seat (has_turn Ok) _ S) as (Id & _). pose proof (has_items Ok (id_at (seat_at turn cursor))) as Range. unfold in_range in Range.
+  pose proof (proj1 threshold_spec).
+  enter. execute.
+  - right. cbn. rewrite rem_wraps by lia. pose proof threshold_range as T. pose proof (has_marks Ok (broker_of turn cursor)) as [_ Untried].
+    splits; try lia; try (apply cheap_is_not_isolated; unfold broker_of, broker_in; lia); replace (V.is_retry view) with false by lia;
+      clear Branch Untried Range T; unfold steps; arithmetic.
+  - clear Branch Range. fold threshold.
+    apply gives_for with (I := fun n '(found, best, nearest) => is_best n found best /\ is_nearest n nearest); [lia| | |].
+    + unfold is_best, is_nearest, is_candidate. splits; auto; lia.
+    + intros s [[found best] nearest] Seat [Best Nearest]. pose proof (of_seat (has_turn Ok) s Seat) as (? & _). pose proof (proj1 (rank_spec s Seat)).
+      destruct (is_better_spec (rank s) best) as [? Better]. execute; fold (rank s) in *.
+      all: split; [|apply nearest_follows with nearest; auto; unfold is_alternative; lia].
+      all: destruct found, (value (is_better (rank s) best)); try discriminate.
+      all: solve [apply best_stays; try assumption; [lia|now rewrite Branch] | eapply best_changes; try eassumption; [lia|easy]].
+    + intros [[found best] nearest] [Best Nearest]. destruct found; [|execute; now left].
+      destruct (best_is_choice best nearest Best Nearest) as [Distance Choice].
+      execute; rewrite ?(rem_wraps (_ + Rank.distance best)), ?(rem_wraps (Rank.distance best + _)) by lia; try arithmetic.
+      rewrite rem_wraps by arithmetic. apply Choice; unfold steps; arithmetic.
+Qed.
+End FromACursor.
+End InAView.
+#[global] Arguments select_strict : simpl never.

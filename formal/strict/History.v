@@ -1,0 +1,89 @@
+(* A producer with any number of brokers, topics and sends, and an outsider who watches it. *)
+From Strict Require Import Machine Source Producer Observer Properties.
+
+Inductive happening :=
+| Route (topic : Z) (turn : Turn.t) (cursor : Z)  (* the topic gets a new list, and any cursor *)
+| Forget (broker : Z)                             (* the producer removes a fault item *)
+| Event (send topic time : Z) (e : SendEvent.t).  (* the clock may go back *)
+
+Record history := { broker_count : Z; tolerance_setting : Z; happenings : list happening }.
+
+Record topic := { turn_of : Turn.t; cursor_of : Z; passed : reason -> Z -> Z }.
+Record caller := { state_of : SendState.t; made : Z -> AttemptState.t; watched : option send }.
+Record world := { table_of : FaultTable.t; known : Z -> broker; counted : Z; topics : Z -> topic; callers : Z -> caller }.
+
+Definition no_queues := Turn.make (Build_array _ 0 (fun _ => TurnEntry.default)) 0
+                                  (Build_array _ 0 (fun _ => TurnBroker.make 0 0 (Build_array _ 0 (fun _ => 0)))) 0.
+Definition new_world h :=
+  {| table_of := FaultTable.make {| size_of := broker_count h; get _ := FaultItem.default |} 0 (tolerance_setting h);
+     known _ := new_broker; counted := 0;
+     topics _ := Build_topic no_queues 0 (fun _ _ => 0);
+     callers _ := Build_caller SendState.default (fun _ => AttemptState.default) None |}.
+
+(* The executor refuses other events, so a history skips them. The last two limits would take centuries to reach. *)
+Definition is_well_formed w x :=
+  let brokers := size_of (FaultTable.items (table_of w)) in
+  match x with
+  | Route _ turn cursor => is_turn brokers turn && within (-2^31) cursor (2^31)
+  | Forget _ => true
+  | Event id _ time e =>
+    let r := SendEvent.request e in
+    within 0 time (2^61) && within 0 (SendEvent.kind e) 5 && negb (SendEvent.kind e =? SendEventKind.selected) &&
+    within (1 - 2^61) (SendRequest.timeout r) (2^61) && (SendRequest.cap r <? 2^61) && within (-2^31) (SendRequest.retries r) (2^31) &&
+    (SendRequest.explicit_queue r ==> within 0 (Queue.broker (SendRequest.queue r)) brokers) &&
+    (SendState.attempts (state_of (callers w id)) <? 2^31 - 1) && (counted w <? 2^63 - 1)
+  end.
+
+(* Whether the send must take the event. It may ignore a route that comes unasked. *)
+Definition must_take (s : option send) e action :=
+  match s with
+  | None => SendEvent.kind e =? SendEventKind.begin
+  | Some s => negb (has_finished (log s)) && negb (SendEvent.kind e =? SendEventKind.begin) &&
+              ((SendEvent.kind e =? SendEventKind.looked_up) ==> negb (SendAction.kind action =? SendActionKind.ignore)) &&
+              (is_about_attempt e ==> (subject s e >=? 0))
+  end.
+
+Definition resent_by s e :=
+  let a := attempts s (subject s e) in
+  if is_about_attempt e && (SendEvent.what e =? What.broker_error) && (SendEvent.code e =? 1500) && negb (is_resend a) then Some a else None.
+
+Definition moment_of w (c : caller) (t : topic) time e (r : reply) :=
+  let s := match watched c with Some s => s | None => Build_send (SendEvent.request e) time (fun _ => Build_attempt 0 0 0 false false false false) [] end in
+  let before := Build_notes (known w) (counted w) s in
+  let delayed := on_send (note_delay time) before in
+  let fits := must_take (watched c) e (next_action r) in
+  {| now := time; tolerance := FaultTable.tolerance (table_of w); topic_list := turn_of t; event := e; fits := fits;
+     noted := if fits then note_event e time delayed else before; resent := resent_by (the_send delayed) e; passed_over := passed t;
+     action := next_action r; queue := last_queue (stepped r); isolated := was_isolated r |}.
+
+(* The world after a happening, and its moment, if it has one. *)
+Definition happen w x : checked (world * list moment) :=
+  if negb (is_well_formed w x) then ret (w, []) else
+  match x with
+  | Route name turn cursor =>
+    ret (Build_world (table_of w) (known w) (counted w) (update (topics w) name (Build_topic turn cursor (fun _ _ => 0))) (callers w), [])
+  | Forget b =>
+    ret (Build_world (FaultTable.set_items (table_of w) (put (FaultTable.items (table_of w)) b FaultItem.default))
+                     (update (known w) b new_broker) (counted w) (topics w) (callers w), [])
+  | Event id name time e =>
+    let c := callers w id in
+    let t := topics w name in
+    let attempts := {| size_of := SendState.attempts (state_of c) + 1; get := made c |} in
+    do r <- drive (StrictSend.make (state_of c) attempts (table_of w) time) (turn_of t) (cursor_of t) e;
+    let m := moment_of w c t time e r in
+    let n := note_action m in
+    let c := Build_caller (StrictSend.state (stepped r)) (get (StrictSend.attempts (stepped r))) (if fits m then Some (the_send n) else watched c) in
+    ret (Build_world (StrictSend.table (stepped r)) (brokers n) (selections n)
+                     (update (topics w) name (Build_topic (turn_of t) (next_cursor r) (passed_over_now m))) (update (callers w) id c), [m])
+  end.
+
+Fixpoint play w xs : checked (list moment) :=
+  match xs with
+  | [] => ret []
+  | x :: rest => do (w, first) <- happen w x; do later <- play w rest; ret (first ++ later)
+  end.
+
+Definition run h := play (new_world h) (happenings h).
+Definition has_valid_tolerance h := 1 <= tolerance_setting h <= 1000000.
+Definition holds_in (property : moment -> bool) h := forallb property (value (run h)).
+Definition always property := forall h, has_valid_tolerance h -> holds_in property h = true.

@@ -1,0 +1,146 @@
+(* A fault item agrees with what the outsider knows of its broker. *)
+From Strict Require Import Logic.
+
+Module R := AttemptResult.
+Notation failing l := ((l =? R.refused) || (l =? R.unreached) || (l =? R.failed)).
+
+Definition silent_for since now := if since =? -1 then 0 else waited since now.
+Lemma silent_for_range since now : 0 <= silent_for since now <= 1000000. Proof. unfold silent_for. cbn. arithmetic. Qed.
+Lemma silence_value item now : value (silence item now) = silent_for (FaultItem.silent_since item) now.
+Proof. unfold silence, silent_for. by_cases; simplify; lia. Qed.
+Lemma silence_safe item now : is_time now -> -1 <= FaultItem.silent_since item < time_end -> safe (silence item now).
+Proof. intros. unfold silence. by_cases; safety. Qed.
+#[global] Hint Rewrite silence_value : values.
+#[global] Hint Extern 1 (safe (silence _ _)) => apply silence_safe; cbn; lia : safe.
+
+Definition in_range count (i : FaultItem.t) :=
+  0 <= FaultItem.cost i <= FaultItem.latest i /\ FaultItem.latest i <= 1000500 /\ 0 <= FaultItem.selections i <= count /\
+  -1 <= FaultItem.attempted_at i < time_end /\ -1 <= FaultItem.silent_since i < time_end /\ -1 <= FaultItem.busy_at i < time_end.
+
+Definition fits_last (r : result) l latest :=
+  match r with
+  | Untried => l = R.none /\ latest = 0
+  | Stored least most => l = R.stored /\ 0 <= least /\ least <= latest <= most
+  | Unsafe => l = R.unsafe /\ 500 <= latest
+  | Rejected => l = R.rejected \/ l = R.failed
+  | Busy => l = R.busy
+  | Failed => failing l = true
+  | GivenUp _ => l = R.unanswered
+  | Unknown => l <> R.stored
+  end.
+
+Definition fits_both (r before : result) l cost :=
+  match r, before with
+  | Stored least _, Stored other most => Z.min least other <= cost <= most
+  | Stored _ _, Untried => cost = 0
+  | Busy, _ | Unsafe, Unsafe => 500 <= cost
+  | Rejected, (Rejected | Failed) => l = R.failed
+  | Rejected, Stored _ most => l = R.rejected /\ cost <= most
+  | Rejected, Untried => l = R.rejected /\ cost = 0
+  | GivenUp silence, _ => silence <= cost
+  | _, _ => True
+  end.
+
+Definition item_ok count (i : FaultItem.t) (b : broker) :=
+  in_range count i /\
+  (tried_at b = FaultItem.attempted_at i /\ tried_after b = FaultItem.selections i /\ asked_at b = FaultItem.silent_since i /\
+   busy_at b = FaultItem.busy_at i) /\
+  (failing (FaultItem.last i) = true -> 500 <= FaultItem.cost i) /\
+  (FaultItem.last i = R.stored -> has_declined b = false -> FaultItem.declines i = false) /\
+  fits_last (last b) (FaultItem.last i) (FaultItem.latest i) /\ fits_both (last b) (before b) (FaultItem.last i) (FaultItem.cost i).
+
+Lemma new_item_ok count : 0 <= count -> item_ok count FaultItem.default new_broker.
+Proof. unfold item_ok, in_range. cbn. lia. Qed.
+
+Lemma item_ok_later count later i b : item_ok count i b -> count <= later -> item_ok later i b.
+Proof. intros [Range Rest] ?. split; [clear Rest; unfold in_range in *; lia|exact Rest]. Qed.
+
+Ltac open_item :=
+  match goal with H : item_ok _ ?i ?b |- _ =>
+    destruct i, b as [newer older ? ? ? ? ?]; unfold item_ok, in_range in H; cbn in H;
+    destruct H as (Range & (? & ? & ? & ?) & Failing & Declines & Last & Both); subst
+  end.
+
+Lemma record_attempt_ok count i b time :
+  item_ok count i b -> is_time time -> gives (record_attempt i (Now.make time count)) (fun i => item_ok count i (note_start time count b)).
+Proof. intros. open_item. enter. execute; unfold item_ok, in_range; cbn; splits; auto; clear Failing Declines; arithmetic. Qed.
+
+(* The rule's word for the outsider's news. *)
+Definition means news (a : attempt) now result :=
+  match news with
+  | Result (Stored least most) => result = R.stored /\ most = waited (since a) now /\ least = if held_up a then 0 else most
+  | Result Unsafe => result = R.unsafe
+  | Result Rejected => result = R.rejected
+  | Result Busy => result = R.busy
+  | Result Failed => result = R.refused \/ result = R.unreached \/ result = R.failed
+  | Result _ => False
+  | Declined => result = R.declined
+  | Unanswered => result = R.unanswered /\ held_up a = false
+  | Nothing => result = R.neutral
+  end.
+
+Lemma record_result_ok count i b news a now result wait :
+  item_ok count i b -> is_time now -> means news a now result -> wait = (if held_up a then 0 else passed_since (since a) now) ->
+  gives (record_result i result wait now) (fun i => item_ok count i (note_news news a now b)).
+Proof.
+  intros ? Now Means Wait. cbn in Wait.
+  assert (held_up a = true /\ wait = 0 \/ held_up a = false /\ wait = Z.max (now - since a) 0) as Held by (clear - Wait; arithmetic). clear Wait.
+  open_item. pose proof (silent_for_range silent_since now).
+  destruct news as [[]| | |]; cbn in Means; try tauto; unpack; try destruct Means as [?|[?|?]]; subst; cbn [note_news].
+  all: try change (silence_of _ now) with (silent_for silent_since now).
+  all: enter; execute; cbn; by_cases; try (exfalso; clear Failing Declines; lia).
+  all: unfold item_ok, in_range; cbn; splits; try assumption; try reflexivity; try arithmetic.
+  all: destruct newer; cbn in *; try exact I; try clear Both; arithmetic.
+Qed.
+
+Lemma record_hand_over_ok count i b now :
+  item_ok count i b -> is_time now -> gives (record_hand_over i now) (fun i => item_ok count i (note_hand_over b)).
+Proof.
+  intros. open_item. enter. execute; unfold item_ok, in_range, note_hand_over; destruct newer; cbn in *; splits; try assumption; try lia.
+Qed.
+
+(* ---- Isolation ---- *)
+
+Notation silence_in i now := (silent_for (FaultItem.silent_since i) now).
+Notation current i now := (Z.max (FaultItem.cost i) (silence_in i now)).
+Notation expected i now := (Z.max (FaultItem.latest i) (silence_in i now)).
+Notation is_threshold t := (t = time_end \/ 1 <= t <= 3001000).
+
+Lemma threshold_beside_spec count i now tolerance :
+  in_range count i -> is_time now -> 1 <= tolerance <= 1000000 ->
+  gives (threshold_beside i now tolerance) (fun t =>
+    (failing (FaultItem.last i) || FaultItem.declines i = true /\ t = time_end) \/
+    (failing (FaultItem.last i) || FaultItem.declines i = false /\ 2 * expected i now + tolerance <= t <= 3001000 /\
+     (FaultItem.busy_at i = -1 \/ now - FaultItem.busy_at i >= 10000 -> t = 2 * expected i now + tolerance))).
+Proof. unfold in_range. intros. pose proof (silent_for_range (FaultItem.silent_since i) now). enter. execute; simplify; arithmetic. Qed.
+
+(* What a duration of the isolation is at least, and when it is 0. *)
+Definition is_duration i t now d :=
+  0 <= d <= 30000 /\ (t = time_end \/ failing (FaultItem.last i) = false /\ current i now <= t -> d = 0) /\
+  (t <> time_end -> failing (FaultItem.last i) = true -> 500 <= FaultItem.cost i -> 500 <= d) /\
+  (t <> time_end -> Z.max 500 (5 * t) <= current i now -> 2000 <= d).
+
+Lemma isolation_spec count i t now : in_range count i -> is_time now -> is_threshold t -> gives (isolation i t now) (is_duration i t now).
+Proof.
+  unfold in_range, is_duration. intros Range Now T. pose proof (silent_for_range (FaultItem.silent_since i) now).
+  assert (0 <= current i now <= 1000500 /\ FaultItem.cost i <= current i now) as Cost by lia.
+  enter. execute; simplify; try arithmetic; set (c := current i now) in *; clearbody c; clear Range Now; destruct T as [|T]; try lia.
+  all: try solve [lazymatch goal with |- _ /\ _ => fail | _ => by_cases; clear - T Cost Branch0; nia end].
+  match goal with |- context [Z.quot ?p t] => assert (Least : forall k, t * k <= p -> k <= Z.quot p t) by (intros; apply Z.quot_le_lower_bound; lia) end.
+  assert (Least0 := Least 0). assert (Least500 := Least 500). assert (Least2000 := Least 2000). clear Least.
+  splits; repeat apply Z.min_glb; try arithmetic; [apply Least0|apply Least500|apply Least2000]; clear Least0 Least500 Least2000;
+    (destruct (failing (FaultItem.last i)) eqn:Failing; [|try discriminate]); by_cases; try lia; nia.
+Qed.
+#[global] Arguments isolation : simpl never.
+
+Lemma is_isolated_spec count i t now :
+  in_range count i -> is_time now -> count < i64_end -> is_threshold t ->
+  gives (is_isolated i t (Now.make now count)) (fun isolated => exists d, is_duration i t now d /\
+    isolated = negb (((FaultItem.attempted_at i =? -1) || (passed_since (FaultItem.attempted_at i) now >=? d)) &&
+                     (count - FaultItem.selections i >=? Z.quot d 1000))).
+Proof.
+  intros Range Now Count T. destruct (isolation_spec count i t now Range Now T) as [Safe Duration]. unfold in_range in Range.
+  enter. execute. eexists. split; [exact Duration|]. simplify. lia.
+Qed.
+#[global] Arguments is_isolated : simpl never. #[global] Arguments threshold_beside : simpl never.
+#[global] Arguments record_attempt : simpl never. #[global] Arguments record_result : simpl never. #[global] Arguments record_hand_over : simpl never.

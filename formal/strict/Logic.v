@@ -1,0 +1,126 @@
+(* How to reason about translated code. The tactics follow whatever statements a function has, and leave the arithmetic to lia.
+   So no proof depends on the name of a variable, or on the order of operands. *)
+From Strict Require Export Machine Source Producer Observer Properties.
+
+#[global] Arguments Z.add : simpl never. #[global] Arguments Z.sub : simpl never. #[global] Arguments Z.mul : simpl never.
+#[global] Arguments Z.pow : simpl never. #[global] Arguments Z.opp : simpl never. #[global] Arguments Z.quot : simpl never. #[global] Arguments Z.rem : simpl never.
+#[global] Arguments Z.min : simpl never. #[global] Arguments Z.max : simpl never. #[global] Arguments Z.eqb !_ !_.
+#[global] Arguments Z.ltb : simpl never. #[global] Arguments Z.leb : simpl never.
+#[global] Arguments Z.gtb : simpl never. #[global] Arguments Z.geb : simpl never.
+
+Notation time_end := 2305843009213693952 (only parsing).
+Notation i32_end := 2147483648 (only parsing).
+Notation i64_end := 9223372036854775808 (only parsing).
+Notation is_time t := (0 <= t < time_end) (only parsing).
+
+(* By default lia tries all values of all booleans. As signs of numbers they cost far less, and most goals need few of them. *)
+Lemma as_sign (b : bool) : exists z, b = (z >? 0). Proof. destruct b; [exists 1|exists 0]; reflexivity. Qed.
+Ltac booleans_as_signs :=
+  repeat match goal with Cases : ?b = true \/ ?b = false |- _ =>
+    clear Cases; let x := fresh in set (x := b) in *; clearbody x; destruct (as_sign x) as [? ->] end.
+Ltac Zify.zify_post_hook ::= booleans_as_signs.
+Ltac drop_cases := repeat match goal with H : @eq bool _ ?b |- _ => lazymatch b with true => fail | false => fail | _ => clear H end | H : _ -> _ |- _ => clear H end.
+Ltac lia := first [progress drop_cases; Lia.lia | Lia.lia].
+
+(* A fact that lia does not look at. *)
+Inductive kept_aside (P : Prop) : Prop := aside : P -> kept_aside P.
+
+(* ---- Loops ---- *)
+
+Lemma loop_last {S} n (body : Z -> S -> S) s : 0 <= n -> loop 0 (n + 1) body s = body n (loop 0 n body s).
+Proof.
+  intros N. unfold loop. rewrite !Z.sub_0_r, !iter_nat_of_Z, Z.add_1_r, Zabs2Nat.inj_succ by lia. cbn [nat_rect].
+  set (turns := nat_rect _ _ _). assert (Counter : forall k, fst (turns k) = Z.of_nat k).
+  { induction k; [reflexivity|]. unfold turns in *. cbn [nat_rect]. destruct (nat_rect _ _ _ k). cbn [fst] in *. lia. }
+  specialize (Counter (Z.abs_nat n)). destruct (turns _). cbn [fst snd] in *. f_equal. lia.
+Qed.
+
+Lemma loop_rule {S} (I : Z -> S -> Prop) n body s :
+  0 <= n -> I 0 s -> (forall i s, 0 <= i < n -> I i s -> I (i + 1) (body i s)) -> I n (loop 0 n body s).
+Proof.
+  intros N First. pattern n. apply natlike_ind; auto. intros k K IH Next. rewrite <- Z.add_1_r, loop_last by lia. apply Next; [lia|].
+  apply IH. intros. apply Next; [lia|auto].
+Qed.
+
+Lemma any_true n test : any n test = true <-> exists i, 0 <= i < n /\ test i = true.
+Proof.
+  unfold any. destruct (Z_lt_le_dec n 0) as [N|N]; [destruct n; try lia; split; [discriminate|intros (i & ? & _); lia]|].
+  apply (loop_rule (fun n found => found = true <-> exists i, 0 <= i < n /\ test i = true)); [lia|split; [discriminate|intros (i & ? & _); lia]|].
+  intros i found I IH. rewrite orb_true_iff, IH. split.
+  - intros [(j & ? & ?)|?]; [exists j|exists i]; split; auto; lia.
+  - intros (j & ? & ?). destruct (Z.eq_dec j i) as [->|]; [auto|left; exists j; split; auto; lia].
+Qed.
+Lemma any_false n test : any n test = false <-> forall i, 0 <= i < n -> test i = false.
+Proof. rewrite <- not_true_iff_false, any_true. setoid_rewrite <- not_true_iff_false. firstorder. Qed.
+Lemma all_true n test : all n test = true <-> forall i, 0 <= i < n -> test i = true.
+Proof. unfold all. rewrite negb_true_iff, any_false. now setoid_rewrite negb_false_iff. Qed.
+#[global] Arguments loop : simpl never. #[global] Arguments for_loop : simpl never.
+#[global] Arguments any : simpl never. #[global] Arguments all : simpl never.
+
+(* ---- Statements ---- *)
+
+(* The code is safe, and its value has the property. *)
+Definition gives {A} (code : checked A) (Q : A -> Prop) := safe code /\ Q (value code).
+
+Section Rules.
+Context {A B : Type} (Q : A -> Prop).
+Lemma gives_ret a : Q a -> gives (ret a) Q. Proof. firstorder. Qed.
+Lemma gives_need (P : Prop) rest : P -> gives rest Q -> gives (need P rest) Q. Proof. firstorder. Qed.
+Lemma gives_let (b : B) rest : (forall x, x = b -> gives (rest x) Q) -> gives (bind (ret b) rest) Q.
+Proof. intros H. specialize (H b eq_refl). firstorder. Qed.
+Lemma gives_bind (first : checked B) rest : gives first (fun b => gives (rest b) Q) -> gives (bind first rest) Q. Proof. firstorder. Qed.
+Lemma gives_if (c : bool) one other : (c = true -> gives one Q) -> (c = false -> gives other Q) -> gives (if c then one else other) Q.
+Proof. destruct c; auto. Qed.
+Lemma gives_then code (P : A -> Prop) : gives code P -> (forall a, P a -> Q a) -> gives code Q. Proof. firstorder. Qed.
+Lemma gives_left code (P : A -> Prop) : gives code Q -> gives code (fun a => Q a \/ P a). Proof. firstorder. Qed.
+Lemma gives_for (I : Z -> A -> Prop) n body s :
+  0 <= n -> I 0 s -> (forall i s, 0 <= i < n -> I i s -> gives (body i s) (I (i + 1))) -> (forall s, I n s -> Q s) -> gives (for_loop 0 n body s) Q.
+Proof.
+  intros N First Next. apply gives_then, (loop_rule (fun i code => gives code (I i))); [lia|now split|].
+  intros i code R [Safe Holds]. specialize (Next i _ R Holds). firstorder.
+Qed.
+End Rules.
+
+Ltac by_cases := repeat match goal with
+  | |- context [if ?c then _ else _] => lazymatch c with context [if _ then _ else _] => fail | _ => destruct c eqn:? end
+  | H : context [if ?c then _ else _] |- _ => lazymatch c with context [if _ then _ else _] => fail | _ => destruct c eqn:? end
+  end.
+
+Ltac decide_ifs := repeat match goal with |- context [if ?c then _ else _] => first [replace c with true by lia | replace c with false by lia | destruct c eqn:?] end.
+
+Lemma min_value a b : value (min a b) = Z.min a b. Proof. unfold min. by_cases; cbn; lia. Qed.
+Lemma max_value a b : value (max a b) = Z.max a b. Proof. unfold max. by_cases; cbn; lia. Qed.
+Lemma min_safe a b : safe (min a b). Proof. unfold min. by_cases; exact I. Qed.
+Lemma max_safe a b : safe (max a b). Proof. unfold max. by_cases; exact I. Qed.
+Lemma update_same {A} (f : Z -> A) key a : update f key a key = a. Proof. unfold update. now rewrite Z.eqb_refl. Qed.
+#[global] Hint Rewrite min_value max_value @update_same : values.
+#[global] Hint Resolve min_safe max_safe : safe.
+#[global] Arguments passed_since /. #[global] Arguments waited /. #[global] Arguments never /. #[global] Arguments within /.
+#[global] Arguments is_i32 /. #[global] Arguments is_u32 /. #[global] Arguments is_i64 /. #[global] Arguments is_index {A} a i /.
+
+#[global] Arguments send_at m /. #[global] Arguments does m kind /. #[global] Arguments time_left s now /.
+#[global] Arguments is_oneway s /. #[global] Arguments is_named s /. #[global] Arguments is_first m /. #[global] Arguments no_connection what /.
+
+Ltac simplify := cbn; autorewrite with values.
+Ltac simplify_in H := cbn in H; autorewrite with values in H.
+Ltac splits := repeat match goal with |- _ /\ _ => split | |- forall _, _ => intro | |- True => exact I end.
+Ltac unpack := repeat match goal with H : _ /\ _ |- _ => destruct H | H : exists _, _ |- _ => destruct H end.
+Ltac arithmetic := solve [lia | by_cases; lia].
+Ltac safety := simplify; splits; try solve [assumption | auto 1 with safe nocore | arithmetic | auto with safe].
+
+(* Opens a call that has no lemma of its own. *)
+Ltac head_of term := lazymatch term with ?f _ => head_of f | _ => term end.
+Ltac enter := lazymatch goal with |- gives ?code ?Q => let f := head_of code in let body := eval unfold f in code in change (gives body Q) end.
+
+(* Executes one statement. It drops a branch whose condition is absurd, and leaves the conditions of safety that it can't prove. *)
+Ltac branch := let E := fresh "Branch" in intros E; simplify_in E; try solve [exfalso; clear - E; lia].
+Ltac statement :=
+  lazymatch goal with
+  | |- gives (need _ _) _ => simple apply gives_need; [safety|]
+  | |- gives (bind (ret _) _) _ => simple apply gives_let; let x := fresh in let E := fresh in intros x E; simplify_in E; subst x
+  | |- gives (bind _ _) _ => simple apply gives_bind
+  | |- gives (if _ then _ else _) _ => simple apply gives_if; branch
+  | |- gives (ret _) _ => simple apply gives_ret; cbv beta iota
+  | |- gives (let _ := _ in _) _ => cbv zeta
+  end.
+Ltac execute := repeat statement.

@@ -1,0 +1,195 @@
+(* What an outsider notes about a producer, from its events and actions alone. Times are in ms.
+   This file takes only the words of events and actions from Source.v. It calls no function of the rule, and reads no fault item. *)
+From Strict Require Import Machine Source.
+
+Definition never := -1.
+Definition passed_since (since now : Z) := Z.max (now - since) 0.
+(* Waits of more than 1000 s all count alike. *)
+Definition waited (since now : Z) := Z.min (passed_since since now) 1000000.
+
+(* ---- A send ---- *)
+
+Record attempt := {
+  target : Z;         (* the broker *)
+  since : Z;          (* the start, or the latest hand-over *)
+  time_at_start : Z;  (* the time that the send had left *)
+  is_open : bool;
+  is_resend : bool;   (* it follows the code 1500 *)
+  returns : bool;     (* the send had tried this broker before *)
+  held_up : bool }.   (* an event came more than 100 ms after the timer was due, so the client itself was slow *)
+
+Inductive entry :=
+| Started (resend : bool) | Ended (what code : Z) | Routed (has_queues : bool)
+| TimerDue (time : Z) | LooksUpUntil (time : Z) | WaitsWithAllTried | Finished.
+
+(* The log has the newest entry first. Attempts are numbered from 0. *)
+Record send := { request : SendRequest.t; began : Z; attempts : Z -> attempt; log : list entry }.
+
+Definition note e s := {| request := request s; began := began s; attempts := attempts s; log := e :: log s |}.
+Definition with_attempts f s := {| request := request s; began := began s; attempts := f; log := log s |}.
+Definition changed (a : attempt) since is_open held_up :=
+  Build_attempt (target a) since (time_at_start a) is_open (is_resend a) (returns a) held_up.
+
+Fixpoint count log := match log with [] => 0 | Started _ :: l => count l + 1 | _ :: l => count l end.
+Fixpoint timer_due log := match log with [] => 0 | TimerDue time :: _ => time | _ :: l => timer_due l end.
+Fixpoint has_finished log := match log with [] => false | Finished :: _ => true | _ :: l => has_finished l end.
+
+Definition is_oneway s := SendRequest.mode (request s) =? Mode.oneway.
+Definition is_named s := SendRequest.explicit_queue (request s).
+Definition time_left s now := SendRequest.timeout (request s) - passed_since (began s) now.
+Definition some_attempt s (test : attempt -> bool) := any (count (log s)) (fun i => test (attempts s i)).
+Definition has_tried s broker := some_attempt s (fun a => target a =? broker).
+
+(* ---- A broker ---- *)
+
+Inductive result :=
+| Untried
+| Stored (least most : Z)  (* with the status OK; the answer took between `least` and `most` *)
+| Unsafe                   (* stored with another status *)
+| Rejected                 (* the code 1 *)
+| Busy                     (* the code 2 *)
+| Failed                   (* the code 14, no connection, or a broken one *)
+| GivenUp (silence : Z)    (* the broker had answered nothing for so long *)
+| Unknown.
+
+Record broker := {
+  last : result; before : result;  (* its two latest results *)
+  has_declined : bool;             (* since then it has given an error code that is about a message or a topic *)
+  busy_at : Z;
+  tried_at : Z; tried_after : Z;   (* its latest attempt: the time, and the number of selections until then *)
+  asked_at : Z }.                  (* the start of the first attempt since an attempt has ended *)
+
+Definition new_broker := Build_broker Untried Untried false never never 0 never.
+Definition silence_of b now := if asked_at b =? never then 0 else waited (asked_at b) now.
+
+Definition note_start time selections b :=
+  Build_broker (last b) (before b) (has_declined b) (busy_at b) (Z.max (tried_at b) time) selections
+               (if asked_at b =? never then time else asked_at b).
+Definition note_result r now b :=
+  Build_broker r (last b) false (match r with Busy => now | _ => busy_at b end) (tried_at b) (tried_after b) never.
+Definition note_no_result (declined : bool) b :=
+  Build_broker (last b) (before b) (has_declined b || declined) (busy_at b) (tried_at b) (tried_after b) never.
+
+Definition no_connection what := (what =? What.connect_refused) || (what =? What.connect_timed_out) || (what =? What.name_not_resolved).
+Definition broken_connection what := (what =? What.send_failed) || (what =? What.undecodable) || (what =? What.closed_fresh).
+
+Inductive news := Result (r : result) | Declined | Unanswered | Nothing.
+
+(* What the end of an attempt says about the broker. A second code 1 for the same message says nothing. *)
+Definition news_of (a : attempt) what code now :=
+  let wait := waited (since a) now in
+  if what =? What.answer then Result (if code =? 0 then Stored (if held_up a then 0 else wait) wait else Unsafe)
+  else if what =? What.broker_error then
+    if code =? 1 then (if returns a then Nothing else Result Rejected)
+    else if code =? 2 then Result Busy else if code =? 14 then Result Failed else Declined
+  else if no_connection what || broken_connection what then Result Failed
+  else if (what =? What.silent) && negb (held_up a) then Unanswered else Nothing.
+
+Definition note_news news (a : attempt) now b :=
+  match news with
+  | Result r => note_result r now b
+  | Declined => note_no_result true b
+  | Unanswered => if silence_of b now <? waited (since a) now then b  (* it has answered others: only one answer is lost *)
+                  else note_result (GivenUp (silence_of b now)) now b
+  | Nothing => note_no_result false b
+  end.
+
+(* A oneway attempt expects no answer, so it counts only if it ends with news. *)
+Definition note_end (oneway : bool) news a now selections b :=
+  if oneway then match news with Nothing => b | _ => note_news news a now (note_start (since a) selections b) end
+  else note_news news a now b.
+
+(* After a oneway hand-over, nobody knows whether a broker still fails. *)
+Definition note_hand_over b :=
+  match last b with
+  | Failed => Build_broker Unknown Unknown (has_declined b) (busy_at b) (tried_at b) (tried_after b) (asked_at b)
+  | _ => b
+  end.
+
+(* ---- One event of a send, and the action that follows ---- *)
+
+Record notes := { brokers : Z -> broker; selections : Z; the_send : send }.
+
+Definition aborts e :=
+  (SendEvent.kind e =? SendEventKind.observed) && ((SendEvent.what e =? What.cancelled) || (SendEvent.what e =? What.interrupted)).
+Definition is_about_attempt e := (SendEvent.kind e =? SendEventKind.observed) && negb (aborts e).
+Definition is_hand_over e := is_about_attempt e && (SendEvent.what e =? What.handed_off).
+
+(* The open attempt that the event is about, or -1. An event counts attempts from 1; 0 means the last open one. *)
+Definition subject s e :=
+  loop 0 (count (log s)) (fun i found =>
+    if is_open (attempts s i) && ((SendEvent.attempt e =? 0) || (SendEvent.attempt e =? i + 1)) then i else found) (-1).
+
+Definition end_attempt i what code now (n : notes) :=
+  let s := the_send n in
+  let a := attempts s i in
+  {| brokers := update (brokers n) (target a)
+                       (note_end (is_oneway s) (news_of a what code now) a now (selections n) (brokers n (target a)));
+     selections := selections n;
+     the_send := with_attempts (update (attempts s) i (changed a (since a) false (held_up a))) s |}.
+
+Definition on_send f (n : notes) := {| brokers := brokers n; selections := selections n; the_send := f (the_send n) |}.
+Definition on_broker b f (n : notes) :=
+  {| brokers := update (brokers n) b (f (brokers n b)); selections := selections n; the_send := the_send n |}.
+
+Definition note_delay now s :=
+  if now - timer_due (log s) >? 100 then with_attempts (fun i => let a := attempts s i in changed a (since a) (is_open a) true) s else s.
+
+Definition note_event e now (n : notes) :=
+  let i := subject (the_send n) e in
+  let a := attempts (the_send n) i in
+  if SendEvent.kind e =? SendEventKind.looked_up then on_send (note (Routed (SendEvent.lookup e =? LookupResult.queues))) n
+  else if is_hand_over e then
+    let n := on_send (fun s => with_attempts (update (attempts s) i (changed a now (is_open a) (held_up a))) s) n in
+    if is_oneway (the_send n) then on_broker (target a) note_hand_over (end_attempt i What.handed_off 0 now n) else n
+  else if is_about_attempt e then
+    on_send (note (Ended (SendEvent.what e) (SendEvent.code e))) (end_attempt i (SendEvent.what e) (SendEvent.code e) now n)
+  else n.
+
+(* `resent`: the attempt that this one repeats after the code 1500. *)
+Definition start_attempt broker (resent : option attempt) now (n : notes) :=
+  let s := the_send n in
+  let is_resend := match resent with Some _ => true | None => false end in
+  let returns := match resent with Some a => returns a | None => if is_named s then count (log s) >? 0 else has_tried s broker end in
+  let selections := if is_resend || is_named s then selections n else selections n + 1 in
+  let a := Build_attempt broker now (time_left s now) true is_resend returns false in
+  {| brokers := if is_oneway s then brokers n else update (brokers n) broker (note_start now selections (brokers n broker));
+     selections := selections;
+     the_send := note (Started is_resend) (with_attempts (update (attempts s) (count (log s)) a) s) |}.
+
+Definition give_up_attempts now (n : notes) :=
+  loop 0 (count (log (the_send n))) (fun i n => if is_open (attempts (the_send n) i) then end_attempt i What.silent 0 now n else n) n.
+
+(* A queue is named by its place in the topic's list, 0 .. queues - 1. *)
+Definition queues (list : Turn.t) := Turn.size list.
+Definition broker_in (list : Turn.t) seat := TurnBroker.id (get (Turn.brokers list) seat).
+Definition broker_of (list : Turn.t) queue := broker_in list (TurnEntry.seat (get (Turn.entries list) queue)).
+Definition some_broker (list : Turn.t) (test : Z -> bool) := any (Turn.seats list) (fun seat => test (broker_in list seat)).
+
+(* The three reasons for which a broker has a right to its share: properties 3, 5 and 6. *)
+Inductive reason := Recovered | AsFast | Unharmed.
+
+(* The moment between an event of a send and its action. *)
+Record moment := {
+  now : Z; tolerance : Z; topic_list : Turn.t;
+  event : SendEvent.t;
+  fits : bool;                          (* the send waits for this event *)
+  noted : notes;                        (* with the event, without the action *)
+  resent : option attempt;              (* the event is the code 1500 for this attempt, which is no resend itself *)
+  passed_over : reason -> Z -> Z;       (* by queue: how many first attempts in a row have ignored its right *)
+  action : SendAction.t;
+  queue : Queue.t;                      (* where the action `attempt` goes *)
+  isolated : Z -> bool }.               (* by broker; only property 1 reads this *)
+
+Definition send_at m := the_send (noted m).
+Definition does m kind := SendAction.kind (action m) =? kind.
+Definition has_untried_broker m := some_broker (topic_list m) (fun b => negb (has_tried (send_at m) b)).
+
+Definition note_action m :=
+  let due := now m + SendAction.limit (action m) in
+  let timer := on_send (note (TimerDue due)) in
+  if does m SendActionKind.finish then on_send (note Finished) (give_up_attempts (now m) (noted m))
+  else if does m SendActionKind.attempt then timer (start_attempt (Queue.broker (queue m)) (resent m) (now m) (noted m))
+  else if does m SendActionKind.lookup then timer (on_send (note (LooksUpUntil due)) (noted m))
+  else if does m SendActionKind.wait then timer (if has_untried_broker m then noted m else on_send (note WaitsWithAllTried) (noted m))
+  else noted m.

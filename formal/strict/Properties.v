@@ -1,0 +1,168 @@
+(* The properties, each as a test of one moment. src/check/properties.h has the same functions, and docs/properties.md has them in words. *)
+From Strict Require Import Machine Source Observer.
+
+Notation "a ==> b" := (negb a || b) (at level 60, right associativity).
+
+Section AtAMoment.
+Variable m : moment.
+Let s := send_at m.
+Let broker := brokers (noted m).
+Let chosen := Queue.broker (queue m).
+Let limit := SendAction.limit (action m).
+Definition every_broker test := negb (some_broker (topic_list m) (fun b => negb (test b))).
+
+(* The rule has chosen the queue of an attempt. *)
+Definition chooses := does m SendActionKind.attempt && negb (is_named s) && match resent m with None => true | _ => false end.
+Definition is_first := count (log s) =? 0.
+
+(* ---- 1 ---- *)
+
+Definition isolated_broker_is_never_chosen :=
+  chooses && isolated m chosen ==> negb is_first && every_broker (fun b => has_tried s b || isolated m b).
+
+(* ---- 2 ---- *)
+
+(* How long the broker takes, if it is known to work: its latest result is OK, it declines nothing, and was not busy within 10 s. *)
+Definition working_delay b :=
+  match last b with
+  | Stored _ most => if has_declined b || (negb (busy_at b =? never) && (now m - busy_at b <? 10000)) then None
+                     else Some (Z.max most (silence_of b (now m)))
+  | _ => None
+  end.
+Definition if_working b (test : Z -> bool) := match working_delay (broker b) with Some delay => test delay | None => true end.
+
+Definition has_failed b := match last b, before b with Failed, _ | Rejected, (Rejected | Failed) => true | _, _ => false end.
+(* How late the broker keeps answering. An error, and a second status other than OK, count as 500 ms. *)
+Definition trouble b :=
+  Z.max (silence_of b (now m))
+        (if has_failed b then 500 else
+         match last b, before b with
+         | Stored one _, Stored other _ => Z.min one other
+         | Busy, _ | Unsafe, Unsafe => 500
+         | GivenUp silence, _ => silence
+         | _, _ => 0
+         end).
+Definition has_rested b time number :=
+  ((tried_at b =? never) || (passed_since (tried_at b) (now m) >=? time)) && (selections (noted m) - tried_after b >=? number).
+
+Definition avoidance :=
+  chooses && is_first ==> every_broker (fun other => if_working other (fun delay =>
+    (has_failed (broker chosen) ==> has_rested (broker chosen) 500 0) &&
+    ((trouble (broker chosen) >=? Z.max 500 (5 * (2 * delay + tolerance m))) ==> has_rested (broker chosen) 2000 2))).
+
+(* ---- 3, 5 and 6 ---- *)
+
+(* No broker of the list is known to be faster. A broker that has failed does not count. *)
+Definition fastest :=
+  loop 0 (Turn.seats (topic_list m)) (fun seat best =>
+    Z.min best (match last (broker (broker_in (topic_list m) seat)) with Stored least _ => least | Failed => best | _ => 0 end)) 1000000.
+Definition about_as_fast := 2 * fastest + tolerance m.
+Definition was_within bound b (r : result) :=
+  (silence_of b (now m) <=? bound) && match r with Untried => true | Stored _ most => most <=? bound | _ => false end.
+
+Definition has_right why b :=
+  match why with
+  | Recovered => has_rested b 30000 30 || (negb (has_declined b) && was_within (tolerance m) b (last b))
+  | AsFast => negb (has_declined b) && was_within about_as_fast b (last b)
+  | Unharmed => (has_declined b && was_within about_as_fast b (last b)) ||
+                match last b with Rejected | Stored _ _ => was_within about_as_fast b (before b) | _ => false end
+  end.
+
+(* How many first attempts in a row have ignored the right of a queue, after this action. A retry owes nothing to a broker that its send has tried. *)
+Definition passed_over_now why q :=
+  let owner := broker_of (topic_list m) q in
+  if negb chooses then passed_over m why q
+  else if (q =? Queue.id (queue m)) || has_tried s owner || negb (has_right why (broker owner)) then 0
+  else passed_over m why q + (if is_first then 1 else 0).
+Definition keeps_share why := chooses ==> all (queues (topic_list m)) (fun q => passed_over_now why q <? queues (topic_list m)).
+
+Definition return_ := keeps_share Recovered.
+Definition equal_shares := keeps_share AsFast.
+Definition no_harm := keeps_share Unharmed.
+
+(* ---- 7 ---- *)
+
+Definition allowed r := if (SendRequest.mode r =? Mode.oneway) || (SendRequest.retries r <? 0) then 1 else 1 + SendRequest.retries r.
+Definition cap_of r := Z.max 10 (if SendRequest.cap r >? 0 then SendRequest.cap r else Z.quot (SendRequest.timeout r) (allowed r)).
+Let cap := cap_of (request s).
+(* The attempts that may have reached a broker. *)
+Fixpoint reached log :=
+  match log with
+  | [] => 0
+  | Started false :: l => reached l + 1
+  | Ended what _ :: l => reached l - (if no_connection what || (what =? What.no_address) || (what =? What.no_time) then 1 else 0)
+  | _ :: l => reached l
+  end.
+(* The latest store status that a broker gave. *)
+Fixpoint status log :=
+  match log with [] => None | Ended what code :: l => if what =? What.answer then Some code else status l | _ :: l => status l end.
+
+Definition copies :=
+  let first := attempts s 0 in
+  does m SendActionKind.attempt ==>
+    match resent m with None => reached (log s) <? allowed (request s) | Some a => chosen =? target a end &&
+    match status (log s) with Some 0 => false | _ => true end &&
+    ((count (log s) =? 1) && is_open first ==> (passed_since (since first) (now m) >=? Z.min cap (time_at_start first))).
+
+(* ---- 8 ---- *)
+
+Definition ends_as ending := SendEnd.ending (SendAction.end_ (action m)) =? ending.
+
+Definition one_honest_result :=
+  let handed_over := is_oneway s && is_hand_over (event m) in
+  if negb (fits m) then does m SendActionKind.ignore
+  else if does m SendActionKind.finish then
+    match status (log s) with
+    | Some code => ends_as Ending.answered && (SendEnd.code (SendAction.end_ (action m)) =? code)
+    | None => negb (ends_as Ending.answered) && Bool.eqb (ends_as Ending.handed_over) handed_over
+    end
+  else
+    (does m SendActionKind.wait || does m SendActionKind.lookup || does m SendActionKind.attempt) &&
+    (0 <? limit) && (limit <=? time_left s (now m)) && negb handed_over && negb (aborts (event m)) &&
+    match status (log s) with Some code => negb (code =? 0) && SendRequest.retry_not_ok (request s) | None => true end.
+
+(* ---- 4 ---- *)
+
+Definition is_final what code :=
+  (what =? What.bad_argument) || (what =? What.flow_control) ||
+  ((what =? What.broker_error) && negb (existsb (Z.eqb code) [1; 2; 14; 16; 17; 29; 204; 205; 215; 1500])).
+Fixpoint had_final_error log := match log with [] => false | Ended what code :: l => is_final what code || had_final_error l | _ :: l => had_final_error l end.
+Fixpoint was_routed log := match log with [] => false | Routed queues :: l => queues || was_routed l | _ :: l => was_routed l end.
+Fixpoint had_tried_all log := match log with [] => false | WaitsWithAllTried :: _ => true | _ :: l => had_tried_all l end.
+Fixpoint looks_up_until log := match log with [] | Routed _ :: _ => never | LooksUpUntil time :: _ => time | _ :: l => looks_up_until l end.
+(* An error code, or a missing address, since the latest look-up. *)
+Fixpoint doubts_route log :=
+  match log with
+  | [] | LooksUpUntil _ :: _ => false
+  | Ended what _ :: l => (what =? What.broker_error) || (what =? What.no_address) || doubts_route l
+  | _ :: l => doubts_route l
+  end.
+
+Definition fails := does m SendActionKind.finish && negb (ends_as Ending.answered || ends_as Ending.handed_over || aborts (event m)).
+Definition can_try_another_broker :=
+  (SendRequest.service (request s) =? ServiceState.running) && Verdict.ok (SendRequest.verdict (request s)) && negb (is_named s) &&
+  ((SendRequest.cached (request s) =? Cached.queues) || was_routed (log s)) && negb (had_final_error (log s)) &&
+  (reached (log s) <? allowed (request s)) && (time_left s (now m) >=? 10) && has_untried_broker m.
+(* The test holds for the delay of each untried broker that is known to work, and is about as fast as the fastest. *)
+Definition beside_prompt_broker test := every_broker (fun b => has_tried s b || if_working b (fun delay => (delay <=? about_as_fast) ==> test delay)).
+Definition has_reason_to_wait delay :=
+  had_tried_all (log s) || (now m + limit <=? looks_up_until (log s)) ||
+  some_attempt s (fun a => let wait := passed_since (since a) (now m) in
+                           is_open a && ((wait + limit <=? cap) || ((wait <=? 4 * delay + 3 * tolerance m) && (limit <=? cap)))).
+
+Definition delivery :=
+  (fails && some_attempt s is_open ==> (time_left s (now m) <=? 0)) &&
+  (can_try_another_broker ==>
+     negb fails &&
+     (chooses ==> negb (has_tried s chosen) &&
+                  (is_first || beside_prompt_broker (fun _ => match last (broker chosen) with Stored _ _ => true | _ => false end))) &&
+     (does m SendActionKind.lookup ==> doubts_route (log s) && (2 * limit <=? time_left s (now m))) &&
+     (does m SendActionKind.wait ==> beside_prompt_broker has_reason_to_wait)).
+
+(* ---- 9 ---- *)
+
+Definition chosen_queue_exists :=
+  chooses ==> (0 <=? Queue.id (queue m)) && (Queue.id (queue m) <? queues (topic_list m)) &&
+              (chosen =? broker_of (topic_list m) (Queue.id (queue m))).
+
+End AtAMoment.

@@ -1,0 +1,28 @@
+#!/usr/bin/env bash
+# Translates src/core/rule to Coq, in FOLDER. Then:
+#   build.sh prove FOLDER                      checks the proofs, and fails if a theorem rests on an axiom
+#   build.sh compare FOLDER CALLS SEQUENCES    repeats the calls of the program CALLS (compare/calls.cpp) with the translated rule
+set -euo pipefail
+here=$(dirname "$(readlink -f "$0")")
+root=$here/../..
+library=Strict
+. "$here/../coq.sh"
+[[ "${1:-} $#" =~ ^(prove 2|compare 4)$ ]] || die "usage: build.sh prove FOLDER, or build.sh compare FOLDER CALLS SEQUENCES"
+[ "$1" = prove ] || calls=$(readlink -f "$3")
+mkdir -p "$2"
+cd "$2"
+fresh_copy "$here"/*.v "$here"/compare/Extract.v
+python3 -B "$here/translate.py" "$root/src" >Source.v
+
+if [ "$1" = prove ]; then
+  compile_all Examples.v Theorems.v
+  theorems Theorems.v Examples.v >theorems.tsv
+  check_assumptions
+else
+  compile_all Extract.v
+  cp "$here/compare/compare.ml" .
+  ocamlfind ocamlopt -w -a rule.mli rule.ml compare.ml -o compare
+  seed=${SIDESTEP_SEED:-$SRANDOM}
+  say "running the translated rule beside the compiled one: all vectors, and $4 random sequences with SIDESTEP_SEED=$seed"
+  "$calls" "$root/spec/vectors" "$4" "$seed" | ./compare
+fi

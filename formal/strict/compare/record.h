@@ -1,0 +1,99 @@
+// Prints each call of the rule with its arguments and its result. The build puts this header before each source of the core.
+// A line is `NAME ( ARGUMENTS ) RESULT`. A struct is `( MEMBERS )`, an array is `[ ELEMENTS ]`, and a bool is `t` or `f`.
+#pragma once
+
+#include <algorithm>
+#include <boost/pfr/core.hpp>
+#include <iostream>
+#include <span>
+#include <type_traits>
+
+#include "core/rule/send.h"
+
+namespace sidestep::core::recording {
+
+template <class T>
+void print(const T& value);
+
+template <class... T>
+void print_struct(const T&... members) {
+  std::cout << " (";
+  (print(members), ...);
+  std::cout << " )";
+}
+
+template <class T>
+void print(const T& value) {
+  if constexpr (std::is_same_v<T, bool>) {
+    std::cout << (value ? " t" : " f");
+  } else if constexpr (std::is_integral_v<T> || std::is_enum_v<T>) {
+    std::cout << ' ' << static_cast<std::int64_t>(value);
+  } else if constexpr (std::is_invocable_v<T>) {
+    value();
+  } else if constexpr (requires { value.begin(); }) {
+    std::cout << " [";
+    for (const auto& element : value) print(element);
+    std::cout << " ]";
+  } else if constexpr (std::is_same_v<T, TurnBroker>) {
+    print_struct(value.id, value.queues, std::span(value.places, value.queues));
+  } else if constexpr (std::is_same_v<T, Turn>) {
+    print_struct(std::span(value.entries, value.size), value.size, std::span(value.brokers, value.seats), value.seats);
+  } else if constexpr (std::is_same_v<T, SelectionView>) {
+    const std::size_t brokers = std::ranges::max(std::span(value.turn.brokers, value.turn.seats), {}, &TurnBroker::id).id + 1;
+    print_struct(value.turn, std::span(value.table, brokers), std::span(value.marks, brokers), value.is_retry, value.now, value.tolerance);
+  } else {
+    std::apply([](const auto&... members) { print_struct(members...); }, boost::pfr::structure_tie(value));
+  }
+}
+
+template <class Result, class... Parameters>
+struct Function {
+  const char* name;
+  Result (*function)(Parameters...);
+
+  Result operator()(Parameters... arguments) const {
+    const Result result = function(arguments...);
+    std::cout << name;
+    print_struct(arguments...);
+    print(result);
+    std::cout << '\n';
+    return result;
+  }
+};
+template <class Result, class... Parameters>
+Function(const char*, Result (*)(Parameters...)) -> Function<Result, Parameters...>;
+
+struct Send {
+  SendState& state;
+  AttemptState* attempts;
+  FaultTable& table;
+  Millis now;
+
+  SendAction step(const SendEvent& event) {
+    std::size_t brokers = 0;  // as far as the step may use them
+    for (const Queue& queue : {event.queue, event.request.queue, state.request.queue})
+      brokers = std::max<std::size_t>(brokers, queue.broker + 1);  // 0 for kNoBroker
+    for (std::int32_t i = 0; i < state.attempts; ++i) brokers = std::max<std::size_t>(brokers, attempts[i].queue.broker + 1);
+    const std::span room(attempts, static_cast<std::size_t>(state.attempts) + 1);
+    const auto print_table = [&] { print_struct(std::span(table.items, brokers), table.selections, table.tolerance); };
+    const auto print_this = [&] { print_struct(state, room, print_table, now); };
+    std::cout << "step";
+    print_struct(print_this, event);
+    const SendAction action = StrictSend{state, attempts, table, now}.step(event);
+    print_struct(action, print_this);
+    std::cout << '\n';
+    return action;
+  }
+};
+
+}  // namespace sidestep::core::recording
+
+#define StrictSend recording::Send
+#define select_strict recording::Function{"select_strict", select_strict}
+#define seat_of recording::Function{"seat_of", seat_of}
+#define place_of recording::Function{"place_of", place_of}
+#define mark_after recording::Function{"mark_after", mark_after}
+#define result_of recording::Function{"result_of", result_of}
+#define record_attempt recording::Function{"record_attempt", record_attempt}
+#define record_result recording::Function{"record_result", record_result}
+#define is_isolated recording::Function{"is_isolated", is_isolated}

@@ -1,0 +1,108 @@
+"""Plants faults in a copy of src/core, and checks that the proofs can't accept them.
+
+usage: refute.py FOLDER
+
+For each wrong rule, Coq proves that a theorem of Theorems.v is false, with the counterexample that the property tests have found.
+So no repair of the proofs could let this rule pass. The translator must refuse each piece of C++ that it would get wrong.
+"""
+import json
+import pathlib
+import re
+import shutil
+import subprocess
+import sys
+from fractions import Fraction
+
+HERE = pathlib.Path(__file__).resolve().parent
+ROOT = HERE.parents[1]
+DEFINITIONS = ["Machine", "Source", "Producer", "Observer", "Properties", "History"]
+UNKNOWN_CPP = [
+    ("send.h", "const AttemptState attempt = attempts[number - 1];", "const AttemptState& attempt = attempts[number - 1];"),
+    ("send.h", "attempts[state.attempts] = attempt;", "attempts[state.attempts++] = attempt;"),
+    ("send.h", "std::int32_t found = 0;", "std::int32_t found = 0; state.open = 0;"),
+    ("send.h", "return start({.queue = queue, .returns = tried > 0});", "return selected(queue, 0);"),
+    ("select.h", "found = true;", "found = true; ++seat;"),
+    ("select.h", "excluded) continue;", "excluded) break;"),
+    ("select.h", "bool found = false;", "bool found;"),
+    ("fault_table.h", "return 2 * cost + tolerance;", "return (cost << 1) + tolerance;"),
+]
+
+
+def translate(folder, file, old, new):
+    shutil.rmtree(folder / "core", ignore_errors=True)
+    shutil.copytree(ROOT / "src/core", folder / "core")
+    path = folder / "core/rule" / file
+    if path.read_text().count(old) != 1:
+        sys.exit(f"refute.py: src/core/rule/{file} must have this text once, to plant a fault there: {old}")
+    path.write_text(path.read_text().replace(old, new))
+    return subprocess.run([sys.executable, "-B", HERE / "translate.py", folder], capture_output=True, text=True)
+
+
+def array(elements):
+    return f"(array_of ({elements[0]}) [{'; '.join(elements[1:])}])"
+
+
+def turn_of(route):
+    """[ST-11] [ST-12] The brokers of a route are numbered by their seats."""
+    sizes = [data["writeQueueNums"] for data in sorted(route["queueDatas"], key=lambda data: data["brokerName"])]
+    n = len(sizes)
+    if n > 3:
+        sizes = [sizes[seat // 2 + seat % 2 * ((n + 1) // 2)] for seat in range(n)]
+    entries = sorted(((seat, k) for seat in range(n) for k in range(sizes[seat])), key=lambda e: (Fraction(e[1] * n + e[0], sizes[e[0]]), e[0]))
+    brokers = [f"TurnBroker.make {seat} {size} {array([str(entries.index((seat, k))) for k in range(size)])}" for seat, size in enumerate(sizes)]
+    return f"(Turn.make {array([f'TurnEntry.make {seat} {k} 0' for seat, k in entries])} {len(entries)} {array(brokers)} {n})"
+
+
+def history_of(case):
+    """The case as a history in Coq. It must have one topic, whose route comes first and never changes."""
+    route, time, sends = case["events"][0]["route"], 0, {}
+    happenings = [f"Route 0 {turn_of(route)} 0"]
+    for number, event in enumerate(case["events"][1:]):
+        kind, slot = event["do"], event.get("slot", 0)
+        if kind == "clock":
+            time = event["now"]
+            continue
+        if kind == "begin":
+            sends[slot], request = number, "SendRequest.set_cached SendRequest.default Cached.queues"
+            for name in sorted(event.keys() & {"timeout", "retries", "retry_not_ok", "cap"}):
+                request = f"SendRequest.set_{name} ({request}) ({json.dumps(event[name])})"
+            call = f"send_begin ({request})"
+        elif kind == "observe":
+            call = f"send_observed What.{event['what']} {event.get('code', 0)} {event.get('attempt', 0)}"
+        elif kind == "timer" or event.get("for_send") and event.get("route") == route:
+            call = "send_timer" if kind == "timer" else "send_looked_up true"
+        else:
+            sys.exit(f"refute.py: {case['id']} has an event that this script can't turn into Coq: {event}")
+        happenings.append(f"Event {sends[slot]} 0 {time} (value ({call}))")
+    return f"Build_history {len(route['queueDatas'])} {case['settings'].get('tolerance', 25)} [{'; '.join(happenings)}]"
+
+
+def refute(folder, rule, case):
+    translation = translate(folder, rule["file"], rule["old"], rule["new"])
+    if translation.returncode != 0:
+        sys.exit(f"refute.py: {rule['name']}: {translation.stderr}")
+    texts = [translation.stdout if name == "Source" else (HERE / f"{name}.v").read_text() for name in DEFINITIONS[1:]]
+    (folder / "Refuted.v").write_text("From Strict Require Import Machine.\n" + re.sub(r"From Strict .*", "", "\n".join(texts)) + f"""
+        Theorem refuted : ~ always {rule['property']}.
+        Proof. intros Holds. specialize (Holds ({history_of(case)}) ltac:(now cbv)). vm_compute in Holds. discriminate. Qed.""")
+    if subprocess.run(["coqc", "-q", "-w", "-all", "-Q", ".", "Strict", "Refuted.v"], cwd=folder).returncode != 0:
+        sys.exit(f"refute.py: in Coq, the counterexample of {rule['name']} does not break {rule['property']}. Compare Properties.v with properties.cpp")
+
+
+def main(folder):
+    folder.mkdir(parents=True, exist_ok=True)
+    for file, old, new in UNKNOWN_CPP:
+        if "translate.py: " not in translate(folder, file, old, new).stderr:
+            sys.exit(f"refute.py: the translator does not refuse: {new}")
+    print(f"the translator refuses {len(UNKNOWN_CPP)} kinds of C++ that it does not know")
+    shutil.copy(HERE / "Machine.v", folder)
+    subprocess.run(["coqc", "-q", "-Q", ".", "Strict", "Machine.v"], cwd=folder, check=True)
+    theorems = {tested: name for name, tested in re.findall(r"Theorem (\w+) : always (\w+)", (HERE / "Theorems.v").read_text())}
+    cases = {case["id"]: case for case in json.loads((ROOT / "formal/counterexamples/properties/wrong-rules.json").read_text())["cases"]}
+    for rule in json.loads((ROOT / "tools/mutants/wrong_rules.json").read_text()):
+        refute(folder, rule, cases[rule["name"]])
+        print(f"the wrong rule {rule['name']} makes {theorems[rule['property']]} false", flush=True)
+
+
+if __name__ == "__main__":
+    main(pathlib.Path(sys.argv[1]).resolve())
