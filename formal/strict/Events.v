@@ -165,7 +165,7 @@ Proof.
     pose proof Next as (_ & _ & _ & _ & (_ & _ & Counted & _) & _). pose proof Calm as [_ Limits]. cbn in Limits, Counted.
     eapply gives_then; [eapply (start_spec (StrictSend.make _ closed recorded time) heard recorded _ (Some a))|].
     { exact Next. } { cbn. rewrite <- Counted. now destruct recorded. } 1-3: clear Calm Next Stories; simplify; cbn; lia.
-    intros [action next] (Attempt & Limit & Queue & After & State). cbn in Queue. left.
+    intros [action next] (Attempt & Limit & Queue & After & State). cbn in Queue, Limit. left.
     assert (phase <> SendPhase.idle) by (clear - Stories I; destruct Stories as (_ & _ & _ & _ & _ & Idle & _); cbn in Idle; lia).
     lazymatch type of Stories with stories _ ?st _ => apply (attempts_well _ _ st) end; rewrite ?Queue; [exact Calm| |exact Attempt|exact Limit|exact After| |exact Target|].
     + revert Stories. unfold stories. cbn. rewrite What, Code. cbn. rewrite Z.sub_0_r. repeat (simple apply each; [try first [exact (fun H => H)|intros; lia]|]). exact (fun H => H).

@@ -2,7 +2,7 @@
    Values are built without their types, so that this file need not know the structs: a record of OCaml is a block with its members. *)
 open Rule
 
-type tree = Number of int | Truth of bool | Struct of tree list | Array of tree array
+type tree = Number of int | Truth of bool | Struct of tree list | Array of tree Array.t
 
 let rec parse = function
   | "(" :: rest -> let members, rest = parse_until ")" [] rest in (Struct members, rest)
