@@ -19,8 +19,8 @@ theorems() {
 
 # closed NAME… <FILES: succeeds if none of these names, from the files that the input lists, rests on an axiom.
 closed() {
-  { sort -u | sed "s/.*/From $library Require Import &./"; printf 'Definition everything := (tt'; printf ', @%s' "$@"; echo ').'; } >Assumptions.v
-  echo 'Print Assumptions everything.' >>Assumptions.v
+  sort -u | sed "s/.*/From $library Require Import &./" >Assumptions.v
+  echo "Definition everything := (tt$(printf ', @%s' "$@")). Print Assumptions everything." >>Assumptions.v
   compile Assumptions.v >assumptions.txt || die "Assumptions.v does not compile"
   [ "$(cat assumptions.txt)" = "Closed under the global context" ]
 }
@@ -29,7 +29,8 @@ closed() {
 check_assumptions() {
   local planted name
   # shellcheck disable=SC2046
-  cut -f2 theorems.tsv | closed $(cut -f1 theorems.tsv) "$@" || { cat assumptions.txt >&2; die "a theorem rests on an axiom or on an unfinished proof"; }
+  cut -f2 theorems.tsv | closed $(cut -f1 theorems.tsv) "$@" \
+    || { cat assumptions.txt >&2; die "a theorem rests on an axiom or on an unfinished proof"; }
   for planted in "$formal"/planted/*.v; do  # the check itself must work
     cp "$planted" .
     name=$(basename "$planted" .v)

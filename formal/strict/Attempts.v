@@ -14,7 +14,8 @@ Qed.
 Lemma how_many_changes n test other i : 0 <= n -> (forall j, 0 <= j < n -> j <> i -> other j = test j) ->
   how_many n other = how_many n test + if within 0 i n then Z.b2z (other i) - Z.b2z (test i) else 0.
 Proof.
-  intros N Same. unfold how_many at 1. apply (loop_rule (fun n k => k = how_many n test + if within 0 i n then Z.b2z (other i) - Z.b2z (test i) else 0)); [lia|cbn; change (how_many 0 test) with 0; arithmetic|].
+  intros N Same. unfold how_many at 1. apply (loop_rule (fun n k => k = how_many n test + if within 0 i n
+    then Z.b2z (other i) - Z.b2z (test i) else 0)); [lia|cbn; change (how_many 0 test) with 0; arithmetic|].
   intros j k J ->. unfold how_many. rewrite loop_last by lia. specialize (Same j J). destruct (Z.eq_dec j i) as [->|]; cbn; arithmetic.
 Qed.
 #[global] Arguments how_many : simpl never.
@@ -23,11 +24,13 @@ Section WithSizes.
 Variables (brokers_ tolerance_ room : Z).
 
 Definition table_ok (t : FaultTable.t) (known : Z -> broker) counted :=
-  size_of (FaultTable.items t) = brokers_ /\ FaultTable.tolerance t = tolerance_ /\ FaultTable.selections t = counted /\ 0 <= counted < i64_end /\
+  size_of (FaultTable.items t) = brokers_ /\ FaultTable.tolerance t = tolerance_ /\ FaultTable.selections t = counted /\
+    0 <= counted < i64_end /\
   forall b, item_ok counted (get (FaultTable.items t) b) (known b).
 
 Definition same_attempt cap i (x : A.t) (a : attempt) :=
-  Queue.broker (A.queue x) = target a /\ A.since x = since a /\ A.open x = is_open a /\ A.held_up x = held_up a /\ A.returns x = returns a /\
+  Queue.broker (A.queue x) = target a /\ A.since x = since a /\ A.open x = is_open a /\ A.held_up x = held_up a /\
+    A.returns x = returns a /\
   negb (A.repeats x =? 0) = is_resend a /\ 0 <= target a < brokers_ /\ is_time (since a) /\ 0 <= A.limit x <= cap /\
   (i = 0 -> A.limit x = Z.min cap (time_at_start a)).
 
@@ -35,28 +38,34 @@ Definition same_attempts cap open n (made : Z -> A.t) (noted : Z -> attempt) :=
   open = how_many n (fun i => is_open (noted i)) /\ forall i, 0 <= i < n -> same_attempt cap i (made i) (noted i).
 
 Definition send_ok (st : S.t) made (s : send) :=
-  S.request st = request s /\ S.attempts st = count (log s) /\ 0 <= count (log s) < i32_end /\ same_attempts (S.cap st) (S.open st) (count (log s)) made (attempts s).
+  S.request st = request s /\ S.attempts st = count (log s) /\ 0 <= count (log s) < i32_end /\
+    same_attempts (S.cap st) (S.open st) (count (log s)) made (attempts s).
 
 Definition tracks time (this : StrictSend.t) (n : notes) :=
   StrictSend.now this = time /\ is_time time /\ size_of (StrictSend.attempts this) = room /\ count (log (the_send n)) <= room /\
-  table_ok (StrictSend.table this) (brokers n) (selections n) /\ send_ok (StrictSend.state this) (get (StrictSend.attempts this)) (the_send n).
+  table_ok (StrictSend.table this) (brokers n) (selections n) /\
+    send_ok (StrictSend.state this) (get (StrictSend.attempts this)) (the_send n).
 End WithSizes.
 
 Lemma one_attempt_changes brokers_ cap open n made noted i open' made' noted' :
   same_attempts brokers_ cap open n made noted -> 0 <= i < n -> (forall j, j <> i -> made' j = made j /\ noted' j = noted j) ->
-  same_attempt brokers_ cap i (made' i) (noted' i) -> open' = open + Z.b2z (is_open (noted' i)) - Z.b2z (is_open (noted i)) -> same_attempts brokers_ cap open' n made' noted'.
+  same_attempt brokers_ cap i (made' i) (noted' i) -> open' = open + Z.b2z (is_open (noted' i)) - Z.b2z (is_open (noted i)) ->
+    same_attempts brokers_ cap open' n made' noted'.
 Proof.
   intros [-> All] I Others One ->. split.
-  - rewrite (how_many_changes n (fun i => is_open (noted i)) (fun i => is_open (noted' i)) i); [cbn; arithmetic|lia|]. intros j _ J. now destruct (Others j J) as [_ ->].
+  - rewrite (how_many_changes n (fun i => is_open (noted i)) (fun i => is_open (noted' i)) i); [cbn; arithmetic|lia|]. intros j _ J.
+    now destruct (Others j J) as [_ ->].
   - intros j J. destruct (Z.eq_dec j i) as [->|Other]; [auto|]. destruct (Others j Other) as [-> ->]. auto.
 Qed.
 
 Lemma each_attempt_changes brokers_ cap open n made noted made' noted' : 0 <= n -> same_attempts brokers_ cap open n made noted ->
-  (forall i, 0 <= i < n -> same_attempt brokers_ cap i (made i) (noted i) -> same_attempt brokers_ cap i (made' i) (noted' i) /\ is_open (noted' i) = is_open (noted i)) ->
+  (forall i, 0 <= i < n -> same_attempt brokers_ cap i (made i) (noted i) -> same_attempt brokers_ cap i (made' i) (noted' i) /\
+    is_open (noted' i) = is_open (noted i)) ->
   same_attempts brokers_ cap open n made' noted'.
 Proof.
   intros N [-> All] Each. split; [|intros; apply Each; auto].
-  rewrite (how_many_changes n (fun i => is_open (noted i)) (fun i => is_open (noted' i)) n); [cbn; arithmetic|lia|]. intros. apply Each; auto.
+  rewrite (how_many_changes n (fun i => is_open (noted i)) (fun i => is_open (noted' i)) n); [cbn; arithmetic|lia|]. intros.
+  apply Each; auto.
 Qed.
 
 (* Takes the send apart. `Tracks` stays, and its parts are added. *)
@@ -64,10 +73,12 @@ Ltac open_send Tracks :=
   lazymatch type of Tracks with tracks _ _ _ _ ?this _ =>
     destruct this as [[asked phase started cap timer_at resume_at attempts_left made open failed_last failure paused_after next_pause
                        stale refresh_now refresh_at_end was_overdue final error error_code unsafe] attempts_ table clock];
-    pose proof Tracks as (Clock & Time & Room & Fits & Table & Request & Made & Count & Attempts); cbn in Clock, Room, Table, Request, Made, Attempts;
+    pose proof Tracks as (Clock & Time & Room & Fits & Table & Request & Made & Count & Attempts); cbn in
+      Clock, Room, Table, Request, Made, Attempts;
     subst clock asked made;
     lazymatch type of Attempts with same_attempts _ _ _ ?n _ ?noted =>
-      pose proof (how_many_range n (fun i => is_open (noted i)) (proj1 Count)) as [Open SomeOpen]; rewrite <- (proj1 Attempts) in Open, SomeOpen
+      pose proof (how_many_range n (fun i => is_open (noted i)) (proj1 Count)) as [Open SomeOpen]; rewrite <- (proj1 Attempts) in
+        Open, SomeOpen
     end
   end.
 Ltac open_attempt i :=
@@ -79,10 +90,12 @@ Ltac others := let j := fresh "j" in let Other := fresh in intros j Other; cbn; 
 Lemma set_each change st attempts table time n body (Q : StrictSend.t -> Prop) : 0 <= n ->
   (forall i others, 0 <= i < n -> size_of others = size_of attempts ->
      gives (body i (StrictSend.make st others table time)) (eq (StrictSend.make st (put others i (change (get others i))) table time))) ->
-  (forall others, size_of others = size_of attempts -> (forall i, 0 <= i < n -> get others i = change (get attempts i)) -> Q (StrictSend.make st others table time)) ->
+  (forall others, size_of others = size_of attempts -> (forall i, 0 <= i < n -> get others i = change (get attempts i)) ->
+    Q (StrictSend.make st others table time)) ->
   gives (for_loop 0 n body (StrictSend.make st attempts table time)) Q.
 Proof.
-  intros N Body Done. apply gives_for with (I := fun n this => exists others, this = StrictSend.make st others table time /\ size_of others = size_of attempts /\
+  intros N Body Done. apply gives_for with (I := fun n this => exists others, this = StrictSend.make st others table time /\
+    size_of others = size_of attempts /\
     forall i, get others i = if within 0 i n then change (get attempts i) else get attempts i); [lia| | |].
   - exists attempts. splits; auto. cbn. by_cases; auto; lia.
   - intros i ? I (others & -> & Size & Each). eapply gives_then; [now apply Body|]. intros ? <-. eexists. splits; [reflexivity|assumption|].
@@ -92,7 +105,8 @@ Qed.
 
 (* The rule's result for what the producer saw, before it looks at the attempt. *)
 Definition classifies what code result := forall a now r,
-  r = (if (result =? R.rejected) && returns a || (result =? R.unanswered) && held_up a then R.neutral else result) -> means (news_of a what code now) a now r.
+  r = (if (result =? R.rejected) && returns a || (result =? R.unanswered) && held_up a then R.neutral else result) ->
+    means (news_of a what code now) a now r.
 
 Ltac classify := intros a time r ->; unfold news_of, broken_connection; cbn [no_connection]; decide_ifs; cbn; try lia.
 Lemma result_of_spec what code : what <> What.cancelled -> what <> What.interrupted -> gives (result_of what code) (classifies what code).
@@ -103,9 +117,11 @@ Lemma hand_over_classifies : classifies What.handed_off 0 R.neutral. Proof. clas
 Lemma table_changes {brokers_ tolerance_} table known counted b (item : FaultItem.t) (seen : broker) items :
   table_ok brokers_ tolerance_ table known counted -> size_of items = brokers_ -> get items b = item -> item_ok counted item seen ->
   (forall other, other <> b -> get items other = get (FaultTable.items table) other) ->
-  table_ok brokers_ tolerance_ (FaultTable.make items (FaultTable.selections table) (FaultTable.tolerance table)) (update known b seen) counted.
+  table_ok brokers_ tolerance_ (FaultTable.make items (FaultTable.selections table) (FaultTable.tolerance table)) (update known b seen)
+    counted.
 Proof.
-  intros (_ & ? & ? & ? & All) ? <- ? Others. repeat (split; [assumption|]). intros other. cbn. unfold update. destruct (Z.eqb_spec other b) as [->|]; [|rewrite Others]; auto.
+  intros (_ & ? & ? & ? & All) ? <- ? Others. repeat (split; [assumption|]). intros other. cbn. unfold update.
+  destruct (Z.eqb_spec other b) as [->|]; [|rewrite Others]; auto.
 Qed.
 
 Definition find_open s number :=
@@ -114,7 +130,8 @@ Definition find_open s number :=
 Lemma find_open_spec s number : 0 <= count (log s) -> let i := find_open s number in
   (i = -1 /\ (number = 0 -> some_attempt s is_open = false)) \/ (0 <= i < count (log s) /\ is_open (attempts s i) = true).
 Proof.
-  intros N. apply (loop_rule (fun n i => (i = -1 /\ (number = 0 -> any n (fun i => is_open (attempts s i)) = false)) \/ (0 <= i < n /\ is_open (attempts s i) = true))); auto.
+  intros N. apply (loop_rule (fun n i => (i = -1 /\ (number = 0 -> any n (fun i => is_open (attempts s i)) = false)) \/
+    (0 <= i < n /\ is_open (attempts s i) = true))); auto.
   intros i found I. unfold any. rewrite loop_last by lia. by_cases; lia.
 Qed.
 
@@ -125,12 +142,15 @@ Notation follows := (tracks brokers_ tolerance_ room time).
 Lemma close_spec this n i what code result :
   follows this n -> 0 <= i < count (log (the_send n)) -> is_open (attempts (the_send n) i) = true -> classifies what code result ->
   gives (StrictSend_close this i result) (fun next =>
-    StrictSend.state next = S.set_open (StrictSend.state this) (S.open (StrictSend.state this) - 1) /\ follows next (end_attempt i what code time n)).
+    StrictSend.state next = S.set_open (StrictSend.state this) (S.open (StrictSend.state this) - 1) /\
+      follows next (end_attempt i what code time n)).
 Proof.
   intros Tracks I Opened Classifies. open_send Tracks. open_attempt i. clear Tracks SomeOpen. set (a := attempts (the_send n) i) in *.
-  specialize (Classifies a time _ eq_refl). destruct table as [items counted tol]. pose proof Table as (Size & _ & Counted & _ & Items). cbn in Size, Counted, Items. subst counted.
+  specialize (Classifies a time _ eq_refl). destruct table as [items counted tol]. pose proof Table as (Size & _ & Counted & _ & Items).
+  cbn in Size, Counted, Items. subst counted.
   destruct (record_attempt_ok _ _ _ _ (Items (target a)) SinceTime) as [StartSafe Begun].
-  assert (Shut : forall x, same_attempt brokers_ cap i x (changed a (since a) false (held_up a)) -> same_attempts brokers_ cap (open - 1) (count (log (the_send n)))
+  assert (Shut : forall x, same_attempt brokers_ cap i x (changed a (since a) false (held_up a)) ->
+    same_attempts brokers_ cap (open - 1) (count (log (the_send n)))
                    (update (get attempts_) i x) (update (attempts (the_send n)) i (changed a (since a) false (held_up a)))).
   { intros. eapply one_attempt_changes; [exact Attempts|exact I|others|now simplify|simplify; fold a; rewrite Opened; cbn; lia]. }
   apply aside in Repeats, FirstLimit. clear IsOpen Opened.
@@ -141,23 +161,30 @@ Proof.
       [revert Classifies; by_cases; auto; exfalso; lia|cbn; arithmetic|]; try assumption end.
   all: split; [reflexivity|]; unfold tracks, send_ok; cbn; fold a; splits; try assumption; try reflexivity; try lia.
   all: try solve [destruct Repeats, FirstLimit; apply Shut; repeat (split; [assumption || reflexivity|]); assumption].
-  all: eapply (table_changes _ _ _ _ _ _ _ Table); [assumption|simplify; reflexivity| |intros other ?; cbn; unfold update; by_cases; auto; lia].
+  all: eapply (table_changes _ _ _ _ _ _ _ Table); [assumption|simplify; reflexivity| |intros other ?; cbn; unfold update; by_cases; auto;
+    lia].
   all: unfold note_end; destruct (SendRequest.mode (request (the_send n)) =? Mode.oneway) eqn:Mode; try (exfalso; lia); try assumption.
-  all: destruct (news_of a what code time) as [[]| | |]; try assumption; try apply Items; exfalso; cbn in Classifies; revert Classifies; by_cases; lia.
+  all: destruct (news_of a what code time) as [[]| | |]; try assumption; try apply Items; exfalso; cbn in Classifies; revert Classifies;
+    by_cases; lia.
 Qed.
 #[global] Arguments StrictSend_close : simpl never.
 
 Lemma finish_spec this n ending code : follows this n ->
   gives (StrictSend_finish this ending code) (fun '(action, next) =>
-    SendAction.kind action = SendActionKind.finish /\ SendEnd.ending (SendAction.end_ action) = ending /\ SendEnd.code (SendAction.end_ action) = code /\
+    SendAction.kind action = SendActionKind.finish /\ SendEnd.ending (SendAction.end_ action) = ending /\
+      SendEnd.code (SendAction.end_ action) = code /\
     S.phase (StrictSend.state next) = SendPhase.done /\ follows next (give_up_attempts time n)).
 Proof.
   intros Tracks. pose proof Tracks as (_ & _ & _ & _ & _ & _ & Made & Count & _). enter. execute. rewrite Made. unfold give_up_attempts.
   set (give_up := fun (i : Z) (n : notes) => _).
-  apply gives_for with (I := fun i this => follows this (loop 0 i give_up n) /\ log (the_send (loop 0 i give_up n)) = log (the_send n)); [lia|now split| |].
-  - clear Tracks Made Count this. intros i this I [Tracks Log]. rewrite loop_last by lia. set (k := loop 0 i give_up n) in *. clearbody k. unfold give_up. rewrite <- Log in *.
-    pose proof (close_spec this k i What.silent 0 R.unanswered Tracks I) as Close. open_send Tracks. open_attempt i. rewrite <- IsOpen in *. execute; rewrite Branch; [|now split].
-    eapply gives_then; [apply Close; [assumption|apply giving_up_classifies]|]. intros next [State Next]. execute; [now rewrite State|now split].
+  apply gives_for with (I := fun i this => follows this (loop 0 i give_up n) /\ log (the_send (loop 0 i give_up n)) = log (the_send n));
+    [lia|now split| |].
+  - clear Tracks Made Count this. intros i this I [Tracks Log]. rewrite loop_last by lia. set (k := loop 0 i give_up n) in *. clearbody k.
+    unfold give_up. rewrite <- Log in *.
+    pose proof (close_spec this k i What.silent 0 R.unanswered Tracks I) as Close. open_send Tracks. open_attempt i. rewrite <- IsOpen in *.
+    execute; rewrite Branch; [|now split].
+    eapply gives_then; [apply Close; [assumption|apply giving_up_classifies]|]. intros next [State Next].
+    execute; [now rewrite State|now split].
   - intros [st ? ? ?] [Next _]. execute. splits; try reflexivity. exact Next.
 Qed.
 #[global] Arguments StrictSend_finish : simpl never.
@@ -165,63 +192,83 @@ Qed.
 Lemma mark_held_up_spec this n noted : follows this n ->
   (forall i, noted i = let a := attempts (the_send n) i in changed a (since a) (is_open a) true) ->
   gives (StrictSend_mark_held_up this) (fun next =>
-    StrictSend.state next = StrictSend.state this /\ StrictSend.table next = StrictSend.table this /\ follows next (on_send (with_attempts noted) n)).
+    StrictSend.state next = StrictSend.state this /\ StrictSend.table next = StrictSend.table this /\
+      follows next (on_send (with_attempts noted) n)).
 Proof.
-  intros Tracks Noted. open_send Tracks. enter. execute. apply set_each with (change := fun x => A.set_held_up x true); [apply Count|cbn; intros; now execute|].
+  intros Tracks Noted. open_send Tracks. enter. execute. apply set_each with (change := fun x => A.set_held_up x true);
+    [apply Count|cbn; intros; now execute|].
   intros others Size Each. execute. unfold tracks, send_ok. cbn in *. splits; try assumption; try reflexivity; try lia.
   eapply each_attempt_changes; [lia|exact Attempts|]. intros i I. rewrite Each, Noted by lia. unfold same_attempt. cbn. tauto.
 Qed.
 #[global] Arguments StrictSend_mark_held_up : simpl never.
 
-Lemma open_attempt_spec this n number : follows this n -> gives (StrictSend_open_attempt this number) (fun found => found = find_open (the_send n) number + 1).
+Lemma open_attempt_spec this n number : follows this n ->
+  gives (StrictSend_open_attempt this number) (fun found => found = find_open (the_send n) number + 1).
 Proof.
   intros Tracks. open_send Tracks. enter. execute. unfold find_open. set (body := fun i found : Z => if is_open _ && _ then _ else _).
   apply gives_for with (I := fun i found => found = loop 0 i body (-1) + 1); [apply Count|reflexivity| |intros; now execute].
-  cbn. intros i ? I ->. rewrite loop_last by lia. generalize (loop 0 i body (-1)). intros found. unfold body. open_attempt i. execute; arithmetic.
+  cbn. intros i ? I ->. rewrite loop_last by lia. generalize (loop 0 i body (-1)). intros found. unfold body. open_attempt i.
+  execute; arithmetic.
 Qed.
 #[global] Arguments StrictSend_open_attempt : simpl never.
 
 Lemma newest_open_spec this n : follows this n -> 0 < S.open (StrictSend.state this) ->
-  gives (StrictSend_newest_open this) (fun x => exists i, 0 <= i < count (log (the_send n)) /\ is_open (attempts (the_send n) i) = true /\ x = get (StrictSend.attempts this) i).
+  gives (StrictSend_newest_open this) (fun x => exists i, 0 <= i < count (log (the_send n)) /\ is_open (attempts (the_send n) i) = true /\
+    x = get (StrictSend.attempts this) i).
 Proof.
-  intros Tracks Some. destruct (open_attempt_spec this n 0 Tracks) as [Safe Value]. open_send Tracks. pose proof (find_open_spec (the_send n) 0 (proj1 Count)) as Found.
+  intros Tracks Some. destruct (open_attempt_spec this n 0 Tracks) as [Safe Value]. open_send Tracks.
+  pose proof (find_open_spec (the_send n) 0 (proj1 Count)) as Found.
   unfold some_attempt in Found. cbn in Some, Found. enter. execute.
   apply gives_for with (I := fun _ i => 0 <= i < count (log (the_send n)) /\ is_open (attempts (the_send n) i) = true); [apply Count| | |].
   - replace (_ - 1) with (find_open (the_send n) 0) by lia. lia.
-  - clear Found Value. cbn. intros i newest I [Newest ?]. pose proof (proj2 Attempts newest Newest) as (_ & ? & _ & _ & _ & _ & _ & ? & _). open_attempt i. execute; lia.
+  - clear Found Value. cbn. intros i newest I [Newest ?]. pose proof (proj2 Attempts newest Newest) as (_ & ? & _ & _ & _ & _ & _ & ? & _).
+    open_attempt i. execute; lia.
   - intros i []. execute. eauto.
 Qed.
 #[global] Arguments StrictSend_newest_open : simpl never.
 
 (* `counting` is the table with this selection counted. *)
 Lemma start_spec this n counting x resent :
-  let st := StrictSend.state this in let s := the_send n in let broker := Queue.broker (A.queue x) in let after := start_attempt broker resent time n in
+  let st := StrictSend.state this in let s := the_send n in let broker := Queue.broker (A.queue x) in let after :=
+    start_attempt broker resent time n in
   let a := attempts (the_send after) (count (log s)) in
   follows this n -> counting = FaultTable.set_selections (StrictSend.table this) (selections after) ->
   selections after < i64_end /\ count (log s) < room /\ count (log s) + 1 < i32_end /\ 0 <= broker < brokers_ ->
   A.open x = true /\ A.held_up x = false /\ A.returns x = returns a /\ negb (A.repeats x =? 0) = is_resend a ->
-  S.started st = began s /\ is_time (began s) /\ 10 <= time_left s time /\ SendRequest.timeout (request s) < time_end /\ 10 <= S.cap st /\ 0 <= S.attempts_left st < 4611686018427387904 ->
+  S.started st = began s /\ is_time (began s) /\ 10 <= time_left s time /\ SendRequest.timeout (request s) < time_end /\ 10 <= S.cap st /\
+    0 <= S.attempts_left st < 4611686018427387904 ->
   gives (StrictSend_start (StrictSend.set_table this counting) x) (fun '(action, next) =>
-    SendAction.kind action = SendActionKind.attempt /\ 0 < SendAction.limit action <= time_left s time /\ last_queue next = A.queue x /\ follows next after /\
+    SendAction.kind action = SendActionKind.attempt /\ 0 < SendAction.limit action <= time_left s time /\ last_queue next = A.queue x /\
+      follows next after /\
     StrictSend.state next =
-      S.set_refresh_now (S.set_timer_at (S.set_attempts_left (S.set_open (S.set_attempts st (S.attempts st + 1)) (S.open st + 1)) (S.attempts_left st - 1))
+      S.set_refresh_now (S.set_timer_at (S.set_attempts_left (S.set_open (S.set_attempts st (S.attempts st + 1)) (S.open st + 1))
+        (S.attempts_left st - 1))
                                         (time + SendAction.limit action)) false).
 Proof.
-  intros st s broker after a Tracks -> Limits New Numbers. subst st s. assert (selections n <= selections after) as More by (cbn; arithmetic).
-  open_send Tracks. destruct table as [items counted tol], Table as (Size & Tolerance & _ & Counted & Items). cbn in Size, Tolerance, Items, Numbers. clear Tracks SomeOpen.
+  intros st s broker after a Tracks -> Limits New Numbers. subst st s.
+  assert (selections n <= selections after) as More by (cbn; arithmetic).
+  open_send Tracks. destruct table as [items counted tol], Table as (Size & Tolerance & _ & Counted & Items).
+  cbn in Size, Tolerance, Items, Numbers. clear Tracks SomeOpen.
   assert (Later : forall b, item_ok (selections after) (get items b) (brokers n b)) by eauto using item_ok_later.
   destruct (record_attempt_ok _ _ _ _ (Later broker) Time) as [StartSafe Begun].
-  assert (A : a = Build_attempt broker time (time_left (the_send n) time) true (is_resend a) (returns a) false) by (subst a; simplify; reflexivity).
-  assert (After : after = Build_notes (if is_oneway (the_send n) then brokers n else update (brokers n) broker (note_start time (selections after) (brokers n broker)))
-    (selections after) (note (Started (is_resend a)) (with_attempts (update (attempts (the_send n)) (count (log (the_send n))) a) (the_send n)))) by (subst a; simplify; reflexivity).
-  clearbody a after. rewrite After. revert More Limits Later StartSafe Begun. generalize (selections after). intros later ? ? ? ? ?. subst broker. clear After.
-  assert (forall t, 10 <= t -> 0 < Z.quot (3 * t) 4 <= t /\ Z.quot (t * 3) 4 = Z.quot (3 * t) 4) as Quarter by (clear; intros; Z.quot_rem_to_equations; lia).
+  assert (A : a = Build_attempt broker time (time_left (the_send n) time) true (is_resend a) (returns a) false)
+    by (subst a; simplify; reflexivity).
+  assert (After : after = Build_notes (if is_oneway (the_send n) then brokers n
+    else update (brokers n) broker (note_start time (selections after) (brokers n broker)))
+    (selections after) (note (Started (is_resend a)) (with_attempts (update (attempts (the_send n)) (count (log (the_send n))) a)
+      (the_send n)))) by (subst a; simplify; reflexivity).
+  clearbody a after. rewrite After. revert More Limits Later StartSafe Begun. generalize (selections after). intros later ? ? ? ? ?.
+  subst broker. clear After.
+  assert (forall t, 10 <= t -> 0 < Z.quot (3 * t) 4 <= t /\ Z.quot (t * 3) 4 = Z.quot (3 * t) 4) as Quarter
+    by (clear; intros; Z.quot_rem_to_equations; lia).
   specialize (Quarter (SendRequest.timeout (request (the_send n)) - Z.max (time - started) 0) ltac:(lia)). cbn.
-  enter. execute; repeat (enter; execute); unfold last_queue, attempts_made, tracks, send_ok, table_ok; simplify; rewrite ?Z.add_simpl_r, ?update_same.
+  enter. execute; repeat (enter; execute); unfold last_queue, attempts_made, tracks, send_ok, table_ok; simplify;
+    rewrite ?Z.add_simpl_r, ?update_same.
   all: splits; try assumption; try reflexivity; try arithmetic; try solve [f_equal; lia].
   all: try solve [destruct (SendRequest.mode _ =? _) eqn:?; try (exfalso; lia); unfold update; by_cases; auto].
   all: split; [unfold how_many; rewrite loop_last, update_same, A by lia; cbn; f_equal; rewrite (proj1 Attempts); symmetry;
-               etransitivity; [apply (how_many_changes _ (fun i => is_open (attempts (the_send n) i)) _ (-1)); [lia|intros; unfold update; by_cases; auto; lia]|cbn; arithmetic]|].
+               etransitivity; [apply (how_many_changes _ (fun i => is_open (attempts (the_send n) i)) _ (-1));
+                 [lia|intros; unfold update; by_cases; auto; lia]|cbn; arithmetic]|].
   all: intros i I; unfold update; destruct (Z.eqb_spec i (count (log (the_send n)))); [|apply Attempts; lia].
   all: rewrite A; unfold same_attempt; cbn; splits; try tauto; arithmetic.
 Qed.

@@ -28,7 +28,7 @@ Definition threshold := value (threshold_of view).
 Lemma beside_spec seat : gives (threshold_beside (item (id_at seat)) time (V.tolerance view)) (fun t =>
   let i := item (id_at seat) in
   (failing (FaultItem.last i) || FaultItem.declines i = true /\ t = time_end) \/
-  (failing (FaultItem.last i) || FaultItem.declines i = false /\ 2 * expected i time + V.tolerance view <= t <= 3001000 /\
+  (failing (FaultItem.last i) || FaultItem.declines i = false /\ 2 * expected i time + V.tolerance view <= t <= 5000000 /\
    (FaultItem.busy_at i = -1 \/ time - FaultItem.busy_at i >= 10000 -> t = 2 * expected i time + V.tolerance view))).
 Proof. pose proof (has_ranges Ok). eapply threshold_beside_spec; [apply Ok|lia..]. Qed.
 
@@ -43,23 +43,27 @@ Proof.
   - destruct (Z_le_gt_dec (beside s) t); [right; exists s; lia|]. destruct Found as [|(r & ? & ?)]; [left|right; exists r]; lia.
 Qed.
 
-Lemma threshold_range : threshold = time_end \/ V.tolerance view <= threshold <= 3001000.
+Lemma threshold_range : threshold = time_end \/ V.tolerance view <= threshold <= 5000000.
 Proof.
   destruct threshold_spec as (_ & _ & [|(s & _ & Equal)]); [auto|]. unfold threshold. rewrite Equal.
-  pose proof (proj2 (beside_spec s)) as Beside. pose proof (silent_for_range (FaultItem.silent_since (item (id_at s))) time). cbn in Beside. unfold beside. lia.
+  pose proof (proj2 (beside_spec s)) as Beside. pose proof (silent_for_range (FaultItem.silent_since (item (id_at s))) time). cbn in Beside.
+  unfold beside. lia.
 Qed.
 
-Lemma isolated_spec b : gives (is_isolated (item b) threshold (V.now view)) (fun isolated => exists d, is_duration (item b) threshold time d /\
+Lemma isolated_spec b : gives (is_isolated (item b) threshold (V.now view)) (fun isolated =>
+  exists d, is_duration (item b) threshold time d /\
   isolated = negb (((FaultItem.attempted_at (item b) =? -1) || (passed_since (FaultItem.attempted_at (item b)) time >=? d)) &&
                    (Now.selections (V.now view) - FaultItem.selections (item b) >=? Z.quot d 1000))).
 Proof.
-  pose proof (has_ranges Ok). pose proof threshold_range. pose proof (has_items Ok b). destruct (V.now view). apply is_isolated_spec; cbn in *; auto; lia.
+  pose proof (has_ranges Ok). pose proof threshold_range. pose proof (has_items Ok b). destruct (V.now view).
+  apply is_isolated_spec; cbn in *; auto; lia.
 Qed.
 
 Lemma cheap_is_not_isolated b :
   threshold = time_end \/ failing (FaultItem.last (item b)) = false /\ current (item b) time <= threshold -> isolated_in view b = false.
 Proof.
-  intros Cheap. destruct (isolated_spec b) as (_ & d & (_ & Zero & _) & Isolated). unfold isolated_in. fold threshold. rewrite Isolated, (Zero Cheap).
+  intros Cheap. destruct (isolated_spec b) as (_ & d & (_ & Zero & _) & Isolated). unfold isolated_in. fold threshold.
+  rewrite Isolated, (Zero Cheap).
   pose proof (has_items Ok b) as Range. clear - Range. unfold in_range in Range. change (Z.quot 0 1000) with 0. cbn. lia.
 Qed.
 
@@ -81,7 +85,8 @@ Definition is_rank seat r :=
 
 Lemma rank_spec seat : 0 <= seat < Turn.seats turn -> gives (rank_of view cursor threshold (seated turn seat)) (is_rank seat).
 Proof.
-  intros S. pose proof (has_ranges Ok). pose proof (of_seat (has_turn Ok) seat S). pose proof (has_items Ok (id_at seat)) as Range. unfold in_range in Range.
+  intros S. pose proof (has_ranges Ok). pose proof (of_seat (has_turn Ok) seat S). pose proof (has_items Ok (id_at seat)) as Range.
+  unfold in_range in Range.
   destruct (distance_to_spec (has_turn Ok) cursor seat Cursor S). pose proof (proj1 (isolated_spec (id_at seat))).
   enter. execute; (split; [assumption|]); unfold works, isolated_in; fold threshold; cbn; lia.
 Qed.
@@ -99,7 +104,8 @@ Lemma no_worse_refl a : no_worse a a. Proof. unfold no_worse. lia. Qed.
 Definition is_candidate n s := 0 <= s < n /\ excluded (id_at s) = false.
 Definition is_alternative s := Rank.tried (rank s) = 0 /\ Rank.health (rank s) <> Health.isolated.
 Definition is_best n (found : bool) best :=
-  if found then (exists s, is_candidate n s /\ best = rank s) /\ forall s, is_candidate n s -> no_worse best (rank s) else forall s, ~ is_candidate n s.
+  if found then (exists s, is_candidate n s /\ best = rank s) /\ forall s, is_candidate n s -> no_worse best (rank s)
+    else forall s, ~ is_candidate n s.
 Definition is_nearest n d :=
   (forall s, is_candidate n s -> is_alternative s -> d <= Rank.distance (rank s)) /\
   (d = size \/ exists s, is_candidate n s /\ is_alternative s /\ d = Rank.distance (rank s)).
@@ -149,15 +155,18 @@ Lemma best_is_choice best nearest :
     (nearest < Rank.distance best /\ next = cursor \/ Rank.distance best <= nearest /\ next = if place + 1 <? size then place + 1 else 0) ->
     is_choice (Choice.make place next).
 Proof.
-  intros [(s & [S _] & ->) Best] [Nearest Found]. destruct (rank_spec s S) as (_ & ((p & P & Seat & Distance) & _) & Tried & Health). fold (rank s) in *.
+  intros [(s & [S _] & ->) Best] [Nearest Found]. destruct (rank_spec s S) as (_ & ((p & P & Seat & Distance) & _) & Tried & Health).
+  fold (rank s) in *.
   split; [clear - Distance P Cursor; unfold steps in *; arithmetic|]. intros place next Place Steps Next.
   assert (place = p) as -> by (clear - Distance Steps P Place Cursor; unfold steps in *; arithmetic). clear Steps Place.
   right. cbn. unfold broker_of, broker_in. rewrite Seat. splits; try (clear - P Next Cursor; arithmetic); rename H into Q.
   all: destruct (of_place (has_turn Ok) q Q) as (R & _); destruct (rank_spec _ R) as (_ & (_ & Least) & Tried' & Health').
-  all: fold (rank (seat_at turn q)) in *; specialize (Least q Q eq_refl); pose proof (Best _ (conj R H0)) as Better; unfold no_worse in Better.
+  all: fold (rank (seat_at turn q)) in *; specialize (Least q Q eq_refl); pose proof (Best _ (conj R H0)) as Better; unfold no_worse in
+    Better.
   all: pose proof (has_marks Ok (id_at s)) as [Marks _]; unfold works in *.
   1-3: clear Next Found Distance Least; lia.
-  assert (nearest <= Rank.distance (rank (seat_at turn q))) as Near by (apply Nearest; [now split|unfold is_alternative; clear - Tried' Health' H1 H2; lia]).
+  assert (nearest <= Rank.distance (rank (seat_at turn q))) as Near
+    by (apply Nearest; [now split|unfold is_alternative; clear - Tried' Health' H1 H2; lia]).
   assert (V.is_retry view = false -> Rank.distance (rank s) <= nearest) as First.
   { intros Retry. destruct Found as [->|(r & C & [A A'] & ->)]; [clear - Distance P Cursor; unfold steps in *; arithmetic|].
     pose proof (Best r C) as Better'. destruct (rank_spec r (proj1 C)) as (_ & _ & _ & Health''). fold (rank r) in *.
@@ -167,8 +176,10 @@ Qed.
 
 Lemma select_strict_spec : gives (select_strict view cursor) is_choice.
 Proof.
-  pose proof (has_ranges Ok) as Ranges. pose proof (sizes (has_turn Ok)) as Sizes. destruct (of_place (has_turn Ok) cursor Cursor) as (S & _).
-  pose proof (of_seat (has_turn Ok) _ S) as (Id & _). pose proof (has_items Ok (id_at (seat_at turn cursor))) as Range. unfold in_range in Range.
+  pose proof (has_ranges Ok) as Ranges. pose proof (sizes (has_turn Ok)) as Sizes.
+  destruct (of_place (has_turn Ok) cursor Cursor) as (S & _).
+  pose proof (of_seat (has_turn Ok) _ S) as (Id & _). pose proof (has_items Ok (id_at (seat_at turn cursor))) as Range.
+  unfold in_range in Range.
   pose proof (proj1 threshold_spec).
   enter. execute.
   - right. cbn. rewrite rem_wraps by lia. pose proof threshold_range as T. pose proof (has_marks Ok (broker_of turn cursor)) as [_ Untried].
@@ -177,7 +188,8 @@ Proof.
   - clear Branch Range. fold threshold.
     apply gives_for with (I := fun n '(found, best, nearest) => is_best n found best /\ is_nearest n nearest); [lia| | |].
     + unfold is_best, is_nearest, is_candidate. splits; auto; lia.
-    + intros s [[found best] nearest] Seat [Best Nearest]. pose proof (of_seat (has_turn Ok) s Seat) as (? & _). pose proof (proj1 (rank_spec s Seat)).
+    + intros s [[found best] nearest] Seat [Best Nearest]. pose proof (of_seat (has_turn Ok) s Seat) as (? & _).
+      pose proof (proj1 (rank_spec s Seat)).
       destruct (is_better_spec (rank s) best) as [? Better]. execute; fold (rank s) in *.
       all: split; [|apply nearest_follows with nearest; auto; unfold is_alternative; lia].
       all: destruct found, (value (is_better (rank s) best)); try discriminate.

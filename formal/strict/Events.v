@@ -1,7 +1,8 @@
 (* Each event of a send leads to a right action. *)
 From Strict Require Import Logic History Items Turns Choices Rights Attempts Sends.
 
-#[local] Arguments aborts e /. #[local] Arguments is_about_attempt e /. #[local] Arguments is_hand_over e /. #[local] Arguments is_final what code /.
+#[local] Arguments aborts e /. #[local] Arguments is_about_attempt e /. #[local] Arguments is_hand_over e /.
+#[local] Arguments is_final what code /.
 
 Section AnEvent.
 Context {brokers_ tolerance_ room time : Z} (turn : Turn.t) (passed : reason -> Z -> Z).
@@ -12,7 +13,8 @@ Notation steps_well := (steps_well (brokers_ := brokers_) (room := room)).
 
 (* The moment after an event that fits, before the action is known. *)
 Definition hears e (n : notes) :=
-  Build_moment time tolerance_ turn e true (note_event e time n) (resent_by (the_send n) e) passed SendAction.default Queue.default (fun _ => false).
+  Build_moment time tolerance_ turn e true (note_event e time n) (resent_by (the_send n) e) passed SendAction.default Queue.default
+    (fun _ => false).
 Definition has_room (n : notes) :=
   count (log (the_send n)) < room /\ count (log (the_send n)) + 1 < i32_end /\ selections n + 1 < i64_end /\ 1 <= tolerance_ <= 1000000.
 
@@ -26,122 +28,158 @@ Proof. intros Kind Room Tracks Books. hear. apply next_spec; auto. calm. Qed.
 Lemma look_up_spec m this phase :
   is_calm (room := room) m -> tracks brokers_ (tolerance m) room (now m) this (noted m) -> books (state this) (send_at m) ->
   SendPhase.looking_up <= phase <= SendPhase.looking_up_template /\ count (log (send_at m)) = 0 /\ is_named (send_at m) = false /\
-  SendRequest.cached (request (send_at m)) <> Cached.queues /\ was_routed (log (send_at m)) = false -> gives (StrictSend_look_up this phase) (steps_well m).
+  SendRequest.cached (request (send_at m)) <> Cached.queues /\ was_routed (log (send_at m)) = false ->
+    gives (StrictSend_look_up this phase) (steps_well m).
 Proof.
-  intros Calm Tracks Books Unrouted. rename phase into new_phase. open_send Tracks. clear Attempts SomeOpen. open_books Books. cbn in Unrouted.
+  intros Calm Tracks Books Unrouted. rename phase into new_phase. open_send Tracks. clear Attempts SomeOpen. open_books Books.
+  cbn in Unrouted.
   assert (can_try_another_broker m = false) by (unfold can_try_another_broker; cbn; clear - Unrouted; lia).
   enter. execute; apply gives_left; [apply fail_spec; auto; cbn; lia|].
   apply ask_for_route_spec; [exact Calm|exact Tracks|keep_books Stories|simplify; lia|congruence].
 Qed.
 
-Definition ends_early m := fits m = true /\ is_hand_over (event m) = false /\ status (log (send_at m)) = None /\ count (log (send_at m)) = 0 /\ can_try_another_broker m = false.
+Definition ends_early m := fits m = true /\ is_hand_over (event m) = false /\ status (log (send_at m)) = None /\
+  count (log (send_at m)) = 0 /\ can_try_another_broker m = false.
 
-Lemma finish_early m this ending code : tracks brokers_ (tolerance m) room (now m) this (noted m) -> ends_early m -> Ending.handed_over < ending ->
+Lemma finish_early m this ending code : tracks brokers_ (tolerance m) room (now m) this (noted m) -> ends_early m ->
+  Ending.handed_over < ending ->
   gives (StrictSend_finish this ending code) (fun '(action, next) => forall other, SendAction.kind other = SendAction.kind action ->
     SendEnd.ending (SendAction.end_ other) = SendEnd.ending (SendAction.end_ action) -> steps_well m (other, next)).
 Proof.
   intros Tracks (Fits & Event & Status & Count & Stuck) Ending. eapply gives_then; [exact (finish_spec _ _ _ _ Tracks)|].
   intros [action next] (Kind & Ends & _ & Phase & Next) other ? ?. left.
-  apply finishes_well; [exact Fits|congruence|exact Phase|exact Next|rewrite Status, Event; lia|right; right; unfold some_attempt; now rewrite Count].
+  apply finishes_well; [exact Fits|congruence|exact Phase|exact Next|rewrite Status, Event; lia|right; right; unfold some_attempt;
+    now rewrite Count].
 Qed.
 Ltac end_early Tracks :=
   try lazymatch goal with |- gives (StrictSend_finish_with_fault _ _ _ _) _ => enter; execute end;
   lazymatch goal with |- gives (StrictSend_finish _ _ _) ?Q => lazymatch Q with context [Sends.steps_well ?m] =>
-    eapply gives_then; [apply (finish_early m); [exact Tracks|unfold ends_early, can_try_another_broker; cbn; splits; try assumption; try reflexivity; lia|lia]|];
+    eapply gives_then; [apply (finish_early m); [exact Tracks|unfold ends_early, can_try_another_broker; cbn; splits; try assumption;
+      try reflexivity; lia|lia]|];
     let Well := fresh in intros [? ?] Well; execute; apply Well; reflexivity
   end end.
 
 Lemma begin_spec attempts_ table e n : let r := SendEvent.request e in
-  SendEvent.kind e = SendEventKind.begin -> has_room n -> is_time time -> size_of attempts_ = room -> table_ok brokers_ tolerance_ table (brokers n) (selections n) ->
+  SendEvent.kind e = SendEventKind.begin -> has_room n -> is_time time -> size_of attempts_ = room ->
+    table_ok brokers_ tolerance_ table (brokers n) (selections n) ->
   request (the_send n) = r -> began (the_send n) = time -> log (the_send n) = [] ->
   - time_end < SendRequest.timeout r < time_end /\ SendRequest.cap r < time_end /\ -2147483648 <= SendRequest.retries r < i32_end /\
   (SendRequest.explicit_queue r = true -> 0 <= Queue.broker (SendRequest.queue r) < brokers_) ->
   gives (StrictSend_begin (StrictSend.make S.default attempts_ table time) r) (steps_well (hears e n)).
 Proof.
-  intros r Kind Room Time Size Table. destruct n as [known counted [? ? noted ?]]. cbn. intros -> -> -> Request. hear. pose proof (allowed_range r ltac:(lia)) as Allowed.
-  assert (gives (strict_attempts (SendRequest.mode r) (SendRequest.retries r)) (eq (allowed r))) as [? Attempts] by (enter; execute; unfold allowed; arithmetic).
+  intros r Kind Room Time Size Table. destruct n as [known counted [? ? noted ?]]. cbn. intros -> -> -> Request. hear.
+  pose proof (allowed_range r ltac:(lia)) as Allowed.
+  assert (gives (strict_attempts (SendRequest.mode r) (SendRequest.retries r)) (eq (allowed r))) as [? Attempts]
+    by (enter; execute; unfold allowed; arithmetic).
   assert (Z.quot (SendRequest.timeout r) (allowed r) < time_end) by (clear - Allowed Request; Z.quot_rem_to_equations; nia).
   enter. repeat lazymatch goal with |- gives (if _ then _ else _) _ => fail | _ => statement end.
-  lazymatch goal with |- gives (if _ then ?code else _) (Sends.steps_well ?moment) => lazymatch code with context [StrictSend.make ?st ?a ?t ?c] =>
-    assert (follows (StrictSend.make st a t c) (Observer.noted moment)) as Tracks by (unfold tracks, send_ok, same_attempts, has_room in *; cbn in *; splits; auto; lia);
-    assert (books st (send_at moment)) as Books by (unfold Sends.books, numbers, stories, cap_of; simplify; rewrite <- ?Attempts; splits; auto; arithmetic)
+  lazymatch goal with |- gives (if _ then ?code else _) (Sends.steps_well ?moment) =>
+    lazymatch code with context [StrictSend.make ?st ?a ?t ?c] =>
+    assert (follows (StrictSend.make st a t c) (Observer.noted moment)) as Tracks by (unfold tracks, send_ok, same_attempts, has_room in
+      *; cbn in *; splits; auto; lia);
+    assert (books st (send_at moment)) as Books by (unfold Sends.books, numbers, stories, cap_of; simplify; rewrite <- ?Attempts; splits;
+      auto; arithmetic)
   end end.
-  execute; try end_early Tracks; [apply next_spec|apply look_up_spec]; [calm|exact Tracks|exact Books|now left|calm|exact Tracks|exact Books|cbn; lia].
+  execute; try end_early Tracks; [apply next_spec|apply look_up_spec];
+    [calm|exact Tracks|exact Books|now left|calm|exact Tracks|exact Books|cbn; lia].
 Qed.
 
-Lemma looked_up_spec this n e : SendEvent.kind e = SendEventKind.looked_up -> has_room n -> follows this n -> books (state this) (the_send n) ->
+Lemma looked_up_spec this n e : SendEvent.kind e = SendEventKind.looked_up -> has_room n -> follows this n ->
+  books (state this) (the_send n) ->
   value (waits_for_route (state this)) = true -> gives (StrictSend_looked_up this e) (steps_well (hears e n)).
 Proof.
   intros Kind Room' Tracks Books Waits. hear. open_send Tracks. clear SomeOpen. open_books Books. cbn in Waits. enter. execute.
   - pose proof Stories as (Status & Unsafe & Looking & _). cbn in Status, Unsafe, Looking. specialize (Looking ltac:(lia)).
     replace (unsafe =? 0) with true in Status by lia. clear Unsafe. enter.
     execute; try end_early Tracks. apply look_up_spec; [calm|exact Tracks|keep_books Stories|cbn; lia].
-  - apply set_each with (change := fun x => A.set_refused x false); [apply Count|cbn; intros; now execute|]. intros others Size Each. execute.
-    apply next_spec; [calm| |keep_books Stories|now left]. unfold tracks, send_ok. cbn in *. splits; try assumption; try reflexivity; try lia.
+  - apply set_each with (change := fun x => A.set_refused x false); [apply Count|cbn; intros; now execute|]. intros others Size Each.
+    execute.
+    apply next_spec; [calm| |keep_books Stories|now left]. unfold tracks, send_ok. cbn in *.
+    splits; try assumption; try reflexivity; try lia.
     eapply each_attempt_changes; [lia|exact Attempts|]. intros i I. now rewrite Each.
   - apply next_spec; [calm|exact Tracks|keep_books Stories|now left].
 Qed.
 
 Lemma attempt_changes st attempts_ table n i x noted :
-  follows (StrictSend.make st attempts_ table time) n -> 0 <= i < count (log (the_send n)) -> (forall j, j <> i -> noted j = attempts (the_send n) j) ->
+  follows (StrictSend.make st attempts_ table time) n -> 0 <= i < count (log (the_send n)) ->
+    (forall j, j <> i -> noted j = attempts (the_send n) j) ->
   same_attempt brokers_ (S.cap st) i x (noted i) -> is_open (noted i) = is_open (attempts (the_send n) i) ->
   follows (StrictSend.make st (put attempts_ i x) table time) (on_send (with_attempts noted) n).
 Proof.
   intros (? & ? & ? & ? & ? & ? & ? & ? & Attempts) I Others Same Open. repeat (split; [assumption|]).
-  eapply one_attempt_changes; [exact Attempts|exact I| |now simplify|cbn; rewrite Open; lia]. intros j J. split; [|now apply Others]. revert j J. others.
+  eapply one_attempt_changes; [exact Attempts|exact I| |now simplify|cbn; rewrite Open; lia]. intros j J. split; [|now apply Others].
+  revert j J. others.
 Qed.
 
 Lemma handed_over_spec this n e : let i := subject (the_send n) e in
-  is_hand_over e = true -> has_room n -> follows this n -> books (state this) (the_send n) -> 0 <= i < count (log (the_send n)) -> is_open (attempts (the_send n) i) = true ->
+  is_hand_over e = true -> has_room n -> follows this n -> books (state this) (the_send n) -> 0 <= i < count (log (the_send n)) ->
+    is_open (attempts (the_send n) i) = true ->
   gives (StrictSend_handed_over this i) (steps_well (hears e n)).
 Proof.
-  cbn [aborts is_about_attempt is_hand_over]. intros Event Room' Tracks Books I Opened. hear; set (i := subject (the_send n) e) in *; clearbody i.
+  cbn [aborts is_about_attempt is_hand_over]. intros Event Room' Tracks Books I Opened. hear; set (i := subject (the_send n) e) in
+    *; clearbody i.
   all: open_send Tracks; clear SomeOpen; open_books Books; pose proof (proj2 Attempts i I) as Same; set (a := attempts (the_send n) i) in *.
-  all: assert (Handed := attempt_changes _ _ _ _ i (A.set_since (get attempts_ i) time) (update (attempts (the_send n)) i (changed a time (is_open a) (held_up a))) Tracks I).
+  all: assert (Handed := attempt_changes _ _ _ _ i (A.set_since (get attempts_ i) time)
+    (update (attempts (the_send n)) i (changed a time (is_open a) (held_up a))) Tracks I).
   all: specialize (Handed ltac:(others) ltac:(simplify; unfold same_attempt in *; cbn; tauto) ltac:(now simplify)).
   all: cbn in * |- ; enter; execute; try (exfalso; lia).
   2: apply next_spec; [calm|exact Handed|exact Books|now left].
   eapply gives_then; [apply (close_spec _ _ i What.handed_off 0 _ Handed I); [now simplify|apply hand_over_classifies]|].
   assert (status (log (the_send n)) = None) as Status.
-  { destruct Stories as (-> & Unsafe & _). cbn in Unsafe |- *. pose proof (how_many_range _ (fun i => is_open (attempts (the_send n) i)) (proj1 Count)) as [_ Some].
-    rewrite <- (proj1 Attempts), (proj2 (any_true _ _)) in Some by eauto. unfold allowed in Left. clear - Unsafe Some Left Numbers Branch. by_cases; auto; lia. }
+  { destruct Stories as (-> & Unsafe & _). cbn in Unsafe |- *.
+    pose proof (how_many_range _ (fun i => is_open (attempts (the_send n) i)) (proj1 Count)) as [_ Some].
+    rewrite <- (proj1 Attempts), (proj2 (any_true _ _)) in Some by eauto. unfold allowed in Left. clear - Unsafe Some Left Numbers Branch.
+    by_cases; auto; lia. }
   clear Handed Tracks Stories Books Numbers. set (ended := end_attempt _ _ _ _ _). intros [st closed [items counted tol] clock] [_ Next].
-  pose proof Next as (Clock & _ & Size & Fit & Recorded & Send). cbn [StrictSend.now] in Clock. subst clock. cbn [StrictSend.attempts] in Size.
-  assert (Queue.broker (A.queue (get closed i)) = target a) as Target by (destruct Send as (_ & _ & _ & _ & Closed); destruct (Closed i I) as (Target & _); now simplify_in Target).
+  pose proof Next as (Clock & _ & Size & Fit & Recorded & Send). cbn [StrictSend.now] in Clock. subst clock.
+  cbn [StrictSend.attempts] in Size.
+  assert (Queue.broker (A.queue (get closed i)) = target a) as Target
+    by (destruct Send as (_ & _ & _ & _ & Closed); destruct (Closed i I) as (Target & _); now simplify_in Target).
   destruct Same as (_ & _ & _ & _ & _ & _ & Exists & _). pose proof Recorded as (Brokers & _ & _ & _ & Items). cbn in Brokers.
   destruct (record_hand_over_ok _ _ _ _ (Items (target a)) Time) as [? Item]. execute; rewrite Target; try assumption.
-  eapply gives_then; [apply (finish_spec (brokers_ := brokers_) (tolerance_ := tolerance_) (room := room) (time := time) _ (on_broker (target a) note_hand_over ended))|].
+  eapply gives_then; [apply (finish_spec (brokers_ := brokers_) (tolerance_ := tolerance_) (room := room) (time :=
+    time) _ (on_broker (target a) note_hand_over ended))|].
   - repeat (split; [assumption || reflexivity|]). split; [|exact Send].
-    eapply (table_changes _ _ _ _ _ _ _ Recorded); [assumption|now simplify|exact Item|intros other ?; cbn; unfold update; by_cases; auto; lia].
-  - intros [action next] (Kind & Ends & _ & Phase & Done). left. apply finishes_well; [reflexivity|exact Kind|exact Phase|exact Done|cbn; rewrite Status|]; lia.
+    eapply (table_changes _ _ _ _ _ _ _ Recorded); [assumption|now simplify|exact Item|intros other ?; cbn; unfold update; by_cases; auto;
+      lia].
+  - intros [action next] (Kind & Ends & _ & Phase & Done). left.
+    apply finishes_well; [reflexivity|exact Kind|exact Phase|exact Done|cbn; rewrite Status|]; lia.
 Qed.
 
 Lemma note_failure_spec this n i what code : follows this n -> 0 <= i < count (log (the_send n)) -> let st := state this in
   gives (StrictSend_note_failure this i what code) (fun next => follows next n /\ exists stale now later final error error_code unsafe,
     state next = S.set_unsafe_status (S.set_error_code (S.set_error (S.set_is_final (S.set_refresh_at_end (S.set_refresh_now (S.set_stale st
                    stale) now) later) final) error) error_code) unsafe /\
-    unsafe = (if what =? What.answer then code else S.unsafe_status st) /\ (Ending.handed_over < S.error st -> Ending.handed_over < error) /\
+    unsafe = (if what =? What.answer then code else S.unsafe_status st) /\
+      (Ending.handed_over < S.error st -> Ending.handed_over < error) /\
     (S.is_final st = true -> final = true) /\
     (final = true -> is_named (the_send n) = false -> S.is_final st || is_final what code = true) /\
     (stale = true -> S.stale st || (what =? What.broker_error) || (what =? What.no_address) = true)).
 Proof.
-  intros Tracks I st. subst st. assert (Refused : forall refused, follows (StrictSend.set_attempts this (put (StrictSend.attempts this) i (A.set_refused (get (StrictSend.attempts this) i) refused))) n).
-  { intros. open_send Tracks. exact (attempt_changes _ _ _ _ i (A.set_refused (get attempts_ i) refused) _ Tracks I (fun _ _ => eq_refl) (proj2 Attempts i I) eq_refl). }
+  intros Tracks I st. subst st.
+  assert (Refused : forall refused,
+    follows (StrictSend.set_attempts this (put (StrictSend.attempts this) i (A.set_refused (get (StrictSend.attempts this) i) refused))) n).
+  { intros. open_send Tracks. exact (attempt_changes _ _ _ _ i (A.set_refused (get attempts_ i) refused) _ Tracks I (fun _ _ =>
+      eq_refl) (proj2 Attempts i I) eq_refl). }
   open_send Tracks. clear SomeOpen. repeat (enter; execute).
-  all: split; [lazymatch goal with |- context [put _ _ (A.make _ _ _ _ _ _ ?refused _)] => exact (Refused refused) | _ => exact Tracks end|].
+  all: split; [lazymatch goal with |- context [put _ _ (A.make _ _ _ _ _ _ ?refused _)] => exact (Refused refused) | _ =>
+    exact Tracks end|].
   all: clear Tracks Refused Time Room Fits Table Count Attempts Open I; do 7 eexists; (split; [reflexivity|]); cbn; arithmetic.
 Qed.
 #[global] Arguments StrictSend_note_failure : simpl never.
 
-Lemma observed_spec this n e : SendEvent.kind e = SendEventKind.observed -> has_room n -> follows this n -> books (state this) (the_send n) ->
+Lemma observed_spec this n e : SendEvent.kind e = SendEventKind.observed -> has_room n -> follows this n ->
+  books (state this) (the_send n) ->
   (is_about_attempt e = true -> 0 <= subject (the_send n) e) -> gives (StrictSend_observed this e) (steps_well (hears e n)).
 Proof.
   intros Kind Room' Tracks Books Fitting. destruct (open_attempt_spec this n (SendEvent.attempt e) Tracks) as [Safe Value].
-  pose proof (handed_over_spec this n e) as HandedOver. pose proof (find_open_spec (the_send n) (SendEvent.attempt e) ltac:(apply Tracks)) as Found.
+  pose proof (handed_over_spec this n e) as HandedOver.
+  pose proof (find_open_spec (the_send n) (SendEvent.attempt e) ltac:(apply Tracks)) as Found.
   change (find_open (the_send n) (SendEvent.attempt e)) with (subject (the_send n) e) in *. cbn zeta in Found, HandedOver. cbn in Fitting.
   enter. rewrite Value. clear Value. do 2 statement.
   { hear; apply gives_left, fail_with_spec; try assumption; try reflexivity; cbn; arithmetic. }
-  assert (0 <= subject (the_send n) e < count (log (the_send n)) /\ is_open (attempts (the_send n) (subject (the_send n) e)) = true) as [I Opened] by lia. clear Found Fitting.
+  assert (0 <= subject (the_send n) e < count (log (the_send n)) /\ is_open (attempts (the_send n) (subject (the_send n) e)) =
+    true) as [I Opened] by lia. clear Found Fitting.
   pose proof Tracks as (_ & _ & _ & _ & _ & _ & _ & Below & _). do 3 statement; rewrite ?Z.add_simpl_r.
   { statement. apply HandedOver; try assumption. cbn. lia. }
   clear HandedOver Safe Below. destruct (result_of_spec (SendEvent.what e) (SendEvent.code e)) as [? Classifies]; [lia..|].
@@ -151,30 +189,37 @@ Proof.
   set (again := (SendEvent.what e =? What.broker_error) && (SendEvent.code e =? 1500) && negb (is_resend a)).
   assert (m = Build_moment time tolerance_ turn e true heard (if again then Some a else None) passed
                            SendAction.default Queue.default (fun _ => false)) as ->.
-  { subst m again. unfold hears, note_event, resent_by. fold i a. replace (is_about_attempt e) with true by (cbn; lia). replace (is_hand_over e) with false by (cbn; lia). now rewrite Kind. }
+  { subst m again. unfold hears, note_event, resent_by. fold i a. replace (is_about_attempt e) with true by (cbn; lia).
+    replace (is_hand_over e) with false by (cbn; lia). now rewrite Kind. }
   clear Hears. clearbody i. open_send Tracks. open_books Books. open_attempt i. fold a in Target, Returns, Repeats, Exists.
-  assert (0 < open) by (rewrite (proj2 (any_true _ _)) in SomeOpen by eauto; lia). clear SomeOpen Since IsOpen Held SinceTime Limit FirstLimit Tracks Table Attempts Books Classifies.
+  assert (0 < open) by (rewrite (proj2 (any_true _ _)) in SomeOpen by eauto; lia).
+  clear SomeOpen Since IsOpen Held SinceTime Limit FirstLimit Tracks Table Attempts Books Classifies.
   apply aside in Returns. execute. eapply gives_then; [exact Close|]. clear Close. intros [st closed recorded clock] [State Next].
   pose proof Next as (Clock & _). cbn in State, Clock. subst clock st.
   assert (is_calm (room := room) (Build_moment time tolerance_ turn e true heard
             (if again then Some a else None) passed SendAction.default Queue.default (fun _ => false))) as Calm by calm.
   apply aside in Kind, Branch, Branch0. execute.
   { eapply gives_then; [exact (finish_spec _ heard _ _ Next)|]. intros [action next] (Finish & Ends & Code & Phase & Done). left.
-    apply finishes_well; [reflexivity|exact Finish|exact Phase|exact Done|cbn; now replace (SendEvent.what e =? What.answer) with true by lia|lia]. }
-  { replace again with true in * by (subst again; lia). assert (SendEvent.what e = What.broker_error /\ SendEvent.code e = 1500) as [What Code] by lia. clear Branch1. destruct Returns as [Returns].
+    apply finishes_well; [reflexivity|exact Finish|exact Phase|exact Done|cbn; now replace (SendEvent.what e =? What.answer) with true
+      by lia|lia]. }
+  { replace again with true in * by (subst again; lia). assert (SendEvent.what e = What.broker_error /\
+      SendEvent.code e = 1500) as [What Code] by lia. clear Branch1. destruct Returns as [Returns].
     pose proof Next as (_ & _ & _ & _ & (_ & _ & Counted & _) & _). pose proof Calm as [_ Limits]. cbn in Limits, Counted.
     eapply gives_then; [eapply (start_spec (StrictSend.make _ closed recorded time) heard recorded _ (Some a))|].
     { exact Next. } { cbn. rewrite <- Counted. now destruct recorded. } 1-3: clear Calm Next Stories; simplify; cbn; lia.
     intros [action next] (Attempt & Limit & Queue & After & State). cbn in Queue, Limit. left.
     assert (phase <> SendPhase.idle) by (clear - Stories I; destruct Stories as (_ & _ & _ & _ & _ & Idle & _); cbn in Idle; lia).
-    lazymatch type of Stories with stories _ ?st _ => apply (attempts_well _ _ st) end; rewrite ?Queue; [exact Calm| |exact Attempt|exact Limit|exact After| |exact Target|].
-    + revert Stories. unfold stories. cbn. rewrite What, Code. cbn. rewrite Z.sub_0_r. repeat (simple apply each; [try first [exact (fun H => H)|intros; lia]|]). exact (fun H => H).
+    lazymatch type of Stories with stories _ ?st _ => apply (attempts_well _ _ st) end; rewrite ?Queue;
+      [exact Calm| |exact Attempt|exact Limit|exact After| |exact Target|].
+    + revert Stories. unfold stories. cbn. rewrite What, Code. cbn. rewrite Z.sub_0_r.
+      repeat (simple apply each; [try first [exact (fun H => H)|intros; lia]|]). exact (fun H => H).
     + unfold first_has_waited. cbn. intros One. replace i with 0 by lia. now simplify.
     + rewrite State. subst heard. rewrite What, Code. split; [keep_books Stories|assumption]. }
   all: eapply gives_then; [apply (note_failure_spec _ ended); [exact Next|exact I]|].
   all: intros [st ? ? ?] (Noted & stale' & ? & ? & final' & error' & ? & unsafe' & State & Unsafe & Error & Stays & Final & Stale).
   all: cbn in State, Unsafe, Error, Stays, Final, Stale; subst st; clear Next; specialize (Error ltac:(lia)).
-  all: apply next_spec; [exact Calm|exact Noted| |cbn; destruct again eqn:Again; [right; subst again; clear Final Stale Unsafe; lia|now left]].
+  all: apply next_spec; [exact Calm|exact Noted| |cbn; destruct again eqn:Again;
+    [right; subst again; clear Final Stale Unsafe; lia|now left]].
   all: clear Repeats Branch2 Stays; apply aside in Final, Stale, Unsafe; keep_books Stories.
   all: destruct Final as [Final], Stale as [Stale], Unsafe as [Unsafe].
   all: lazymatch goal with

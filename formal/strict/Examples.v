@@ -12,25 +12,40 @@ Definition stored id time latency := [begins id time; sees id (time + latency) W
 (* Broker a is not available, and the retry goes to b. *)
 Definition a_fails := [begins 1 0; sees 1 5 What.broker_error 14; sees 1 10 What.answer 0].
 
-Definition attempt_at queue := (SendAction.set_limit (SendAction.set_kind SendAction.default SendActionKind.attempt) 1000, Queue.make queue queue).
+Definition attempt_at queue :=
+  (SendAction.set_limit (SendAction.set_kind SendAction.default SendActionKind.attempt) 1000, Queue.make queue queue).
 Definition ends_with ending :=
-  (SendAction.set_end_ (SendAction.set_kind SendAction.default SendActionKind.finish) (SendEnd.set_ending SendEnd.default ending), Queue.default).
+  (SendAction.set_end_ (SendAction.set_kind SendAction.default SendActionKind.finish) (SendEnd.set_ending SendEnd.default ending),
+    Queue.default).
 
 (* The last moment of the history would break the property with this other action, if each queue had been passed over once before. *)
 Definition forbids property (other : SendAction.t * Queue.t) happenings :=
   match rev (value (run (Build_history 2 25 (Route 0 two_brokers 0 :: happenings)))) with
-  | m :: _ => negb (property (Build_moment (now m) (tolerance m) (topic_list m) (event m) (fits m) (noted m) (resent m) (fun _ _ => 1) (fst other) (snd other) (isolated m)))
+  | m :: _ => negb (property (Build_moment (now m) (tolerance m) (topic_list m) (event m) (fits m) (noted m) (resent m) (fun _ _ =>
+    1) (fst other) (snd other) (isolated m)))
   | [] => false
   end = true.
 
-Example failed_broker_is_isolated : forbids isolated_broker_is_never_chosen (attempt_at a) (a_fails ++ [begins 2 100]). Proof. now vm_compute. Qed.
-Example failed_broker_is_avoided : forbids avoidance (attempt_at a) (a_fails ++ [begins 2 1999]). Proof. now vm_compute. Qed.
-Example rested_broker_returns : forbids return_ (attempt_at b) (a_fails ++ flat_map (fun i => stored (Z.of_nat i) 100 5) (seq 2 29) ++ [begins 31 30000]).
+Example failed_broker_is_isolated : forbids isolated_broker_is_never_chosen (attempt_at a) (a_fails ++ [begins 2 100]). Proof.
+now vm_compute. Qed.
+Example failed_broker_is_avoided : forbids avoidance (attempt_at a) (a_fails ++ [begins 2 1000]). Proof. now vm_compute. Qed.
+Example rested_broker_returns :
+  forbids return_ (attempt_at b) (a_fails ++ flat_map (fun i => stored (Z.of_nat i) 100 5) (seq 2 29) ++ [begins 31 30000]).
 Proof. now vm_compute. Qed.
 Example send_tries_the_other_broker : forbids delivery (ends_with Ending.broker_error) (firstn 2 a_fails). Proof. now vm_compute. Qed.
-Example slow_brokers_share : forbids equal_shares (attempt_at b) (stored 1 0 800 ++ stored 2 800 900 ++ [begins 3 1700]). Proof. now vm_compute. Qed.
-Example one_slow_answer_does_no_harm : forbids no_harm (attempt_at b) (stored 1 0 900 ++ stored 2 900 5 ++ [begins 3 905]). Proof. now vm_compute. Qed.
+Example slow_brokers_share : forbids equal_shares (attempt_at b) (stored 1 0 800 ++ stored 2 800 900 ++ [begins 3 1700]). Proof.
+now vm_compute. Qed.
+Example one_slow_answer_does_no_harm : forbids no_harm (attempt_at b) (stored 1 0 900 ++ stored 2 900 5 ++ [begins 3 905]). Proof.
+now vm_compute. Qed.
 Example no_copy_within_the_cap : forbids copies (attempt_at b) [begins 1 0; Event 1 0 999 (value send_timer)]. Proof. now vm_compute. Qed.
 Example confirmation_is_reported : forbids one_honest_result (ends_with Ending.client_error) (stored 1 0 5). Proof. now vm_compute. Qed.
 Example third_queue_does_not_exist : forbids chosen_queue_exists (attempt_at 2) [begins 1 0]. Proof. now vm_compute. Qed.
 Example safety_is_a_demand : ~ safe (elapsed (-1) (2 ^ 63 - 1)). Proof. intros [[[_ Overflow] _] _]. discriminate. Qed.
+
+(* The two brokers swap their numbers, a year later. *)
+Example a_history_can_be_moved : let rename n := if n =? a then b else if n =? b then a else n in
+  Forall (can_be_moved 31536000000) a_fails /\ (forall m n, rename m = rename n -> m = n) /\ forall n, within 0 (rename n) 2 = within 0 n 2.
+Proof.
+  unfold within. split; [repeat constructor; discriminate|split; [intros m n; destruct (m =? a) eqn:?, (m =? b) eqn:?|intros n]].
+  all: destruct (n =? a) eqn:?, (n =? b) eqn:?; lia.
+Qed.

@@ -45,10 +45,12 @@ Definition must_take (s : option send) e action :=
 
 Definition resent_by s e :=
   let a := attempts s (subject s e) in
-  if is_about_attempt e && (SendEvent.what e =? What.broker_error) && (SendEvent.code e =? 1500) && negb (is_resend a) then Some a else None.
+  if is_about_attempt e && (SendEvent.what e =? What.broker_error) && (SendEvent.code e =? 1500) && negb (is_resend a) then Some a
+    else None.
 
 Definition moment_of w (c : caller) (t : topic) time e (r : reply) :=
-  let s := match watched c with Some s => s | None => Build_send (SendEvent.request e) time (fun _ => Build_attempt 0 0 0 false false false false) [] end in
+  let s := match watched c with Some s => s | None =>
+    Build_send (SendEvent.request e) time (fun _ => Build_attempt 0 0 0 false false false false) [] end in
   let before := Build_notes (known w) (counted w) s in
   let delayed := on_send (note_delay time) before in
   let fits := must_take (watched c) e (next_action r) in
@@ -72,7 +74,8 @@ Definition happen w x : checked (world * list moment) :=
     do r <- drive (StrictSend.make (state_of c) attempts (table_of w) time) (turn_of t) (cursor_of t) e;
     let m := moment_of w c t time e r in
     let n := note_action m in
-    let c := Build_caller (StrictSend.state (stepped r)) (get (StrictSend.attempts (stepped r))) (if fits m then Some (the_send n) else watched c) in
+    let c := Build_caller (StrictSend.state (stepped r)) (get (StrictSend.attempts (stepped r))) (if fits m then Some (the_send n)
+      else watched c) in
     ret (Build_world (StrictSend.table (stepped r)) (brokers n) (selections n)
                      (update (topics w) name (Build_topic (turn_of t) (next_cursor r) (passed_over_now m))) (update (callers w) id c), [m])
   end.
@@ -87,3 +90,32 @@ Definition run h := play (new_world h) (happenings h).
 Definition has_valid_tolerance h := 1 <= tolerance_setting h <= 1000000.
 Definition holds_in (property : moment -> bool) h := forallb property (value (run h)).
 Definition always property := forall h, has_valid_tolerance h -> holds_in property h = true.
+
+(* ---- The second half of property 9 compares two histories ---- *)
+
+Section Moved.
+Variables (rename : Z -> Z) (later : Z).
+
+Definition moved_queue q := Queue.set_broker q (rename (Queue.broker q)).
+Definition moved_request r := SendRequest.set_queue r (moved_queue (SendRequest.queue r)).
+Definition moved_event e :=
+  SendEvent.set_queue (SendEvent.set_request e (moved_request (SendEvent.request e))) (moved_queue (SendEvent.queue e)).
+Definition moved_turn t :=
+  Turn.set_brokers t {| size_of := size_of (Turn.brokers t);
+                        get seat := let b := get (Turn.brokers t) seat in TurnBroker.set_id b (rename (TurnBroker.id b)) |}.
+Definition moved x :=
+  match x with
+  | Route name turn cursor => Route name (moved_turn turn) cursor
+  | Forget b => Forget (rename b)
+  | Event id name time e => Event id name (time + later) (moved_event e)
+  end.
+
+Definition can_be_moved x := match x with Event _ _ time _ => 0 <= time /\ time + later < 2^61 | _ => True end.
+Definition acts_alike m m' := action m' = action m /\ (does m SendActionKind.attempt = true -> queue m' = moved_queue (queue m)).
+End Moved.
+
+Definition names_and_dates_do_not_matter := forall h rename later,
+  has_valid_tolerance h -> 0 <= later -> Forall (can_be_moved later) (happenings h) ->
+  (forall a b, rename a = rename b -> a = b) -> (forall b, within 0 (rename b) (broker_count h) = within 0 b (broker_count h)) ->
+  Forall2 (acts_alike rename) (value (run h))
+          (value (run (Build_history (broker_count h) (tolerance_setting h) (map (moved rename later) (happenings h))))).

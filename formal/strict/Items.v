@@ -14,7 +14,7 @@ Proof. intros. unfold silence. by_cases; safety. Qed.
 #[global] Hint Extern 1 (safe (silence _ _)) => apply silence_safe; cbn; lia : safe.
 
 Definition in_range count (i : FaultItem.t) :=
-  0 <= FaultItem.cost i <= FaultItem.latest i /\ FaultItem.latest i <= 1000500 /\ 0 <= FaultItem.selections i <= count /\
+  0 <= FaultItem.cost i <= FaultItem.latest i /\ FaultItem.latest i <= 2000000 /\ 0 <= FaultItem.selections i <= count /\
   -1 <= FaultItem.attempted_at i < time_end /\ -1 <= FaultItem.silent_since i < time_end /\ -1 <= FaultItem.busy_at i < time_end.
 
 Definition fits_last (r : result) l latest :=
@@ -84,7 +84,8 @@ Lemma record_result_ok count i b news a now result wait :
   gives (record_result i result wait now) (fun i => item_ok count i (note_news news a now b)).
 Proof.
   intros ? Now Means Wait. cbn in Wait.
-  assert (held_up a = true /\ wait = 0 \/ held_up a = false /\ wait = Z.max (now - since a) 0) as Held by (clear - Wait; arithmetic). clear Wait.
+  assert (held_up a = true /\ wait = 0 \/ held_up a = false /\ wait = Z.max (now - since a) 0) as Held by (clear - Wait; arithmetic).
+  clear Wait.
   open_item. pose proof (silent_for_range silent_since now).
   destruct news as [[]| | |]; cbn in Means; try tauto; unpack; try destruct Means as [?|[?|?]]; subst; cbn [note_news].
   all: try change (silence_of _ now) with (silent_for silent_since now).
@@ -104,32 +105,39 @@ Qed.
 Notation silence_in i now := (silent_for (FaultItem.silent_since i) now).
 Notation current i now := (Z.max (FaultItem.cost i) (silence_in i now)).
 Notation expected i now := (Z.max (FaultItem.latest i) (silence_in i now)).
-Notation is_threshold t := (t = time_end \/ 1 <= t <= 3001000).
+Notation is_threshold t := (t = time_end \/ 1 <= t <= 5000000).
 
 Lemma threshold_beside_spec count i now tolerance :
   in_range count i -> is_time now -> 1 <= tolerance <= 1000000 ->
   gives (threshold_beside i now tolerance) (fun t =>
     (failing (FaultItem.last i) || FaultItem.declines i = true /\ t = time_end) \/
-    (failing (FaultItem.last i) || FaultItem.declines i = false /\ 2 * expected i now + tolerance <= t <= 3001000 /\
+    (failing (FaultItem.last i) || FaultItem.declines i = false /\ 2 * expected i now + tolerance <= t <= 5000000 /\
      (FaultItem.busy_at i = -1 \/ now - FaultItem.busy_at i >= 10000 -> t = 2 * expected i now + tolerance))).
 Proof. unfold in_range. intros. pose proof (silent_for_range (FaultItem.silent_since i) now). enter. execute; simplify; arithmetic. Qed.
 
 (* What a duration of the isolation is at least, and when it is 0. *)
 Definition is_duration i t now d :=
-  0 <= d <= 30000 /\ (t = time_end \/ failing (FaultItem.last i) = false /\ current i now <= t -> d = 0) /\
-  (t <> time_end -> failing (FaultItem.last i) = true -> 500 <= FaultItem.cost i -> 500 <= d) /\
-  (t <> time_end -> Z.max 500 (5 * t) <= current i now -> 2000 <= d).
+  0 <= d <= longest_rest /\ (t = time_end \/ failing (FaultItem.last i) = false /\ current i now <= t -> d = 0) /\
+  (t <> time_end -> failing (FaultItem.last i) = true -> 500 <= FaultItem.cost i -> short_rest <= d) /\
+  (t <> time_end -> Z.max 500 (5 * t) <= current i now -> long_rest <= d).
 
 Lemma isolation_spec count i t now : in_range count i -> is_time now -> is_threshold t -> gives (isolation i t now) (is_duration i t now).
 Proof.
   unfold in_range, is_duration. intros Range Now T. pose proof (silent_for_range (FaultItem.silent_since i) now).
-  assert (0 <= current i now <= 1000500 /\ FaultItem.cost i <= current i now) as Cost by lia.
-  enter. execute; simplify; try arithmetic; set (c := current i now) in *; clearbody c; clear Range Now; destruct T as [|T]; try lia.
-  all: try solve [lazymatch goal with |- _ /\ _ => fail | _ => by_cases; clear - T Cost Branch0; nia end].
-  match goal with |- context [Z.quot ?p t] => assert (Least : forall k, t * k <= p -> k <= Z.quot p t) by (intros; apply Z.quot_le_lower_bound; lia) end.
-  assert (Least0 := Least 0). assert (Least500 := Least 500). assert (Least2000 := Least 2000). clear Least.
-  splits; repeat apply Z.min_glb; try arithmetic; [apply Least0|apply Least500|apply Least2000]; clear Least0 Least500 Least2000;
-    (destruct (failing (FaultItem.last i)) eqn:Failing; [|try discriminate]); by_cases; try lia; nia.
+  set (excess := current i now - if failing (FaultItem.last i) then 0 else t).
+  assert (Growth : 0 < excess -> 1 <= t <= 5000000 -> let p := (t + excess) * excess in 0 <= p < i64_end /\ excess <= Z.quot p t /\
+                   (4 * t <= excess -> 4 * (t + excess) <= Z.quot p t)).
+  { assert (excess <= 2000000) as Small by (subst excess; arithmetic). clearbody excess. clear - Small. intros.
+    splits; try apply Z.quot_le_lower_bound; nia. }
+  assert (Excess : excess = current i now - if failing (FaultItem.last i) then 0 else t) by reflexivity. clearbody excess.
+  cbv zeta in Growth.
+  enter. execute; simplify.
+  all: try match goal with |- context [(?a + ?b) * ?c] => set (p := (a + b) * c) | |- context [?c * (?a + ?b)] =>
+    set (p := c * (a + b)) end.
+  all: try (replace p with ((t + excess) * excess) by (subst p; match goal with |- _ = ?a * ?b =>
+              assert (a = t + excess /\ b = excess \/ a = excess /\ b = t + excess) as [[-> ->]|[-> ->]] by (clear Growth; arithmetic) end;
+                ring); clear p).
+  all: generalize dependent (Z.quot ((t + excess) * excess) t); generalize ((t + excess) * excess); intros; arithmetic.
 Qed.
 #[global] Arguments isolation : simpl never.
 
@@ -143,4 +151,5 @@ Proof.
   enter. execute. eexists. split; [exact Duration|]. simplify. lia.
 Qed.
 #[global] Arguments is_isolated : simpl never. #[global] Arguments threshold_beside : simpl never.
-#[global] Arguments record_attempt : simpl never. #[global] Arguments record_result : simpl never. #[global] Arguments record_hand_over : simpl never.
+#[global] Arguments record_attempt : simpl never. #[global] Arguments record_result : simpl never.
+#[global] Arguments record_hand_over : simpl never.

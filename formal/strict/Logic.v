@@ -3,7 +3,8 @@
 From Strict Require Export Machine Source Producer Observer Properties.
 
 #[global] Arguments Z.add : simpl never. #[global] Arguments Z.sub : simpl never. #[global] Arguments Z.mul : simpl never.
-#[global] Arguments Z.pow : simpl never. #[global] Arguments Z.opp : simpl never. #[global] Arguments Z.quot : simpl never. #[global] Arguments Z.rem : simpl never.
+#[global] Arguments Z.pow : simpl never. #[global] Arguments Z.opp : simpl never. #[global] Arguments Z.quot : simpl never.
+#[global] Arguments Z.rem : simpl never.
 #[global] Arguments Z.min : simpl never. #[global] Arguments Z.max : simpl never. #[global] Arguments Z.eqb !_ !_.
 #[global] Arguments Z.ltb : simpl never. #[global] Arguments Z.leb : simpl never.
 #[global] Arguments Z.gtb : simpl never. #[global] Arguments Z.geb : simpl never.
@@ -19,7 +20,8 @@ Ltac booleans_as_signs :=
   repeat match goal with Cases : ?b = true \/ ?b = false |- _ =>
     clear Cases; let x := fresh in set (x := b) in *; clearbody x; destruct (as_sign x) as [? ->] end.
 Ltac Zify.zify_post_hook ::= booleans_as_signs.
-Ltac drop_cases := repeat match goal with H : @eq bool _ ?b |- _ => lazymatch b with true => fail | false => fail | _ => clear H end | H : _ -> _ |- _ => clear H end.
+Ltac drop_cases := repeat match goal with H : @eq bool _ ?b |- _ => lazymatch b with true => fail | false => fail | _ => clear H end | H :
+  _ -> _ |- _ => clear H end.
 Ltac lia := first [progress drop_cases; Lia.lia | Lia.lia].
 
 (* A fact that lia does not look at. *)
@@ -45,7 +47,8 @@ Qed.
 Lemma any_true n test : any n test = true <-> exists i, 0 <= i < n /\ test i = true.
 Proof.
   unfold any. destruct (Z_lt_le_dec n 0) as [N|N]; [destruct n; try lia; split; [discriminate|intros (i & ? & _); lia]|].
-  apply (loop_rule (fun n found => found = true <-> exists i, 0 <= i < n /\ test i = true)); [lia|split; [discriminate|intros (i & ? & _); lia]|].
+  apply (loop_rule (fun n found => found = true <-> exists i, 0 <= i < n /\ test i = true));
+    [lia|split; [discriminate|intros (i & ? & _); lia]|].
   intros i found I IH. rewrite orb_true_iff, IH. split.
   - intros [(j & ? & ?)|?]; [exists j|exists i]; split; auto; lia.
   - intros (j & ? & ?). destruct (Z.eq_dec j i) as [->|]; [auto|left; exists j; split; auto; lia].
@@ -74,7 +77,8 @@ Proof. destruct c; auto. Qed.
 Lemma gives_then code (P : A -> Prop) : gives code P -> (forall a, P a -> Q a) -> gives code Q. Proof. firstorder. Qed.
 Lemma gives_left code (P : A -> Prop) : gives code Q -> gives code (fun a => Q a \/ P a). Proof. firstorder. Qed.
 Lemma gives_for (I : Z -> A -> Prop) n body s :
-  0 <= n -> I 0 s -> (forall i s, 0 <= i < n -> I i s -> gives (body i s) (I (i + 1))) -> (forall s, I n s -> Q s) -> gives (for_loop 0 n body s) Q.
+  0 <= n -> I 0 s -> (forall i s, 0 <= i < n -> I i s -> gives (body i s) (I (i + 1))) -> (forall s, I n s -> Q s) ->
+    gives (for_loop 0 n body s) Q.
 Proof.
   intros N First Next. apply gives_then, (loop_rule (fun i code => gives code (I i))); [lia|now split|].
   intros i code R [Safe Holds]. specialize (Next i _ R Holds). firstorder.
@@ -86,20 +90,23 @@ Ltac by_cases := repeat match goal with
   | H : context [if ?c then _ else _] |- _ => lazymatch c with context [if _ then _ else _] => fail | _ => destruct c eqn:? end
   end.
 
-Ltac decide_ifs := repeat match goal with |- context [if ?c then _ else _] => first [replace c with true by lia | replace c with false by lia | destruct c eqn:?] end.
+Ltac decide_ifs := repeat match goal with |- context [if ?c then _ else _] => first [replace c with true by lia | replace c with false
+  by lia | destruct c eqn:?] end.
 
 Lemma min_value a b : value (min a b) = Z.min a b. Proof. unfold min. by_cases; cbn; lia. Qed.
 Lemma max_value a b : value (max a b) = Z.max a b. Proof. unfold max. by_cases; cbn; lia. Qed.
 Lemma min_safe a b : safe (min a b). Proof. unfold min. by_cases; exact I. Qed.
 Lemma max_safe a b : safe (max a b). Proof. unfold max. by_cases; exact I. Qed.
 Lemma update_same {A} (f : Z -> A) key a : update f key a key = a. Proof. unfold update. now rewrite Z.eqb_refl. Qed.
-#[global] Hint Rewrite min_value max_value @update_same : values.
+Lemma zero_last a : Z.max 0 a = Z.max a 0. Proof. apply Z.max_comm. Qed.
+#[global] Hint Rewrite min_value max_value zero_last @update_same : values.
 #[global] Hint Resolve min_safe max_safe : safe.
 #[global] Arguments passed_since /. #[global] Arguments waited /. #[global] Arguments never /. #[global] Arguments within /.
 #[global] Arguments is_i32 /. #[global] Arguments is_u32 /. #[global] Arguments is_i64 /. #[global] Arguments is_index {A} a i /.
 
 #[global] Arguments send_at m /. #[global] Arguments does m kind /. #[global] Arguments time_left s now /.
-#[global] Arguments is_oneway s /. #[global] Arguments is_named s /. #[global] Arguments is_first m /. #[global] Arguments no_connection what /.
+#[global] Arguments is_oneway s /. #[global] Arguments is_named s /. #[global] Arguments is_first m /.
+#[global] Arguments no_connection what /.
 
 Ltac simplify := cbn; autorewrite with values.
 Ltac simplify_in H := cbn in H; autorewrite with values in H.
@@ -110,7 +117,8 @@ Ltac safety := simplify; splits; try solve [assumption | auto 1 with safe nocore
 
 (* Opens a call that has no lemma of its own. *)
 Ltac head_of term := lazymatch term with ?f _ => head_of f | _ => term end.
-Ltac enter := lazymatch goal with |- gives ?code ?Q => let f := head_of code in let body := eval unfold f in code in change (gives body Q) end.
+Ltac enter := lazymatch goal with |- gives ?code ?Q => let f := head_of code in let body := eval unfold f in code in
+  change (gives body Q) end.
 
 (* Executes one statement. It drops a branch whose condition is absurd, and leaves the conditions of safety that it can't prove. *)
 Ltac branch := let E := fresh "Branch" in intros E; simplify_in E; try solve [exfalso; clear - E; lia].

@@ -23,7 +23,8 @@ Definition update {A} (f : Z -> A) (key : Z) (a : A) := fun i => if i =? key the
 (* A pointer, and the number of elements that it points to. *)
 Record array (A : Type) := { size_of : Z; get : Z -> A }.
 Arguments size_of {A}. Arguments get {A}.
-Definition array_of {A} (first : A) (rest : list A) := {| size_of := Z.of_nat (S (length rest)); get i := nth (Z.to_nat i) (first :: rest) first |}.
+Definition array_of {A} (first : A) (rest : list A) := {| size_of := Z.of_nat (S (length rest)); get i :=
+  nth (Z.to_nat i) (first :: rest) first |}.
 Definition is_index {A} (a : array A) i := 0 <= i < size_of a.
 Definition put {A} (a : array A) i x := {| size_of := size_of a; get := update (get a) i x |}.
 

@@ -50,7 +50,8 @@ Definition select_and_step this turn cursor :=
   do event <- (if place =? Choice.place Choice.default then send_none_selected
                else send_selected (Queue.make broker place) (Mark.tried (marks broker)));
   do (action, this) <- StrictSend_step this event;
-  ret (Build_reply action this (if SendAction.kind action =? SendActionKind.attempt then Choice.next_cursor choice else cursor) (isolated_in view)).
+  ret (Build_reply action this (if SendAction.kind action =? SendActionKind.attempt then Choice.next_cursor choice
+    else cursor) (isolated_in view)).
 
 (* Gives an event to a send. Only a new send gets `begin`, and only one that waits for a route gets `looked_up`. *)
 Definition drive this turn cursor event :=

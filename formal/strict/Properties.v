@@ -3,6 +3,11 @@ From Strict Require Import Machine Source Observer.
 
 Notation "a ==> b" := (negb a || b) (at level 60, right associativity).
 
+(* The times between attempts that 2 and 3 promise, in ms. *)
+Notation short_rest := 500 (only parsing).
+Notation long_rest := 2000 (only parsing).
+Notation longest_rest := 30000 (only parsing).
+
 Section AtAMoment.
 Variable m : moment.
 Let s := send_at m.
@@ -33,7 +38,7 @@ Definition if_working b (test : Z -> bool) := match working_delay (broker b) wit
 
 Definition has_failed b := match last b, before b with Failed, _ | Rejected, (Rejected | Failed) => true | _, _ => false end.
 (* How late the broker keeps answering. An error, and a second status other than OK, count as 500 ms. *)
-Definition trouble b :=
+Definition lateness b :=
   Z.max (silence_of b (now m))
         (if has_failed b then 500 else
          match last b, before b with
@@ -47,8 +52,9 @@ Definition has_rested b time number :=
 
 Definition avoidance :=
   chooses && is_first ==> every_broker (fun other => if_working other (fun delay =>
-    (has_failed (broker chosen) ==> has_rested (broker chosen) 500 0) &&
-    ((trouble (broker chosen) >=? Z.max 500 (5 * (2 * delay + tolerance m))) ==> has_rested (broker chosen) 2000 2))).
+    (has_failed (broker chosen) ==> has_rested (broker chosen) short_rest 0) &&
+    ((lateness (broker chosen) >=? Z.max 500 (5 * (2 * delay + tolerance m))) ==>
+      has_rested (broker chosen) long_rest (Z.quot long_rest 1000)))).
 
 (* ---- 3, 5 and 6 ---- *)
 
@@ -62,13 +68,14 @@ Definition was_within bound b (r : result) :=
 
 Definition has_right why b :=
   match why with
-  | Recovered => has_rested b 30000 30 || (negb (has_declined b) && was_within (tolerance m) b (last b))
+  | Recovered => has_rested b longest_rest (Z.quot longest_rest 1000) || (negb (has_declined b) && was_within (tolerance m) b (last b))
   | AsFast => negb (has_declined b) && was_within about_as_fast b (last b)
   | Unharmed => (has_declined b && was_within about_as_fast b (last b)) ||
                 match last b with Rejected | Stored _ _ => was_within about_as_fast b (before b) | _ => false end
   end.
 
-(* How many first attempts in a row have ignored the right of a queue, after this action. A retry owes nothing to a broker that its send has tried. *)
+(* How many first attempts in a row have ignored the right of a queue, after this action.
+   A retry owes nothing to a broker that its send has tried. *)
 Definition passed_over_now why q :=
   let owner := broker_of (topic_list m) q in
   if negb chooses then passed_over m why q
@@ -126,7 +133,8 @@ Definition one_honest_result :=
 Definition is_final what code :=
   (what =? What.bad_argument) || (what =? What.flow_control) ||
   ((what =? What.broker_error) && negb (existsb (Z.eqb code) [1; 2; 14; 16; 17; 29; 204; 205; 215; 1500])).
-Fixpoint had_final_error log := match log with [] => false | Ended what code :: l => is_final what code || had_final_error l | _ :: l => had_final_error l end.
+Fixpoint had_final_error log :=
+  match log with [] => false | Ended what code :: l => is_final what code || had_final_error l | _ :: l => had_final_error l end.
 Fixpoint was_routed log := match log with [] => false | Routed queues :: l => queues || was_routed l | _ :: l => was_routed l end.
 Fixpoint had_tried_all log := match log with [] => false | WaitsWithAllTried :: _ => true | _ :: l => had_tried_all l end.
 Fixpoint looks_up_until log := match log with [] | Routed _ :: _ => never | LooksUpUntil time :: _ => time | _ :: l => looks_up_until l end.
@@ -144,7 +152,8 @@ Definition can_try_another_broker :=
   ((SendRequest.cached (request s) =? Cached.queues) || was_routed (log s)) && negb (had_final_error (log s)) &&
   (reached (log s) <? allowed (request s)) && (time_left s (now m) >=? 10) && has_untried_broker m.
 (* The test holds for the delay of each untried broker that is known to work, and is about as fast as the fastest. *)
-Definition beside_prompt_broker test := every_broker (fun b => has_tried s b || if_working b (fun delay => (delay <=? about_as_fast) ==> test delay)).
+Definition beside_prompt_broker test :=
+  every_broker (fun b => has_tried s b || if_working b (fun delay => (delay <=? about_as_fast) ==> test delay)).
 Definition has_reason_to_wait delay :=
   had_tried_all (log s) || (now m + limit <=? looks_up_until (log s)) ||
   some_attempt s (fun a => let wait := passed_since (since a) (now m) in

@@ -6,7 +6,8 @@ Definition view_at m items marks :=
 
 (* An untried broker of the list works, with this delay, and is about as fast as the fastest. *)
 Definition is_prompt m delay := exists seat, let b := broker_in (topic_list m) seat in
-  0 <= seat < Turn.seats (topic_list m) /\ has_tried (send_at m) b = false /\ working_delay m (brokers (noted m) b) = Some delay /\ delay <= about_as_fast m.
+  0 <= seat < Turn.seats (topic_list m) /\ has_tried (send_at m) b = false /\ working_delay m (brokers (noted m) b) = Some delay /\
+    delay <= about_as_fast m.
 
 Lemma every_broker_true m test :
   (forall seat, 0 <= seat < Turn.seats (topic_list m) -> test (broker_in (topic_list m) seat) = true) -> every_broker m test = true.
@@ -14,19 +15,22 @@ Proof. apply all_true. Qed.
 
 Lemma beside_prompt_true m test : (forall delay, is_prompt m delay -> test delay = true) -> beside_prompt_broker m test = true.
 Proof.
-  intros All. apply every_broker_true. intros seat S. unfold if_working. destruct (has_tried _ _) eqn:?, (working_delay _ _) as [delay|] eqn:?; auto.
+  intros All. apply every_broker_true. intros seat S. unfold if_working.
+  destruct (has_tried _ _) eqn:?, (working_delay _ _) as [delay|] eqn:?; auto.
   destruct (delay <=? _) eqn:?; auto. apply All. exists seat. cbv zeta. splits; auto; lia.
 Qed.
 
 (* What the send must know of a selection that chose the broker b, at which its attempt `tried` was the last. *)
 Definition suits m (item : FaultItem.t) b tried :=
   0 <= tried /\ (tried >? 0) = has_tried (send_at m) b /\ (has_untried_broker m = true -> tried = 0) /\
-  forall delay, is_prompt m delay -> 0 < count (log (send_at m)) -> FaultItem.last item = R.stored /\ expected item (now m) <= 2 * delay + tolerance m.
+  forall delay, is_prompt m delay -> 0 < count (log (send_at m)) -> FaultItem.last item = R.stored /\
+    expected item (now m) <= 2 * delay + tolerance m.
 
 (* No queue has been passed over so often that the cursor can't reach it in time. *)
 Definition is_due (turn : Turn.t) (passed : reason -> Z -> Z) cursor :=
   -2147483648 <= cursor < i32_end /\
-  forall why q, 0 <= q < Turn.size turn -> passed why q + steps (Turn.size turn) (value (place_of cursor (Turn.size turn))) q < Turn.size turn.
+  forall why q, 0 <= q < Turn.size turn ->
+    passed why q + steps (Turn.size turn) (value (place_of cursor (Turn.size turn))) q < Turn.size turn.
 
 Section AtASelection.
 Set Default Proof Using "All".
@@ -40,7 +44,8 @@ Notation is_seat s := (0 <= s < Turn.seats turn).
 Record sees : Prop := {
   is_view : view_ok brokers_ view;
   sees_items : forall b, item_ok (selections (noted m)) (get items b) (known b);
-  sees_marks : forall b, (Mark.tried (get marks b) >? 0) = has_tried (send_at m) b /\ (Mark.excluded (get marks b) = true -> has_tried (send_at m) b = true) }.
+  sees_marks : forall b, (Mark.tried (get marks b) >? 0) = has_tried (send_at m) b /\
+    (Mark.excluded (get marks b) = true -> has_tried (send_at m) b = true) }.
 Hypothesis Sees : sees.
 Let Ok := is_view Sees.
 
@@ -61,42 +66,54 @@ Qed.
 
 Lemma one_is_not_isolated : 0 < Turn.seats turn -> exists seat, is_seat seat /\ isolated_in view (broker_in turn seat) = false.
 Proof.
-  intros Seats. pose proof (has_ranges _ _ Ok) as (_ & _ & _ & _ & Tolerance). destruct (threshold_spec _ _ Ok) as (_ & _ & [None|(s & S & Equal)]).
+  intros Seats. pose proof (has_ranges _ _ Ok) as (_ & _ & _ & _ & Tolerance).
+  destruct (threshold_spec _ _ Ok) as (_ & _ & [None|(s & S & Equal)]).
   - exists 0. split; [lia|]. apply (cheap_is_not_isolated _ _ Ok). now left.
   - exists s. split; [exact S|]. apply (cheap_is_not_isolated _ _ Ok). unfold threshold. rewrite Equal.
-    pose proof (proj2 (beside_spec _ _ Ok s)) as Beside. know (broker_in turn s). unfold beside, broker_in in *. cbn in Beside, Tolerance |- *. clear - Beside Range Tolerance. lia.
+    pose proof (proj2 (beside_spec _ _ Ok s)) as Beside. know (broker_in turn s). unfold beside, broker_in in *.
+    cbn in Beside, Tolerance |- *. clear - Beside Range Tolerance. lia.
 Qed.
 
 Lemma working_is_a_standard seat delay : is_seat seat -> working_delay m (known (broker_in turn seat)) = Some delay ->
-  let i := get items (broker_in turn seat) in T <= 2 * delay + tolerance m /\ T <> time_end /\ FaultItem.last i = R.stored /\ expected i (now m) <= delay.
+  let i := get items (broker_in turn seat) in T <= 2 * delay + tolerance m /\ T <> time_end /\ FaultItem.last i = R.stored /\
+    expected i (now m) <= delay.
 Proof.
-  intros S. destruct (threshold_spec _ _ Ok) as (_ & Below & _). specialize (Below seat S). pose proof (proj2 (beside_spec _ _ Ok seat)) as Beside.
-  know (broker_in turn seat). unfold working_delay. rewrite Silent. destruct (last _); try discriminate. destruct (_ || _) eqn:Works in |- *; [discriminate|].
+  intros S. destruct (threshold_spec _ _ Ok) as (_ & Below & _). specialize (Below seat S).
+  pose proof (proj2 (beside_spec _ _ Ok seat)) as Beside.
+  know (broker_in turn seat). unfold working_delay. rewrite Silent. destruct (last _); try discriminate.
+  destruct (_ || _) eqn:Works in |- *; [discriminate|].
   intros [= <-]. unfold threshold, beside, broker_in in *. cbn in Below, Beside, Last, Works |- *. clear Both Failing. lia.
 Qed.
 
 Lemma about_as_fast_is_below : tolerance m <= about_as_fast m <= T.
 Proof.
-  assert (0 <= fastest m <= 1000000 /\ forall s, is_seat s -> let i := get items (broker_in turn s) in failing (FaultItem.last i) = true \/ fastest m <= FaultItem.latest i) as [Fastest Lowest].
+  assert (0 <= fastest m <= 1000000 /\ forall s, is_seat s -> let i := get items (broker_in turn s) in failing (FaultItem.last i) = true \/
+    fastest m <= FaultItem.latest i) as [Fastest Lowest].
   { pose proof (sizes (has_turn _ _ Ok)) as (Seats & _). unfold fastest.
-    apply (loop_rule (fun n f => 0 <= f <= 1000000 /\ forall s, 0 <= s < n -> let i := get items (broker_in turn s) in failing (FaultItem.last i) = true \/ f <= FaultItem.latest i));
+    apply (loop_rule (fun n f => 0 <= f <= 1000000 /\ forall s, 0 <= s < n -> let i := get items (broker_in turn s) in
+      failing (FaultItem.last i) = true \/ f <= FaultItem.latest i));
       [apply Seats|split; [lia|intros; lia]|].
     intros n f _ [F Lowest]. know (broker_in turn n). clear Both Failing Declines. split; [destruct (last _); cbn in Last; lia|].
     intros s S. destruct (Z.eq_dec s n) as [->|]; [|specialize (Lowest s ltac:(lia))]; destruct (last _); cbn in *; lia. }
   pose proof (has_ranges _ _ Ok) as (_ & _ & _ & _ & Tolerance). cbn in Tolerance. unfold about_as_fast, threshold.
-  destruct (threshold_spec _ _ Ok) as (_ & _ & [->|(s & S & ->)]); [lia|]. specialize (Lowest s S). pose proof (proj2 (beside_spec _ _ Ok s)) as Beside.
+  destruct (threshold_spec _ _ Ok) as (_ & _ & [->|(s & S & ->)]); [lia|]. specialize (Lowest s S).
+  pose proof (proj2 (beside_spec _ _ Ok s)) as Beside.
   unfold beside, broker_in in *. cbn in Lowest, Beside |- *. lia.
 Qed.
 
 Lemma right_is_not_isolated why b : has_right m why (known b) = true -> isolated_in view b = false.
 Proof.
   pose proof about_as_fast_is_below as Below. know b. pose proof (has_ranges _ _ Ok) as (_ & _ & _ & _ & Tolerance). cbn in Tolerance.
-  assert (forall bound, bound <= T -> 0 <= bound -> was_within m bound (known b) (last (known b)) = true -> isolated_in view b = false) as Latest.
-  { intros bound ? ?. unfold was_within. rewrite Silent. intros Within. apply (cheap_is_not_isolated _ _ Ok). cbn. clear Failing Declines Both.
+  assert (forall bound, bound <= T -> 0 <= bound -> was_within m bound (known b) (last (known b)) = true ->
+    isolated_in view b = false) as Latest.
+  { intros bound ? ?. unfold was_within. rewrite Silent. intros Within. apply (cheap_is_not_isolated _ _ Ok). cbn.
+    clear Failing Declines Both.
     destruct (last _); cbn in Last; lia. }
   pose proof (Latest (tolerance m) ltac:(lia) ltac:(lia)) as Prompt. specialize (Latest (about_as_fast m) ltac:(lia) ltac:(lia)).
-  destruct why; cbn [has_right]; rewrite ?orb_true_iff, ?andb_true_iff; [intros [Rested|[]]|intros []|intros [[]|Before]]; auto; clear Latest Prompt Failing Declines.
-  - destruct (isolated_spec _ _ Ok b) as (_ & d & (D & _) & Isolated). unfold isolated_in. fold T. rewrite Isolated. unfold has_rested in Rested. cbn in *.
+  destruct why; cbn [has_right]; rewrite ?orb_true_iff, ?andb_true_iff; [intros [Rested|[]]|intros []|intros [[]|Before]]; auto;
+    clear Latest Prompt Failing Declines.
+  - destruct (isolated_spec _ _ Ok b) as (_ & d & (D & _) & Isolated). unfold isolated_in. fold T. rewrite Isolated.
+    unfold has_rested in Rested. cbn in *.
     clear - D Rested Tried After. Z.quot_rem_to_equations. lia.
   - apply (cheap_is_not_isolated _ _ Ok). unfold was_within in Before. rewrite Silent in Before. cbn.
     destruct (last _); try discriminate; destruct (before _); cbn in Last, Both; lia.
@@ -104,16 +121,21 @@ Qed.
 
 Lemma rests b seat : is_seat seat -> isolated_in view b = false ->
   if_working m (broker_in turn seat) (fun delay =>
-    (has_failed (known b) ==> has_rested m (known b) 500 0) &&
-    ((trouble m (known b) >=? Z.max 500 (5 * (2 * delay + tolerance m))) ==> has_rested m (known b) 2000 2)) = true.
+    (has_failed (known b) ==> has_rested m (known b) short_rest 0) &&
+    ((lateness m (known b) >=? Z.max 500 (5 * (2 * delay + tolerance m))) ==> has_rested m (known b) long_rest (Z.quot long_rest 1000))) =
+      true.
 Proof.
-  intros S. unfold if_working. destruct (working_delay _ _) as [delay|] eqn:Works; [|auto]. destruct (working_is_a_standard seat delay S Works) as (Low & Exists & _).
-  destruct (isolated_spec _ _ Ok b) as (_ & d & (D & _ & Half & Two) & Isolated). unfold isolated_in. fold T. rewrite Isolated. clear Isolated Works.
+  intros S. unfold if_working. destruct (working_delay _ _) as [delay|] eqn:Works; [|auto].
+  destruct (working_is_a_standard seat delay S Works) as (Low & Exists & _).
+  destruct (isolated_spec _ _ Ok b) as (_ & d & (D & _ & Half & Two) & Isolated). unfold isolated_in. fold T. rewrite Isolated.
+  clear Isolated Works.
   know b. specialize (Half Exists). specialize (Two Exists). cbn in Half, Two.
-  assert ((has_failed (known b) = true -> failing (FaultItem.last (get items b)) = true) /\ trouble m (known b) <= current (get items b) (now m)) as [Failed Trouble].
-  { unfold trouble, has_failed. rewrite Silent. clear - Last Both Failing Range. destruct (last _); try destruct (before _); cbn in Last, Both; lia. }
-  assert (has_failed (known b) = true -> 500 <= d) as One by auto.
-  assert (Z.max 500 (5 * (2 * delay + tolerance m)) <= trouble m (known b) -> 2000 <= d) as Other by (clear - Two Trouble Low; lia).
+  assert ((has_failed (known b) = true -> failing (FaultItem.last (get items b)) = true) /\
+    lateness m (known b) <= current (get items b) (now m)) as [Failed Late].
+  { unfold lateness, has_failed. rewrite Silent. clear - Last Both Failing Range. destruct (last _); try destruct (before _); cbn in
+      Last, Both; lia. }
+  assert (has_failed (known b) = true -> short_rest <= d) as One by auto.
+  assert (Z.max 500 (5 * (2 * delay + tolerance m)) <= lateness m (known b) -> long_rest <= d) as Other by (clear - Two Late Low; lia).
   unfold has_rested. rewrite Tried, After. cbn. clear - One Other D. Z.quot_rem_to_equations. lia.
 Qed.
 
@@ -132,15 +154,18 @@ Hypothesis Found : place <> 4294967295.
 
 Lemma choice_exists : 0 <= place < Turn.size turn /\ 0 <= Choice.next_cursor choice < Turn.size turn /\ 0 <= chosen < brokers_.
 Proof.
-  destruct Chosen as [[? _]|(P & Next & _)]; [tauto|]. destruct (of_place (has_turn _ _ Ok) _ P) as (S & _). pose proof (of_seat (has_turn _ _ Ok) _ S). tauto.
+  destruct Chosen as [[? _]|(P & Next & _)]; [tauto|]. destruct (of_place (has_turn _ _ Ok) _ P) as (S & _).
+  pose proof (of_seat (has_turn _ _ Ok) _ S). tauto.
 Qed.
 
 Lemma beats seat : is_seat seat -> let b := broker_in turn seat in has_tried (send_at m) b = false ->
   Mark.tried (get marks chosen) = 0 /\
   (isolated_in view b = false -> isolated_in view chosen = false /\ (0 < count (log (send_at m)) -> works view b -> works view chosen)).
 Proof.
-  intros S b Untried. destruct (queue_of seat S) as (q & Q & Owner). destruct Chosen as [[? _]|(_ & _ & All)]; [tauto|]. specialize (All q Q).
-  cbn in All. rewrite Owner in All. destruct (untried b Untried) as [Tried Excluded]. destruct (All Excluded Tried) as [? Best]. split; [assumption|].
+  intros S b Untried. destruct (queue_of seat S) as (q & Q & Owner). destruct Chosen as [[? _]|(_ & _ & All)]; [tauto|].
+  specialize (All q Q).
+  cbn in All. rewrite Owner in All. destruct (untried b Untried) as [Tried Excluded]. destruct (All Excluded Tried) as [? Best].
+  split; [assumption|].
   intros Free. destruct (Best Free) as (? & Works & _). split; [assumption|]. intros Retry. apply Works. cbn in Retry. lia.
 Qed.
 
@@ -148,7 +173,8 @@ Lemma choice_suits : suits m (get items chosen) chosen (Mark.tried (get marks ch
 Proof.
   split; [apply (has_marks _ _ Ok)|]. split; [apply (sees_marks Sees)|]. split.
   - intros (seat & S & Untried%negb_true_iff)%any_true. now apply (beats seat).
-  - intros delay (seat & S & Untried & Works & Fast) Retry. destruct (working_is_a_standard seat delay S Works) as (Low & _ & Stored & Expected).
+  - intros delay (seat & S & Untried & Works & Fast) Retry.
+    destruct (working_is_a_standard seat delay S Works) as (Low & _ & Stored & Expected).
     pose proof about_as_fast_is_below. pose proof (has_items _ _ Ok (broker_in turn seat)) as (Cost & _). cbn in Cost.
     destruct (proj2 (beats seat S Untried)) as [_ Good]; [apply (cheap_is_not_isolated _ _ Ok); cbn; lia|].
     destruct (Good Retry) as [? Quick]; [split; cbn; lia|]. cbn in Quick. split; [assumption|lia].
@@ -158,15 +184,18 @@ Hypothesis Uses : chooses m = true /\ queue m = Queue.make chosen place /\ isola
 
 Lemma first_is_not_isolated : is_first m = true -> isolated_in view chosen = false.
 Proof.
-  intros First. destruct (of_place (has_turn _ _ Ok) _ (proj1 choice_exists)) as (Seats & _). destruct one_is_not_isolated as (seat & S & Free); [cbn in Seats; lia|].
+  intros First. destruct (of_place (has_turn _ _ Ok) _ (proj1 choice_exists)) as (Seats & _).
+  destruct one_is_not_isolated as (seat & S & Free); [cbn in Seats; lia|].
   now apply (beats seat S (first_has_tried_none _ First)).
 Qed.
 
 Lemma choice_is_right : isolated_broker_is_never_chosen m = true /\ avoidance m = true /\ chosen_queue_exists m = true.
 Proof.
   destruct Uses as (Chooses & Queue & Isolated). pose proof first_is_not_isolated as First.
-  unfold isolated_broker_is_never_chosen, avoidance, chosen_queue_exists. rewrite Chooses, Queue, Isolated. cbn [Queue.broker Queue.id andb negb orb]. splits.
-  - destruct (isolated_in view chosen) eqn:Bad; [|reflexivity]. destruct (is_first m); [now specialize (First eq_refl)|]. apply every_broker_true. intros seat S.
+  unfold isolated_broker_is_never_chosen, avoidance, chosen_queue_exists. rewrite Chooses, Queue, Isolated.
+  cbn [Queue.broker Queue.id andb negb orb]. splits.
+  - destruct (isolated_in view chosen) eqn:Bad; [|reflexivity]. destruct (is_first m); [now specialize (First eq_refl)|].
+    apply every_broker_true. intros seat S.
     destruct (has_tried _ _) eqn:Untried; [reflexivity|]. destruct (isolated_in view (broker_in turn seat)) eqn:Free; [reflexivity|].
     destruct (proj2 (beats seat S Untried) Free). congruence.
   - destruct (is_first m); [|reflexivity]. apply every_broker_true. intros seat S. apply rests; auto.
@@ -178,11 +207,15 @@ Lemma choice_keeps_turns stored :
   is_due turn (passed_over_now m) (Choice.next_cursor choice).
 Proof.
   intros Count Cursor [_ Due]. destruct Uses as (Chooses & Queue & _). destruct choice_exists as (_ & Next & _).
-  pose proof (sizes (has_turn _ _ Ok)) as (_ & Size & _). cbn in Size. split; [lia|]. intros why q Q. specialize (Due why q Q). rewrite <- Cursor in Due.
+  pose proof (sizes (has_turn _ _ Ok)) as (_ & Size & _). cbn in Size. split; [lia|]. intros why q Q. specialize (Due why q Q).
+  rewrite <- Cursor in Due.
   destruct (place_of_spec (Choice.next_cursor choice) (Turn.size turn)) as (_ & _ & ->); try lia.
-  unfold passed_over_now. rewrite Chooses, Queue. cbn [negb Queue.id]. destruct (_ || _) eqn:Owes; [clear - Q Next; unfold steps; arithmetic|].
-  rewrite !orb_false_iff, negb_false_iff in Owes. destruct Owes as [[Other Untried] Right]. destruct (untried _ Untried) as [Tried Excluded].
-  destruct Chosen as [[? _]|(_ & _ & All)]; [tauto|]. destruct (proj2 (All q Q Excluded Tried) (right_is_not_isolated _ _ Right)) as (_ & _ & Nearer).
+  unfold passed_over_now. rewrite Chooses, Queue. cbn [negb Queue.id].
+  destruct (_ || _) eqn:Owes; [clear - Q Next; unfold steps; arithmetic|].
+  rewrite !orb_false_iff, negb_false_iff in Owes. destruct Owes as [[Other Untried] Right].
+  destruct (untried _ Untried) as [Tried Excluded].
+  destruct Chosen as [[? _]|(_ & _ & All)]; [tauto|].
+  destruct (proj2 (All q Q Excluded Tried) (right_is_not_isolated _ _ Right)) as (_ & _ & Nearer).
   clear - Nearer Other Due Count. cbn in *. arithmetic.
 Qed.
 End AtASelection.

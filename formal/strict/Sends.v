@@ -7,10 +7,13 @@ Lemma allowed_range r : -2147483648 <= SendRequest.retries r < i32_end -> 1 <= a
 (* ---- What the state of a send says about its log ---- *)
 
 Definition numbers (st : S.t) (s : send) :=
-  S.started st = began s /\ S.cap st = cap_of (request s) /\ S.timer_at st = timer_due (log s) /\ S.attempts_left st = allowed (request s) - reached (log s) /\
-  is_time (began s) /\ - time_end < SendRequest.timeout (request s) < time_end /\ 10 <= S.cap st < time_end /\ allowed (request s) <= i32_end /\
-  0 <= S.timer_at st <= 2 * time_end /\ 0 <= S.resume_at st <= 2 * time_end /\ 100 <= S.next_pause st <= 1000 /\ 0 <= S.paused_after st /\
-  0 <= S.attempts_left st /\ S.open st <= reached (log s) <= count (log s) /\ Ending.handed_over < S.error st /\ SendPhase.idle <= S.phase st < SendPhase.done.
+  S.started st = began s /\ S.cap st = cap_of (request s) /\ S.timer_at st = timer_due (log s) /\
+    S.attempts_left st = allowed (request s) - reached (log s) /\
+  is_time (began s) /\ - time_end < SendRequest.timeout (request s) < time_end /\ 10 <= S.cap st < time_end /\
+    allowed (request s) <= i32_end /\
+  0 <= S.timer_at st <= 2 * time_end /\ 0 <= S.resume_at st <= 2 * time_end /\ 0 < S.next_pause st < i32_end /\ 0 <= S.paused_after st /\
+  0 <= S.attempts_left st /\ S.open st <= reached (log s) <= count (log s) /\ Ending.handed_over < S.error st /\
+    SendPhase.idle <= S.phase st < SendPhase.done.
 
 Definition stories brokers_ (st : S.t) (s : send) :=
   status (log s) = (if S.unsafe_status st =? 0 then None else Some (S.unsafe_status st)) /\
@@ -34,7 +37,8 @@ Ltac open_books Books :=
 Lemma each (A A' B B' : Prop) : (A -> A') -> (B -> B') -> A /\ B -> A' /\ B'. Proof. tauto. Qed.
 Ltac keep_books Stories :=
   split; [unfold numbers; simplify; try arithmetic|
-          revert Stories; unfold stories; simplify; repeat (simple apply each; [try first [exact (fun H => H)|intros; arithmetic]|]); try exact (fun H => H)].
+          revert Stories; unfold stories; simplify; repeat (simple apply each; [try first [exact (fun H => H)|intros; arithmetic]|]);
+            try exact (fun H => H)].
 
 (* ---- What an action must be ---- *)
 
@@ -50,10 +54,12 @@ Definition first_has_waited m := let s := send_at m in let first := attempts s 0
 Definition after_wait m := if has_untried_broker m then send_at m else note WaitsWithAllTried (send_at m).
 
 Lemma much_faster_safe count item wait patience time tolerance :
-  in_range count item -> is_time time -> - time_end < patience < time_end -> 1 <= tolerance <= 1000000 -> gives (is_much_faster item wait patience time tolerance) (fun _ => True).
+  in_range count item -> is_time time -> - time_end < patience < time_end -> 1 <= tolerance <= 1000000 ->
+    gives (is_much_faster item wait patience time tolerance) (fun _ => True).
 Proof. unfold in_range. intros. pose proof (silent_for_range (FaultItem.silent_since item) time). enter. now execute. Qed.
 Lemma much_faster_value item wait patience time tolerance :
-  FaultItem.last item = R.stored -> 2 * expected item time + tolerance < wait -> value (is_much_faster item wait patience time tolerance) = true.
+  FaultItem.last item = R.stored -> 2 * expected item time + tolerance < wait ->
+    value (is_much_faster item wait patience time tolerance) = true.
 Proof. intros. unfold is_much_faster. cbn. by_cases; simplify; lia. Qed.
 #[global] Arguments is_much_faster : simpl never.
 
@@ -65,17 +71,20 @@ Notation state := StrictSend.state.
 Notation time_left_at m := (time_left (send_at m) (now m)).
 
 Definition goes_on m this (n : notes) :=
-  follows m this n /\ (has_finished (log (the_send n)) = true /\ S.phase (state this) = SendPhase.done \/ books (state this) (the_send n) /\ S.phase (state this) <> SendPhase.idle).
+  follows m this n /\ (has_finished (log (the_send n)) = true /\ S.phase (state this) = SendPhase.done \/ books (state this) (the_send n) /\
+    S.phase (state this) <> SendPhase.idle).
 
 (* `selected`: the queue that a selection has just chosen. *)
 Definition acts_well selected m (result : SendAction.t * StrictSend.t) :=
   let m' := with_action m (fst result) (last_queue (snd result)) in
-  copies m' = true /\ one_honest_result m' = true /\ delivery m' = true /\ (chooses m' = true -> selected = Some (queue m')) /\ goes_on m (snd result) (note_action m').
+  copies m' = true /\ one_honest_result m' = true /\ delivery m' = true /\ (chooses m' = true -> selected = Some (queue m')) /\
+    goes_on m (snd result) (note_action m').
 
 (* The event fits, and does not end the send by itself. *)
 Definition is_calm m :=
   (fits m = true /\ aborts (event m) = false /\ is_oneway (send_at m) && is_hand_over (event m) = false) /\
-  count (log (send_at m)) < room /\ count (log (send_at m)) + 1 < i32_end /\ selections (noted m) + 1 < i64_end /\ 1 <= tolerance m <= 1000000.
+  count (log (send_at m)) < room /\ count (log (send_at m)) + 1 < i32_end /\ selections (noted m) + 1 < i64_end /\
+    1 <= tolerance m <= 1000000.
 
 Ltac judge := unfold acts_well, copies, delivery, chooses, fails, ends_as, note_action; cbv zeta; cbn [fst snd];
   repeat change (can_try_another_broker (with_action ?m _ _)) with (can_try_another_broker m);
@@ -90,22 +99,26 @@ Proof. intros [(_ & _ & _ & Left & _) (_ & _ & Looking & Final & _)]. unfold can
 
 Lemma finishes_well selected m action next :
   let s := send_at m in let ending := SendEnd.ending (SendAction.end_ action) in
-  fits m = true -> SendAction.kind action = SendActionKind.finish -> S.phase (state next) = SendPhase.done -> follows m next (give_up_attempts (now m) (noted m)) ->
+  fits m = true -> SendAction.kind action = SendActionKind.finish -> S.phase (state next) = SendPhase.done ->
+    follows m next (give_up_attempts (now m) (noted m)) ->
   match status (log s) with
   | Some code => ending = Ending.answered /\ SendEnd.code (SendAction.end_ action) = code
   | None => ending <> Ending.answered /\ (ending =? Ending.handed_over) = is_oneway s && is_hand_over (event m)
   end ->
-  (Ending.answered <= ending <= Ending.handed_over \/ aborts (event m) = true \/ (some_attempt s is_open = true -> time_left_at m <= 0) /\ can_try_another_broker m = false) ->
+  (Ending.answered <= ending <= Ending.handed_over \/ aborts (event m) = true \/ (some_attempt s is_open = true -> time_left_at m <= 0) /\
+    can_try_another_broker m = false) ->
   acts_well selected m (action, next).
 Proof.
-  cbn. intros Fits Kind Phase Tracks Honest Excuse. judge. unfold one_honest_result, ends_as. cbn. rewrite Fits, Kind. cbn. splits; try easy.
+  cbn. intros Fits Kind Phase Tracks Honest Excuse. judge. unfold one_honest_result, ends_as. cbn. rewrite Fits, Kind. cbn.
+  splits; try easy.
   - destruct (status _); [lia|]. destruct Honest as [? ->]. rewrite eqb_reflx. lia.
   - clear Honest. lia.
   - split; [exact Tracks|now left].
 Qed.
 
 Lemma fail_with_spec selected m this ending code :
-  follows m this (noted m) -> books (state this) (send_at m) -> fits m = true -> is_oneway (send_at m) && is_hand_over (event m) = false -> Ending.handed_over < ending ->
+  follows m this (noted m) -> books (state this) (send_at m) -> fits m = true -> is_oneway (send_at m) && is_hand_over (event m) = false ->
+    Ending.handed_over < ending ->
   (aborts (event m) = true \/ (some_attempt (send_at m) is_open = true -> time_left_at m <= 0) /\ can_try_another_broker m = false) ->
   gives (StrictSend_fail_with this ending code) (acts_well selected m).
 Proof.
@@ -116,7 +129,8 @@ Qed.
 #[global] Arguments StrictSend_fail_with : simpl never.
 
 Lemma fail_spec selected m this :
-  is_calm m -> follows m this (noted m) -> books (state this) (send_at m) -> (0 < S.open (state this) -> time_left_at m <= 0) -> can_try_another_broker m = false ->
+  is_calm m -> follows m this (noted m) -> books (state this) (send_at m) -> (0 < S.open (state this) -> time_left_at m <= 0) ->
+    can_try_another_broker m = false ->
   gives (StrictSend_fail this) (acts_well selected m).
 Proof.
   intros [(Fit & _ & Oneway) _] Tracks Books Over Stuck. open_send Tracks. open_books Books. cbn in Over.
@@ -128,30 +142,38 @@ Qed.
 
 (* What the three actions that let the send go on have in common. *)
 Lemma is_honest m st action queue :
-  is_calm m -> stories brokers_ st (send_at m) \/ (exists e, stories brokers_ st (note e (send_at m)) /\ status (e :: log (send_at m)) = status (log (send_at m))) ->
-  In (SendAction.kind action) [SendActionKind.wait; SendActionKind.lookup; SendActionKind.attempt] -> 0 < SendAction.limit action <= time_left_at m ->
+  is_calm m -> stories brokers_ st (send_at m) \/
+    (exists e, stories brokers_ st (note e (send_at m)) /\ status (e :: log (send_at m)) = status (log (send_at m))) ->
+  In (SendAction.kind action) [SendActionKind.wait; SendActionKind.lookup; SendActionKind.attempt] ->
+    0 < SendAction.limit action <= time_left_at m ->
   one_honest_result (with_action m action queue) = true /\ status (log (send_at m)) <> Some 0.
 Proof.
   intros [(Fit & Abort & Oneway) _] Stories Kind Limit.
   assert (status (log (send_at m)) = (if S.unsafe_status st =? 0 then None else Some (S.unsafe_status st)) /\
           (S.unsafe_status st <> 0 -> SendRequest.retry_not_ok (request (send_at m)) = true)) as [Status Retry]
     by (destruct Stories as [(? & Retry & _)|(e & (? & Retry & _) & <-)]; (split; [assumption|apply Retry])).
-  clear Stories. unfold one_honest_result. cbn in *. rewrite Fit, Abort, Oneway, Status. destruct Kind as [<-|[<-|[<-|[]]]]; cbn; by_cases; split; try lia; try discriminate; intros [=]; lia.
+  clear Stories. unfold one_honest_result. cbn in *. rewrite Fit, Abort, Oneway, Status.
+  destruct Kind as [<-|[<-|[<-|[]]]]; cbn; by_cases; split; try lia; try discriminate; intros [=]; lia.
 Qed.
 
 Lemma books_after_wait m st : books st (send_at m) -> books st (after_wait m).
-Proof. intros [Numbers Stories]. unfold after_wait. destruct (has_untried_broker m); [now split|]. split; [exact Numbers|]. revert Stories. unfold stories. cbn. tauto. Qed.
+Proof. intros [Numbers Stories]. unfold after_wait. destruct (has_untried_broker m); [now split|]. split; [exact Numbers|]. revert Stories.
+unfold stories. cbn. tauto. Qed.
 
 Lemma wait_spec selected m this limit :
-  is_calm m -> follows m this (noted m) -> books (state this) (after_wait m) -> S.phase (state this) <> SendPhase.idle /\ 0 < limit /\ 0 < time_left_at m ->
-  (can_try_another_broker m = true -> may_wait m (Z.min limit (time_left_at m))) -> gives (StrictSend_wait this limit) (acts_well selected m).
+  is_calm m -> follows m this (noted m) -> books (state this) (after_wait m) -> S.phase (state this) <> SendPhase.idle /\ 0 < limit /\
+    0 < time_left_at m ->
+  (can_try_another_broker m = true -> may_wait m (Z.min limit (time_left_at m))) ->
+    gives (StrictSend_wait this limit) (acts_well selected m).
 Proof.
   intros Calm Tracks Books Limit Reason. open_send Tracks. clear Attempts SomeOpen Table. unfold after_wait in Books. cbn in Limit.
-  destruct (has_untried_broker m) eqn:Untried; open_books Books; enter; execute; enter; execute; simplify; judge; rewrite Untried; cbn -[one_honest_result].
+  destruct (has_untried_broker m) eqn:Untried; open_books Books; enter; execute; enter; execute; simplify; judge; rewrite Untried;
+    cbn -[one_honest_result].
   all: splits; try easy.
   all: try solve [split; [exact Tracks|right; split; [keep_books Stories|cbn; lia]]].
   all: try solve [eapply proj1, (is_honest m); [exact Calm|eauto|cbn; auto|cbn; lia]].
-  all: destruct (can_try_another_broker m); [|reflexivity]; apply beside_prompt_true; intros delay Prompt; unfold has_reason_to_wait; cbn; rewrite !orb_true_iff.
+  all: destruct (can_try_another_broker m); [|reflexivity]; apply beside_prompt_true; intros delay Prompt; unfold has_reason_to_wait; cbn;
+    rewrite !orb_true_iff.
   all: destruct (Reason eq_refl delay Prompt) as [?|[Looks|(i & I & Opened & Short)]]; [auto|left; right; cbn in Looks; lia|].
   all: right; apply any_true; exists i; cbn in *; split; lia.
 Qed.
@@ -173,22 +195,28 @@ Qed.
 
 Lemma attempts_well selected m st action next :
   let s := send_at m in let broker := Queue.broker (last_queue next) in let after := start_attempt broker (resent m) (now m) (noted m) in
-  is_calm m -> stories brokers_ st s -> SendAction.kind action = SendActionKind.attempt -> 0 < SendAction.limit action <= time_left_at m -> follows m next after ->
+  is_calm m -> stories brokers_ st s -> SendAction.kind action = SendActionKind.attempt -> 0 < SendAction.limit action <= time_left_at m ->
+    follows m next after ->
   first_has_waited m ->
   match resent m with
   | Some a => broker = target a
   | None => reached (log s) < allowed (request s) /\
             (is_named s = false -> selected = Some (last_queue next) /\ (has_untried_broker m = true -> has_tried s broker = false) /\
-               (count (log s) <> 0 -> forall delay, is_prompt m delay -> match last (brokers (noted m) broker) with Stored _ _ => true | _ => false end = true))
+               (count (log s) <> 0 -> forall delay, is_prompt m delay -> match last (brokers (noted m) broker) with Stored _ _ =>
+                 true | _ => false end = true))
   end ->
-  books (state next) (note (TimerDue (now m + SendAction.limit action)) (the_send after)) /\ S.phase (state next) <> SendPhase.idle -> acts_well selected m (action, next).
+  books (state next) (note (TimerDue (now m + SendAction.limit action)) (the_send after)) /\ S.phase (state next) <> SendPhase.idle ->
+    acts_well selected m (action, next).
 Proof.
   cbv zeta. intros Calm Stories Kind Limit Tracks First Right Books.
   destruct (is_honest m st action (last_queue next) Calm) as [Honest Unconfirmed]; [auto|cbn; auto|auto|].
-  unfold acts_well. split; [|split; [exact Honest|]]; clear Honest; judge; rewrite Kind; unfold first_has_waited in First; cbn in First, Right, Unconfirmed.
-  - replace (match status _ with Some 0 => false | _ => true end) with true by (destruct (status _) as [[]|]; auto; now destruct Unconfirmed).
+  unfold acts_well. split; [|split; [exact Honest|]]; clear Honest; judge; rewrite Kind; unfold first_has_waited in First; cbn in
+    First, Right, Unconfirmed.
+  - replace (match status _ with Some 0 => false | _ => true end) with true
+      by (destruct (status _) as [[]|]; auto; now destruct Unconfirmed).
     cbn. clear - First Right. destruct (resent m); [|apply proj1 in Right]; lia.
-  - split; [|split; [|split; [exact Tracks|now right]]]; cbn; destruct (resent m), (SendRequest.explicit_queue (request (the_send (noted m)))).
+  - split; [|split; [|split; [exact Tracks|now right]]]; cbn;
+      destruct (resent m), (SendRequest.explicit_queue (request (the_send (noted m)))).
     all: cbn; rewrite ?orb_true_r; auto; try discriminate; destruct (proj2 Right eq_refl) as (? & Untried & Stored); auto.
     destruct (can_try_another_broker m) eqn:Can; [|reflexivity]. apply andb_prop, proj2 in Can. rewrite (Untried Can). cbn.
     destruct (Z.eqb_spec (count (log (the_send (noted m)))) 0); [reflexivity|]. cbn. now rewrite beside_prompt_true by (now apply Stored).
@@ -199,9 +227,11 @@ Definition can_start m this :=
   follows m this (noted m) /\ books (state this) (send_at m) /\ resent m = None /\ first_has_waited m /\
   S.phase (state this) = SendPhase.sending /\ 0 < S.attempts_left (state this) /\ 10 <= time_left_at m.
 
-Lemma refresh_spec selected m this : is_calm m -> can_start m this -> S.stale (state this) = true -> gives (StrictSend_refresh this) (acts_well selected m).
+Lemma refresh_spec selected m this : is_calm m -> can_start m this -> S.stale (state this) = true ->
+  gives (StrictSend_refresh this) (acts_well selected m).
 Proof.
-  intros Calm (Tracks & Books & _ & _ & Ready) Stale. open_send Tracks. clear Attempts SomeOpen Table. open_books Books. cbn in Ready, Stale.
+  intros Calm (Tracks & Books & _ & _ & Ready) Stale. open_send Tracks. clear Attempts SomeOpen Table. open_books Books.
+  cbn in Ready, Stale.
   pose proof Stories as (_ & _ & _ & _ & Doubts & _). apply Doubts, proj1 in Stale.
   assert (forall t, 10 <= t -> 0 < Z.quot t 2 /\ 2 * Z.quot t 2 <= t) as Half by (clear; intros; Z.quot_rem_to_equations; lia).
   specialize (Half _ (proj2 (proj2 Ready))). enter. execute.
@@ -210,13 +240,16 @@ Qed.
 #[global] Arguments StrictSend_refresh : simpl never.
 
 Lemma pause_spec selected m this :
-  is_calm m -> can_start m this -> is_named (send_at m) = true \/ has_untried_broker m = false -> gives (StrictSend_pause this) (acts_well selected m).
+  is_calm m -> can_start m this -> is_named (send_at m) = true \/ has_untried_broker m = false ->
+    gives (StrictSend_pause this) (acts_well selected m).
 Proof.
-  intros Calm (Tracks & Books & _ & _ & Ready) AllTried. pose proof (can_try_means m _ Books) as Can. open_send Tracks. clear Attempts SomeOpen Table. open_books Books. cbn in Ready, AllTried.
+  intros Calm (Tracks & Books & _ & _ & Ready) AllTried. pose proof (can_try_means m _ Books) as Can. open_send Tracks.
+  clear Attempts SomeOpen Table. open_books Books. cbn in Ready, AllTried.
   assert (can_try_another_broker m = false) as Stuck by (clear - Can AllTried; cbn in Can; lia). clear Can.
   assert (forall t, 10 <= t -> 0 < Z.quot t 2 /\ 2 * Z.quot t 2 <= t) as Half by (clear; intros; Z.quot_rem_to_equations; lia).
   specialize (Half _ (proj2 (proj2 Ready))). enter. execute.
-  apply wait_spec; [exact Calm|exact Tracks|unfold after_wait; destruct (has_untried_broker m); keep_books Stories|simplify; lia|congruence].
+  apply wait_spec; [exact Calm|exact Tracks|unfold after_wait; destruct (has_untried_broker m); keep_books Stories|simplify;
+    lia|congruence].
 Qed.
 #[global] Arguments StrictSend_pause : simpl never.
 
@@ -235,7 +268,8 @@ Qed.
 Lemma none_selected_spec selected m this :
   is_calm m -> can_start m this -> has_untried_broker m = false -> gives (StrictSend_none_selected this) (acts_well selected m).
 Proof.
-  intros Calm Ready AllTried. assert (can_try_another_broker m = false) by (unfold can_try_another_broker; rewrite AllTried; apply andb_false_r).
+  intros Calm Ready AllTried.
+  assert (can_try_another_broker m = false) by (unfold can_try_another_broker; rewrite AllTried; apply andb_false_r).
   enter. execute; [now apply refresh_spec|apply select_again_later_spec; auto; congruence|apply fail_spec; auto; try apply Ready; lia].
 Qed.
 #[global] Arguments StrictSend_none_selected : simpl never.
@@ -243,11 +277,14 @@ Qed.
 (* Names the newest open attempt `i`, with what is known of it if one is open. *)
 Lemma newest_is m this : follows m this (noted m) -> let s := send_at m in let x := value (StrictSend_newest_open this) in
   (0 < S.open (state this) -> safe (StrictSend_newest_open this)) /\
-  exists i, S.open (state this) <= 0 \/ 0 <= i < count (log s) /\ is_open (attempts s i) = true /\ A.since x = since (attempts s i) /\ is_time (A.since x) /\
+  exists i, S.open (state this) <= 0 \/ 0 <= i < count (log s) /\ is_open (attempts s i) = true /\ A.since x = since (attempts s i) /\
+    is_time (A.since x) /\
             0 <= A.limit x <= S.cap (state this) /\ (i = 0 -> A.limit x = Z.min (S.cap (state this)) (time_at_start (attempts s i))).
 Proof.
-  intros Tracks. split; [intros; now apply (newest_open_spec _ _ Tracks)|]. destruct (Z_le_gt_dec (S.open (state this)) 0); [exists 0; now left|].
-  destruct (newest_open_spec _ _ Tracks) as (_ & i & I & ? & ->); [lia|]. exists i. right. destruct Tracks as (_ & _ & _ & _ & _ & _ & _ & _ & _ & Same).
+  intros Tracks. split; [intros; now apply (newest_open_spec _ _ Tracks)|].
+  destruct (Z_le_gt_dec (S.open (state this)) 0); [exists 0; now left|].
+  destruct (newest_open_spec _ _ Tracks) as (_ & i & I & ? & ->); [lia|]. exists i. right.
+  destruct Tracks as (_ & _ & _ & _ & _ & _ & _ & _ & _ & Same).
   destruct (Same i I) as (_ & -> & _ & _ & _ & _ & _ & ?). tauto.
 Qed.
 
@@ -258,20 +295,25 @@ Lemma selected_spec selected m this queue tried : let broker := Queue.broker que
   gives (StrictSend_selected this queue tried) (acts_well selected m).
 Proof.
   intros broker Calm CanStart Broker Suits. pose proof CanStart as (Tracks & Books & Resent & First & Ready). pose proof Calm as [_ Limits].
-  destruct (newest_is m this Tracks) as (NewestSafe & i & Newest). open_send Tracks. clear Attempts SomeOpen. open_books Books. cbn in Ready, Limits, Suits, NewestSafe, Newest.
+  destruct (newest_is m this Tracks) as (NewestSafe & i & Newest). open_send Tracks. clear Attempts SomeOpen. open_books Books.
+  cbn in Ready, Limits, Suits, NewestSafe, Newest.
   pose proof Table as (Size & Tolerance & Counted & Selections & Items). specialize (Items broker). subst broker.
   assert (0 < tried -> SendRequest.explicit_queue (request (the_send (noted m))) = true \/ has_untried_broker m = false) as AllTried.
   { clear - Suits. destruct (SendRequest.explicit_queue _); [auto|]. destruct Suits as (_ & _ & _ & ? & _). lia. }
   enter. statement; try solve [apply NewestSafe; lia | eapply much_faster_safe; [apply Items|lia..]]. statement.
-  { apply select_again_later_spec; auto. intros Can%(can_try_means m _ Books)%proj1 delay Prompt. cbn in Can. rewrite Can in Suits. destruct Suits as (_ & _ & _ & _ & Quick).
+  { apply select_again_later_spec; auto. intros Can%(can_try_means m _ Books)%proj1 delay Prompt. cbn in Can. rewrite Can in Suits.
+    destruct Suits as (_ & _ & _ & _ & Quick).
     destruct (Quick delay Prompt) as [Stored Expected]; [cbn; lia|]. exists i. cbn.
-    match type of Branch with context [is_much_faster ?item ?wait ?patience ?time ?tolerance] => pose proof (much_faster_value item wait patience time tolerance Stored) end. lia. }
-  clear Branch Newest NewestSafe. execute; [apply refresh_spec; auto; cbn; lia|apply pause_spec; auto; apply AllTried; lia|..]; clear Branch Branch0 AllTried.
+    match type of Branch with context [is_much_faster ?item ?wait ?patience ?time ?tolerance] =>
+      pose proof (much_faster_value item wait patience time tolerance Stored) end. lia. }
+  clear Branch Newest NewestSafe. execute; [apply refresh_spec; auto; cbn; lia|apply pause_spec; auto; apply AllTried; lia|..];
+    clear Branch Branch0 AllTried.
   all: destruct (SendRequest.explicit_queue (request (the_send (noted m)))) eqn:Named; try discriminate.
   all: eapply gives_then; [eapply (start_spec _ (noted m) _ _ None Tracks); simplify; rewrite ?Named; cbn; try lia|].
-  all: try solve [destruct table; cbn in *; f_equal; lia | repeat split; apply Suits].
+  all: try solve [destruct table; cbn in *; f_equal; lia | destruct Suits as (_ & _ & Tried & _); cbn in Tried; clear - Tried; lia].
   all: intros [action next] (Kind & Limit & Queue & Next & State); cbn in Queue, Limit.
-  all: eapply attempts_well; rewrite ?Resent, ?Queue; [exact Calm|exact Stories|exact Kind|exact Limit|exact Next|exact First| |rewrite State; split; [keep_books Stories|cbn; lia]].
+  all: eapply attempts_well; rewrite ?Resent, ?Queue;
+    [exact Calm|exact Stories|exact Kind|exact Limit|exact Next|exact First| |rewrite State; split; [keep_books Stories|cbn; lia]].
   all: cbn; (split; [lia|]); rewrite Named; try discriminate; intros _.
   destruct Suits as (Selected & _ & Tried & Untried & Quick). split; [exact Selected|]. split; [cbn in Tried; clear - Tried Untried; lia|].
   intros Retry delay Prompt. destruct (Quick delay Prompt) as [Stored _]; [cbn; lia|]. destruct Items as (_ & _ & _ & _ & Last & _).
@@ -286,7 +328,8 @@ Definition steps_well m result := acts_well None m result \/ selects m result.
 Lemma next_spec m this : is_calm m -> follows m this (noted m) -> books (state this) (send_at m) ->
   resent m = None \/ S.is_final (state this) = true \/ time_left_at m < 10 -> gives (StrictSend_next this) (steps_well m).
 Proof.
-  intros Calm Tracks Books Resent. pose proof (can_try_means m _ Books) as Can. destruct (newest_is m this Tracks) as (NewestSafe & i & Newest).
+  intros Calm Tracks Books Resent. pose proof (can_try_means m _ Books) as Can.
+  destruct (newest_is m this Tracks) as (NewestSafe & i & Newest).
   open_send Tracks. clear Attempts Table. open_books Books. cbn in Can, Resent, NewestSafe, Newest.
   assert (count (log (the_send (noted m))) = 1 -> is_open (attempts (the_send (noted m)) 0) = true -> 0 < open) as FirstOpen.
   { intros One Opened. rewrite (proj2 (any_true _ _)) in SomeOpen; [lia|]. exists 0. split; [lia|exact Opened]. }
@@ -294,9 +337,11 @@ Proof.
   assert (open <= 0 \/ is_time (A.since x) /\ 0 <= A.limit x <= cap) as Ranges by (clear - Newest; lia). apply aside in Newest.
   enter. fold x. clearbody x. execute; try (apply NewestSafe; lia); clear NewestSafe.
   all: try lazymatch goal with
-       | |- gives (StrictSend_fail _) _ => apply gives_left, fail_spec; [exact Calm|exact Tracks|split; [exact (proj1 Books)|exact Stories]| |]
+       | |- gives (StrictSend_fail _) _ => apply gives_left, fail_spec;
+         [exact Calm|exact Tracks|split; [exact (proj1 Books)|exact Stories]| |]
        | |- gives (StrictSend_wait _ _) _ =>
-         apply gives_left, wait_spec; [exact Calm|exact Tracks|apply books_after_wait; first [exact Books|keep_books Stories]| |intros Could]
+         apply gives_left, wait_spec;
+           [exact Calm|exact Tracks|apply books_after_wait; first [exact Books|keep_books Stories]| |intros Could]
        | |- gives (StrictSend_selected _ _ _) _ => apply gives_left, selected_spec; [exact Calm| |apply Stories|]
        | |- steps_well _ _ => right; split; [reflexivity|split; [exact Calm|split]]
        end.
@@ -309,7 +354,8 @@ Proof.
        | |- may_wait _ _ => destruct Can as [Can]; specialize (Can Could); try (exfalso; arithmetic)
        end.
   all: try solve [simplify; arithmetic].
-  all: pose proof Stories as (_ & _ & Looking & _ & _ & Idle & Refreshing & Pausing & _); cbn in Looking, Idle, Refreshing, Pausing; try solve [simplify; arithmetic].
+  all: pose proof Stories as (_ & _ & Looking & _ & _ & Idle & Refreshing & Pausing & _); cbn in Looking, Idle, Refreshing, Pausing;
+    try solve [simplify; arithmetic].
   all: intros delay _; simplify; destruct Newest as [Newest].
   all: first [apply or_assoc; left; lia | right; right; exists i; clear Looking Idle Refreshing Pausing; arithmetic].
 Qed.

@@ -1,16 +1,19 @@
 (* What is proved about the C++ source of the rule. Properties.v has the properties, and History.v says what `always` means:
    at every moment of every history, with any number of brokers, queues, topics, sends and events. *)
-From Strict Require Import Machine Source Observer Properties History Histories Turns.
+From Strict Require Import Machine Properties History Histories Symmetry.
 
-Theorem P1_isolated_broker_is_never_chosen : always isolated_broker_is_never_chosen. Proof. apply is_kept. intros m Kept. apply Kept. Qed.
-Theorem P2_avoidance : always avoidance.                     Proof. apply is_kept. intros m Kept. apply Kept. Qed.
-Theorem P3_return : always return_.                          Proof. apply is_kept. intros m Kept. apply Kept. Qed.
-Theorem P4_delivery : always delivery.                       Proof. apply is_kept. intros m Kept. apply Kept. Qed.
-Theorem P5_equal_shares : always equal_shares.               Proof. apply is_kept. intros m Kept. apply Kept. Qed.
-Theorem P6_no_harm : always no_harm.                         Proof. apply is_kept. intros m Kept. apply Kept. Qed.
-Theorem P7_copies : always copies.                           Proof. apply is_kept. intros m Kept. apply Kept. Qed.
-Theorem P8_one_honest_result : always one_honest_result.     Proof. apply is_kept. intros m Kept. apply Kept. Qed.
-Theorem P9_chosen_queue_exists : always chosen_queue_exists. Proof. apply is_kept. intros m Kept. apply Kept. Qed.
+Ltac by_induction := apply is_kept; intros m Kept; apply Kept.
+
+Theorem isolated_broker_is_never_chosen : always Properties.isolated_broker_is_never_chosen.  Proof. by_induction. Qed.
+Theorem avoidance : always Properties.avoidance.                                              Proof. by_induction. Qed.
+Theorem return_ : always Properties.return_.                                                  Proof. by_induction. Qed.
+Theorem delivery : always Properties.delivery.                                                Proof. by_induction. Qed.
+Theorem equal_shares : always Properties.equal_shares.                                        Proof. by_induction. Qed.
+Theorem no_harm : always Properties.no_harm.                                                  Proof. by_induction. Qed.
+Theorem copies : always Properties.copies.                                                    Proof. by_induction. Qed.
+Theorem one_honest_result : always Properties.one_honest_result.                              Proof. by_induction. Qed.
+Theorem chosen_queue_exists : always Properties.chosen_queue_exists.                          Proof. by_induction. Qed.
+Theorem names_and_dates_do_not_matter : History.names_and_dates_do_not_matter.                Proof. exact runs_alike. Qed.
 
 (* No overflow, no division by 0 and no bad index. So the compiled code computes what the other theorems speak of. *)
-Theorem no_undefined_behaviour : forall h, has_valid_tolerance h -> safe (run h). Proof. apply run_spec. Qed.
+Theorem no_undefined_behaviour : forall h, has_valid_tolerance h -> safe (run h).             Proof. apply run_spec. Qed.

@@ -48,8 +48,9 @@ def turn_of(route):
     n = len(sizes)
     if n > 3:
         sizes = [sizes[seat // 2 + seat % 2 * ((n + 1) // 2)] for seat in range(n)]
-    entries = sorted(((seat, k) for seat in range(n) for k in range(sizes[seat])), key=lambda e: (Fraction(e[1] * n + e[0], sizes[e[0]]), e[0]))
-    brokers = [f"TurnBroker.make {seat} {size} {array([str(entries.index((seat, k))) for k in range(size)])}" for seat, size in enumerate(sizes)]
+    entries = [key[1:] for key in sorted((Fraction(k * n + seat, size), seat, k) for seat, size in enumerate(sizes) for k in range(size))]
+    places = [array([str(entries.index((seat, k))) for k in range(size)]) for seat, size in enumerate(sizes)]
+    brokers = [f"TurnBroker.make {seat} {size} {places[seat]}" for seat, size in enumerate(sizes)]
     return f"(Turn.make {array([f'TurnEntry.make {seat} {k} 0' for seat, k in entries])} {len(entries)} {array(brokers)} {n})"
 
 
@@ -86,7 +87,8 @@ def refute(folder, rule, case):
         Theorem refuted : ~ always {rule['property']}.
         Proof. intros Holds. specialize (Holds ({history_of(case)}) ltac:(now cbv)). vm_compute in Holds. discriminate. Qed.""")
     if subprocess.run(["coqc", "-q", "-w", "-all", "-Q", ".", "Strict", "Refuted.v"], cwd=folder).returncode != 0:
-        sys.exit(f"refute.py: in Coq, the counterexample of {rule['name']} does not break {rule['property']}. Compare Properties.v with properties.cpp")
+        sys.exit(f"refute.py: in Coq, the counterexample of {rule['name']} does not break {rule['property']}. "
+                 "Compare Properties.v with properties.cpp")
 
 
 def main(folder):
@@ -97,11 +99,10 @@ def main(folder):
     print(f"the translator refuses {len(UNKNOWN_CPP)} kinds of C++ that it does not know")
     shutil.copy(HERE / "Machine.v", folder)
     subprocess.run(["coqc", "-q", "-Q", ".", "Strict", "Machine.v"], cwd=folder, check=True)
-    theorems = {tested: name for name, tested in re.findall(r"Theorem (\w+) : always (\w+)", (HERE / "Theorems.v").read_text())}
     cases = {case["id"]: case for case in json.loads((ROOT / "formal/counterexamples/properties/wrong-rules.json").read_text())["cases"]}
     for rule in json.loads((ROOT / "tools/mutants/wrong_rules.json").read_text()):
         refute(folder, rule, cases[rule["name"]])
-        print(f"the wrong rule {rule['name']} makes {theorems[rule['property']]} false", flush=True)
+        print(f"the wrong rule {rule['name']} makes the theorem {rule['property']} false", flush=True)
 
 
 if __name__ == "__main__":

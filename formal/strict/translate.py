@@ -168,7 +168,8 @@ def callee_of(call):
 
 
 def changes_object(function):
-    return function["kind"] == "CXXMethodDecl" and function.get("storageClass") != "static" and ") const" not in function["type"]["qualType"]
+    is_method = function["kind"] == "CXXMethodDecl" and function.get("storageClass") != "static"
+    return is_method and ") const" not in function["type"]["qualType"]
 
 
 def is_changing_call(node):
@@ -223,7 +224,9 @@ class Function:
             return f"{type_of(node)}.{node['referencedDecl']['name']}"
         if kind in ("DeclRefExpr", "CXXThisExpr"):
             is_global = kind == "DeclRefExpr" and node["referencedDecl"]["id"] in declarations
-            return refuse(node["referencedDecl"], "is no constant number") if is_global or root_of(node) not in self.scope else root_of(node)
+            if is_global or root_of(node) not in self.scope:
+                refuse(node.get("referencedDecl", node), "is no constant number")
+            return root_of(node)
         if kind == "MemberExpr" and declarations[node["referencedMemberDecl"]]["kind"] == "FieldDecl":
             return f"({owners[node['referencedMemberDecl']]}.{field_name(node)} {self.object(node, needs)})"
         if kind == "ArraySubscriptExpr" and type_of(parts[0]).endswith("*"):
@@ -408,8 +411,8 @@ class Function:
 
             body = inner(parts[4:], end_of_turn, end_of_turn)
             scope, state = outside, together(changed)
-            return needing(needs, f"do {state} <- (let bound := {end} in for_loop {start} bound (fun {counter} state => let '{state} := state in\n"
-                                  f"{body}) {state});\n{rest()}")
+            return needing(needs, f"do {state} <- (let bound := {end} in for_loop {start} bound (fun {counter} state =>\n"
+                                  f"let '{state} := state in\n{body}) {state});\n{rest()}")
         return self.effect(bare(node), rest)
 
     def loop_head(self, node):
@@ -418,8 +421,9 @@ class Function:
         if init.get("kind") == "DeclStmt" and len(children(init)) == 1 and not variable and test.get("opcode") in ("<", ">"):
             declared = children(init)[0]
             low, bound = children(test)[::1 if test["opcode"] == "<" else -1]
-            counts = step.get("opcode") == "++" and all(bare(n).get("referencedDecl", {}).get("id") == declared["id"] for n in (low, *children(step)))
-            if counts and children(declared) and not is_reference(declared) and all(n.get("kind") != "ReturnStmt" for n in descendants(body)):
+            counted = {bare(n).get("referencedDecl", {}).get("id") for n in (low, *children(step))}
+            returns = any(n.get("kind") == "ReturnStmt" for n in descendants(body))
+            if step.get("opcode") == "++" and counted == {declared["id"]} and children(declared) and not (is_reference(declared) or returns):
                 outside = dict(self.scope)
                 counter, _ = self.declare(declared)
                 self.scope = outside
@@ -447,7 +451,8 @@ def translate(declaration):
     results = ([] if result == "void" else [coq_type(plain(result), declaration)]) + [f"{owner}.t"] * function.changes_this
     body = function.block(children(declaration, "CompoundStmt"),
                           lambda: "ret this" if result == "void" else refuse(declaration, "may end without a result"), None)
-    output.append(f"Definition {name} " + "".join(f"({p} : {t}) " for p, t in parameters) + f": checked ({' * '.join(results)}) :=\n{body}.")
+    head = "".join(f"({parameter} : {its_type}) " for parameter, its_type in parameters)
+    output.append(f"Definition {name} {head}: checked ({' * '.join(results)}) :=\n{body}.")
     written[calls.pop()] = declaration
     return name
 

@@ -23,18 +23,22 @@ let rec build = function
   | Number n -> Obj.repr (to_z n)
   | Truth b -> Obj.repr b
   | Struct members -> Obj.repr (Array.of_list (List.map build members))
-  | Array elements -> let built = Array.map build elements in Obj.repr { size_of = to_z (Array.length built); get = (fun i -> built.(of_z i)) }
+  | Array elements ->
+    let built = Array.map build elements in
+    Obj.repr { size_of = to_z (Array.length built); get = (fun i -> built.(of_z i)) }
 
 let rec same tree value =
   match tree with
   | Number _ | Truth _ -> build tree = value
-  | Struct members -> Obj.size value = List.length members && List.for_all Fun.id (List.mapi (fun i m -> same m (Obj.field value i)) members)
+  | Struct members ->
+    Obj.size value = List.length members && List.for_all Fun.id (List.mapi (fun i m -> same m (Obj.field value i)) members)
   | Array elements -> Array.for_all Fun.id (Array.mapi (fun i e -> same e ((Obj.obj value).get (to_z i))) elements)
 
 (* The proofs assume `is_turn`. Its time grows with the square of the size. *)
 let select_in_turn view cursor =
   let turn = view.SelectionView.turn in
-  if of_z turn.Turn.size <= 64 && not (is_turn view.SelectionView.table.size_of turn) then failwith "the core has built a turn that is_turn refuses";
+  if of_z turn.Turn.size <= 64 && not (is_turn view.SelectionView.table.size_of turn) then
+    failwith "the core has built a turn that is_turn refuses";
   select_strict view cursor
 
 let functions =
@@ -46,10 +50,12 @@ let repeat line =
   let words = String.split_on_char ' ' line in
   let arguments, rest = parse_until ")" [] (List.tl (List.tl words)) in
   let result = List.fold_left (fun f argument -> Obj.obj f (build argument)) (List.assoc (List.hd words) functions) arguments in
-  if not (same (fst (parse rest)) result) then (prerr_endline ("the translated rule gives another result than the compiled one: " ^ line); exit 1);
+  if not (same (fst (parse rest)) result) then
+    (prerr_endline ("the translated rule gives another result than the compiled one: " ^ line); exit 1);
   List.hd words
 
 let () =
   let counts = List.map (fun (name, _) -> (name, ref 0)) functions in
   (try while true do incr (List.assoc (repeat (input_line stdin)) counts) done with End_of_file -> ());
-  List.iter (fun (name, count) -> if !count = 0 then failwith ("no call of " ^ name ^ " was recorded") else Printf.printf "%9d calls of %s agree\n" !count name) counts
+  List.iter (fun (name, count) ->
+    if !count = 0 then failwith ("no call of " ^ name ^ " was recorded") else Printf.printf "%9d calls of %s agree\n" !count name) counts
