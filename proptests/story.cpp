@@ -64,16 +64,19 @@ bool is_unsent(What what) {
 class Stage {
  public:
   Stage(const Story& story, const Revision& revision, const Subject& subject, StoryLimits limits)
-      : subject_(subject), strict_(revision.strict()), limits_(limits), brokers_(std::min(entry(kBrokerCounts, story.brokers), limits.brokers)) {
+      : subject_(subject),
+        strict_(revision.strict()),
+        limits_(limits),
+        brokers_(std::min(entry(kBrokerCounts, story.brokers), limits.brokers)) {
     for (std::size_t b = 0; b < brokers_; ++b) {
       topics_[0].queues[b] = entry(kFirstQueues, story.queues);
       topics_[1].queues[b] = b == 0 && brokers_ > 1 ? 0 : 1;
     }
     behaviour_.fill({{}, entry(kFirstDelays, story.delay)});
     request_.message.body_size = 1;
-    if (!strict_) request_.counter_slot = 0;  // all sends come from one thread, which is the best case for Java's shares
+    if (!strict_) request_.counter_slot = 0;           // all sends come from one thread, which is the best case for Java's shares
     if (!strict_) timer_delay_ = story.tolerance % 2;  // Java has no tolerance. Its real timers are a little late, and that matters [SL-22]
-    give(route_of_topic(topics_[0]));         // the second topic needs a look-up
+    give(route_of_topic(topics_[0]));                  // the second topic needs a look-up
   }
 
   void take(StoryStep step) {

@@ -65,11 +65,12 @@ def judge(mutants, results, reasons):
     return counts, wrong + [f"{': '.join(key)}: is listed in {EQUIVALENT.name}, but the rule has no such operator, constant or statement; delete the line" for key in sorted(unused)]
 
 
-def compare(page, counts):
+def compare(page, counts, by_properties):
     """What is wrong with the numbers in docs/testing.md."""
     noticed, equivalent, tested = (sum(count for (_, of), count in counts.items() if of == kind) for kind in KINDS[:3])
     sentence = f"{counts.total():,} changes. The test vectors alone notice {noticed:,}, and unit tests {tested} more. The other {equivalent:,} "
-    return [] if sentence in page else [f"{PAGE.name}: the score has other numbers now. Write: {sentence}…"]
+    sentences = sentence, f"The properties alone notice {by_properties:,} of these changes"
+    return [f"{PAGE.name}: the score has other numbers now. Write: {text}…" for text in sentences if text not in page]
 
 
 def main(program, mutants, vectors, jobs, report):
@@ -89,7 +90,7 @@ def main(program, mutants, vectors, jobs, report):
         kinds = [sum(n for (file, of), n in counts.items() if of == kind and shown in (file, "all")) for kind in KINDS]
         alone = by_properties.total() if shown == "all" else by_properties[shown]
         print(f"{shown:20} " + " ".join(f"{count:11}" for count in kinds) + f" {alone:15} = {alone / sum(kinds):4.0%}")
-    wrong = wrong or compare(PAGE.read_text(encoding="utf-8"), counts)
+    wrong = wrong or compare(PAGE.read_text(encoding="utf-8"), counts, by_properties.total())
     if wrong:
         sys.exit("\n" + "\n".join(wrong))
 
