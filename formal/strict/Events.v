@@ -214,7 +214,7 @@ Proof.
     + revert Stories. unfold stories. cbn. rewrite What, Code. cbn. rewrite Z.sub_0_r.
       repeat (simple apply each; [try first [exact (fun H => H)|intros; lia]|]). exact (fun H => H).
     + unfold first_has_waited. cbn. intros One. replace i with 0 by lia. now simplify.
-    + rewrite State. subst heard. rewrite What, Code. split; [keep_books Stories|assumption]. }
+    + rewrite State. subst heard. rewrite What, Code. split; [keep_books Stories|cbn; lia]. }
   all: eapply gives_then; [apply (note_failure_spec _ ended); [exact Next|exact I]|].
   all: intros [st ? ? ?] (Noted & stale' & ? & ? & final' & error' & ? & unsafe' & State & Unsafe & Error & Stays & Final & Stale).
   all: cbn in State, Unsafe, Error, Stays, Final, Stale; subst st; clear Next; specialize (Error ltac:(lia)).

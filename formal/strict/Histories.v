@@ -4,7 +4,7 @@ From Strict Require Import Logic History Items Turns Choices Rights Attempts Sen
 Definition keeps_properties m :=
   (isolated_broker_is_never_chosen m = true /\ avoidance m = true /\ chosen_queue_exists m = true) /\
     (forall why, keeps_share m why = true) /\
-  copies m = true /\ one_honest_result m = true /\ delivery m = true.
+  copies m = true /\ one_honest_result m = true /\ keeps_trying m = true.
 
 Lemma due_keeps_share m cursor why : Turn.size (topic_list m) <= 65536 -> is_due (topic_list m) (passed_over_now m) cursor ->
   keeps_share m why = true.
@@ -13,7 +13,7 @@ Proof.
   destruct (place_of_spec cursor (Turn.size (topic_list m))) as (_ & Place & _); [lia..|]. unfold steps in Due. arithmetic.
 Qed.
 
-Lemma without_a_choice m cursor : chooses m = false -> copies m = true /\ one_honest_result m = true /\ delivery m = true ->
+Lemma without_a_choice m cursor : chooses m = false -> copies m = true /\ one_honest_result m = true /\ keeps_trying m = true ->
   is_due (topic_list m) (passed_over m) cursor -> keeps_properties m /\ is_due (topic_list m) (passed_over_now m) cursor.
 Proof.
   intros Chooses Others Due. unfold keeps_properties, isolated_broker_is_never_chosen, avoidance, chosen_queue_exists, keeps_share,
@@ -179,7 +179,7 @@ Definition caller_ok brokers_ (c : caller) :=
   | None => state_of c = S.default
   | Some s => send_ok brokers_ (state_of c) (made c) s /\
               (has_finished (log s) = true /\ S.phase (state_of c) = SendPhase.done \/ books brokers_ (state_of c) s /\
-                S.phase (state_of c) <> SendPhase.idle)
+                is_under_way (state_of c) s)
   end.
 Definition topic_ok brokers_ t := turn_ok brokers_ (turn_of t) /\ is_due (turn_of t) (passed t) (cursor_of t).
 Definition world_ok brokers_ tolerance w :=
@@ -230,7 +230,7 @@ Proof.
     cbn [next_action stepped next_cursor does Observer.action fits noted]. rewrite Must, Ignore. cbn [Z.eqb].
     split; [|split; [exact Table|now destruct c]]. apply (without_a_choice (Build_moment _ _ _ _ _ _ _ _ _ _ _));
       [unfold chooses; cbn; now rewrite Ignore| |exact Due].
-    unfold copies, one_honest_result, delivery, fails, chooses. cbn. rewrite Ignore. cbn. now rewrite orb_true_r. }
+    unfold copies, one_honest_result, keeps_trying, fails, chooses. cbn. rewrite Ignore. cbn. now rewrite orb_true_r. }
   assert (Taken : (forall action, SendAction.kind action <> SendActionKind.ignore -> must_take (watched c) e action = true) ->
                   forall r, replies_well (brokers_ := brokers_) (room := room) m r -> Q r).
   { intros Must r ((Next & Phase) & Properties). subst Q. cbv beta zeta. replace (moment_of w c t time e r) with (with_reply m r).
@@ -238,20 +238,22 @@ Proof.
     - unfold moment_of. rewrite Must; [reflexivity|]. destruct Properties as ((_ & _ & _ & Honest & _) & _). intros Ignore.
       unfold one_honest_result in Honest. cbn in Honest. now rewrite Ignore in Honest. }
   clearbody Q. unfold drive. cbv zeta. statement. split; [safety|]. statement. statement.
-  { execute. apply Ignored; [reflexivity|]. unfold caller_ok in Callers. destruct (watched c); cbn; [lia|]. rewrite Callers in Branch.
+  { execute. apply Ignored; [reflexivity|]. unfold caller_ok in Callers. destruct (watched c); cbn.
+    { destruct Callers as [_ [[-> _]|[[Numbers _] Waits]]]; [reflexivity|]. unfold numbers in Numbers. cbn in Waits. lia. }
+    rewrite Callers in Branch.
     cbn in Branch. lia. }
   destruct (takes this (the_send (start SendRequest.default)) e) eqn:Takes; cycle 1.
   { eapply gives_then; [exact (step_ignores _ _ _ Tracks Takes)|]. intros [action next] [Ignore Same]. cbn in Ignore, Same. subst next.
     rewrite Ignore. execute.
     apply Ignored; [exact Ignore|]. unfold takes, is_over, caller_ok in *. subst start. cbn in Takes.
     destruct (watched c); cbn; [|now rewrite Callers in Takes].
-    destruct Callers as [_ [[-> _]|[[Numbers _] ?]]]; [reflexivity|]. unfold numbers in Numbers. clear Branch. by_cases; lia. }
+    destruct Callers as [_ [[-> _]|[[Numbers _] [? _]]]]; [reflexivity|]. unfold numbers in Numbers. clear Branch. by_cases; lia. }
   clear Ignored. assert (Ready : (forall action, SendAction.kind action <> SendActionKind.ignore ->
     must_take (watched c) e action = true) /\
                                  gives (StrictSend_step this e) (steps_well (brokers_ := brokers_) (room := room) m)).
   { unfold takes, is_over, caller_ok in *. subst m start. cbv beta in *. pose proof Takes as Fitting. cbn in Fitting.
     destruct (watched c) as [s|].
-    - destruct Callers as [(_ & Made & _) [[_ Done]|[Books Busy]]]; [rewrite Done in *; cbn in Fitting; lia|].
+    - destruct Callers as [(_ & Made & _) [[_ Done]|[Books [Busy _]]]]; [rewrite Done in *; cbn in Fitting; lia|].
       pose proof Books as ((_ & _ & Timer & _ & _ & _ & _ & _ & Range & _ & _ & _ & _ & _ & _ & Phase) & Stories).
       replace (_ || _) with false in Fitting by lia.
       assert (Room : has_room (tolerance_ := tol) (room := room) (Build_notes (known w) (counted w) s)) by (unfold has_room; cbn; lia).
@@ -280,12 +282,29 @@ Proof.
     apply (select_and_step_spec m); [assumption..|apply notes_delay|exact Turn|exact Due].
 Qed.
 
+Lemma begin_looks_up brokers_ w (c : caller) t time e attempts_ : caller_ok brokers_ c ->
+  looks_up_first (moment_of w c t time e (value (drive (StrictSend.make (state_of c) attempts_ (table_of w) time) (turn_of t) (cursor_of t) e))) = true.
+Proof.
+  unfold caller_ok, looks_up_first, moment_of. cbn -[drive]. destruct (watched c); cbn -[drive]; [lia|]. intros ->.
+  destruct (Z.eqb_spec (SendEvent.kind e) SendEventKind.begin) as [Kind|]; [|reflexivity].
+  unfold note_event, is_hand_over, is_about_attempt. rewrite Kind. cbn -[drive]. replace (request (note_delay _ _)) with (SendEvent.request e) by (unfold note_delay; now by_cases).
+  destruct (_ && _) eqn:Valid in |- *; [|reflexivity]. cbn [negb orb].
+  assert (Begin : forall this, StrictSend.now this = time ->
+                  SendAction.kind (fst (value (StrictSend_begin this (SendEvent.request e)))) = SendActionKind.lookup).
+  { intros [[] ? ? ?] Clock. cbn in Clock. subst. unfold StrictSend_begin. cbn. decide_ifs; unfold StrictSend_look_up; simplify; now decide_ifs. }
+  assert (Step : SendAction.kind (fst (value (StrictSend_step (StrictSend.make S.default attempts_ (table_of w) time) e))) = SendActionKind.lookup).
+  { unfold StrictSend_step, StrictSend_fits. cbn -[StrictSend_begin]. rewrite Kind. cbn -[StrictSend_begin]. apply Begin. now by_cases. }
+  unfold drive. rewrite Kind. cbn. destruct (value (StrictSend_step _ _)) as [action next]. cbn in Step. rewrite Step. cbn. now rewrite Step.
+Qed.
+
+Definition is_right m := keeps_properties m /\ looks_up_first m = true.
+
 Lemma new_topic_is_due turn cursor : Turn.size turn <= 65536 -> -2147483648 <= cursor < i32_end -> is_due turn (fun _ _ => 0) cursor.
 Proof. intros Size Cursor. split; [exact Cursor|]. intros _ q Q. destruct (place_of_spec cursor (Turn.size turn)) as (_ & Place & _);
   [lia..|]. unfold steps. arithmetic. Qed.
 
 Lemma happen_spec brokers_ tolerance w x : 1 <= tolerance <= 1000000 -> world_ok brokers_ tolerance w ->
-  gives (happen w x) (fun '(w, moments) => world_ok brokers_ tolerance w /\ Forall keeps_properties moments).
+  gives (happen w x) (fun '(w, moments) => world_ok brokers_ tolerance w /\ Forall is_right moments).
 Proof.
   intros Tolerance World. pose proof World as (Table & Topics & Callers). unfold happen.
   destruct (is_well_formed w x) eqn:Formed; cbn [negb]; [destruct x as [name turn cursor|b|id name time e]|now execute].
@@ -295,14 +314,13 @@ Proof.
     apply new_topic_is_due; [apply Turn|cbn; lia].
   - execute. split; [|constructor]. split; [|now split]. eapply (table_changes _ _ _ _ _ _ _ Table);
       [apply Table|now simplify|apply new_item_ok, Table|intros other ?; cbn; unfold update; by_cases; auto; lia].
-  - destruct Table as (_ & <- & _). cbv zeta. statement. eapply gives_then; [exact (drive_spec _ _ _ _ _ _ Tolerance World Formed)|].
-    intros r ((Properties & Due) & Table & Caller). execute.
-    split; [|now constructor]. split; [exact Table|]. split; intros other; cbn [topics callers]; unfold update; destruct (other =? _); auto.
+  - destruct Table as (_ & <- & _). cbv zeta. statement. destruct (drive_spec _ _ _ _ _ _ Tolerance World Formed) as (Safe & (Properties & Due) & Table & Caller). split; [exact Safe|]. execute.
+    split; [|constructor; [split; [exact Properties|apply (begin_looks_up brokers_), Callers]|constructor]]. split; [exact Table|]. split; intros other; cbn [topics callers]; unfold update; destruct (other =? _); auto.
     split; [apply Topics|exact Due].
 Qed.
 
 Lemma play_spec brokers_ tolerance xs : 1 <= tolerance <= 1000000 -> forall w, world_ok brokers_ tolerance w ->
-  gives (play w xs) (Forall keeps_properties).
+  gives (play w xs) (Forall is_right).
 Proof.
   intros Tolerance. induction xs as [|x xs IH]; intros w World; cbn [play]; execute; [constructor|].
   eapply gives_then; [exact (happen_spec _ _ _ _ Tolerance World)|]. intros [next first] [Next First]. execute.
@@ -316,8 +334,8 @@ Proof.
   - intros name. split; [now apply is_turn_ok|apply new_topic_is_due; cbn; lia].
 Qed.
 
-Lemma run_spec h : has_valid_tolerance h -> gives (run h) (Forall keeps_properties).
+Lemma run_spec h : has_valid_tolerance h -> gives (run h) (Forall is_right).
 Proof. intros Tolerance. exact (play_spec _ _ _ Tolerance _ (new_world_ok h)). Qed.
 
-Lemma is_kept (property : moment -> bool) : (forall m, keeps_properties m -> property m = true) -> always property.
+Lemma is_kept (property : moment -> bool) : (forall m, is_right m -> property m = true) -> always property.
 Proof. intros Implies h Tolerance. apply forallb_forall, Forall_forall. eapply Forall_impl; [exact Implies|now apply run_spec]. Qed.

@@ -34,12 +34,12 @@ Definition is_well_formed w x :=
     (SendState.attempts (state_of (callers w id)) <? 2^31 - 1) && (counted w <? 2^63 - 1)
   end.
 
-(* Whether the send must take the event. It may ignore a route that comes unasked. *)
+(* Whether the send must take the event. After its first attempt, it need not wait for a route. *)
 Definition must_take (s : option send) e action :=
   match s with
   | None => SendEvent.kind e =? SendEventKind.begin
   | Some s => negb (has_finished (log s)) && negb (SendEvent.kind e =? SendEventKind.begin) &&
-              ((SendEvent.kind e =? SendEventKind.looked_up) ==> negb (SendAction.kind action =? SendActionKind.ignore)) &&
+              ((SendEvent.kind e =? SendEventKind.looked_up) ==> (count (log s) =? 0) || negb (SendAction.kind action =? SendActionKind.ignore)) &&
               (is_about_attempt e ==> (subject s e >=? 0))
   end.
 

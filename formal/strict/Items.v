@@ -29,13 +29,13 @@ Definition fits_last (r : result) l latest :=
   | Unknown => l <> R.stored
   end.
 
-Definition fits_both (r before : result) l cost :=
+Definition fits_both (r before : result) l cost latest :=
   match r, before with
   | Stored least _, Stored other most => Z.min least other <= cost <= most
   | Stored _ _, Untried => cost = 0
   | Busy, _ | Unsafe, Unsafe => 500 <= cost
   | Rejected, (Rejected | Failed) => l = R.failed
-  | Rejected, Stored _ most => l = R.rejected /\ cost <= most
+  | Rejected, Stored least most => l = R.rejected /\ cost <= most /\ 0 <= least <= latest
   | Rejected, Untried => l = R.rejected /\ cost = 0
   | GivenUp silence, _ => silence <= cost
   | _, _ => True
@@ -47,7 +47,7 @@ Definition item_ok count (i : FaultItem.t) (b : broker) :=
    busy_at b = FaultItem.busy_at i) /\
   (failing (FaultItem.last i) = true -> 500 <= FaultItem.cost i) /\
   (FaultItem.last i = R.stored -> has_declined b = false -> FaultItem.declines i = false) /\
-  fits_last (last b) (FaultItem.last i) (FaultItem.latest i) /\ fits_both (last b) (before b) (FaultItem.last i) (FaultItem.cost i).
+  fits_last (last b) (FaultItem.last i) (FaultItem.latest i) /\ fits_both (last b) (before b) (FaultItem.last i) (FaultItem.cost i) (FaultItem.latest i).
 
 Lemma new_item_ok count : 0 <= count -> item_ok count FaultItem.default new_broker.
 Proof. unfold item_ok, in_range. cbn. lia. Qed.

@@ -104,7 +104,7 @@ Lemma zero_last a : Z.max 0 a = Z.max a 0. Proof. apply Z.max_comm. Qed.
 #[global] Arguments passed_since /. #[global] Arguments waited /. #[global] Arguments never /. #[global] Arguments within /.
 #[global] Arguments is_i32 /. #[global] Arguments is_u32 /. #[global] Arguments is_i64 /. #[global] Arguments is_index {A} a i /.
 
-#[global] Arguments send_at m /. #[global] Arguments does m kind /. #[global] Arguments time_left s now /.
+#[global] Arguments send_at m /. #[global] Arguments is_valid m /. #[global] Arguments does m kind /. #[global] Arguments time_left s now /.
 #[global] Arguments is_oneway s /. #[global] Arguments is_named s /. #[global] Arguments is_first m /.
 #[global] Arguments no_connection what /.
 

@@ -60,6 +60,7 @@ Record broker := {
   asked_at : Z }.                  (* the start of the first attempt since an attempt has ended *)
 
 Definition new_broker := Build_broker Untried Untried false never never 0 never.
+Definition is_new b := match last b with Untried => (tried_at b =? never) && (asked_at b =? never) | _ => false end.
 Definition silence_of b now := if asked_at b =? never then 0 else waited (asked_at b) now.
 
 Definition note_start time selections b :=

@@ -19,7 +19,7 @@ Definition is_turn (brokers : Z) (t : Turn.t) :=
     let e := entry place in
     let b := seated (TurnEntry.seat e) in
     within 0 (TurnEntry.seat e) (Turn.seats t) && within 0 (TurnEntry.index e) (TurnBroker.queues b) &&
-    (get (TurnBroker.places b) (TurnEntry.index e) =? place) && all place (fun earlier => value (comes_before t (entry earlier) e))).
+    (get (TurnBroker.places b) (TurnEntry.index e) =? place) && ((place =? 0) || value (comes_before t (entry (place - 1)) e))).
 
 Definition attempts_made this := SendState.attempts (StrictSend.state this).
 Definition last_queue this := AttemptState.queue (get (StrictSend.attempts this) (attempts_made this - 1)).

@@ -58,10 +58,18 @@ Definition avoidance :=
 
 (* ---- 3, 5 and 6 ---- *)
 
-(* No broker of the list is known to be faster. A broker that has failed does not count. *)
+(* The time that a broker is known to take at least. *)
+Definition least_time b :=
+  Z.max (silence_of b (now m))
+        (if has_failed b then 1000000 else
+         match last b, before b with
+         | Stored least _, _ | Rejected, Stored least _ => least
+         | Busy, _ | Unsafe, _ => 500
+         | GivenUp silence, _ => silence
+         | _, _ => 0
+         end).
 Definition fastest :=
-  loop 0 (Turn.seats (topic_list m)) (fun seat best =>
-    Z.min best (match last (broker (broker_in (topic_list m) seat)) with Stored least _ => least | Failed => best | _ => 0 end)) 1000000.
+  loop 0 (Turn.seats (topic_list m)) (fun seat best => Z.min best (least_time (broker (broker_in (topic_list m) seat)))) 1000000.
 Definition about_as_fast := 2 * fastest + tolerance m.
 Definition was_within bound b (r : result) :=
   (silence_of b (now m) <=? bound) && match r with Untried => true | Stored _ most => most <=? bound | _ => false end.
@@ -147,26 +155,36 @@ Fixpoint doubts_route log :=
   end.
 
 Definition fails := does m SendActionKind.finish && negb (ends_as Ending.answered || ends_as Ending.handed_over || aborts (event m)).
+Definition is_valid :=
+  (SendRequest.service (request s) =? ServiceState.running) && Verdict.ok (SendRequest.verdict (request s)) && negb (is_named s).
 Definition can_try_another_broker :=
-  (SendRequest.service (request s) =? ServiceState.running) && Verdict.ok (SendRequest.verdict (request s)) && negb (is_named s) &&
-  ((SendRequest.cached (request s) =? Cached.queues) || was_routed (log s)) && negb (had_final_error (log s)) &&
+  is_valid && ((SendRequest.cached (request s) =? Cached.queues) || was_routed (log s)) && negb (had_final_error (log s)) &&
   (reached (log s) <? allowed (request s)) && (time_left s (now m) >=? 10) && has_untried_broker m.
 (* The test holds for the delay of each untried broker that is known to work, and is about as fast as the fastest. *)
 Definition beside_prompt_broker test :=
   every_broker (fun b => has_tried s b || if_working b (fun delay => (delay <=? about_as_fast) ==> test delay)).
-Definition has_reason_to_wait delay :=
+Definition others_are_new := every_broker (fun b => has_tried s b || is_new (broker b)).
+(* Beyond its cap, an open attempt is a reason for a time of `patience`, in short steps. *)
+Definition has_reason_to_wait patience :=
   had_tried_all (log s) || (now m + limit <=? looks_up_until (log s)) ||
   some_attempt s (fun a => let wait := passed_since (since a) (now m) in
-                           is_open a && ((wait + limit <=? cap) || ((wait <=? 4 * delay + 3 * tolerance m) && (limit <=? cap)))).
+                           is_open a && ((wait + limit <=? cap) || ((wait <=? patience) && (limit <=? Z.max 10 (Z.quot cap 10))))).
 
-Definition delivery :=
+Definition looks_up_first :=
+  fits m && (SendEvent.kind (event m) =? SendEventKind.begin) && is_valid && negb (SendRequest.cached (request s) =? Cached.queues) &&
+  (SendRequest.timeout (request s) >=? 10) ==> does m SendActionKind.lookup.
+Definition keeps_trying :=
   (fails && some_attempt s is_open ==> (time_left s (now m) <=? 0)) &&
   (can_try_another_broker ==>
      negb fails &&
      (chooses ==> negb (has_tried s chosen) &&
                   (is_first || beside_prompt_broker (fun _ => match last (broker chosen) with Stored _ _ => true | _ => false end))) &&
      (does m SendActionKind.lookup ==> doubts_route (log s) && (2 * limit <=? time_left s (now m))) &&
-     (does m SendActionKind.wait ==> beside_prompt_broker has_reason_to_wait)).
+     (does m SendActionKind.wait ==>
+        has_reason_to_wait (2 ^ 61) && beside_prompt_broker (fun delay => has_reason_to_wait (4 * delay + 3 * tolerance m)) &&
+        (others_are_new ==> has_reason_to_wait (3 * Z.min cap (time_left s (now m)))))).
+
+Definition delivery := looks_up_first && keeps_trying.
 
 (* ---- 9 ---- *)
 

@@ -23,6 +23,8 @@ Qed.
 (* What the send must know of a selection that chose the broker b, at which its attempt `tried` was the last. *)
 Definition suits m (item : FaultItem.t) b tried :=
   0 <= tried /\ (tried >? 0) = has_tried (send_at m) b /\ (has_untried_broker m = true -> tried = 0) /\
+  (tried = 0 -> others_are_new m = true ->
+     FaultItem.last item = R.none /\ FaultItem.attempted_at item = -1 /\ FaultItem.silent_since item = -1) /\
   forall delay, is_prompt m delay -> 0 < count (log (send_at m)) -> FaultItem.last item = R.stored /\
     expected item (now m) <= 2 * delay + tolerance m.
 
@@ -87,14 +89,14 @@ Qed.
 
 Lemma about_as_fast_is_below : tolerance m <= about_as_fast m <= T.
 Proof.
-  assert (0 <= fastest m <= 1000000 /\ forall s, is_seat s -> let i := get items (broker_in turn s) in failing (FaultItem.last i) = true \/
-    fastest m <= FaultItem.latest i) as [Fastest Lowest].
+  pose (is_slower f s := let i := get items (broker_in turn s) in failing (FaultItem.last i) = true \/ f <= expected i (now m)).
+  assert (0 <= fastest m <= 1000000 /\ forall s, is_seat s -> is_slower (fastest m) s) as [Fastest Lowest].
   { pose proof (sizes (has_turn _ _ Ok)) as (Seats & _). unfold fastest.
-    apply (loop_rule (fun n f => 0 <= f <= 1000000 /\ forall s, 0 <= s < n -> let i := get items (broker_in turn s) in
-      failing (FaultItem.last i) = true \/ f <= FaultItem.latest i));
-      [apply Seats|split; [lia|intros; lia]|].
-    intros n f _ [F Lowest]. know (broker_in turn n). clear Both Failing Declines. split; [destruct (last _); cbn in Last; lia|].
-    intros s S. destruct (Z.eq_dec s n) as [->|]; [|specialize (Lowest s ltac:(lia))]; destruct (last _); cbn in *; lia. }
+    apply (loop_rule (fun n f => 0 <= f <= 1000000 /\ forall s, 0 <= s < n -> is_slower f s)); [apply Seats|split; [lia|intros; lia]|].
+    intros n f _ [F Lowest]. know (broker_in turn n). unfold least_time. rewrite Silent. split; [lia|]. intros s S.
+    destruct (Z.eq_dec s n) as [->|]; [|specialize (Lowest s ltac:(lia))]; unfold is_slower in *; cbv zeta in *; [|lia].
+    clear - Last Both Range. unfold has_failed. destruct (last _); try destruct (before _); cbn in Last, Both; lia. }
+  unfold is_slower in Lowest.
   pose proof (has_ranges _ _ Ok) as (_ & _ & _ & _ & Tolerance). cbn in Tolerance. unfold about_as_fast, threshold.
   destruct (threshold_spec _ _ Ok) as (_ & _ & [->|(s & S & ->)]); [lia|]. specialize (Lowest s S).
   pose proof (proj2 (beside_spec _ _ Ok s)) as Beside.
@@ -171,8 +173,12 @@ Qed.
 
 Lemma choice_suits : suits m (get items chosen) chosen (Mark.tried (get marks chosen)).
 Proof.
-  split; [apply (has_marks _ _ Ok)|]. split; [apply (sees_marks Sees)|]. split.
+  split; [apply (has_marks _ _ Ok)|]. split; [apply (sees_marks Sees)|]. split; [|split].
   - intros (seat & S & Untried%negb_true_iff)%any_true. now apply (beats seat).
+  - intros Untried New. destruct (of_place (has_turn _ _ Ok) _ (proj1 choice_exists)) as (S & _).
+    apply (proj1 (all_true _ _)) with (2 := S) in New. change (has_tried (send_at m) chosen || is_new (known chosen) = true) in New.
+    rewrite <- (proj1 (sees_marks Sees chosen)), Untried in New. know (broker_of turn place). unfold is_new in New.
+    destruct (last _); try discriminate. cbn in Last, New. clear - Last New Tried Asked. lia.
   - intros delay (seat & S & Untried & Works & Fast) Retry.
     destruct (working_is_a_standard seat delay S Works) as (Low & _ & Stored & Expected).
     pose proof about_as_fast_is_below. pose proof (has_items _ _ Ok (broker_in turn seat)) as (Cost & _). cbn in Cost.

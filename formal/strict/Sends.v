@@ -23,9 +23,13 @@ Definition stories brokers_ (st : S.t) (s : send) :=
   (S.is_final st = true -> is_named s = false -> had_final_error (log s) = true) /\
   (S.stale st = true -> doubts_route (log s) = true /\ 0 < count (log s)) /\
   (S.phase st = SendPhase.idle -> S.resume_at st = 0 /\ count (log s) = 0) /\
-  (S.phase st = SendPhase.refreshing -> S.resume_at st = looks_up_until (log s)) /\
-  (S.phase st = SendPhase.pausing -> is_named s = true \/ had_tried_all (log s) = true) /\
+  (S.phase st = SendPhase.refreshing -> S.resume_at st = looks_up_until (log s) /\ 0 < count (log s)) /\
+  (S.phase st = SendPhase.pausing -> (is_named s = true \/ had_tried_all (log s) = true) /\ 0 < count (log s)) /\
   (is_named s = true -> 0 <= Queue.broker (SendRequest.queue (request s)) < brokers_) /\ has_finished (log s) = false.
+
+(* Before its first attempt, a send can only wait for its route. *)
+Definition is_under_way st (s : send) := S.phase st <> SendPhase.idle /\ (count (log s) = 0 -> S.phase st <= SendPhase.looking_up_template).
+#[global] Arguments is_under_way st s /.
 
 Definition books brokers_ st s := numbers st s /\ stories brokers_ st s.
 
@@ -45,10 +49,13 @@ Ltac keep_books Stories :=
 Definition with_action m action queue :=
   Build_moment (now m) (tolerance m) (topic_list m) (event m) (fits m) (noted m) (resent m) (passed_over m) action queue (isolated m).
 
-Definition may_wait m limit := forall delay, is_prompt m delay -> let s := send_at m in
+Definition is_patience m patience :=
+  patience = time_end \/ (exists delay, is_prompt m delay /\ patience = 4 * delay + 3 * tolerance m) \/
+  others_are_new m = true /\ patience = 3 * Z.min (cap_of (request (send_at m))) (time_left (send_at m) (now m)).
+Definition may_wait m limit := forall patience, is_patience m patience -> let s := send_at m in
   had_tried_all (log s) = true \/ now m + limit <= looks_up_until (log s) \/
   exists i, 0 <= i < count (log s) /\ is_open (attempts s i) = true /\ let wait := passed_since (since (attempts s i)) (now m) in
-            (wait + limit <= cap_of (request s) \/ wait <= 4 * delay + 3 * tolerance m /\ limit <= cap_of (request s)).
+            (wait + limit <= cap_of (request s) \/ wait <= patience /\ limit <= Z.max 10 (Z.quot (cap_of (request s)) 10)).
 Definition first_has_waited m := let s := send_at m in let first := attempts s 0 in
   count (log s) = 1 -> is_open first = true -> Z.min (cap_of (request s)) (time_at_start first) <= passed_since (since first) (now m).
 Definition after_wait m := if has_untried_broker m then send_at m else note WaitsWithAllTried (send_at m).
@@ -58,7 +65,8 @@ Lemma much_faster_safe count item wait patience time tolerance :
     gives (is_much_faster item wait patience time tolerance) (fun _ => True).
 Proof. unfold in_range. intros. pose proof (silent_for_range (FaultItem.silent_since item) time). enter. now execute. Qed.
 Lemma much_faster_value item wait patience time tolerance :
-  FaultItem.last item = R.stored -> 2 * expected item time + tolerance < wait ->
+  FaultItem.last item = R.stored /\ 2 * expected item time + tolerance < wait \/
+  FaultItem.last item = R.none /\ FaultItem.attempted_at item = -1 /\ FaultItem.silent_since item = -1 /\ 3 * patience <= wait <= time ->
     value (is_much_faster item wait patience time tolerance) = true.
 Proof. intros. unfold is_much_faster. cbn. by_cases; simplify; lia. Qed.
 #[global] Arguments is_much_faster : simpl never.
@@ -71,13 +79,12 @@ Notation state := StrictSend.state.
 Notation time_left_at m := (time_left (send_at m) (now m)).
 
 Definition goes_on m this (n : notes) :=
-  follows m this n /\ (has_finished (log (the_send n)) = true /\ S.phase (state this) = SendPhase.done \/ books (state this) (the_send n) /\
-    S.phase (state this) <> SendPhase.idle).
+  follows m this n /\ (has_finished (log (the_send n)) = true /\ S.phase (state this) = SendPhase.done \/ books (state this) (the_send n) /\ is_under_way (state this) (the_send n)).
 
 (* `selected`: the queue that a selection has just chosen. *)
 Definition acts_well selected m (result : SendAction.t * StrictSend.t) :=
   let m' := with_action m (fst result) (last_queue (snd result)) in
-  copies m' = true /\ one_honest_result m' = true /\ delivery m' = true /\ (chooses m' = true -> selected = Some (queue m')) /\
+  copies m' = true /\ one_honest_result m' = true /\ keeps_trying m' = true /\ (chooses m' = true -> selected = Some (queue m')) /\
     goes_on m (snd result) (note_action m').
 
 (* The event fits, and does not end the send by itself. *)
@@ -86,16 +93,17 @@ Definition is_calm m :=
   count (log (send_at m)) < room /\ count (log (send_at m)) + 1 < i32_end /\ selections (noted m) + 1 < i64_end /\
     1 <= tolerance m <= 1000000.
 
-Ltac judge := unfold acts_well, copies, delivery, chooses, fails, ends_as, note_action; cbv zeta; cbn [fst snd];
+Ltac judge := unfold acts_well, copies, keeps_trying, chooses, fails, ends_as, note_action; cbv zeta; cbn [fst snd];
   repeat change (can_try_another_broker (with_action ?m _ _)) with (can_try_another_broker m);
   repeat change (has_untried_broker (with_action ?m _ _)) with (has_untried_broker m);
   repeat change (beside_prompt_broker (with_action ?m _ _)) with (beside_prompt_broker m);
+  repeat change (others_are_new (with_action ?m _ _)) with (others_are_new m);
   cbn [does send_at with_action action queue noted now event fits resent].
 
 Lemma can_try_means m st : books st (send_at m) -> can_try_another_broker m = true ->
   is_named (send_at m) = false /\ has_untried_broker m = true /\ S.is_final st = false /\ 0 < S.attempts_left st /\ 10 <= time_left_at m /\
   ~ SendPhase.looking_up <= S.phase st <= SendPhase.looking_up_template.
-Proof. intros [(_ & _ & _ & Left & _) (_ & _ & Looking & Final & _)]. unfold can_try_another_broker. rewrite !andb_true_iff. lia. Qed.
+Proof. intros [(_ & _ & _ & Left & _) (_ & _ & Looking & Final & _)]. unfold can_try_another_broker, is_valid. rewrite !andb_true_iff. lia. Qed.
 
 Lemma finishes_well selected m action next :
   let s := send_at m in let ending := SendEnd.ending (SendAction.end_ action) in
@@ -161,7 +169,7 @@ Proof. intros [Numbers Stories]. unfold after_wait. destruct (has_untried_broker
 unfold stories. cbn. tauto. Qed.
 
 Lemma wait_spec selected m this limit :
-  is_calm m -> follows m this (noted m) -> books (state this) (after_wait m) -> S.phase (state this) <> SendPhase.idle /\ 0 < limit /\
+  is_calm m -> follows m this (noted m) -> books (state this) (after_wait m) -> is_under_way (state this) (send_at m) /\ 0 < limit /\
     0 < time_left_at m ->
   (can_try_another_broker m = true -> may_wait m (Z.min limit (time_left_at m))) ->
     gives (StrictSend_wait this limit) (acts_well selected m).
@@ -169,19 +177,23 @@ Proof.
   intros Calm Tracks Books Limit Reason. open_send Tracks. clear Attempts SomeOpen Table. unfold after_wait in Books. cbn in Limit.
   destruct (has_untried_broker m) eqn:Untried; open_books Books; enter; execute; enter; execute; simplify; judge; rewrite Untried;
     cbn -[one_honest_result].
-  all: splits; try easy.
+  all: splits; try reflexivity; try discriminate.
   all: try solve [split; [exact Tracks|right; split; [keep_books Stories|cbn; lia]]].
   all: try solve [eapply proj1, (is_honest m); [exact Calm|eauto|cbn; auto|cbn; lia]].
-  all: destruct (can_try_another_broker m); [|reflexivity]; apply beside_prompt_true; intros delay Prompt; unfold has_reason_to_wait; cbn;
-    rewrite !orb_true_iff.
-  all: destruct (Reason eq_refl delay Prompt) as [?|[Looks|(i & I & Opened & Short)]]; [auto|left; right; cbn in Looks; lia|].
-  all: right; apply any_true; exists i; cbn in *; split; lia.
+  all: destruct (can_try_another_broker m); [|reflexivity]; specialize (Reason eq_refl).
+  all: lazymatch goal with |- context [has_reason_to_wait ?moment] =>
+         assert (Has : forall patience, is_patience m patience -> has_reason_to_wait moment patience = true) end.
+  1, 3: intros patience Patience; unfold has_reason_to_wait; cbn; rewrite !orb_true_iff.
+  1, 2: destruct (Reason patience Patience) as [?|[Looks|(i & I & Opened & Short)]]; [auto|left; right; cbn in Looks; lia|].
+  1, 2: right; apply any_true; exists i; cbn in *; split; lia.
+  all: rewrite Has, beside_prompt_true by (intros; try apply Has; unfold is_patience; eauto).
+  all: destruct (others_are_new m) eqn:New; [apply Has; now do 2 right|reflexivity].
 Qed.
 #[global] Arguments StrictSend_wait : simpl never.
 
 Lemma ask_for_route_spec selected m this limit :
   is_calm m -> follows m this (noted m) -> books (state this) (note (LooksUpUntil (now m + limit)) (send_at m)) ->
-  S.phase (state this) <> SendPhase.idle /\ 0 < limit <= time_left_at m ->
+  is_under_way (state this) (send_at m) /\ 0 < limit <= time_left_at m ->
   (can_try_another_broker m = true -> doubts_route (log (send_at m)) = true /\ 2 * limit <= time_left_at m) ->
   gives (StrictSend_ask_for_route this limit) (acts_well selected m).
 Proof.
@@ -205,7 +217,7 @@ Lemma attempts_well selected m st action next :
                (count (log s) <> 0 -> forall delay, is_prompt m delay -> match last (brokers (noted m) broker) with Stored _ _ =>
                  true | _ => false end = true))
   end ->
-  books (state next) (note (TimerDue (now m + SendAction.limit action)) (the_send after)) /\ S.phase (state next) <> SendPhase.idle ->
+  books (state next) (note (TimerDue (now m + SendAction.limit action)) (the_send after)) /\ is_under_way (state next) (the_send after) ->
     acts_well selected m (action, next).
 Proof.
   cbv zeta. intros Calm Stories Kind Limit Tracks First Right Books.
@@ -232,7 +244,7 @@ Lemma refresh_spec selected m this : is_calm m -> can_start m this -> S.stale (s
 Proof.
   intros Calm (Tracks & Books & _ & _ & Ready) Stale. open_send Tracks. clear Attempts SomeOpen Table. open_books Books.
   cbn in Ready, Stale.
-  pose proof Stories as (_ & _ & _ & _ & Doubts & _). apply Doubts, proj1 in Stale.
+  pose proof Stories as (_ & _ & _ & _ & Doubts & _). apply Doubts in Stale as [Stale Some]. cbn in Some.
   assert (forall t, 10 <= t -> 0 < Z.quot t 2 /\ 2 * Z.quot t 2 <= t) as Half by (clear; intros; Z.quot_rem_to_equations; lia).
   specialize (Half _ (proj2 (proj2 Ready))). enter. execute.
   apply ask_for_route_spec; [exact Calm|exact Tracks|keep_books Stories|simplify; lia|split; [exact Stale|simplify; lia]].
@@ -240,8 +252,8 @@ Qed.
 #[global] Arguments StrictSend_refresh : simpl never.
 
 Lemma pause_spec selected m this :
-  is_calm m -> can_start m this -> is_named (send_at m) = true \/ has_untried_broker m = false ->
-    gives (StrictSend_pause this) (acts_well selected m).
+  is_calm m -> can_start m this ->
+  (is_named (send_at m) = true \/ has_untried_broker m = false) /\ 0 < count (log (send_at m)) -> gives (StrictSend_pause this) (acts_well selected m).
 Proof.
   intros Calm (Tracks & Books & _ & _ & Ready) AllTried. pose proof (can_try_means m _ Books) as Can. open_send Tracks.
   clear Attempts SomeOpen Table. open_books Books. cbn in Ready, AllTried.
@@ -253,15 +265,15 @@ Proof.
 Qed.
 #[global] Arguments StrictSend_pause : simpl never.
 
-Lemma select_again_later_spec selected m this : is_calm m -> can_start m this ->
-  (can_try_another_broker m = true -> forall delay, is_prompt m delay -> exists i, 0 <= i < count (log (send_at m)) /\
-     is_open (attempts (send_at m) i) = true /\ passed_since (since (attempts (send_at m) i)) (now m) <= 4 * delay + 3 * tolerance m) ->
+Lemma select_again_later_spec selected m this : is_calm m -> can_start m this -> 0 < S.open (state this) ->
+  (can_try_another_broker m = true -> forall patience, is_patience m patience -> exists i, 0 <= i < count (log (send_at m)) /\
+     is_open (attempts (send_at m) i) = true /\ passed_since (since (attempts (send_at m) i)) (now m) <= patience) ->
   gives (StrictSend_select_again_later this) (acts_well selected m).
 Proof.
-  intros Calm (Tracks & Books & _ & _ & Ready) Reason. pose proof Books as [(_ & Cap & _ & _ & _ & _ & Least & _) _].
-  assert (Z.quot (S.cap (state this)) 10 <= S.cap (state this)) by (clear - Least; Z.quot_rem_to_equations; lia). enter. execute.
-  apply wait_spec; [exact Calm|exact Tracks|now apply books_after_wait|cbn in *; simplify; lia|].
-  intros Can delay Prompt. destruct (Reason Can delay Prompt) as (i & ? & ? & ?). right. right. exists i. cbn in *. simplify. lia.
+  intros Calm (Tracks & Books & _ & _ & Ready) Open Reason. pose proof Books as [(_ & Cap & Numbers) _]. enter. execute.
+  apply wait_spec; [exact Calm|exact Tracks|now apply books_after_wait|cbn in *; simplify; lia|]. clear Numbers.
+  intros Can patience Patience. destruct (Reason Can patience Patience) as (i & ? & ? & ?). right. right. exists i. cbn in *. simplify.
+  rewrite Cap. lia.
 Qed.
 #[global] Arguments StrictSend_select_again_later : simpl never.
 
@@ -270,7 +282,7 @@ Lemma none_selected_spec selected m this :
 Proof.
   intros Calm Ready AllTried.
   assert (can_try_another_broker m = false) by (unfold can_try_another_broker; rewrite AllTried; apply andb_false_r).
-  enter. execute; [now apply refresh_spec|apply select_again_later_spec; auto; congruence|apply fail_spec; auto; try apply Ready; lia].
+  enter. execute; [now apply refresh_spec|apply select_again_later_spec; [assumption..|lia|congruence]|apply fail_spec; auto; try apply Ready; lia].
 Qed.
 #[global] Arguments StrictSend_none_selected : simpl never.
 
@@ -298,14 +310,19 @@ Proof.
   destruct (newest_is m this Tracks) as (NewestSafe & i & Newest). open_send Tracks. clear Attempts SomeOpen. open_books Books.
   cbn in Ready, Limits, Suits, NewestSafe, Newest.
   pose proof Table as (Size & Tolerance & Counted & Selections & Items). specialize (Items broker). subst broker.
-  assert (0 < tried -> SendRequest.explicit_queue (request (the_send (noted m))) = true \/ has_untried_broker m = false) as AllTried.
-  { clear - Suits. destruct (SendRequest.explicit_queue _); [auto|]. destruct Suits as (_ & _ & _ & ? & _). lia. }
-  enter. statement; try solve [apply NewestSafe; lia | eapply much_faster_safe; [apply Items|lia..]]. statement.
-  { apply select_again_later_spec; auto. intros Can%(can_try_means m _ Books)%proj1 delay Prompt. cbn in Can. rewrite Can in Suits.
-    destruct Suits as (_ & _ & _ & _ & Quick).
-    destruct (Quick delay Prompt) as [Stored Expected]; [cbn; lia|]. exists i. cbn.
+  assert (0 < tried -> (is_named (send_at m) = true \/ has_untried_broker m = false) /\ 0 < count (log (send_at m))) as AllTried.
+  { clear - Suits. cbn. destruct (SendRequest.explicit_queue _); [lia|]. destruct Suits as (_ & _ & Tried & ? & _). intros.
+    replace (tried >? 0) with true in Tried by lia. symmetry in Tried. apply any_true in Tried as (? & Count & _). cbn in Count. lia. }
+  apply aside in AllTried. enter. statement; try solve [apply NewestSafe; lia | eapply much_faster_safe; [apply Items|lia..]]. statement.
+  { apply select_again_later_spec; [assumption..|cbn; lia|]. intros (Can & Untried & _)%(can_try_means m _ Books) patience Patience.
+    cbn in Can. rewrite Can in Suits. destruct Suits as (_ & _ & _ & Zero & New & Quick). exists i. cbn.
     match type of Branch with context [is_much_faster ?item ?wait ?patience ?time ?tolerance] =>
-      pose proof (much_faster_value item wait patience time tolerance Stored) end. lia. }
+      pose proof (much_faster_value item wait patience time tolerance) as Faster end.
+    destruct Newest as [?|(I & Opened & <- & Since & _)]; [clear - Branch H; lia|]. do 2 (split; [assumption|]).
+    destruct Patience as [->|[(delay & Prompt & ->)|[Others ->]]]; [clear - Since Time; lia| |].
+    - specialize (Quick delay Prompt). cbn in Quick. clear - Quick Faster Branch Tolerance I. lia.
+    - specialize (New (Zero Untried) Others). cbn. clear - New Faster Branch Since Time Cap. lia. }
+  destruct AllTried as [AllTried].
   clear Branch Newest NewestSafe. execute; [apply refresh_spec; auto; cbn; lia|apply pause_spec; auto; apply AllTried; lia|..];
     clear Branch Branch0 AllTried.
   all: destruct (SendRequest.explicit_queue (request (the_send (noted m)))) eqn:Named; try discriminate.
@@ -315,7 +332,7 @@ Proof.
   all: eapply attempts_well; rewrite ?Resent, ?Queue;
     [exact Calm|exact Stories|exact Kind|exact Limit|exact Next|exact First| |rewrite State; split; [keep_books Stories|cbn; lia]].
   all: cbn; (split; [lia|]); rewrite Named; try discriminate; intros _.
-  destruct Suits as (Selected & _ & Tried & Untried & Quick). split; [exact Selected|]. split; [cbn in Tried; clear - Tried Untried; lia|].
+  destruct Suits as (Selected & _ & Tried & Untried & _ & Quick). split; [exact Selected|]. split; [cbn in Tried; clear - Tried Untried; lia|].
   intros Retry delay Prompt. destruct (Quick delay Prompt) as [Stored _]; [cbn; lia|]. destruct Items as (_ & _ & _ & _ & Last & _).
   clear - Stored Last. destruct (last _); cbn in Last; lia.
 Qed.
@@ -356,7 +373,7 @@ Proof.
   all: try solve [simplify; arithmetic].
   all: pose proof Stories as (_ & _ & Looking & _ & _ & Idle & Refreshing & Pausing & _); cbn in Looking, Idle, Refreshing, Pausing;
     try solve [simplify; arithmetic].
-  all: intros delay _; simplify; destruct Newest as [Newest].
+  all: intros patience _; simplify; destruct Newest as [Newest].
   all: first [apply or_assoc; left; lia | right; right; exists i; clear Looking Idle Refreshing Pausing; arithmetic].
 Qed.
 #[global] Arguments StrictSend_next : simpl never.

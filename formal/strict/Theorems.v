@@ -1,8 +1,9 @@
 (* What is proved about the C++ source of the rule. Properties.v has the properties, and History.v says what `always` means:
    at every moment of every history, with any number of brokers, queues, topics, sends and events. *)
-From Strict Require Import Machine Properties History Histories Symmetry.
+From Strict Require Import Machine Source Producer Properties History.
+From Strict Require Turns Histories Symmetry.  (* not imported, so the proofs can't change the meaning of a word *)
 
-Ltac by_induction := apply is_kept; intros m Kept; apply Kept.
+Ltac by_induction := apply Histories.is_kept; intros m Kept; try (apply andb_true_iff; split; apply Kept); apply Kept.
 
 Theorem isolated_broker_is_never_chosen : always Properties.isolated_broker_is_never_chosen.  Proof. by_induction. Qed.
 Theorem avoidance : always Properties.avoidance.                                              Proof. by_induction. Qed.
@@ -13,7 +14,15 @@ Theorem no_harm : always Properties.no_harm.                                    
 Theorem copies : always Properties.copies.                                                    Proof. by_induction. Qed.
 Theorem one_honest_result : always Properties.one_honest_result.                              Proof. by_induction. Qed.
 Theorem chosen_queue_exists : always Properties.chosen_queue_exists.                          Proof. by_induction. Qed.
-Theorem names_and_dates_do_not_matter : History.names_and_dates_do_not_matter.                Proof. exact runs_alike. Qed.
+Theorem names_and_dates_do_not_matter : History.names_and_dates_do_not_matter.                Proof. exact Symmetry.runs_alike. Qed.
 
 (* No overflow, no division by 0 and no bad index. So the compiled code computes what the other theorems speak of. *)
-Theorem no_undefined_behaviour : forall h, has_valid_tolerance h -> safe (run h).             Proof. apply run_spec. Qed.
+Theorem no_undefined_behaviour : forall h, has_valid_tolerance h -> safe (run h).
+Proof. apply Histories.run_spec. Qed.
+
+(* The same for the two functions with which the caller builds a turn. *)
+Theorem seats_are_safe : forall i n, 0 <= i < n -> n <= 65536 -> safe (seat_of i n).
+Proof. apply Turns.seat_of_spec. Qed.
+Theorem order_is_safe : forall brokers t p q, is_turn brokers t = true -> 0 <= p < Turn.size t -> 0 <= q < Turn.size t ->
+  safe (comes_before t (get (Turn.entries t) p) (get (Turn.entries t) q)).
+Proof. intros brokers t p q Ok%Turns.is_turn_ok. apply (Turns.comes_before_safe Ok). Qed.

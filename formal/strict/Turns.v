@@ -16,14 +16,14 @@ Record turn_ok brokers t : Prop := {
     0 <= place_at t s k < Turn.size t /\ seat_at t (place_at t s k) = s /\ index_at t (place_at t s k) = k;
   of_place : forall p, 0 <= p < Turn.size t ->
     0 <= seat_at t p < Turn.seats t /\ 0 <= index_at t p < queues_at t (seat_at t p) /\ place_at t (seat_at t p) (index_at t p) = p;
-  sorted : forall p q, 0 <= p < q -> q < Turn.size t -> value (comes_before t (get (Turn.entries t) p) (get (Turn.entries t) q)) = true }.
+  sorted : forall p, 0 < p < Turn.size t -> value (comes_before t (get (Turn.entries t) (p - 1)) (get (Turn.entries t) p)) = true }.
 Arguments sizes {_ _}. Arguments of_seat {_ _}. Arguments of_queue {_ _}. Arguments of_place {_ _}. Arguments sorted {_ _}.
 
 Lemma is_turn_ok brokers t : is_turn brokers t = true -> turn_ok brokers t.
 Proof.
   unfold is_turn, within. rewrite !andb_true_iff, !all_true. intros [[Sizes Seats] Places].
   split; [lia|intros s S; specialize (Seats s S)|intros s k S K; specialize (Seats s S)|intros p P; specialize (Places p P)|
-          intros p q P Q; specialize (Places q ltac:(lia))]; rewrite ?andb_true_iff, ?all_true in *; unpack; try lia; auto.
+          intros p P; specialize (Places p ltac:(lia))]; rewrite ?andb_true_iff, ?all_true in *; unpack; try lia; auto.
   match goal with All : forall i, _ <= _ < queues_at _ s -> _ |- _ => specialize (All k ltac:(lia)) end. lia.
 Qed.
 
@@ -42,6 +42,9 @@ Proof.
 Qed.
 #[global] Arguments place_of : simpl never.
 
+Lemma seat_of_spec i n : 0 <= i < n -> n <= 65536 -> gives (seat_of i n) (fun seat => 0 <= seat < n).
+Proof. intros. enter. execute; Z.quot_rem_to_equations; lia. Qed.
+
 Section InATurn.
 Context {brokers t} (Ok : turn_ok brokers t).
 
@@ -50,9 +53,6 @@ Lemma key_range p : 0 <= p < Turn.size t -> 0 <= index_at t p * Turn.seats t /\
 Proof. intros P. destruct (of_place Ok p P) as (S & ? & _). destruct (of_seat Ok _ S) as (_ & ? & _). destruct (sizes Ok) as (? & ? & _).
 nia. Qed.
 
-(* The two functions with which the caller builds the turn. *)
-Lemma seat_of_spec i n : 0 <= i < n -> n <= 65536 -> gives (seat_of i n) (fun seat => 0 <= seat < n).
-Proof. intros. enter. execute; Z.quot_rem_to_equations; lia. Qed.
 Lemma comes_before_safe p q : 0 <= p < Turn.size t -> 0 <= q < Turn.size t ->
   safe (comes_before t (get (Turn.entries t) p) (get (Turn.entries t) q)).
 Proof.
@@ -66,6 +66,20 @@ Proof.
   now execute.
 Qed.
 
+Notation key_at p := (index_at t p * Turn.seats t + seat_at t p).
+Lemma keys_grow p d : 0 <= d -> 0 <= p -> p + d < Turn.size t ->
+  key_at p * queues_at t (seat_at t (p + d)) <= key_at (p + d) * queues_at t (seat_at t p).
+Proof.
+  intros D. pattern d. apply natlike_ind; [rewrite Z.add_0_r; lia| |exact D]. clear d D. intros d D Before P Q.
+  specialize (Before P ltac:(lia)). set (q := p + Z.succ d) in *. pose proof (sorted Ok q ltac:(lia)) as Next.
+  replace (q - 1) with (p + d) in Next by lia.
+  assert (Queues : forall x, 0 <= x < Turn.size t -> 0 < queues_at t (seat_at t x)) by (intros x X; pose proof (of_place Ok x X); lia).
+  assert (Step : key_at (p + d) * queues_at t (seat_at t q) <= key_at q * queues_at t (seat_at t (p + d)))
+    by (revert Next; clear; cbn; by_cases; cbn; lia).
+  pose proof (Queues p ltac:(lia)) as A. pose proof (Queues (p + d) ltac:(lia)) as B. pose proof (Queues q ltac:(lia)) as C.
+  revert Before Step A B C. generalize (key_at p), (key_at (p + d)), (key_at q). clear. intros. apply (Z.mul_le_mono_pos_r _ _ _ B). nia.
+Qed.
+
 Lemma smaller_key s k s' k' :
   0 <= s < Turn.seats t -> 0 <= k < queues_at t s -> 0 <= s' < Turn.seats t -> 0 <= k' < queues_at t s' ->
   (k * Turn.seats t + s) * queues_at t s' < (k' * Turn.seats t + s') * queues_at t s -> place_at t s k < place_at t s' k'.
@@ -73,8 +87,8 @@ Proof.
   intros S K S' K' Less. destruct (of_queue Ok s k S K) as (P & Seat & Index), (of_queue Ok s' k' S' K') as (P' & Seat' & Index').
   destruct (Z.lt_total (place_at t s k) (place_at t s' k')) as [|[Same|Later]];
     [auto|rewrite Same in *; assert (s = s' /\ k = k') as [-> ->] by lia; lia|].
-  pose proof (sorted Ok (place_at t s' k') (place_at t s k) ltac:(lia) ltac:(lia)) as Before. revert Before.
-  cbn. rewrite Seat, Seat', Index, Index'. clear - Less. by_cases; cbn; lia.
+  pose proof (keys_grow (place_at t s' k') (place_at t s k - place_at t s' k')) as Before.
+  rewrite Zplus_minus, Seat, Seat', Index, Index' in Before. lia.
 Qed.
 
 Definition is_distance cursor s d :=

@@ -17,6 +17,9 @@ python3 -B "$here/translate.py" "$root/src" >Source.v
 if [ "$1" = prove ]; then
   compile_all Examples.v Theorems.v
   theorems Theorems.v Examples.v >theorems.tsv
+  for name in $(sed -n 's/^Finding \([a-z_]*\)(.*/\1/p' "$root/src/check/properties.h") no_undefined_behaviour; do
+    grep -q "^$name\s" theorems.tsv || die "Theorems.v has no theorem $name"
+  done
   check_assumptions
 else
   compile_all Extract.v

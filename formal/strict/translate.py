@@ -11,6 +11,7 @@ An assignment, or a call that changes the object, must be a whole statement, ini
 never matters. A reference is translated as a copy, so it is refused wherever its object could change meanwhile.
 """
 import json
+import pathlib
 import re
 import subprocess
 import sys
@@ -47,7 +48,12 @@ def descendants(node):
 
 def index(node, owner=None):
     declarations[node["id"]], owners[node["id"]] = node, owner
-    if node["kind"] == "TypeAliasDecl":
+    is_type = node["kind"] in ("TypeAliasDecl", "TypedefDecl", "EnumDecl") or node.get("completeDefinition")
+    if is_type and node["name"] in {**aliases, **enums, **structs}:
+        refuse(node, "is the name of two types")
+    if node["kind"] in ("TypeAliasDecl", "TypedefDecl"):
+        if is_reference(node):
+            refuse(node, "hides a reference")
         aliases[node["name"]] = type_of(node)
     elif node["kind"] == "EnumDecl":
         enums[owner := node["name"]] = node
@@ -80,7 +86,7 @@ def type_of(node):
 
 
 def is_reference(node):
-    return "&" in node["type"]["qualType"]
+    return "&" in node["type"]["qualType"] + node["type"].get("desugaredQualType", "")
 
 
 def fields_of(struct):
@@ -301,6 +307,8 @@ class Function:
         values = [self.value(argument, needs) for argument in arguments]
         if node["kind"] == "CXXMemberCallExpr":
             values.insert(0, self.object(target, needs))
+        elif bare(target)["kind"] != "DeclRefExpr":
+            refuse(callee, "is static, but is called on an object")
         if changes_object(callee):
             referred = [a for a, parameter in zip(arguments, children(callee, "ParmVarDecl")) if is_reference(parameter)]
             if values[0] != "this" or any(root_of(argument) in ("this", None) for argument in referred):
@@ -311,7 +319,7 @@ class Function:
 
     def declare(self, variable, initializer=None):
         name, is_constant = variable.get("name", "") + "'", variable["type"]["qualType"].startswith("const ")
-        if name in self.scope or variable.get("storageClass") or variable["kind"] not in ("VarDecl", "ParmVarDecl"):
+        if name in self.scope or variable.get("storageClass") or variable.get("tls") or variable["kind"] not in ("VarDecl", "ParmVarDecl"):
             refuse(variable, "hides another name, or is no plain variable")
         may_go_stale = initializer and (self.changes_this or self.scope.get(root_of(initializer), True))
         if is_reference(variable) and (not is_constant or may_go_stale) or self.changes_this and points_elsewhere(type_of(variable)):
@@ -390,7 +398,7 @@ class Function:
                 return needing(needs, f"if {test} then\n({inner(parts[1:2], rest)})\nelse\n({inner(parts[2:], rest)})")
             one, other = (inner(branch, lambda: f"ret {together(changed)}") for branch in (parts[1:2], parts[2:]))
             return needing(needs, f"do {together(changed)} <- (if {test} then\n({one})\nelse\n({other}));\n{rest()}")
-        if kind == "SwitchStmt":
+        if kind == "SwitchStmt" and parts[1]["kind"] == "CompoundStmt":
             value, body, labels = self.value(parts[0], needs), [], {}
             for statement in children(parts[1]):
                 while statement["kind"] in ("CaseStmt", "DefaultStmt"):
@@ -458,6 +466,9 @@ def translate(declaration):
 
 
 def main(source_folder):
+    for header in [*pathlib.Path(source_folder).glob("core/rule/*.h"), pathlib.Path(source_folder, "core/endings.h")]:
+        if re.search(r"^\s*(#|%:)(?!include |pragma once)", header.read_text(), re.M):
+            refuse({"name": header.name}, "uses the preprocessor, so another compiler may see other code")
     tree = subprocess.run(["clang++-16", "-std=c++20", "-I", source_folder, "-fsyntax-only", "-Xclang", "-ast-dump=json", "-Xclang",
                            "-ast-dump-filter=sidestep", "-xc++", "-"],
                           input='#include "core/rule/send.h"', text=True, stdout=subprocess.PIPE, check=True).stdout

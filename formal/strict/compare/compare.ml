@@ -34,10 +34,10 @@ let rec same tree value =
     Obj.size value = List.length members && List.for_all Fun.id (List.mapi (fun i m -> same m (Obj.field value i)) members)
   | Array elements -> Array.for_all Fun.id (Array.mapi (fun i e -> same e ((Obj.obj value).get (to_z i))) elements)
 
-(* The proofs assume `is_turn`. Its time grows with the square of the size. *)
+(* The proofs assume `is_turn`. *)
 let select_in_turn view cursor =
   let turn = view.SelectionView.turn in
-  if of_z turn.Turn.size <= 64 && not (is_turn view.SelectionView.table.size_of turn) then
+  if not (is_turn view.SelectionView.table.size_of turn) then
     failwith "the core has built a turn that is_turn refuses";
   select_strict view cursor
 
