@@ -57,8 +57,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     if (const auto* clock = std::get_if<core::SetClock>(&event)) now = clock->now;
     const core::Outcome of_core = planted == 0 ? input.core.step(event) : step_with_fault(input.core, event, now);
     const core::Outcome of_model = model.step(event);
-    if (input.revision.strict() && !last) checked(event);
-    require(checked.check().first_broken().empty(), checked.check().first_broken().c_str());
+    if (!last) checked(event);  // for a Java release this only shows that the check survives any trace
+    require(!input.revision.strict() || checked.check().first_broken().empty(), checked.check().first_broken().c_str());
     if (of_core == of_model) continue;
     const std::string why = std::string(input.revision.name) + ": core " + boost::json::serialize(check::to_json(of_core)) + ", model " +
                             boost::json::serialize(check::to_json(of_model));

@@ -12,6 +12,9 @@ using core::Ending;
 using core::Millis;
 using core::What;
 
+// The times between attempts that 2 and 3 promise.
+constexpr Millis kShortRest = 500, kLongRest = 2000, kLongestRest = 30000;
+
 Finding broken_by(std::string why) { return {Finding::broken, std::move(why)}; }
 Finding holds_if_at_stake(bool at_stake) { return {at_stake ? Finding::holds : Finding::not_at_stake}; }
 std::string in_ms(Millis time) { return std::to_string(time) + " ms"; }
@@ -73,7 +76,8 @@ bool is_within(const BrokerResult& result, Millis bound) {
 bool has_right(const SendMoment& m, Right right, const BrokerNotes& b, Millis as_fast) {
   const auto was_within = [&](Millis bound, const BrokerResult& result) { return b.silence(m.now) <= bound && is_within(result, bound); };
   switch (right) {
-    case Right::recovered: return has_rested(m, b, 30000, 30) || (!b.has_declined && was_within(m.tolerance, b.last));
+    case Right::recovered:
+      return has_rested(m, b, kLongestRest, kLongestRest / 1000) || (!b.has_declined && was_within(m.tolerance, b.last));
     case Right::as_fast: return !b.has_declined && was_within(as_fast, b.last);
     case Right::unharmed:
     default:
@@ -254,7 +258,7 @@ Finding avoidance(const SendMoment& m) {
   if (!best) return {};
   const auto must_rest = [&](const BrokerNotes& b) {
     const bool is_much_worse = lateness(m, b) >= std::max<Millis>(500, 5 * (2 * *best + m.tolerance));
-    return (has_failed(b) && !has_rested(m, b, 500, 0)) || (is_much_worse && !has_rested(m, b, 2000, 2));
+    return (has_failed(b) && !has_rested(m, b, kShortRest, 0)) || (is_much_worse && !has_rested(m, b, kLongRest, kLongRest / 1000));
   };
   if (!must_rest(*m.chosen)) return holds_if_at_stake(some_broker(m, must_rest) != nullptr);
   return broken_by("broker " + m.chosen->name + (has_failed(*m.chosen) ? " has failed" : " is in trouble") + ", but gets a first attempt " +
@@ -263,7 +267,7 @@ Finding avoidance(const SendMoment& m) {
 }
 
 // [ST-12] [ST-15]
-Finding return_(const SendMoment& m) { return keeps_share(m, Right::recovered, "answers promptly or has rested for 30 s"); }
+Finding return_(const SendMoment& m) { return keeps_share(m, Right::recovered, "answers promptly or has had its longest rest"); }
 Finding equal_shares(const SendMoment& m) { return keeps_share(m, Right::as_fast, "is about as fast as the fastest"); }
 Finding no_harm(const SendMoment& m) { return keeps_share(m, Right::unharmed, "has had only one bad message or one slow answer"); }
 

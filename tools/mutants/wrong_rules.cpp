@@ -1,7 +1,7 @@
 // The properties alone must catch each rule of wrong_rules.json, without model and vectors: sidestep_wrong_rules [--check] ROOT
 //
-// The program searches a fixed series of stories, and saves a shrunk counterexample for each wrong rule. With --check it replays the saved
-// ones instead of saving new ones.
+// The program searches a fixed series of stories, and replays the saved counterexample of each wrong rule. Where that one no longer
+// works, it saves a new, shrunk one. With --check it fails instead.
 #include <algorithm>
 #include <iostream>
 #include <stdexcept>
@@ -50,28 +50,30 @@ check::Case smallest_case(std::size_t story, const std::string& property) {
   return proptests::cut_at_break(property, strict_rule(), c);
 }
 
-void replay(const std::vector<check::Case>& saved, const std::string& name, const std::string& property) {
-  const auto c = std::ranges::find(saved, name, &check::Case::id);
-  if (c == saved.end() || !breaks(property, *c))
-    throw std::runtime_error("no saved case shows that the wrong rule " + name + " breaks " + property + "; run: ./dev update");
+/// Whether the case breaks the property with the wrong rule, and not with the right one.
+bool tells_apart(const check::Case& c, const std::string& property) {
   const int wrong = std::exchange(planted_rule, 0);
-  if (breaks(property, *c)) throw std::runtime_error("the right rule breaks " + property + ", too, in the case " + name);
+  const bool breaks_right_rule = breaks(property, c);
   planted_rule = wrong;
+  return !breaks_right_rule && breaks(property, c);
 }
 
 void catch_wrong_rules(const std::string& root, bool only_checks) {
   const std::string file = root + "/formal/counterexamples/properties/wrong-rules.json";
-  std::vector<check::Case> cases = only_checks ? check::load_cases(file) : std::vector<check::Case>{};
+  const std::vector<check::Case> saved = check::load_cases(file);
+  std::vector<check::Case> cases;
   const boost::json::value rules = check::parse_document(check::read_file(root + "/tools/mutants/wrong_rules.json"));
   for (const boost::json::value& rule : rules.as_array()) {
     ++planted_rule;
     const std::string name(rule.at("name").as_string()), property(rule.at("property").as_string());
     const std::size_t story = first_story_against(name, property);
     std::cout << name << " breaks " << property << " in story " << story + 1 << std::endl;
-    if (only_checks)
-      replay(cases, name, property);
-    else
-      cases.emplace_back(smallest_case(story, property)).id = name;
+    const auto known = std::ranges::find(saved, name, &check::Case::id);
+    const bool is_saved = known != saved.end() && tells_apart(*known, property);
+    if (!is_saved && only_checks) throw std::runtime_error("no saved case shows that " + name + " is wrong; run: ./dev update");
+    cases.emplace_back(is_saved ? *known : smallest_case(story, property)).id = name;
+    if (!tells_apart(cases.back(), property))
+      throw std::runtime_error("the right rule breaks " + property + ", too; run: ./dev test proptests");
   }
   if (!only_checks) check::save_cases(file, cases);
 }

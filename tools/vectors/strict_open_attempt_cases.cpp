@@ -68,6 +68,20 @@ void waits_of_attempts(std::vector<Draft>& all) {
         {seen_of(1, What::handed_off), waiting(900)},
         clock(11801),
         {seen_of(1, What::handed_off), waiting(1000)}}});
+  add("hand-overs of two older attempts", "of two attempts with the shortest wait the latest counts, also if a third one is open",
+      {one_open(limited(10000, 2, 1000)),
+       {clock(11000),
+        timer(),
+        clock(12000),
+        timer(),
+        clock(18800),
+        seen_of(1, What::broker_error, core::kGoAway),
+        seen_of(2, What::broker_error, core::kGoAway),
+        clock(18801),
+        {seen_of(3, What::handed_off), waiting(1000)},
+        {seen_of(4, What::handed_off), waiting(900)}}});
+  add("attempt at the time 0", "an attempt that starts at the time 0 has its limit like any other",
+      {{clock(0), begun(), clock(1), {timer(), waiting(999)}}});
   add("older attempt fails", "after the older attempt has failed, the send still waits for the limit of the open one",
       {two_open(), {clock(11300), seen_of(1, What::handed_off), clock(11400), {seen_of(1, What::closed_reused), waiting(600)}}});
   add("three silent brokers", "later limits shrink, so that a third broker is tried in time; the refresh is asked for only once",

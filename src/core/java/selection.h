@@ -84,10 +84,4 @@ enum class JavaReason : std::uint8_t {
   second_pass,
 };
 
-/// A selection reports its steps to a trace. This trace records nothing.
-struct NoTrace {
-  constexpr void probe(std::int32_t, std::uint32_t, JavaReason) {}
-  constexpr void rule(JavaReason) {}
-};
-
 }  // namespace sidestep::core
