@@ -17,26 +17,24 @@ theorems() {
   for file; do sed -n "s/^ *\(Theorem\|Example\) \([A-Za-z0-9_]*\).*/\2\t$(basename "$file" .v)/p" "$file"; done
 }
 
-# closed NAME… <FILES: succeeds if none of these names, from the files that the input lists, rests on an axiom.
+# closed LIST: succeeds if nothing in a list like that of `theorems` rests on an axiom.
 closed() {
-  sort -u | sed "s/.*/From $library Require Import &./" >Assumptions.v
-  echo "Definition everything := (tt$(printf ', @%s' "$@")). Print Assumptions everything." >>Assumptions.v
+  cut -f2 <<<"$1" | sort -u | sed "s/.*/From $library Require &./" >Assumptions.v
+  echo "Definition everything := (tt$(awk '{ printf ", @%s.%s", $2, $1 }' <<<"$1")). Print Assumptions everything." >>Assumptions.v
   compile Assumptions.v >assumptions.txt || die "Assumptions.v does not compile"
   [ "$(cat assumptions.txt)" = "Closed under the global context" ]
 }
 
-# check_assumptions [NAME…]: for the theorems in theorems.tsv, and for further names of their files.
+# check_assumptions LIST
 check_assumptions() {
   local planted name
-  # shellcheck disable=SC2046
-  cut -f2 theorems.tsv | closed $(cut -f1 theorems.tsv) "$@" \
-    || { cat assumptions.txt >&2; die "a theorem rests on an axiom or on an unfinished proof"; }
+  closed "$1" || { cat assumptions.txt >&2; die "a theorem rests on an axiom or on an unfinished proof"; }
   for planted in "$formal"/planted/*.v; do  # the check itself must work
     cp "$planted" .
-    name=$(basename "$planted" .v)
-    compile "$name.v"
-    if echo "$name" | closed "$(theorems "$name.v" | cut -f1)"; then die "the check for axioms accepted $name.v"; fi
-    rm "$name.v" "$name.vo"
+    name=$(basename "$planted")
+    compile "$name"
+    if closed "$(theorems "$name")"; then die "the check for axioms accepted $name"; fi
+    rm "$name" "${name}o"
   done
   say "$library: $(wc -l <theorems.tsv) theorems and examples, none rests on an axiom"
 }

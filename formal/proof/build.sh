@@ -19,7 +19,7 @@ cd "$out"
 fresh_copy "$here"/*.v
 compile_all ./*.v
 theorems ./*.v >theorems.tsv
-check_assumptions Table.table
+check_assumptions "$(cat theorems.tsv; echo $'table\tTable')"
 # The README must name existing theorems.
 lost=$(grep -o '`[PDS][0-9]*_[A-Za-z0-9_]*`' "$here"/README.md | tr -d '`' | sort -u | grep -vxF -f <(cut -f1 theorems.tsv) || true)
 [ -z "$lost" ] || die "README.md names unknown theorems: $lost"

@@ -283,18 +283,23 @@ Proof.
 Qed.
 
 Lemma begin_looks_up brokers_ w (c : caller) t time e attempts_ : caller_ok brokers_ c ->
-  looks_up_first (moment_of w c t time e (value (drive (StrictSend.make (state_of c) attempts_ (table_of w) time) (turn_of t) (cursor_of t) e))) = true.
+  looks_up_first (moment_of w c t time e
+    (value (drive (StrictSend.make (state_of c) attempts_ (table_of w) time) (turn_of t) (cursor_of t) e))) = true.
 Proof.
   unfold caller_ok, looks_up_first, moment_of. cbn -[drive]. destruct (watched c); cbn -[drive]; [lia|]. intros ->.
   destruct (Z.eqb_spec (SendEvent.kind e) SendEventKind.begin) as [Kind|]; [|reflexivity].
-  unfold note_event, is_hand_over, is_about_attempt. rewrite Kind. cbn -[drive]. replace (request (note_delay _ _)) with (SendEvent.request e) by (unfold note_delay; now by_cases).
+  unfold note_event, is_hand_over, is_about_attempt. rewrite Kind. cbn -[drive].
+  replace (request (note_delay _ _)) with (SendEvent.request e) by (unfold note_delay; now by_cases).
   destruct (_ && _) eqn:Valid in |- *; [|reflexivity]. cbn [negb orb].
   assert (Begin : forall this, StrictSend.now this = time ->
                   SendAction.kind (fst (value (StrictSend_begin this (SendEvent.request e)))) = SendActionKind.lookup).
-  { intros [[] ? ? ?] Clock. cbn in Clock. subst. unfold StrictSend_begin. cbn. decide_ifs; unfold StrictSend_look_up; simplify; now decide_ifs. }
-  assert (Step : SendAction.kind (fst (value (StrictSend_step (StrictSend.make S.default attempts_ (table_of w) time) e))) = SendActionKind.lookup).
+  { intros [[] ? ? ?] Clock. cbn in Clock. subst. unfold StrictSend_begin. cbn.
+    decide_ifs; unfold StrictSend_look_up; simplify; now decide_ifs. }
+  assert (Step : SendAction.kind (fst (value (StrictSend_step (StrictSend.make S.default attempts_ (table_of w) time) e))) =
+    SendActionKind.lookup).
   { unfold StrictSend_step, StrictSend_fits. cbn -[StrictSend_begin]. rewrite Kind. cbn -[StrictSend_begin]. apply Begin. now by_cases. }
-  unfold drive. rewrite Kind. cbn. destruct (value (StrictSend_step _ _)) as [action next]. cbn in Step. rewrite Step. cbn. now rewrite Step.
+  unfold drive. rewrite Kind. cbn. destruct (value (StrictSend_step _ _)) as [action next]. cbn in Step. rewrite Step. cbn.
+  now rewrite Step.
 Qed.
 
 Definition is_right m := keeps_properties m /\ looks_up_first m = true.
@@ -314,8 +319,10 @@ Proof.
     apply new_topic_is_due; [apply Turn|cbn; lia].
   - execute. split; [|constructor]. split; [|now split]. eapply (table_changes _ _ _ _ _ _ _ Table);
       [apply Table|now simplify|apply new_item_ok, Table|intros other ?; cbn; unfold update; by_cases; auto; lia].
-  - destruct Table as (_ & <- & _). cbv zeta. statement. destruct (drive_spec _ _ _ _ _ _ Tolerance World Formed) as (Safe & (Properties & Due) & Table & Caller). split; [exact Safe|]. execute.
-    split; [|constructor; [split; [exact Properties|apply (begin_looks_up brokers_), Callers]|constructor]]. split; [exact Table|]. split; intros other; cbn [topics callers]; unfold update; destruct (other =? _); auto.
+  - destruct Table as (_ & <- & _). cbv zeta. statement.
+    destruct (drive_spec _ _ _ _ _ _ Tolerance World Formed) as (Safe & (Properties & Due) & Table & Caller). split; [exact Safe|]. execute.
+    split; [|constructor; [split; [exact Properties|apply (begin_looks_up brokers_), Callers]|constructor]]. split; [exact Table|].
+    split; intros other; cbn [topics callers]; unfold update; destruct (other =? _); auto.
     split; [apply Topics|exact Due].
 Qed.
 

@@ -39,7 +39,8 @@ Definition must_take (s : option send) e action :=
   match s with
   | None => SendEvent.kind e =? SendEventKind.begin
   | Some s => negb (has_finished (log s)) && negb (SendEvent.kind e =? SendEventKind.begin) &&
-              ((SendEvent.kind e =? SendEventKind.looked_up) ==> (count (log s) =? 0) || negb (SendAction.kind action =? SendActionKind.ignore)) &&
+              ((SendEvent.kind e =? SendEventKind.looked_up) ==> (count (log s) =? 0) ||
+                negb (SendAction.kind action =? SendActionKind.ignore)) &&
               (is_about_attempt e ==> (subject s e >=? 0))
   end.
 

@@ -47,7 +47,8 @@ Definition item_ok count (i : FaultItem.t) (b : broker) :=
    busy_at b = FaultItem.busy_at i) /\
   (failing (FaultItem.last i) = true -> 500 <= FaultItem.cost i) /\
   (FaultItem.last i = R.stored -> has_declined b = false -> FaultItem.declines i = false) /\
-  fits_last (last b) (FaultItem.last i) (FaultItem.latest i) /\ fits_both (last b) (before b) (FaultItem.last i) (FaultItem.cost i) (FaultItem.latest i).
+  fits_last (last b) (FaultItem.last i) (FaultItem.latest i) /\
+    fits_both (last b) (before b) (FaultItem.last i) (FaultItem.cost i) (FaultItem.latest i).
 
 Lemma new_item_ok count : 0 <= count -> item_ok count FaultItem.default new_broker.
 Proof. unfold item_ok, in_range. cbn. lia. Qed.

@@ -79,7 +79,8 @@ Notation state := StrictSend.state.
 Notation time_left_at m := (time_left (send_at m) (now m)).
 
 Definition goes_on m this (n : notes) :=
-  follows m this n /\ (has_finished (log (the_send n)) = true /\ S.phase (state this) = SendPhase.done \/ books (state this) (the_send n) /\ is_under_way (state this) (the_send n)).
+  follows m this n /\ (has_finished (log (the_send n)) = true /\ S.phase (state this) = SendPhase.done \/ books (state this) (the_send n) /\
+    is_under_way (state this) (the_send n)).
 
 (* `selected`: the queue that a selection has just chosen. *)
 Definition acts_well selected m (result : SendAction.t * StrictSend.t) :=
@@ -103,7 +104,8 @@ Ltac judge := unfold acts_well, copies, keeps_trying, chooses, fails, ends_as, n
 Lemma can_try_means m st : books st (send_at m) -> can_try_another_broker m = true ->
   is_named (send_at m) = false /\ has_untried_broker m = true /\ S.is_final st = false /\ 0 < S.attempts_left st /\ 10 <= time_left_at m /\
   ~ SendPhase.looking_up <= S.phase st <= SendPhase.looking_up_template.
-Proof. intros [(_ & _ & _ & Left & _) (_ & _ & Looking & Final & _)]. unfold can_try_another_broker, is_valid. rewrite !andb_true_iff. lia. Qed.
+Proof. intros [(_ & _ & _ & Left & _) (_ & _ & Looking & Final & _)]. unfold can_try_another_broker, is_valid. rewrite !andb_true_iff. lia.
+Qed.
 
 Lemma finishes_well selected m action next :
   let s := send_at m in let ending := SendEnd.ending (SendAction.end_ action) in
@@ -253,7 +255,8 @@ Qed.
 
 Lemma pause_spec selected m this :
   is_calm m -> can_start m this ->
-  (is_named (send_at m) = true \/ has_untried_broker m = false) /\ 0 < count (log (send_at m)) -> gives (StrictSend_pause this) (acts_well selected m).
+  (is_named (send_at m) = true \/ has_untried_broker m = false) /\ 0 < count (log (send_at m)) ->
+    gives (StrictSend_pause this) (acts_well selected m).
 Proof.
   intros Calm (Tracks & Books & _ & _ & Ready) AllTried. pose proof (can_try_means m _ Books) as Can. open_send Tracks.
   clear Attempts SomeOpen Table. open_books Books. cbn in Ready, AllTried.
@@ -282,7 +285,8 @@ Lemma none_selected_spec selected m this :
 Proof.
   intros Calm Ready AllTried.
   assert (can_try_another_broker m = false) by (unfold can_try_another_broker; rewrite AllTried; apply andb_false_r).
-  enter. execute; [now apply refresh_spec|apply select_again_later_spec; [assumption..|lia|congruence]|apply fail_spec; auto; try apply Ready; lia].
+  enter. execute; [now apply refresh_spec|apply select_again_later_spec; [assumption..|lia|congruence]|apply fail_spec; auto;
+    try apply Ready; lia].
 Qed.
 #[global] Arguments StrictSend_none_selected : simpl never.
 
@@ -332,7 +336,8 @@ Proof.
   all: eapply attempts_well; rewrite ?Resent, ?Queue;
     [exact Calm|exact Stories|exact Kind|exact Limit|exact Next|exact First| |rewrite State; split; [keep_books Stories|cbn; lia]].
   all: cbn; (split; [lia|]); rewrite Named; try discriminate; intros _.
-  destruct Suits as (Selected & _ & Tried & Untried & _ & Quick). split; [exact Selected|]. split; [cbn in Tried; clear - Tried Untried; lia|].
+  destruct Suits as (Selected & _ & Tried & Untried & _ & Quick). split; [exact Selected|].
+  split; [cbn in Tried; clear - Tried Untried; lia|].
   intros Retry delay Prompt. destruct (Quick delay Prompt) as [Stored _]; [cbn; lia|]. destruct Items as (_ & _ & _ & _ & Last & _).
   clear - Stored Last. destruct (last _); cbn in Last; lia.
 Qed.

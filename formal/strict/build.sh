@@ -20,7 +20,7 @@ if [ "$1" = prove ]; then
   for name in $(sed -n 's/^Finding \([a-z_]*\)(.*/\1/p' "$root/src/check/properties.h") no_undefined_behaviour; do
     grep -q "^$name\s" theorems.tsv || die "Theorems.v has no theorem $name"
   done
-  check_assumptions
+  check_assumptions "$(cat theorems.tsv)"
 else
   compile_all Extract.v
   cp "$here/compare/compare.ml" .

@@ -80,7 +80,10 @@ bool waits_for(SendNotes& send, const core::Event& event, bool is_ignored) {
   if (const auto* begin = std::get_if<core::Begin>(&event)) return !send.is_open && begin->slot >= 0;
   if (!send.is_open) return false;
   if (const auto* seen = std::get_if<core::Observe>(&event)) return aborts_send(seen->what) || open_attempt_of(send, seen->attempt);
-  return std::holds_alternative<core::Timer>(event) || (send.looks_up_until != core::kNever && !is_ignored);
+  const auto* route = std::get_if<core::SetRoute>(&event);
+  if (route == nullptr) return true;
+  const bool is_well_formed = route->topic == send.request.message.topic && route->route.has_value() != route->failure.has_value();
+  return send.looks_up_until != core::kNever && (!is_ignored || (is_well_formed && send.attempts.empty()));
 }
 
 std::optional<Millis> timer_limit(const core::Outcome& action, bool strict) {
@@ -114,14 +117,14 @@ std::optional<SendMoment> Observer::note_event(const core::Event& event, const c
   SendNotes& send = sends_[*slot];
   const bool strict = revision_.strict();
   SendMoment moment{now_, tolerance_, selections_, send, outcome, isolated, strict};
-  const bool is_begin = std::holds_alternative<core::Begin>(event);
-  moment.fits = strict ? waits_for(send, event, fault != nullptr) : fault == nullptr && (send.is_open || is_begin);
+  moment.is_begin = std::holds_alternative<core::Begin>(event);
+  moment.fits = strict ? waits_for(send, event, fault != nullptr) : fault == nullptr && (send.is_open || moment.is_begin);
   if (!moment.fits) return moment;
 
   if (strict && now_ - send.timer_due > 100) {
     for (AttemptNotes& attempt : send.attempts) attempt.held_up = true;
   }
-  if (is_begin) note_begin(send, std::get<core::Begin>(event));
+  if (moment.is_begin) note_begin(send, std::get<core::Begin>(event));
   if (const auto* seen = std::get_if<core::Observe>(&event)) note_observation(moment, *seen);
   if (const auto* route = std::get_if<core::SetRoute>(&event)) {
     if (note_route(*route) && !send.topic->queues.empty()) send.had_queues = true;
