@@ -347,7 +347,7 @@ check::Case cut_at_break(std::string_view property, const Revision& revision, ch
 
 std::string in_words(const Revision& revision, const check::Case& c) {
   Executor core(revision, c.settings);
-  std::string words = check::describe(c.settings) + "\n";
+  std::string words = c.settings == Settings{} ? "" : check::describe(c.settings) + "\n";
   Millis now = 0;
   for (const Event& event : c.events) {
     const Outcome outcome = core.step(event);

@@ -17,5 +17,6 @@ int main(int count, char** arguments) {
   const core::Revision& strict = *core::find_revision("strict");
   for (const check::Case& c : check::load_vectors({arguments[1]})) core::run(strict, c.settings, c.events);
   const check::GenerateOptions options{&strict, {check::kEventWords.begin(), check::kEventWords.end()}, 60};
-  for (std::uint64_t k = 0; k < std::stoull(arguments[2]); ++k) check::generate(options, std::stoull(arguments[3]), k);  // executes the events
+  for (std::uint64_t k = 0; k < std::stoull(arguments[2]); ++k)
+    check::generate(options, std::stoull(arguments[3]), k);  // executes the events
 }

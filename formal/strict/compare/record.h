@@ -89,11 +89,19 @@ struct Send {
 }  // namespace sidestep::core::recording
 
 #define StrictSend recording::Send
-#define select_strict recording::Function{"select_strict", select_strict}
-#define seat_of recording::Function{"seat_of", seat_of}
-#define place_of recording::Function{"place_of", place_of}
-#define mark_after recording::Function{"mark_after", mark_after}
-#define result_of recording::Function{"result_of", result_of}
-#define record_attempt recording::Function{"record_attempt", record_attempt}
-#define record_result recording::Function{"record_result", record_result}
-#define is_isolated recording::Function{"is_isolated", is_isolated}
+#define select_strict \
+  recording::Function { "select_strict", select_strict }
+#define seat_of \
+  recording::Function { "seat_of", seat_of }
+#define place_of \
+  recording::Function { "place_of", place_of }
+#define mark_after \
+  recording::Function { "mark_after", mark_after }
+#define result_of \
+  recording::Function { "result_of", result_of }
+#define record_attempt \
+  recording::Function { "record_attempt", record_attempt }
+#define record_result \
+  recording::Function { "record_result", record_result }
+#define is_isolated \
+  recording::Function { "is_isolated", is_isolated }
