@@ -19,7 +19,7 @@ Definition is_turn (brokers : Z) (t : Turn.t) :=
     let e := entry place in
     let b := seated (TurnEntry.seat e) in
     within 0 (TurnEntry.seat e) (Turn.seats t) && within 0 (TurnEntry.index e) (TurnBroker.queues b) &&
-    (get (TurnBroker.places b) (TurnEntry.index e) =? place) && all place (fun earlier => value (comes_before t (entry earlier) e))).
+    (get (TurnBroker.places b) (TurnEntry.index e) =? place) && ((place =? 0) || value (comes_before t (entry (place - 1)) e))).
 
 Definition attempts_made this := SendState.attempts (StrictSend.state this).
 Definition last_queue this := AttemptState.queue (get (StrictSend.attempts this) (attempts_made this - 1)).
@@ -50,7 +50,8 @@ Definition select_and_step this turn cursor :=
   do event <- (if place =? Choice.place Choice.default then send_none_selected
                else send_selected (Queue.make broker place) (Mark.tried (marks broker)));
   do (action, this) <- StrictSend_step this event;
-  ret (Build_reply action this (if SendAction.kind action =? SendActionKind.attempt then Choice.next_cursor choice else cursor) (isolated_in view)).
+  ret (Build_reply action this (if SendAction.kind action =? SendActionKind.attempt then Choice.next_cursor choice
+    else cursor) (isolated_in view)).
 
 (* Gives an event to a send. Only a new send gets `begin`, and only one that waits for a route gets `looked_up`. *)
 Definition drive this turn cursor event :=

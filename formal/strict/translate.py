@@ -11,6 +11,7 @@ An assignment, or a call that changes the object, must be a whole statement, ini
 never matters. A reference is translated as a copy, so it is refused wherever its object could change meanwhile.
 """
 import json
+import pathlib
 import re
 import subprocess
 import sys
@@ -47,7 +48,12 @@ def descendants(node):
 
 def index(node, owner=None):
     declarations[node["id"]], owners[node["id"]] = node, owner
-    if node["kind"] == "TypeAliasDecl":
+    is_type = node["kind"] in ("TypeAliasDecl", "TypedefDecl", "EnumDecl") or node.get("completeDefinition")
+    if is_type and node["name"] in {**aliases, **enums, **structs}:
+        refuse(node, "is the name of two types")
+    if node["kind"] in ("TypeAliasDecl", "TypedefDecl"):
+        if is_reference(node):
+            refuse(node, "hides a reference")
         aliases[node["name"]] = type_of(node)
     elif node["kind"] == "EnumDecl":
         enums[owner := node["name"]] = node
@@ -80,7 +86,7 @@ def type_of(node):
 
 
 def is_reference(node):
-    return "&" in node["type"]["qualType"]
+    return "&" in node["type"]["qualType"] + node["type"].get("desugaredQualType", "")
 
 
 def fields_of(struct):
@@ -168,7 +174,8 @@ def callee_of(call):
 
 
 def changes_object(function):
-    return function["kind"] == "CXXMethodDecl" and function.get("storageClass") != "static" and ") const" not in function["type"]["qualType"]
+    is_method = function["kind"] == "CXXMethodDecl" and function.get("storageClass") != "static"
+    return is_method and ") const" not in function["type"]["qualType"]
 
 
 def is_changing_call(node):
@@ -223,7 +230,9 @@ class Function:
             return f"{type_of(node)}.{node['referencedDecl']['name']}"
         if kind in ("DeclRefExpr", "CXXThisExpr"):
             is_global = kind == "DeclRefExpr" and node["referencedDecl"]["id"] in declarations
-            return refuse(node["referencedDecl"], "is no constant number") if is_global or root_of(node) not in self.scope else root_of(node)
+            if is_global or root_of(node) not in self.scope:
+                refuse(node.get("referencedDecl", node), "is no constant number")
+            return root_of(node)
         if kind == "MemberExpr" and declarations[node["referencedMemberDecl"]]["kind"] == "FieldDecl":
             return f"({owners[node['referencedMemberDecl']]}.{field_name(node)} {self.object(node, needs)})"
         if kind == "ArraySubscriptExpr" and type_of(parts[0]).endswith("*"):
@@ -298,6 +307,8 @@ class Function:
         values = [self.value(argument, needs) for argument in arguments]
         if node["kind"] == "CXXMemberCallExpr":
             values.insert(0, self.object(target, needs))
+        elif bare(target)["kind"] != "DeclRefExpr":
+            refuse(callee, "is static, but is called on an object")
         if changes_object(callee):
             referred = [a for a, parameter in zip(arguments, children(callee, "ParmVarDecl")) if is_reference(parameter)]
             if values[0] != "this" or any(root_of(argument) in ("this", None) for argument in referred):
@@ -308,7 +319,7 @@ class Function:
 
     def declare(self, variable, initializer=None):
         name, is_constant = variable.get("name", "") + "'", variable["type"]["qualType"].startswith("const ")
-        if name in self.scope or variable.get("storageClass") or variable["kind"] not in ("VarDecl", "ParmVarDecl"):
+        if name in self.scope or variable.get("storageClass") or variable.get("tls") or variable["kind"] not in ("VarDecl", "ParmVarDecl"):
             refuse(variable, "hides another name, or is no plain variable")
         may_go_stale = initializer and (self.changes_this or self.scope.get(root_of(initializer), True))
         if is_reference(variable) and (not is_constant or may_go_stale) or self.changes_this and points_elsewhere(type_of(variable)):
@@ -387,7 +398,7 @@ class Function:
                 return needing(needs, f"if {test} then\n({inner(parts[1:2], rest)})\nelse\n({inner(parts[2:], rest)})")
             one, other = (inner(branch, lambda: f"ret {together(changed)}") for branch in (parts[1:2], parts[2:]))
             return needing(needs, f"do {together(changed)} <- (if {test} then\n({one})\nelse\n({other}));\n{rest()}")
-        if kind == "SwitchStmt":
+        if kind == "SwitchStmt" and parts[1]["kind"] == "CompoundStmt":
             value, body, labels = self.value(parts[0], needs), [], {}
             for statement in children(parts[1]):
                 while statement["kind"] in ("CaseStmt", "DefaultStmt"):
@@ -408,8 +419,8 @@ class Function:
 
             body = inner(parts[4:], end_of_turn, end_of_turn)
             scope, state = outside, together(changed)
-            return needing(needs, f"do {state} <- (let bound := {end} in for_loop {start} bound (fun {counter} state => let '{state} := state in\n"
-                                  f"{body}) {state});\n{rest()}")
+            return needing(needs, f"do {state} <- (let bound := {end} in for_loop {start} bound (fun {counter} state =>\n"
+                                  f"let '{state} := state in\n{body}) {state});\n{rest()}")
         return self.effect(bare(node), rest)
 
     def loop_head(self, node):
@@ -418,8 +429,9 @@ class Function:
         if init.get("kind") == "DeclStmt" and len(children(init)) == 1 and not variable and test.get("opcode") in ("<", ">"):
             declared = children(init)[0]
             low, bound = children(test)[::1 if test["opcode"] == "<" else -1]
-            counts = step.get("opcode") == "++" and all(bare(n).get("referencedDecl", {}).get("id") == declared["id"] for n in (low, *children(step)))
-            if counts and children(declared) and not is_reference(declared) and all(n.get("kind") != "ReturnStmt" for n in descendants(body)):
+            counted = {bare(n).get("referencedDecl", {}).get("id") for n in (low, *children(step))}
+            returns = any(n.get("kind") == "ReturnStmt" for n in descendants(body))
+            if step.get("opcode") == "++" and counted == {declared["id"]} and children(declared) and not (is_reference(declared) or returns):
                 outside = dict(self.scope)
                 counter, _ = self.declare(declared)
                 self.scope = outside
@@ -447,12 +459,16 @@ def translate(declaration):
     results = ([] if result == "void" else [coq_type(plain(result), declaration)]) + [f"{owner}.t"] * function.changes_this
     body = function.block(children(declaration, "CompoundStmt"),
                           lambda: "ret this" if result == "void" else refuse(declaration, "may end without a result"), None)
-    output.append(f"Definition {name} " + "".join(f"({p} : {t}) " for p, t in parameters) + f": checked ({' * '.join(results)}) :=\n{body}.")
+    head = "".join(f"({parameter} : {its_type}) " for parameter, its_type in parameters)
+    output.append(f"Definition {name} {head}: checked ({' * '.join(results)}) :=\n{body}.")
     written[calls.pop()] = declaration
     return name
 
 
 def main(source_folder):
+    for header in [*pathlib.Path(source_folder).glob("core/rule/*.h"), pathlib.Path(source_folder, "core/endings.h")]:
+        if re.search(r"^\s*(#|%:)(?!include |pragma once)", header.read_text(), re.M):
+            refuse({"name": header.name}, "uses the preprocessor, so another compiler may see other code")
     tree = subprocess.run(["clang++-16", "-std=c++20", "-I", source_folder, "-fsyntax-only", "-Xclang", "-ast-dump=json", "-Xclang",
                            "-ast-dump-filter=sidestep", "-xc++", "-"],
                           input='#include "core/rule/send.h"', text=True, stdout=subprocess.PIPE, check=True).stdout
