@@ -114,14 +114,14 @@ std::optional<SendMoment> Observer::note_event(const core::Event& event, const c
   SendNotes& send = sends_[*slot];
   const bool strict = revision_.strict();
   SendMoment moment{now_, tolerance_, selections_, send, outcome, isolated, strict};
-  const bool is_begin = std::holds_alternative<core::Begin>(event);
-  moment.fits = strict ? waits_for(send, event, fault != nullptr) : fault == nullptr && (send.is_open || is_begin);
+  moment.is_begin = std::holds_alternative<core::Begin>(event);
+  moment.fits = strict ? waits_for(send, event, fault != nullptr) : fault == nullptr && (send.is_open || moment.is_begin);
   if (!moment.fits) return moment;
 
   if (strict && now_ - send.timer_due > 100) {
     for (AttemptNotes& attempt : send.attempts) attempt.held_up = true;
   }
-  if (is_begin) note_begin(send, std::get<core::Begin>(event));
+  if (moment.is_begin) note_begin(send, std::get<core::Begin>(event));
   if (const auto* seen = std::get_if<core::Observe>(&event)) note_observation(moment, *seen);
   if (const auto* route = std::get_if<core::SetRoute>(&event)) {
     if (note_route(*route) && !send.topic->queues.empty()) send.had_queues = true;

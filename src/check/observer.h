@@ -123,7 +123,7 @@ struct SendMoment {
   const std::vector<std::string>& isolated;  ///< the brokers that were isolated at the selection; only property 1 reads this
   bool is_strict = true;
   bool fits = false;  ///< the send waits for this event
-  bool is_timer = false, is_hand_over = false, aborts = false;
+  bool is_begin = false, is_timer = false, is_hand_over = false, aborts = false;
   std::optional<AttemptNotes> resent{};  ///< the event is the code 1500 for this attempt, which is no resend itself
   BrokerNotes* chosen = nullptr;         ///< where the action goes, if it is an attempt
   std::optional<core::Millis> limit{};   ///< when the send needs its timer; a Java release says so only for an attempt

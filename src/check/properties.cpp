@@ -56,13 +56,19 @@ bool has_rested(const SendMoment& m, const BrokerNotes& b, Millis time, std::int
   return (b.tried_at == core::kNever || passed_since(b.tried_at, m.now) >= time) && m.selections - b.tried_after >= selections;
 }
 
-/// Twice the time of the fastest broker, and the tolerance. A broker that has failed does not count, and an unknown one may be fast.
+/// The time that a broker is known to take at least.
+Millis least_time(const SendMoment& m, const BrokerNotes& b) {
+  Millis least = 0;
+  if (b.last.kind == BrokerResult::stored || b.last.kind == BrokerResult::given_up) least = b.last.least;
+  if (b.last.kind == BrokerResult::rejected && b.before.kind == BrokerResult::stored) least = b.before.least;
+  if (b.last.kind == BrokerResult::busy || b.last.kind == BrokerResult::unsafe) least = 500;
+  return std::max(b.silence(m.now), has_failed(b) ? kLongestWait : least);
+}
+
+/// Twice the time of the fastest broker, and the tolerance.
 Millis about_as_fast(const SendMoment& m) {
   Millis fastest = kLongestWait;
-  for (const ListedBroker& listed : m.send.topic->brokers) {
-    const BrokerResult& last = listed.notes->last;
-    if (last.kind != BrokerResult::failed) fastest = std::min(fastest, last.kind == BrokerResult::stored ? last.least : 0);
-  }
+  for (const ListedBroker& listed : m.send.topic->brokers) fastest = std::min(fastest, least_time(m, *listed.notes));
   return 2 * fastest + m.tolerance;
 }
 
@@ -160,13 +166,23 @@ bool doubts_route(const SendNotes& s) {
                      [](AttemptEnd end) { return end.what == What::broker_error || end.what == What::no_address; });
 }
 
-/// Whether the message is valid is the business of spec/validation.md.
+/// The rule must find a queue for this send. Whether its message is valid is the business of spec/validation.md.
+bool is_valid_send(const SendMoment& m) {
+  const auto* end = m.does<core::Finished>();
+  return m.send.request.service == core::ServiceState::running && !(end && end->ending == Ending::invalid && m.is_begin) &&
+         !m.send.request.queue;
+}
+
 bool can_try_another_broker(const SendMoment& m) {
   const SendNotes& s = m.send;
-  const auto* end = m.does<core::Finished>();
-  return s.request.service == core::ServiceState::running && !(end && end->ending == Ending::invalid && m.is_first()) && !s.request.queue &&
-         s.had_queues && std::ranges::none_of(s.ends, is_final_error) && reached_attempts(s) < allowed_attempts(s) &&
+  return is_valid_send(m) && s.had_queues && std::ranges::none_of(s.ends, is_final_error) && reached_attempts(s) < allowed_attempts(s) &&
          s.time_left(m.now) >= 10 && s.has_untried_broker();
+}
+
+bool others_are_new(const SendMoment& m) {
+  return !some_broker(m, [&](const BrokerNotes& b) {
+    return !m.send.has_tried(b) && (b.last.kind != BrokerResult::untried || b.tried_at != core::kNever || b.asked_at != core::kNever);
+  });
 }
 
 /// An untried broker that is known to work, is about as fast as the fastest, and whose delay passes the test.
@@ -179,12 +195,12 @@ const BrokerNotes* prompt_broker(const SendMoment& m, Test test) {
   });
 }
 
-/// `delay`: that of a prompt broker.
-bool has_reason_to_wait(const SendMoment& m, Millis delay) {
+/// Beyond its cap, an open attempt is a reason for a time of `patience`, in short steps.
+bool has_reason_to_wait(const SendMoment& m, Millis patience) {
   const Millis limit = m.limit.value_or(0), cap = cap_of_send(m.send);
   return m.send.had_tried_all || m.now + limit <= m.send.looks_up_until || std::ranges::any_of(m.send.attempts, [&](const AttemptNotes& a) {
            const Millis wait = passed_since(a.since, m.now);
-           return a.is_open && (wait + limit <= cap || (wait <= 4 * delay + 3 * m.tolerance && limit <= cap));
+           return a.is_open && (wait + limit <= cap || (wait <= patience && limit <= std::max<Millis>(10, cap / 10)));
          });
 }
 
@@ -276,6 +292,8 @@ Finding delivery(const SendMoment& m) {
   if (!m.fits) return {};
   const SendNotes& s = m.send;
   const auto* end = m.does<core::Finished>();
+  if (m.is_begin && is_valid_send(m) && !s.had_queues && s.request.timeout >= 10 && !m.does<core::Lookup>())
+    return broken_by("the send has no queues, and does not look up the route");
   const bool fails = end && end->ending != Ending::answered && end->ending != Ending::handed_over && !m.aborts;
   if (fails && std::ranges::any_of(s.attempts, &AttemptNotes::is_open) && s.time_left(m.now) > 0)
     return broken_by("the send fails, although it has time and an open attempt");
@@ -289,7 +307,10 @@ Finding delivery(const SendMoment& m) {
   if (m.does<core::Lookup>() && (!doubts_route(s) || 2 * m.limit.value_or(0) > s.time_left(m.now)))
     return broken_by("the send waits for a route without a reason, or for more than half of its time");
   if (m.does<core::Waiting>()) {
-    if (const BrokerNotes* const better = prompt_broker(m, [&](Millis delay) { return !has_reason_to_wait(m, delay); }))
+    if (!has_reason_to_wait(m, others_are_new(m) ? 3 * std::min(cap_of_send(s), s.time_left(m.now)) : core::kTimeEnd))
+      return broken_by("the send goes on waiting, although it could try another broker");
+    if (const BrokerNotes* const better =
+            prompt_broker(m, [&](Millis delay) { return !has_reason_to_wait(m, 4 * delay + 3 * m.tolerance); }))
       return broken_by("the send goes on waiting, although broker " + better->name + " answers promptly");
   }
   return holds_if_at_stake(!m.is_first());
