@@ -6,19 +6,19 @@ import good_port  # noqa: F401
 from adapter import main
 from port import Port
 
-correct = Port.select_place
+correct = Port.choose
 
 
-def select_place(port, info, tried, excluded):
-    place = correct(port, info, tried, excluded)
-    if place is not None and all(port.table.item(broker).failing() for broker in info.owners):
+def choose(port, info, tried, excluded):
+    choice = correct(port, info, tried, excluded)
+    if choice is not None and all(port.table.item(broker).failing() for broker in info.owners):
         best = min(info.owners, key=lambda broker: port.table.item(broker).cost)
-        position = info.turn[place]
+        position = info.turn[choice[0]]
         info.queues[position], info.owners[position] = (best, info.queues[position][1]), best
-    return place
+    return choice
 
 
-Port.select_place = select_place
+Port.choose = choose
 
 if __name__ == "__main__":
     main()

@@ -6,16 +6,16 @@ import good_port  # noqa: F401
 from adapter import main
 from port import Port
 
-correct = Port.select_place
+correct = Port.choose
 
 
-def select_place(port, info, tried, excluded):
+def choose(port, info, tried, excluded):
     if tried and tried[-1] in info.owners and tried[-1] not in excluded:
         excluded = set(info.owners) - {tried[-1]}
     return correct(port, info, tried, excluded)
 
 
-Port.select_place = select_place
+Port.choose = choose
 
 if __name__ == "__main__":
     main()
