@@ -13,7 +13,7 @@ def choose(port, info, tried, excluded):
     choice = correct(port, info, tried, excluded)
     if choice is not None and all(port.table.item(broker).failing() for broker in info.owners):
         best = min(info.owners, key=lambda broker: port.table.item(broker).cost)
-        position = info.turn[choice[0]]
+        position = info.turn[choice.place]
         info.queues[position], info.owners[position] = (best, info.queues[position][1]), best
     return choice
 
