@@ -80,10 +80,7 @@ bool waits_for(SendNotes& send, const core::Event& event, bool is_ignored) {
   if (const auto* begin = std::get_if<core::Begin>(&event)) return !send.is_open && begin->slot >= 0;
   if (!send.is_open) return false;
   if (const auto* seen = std::get_if<core::Observe>(&event)) return aborts_send(seen->what) || open_attempt_of(send, seen->attempt);
-  const auto* route = std::get_if<core::SetRoute>(&event);
-  if (route == nullptr) return true;
-  const bool is_well_formed = route->topic == send.request.message.topic && route->route.has_value() != route->failure.has_value();
-  return send.looks_up_until != core::kNever && (!is_ignored || (is_well_formed && send.attempts.empty()));
+  return std::holds_alternative<core::Timer>(event) || (send.looks_up_until != core::kNever && !is_ignored);
 }
 
 std::optional<Millis> timer_limit(const core::Outcome& action, bool strict) {

@@ -58,9 +58,10 @@ bool has_rested(const SendMoment& m, const BrokerNotes& b, Millis time, std::int
 
 /// The time that a broker is known to take at least.
 Millis least_time(const SendMoment& m, const BrokerNotes& b) {
-  const BrokerResult& result = b.last.kind == BrokerResult::rejected && b.before.kind == BrokerResult::stored ? b.before : b.last;
-  Millis least = result.kind == BrokerResult::stored || result.kind == BrokerResult::given_up ? result.least : 0;
-  if (result.kind == BrokerResult::busy || result.kind == BrokerResult::unsafe) least = 500;
+  Millis least = 0;
+  if (b.last.kind == BrokerResult::stored || b.last.kind == BrokerResult::given_up) least = b.last.least;
+  if (b.last.kind == BrokerResult::rejected && b.before.kind == BrokerResult::stored) least = b.before.least;
+  if (b.last.kind == BrokerResult::busy || b.last.kind == BrokerResult::unsafe) least = 500;
   return std::max(b.silence(m.now), has_failed(b) ? kLongestWait : least);
 }
 
@@ -165,17 +166,23 @@ bool doubts_route(const SendNotes& s) {
                      [](AttemptEnd end) { return end.what == What::broker_error || end.what == What::no_address; });
 }
 
-/// The rule chooses the queue of a message that may be sent. Whether the message is valid is the business of spec/validation.md.
+/// The rule must find a queue for this send. Whether its message is valid is the business of spec/validation.md.
 bool is_valid_send(const SendMoment& m) {
   const auto* end = m.does<core::Finished>();
-  const bool is_invalid = end && end->ending == Ending::invalid && m.is_first();
-  return m.send.request.service == core::ServiceState::running && !is_invalid && !m.send.request.queue;
+  return m.send.request.service == core::ServiceState::running && !(end && end->ending == Ending::invalid && m.is_begin) &&
+         !m.send.request.queue;
 }
 
 bool can_try_another_broker(const SendMoment& m) {
   const SendNotes& s = m.send;
   return is_valid_send(m) && s.had_queues && std::ranges::none_of(s.ends, is_final_error) && reached_attempts(s) < allowed_attempts(s) &&
          s.time_left(m.now) >= 10 && s.has_untried_broker();
+}
+
+bool others_are_new(const SendMoment& m) {
+  return !some_broker(m, [&](const BrokerNotes& b) {
+    return !m.send.has_tried(b) && (b.last.kind != BrokerResult::untried || b.tried_at != core::kNever || b.asked_at != core::kNever);
+  });
 }
 
 /// An untried broker that is known to work, is about as fast as the fastest, and whose delay passes the test.
@@ -186,13 +193,6 @@ const BrokerNotes* prompt_broker(const SendMoment& m, Test test) {
     const std::optional<Millis> delay = working_delay(m, b);
     return delay && *delay <= as_fast && !m.send.has_tried(b) && test(*delay);
   });
-}
-
-bool others_are_new(const SendMoment& m) {
-  return some_broker(m, [&](const BrokerNotes& b) {
-           const bool is_new = b.last.kind == BrokerResult::untried && b.tried_at == core::kNever && b.asked_at == core::kNever;
-           return !m.send.has_tried(b) && !is_new;
-         }) == nullptr;
 }
 
 /// Beyond its cap, an open attempt is a reason for a time of `patience`, in short steps.
@@ -291,9 +291,9 @@ Finding no_harm(const SendMoment& m) { return keeps_share(m, Right::unharmed, "h
 Finding delivery(const SendMoment& m) {
   if (!m.fits) return {};
   const SendNotes& s = m.send;
-  if (m.is_begin && is_valid_send(m) && !s.had_queues && s.request.timeout >= 10 && !m.does<core::Lookup>())
-    return broken_by("the send has no queues, but does not look up the route");
   const auto* end = m.does<core::Finished>();
+  if (m.is_begin && is_valid_send(m) && !s.had_queues && s.request.timeout >= 10 && !m.does<core::Lookup>())
+    return broken_by("the send has no queues, and does not look up the route");
   const bool fails = end && end->ending != Ending::answered && end->ending != Ending::handed_over && !m.aborts;
   if (fails && std::ranges::any_of(s.attempts, &AttemptNotes::is_open) && s.time_left(m.now) > 0)
     return broken_by("the send fails, although it has time and an open attempt");
@@ -307,9 +307,10 @@ Finding delivery(const SendMoment& m) {
   if (m.does<core::Lookup>() && (!doubts_route(s) || 2 * m.limit.value_or(0) > s.time_left(m.now)))
     return broken_by("the send waits for a route without a reason, or for more than half of its time");
   if (m.does<core::Waiting>()) {
-    const Millis patience = others_are_new(m) ? 3 * std::min(cap_of_send(s), s.time_left(m.now)) : core::kTimeEnd;
-    if (!has_reason_to_wait(m, patience)) return broken_by("the send goes on waiting, although it could try another broker");
-    if (const BrokerNotes* const better = prompt_broker(m, [&](Millis delay) { return !has_reason_to_wait(m, 4 * delay + 3 * m.tolerance); }))
+    if (!has_reason_to_wait(m, others_are_new(m) ? 3 * std::min(cap_of_send(s), s.time_left(m.now)) : core::kTimeEnd))
+      return broken_by("the send goes on waiting, although it could try another broker");
+    if (const BrokerNotes* const better =
+            prompt_broker(m, [&](Millis delay) { return !has_reason_to_wait(m, 4 * delay + 3 * m.tolerance); }))
       return broken_by("the send goes on waiting, although broker " + better->name + " answers promptly");
   }
   return holds_if_at_stake(!m.is_first());
