@@ -238,7 +238,8 @@ Lemma start_spec this n counting x resent :
   S.started st = began s /\ is_time (began s) /\ 10 <= time_left s time /\ SendRequest.timeout (request s) < time_end /\ 10 <= S.cap st /\
     0 <= S.attempts_left st < 4611686018427387904 ->
   gives (StrictSend_start (StrictSend.set_table this counting) x) (fun '(action, next) =>
-    SendAction.kind action = SendActionKind.attempt /\ 0 < SendAction.limit action <= time_left s time /\ last_queue next = A.queue x /\
+    SendAction.kind action = SendActionKind.attempt /\ 0 < SendAction.limit action <= Z.min (S.cap st) (time_left s time) /\
+      last_queue next = A.queue x /\
       follows next after /\
     StrictSend.state next =
       S.set_refresh_now (S.set_timer_at (S.set_attempts_left (S.set_open (S.set_attempts st (S.attempts st + 1)) (S.open st + 1))

@@ -210,7 +210,7 @@ Proof.
     intros [action next] (Attempt & Limit & Queue & After & State). cbn in Queue, Limit. left.
     assert (phase <> SendPhase.idle) by (clear - Stories I; destruct Stories as (_ & _ & _ & _ & _ & Idle & _); cbn in Idle; lia).
     lazymatch type of Stories with stories _ ?st _ => apply (attempts_well _ _ st) end; rewrite ?Queue;
-      [exact Calm| |exact Attempt|exact Limit|exact After| |exact Target|].
+      [exact Calm| |exact Attempt|cbn; lia|exact After| |exact Target|].
     + revert Stories. unfold stories. cbn. rewrite What, Code. cbn. rewrite Z.sub_0_r.
       repeat (simple apply each; [try first [exact (fun H => H)|intros; lia]|]). exact (fun H => H).
     + unfold first_has_waited. cbn. intros One. replace i with 0 by lia. now simplify.

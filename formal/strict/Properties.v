@@ -177,7 +177,7 @@ Definition keeps_trying :=
   (fails && some_attempt s is_open ==> (time_left s (now m) <=? 0)) &&
   (can_try_another_broker ==>
      negb fails &&
-     (chooses ==> negb (has_tried s chosen) &&
+     (chooses ==> negb (has_tried s chosen) && (limit <=? cap) &&
                   (is_first || beside_prompt_broker (fun _ => match last (broker chosen) with Stored _ _ => true | _ => false end))) &&
      (does m SendActionKind.lookup ==> doubts_route (log s) && (2 * limit <=? time_left s (now m))) &&
      (does m SendActionKind.wait ==>

@@ -209,8 +209,8 @@ Qed.
 
 Lemma attempts_well selected m st action next :
   let s := send_at m in let broker := Queue.broker (last_queue next) in let after := start_attempt broker (resent m) (now m) (noted m) in
-  is_calm m -> stories brokers_ st s -> SendAction.kind action = SendActionKind.attempt -> 0 < SendAction.limit action <= time_left_at m ->
-    follows m next after ->
+  is_calm m -> stories brokers_ st s -> SendAction.kind action = SendActionKind.attempt ->
+  0 < SendAction.limit action <= Z.min (cap_of (request s)) (time_left_at m) -> follows m next after ->
   first_has_waited m ->
   match resent m with
   | Some a => broker = target a
@@ -223,7 +223,7 @@ Lemma attempts_well selected m st action next :
     acts_well selected m (action, next).
 Proof.
   cbv zeta. intros Calm Stories Kind Limit Tracks First Right Books.
-  destruct (is_honest m st action (last_queue next) Calm) as [Honest Unconfirmed]; [auto|cbn; auto|auto|].
+  destruct (is_honest m st action (last_queue next) Calm) as [Honest Unconfirmed]; [auto|cbn; auto|lia|].
   unfold acts_well. split; [|split; [exact Honest|]]; clear Honest; judge; rewrite Kind; unfold first_has_waited in First; cbn in
     First, Right, Unconfirmed.
   - replace (match status _ with Some 0 => false | _ => true end) with true
@@ -232,7 +232,8 @@ Proof.
   - split; [|split; [|split; [exact Tracks|now right]]]; cbn;
       destruct (resent m), (SendRequest.explicit_queue (request (the_send (noted m)))).
     all: cbn; rewrite ?orb_true_r; auto; try discriminate; destruct (proj2 Right eq_refl) as (? & Untried & Stored); auto.
-    destruct (can_try_another_broker m) eqn:Can; [|reflexivity]. apply andb_prop, proj2 in Can. rewrite (Untried Can). cbn.
+    destruct (can_try_another_broker m) eqn:Can; [|reflexivity]. apply andb_prop, proj2 in Can. rewrite (Untried Can).
+    replace (SendAction.limit action <=? _) with true by (cbn in Limit; clear - Limit; lia). cbn.
     destruct (Z.eqb_spec (count (log (the_send (noted m)))) 0); [reflexivity|]. cbn. now rewrite beside_prompt_true by (now apply Stored).
 Qed.
 
@@ -334,7 +335,7 @@ Proof.
   all: try solve [destruct table; cbn in *; f_equal; lia | destruct Suits as (_ & _ & Tried & _); cbn in Tried; clear - Tried; lia].
   all: intros [action next] (Kind & Limit & Queue & Next & State); cbn in Queue, Limit.
   all: eapply attempts_well; rewrite ?Resent, ?Queue;
-    [exact Calm|exact Stories|exact Kind|exact Limit|exact Next|exact First| |rewrite State; split; [keep_books Stories|cbn; lia]].
+    [exact Calm|exact Stories|exact Kind|cbn; lia|exact Next|exact First| |rewrite State; split; [keep_books Stories|cbn; lia]].
   all: cbn; (split; [lia|]); rewrite Named; try discriminate; intros _.
   destruct Suits as (Selected & _ & Tried & Untried & _ & Quick). split; [exact Selected|].
   split; [cbn in Tried; clear - Tried Untried; lia|].

@@ -27,7 +27,7 @@ inline constexpr std::uint32_t kNoPosition = 0xFFFFFFFFU;
 struct Queue {
   BrokerId broker = kNoBroker;
   std::int32_t id = 0;
-  constexpr bool operator==(const Queue& other) const { return broker == other.broker && id == other.id; }
+  constexpr bool operator==(const Queue&) const = default;
 };
 
 constexpr Millis min(Millis a, Millis b) { return a < b ? a : b; }
