@@ -1,6 +1,7 @@
 // The code of docs/producer.md, as a program that sends each kind of message.
 #include <sidestep/net/producer.h>
 
+#include <atomic>
 #include <chrono>
 #include <cstdlib>
 #include <iostream>
@@ -19,6 +20,19 @@ void report(const SendResult& result) {
     std::cout << "stored on " << result.queue.broker << ", queue " << result.queue.id << "\n";
   else
     std::cout << sidestep::net::text(result.error->kind) << ": " << result.error->text << "\n";
+}
+
+/// Returns the number of messages that failed.
+int send_in_bulk(Settings settings, const std::string& topic) {
+  settings.wait_for_room = true;  // async_send() waits while the brokers are behind
+  settings.linger = 5;            // messages within 5 ms share a request
+  Producer producer(settings);
+  producer.start();
+  std::atomic<int> failed = 0;
+  for (int i = 0; i < 10000; ++i)
+    producer.async_send({.topic = topic, .body = "hello"}, {}, [&failed](const SendResult& result) { failed += result.ok() ? 0 : 1; });
+  producer.shutdown();
+  return failed;
 }
 
 void send_and_wait(Producer& producer, const std::string& topic) {
@@ -102,4 +116,5 @@ int main(int argc, char** argv) {
   send_without_an_answer(producer, topic);
   std::cout << (send_again_if_safe(producer, {.topic = topic, .body = "hello"}) ? "stored" : "not stored") << "\n";
   producer.shutdown();
+  return send_in_bulk(settings, topic) == 0 ? 0 : 1;
 }

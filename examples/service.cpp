@@ -62,7 +62,7 @@ awaitable<void> send_lines(Producer& producer, std::string topic, asio::posix::s
     const Message message{.topic = topic, .body = line, .keys = {line.substr(0, line.find(' '))}};
     const SendResult result = co_await deliver(producer, message);
     std::cout << (result.ok() ? "stored: " : result.may_be_stored ? "perhaps stored: " : "not stored: ") << line << std::endl;
-    if (!result.ok()) std::cerr << result.error->part << (result.error->part.empty() ? "" : ": ") << result.error->text << "\n";
+    if (!result.ok()) std::cerr << result.error->text << "\n";
   }
 }
 

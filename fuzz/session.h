@@ -60,6 +60,7 @@ struct Session {
     if ((options & 2U) != 0) settings.broker_addresses = {{"host-a", "host-a"}, {"host-b:10911", "host-b:10911"}};
     if ((options & 4U) != 0) settings.attempt_cap = 100;
     if ((options & 8U) != 0) settings.retry_not_ok = true;
+    if ((options & 12U) == 12U) settings.linger = 2;
     if ((options & 16U) != 0) settings.validate = [](const net::Message& m) { return m.flag == 0 ? std::nullopt : std::optional("flag"); };
     if ((options & 32U) != 0) settings.max_in_flight = 2;
     if ((options & 64U) != 0) settings.max_message_size = 100;
@@ -175,7 +176,8 @@ struct Session {
   bool is_stored(const std::string& body) const {
     const auto has = [&body](const wire::SendRequest& request) {
       if (!request.batch) return *wire::decompress(request.body, request.sys_flag, 10000) == body;
-      return wire::read_batch(request.body)->front().body == body;
+      const std::vector<wire::BatchMessage> parts = *wire::read_batch(request.body);
+      return std::ranges::count(parts, body, &wire::BatchMessage::body) > 0;
     };
     return std::ranges::any_of(brokers, [&](const auto& broker) { return std::ranges::any_of(broker->stored(), has); });
   }

@@ -57,6 +57,10 @@ void check_written_again(const wire::Command& command) {
   require(frame.has_value(), "a decoded command can't be encoded");
   const DecoderOutput again = decode(*frame, frame->size());
   require(again.commands.size() == 1 && again.commands[0] == command, "a command changes when it is written and read");
+  wire::Decoder decoder;
+  wire::AnswerFields fields;
+  decoder.feed(*frame);
+  require(decoder.next(&fields) && fields == wire::AnswerFields::of(command.ext), "the fields of an answer differ without a map");
 }
 
 }  // namespace

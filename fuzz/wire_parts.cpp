@@ -42,7 +42,10 @@ void check_send_head(const wire::Command& command) {
   same.response = command.response;
   same.oneway = command.oneway;
   same.remark = command.remark;
-  const auto quick = wire::encode_send_head(*request, command, request->body.size());
+  const auto head = wire::SendHead::prepare(same);
+  require(head.has_value(), "the head of a request that was read can't be prepared");
+  const auto quick =
+      head->encode({request->sys_flag, request->born, request->flag, request->properties}, same.opaque, request->body.size());
   const auto slow = wire::encode_head(same, request->body.size());
   require(quick.has_value() && slow.has_value() && *quick == *slow, "the quick way to encode a message gives other bytes");
 }

@@ -31,7 +31,7 @@ sidestep_result result_of(const SendResult& sent) {
   sidestep_result result{};
   if (sent.error) {
     copy_text(result.error, net::text(sent.error->kind));
-    copy_text(result.text, sent.error->part.empty() ? sent.error->text : sent.error->part + ": " + sent.error->text);
+    copy_text(result.text, sent.error->text.starts_with(sent.error->part) ? sent.error->text : sent.error->part + ": " + sent.error->text);
   }
   result.may_be_stored = sent.may_be_stored;
   result.queue = sent.queue.id;

@@ -52,11 +52,12 @@ sidestep_producer* sidestep_create(const char* const* settings, sidestep_result*
 /* Sends a message and waits for the outcome. Returns 0 if the broker has stored the message, else 1. */
 int sidestep_send(sidestep_producer* producer, const sidestep_message* message, sidestep_result* result);
 
-/* Called once for each async send: on the producer's thread, or by sidestep_send_async() itself if `properties` has a name without a value.
-   It must not block, so it must not call sidestep_send() or sidestep_flush(). `result` is valid until the function returns. */
+/* Called once for each async send: on the producer's thread, or by sidestep_send_async() itself if the producer has no room for the send,
+   or if `properties` has a name without a value. It must not block, so it must not call sidestep_send() or sidestep_flush(). `result` is
+   valid until the function returns. */
 typedef void (*sidestep_done)(void* context, const sidestep_result* result);
 
-/* Sends a message without waiting. */
+/* Sends a message without waiting for the outcome. For many messages, set "wait_for_room" = "true" and "linger" = "5". */
 void sidestep_send_async(sidestep_producer* producer, const sidestep_message* message, sidestep_done done, void* context);
 
 /* Waits until every send that has begun by now has ended, but at most `limit` ms. Returns 0 if they all have, else 1. */

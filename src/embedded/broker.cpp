@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "wire/batch.h"
 #include "wire/codes.h"
 #include "wire/properties.h"
 
@@ -48,10 +49,17 @@ std::optional<wire::Command> Broker::serve(const wire::Command& request) {
 wire::Command Broker::store(const wire::Command& request) {
   auto message = wire::read_send_request(request);
   if (!message) return wire::answer_to(request, wire::ResponseCode::system_error, wire::describe(message.error()));
+  std::size_t messages = 1;
+  if (message->batch) {
+    const auto parts = wire::read_batch(message->body);
+    if (!parts) return wire::answer_to(request, wire::ResponseCode::message_illegal, wire::describe(parts.error()));
+    messages = parts->size();
+  }
   wire::SendAnswer answer;
   answer.queue_id = message->queue_id;
-  answer.queue_offset = offsets_[{message->topic, message->queue_id}]++;
-  answer.message_id = name_ + "-" + std::to_string(count_++);
+  std::int64_t& offset = offsets_[{message->topic, message->queue_id}];
+  answer.queue_offset = std::exchange(offset, offset + static_cast<std::int64_t>(messages));
+  for (std::size_t i = 0; i < messages; ++i) answer.message_id.append(i == 0 ? "" : ",").append(name_ + "-" + std::to_string(count_++));
   answer.region = "DefaultRegion";
   if (message->properties.find("TIMER_DEL") != std::string::npos)  // timed delivery
     answer.recall_handle = "recall " + wire::read_properties(message->properties)->at("UNIQ_KEY");

@@ -31,6 +31,7 @@ class Broker final : public Server {
   std::size_t unregistrations() const { return unregistrations_; }
   /// If `discard` is true, the broker only counts messages and does not keep them.
   void discard_messages(bool discard) { discards_ = discard; }
+  /// The number of stored messages. Each message of a batch counts.
   std::size_t count() const { return count_; }
   /// The broker stores at most `rate` messages a second, one after the other. Like a real broker, it answers "busy" to a message that has
   /// waited `max_wait` ms. A rate of 0 is no limit.

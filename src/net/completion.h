@@ -3,6 +3,7 @@
 // Asio's dispatch.hpp and executor_work_guard.hpp do the same. But they include Asio's scheduler, which takes long to compile.
 #pragma once
 
+#include <boost/asio/execution/blocking.hpp>
 #include <boost/asio/execution/executor.hpp>
 #include <boost/asio/execution/outstanding_work.hpp>
 #include <boost/asio/prefer.hpp>
@@ -21,6 +22,9 @@ struct associated_executor;  // defined only if the user includes its header, as
 }
 
 namespace sidestep::net::completion {
+
+/// Whether this thread refuses a send inside async_send(). Asio promises that a handler with an executor never runs there. [PR-20]
+bool is_refusing();
 
 /// The executor of a handler that has none. It calls the function at once.
 struct InlineExecutor {
@@ -63,7 +67,10 @@ class Work {
   ~Work() { executor_.on_work_finished(); }
   Work(const Work&) = delete;
   Work& operator=(const Work&) = delete;
-  void run(auto function) { executor_.dispatch(std::move(function), std::allocator<void>()); }
+  void run(auto function) {
+    if (is_refusing()) return executor_.post(std::move(function), std::allocator<void>());
+    executor_.dispatch(std::move(function), std::allocator<void>());
+  }
 
  private:
   Executor executor_;
@@ -75,14 +82,19 @@ class Work<Executor> {
  public:
   explicit Work(const Executor& executor) : tracked_(boost::asio::prefer(executor, Tracked{})) {}
   void run(auto function) {
-#if BOOST_VERSION >= 108100
-    tracked_.execute(std::move(function));
-#else
-    boost::asio::execution::execute(tracked_, std::move(function));
-#endif
+    if (is_refusing()) return run_on(boost::asio::prefer(tracked_, boost::asio::execution::blocking_t::never_t{}), std::move(function));
+    run_on(tracked_, std::move(function));
   }
 
  private:
+  static void run_on(const auto& executor, auto function) {
+#if BOOST_VERSION >= 108100
+    executor.execute(std::move(function));
+#else
+    boost::asio::execution::execute(executor, std::move(function));
+#endif
+  }
+
   using Tracked = boost::asio::execution::outstanding_work_t::tracked_t;
   std::decay_t<typename boost::asio::prefer_result<const Executor&, Tracked>::type> tracked_;
 };
@@ -95,17 +107,25 @@ struct PendingHandler {
   Work<decltype(completion::executor_of(handler))> work;
 };
 
+template <class Handler, class... Result>
+void invoke(Handler& handler, Result&&... result) {
+#if BOOST_VERSION >= 107700
+  if (auto slot = boost::asio::get_associated_cancellation_slot(handler); slot.is_connected()) slot.clear();
+#endif
+  std::move(handler)(std::forward<Result>(result)...);
+}
+
 /// Wraps a completion handler in a function that can be copied. The handler runs on its associated executor, or directly if it has none.
 template <class Signature, class Handler>
 std::function<Signature> once(Handler handler) {
-  return [pending = std::make_shared<PendingHandler<Handler>>(std::move(handler))](auto&&... result) {
-    pending->work.run([pending, ... values = std::forward<decltype(result)>(result)]() mutable {
-#if BOOST_VERSION >= 107700
-      if (auto slot = boost::asio::get_associated_cancellation_slot(pending->handler); slot.is_connected()) slot.clear();
-#endif
-      std::move(pending->handler)(std::move(values)...);
-    });
-  };
+  if constexpr (std::is_same_v<decltype(completion::executor_of(handler)), InlineExecutor> && std::is_copy_constructible_v<Handler>) {
+    return [handler = std::move(handler)](auto&&... result) mutable { completion::invoke(handler, std::move(result)...); };
+  } else {
+    return [pending = std::make_shared<PendingHandler<Handler>>(std::move(handler))](auto&&... result) {
+      pending->work.run(
+          [pending, ... values = std::move(result)]() mutable { completion::invoke(pending->handler, std::move(values)...); });
+    };
+  }
 }
 
 }  // namespace sidestep::net::completion

@@ -18,7 +18,7 @@ struct Counters {
 
   std::uint64_t sent = 0;                            ///< sends without an error
   std::map<SendErrorKind, std::uint64_t> failed{};   ///< sends with an error, by its kind
-  std::uint64_t attempts = 0;                        ///< requests to brokers, retries included
+  std::uint64_t attempts = 0;                        ///< of all sends, retries included; with `linger`, sends share requests
   std::size_t in_flight = 0;                         ///< sends without an outcome
   std::array<std::uint64_t, kBounds.size()> took{};  ///< sends without an error that took at most kBounds[i] ms
   Millis total_time = 0;                             ///< of all sends without an error, in ms

@@ -33,6 +33,7 @@ class io_context;  // its header takes long to compile
 namespace sidestep::net {
 
 class Environment;
+struct Send;
 
 class Producer {
  public:
@@ -71,7 +72,8 @@ class Producer {
   /// `token` is a Boost.Asio completion token for void(SendResult): a function, use_future, use_awaitable. A function is called on the
   /// producer's thread, so it must not block. It must not throw either: an exception ends the process.
   ///
-  /// If too many async sends are in flight, the send ends at once with `too_much_in_flight`.
+  /// A send without room ends with `too_much_in_flight`, and its function runs on your thread, inside async_send() [PR-20]. With
+  /// Settings::wait_for_room, async_send() first waits for room [PR-62].
   ///
   /// Asio's cancellation ends the send with `cancelled`: `co_await (producer.async_send(…) || timer.async_wait(…))`. It needs Boost 1.77.
   ///
@@ -125,18 +127,20 @@ class Producer {
   auto initiate(Call call, Token&& token) {
     return boost::asio::async_initiate<Token, void(SendResult)>(
         [this](auto handler, Call pending_call) {
+          std::shared_ptr<Send> send = make_send(std::move(pending_call));
 #if BOOST_VERSION >= 107700
           if (auto slot = boost::asio::get_associated_cancellation_slot(handler); slot.is_connected())
-            slot.assign([cancel = make_canceller(pending_call)](boost::asio::cancellation_type) { cancel(); });
+            slot.assign([cancel = make_canceller(send)](boost::asio::cancellation_type) { cancel(); });
 #endif
-          begin(std::move(pending_call), completion::once<void(SendResult&&)>(std::move(handler)));
+          begin(std::move(send), completion::once<void(SendResult&&)>(std::move(handler)));
         },
         token, std::move(call));
   }
   static Call make_call(Message message, core::Mode mode, SendOptions options);
-  /// Returns a function that ends the call early.
-  std::function<void()> make_canceller(Call& call);
-  void begin(Call call, SendCallback done);
+  static std::shared_ptr<Send> make_send(Call&& call);
+  /// Returns a function that ends the send early.
+  std::function<void()> make_canceller(const std::shared_ptr<Send>& send);
+  void begin(std::shared_ptr<Send> send, SendCallback done);
   void begin_flush(std::function<void()> done);
   void begin_shutdown(Millis limit, std::function<void()> done);
   SendResult wait_for(Call call);

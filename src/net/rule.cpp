@@ -1,6 +1,7 @@
 #include "net/rule.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace sidestep::net {
 
@@ -44,8 +45,11 @@ core::Outcome Rule::step(const core::Event& event) {
 std::set<std::string> Rule::isolated(const std::function<bool(const std::string&)>& has_route) {
   std::set<std::string> brokers;
   for (const auto& [name, item] : inspect().items) {
-    if (!has_route(name) && !is_java()) step(core::Remove{name});
+    if (!has_route(name)) note_stray(name);
     if (has_route(name) && !item.available) brokers.insert(name);
+  }
+  for (const std::string& name : std::exchange(strays_, {})) {
+    if (!has_route(name)) step(core::Remove{name});
   }
   return brokers;
 }

@@ -20,17 +20,20 @@ ResponseCode store_status(const Command& answer) {
   }
 }
 
-SendAnswer send_answer(const Command& answer) {
-  const ResponseCode status = store_status(answer);
-  const ExtReader ext(answer.ext);
-  SendAnswer read{.status = status, .message_id = ext.text("msgId")};
-  read.queue_id = ext.integer<std::int32_t>("queueId");
-  read.queue_offset = ext.integer<std::int64_t>("queueOffset");
-  read.transaction_id = ext.optional_text("transactionId").value_or("");
-  read.region = ext.optional_text("MSG_REGION").value_or("");
-  read.recall_handle = ext.optional_text("recallHandle").value_or("");
-  read.trace_on = ext.optional_text("TRACE_ON") != "false";
-  return read;
+std::string& required(std::optional<std::string>& field, std::string_view name) {
+  if (!field) ExtReader::fail_missing(name);
+  return *field;
+}
+
+SendAnswer send_answer(const Command& answer, AnswerFields& fields) {
+  return {.status = store_status(answer),
+          .message_id = std::move(required(fields.message_id, "msgId")),
+          .queue_id = ExtReader::to_number<std::int32_t>(required(fields.queue_id, "queueId"), "queueId"),
+          .queue_offset = ExtReader::to_number<std::int64_t>(required(fields.queue_offset, "queueOffset"), "queueOffset"),
+          .transaction_id = std::move(fields.transaction_id).value_or(std::string()),
+          .region = std::move(fields.region).value_or(std::string()),
+          .recall_handle = std::move(fields.recall_handle).value_or(std::string()),
+          .trace_on = fields.trace_on != std::string_view("false")};
 }
 
 bool is_empty(const core::RouteData& route) {
@@ -40,8 +43,29 @@ bool is_empty(const core::RouteData& route) {
 
 }  // namespace
 
-Result<SendAnswer> read_send_answer(const Command& answer) {
-  return attempt([&] { return send_answer(answer); });
+std::optional<std::string>* AnswerFields::find(std::string_view name) {
+  using namespace std::string_view_literals;
+  if (name == "msgId"sv) return &message_id;
+  if (name == "queueId"sv) return &queue_id;
+  if (name == "queueOffset"sv) return &queue_offset;
+  if (name == "transactionId"sv) return &transaction_id;
+  if (name == "MSG_REGION"sv) return &region;
+  if (name == "recallHandle"sv) return &recall_handle;
+  return name == "TRACE_ON"sv ? &trace_on : nullptr;
+}
+
+AnswerFields AnswerFields::of(const ExtFields& ext) {
+  AnswerFields fields;
+  for (const auto& [name, value] : ext) {
+    if (std::optional<std::string>* field = fields.find(name)) *field = value;
+  }
+  return fields;
+}
+
+Result<SendAnswer> read_send_answer(const Command& answer) { return read_send_answer(answer, AnswerFields::of(answer.ext)); }
+
+Result<SendAnswer> read_send_answer(const Command& answer, AnswerFields&& fields) {
+  return attempt([&] { return send_answer(answer, fields); });
 }
 
 Result<core::RouteData> read_route_answer(const Command& answer) {

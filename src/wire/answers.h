@@ -29,6 +29,8 @@ struct SendAnswer {
   bool operator==(const SendAnswer&) const = default;
 };
 Result<SendAnswer> read_send_answer(const Command& answer);
+/// The same for an answer whose fields the decoder has put into `fields`.
+Result<SendAnswer> read_send_answer(const Command& answer, AnswerFields&& fields);
 
 /// Reads a topic's route. Errors: `refused` with code 17 if the name server does not know the topic; `not_json` if the answer has no body;
 /// `missing` if the route has neither queues nor brokers. (No existing topic has such a route.)

@@ -7,9 +7,6 @@
 namespace sidestep::wire {
 namespace {
 
-// The bytes of a message's fixed fields: total size, magic, checksum, flag, size of the body, size of the properties.
-constexpr std::size_t kFixedFieldsSize = 5 * sizeof(std::int32_t) + sizeof(std::int16_t);
-
 std::string part_of(std::size_t number, const char* member) { return "messages[" + std::to_string(number) + "]." + member; }
 
 void require_size(std::size_t size, std::size_t max_size, const std::string& part) {
@@ -19,33 +16,37 @@ void require_size(std::size_t size, std::size_t max_size, const std::string& par
 
 void write_message(std::string& out, const BatchMessage& message, std::size_t number) {
   require_size(message.properties.size(), std::numeric_limits<std::int16_t>::max(), part_of(number, "properties"));
-  const std::size_t total = kFixedFieldsSize + message.body.size() + message.properties.size();
+  const std::size_t total = kBatchOverhead + message.body.size() + message.properties.size();
   require_size(total, std::numeric_limits<std::int32_t>::max(), part_of(number, "body"));
-  append_big_endian(out, static_cast<std::int32_t>(total));
-  append_big_endian(out, std::int32_t{0});  // magic
-  append_big_endian(out, std::int32_t{0});  // checksum
-  append_big_endian(out, message.flag);
-  append_big_endian(out, static_cast<std::int32_t>(message.body.size()));
-  out += message.body;
-  append_big_endian(out, static_cast<std::int16_t>(message.properties.size()));
-  out += message.properties;
+  append_to_batch(out, message.flag, message.body, message.properties);
 }
 
-BatchMessage read_message(ByteReader& reader, std::size_t number) {
-  const auto total = reader.integer<std::int32_t>(part_of(number, "size"));
-  if (total < static_cast<std::int32_t>(kFixedFieldsSize))
-    fail(ErrorKind::out_of_range, part_of(number, "size"),
-         std::to_string(total) + " is less than the " + std::to_string(kFixedFieldsSize) + " bytes of the fixed fields");
-  ByteReader message(reader.take(static_cast<std::size_t>(total) - sizeof(std::int32_t), part_of(number, "size")));
-  message.take(2 * sizeof(std::int32_t), part_of(number, "size"));  // magic and checksum, which brokers ignore
-  BatchMessage read{.flag = message.integer<std::int32_t>(part_of(number, "flag")), .body = {}};
-  read.body = message.length_prefixed<std::int32_t>(part_of(number, "body"));
-  read.properties = message.length_prefixed<std::int16_t>(part_of(number, "properties"));
-  message.require_end(part_of(number, "size"));
+/// Errors name only the member. Building the whole path for each field would cost more than reading the message.
+BatchMessage read_message(ByteReader& reader) {
+  const auto total = reader.integer<std::int32_t>("size");
+  if (total < static_cast<std::int32_t>(kBatchOverhead))
+    fail(ErrorKind::out_of_range, "size",
+         std::to_string(total) + " is less than the " + std::to_string(kBatchOverhead) + " bytes of the fixed fields");
+  ByteReader message(reader.take(static_cast<std::size_t>(total) - sizeof(std::int32_t), "size"));
+  message.take(2 * sizeof(std::int32_t), "size");  // magic and checksum, which brokers ignore
+  BatchMessage read{.flag = message.integer<std::int32_t>("flag"), .body = {}};
+  read.body = message.length_prefixed<std::int32_t>("body");
+  read.properties = message.length_prefixed<std::int16_t>("properties");
+  message.require_end("size");
   return read;
 }
 
 }  // namespace
+
+void append_to_batch(std::string& batch, std::int32_t flag, std::string_view body, std::string_view properties) {
+  append_big_endian(batch, static_cast<std::int32_t>(kBatchOverhead + body.size() + properties.size()));
+  append_big_endian(batch, std::int64_t{0});  // magic and checksum
+  append_big_endian(batch, flag);
+  append_big_endian(batch, static_cast<std::int32_t>(body.size()));
+  batch += body;
+  append_big_endian(batch, static_cast<std::int16_t>(properties.size()));
+  batch += properties;
+}
 
 Result<std::string> write_batch(const std::vector<BatchMessage>& messages) {
   return attempt([&] {
@@ -56,11 +57,14 @@ Result<std::string> write_batch(const std::vector<BatchMessage>& messages) {
 }
 
 Result<std::vector<BatchMessage>> read_batch(std::string_view body) {
-  return attempt([&] {
-    std::vector<BatchMessage> messages;
-    for (ByteReader reader(body); !reader.empty();) messages.push_back(read_message(reader, messages.size()));
-    return messages;
-  });
+  std::vector<BatchMessage> messages;
+  try {
+    for (ByteReader reader(body); !reader.empty();) messages.push_back(read_message(reader));
+  } catch (ErrorException& failure) {
+    failure.error.part = part_of(messages.size(), failure.error.part.c_str());
+    return std::move(failure.error);
+  }
+  return messages;
 }
 
 }  // namespace sidestep::wire

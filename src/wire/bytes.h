@@ -16,10 +16,15 @@ Integer load_big_endian(const char* at) {
 }
 
 template <class Integer>
+void store_big_endian(char* at, Integer value) {
+  boost::endian::endian_store<Integer, sizeof(Integer), boost::endian::order::big>(reinterpret_cast<unsigned char*>(at), value);
+}
+
+template <class Integer>
 void append_big_endian(std::string& out, Integer value) {
-  unsigned char bytes[sizeof(Integer)];
-  boost::endian::endian_store<Integer, sizeof(Integer), boost::endian::order::big>(bytes, value);
-  out.append(reinterpret_cast<const char*>(bytes), sizeof(Integer));
+  char bytes[sizeof(Integer)];
+  store_big_endian(bytes, value);
+  out.append(bytes, sizeof(Integer));
 }
 
 /// Takes values from the front of a byte string. If too few bytes are left, it fails with `cut` and names the part.

@@ -6,6 +6,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 
 namespace sidestep::wire {
 
@@ -17,6 +18,9 @@ enum class Language : std::uint8_t { java, cpp, dotnet, python, delphi, erlang, 
 
 /// Extension fields, by name. Java calls them extFields.
 using ExtFields = std::map<std::string, std::string, std::less<>>;
+
+/// The number of the release 5.4.0. Brokers answer "go away" only to requests with a version above that of 5.3.1.
+inline constexpr std::int32_t kVersion = 493;
 
 struct Command {
   HeaderForm form = HeaderForm::json;
@@ -30,6 +34,16 @@ struct Command {
   ExtFields ext{};
   std::string body{};
   bool operator==(const Command&) const = default;
+};
+
+/// The extension fields of the answer to a send. A producer reads no others, and a map for each answer would cost more than its rule.
+struct AnswerFields {
+  std::optional<std::string> message_id, queue_id, queue_offset, transaction_id, region, recall_handle, trace_on;
+
+  /// The member for a field's name; null for other fields.
+  std::optional<std::string>* find(std::string_view name);
+  static AnswerFields of(const ExtFields& ext);
+  bool operator==(const AnswerFields&) const = default;
 };
 
 }  // namespace sidestep::wire

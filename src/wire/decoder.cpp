@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstring>
+#include <utility>
 
 #include "wire/bytes.h"
 #include "wire/header.h"
@@ -57,9 +58,9 @@ void Decoder::feed(std::string_view bytes) {
   commit(bytes.size());
 }
 
-Result<std::optional<Command>> Decoder::next() {
+Result<std::optional<Command>> Decoder::next(AnswerFields* fields) {
   if (failed_) return *failed_;
-  Result<std::optional<Command>> taken = attempt([this] { return take(); });
+  Result<std::optional<Command>> taken = attempt([&] { return take(fields); });
   if (taken) return taken;
   failed_ = taken.error();
   if (first_) failed_->text += other_protocol_hint({buffer_.data() + begin_, pending()});
@@ -68,7 +69,7 @@ Result<std::optional<Command>> Decoder::next() {
   return *failed_;
 }
 
-std::optional<Command> Decoder::take() {
+std::optional<Command> Decoder::take(AnswerFields* fields) {
   const std::string_view bytes(buffer_.data() + begin_, pending());
   if (bytes.size() < kFieldSize) return std::nullopt;
   const auto length = load_big_endian<std::uint32_t>(bytes.data());
@@ -77,7 +78,8 @@ std::optional<Command> Decoder::take() {
   const HeaderInfo info = read_header_info(load_big_endian<std::uint32_t>(bytes.data() + kFieldSize), length);
   if (bytes.size() < kFieldSize + length) return std::nullopt;
   const std::string_view header = bytes.substr(2 * kFieldSize, info.size);
-  Command command = info.form == HeaderForm::json ? read_json_header(header) : read_binary_header(header);
+  Command command = info.form == HeaderForm::json ? read_json_header(header, fields) : read_binary_header(header);
+  if (fields != nullptr && info.form == HeaderForm::binary) *fields = AnswerFields::of(std::exchange(command.ext, {}));
   command.body = bytes.substr(2 * kFieldSize + info.size, length - kFieldSize - info.size);
   consume(kFieldSize + length);
   return command;

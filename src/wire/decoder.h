@@ -32,13 +32,15 @@ class Decoder {
   /// Returns the next command, or nullopt if more bytes are needed. After each piece, call next() until it returns nullopt. Errors name the
   /// part of the frame: `length`, `header length`, `serialize type`, `header`, `header.opaque`, `header.extFields.a`. If the connection's
   /// first bytes look like another protocol, the error's text names that protocol.
-  Result<std::optional<Command>> next();
+  ///
+  /// If `fields` is not null, it gets the fields of an answer to a send, and the command has no extension fields.
+  Result<std::optional<Command>> next(AnswerFields* fields = nullptr);
 
   /// Bytes that have arrived for a command that is still incomplete.
   std::size_t pending() const { return end_ - begin_; }
 
  private:
-  std::optional<Command> take();
+  std::optional<Command> take(AnswerFields* fields);
   void consume(std::size_t size);
 
   std::size_t limit_;

@@ -22,11 +22,15 @@ class ExtReader {
   }
   const std::string& text(std::string_view name) const {
     if (const auto found = ext_.find(name); found != ext_.end()) return found->second;
-    fail(ErrorKind::missing, part(name), "is missing");
+    fail_missing(name);
   }
+  [[noreturn]] static void fail_missing(std::string_view name) { fail(ErrorKind::missing, part(name), "is missing"); }
   template <class Integer>
   Integer integer(std::string_view name) const {
-    const std::string& digits = text(name);
+    return to_number<Integer>(text(name), name);
+  }
+  template <class Integer>
+  static Integer to_number(const std::string& digits, std::string_view name) {
     if (const auto value = to_integer<Integer>(digits)) return *value;
     if (to_integer<std::int64_t>(digits)) fail(ErrorKind::out_of_range, part(name), digits + " is out of range");
     fail(ErrorKind::wrong_type, part(name), "must be an integer");

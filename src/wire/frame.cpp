@@ -19,22 +19,19 @@ void check_texts(const Command& command) {
 
 std::string head(const Command& command, std::size_t body_size, std::size_t limit) {
   check_texts(command);
-  const std::string header = command.form == HeaderForm::json ? write_json_header(command) : write_binary_header(command);
-  return frame_head(command.form, header, body_size, limit);
+  std::string head = command.form == HeaderForm::json ? write_json_header(command) : write_binary_header(command);
+  write_frame_prefix(head.insert(0, kFramePrefix, '\0'), command.form, body_size, limit);
+  return head;
 }
 
 }  // namespace
 
-std::string frame_head(HeaderForm form, std::string_view header, std::size_t body_size, std::size_t limit) {
-  const std::size_t length = 4 + header.size() + body_size;
-  if (header.size() > kHeaderLimit || length + 4 > limit)
-    fail(ErrorKind::frame_too_long, "length",
-         "a frame of " + std::to_string(length + 4) + " bytes is above the limit " + std::to_string(limit));
-  std::string out;
-  out.reserve(8 + header.size());
-  append_big_endian(out, static_cast<std::uint32_t>(length));
-  append_big_endian(out, (static_cast<std::uint32_t>(form) << 24) | static_cast<std::uint32_t>(header.size()));
-  return out.append(header);
+void write_frame_prefix(std::string& head, HeaderForm form, std::size_t body_size, std::size_t limit) {
+  const std::size_t header = head.size() - kFramePrefix, frame = head.size() + body_size;
+  if (header > kHeaderLimit || frame > limit)
+    fail(ErrorKind::frame_too_long, "length", "a frame of " + std::to_string(frame) + " bytes is above the limit " + std::to_string(limit));
+  store_big_endian(&head[0], static_cast<std::uint32_t>(frame - 4));
+  store_big_endian(&head[4], (static_cast<std::uint32_t>(form) << 24) | static_cast<std::uint32_t>(header));
 }
 
 Result<std::string> encode_head(const Command& command, std::size_t body_size, std::size_t limit) {

@@ -10,27 +10,20 @@
 
 namespace sidestep::wire {
 
-/// Reads a header into a command without a body. Fails if a text is not valid UTF-8.
-Command read_json_header(std::string_view bytes);
+/// Reads a header into a command without a body. Fails if a text is not valid UTF-8. `fields`: see Decoder::next().
+Command read_json_header(std::string_view bytes, AnswerFields* fields);
 Command read_binary_header(std::string_view bytes);
 
 /// Writes a header. The caller has checked that all texts are valid UTF-8.
 std::string write_json_header(const Command& command);
 std::string write_binary_header(const Command& command);
 
-/// Writes a JSON header step by step. Add the extension fields in the order of their names.
-class JsonHeader {
- public:
-  explicit JsonHeader(std::int32_t code);
-  void field(std::string_view name, std::string_view value);
-  /// Completes the header with the other fields of `rest`.
-  std::string end(const Command& rest) &&;
+/// Appends a text as a JSON string.
+void put_text(std::string& out, std::string_view text);
 
- private:
-  std::string out_;
-};
-
-/// Returns everything before the body of a frame with this header. Fails with `frame_too_long`.
-std::string frame_head(HeaderForm form, std::string_view header, std::size_t body_size, std::size_t limit);
+/// The bytes of a frame before its header: its length, and the header's form and length.
+inline constexpr std::size_t kFramePrefix = 8;
+/// Fills in the first bytes of `head`, which goes on with the header. Fails with `frame_too_long`.
+void write_frame_prefix(std::string& head, HeaderForm form, std::size_t body_size, std::size_t limit);
 
 }  // namespace sidestep::wire

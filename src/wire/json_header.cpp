@@ -1,5 +1,6 @@
 // Reads a JSON header without building a tree of values. Unknown fields are skipped, so large ones cost no memory.
 #include <algorithm>
+#include <array>
 #include <boost/json/basic_parser_impl.hpp>
 #include <boost/json/serialize.hpp>
 #include <limits>
@@ -19,6 +20,25 @@ using boost::system::error_code;
 constexpr std::size_t kUsualSize = 512;  ///< in bytes; most headers are smaller
 
 enum class ValueType : std::uint8_t { string, number, boolean, null };
+enum class Member : std::uint8_t { code, version, opaque, flag, language, remark, ext, other };
+
+Member member_of(std::string_view name) {
+  using namespace std::string_view_literals;
+  if (name == "code"sv) return Member::code;
+  if (name == "version"sv) return Member::version;
+  if (name == "opaque"sv) return Member::opaque;
+  if (name == "flag"sv) return Member::flag;
+  if (name == "language"sv) return Member::language;
+  if (name == "remark"sv) return Member::remark;
+  return name == "extFields"sv ? Member::ext : Member::other;
+}
+
+/// The characters that a JSON string holds without an escape.
+constexpr auto kIsPlain = [] {
+  std::array<bool, 256> plain{};
+  for (std::size_t c = 0x20; c < plain.size(); ++c) plain[c] = c != '"' && c != '\\';
+  return plain;
+}();
 
 /// Receives the parser's events and fills a command. Throws ErrorException if a known field has the wrong type.
 class HeaderHandler {
@@ -26,14 +46,14 @@ class HeaderHandler {
   static constexpr std::size_t max_object_size = std::size_t(-1), max_array_size = std::size_t(-1), max_key_size = std::size_t(-1),
                                max_string_size = std::size_t(-1);
 
-  Command command{};
+  HeaderHandler(std::string_view bytes, Command& command, AnswerFields* fields) : bytes_(bytes), command_(command), fields_(fields) {}
 
   bool on_document_begin(error_code&) { return true; }
   bool on_document_end(error_code&) { return true; }
   bool on_object_begin(error_code&) {
     if (depth_ > 0) reject_container();
     ++depth_;
-    in_ext_ = in_ext_ || (depth_ == 2 && is("extFields"));
+    in_ext_ = in_ext_ || (depth_ == 2 && member_ == Member::ext);
     return true;
   }
   bool on_object_end(std::size_t, error_code&) {
@@ -42,7 +62,7 @@ class HeaderHandler {
     return true;
   }
   bool on_array_begin(error_code&) {
-    if (depth_ == 0 || (depth_ == 1 && is("extFields"))) fail_wrong_type("an object");
+    if (depth_ == 0 || (depth_ == 1 && member_ == Member::ext)) fail_wrong_type("an object");
     reject_container();
     ++depth_;
     return true;
@@ -54,6 +74,9 @@ class HeaderHandler {
   bool on_key_part(json::string_view part, std::size_t, error_code&) { return collect(part); }
   bool on_key(json::string_view part, std::size_t, error_code&) {
     name_ = complete_text(part);
+    const bool lasts = std::less_equal()(bytes_.data(), name_.data()) && std::less()(name_.data(), bytes_.data() + bytes_.size());
+    if (!lasts) name_ = escaped_name_.assign(name_);
+    if (depth_ == 1) member_ = member_of(name_);
     text_.clear();
     return true;
   }
@@ -74,7 +97,7 @@ class HeaderHandler {
  private:
   std::string path() const {
     if (depth_ == 0) return "header";
-    return in_ext_ ? "header.extFields." + name_ : "header." + name_;
+    return (in_ext_ ? "header.extFields." : "header.") + std::string(name_);
   }
   [[noreturn]] void fail_wrong_type(const char* expected) const { fail(ErrorKind::wrong_type, path(), std::string("must be ") + expected); }
 
@@ -87,8 +110,8 @@ class HeaderHandler {
   /// Rejects an object or an array as the value of a known field.
   void reject_container() const {
     if (in_ext_) fail_wrong_type("a string, a number or a boolean");
-    if (depth_ == 1 && is_number()) fail_wrong_type("an integer");
-    if (depth_ == 1 && is("remark")) fail_wrong_type("a string");
+    if (depth_ == 1 && member_ <= Member::flag) fail_wrong_type("an integer");
+    if (depth_ == 1 && member_ == Member::remark) fail_wrong_type("a string");
   }
   /// Takes a number that does not fit into int64. In an extension field its text counts.
   bool large_number(json::string_view part) {
@@ -98,24 +121,31 @@ class HeaderHandler {
   bool value(ValueType type, json::string_view last) {
     if (depth_ == 0) fail_wrong_type("an object");
     const std::string_view text = complete_text(last);
-    if (in_ext_ && type == ValueType::null) command.ext.erase(name_);
-    if (in_ext_ && type != ValueType::null) command.ext.insert_or_assign(command.ext.end(), name_, text);
+    if (in_ext_) field(type != ValueType::null, text);
     if (!in_ext_ && depth_ == 1 && type != ValueType::null) member(type, text);
     text_.clear();
     return true;
   }
-  bool is(std::string_view name) const { return name_ == name; }
-  bool is_number() const { return is("code") || is("version") || is("opaque") || is("flag"); }
-
+  void field(bool is_set, std::string_view text) {
+    if (fields_ == nullptr && is_set) command_.ext.insert_or_assign(command_.ext.end(), std::string(name_), text);
+    if (fields_ == nullptr && !is_set) command_.ext.erase(std::string(name_));
+    std::optional<std::string>* const known = fields_ != nullptr ? fields_->find(name_) : nullptr;
+    if (known != nullptr) is_set ? void(known->emplace(text)) : known->reset();
+  }
   void member(ValueType type, std::string_view text) {
-    if (is("code")) command.code = integer(type, text);
-    if (is("version")) command.version = integer(type, text);
-    if (is("opaque")) command.opaque = integer(type, text);
-    if (is("flag")) set_flag(command, integer(type, text));
-    if (is("language")) command.language = language_of(text);
-    if (is("remark") && type != ValueType::string) fail_wrong_type("a string");
-    if (is("remark")) command.remark = text.empty() ? std::nullopt : std::optional<std::string>(text);
-    if (is("extFields")) fail_wrong_type("an object");
+    switch (member_) {
+      case Member::code: command_.code = integer(type, text); break;
+      case Member::version: command_.version = integer(type, text); break;
+      case Member::opaque: command_.opaque = integer(type, text); break;
+      case Member::flag: set_flag(command_, integer(type, text)); break;
+      case Member::language: command_.language = language_of(text); break;
+      case Member::remark:
+        if (type != ValueType::string) fail_wrong_type("a string");
+        command_.remark = text.empty() ? std::nullopt : std::optional<std::string>(text);
+        break;
+      case Member::ext: fail_wrong_type("an object");
+      case Member::other: break;
+    }
   }
   std::int32_t integer(ValueType type, std::string_view text) const {
     if (type != ValueType::number) fail_wrong_type("an integer");
@@ -124,61 +154,64 @@ class HeaderHandler {
     return static_cast<std::int32_t>(*number_);
   }
 
+  std::string_view bytes_;
+  Command& command_;
+  AnswerFields* fields_;
   int depth_ = 0;
   bool in_ext_ = false;
-  std::string name_;  ///< the member name that was read last, at any depth
-  std::string text_;  ///< the earlier parts of a text that comes in several parts
+  Member member_ = Member::other;  ///< the member of the header itself that was read last
+  std::string_view name_;          ///< the member name that was read last, at any depth
+  std::string escaped_name_;       ///< holds that name if it is no part of `bytes_`
+  std::string text_;               ///< the earlier parts of a text that comes in several parts
   std::optional<std::int64_t> number_;
 };
 
-/// Appends a text as a JSON string. Most texts need no escaping, which this function checks first.
+}  // namespace
+
+/// The properties of each message have the separators \x01 and \x02. Other characters that need an escape are rare.
 void put_text(std::string& out, std::string_view text) {
-  const auto is_plain = [](char c) { return static_cast<unsigned char>(c) >= 0x20 && c != '"' && c != '\\'; };
-  if (!std::ranges::all_of(text, is_plain)) {
-    out += json::serialize(json::string_view(text.data(), text.size()));
-    return;
-  }
+  const auto is_plain = [](char c) { return kIsPlain[static_cast<unsigned char>(c)]; };
   out += '"';
-  out += text;
+  while (true) {
+    const auto plain = static_cast<std::size_t>(std::find_if_not(text.begin(), text.end(), is_plain) - text.begin());
+    out += text.substr(0, plain);
+    if (plain == text.size()) break;
+    if (text[plain] > 2 || text[plain] == 0) {
+      out.append(json::serialize(json::string_view(text.data() + plain, text.size() - plain)), 1);
+      return;
+    }
+    out.append(text[plain] == 1 ? "\\u0001" : "\\u0002", 6);
+    text.remove_prefix(plain + 1);
+  }
   out += '"';
 }
 
-}  // namespace
-
-Command read_json_header(std::string_view bytes) {
-  json::basic_parser<HeaderHandler> parser{json::parse_options{}};
+Command read_json_header(std::string_view bytes, AnswerFields* fields) {
+  Command command;
+  if (fields != nullptr) *fields = {};
+  json::basic_parser<HeaderHandler> parser{json::parse_options{}, bytes, command, fields};
   error_code error;
   const std::size_t used = parser.write_some(false, bytes.data(), bytes.size(), error);
   if (!error && bytes.find_first_not_of(" \t\r\n", used) != std::string_view::npos) error = json::error::extra_data;
   if (error) fail(ErrorKind::not_json, "header", "is not valid JSON: " + error.message() + " at byte " + std::to_string(used));
-  return std::move(parser.handler().command);
-}
-
-JsonHeader::JsonHeader(std::int32_t code) {
-  out_.reserve(kUsualSize);
-  out_.append("{\"code\":").append(std::to_string(code)).append(",\"extFields\":{");
-}
-
-void JsonHeader::field(std::string_view name, std::string_view value) {
-  if (out_.back() != '{') out_ += ',';
-  put_text(out_, name);
-  out_ += ':';
-  put_text(out_, value);
-}
-
-std::string JsonHeader::end(const Command& rest) && {
-  out_.append("},\"flag\":").append(std::to_string(flag_of(rest)));
-  out_.append(",\"language\":\"").append(name_of(rest.language));
-  out_.append("\",\"opaque\":").append(std::to_string(rest.opaque));
-  if (rest.remark) put_text(out_.append(",\"remark\":"), *rest.remark);
-  out_.append(",\"serializeTypeCurrentRPC\":\"JSON\",\"version\":").append(std::to_string(rest.version)).append("}");
-  return std::move(out_);
+  return command;
 }
 
 std::string write_json_header(const Command& command) {
-  JsonHeader header(command.code);
-  for (const auto& [name, value] : command.ext) header.field(name, value);
-  return std::move(header).end(command);
+  std::string out;
+  out.reserve(kUsualSize);
+  out.append("{\"code\":").append(std::to_string(command.code)).append(",\"extFields\":{");
+  for (const auto& [name, value] : command.ext) {
+    if (out.back() != '{') out += ',';
+    put_text(out, name);
+    put_text(out += ':', value);
+  }
+  out.append("},\"flag\":").append(std::to_string(flag_of(command)));
+  out.append(",\"language\":\"").append(name_of(command.language));
+  out.append("\",\"opaque\":").append(std::to_string(command.opaque));
+  if (command.remark) put_text(out.append(",\"remark\":"), *command.remark);
+  out.append(",\"serializeTypeCurrentRPC\":\"JSON\",\"version\":").append(std::to_string(command.version)).append("}");
+  return out;
 }
 
 }  // namespace sidestep::wire

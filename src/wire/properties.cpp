@@ -23,7 +23,7 @@ std::string write_pairs(const Properties& properties, PropertiesEnd end) {
   for (const auto& [name, value] : properties) {
     check(name, [&name = name] { return "properties, name \"" + name + "\""; });
     check(value, [&name = name] { return "properties." + name; });
-    out.append(name).append(1, kNameEnd).append(value).append(1, kValueEnd);
+    append_property(out, name, value);
   }
   if (end == PropertiesEnd::bare && !out.empty()) out.pop_back();
   return out;
@@ -49,6 +49,11 @@ Properties read(std::string_view text) {
 }
 
 }  // namespace
+
+void append_property(std::string& text, std::string_view name, std::string_view value) {
+  text.append(name).push_back(kNameEnd);
+  text.append(value).push_back(kValueEnd);
+}
 
 Result<std::string> write_properties(const Properties& properties, PropertiesEnd end) {
   return attempt([&] { return write_pairs(properties, end); });

@@ -31,6 +31,9 @@ enum class PropertiesEnd : std::uint8_t { separator, bare };
 /// Errors: `illegal`, naming the property, if a name or value contains \x01 or \x02 or is empty. Servers drop empty ones.
 Result<std::string> write_properties(const Properties& properties, PropertiesEnd end = PropertiesEnd::separator);
 
+/// Appends one property, without the checks of write_properties().
+void append_property(std::string& text, std::string_view name, std::string_view value);
+
 /// Accepts both endings. Like servers, this function ignores entries with an empty value; if a name occurs twice, the last value counts.
 /// Errors: `illegal` if an entry has no \x01, more than one, or an empty name. The error names the entry's index from 0: `properties[2]`.
 Result<Properties> read_properties(std::string_view text);

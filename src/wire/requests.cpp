@@ -1,5 +1,8 @@
 #include "wire/requests.h"
 
+#include <algorithm>
+#include <charconv>
+
 #include "wire/codes.h"
 #include "wire/ext_reader.h"
 #include "wire/frame.h"
@@ -14,22 +17,9 @@ Command command_of(RequestCode code) { return {.code = static_cast<std::int32_t>
 
 RequestCode code_of(const SendRequest& request) { return request.batch ? RequestCode::send_batch_message : RequestCode::send_message_v2; }
 
-/// Calls `visit(name, value)` for each field of a send request, in the order of the names.
-template <class Request, class Visit>
-void each_field(Request& request, Visit visit) {
-  visit("a", request.group);
-  visit("b", request.topic);
-  visit("c", request.default_topic);
-  visit("d", std::to_string(request.default_queue_nums));
-  visit("e", std::to_string(request.queue_id));
-  visit("f", std::to_string(request.sys_flag));
-  visit("g", std::to_string(request.born));
-  visit("h", std::to_string(request.flag));
-  visit("i", request.properties);
-  visit("j", std::to_string(request.reconsume_times));
-  visit("k", boolean(request.unit_mode));
-  visit("m", boolean(request.batch));
-  if (request.broker_name) visit("n", *request.broker_name);
+/// Writes a number of at most 20 characters, and a text after it. Returns the end.
+char* put_number(char* at, std::int64_t number, std::string_view after) {
+  return std::ranges::copy(after, std::to_chars(at, at + 20, number).ptr).out;
 }
 
 /// The names of a send request's fields.
@@ -99,19 +89,48 @@ UpdateTopicRequest update_topic_request(const ExtReader& ext) {
 
 Command to_command(SendRequest request) {
   Command command = command_of(code_of(request));
-  each_field(request, [&ext = command.ext](const char* name, std::string value) { ext.emplace_hint(ext.end(), name, std::move(value)); });
+  command.ext = {{"a", request.group},
+                 {"b", request.topic},
+                 {"c", request.default_topic},
+                 {"d", std::to_string(request.default_queue_nums)},
+                 {"e", std::to_string(request.queue_id)},
+                 {"f", std::to_string(request.sys_flag)},
+                 {"g", std::to_string(request.born)},
+                 {"h", std::to_string(request.flag)},
+                 {"i", request.properties},
+                 {"j", std::to_string(request.reconsume_times)},
+                 {"k", boolean(request.unit_mode)},
+                 {"m", boolean(request.batch)}};
+  if (request.broker_name) command.ext.emplace("n", *request.broker_name);
   command.body = std::move(request.body);
   return command;
 }
 
-Result<std::string> encode_send_head(const SendRequest& request, const Command& rest, std::size_t body_size) {
+/// Quotes inside a JSON string are escaped. So a search for the name of a member finds no text of the user.
+Result<SendHead> SendHead::prepare(const Command& request) {
+  const Result<std::string> frame = encode_head(request, 0);
+  if (!frame) return frame.error();
+  const std::size_t own = frame->find(R"(,"f":)"), shared = frame->find(R"(,"j":)");
+  const std::size_t opaque = frame->find(R"(,"opaque":)");
+  SendHead head;
+  head.start_ = frame->substr(0, own) + R"(,"f":")";
+  head.middle_ = frame->substr(shared, opaque - shared) + R"(,"opaque":)";
+  head.end_ = frame->substr(frame->find(',', opaque + 1));
+  return head;
+}
+
+Result<std::string> SendHead::encode(const SendFields& own, std::int32_t opaque, std::size_t body_size) const {
   return attempt([&] {
-    JsonHeader header(static_cast<std::int32_t>(code_of(request)));
-    each_field(request, [&header](const char* name, std::string_view value) {
-      require_utf8(value, "header.extFields.", name);
-      header.field(name, value);
-    });
-    return frame_head(HeaderForm::json, std::move(header).end(rest), body_size, kFrameLimit);
+    require_utf8(own.properties, "header.extFields.i");
+    char numbers[96];
+    const char* end =
+        put_number(put_number(put_number(numbers, own.sys_flag, R"(","g":")"), own.born, R"(","h":")"), own.flag, R"(","i":)");
+    std::string head;
+    head.reserve(start_.size() + sizeof numbers + own.properties.size() + middle_.size() + end_.size());
+    put_text(head.append(start_).append(std::string_view(numbers, end)), own.properties);
+    end = put_number(numbers, opaque, {});
+    write_frame_prefix(head.append(middle_).append(std::string_view(numbers, end)).append(end_), HeaderForm::json, body_size, kFrameLimit);
+    return head;
   });
 }
 

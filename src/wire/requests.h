@@ -33,10 +33,27 @@ struct SendRequest {
   bool operator==(const SendRequest&) const = default;
 };
 Command to_command(SendRequest request);
-/// Encodes the part of a JSON frame before a body of `body_size` bytes. Faster than to_command() and encode_head(), with the same result.
-/// `rest` has the header's other fields. Errors: as encode_head().
-Result<std::string> encode_send_head(const SendRequest& request, const Command& rest, std::size_t body_size);
 Result<SendRequest> read_send_request(const Command& command);
+
+/// The fields of a SendRequest that differ between the messages to one queue.
+struct SendFields {
+  std::int32_t sys_flag = 0;
+  std::int64_t born = 0;
+  std::int32_t flag = 0;
+  std::string properties{};
+};
+
+/// What the JSON frames of all send requests to one queue have in common. Much faster than encode_head(), with the same result.
+class SendHead {
+ public:
+  /// `request` must come from to_command(SendRequest), and have the JSON form. Errors: as encode_head().
+  static Result<SendHead> prepare(const Command& request);
+  /// Encodes the part of a frame before a body of `body_size` bytes. Errors: as encode_head().
+  Result<std::string> encode(const SendFields& own, std::int32_t opaque, std::size_t body_size) const;
+
+ private:
+  std::string start_, middle_, end_;  ///< before the own fields, between them and the request id, after the request id
+};
 
 struct RouteRequest {
   std::string topic;

@@ -7,12 +7,12 @@
 namespace sidestep::wire {
 
 bool is_utf8(std::string_view text) {
+  unsigned char bits = 0;
+  for (const char c : text) bits |= static_cast<unsigned char>(c);  // without a branch, the compiler checks many bytes at once
+  if (bits < 0x80) return true;
   namespace utf = boost::locale::utf;
   for (const char *at = text.data(), *end = at + text.size(); at != end;) {
-    if (static_cast<unsigned char>(*at) < 0x80)
-      ++at;
-    else if (!utf::is_valid_codepoint(utf::utf_traits<char>::decode(at, end)))
-      return false;
+    if (!utf::is_valid_codepoint(utf::utf_traits<char>::decode(at, end))) return false;
   }
   return true;
 }

@@ -110,6 +110,18 @@ class Sends(unittest.TestCase):
         time.sleep(0.3)
         return self.stored()[0] == sent
 
+    def test_an_existing_trace_becomes_private(self):
+        with open(self.trace, "w", encoding="utf-8"):
+            os.chmod(self.trace, 0o644)
+        self.assertEqual(self.send("--trace", self.trace)[0], 0)
+        self.assertEqual(os.stat(self.trace).st_mode & 0o777, 0o600)
+
+    def test_linger_sends_batches(self):
+        code, out, _ = self.send("--count", "500", "--async", "--linger", "500", "--trace", self.trace)
+        self.assertEqual(code, 0)
+        self.assertIn("500 stored", out)
+        self.assertLess(content(self.trace).count('"outcome":{"send"'), 50)
+
     def test_traffic_is_spread_evenly_and_the_trace_replays(self):
         # A busy machine must not make a broker look slow.
         code, out, _ = self.send("--count", "60", "--tolerance", "3000", "--trace", self.trace)

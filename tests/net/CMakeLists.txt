@@ -25,9 +25,11 @@ add_executable(net_test
   java_troubles_test.cpp
   late_timers_test.cpp
   limits_test.cpp
+  linger_test.cpp
   metrics_and_log_test.cpp
   name_servers_test.cpp
   name_space_test.cpp
+  overload_test.cpp
   producer_test.cpp
   refused_messages_test.cpp
   retries_test.cpp
@@ -65,7 +67,8 @@ add_executable(net_threads_test
   lifetime_test.cpp
   real_sockets_test.cpp
   teardown_test.cpp
-  threads_test.cpp)
+  threads_test.cpp
+  waiting_for_room_test.cpp)
 if(SIDESTEP_SANITIZE)
   target_compile_definitions(net_threads_test PRIVATE SIDESTEP_SANITIZED)
 endif()

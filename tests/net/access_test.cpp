@@ -55,14 +55,6 @@ TEST(Access, ASignedSendHasTheSameFieldsInBothForms) {
     decoder.feed(*wire::encode(command));
     EXPECT_EQ((**decoder.next()).ext, command.ext);
   }
-  const wire::Command rest{.language = wire::Language::cpp, .opaque = 9, .oneway = true};
-  wire::Command command = wire::to_command(java_send());
-  command.language = rest.language;
-  command.opaque = rest.opaque;
-  command.oneway = rest.oneway;
-  EXPECT_EQ(*net::Signer(std::nullopt).encode_send_head(java_send(), rest, "body"), *wire::encode_head(command, 4));
-  net::Signer(kAccount).sign(command, "body");
-  EXPECT_EQ(*net::Signer(kAccount).encode_send_head(java_send(), rest, "body"), *wire::encode_head(command, 4));
 }
 
 /// Counts the requests with a valid signature, by code. An invalid one fails the test.

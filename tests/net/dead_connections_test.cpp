@@ -165,5 +165,46 @@ TEST(DeadConnection, AClientThatLeavesManyBytesUnreadIsDisconnected) {
   EXPECT_LT(sim.name_server.requests(), 40U);
 }
 
+// [PR-7]
+TEST(DeadConnection, ThatBringsBytesButNoAnswerIsReplaced) {
+  WatchedCluster fixture({}, 1, 1);
+  // The first answer announces a megabyte. All later answers on that connection become a part of it.
+  fixture.broker(0).react([first = true](const wire::Command&) mutable {
+    return std::exchange(first, false) ? Reaction{.damage = [](std::string& frame) { frame[1] = 0x10; }} : Reaction{};
+  });
+  EXPECT_FALSE(fixture.send().ok());
+  EXPECT_TRUE(fixture.send().ok());
+}
+
+// [PR-24] [PR-64]
+TEST(DeadConnection, IsFoundByHeartbeatsAndSoonerByOnewaySends) {
+  for (const bool sends : {false, true}) {
+    WatchedCluster fixture({}, 1, 1);
+    fixture.faults = silence_next_connection(fixture, fixture.broker(0).address());
+    const auto send = [&] { fixture.sim.producer->async_send_oneway({.topic = "T", .body = "x"}, {}, [](const net::SendResult&) {}); };
+    fixture.sim.environment.run_for(2000);
+    fixture.broker(0).freeze(!sends);  // the check after the first oneway send finds a paused broker
+    send();
+    fixture.sim.environment.run_for(sends ? 1200 : 5000);
+    fixture.broker(0).freeze(false);
+    EXPECT_EQ(fixture.broker(0).connections(), sends ? 0U : 1U);
+    fixture.sim.environment.run_for(30000);
+    EXPECT_EQ(fixture.broker(0).connections(), 0U);
+  }
+}
+
+// [PR-8]
+TEST(GoAway, EachRequestHasAVersionThatBrokersSendItTo) {
+  SimCluster sim(1, 1);
+  std::set<std::pair<std::int32_t, bool>> seen;  // code, and whether the version is above 5.3.1
+  sim.broker(0).react([&seen](const wire::Command& request) { return seen.emplace(request.code, request.version > 475), Reaction{}; });
+  sim.start();
+  sim.warm_up();
+  sim.environment.run_for(2000);
+  sim.producer->async_shutdown([] {});
+  sim.environment.run_for(1000);
+  EXPECT_EQ(seen, (std::set<std::pair<std::int32_t, bool>>{{34, true}, {35, true}, {310, true}}));
+}
+
 }  // namespace
 }  // namespace sidestep::test

@@ -70,7 +70,7 @@ const Script& eventful() {
   static const Script script = [] {
     Script all = plain();
     all.failing_brokers = {"a"};
-    all.before_send = [](SimCluster& sim, net::ClientInstance& client, std::size_t i) {
+    all.before_send = [](SimCluster& sim, DirectClient& client, std::size_t i) {
       if (i == 2) sim.broker(0).stop();
       if (i == 4) sim.broker(0).start();
       if (i == 4) ask_to_go_away(sim.broker(1));
@@ -112,15 +112,14 @@ RunResult FaultyRun::run(const Script& script) {
   SimEnvironment& environment = sim_.environment;
   net::Settings settings;
   settings.watch = [this](const core::Event& event, const core::Outcome& outcome) { shadow_.step(event, outcome); };
-  net::ClientInstance client(environment, settings, {{10, 0, 0, 1}, 7, 42});
-  client.start({sim_.name_server.address(), second_.address()}, nullptr);
+  DirectClient client(environment, settings, {sim_.name_server.address(), second_.address()});
   report_.sends = script.calls.size();
   report_.expected_to_end = report_.sends - (script.shutdown_during_send ? 1 : 0);
   report_.faulty.insert(script.failing_brokers.begin(), script.failing_brokers.end());
   for (std::size_t i = 0; i < script.calls.size(); ++i) {
     if (i == report_.expected_to_end) wait_until_idle(client);
     if (script.before_send) script.before_send(sim_, client, i);
-    client.send(net::Call(script.calls[i]), environment.now(), false, [this](SendResult result) {
+    client.send(net::Call(script.calls[i]), [this](SendResult result) {
       ++report_.outcomes;
       report_.results.push_back(std::move(result));
     });
@@ -130,7 +129,7 @@ RunResult FaultyRun::run(const Script& script) {
     wait_until_idle(client);
     send_afterwards(client);
   }
-  client.shut_down([] {});
+  client.shut_down();
   environment.run_for(20000);
   report_.steps = environment.steps();
   report_.pending_after_shutdown = client.pending();
@@ -141,10 +140,10 @@ RunResult FaultyRun::run(const Script& script) {
 
 /// The first four sends may still meet the fault, for example in a read that began long ago. An isolation lasts for up to 30 selections
 /// [ST-10]. So the fault of an isolated broker may be met even later, and isolate it once more.
-void FaultyRun::send_afterwards(net::ClientInstance& client) {
+void FaultyRun::send_afterwards(DirectClient& client) {
   report_.recovered = sim_.environment.now();
   const auto send = [this, &client](const net::SendCallback& done) {
-    client.send(net::Call(plain().calls[0]), sim_.environment.now(), false, done);
+    client.send(net::Call(plain().calls[0]), done);
     sim_.environment.run_for(kLongestSend + 1);
   };
   for (int i = 0; i < 4; ++i) send([](SendResult&&) {});
@@ -154,7 +153,7 @@ void FaultyRun::send_afterwards(net::ClientInstance& client) {
 }
 
 /// Leaves time for heartbeats and polls, and then for everything pending to end.
-void FaultyRun::wait_until_idle(net::ClientInstance& client) {
+void FaultyRun::wait_until_idle(DirectClient& client) {
   SimEnvironment& environment = sim_.environment;
   environment.run_for(40000);
   environment.run_until(environment.now() + 20000, [&client] { return client.pending() == 0; });

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "net/client_instance.h"
+#include "tests/net/direct_client.h"
 #include "tests/net/shadow.h"
 #include "tests/net/sim_cluster.h"
 
@@ -47,7 +47,7 @@ struct Script {
   std::size_t quick = 2;              ///< the pause after the first `quick` sends is 10 ms, later 4 s
   bool shutdown_during_send = false;  ///< the producer shuts down during the last send
   /// Called before send number `i`, to change the servers or the settings.
-  std::function<void(SimCluster& sim, net::ClientInstance& client, std::size_t i)> before_send{};
+  std::function<void(SimCluster& sim, DirectClient& client, std::size_t i)> before_send{};
   std::set<std::string> failing_brokers{};  ///< brokers that may be avoided because of `before_send`
 };
 
@@ -69,8 +69,8 @@ class FaultyRun {
   SimCluster& sim() { return sim_; }
 
  private:
-  void send_afterwards(net::ClientInstance& client);
-  void wait_until_idle(net::ClientInstance& client);
+  void send_afterwards(DirectClient& client);
+  void wait_until_idle(DirectClient& client);
 
   RunResult report_;
   ShadowExecutor shadow_;

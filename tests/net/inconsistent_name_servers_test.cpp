@@ -292,5 +292,43 @@ TEST(NameServers, ConcurrentLookUpsEachAskAllAddressesOfAHost) {
   EXPECT_EQ(empty.requests(), 2U);
 }
 
+// [PR-65]
+TEST(NameServers, IfTheFreshRouteFailsTooTheNextServerIsAsked) {
+  TwoNameServers fixture;
+  fixture.sim.name_server.set_route("T", embedded::make_route({{"a", {"gone", 1}}}, 1));
+  EXPECT_TRUE(fixture.sim.send().ok());
+  const std::size_t asked = fixture.sim.name_server.requests();
+  fixture.sim.environment.run_for(100000);
+  EXPECT_EQ(fixture.sim.name_server.requests(), asked) << "the producer stays with the server whose route works";
+}
+
+// [PR-66]
+TEST(NameServers, AnUnknownTopicIsLookedUpFourTimesASecond) {
+  TwoNameServers fixture;
+  int unknown = 0;
+  const auto count = [&unknown](const SendResult& result) { unknown += result.error.value().kind == SendErrorKind::no_route ? 1 : 0; };
+  for (int i = 0; i < 1000; ++i) {
+    fixture.sim.producer->async_send({.topic = "Typo", .body = "x"}, {}, count);
+    fixture.sim.environment.run_for(2);
+  }
+  fixture.sim.environment.run_for(60000);
+  EXPECT_EQ(unknown, 1000);
+  EXPECT_LE(fixture.second.requests(), 2U * 10) << "the topic and the template";
+}
+
+// [PR-16]
+TEST(NameServers, AnOrderConfigurationWithoutQueuesKeepsTheKnownQueues) {
+  for (const char* configuration : {"a:0", "a:-1"}) {
+    SimCluster sim(1, 1);
+    sim.start();
+    ASSERT_TRUE(sim.send().ok());
+    core::RouteData route = sim.route_on({0});
+    route.order_topic_conf = configuration;
+    sim.name_server.set_route("T", route);
+    sim.environment.run_for(40000);
+    EXPECT_TRUE(sim.send().ok()) << configuration;
+  }
+}
+
 }  // namespace
 }  // namespace sidestep::test

@@ -4,7 +4,7 @@
 #include <map>
 #include <random>
 
-#include "net/client_instance.h"
+#include "tests/net/direct_client.h"
 #include "tests/net/shadow.h"
 #include "tests/net/sim_cluster.h"
 
@@ -22,19 +22,18 @@ class TroubledRun {
     sim_.environment.inject([this](IoStep step, std::size_t, const Address&) { return fault_of(step); });
     sim_.name_server.react([this](const wire::Command&) { return reaction(); });
     for (const auto& broker : sim_.brokers) broker->react([this](const wire::Command&) { return reaction(); });
-    client_.emplace(sim_.environment, settings, wire::ClientOrigin{{10, 0, 0, 1}, 7, 42});
-    client_->start({sim_.name_server.address()}, nullptr);
+    client_.emplace(sim_.environment, settings, std::vector{sim_.name_server.address()});
   }
 
   /// Makes sends of all kinds that overlap, and cancels some. Returns how many succeeded.
   int check_sends(int count) {
     for (int i = 0; i < count; ++i) {
-      const auto cancellation = begin(std::to_string(i));
+      const auto send = begin(std::to_string(i));
       sim_.environment.run_for(one_of<Millis>({0, 1, 50, 700}));
-      if (random_() % 10 == 0) cancellation->request();
+      if (random_() % 10 == 0) client_->cancel(send);
     }
     sim_.environment.run_for(60000);
-    client_->shut_down([] {});
+    client_->shut_down();
     sim_.environment.run_for(10000);
     EXPECT_EQ(client_->pending(), 0U);
     EXPECT_TRUE(shadow_.same()) << "the trace does not replay";
@@ -72,24 +71,22 @@ class TroubledRun {
     return {};
   }
 
-  std::shared_ptr<net::Cancellation> begin(const std::string& body) {
+  std::weak_ptr<net::Send> begin(const std::string& body) {
     Send& send = sends_[body];
     send.mode = one_of({core::Mode::sync, core::Mode::async, core::Mode::oneway});
     send.timeout = one_of<Millis>({0, 300, 3000, 3000, 3000});
     net::Call call{.messages = {{.topic = one_of({"T", "T", "T", "new"}), .body = body}}, .mode = send.mode};
     call.options.timeout = send.timeout;
     if (random_() % 5 == 0) call.options.queue = core::QueueName{one_of({"a", "nobody"}), 0};
-    const auto cancellation = call.cancellation = std::make_shared<net::Cancellation>();
-    client_->send(std::move(call), sim_.environment.now(), false,
-                  [&send](net::SendResult result) { send.results.push_back(std::move(result)); });
-    return cancellation;
+    return client_->send(std::move(call), [&send](net::SendResult result) { send.results.push_back(std::move(result)); });
   }
 
   void check(const std::string& body, const Send& send, const net::SendResult& result) const {
     SCOPED_TRACE("send " + body + ": " + (result.error ? result.error->text : "ok"));
     const bool stored = std::ranges::any_of(
         sim_.brokers, [&body](const auto& broker) { return std::ranges::count(broker->stored(), body, &wire::SendRequest::body) > 0; });
-    EXPECT_LE(result.time.total, send.timeout + 3 * (2 * send.timeout + 1000));
+    const Millis connect = std::max(send.timeout, sim_.environment.latency());
+    EXPECT_LE(result.time.total, send.timeout + 3 * (connect + send.timeout + 1000));
     if (result.ok()) {
       EXPECT_TRUE(send.mode == core::Mode::oneway ? result.attempts.back().sent.has_value() : stored);
       return;
@@ -103,7 +100,7 @@ class TroubledRun {
   ShadowExecutor shadow_;
   std::map<std::string, Send> sends_;  ///< by the body of the message
   SimCluster sim_{3};
-  std::optional<net::ClientInstance> client_;
+  std::optional<DirectClient> client_;
 };
 
 TEST(JavaTroubles, EachSendOfEachReleaseEndsOnceInTimeAndHonestly) {

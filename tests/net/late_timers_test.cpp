@@ -15,6 +15,7 @@ SendResult send_with_late_timer(Millis delay) {
   sim.environment.set_draws({0});
   sim.start();
   sim.warm_up();
+  sim.environment.run_for(1500);  // all sends share one timer, which the first sends have set
   sim.environment.delay_timers([](Millis span) { return span == 1000 ? 100 : 0; });
   sim.broker(0).react([delay](const wire::Command&) { return embedded::Reaction{.delay = delay}; });
   return sim.send();

@@ -7,7 +7,7 @@
 #include <future>
 
 #include "embedded/cluster.h"
-#include "net/client_instance.h"
+#include "tests/net/direct_client.h"
 #include "tests/net/sim_cluster.h"
 
 namespace sidestep::test {
@@ -35,18 +35,17 @@ TEST(Lifetime, DestroyedDuringAShutdown) {
 TEST(Lifetime, Report_7111_AnAttemptThatTimedOutLeavesNothingPending) {
   SimCluster sim;
   int ended = 0;
-  net::ClientInstance client(sim.environment, {}, {{10, 0, 0, 1}, 7, 42});
-  client.start({sim.name_server.address()}, nullptr);
+  DirectClient client(sim.environment, {}, {sim.name_server.address()});
   for (std::size_t i = 0; i < 2; ++i) sim.broker(i).freeze(true);
   for (const core::Mode mode : {core::Mode::sync, core::Mode::async, core::Mode::oneway})
-    client.send({{{.topic = "T", .body = "x"}}, false, mode}, sim.environment.now(), false, [&ended](const SendResult&) { ++ended; });
+    client.send({{{.topic = "T", .body = "x"}}, false, mode}, [&ended](const SendResult&) { ++ended; });
   sim.environment.run_for(500);
   EXPECT_EQ(ended, 1);
   EXPECT_EQ(client.pending(), 4U) << "two sends, each with one request";
   sim.environment.run_for(2500);
   EXPECT_EQ(ended, 3);
   EXPECT_EQ(client.pending(), 0U);
-  client.shut_down([] {});
+  client.shut_down();
   sim.environment.run_for(1000);
 }
 

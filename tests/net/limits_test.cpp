@@ -148,11 +148,13 @@ TEST(InFlight, RefusedSendsDoNotCount) {
     sim.producer->async_send({.topic = "T", .body = "x"}, {}, [&results](SendResult r) { results.push_back(std::move(r)); });
   };
   send();
-  sim.environment.delay_posts(100);  // the refused sends end later than the first one
+  const std::size_t posts = sim.environment.posts();
   for (int i = 0; i < 5; ++i) send();
-  EXPECT_EQ(sim.producer->pending(), 6U);
+  EXPECT_EQ(results.size(), 5U) << "they end inside the call";
+  EXPECT_EQ(sim.environment.posts(), posts) << "they cost the producer's thread nothing";
+  EXPECT_EQ(sim.producer->pending(), 1U);
   sim.environment.run_for(50);
-  ASSERT_EQ(results.size(), 1U);
+  ASSERT_EQ(results.size(), 6U);
   send();
   sim.environment.run_for(1000);
   ASSERT_EQ(results.size(), 7U);
@@ -177,7 +179,9 @@ TEST(InFlight, IsLimitedByBytes) {
   settings.max_bytes_in_flight = 1000;
   sim.start(settings);
   EXPECT_EQ(refused(sim, 12, 100), 2);
-  EXPECT_EQ(refused(sim, 1, 1001), 1);
+  const net::SendError too_large = sim.send({.topic = "T", .body = std::string(1001, 'x')}).error.value();
+  EXPECT_EQ(too_large.kind, SendErrorKind::invalid_message) << "waiting would not help";
+  EXPECT_EQ(too_large.text, "body: is larger than Settings::max_bytes_in_flight, 1000 bytes");
   EXPECT_EQ(refused(sim, 10, 100), 0);
 }
 
@@ -285,6 +289,8 @@ TEST(Settings, ErrorsNameTheInvalidSetting) {
   EXPECT_EQ(part([](net::Settings& s) { s.max_in_flight = 0; }), "max_in_flight");
   EXPECT_EQ(part([](net::Settings& s) { s.max_bytes_in_flight = 0; }), "max_bytes_in_flight");
   EXPECT_EQ(part([](net::Settings& s) { s.window = 0; }), "window");
+  EXPECT_EQ(part([](net::Settings& s) { s.linger = 501; }), "linger");
+  EXPECT_EQ(part([](net::Settings& s) { s.batch_size = 0; }), "batch_size");
 }
 
 TEST(Settings, RejectsASendTimeoutAboveTheLongestTimeSpan) {

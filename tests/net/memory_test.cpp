@@ -1,5 +1,6 @@
 // How much memory sends need, and what happens if there is none. Replaces operator new of the whole program.
 #include <gtest/gtest.h>
+#include <malloc.h>
 
 #include <atomic>
 #include <cstdlib>
@@ -89,6 +90,20 @@ TEST(Memory, SendsThatWaitForAFreshRouteDoNotEachRefuseIt) {
   refuse_a_burst(sim.broker(0));
   EXPECT_LT(cost_of_burst(sim, {}), 100 * kListBytes);
   EXPECT_GT(sim.name_server.requests(), 1U);
+}
+
+// [PR-52]
+TEST(Memory, TheNamesOfBrokersThatNeverExistedAreFreed) {
+  SimCluster sim{1, 1};
+  sim.start();
+  auto used_after_sends = [&sim, number = 0]() mutable {
+    for (int i = 0; i < 1000; ++i)
+      EXPECT_FALSE(sim.send({.topic = "T", .body = "x"}, {.queue = {{std::to_string(++number) + std::string(200, 'n'), 0}}}).ok());
+    sim.environment.run_for(60000);
+    return mallinfo2().uordblks;
+  };
+  const std::size_t before = used_after_sends();
+  EXPECT_LT(used_after_sends(), before + 100000) << "the names alone have 200,000 bytes";
 }
 
 /// A producer that has sent one message over real sockets.

@@ -106,7 +106,7 @@ TEST(MetricsAndLog, ErrorsAboutOurLimitsNameTheLimit) {
   const auto error = [&sim](const std::string& body) { return sim.send({.topic = "T", .body = body}).error.value(); };
   EXPECT_EQ(error("x").part, "queueDatas[0].writeQueueNums");
   EXPECT_EQ(error("x").text, "the topic has more message queues than this producer takes: the limit is 65536");
-  EXPECT_EQ(error(std::string(11, 'x')).text, "is larger than Settings::max_message_size, 10 bytes");
+  EXPECT_EQ(error(std::string(11, 'x')).text, "body: is larger than Settings::max_message_size, 10 bytes");
   sim.producer->async_send({.topic = "T", .body = "x"}, {}, [](const net::SendResult&) {});
   EXPECT_NE(error("x").text.find("max_in_flight (1)"), std::string::npos);
 }

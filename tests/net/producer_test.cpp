@@ -147,15 +147,16 @@ TEST(Producer, SmallMessagesShareAWrite) {
   EXPECT_EQ(sim.environment.max_pieces(), 1U) << "Asio needs a system call for every 16 pieces";
 }
 
-TEST(Producer, AHandOverSetsNoNewTimer) {
+TEST(Producer, SendsAndTheirHandOversShareOneTimer) {
   int timers = 0;
   SimCluster sim{1, 1};
   sim.start();
   sim.warm_up();
+  sim.environment.run_for(1500);
   sim.environment.delay_written(5);
   sim.broker(0).react([](const wire::Command&) { return Reaction{.delay = 10}; });
   sim.environment.delay_timers([&timers](Millis delay) { return timers += delay > 900 ? 1 : 0, Millis{0}; });
-  EXPECT_EQ(sim.send().attempts.at(0).sent, 5);
+  for (int i = 0; i < 20; ++i) EXPECT_EQ(sim.send().attempts.at(0).sent, 5);
   EXPECT_EQ(timers, 1);
 }
 

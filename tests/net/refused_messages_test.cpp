@@ -38,9 +38,10 @@ TEST(Refused, PropertiesThatRocketMqItselfUses) {
   for (const std::string name : {"TRAN_MSG", "REAL_TOPIC", "PGROUP", "INNER_NUM", "UNIQ_KEY", "1ST_POP_TIME", "__RMQ.TRANSIENT.X"}) {
     const SendError error = fixture.error({.topic = "T", .body = "x", .properties = {{name, "1"}}});
     EXPECT_EQ(error.part, "properties." + name);
-    EXPECT_EQ(error.text, "reserved for RocketMQ itself; if you copy a message, leave this property out");
+    EXPECT_EQ(error.text, error.part + ": reserved for RocketMQ itself; if you copy a message, leave this property out");
   }
-  EXPECT_EQ(fixture.error({.topic = "T", .body = "x", .properties = {{"DELAY", "1"}}}).text, "reserved: set Message::delay_level instead");
+  EXPECT_EQ(fixture.error({.topic = "T", .body = "x", .properties = {{"DELAY", "1"}}}).text,
+            "properties.DELAY: reserved: set Message::delay_level instead");
   EXPECT_EQ(fixture.sim.name_server.requests(), 0U);
   EXPECT_TRUE(fixture.sim.send({.topic = "T", .body = "x", .properties = {{"TRAN", "1"}}}).ok());
 }
@@ -84,18 +85,31 @@ TEST(Refused, MoreThan32767BytesOfProperties) {
   EXPECT_TRUE(fixture.sim.send({.topic = "T", .body = "x", .properties = {{"p", std::string(32767 - rest, 'v')}}}).ok());
   const SendError error = fixture.error({.topic = "T", .body = "x", .properties = {{"p", std::string(32768 - rest, 'v')}}});
   EXPECT_EQ(error.part, "properties");
-  EXPECT_EQ(error.text, "take 32768 bytes with names, keys and tags, but brokers accept at most 32767");
+  EXPECT_EQ(error.text, "properties: take 32768 bytes with names, keys and tags, but brokers accept at most 32767");
 }
 
 // [PR-46]
 TEST(Refused, WhatNoSubscriptionMatchesAndNoBatchMayContain) {
   StartedProducer fixture;
-  for (const char* tags : {"a||b", " a", "a ", " "})
+  for (const char* tags : {"a||b", " a", "a ", " ", "*", "a|", "|a"})
     EXPECT_EQ(fixture.error({.topic = "T", .body = "x", .tags = tags}).part, "tags") << tags;
   EXPECT_TRUE(fixture.sim.send({.topic = "T", .body = "x", .tags = "a|b"}).ok());
   EXPECT_EQ(fixture.batch_error({{.topic = "%RETRY%g", .body = "x"}}).part, "messages[0].topic");
   EXPECT_EQ(fixture.batch_error({{.topic = "T", .body = "x", .delay = 1}}).part, "messages[0].delay");
   EXPECT_EQ(fixture.batch_error({{.topic = "T", .body = "x", .deliver_at = 1}}).part, "messages[0].deliver_at");
+}
+
+// [PR-67]
+TEST(Refused, ByAProxyWithTheRemedy) {
+  StartedProducer fixture;
+  const auto text_after = [&fixture](const std::string& remark) {
+    const embedded::Reaction refusal{.kind = embedded::Reaction::Kind::refuse, .code = kMessageIllegal, .remark = remark};
+    for (const auto& broker : fixture.sim.brokers) broker->react([refusal](const wire::Command&) { return refusal; });
+    return fixture.error({.topic = "T", .body = "x"}).text;
+  };
+  const std::string start = "TopicMessageType validate failed, the expected type is ";
+  EXPECT_NE(text_after(start + "NORMAL, but actual type is FIFO").find("send without by_key()"), std::string::npos);
+  EXPECT_NE(text_after(start + "FIFO, but actual type is NORMAL").find("send with by_key()"), std::string::npos);
 }
 
 }  // namespace

@@ -210,7 +210,7 @@ TEST(SendKinds, Report_3559_ReportsASelectorThatThrowsOrChoosesNoQueue) {
   EXPECT_EQ(none.part, "selector");
   const auto thrown = error([](std::span<const QueueName>) -> std::size_t { throw std::runtime_error("no luck"); });
   EXPECT_EQ(thrown.kind, SendErrorKind::invalid_message);
-  EXPECT_EQ(thrown.text, "the selector threw: no luck");
+  EXPECT_EQ(thrown.text, "selector: threw: no luck");
   const auto both = fixture.sim.send({.topic = "T", .body = "x"}, {.queue = QueueName{"a", 0}, .selector = net::by_key("k")}).error;
   ASSERT_TRUE(both);
   EXPECT_EQ(both->part, "selector");

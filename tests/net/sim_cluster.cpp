@@ -55,6 +55,7 @@ net::SendResult SimCluster::send(net::Message message, net::SendOptions options)
 
 net::SendResult SimCluster::send_sync(net::Message message, net::SendOptions options) {
   net::SendResult result;
+  environment.run_for(0);  // a send posts nothing while the turn of an earlier send is still to come
   const std::size_t posts = environment.posts();
   std::thread caller([&] { result = producer->send(std::move(message), std::move(options)); });
   while (environment.posts() == posts) std::this_thread::yield();

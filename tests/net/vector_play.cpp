@@ -79,7 +79,8 @@ class CasePlayer {
       : events_(test_case.events),
         expected_(expected),
         rule_(environment_, {.tolerance = test_case.settings.tolerance, .watch = std::bind_front(&CasePlayer::watch, this)}),
-        sends_({environment_, rule_, routes_, brokers_, connections_, checks_, signer_, default_queue_nums()}) {
+        sends_({environment_, settings_, gate_, preparer_, rule_, routes_, brokers_, connections_, checks_, signer_}) {
+    settings_.default_queue_nums = default_queue_nums();
     for (std::size_t i = 0; i < events_.size(); ++i) plan(i);
   }
 
@@ -159,7 +160,10 @@ class CasePlayer {
     if (const auto* seen = std::get_if<core::Observe>(&event)) cause(*seen);
     if (std::holds_alternative<core::Timer>(event)) {
       const auto* waiting = std::get_if<core::Waiting>(&expected_[index_]);
-      if (environment_.clock < timer_at_ && waiting && !waiting->refresh) return;
+      if (environment_.clock < timer_at_ && waiting && !waiting->refresh) {
+        run_timers(core::kTimeEnd);
+        return require(reported_.empty() && results_.empty(), "the producer acts before the limit of the vectors");
+      }
       if (environment_.clock < timer_at_) throw Unplayable{"a timer comes before the rule needs it"};
       run_timers(core::kTimeEnd);
     }
@@ -175,21 +179,29 @@ class CasePlayer {
 
   /// No send waits for the event. The rule must not hear of a late route.
   void drop_late_event() {
-    if (std::holds_alternative<core::SetRoute>(events_[index_]) && sends_.in_flight() == 0) answer_look_up({});
+    if (std::holds_alternative<core::SetRoute>(events_[index_]) && gate_.pending() == 0) answer_look_up({});
     require(std::exchange(reported_, {}).empty(), "the rule gets a late event");
   }
 
   void cause(const core::Begin& begin) {
-    if (sends_.in_flight() > 0) throw Unplayable{"several sends at a time"};
+    if (gate_.pending() > 0) throw Unplayable{"several sends at a time"};
     begin_ = begin;
     began_ = environment_.clock;
     results_.clear();
     of_the_send_.clear();
-    net::SendOrder order{{}, begin.mode, begin.service, begin.timeout, begin.retries, begin.retry_not_ok, begin.cap, begin.queue};
-    order.prepared.facts = begin.message;
-    order.prepared.request.topic = begin.message.topic.value_or("");
-    order.prepared.body = std::make_shared<const std::string>("x");
-    sends_.begin(std::move(order), [this](net::SendResult&& result) { results_.push_back(std::move(result)); });
+    settings_.retries = settings_.async_retries = begin.retries;
+    settings_.retry_not_ok = begin.retry_not_ok;
+    settings_.attempt_cap = begin.cap;
+    const auto send = std::make_shared<net::Send>(net::Call{{}, false, begin.mode, {.queue = begin.queue}});
+    send->done = [this](net::SendResult&& result) { results_.push_back(std::move(result)); };
+    send->began = began_;
+    send->timeout = begin.timeout;
+    gate_.admit(send);
+    gate_.take(1);
+    send->service = begin.service;
+    send->facts = begin.message;
+    send->body = "x";
+    sends_.begin(*send);
   }
 
   /// An older look-up or that of the template may come in between.
@@ -305,10 +317,14 @@ class CasePlayer {
   net::Rule rule_;
   net::Brokers brokers_;
   net::Signer signer_{std::nullopt};
+  net::Settings settings_;
+  net::Gate gate_{settings_};
+  net::Preparer preparer_{settings_, signer_, {}};
   net::Connections connections_{environment_, {}};
   net::ConnectionChecks checks_{environment_, connections_, signer_, {"client", {"group"}}};
   net::NameServers name_servers_{environment_, connections_, {{"names", kNameServerPort}}, core::kTimeEnd, core::kTimeEnd};
-  net::Routes routes_{environment_, rule_, brokers_, name_servers_, {.poll = core::kTimeEnd, .min_between = 0, .min_for_sends = 0}};
+  net::Routes routes_{environment_,  rule_,   brokers_,
+                      name_servers_, signer_, {.poll = core::kTimeEnd, .min_between = 0, .min_for_sends = 0, .min_unknown = 0}};
   net::Sends sends_;
 };
 

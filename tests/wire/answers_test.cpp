@@ -134,5 +134,20 @@ TEST(Codes, EveryCodeHasItsOwnName) {
   EXPECT_EQ(name_of(ResponseCode::flow_control), "FLOW_CONTROL");
 }
 
+TEST(Answers, TheDecoderReadsTheFieldsOfASendAnswerWithoutAMap) {
+  const SendAnswer stored{.message_id = "id", .queue_id = 3, .queue_offset = 7, .transaction_id = "t", .region = "r", .recall_handle = "h"};
+  Decoder decoder;
+  AnswerFields fields;
+  for (const HeaderForm form : {HeaderForm::json, HeaderForm::binary}) {
+    decoder.feed(*encode(answer_to(Command{.form = form}, stored)));
+    const Command answer = **decoder.next(&fields);
+    EXPECT_TRUE(answer.ext.empty());
+    EXPECT_EQ(*read_send_answer(answer, AnswerFields(fields)), stored);
+    decoder.feed(*encode(answer_to(Command{.form = form}, ResponseCode::success)));
+    ASSERT_TRUE(decoder.next(&fields));
+    EXPECT_EQ(fields, AnswerFields{}) << "nothing is left of the earlier answer";
+  }
+}
+
 }  // namespace
 }  // namespace sidestep::wire

@@ -154,7 +154,9 @@ TEST(Recorded, WritesTheExactBytesOfJavasSends) {
     if (command.code != to_int(RequestCode::send_message_v2) && command.code != to_int(RequestCode::send_batch_message)) continue;
     EXPECT_EQ(*encode(command), frame.bytes) << testing::PrintToString(frame);
     if (command.form == HeaderForm::json) {
-      EXPECT_EQ(*encode_send_head(*read_send_request(command), command, command.body.size()) + command.body, frame.bytes)
+      const SendRequest request = *read_send_request(command);
+      const SendFields own{request.sys_flag, request.born, request.flag, request.properties};
+      EXPECT_EQ(*SendHead::prepare(command)->encode(own, command.opaque, command.body.size()) + command.body, frame.bytes)
           << testing::PrintToString(frame);
     }
     ++sends;

@@ -109,9 +109,9 @@ TEST(Requests, ReadsBackTheSendsThatItWrites) {
   EXPECT_EQ(to_command(request).code, 320);
 }
 
-TEST(Requests, EncodeSendHeadWritesTheSameBytesAsEncodeHead) {
-  const SendRequest plain{
-      .group = "g", .topic = "\u4e2d", .default_topic = "d", .queue_id = -1, .born = 1234567890123, .properties = "a\x01\"\x02"};
+TEST(Requests, APreparedHeadWritesTheSameBytesAsEncodeHead) {
+  const SendRequest plain{.group = R"(,"f":,"j":,"opaque":)", .topic = "\u4e2d", .default_topic = "d", .queue_id = -1};
+  const SendFields own{.sys_flag = 769, .born = 1234567890123, .flag = -7, .properties = "a\x01\"\x02"};
   Command rest{.language = Language::cpp, .version = 407, .opaque = 9, .oneway = true};
   for (const bool named : {false, true}) {
     for (const bool batch : {false, true}) {
@@ -123,13 +123,18 @@ TEST(Requests, EncodeSendHeadWritesTheSameBytesAsEncodeHead) {
       command.version = rest.version;
       command.opaque = rest.opaque;
       command.oneway = rest.oneway;
-      EXPECT_EQ(*encode_send_head(request, rest, 5), *encode_head(command, 5));
+      const SendHead head = *SendHead::prepare(command);
+      command.opaque = 10;
+      for (const auto& [name, value] : ExtFields{{"f", "769"}, {"g", "1234567890123"}, {"h", "-7"}, {"i", own.properties}})
+        command.ext[name] = value;
+      EXPECT_EQ(*head.encode(own, 10, 5), *encode_head(command, 5));
+      EXPECT_EQ(head.encode(own, 10, kFrameLimit).error().kind, ErrorKind::frame_too_long);
+      EXPECT_EQ(request_error(head.encode({.properties = "\xff"}, 10, 5)), "not_utf8 header.extFields.i");
     }
   }
-  EXPECT_EQ(encode_send_head(plain, rest, kFrameLimit).error().kind, ErrorKind::frame_too_long);
   SendRequest bad = plain;
   bad.topic = "\xff";
-  EXPECT_EQ(request_error(encode_send_head(bad, rest, 5)), "not_utf8 header.extFields.b");
+  EXPECT_EQ(request_error(SendHead::prepare(to_command(bad))), "not_utf8 header.extFields.b");
 }
 
 TEST(Requests, ARouteRequestMayAskForStandardJson) {

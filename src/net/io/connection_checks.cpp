@@ -8,13 +8,15 @@ namespace {
 
 constexpr Millis kCheckStep = 100;
 constexpr Millis kLongestCheck = 3000;
+constexpr Millis kHeartbeatPatience = 1000;
+constexpr Millis kOnewayTrust = 5000;  ///< how long an answer shows that oneway requests arrive
 
 }  // namespace
 
 struct ConnectionChecks::Check {
   std::shared_ptr<Connection> connection;
-  Millis began = 0;
-  std::uint64_t reads = 0;            ///< of the connection, when the check began
+  Millis began = 0, patience = 0;
+  std::uint64_t answers = 0;          ///< of the connection, when the check began
   std::uint64_t bytes_sent = 0;       ///< of the connection, at the previous step
   std::optional<Millis> answered_at;  ///< on the second connection
   std::optional<Connections> second;  ///< has only that connection, which no send may use
@@ -34,19 +36,33 @@ ConnectionChecks::~ConnectionChecks() = default;
 void ConnectionChecks::stop() { checks_.clear(); }
 
 void ConnectionChecks::suspect(const std::shared_ptr<Connection>& connection, Millis since) {
-  if (!connection->takes_requests() || connection->last_received() > since || checks_.contains(connection.get())) return;
-  Check& check = *checks_.emplace(connection.get(), std::make_unique<Check>()).first->second;
+  if (connection->last_answered() <= since) begin(connection, kCheckStep);
+}
+
+void ConnectionChecks::send_heartbeat(const std::shared_ptr<Connection>& connection) { begin(connection, kHeartbeatPatience); }
+
+void ConnectionChecks::note_oneway(const std::shared_ptr<Connection>& connection) {
+  if (connection->answers() == 0 || environment_->now() - connection->last_answered() >= kOnewayTrust) send_heartbeat(connection);
+}
+
+/// A check replaces an earlier one that has got its answer, or that is more patient.
+void ConnectionChecks::begin(const std::shared_ptr<Connection>& connection, Millis patience) {
+  if (!connection->takes_requests()) return;
+  std::unique_ptr<Check>& current = checks_[connection.get()];
+  if (current && current->answers == connection->answers() && (current->second || current->patience <= patience)) return;
+  Check& check = *(current = std::make_unique<Check>());
   check.connection = connection;
   check.began = environment_->now();
-  check.reads = connection->reads();
+  check.patience = patience;
+  check.answers = connection->answers();
   ask(*connection, {});
-  check.timer = environment_->after(kCheckStep, [this, &check] { step(check); });
+  check.timer = environment_->after(patience, [this, &check] { step(check); });
 }
 
 void ConnectionChecks::step(Check& check) {
   const std::shared_ptr<Connection> connection = check.connection;
   const Millis now = environment_->now();
-  if (!connection->is_open() || connection->reads() != check.reads || now - check.began >= kLongestCheck) {
+  if (!connection->is_open() || connection->answers() != check.answers || now - check.began >= kLongestCheck) {
     checks_.erase(connection.get());
     return;
   }

@@ -17,13 +17,19 @@ class ConnectionChecks {
   ConnectionChecks(Environment& environment, Connections& connections, const Signer& signer, const wire::Heartbeat& heartbeat);
   ~ConnectionChecks();
 
-  /// Reports that a request has waited in vain since `since`. Starts a check, unless something has arrived on the connection meanwhile.
+  /// Reports that a request has waited in vain since `since`. Starts a check, unless the connection has brought an answer meanwhile.
   void suspect(const std::shared_ptr<Connection>& connection, Millis since);
+  /// [PR-24] Sends a heartbeat. Without an answer within a second, the check goes on.
+  void send_heartbeat(const std::shared_ptr<Connection>& connection);
+  /// [PR-64] Reports a oneway request, which would get no answer on a dead connection either.
+  void note_oneway(const std::shared_ptr<Connection>& connection);
   void stop();
 
  private:
   struct Check;
 
+  /// `patience`: ms until the first step.
+  void begin(const std::shared_ptr<Connection>& connection, Millis patience);
   void step(Check& check);
   void ask(Connection& connection, RequestCallbacks request);
   void ask_on_second_connection(Check& check);

@@ -3,7 +3,6 @@
 #include <boost/algorithm/string/replace.hpp>
 
 #include "net/secure/openssl.h"
-#include "wire/frame.h"
 #include "wire/signature.h"
 
 namespace sidestep::net {
@@ -15,17 +14,6 @@ void Signer::sign(wire::Command& request, std::string_view body) const {
     request.ext.insert_or_assign(std::string(wire::access::kSecurityToken), credentials_->security_token);
   request.ext.insert_or_assign(std::string(wire::access::kSignature),
                                hmac_sha1(credentials_->secret_key, wire::signed_bytes(request.ext, body)));
-}
-
-wire::Result<std::string> Signer::encode_send_head(const wire::SendRequest& request, const wire::Command& rest,
-                                                   std::string_view body) const {
-  if (!credentials_) return wire::encode_send_head(request, rest, body.size());
-  wire::Command command = wire::to_command(request);
-  command.language = rest.language;
-  command.opaque = rest.opaque;
-  command.oneway = rest.oneway;
-  sign(command, body);
-  return wire::encode_head(command, body.size());
 }
 
 void Signer::redact_token(std::string& remark) const {

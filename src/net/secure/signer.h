@@ -6,7 +6,6 @@
 
 #include "net/secure/credentials.h"
 #include "wire/command.h"
-#include "wire/requests.h"
 
 namespace sidestep::net {
 
@@ -17,8 +16,7 @@ class Signer {
 
   /// Adds the fields `AccessKey`, `SecurityToken` and `Signature`. `body` is the request's body; `request.body` is ignored.
   void sign(wire::Command& request, std::string_view body) const;
-  /// Does the same as wire::encode_send_head(), for a signed request.
-  wire::Result<std::string> encode_send_head(const wire::SendRequest& request, const wire::Command& rest, std::string_view body) const;
+  bool signs() const { return credentials_.has_value(); }
   /// Replaces the security token in a server's remark, because errors and log lines quote remarks. Servers never get the secret key.
   void redact_token(std::string& remark) const;
   /// Explains a broker's remark for the user if the broker refused the request because of the credentials. Otherwise returns nullopt.

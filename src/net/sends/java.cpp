@@ -2,54 +2,54 @@
 #include <algorithm>
 
 #include "core/java/send.h"
-#include "net/sends/sending.h"
+#include "net/sends/sends.h"
 
 namespace sidestep::net {
 
 /// [PR-58] The release decides when an attempt times out. It has no limit for a look-up or a oneway attempt.
-void Sends::java_timer(Sending& sending) {
-  if (sending.look_up) return give_up_java_look_up(sending, core::Ending::call_timeout);
-  const OpenAttempt& attempt = *sending.open.front();
-  core::Outcome outcome = tools_.rule.step(core::Timer{sending.slot});
+void Sends::java_timer(Send& send) {
+  if (send.is_looking_up) return give_up_java_look_up(send, core::Ending::call_timeout);
+  const OpenAttempt& attempt = send.open.front();
+  core::Outcome outcome = rule_.step(core::Timer{send.slot});
   if (const auto* waiting = std::get_if<core::Waiting>(&outcome)) {
-    if (waiting->left.value > 0) return arm(sending, waiting->left.value);
+    if (waiting->left.value > 0) return arm(send, rule_.now() + waiting->left.value);
     core::Observe stuck;
-    stuck.slot = sending.slot;
+    stuck.slot = send.slot;
     stuck.what = attempt.connection ? core::What::silent : core::What::connect_timed_out;
-    outcome = tools_.rule.step(stuck);
+    outcome = rule_.step(stuck);
   }
-  end_attempt(sending, attempt, core::What::silent);
-  perform(sending, outcome);
+  end_attempt(attempt, core::What::silent);
+  perform(send, outcome);
 }
 
 /// [PR-58] Only the result of the look-up ends the release's wait, and frees the slot. Old releases then ask for the template topic.
-void Sends::give_up_java_look_up(Sending& sending, core::Ending ending) {
+void Sends::give_up_java_look_up(Send& send, core::Ending ending) {
   core::SetRoute failed;
-  failed.topic = sending.order.prepared.request.topic;
-  failed.slot = sending.slot;
+  failed.topic = send.topic();
+  failed.slot = send.slot;
   failed.for_send = true;
   failed.failure = core::LookupFailure::timed_out;
-  if (std::holds_alternative<core::Lookup>(tools_.rule.step(failed))) tools_.rule.step(failed);
+  if (std::holds_alternative<core::Lookup>(rule_.step(failed))) rule_.step(failed);
   core::Finished finished;
   finished.ending = ending;
-  finish(sending, finished);
+  finish(send, finished);
 }
 
 /// [PR-59] Java wraps the cause, or throws an unchecked error. It may also hide that the message is stored [SL-36], or that a oneway
 /// message never left [SL-43]. So the records of the attempts decide.
-core::Finished Sends::real_ending(const Sending& sending, core::Finished finished) {
+core::Finished Sends::real_ending(const Send& send, core::Finished finished) {
   using core::Ending;
   const auto ends_as = [&finished](Ending ending, std::int32_t code) {
     finished.ending = ending;
     finished.code = code;
     return finished;
   };
-  const std::vector<AttemptRecord>& attempts = sending.result.attempts;
+  const std::vector<AttemptRecord>& attempts = send.result.attempts;
   const auto stored = std::ranges::find(attempts.rbegin(), attempts.rend(), core::What::answer, &AttemptRecord::what);
   if (stored != attempts.rend()) return ends_as(Ending::answered, stored->code);
   if (finished.ending == Ending::invalid || finished.ending == Ending::not_running || finished.ending == Ending::cancelled) return finished;
   if (attempts.empty()) {
-    finished.lookup = sending.lookup_failure;
+    finished.lookup = send.lookup_failure;
     const bool no_route = finished.lookup || finished.fault || finished.code == core::kClientNoRoute;
     return no_route ? ends_as(Ending::client_error, core::kClientNoRoute) : ends_as(Ending::call_timeout, 0);
   }

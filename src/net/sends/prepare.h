@@ -1,54 +1,58 @@
 // Turns a user's messages into a send request. Everything that all attempts share is prepared once.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <span>
 #include <string>
-#include <variant>
+#include <tuple>
 
-#include "core/event.h"
-#include "net/call.h"
-#include "net/io/environment.h"
-#include "net/result.h"
+#include "net/secure/signer.h"
+#include "net/sends/send.h"
 #include "net/settings.h"
 #include "wire/message_id.h"
-#include "wire/requests.h"
 
 namespace sidestep::net {
 
-struct Prepared {
-  core::Validate facts;       ///< for the rule's validation
-  wire::SendRequest request;  ///< without its body; each attempt sets message queue and broker
-  Bytes body;
-  std::string message_id;  ///< for a batch one id per message, separated by commas
-};
-
-/// Compresses the body of a large message; nullopt if the body is to be sent unchanged. Compressing takes long, so call this on the user's
-/// thread, not on the thread that all sends share.
-std::optional<std::string> compressed_body(const Call& call, const Settings& settings);
+/// [PR-22] Compresses the body of a large message. Compressing takes long, so call this on the user's thread, not on the thread that all
+/// sends share.
+void compress(Send& send, const Settings& settings);
 
 /// Calls the user's validation for each message. Returns the complaint, if there is one; an exception is a complaint, too.
 std::optional<SendError> ask_hook(const Settings& settings, std::span<const Message> messages);
 
+/// [PR-63] Whether brokers take the message of a prepared send in a batch, and how many bytes it has there.
+bool suits_batch(const Send& send);
+std::size_t size_in_batch(const Send& send);
+/// Makes one prepared send of several that suit a batch. `bytes`: the sum of their sizes.
+SharedSend join(std::vector<SharedSend> parts, std::size_t bytes);
+
 class Preparer {
  public:
-  /// `settings` must outlive this object.
-  Preparer(const Settings& settings, wire::ClientOrigin origin);
+  /// `settings` and `signer` must outlive this object.
+  Preparer(const Settings& settings, const Signer& signer, wire::ClientOrigin origin)
+      : settings_(&settings), signer_(&signer), origin_(std::move(origin)) {}
 
-  /// Prepares the call's message, or its messages as one batch [PR-22]. Moves the bodies out of `call`. `now`: the time of day in ms since
-  /// 1970. Errors: `invalid_message`, naming the part (`properties.KEYS`, `messages[1].topic`).
-  std::variant<Prepared, SendError> prepare(Call& call, Millis now);
+  /// Prepares the send's message, or its messages as one batch [PR-22]. Moves the bodies out of the messages. `now`: the time of day in ms
+  /// since 1970. Errors: `invalid_message`, naming the part (`properties.KEYS`, `messages[1].topic`).
+  std::optional<SendError> prepare(Send& send, Millis now);
+  /// The part of an attempt's frame before the body. Errors: as wire::encode_head().
+  wire::Result<std::string> head(const Send& send, const std::string& broker, std::int32_t queue, std::int32_t opaque);
 
  private:
-  Prepared one(Message& message, const std::string& sharding_key, std::optional<std::string> compressed, Millis now);
-  Prepared batch(std::span<Message> messages, const std::string& sharding_key, Millis now);
-  Prepared common(const Message& message, std::string properties, Millis now) const;
-  std::string next_id(Millis now);
-  static std::string properties(const Message& message, const std::string& id, const std::string& sharding_key, const std::string& where);
+  using HeadKey = std::tuple<std::int32_t, bool, bool, std::string, std::string>;  ///< queue id, batch, oneway, broker, topic
+
+  void prepare_one(Send& send, Millis now);
+  void prepare_batch(Send& send, Millis now);
+  const std::string& next_id(Millis now);
 
   const Settings* settings_;
+  const Signer* signer_;
   wire::ClientOrigin origin_;
   std::uint16_t counter_ = 0;
+  std::string id_;      ///< the latest message id …
+  Millis id_time_ = 0;  ///< … and its time
+  std::map<HeadKey, wire::SendHead, std::less<>> heads_;
 };
 
 }  // namespace sidestep::net

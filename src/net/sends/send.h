@@ -1,0 +1,104 @@
+// The one record of a send, from the call to the result. Private to producer.h.
+//
+// gate.cpp admits a send on the caller's thread, and gives the caller its result. sends.cpp does everything in between, on the producer's
+// thread. Only a send that must wait behind others, or for a batch, also passes through lines.cpp.
+#pragma once
+
+#include <boost/intrusive/list_hook.hpp>
+#include <boost/intrusive/set_hook.hpp>
+#include <list>
+#include <memory>
+
+#include "core/event.h"
+#include "net/call.h"
+#include "net/io/late_timer_grace.h"
+#include "wire/requests.h"
+
+namespace sidestep::net {
+
+struct Line;
+struct Send;
+using SharedSend = std::shared_ptr<Send>;
+
+/// Runs a function of the user, and returns what the producer's thread has to do next.
+using UserWork = std::function<std::function<void()>()>;
+
+/// What a send waits for.
+enum class Stage : std::uint8_t {
+  admitted,   ///< the producer's thread
+  checking,   ///< Settings::validate
+  routing,    ///< the topic's queues, before the rule is asked
+  selecting,  ///< the user's selector
+  waiting,    ///< its turn in a line
+  batched,    ///< the result of its batch
+  sending,    ///< whatever the rule has decided
+  lost,       ///< its error, after a lack of memory [PR-53]
+  ended,
+};
+
+struct OpenAttempt {
+  Send& send;
+  std::size_t index;   ///< of its record in the result
+  std::string broker;  ///< the queue of a static topic names a mock broker instead
+  std::optional<Address> address;
+  Millis since;  ///< its start [PR-2], or its latest hand-over
+  Millis limit;
+  std::shared_ptr<Connection> connection{};  ///< null while connecting
+  bool fresh = false;
+  std::int32_t opaque = 0;
+
+  bool is_overdue(Millis now) const { return now - since >= limit; }
+  /// Describes an error of this attempt, with its broker.
+  std::string describe(const std::string& seen) const {
+    return seen + ": broker " + broker + (address ? " at " + net::text(*address) : "");
+  }
+};
+
+/// The hooks put it into a line and into the queue of deadlines.
+struct Send : Call, std::enable_shared_from_this<Send>, boost::intrusive::list_base_hook<>, boost::intrusive::set_base_hook<> {
+  explicit Send(Call&& call) : Call(std::move(call)) {}
+  /// With the namespace. The send must be prepared.
+  const std::string& topic() const { return *facts.topic; }
+  Millis deadline() const { return began + timeout; }
+
+  // The caller's thread sets these.
+  SendCallback done;
+  std::function<void(UserWork)> run_on_caller;  ///< hands the selector to a caller who waits; null if nobody waits
+  Millis began = 0;                             ///< the time of the call
+  Millis timeout = 0;
+  bool blocks = false;        ///< the caller waits for the result
+  bool may_wait = false;      ///< the caller may wait for room
+  bool is_unchecked = false;  ///< Settings::validate has not returned yet
+
+  // The gate sets these, under its lock.
+  core::ServiceState service = core::ServiceState::running;  ///< at the call
+  bool has_room = false;
+  std::uint64_t number = 0;  ///< later sends have higher numbers; 0: not admitted
+  std::size_t bytes = 0, load = 0;
+  std::list<SharedSend>::iterator place;
+
+  // What all attempts share: see prepare.h.
+  core::Validate facts;
+  wire::SendFields fields;
+  std::string body;
+
+  // Only the producer's thread uses the rest.
+  Stage stage = Stage::admitted;
+  bool is_cancelled = false;  ///< by the caller
+  bool may_join = false;      ///< it waits for a batch
+  std::int32_t slot = 0;      ///< in the rule
+  Millis wakes_at = 0;        ///< its key in the queue of deadlines
+  LateTimerGrace grace;
+  Line* line = nullptr;        ///< null unless it waits in a line, or is in the line's window
+  std::uint32_t look_ups = 0;  ///< how many it has begun
+  bool is_looking_up = false;
+  std::optional<core::LookupFailure> lookup_failure;  ///< why the latest look-up failed
+  Millis look_up_began = 0, look_up_limit = 0;
+  std::list<OpenAttempt> open;
+  std::vector<std::pair<std::size_t, std::string>> remarks;  ///< describe the errors, each with the index of its attempt
+  std::vector<SharedSend> parts;                             ///< of an automatic batch, which has no caller of its own
+  std::weak_ptr<Send> batch;                                 ///< in the stage `batched`
+  SendResult result;
+};
+
+}  // namespace sidestep::net

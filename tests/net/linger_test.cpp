@@ -1,0 +1,201 @@
+// Automatic batches. [PR-63]
+#include <gtest/gtest.h>
+
+#include <boost/asio/bind_cancellation_slot.hpp>
+#include <boost/asio/cancellation_signal.hpp>
+#include <map>
+
+#include "tests/net/sim_cluster.h"
+#include "wire/batch.h"
+
+namespace sidestep::test {
+namespace {
+
+using net::SendErrorKind;
+using net::SendResult;
+
+/// One broker with one queue, and a producer that knows the route.
+struct Lingering {
+  std::map<std::string, SendResult> results;  ///< by body
+  SimCluster sim{1, 1};
+
+  explicit Lingering(net::Settings settings = {.linger = 20}) {
+    sim.start(std::move(settings));
+    EXPECT_TRUE(sim.send_sync().ok());
+  }
+  auto keep(const std::string& body) {
+    return [this, body](SendResult result) { EXPECT_TRUE(results.emplace(body, std::move(result)).second) << "a second result"; };
+  }
+  void send(const net::Message& message, const net::SendOptions& options = {}) {
+    sim.producer->async_send(message, options, keep(message.body));
+  }
+  void send(const char* body, const net::SendOptions& options = {}) { send({.topic = "T", .body = body}, options); }
+  /// The bodies that the broker has stored after the first one, with batches in brackets: "[1 2] 3".
+  std::string requests() {
+    std::string text;
+    for (const wire::SendRequest& request : std::span(sim.broker(0).stored()).subspan(1)) {
+      std::string bodies = request.sys_flag != 0 ? "compressed" : request.body;
+      if (request.batch) {
+        bodies.clear();
+        const std::vector<wire::BatchMessage> parts = *wire::read_batch(request.body);
+        for (const wire::BatchMessage& part : parts) bodies += (bodies.empty() ? "[" : " ") + part.body;
+        bodies += "]";
+      }
+      text += (text.empty() ? "" : " ") + bodies;
+    }
+    return text;
+  }
+};
+
+TEST(Linger, EachMessageOfABatchKeepsItsContentAndGetsItsOwnResult) {
+  Lingering fixture;
+  fixture.send({.topic = "T", .body = "1", .tags = "red", .keys = {"k"}, .flag = 7, .properties = {{"colour", "blue"}}});
+  fixture.sim.environment.run_for(15);
+  fixture.send("2");
+  fixture.sim.environment.run_for(4);
+  EXPECT_EQ(fixture.requests(), "");
+  fixture.sim.environment.run_for(1);
+  ASSERT_EQ(fixture.requests(), "[1 2]");
+  const std::vector<wire::BatchMessage> parts = *wire::read_batch(fixture.sim.broker(0).stored().back().body);
+  const SendResult &first = fixture.results.at("1"), &second = fixture.results.at("2");
+  EXPECT_EQ(parts[0].flag, 7);
+  EXPECT_EQ(*wire::read_properties(parts[0].properties),
+            (wire::Properties{{"TAGS", "red"}, {"KEYS", "k"}, {"colour", "blue"}, {"UNIQ_KEY", first.message_id}, {"WAIT", "true"}}));
+  EXPECT_EQ(wire::read_properties(parts[1].properties)->at("UNIQ_KEY"), second.message_id);
+  EXPECT_NE(first.message_id, second.message_id);
+  EXPECT_EQ(std::tuple(first.offset_message_id, first.queue_offset, first.time.total, first.attempts.at(0).started),
+            std::tuple("a-1", 1, 20, 20));
+  EXPECT_EQ(std::tuple(second.offset_message_id, second.queue_offset, second.time.total, second.attempts.at(0).started),
+            std::tuple("a-2", 2, 5, 5));
+  EXPECT_EQ(fixture.sim.producer->counters().sent, 3U);
+}
+
+TEST(Linger, AFullBatchDoesNotWait) {
+  Lingering fixture({.linger = 20, .batch_size = 160});
+  for (const char* body : {"1", "2", "3", "4", "5"}) fixture.send(body);
+  fixture.sim.environment.run_for(0);
+  EXPECT_EQ(fixture.requests(), "[1 2] [3 4]");
+  fixture.sim.environment.run_for(20);
+  EXPECT_EQ(fixture.requests(), "[1 2] [3 4] 5");
+}
+
+TEST(Linger, WhatABatchCannotHoldGoesAloneAndAtOnce) {
+  Lingering fixture({.linger = 20, .batch_size = 200});
+  fixture.sim.publish("%RETRY%g", 1);
+  const std::string large(200, 'l');
+  fixture.send("1");
+  fixture.send({.topic = "T", .body = "level", .delay_level = 1});
+  fixture.send({.topic = "T", .body = "delay", .delay = 1});
+  fixture.send({.topic = "T", .body = "at", .deliver_at = 1});
+  fixture.send(large.c_str());
+  fixture.send(std::string(5000, 'z').c_str());
+  fixture.send("");
+  fixture.send({.topic = "T", .body = "bad", .tags = "*"});
+  fixture.sim.producer->async_send_oneway({.topic = "T", .body = "oneway"}, {}, fixture.keep("oneway"));
+  fixture.send("2");
+  fixture.send({.topic = "T", .body = "unsafe", .wait_stored = false});
+  for (const char* body : {"r1", "r2"}) fixture.send({.topic = "%RETRY%g", .body = body});
+  fixture.sim.environment.run_for(20);
+  EXPECT_EQ(fixture.requests(), "level delay at " + large + " compressed oneway [1 2] r1 r2 unsafe");
+  for (const auto& [body, result] : fixture.results) EXPECT_EQ(result.ok(), !body.empty() && body != "bad") << body;
+}
+
+TEST(Linger, AKeyKeepsItsOrderAcrossLoneMessagesAndRetries) {
+  Lingering fixture({.linger = 20, .batch_size = 200});
+  fixture.sim.environment.set_latency(1);
+  fixture.sim.broker(0).react([count = 0](const wire::Command&) mutable { return ++count == 1 ? embedded::busy() : embedded::Reaction{}; });
+  const net::SendOptions keyed{.selector = net::by_key("k")};
+  for (const char* body : {"1", "2", "3"}) fixture.send(body, keyed);
+  fixture.send({.topic = "T", .body = "4", .delay = 1}, keyed);
+  fixture.send("5", keyed);
+  fixture.send("6", {.selector = net::by_key("o")});
+  EXPECT_TRUE(fixture.sim.send_sync({.topic = "T", .body = "7"}, keyed).ok());
+  EXPECT_EQ(fixture.requests(), "[1 2] 3 4 [5 6] 7");
+  EXPECT_EQ(fixture.results.at("1").attempts.size(), 2U);
+}
+
+// [PR-67]
+TEST(Linger, ARequestNamesAKeyOnlyIfAllItsMessagesHaveIt) {
+  Lingering fixture;
+  const auto key_of_request = [&fixture] {
+    fixture.sim.environment.run_for(20);
+    return (*wire::read_properties(fixture.sim.broker(0).stored().back().properties))["__SHARDINGKEY"];
+  };
+  for (const char* body : {"1", "2"}) fixture.send(body, {.selector = net::by_key("k")});
+  EXPECT_EQ(key_of_request(), "k");
+  for (const char* body : {"3", "4"}) fixture.send(body, {.selector = net::by_key(body)});
+  EXPECT_EQ(key_of_request(), "");
+  fixture.sim.producer->async_send_batch({{.topic = "T", .body = "5"}}, {.selector = net::by_key("m")}, fixture.keep("5"));
+  EXPECT_EQ(key_of_request(), "m");
+  EXPECT_EQ(fixture.requests(), "[1 2] [3 4] [5]");
+}
+
+TEST(Linger, FlushAndShutdownSendWhatIsWaiting) {
+  Lingering fixture({.linger = 500});
+  std::string ends;
+  for (const char* body : {"1", "2"}) fixture.send(body);
+  fixture.sim.environment.run_for(1);
+  fixture.sim.producer->async_flush([&ends] { ends += "flush "; });
+  fixture.sim.environment.run_for(1);
+  for (const char* body : {"3", "4"}) fixture.send(body);
+  fixture.sim.environment.run_for(1);
+  EXPECT_EQ(fixture.requests(), "[1 2]") << "later messages linger again";
+  fixture.sim.producer->async_shutdown([&ends] { ends += "shutdown"; });
+  fixture.sim.environment.run_for(1);
+  EXPECT_EQ(fixture.requests(), "[1 2] [3 4]");
+  EXPECT_EQ(ends, "flush shutdown");
+}
+
+TEST(Linger, EachMessageKeepsItsOwnTimeout) {
+  Lingering fixture({.linger = 200});
+  fixture.sim.broker(0).slow_down(1000);
+  fixture.send("long", {.timeout = 5000});
+  fixture.send("short", {.timeout = 300});
+  fixture.sim.environment.run_for(2000);
+  EXPECT_EQ(fixture.requests(), "[long short]");
+  const SendResult& early = fixture.results.at("short");
+  EXPECT_EQ(early.error.value().kind, SendErrorKind::no_answer);
+  EXPECT_TRUE(early.may_be_stored);
+  EXPECT_EQ(early.time.total, 300);
+  EXPECT_EQ(early.attempts.at(0).started, 100) << "a message lingers for at most a third of its timeout";
+  EXPECT_TRUE(fixture.results.at("long").ok());
+  EXPECT_EQ(fixture.results.at("long").time.total, 1100);
+}
+
+TEST(Linger, TheErrorOfABatchIsThatOfEachMessage) {
+  Lingering fixture;
+  fixture.sim.broker(0).react(
+      [](const wire::Command&) { return embedded::Reaction{.kind = embedded::Reaction::Kind::refuse, .code = kMessageIllegal}; });
+  for (const char* body : {"1", "2"}) fixture.send(body);
+  fixture.sim.environment.run_for(3000);
+  for (const char* body : {"1", "2"}) {
+    EXPECT_EQ(fixture.results.at(body).error.value().code, kMessageIllegal);
+    EXPECT_FALSE(fixture.results.at(body).may_be_stored);
+  }
+}
+
+// [PR-48] [PR-23]
+TEST(Linger, ACancelledMessageLeavesTheOthersAlone) {
+  boost::asio::cancellation_signal before, during;
+  Lingering fixture;
+  fixture.sim.broker(0).slow_down(100);
+  fixture.sim.producer->async_send({.topic = "T", .body = "1"}, {}, boost::asio::bind_cancellation_slot(before.slot(), fixture.keep("1")));
+  fixture.sim.producer->async_send({.topic = "T", .body = "2"}, {}, boost::asio::bind_cancellation_slot(during.slot(), fixture.keep("2")));
+  fixture.send("3");
+  fixture.sim.environment.run_for(10);
+  before.emit(boost::asio::cancellation_type::terminal);
+  fixture.sim.environment.run_for(50);
+  during.emit(boost::asio::cancellation_type::terminal);
+  fixture.sim.environment.run_for(100);
+  EXPECT_EQ(fixture.requests(), "[2 3]");
+  EXPECT_FALSE(fixture.results.at("1").may_be_stored);
+  EXPECT_TRUE(fixture.results.at("2").may_be_stored);
+  EXPECT_EQ(fixture.results.at("3").offset_message_id, "a-2");
+  for (const char* body : {"4", "5"}) fixture.send(body);
+  fixture.sim.producer->async_shutdown(10, [] {});
+  fixture.sim.environment.run_for(10);
+  for (const char* body : {"1", "2", "4", "5"}) EXPECT_EQ(fixture.results.at(body).error.value().kind, SendErrorKind::cancelled) << body;
+}
+
+}  // namespace
+}  // namespace sidestep::test

@@ -1,0 +1,133 @@
+// Callers that send faster than the brokers store. [PR-20] [PR-61]
+#include <gtest/gtest.h>
+
+#include <boost/asio/bind_executor.hpp>
+#include <boost/asio/io_context.hpp>
+
+#include "core/event.h"
+#include "tests/net/sim_cluster.h"
+
+namespace sidestep::test {
+namespace {
+
+using net::SendErrorKind;
+using net::SendResult;
+
+/// Two brokers that store `rate` messages a second each, and never answer "busy".
+struct Flood {
+  std::size_t refused = 0, stored = 0, failed = 0;  ///< `failed`: admitted, but not stored
+  SimCluster sim;
+
+  explicit Flood(double rate, net::Settings settings = {}) {
+    for (const auto& broker : sim.brokers) {
+      broker->limit(rate, 1000000);
+      broker->discard_messages(true);
+    }
+    sim.start(std::move(settings));
+  }
+  void send(std::size_t count, const net::SendOptions& options = {}, std::size_t size = 1) {
+    for (std::size_t i = 0; i < count; ++i) {
+      const auto is_in_call = std::make_shared<bool>(true);
+      sim.producer->async_send({.topic = "T", .body = std::string(size, 'x')}, options, [this, is_in_call](const SendResult& result) {
+        ++(result.ok() ? stored : *is_in_call ? refused : failed);
+      });
+      *is_in_call = false;
+    }
+  }
+};
+
+TEST(Overload, EachAdmittedSendOfAFloodIsStored) {
+  for (const int rate : {1100, 8000}) {
+    Flood flood(rate);
+    for (int step = 0; step < 50; ++step) {
+      flood.send(5000);
+      flood.sim.environment.run_for(100);
+    }
+    EXPECT_GT(flood.stored, 2U * 5 * static_cast<std::size_t>(rate) * 9 / 10) << "the brokers stay busy";
+    flood.sim.environment.run_for(5000);
+    EXPECT_EQ(flood.failed, 0U) << rate;
+    EXPECT_EQ(flood.refused + flood.stored, 250000U);
+    EXPECT_EQ(flood.sim.broker(0).count() + flood.sim.broker(1).count(), flood.stored);
+  }
+}
+
+TEST(Overload, ABurstGetsCreditByTimeoutAndSize) {
+  const auto admitted = [](Millis timeout, std::size_t size) {
+    Flood flood(0, {.timeout = timeout, .compress_above = 1000000});
+    flood.send(size > 1 ? 3000 : 10000, {}, size);
+    return flood.sim.producer->pending();
+  };
+  EXPECT_EQ(admitted(3000, 1), 4096U);
+  EXPECT_EQ(admitted(6000, 1), 8192U);
+  EXPECT_EQ(admitted(3000, 16384), 2048U);
+}
+
+TEST(Overload, FastBrokersMayPauseWithoutARefusal) {
+  Flood flood(0);
+  for (int step = 0; step < 140; ++step) {
+    if (step == 100) flood.sim.broker(0).freeze(true), flood.sim.broker(1).freeze(true);
+    flood.send(200);
+    flood.sim.environment.run_for(10);
+  }
+  EXPECT_EQ(flood.sim.producer->pending(), 8000U);
+  EXPECT_EQ(flood.refused, 0U);
+}
+
+TEST(Overload, SendsToASilentBrokerLeaveRoomForTheOthers) {
+  Flood flood(0);
+  flood.sim.broker(0).freeze(true);
+  for (int step = 0; step < 400; ++step) {
+    flood.send(40, {.queue = {{"a", 0}}});
+    flood.send(10, {.queue = {{"b", 0}}});
+    flood.sim.environment.run_for(10);
+  }
+  EXPECT_EQ(flood.stored, 4000U);
+}
+
+TEST(Overload, AnswersAreReadWhileTheSendsOfABurstAreTaken) {
+  std::size_t begun = 0, before_first_answer = 0;
+  Flood flood(0, {.window = 4000, .watch = [&](const core::Event& event, const core::Outcome& outcome) {
+                    begun += std::holds_alternative<core::Begin>(event) ? 1U : 0U;
+                    if (std::holds_alternative<core::Finished>(outcome) && before_first_answer == 0) before_first_answer = begun;
+                  }});
+  flood.sim.warm_up();
+  begun = before_first_answer = 0;
+  flood.send(4000);
+  flood.sim.environment.run_for(10);
+  EXPECT_EQ(flood.stored, 4000U);
+  EXPECT_LT(before_first_answer, 2000U);
+}
+
+TEST(Overload, ACallbackThatSendsAgainAfterARefusalDoesNotRecurse) {
+  int depth = 0, deepest = 0, refusals = 0;
+  std::function<void(const SendResult&)> again;
+  Flood flood(0, {.max_in_flight = 1});
+  again = [&](const SendResult& result) {
+    deepest = std::max(deepest, ++depth);
+    if (!result.ok() && ++refusals < 1000) flood.sim.producer->async_send({.topic = "T", .body = "x"}, {}, again);
+    --depth;
+  };
+  flood.sim.environment.set_latency(1);
+  flood.send(1);
+  again({.error = net::SendError{}});
+  flood.sim.environment.run_for(100);
+  EXPECT_EQ(refusals, 1000);
+  EXPECT_LE(deepest, 2);
+}
+
+TEST(Overload, ARefusalReachesAHandlerWithAnExecutorOnlyAfterTheCall) {
+  Flood flood(0, {.max_in_flight = 1});
+  flood.send(1);
+  boost::asio::io_context context;
+  std::string order;
+  context.get_executor().execute([&] {
+    const auto note = [&order](const SendResult& result) { order += net::text(result.error.value().kind); };
+    flood.sim.producer->async_send({.topic = "T", .body = "x"}, {}, boost::asio::bind_executor(context, note));
+    order += "returned, ";
+  });
+  context.run();
+  EXPECT_EQ(order, "returned, too_much_in_flight");
+}
+
+}  // namespace
+}  // namespace sidestep::test
