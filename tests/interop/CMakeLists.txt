@@ -3,6 +3,7 @@ find_package(CLI11 REQUIRED)
 
 add_executable(sidestep_interop EXCLUDE_FROM_ALL
   ${PROJECT_SOURCE_DIR}/src/cli/access_options.cpp
+  batches.cpp
   contents.cpp
   load.cpp
   main.cpp

@@ -49,6 +49,7 @@ CASES = [
     Case("no certificate of its own", "the server wants a client certificate that it trusts",
          options=lambda protection: protection.client()[:3]),
 ]
+THROUGH_PROXY = [dataclasses.replace(case, what=f"{case.what}, through a proxy", options=lambda protection: []) for case in CASES[1:4]]
 TO_SERVERS_WITHOUT_TLS = Case("TLS, to servers without TLS", "if the server does not use TLS, unset Settings::tls")
 
 

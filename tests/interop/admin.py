@@ -33,10 +33,10 @@ class Admin:
             raise Failed(f"{' '.join(map(str, words))}: {answer['error']}")
         return answer
 
-    def topic(self, brokers, name, queues=4, perm=6):
+    def topic(self, brokers, name, queues=4, perm=6, message_type=""):
         """Creates or changes a topic on these brokers, and waits until the name server has the new route."""
         for broker in brokers:
-            self.ask("topic", broker.address, name, queues, perm)
+            self.ask("topic", broker.address, name, queues, perm, message_type)
         self.wait_route(brokers, name, queues, perm)
 
     def wait_route(self, brokers, topic, queues=4, perm=6, patience=60):

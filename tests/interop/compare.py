@@ -52,7 +52,19 @@ def compare(record, store, with_fault=False, keys=None, timed=True):
             check_content(tally, send, message)
             check_delay(tally, send, message, timed)
         check_place(tally, send, copies.get(n, []), keys or {})
+    check_order(tally, sends, copies)
     return tally
+
+
+def check_order(tally, sends, copies):
+    """Messages of one kind with the same key must be stored in the order of their numbers."""
+    offsets = collections.defaultdict(list)
+    for n in sorted(sends):
+        if "key" in sends[n]:
+            offsets[sends[n]["kind"], sends[n]["key"]] += [message["offset"] for message in copies.get(n, [])]
+    for (kind, key), found in offsets.items():
+        if found != sorted(found):
+            tally.complain(f"{kind}: the messages with the key {key} are stored in another order: {found}")
 
 
 def take_record(record, tally):
@@ -120,7 +132,7 @@ def check_place(tally, send, copies, keys):
     """One of the copies must be in the place that the client reported."""
     name = f"n {send['n']} ({send['kind']})"
     chosen = keys.get(send.get("key"))
-    if "key" in send and chosen != [send.get("broker"), send.get("queue")]:
+    if "key" in send and send["outcome"] != "failed" and chosen != [send.get("broker"), send.get("queue")]:
         tally.complain(f"{name}: sent to {send.get('broker')}/{send.get('queue')}, but the Java client chooses {chosen} for the key {send['key']}")
     if send["outcome"] == "failed" or not copies:
         return

@@ -8,6 +8,7 @@ POLL = 5  # s between two route refreshes of a client
 SLACK = 3  # s until a change takes effect
 MARGIN = 0.5  # s; the largest difference between the clocks of this program and of a client
 MAY_FAIL = 0.01  # share of sends that may fail: one faulty server costs none, but a busy machine may
+GO_AWAY = 1500  # a response code
 
 
 @dataclasses.dataclass
@@ -35,6 +36,17 @@ class Outage:
 
     def covers(self, send):
         return self.begin - MARGIN <= send["at"] / 1000 < self.end + MARGIN
+
+
+@dataclasses.dataclass
+class Graceful:
+    """No send fails. `asks`: the broker asks its clients to go away, and some attempt must get that answer."""
+    asks: bool
+
+    def complaints(self, sends):
+        failed = sum(send["outcome"] == "failed" for send in sends)
+        asked = any(attempt["code"] == GO_AWAY for send in sends for attempt in send["attempts"])
+        return [f"a graceful shutdown has cost {failed} sends"] * (failed > 0) + ['no attempt got the answer "go away"'] * (self.asks and not asked)
 
 
 def at_a(send):
@@ -95,7 +107,7 @@ def terminate(scene):
     scene.wait_until(down + 2)
     up = scene.now()
     restart(scene, broker)
-    return [Effect("messages are stored while broker-a is down", FIRST, up, anywhere),
+    return [Effect("messages are stored while broker-a is down", FIRST, up, anywhere), Graceful(not broker.release.version.startswith("4.")),
             Effect("the stopped broker stores nothing", down, up, at_a, False), scene.returns_to_a(scene.now())]
 
 
@@ -149,12 +161,12 @@ class Fault:
     name: str
     text: str
     seconds: int  # duration of the load
-    perform: object  # function: causes the fault in a Scene, returns a list of Effect and Outage
+    perform: object  # function: causes the fault in a Scene, returns a list of Effect, Graceful and Outage
 
     @staticmethod
     def complaints(sends, expected):
         """Checks the sends of sidestep. `expected` is the result of perform()."""
-        found = [line for effect in expected if isinstance(effect, Effect) for line in effect.complaints(sends)]
+        found = [line for effect in expected if not isinstance(effect, Outage) for line in effect.complaints(sends)]
         outages = [outage for outage in expected if isinstance(outage, Outage)]
         failed = [send for send in sends if send["outcome"] == "failed" and not any(outage.covers(send) for outage in outages)]
         if len(failed) > MAY_FAIL * len(sends):
@@ -164,10 +176,10 @@ class Fault:
 
 ALL = [
     Fault("kill", "broker-a killed (SIGKILL), restarted after 3 s", 40, kill),
-    Fault("terminate", "broker-a stopped (SIGTERM), then restarted", 45, terminate),
+    Fault("terminate", "broker-a stopped (SIGTERM), then restarted", 55, terminate),
     Fault("freeze", "broker-a frozen (SIGSTOP) for 12 s", 40, freeze),  # silence may isolate for 30 s [ST-9]
     Fault("name-server", "name server killed (SIGKILL), restarted after 6 s", 20, name_server),
     Fault("read-only", "topic read-only on broker-a for 20 s, for the last 10 s on both", 36, read_only),
     Fault("more-queues", "4 new queues on each broker", 15, more_queues),
 ]
-QUICK = ("kill", "freeze", "read-only")
+QUICK = ("kill", "terminate", "freeze", "read-only")

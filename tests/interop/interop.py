@@ -13,6 +13,7 @@ import compare
 import faults
 import guard
 import processes
+import proxy
 import release as releases
 import servers as cluster
 import service
@@ -101,11 +102,33 @@ class Run:
 
     def with_servers(self, servers, admin, chosen):
         report = [self.all_kinds(servers, admin, "interop_kinds")]
+        if not self.release.version.startswith("4."):
+            report += self.through_proxy(servers, admin)
         admin.topic(servers.brokers, clients.WARM_UP)
         rows = []
         for fault in chosen:
             rows += self.under(fault, servers, admin)
         return "\n\n".join([*report, tables.table(["fault", "client", *tables.HEAD], rows)])
+
+    def through_proxy(self, servers, admin):
+        """Sends to a topic of each type, then with wrong keys. Returns the parts of the report."""
+        say(self.release, "the remoting port of a proxy")
+        report = []
+        for kind in proxy.TYPES:
+            admin.topic(servers.brokers, f"interop_proxy_{kind}", message_type=kind)
+        with proxy.Proxy(self.release, self.folder, servers.name_server) as server:
+            for kind in proxy.TYPES:
+                client = clients.kinds(self.program, server.address, f"interop_proxy_{kind}", self.records, ["--proxy", kind], guard.ENVIRONMENT)
+                record, tally = self.read_kinds(admin, client)
+                self.complain(f"{self.release.version}, proxy, {kind}", tally.complaints + proxy.complaints(record, kind))
+                report += [f"Through a proxy, to a topic of the type {kind}:", tables.of_kinds(record, tally)]
+            rows = [self.try_access(case, None, server, "interop_proxy_NORMAL") for case in access.THROUGH_PROXY]
+        return [*report, tables.table(access.HEAD, rows)]
+
+    def read_kinds(self, admin, client):
+        client.wait(120)
+        keys = {line["key"] for line in compare.read_lines(client.record) if "key" in line}
+        return self.read(admin, client, False, {key: admin.ask("select", client.topic, key) for key in keys})
 
     def complain(self, where, complaints):
         for line in complaints[:20]:
@@ -133,10 +156,7 @@ class Run:
         say(self.release, what)
         admin.topic(servers.brokers, topic)
         client = clients.kinds(self.program, servers.name_server.address, topic, self.records, options, guard.ENVIRONMENT if options else {})
-        client.wait(120)
-        record = compare.read_lines(client.record)
-        keys = {key: admin.ask("select", topic, key) for key in {line["key"] for line in record if "key" in line}}
-        record, tally = self.read(admin, client, False, keys)
+        record, tally = self.read_kinds(admin, client)
         where = f"{self.release.version}, {what}"
         self.complain(where, tally.complaints)
         return tables.of_kinds(record, tally)

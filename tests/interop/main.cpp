@@ -8,10 +8,16 @@
 
 namespace sidestep::interop {
 
-void send_kinds(net::Settings settings, const std::string& topic, ResultLog& log) {
+/// `proxy`: the type of the topic behind a proxy; empty without a proxy.
+void send_kinds(net::Settings settings, const std::string& topic, const std::string& proxy, ResultLog& log) {
   Sender sender(std::move(settings), topic, log);
-  send_each_way(sender);
-  send_each_content(sender);
+  if (proxy.empty()) {
+    send_each_way(sender);
+    send_each_content(sender);
+    send_with_linger(sender);
+  } else {
+    send_through_proxy(sender, proxy == "FIFO");
+  }
   sender.producer().shutdown();
   log.end(sender.sent());
 }
@@ -20,13 +26,14 @@ void send_kinds(net::Settings settings, const std::string& topic, ResultLog& log
 
 int main(int argc, char** argv) {
   CLI::App app("Sends messages to real servers and writes each message and its result as a line of JSON.");
-  std::string name_server, topic, file;
+  std::string name_server, topic, file, proxy;
   int seconds = 20, rate = 200;
   app.add_option("--name-server", name_server, "host:port; separate several by ;")->required();
   app.add_option("--topic", topic)->required();
   app.add_option("--record", file, "the output file")->required();
   app.require_subcommand(1);
   auto* kinds = app.add_subcommand("kinds", "send some messages in every supported way");
+  kinds->add_option("--proxy", proxy, "the name server is a proxy, and the topic has this type")->check(CLI::IsMember({"NORMAL", "FIFO"}));
   sidestep::cli::AccessArguments access;
   sidestep::cli::add_access_options(*kinds, access);
   auto* load = app.add_subcommand("load", "send at a steady rate, sync and async");
@@ -38,7 +45,7 @@ int main(int argc, char** argv) {
     if (kinds->parsed()) {
       sidestep::net::Settings settings{.name_servers = name_server, .group = "interop"};
       access.apply(settings);
-      sidestep::interop::send_kinds(std::move(settings), topic, log);
+      sidestep::interop::send_kinds(std::move(settings), topic, proxy, log);
     } else
       sidestep::interop::send_load({name_server, topic, std::chrono::seconds(seconds), rate}, log);
   } catch (const std::exception& error) {

@@ -14,6 +14,7 @@ START = 90  # s to wait for the start of a server; a busy machine is slow
 
 class Server:
     """A server process with its own folder. A restarted server finds its data there."""
+    started = "boot success"  # in its output
 
     def __init__(self, release, folder, name, main, port, settings):
         self.release, self.name, self.main, self.port = release, name, main, port
@@ -25,15 +26,18 @@ class Server:
         with open(self.settings, "w", encoding="utf-8") as stream:
             stream.writelines(f"{key}={value}\n" for key, value in settings(self.home).items())
 
+    def arguments(self):
+        return ["-c", self.settings]
+
     def start(self):
         """Returns at once; call wait_started() afterwards."""
         with open(os.path.join(self.home, "output"), "w", encoding="utf-8") as output:
-            self.process = processes.start(self.release.java(self.home, self.main, "-c", self.settings), output, cwd=self.home,
+            self.process = processes.start(self.release.java(self.home, self.main, *self.arguments()), output, cwd=self.home,
                                            env={**os.environ, "ROCKETMQ_HOME": self.home, "NAMESRV_ADDR": ""})
 
     def wait_started(self):
         deadline = time.monotonic() + START
-        while "boot success" not in self.output():
+        while self.started not in self.output():
             if self.process.poll() is not None or time.monotonic() > deadline:
                 raise processes.Failed(f"{self.name} did not start:\n{self.output()}\n{processes.tail(os.path.join(self.home, 'log'))}")
             time.sleep(0.1)
@@ -109,6 +113,7 @@ def broker_settings(name, port, name_server_port):
         "brokerIP1": "127.0.0.1", "brokerIP2": "127.0.0.1", "bindAddress": "127.0.0.1", "listenPort": port, "haListenPort": port + 1,
         "namesrvAddr": f"127.0.0.1:{name_server_port}", "autoCreateTopicEnable": "false", "registerNameServerPeriod": 10000,
         "waitTimeMillsInSendQueue": 3000,  # do not refuse messages because the machine is busy
+        "enableShutdownGracefully": "true", "shutdownWaitTimeSeconds": 5,  # after SIGTERM, a broker 5.x answers "go away" for so long
         "storePathRootDir": f"{home}/store", "storePathCommitLog": f"{home}/store/commitlog",
         "mappedFileSizeCommitLog": 16777216, "mappedFileSizeConsumeQueue": 120000, "mappedFileSizeTimerLog": 1048576,
         "maxIndexNum": 10000, "maxHashSlotNum": 5000,

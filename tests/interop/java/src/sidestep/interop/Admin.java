@@ -25,6 +25,7 @@ import org.apache.rocketmq.tools.admin.DefaultMQAdminExt;
  * <pre>
  * brokers                         the names of the brokers that the name server knows
  * topic ADDRESS NAME QUEUES PERM  creates or changes a topic on one broker
+ *   … TYPE                        the same with a type of messages, from release 5.0 on
  * route TOPIC                     {broker: [writable queues, permissions]}
  * select TOPIC KEY                the queue that the Java producer selects for this key: [broker, id]
  * read TOPIC FILE                 writes all stored messages of a topic to a file, one JSON line each; answers their number
@@ -56,7 +57,8 @@ public final class Admin implements AutoCloseable {
     private Object perform(String[] words) throws Exception {
         switch (words[0]) {
             case "brokers": return new TreeSet<>(admin.examineBrokerClusterInfo().getBrokerAddrTable().keySet());
-            case "topic": return topic(words[1], words[2], Integer.parseInt(words[3]), Integer.parseInt(words[4]));
+            case "topic": return topic(words[1], words[2], Integer.parseInt(words[3]), Integer.parseInt(words[4]),
+                words.length > 5 ? words[5] : null);
             case "route": return route(words[1]);
             case "select": return select(words[1], words[2]);
             case "read": return stored.read(words[1], words[2]);
@@ -64,11 +66,14 @@ public final class Admin implements AutoCloseable {
         }
     }
 
-    private Object topic(String address, String name, int queues, int perm) throws Exception {
+    private Object topic(String address, String name, int queues, int perm, String type) throws Exception {
         TopicConfig config = new TopicConfig(name);
         config.setReadQueueNums(queues);
         config.setWriteQueueNums(queues);
         config.setPerm(perm);
+        if (type != null) {  // releases 4.x lack this method
+            TopicConfig.class.getMethod("setAttributes", Map.class).invoke(config, Map.of("+message.type", type));
+        }
         admin.createAndUpdateTopicConfig(address, config);
         return true;
     }

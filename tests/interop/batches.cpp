@@ -1,0 +1,87 @@
+#include <atomic>
+#include <stdexcept>
+
+#include "core/event.h"
+#include "tests/interop/kinds.h"
+
+namespace sidestep::interop {
+
+namespace {
+
+/// A producer with `linger` that sends to the topic of a sender, and counts its requests.
+class Batching {
+ public:
+  explicit Batching(Sender& sender) : sender_(sender), producer_(settings()) { producer_.start(); }
+
+  /// `key`: for by_key(); empty: none. `stored`: whether the servers should store the message.
+  void send(const std::string& kind, net::Message message, const std::string& key, bool stored = true) {
+    MessageInfo info = sender_.register_message(kind, message);
+    info.stored = stored;
+    if (!key.empty()) info.properties["__SHARDINGKEY"] = info.key = key;
+    const net::SendOptions options{.selector = key.empty() ? net::Selector() : net::by_key(key)};
+    producer_.async_send(std::move(message), options, [this, info](const net::SendResult& result) { sender_.log().write(info, result); });
+    ++messages_;
+  }
+  void finish() {
+    producer_.shutdown();
+    if (requests_ * 4 > messages_) throw std::runtime_error("linger has made too few batches, so the test shows nothing");
+  }
+
+ private:
+  net::Settings settings() {
+    net::Settings settings = sender_.settings();
+    settings.group = "interop_linger";
+    settings.timeout = 10000;
+    settings.linger = 200;
+    settings.batch_size = 4000;
+    settings.watch = [this](const core::Event& event, const core::Outcome&) {
+      requests_ += std::holds_alternative<core::Begin>(event) ? 1 : 0;
+    };
+    return settings;
+  }
+
+  Sender& sender_;
+  int messages_ = 0;
+  std::atomic<int> requests_ = 0;
+  net::Producer producer_;
+};
+
+}  // namespace
+
+void send_with_linger(Sender& sender) {
+  Batching batching(sender);
+  for (int i = 0; i < 20 * kMessagesPerKind; ++i) {
+    net::Message message = sender.message();
+    message.tags = "tag-" + std::to_string(i % 3);
+    message.keys = {"key-" + std::to_string(i), "all"};
+    message.flag = i;
+    message.properties = {{"colour", "no. " + std::to_string(i)}};
+    if (i % 100 == 0) message.delay_level = 1;
+    const bool is_keyed = i % 2 == 1;
+    batching.send(is_keyed ? "linger, by key" : "linger", std::move(message), is_keyed ? "order-" + std::to_string(i % 7) : "");
+  }
+  batching.finish();
+}
+
+void send_through_proxy(Sender& sender, bool is_fifo) {
+  Batching batching(sender);
+  for (const std::string key : {"", "order-1"}) {
+    const bool stored = is_fifo != key.empty();
+    const std::string suffix = key.empty() ? "" : ", by key";
+    const net::SendOptions options{.timeout = 10000, .selector = key.empty() ? net::Selector() : net::by_key(key)};
+    std::vector<net::Message> messages{sender.message("alone"), sender.message("first"), sender.message("second")};
+    std::vector<MessageInfo> infos;
+    for (net::Message& message : messages) {
+      infos.push_back(sender.register_message((infos.empty() ? "sync" : "batch") + suffix, message));
+      infos.back().stored = stored;
+      if (!key.empty()) infos.back().properties["__SHARDINGKEY"] = key;
+    }
+    sender.send(infos[0], messages[0], options);
+    const net::SendResult result = sender.producer().send_batch({messages[1], messages[2]}, options);
+    for (const std::size_t part : {0U, 1U}) sender.log().write(infos[1 + part], result, part);
+    for (int i = 0; i < kMessagesPerKind; ++i) batching.send("linger" + suffix, sender.message(), key, stored);
+  }
+  batching.finish();
+}
+
+}  // namespace sidestep::interop

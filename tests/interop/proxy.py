@@ -1,0 +1,44 @@
+"""Sends through the remoting port of a published proxy, which exists from release 5.0 on."""
+import copy
+import json
+import os
+
+import guard
+import release as releases
+import servers as cluster
+
+TYPES = ("NORMAL", "FIFO")  # of topics; a proxy refuses messages of another type
+REMEDY = {"NORMAL": "send without by_key()", "FIFO": "send with by_key()"}  # a part of each refusal
+
+
+class Proxy(cluster.Server):
+    """A proxy with access control in front of the servers. As a context manager it starts, and is killed at the end."""
+    started = "startup successfully"
+
+    def __init__(self, release, folder, name_server):
+        own = copy.copy(release)
+        own.jars = os.path.join(release.folder, "proxy", "lib")
+        os.makedirs(os.path.dirname(own.jars), exist_ok=True)
+        releases.fetch(os.path.join(releases.HERE, "proxy.xml"), f"-Dserver.version={release.version}", own.jars, f"the proxy {release.version}")
+        port = cluster.free_ports()
+        super().__init__(own, folder, "proxy", "org.apache.rocketmq.proxy.ProxyStartup", port, lambda home: {})
+        with open(self.settings, "w", encoding="utf-8") as stream:
+            json.dump({"rocketMQClusterName": "interop", "namesrvAddr": name_server.address, "proxyMode": "cluster", "remotingListenPort": port,
+                       "remotingAccessAddr": "127.0.0.1", "grpcServerPort": port + 2, **guard.access_control(release.version, self.home)}, stream)
+
+    def arguments(self):
+        return ["-pc", self.settings]
+
+    def __enter__(self):
+        self.start()
+        self.wait_started()
+        return self
+
+    def __exit__(self, *_):
+        self.kill()
+
+
+def complaints(record, kind):
+    """Each refusal must say what to do."""
+    return [f"n {send['n']} ({send['kind']}): the error names no remedy: {send['text']}"
+            for send in record if send.get("outcome") == "failed" and REMEDY[kind] not in send["text"]]
