@@ -19,7 +19,7 @@ cmd_bench() {
   case ${1:-} in "" | --write) ;; *) die "bench: unknown option $1" ;; esac
   need build test java
   need_programs go
-  build test sidestep_bench sidestep_bench_client sidestep
+  build test sidestep_bench sidestep_bench_client sidestep_bench_bare sidestep
   say "timing the compiler"
   time_include sidestep/net/producer.h
   time_include functional map memory string vector
@@ -31,5 +31,5 @@ cmd_bench() {
   python3 -B bench/side_by_side.py "$REPORT/bench.json" "4.9.7=4.9.4=$REPORT/bench-java-4.9.7.json" "5.5.0=5.2.0=$REPORT/bench-java-5.5.0.json" \
     | tee "$REPORT/bench-side-by-side.txt"
   say "timing sends of sidestep and of the published clients"
-  python3 -B bench/clients/run.py build/release/bin/sidestep_bench_client build/release/bin/sidestep --wire "$REPORT/bench.json" "$@"
+  python3 -B bench/clients/run.py build/release/bin/sidestep{_bench_client,_bench_bare,} --wire "$REPORT/bench.json" "$@"
 }

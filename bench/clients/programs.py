@@ -18,18 +18,19 @@ JAVA_CLIENT = "5.5.0"
 
 
 class Program:
-    def __init__(self, name, version, command, environment=""):
+    def __init__(self, name, version, command, environment="", lacks=()):
         self.name, self.version, self.command = name, version, command
         self.environment = environment  # version of the virtual machine or compiler, for the report
+        self.lacks = lacks  # kinds of sections
 
 
 def say(text):
     print(f"bench: {text}", file=sys.stderr, flush=True)
 
 
-def all_of(sidestep_client):
+def all_of(sidestep_client, bare_client):
     """The clients that are available. Raises Failed if one does not compile."""
-    found = [Program("sidestep", "", [os.path.abspath(sidestep_client)]), java(), go()]
+    found = [Program("sidestep", "", [os.path.abspath(sidestep_client)]), java(), go(), Program("bare", "", [os.path.abspath(bare_client)])]
     return [program for program in found if program]
 
 
@@ -58,7 +59,7 @@ def go():
         raise processes.Failed("the Go client does not compile")
     with open(os.path.join(source, "go.mod"), encoding="utf-8") as stream:
         version = re.search(r"rocketmq-client-go/v2 v(\S+)", stream.read()).group(1)
-    return Program("Go", version, [program], first_line(["go", "version"]))
+    return Program("Go", version, [program], first_line(["go", "version"]), lacks=("batches",))
 
 
 def first_line(command):

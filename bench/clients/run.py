@@ -25,16 +25,20 @@ import side_by_side
 SERVERS = "5.4.0"
 TOPIC = "bench_clients"
 TRACED = 100000  # messages in the trace that is replayed
-WINDOW = 256  # async sends in flight
+WINDOW = {"async": 256, "batches": 2048, "sync": 1}  # sends in flight
 LIMIT = 240  # s for one section of one client
-EMBEDDED = [Section("async", 128, 100_000, 100_000), Section("async", 4096, 60_000, 60_000), Section("sync", 128, 10_000, 10_000)]
-REAL = [Section("async", 128, 50_000, 50_000), Section("async", 4096, 20_000, 30_000), Section("sync", 128, 10_000, 10_000)]
+EMBEDDED = [Section("async", 128, 100_000, 100_000), Section("async", 4096, 60_000, 60_000), Section("batches", 128, 500_000, 1_000_000),
+            Section("sync", 128, 10_000, 10_000)]
+REAL = [Section("async", 128, 50_000, 50_000), Section("async", 4096, 20_000, 30_000), Section("batches", 128, 200_000, 300_000),
+        Section("sync", 128, 10_000, 10_000)]
 
 HEAD = """# What a send costs
 
 `./dev bench --write` creates this page; [speed.md](speed.md) describes the method. All figures are medians of {rounds} rounds of one run.
 
-Machine: {machine}, load {load:.1f} at the start. Software: {environments}."""
+Machine: {machine}, load {load:.1f} at the start. Software: {environments}.
+
+**batches** are async sends with `linger` for sidestep, and with `setAutoBatch(true)` for Java. **bare** only writes prepared frames: it is the limit, not a rival."""
 TARGETS = """## Targets
 
 For the embedded servers. A ratio is sidestep's figure divided by that of the other client."""
@@ -70,7 +74,7 @@ def real(folder):
 def measure(program, address, section, folder):
     """Runs one section with one client. Returns what the client printed, or None if it failed."""
     path = os.path.join(folder, program.name)
-    command = [*program.command, address, TOPIC, section.kind, str(section.body), str(section.warm_up), str(section.count), str(WINDOW)]
+    command = [*program.command, address, TOPIC, section.kind, str(section.body), str(section.warm_up), str(section.count), str(WINDOW[section.kind])]
     with open(path, "w", encoding="utf-8") as output, open(path + ".errors", "w", encoding="utf-8") as errors:
         process = processes.start(command, output, stderr=errors, cwd=folder)
         try:
@@ -91,7 +95,7 @@ def measure_all(clients, address, sections, rounds, folder):
     for i in range(rounds):
         turns = clients[i % len(clients):] + clients[:i % len(clients)]
         for section in sections:
-            for client in turns:
+            for client in (client for client in turns if section.kind not in client.lacks):
                 measured[str(section), client.name].append(measure(client, address, section, folder))
     return {key: table.Figures(rounds) for key, rounds in measured.items()}
 
@@ -146,6 +150,7 @@ def report(clients, args, folder):
 def arguments():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("client", metavar="CLIENT", help="path of sidestep_bench_client")
+    parser.add_argument("bare", metavar="BARE", help="path of sidestep_bench_bare")
     parser.add_argument("sidestep", metavar="SIDESTEP", help="path of sidestep, which runs the embedded servers")
     parser.add_argument("--rounds", type=int, default=3, choices=range(1, 100), metavar="N", help="number of rounds; default: %(default)s")
     parser.add_argument("--wire", metavar="SIDESTEP.json", help="output file of sidestep_bench, for the speed of the decoder")
@@ -159,7 +164,7 @@ def main():
     os.makedirs(programs.BUILD, exist_ok=True)
     folder = tempfile.mkdtemp(prefix="run-", dir=programs.BUILD)
     try:
-        text = report(programs.all_of(args.client), args, folder)
+        text = report(programs.all_of(args.client, args.bare), args, folder)
     except processes.Failed as error:
         sys.exit(f"bench: {error}")
     finally:

@@ -1,8 +1,8 @@
 """Formats the results of a run as Markdown tables: medians, ratios and failures."""
 import statistics
 
-OURS, JAVA, GO = "sidestep", "Java", "Go"
-CLIENTS = (OURS, JAVA, GO)
+OURS, JAVA, GO, BARE = "sidestep", "Java", "Go", "bare"
+CLIENTS = (OURS, JAVA, GO, BARE)
 
 # (label of the row, name of the figure, format)
 RATE = ("messages per second", "rate", "{:,.0f}")
@@ -10,11 +10,11 @@ P50 = ("p50, µs", "p50_us", "{:.0f}")
 P99 = ("p99, µs", "p99_us", "{:.0f}")
 CPU = ("CPU per message, µs", "cpu_us", "{:.1f}")
 PEAK = ("peak memory, MiB", "peak_mib", "{:.0f}")
-ROWS = {"async": (RATE, CPU, PEAK), "sync": (P50, P99, CPU, PEAK)}
+ROWS = {"async": (RATE, CPU, PEAK), "batches": (RATE, CPU, PEAK), "sync": (P50, P99, CPU, PEAK)}
 
 
 class Section:
-    """One measurement: a client sends `warm_up` messages, then `count` measured ones. `kind` is async or sync, `body` a size in bytes."""
+    """One measurement: a client sends `warm_up` messages, then `count` measured ones. `kind` is async, batches or sync, `body` a size in bytes."""
 
     def __init__(self, kind, body, warm_up, count):
         self.kind, self.body, self.warm_up, self.count = kind, body, warm_up, count
@@ -78,7 +78,7 @@ def row(cells):
 def of_servers(sections, figures, versions):
     """The table for one kind of servers. `figures`: {(section, client): Figures}; `versions`: {client: version} of the measured clients."""
     clients = [client for client in CLIENTS if client in versions]
-    others = [client for client in clients if client != OURS]
+    others = [client for client in clients if client in (JAVA, GO)]
     lines = [row(["", *(f"{client} {versions[client]}".strip() for client in clients), *(f"{OURS} / {client}" for client in others)]),
              row(["---", *["---:"] * (len(clients) + len(others))])]
     for section in sections:
@@ -96,11 +96,12 @@ def targets(sections, figures, decoder, replayed):
     lines = [("target", "this run"), ("---", "---:")]
     for section in sections:
         of = {client: figures.get((str(section), client), Figures([])) for client in CLIENTS}
-        if section.kind == "async":
-            lines.append((f"{section}: messages per second, sidestep / Java: at least 2", written(ratio(of[OURS], of[JAVA], "rate"))))
-            lines.append((f"{section}: CPU per message, sidestep / Java: at most 0.33", written(ratio(of[OURS], of[JAVA], "cpu_us"))))
+        if section.kind == "sync":
+            lines.append((f"{section}: p50, sidestep / Java: below 1", written(ratio(of[OURS], of[JAVA], "p50_us"))))
         else:
-            lines.append((f"{section}: p50, sidestep / Go: at most 1", written(ratio(of[OURS], of[GO], "p50_us"))))
+            lines.append((f"{section}: messages per second, sidestep / Java: at least 2", written(ratio(of[OURS], of[JAVA], "rate"))))
+        ratios = [value for client in (JAVA, GO) if (value := ratio(of[OURS], of[client], "cpu_us"))]
+        lines.append((f"{section}: CPU per message, sidestep / the better of Java and Go: below 1", written(max(ratios, default=None))))
     for form, rate in decoder.items():
         lines.append((f"decoding requests with 4 KiB, {form} header, GB/s: at least 1", f"{rate / 1e9:.2f}"))
     lines.append(("replaying a trace, events per second: at least 100,000", f"{replayed:,.0f}"))

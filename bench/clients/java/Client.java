@@ -14,7 +14,7 @@ import org.apache.rocketmq.common.message.Message;
 /**
  * Sends messages with the Java producer and prints what they cost, as one line of JSON.
  *
- * <p>Arguments: NAME_SERVER TOPIC async|sync BODY WARM_UP COUNT WINDOW.
+ * <p>Arguments: NAME_SERVER TOPIC async|batches|sync BODY WARM_UP COUNT WINDOW.
  */
 public final class Client {
     private static final int NEVER_COMPRESSED = 1 << 20;
@@ -30,7 +30,7 @@ public final class Client {
 
     private Client(String[] arguments) throws Exception {
         topic = arguments[1];
-        async = arguments[2].equals("async");
+        async = !arguments[2].equals("sync");
         body = new byte[Integer.parseInt(arguments[3])];
         Arrays.fill(body, (byte) 'x');
         window = Integer.parseInt(arguments[6]);
@@ -38,6 +38,7 @@ public final class Client {
         producer.setNamesrvAddr(arguments[0]);
         producer.setCompressMsgBodyOverHowmuch(NEVER_COMPRESSED);
         producer.setEnableBackpressureForAsyncMode(false);  // WINDOW limits the sends in flight
+        producer.setAutoBatch(arguments[2].equals("batches"));
         producer.start();
     }
 
