@@ -54,7 +54,7 @@ class Run:
         try:
             protection = guard.Guard(self.folder)
             guarded = self.with_guarded_servers(protection)
-            with cluster.Servers(self.release, self.folder) as servers, \
+            with cluster.Servers(self.release, self.folder, proxy.accounts) as servers, \
                     administration.Admin(self.release, self.folder, servers.name_server.address) as admin:
                 admin.wait_registered(servers.brokers)
                 guarded.append(self.try_access(access.TO_SERVERS_WITHOUT_TLS, protection, servers.name_server, "any"))

@@ -24,7 +24,8 @@ class Proxy(cluster.Server):
         super().__init__(own, folder, "proxy", "org.apache.rocketmq.proxy.ProxyStartup", port, lambda home: {})
         with open(self.settings, "w", encoding="utf-8") as stream:
             json.dump({"rocketMQClusterName": "interop", "namesrvAddr": name_server.address, "proxyMode": "cluster", "remotingListenPort": port,
-                       "remotingAccessAddr": "127.0.0.1", "grpcServerPort": port + 2, **guard.access_control(release.version, self.home)}, stream)
+                       "remotingAccessAddr": "127.0.0.1", "grpcServerPort": port + 2, **guard.access_control(release.version, self.home),
+                       "authenticationMetadataProvider": "org.apache.rocketmq.proxy.auth.ProxyAuthenticationMetadataProvider"}, stream)
 
     def arguments(self):
         return ["-pc", self.settings]
@@ -36,6 +37,11 @@ class Proxy(cluster.Server):
 
     def __exit__(self, *_):
         self.kill()
+
+
+def accounts(version, home):
+    """Settings of a broker that asks for no keys itself, but stores the account that the proxy asks it for."""
+    return {} if version.startswith("4.") else {**guard.access_control(version, home), "authenticationEnabled": "false"}
 
 
 def complaints(record, kind):
