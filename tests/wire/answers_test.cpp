@@ -6,6 +6,8 @@
 #include <set>
 
 #include "recorded.h"
+#include "wire/decoder.h"
+#include "wire/frame.h"
 
 namespace sidestep::wire {
 namespace {
