@@ -172,8 +172,12 @@ TEST(DeadConnection, ThatBringsBytesButNoAnswerIsReplaced) {
   fixture.broker(0).react([first = true](const wire::Command&) mutable {
     return std::exchange(first, false) ? Reaction{.damage = [](std::string& frame) { frame[1] = 0x10; }} : Reaction{};
   });
-  EXPECT_FALSE(fixture.send().ok());
-  EXPECT_TRUE(fixture.send().ok());
+  const auto stored = std::make_shared<int>(0);
+  for (int i = 0; i < 100; ++i) {
+    fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {}, [stored](const net::SendResult& r) { *stored += r.ok() ? 1 : 0; });
+    fixture.sim.environment.run_for(50);
+  }
+  EXPECT_GE(*stored, 75) << "the limit of an attempt, and two steps of the check";
 }
 
 // [PR-24] [PR-64]

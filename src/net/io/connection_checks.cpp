@@ -18,6 +18,7 @@ struct ConnectionChecks::Check {
   Millis began = 0, patience = 0;
   std::uint64_t answers = 0;          ///< of the connection, when the check began
   std::uint64_t bytes_sent = 0;       ///< of the connection, at the previous step
+  bool had_unsent_bytes = true;       ///< at the previous step
   std::optional<Millis> answered_at;  ///< on the second connection
   std::optional<Connections> second;  ///< has only that connection, which no send may use
   std::unique_ptr<Timer> timer;
@@ -67,7 +68,9 @@ void ConnectionChecks::step(Check& check) {
     return;
   }
   const std::uint64_t sent_before = std::exchange(check.bytes_sent, connection->bytes_sent());
-  if (check.answered_at && now - *check.answered_at >= kCheckStep && check.bytes_sent == sent_before) {
+  // New requests that leave at once are no sign of a slow link.
+  const bool is_slow_link = std::exchange(check.had_unsent_bytes, connection->has_unsent_bytes()) && check.bytes_sent != sent_before;
+  if (check.answered_at && now - *check.answered_at >= kCheckStep && !is_slow_link) {
     checks_.erase(connection.get());
     return connection->give_up();
   }
