@@ -92,7 +92,7 @@ TEST(Backlog, AOnewaySendMakesNoRoom) {
     fixture.sim.producer->async_send_oneway({.topic = "T", .body = "x"}, options, fixture.collect());
     fixture.send(100, options);
     fixture.sim.environment.run_for(0);
-    EXPECT_EQ(fixture.sim.broker(0).requests() + fixture.sim.broker(1).requests(), 11U);
+    EXPECT_EQ(fixture.sim.broker(0).requests() + fixture.sim.broker(1).requests(), 11U + 1U) << "a heartbeat follows the oneway send";
   }
 }
 
