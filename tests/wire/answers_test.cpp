@@ -6,6 +6,8 @@
 #include <set>
 
 #include "recorded.h"
+#include "wire/decoder.h"
+#include "wire/frame.h"
 
 namespace sidestep::wire {
 namespace {
@@ -132,6 +134,21 @@ TEST(Codes, EveryCodeHasItsOwnName) {
   expect_each_once(kResponseNames);
   EXPECT_EQ(name_of(RequestCode::send_message_v2), "SEND_MESSAGE_V2");
   EXPECT_EQ(name_of(ResponseCode::flow_control), "FLOW_CONTROL");
+}
+
+TEST(Answers, TheDecoderReadsTheFieldsOfASendAnswerWithoutAMap) {
+  const SendAnswer stored{.message_id = "id", .queue_id = 3, .queue_offset = 7, .transaction_id = "t", .region = "r", .recall_handle = "h"};
+  Decoder decoder;
+  AnswerFields fields;
+  for (const HeaderForm form : {HeaderForm::json, HeaderForm::binary}) {
+    decoder.feed(*encode(answer_to(Command{.form = form}, stored)));
+    const Command answer = **decoder.next(&fields);
+    EXPECT_TRUE(answer.ext.empty());
+    EXPECT_EQ(*read_send_answer(answer, AnswerFields(fields)), stored);
+    decoder.feed(*encode(answer_to(Command{.form = form}, ResponseCode::success)));
+    ASSERT_TRUE(decoder.next(&fields));
+    EXPECT_EQ(fields, AnswerFields{}) << "nothing is left of the earlier answer";
+  }
 }
 
 }  // namespace
