@@ -1,6 +1,7 @@
 // What happens between two attempts of a send: it pauses, or it waits for a fresh route.
 #include <gtest/gtest.h>
 
+#include "core/rule/retry.h"
 #include "tests/net/watched_cluster.h"
 
 namespace sidestep::test {
@@ -37,10 +38,10 @@ TEST(BetweenAttempts, TheTimesOfASendAddUp) {
   ASSERT_TRUE(result.ok());
   ASSERT_EQ(result.attempts.size(), 2U);
   EXPECT_EQ(result.attempts[0].ended, 10);
-  EXPECT_EQ(result.attempts[1].started, 10 + 10 + 100) << "an attempt, a look-up and a pause";
+  EXPECT_EQ(result.attempts[1].started, 10 + 10 + core::kFirstPause) << "an attempt, a look-up and a pause";
   EXPECT_EQ(result.time.looking_up, 10);
   EXPECT_EQ(result.time.in_flight, 20);
-  EXPECT_EQ(result.time.total, 130);
+  EXPECT_EQ(result.time.total, 30 + core::kFirstPause);
 }
 
 // [ST-34] [PR-23]
@@ -142,7 +143,7 @@ TEST(BetweenAttempts, ASlowNameServerLeavesTimeForFurtherAttempts) {
   const SendResult result = fixture.sim.send();
   ASSERT_TRUE(result.ok());
   EXPECT_EQ(result.time.looking_up, 1500) << "half of the timeout";
-  EXPECT_EQ(result.time.total, 1600);
+  EXPECT_EQ(result.time.total, 1500 + core::kFirstPause);
 }
 
 // [ST-30]

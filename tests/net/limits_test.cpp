@@ -183,6 +183,8 @@ TEST(InFlight, IsLimitedByBytes) {
   EXPECT_EQ(too_large.kind, SendErrorKind::invalid_message) << "waiting would not help";
   EXPECT_EQ(too_large.text, "body: is larger than Settings::max_bytes_in_flight, 1000 bytes");
   EXPECT_EQ(refused(sim, 10, 100), 0);
+  const net::Message rich{.topic = "T", .body = "x", .properties = {{"p", std::string(999, 'x')}}};
+  EXPECT_EQ(sim.send(rich).error.value().kind, SendErrorKind::invalid_message) << "properties count, too";
 }
 
 // ---- Isolation ----

@@ -162,6 +162,17 @@ TEST(Linger, EachMessageKeepsItsOwnTimeout) {
   EXPECT_EQ(fixture.results.at("long").time.total, 1100);
 }
 
+TEST(Linger, OneShortTimeoutMakesNoCopyOfTheBatch) {
+  SimCluster sim{2, 1};
+  sim.start({.linger = 20});
+  for (int i = 0; i < 2; ++i) ASSERT_TRUE(sim.send_sync().ok());
+  for (std::size_t i = 0; i < 2; ++i) sim.broker(i).slow_down(100);
+  for (const net::Millis timeout : {3000, 60})
+    sim.producer->async_send({.topic = "T", .body = "x"}, {.timeout = timeout}, [](const SendResult&) {});
+  sim.environment.run_for(3000);
+  EXPECT_EQ(sim.broker(0).stored().size() + sim.broker(1).stored().size(), 2U + 1U);
+}
+
 TEST(Linger, TheErrorOfABatchIsThatOfEachMessage) {
   Lingering fixture;
   fixture.sim.broker(0).react(

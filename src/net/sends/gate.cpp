@@ -21,6 +21,13 @@ constexpr std::size_t kUsualTimeout = 3000;  ///< the credit for a burst grows w
 
 thread_local bool is_in_refusal = false;
 
+std::size_t bytes_of(const Message& message) {
+  std::size_t bytes = message.body.size() + message.tags.size();
+  for (const std::string& key : message.keys) bytes += key.size();
+  for (const auto& [name, value] : message.properties) bytes += name.size() + value.size();
+  return bytes;
+}
+
 }  // namespace
 
 bool completion::is_refusing() { return is_in_refusal; }
@@ -48,7 +55,7 @@ void Gate::close() {
 // ---- From the caller to the producer's thread ----
 
 Gate::Entry Gate::admit(const SharedSend& send) {
-  for (const Message& message : send->messages) send->bytes += message.body.size();
+  for (const Message& message : send->messages) send->bytes += bytes_of(message);
   send->load = send->blocks ? 0 : 1 + send->bytes / kBytesPerLoad;
   SendList node;
   send->place = node.insert(node.end(), send);
@@ -67,6 +74,7 @@ Gate::Entry Gate::admit(const SharedSend& send) {
     return {};
   }
   send->result.error = refusal(*send);  // a callback has sent again; the calls would nest without an end
+  for (Message& message : send->messages) std::string().swap(message.body);  // no limit counts it
   lock.lock();
   enter(node, *send, false);
   return {false, !std::exchange(is_awake_, true)};

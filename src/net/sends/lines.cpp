@@ -115,7 +115,7 @@ void Sends::fill_window(Line& line) {
   go_on(line);
 }
 
-/// A batch ends at the latest deadline of its messages, but its attempts get the cap of the shortest timeout.
+/// A batch ends at the latest deadline of its messages, and has the cap of the longest timeout. A shorter cap would copy them all.
 SharedSend Sends::take_next(Line& line) {
   const Send& first = line.waiting.front();
   std::vector<SharedSend> parts;
@@ -126,7 +126,7 @@ SharedSend Sends::take_next(Line& line) {
     if (!parts.empty() && (!joins || bytes + size_in_batch(send) > largest_batch(settings_))) break;
     parts.push_back(send.shared_from_this());
     bytes += size_in_batch(send);
-    timeout = std::min(timeout, send.timeout);
+    timeout = std::max(timeout, send.timeout);
     deadline = std::max(deadline, send.deadline());
   }
   const SharedSend next = parts.size() == 1 ? parts.front() : join(std::move(parts), bytes);
