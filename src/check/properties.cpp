@@ -304,7 +304,8 @@ Finding delivery(const SendMoment& m) {
     if (const BrokerNotes* const better = prompt_broker(m, [](Millis) { return true; }))
       return broken_by("the retry goes to broker " + m.chosen->name + ", although only broker " + better->name + " is known to work");
   }
-  if (m.chooses() && m.limit > cap_of_send(s)) return broken_by("the attempt gets more time than its cap, although others are untried");
+  if (m.is_strict && m.chooses() && m.limit > cap_of_send(s))  // in a Java release, the limit is no timer
+    return broken_by("the attempt gets more time than its cap, although others are untried");
   if (m.does<core::Lookup>() && (!doubts_route(s) || 2 * m.limit.value_or(0) > s.time_left(m.now)))
     return broken_by("the send waits for a route without a reason, or for more than half of its time");
   if (m.does<core::Waiting>()) {

@@ -18,7 +18,7 @@ QUEUE = r"stored on [ab], queue \d\n"
 PRINTED = {"manual": QUEUE * 4 + r"stored on a, queue 0\n" + QUEUE * 3 + r"stored\n",  # its oneway send prints nothing
            "send": r"(?:[ab]/\d after 1 attempt\(s\)\n){10}", "await": r"stored on [ab]\n",
            "send.py": r"(?:[ab]/\d\n){10}"}
-STORED = 31 + len(service.LINES)
+STORED = 32 + 10000 + len(service.LINES)  # the manual also sends in bulk
 EXAMPLES = os.path.join(HERE, "../../examples")
 
 
