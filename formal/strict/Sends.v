@@ -291,7 +291,7 @@ Proof.
 Qed.
 #[global] Arguments StrictSend_none_selected : simpl never.
 
-(* Names the newest open attempt `i`, with what is known of it if one is open. *)
+(* If an attempt is open, newest_open() is safe, and gives some open attempt i. *)
 Lemma newest_is m this : follows m this (noted m) -> let s := send_at m in let x := value (StrictSend_newest_open this) in
   (0 < S.open (state this) -> safe (StrictSend_newest_open this)) /\
   exists i, S.open (state this) <= 0 \/ 0 <= i < count (log s) /\ is_open (attempts s i) = true /\ A.since x = since (attempts s i) /\
