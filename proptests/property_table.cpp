@@ -125,6 +125,8 @@ std::string table_page(const std::vector<TableRow>& rows) {
 
 `./dev update` writes this page. [properties.md](properties.md) explains the properties. The switch is `sendLatencyFaultEnable`.
 
+The stories run on our reproduction of each release, in `src/core/java`. They were not replayed on the published clients.
+
 - **fails** links to a shrunk counterexample for the first release of the line. `./dev test` replays one for each row of releases.
 - **holds**: none of 2,000 random stories breaks the property. That is a test, and no proof.
 - A dash means that no story meets the condition of the property.

@@ -17,7 +17,7 @@ import subprocess
 import sys
 
 # What the caller of the rule uses, apart from validate().
-WANTED = ("seat_of comes_before place_of select_strict mark_after waits_for_route send_begin send_looked_up send_lookup_failed "
+WANTED = ("seat_of comes_before place_of select_strict mark_after waits_for_route send_begin send_looked_up "
           "send_selected send_none_selected send_observed send_timer step").split()
 RANGES = {"int": ("is_i32", -2**31, 2**31), "unsigned int": ("is_u32", 0, 2**32), "long": ("is_i64", -2**63, 2**63)}
 COMPARISONS = {"==": "=?", "<": "<?", "<=": "<=?", ">": ">?", ">=": ">=?"}
