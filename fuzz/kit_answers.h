@@ -3,32 +3,24 @@
 
 #include <algorithm>
 #include <string>
-#include <vector>
 
 #include "check/adapter/adapter.h"
-#include "check/delivery/event.h"
 #include "core/revision.h"
 #include "fuzz/harness.h"
 #include "json/parse.h"
 
 namespace sidestep::fuzz {
 
-/// Reads a line as the answer to cases of 0 to 3 events, for the rule and for the profile `delivery`. Calls `on_outcome` with each outcome
-/// of the rule. Throws FormError.
+/// Reads a line as the answer to cases of 0 to 3 events. Calls `on_outcome` with each outcome. Throws FormError.
 template <class Callback>
 void check_batch(const std::string& line, Callback on_outcome) {
-  const std::vector<check::delivery::Event> events{check::delivery::SendOne{}, check::delivery::Later{}, check::delivery::SendOne{}};
-  for (std::ptrdiff_t n = 0; n <= std::ssize(events); ++n) {
-    const check::JsonResult answer = check::read_answer(line, static_cast<std::size_t>(n));
-    const check::CaseResult result = check::read_outcomes(answer);
+  for (std::size_t n = 0; n <= 3; ++n) {
+    const check::CaseResult result = check::read_answer(line, n);
     if (result.kind == check::CaseResult::Kind::outcomes)
-      require(std::ssize(result.outcomes) == n, "an answer is accepted without one outcome for each event");
+      require(result.outcomes.size() == n, "an answer is accepted without one outcome for each event");
     else
       require(!result.detail.empty(), "an answer is rejected without a reason");
     for (const core::Outcome& outcome : result.outcomes) on_outcome(outcome);
-    if (answer.kind != check::CaseResult::Kind::outcomes) continue;
-    const auto sends = check::delivery::answers_from_json({events.begin(), events.begin() + n}, {}, answer.outcomes);
-    require(std::ssize(sends) == (n + 1) / 2, "an answer is accepted without one result for each send");
   }
 }
 

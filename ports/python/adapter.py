@@ -12,12 +12,11 @@ PROFILES, a table from the name of a profile to a class with these members:
 import json
 import sys
 
-from delivery import DeliveryPort
 from members import Fault, Malformed, Members
 from port import Port
 
 PROTOCOL = 1
-PROFILES = {"strict": Port, "delivery": DeliveryPort}
+PROFILES = {"strict": Port}
 
 
 def hello(session, request):

@@ -76,7 +76,6 @@ void check_profile(const std::string& profile, const std::vector<Case>& cases, c
   Adapter adapter(options.adapter, profile);
   report.adapters.push_back(adapter.hello());
   const std::string& named = adapter.hello().profile;
-  if (named == kDelivery) return;  // check/delivery judges it
   if (core::find_revision(named) == nullptr)
     throw AdapterError("the adapter names profile " + printable(named) + ", which is not a revision; see: sidestep profiles");
   ProfileRun run(cases, options, adapter, report);

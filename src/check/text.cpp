@@ -2,6 +2,12 @@
 
 namespace sidestep::check {
 
+std::string last_lines(const std::string& text, int n) {
+  for (std::size_t at = text.size(); at-- > 0;)
+    if (text[at] == '\n' && at + 1 < text.size() && --n == 0) return text.substr(at + 1);
+  return text;
+}
+
 std::string table(const std::vector<std::vector<std::string>>& rows, std::size_t left) {
   std::vector<std::size_t> widths;
   for (const auto& row : rows) {

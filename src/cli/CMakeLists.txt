@@ -7,7 +7,6 @@ add_executable(sidestep
   adapter_command.cpp
   check_command.cpp
   choice_tables.cpp
-  delivery_check.cpp
   demo_command.cpp
   diff_command.cpp
   explain_command.cpp
@@ -24,7 +23,9 @@ add_executable(sidestep
   simulate_command.cpp
   vector_source.cpp
   vectors_command.cpp)
-embed(sidestep built_in_vectors ${PROJECT_SOURCE_DIR}/spec/vectors)
-embed(sidestep built_in_scenarios ${PROJECT_SOURCE_DIR}/src/simulate/scenarios)
+embed(sidestep built_in_vectors ${PROJECT_SOURCE_DIR}/spec/vectors/*.json)
+embed(sidestep built_in_scenarios ${PROJECT_SOURCE_DIR}/src/simulate/scenarios/*.json)
+embed(sidestep built_in_delivery_cases ${PROJECT_SOURCE_DIR}/src/delivery/cases.json)
+embed(sidestep built_in_pages ${PROJECT_SOURCE_DIR}/spec/*.md)
 target_compile_definitions(sidestep PRIVATE SIDESTEP_VERSION="${PROJECT_VERSION}")
-target_link_libraries(sidestep PRIVATE sidestep_check sidestep_simulate sidestep_embedded CLI11::CLI11 $<BUILD_INTERFACE:sidestep_warnings>)
+target_link_libraries(sidestep PRIVATE sidestep_check sidestep_delivery sidestep_simulate sidestep_embedded CLI11::CLI11 $<BUILD_INTERFACE:sidestep_warnings>)

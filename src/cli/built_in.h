@@ -9,5 +9,7 @@ namespace sidestep::cli {
 
 std::vector<check::TextFile> built_in_vectors();  ///< spec/vectors, with their schema
 std::vector<check::TextFile> built_in_scenarios();
+std::vector<check::TextFile> built_in_delivery_cases();
+std::vector<check::TextFile> built_in_pages();  ///< spec/*.md
 
 }  // namespace sidestep::cli

@@ -56,20 +56,10 @@ boost::json::object publish(embedded::Cluster& cluster, const boost::json::objec
   return {{"addresses", addresses}};
 }
 
-/// The queue of each message that a broker has stored since the start, by broker.
-boost::json::object stored(embedded::Cluster& cluster) {
-  boost::json::array queues;
-  for (std::size_t i = 0; i < cluster.size(); ++i)
-    for (const wire::SendRequest& message : cluster.broker(i).stored())
-      queues.push_back(boost::json::array{cluster.broker(i).name(), message.queue_id});
-  return {{"stored", queues}};
-}
-
 boost::json::object execute_control_event(embedded::Cluster& cluster, const boost::json::object& event) {
   const std::string kind(event.at("do").as_string());
   if (kind == "route") return publish(cluster, event);
-  if (kind == "stored") return stored(cluster);
-  if (kind != "down" && kind != "up") throw std::invalid_argument("do: there is no event '" + kind + "'; use route, down, up or stored");
+  if (kind != "down" && kind != "up") throw std::invalid_argument("do: there is no event '" + kind + "'; use route, down or up");
   for (const boost::json::value& name : event.at("brokers").as_array()) {
     embedded::Broker& broker = cluster.broker(std::string(name.as_string()));
     bring_up(broker);

@@ -21,6 +21,10 @@ class NameServer final : public Server {
   std::map<std::string, core::RouteData> routes_;
 };
 
+/// Returns the route of a topic, or nullopt if there is no such topic.
+using FindRoute = std::function<std::optional<core::RouteData>(const std::string& topic)>;
+wire::Command answer_as_name_server(const wire::Command& request, const FindRoute& find_route);
+
 /// Builds the route of a topic with `queues` readable and writable message queues on each broker. `brokers` has names and addresses.
 core::RouteData make_route(const std::vector<std::pair<std::string, Address>>& brokers, std::int32_t queues);
 

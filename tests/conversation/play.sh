@@ -40,7 +40,7 @@ unlike() { awk -v version="$1" '{ for (i = 1; i <= NF; ++i) if ($i == version) p
 # converse VERSION [OPTION…]: plays all scenarios with one release.
 converse() {
   local version=$1; shift
-  build/release/bin/sidestep_conversation --scenarios tests/conversation/scenarios.json --release "$version" "$@" -- ports/java-send/run.sh "$version"
+  build/release/bin/sidestep_conversation --scenarios tests/conversation/scenarios.json --release "$version" "$@" -- tests/clients/java-send/run.sh "$version"
 }
 
 # table FILE…: prints a table of scenarios and releases (= equal, X different, - skipped), then the differences and the reasons for skipping.
@@ -63,7 +63,7 @@ table() {
 
 bad=0
 # shellcheck disable=SC2086  # one word a version
-ports/java-send/build.sh $versions >&2 || exit 1
+tests/clients/java-send/build.sh $versions >&2 || exit 1
 rm -rf "$talks" && mkdir -p "$talks"
 files=() tallies=()
 for version in $versions; do

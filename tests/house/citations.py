@@ -33,8 +33,8 @@ def cited(content):
 
 
 def home_of(name):
-    """Where a requirement is implemented: the producer's in the producer, those of the profile `delivery` in its judges, the rule's in the core."""
-    return {"PR": "src/net/", "DL": "src/check/delivery/"}.get(name[:2], "src/core/")
+    """Where a requirement is implemented: the producer's in the producer, those of delivery in its check, the rule's in the core."""
+    return {"PR": "src/net/", "DL": "src/delivery/"}.get(name[:2], "src/core/")
 
 
 def cited_by_vectors(content):

@@ -1,6 +1,6 @@
-# embed(TARGET FUNCTION FOLDER): compiles the *.json files of FOLDER into TARGET. FUNCTION, which src/cli/built_in.h declares, returns them.
-function(embed target function folder)
-  file(GLOB files CONFIGURE_DEPENDS ${folder}/*.json)
+# embed(TARGET FUNCTION PATTERN): compiles the files that match PATTERN into TARGET. FUNCTION, which src/cli/built_in.h declares, returns them.
+function(embed target function pattern)
+  file(GLOB files CONFIGURE_DEPENDS ${pattern})
   set(data "")
   set(rows "")
   set(labels ${function}_0)

@@ -17,7 +17,7 @@ fetch_arm64_libraries() (
   apt=(apt-get -qq -o Acquire::Retries=3 -o APT::Architecture=arm64 -o APT::Architectures::=arm64
     -o "Dir::Etc::SourceList=$PWD/sources.list" -o Dir::Etc::SourceParts=/dev/null -o "Dir::State::Lists=$PWD/lists")
   "${apt[@]}" update
-  "${apt[@]}" download lib{boost,boost-json,boost-container,boost-system}1.81-dev libpugixml{-dev,1v5} libssl-dev zlib1g-dev libcli11-dev
+  "${apt[@]}" download lib{boost,boost-json,boost-container,boost-system}1.81-dev libpugixml{-dev,1v5} libnghttp2-dev libprotozero-dev libssl-dev zlib1g-dev libcli11-dev
   for package in *.deb; do dpkg-deb -x "$package" .; done
   touch complete
 )

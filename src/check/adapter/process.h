@@ -37,8 +37,7 @@ struct ProcessLimits {
 
 class Process {
  public:
-  /// Starts `command` in its own process group. A command without a slash is looked up in PATH. From now on this program ignores SIGPIPE,
-  /// so that a closed pipe is an error. Throws StartError.
+  /// Starts `command` as a Child. Throws StartError.
   Process(const std::vector<std::string>& command, const ProcessLimits& limits);
   /// Calls finish().
   ~Process();

@@ -1,4 +1,4 @@
-// Shortens a failing list of events. Shared by the cases of the rule and those of the profile `delivery`.
+// Shortens a failing list of events. Shared by the cases of the rule and the random cases of src/delivery.
 #pragma once
 
 #include <algorithm>

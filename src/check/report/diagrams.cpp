@@ -29,7 +29,7 @@ std::string topic_after(const core::Event& event, std::string before) {
 void show_state(StepDiagram& diagram, const core::Snapshot& state, const std::string& topic) {
   if (const auto found = state.topics.find(topic); found != state.topics.end()) diagram.queues = found->second.queues;
   for (const auto& [broker, item] : state.items)
-    if (!item.available) diagram.conditions[broker] = BrokerCondition::isolated;
+    if (!item.available) diagram.isolated.insert(broker);
 }
 
 }  // namespace

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <fstream>
+#include <map>
 #include <set>
 #include <stdexcept>
 
@@ -13,30 +14,31 @@ namespace {
 /// Without < > and &, which a browser does not unescape in a style sheet.
 constexpr const char* kStyle = R"(
 :root { color-scheme: light dark; --text: #1c2430; --page: #fff; --line: #cdd3dc; --faint: #5a6472; --good: #146c2e; --bad: #a01515;
-  --skipped: #6b5800; --up: #e4f4e8; --refuses: #fbdedb; --silent: #e3e5ea; --busy: #fdeec4; --isolated: #dfe6fb; --box: #fff; }
+  --skipped: #6b5800; --up: #e4f4e8; --silent: #e3e5ea; --busy: #fdeec4; --isolated: #dfe6fb; --box: #fff; }
 @media (prefers-color-scheme: dark) {
   :root { --text: #e4e8ee; --page: #14181e; --line: #414a57; --faint: #a3adba; --good: #7fd497; --bad: #ff9c92; --skipped: #e3c95b;
-    --up: #173523; --refuses: #4d201d; --silent: #343a44; --busy: #473a10; --isolated: #25325c; --box: #14181e; }
+    --up: #173523; --silent: #343a44; --busy: #473a10; --isolated: #25325c; --box: #14181e; }
 }
 body { font: 16px/1.5 system-ui, sans-serif; max-width: 60rem; margin: 2rem auto; padding: 0 1rem; color: var(--text); background: var(--page); }
 h1 { font-size: 1.6rem; } h2 { font-size: 1.2rem; margin: 2.2rem 0 .4rem; } p { margin: .4rem 0; }
 table { border-collapse: collapse; } th, td { padding: .25rem .8rem; border-bottom: 1px solid var(--line); text-align: right; }
-th:nth-child(-n+2), td:nth-child(-n+2), .texts td { text-align: left; }
-.texts td { white-space: nowrap; } .texts td:nth-child(2) { white-space: normal; }
+th:nth-child(-n+2), td:nth-child(-n+2), .texts td, .texts th { text-align: left; }
 .good { color: var(--good); } .bad { color: var(--bad); } .skipped { color: var(--skipped); } .faint { color: var(--faint); }
 details { border: 1px solid var(--line); border-radius: .4rem; padding: .5rem .9rem; margin: .6rem 0; } summary { cursor: pointer; }
 pre { white-space: pre-wrap; overflow-wrap: anywhere; font: 14px/1.45 ui-monospace, monospace; }
 .steps { padding-left: 1.6rem; } .steps li.step { margin: .9rem 0; } .words { overflow-wrap: anywhere; }
 .brokers { display: flex; flex-wrap: wrap; gap: .5rem; margin-top: .3rem; }
 .broker { border: 1px solid var(--line); border-radius: .4rem; padding: .3rem .5rem .45rem; max-width: 100%; box-sizing: border-box; }
-.up { background: var(--up); } .refuses { background: var(--refuses); border-style: dashed; } .silent { background: var(--silent); border-style: dotted; }
-.busy { background: var(--busy); border-style: double; border-width: 3px; } .isolated { background: var(--isolated); border-style: dashed; }
+.up { background: var(--up); } .isolated { background: var(--isolated); border-style: dashed; }
 .unlisted { background: none; } .state { font-size: .85rem; margin-left: .4rem; }
 .queues { display: flex; flex-wrap: wrap; gap: .3rem; margin: .2rem 0 0; padding: 0; list-style: none; }
 .queue { background: var(--box); border: 1px solid var(--line); border-radius: .25rem; min-width: 1.6rem; padding: 0 .35rem; text-align: center; font-size: .9rem; }
 .used { border: 2px solid var(--text); font-weight: 600; }
 .mark { margin-left: .3rem; padding: 0 .35rem; border-radius: .8rem; font-size: .8rem; background: var(--good); color: var(--page); }
-.wrong { background: var(--bad); }
+.wrong { background: var(--bad); } a { color: inherit; } .scrolls { overflow-x: auto; }
+svg { width: 100%; min-width: 40rem; font-size: 13px; } svg text { fill: var(--text); } svg .axis { stroke: var(--line); }
+svg .lane { fill: var(--up); } svg .trouble { fill: var(--busy); } svg .absent { fill: var(--silent); }
+svg .good { fill: var(--good); } svg .bad { fill: var(--bad); }
 )";
 
 constexpr std::size_t kShownBoxes = 16;  ///< of a broker, besides those with a mark
@@ -45,15 +47,6 @@ struct ConditionStyle {
   const char* style;
   const char* words;
 };
-ConditionStyle style_of(BrokerCondition condition) {
-  switch (condition) {
-    case BrokerCondition::refuses: return {"broker refuses", "refuses connections"};
-    case BrokerCondition::silent: return {"broker silent", "does not answer"};
-    case BrokerCondition::busy: return {"broker busy", "is busy"};
-    case BrokerCondition::isolated: return {"broker isolated", "is isolated"};
-  }
-  return {"broker", ""};
-}
 
 std::vector<const QueueLabel*> labels_of(const StepDiagram& diagram, const core::QueueName& queue) {
   std::vector<const QueueLabel*> labels;
@@ -88,8 +81,8 @@ void add_brokers(pugi::xml_node step, const StepDiagram& diagram) {
   pugi::xml_node row = step.append_child("div");
   row.append_attribute("class") = "brokers";
   for (const auto& [name, queues] : brokers) {
-    const auto condition = diagram.conditions.find(name);
-    ConditionStyle look = condition == diagram.conditions.end() ? ConditionStyle{"broker up", "is up"} : style_of(condition->second);
+    ConditionStyle look{"broker up", "is up"};
+    if (diagram.isolated.contains(name)) look = {"broker isolated", "is isolated"};
     if (brokers.size() > listed && std::ranges::find(diagram.queues, name, &core::QueueName::broker) == diagram.queues.end())
       look = {"broker unlisted", "is not in the list"};
     pugi::xml_node box = row.append_child("div");

@@ -1,0 +1,280 @@
+#include "delivery/case.h"
+
+#include <algorithm>
+#include <boost/json/serialize.hpp>
+#include <set>
+
+#include "check/json/form.h"
+#include "check/json/json_document.h"
+#include "check/text.h"
+
+namespace sidestep {
+
+using delivery::Expectation;
+using delivery::Grade;
+using delivery::Role;
+using delivery::State;
+
+template <>
+inline constexpr auto check::kWords<State> = std::to_array<Word<State>>({
+    {State::healthy, "healthy"},
+    {State::killed, "killed"},
+    {State::frozen, "frozen"},
+    {State::dropped, "dropped"},
+    {State::grey, "grey"},
+    {State::slow, "slow"},
+    {State::busy, "busy"},
+    {State::unavailable, "unavailable"},
+    {State::resets, "resets"},
+    {State::loses_answers, "loses_answers"},
+});
+template <>
+inline constexpr auto check::kWords<Role> =
+    std::to_array<Word<Role>>({{Role::master, "master"}, {Role::read_only, "read_only"}, {Role::slave, "slave"}});
+template <>
+inline constexpr auto check::kWords<Expectation> = std::to_array<Word<Expectation>>({
+    {Expectation::stored, "stored"},
+    {Expectation::quick, "quick"},
+    {Expectation::one_copy, "one_copy"},
+    {Expectation::spread, "spread"},
+    {Expectation::current_route, "current_route"},
+    {Expectation::same_queue, "same_queue"},
+    {Expectation::other_start, "other_start"},
+    {Expectation::clear_error, "clear_error"},
+});
+template <>
+inline constexpr auto check::kWords<Grade> = std::to_array<Word<Grade>>(
+    {{Grade::good, "good"}, {Grade::not_judged, "not judged"}, {Grade::weak, "weak"}, {Grade::broken, "broken"}});
+
+template <>
+struct Members<delivery::RouteEntry> {
+  static void list(auto& v) {
+    v.required("broker", &delivery::RouteEntry::broker);
+    v.optional("queues", &delivery::RouteEntry::queues);
+    v.optional("role", &delivery::RouteEntry::role);
+  }
+};
+template <>
+struct Members<delivery::Start> {
+  static void list(auto& v) { v.optional("warm_up", &delivery::Start::warm_up); }
+};
+template <>
+struct Members<delivery::SetState> {
+  static void list(auto& v) {
+    v.required("servers", &delivery::SetState::servers);
+    v.required("state", &delivery::SetState::state);
+    v.optional("delay", &delivery::SetState::delay);
+    v.optional("once", &delivery::SetState::once);
+  }
+};
+template <>
+struct Members<delivery::SetRoute> {
+  static void list(auto& v) {
+    v.required("brokers", &delivery::SetRoute::brokers);
+    v.optional("topics", &delivery::SetRoute::topics);
+  }
+};
+template <>
+struct Members<delivery::Wait> {
+  static void list(auto& v) { v.required("ms", &delivery::Wait::ms); }
+};
+template <>
+struct Members<delivery::SendMessages> {
+  static void list(auto& v) {
+    using T = delivery::SendMessages;
+    v.optional("count", &T::count);
+    v.optional("seconds", &T::seconds);
+    v.optional("until", &T::until);
+    v.optional("pause", &T::pause);
+    v.optional("at_once", &T::at_once);
+    v.optional("topics", &T::topics);
+    v.optional("keys", &T::keys);
+    v.optional("expect", &T::expect);
+    v.optional("grade", &T::grade);
+  }
+};
+template <>
+struct Members<delivery::Case> {
+  static void list(auto& v) {
+    v.required("id", &delivery::Case::id);
+    v.required("title", &delivery::Case::title);
+    v.required("requirement", &delivery::Case::requirement);
+    v.optional("about_queues", &delivery::Case::about_queues);
+    v.required("steps", &delivery::Case::steps);
+  }
+};
+
+}  // namespace sidestep
+
+namespace sidestep::delivery {
+namespace {
+
+constexpr auto kStepWords = std::to_array<const char*>({"start", "state", "route", "wait", "send"});
+
+void require_range(std::int64_t value, std::int64_t min, std::int64_t max, const std::string& path) {
+  if (value < min || value > max) reject(path, "must be from " + std::to_string(min) + " to " + std::to_string(max));
+}
+
+/// Names become words of a line, and parts of file names.
+void require_names(const std::vector<std::string>& names, const std::string& path) {
+  const auto is_plain = [](unsigned char c) { return std::isalnum(c) != 0 || c == '-' || c == '_'; };
+  if (names.empty()) reject(path, "must not be empty");
+  for (const std::string& name : names)
+    if (name.empty() || name.size() > 40 || !std::ranges::all_of(name, is_plain)) reject(path, "needs 1 to 40 letters, digits, - or _");
+}
+
+void require_broker(const std::string& name, const std::string& path) {
+  if (name == kNameServer || std::ranges::count(kServers, name) == 0) reject(path, "\"" + name + "\" is not one of the brokers a, b and c");
+}
+
+void validate(const Start& start, const std::string& path) { require_range(start.warm_up, 0, 1000, path + ".warm_up"); }
+
+void validate(const Wait& wait, const std::string& path) { require_range(wait.ms, 0, 600000, path + ".ms"); }
+
+void validate(const SetState& set, const std::string& path) {
+  const bool is_about_messages = set.state >= State::grey;
+  require_names(set.servers, path + ".servers");
+  for (const std::string& server : set.servers)
+    if (server != kNameServer || is_about_messages) require_broker(server, path + ".servers");
+  require_range(set.delay, 1, 60000, path + ".delay");
+  if (set.once && !is_about_messages) reject(path + ".once", "needs a state in which messages arrive");
+}
+
+void validate(const SetRoute& route, const std::string& path) {
+  require_names(route.topics, path + ".topics");
+  std::set<std::string> seen;
+  for (const RouteEntry& entry : route.brokers) {
+    require_broker(entry.broker, path + ".brokers");
+    if (!seen.insert(entry.broker).second) reject(path + ".brokers", "has " + entry.broker + " twice");
+    require_range(entry.queues, 1, 64, path + ".brokers.queues");
+  }
+}
+
+void validate(const SendMessages& send, const std::string& path) {
+  require_range(send.count, 1, send.at_once ? 500 : 10000, path + ".count");  // the pipe must have room for all lines
+  require_range(send.seconds, 0, 600, path + ".seconds");
+  require_range(send.pause, 1, 60000, path + ".pause");
+  require_names(send.topics, path + ".topics");
+  if (!send.keys.empty()) require_names(send.keys, path + ".keys");
+  if (send.until) require_broker(send.until->broker, path + ".until");
+  if (int{send.at_once} + int{send.seconds > 0} + int{send.until.has_value()} > 1)
+    reject(path, "may have only one of at_once, seconds and until");
+  if (send.grade < Grade::weak) reject(path + ".grade", "must be weak or broken");
+}
+
+template <std::size_t kIndex = 0>
+Step read_step(const std::string& kind, Fields& fields) {
+  if constexpr (kIndex == kStepWords.size()) {
+    reject(fields.path_of("do"), "must be start, state, route, wait or send");
+  } else {
+    if (kind != kStepWords[kIndex]) return read_step<kIndex + 1>(kind, fields);
+    std::variant_alternative_t<kIndex, Step> step;
+    read_members(fields, step);
+    fields.done();
+    validate(step, fields.path());
+    return step;
+  }
+}
+
+std::string in_words(const Start&) { return "The program starts."; }
+
+std::string in_words(const Wait& wait) { return in_seconds(wait.ms) + " pass."; }
+
+std::string in_words(const SetState& set) {
+  const std::string names = check::join(set.servers, ", ");
+  const std::string who = names == kNameServer ? "The name server" : set.servers.size() == 1 ? "Broker " + names : "Each of " + names;
+  return who + " " + describe(set.state) + (set.state == State::slow ? ", by " + in_seconds(set.delay) : "") +
+         (set.once ? ", for one message." : ".");
+}
+
+std::string in_words(const SetRoute& route) {
+  std::vector<std::string> brokers;
+  for (const RouteEntry& entry : route.brokers) {
+    const char* role = entry.role == Role::read_only ? ", read-only" : entry.role == Role::slave ? ", only a slave" : "";
+    brokers.push_back(entry.broker + " (" + check::counted(static_cast<std::size_t>(entry.queues), "queue") + role + ")");
+  }
+  return "The route" + (route.topics == SetRoute{}.topics ? "" : " of " + check::join(route.topics, ", ")) + " has " +
+         (brokers.empty() ? "no broker" : check::join(brokers, ", ")) + ".";
+}
+
+std::string in_words(const SendMessages& send) {
+  std::string amount = check::counted(static_cast<std::size_t>(send.count), "message") + (send.at_once ? " at once" : "");
+  if (send.seconds > 0) amount = "for " + std::to_string(send.seconds) + " s";
+  if (send.until) amount = "until " + send.until->broker + " stores one" + (send.until->id > 0 ? " in a new queue" : "");
+  return "The program sends " + amount + (send.keys.empty() ? "" : " with keys") +
+         (send.topics == SendMessages{}.topics ? "" : " to " + check::join(send.topics, " and ")) + ".";
+}
+
+}  // namespace
+}  // namespace sidestep::delivery
+
+template <>
+struct sidestep::Form<sidestep::delivery::Step> {
+  static delivery::Step read(const json::value& value, const std::string& path) {
+    Fields fields(value, path);
+    return delivery::read_step(Form<std::string>::read(fields.require("do"), fields.path_of("do")), fields);
+  }
+  static json::value write(const delivery::Step& step) {
+    json::object out{{"do", delivery::kStepWords[step.index()]}};
+    std::visit([&out](const auto& one) { write_members(one, out); }, step);
+    return out;
+  }
+};
+
+namespace sidestep::delivery {
+
+std::vector<Case> read_cases(const std::vector<check::TextFile>& files) {
+  std::vector<Case> cases;
+  for (const check::TextFile& file : files) {
+    try {
+      const json::value document = check::parse_document(file.text);
+      if (!document.is_array()) reject("", "must be an array of cases. For the cases of `sidestep diff`, add --profile");
+      for (Case& c : Form<std::vector<Case>>::read(document, "")) {
+        require_names({c.id}, "id");
+        if (std::ranges::count(cases, c.id, &Case::id) > 0) reject(c.id, "another case has this id");
+        const auto first = [&c]<class T>(T) {
+          return std::ranges::find_if(c.steps, [](const Step& s) { return std::holds_alternative<T>(s); });
+        };
+        if (first(SendMessages{}) == c.steps.end() || first(SendMessages{}) < first(Start{}))
+          reject(c.id, "needs a step start, and later a step send");
+        cases.push_back(std::move(c));
+      }
+    } catch (const FormError& error) {
+      throw FormError(file.name + ": " + error.what());
+    }
+  }
+  return cases;
+}
+
+std::string write_case(const Case& c) { return json::serialize(Form<std::vector<Case>>::write({c})) + "\n"; }
+
+std::string word(State state) { return std::string(check::word(state)); }
+
+std::string word(Grade grade) { return std::string(check::word(grade)); }
+
+std::string describe(State state) {
+  switch (state) {
+    case State::healthy: return "is healthy";
+    case State::killed: return "is killed, and refuses connections";
+    case State::frozen: return "is frozen: it accepts connections, but reads nothing";
+    case State::dropped: return "loses all packets of the open connections; new connections work";
+    case State::grey: return "is grey: it answers everything but sends";
+    case State::slow: return "confirms messages late";
+    case State::busy: return "answers \"system busy\"";
+    case State::unavailable: return "answers \"service not available\"";
+    case State::resets: return "closes the connection instead of storing a message";
+    case State::loses_answers: return "stores a message, and closes the connection instead of answering";
+  }
+  return "";
+}
+
+std::string describe(const Step& step) {
+  return std::visit([](const auto& one) { return in_words(one); }, step);
+}
+
+std::string in_seconds(Millis time) {
+  const Millis tenths = (time + 50) / 100;
+  return std::to_string(tenths / 10) + "." + std::to_string(tenths % 10) + " s";
+}
+
+}  // namespace sidestep::delivery

@@ -1,0 +1,97 @@
+// A case: what happens to the cluster, what the program sends, and what is expected. Spec: spec/delivery.md, "A case in a file".
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+
+#include "check/json/vectors.h"
+
+namespace sidestep::delivery {
+
+using core::Millis;
+using core::QueueName;
+
+inline const std::string kNameServer = "name-server";
+inline const std::vector<std::string> kServers{kNameServer, "a", "b", "c"};
+inline const std::string kTopic = "TopicTest", kSecondTopic = "SecondTopic";
+inline const std::string kKeyTopic = "OrderedTopic";  ///< a proxy takes messages with a key only for a topic of the type FIFO
+
+/// What a server does. describe() has the words.
+enum class State : std::uint8_t { healthy, killed, frozen, dropped, grey, slow, busy, unavailable, resets, loses_answers };
+/// How a broker appears in a route.
+enum class Role : std::uint8_t { master, read_only, slave };
+/// judge.cpp has a function for each.
+enum class Expectation : std::uint8_t { stored, quick, one_copy, spread, current_route, same_queue, other_start, clear_error };
+/// The worst is the last.
+enum class Grade : std::uint8_t { good, not_judged, weak, broken };
+
+struct RouteEntry {
+  std::string broker;
+  std::int32_t queues = 4;
+  Role role = Role::master;
+};
+
+/// Starts a new process of the program, and kills the previous one.
+struct Start {
+  std::int32_t warm_up = 12;  ///< sends that are not judged
+};
+
+struct SetState {
+  std::vector<std::string> servers;
+  State state = State::healthy;
+  Millis delay = 700;  ///< of each confirmation, if the state is `slow`
+  bool once = false;   ///< all these servers are healthy again after the first message
+};
+
+struct SetRoute {
+  std::vector<RouteEntry> brokers;
+  std::vector<std::string> topics{kTopic, kSecondTopic, kKeyTopic};
+};
+
+struct Wait {
+  Millis ms = 0;
+};
+
+struct SendMessages {
+  std::int32_t count = 24;
+  std::int32_t seconds = 0;                 ///< above 0: send for so long, whatever `count` is
+  std::optional<QueueName> until{};         ///< send until this broker stores a message in this queue or a higher one, whatever `count` is
+  Millis pause = 20;                        ///< after each answer
+  bool at_once = false;                     ///< write all lines without waiting for answers
+  std::vector<std::string> topics{kTopic};  ///< in turn
+  std::vector<std::string> keys{};          ///< in turn
+  std::vector<Expectation> expect{};
+  Grade grade = Grade::weak;  ///< if an expectation or `until` is not met
+};
+
+using Step = std::variant<Start, SetState, SetRoute, Wait, SendMessages>;
+
+struct Case {
+  std::string id;
+  std::string title;
+  std::string requirement;    ///< that the expectations stand for
+  bool about_queues = false;  ///< a client for gRPC is not judged, because a real proxy chooses the queue
+  std::vector<Step> steps;
+};
+
+/// [DL-5, DL-7] A client should follow a change within the first time, and must within the second. Clients read routes every 30 s.
+inline constexpr Millis kSoon = 40000, kPatience = 65000;
+
+/// Throws FormError that names the file and the invalid part.
+std::vector<Case> read_cases(const std::vector<check::TextFile>& files);
+/// The text of a file with this case.
+std::string write_case(const Case& c);
+
+std::string word(State state);
+std::string word(Grade grade);
+/// Completes "broker a …".
+std::string describe(State state);
+std::string describe(const Step& step);
+/// "3.0 s"
+std::string in_seconds(Millis time);
+
+}  // namespace sidestep::delivery

@@ -1,0 +1,121 @@
+#include "delivery/check.h"
+
+#include <sys/resource.h>
+
+#include <algorithm>
+#include <future>
+#include <mutex>
+#include <numeric>
+
+#include "check/text.h"
+#include "json/printable.h"
+
+namespace sidestep::delivery {
+namespace {
+
+constexpr int kMostPlays = 4;
+
+/// Each play has about 25 descriptors, and the usual limit is 1,024.
+void raise_descriptor_limit() {
+  rlimit limit{};
+  ::getrlimit(RLIMIT_NOFILE, &limit);
+  limit.rlim_cur = std::max(limit.rlim_cur, std::min<rlim_t>(limit.rlim_max, 8192));
+  ::setrlimit(RLIMIT_NOFILE, &limit);
+}
+
+bool takes_long(const Case& c) {
+  return std::ranges::any_of(c.steps, [](const Step& step) {
+    const auto* send = std::get_if<SendMessages>(&step);
+    return send != nullptr && (send->until || send->seconds > 0);
+  });
+}
+
+/// A play on another thread. The destructor cancels it.
+class BackgroundPlay {
+ public:
+  BackgroundPlay(const Case& c, const ProgramOptions& options)
+      : record(std::async(std::launch::async, [this, &c, &options] { return play(c, options, is_cancelled_); })) {}
+  ~BackgroundPlay() { is_cancelled_ = true; }
+  BackgroundPlay(const BackgroundPlay&) = delete;
+  BackgroundPlay& operator=(const BackgroundPlay&) = delete;
+
+ private:
+  std::atomic<bool> is_cancelled_ = false;
+
+ public:
+  std::future<Record> record;  ///< its destructor waits for the thread
+};
+
+}  // namespace
+
+Check::Check(CheckOptions options) : options_(std::move(options)) {
+  raise_descriptor_limit();
+  const Record record = play({.id = "", .title = "", .requirement = "", .steps = {Start{.warm_up = 1}}}, options_.program);
+  is_grpc_ = record.is_grpc;
+  const Sent& last = record.sends.back();
+  if (last.is_ok && std::ranges::any_of(last.attempts, &Attempt::is_stored)) return;
+  const std::string hint = last.answers > 0
+                               ? ""
+                               : "\nIt must read lines `TOPIC BODY [KEY]`, answer `ok BODY` or `error BODY TEXT`, and flush its "
+                                 "output. If it is an adapter, add --profile.";
+  throw ProgramError(printable("with healthy servers, the program " +
+                               (last.is_ok ? "says ok, but no broker has the message" : record.fault) + "\n" + describe(record, last) +
+                               (record.look_ups.empty() ? "\nIt looked up no route at NAMESRV_ADDR." : "") + hint +
+                               (record.log.empty() ? "" : "\nIts last lines:\n" + check::last_lines(record.log, 20))));
+}
+
+/// A case is good at once, or after more good plays than failures. A failure needs two plays, and gets the milder grade.
+Verdict Check::decide(const Case& c) const {
+  if (c.about_queues && is_grpc_) return {c, {}, {Grade::not_judged, "a real proxy chooses the queue"}};
+  std::vector<Verdict> failures;
+  std::size_t good = 0;
+  std::unique_ptr<BackgroundPlay> next;
+  for (int plays = 1;; ++plays) {
+    const auto current = next ? std::move(next) : std::make_unique<BackgroundPlay>(c, options_.program);
+    // So long a play will hardly be good. Its repetition starts now, to save time.
+    if (plays == 1 && current->record.wait_for(std::chrono::milliseconds(kSoon + 8000)) == std::future_status::timeout)
+      next = std::make_unique<BackgroundPlay>(c, options_.program);
+    Verdict verdict{c, current->record.get()};
+    verdict.judgement = judge(c, verdict.record);
+    if (verdict.has_failed()) failures.push_back(verdict);
+    if (failures.size() == 2) return std::ranges::min(failures, {}, [](const Verdict& failure) { return failure.judgement.grade; });
+    if (!verdict.has_failed() && !verdict.judgement.was_too_busy && ++good > failures.size()) {
+      if (!failures.empty()) verdict.judgement.figures += " (once, and not again: " + failures.front().judgement.figures + ")";
+      return verdict;
+    }
+    if (plays < kMostPlays) continue;
+    verdict.judgement = {.grade = Grade::not_judged, .figures = "the machine was too busy to judge", .was_too_busy = true};
+    return verdict;
+  }
+}
+
+void Check::in_parallel(const std::function<bool(std::size_t)>& work) const {
+  std::atomic<std::size_t> next = 0;
+  std::vector<std::future<void>> workers;
+  while (workers.size() < options_.jobs)
+    workers.push_back(std::async(std::launch::async, [&] {
+      while (work(next++)) {
+      }
+    }));
+  for (std::future<void>& worker : workers) worker.get();
+}
+
+std::vector<Verdict> Check::run(const std::vector<Case>& cases) const {
+  std::vector<std::size_t> order(cases.size());
+  std::iota(order.begin(), order.end(), 0);
+  std::ranges::stable_partition(order, [&](std::size_t i) { return takes_long(cases[i]); });
+  std::vector<Verdict> verdicts(cases.size());
+  std::mutex reporting;
+  std::size_t done = 0;
+  in_parallel([&](std::size_t n) {
+    if (n >= order.size()) return false;
+    const Verdict& verdict = verdicts[order[n]] = decide(cases[order[n]]);
+    const std::lock_guard lock(reporting);
+    options_.progress(std::to_string(++done) + " of " + std::to_string(cases.size()) + ": " + verdict.played.id + " is " +
+                      word(verdict.judgement.grade));
+    return true;
+  });
+  return verdicts;
+}
+
+}  // namespace sidestep::delivery

@@ -1,0 +1,55 @@
+// Plays many cases at once, and repeats each failure before it counts. Spec: spec/delivery.md, "No false alarms".
+#pragma once
+
+#include <functional>
+#include <stdexcept>
+
+#include "delivery/judge.h"
+#include "delivery/play.h"
+
+namespace sidestep::delivery {
+
+/// The result of one case, with the play that shows it.
+struct Verdict {
+  Case played;
+  Record record{};
+  Judgement judgement{};
+
+  bool has_failed() const { return judgement.grade >= Grade::weak; }
+};
+
+struct CheckOptions {
+  ProgramOptions program;
+  std::size_t jobs = 24;                             ///< cases at once, from 1 to 100
+  std::function<void(const std::string&)> progress;  ///< gets a line; one thread calls it at a time
+};
+
+/// The program does not get a message to a healthy cluster, so nothing can be judged.
+struct ProgramError : std::runtime_error {
+  using std::runtime_error::runtime_error;
+};
+
+class Check {
+ public:
+  /// Tries the program with one message. Throws ProgramError and check::StartError.
+  explicit Check(CheckOptions options);
+
+  bool is_grpc() const { return is_grpc_; }
+  const CheckOptions& options() const { return options_; }
+  /// A verdict for each case, in their order.
+  std::vector<Verdict> run(const std::vector<Case>& cases) const;
+  /// Calls `work` with 0, 1, 2, … on several threads, until each thread has got false. Passes an exception on.
+  void in_parallel(const std::function<bool(std::size_t)>& work) const;
+  /// Plays the case as often as it takes.
+  Verdict decide(const Case& c) const;
+
+ private:
+  CheckOptions options_;
+  bool is_grpc_ = false;
+};
+
+/// Plays random sequences of troubles, and begins no further one after `seconds`. Returns the shortest form of the first failure, or
+/// one verdict for all. A trouble is left out if its case `one-STATE` is in `known_failures`.
+Verdict check_at_random(const Check& check, std::uint64_t seed, std::int32_t seconds, const std::set<std::string>& known_failures);
+
+}  // namespace sidestep::delivery

@@ -1,0 +1,21 @@
+// Grades the record of one play. Spec: spec/delivery.md.
+#pragma once
+
+#include "delivery/record.h"
+
+namespace sidestep::delivery {
+
+struct Judgement {
+  Grade grade = Grade::good;
+  std::string figures{};      ///< "3 of 24 sends fail, slowest 3.0 s", or why the case is not judged
+  std::string requirement{};  ///< weak or broken: the one that is violated
+  std::string example{};      ///< weak or broken: a send that shows it
+  bool was_too_busy = false;  ///< not judged, because the machine may have caused the failure
+};
+
+Judgement judge(const Case& c, const Record& record);
+
+/// "msg-17: a/2 (busy), b/0; ok after 0.1 s"
+std::string describe(const Record& record, const Sent& send);
+
+}  // namespace sidestep::delivery

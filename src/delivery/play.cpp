@@ -1,0 +1,173 @@
+#include "delivery/play.h"
+
+#include <algorithm>
+#include <boost/asio/executor_work_guard.hpp>
+#include <condition_variable>
+#include <mutex>
+#include <thread>
+
+#include "delivery/program.h"
+#include "delivery/servers/sockets.h"
+
+namespace sidestep::delivery {
+namespace {
+
+constexpr Millis kTick = 50, kLateTick = 400;
+constexpr Millis kSettle = 300;        ///< for a client to notice closed connections, and for late copies to arrive
+constexpr Millis kLongestTurn = 5000;  ///< a process that takes longer to start probably waits for something else than a processor
+constexpr int kFirstSends = 6;         ///< one of them must succeed
+
+/// The right to start a process. A start needs a whole processor, for Java for seconds. Plays get their turns in order.
+class StartTurn {
+ public:
+  StartTurn() {
+    std::unique_lock lock(mutex_);
+    const std::size_t ticket = tickets_++;
+    changed_.wait(lock, [ticket] { return ticket < ended_ + std::max(std::thread::hardware_concurrency() * 3 / 4, 1U); });
+  }
+  ~StartTurn() {
+    const std::lock_guard lock(mutex_);
+    ++ended_;
+    changed_.notify_all();
+  }
+  StartTurn(const StartTurn&) = delete;
+  StartTurn& operator=(const StartTurn&) = delete;
+
+ private:
+  static inline std::mutex mutex_;
+  static inline std::condition_variable changed_;
+  static inline std::size_t tickets_ = 0, ended_ = 0;
+};
+
+class Player {
+ public:
+  Player(const ProgramOptions& options, const std::atomic<bool>& is_cancelled) : options_(options), is_cancelled_(is_cancelled) {}
+  ~Player() { stop_program(); }
+  Player(const Player&) = delete;
+  Player& operator=(const Player&) = delete;
+
+  Record play(const Case& c) {
+    for (; step_ < c.steps.size() && !has_ended(); ++step_) std::visit([this](const auto& step) { perform(step); }, c.steps[step_]);
+    wait(kSettle);
+    stop_program();
+    record_.end = record_.now();
+    for (Sent& send : record_.sends)
+      if (send.answers == 0) send.ended = record_.end;
+    return std::move(record_);
+  }
+
+ private:
+  void perform(const Start& start) {
+    stop_program();
+    turn_.emplace();
+    if (record_.sends.empty()) begin_record();
+    started_at_ = record_.now();
+    program_ = std::make_shared<Program>(io_, options_, text(cluster_.addresses.at(kNameServer)), record_);
+    program_->start();
+    if (start.warm_up == 0) return;
+    const auto succeeds = [this] {
+      write({kTopic, ""});
+      wait_for_answers();
+      return record_.sends.back().is_ok;
+    };
+    for (int tries = 1; !succeeds() && !has_ended(); ++tries) {
+      if (tries == kFirstSends) give_up("fails each of its first " + std::to_string(kFirstSends) + " sends");
+      wait(kSettle);
+    }
+    for (int sends = 1; sends < start.warm_up && !has_ended(); ++sends) succeeds();
+  }
+
+  void perform(const SetState& set) {
+    cluster_.apply(set);
+    for (const std::string& server : set.servers) sockets_.follow_state(server);
+    if (program_) wait(kSettle);
+  }
+
+  void perform(const SetRoute& route) { cluster_.apply(route); }
+
+  void perform(const Wait& step) { wait(step.ms); }
+
+  void perform(const SendMessages& step) {
+    const Millis began = record_.now();
+    const auto is_done = [&](std::size_t sends) {
+      if (step.until) return record_.now() - began > kPatience || (sends > 0 && has_reached(record_.sends.back(), *step.until));
+      return step.seconds > 0 ? record_.now() - began > Millis{step.seconds} * 1000 : std::cmp_equal(sends, step.count);
+    };
+    for (std::size_t n = 0; !is_done(n) && !has_ended(); ++n) {
+      write({step.topics[n % step.topics.size()], step.keys.empty() ? "" : step.keys[n % step.keys.size()], step_});
+      if (step.at_once) continue;
+      wait_for_answers();
+      wait(step.pause);
+    }
+    wait_for_answers();
+    record_.usable[step_] = cluster_.usable(step.topics.front());
+  }
+
+  /// The wait for the first turn is no part of the play.
+  void begin_record() {
+    record_.origin = std::chrono::steady_clock::now();
+    for (StateChange& change : record_.changes) change.at = 0;
+  }
+
+  void write(Sent send) {
+    send.began = record_.now();
+    record_.sends.push_back(std::move(send));
+    program_->write_line();
+  }
+
+  /// The time limit begins anew with each answer, because a program may send one message after the other.
+  void wait_for_answers() {
+    const auto open = [this] { return std::ranges::count(record_.sends, 0, &Sent::answers); };
+    for (std::ptrdiff_t before = 0; !has_ended() && (before = open()) > 0;) {
+      run_until(record_.now() + options_.timeout, [&] { return open() < before; });
+      if (open() == before) give_up("gives no answer within " + in_seconds(options_.timeout));
+    }
+  }
+
+  void wait(Millis time) {
+    run_until(record_.now() + time, [] { return false; });
+  }
+
+  void run_until(Millis deadline, const auto& is_done) {
+    for (Millis now = record_.now(); now < deadline && !has_ended() && !is_done();) {
+      io_.run_one_for(std::chrono::milliseconds(std::min(deadline - now, kTick)));
+      if (program_) program_->inspect();
+      const Millis before = std::exchange(now, record_.now());
+      if (now - before > kLateTick) record_.held_up.push_back({before, now});
+      if (turn_ && (program_->has_answered() || now - started_at_ > kLongestTurn)) turn_.reset();
+    }
+  }
+
+  bool has_ended() const { return !record_.fault.empty() || is_cancelled_; }
+
+  void give_up(const std::string& fault) {
+    if (has_ended()) return;
+    record_.fault = fault;
+    record_.is_fault_slowness = true;
+  }
+
+  void stop_program() {
+    turn_.reset();
+    if (program_) std::exchange(program_, nullptr)->stop();
+  }
+
+  const ProgramOptions& options_;
+  const std::atomic<bool>& is_cancelled_;
+  Record record_;
+  Cluster cluster_{record_};
+  boost::asio::io_context io_{1};
+  boost::asio::executor_work_guard<boost::asio::io_context::executor_type> keeps_running_{io_.get_executor()};
+  Sockets sockets_{io_, cluster_};
+  std::shared_ptr<Program> program_;
+  std::optional<StartTurn> turn_;
+  Millis started_at_ = 0;
+  std::size_t step_ = 0;
+};
+
+}  // namespace
+
+Record play(const Case& c, const ProgramOptions& options, const std::atomic<bool>& is_cancelled) {
+  return Player(options, is_cancelled).play(c);
+}
+
+}  // namespace sidestep::delivery

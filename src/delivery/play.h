@@ -1,0 +1,20 @@
+// Plays one case in real time, with a cluster and a process of its own.
+#pragma once
+
+#include <atomic>
+
+#include "delivery/record.h"
+
+namespace sidestep::delivery {
+
+struct ProgramOptions {
+  std::vector<std::string> command;
+  Millis timeout = 60000;                      ///< [DL-16] the longest wait for an answer, also for the first one
+  std::size_t memory = std::size_t{2} << 30U;  ///< bytes
+};
+
+/// Blocks until the case has ended, or until `is_cancelled` is true. Many threads may call it at once; then the processes start one after
+/// the other. Throws check::StartError, and std::exception if the machine lacks a resource.
+Record play(const Case& c, const ProgramOptions& options, const std::atomic<bool>& is_cancelled = false);
+
+}  // namespace sidestep::delivery

@@ -1,0 +1,103 @@
+#include "delivery/program.h"
+
+#include <charconv>
+
+#include "check/adapter/usage.h"
+#include "json/printable.h"
+
+namespace sidestep::delivery {
+namespace {
+
+const std::string kAddressVariable = "NAMESRV_ADDR";
+constexpr std::size_t kMostOutput = std::size_t{16} << 20U;
+constexpr Millis kInspection = 1000;
+
+}  // namespace
+
+Program::Program(boost::asio::io_context& io, const ProgramOptions& options, const std::string& name_server, Record& record)
+    : options_(options),
+      name_server_(name_server),
+      record_(record),
+      child_(io, options.command, {{kAddressVariable, name_server}}),
+      inspected_at_(record.now()) {
+  child_.in.non_blocking(true);
+}
+
+void Program::start() {
+  read(out_);
+  read(err_);
+}
+
+void Program::write_line() {
+  const Sent& send = record_.sends.back();
+  const std::string line = send.topic + " " + body_of(record_.sends.size() - 1) + (send.key.empty() ? "" : " " + send.key) + "\n";
+  boost::system::error_code ignored;  // a program that does not get the line does not answer it
+  child_.in.write_some(boost::asio::buffer(line), ignored);
+}
+
+void Program::read(Output& output) {
+  output.pipe.async_read_some(boost::asio::buffer(output.chunk), [this, &output, self = shared_from_this()](auto error, std::size_t size) {
+    if (is_stopped_) return;
+    if (error) {
+      record_.note(output.rest);
+      if (&output == &out_) closed_at_ = record_.now();
+      return;
+    }
+    std::size_t begin = 0, end = output.rest.size();
+    output.rest.append(output.chunk.data(), size);
+    for (; (end = output.rest.find('\n', end)) != std::string::npos; begin = ++end) {
+      const std::string_view line = std::string_view(output.rest).substr(begin, end + 1 - begin);
+      if (&output != &out_ || !take_answer(line)) record_.note(line);
+    }
+    output.rest.erase(0, begin);
+    if ((output_size_ += size) > kMostOutput) return fail("wrote more than " + std::to_string(kMostOutput >> 20U) + " MiB of output");
+    read(output);
+  });
+}
+
+bool Program::take_answer(std::string_view line) {
+  line = line.substr(0, line.find_last_not_of(" \r\n") + 1);
+  const bool is_ok = line.starts_with("ok ");
+  const std::string start = (is_ok ? "ok " : "error ") + std::string(kBodyPrefix);
+  if (!line.starts_with(start)) return false;
+  std::size_t number = 0;
+  const auto [rest, error] = std::from_chars(line.data() + start.size(), line.data() + line.size(), number);
+  if (error != std::errc() || number >= record_.sends.size()) return false;
+  has_answered_ = true;
+  Sent& send = record_.sends[number];
+  if (++send.answers > 1) return true;
+  send.ended = record_.now();
+  send.is_ok = is_ok;
+  line.remove_prefix(static_cast<std::size_t>(rest - line.data()));
+  if (!is_ok) send.error = in_brief(line.substr(line.starts_with(' ') ? 1 : 0), 300);
+  return true;
+}
+
+void Program::inspect() {
+  const Millis now = record_.now();
+  if (closed_at_ && now - *closed_at_ > 100) {  // stderr may still have the reason
+    if (const std::optional<int> status = child_.status()) return fail(check::describe_status(*status));
+    if (now - *closed_at_ > 5000) return fail("closed its stdout");
+  }
+  if (now - inspected_at_ < kInspection) return;
+  if (check::memory_of_group(child_.id()) > options_.memory)
+    return fail("used more than " + std::to_string(options_.memory >> 20U) + " MiB of memory");
+  auto before = std::exchange(waits_, check::waits_for_processor(child_.id()));
+  const auto was_held_up = [&](const auto& wait) {
+    return 2 * (wait.second - before[wait.first]) > std::chrono::milliseconds(now - inspected_at_);
+  };
+  if (std::ranges::any_of(waits_, was_held_up)) record_.held_up.push_back({inspected_at_, now});
+  inspected_at_ = now;
+}
+
+void Program::fail(const std::string& fault) {
+  if (record_.fault.empty()) record_.fault = fault;
+}
+
+void Program::stop() {
+  is_stopped_ = true;
+  child_.kill();
+  for (const pid_t process : check::processes_with_variable(kAddressVariable + "=" + name_server_)) ::kill(process, SIGKILL);
+}
+
+}  // namespace sidestep::delivery

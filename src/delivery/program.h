@@ -1,0 +1,51 @@
+// The user's program: gets a line for each message, and answers `ok BODY` or `error BODY TEXT`. Spec: spec/delivery.md, "The program".
+#pragma once
+
+#include <array>
+
+#include "check/adapter/child.h"
+#include "delivery/play.h"
+
+namespace sidestep::delivery {
+
+/// Writes answers, logs and faults to the record.
+class Program : public std::enable_shared_from_this<Program> {
+ public:
+  /// Throws check::StartError.
+  Program(boost::asio::io_context& io, const ProgramOptions& options, const std::string& name_server, Record& record);
+
+  /// Begins to read. Call it once.
+  void start();
+  /// Writes the line of the record's last send.
+  void write_line();
+  /// Looks at the memory of the processes, and at how long they wait for a processor. Call it often.
+  void inspect();
+  /// Kills all processes, also those that have left the process group.
+  void stop();
+
+  bool has_answered() const { return has_answered_; }
+
+ private:
+  struct Output {
+    boost::asio::posix::stream_descriptor& pipe;
+    std::array<char, 16384> chunk{};
+    std::string rest{};  ///< an incomplete line
+  };
+
+  void read(Output& output);
+  bool take_answer(std::string_view line);
+  void fail(const std::string& fault);
+
+  const ProgramOptions& options_;
+  const std::string name_server_;
+  Record& record_;
+  check::Child child_;
+  Output out_{child_.out}, err_{child_.err};
+  std::size_t output_size_ = 0;
+  bool has_answered_ = false, is_stopped_ = false;
+  std::optional<Millis> closed_at_;  ///< stdout
+  Millis inspected_at_;
+  std::map<pid_t, std::chrono::nanoseconds> waits_;
+};
+
+}  // namespace sidestep::delivery

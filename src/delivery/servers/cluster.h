@@ -1,0 +1,51 @@
+// What the servers of one play know and decide, whatever protocol the client speaks. No I/O.
+#pragma once
+
+#include "delivery/record.h"
+#include "net/io/address.h"
+
+namespace sidestep::delivery {
+
+/// What a broker does with a request that has messages.
+struct Reply {
+  enum class Kind : std::uint8_t { confirm, busy, unavailable, no_topic, no_queue, silence, close };
+  Kind kind = Kind::confirm;
+  Millis delay = 0;
+};
+
+class Cluster {
+ public:
+  /// All servers are healthy, and each broker has four queues of the three usual topics. Writes what happens to `record`.
+  explicit Cluster(Record& record);
+
+  void apply(const SetState& set);
+  void apply(const SetRoute& route);
+  State state(const std::string& server) const { return states_.at(server).state; }
+  /// The writable queues of the healthy brokers.
+  std::set<QueueName> usable(const std::string& topic) const;
+
+  /// From now on only brokers count, not queues: a real proxy chooses the queue itself.
+  void note_grpc() { record_.is_grpc = true; }
+  /// The client has sent bytes that the server can't read.
+  void note_violation(const std::string& server, const std::string& what) {
+    record_.note("sidestep: " + server + " closes a connection: " + what + "\n");
+  }
+  /// Answers a client's look-up. Null: there is no such topic.
+  const std::vector<RouteEntry>* look_up(const std::string& topic);
+  /// `bodies` has one element, or those of a batch.
+  Reply receive(const std::string& topic, const QueueName& queue, const std::vector<std::string>& bodies);
+
+  std::map<std::string, net::Address> addresses;  ///< by server
+
+ private:
+  std::set<QueueName> writable(const std::string& topic) const;
+  Reply decide(const std::string& topic, const QueueName& queue) const;
+
+  Record& record_;
+  std::map<std::string, SetState> states_;                 ///< by server
+  std::map<std::string, std::vector<RouteEntry>> routes_;  ///< by topic, like the next two
+  std::map<std::string, std::set<QueueName>> offered_;
+  std::map<std::string, std::map<std::string, RouteEntry>> known_;  ///< a broker keeps its queues when it leaves the route
+};
+
+}  // namespace sidestep::delivery

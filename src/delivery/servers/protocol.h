@@ -1,0 +1,45 @@
+// The protocols that a server speaks on one connection. They do no I/O.
+#pragma once
+
+#include <functional>
+#include <memory>
+
+#include "delivery/servers/cluster.h"
+
+namespace sidestep::delivery {
+
+/// A connection, as its protocol sees it. After close(), the other functions do nothing.
+class Link {
+ public:
+  virtual ~Link() = default;
+  virtual void write(std::string_view bytes) = 0;
+  virtual void close() = 0;
+  /// Calls `work` after so many ms; at once for 0.
+  virtual void after(Millis delay, std::function<void()> work) = 0;
+};
+
+class Protocol {
+ public:
+  virtual ~Protocol() = default;
+  /// Takes the next bytes from the client. Throws std::exception if they violate the protocol.
+  virtual void receive(std::string_view bytes) = 0;
+};
+
+/// One server of a cluster.
+struct Site {
+  Cluster& cluster;
+  std::string server;
+};
+
+std::unique_ptr<Protocol> speak_remoting(Link& link, const Site& site);
+std::unique_ptr<Protocol> speak_grpc(Link& link, const Site& site);
+/// With a certificate that no authority has signed, like a real server in its default mode.
+std::unique_ptr<Protocol> speak_tls(Link& link, const Site& site);
+
+/// Tells the protocols apart by the client's first byte. A remoting frame begins with a length of at most 16 MiB.
+inline std::unique_ptr<Protocol> speak(char first, Link& link, const Site& site) {
+  constexpr char kTlsHandshake = 0x16, kHttp2Preface = 'P';
+  return (first == kTlsHandshake ? speak_tls : first == kHttp2Preface ? speak_grpc : speak_remoting)(link, site);
+}
+
+}  // namespace sidestep::delivery
