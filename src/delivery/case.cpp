@@ -10,7 +10,7 @@
 
 namespace sidestep {
 
-using delivery::Expectation;
+using delivery::Expect;
 using delivery::Grade;
 using delivery::Role;
 using delivery::State;
@@ -32,15 +32,15 @@ template <>
 inline constexpr auto check::kWords<Role> =
     std::to_array<Word<Role>>({{Role::master, "master"}, {Role::read_only, "read_only"}, {Role::slave, "slave"}});
 template <>
-inline constexpr auto check::kWords<Expectation> = std::to_array<Word<Expectation>>({
-    {Expectation::stored, "stored"},
-    {Expectation::quick, "quick"},
-    {Expectation::one_copy, "one_copy"},
-    {Expectation::spread, "spread"},
-    {Expectation::current_route, "current_route"},
-    {Expectation::same_queue, "same_queue"},
-    {Expectation::other_start, "other_start"},
-    {Expectation::clear_error, "clear_error"},
+inline constexpr auto check::kWords<Expect> = std::to_array<Word<Expect>>({
+    {Expect::stored, "stored"},
+    {Expect::quick, "quick"},
+    {Expect::one_copy, "one_copy"},
+    {Expect::spread, "spread"},
+    {Expect::current_route, "current_route"},
+    {Expect::same_queue, "same_queue"},
+    {Expect::other_start, "other_start"},
+    {Expect::clear_error, "clear_error"},
 });
 template <>
 inline constexpr auto check::kWords<Grade> = std::to_array<Word<Grade>>(

@@ -25,7 +25,7 @@ enum class State : std::uint8_t { healthy, killed, frozen, dropped, grey, slow, 
 /// How a broker appears in a route.
 enum class Role : std::uint8_t { master, read_only, slave };
 /// judge.cpp has a function for each.
-enum class Expectation : std::uint8_t { stored, quick, one_copy, spread, current_route, same_queue, other_start, clear_error };
+enum class Expect : std::uint8_t { stored, quick, one_copy, spread, current_route, same_queue, other_start, clear_error };
 /// The worst is the last.
 enum class Grade : std::uint8_t { good, not_judged, weak, broken };
 
@@ -64,7 +64,7 @@ struct SendMessages {
   bool at_once = false;                     ///< write all lines without waiting for answers
   std::vector<std::string> topics{kTopic};  ///< in turn
   std::vector<std::string> keys{};          ///< in turn
-  std::vector<Expectation> expect{};
+  std::vector<Expect> expect{};
   Grade grade = Grade::weak;  ///< if an expectation or `until` is not met
 };
 

@@ -206,26 +206,26 @@ class Judge {
     const Sends sends = those(judged_, [number](const Sent& send) { return send.step == number; });
     if (sends.empty()) return;
     if (step.until) findings.push_back(reach(step, sends, case_.requirement));
-    for (const Expectation expectation : step.expect) {
-      const char* own = expectation == Expectation::quick ? "DL-13" : expectation == Expectation::one_copy ? "DL-14" : nullptr;
+    for (const Expect expectation : step.expect) {
+      const char* own = expectation == Expect::quick ? "DL-13" : expectation == Expect::one_copy ? "DL-14" : nullptr;
       findings.push_back({measure(expectation, sends, number), step.grade, own != nullptr ? own : case_.requirement});
     }
   }
 
-  Measure measure(Expectation expectation, const Sends& sends, std::size_t step) const {
+  Measure measure(Expect expectation, const Sends& sends, std::size_t step) const {
     switch (expectation) {
-      case Expectation::stored: return are_stored(sends);
-      case Expectation::quick: return are_quick(sends);
-      case Expectation::one_copy:
+      case Expect::stored: return are_stored(sends);
+      case Expect::quick: return are_quick(sends);
+      case Expect::one_copy:
         return count_of(
             sends, [](const Sent& send) { return copies(send) > 1; }, "messages are stored twice");
-      case Expectation::spread: return are_spread(sends, record_.usable.at(step), record_.is_grpc ? "brokers" : "queues");
-      case Expectation::current_route:
+      case Expect::spread: return are_spread(sends, record_.usable.at(step), record_.is_grpc ? "brokers" : "queues");
+      case Expect::current_route:
         return count_of(
             sends, [](const Sent& send) { return !std::ranges::all_of(send.attempts, &Attempt::is_in_route); }, "sends use the old route");
-      case Expectation::same_queue: return keep_their_queue(sends, judged_);
-      case Expectation::other_start: return start_elsewhere(judged_);
-      case Expectation::clear_error: break;
+      case Expect::same_queue: return keep_their_queue(sends, judged_);
+      case Expect::other_start: return start_elsewhere(judged_);
+      case Expect::clear_error: break;
     }
     Measure measure = count_of(sends, is_runtime_error, "errors are unclear");
     measure.figure += slowest(sends);

@@ -29,7 +29,7 @@ Episodes random_episodes(check::Random& random, const std::vector<State>& troubl
     brokers.resize(random.percent(80) ? 1 : random.of<std::size_t>({2, 3}));
     episode.trouble = {.servers = brokers, .state = random.of(troubles)};
     episode.sends = {.count = brokers.size() == 1 ? random.of({3, 12}) : 2, .at_once = random.percent(30)};
-    if (brokers.size() == 1) episode.sends.expect = {Expectation::stored};
+    if (brokers.size() == 1) episode.sends.expect = {Expect::stored};
     episode.rest = {random.of({0, 0, 1000, 3000})};
   }
   return episodes;

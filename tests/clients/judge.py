@@ -109,7 +109,7 @@ def shows_its_bug(port):
 
 def shows_its_defects(port):
     """Whether a release shows the known defects that it has, and none of the others."""
-    return sidestep(port, "defects.txt", "check", "--profile", port.profile, "--vectors", str(DEFECTS), "--junit", str(REPORT / f"{port.name}.defects.xml")) == 0
+    return sidestep(port, "defects.txt", "check", "--vectors", str(DEFECTS), "--junit", str(REPORT / f"{port.name}.defects.xml")) == 0
 
 
 def first_difference(port, other):
@@ -125,7 +125,7 @@ def judge(port):
     junit = REPORT / f"{port.name}.xml"
     junit.unlink(missing_ok=True)
     verdict, numbers, differences, differs_from = "conforms", (0, 0, 0, 0), "-", "-"
-    if sidestep(port, "txt", "check", "--profile", port.profile, "--junit", str(junit), "--html", str(junit.with_suffix(".html"))) != 0:
+    if sidestep(port, "txt", "check", "--junit", str(junit), "--html", str(junit.with_suffix(".html"))) != 0:
         verdict = "fails"
     if not junit.exists():
         verdict = "did not run"
