@@ -85,12 +85,13 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
     send->timeout = std::clamp(send->options.timeout.value_or(settings_->timeout), -kLongest, kLongest);
     send->is_unchecked = settings_->validate != nullptr;
     send->blocks = blocks;
-    send->may_wait = settings_->wait_for_room && !running_in_this_thread();
+    send->is_from_producer = environment_.running_in_this_thread();
+    send->may_wait = settings_->wait_for_room && !send->is_from_producer;
     if (blocks && was_shut_down_ && uses_user_context()) return gate_->refuse(*send, shut_down_error());  // the context may have stopped
     compress(*send, *settings_);
     const Gate::Entry entry = gate_->admit(send);
     try {
-      if (entry.must_wake) wake();
+      if (entry.must_wake) wake(send->number);
     } catch (const std::bad_alloc&) {  // [PR-53] the caller gets the exception instead of an outcome
       if (gate_->withdraw(*send)) throw;
     }
@@ -192,7 +193,7 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
   }
 
   /// The posted work must not own this object, which owns the context: work that never runs would leave a reference cycle.
-  void wake() {
+  void wake(std::uint64_t number = Gate::kAll) {
     environment_.post([weak = weak_from_this(), gate = gate_] {
       if (const auto self = weak.lock()) return self->take_sends(kSendsPerTurn);
       for (const SharedSend& send : gate->take(Gate::kAll).sends) {
@@ -200,6 +201,7 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
         gate->end(*send);
       }
     });
+    gate_->note_wake(number);
   }
   /// [PR-20] The environment reads the answers of brokers between two turns.
   void take_sends(std::size_t most) {

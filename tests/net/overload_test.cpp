@@ -51,6 +51,54 @@ TEST(Overload, EachAdmittedSendOfAFloodIsStored) {
   }
 }
 
+/// Each ms, offers more than the brokers can store. Returns how many sends were stored.
+std::size_t flood_for_ten_seconds(Flood& flood, const std::function<void()>& offer) {
+  for (int ms = 0; ms < 10000; ++ms) {
+    offer();
+    flood.sim.environment.run_for(1);
+  }
+  const std::size_t stored = flood.stored;
+  flood.sim.environment.run_for(5000);
+  return stored;
+}
+
+TEST(Overload, ASmallWindowAdmitsOnlyWhatSlowBrokersStore) {
+  Flood flood(100, {.window = 16});
+  flood.send(2000);
+  EXPECT_GE(flood_for_ten_seconds(flood, [&flood] { flood.send(1); }), 1900U);
+  EXPECT_EQ(flood.failed, 0U);
+}
+
+TEST(Overload, KeysWhoseMessagesGoAloneAdmitOnlyWhatTheirQueuesStore) {
+  for (const std::size_t keys : {1U, 100U}) {
+    Flood flood(0, {.compress_above = 100, .linger = 5});
+    flood.sim.publish("T", 8);
+    for (const auto& broker : flood.sim.brokers) broker->slow_down(5);
+    std::size_t count = 0;
+    const auto offer = [&] {  // one key has a sixth of the messages
+      for (int i = 0; i < 3; ++i, ++count) flood.send(1, {.selector = net::by_key(std::to_string(count % 6 ? count % keys : 0))}, 200);
+    };
+    EXPECT_GE(flood_for_ten_seconds(flood, offer), keys == 1 ? 1900U : 5000U);
+    EXPECT_EQ(flood.failed, 0U) << keys;
+  }
+}
+
+TEST(Overload, DistantBrokersKeepAFullWindow) {
+  Flood flood(0);
+  for (const auto& broker : flood.sim.brokers) broker->slow_down(700);
+  EXPECT_GE(flood_for_ten_seconds(flood, [&flood] { flood.send(5); }), 13U * 1024);
+  EXPECT_EQ(flood.failed, 0U);
+}
+
+TEST(Overload, ABurstGetsCreditAgainAfterAPause) {
+  Flood flood(100, {.window = 16});
+  for (std::size_t burst = 1; burst <= 3; ++burst) {
+    flood.send(300);
+    flood.sim.environment.run_for(2500);
+    EXPECT_EQ(flood.stored, burst * 256);
+  }
+}
+
 TEST(Overload, ABurstGetsCreditByTimeoutAndSize) {
   const auto admitted = [](Millis timeout, std::size_t size) {
     Flood flood(0, {.timeout = timeout, .compress_above = 1000000});
@@ -113,6 +161,33 @@ TEST(Overload, ACallbackThatSendsAgainAfterARefusalDoesNotRecurse) {
   flood.sim.environment.run_for(100);
   EXPECT_EQ(refusals, 1000);
   EXPECT_LE(deepest, 2);
+}
+
+TEST(Overload, SendsFromTheCallbacksOfRefusalsDoNotPileUp) {
+  std::size_t open = 0, most = 0;
+  Flood flood(0, {.max_in_flight = 1});
+  flood.send(1);
+  const auto again = [&](const SendResult&) {
+    most = std::max(most, ++open);
+    flood.sim.producer->async_send({.topic = "T", .body = "x"}, {}, [&open](const SendResult&) { --open; });
+  };
+  for (int i = 0; i < 20000; ++i) flood.sim.producer->async_send({.topic = "T", .body = "x"}, {}, again);
+  flood.sim.environment.run_for(100);
+  EXPECT_EQ(most, 16384U + 1);
+  EXPECT_EQ(open, 0U);
+  EXPECT_EQ(flood.sim.producer->counters().failed.at(SendErrorKind::too_much_in_flight), 40000U);
+}
+
+// [PR-53]
+TEST(Overload, ASendDoesNotRelyOnAWakeUpThatFailsForAnotherCaller) {
+  Flood flood(0);
+  flood.sim.environment.before_next_post([&flood] {
+    flood.send(1);  // as another thread might
+    throw std::bad_alloc();
+  });
+  EXPECT_THROW(flood.send(1), std::bad_alloc);
+  flood.sim.environment.run_for(100);
+  EXPECT_EQ(flood.stored, 1U);
 }
 
 TEST(Overload, ARefusalReachesAHandlerWithAnExecutorOnlyAfterTheCall) {

@@ -45,6 +45,7 @@ SimEnvironment::~SimEnvironment() {
 }
 
 void SimEnvironment::post(std::function<void()> work) {
+  if (before_post_) std::exchange(before_post_, nullptr)();
   at(now_ + post_delay_, std::move(work));
   ++posts_;
 }

@@ -1,6 +1,7 @@
 // Callers that wait for room, on real threads. [PR-62]
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <atomic>
 #include <boost/asio/use_future.hpp>
 #include <future>
@@ -54,6 +55,66 @@ TEST(WaitingForRoom, EachSendOfSeveralThreadsIsStoredWithinTheLimit) {
     EXPECT_EQ(too_many, 0U);
     servers.with([](embedded::Cluster& cluster) { EXPECT_EQ(cluster.broker(0).count() + cluster.broker(1).count(), 8000U); });
   }
+}
+
+/// Two brokers with one queue each, and a producer that waits for room.
+struct WaitingProducer {
+  embedded::Cluster servers{2};
+  std::optional<net::Producer> producer;
+
+  WaitingProducer(net::Settings settings, const std::function<void(embedded::Broker&)>& set_up) {
+    servers.with([&](embedded::Cluster& cluster) { cluster.publish("T", 1), set_up(cluster.broker(0)), set_up(cluster.broker(1)); });
+    settings.name_servers = servers.name_servers();
+    settings.wait_for_room = true;
+    producer.emplace(std::move(settings)).start();
+  }
+  ~WaitingProducer() { producer->shutdown(0); }
+  /// Sends in a plain loop, and returns how many messages were stored.
+  std::size_t send(std::size_t count, const net::SendOptions& options = {}, std::size_t size = 1) {
+    std::vector<std::future<SendResult>> results;
+    while (results.size() < count)
+      results.push_back(producer->async_send({.topic = "T", .body = std::string(size, 'x')}, options, boost::asio::use_future));
+    return static_cast<std::size_t>(std::ranges::count_if(results, [](auto& result) { return result.get().ok(); }));
+  }
+};
+
+// [PR-61]
+TEST(WaitingForRoom, ASmallWindowToSlowBrokersLosesNoSend) {
+  WaitingProducer waiting({.window = 16}, [](embedded::Broker& broker) { broker.limit(100, 1000000); });
+  EXPECT_EQ(waiting.send(600), 600U);
+}
+
+TEST(WaitingForRoom, AKeyWhoseMessagesGoAloneLosesNoSend) {
+  WaitingProducer waiting({.linger = 5}, [](embedded::Broker& broker) { broker.slow_down(50); });
+  EXPECT_EQ(waiting.send(60, {.selector = net::by_key("k")}, 5000), 60U);
+}
+
+TEST(WaitingForRoom, CallbacksThatSendAgainLeaveRoomForTheCaller) {
+  for (const std::size_t limit : {65536U, 1500U}) {
+    std::function<void(const SendResult&)> again;
+    std::promise<void> begun;
+    WaitingProducer waiting({.timeout = 15000, .max_in_flight = limit}, [](embedded::Broker& broker) { broker.slow_down(100); });
+    again = [&](const SendResult& result) {
+      if (result.ok()) waiting.producer->async_send({.topic = "T", .body = "x"}, {}, again);
+    };
+    waiting.producer->async_flush([&] {
+      for (int i = 0; i < 1500; ++i) again({});
+      begun.set_value();
+    });
+    begun.get_future().wait();
+    EXPECT_EQ(waiting.send(2), 2U) << limit;
+  }
+}
+
+TEST(WaitingForRoom, ASilentBrokerOfANamedQueueDelaysOnlyItsOwnCallers) {
+  WaitingProducer waiting({.timeout = 600000}, [](embedded::Broker&) {});
+  const core::QueueName silent = waiting.producer->send({.topic = "T", .body = "x"}).queue;
+  const core::QueueName healthy = waiting.producer->send({.topic = "T", .body = "x"}).queue;
+  waiting.servers.with([&](embedded::Cluster& cluster) { cluster.broker(cluster.broker(0).name() == silent.broker ? 0 : 1).freeze(true); });
+  const std::jthread other([&] { waiting.send(1100, {.queue = silent}); });
+  while (waiting.producer->pending() < 1024) std::this_thread::yield();
+  EXPECT_EQ(waiting.send(2, {.timeout = 6000, .queue = healthy}), 2U);
+  waiting.producer->shutdown(0);
 }
 
 TEST(WaitingForRoom, EndsWithinTheTimeout) {

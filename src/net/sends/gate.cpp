@@ -8,18 +8,22 @@
 #include "json/printable.h"
 #include "net/completion.h"
 #include "net/sends/outcome.h"
+#include "net/sends/prepare.h"
 
 namespace sidestep::net {
 
 namespace {
 
-constexpr std::size_t kMaxErrorText = 4000;   ///< of an error, in bytes: servers choose a part of it [PR-54]
-constexpr std::size_t kBytesPerLoad = 16384;  ///< [PR-61] so many bytes count like one more send
-constexpr std::size_t kLeastLoad = 1024, kBurstLoad = 4096;
-constexpr Millis kLongestLead = 86400000;    ///< keeps the products small
-constexpr std::size_t kUsualTimeout = 3000;  ///< the credit for a burst grows with longer timeouts
+constexpr std::size_t kMaxErrorText = 4000;                  ///< of an error, in bytes: servers choose a part of it [PR-54]
+constexpr std::size_t kBytesPerLoad = 16384;                 ///< [PR-61] so many bytes count like one more send
+constexpr std::size_t kLeastLoad = 1024, kBurstLoad = 4096;  ///< of all sends
+constexpr std::size_t kLeastBurst = 256, kBurstWindows = 4;  ///< of one flow
+constexpr std::size_t kMostPassedOn = 16384;                 ///< [PR-20] refusals that wait for the producer's thread
+constexpr Millis kLongestLead = 86400000;                    ///< keeps the products small
+constexpr std::size_t kUsualTimeout = 3000;                  ///< the credit for a burst grows with longer timeouts
 
-thread_local bool is_in_refusal = false;
+/// Not null during the callback of a refusal: the refused sends whose callbacks this thread calls afterwards.
+thread_local std::list<SharedSend>* next_refusals = nullptr;
 
 std::size_t bytes_of(const Message& message) {
   std::size_t bytes = message.body.size() + message.tags.size();
@@ -28,15 +32,18 @@ std::size_t bytes_of(const Message& message) {
   return bytes;
 }
 
+std::size_t without(std::size_t eighths, std::size_t limit) { return limit - limit / 8 * eighths; }
+
 }  // namespace
 
-bool completion::is_refusing() { return is_in_refusal; }
+bool completion::is_refusing() { return next_refusals != nullptr; }
 
 Gate::Gate(const Settings& settings)
     : max_count_(settings.max_in_flight),
       max_bytes_(settings.max_bytes_in_flight),
       window_(settings.window),
       linger_(static_cast<std::size_t>(settings.linger)),
+      batch_size_(settings.batch_size),
       no_room_("the message was not sent: the async sends in flight exceed the pace of the brokers, max_in_flight (" +
                std::to_string(max_count_) + ") or max_bytes_in_flight (" + std::to_string(max_bytes_) + "); " +
                (settings.wait_for_room ? "check the brokers, or raise the timeout" : "send more slowly, or set Settings::wait_for_room")) {}
@@ -61,48 +68,85 @@ Gate::Entry Gate::admit(const SharedSend& send) {
   send->place = node.insert(node.end(), send);
   std::unique_lock lock(mutex_);
   advance(send->began);
-  if (send->blocks || ((!send->may_wait || waiting_.empty()) && fits(*send, 0)))
+  if (!send->blocks) join_flow(*send);
+  if (!send->may_wait) let_waiting_in(0);  // [PR-62] or callbacks could take each place that becomes free
+  if (send->blocks || ((!send->may_wait || waiting_.empty()) && fits(*send)))
     enter(node, *send, true);
   else if (send->may_wait && send->bytes <= max_bytes_)
     wait_for_room(lock, node, *send);
-  if (send->number > 0) return {send->service == core::ServiceState::running, !std::exchange(is_awake_, true)};
-  if (send->bytes <= max_bytes_) overloaded_in_ = second_;
+  if (send->number > 0) return {send->service == core::ServiceState::running, !is_awake_};
+  if (send->bytes <= max_bytes_) overloaded_in_ = now_ / 1000;
   send->service = service_;
   lock.unlock();
-  if (!is_in_refusal) {
+  if (next_refusals == nullptr) {
     refuse(*send, refusal(*send));
     return {};
   }
   send->result.error = refusal(*send);  // a callback has sent again; the calls would nest without an end
-  for (Message& message : send->messages) std::string().swap(message.body);  // no limit counts it
+  send->messages.clear();               // no limit counts them
   lock.lock();
-  enter(node, *send, false);
-  return {false, !std::exchange(is_awake_, true)};
+  if (send->is_from_producer || sends_.size() < counters_.in_flight + kMostPassedOn) {
+    enter(node, *send, false);
+    return {false, !is_awake_};
+  }
+  count(send->result);
+  next_refusals->splice(next_refusals->end(), node);
+  return {};
 }
 
-bool Gate::fits(const Send& send, std::size_t spare) const {
-  const auto share = [spare](std::size_t limit) { return limit - limit / 8 * spare; };
+void Gate::note_wake(std::uint64_t number) {
+  const std::lock_guard lock(mutex_);
+  if (next_ != sends_.end() && (*next_)->number <= number) is_awake_ = true;  // otherwise take() may have run already
+}
+
+/// [PR-61] A flow has the sends that are likely to share a line. Only the producer's thread will know the queue that a selector chooses.
+void Gate::join_flow(Send& send) {
+  const std::optional<core::QueueName>& queue = send.options.queue;
+  const bool is_ordered = linger_ > 0 && (queue || send.options.selector);
+  const bool goes_alone = is_ordered && !may_suit_batch(send);
+  send.width = !is_ordered ? window_ : goes_alone ? 1 : std::clamp<std::size_t>(batch_size_ / (send.bytes + 1), 1, window_);
+  const std::int32_t kind = send.options.selector ? -1 : is_ordered ? queue->id : 0;
+  const std::tuple target(send.may_wait, goes_alone, kind, queue ? std::string_view(queue->broker) : std::string_view(),
+                          send.messages.empty() ? std::string_view() : std::string_view(send.messages.front().topic));
+  auto known = flows_.find(target);
+  if (known == flows_.end()) known = flows_.emplace(Target(target), std::make_shared<Flow>()).first;
+  send.flow = known->second;
+}
+
+bool Gate::fits_limits(const Send& send, std::size_t spare) const {
   if (counters_.in_flight == 0) return send.bytes <= max_bytes_;
-  return counters_.in_flight < share(max_count_) && bytes_ + send.bytes <= share(max_bytes_) &&
-         (load_ == 0 || load_ + send.load <= share(load_limit(send)));
+  return counters_.in_flight < without(spare, max_count_) && bytes_ + send.bytes <= without(spare, max_bytes_);
 }
 
 /// [PR-61] Brokers have shown what they store in a second. Idle brokers have shown nothing, so a burst gets some credit. A caller that may
-/// wait loses nothing in a short line, which needs less memory and less time of the processor.
-std::size_t Gate::load_limit(const Send& send) const {
+/// wait needs no credit. It loses nothing in a short line, which needs less memory and less time of the processor.
+bool Gate::fits_pace(const Send& send, std::size_t spare) const {
   const auto timeout = static_cast<std::size_t>(std::clamp<Millis>(send.timeout, 0, kLongestLead));
-  const bool has_credit = !send.may_wait && second_ > overloaded_in_ + 1;
-  const std::size_t least = has_credit ? kBurstLoad * std::max(timeout, kUsualTimeout) / kUsualTimeout : kLeastLoad;
-  const std::size_t lead = std::max(send.may_wait ? 0 : timeout / 6, 2 * std::min(linger_, timeout / 6));  // in ms of work
-  return std::max({window_, least, std::max(stored_, stored_before_) * lead / 1000});
+  const auto credit = [&](const Flow& flow, std::size_t usual) {
+    return send.may_wait || flow.is_behind ? 0 : usual * std::max(timeout, kUsualTimeout) / kUsualTimeout;
+  };
+  const std::size_t lead = timeout / 6, lingering = 2 * std::min(linger_, lead);  // in ms of work
+  const Flow& flow = *send.flow;
+  const std::size_t own_limit =
+      std::max(send.width + flow.stored_in(std::max(lead, lingering)), credit(flow, std::max(kBurstWindows * send.width, kLeastBurst)));
+  if (flow.load >= without(spare, own_limit)) return false;
+  const std::size_t limit = without(spare, std::max({window_, kLeastLoad, all_.stored_in(std::max(send.may_wait ? 0 : lead, lingering)),
+                                                     now_ / 1000 > overloaded_in_ + 1 ? credit(all_, kBurstLoad) : 0}));
+  return all_.load < limit || flow.load < limit / flows_.size();  // no flow can take the share of another
 }
 
 void Gate::advance(Millis now) {
-  const Millis second = now / 1000;
-  if (second <= second_) return;
-  stored_before_ = second == second_ + 1 ? stored_ : 0;
-  stored_ = 0;
-  second_ = second;
+  const Millis seconds = now / 1000 - now_ / 1000;
+  now_ = std::max(now_, now);
+  if (seconds <= 0) return;
+  const auto age = [seconds](Flow& flow) {
+    flow.stored_before = seconds == 1 ? flow.stored : 0;
+    flow.stored = 0;
+    if (flow.load == 0) flow.is_behind = false;
+  };
+  age(all_);
+  for (const auto& [target, flow] : flows_) age(*flow);
+  std::erase_if(flows_, [](const auto& entry) { return entry.second.use_count() == 1 && entry.second->stored_before == 0; });
 }
 
 void Gate::enter(SendList& from, Send& send, bool has_room) {
@@ -114,27 +158,35 @@ void Gate::enter(SendList& from, Send& send, bool has_room) {
   if (!has_room) return;
   ++counters_.in_flight;
   bytes_ += send.bytes;
-  load_ += send.load;
+  send.admitted_at = now_;
+  all_.load += send.load;
+  if (send.flow) send.flow->load += send.load;
 }
 
 /// [PR-62] A third of the time is kept for the answer.
 void Gate::wait_for_room(std::unique_lock<std::mutex>& lock, SendList& from, Send& send) {
   waiting_.splice(waiting_.end(), from);
+  let_waiting_in();  // the earlier callers may wait for other flows
   const auto start = std::chrono::steady_clock::now();
   room_.wait_for(lock, std::chrono::milliseconds(send.timeout * 2 / 3),
                  [&] { return send.number > 0 || service_ == core::ServiceState::shut_down; });
   if (send.number > 0) return;
   send.result.time.total = (std::chrono::steady_clock::now() - start) / std::chrono::milliseconds(1);
   from.splice(from.end(), waiting_, send.place);
-  if (fits(send, 0)) enter(from, send, true);
+  if (fits(send)) enter(from, send, true);
   let_waiting_in();
 }
 
 /// Admits the sends here, in their order, so that no caller starves. Waking a caller for each free place would cost more than the send.
-void Gate::let_waiting_in() {
-  if (waiting_.empty() || !fits(*waiting_.front(), 1)) return;
-  while (!waiting_.empty() && fits(*waiting_.front(), 0)) enter(waiting_, *waiting_.front(), true);
-  room_.notify_all();
+void Gate::let_waiting_in(std::size_t spare) {
+  const std::uint64_t before = last_number_;
+  for (auto next = waiting_.begin(); next != waiting_.end() && fits_limits(**next, spare);) {
+    Send& send = **next++;
+    if (!fits_pace(send, spare)) continue;
+    enter(waiting_, send, true);
+    spare = 0;
+  }
+  if (last_number_ > before) room_.notify_all();
 }
 
 SendError Gate::refusal(const Send& send) const {
@@ -151,15 +203,16 @@ void Gate::refuse(Send& send, SendError error) {
     count(send.result);
   }
   struct Refusing {
-    bool before = std::exchange(is_in_refusal, true);
-    ~Refusing() { is_in_refusal = before; }
-  } const refusing;
+    SendList next;
+    SendList* before = std::exchange(next_refusals, &next);
+    ~Refusing() { next_refusals = before; }
+  } refusing;
   send.done(std::move(send.result));
+  for (; !refusing.next.empty(); refusing.next.pop_front()) refusing.next.front()->done(std::move(refusing.next.front()->result));
 }
 
 bool Gate::withdraw(Send& send) {
   std::unique_lock lock(mutex_);
-  is_awake_ = false;
   if (next_ == sends_.end() || (*next_)->number > send.number) return false;
   release(send);
   remove(lock, send);
@@ -169,9 +222,10 @@ bool Gate::withdraw(Send& send) {
 Gate::Taken Gate::take(std::size_t most) {
   Taken taken;
   const std::lock_guard lock(mutex_);
+  is_awake_ = false;
   if (next_ != sends_.end()) taken.sends.reserve(std::min<std::uint64_t>(most, last_number_ - (*next_)->number + 1));
   for (; next_ != sends_.end() && taken.sends.size() < most; ++next_) taken.sends.push_back(*next_);
-  is_awake_ = taken.has_more = next_ != sends_.end();
+  taken.has_more = next_ != sends_.end();
   return taken;
 }
 
@@ -179,16 +233,30 @@ Gate::Taken Gate::take(std::size_t most) {
 
 void Gate::set_aside(Send& send) {
   const std::lock_guard lock(mutex_);
-  load_ -= std::exchange(send.load, 0);
+  drop_load(send);
+}
+
+void Gate::drop_load(Send& send) {
+  all_.load -= send.load;
+  if (send.flow) send.flow->load -= send.load;
+  send.load = 0;
   let_waiting_in();
+}
+
+/// [PR-61] A long wait shows that the flow's pace is not that of the send's line: the brokers have slowed down, or one key is busy.
+void Gate::note_stored(const Send& send) {
+  Flow& flow = *send.flow;
+  all_.stored += send.load;
+  flow.stored += send.load;
+  const Millis waited = send.began + send.result.attempts.front().started - send.admitted_at - send.result.time.looking_up;
+  if (waited > send.timeout / 4 + static_cast<Millis>(linger_)) flow = {.load = flow.load, .is_behind = true};
 }
 
 void Gate::release(Send& send) {
   if (!send.has_room) return;
   --counters_.in_flight;
   bytes_ -= send.bytes;
-  load_ -= send.load;
-  let_waiting_in();
+  drop_load(send);
 }
 
 void Gate::count(SendResult& result) {
@@ -212,7 +280,7 @@ void Gate::end(Send& send) {
   }
   std::unique_lock lock(mutex_);
   advance(send.began + send.result.time.total);
-  if (send.result.ok()) stored_ += send.load;
+  if (send.result.ok() && send.load > 0) note_stored(send);
   count(send.result);
   release(send);
   lock.unlock();

@@ -1,15 +1,27 @@
 // The border between the callers and the producer's thread. Admits sends, counts them, and hands their results back. Any thread may use it.
 #pragma once
 
+#include <algorithm>
 #include <condition_variable>
 #include <limits>
+#include <map>
 #include <mutex>
+#include <tuple>
 
 #include "net/counters.h"
 #include "net/sends/send.h"
 #include "net/settings.h"
 
 namespace sidestep::net {
+
+/// [PR-61] Some async sends, and the pace at which the brokers have stored their like.
+struct Flow {
+  std::size_t load = 0;                       ///< of the sends that have room
+  std::size_t stored = 0, stored_before = 0;  ///< the load that brokers confirmed in this second, and in the one before
+  bool is_behind = false;                     ///< it gets no credit for a burst
+
+  std::size_t stored_in(std::size_t millis) const { return std::max(stored, stored_before) * millis / 1000; }
+};
 
 class Gate {
  public:
@@ -23,10 +35,12 @@ class Gate {
 
   struct Entry {
     bool may_be_sent = false;
-    bool must_wake = false;  ///< the caller must make the producer's thread call take()
+    bool must_wake = false;  ///< the caller must make the producer's thread call take(), and then call note_wake()
   };
   /// Admits a send, or refuses it [PR-20]. May wait for room [PR-62].
   Entry admit(const SharedSend& send);
+  /// The producer's thread was asked to call take() after the send `number` was admitted. So later callers need not ask.
+  void note_wake(std::uint64_t number);
   /// Undoes admit() if the caller could not wake the producer's thread. Returns false if that thread has the send already.
   bool withdraw(Send& send);
   /// Ends a send that was not admitted, on the calling thread.
@@ -34,7 +48,7 @@ class Gate {
 
   struct Taken {
     std::vector<SharedSend> sends;
-    bool has_more = false;  ///< call take() again; no caller will ask for that
+    bool has_more = false;  ///< like Entry::must_wake
   };
   /// Gives the next admitted sends to the producer's thread.
   Taken take(std::size_t most);
@@ -58,22 +72,28 @@ class Gate {
   using SendList = std::list<SharedSend>;
   using Flushes = std::list<std::pair<std::uint64_t, std::function<void()>>>;
 
+  using Target = std::tuple<bool, bool, std::int32_t, std::string, std::string>;  ///< see join_flow()
+
   // These need the lock.
+  void join_flow(Send& send);
   /// `spare`: this many eighths of each limit must stay free.
-  bool fits(const Send& send, std::size_t spare) const;
-  std::size_t load_limit(const Send& send) const;
+  bool fits_limits(const Send& send, std::size_t spare) const;
+  bool fits_pace(const Send& send, std::size_t spare) const;
+  bool fits(const Send& send) const { return fits_limits(send, 0) && fits_pace(send, 0); }
   void advance(Millis now);
   void enter(SendList& from, Send& send, bool has_room);
   void wait_for_room(std::unique_lock<std::mutex>& lock, SendList& from, Send& send);
   void release(Send& send);
-  void let_waiting_in();
+  void let_waiting_in(std::size_t spare = 1);
+  void drop_load(Send& send);
+  void note_stored(const Send& send);
   void count(SendResult& result);
   /// Also releases the lock, and ends the flushes that have waited for this send.
   void remove(std::unique_lock<std::mutex>& lock, Send& send);
 
   SendError refusal(const Send& send) const;
 
-  const std::size_t max_count_, max_bytes_, window_, linger_;
+  const std::size_t max_count_, max_bytes_, window_, linger_, batch_size_;
   const std::string no_room_;  ///< the text of a refusal
   mutable std::mutex mutex_;
   std::condition_variable room_;
@@ -83,11 +103,12 @@ class Gate {
   SendList waiting_;                        ///< their callers wait for room
   bool is_awake_ = false;                   ///< the producer's thread will call take()
   std::uint64_t last_number_ = 0;
-  std::size_t bytes_ = 0, load_ = 0;            ///< of the sends that have room; `counters_` has their number
-  Millis second_ = 0;                           ///< the current second of the clock
-  std::size_t stored_ = 0, stored_before_ = 0;  ///< the load that brokers confirmed in this second, and in the one before
-  Millis overloaded_in_ = -2;                   ///< the latest second with a refusal
-  Flushes flushes_;                             ///< each with the number of the last send that it waits for
+  std::size_t bytes_ = 0;  ///< of the sends that have room; `counters_` has their number
+  Flow all_;
+  std::map<Target, std::shared_ptr<Flow>, std::less<>> flows_;
+  Millis now_ = 0;             ///< the latest time that a send has shown
+  Millis overloaded_in_ = -2;  ///< the latest second with a refusal
+  Flushes flushes_;            ///< each with the number of the last send that it waits for
   Counters counters_;
 };
 

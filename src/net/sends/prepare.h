@@ -23,6 +23,8 @@ std::optional<SendError> ask_hook(const Settings& settings, std::span<const Mess
 
 /// [PR-63] Whether brokers take the message of a prepared send in a batch, and how many bytes it has there.
 bool suits_batch(const Send& send);
+/// The part of that which is known before the send is prepared.
+bool may_suit_batch(const Send& send);
 std::size_t size_in_batch(const Send& send);
 /// Makes one prepared send of several that suit a batch. `bytes`: the sum of their sizes.
 SharedSend join(std::vector<SharedSend> parts, std::size_t bytes);

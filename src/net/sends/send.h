@@ -16,6 +16,7 @@
 
 namespace sidestep::net {
 
+struct Flow;
 struct Line;
 struct Send;
 using SharedSend = std::shared_ptr<Send>;
@@ -66,15 +67,19 @@ struct Send : Call, std::enable_shared_from_this<Send>, boost::intrusive::list_b
   std::function<void(UserWork)> run_on_caller;  ///< hands the selector to a caller who waits; null if nobody waits
   Millis began = 0;                             ///< the time of the call
   Millis timeout = 0;
-  bool blocks = false;        ///< the caller waits for the result
-  bool may_wait = false;      ///< the caller may wait for room
-  bool is_unchecked = false;  ///< Settings::validate has not returned yet
+  bool blocks = false;            ///< the caller waits for the result
+  bool may_wait = false;          ///< the caller may wait for room
+  bool is_from_producer = false;  ///< the caller's thread runs the producer
+  bool is_unchecked = false;      ///< Settings::validate has not returned yet
 
   // The gate sets these, under its lock.
   core::ServiceState service = core::ServiceState::running;  ///< at the call
   bool has_room = false;
   std::uint64_t number = 0;  ///< later sends have higher numbers; 0: not admitted
   std::size_t bytes = 0, load = 0;
+  std::size_t width = 1;  ///< so many sends like this one fill the window of its line
+  std::shared_ptr<Flow> flow;
+  Millis admitted_at = 0;
   std::list<SharedSend>::iterator place;
 
   // What all attempts share: see prepare.h.
