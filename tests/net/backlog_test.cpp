@@ -61,7 +61,23 @@ TEST(Backlog, AnOverloadCostsOnlyTheMessagesThatAreTooMany) {
     if (result.ok()) continue;
     ASSERT_EQ(result.error->kind, SendErrorKind::too_much_in_flight);
     ASSERT_FALSE(result.may_be_stored);
-    ASSERT_EQ(result.time.total, 200);
+    ASSERT_EQ(result.time.total, 0);
+  }
+}
+
+TEST(Backlog, ASendWaitsForTwoThirdsOfItsTimeoutAtMost) {
+  SlowBrokers fixture({.timeout = 90, .window = 10});
+  fixture.send(200);
+  fixture.sim.environment.run_for(10000);
+  ASSERT_EQ(fixture.results.size(), 200U);
+  EXPECT_GE(fixture.successes(), 120U);
+  EXPECT_LT(fixture.successes(), 200U);
+  EXPECT_EQ(fixture.stored(), fixture.successes());
+  for (const SendResult& result : fixture.results) {
+    if (result.ok()) continue;
+    ASSERT_EQ(result.error->kind, SendErrorKind::too_much_in_flight);
+    ASSERT_FALSE(result.may_be_stored);
+    ASSERT_EQ(result.time.total, 60);
   }
 }
 
@@ -76,7 +92,7 @@ TEST(Backlog, ASilentBrokerDoesNotStopTheOthers) {
 
 TEST(Backlog, OtherTopicsBlockingSendsAndInvalidMessagesDoNotWait) {
   SlowBrokers fixture({.window = 10});
-  fixture.send(1000);
+  fixture.send(250);
   fixture.sim.environment.run_for(1);
   EXPECT_LT(fixture.sim.send({.topic = "U", .body = "x"}).time.total, 20);
   const SendResult invalid = fixture.sim.send({.topic = "T", .body = ""});

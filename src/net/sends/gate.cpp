@@ -158,7 +158,6 @@ void Gate::enter(SendList& from, Send& send, bool has_room) {
   if (!has_room) return;
   ++counters_.in_flight;
   bytes_ += send.bytes;
-  send.admitted_at = now_;
   all_.load += send.load;
   if (send.flow) send.flow->load += send.load;
 }
@@ -243,13 +242,12 @@ void Gate::drop_load(Send& send) {
   let_waiting_in();
 }
 
-/// [PR-61] A long wait shows that the flow's pace is not that of the send's line: the brokers have slowed down, or one key is busy.
+/// [PR-61] A long line shows that the flow's pace is not that of the send's line: the brokers have slowed down, or one key is busy.
 void Gate::note_stored(const Send& send) {
   Flow& flow = *send.flow;
   all_.stored += send.load;
   flow.stored += send.load;
-  const Millis waited = send.began + send.result.attempts.front().started - send.admitted_at - send.result.time.looking_up;
-  if (waited > send.timeout / 4 + static_cast<Millis>(linger_)) flow = {.load = flow.load, .is_behind = true};
+  if (send.forecast > send.timeout / 4) flow = {.load = flow.load, .is_behind = true};
 }
 
 void Gate::release(Send& send) {

@@ -43,6 +43,8 @@ void Sends::line_up(Send& send) {
   if (!send.may_join && (left <= 0 || !is_valid(send))) return begin(send);  // the rule says why it can't be sent
   send.stage = Stage::waiting;
   send.line = &line;
+  send.lined_up_at = now;
+  send.ahead = line.waiting.size();
   line.waiting.push_back(send);
   line.bytes += size_in_batch(send);
   const bool lingers = send.may_join && send.number > hurried_;
@@ -117,7 +119,10 @@ void Sends::fill_window(Line& line) {
 
 /// A batch ends at the latest deadline of its messages, and has the cap of the longest timeout. A shorter cap would copy them all.
 SharedSend Sends::take_next(Line& line) {
-  const Send& first = line.waiting.front();
+  Send& first = line.waiting.front();
+  const Millis waited = environment_.now() - first.lined_up_at - settings_.linger;
+  first.forecast =
+      waited * static_cast<Millis>(line.waiting.size() + first.width) / static_cast<Millis>(first.ahead + first.width);  // [PR-61]
   std::vector<SharedSend> parts;
   std::size_t bytes = 0;
   Millis timeout = first.timeout, deadline = first.deadline();

@@ -79,7 +79,6 @@ struct Send : Call, std::enable_shared_from_this<Send>, boost::intrusive::list_b
   std::size_t bytes = 0, load = 0;
   std::size_t width = 1;  ///< so many sends like this one fill the window of its line
   std::shared_ptr<Flow> flow;
-  Millis admitted_at = 0;
   std::list<SharedSend>::iterator place;
 
   // What all attempts share: see prepare.h.
@@ -94,7 +93,10 @@ struct Send : Call, std::enable_shared_from_this<Send>, boost::intrusive::list_b
   std::int32_t slot = 0;      ///< in the rule
   Millis wakes_at = 0;        ///< its key in the queue of deadlines
   LateTimerGrace grace;
-  Line* line = nullptr;        ///< null unless it waits in a line, or is in the line's window
+  Line* line = nullptr;  ///< null unless it waits in a line, or is in the line's window
+  Millis lined_up_at = 0;
+  std::size_t ahead = 0;       ///< the sends that waited in the line at that time
+  Millis forecast = 0;         ///< how long the last send of the line would wait, as it seemed when this one began
   std::uint32_t look_ups = 0;  ///< how many it has begun
   bool is_looking_up = false;
   std::optional<core::LookupFailure> lookup_failure;  ///< why the latest look-up failed
