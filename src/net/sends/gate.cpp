@@ -75,7 +75,7 @@ Gate::Entry Gate::admit(const SharedSend& send) {
   else if (send->may_wait && send->bytes <= max_bytes_)
     wait_for_room(lock, node, *send);
   if (send->number > 0) return {send->service == core::ServiceState::running, !is_awake_};
-  if (send->bytes <= max_bytes_) overloaded_in_ = now_ / 1000;
+  if (send->bytes <= max_bytes_) overloaded_in_ = second_;
   send->service = service_;
   lock.unlock();
   if (next_refusals == nullptr) {
@@ -108,9 +108,9 @@ void Gate::join_flow(Send& send) {
   const std::int32_t kind = send.options.selector ? -1 : is_ordered ? queue->id : 0;
   const std::tuple target(send.may_wait, goes_alone, kind, queue ? std::string_view(queue->broker) : std::string_view(),
                           send.messages.empty() ? std::string_view() : std::string_view(send.messages.front().topic));
-  auto known = flows_.find(target);
-  if (known == flows_.end()) known = flows_.emplace(Target(target), std::make_shared<Flow>()).first;
-  send.flow = known->second;
+  if (last_flow_ == flows_.end() || last_flow_->first != target) last_flow_ = flows_.find(target);
+  if (last_flow_ == flows_.end()) last_flow_ = flows_.emplace(Target(target), std::make_shared<Flow>()).first;
+  send.flow = last_flow_->second;
 }
 
 bool Gate::fits_limits(const Send& send, std::size_t spare) const {
@@ -131,14 +131,14 @@ bool Gate::fits_pace(const Send& send, std::size_t spare) const {
       std::max(send.width + flow.stored_in(std::max(lead, lingering)), credit(flow, std::max(kBurstWindows * send.width, kLeastBurst)));
   if (flow.load >= without(spare, own_limit)) return false;
   const std::size_t limit = without(spare, std::max({window_, kLeastLoad, all_.stored_in(std::max(send.may_wait ? 0 : lead, lingering)),
-                                                     now_ / 1000 > overloaded_in_ + 1 ? credit(all_, kBurstLoad) : 0}));
+                                                     second_ > overloaded_in_ + 1 ? credit(all_, kBurstLoad) : 0}));
   return all_.load < limit || flow.load < limit / flows_.size();  // no flow can take the share of another
 }
 
 void Gate::advance(Millis now) {
-  const Millis seconds = now / 1000 - now_ / 1000;
-  now_ = std::max(now_, now);
+  const Millis seconds = now / 1000 - second_;
   if (seconds <= 0) return;
+  second_ += seconds;
   const auto age = [seconds](Flow& flow) {
     flow.stored_before = seconds == 1 ? flow.stored : 0;
     flow.stored = 0;
@@ -146,6 +146,7 @@ void Gate::advance(Millis now) {
   };
   age(all_);
   for (const auto& [target, flow] : flows_) age(*flow);
+  last_flow_ = flows_.end();
   std::erase_if(flows_, [](const auto& entry) { return entry.second.use_count() == 1 && entry.second->stored_before == 0; });
 }
 

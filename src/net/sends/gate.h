@@ -73,6 +73,7 @@ class Gate {
   using Flushes = std::list<std::pair<std::uint64_t, std::function<void()>>>;
 
   using Target = std::tuple<bool, bool, std::int32_t, std::string, std::string>;  ///< see join_flow()
+  using Flows = std::map<Target, std::shared_ptr<Flow>, std::less<>>;
 
   // These need the lock.
   void join_flow(Send& send);
@@ -105,10 +106,11 @@ class Gate {
   std::uint64_t last_number_ = 0;
   std::size_t bytes_ = 0;  ///< of the sends that have room; `counters_` has their number
   Flow all_;
-  std::map<Target, std::shared_ptr<Flow>, std::less<>> flows_;
-  Millis now_ = 0;             ///< the latest time that a send has shown
-  Millis overloaded_in_ = -2;  ///< the latest second with a refusal
-  Flushes flushes_;            ///< each with the number of the last send that it waits for
+  Flows flows_;
+  Flows::iterator last_flow_ = flows_.end();  ///< of the latest send; saves a search
+  Millis second_ = 0;                         ///< the current second of the clock
+  Millis overloaded_in_ = -2;                 ///< the latest second with a refusal
+  Flushes flushes_;                           ///< each with the number of the last send that it waits for
   Counters counters_;
 };
 
