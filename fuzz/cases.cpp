@@ -1,5 +1,5 @@
 // Writes the inputs of the harnesses `properties` and `model` as cases, so that clients in any language can be tested with them:
-// sidestep_fuzz_cases CORPUS FOLDER, then sidestep check --cases FOLDER -- ADAPTER
+// sidestep_fuzz_cases CORPUS FOLDER, then sidestep check --profile strict --cases FOLDER -- ADAPTER
 #include <algorithm>
 #include <filesystem>
 #include <iostream>

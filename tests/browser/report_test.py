@@ -1,8 +1,10 @@
-"""Opens the HTML reports of `sidestep check` in Chromium and checks what it draws, in light and in dark colours.
+"""Opens the HTML reports of `sidestep check` in Chromium and checks what it draws, in light and in dark colours, on a desk and on a phone.
 
     report_test.py SIDESTEP
 """
 import base64
+import html
+import itertools
 import json
 import os
 import pathlib
@@ -15,19 +17,7 @@ import urllib.parse
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 SIDESTEP = os.path.abspath(sys.argv.pop(1)) if len(sys.argv) > 1 else "sidestep"
-MARKUP = "<script>document.title = 'taken over'</script></style></pre><img src=x onerror=\"document.title = 'taken over'\">"
-# A client whose name and errors are markup. It never leaves the first broker, so DL-2 and DL-4 fail.
-HOSTILE = f"""
-import json, sys
-MARKUP = {MARKUP!r}
-sys.stdin.readline()
-print(json.dumps({{"hello": {{"protocol": 1, "name": MARKUP, "version": MARKUP, "profile": "delivery", "events": ["send"]}}}}), flush=True)
-def send(event):
-    attempts = event["queues"][:1] * (3 if event["queues"] and event["queues"][0][0] in event["down"] else 1)
-    return {{"attempts": attempts, "error": MARKUP if not attempts or attempts[0][0] in event["down"] else None}}
-for line in sys.stdin:
-    print(json.dumps({{"batch": [{{"outcomes": [send(event) for event in json.loads(line)["batch"][0]["events"]]}}]}}), flush=True)
-"""
+PHONE, DESK = 360, 1100
 # Writes what the browser has drawn into an element of its own.
 MEASURE = """<script>
 const box = (e) => { const r = e.getBoundingClientRect(); return [r.left, r.top, r.right, r.bottom]; };
@@ -46,7 +36,16 @@ const found = {
   title: document.title,
   scripts: document.scripts.length,
   page: getComputedStyle(document.body).backgroundColor,
+  width: innerWidth,
   wide: document.documentElement.scrollWidth > innerWidth,
+  deadLinks: [...document.links].filter((link) => !document.getElementById(link.hash.slice(1))).map((link) => link.hash),
+  text: document.body.innerText,
+  timeLines: Object.fromEntries([...document.querySelectorAll("svg")].map((svg) => [svg.closest("details").querySelector("summary").id, {
+    box: box(svg),
+    labels: [...svg.querySelectorAll("text")].map((text) => ({ words: text.textContent, box: box(text) })),
+    shapes: [...svg.querySelectorAll("rect")].map((rect) => ({
+      style: rect.getAttribute("class"), words: rect.textContent, colour: getComputedStyle(rect).fill, box: box(rect) })),
+  }])),
   faint: [...document.querySelectorAll("body *")].filter((e) => e.tagName !== "SCRIPT" && e.textContent.trim() && contrast(e) < 4.5).map((e) => e.outerHTML.slice(0, 80)),
   steps: [...document.querySelectorAll(".step")].map((step) => ({
     words: [...step.querySelectorAll(".words")].map((line) => line.textContent),
@@ -57,16 +56,17 @@ const found = {
     })),
   })),
 };
-document.body.append("[[" + btoa(encodeURIComponent(JSON.stringify(found))) + "]]");
+top.document.body.append("[[" + btoa(encodeURIComponent(JSON.stringify(found))) + "]]");
 </script>"""
 
 
-def measured(page, *options):
-    """What Chromium draws for this text."""
+def measured(page, width, *options):
+    """What Chromium draws for this text. The page is in a frame, because a window can't be as narrow as a phone."""
     with tempfile.TemporaryDirectory() as home:
         file = pathlib.Path(home, "page.html")
-        file.write_text(page.replace("</body>", MEASURE + "</body>"), encoding="utf-8")
-        done = subprocess.run(["chromium", "--headless", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", "--window-size=700,900", *options, "--dump-dom", str(file)],
+        framed = html.escape(page.replace("</body>", MEASURE + "</body>"))
+        file.write_text(f'<meta charset="utf-8"><body style="color-scheme: light dark"><iframe width="{width}" srcdoc="{framed}"></iframe>', encoding="utf-8")
+        done = subprocess.run(["chromium", "--headless", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", *options, "--dump-dom", str(file)],
                               env=os.environ | {"HOME": home}, capture_output=True, text=True, check=False)
     found = re.search(r"\[\[([\w+/=]+)\]\]", done.stdout)
     if not found:
@@ -78,14 +78,24 @@ def inside(inner, outer):
     return inner[0] >= outer[0] and inner[1] >= outer[1] and inner[2] <= outer[2] and inner[3] <= outer[3]
 
 
+def overlap(one, other):
+    return one[0] < other[2] and other[0] < one[2] and one[1] < other[3] and other[1] < one[3]
+
+
 def complaints(found):
     """What is wrong with a drawn report."""
     wrong = [f"hard to read: {element}" for element in found["faint"]]
     if not found["title"].startswith("sidestep: ") or found["scripts"] != 1:
-        wrong.append("text of the adapter became a part of the page")
+        wrong.append("text of the program became a part of the page")
     if found["wide"]:
-        wrong.append("the page is wider than the window")
+        wrong.append(f"the page is wider than a window of {found['width']} pixels")
+    wrong += [f"the link {link} leads nowhere" for link in found["deadLinks"]]
     colours = {}
+    for case, line in found["timeLines"].items():
+        wrong += [f"{case}: {part['words']} is cut off" for part in line["labels"] + line["shapes"] if not inside(part["box"], line["box"])]
+        wrong += [f"{case}: {one['words']} covers {other['words']}" for one, other in itertools.combinations(line["labels"], 2) if overlap(one["box"], other["box"])]
+        for shape in line["shapes"]:
+            colours.setdefault(shape["style"], set()).add(shape["colour"])
     for broker in (broker for step in found["steps"] for broker in step["brokers"]):
         colours.setdefault(broker["state"], set()).add(broker["colour"])
         if not all(inside(queue["box"], broker["box"]) and queue["box"][0] < queue["box"][2] for queue in broker["queues"]):
@@ -104,23 +114,28 @@ class Report(unittest.TestCase):
         return file.read_text(encoding="utf-8")
 
     def expect_good(self, page):
-        light, dark = measured(page), measured(page, "--force-dark-mode")
+        light, dark = measured(page, DESK), measured(page, PHONE, "--force-dark-mode")
         self.assertEqual(complaints(light) + complaints(dark), [])
         self.assertNotEqual(light["page"], dark["page"])
-        return light["steps"]
+        return light
 
-    def test_whole_sends(self):
-        page = self.report("--profile", "delivery", "--", sys.executable, "-c", HOSTILE)
-        steps = self.expect_good(page)
-        lost = next(step for step in steps if "a/0 fails, a/0 fails, a/0 fails" in step["words"][0] and len(step["brokers"]) > 1)
-        a, b = lost["brokers"][:2]
-        self.assertEqual((a["name"], a["queues"][0]["number"], a["queues"][0]["marks"]), ("a", "0", ["1", "2", "3"]))
-        self.assertNotEqual(a["state"], "is up")
-        self.assertEqual((b["name"], b["state"], b["queues"][0]["marks"]), ("b", "is up", []))
+    def test_time_lines(self):
+        """A client that never retries. Its errors and its log are markup."""
+        cases = [word for case in ("one-busy", "one-frozen", "rolling-restart", "keys") for word in ("--only", case)]
+        found = self.expect_good(self.report(*cases, "--", sys.executable, "-B", "tests/delivery/surroundings.py", "hostile-texts", "never-retries"))
+        self.assertIn("log: log <script>", found["text"])
+        line = found["timeLines"]["one-busy"]
+        [trouble] = [shape["box"] for shape in line["shapes"] if shape["style"] == "trouble"]
+        self.assertEqual([label["words"] for label in line["labels"] if trouble[1] <= label["box"][3] <= trouble[3]], ["broker a", "busy"])
+        refused, failed = ([shape for shape in line["shapes"] if shape["style"] == "bad" and overlap(shape["box"], trouble) == at_a] for at_a in (True, False))
+        self.assertTrue(refused and failed, "broker a has a mark for the attempt, and the lane of the sends has one for the error")
+        for shape in refused + failed:
+            self.assertRegex(shape["words"], r"reached a/\d \(busy\); error after .*<script>")
+        self.assertEqual({shape["style"] for shape in found["timeLines"]["keys"]["shapes"]}, {"lane", "good"})
 
     def test_choices_of_the_rule(self):
         """A port that never uses a broker again after an error."""
-        steps = self.expect_good(self.report("--", sys.executable, "-B", "tests/broken_ports/excluded_for_ever.py"))
+        steps = self.expect_good(self.report("--profile", "strict", "--", sys.executable, "-B", "tests/broken_ports/excluded_for_ever.py"))["steps"]
         brokers = [broker for step in steps for broker in step["brokers"]]
         self.assertIn("is isolated", [broker["state"] for broker in brokers])
         marks = {mark for broker in brokers for queue in broker["queues"] for mark in queue["marks"]}

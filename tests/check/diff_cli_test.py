@@ -49,7 +49,7 @@ class Diff(Scratch):
         for profile, correct in ("5.2.0", JAVA), ("strict", PORT):
             code, out, _ = run("check", "--cases", saved, "--profile", profile, *adapter(correct))
             self.assertEqual(code, 0, out)
-        code, _, err = run("check", "--cases", os.path.join(self.folder, "gone"), *adapter(PORT))
+        code, _, err = run("check", "--profile", "strict", "--cases", os.path.join(self.folder, "gone"), *adapter(PORT))
         self.assertEqual(code, 2)
         self.assertIn("gone", err)
 

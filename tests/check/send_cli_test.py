@@ -354,7 +354,8 @@ class Control(unittest.TestCase):
         brokers = [{"brokerName": name, "brokerAddrs": {"0": "127.0.0.1:1"}} for name in "ab"]
         queues = [{"brokerName": name, "readQueueNums": 1, "writeQueueNums": 1, "perm": 6} for name in "ab"]
         answer = self.tell({"do": "route", "topic": "T", "route": {"queueDatas": queues, "brokerDatas": brokers}})
-        self.assertEqual(list(answer["addresses"]), ["a", "b"])
+        self.brokers = answer["addresses"]
+        self.assertEqual(list(self.brokers), ["a", "b"])
 
     def tell(self, event):
         self.servers.stdin.write(json.dumps(event) + "\n")
@@ -382,9 +383,13 @@ class Control(unittest.TestCase):
         code, out = self.sends()
         self.assertEqual(code, 1, out)
         self.assertIn("silent", out)
-        self.assertEqual(self.tell({"do": "stored"}), {"stored": []})
-        self.assertEqual(self.tell({"do": "up", "brokers": ["a", "b"]}), {})
-        self.assertNotEqual(self.tell({"do": "stored"}), {"stored": []}, "the brokers read what has arrived in between")
+        header = json.dumps({"code": 310, "opaque": 77, "flag": 0, "extFields": {"b": "T", "e": "0"}}).encode()
+        with socket.create_connection(self.brokers["a"].split(":"), timeout=0.3) as connection:
+            connection.sendall(struct.pack(">II", 5 + len(header), len(header)) + header + b"x")
+            self.assertRaises(TimeoutError, connection.recv, 1)
+            self.assertEqual(self.tell({"do": "up", "brokers": ["a", "b"]}), {})
+            connection.settimeout(30)
+            self.assertIn(b'"msgId"', connection.recv(4096), "the broker stores what has arrived in between")
         self.assertEqual(self.sends()[0], 0)
 
     def test_a_grey_or_slow_broker_lets_sends_time_out(self):
@@ -393,13 +398,6 @@ class Control(unittest.TestCase):
             self.assertIn("2 sent: 0 stored, 2 failed", self.sends()[1])
             self.assertEqual(self.tell({"do": "up", "brokers": ["a", "b"]}), {})
             self.assertEqual(self.sends()[0], 0)
-
-    def test_reports_the_queue_of_each_stored_message(self):
-        self.assertEqual(self.tell({"do": "stored"}), {"stored": []})
-        self.sends()
-        self.tell({"do": "down", "brokers": ["a"], "how": "busy"})
-        self.sends()
-        self.assertEqual(self.tell({"do": "stored"}), {"stored": [["a", 0], ["b", 0], ["b", 0], ["b", 0]]})
 
     def test_a_wrong_event_is_reported(self):
         for event, words in (({"do": "dance"}, "there is no event 'dance'"), ({"do": "down", "brokers": ["a"], "how": "tired"}, "'tired'"),

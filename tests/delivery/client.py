@@ -1,7 +1,7 @@
 """A small producer as a program for `sidestep check`: client.py [SWITCH…]
 
-Without a switch it is good in every case. Each subclass is a switch: RetryTakesTheNextQueue is `retry-takes-the-next-queue`.
-Most switches plant a bug. delivery_test.py says which case must catch it.
+Without a switch it is good in every case. Each subclass is a switch: BinaryHeader is `binary-header`.
+The switches in this file are harmless. Those in bugs.py plant a bug.
 """
 import collections
 import json
@@ -14,6 +14,7 @@ import struct
 import sys
 import threading
 import time
+import zlib
 
 GET_ROUTE, SEND = 105, 310
 SUCCESS, BUSY, NO_TOPIC = 0, 2, 17
@@ -35,24 +36,6 @@ class Send:
     def __init__(self, topic, body, key=None):
         self.topic, self.body, self.key = topic, body, key
         self.queues, self.made = [], []  # `made` has the queue of each attempt
-
-
-def java_hash(text):
-    value = 0
-    for letter in text:
-        value = (31 * value + ord(letter)) % 2**32
-    return as_int32(value)
-
-
-def as_int32(value):
-    return (value + 2**31) % 2**32 - 2**31
-
-
-def at_remainder(queues, value):
-    """queues[value % size] of Java and Go, where the remainder of a negative value is negative."""
-    if value < 0 and value % len(queues):
-        raise IndexError("index out of range")
-    return queues[value % len(queues)]
 
 
 class Client:
@@ -144,7 +127,7 @@ class Client:
         return send.queues[position % size]
 
     def choose_by_key(self, send):
-        return send.queues[java_hash(send.key) % len(send.queues)]
+        return send.queues[zlib.crc32(send.key.encode()) % len(send.queues)]
 
     # Routes
 
@@ -217,7 +200,7 @@ class Client:
         connection.close()
 
 
-# ---- Other designs, which are just as good ----
+# ---- Harmless switches ----
 
 class BinaryHeader(Client):
     def header(self, code, fields):
@@ -273,172 +256,13 @@ class NoKeys(Client):
         raise Failed("this client has no keys")
 
 
-class Grpc(Client):
-    """Needs the module h2. The numbers of fields are those of the package apache.rocketmq.v2."""
-
-    def look_up(self, topic):
-        queues = []
-        for queue in self.call(os.environ["NAMESRV_ADDR"], "QueryRoute", field(1, field(2, topic.encode())))[2]:
-            queue = fields_of(queue)
-            broker, address = fields_of(queue[4][0]), fields_of(queue[4][0], 3, 2)
-            if queue[3] == [4] and broker[2] in ([], [0]):  # for reading and writing, at a master
-                queues.append(Queue(broker[1][0].decode(), sum(queue[2]), f"{address[1][0].decode()}:{address[2][0]}"))
-        return queues
-
-    def store(self, send, queue):
-        self.call(queue.address, "SendMessage", field(1, field(1, field(2, send.topic.encode())) + field(4, send.body.encode())))
-
-    def call(self, address, method, message):
-        import h2.connection
-        with self.connection(address) as connection:
-            http = h2.connection.H2Connection()
-            http.initiate_connection()
-            http.send_headers(1, [(":method", "POST"), (":scheme", "http"), (":authority", address),
-                                  (":path", f"/apache.rocketmq.v2.MessagingService/{method}"), ("content-type", "application/grpc")])
-            http.send_data(1, struct.pack(">BI", 0, len(message)) + message, end_stream=True)
-            events = []
-            while not any(isinstance(event, h2.events.StreamEnded) for event in events):
-                connection.sendall(http.data_to_send())
-                if not (received := connection.recv(65536)):
-                    raise Failed(f"{address} closed the connection")
-                events += http.receive_data(received)
-        response = b"".join(event.data for event in events if isinstance(event, h2.events.DataReceived))[5:]
-        [code] = fields_of(response, 1)[1]
-        if code != 20000:
-            raise Failed(f"{address} answers with the code {code}", BUSY if code == 42900 else code)
-        return fields_of(response)
-
-
-def field(number, content):
-    """A field of protobuf with less than 128 bytes."""
-    return bytes([number << 3 | 2, len(content)]) + content
-
-
-def fields_of(message, *path):
-    """number -> values, for a message of protobuf or a message in it."""
-    def number():
-        byte = next(rest)
-        return byte if byte < 128 else byte - 128 + 128 * number()
-    rest, found = iter(message), collections.defaultdict(list)
-    for tag in rest:
-        found[tag >> 3].append(bytes(next(rest) for _ in range(number())) if tag & 7 else number())
-    return fields_of(found[path[0]][0], *path[1:]) if path else found
-
-
-# ---- Bugs in the turns of the queues ----
-
-class NeverAvoidsABroker(Client):
-    """Many other bugs build on this one, because an isolation would hide them."""
-    def isolate(self, broker, seconds): pass
-
-
-class OnlyTheFirstQueueOfEachBroker(Client):
-    def update(self, old, new): return sorted(queue for queue in new if queue.id == 0)
-
-
-class AlwaysTheFirstQueue(Client):
-    def scan(self, send, cost): return min(send.queues, key=cost)
-
-
-class RoomForTwentyFourQueues(Client):
-    def update(self, old, new): return sorted(new)[:24]
-
-
-class OneCursorForAllTopics(Client):
-    def scan(self, send, cost):
-        self.cursors[send.topic] = self.cursors[""]
-        self.cursors[""] += 1
-        return super().scan(send, cost)
-
-
-class CounterSticks(Client):
-    def first_cursor(self): return 2**31 - 20
-
-    def scan(self, send, cost):
-        self.cursors[send.topic] = min(self.cursors[send.topic], 2**31 - 1)
-        return super().scan(send, cost)
-
-
-class NegativePositionAfterTheOverflow(Client):
-    def first_cursor(self): return 2**31 - 20
-
-    def choose(self, send):
-        self.cursors[send.topic] += 1
-        return at_remainder(send.queues, as_int32(self.cursors[send.topic]))
-
-
-class NextQueueReplacesAnIsolatedBroker(Client):
-    def scan(self, send, cost):
-        start, queue = self.cursors[send.topic], super().scan(send, cost)
-        self.cursors[send.topic] = start + 1
-        return queue
-
-
-class EveryProcessStartsAtTheFirstQueue(Client):
-    def first_cursor(self): return 0
-
-
-# ---- Bugs in retries ----
-
-class NeverRetries(Client):
-    ATTEMPTS = 1
-
-
-class OneAttemptTooFew(NeverAvoidsABroker):
-    ATTEMPTS = 2
-
-
-class RetryStorm(Client):
-    ATTEMPTS = 50
-
-
-class RetryKeepsTheQueueId(NeverAvoidsABroker):
-    def choose(self, send):
-        queue = super().choose(send)
-        return queue._replace(id=(send.made or [queue])[0].id)
-
-    def scan(self, send, cost): return min(send.queues, key=cost) if send.made else super().scan(send, cost)
-
-
-class RetryTakesTheNextQueue(Client):
-    def choose(self, send): return self.scan(send, lambda queue: 0)
-
-
-class ThirdAttemptReturnsToTheFirstBroker(NeverAvoidsABroker):
-    def choose(self, send): return send.made[0] if len(send.made) == 2 else super().choose(send)
-
-
-class AvoidsQueuesInsteadOfBrokers(Client):
-    def choose(self, send): return self.scan(send, lambda queue: queue in send.made)
-
-
-class RetryPrefersTheFailedBroker(Client):
-    def choose(self, send): return self.scan(send, lambda queue: bool(send.made) and queue.broker != send.made[-1].broker)
-
-
-class NoRetryWithOneBroker(Client):
-    def retries(self, send, error): return len({queue.broker for queue in send.queues}) > 1 and super().retries(send, error)
-
-
-class NoRetryAfterBusy(Client):
-    def retries(self, send, error): return getattr(error, "code", None) != BUSY and super().retries(send, error)
-
-
-class RetriesOnlyRefusedConnections(Client):
-    def retries(self, send, error): return isinstance(error, ConnectionRefusedError) and super().retries(send, error)
-
-
-class SilentBrokerUsesUpTheTime(Client):
-    def retries(self, send, error): return not isinstance(error, TimeoutError) and super().retries(send, error)
-
-
-class IsolatedBrokersAreNoLastResort(Client):
-    def isolate(self, broker, seconds): super().isolate(broker, 30)
-
-    def choose(self, send): return send.made[-1] if send.made and all(map(self.is_isolated, send.queues)) else super().choose(send)
+def main(*bases):
+    import bugs  # registers its switches
+    if unknown := set(sys.argv[1:]) - set(SWITCHES):
+        sys.exit(f"there is no switch {unknown.pop()}. The switches are: {', '.join(SWITCHES)}")
+    type("Program", (*bases, *(SWITCHES[name] for name in sys.argv[1:]), Client), {})().run()
 
 
 if __name__ == "__main__":
-    if unknown := set(sys.argv[1:]) - set(SWITCHES):
-        sys.exit(f"client.py: there is no switch {unknown.pop()}. The switches are: {', '.join(SWITCHES)}")
-    type("Program", tuple(SWITCHES[name] for name in sys.argv[1:]) or (Client,), {})().run()
+    sys.modules["client"] = sys.modules[__name__]  # else bugs.py would load this file again
+    main()

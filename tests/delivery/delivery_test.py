@@ -1,0 +1,369 @@
+"""`sidestep check` accepts good clients, catches each planted bug in the right case, and blames no client for the machine.
+
+    delivery_test.py SIDESTEP PRODUCER [-k PATTERN]
+
+The tests mostly wait, so they all run at once.
+"""
+import concurrent.futures
+import glob
+import json
+import os
+import signal
+import subprocess
+import sys
+import time
+import unittest
+import xml.etree.ElementTree as xml
+
+HERE = os.path.dirname(os.path.abspath(__file__))
+sys.path.insert(0, os.path.join(HERE, "..", "check"))
+from running import ROOT, SIDESTEP, Scratch, content, eventually  # noqa: E402
+
+PRODUCER = sys.argv.pop(1)
+CASES = json.loads(content(os.path.join(ROOT, "src", "delivery", "cases.json")))
+TOO_BUSY = "the machine was too busy to judge"
+START, SEND = {"do": "start"}, {"do": "send", "count": 6, "expect": ["stored"]}
+
+# switch, case, requirement, grade, a part of the figures, options. The bugs that take longest come first.
+BUGS = [
+    # [DL-5, DL-6, DL-7, DL-17, DL-18]
+    ("isolates-for-ever", "recovers", "DL-5", "broken", "broker a gets nothing in 65 s"),
+    ("isolates-too-long", "recovers", "DL-5", "weak", "broker a gets a message after"),
+    ("stays-on-a-dead-broker", "all-down-one-back", "DL-6", "broken", "broker b gets nothing"),
+    ("gives-up-when-all-brokers-are-isolated", "all-down-one-back", "DL-6", "broken", "broker b gets nothing"),
+    ("list-is-never-replaced", "new-broker", "DL-7", "broken", "broker c gets nothing"),
+    ("only-new-brokers-count-as-a-change", "more-queues", "DL-7", "broken", "a new queue gets nothing"),
+    ("remembers-that-a-topic-had-no-queue", "new-topic", "DL-7", "broken", "broker a gets nothing"),
+    ("removed-queues-stay", "new-broker", "DL-7", "broken", "8 of 24 sends use the old route"),
+    ("keeps-a-dropped-connection", "dropped-connection", "DL-17", "weak", "broker a gets nothing"),
+    ("forgets-the-route-without-name-server", "name-server-down", "DL-18", "broken", "sends fail"),
+    # [DL-13, DL-14]
+    ("never-avoids-a-slow-broker", "one-slow", "DL-13", "weak", "of the throughput is lost"),
+    ("never-avoids-a-broker", "one-grey", "DL-13", "weak", "of the throughput is lost"),
+    ("copies-when-all-are-slow", "all-slow", "DL-14", "weak", "6 of 6 messages are stored twice"),
+    ("stores-twice", "burst", "DL-14", "broken", "200 of 200 messages are copied"),
+    # [DL-2, DL-3, DL-4]
+    ("impatient-with-slow-brokers", "all-slow", "DL-4", "weak", "6 of 6 sends fail"),
+    ("silent-broker-uses-up-the-time", "one-frozen", "DL-4", "weak", "1 of 18 sends fail"),
+    ("silent-broker-uses-up-the-time async", "burst-one-grey", "DL-4", "weak", "of 18 sends fail"),
+    ("isolated-brokers-are-no-last-resort", "rolling-restart", "DL-4", "weak", "of 16 sends fail"),
+    ("never-retries", "burst-one-killed", "DL-4", "broken", "of 36 sends fail"),
+    ("retry-takes-the-next-queue", "one-killed", "DL-4", "broken", "of 24 sends fail"),
+    ("avoids-queues-instead-of-brokers", "down-at-start", "DL-4", "broken", "of 24 sends fail"),
+    ("retry-prefers-the-failed-broker", "one-killed", "DL-4", "broken", "of 24 sends fail"),
+    ("third-attempt-returns-to-the-first-broker", "two-killed", "DL-2", "weak", "of 24 sends fail"),
+    ("one-attempt-too-few", "two-killed", "DL-2", "weak", "of 24 sends fail"),
+    ("no-retry-with-one-broker", "only-broker-blips", "DL-3", "weak", "1 of 1 sends fail"),
+    ("no-retry-after-busy", "one-busy", "DL-3", "weak", "of 24 sends fail"),
+    ("retries-only-refused-connections", "one-unavailable", "DL-3", "weak", "of 24 sends fail"),
+    ("retries-only-refused-connections", "one-resets", "DL-3", "weak", "of 18 sends fail"),
+    # [DL-1, DL-10, DL-12]
+    ("only-the-first-queue-of-each-broker", "healthy", "DL-1", "broken", "3 of 12 queues are used"),
+    ("always-the-first-queue", "healthy", "DL-1", "broken", "1 of 12 queues are used"),
+    ("one-cursor-for-all-topics", "healthy", "DL-1", "broken", "6 of 12 queues are used"),
+    ("counter-sticks", "healthy", "DL-1", "broken", "the fullest gets 100 %"),
+    ("negative-position-after-the-overflow", "healthy", "DL-1", "broken", "of 288 sends fail"),
+    ("room-for-twenty-four-queues", "many-queues", "DL-1", "broken", "24 of 40 queues are used"),
+    ("retry-keeps-the-queue-id", "fair-shares", "DL-1", "broken", "a queue that no route offers"),
+    ("sends-to-a-read-only-broker", "read-only", "DL-1", "broken", "12 of 36 sends go to a queue that no route offers"),
+    ("sends-to-a-slave", "master-missing", "DL-1", "broken", "a queue that no route offers"),
+    ("next-queue-replaces-an-isolated-broker", "fair-shares", "DL-12", "weak", "8 of 8 queues are used"),
+    ("every-process-starts-at-the-first-queue", "first-queue", "DL-10", "weak", "4 new processes start at 1 queue"),
+    # [DL-9]
+    ("key-is-ignored", "keys", "DL-9", "broken", "leave their key's queue"),
+    ("key-is-hashed-with-a-seed-of-the-process", "keys", "DL-9", "broken", "leave their key's queue"),
+    ("negative-hash-of-a-key", "keys", "DL-9", "broken", "of 16 sends fail"),
+    ("absolute-value-of-the-smallest-hash", "keys", "DL-9", "broken", "4 of 16 sends fail"),
+    ("order-of-the-route-decides-about-a-key", "keys-route-order", "DL-9", "weak", "8 of 8 messages leave their key's queue"),
+    # [DL-8, DL-11, DL-15]
+    ("empty-list-divides-by-zero", "no-queue", "DL-8", "broken", "4 of 4 errors are unclear"),
+    ("error-has-no-text", "all-frozen", "DL-8", "weak", "1 of 1 errors are unclear"),
+    ("error-is-reported-as-stored", "all-unavailable", "DL-11", "broken", "4 of 4 sends say ok, but are not stored"),
+    ("stored-is-reported-as-error", "answer-lost", "DL-11", "broken", "1 of 1 sends fail, but were confirmed"),
+    ("ok-without-storing", "burst", "DL-11", "broken", "1 of 200 sends say ok, but are not stored"),
+    ("two-results", "burst", "DL-11", "broken", "1 of 200 sends have several results"),
+    ("retry-storm", "all-unavailable", "DL-15", "broken", "4 of 4 sends make more than 15 attempts"),
+    # [DL-16]
+    ("never-retries always-the-first-queue never-avoids-a-broker", "down-at-start", "DL-16", "broken", "fails each of its first 6 sends"),
+    ("empty-list-hangs", "no-queue", "DL-16", "broken", "gives no answer within 15.0 s", "--timeout", "15"),
+    ("hangs async", "burst", "DL-16", "broken", "gives no answer within 15.0 s", "--timeout", "15"),
+    ("empty-list-ends-the-process", "no-queue", "DL-16", "broken", "exited with 1"),
+    ("crashes", "burst", "DL-16", "broken", "ended by signal 9"),
+    ("closes-stdout", "burst", "DL-16", "broken", "closed its stdout"),
+    ("floods", "burst", "DL-16", "broken", "wrote more than 16 MiB"),
+    ("fills-the-memory", "burst", "DL-16", "broken", "used more than 80 MiB", "--memory-limit", "80"),
+]
+
+
+def client(*switches):
+    return ["--", sys.executable, "-B", "-S", os.path.join(HERE, "surroundings.py"), *switches]
+
+
+def grpc_client(*switches):
+    return ["--", "/usr/bin/python3", "-B", os.path.join(HERE, "grpc_client.py"), *switches]  # Debian's Python has Debian's modules
+
+
+def only(*cases):
+    return [word for case in cases for word in ("--only", case)]
+
+
+class Checking(Scratch):
+    def path(self, name):
+        return os.path.join(self.folder, name)
+
+    def write(self, name, text):
+        with open(self.path(name), "w", encoding="utf-8") as stream:
+            stream.write(text)
+        return self.path(name)
+
+    def own_case(self, *steps, **members):
+        return ["--cases", self.write("own.json", json.dumps([{"id": "own", "title": "own", "requirement": "DL-4", "steps": steps, **members}]))]
+
+    def start(self, *arguments):
+        """Each process that the check starts inherits SCRATCH."""
+        process = self.enterContext(subprocess.Popen([SIDESTEP, "check", "--junit", self.path("junit.xml"), *arguments], text=True,
+                                                     stdout=subprocess.PIPE, stderr=subprocess.PIPE, env=os.environ | {"SCRATCH": self.folder}))
+        self.addCleanup(process.kill)
+        return process
+
+    def processes(self):
+        found = []
+        for file in glob.glob("/proc/[0-9]*/environ"):
+            try:
+                with open(file, "rb") as stream:
+                    if f"SCRATCH={self.folder}".encode() in stream.read().split(b"\0"):
+                        found.append(int(file.split("/")[2]))
+            except OSError:
+                pass  # it has ended, or belongs to another user
+        return found
+
+    def once(self, *arguments):
+        process = self.start(*arguments)
+        self.out, self.err = process.communicate(timeout=600)
+        self.assertTrue(eventually(lambda: not self.processes()), "a process is left behind")
+        return process.returncode
+
+    def verdicts(self):
+        return {case.get("name"): {one.get("name"): one.get("value") for one in case.iter("property")}
+                for case in xml.parse(self.path("junit.xml")).iter("testcase")}
+
+    def check(self, code, *arguments):
+        """Runs the check until the machine lets it judge, and returns the verdicts."""
+        for _ in range(4):
+            got = self.once(*arguments)
+            if "too busy for some cases" not in self.out:
+                break
+        self.assertEqual(got, code, self.out + self.err)
+        return self.verdicts()
+
+    def expect_good(self, *arguments, protocol="remoting", not_judged=()):
+        verdicts = self.check(0, *arguments)
+        self.assertEqual({name: (one["grade"], one["protocol"]) for name, one in verdicts.items()},
+                         {name: ("not judged" if name in not_judged else "good", protocol) for name in verdicts}, self.out)
+        return verdicts
+
+    def expect_caught(self, program, case, requirement, grade, figures, *options):
+        verdict = self.check(1, "--only", case, *options, *program)[case]
+        self.assertEqual((verdict["requirement"], verdict["grade"]), (requirement, grade), self.out)
+        self.assertIn(figures, verdict["figures"])
+
+    def expect_refused(self, words, *arguments):
+        self.assertEqual(self.once(*arguments), 2, self.out + self.err)
+        self.assertIn(words, self.err)
+        self.assertEqual(self.out, "")
+
+
+class Bugs(Checking):
+    def test_grpc_retry_takes_the_next_queue(self):
+        self.expect_caught(grpc_client("retry-takes-the-next-queue"), "one-killed", "DL-4", "broken", "of 24 sends fail")
+
+    def test_grpc_always_one_broker(self):
+        self.expect_caught(grpc_client("always-the-first-queue"), "healthy", "DL-1", "broken", "1 of 3 brokers are used")
+
+    def test_grpc_with_tls_no_retry_after_busy(self):
+        self.expect_caught(grpc_client("tls", "no-retry-after-busy"), "one-busy", "DL-3", "weak", "of 24 sends fail")
+
+
+for number, (switches, *row) in enumerate(BUGS):
+    setattr(Bugs, f"test_{number:02}_{switches}_in_{row[0]}".replace("-", "_").replace(" ", "_"),
+            lambda self, switches=switches, row=row: self.expect_caught(client(*switches.split()), *row))
+
+
+class AllGood(Checking):
+    TROUBLES = only("one-killed", "one-frozen", "one-busy", "one-resets", "dropped-connection", "no-queue", "keys")
+
+    def expect_good_in_every_case(self, *arguments, **more):
+        self.assertEqual(list(self.expect_good(*arguments, **more)), [case["id"] for case in CASES])
+
+    def test_our_producer(self):
+        self.expect_good_in_every_case("--", PRODUCER)
+
+    def test_our_producer_with_async_sends(self):
+        self.expect_good_in_every_case("--", PRODUCER, "--async")
+
+    def test_the_plain_client(self):
+        self.expect_good_in_every_case(*client())
+
+    def test_random_queues_answers_in_any_order_and_logs_on_stdout(self):
+        self.expect_good_in_every_case(*client("random-queues", "async", "logs-on-stdout"))
+
+    def test_grpc(self):
+        self.expect_good_in_every_case(*grpc_client(), protocol="gRPC", not_judged=[case["id"] for case in CASES if "about_queues" in case])
+
+    def test_grpc_with_tls(self):
+        self.expect_good(*self.TROUBLES, *grpc_client("tls"), protocol="gRPC")
+
+    def test_the_binary_header_on_the_vip_port(self):
+        self.expect_good(*self.TROUBLES, *client("binary-header", "vip-port"))
+
+    def test_tls(self):
+        self.expect_good(*self.TROUBLES, *client("tls"))
+
+    def test_a_client_without_keys(self):
+        self.expect_good(*only("keys", "one-killed"), *client("no-keys"), not_judged=["keys"])
+        self.assertIn("this client has no keys", self.out)
+
+    def test_garbage_hurts_no_server(self):
+        self.expect_good(*self.own_case(START, SEND, SEND), *client("writes-garbage"))
+
+
+class NoFalseAlarms(Checking):
+    def test_a_failure_that_does_not_repeat_is_only_mentioned(self):
+        self.assertIn("once, and not again: 1 of 6 sends fail", self.expect_good(*self.own_case(START, SEND), *client("fails-in-the-first-play"))["own"]["figures"])
+
+    def test_the_warm_up_is_not_judged(self):
+        self.expect_good(*self.own_case(START | {"warm_up": 15}, SEND), *client("ok-without-storing"))
+
+    def test_a_program_that_waits_for_a_processor_is_not_judged(self):
+        self.assertEqual(self.once(*self.own_case(START, SEND | {"expect": ["quick"]}), *client("is-starved")), 2, self.out + self.err)
+        self.assertEqual(self.verdicts()["own"]["figures"], TOO_BUSY)
+
+    def test_servers_that_stand_still_do_not_count_against_the_program(self):
+        self.assertEqual(self.once("--allow-skips", *self.own_case(START, SEND), *client("stops-the-check")), 0, self.out + self.err)
+        self.assertEqual(self.verdicts()["own"]["figures"], TOO_BUSY)
+
+
+class Command(Checking):
+    def test_each_report_explains_the_failure(self):
+        self.check(1, *only("one-killed", "keys"), "--markdown", self.path("md"), "--html", self.path("html"), *client("retry-takes-the-next-queue"))
+        suite = xml.parse(self.path("junit.xml")).find("testsuite")
+        self.assertEqual([suite.get(name) for name in ("tests", "failures", "skipped")], ["2", "1", "0"])
+        for report in self.out, suite.findtext("testcase[@name='one-killed']/failure"), content(self.path("md")), content(self.path("html")):
+            for words in "Broker a is killed", "of 24 sends fail", "Connection refused", "Required by DL-4: no send fails", "retry at another broker":
+                self.assertIn(words, report)
+        for report in self.out, content(self.path("md")), content(self.path("html")):
+            self.assertIn("1 good, 0 weak, 1 broken", report)
+        self.assertIn("2 of 2: ", self.err)
+
+    def test_texts_of_the_program_do_not_damage_a_report(self):
+        self.check(1, "--only", "one-killed", "--markdown", self.path("md"), "--html", self.path("html"), *client("hostile-texts", "never-retries"))
+        for report in self.out, content(self.path("md")), content(self.path("html")), content(self.path("junit.xml")):
+            self.assertRegex(report, "log: .*hacked")
+            self.assertNotRegex(report, "[\0-\x08\x0b-\x1f\ufffe]")
+        self.assertNotRegex(content(self.path("html")), "<script|<img")
+        self.assertNotIn("<", "".join(row for row in content(self.path("md")).splitlines() if row.startswith("|")))
+
+    def test_a_crash_costs_only_its_own_case(self):
+        verdicts = self.check(1, *only("no-queue", "one-killed"), *client("empty-list-ends-the-process"))
+        self.assertEqual({name: one["grade"] for name, one in verdicts.items()}, {"no-queue": "broken", "one-killed": "good"})
+        self.assertIn("log: no queue", self.out)
+
+    def test_a_crash_before_the_first_send(self):
+        case = self.own_case({"do": "state", "servers": ["name-server"], "state": "killed"}, START | {"warm_up": 0}, {"do": "wait", "ms": 60000}, SEND)
+        self.assertEqual(self.check(1, *case, "--html", self.path("html"), *client("needs-a-route-to-start"))["own"]["requirement"], "DL-16")
+
+    def test_known_failures(self):
+        known = ["--known-failures", self.write("known", "# a comment\n\n  one-busy  # why\n")]
+        self.check(0, "--only", "one-busy", *known, *client("never-retries"))
+        self.assertIn("weak (known)", self.out)
+        self.assertIn("<skipped", content(self.path("junit.xml")))
+        self.check(1, *only("one-busy", "one-killed"), *known, *client("never-retries"))
+        self.check(1, "--only", "one-busy", *known, *client())
+        for report in self.out, content(self.path("junit.xml")):
+            self.assertIn("one-busy is good now; remove it", report)
+
+    def test_a_saved_failure_fails_until_the_bug_is_fixed(self):
+        self.check(1, *only("one-busy", "keys"), "--out", self.path("saved"), *client("no-retry-after-busy"))
+        self.assertEqual(os.listdir(self.path("saved")), ["one-busy.json"])
+        self.assertEqual(self.check(1, "--cases", self.path("saved"), *client("no-retry-after-busy"))["one-busy"]["requirement"], "DL-3")
+        self.assertEqual(list(self.expect_good("--cases", self.path("saved"), *client())), ["one-busy"])
+
+    def test_random_cases_find_a_bug_and_shrink_it(self):
+        [verdict] = self.check(1, "--random", "300", "--jobs", "8", "--out", self.path("saved"), *client("no-retry-after-busy")).values()
+        self.assertEqual(verdict["requirement"], "DL-4")
+        [[case]] = [json.loads(content(file)) for file in glob.glob(self.path("saved/*"))]
+        self.assertEqual([step["state"] for step in case["steps"] if step["do"] == "state"], ["busy", "healthy"])
+
+    def test_random_cases_leave_out_a_known_failure(self):
+        self.expect_good("--random", "1", "--jobs", "8", "--known-failures", self.write("known", "one-busy"), *client("no-retry-after-busy"))
+
+    def test_random_cases_accept_the_plain_client(self):
+        self.expect_good("--random", "20", "--seed", "7", "--jobs", "8", *client())
+        self.assertIn("random-7-7 is ", self.err)
+
+    def test_wrong_options(self):
+        for words, *options in [("there is no case nothing. The cases are: healthy", "--only", "nothing"),
+                                ("--known-failures: there is no case typo", "--known-failures", self.write("known", "typo")),
+                                ("--jobs", "--jobs", "0"), ("--random", "--random", "0"), ("--seed requires --random", "--seed", "1"),
+                                ("excludes", "--random", "1", "--only", "keys"), ("excludes", "--only", "keys", "--profile", "strict"),
+                                ("leave it out", "--profile", "delivery"), ("need --profile", "--line-limit", "1"),
+                                ("name the same file", "--html", self.path("junit.xml")), ("gone", "--cases", self.path("gone")),
+                                ("known", "--out", self.path("known/saved"))]:
+            with self.subTest(options):
+                self.expect_refused(words, *options, *client())
+
+    def test_invalid_case_files(self):
+        state = {"do": "state", "servers": ["a"], "state": "killed"}
+        for words, *steps in [("needs a step start, and later a step send", SEND, START), ("needs a step start", START),
+                              ("must be start, state, route, wait or send", {"do": "dance"}), ("colour", START | {"colour": 1}),
+                              ("count: must be from 1 to 10000", SEND | {"count": 0}), ("grade: must be weak or broken", SEND | {"grade": "good"}),
+                              ("only one of at_once, seconds and until", SEND | {"at_once": True, "seconds": 1}),
+                              ("topics: needs 1 to 40 letters", SEND | {"topics": ["two words"]}), ("topics: must not be empty", SEND | {"topics": []}),
+                              ('"d" is not one of the brokers', state | {"servers": ["d"]}), ("once: needs a state", state | {"once": True}),
+                              ("has a twice", {"do": "route", "brokers": [{"broker": "a"}] * 2})]:
+            with self.subTest(words):
+                self.expect_refused(words, *self.own_case(*steps), *client())
+                self.assertIn("own.json: ", self.err)
+        self.expect_refused("id: needs 1 to 40 letters", *self.own_case(START, SEND, id="../outside"), *client())
+        self.expect_refused("none is not in spec/delivery.md", *self.own_case(START, SEND, requirement="none"), *client())
+        for words, text in ("add --profile", "{}"), ("have no case", "[]"), ("own.json", "[{"), ("another case has this id", json.dumps(CASES[:1] * 2)):
+            self.expect_refused(words, "--cases", self.write("own.json", text), *client())
+
+    def test_a_program_that_never_works(self):
+        self.expect_refused("no-such-program: command not found", "--", "no-such-program")
+        self.expect_refused("a module is missing", "--", "sh", "-c", "echo a module is missing >&2; exit 3")
+        self.assertIn("exited with 3", self.err)
+        self.expect_refused("flush its output", "--timeout", "1", "--", "sleep", "100")
+        self.expect_refused("says ok, but no broker has the message", "--", "sh", "-c", "while read t b; do echo ok $b; done")
+        self.expect_refused("wrong address", "--", "sh", "-c", "while read t b; do echo error $b wrong address; done")
+        self.assertIn("It looked up no route at NAMESRV_ADDR", self.err)
+
+    def test_children_end_with_their_case(self):
+        self.expect_good("--only", "one-killed", *client("leaves-children"))
+
+    def test_no_process_outlives_an_interrupted_check(self):
+        for number in signal.SIGINT, signal.SIGTERM, signal.SIGKILL:
+            process = self.start(*self.own_case(START, SEND | {"seconds": 100}), *client("leaves-children"))
+            while process.poll() is None and not os.path.exists(self.path("is-running")):
+                time.sleep(0.2)
+            os.remove(self.path("is-running"))
+            self.assertGreaterEqual(len(self.processes()), 4, "the check, the program and two children")
+            process.send_signal(number)
+            self.assertEqual(process.wait(30), -number)
+            self.assertTrue(eventually(lambda: not self.processes()), f"a process is left behind after {number.name}")
+
+
+class AllAtOnce(unittest.TextTestRunner):
+    def run(self, test):
+        tests = [one for of_a_class in test for one in of_a_class]
+
+        def run_all(result):
+            with concurrent.futures.ThreadPoolExecutor(len(tests)) as threads:
+                for one in tests:
+                    threads.submit(one, result)
+                    time.sleep(0.6)  # too many starts at once would make the machine too busy to judge
+        return super().run(run_all)
+
+
+if __name__ == "__main__":
+    unittest.main(testRunner=AllAtOnce)

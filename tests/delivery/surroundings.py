@@ -1,0 +1,93 @@
+"""client.py with switches that attack the check or disturb its machine: surroundings.py [SWITCH…]"""
+import contextlib
+import os
+import random
+import signal
+import socket
+import struct
+import threading
+import time
+
+from bugs import Accident
+from client import Client, Failed, main
+
+MARKUP = "<script>document.title='hacked'</script><img src=x onerror=alert(1)> ]]> | ``` </pre></details> & \"'"
+
+
+class HostileTexts(Client):
+    def give_up(self, error):
+        os.write(2, b"log " + MARKUP.encode() + b" \x1b[2J \x00 \xff\xc3 " + b"w" * 150 + b"\n")
+        raise Failed(MARKUP + " \x1b[31m \x07 \ufffe")
+
+
+class LeavesChildren(Accident):
+    """One child stays in the process group, and one leaves it."""
+
+    def run(self):
+        for leaves in False, True:
+            if os.fork() == 0:
+                if leaves:
+                    os.setsid()
+                time.sleep(100)
+                os._exit(0)
+        super().run()
+
+    def accident(self, send):
+        with open(os.path.join(os.environ["SCRATCH"], "is-running"), "w", encoding="utf-8"):
+            super().accident(send)
+
+
+class NeedsARouteToStart(Client):
+    def run(self):
+        self.look_up("TopicTest")
+        super().run()
+
+
+class WritesGarbage(Accident):
+    """Each server gets bytes that begin like each protocol, on connections of their own."""
+
+    def accident(self, send):
+        noise = random.Random(1).randbytes
+        frames = [struct.pack(">II", 4 + len(header), form << 24 | len(header)) + header for form in (0, 1, 7)
+                  for header in (b"", b"{}", b"[" * 5000, b'{"code":310,"opaque":1,"flag":0}', noise(40))]
+        starts = [b"\x16\x03\x01", b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n", b"POST / HTTP/1.1\r\n\r\n", b"\xff" * 4, b"\0" * 4, b"\0\xff\xff\xff"]
+        for address in {os.environ["NAMESRV_ADDR"], *(queue.address for queue in self.queues(send.topic))}:
+            for garbage in [b"", *frames, *starts, *(start + noise(300) for start in starts)]:
+                with socket.create_connection(address.split(":")) as connection, contextlib.suppress(OSError):
+                    connection.sendall(garbage)
+        super().accident(send)
+
+
+class IsStarved(Accident):
+    """The send needs a processor, and another process has it for two seconds."""
+
+    def accident(self, send):
+        os.sched_setaffinity(0, {min(os.sched_getaffinity(0))})
+        until = time.monotonic() + 2
+        is_rival = os.fork() == 0
+        os.nice(0 if is_rival else 19)
+        while time.monotonic() < until:
+            pass
+        if is_rival:
+            os._exit(0)
+        super().accident(send)
+
+
+class StopsTheCheck(Accident):
+    """The servers stand still for longer than an attempt waits. So the client stores a copy, although no broker is in trouble."""
+
+    def accident(self, send):
+        os.kill(os.getppid(), signal.SIGSTOP)
+        threading.Timer(self.PATIENCE + 0.5, os.kill, (os.getppid(), signal.SIGCONT)).start()
+        super().accident(send)
+
+
+class FailsInTheFirstPlay(Accident):
+    def accident(self, send):
+        with contextlib.suppress(FileExistsError):
+            os.mkdir(os.path.join(os.environ["SCRATCH"], "has-failed"))
+            raise Failed("bad luck")
+        super().accident(send)
+
+
+main()
