@@ -1,16 +1,16 @@
 # Checks a RocketMQ client in GitHub Actions: docs/test-your-client.md
 # This file is untested: GitHub has never run it.
 name: sidestep
-description: Check how a RocketMQ client chooses queues and steers around sick brokers
+description: Check how a RocketMQ client copes with sick brokers
 inputs:
-  adapter:
-    description: the command that starts your adapter
+  command:
+    description: the command that starts your program, or your adapter
     required: true
   profile:
-    description: what the client is compared with
-    default: delivery
+    description: for an adapter, what the client is compared with, such as strict
+    default: ""
   options:
-    description: more options for `sidestep check`, such as --allow-skips
+    description: more options for `sidestep check`, such as --known-failures known.txt
     default: ""
   version:
     description: a release of sidestep. Needed if you use this action by a branch or a commit
@@ -20,7 +20,7 @@ runs:
   steps:
     - shell: bash
       env:
-        ADAPTER: ${{ inputs.adapter }}
+        COMMAND: ${{ inputs.command }}
         PROFILE: ${{ inputs.profile }}
         OPTIONS: ${{ inputs.options }}
         REPOSITORY: ${{ github.action_repository }}
@@ -29,7 +29,6 @@ runs:
       run: |
         gh release download "$VERSION" --repo "$REPOSITORY" --pattern "*-linux-$(uname -m).tar.gz" --dir "$RUNNER_TEMP" --clobber
         tar -xzf "$RUNNER_TEMP"/sidestep-*.tar.gz --strip-components=1 -C "$RUNNER_TEMP"
-        check() { "$RUNNER_TEMP/bin/sidestep" check --profile "$PROFILE" "$@" -- sh -c "$ADAPTER"; }
-        if ls sidestep-failures/*.json 2>/dev/null; then check $OPTIONS --cases sidestep-failures; fi
-        if [ "$PROFILE" = delivery ]; then OPTIONS="$OPTIONS --out sidestep-failures"; fi
-        check $OPTIONS
+        check() { "$RUNNER_TEMP/bin/sidestep" check ${PROFILE:+--profile "$PROFILE"} $OPTIONS "$@" -- sh -c "$COMMAND"; }
+        if ls sidestep-failures/*.json 2>/dev/null; then check --cases sidestep-failures; fi
+        if [ -n "$PROFILE" ]; then check; else check --out sidestep-failures --markdown "$GITHUB_STEP_SUMMARY"; fi

@@ -108,7 +108,7 @@ Measure start_elsewhere(const Sends& all) {
 /// [DL-8]
 bool is_runtime_error(const Sent& send) {
   static const std::regex kWords(
-      "divi\\w+ by zero|/ by zero|ZeroDivision|index ?(out|error)|null ?pointer|nil pointer|NoneType|TypeError|panic", std::regex::icase);
+      "by zero|divisor of zero|ZeroDivision|properties of (undefined|null)|index ?(out|error)|null ?pointer|nil pointer|NoneType|TypeError|panic", std::regex::icase);
   return has_failed(send) && (send.error.empty() || std::regex_search(send.error, kWords));
 }
 
@@ -134,6 +134,7 @@ class Judge {
       return {Grade::not_judged, "the program sends no message with a key: " + keyed.front()->error};
     std::vector<Finding> findings = of_every_send();
     std::erase_if(findings, [](const Finding& finding) { return finding.measure.witnesses.empty(); });
+    if (record_.sends.empty()) return {Grade::broken, "the program " + record_.fault, "DL-16", "before its first send"};
     if (!record_.fault.empty())  // [DL-16]
       findings.push_back({{"the program " + record_.fault, {&record_.sends.back()}}, Grade::broken, "DL-16"});
     else

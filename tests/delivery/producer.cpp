@@ -3,7 +3,7 @@
 #include <iostream>
 #include <sstream>
 
-#include "net/producer.h"
+#include <sidestep/net/producer.h>
 
 int main(int argc, char**) {
   using namespace sidestep::net;

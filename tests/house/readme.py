@@ -4,7 +4,7 @@ Fenced `sh` blocks run one after the other with bash, in ROOT, with FOLDER first
 is not run here: .ci/run has a stage for each of its commands.
 
 A fenced `text` block is the output of the `sh` block before it, or a part of the output. Runs of blanks count as one, empty lines do not count. In a
-line `…` stands for any characters but blanks; a line `…` alone stands for any lines. A fenced `cpp FILE` block is that file; `cpp FILE part` is some of its
+line `…` stands for any characters but blanks; a line `…` alone stands for any lines. A fenced `cpp FILE` block is that file, as in the other LANGUAGES; `cpp FILE part` is some of its
 lines, which may be indented there. Every block has a mark, so that none is overlooked; `plain` marks what is neither code nor output.
 """
 import argparse
@@ -14,6 +14,7 @@ import subprocess
 import sys
 
 FENCE = re.compile(r"^```([^\n]*)\n(.*?)^```$", re.MULTILINE | re.DOTALL)
+LANGUAGES = ("cpp", "go", "java", "js", "python", "rust")
 
 
 def pattern_of(line):
@@ -65,8 +66,8 @@ def check(root, path, page):
         elif kind == "text" and commands:
             missing = first_missing(content, output) if output is not None else None
             complaints += [f"does not print '{missing}' there:\n{commands}{output}"] if missing else []
-        elif kind == "cpp" and not is_file(root, marks, content):
-            complaints.append(f"a block of cpp that is not the file {' '.join(marks)}: {content.strip()[:60]}")
+        elif kind in LANGUAGES and not is_file(root, marks, content):
+            complaints.append(f"a block of {kind} that is not the file {' '.join(marks)}: {content.strip()[:60]}")
         elif kind in ("", "text"):
             complaints.append(f"a block {'without a mark' if kind == '' else 'of output without a command before it'}: {content.strip()[:60]}")
     return complaints
