@@ -203,7 +203,7 @@ class SendsToAReadOnlyBroker(Client):
     def is_writable(self, data): return True
 
 
-class SendsToASlave(Client):
+class SendsToASlave(NeverAvoidsABroker):
     def master(self, addresses): return min(addresses.values())
 
 

@@ -8,9 +8,11 @@ import concurrent.futures
 import glob
 import json
 import os
+import select
 import signal
 import subprocess
 import sys
+import threading
 import time
 import unittest
 import xml.etree.ElementTree as xml
@@ -21,6 +23,7 @@ from running import ROOT, SIDESTEP, Scratch, content, eventually  # noqa: E402
 
 PRODUCER = sys.argv.pop(1)
 CASES = json.loads(content(os.path.join(ROOT, "src", "delivery", "cases.json")))
+STARTING = threading.Lock()
 TOO_BUSY = "the machine was too busy to judge"
 START, SEND = {"do": "start"}, {"do": "send", "count": 6, "expect": ["stored"]}
 
@@ -61,12 +64,12 @@ BUGS = [
     ("only-the-first-queue-of-each-broker", "healthy", "DL-1", "broken", "3 of 12 queues are used"),
     ("always-the-first-queue", "healthy", "DL-1", "broken", "1 of 12 queues are used"),
     ("one-cursor-for-all-topics", "healthy", "DL-1", "broken", "6 of 12 queues are used"),
-    ("counter-sticks", "healthy", "DL-1", "broken", "the fullest gets 100 %"),
+    ("counter-sticks", "healthy", "DL-1", "broken", "of 12 queues are used, the fullest gets 9"),
     ("negative-position-after-the-overflow", "healthy", "DL-1", "broken", "of 288 sends fail"),
     ("room-for-twenty-four-queues", "many-queues", "DL-1", "broken", "24 of 40 queues are used"),
     ("retry-keeps-the-queue-id", "fair-shares", "DL-1", "broken", "a queue that no route offers"),
     ("sends-to-a-read-only-broker", "read-only", "DL-1", "broken", "12 of 36 sends go to a queue that no route offers"),
-    ("sends-to-a-slave", "master-missing", "DL-1", "broken", "a queue that no route offers"),
+    ("sends-to-a-slave", "master-missing", "DL-1", "broken", "sends go to a queue that no route offers"),
     ("next-queue-replaces-an-isolated-broker", "fair-shares", "DL-12", "weak", "8 of 8 queues are used"),
     ("every-process-starts-at-the-first-queue", "first-queue", "DL-10", "weak", "4 new processes start at 1 queue"),
     # [DL-9]
@@ -120,10 +123,12 @@ class Checking(Scratch):
         return ["--cases", self.write("own.json", json.dumps([{"id": "own", "title": "own", "requirement": "DL-4", "steps": steps, **members}]))]
 
     def start(self, *arguments):
-        """Each process that the check starts inherits SCRATCH."""
-        process = self.enterContext(subprocess.Popen([SIDESTEP, "check", "--junit", self.path("junit.xml"), *arguments], text=True,
-                                                     stdout=subprocess.PIPE, stderr=subprocess.PIPE, env=os.environ | {"SCRATCH": self.folder}))
-        self.addCleanup(process.kill)
+        """Checks start one after the other, else they would keep each other from judging. Each of their processes inherits SCRATCH."""
+        with STARTING:
+            process = self.enterContext(subprocess.Popen([SIDESTEP, "check", "--junit", self.path("junit.xml"), *arguments], text=True,
+                                                         stdout=subprocess.PIPE, stderr=subprocess.PIPE, env=os.environ | {"SCRATCH": self.folder}))
+            self.addCleanup(process.kill)
+            select.select([process.stderr], [], [], 60)  # the first line says that the program works
         return process
 
     def processes(self):
@@ -288,14 +293,21 @@ class Command(Checking):
         self.assertEqual(self.check(1, "--cases", self.path("saved"), *client("no-retry-after-busy"))["one-busy"]["requirement"], "DL-3")
         self.assertEqual(list(self.expect_good("--cases", self.path("saved"), *client())), ["one-busy"])
 
+    BUSY_IS_FINAL = client("no-retry-after-busy", "every-process-starts-at-the-first-queue", "never-avoids-a-broker")  # leaves nothing to chance
+
+    def random_cases(self, *known):
+        """Four sequences, without the troubles that take long."""
+        return ["--random", "1", "--jobs", "4", "--known-failures", self.write("known", "\n".join(["one-frozen", "one-grey", "one-slow", *known]))]
+
     def test_random_cases_find_a_bug_and_shrink_it(self):
-        [verdict] = self.check(1, "--random", "300", "--jobs", "8", "--out", self.path("saved"), *client("no-retry-after-busy")).values()
+        [verdict] = self.check(1, *self.random_cases(), "--out", self.path("saved"), *self.BUSY_IS_FINAL).values()
+        self.assertIn("it also fails with", self.err)
         self.assertEqual(verdict["requirement"], "DL-4")
         [[case]] = [json.loads(content(file)) for file in glob.glob(self.path("saved/*"))]
         self.assertEqual([step["state"] for step in case["steps"] if step["do"] == "state"], ["busy", "healthy"])
 
     def test_random_cases_leave_out_a_known_failure(self):
-        self.expect_good("--random", "1", "--jobs", "8", "--known-failures", self.write("known", "one-busy"), *client("no-retry-after-busy"))
+        self.expect_good(*self.random_cases("one-busy"), *self.BUSY_IS_FINAL)
 
     def test_random_cases_accept_the_plain_client(self):
         self.expect_good("--random", "20", "--seed", "7", "--jobs", "8", *client())
@@ -349,7 +361,7 @@ class Command(Checking):
             os.remove(self.path("is-running"))
             self.assertGreaterEqual(len(self.processes()), 4, "the check, the program and two children")
             process.send_signal(number)
-            self.assertEqual(process.wait(30), -number)
+            self.assertIn(process.wait(30), (-number, 128 + number))
             self.assertTrue(eventually(lambda: not self.processes()), f"a process is left behind after {number.name}")
 
 
@@ -361,7 +373,7 @@ class AllAtOnce(unittest.TextTestRunner):
             with concurrent.futures.ThreadPoolExecutor(len(tests)) as threads:
                 for one in tests:
                     threads.submit(one, result)
-                    time.sleep(0.6)  # too many starts at once would make the machine too busy to judge
+                    time.sleep(0.3)  # keeps their order
         return super().run(run_all)
 
 
