@@ -189,10 +189,7 @@ std::string in_words(const SetState& set) {
 
 std::string in_words(const SetRoute& route) {
   std::vector<std::string> brokers;
-  for (const RouteEntry& entry : route.brokers) {
-    const char* role = entry.role == Role::read_only ? ", read-only" : entry.role == Role::slave ? ", only a slave" : "";
-    brokers.push_back(entry.broker + " (" + check::counted(static_cast<std::size_t>(entry.queues), "queue") + role + ")");
-  }
+  for (const RouteEntry& entry : route.brokers) brokers.push_back(entry.broker + " (" + describe(entry) + ")");
   return "The route" + (route.topics == SetRoute{}.topics ? "" : " of " + check::join(route.topics, ", ")) + " has " +
          (brokers.empty() ? "no broker" : check::join(brokers, ", ")) + ".";
 }
@@ -266,6 +263,11 @@ std::string describe(State state) {
     case State::loses_answers: return "stores a message, and closes the connection instead of answering";
   }
   return "";
+}
+
+std::string describe(const RouteEntry& entry) {
+  const char* role = entry.role == Role::read_only ? ", read-only" : entry.role == Role::slave ? ", only a slave" : "";
+  return check::counted(static_cast<std::size_t>(entry.queues), "queue") + role;
 }
 
 std::string describe(const Step& step) {

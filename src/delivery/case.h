@@ -90,6 +90,7 @@ std::string word(State state);
 std::string word(Grade grade);
 /// Completes "broker a …".
 std::string describe(State state);
+std::string describe(const RouteEntry& entry);
 std::string describe(const Step& step);
 /// "3.0 s"
 std::string in_seconds(Millis time);

@@ -54,6 +54,8 @@ Check::Check(CheckOptions options) : options_(std::move(options)) {
   is_grpc_ = record.is_grpc;
   const Sent& last = record.sends.back();
   if (last.is_ok && std::ranges::any_of(last.attempts, &Attempt::is_stored)) return;
+  if (record.is_fault_slowness && last.answers == 0 && was_held_up(record, last))
+    throw ProgramError("the machine is too busy: the program " + record.fault + ". Stop other programs, or raise --timeout");
   const std::string hint = last.answers > 0
                                ? ""
                                : "\nIt must read lines `TOPIC BODY [KEY]`, answer `ok BODY` or `error BODY TEXT`, and flush its "

@@ -96,19 +96,25 @@ Measure keep_their_queue(const Sends& sends, const Sends& all) {
   return count_of(sends, has_moved, "messages leave their key's queue");
 }
 
-/// [DL-10] `all` has the first send of each process.
-Measure start_elsewhere(const Sends& all) {
-  const Sends arrived = those(all, [](const Sent& send) { return !send.attempts.empty(); });
+/// [DL-10] Only here the warm-up counts.
+Measure start_elsewhere(const std::vector<Sent>& all) {
+  Sends first;  // of each process
   std::set<QueueName> queues;
-  for (const Sent* send : arrived) queues.insert(send->attempts.front().queue);
-  return {std::to_string(arrived.size()) + " new processes start at " + check::counted(queues.size(), "queue"),
-          queues.size() == 1 && arrived.size() == all.size() ? arrived : Sends{}};
+  for (const Sent& send : all) {
+    if (send.attempts.empty() || (!first.empty() && first.back()->process == send.process)) continue;
+    first.push_back(&send);
+    queues.insert(send.attempts.front().queue);
+  }
+  return {std::to_string(first.size()) + " new processes start at " + check::counted(queues.size(), "queue"),
+          queues.size() == 1 && first.size() > 1 ? first : Sends{}};
 }
 
 /// [DL-8]
 bool is_runtime_error(const Sent& send) {
   static const std::regex kWords(
-      "by zero|divisor of zero|ZeroDivision|properties of (undefined|null)|index ?(out|error)|null ?pointer|nil pointer|NoneType|TypeError|panic", std::regex::icase);
+      "by zero|divisor of zero|ZeroDivision|properties of (undefined|null)|index ?(out|error)|null ?pointer|nil "
+      "pointer|NoneType|TypeError|panic",
+      std::regex::icase);
   return has_failed(send) && (send.error.empty() || std::regex_search(send.error, kWords));
 }
 
@@ -136,7 +142,7 @@ class Judge {
     std::erase_if(findings, [](const Finding& finding) { return finding.measure.witnesses.empty(); });
     if (record_.sends.empty()) return {Grade::broken, "the program " + record_.fault, "DL-16", "before its first send"};
     if (!record_.fault.empty())  // [DL-16]
-      findings.push_back({{"the program " + record_.fault, {&record_.sends.back()}}, Grade::broken, "DL-16"});
+      findings.push_back({{"the program " + record_.fault, {&unanswered_send()}}, Grade::broken, "DL-16"});
     else
       for (const auto& [step, usable] : record_.usable) add_findings(step, findings);
     return conclude(findings);
@@ -149,12 +155,12 @@ class Judge {
     for (const auto& [measure, grade, requirement] : findings) {
       if (std::ranges::count(figures, measure.figure) == 0) figures.push_back(measure.figure);
       if (measure.witnesses.empty()) continue;
-      const Sends sure = those(measure.witnesses, [this](const Sent& send) { return !was_held_up(send); });
-      const bool is_crash = requirement == "DL-16" && !record_.is_fault_slowness;
-      if (!is_crash && 2 * sure.size() < measure.witnesses.size())
+      const Sends sure = those(measure.witnesses, [this](const Sent& send) { return !was_held_up(record_, send); });
+      const bool needs_no_speed = requirement == "DL-10" || (requirement == "DL-16" && !record_.is_fault_slowness);
+      if (!needs_no_speed && 2 * sure.size() < measure.witnesses.size())
         result.was_too_busy = true;
       else if (grade > result.grade)
-        result = {grade, "", requirement, describe(record_, *(is_crash ? measure.witnesses : sure).back())};
+        result = {grade, "", requirement, describe(record_, *(needs_no_speed ? measure.witnesses : sure).back())};
     }
     if (result.grade == Grade::good && result.was_too_busy)
       return {.grade = Grade::not_judged, .figures = "the machine was too busy to judge", .was_too_busy = true};
@@ -163,11 +169,10 @@ class Judge {
     return result;
   }
 
-  bool was_held_up(const Sent& send) const {
-    Millis overlap = 0;
-    for (const Span& span : record_.held_up)
-      overlap += std::max<Millis>(std::min(span.end, send.ended + 1) - std::max(span.begin, send.began), 0);
-    return 4 * overlap > send.took();
+  /// The first send without an answer, or else the last send.
+  const Sent& unanswered_send() const {
+    const auto open = std::ranges::find(record_.sends, 0, &Sent::answers);
+    return open == record_.sends.end() ? record_.sends.back() : *open;
   }
 
   /// Whether all servers were healthy from the beginning of the play to the end of the send.
@@ -225,7 +230,7 @@ class Judge {
         return count_of(
             sends, [](const Sent& send) { return !std::ranges::all_of(send.attempts, &Attempt::is_in_route); }, "sends use the old route");
       case Expect::same_queue: return keep_their_queue(sends, judged_);
-      case Expect::other_start: return start_elsewhere(judged_);
+      case Expect::other_start: return start_elsewhere(record_.sends);
       case Expect::clear_error: break;
     }
     Measure measure = count_of(sends, is_runtime_error, "errors are unclear");
@@ -242,6 +247,13 @@ class Judge {
 
 Judgement judge(const Case& c, const Record& record) { return Judge(c, record).judgement(); }
 
+bool was_held_up(const Record& record, const Sent& send) {
+  Millis overlap = 0;
+  for (const Span& span : record.held_up)
+    overlap += std::max<Millis>(std::min(span.end, send.ended + 1) - std::max(span.begin, send.began), 0);
+  return 4 * overlap > send.took();
+}
+
 std::string describe(const Record& record, const Sent& send) {
   constexpr std::size_t kShown = 6;
   std::vector<std::string> attempts;
@@ -254,7 +266,7 @@ std::string describe(const Record& record, const Sent& send) {
   }
   const std::string result = send.answers == 0 ? "no answer" : send.is_ok ? "ok" : "error";
   return body_of(static_cast<std::size_t>(&send - record.sends.data())) + (send.key.empty() ? "" : " with the key " + send.key) +
-         (attempts.empty() ? " reached no broker" : " reached " + check::join(attempts, ", ")) + "; " + result + " after " +
+         (attempts.empty() ? " was read by no broker" : " reached " + check::join(attempts, ", ")) + "; " + result + " after " +
          in_seconds(send.took()) + (send.error.empty() ? "" : ": " + send.error);
 }
 

@@ -15,6 +15,9 @@ struct Judgement {
 
 Judgement judge(const Case& c, const Record& record);
 
+/// Whether the program or the servers waited for a processor during a quarter of the send.
+bool was_held_up(const Record& record, const Sent& send);
+
 /// "msg-17: a/2 (busy), b/0; ok after 0.1 s"
 std::string describe(const Record& record, const Sent& send);
 

@@ -64,13 +64,14 @@ class Player {
     started_at_ = record_.now();
     program_ = std::make_shared<Program>(io_, options_, text(cluster_.addresses.at(kNameServer)), record_);
     program_->start();
+    ++processes_;
     if (start.warm_up == 0) return;
     const auto succeeds = [this] {
       write({kTopic, ""});
       wait_for_answers();
       return record_.sends.back().is_ok;
     };
-    for (int tries = 1; !succeeds() && !has_ended(); ++tries) {
+    for (int tries = 1; !has_ended() && !succeeds(); ++tries) {
       if (tries == kFirstSends) give_up("fails each of its first " + std::to_string(kFirstSends) + " sends");
       wait(kSettle);
     }
@@ -111,6 +112,7 @@ class Player {
 
   void write(Sent send) {
     send.began = record_.now();
+    send.process = processes_;
     record_.sends.push_back(std::move(send));
     program_->write_line();
   }
@@ -161,6 +163,7 @@ class Player {
   std::shared_ptr<Program> program_;
   std::optional<StartTurn> turn_;
   Millis started_at_ = 0;
+  int processes_ = 0;
   std::size_t step_ = 0;
 };
 

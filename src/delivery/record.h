@@ -25,6 +25,7 @@ struct Sent {
   std::string topic, key;
   std::optional<std::size_t> step{};  ///< absent: warm-up
   Millis began = 0, ended = 0;        ///< a send without an answer ends with the play
+  int process = 0;  ///< how many have started
   int answers = 0;
   bool is_ok = false;
   std::string error{};
@@ -46,10 +47,12 @@ struct Span {
   Millis begin = 0, end = 0;
 };
 
+/// A server has a new state, or a new place in the route.
 struct StateChange {
   Millis at = 0;
   std::string server;
   State state = State::healthy;
+  std::optional<RouteEntry> entry;  ///< of a broker in the route of kTopic
 };
 
 struct Record {

@@ -34,18 +34,22 @@ class TimeLine {
     label(0, lane, lane == 0 ? "name server" : "broker " + server);
     std::vector<StateChange> changes = record_.changes;
     std::erase_if(changes, [&](const StateChange& change) { return change.server != server; });
+    std::string shown;
     for (std::size_t i = 0; i < changes.size(); ++i) {
       const Span span{changes[i].at, i + 1 < changes.size() ? changes[i + 1].at : record_.end};
       const State state = changes[i].state;
-      const char* style = state == State::healthy ? "lane" : state == State::killed ? "absent" : "trouble";
-      box(span, lane * kLane, kLane - 3, style, server + " " + describe(state));
-      if (state != State::healthy) label(x_of(span.begin) + 3, lane, word(state));
+      const std::optional<RouteEntry>& entry = changes[i].entry;
+      const bool is_writable = lane == 0 || (entry && entry->role == Role::master);
+      if (x_of(span.end) == x_of(span.begin)) continue;
+      box(span, lane * kLane, kLane - 3, state != State::healthy ? "trouble" : is_writable ? "lane" : "absent", server + " " + describe(state));
+      const std::string words = state != State::healthy ? word(state) : lane == 0 ? "" : entry ? describe(*entry) : "not in the route";
+      if (x_of(span.end) - x_of(span.begin) > 7 * std::ssize(words) && std::exchange(shown, words) != words) label(x_of(span.begin) + 3, lane, words);
     }
   }
 
   void draw_send(const Sent& send, bool is_failure) {
     const std::string words = describe(record_, send);
-    if (send.is_ok != is_failure) mark(kSendLane, {send.began, send.ended}, is_failure ? "bad" : "good", words);
+    if (send.is_ok != is_failure) mark(kSendLane, {send.began, send.ended}, !send.step ? "warm-up" : is_failure ? "bad" : "good", words);
     for (const Attempt& attempt : send.attempts) {
       const auto lane = static_cast<int>(std::ranges::find(kServers, attempt.queue.broker) - kServers.begin());
       if (attempt.is_stored != is_failure) mark(lane, {attempt.at, attempt.at}, is_failure ? "bad" : "good", words);
@@ -70,7 +74,7 @@ class TimeLine {
   void label(int x, int lane, const std::string& words) {
     pugi::xml_node text = add_text(svg_, "text", words);
     text.append_attribute("x") = x;
-    text.append_attribute("y") = lane * kLane + 14;
+    text.append_attribute("y") = lane * kLane + (x == 0 ? 24 : 14);
   }
 
   int x_of(Millis at) const { return kLeft + static_cast<int>(kWidth * at / std::max<Millis>(record_.end, 1)); }
@@ -125,7 +129,7 @@ void write_html(const Report& report, const std::string& file) {
   }
   add_text(body, "h2", "The cases, the worst first");
   add_text(body, "p",
-           "A low green mark is a stored message, or a send that says ok. A tall red mark is a failure. Point at a mark to read more.");
+           "A low green mark is a stored message, or a send that says ok. A tall red mark is a failure. Grey sends are the warm-up. Point at a mark to read more.");
   add_text(body, "p", "An attempt leaves no mark at a broker that is killed or frozen, or on a connection that is dropped.");
   std::set<std::string> cited;
   for (const Verdict* failure : report.failures()) add_case(body, report, *failure, cited);

@@ -36,9 +36,9 @@ pre { white-space: pre-wrap; overflow-wrap: anywhere; font: 14px/1.45 ui-monospa
 .used { border: 2px solid var(--text); font-weight: 600; }
 .mark { margin-left: .3rem; padding: 0 .35rem; border-radius: .8rem; font-size: .8rem; background: var(--good); color: var(--page); }
 .wrong { background: var(--bad); } a { color: inherit; } .scrolls { overflow-x: auto; }
-svg { width: 100%; min-width: 40rem; font-size: 13px; } svg text { fill: var(--text); } svg .axis { stroke: var(--line); }
+svg { width: 100%; min-width: 40rem; font-size: 13px; } svg text { fill: var(--text); }
 svg .lane { fill: var(--up); } svg .trouble { fill: var(--busy); } svg .absent { fill: var(--silent); }
-svg .good { fill: var(--good); } svg .bad { fill: var(--bad); }
+svg .good { fill: var(--good); } svg .bad { fill: var(--bad); } svg .warm-up { fill: var(--line); }
 )";
 
 constexpr std::size_t kShownBoxes = 16;  ///< of a broker, besides those with a mark

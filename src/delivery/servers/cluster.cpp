@@ -24,7 +24,7 @@ Cluster::Cluster(Record& record) : record_(record) {
 void Cluster::apply(const SetState& set) {
   for (const std::string& server : set.servers) {
     states_[server] = set;
-    record_.changes.push_back({record_.now(), server, set.state});
+    note_change(server);
   }
 }
 
@@ -33,6 +33,13 @@ void Cluster::apply(const SetRoute& route) {
     routes_[topic] = route.brokers;
     for (const RouteEntry& entry : route.brokers) known_[topic][entry.broker] = entry;
   }
+  for (const std::string& server : kServers) note_change(server);
+}
+
+void Cluster::note_change(const std::string& server) {
+  const std::vector<RouteEntry>& route = routes_[kTopic];
+  const auto entry = std::ranges::find(route, server, &RouteEntry::broker);
+  record_.changes.push_back({record_.now(), server, state(server), entry == route.end() ? std::nullopt : std::optional(*entry)});
 }
 
 std::set<QueueName> Cluster::writable(const std::string& topic) const {

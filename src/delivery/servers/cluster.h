@@ -38,6 +38,7 @@ class Cluster {
   std::map<std::string, net::Address> addresses;  ///< by server
 
  private:
+  void note_change(const std::string& server);
   std::set<QueueName> writable(const std::string& topic) const;
   Reply decide(const std::string& topic, const QueueName& queue) const;
 
