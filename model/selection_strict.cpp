@@ -100,7 +100,8 @@ std::optional<StrictChoice> select_strict(World& world, PublishInfo& info, const
     const Rank rank = rank_of(world, broker, tried, threshold);
     if (!best || rank < *best) {
       best = rank;
-      const std::int64_t next_place = mod(passed_alternative ? info.cursors[0] : place + 1, length);  // [ST-15]
+      const bool retries_unanswered = !tried.empty() && strict_item(world, broker).last == Result::unanswered;
+      const std::int64_t next_place = mod(passed_alternative || retries_unanswered ? info.cursors[0] : place + 1, length);  // [ST-15]
       choice = StrictChoice{queue, broker, static_cast<std::int32_t>(next_place)};
     }
     if (!contains(tried, broker) && std::get<Standing>(rank) != Standing::isolated) passed_alternative = true;

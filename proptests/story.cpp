@@ -262,7 +262,7 @@ class Stage {
       if (strict_) set_timer(slot, lookup->limit);
       agenda_.push_back({now_ + entry(kDelays, name_server_.when), slot, Due::route});
     } else if (const auto* waiting = std::get_if<Waiting>(&action)) {
-      if (strict_ || waiting->left.value > 0) set_timer(slot, strict_ ? waiting->limit : waiting->left.value);
+      if (strict_ || waiting->left > 0) set_timer(slot, strict_ ? waiting->limit : waiting->left);
     } else if (std::holds_alternative<Finished>(action)) {
       cancel(slot);
       send_in(slot) = {};

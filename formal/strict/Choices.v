@@ -152,7 +152,8 @@ Definition is_choice choice :=
 Lemma best_is_choice best nearest :
   is_best (Turn.seats turn) true best -> is_nearest (Turn.seats turn) nearest ->
   0 <= Rank.distance best < size /\ forall place next, 0 <= place < size -> steps size cursor place = Rank.distance best ->
-    (nearest < Rank.distance best /\ next = cursor \/ Rank.distance best <= nearest /\ next = if place + 1 <? size then place + 1 else 0) ->
+    ((nearest < Rank.distance best \/ V.is_retry view = true) /\ next = cursor \/
+     Rank.distance best <= nearest /\ next = if place + 1 <? size then place + 1 else 0) ->
     is_choice (Choice.make place next).
 Proof.
   intros [(s & [S _] & ->) Best] [Nearest Found]. destruct (rank_spec s S) as (_ & ((p & P & Seat & Distance) & _) & Tried & Health).

@@ -36,7 +36,7 @@ def brokers_of(route):
 
 class Port:
     NAME, VERSION = "sidestep python port", "0.1.0"
-    EDITION = 4
+    EDITION = 5
     EXPOSES = ["queues", "cursor", "items"]
     EVENTS = ["clock", "entropy", "cursor", "switch", "route", "select", "observe", "remove", "pick", "detect", "validate", "begin", "timer",
               "state"]

@@ -2,7 +2,7 @@
 from collections import Counter, namedtuple
 from fractions import Fraction
 
-from fault_table import STORED
+from fault_table import STORED, UNANSWERED
 
 Choice = namedtuple("Choice", "place next_cursor")
 
@@ -43,7 +43,8 @@ def select(info, table, now, tried, excluded):
     best = min(places, key=lambda place: ranks[info.broker_at(place)])
     passed = {info.broker_at(place) for place in places[:places.index(best)]}
     passes_alternative = any(broker not in tried and not table.isolated(broker, threshold, now) for broker in passed)
-    return Choice(best, info.cursor % n if passes_alternative else (best + 1) % n)  # [ST-15]
+    retries_unanswered = tried and table.item(info.broker_at(best)).last == UNANSWERED
+    return Choice(best, info.cursor % n if passes_alternative or retries_unanswered else (best + 1) % n)  # [ST-15]
 
 
 def use(info, table, choice):

@@ -63,6 +63,42 @@ TEST(SelectStrict, RetriesFavourNoQueue) {  // [ST-15]
   EXPECT_EQ(counts, (std::map<std::string, int>{{"b0", 200}, {"b1", 200}, {"b2", 200}}));
 }
 
+/// Sends one message to brokers that all answer after `delay`, and returns the number of attempts. Each attempt stores a copy.
+std::int32_t copies_of_a_send(CoreDriver& run, Millis& now, Millis delay) {
+  const Millis confirmed_at = now + delay;
+  Begin begin;
+  begin.message.topic = "T";
+  begin.message.body_size = 1;
+  for (Outcome next = run.at(now).step(begin);; next = run.at(now).step(Timer{})) {
+    now += std::holds_alternative<Attempt>(next) ? std::get<Attempt>(next).limit : std::get<Waiting>(next).limit;
+    if (now >= confirmed_at) break;
+  }
+  now = confirmed_at;
+  Observe confirmation;
+  confirmation.attempt = 1;
+  return std::get<Finished>(run.at(now).step(confirmation)).attempts;
+}
+
+// A second attempt is given up early, so its broker still seems fast. Only a first attempt shows that the broker is slow, too.
+TEST(SelectStrict, CopiesEndAfterAllBrokersHaveTurnedSlow) {  // [ST-15] [ST-23]
+  for (const Strings& names : {Strings{"a", "b"}, Strings{"a", "b", "c"}, Strings{"a", "b", "c", "d", "e"}}) {
+    for (const Millis delay : {1050, 1500, 2900}) {
+      for (std::int32_t cursor = 0; cursor < std::ssize(names); ++cursor) {
+        SCOPED_TRACE(testing::Message() << names.size() << " brokers, " << delay << " ms, cursor " << cursor);
+        CoreDriver run("strict");
+        run.brokers(names, 4).cursor(cursor);
+        Millis now = 100000;
+        for (std::size_t i = 0; i < names.size(); ++i) ASSERT_EQ(copies_of_a_send(run, now, 1), 1);
+        ASSERT_GT(copies_of_a_send(run, now, delay), 1) << "the other brokers seem much faster";
+        for (std::size_t i = 1; i < 2 * names.size(); ++i) copies_of_a_send(run, now, delay);
+        std::int32_t copies = 0;
+        for (int i = 0; i < 30; ++i) copies += copies_of_a_send(run, now, delay);
+        EXPECT_EQ(copies, 30);
+      }
+    }
+  }
+}
+
 }  // namespace
 
 }  // namespace sidestep::core

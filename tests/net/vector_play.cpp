@@ -140,7 +140,7 @@ class CasePlayer {
         outcome);
     const auto* next = std::get_if<core::Attempt>(&outcome);
     if (!next || !started_.contains(index_)) return;
-    core::RouteData route = embedded::make_route({{next->broker.value, {"broker", started_[index_]->port}}}, 1);
+    core::RouteData route = embedded::make_route({{next->broker, {"broker", started_[index_]->port}}}, 1);
     if (started_[index_]->end == What::no_address) route.broker_datas->front().broker_addrs.reset();
     brokers_.update("addresses", route);
   }

@@ -107,6 +107,15 @@ void cursors(std::vector<Draft>& all) {
   all.push_back(choosing("a retry passes tried and isolated brokers", "they are no alternatives, so the cursor moves", {"ST-15"},
                          route_of(brokers(4, 1)),
                          {failed("c", 99900), answers_in("b", 5), {after_trying({"a"}), q("b", 0)}, {select(), q("d", 0)}}));
+  const Event b_is_unanswered = observed("b", 99990, What::silent);
+  all.push_back(choosing("a retry leaves the turn of an unanswered broker", "the cursor stays, so b also gets the next first attempt",
+                         {"ST-15"}, route_of(brokers(2, 2)),
+                         in_order({{b_is_unanswered, {select(), q("a", 0)}, {after_trying({"a"}), q("b", 0)}}, chooses("b0 a1 b1")})));
+  all.push_back(choosing("a retry passes a tried broker for an unanswered one", "the cursor stays, and does not move up to b", {"ST-15"},
+                         route_of(brokers(2, 2)), in_order({{b_is_unanswered, {after_trying({"a"}), q("b", 0)}}, chooses("a0 b0")})));
+  all.push_back(choosing("a first attempt at an unanswered broker", "only a retry leaves the cursor: b costs 40 ms and is not isolated",
+                         {"ST-15"}, route_of(brokers(2, 2)),
+                         in_order({{answers_in("a", 20), observed("b", 99960, What::silent)}, chooses("a0 b0 a1 b1")})));
   all.push_back(choosing("selections of all topics", "the selections of all topics count for an isolation, unless they choose nothing",
                          {"ST-10", "ST-15"}, three,
                          {route({{"z", 1}}, "U"),

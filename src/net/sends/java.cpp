@@ -12,7 +12,7 @@ void Sends::java_timer(Send& send) {
   const OpenAttempt& attempt = send.open.front();
   core::Outcome outcome = rule_.step(core::Timer{send.slot});
   if (const auto* waiting = std::get_if<core::Waiting>(&outcome)) {
-    if (waiting->left.value > 0) return arm(send, rule_.now() + waiting->left.value);
+    if (waiting->left > 0) return arm(send, rule_.now() + waiting->left);
     core::Observe stuck;
     stuck.slot = send.slot;
     stuck.what = attempt.connection ? core::What::silent : core::What::connect_timed_out;
