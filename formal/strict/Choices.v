@@ -197,8 +197,10 @@ Proof.
       all: solve [apply best_stays; try assumption; [lia|now rewrite Branch] | eapply best_changes; try eassumption; [lia|easy]].
     + intros [[found best] nearest] [Best Nearest]. destruct found; [|execute; now left].
       destruct (best_is_choice best nearest Best Nearest) as [Distance Choice].
-      execute; rewrite ?(rem_wraps (_ + Rank.distance best)), ?(rem_wraps (Rank.distance best + _)) by lia; try arithmetic.
-      rewrite rem_wraps by arithmetic. apply Choice; unfold steps; arithmetic.
+      assert (Place : 0 <= Z.rem (cursor + Rank.distance best) size < size) by (apply Z.rem_bound_pos; lia).
+      destruct (of_place (has_turn Ok) _ Place) as (Seat & _). destruct (of_seat (has_turn Ok) _ Seat) as (Chosen & _).
+      execute. clear Seat Chosen. generalize (FaultItem.last (item (id_at (seat_at turn (Z.rem (cursor + Rank.distance best) size))))).
+      intros last. rewrite (rem_wraps (_ + 1)) by lia. apply Choice; [exact Place|rewrite rem_wraps by lia; unfold steps|]; arithmetic.
 Qed.
 End FromACursor.
 End InAView.

@@ -129,7 +129,7 @@ Proof.
   rewrite Threshold.
   lazymatch goal with |- value (let (_, _) := value ?one in _) = value (let (_, _) := value ?other in _) =>
     replace (value one) with (value other) end.
-  - now destruct (value (for_loop _ _ _ _)) as [[[] ?] ?].
+  - destruct (value (for_loop _ _ _ _)) as [[[] ?] ?]; [|reflexivity]. cbn. now rewrite Items.
   - apply for_value. intros seat [[? ?] ?]. cbn. rewrite Marks. by_cases; [reflexivity|]. cbn. rewrite Rank. now repeat (by_cases; cbn).
 Qed.
 Arguments select_strict : simpl never.
