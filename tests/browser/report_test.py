@@ -131,7 +131,7 @@ class Report(unittest.TestCase):
         self.assertTrue(refused and failed, "broker a has a mark for the attempt, and the lane of the sends has one for the error")
         for shape in refused + failed:
             self.assertRegex(shape["words"], r"reached a/\d \(busy\); error after .*<script>")
-        self.assertEqual({shape["style"] for shape in found["timeLines"]["keys"]["shapes"]}, {"lane", "good"})
+        self.assertEqual({shape["style"] for shape in found["timeLines"]["keys"]["shapes"]}, {"lane", "good", "warm-up"})
 
     def test_choices_of_the_rule(self):
         """A port that never uses a broker again after an error."""

@@ -44,7 +44,7 @@ BUGS = [
     ("never-avoids-a-slow-broker", "one-slow", "DL-13", "weak", "of the throughput is lost"),
     ("never-avoids-a-broker", "one-grey", "DL-13", "weak", "of the throughput is lost"),
     ("copies-when-all-are-slow", "all-slow", "DL-14", "weak", "6 of 6 messages are stored twice"),
-    ("stores-twice", "burst", "DL-14", "broken", "200 of 200 messages are copied"),
+    ("stores-twice", "healthy", "DL-14", "broken", "288 of 288 messages are copied"),
     # [DL-2, DL-3, DL-4]
     ("impatient-with-slow-brokers", "all-slow", "DL-4", "weak", "6 of 6 sends fail"),
     ("silent-broker-uses-up-the-time", "one-frozen", "DL-4", "weak", "1 of 18 sends fail"),
