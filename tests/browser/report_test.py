@@ -126,7 +126,8 @@ class Report(unittest.TestCase):
         self.assertIn("log: log <script>", found["text"])
         line = found["timeLines"]["one-busy"]
         [trouble] = [shape["box"] for shape in line["shapes"] if shape["style"] == "trouble"]
-        self.assertEqual([label["words"] for label in line["labels"] if trouble[1] <= label["box"][3] <= trouble[3]], ["broker a", "busy"])
+        beside = {label["words"] for label in line["labels"] if trouble[1] <= label["box"][1] + 8 <= trouble[3]}
+        self.assertEqual(beside - {"4 queues"}, {"broker a", "busy"})  # a short warm-up has no room for its label
         refused, failed = ([shape for shape in line["shapes"] if shape["style"] == "bad" and overlap(shape["box"], trouble) == at_a] for at_a in (True, False))
         self.assertTrue(refused and failed, "broker a has a mark for the attempt, and the lane of the sends has one for the error")
         for shape in refused + failed:
