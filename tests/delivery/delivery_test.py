@@ -83,8 +83,8 @@ BUGS = [
     ("error-has-no-text", "all-frozen", "DL-8", "weak", "1 of 1 errors are unclear"),
     ("error-is-reported-as-stored", "all-unavailable", "DL-11", "broken", "4 of 4 sends say ok, but are not stored"),
     ("stored-is-reported-as-error", "answer-lost", "DL-11", "broken", "1 of 1 sends fail, but were confirmed"),
-    ("ok-without-storing", "burst", "DL-11", "broken", "1 of 200 sends say ok, but are not stored"),
-    ("two-results", "burst", "DL-11", "broken", "1 of 200 sends have several results"),
+    ("ok-without-storing", "healthy", "DL-11", "broken", "1 of 288 sends say ok, but are not stored"),
+    ("two-results", "healthy", "DL-11", "broken", "1 of 288 sends have several results"),
     ("retry-storm", "all-unavailable", "DL-15", "broken", "4 of 4 sends make more than 15 attempts"),
     # [DL-16]
     ("never-retries always-the-first-queue never-avoids-a-broker", "down-at-start", "DL-16", "broken", "fails each of its first 6 sends"),
