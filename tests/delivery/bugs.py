@@ -271,16 +271,22 @@ class StoresTwice(Client):
 # ---- Accidents with one message after the warm-up ----
 
 class Accident(Client):
-    def send(self, send): return self.accident(send) if send.body == "msg-14" else super().send(send)
+    BODY = "msg-14"
+
+    def send(self, send): return self.accident(send) if send.body == self.BODY else super().send(send)
 
     def accident(self, send): super().send(send)
 
 
 class OkWithoutStoring(Accident):
+    BODY = "msg-250"  # long after the start, which may have waited for a processor
+
     def accident(self, send): pass
 
 
 class TwoResults(Accident):
+    BODY = OkWithoutStoring.BODY
+
     def accident(self, send):
         super().accident(send)
         self.say(f"ok {send.body}")

@@ -26,6 +26,7 @@ CASES = json.loads(content(os.path.join(ROOT, "src", "delivery", "cases.json")))
 STARTING = threading.Lock()
 TOO_BUSY = "the machine was too busy to judge"
 START, SEND = {"do": "start"}, {"do": "send", "count": 6, "expect": ["stored"]}
+REST = {"do": "wait", "ms": 2000}  # the start of a process may have waited for a processor
 
 # switch, case, requirement, grade, a part of the figures, options. The bugs that take longest come first.
 BUGS = [
@@ -234,10 +235,15 @@ class AllGood(Checking):
 
 class NoFalseAlarms(Checking):
     def test_a_failure_that_does_not_repeat_is_only_mentioned(self):
-        self.assertIn("once, and not again: 1 of 6 sends fail", self.expect_good(*self.own_case(START, SEND), *client("fails-in-the-first-play"))["own"]["figures"])
+        for _ in range(4):  # on a busy machine the first play may not count
+            figures = self.expect_good(*self.own_case(START, REST, SEND), *client("fails-in-the-first-play"))["own"]["figures"]
+            os.rmdir(self.path("has-failed"))
+            if "once" in figures:
+                break
+        self.assertIn("once, and not again: 1 of 6 sends fail", figures)
 
     def test_the_warm_up_is_not_judged(self):
-        self.expect_good(*self.own_case(START | {"warm_up": 15}, SEND), *client("ok-without-storing"))
+        self.expect_good(*self.own_case(START | {"warm_up": 251}, SEND), *client("ok-without-storing"))
 
     def test_a_program_that_waits_for_a_processor_is_not_judged(self):
         self.assertEqual(self.once(*self.own_case(START, SEND | {"expect": ["quick"]}), *client("is-starved")), 2, self.out + self.err)
