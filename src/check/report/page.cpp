@@ -21,7 +21,7 @@ constexpr const char* kStyle = R"(
 }
 body { font: 16px/1.5 system-ui, sans-serif; max-width: 60rem; margin: 2rem auto; padding: 0 1rem; color: var(--text); background: var(--page); }
 h1 { font-size: 1.6rem; } h2 { font-size: 1.2rem; margin: 2.2rem 0 .4rem; } p { margin: .4rem 0; }
-table { border-collapse: collapse; } th, td { padding: .25rem .8rem; border-bottom: 1px solid var(--line); text-align: right; }
+table { border-collapse: collapse; display: block; overflow-x: auto; } th, td { padding: .25rem .8rem; border-bottom: 1px solid var(--line); text-align: right; }
 th:nth-child(-n+2), td:nth-child(-n+2), .texts td, .texts th { text-align: left; }
 .good { color: var(--good); } .bad { color: var(--bad); } .skipped { color: var(--skipped); } .faint { color: var(--faint); }
 details { border: 1px solid var(--line); border-radius: .4rem; padding: .5rem .9rem; margin: .6rem 0; } summary { cursor: pointer; }
