@@ -9,6 +9,7 @@ namespace sidestep::core {
 namespace {
 
 using test::CoreDriver;
+using test::Strings;
 
 /// A list of up to five brokers. Each digit of `code`, in base 6, is the number of queues of one broker.
 std::vector<Queue> list_of(unsigned code) {
