@@ -101,6 +101,7 @@ class Grpc final : public Protocol {
     if (nghttp2_session_callbacks_new(&callbacks) != 0) throw std::bad_alloc();
     nghttp2_session_callbacks_set_on_header_callback(callbacks, on_header);
     nghttp2_session_callbacks_set_on_data_chunk_recv_callback(callbacks, on_data);
+    nghttp2_session_callbacks_set_on_frame_recv_callback(callbacks, on_frame);
     nghttp2_session_callbacks_set_on_stream_close_callback(callbacks, on_stream_close);
     nghttp2_session* session = nullptr;
     const int failed = nghttp2_session_server_new(&session, callbacks, this);
@@ -118,12 +119,15 @@ class Grpc final : public Protocol {
       while (std::optional<std::string> request = take_message(stream.input)) requests.emplace_back(id, std::move(*request));
     for (const auto& [id, request] : requests)
       if (!is_closed_ && streams_.contains(id)) call(id, streams_[id].method, request);
+    for (auto& [id, stream] : streams_)  // a client waits for the end of its telemetry when it shuts down
+      if (stream.method == "Telemetry" && stream.has_request_ended && !stream.is_complete) go_on(id, stream, true);
     flush();
   }
 
  private:
   struct Stream {
     std::string method, input, output;
+    bool has_request_ended = false;
     bool has_headers = false, is_complete = false;  ///< of the response
   };
 
@@ -172,6 +176,12 @@ class Grpc final : public Protocol {
     stream.output += '\0';
     for (const unsigned shift : {24U, 16U, 8U, 0U}) stream.output += static_cast<char>(message.size() >> shift);
     stream.output += message;
+    go_on(id, stream, is_last);
+    flush();
+  }
+
+  /// Lets nghttp2 fetch the output of a stream.
+  void go_on(std::int32_t id, Stream& stream, bool is_last) {
     stream.is_complete = is_last;
     const std::array headers{header(":status", "200"), header("content-type", "application/grpc")};
     const nghttp2_data_provider provider{{}, provide};
@@ -179,7 +189,6 @@ class Grpc final : public Protocol {
       nghttp2_session_resume_data(session_.get(), id);
     else
       nghttp2_submit_response(session_.get(), id, headers.data(), headers.size(), &provider);
-    flush();
   }
 
   void flush() {
@@ -203,6 +212,12 @@ class Grpc final : public Protocol {
     return 0;
   }
 
+  static int on_frame(nghttp2_session*, const nghttp2_frame* frame, void* self) {
+    const bool has_end_flag = frame->hd.type == NGHTTP2_DATA || frame->hd.type == NGHTTP2_HEADERS;
+    if (has_end_flag && (frame->hd.flags & NGHTTP2_FLAG_END_STREAM) != 0) stream_of(self, frame->hd.stream_id).has_request_ended = true;
+    return 0;
+  }
+
   static int on_stream_close(nghttp2_session*, std::int32_t id, std::uint32_t, void* self) {
     static_cast<Grpc*>(self)->streams_.erase(id);
     return 0;
@@ -211,7 +226,7 @@ class Grpc final : public Protocol {
   static ssize_t provide(nghttp2_session* session, std::int32_t id, std::uint8_t* into, std::size_t room, std::uint32_t* flags,
                          nghttp2_data_source*, void* self) {
     Stream& stream = stream_of(self, id);
-    if (stream.output.empty()) return NGHTTP2_ERR_DEFERRED;
+    if (stream.output.empty() && !stream.is_complete) return NGHTTP2_ERR_DEFERRED;
     const std::size_t size = stream.output.copy(reinterpret_cast<char*>(into), room);
     stream.output.erase(0, size);
     if (stream.output.empty() && stream.is_complete) {
