@@ -17,6 +17,7 @@ namespace sidestep::check {
 /// The adapter can't be checked on the case. Reports count these cases by reason.
 struct Skip {
   std::string reason;
+  bool left_to_client = false;  ///< the port declares that the client around it does this part, so the port still conforms
 };
 /// The case has no expectation for such a client. Not counted.
 struct NotApplicable {};

@@ -140,6 +140,29 @@ bool can_be_omitted(const core::Event& event, const core::Outcome& outcome) {
          (observes(event, core::What::handed_off) && std::holds_alternative<core::Waiting>(outcome));
 }
 
+/// Whether `strict` and the Java client make the same queue list of a route. They differ about bad data [RT-7, QL-15], and Java
+/// leaves the order of several scopes open.
+bool is_regular(core::SetRoute route) {
+  if (const auto& mapping = route.route->topic_queue_mapping)
+    for (const auto& entry : *mapping)
+      if (entry.second.scope != mapping->begin()->second.scope) return false;
+  route.for_send = false;
+  const std::vector<core::Event> events{std::move(route)};
+  const std::vector<core::Outcome> strict = core::run(*core::find_revision("strict"), {}, events);
+  return std::holds_alternative<core::Published>(strict.front()) && strict == core::run(*core::find_revision("5.5.0"), {}, events);
+}
+
+/// The part of an event that a port leaves to the client around it. Empty: there is none.
+std::string part_left_to_client(const core::Event& event, const core::Outcome& outcome, const Hello& hello) {
+  const auto* route = std::get_if<core::SetRoute>(&event);
+  if (hello.lacks.contains("route_conversion") && route != nullptr && route->route && !is_regular(*route)) return "irregular routes";
+  const auto* finished = std::get_if<core::Finished>(&outcome);
+  const bool refused = finished != nullptr && (finished->ending == core::Ending::invalid || finished->ending == core::Ending::not_running);
+  if (hello.lacks.contains("validation") && (refused || std::holds_alternative<core::Validate>(event))) return "validation";
+  const auto* begin = std::get_if<core::Begin>(&event);
+  return hello.lacks.contains("named_queue") && begin != nullptr && begin->queue ? "sends to a named queue" : "";
+}
+
 }  // namespace
 
 std::optional<bool> fixed_switch(const Hello& hello) {
@@ -152,6 +175,9 @@ std::variant<ReducedCase, Skip, NotApplicable> reduce_case(const Case& c, const 
                                                            const std::vector<core::Outcome>& expected, const Hello& hello) {
   if (std::ranges::any_of(c.events, [&](const core::Event& event) { return needs_the_send_loop(event, hello); }))
     return Skip{"does not execute begin, which decides how an observation counts"};
+  for (std::size_t i = 0; i < c.events.size(); ++i)
+    if (const std::string part = part_left_to_client(c.events[i], expected[i], hello); !part.empty())
+      return Skip{"leaves " + part + " to its client", true};
   ReducedCase reduced{c, {}};
   std::string reason = apply_fixed_switch(reduced.sent.settings, hello);
   reduced.sent.events.clear();

@@ -38,6 +38,7 @@ class ProfileRun {
     if (auto* skip = std::get_if<Skip>(&planned)) {
       entry.status = CaseStatus::skipped;
       entry.reason = skip->reason;
+      entry.left_to_client = skip->left_to_client;
     } else {
       report_indices_.push_back(report_.cases.size());
       planned_cases_.push_back(std::get<PlannedCase>(std::move(planned)));
@@ -110,6 +111,11 @@ std::size_t Report::count(CaseStatus status) const {
 std::size_t Report::unexpected() const {
   return static_cast<std::size_t>(
       std::ranges::count_if(cases, [](const CaseReport& c) { return c.status == CaseStatus::failed && !c.known; }));
+}
+
+std::size_t Report::missing() const {
+  return static_cast<std::size_t>(
+      std::ranges::count_if(cases, [](const CaseReport& c) { return c.status == CaseStatus::skipped && !c.left_to_client; }));
 }
 
 Report check_adapter(const std::vector<Case>& cases, const CheckOptions& options) {

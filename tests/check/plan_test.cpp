@@ -178,6 +178,40 @@ TEST(Plan, StaticTopicsMatterOnlyIfTheirQueuesDiffer) {
   EXPECT_EQ(planned(with_core(c, "4.0.0"), "4.0.0", hello), "route cursor select select select ") << "4.0.0 has none either";
 }
 
+TEST(Plan, LeavesToTheClientOnlyWhatThePortDeclares) {
+  core::SetRoute ordered = route_event({"a", "b"}, 1), bad_entry = ordered, no_brokers = ordered;
+  ordered.route->order_topic_conf = "b:2;a:1";
+  bad_entry.route->order_topic_conf = "b:2;a:x";
+  no_brokers.route->broker_datas.reset();
+  core::Begin send;
+  send.message.topic = "T";
+  send.message.body_size = 1;
+  core::Begin empty = send, stopped = send, named = send;
+  empty.message.body_size = 0;
+  stopped.service = core::ServiceState::shut_down;
+  named.queue = core::QueueName{"a", 0};
+  const auto left_out = [](const char* lacks, const core::Event& event) {
+    Hello hello = hello_of({});
+    hello.events = {"route", "validate", "begin"};
+    hello.lacks = {lacks};
+    Case c;
+    c.events = {event};
+    const Plan result = plan(with_core(c, "strict"), "strict", hello);
+    const auto* skip = std::get_if<Skip>(&result);
+    return skip != nullptr && skip->left_to_client ? skip->reason : "";
+  };
+  EXPECT_EQ(left_out("route_conversion", bad_entry), "leaves irregular routes to its client");
+  EXPECT_EQ(left_out("route_conversion", no_brokers), "leaves irregular routes to its client");
+  EXPECT_EQ(left_out("route_conversion", ordered), "");
+  EXPECT_EQ(left_out("validation", send.message), "leaves validation to its client");
+  EXPECT_EQ(left_out("validation", empty), "leaves validation to its client");
+  EXPECT_EQ(left_out("validation", stopped), "leaves validation to its client");
+  EXPECT_EQ(left_out("validation", named), "");
+  EXPECT_EQ(left_out("named_queue", named), "leaves sends to a named queue to its client");
+  EXPECT_EQ(left_out("named_queue", empty), "");
+  EXPECT_EQ(left_out("named_queue", bad_entry), "");
+}
+
 TEST(Plan, ObservationWithoutFlagsNeedsTheSendLoop) {
   Hello hello = hello_of({"items"});
   hello.events.erase("begin");
