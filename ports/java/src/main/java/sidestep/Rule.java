@@ -9,7 +9,7 @@ import java.util.function.IntSupplier;
 
 /** What all sends of a producer share, and the selection. It reads no clock. Callers hold its lock. Spec: spec/strict-selection.md. */
 final class Rule {
-    static final int EDITION = 4;
+    static final int EDITION = 5;
     static final long NO_THRESHOLD = Long.MAX_VALUE;
     private static final FaultItem UNKNOWN = new FaultItem();
 
@@ -84,7 +84,8 @@ final class Rule {
             if (rank < best) {
                 best = rank;
                 choice.place = place;
-                choice.cursor = passedAlternative ? topic.cursor : (start + step + 1) % size;  // [ST-15]
+                boolean stays = passedAlternative || !tried.isEmpty() && item.last == FaultItem.Result.UNANSWERED;  // [ST-15]
+                choice.cursor = stays ? topic.cursor : (start + step + 1) % size;
             }
             passedAlternative |= age == 0 && !isolated;
         }

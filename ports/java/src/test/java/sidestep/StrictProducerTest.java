@@ -1,0 +1,277 @@
+package sidestep;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.junit.Assert.assertArrayEquals;
+import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertThrows;
+import static org.junit.Assert.assertTrue;
+import static org.junit.Assume.assumeTrue;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.apache.rocketmq.client.exception.MQBrokerException;
+import org.apache.rocketmq.client.exception.MQClientException;
+import org.apache.rocketmq.client.exception.RequestTimeoutException;
+import org.apache.rocketmq.client.producer.DefaultMQProducer;
+import org.apache.rocketmq.client.producer.LocalTransactionState;
+import org.apache.rocketmq.client.producer.SendCallback;
+import org.apache.rocketmq.client.producer.SendResult;
+import org.apache.rocketmq.client.producer.SendStatus;
+import org.apache.rocketmq.client.producer.TransactionListener;
+import org.apache.rocketmq.common.UtilAll;
+import org.apache.rocketmq.common.message.Message;
+import org.apache.rocketmq.common.message.MessageExt;
+import org.apache.rocketmq.common.message.MessageQueue;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.junit.After;
+import org.junit.Before;
+import org.junit.Test;
+
+/** Tests the producer with a published client, over sockets. `sidestep check --profile strict` tests the rule itself. */
+public class StrictProducerTest {
+    private final StrictProducer producer = new StrictProducer("test");
+    private FakeServer nameServer, a, b;
+
+    private static final class Outcome extends CompletableFuture<SendResult> implements SendCallback {
+        @Override
+        public void onSuccess(SendResult result) {
+            complete(result);
+        }
+
+        @Override
+        public void onException(Throwable error) {
+            completeExceptionally(error);
+        }
+    }
+
+    @Before
+    @SuppressWarnings("deprecation")
+    public void start() throws Exception {
+        nameServer = new FakeServer();
+        a = new FakeServer();
+        b = new FakeServer();
+        route("space%T", "a", "b");
+        producer.setNamespace("space");
+        producer.setNamesrvAddr(nameServer.address());
+        producer.setInstanceName(UUID.randomUUID().toString());
+        producer.setMqClientApiTimeout(30_000);
+        producer.setSendMsgTimeout(30_000);  // the machine may be busy
+        producer.setAttemptCap(300);
+        producer.setTolerance(1_000_000);
+        producer.start();
+        for (int i = 0; i < 4; i++) producer.send(message());
+        a.messages.clear();
+        b.messages.clear();
+    }
+
+    @After
+    public void stop() throws IOException {
+        producer.shutdown();
+        for (FakeServer server : Arrays.asList(nameServer, a, b)) server.close();
+    }
+
+    private void route(String topic, String... brokers) {
+        List<String> queues = new ArrayList<>(), addresses = new ArrayList<>();
+        for (String name : brokers) {
+            queues.add("{'brokerName':'" + name + "','readQueueNums':2,'writeQueueNums':2,'perm':7}");
+            addresses.add("{'cluster':'c','brokerName':'" + name + "','brokerAddrs':{0:'" + (name.equals("a") ? a : b).address() + "'}}");
+        }
+        nameServer.routes.put(topic, ("{'queueDatas':" + queues + ",'brokerDatas':" + addresses + ",'filterServerTable':{}}").replace('\'', '"'));
+    }
+
+    private static Message message() {
+        return new Message("T", new byte[] {1});
+    }
+
+    private SendResult sendAsync(Message message) throws Exception {
+        Outcome outcome = new Outcome();
+        producer.send(message, outcome);
+        return outcome.get(60, SECONDS);
+    }
+
+    private static String broker(SendResult result) {
+        return result.getMessageQueue().getBrokerName();
+    }
+
+    private void awaitMessages(int count) throws InterruptedException {
+        for (int i = 0; i < 3000 && a.messages.size() + b.messages.size() < count; i++) Thread.sleep(10);
+    }
+
+    @Test
+    public void aSilentBrokerIsLeftAndThenAvoided() throws Exception {
+        producer.setTolerance(25);
+        a.code = FakeServer.SILENT;
+        while (a.messages.isEmpty()) assertEquals("b", broker(producer.send(message())));
+        for (int i = 0; i < 20; i++) assertEquals("b", broker(sendAsync(message())));
+        assertTrue(a.messages.size() + " messages", a.messages.size() < 5);
+    }
+
+    @Test
+    public void asyncSendsRetryABusyBroker() throws Exception {
+        a.code = 2;
+        for (int i = 0; i < 4; i++) assertEquals("b", broker(sendAsync(message())));
+        assertFalse(a.messages.isEmpty());
+    }
+
+    @Test
+    public void aRefusedConnectionUsesNoRetry() throws Exception {
+        a.close();
+        producer.setTolerance(25);
+        for (int i = 0; i < 4; i++) producer.send(message());  // the client notices that its connection is closed
+        producer.setTolerance(1_000_000);
+        producer.setRetryTimesWhenSendFailed(0);
+        for (int i = 0; i < 4; i++) assertEquals("b", broker(producer.send(message())));
+    }
+
+    @Test
+    public void theClientAddsNoRetriesOfItsOwn() {
+        a.code = b.code = FakeServer.RESET;
+        producer.setRetryTimesWhenSendFailed(0);
+        assertThrows(MQClientException.class, () -> producer.send(message(), 3000));
+        assertEquals(1, a.messages.size() + b.messages.size());
+        assertEquals(2, producer.getRetryTimesWhenSendAsyncFailed());
+    }
+
+    @Test
+    public void allCopiesAreEqualAndTheMessageStaysAsItWas() throws Exception {
+        a.code = b.code = 14;
+        byte[] body = new byte[10_000];
+        Message message = new Message("T", "tag", "key", body);
+        assertEquals(14, assertThrows(MQBrokerException.class, () -> producer.send(message)).getResponseCode());
+        assertEquals(3, a.messages.size() + b.messages.size());
+        RemotingCommand one = a.messages.peek(), other = b.messages.peek();
+        assertEquals("space%T", other.getExtFields().get("b"));
+        assertEquals(one.getExtFields().get("i"), other.getExtFields().get("i"));
+        assertTrue(one.getExtFields().get("i").contains(message.getProperty("UNIQ_KEY")));
+        for (RemotingCommand copy : Arrays.asList(one, other)) assertArrayEquals(body, UtilAll.uncompress(copy.getBody()));
+        assertEquals("T", message.getTopic());
+        assertArrayEquals(body, message.getBody());
+    }
+
+    @Test
+    public void batchesFollowTheRule() throws Exception {
+        a.code = 2;
+        for (int i = 0; i < 2; i++) {
+            Outcome outcome = new Outcome();
+            producer.send(Arrays.asList(message(), message()), outcome);
+            assertEquals("b", broker(outcome.get(60, SECONDS)));
+            assertEquals("b", broker(producer.send(Arrays.asList(message(), message()))));
+        }
+        assertEquals("true", b.messages.peek().getExtFields().get("m"));
+        assertThrows(MQClientException.class, () -> producer.send(Arrays.asList(message(), new Message("U", new byte[] {1}))));
+    }
+
+    @Test
+    public void automaticBatchesFollowTheRule() throws Exception {
+        assumeTrue(Arrays.stream(DefaultMQProducer.class.getMethods()).anyMatch(method -> method.getName().equals("setAutoBatch")));
+        producer.setAutoBatch(true);
+        a.code = 2;
+        for (int i = 0; i < 4; i++) assertEquals("b", broker(sendAsync(message())));
+        assertEquals("true", b.messages.peek().getExtFields().get("m"));
+    }
+
+    @Test
+    public void onewaySendsAvoidAnIsolatedBroker() throws Exception {
+        producer.setTolerance(25);
+        a.code = 14;
+        while (a.messages.isEmpty()) producer.send(message());
+        a.messages.clear();
+        b.messages.clear();
+        for (int i = 0; i < 4; i++) producer.sendOneway(message());
+        awaitMessages(4);
+        assertEquals(4, b.messages.size());
+        assertTrue(b.messages.peek().isOnewayRPC());
+    }
+
+    @Test
+    public void manyThreadsShareOneCursor() throws Exception {
+        ExecutorService threads = Executors.newFixedThreadPool(8);
+        Callable<SendResult> sync = () -> producer.send(message()), async = () -> sendAsync(message());
+        List<Callable<SendResult>> sends = new ArrayList<>(Collections.nCopies(1000, sync));
+        sends.addAll(Collections.nCopies(1000, async));
+        Collections.shuffle(sends);
+        for (Future<SendResult> result : threads.invokeAll(sends)) result.get();
+        threads.shutdown();
+        assertEquals(Arrays.asList(1000, 1000), Arrays.asList(a.messages.size(), b.messages.size()));
+    }
+
+    @Test
+    public void aStatusThatIsNotOkIsRetriedOnlyOnRequest() throws Exception {
+        a.code = b.code = 11;
+        assertEquals(SendStatus.SLAVE_NOT_AVAILABLE, producer.send(message()).getSendStatus());
+        producer.setRetryAnotherBrokerWhenNotStoreOK(true);
+        assertEquals(SendStatus.SLAVE_NOT_AVAILABLE, producer.send(message()).getSendStatus());
+        assertEquals(1 + 3, a.messages.size() + b.messages.size());
+    }
+
+    @Test
+    public void aSendFollowsAMovedTopic() throws Exception {
+        route("space%Moved", "a");
+        producer.send(new Message("Moved", new byte[] {1}));
+        route("space%Moved", "b");
+        a.code = 17;
+        assertEquals("b", broker(producer.send(new Message("Moved", new byte[] {1}))));
+    }
+
+    @Test
+    public void anUnknownTopicNeedsTheTemplate() throws Exception {
+        Message message = new Message("New", new byte[] {1});
+        assertEquals(10005, assertThrows(MQClientException.class, () -> producer.send(message)).getResponseCode());
+        route("TBW102", "b");
+        assertEquals("b", broker(producer.send(message)));
+    }
+
+    @Test
+    public void silenceEndsAtTheTimeoutOrByAnInterruption() {
+        a.code = b.code = FakeServer.SILENT;
+        assertEquals(10002, assertThrows(MQClientException.class, () -> producer.send(message(), 1000)).getResponseCode());
+        Thread.currentThread().interrupt();
+        assertThrows(InterruptedException.class, () -> producer.send(message()));
+    }
+
+    @Test
+    public void theClientRefusesInvalidSends() {
+        assertEquals(13, assertThrows(MQClientException.class, () -> producer.send(new Message("T", new byte[0]))).getResponseCode());
+        assertThrows(ExecutionException.class, () -> sendAsync(new Message("T", new byte[0])));
+        assertThrows(MQClientException.class, () -> new StrictProducer("not-started").send(message()));
+    }
+
+    @Test
+    public void namedQueuesAndSelectorsStayAtTheirBroker() throws Exception {
+        a.code = 14;
+        assertThrows(MQBrokerException.class, () -> producer.send(message(), new MessageQueue("T", "a", 0)));
+        Outcome outcome = new Outcome();
+        producer.send(message(), (queues, message, key) -> queues.get(0), "key", outcome);
+        assertThrows(ExecutionException.class, () -> outcome.get(60, SECONDS));
+        assertEquals(Arrays.asList(2, 0), Arrays.asList(a.messages.size(), b.messages.size()));
+    }
+
+    @Test
+    public void transactionsAndRequestsAreSent() throws Exception {
+        producer.setTransactionListener(new TransactionListener() {
+            @Override
+            public LocalTransactionState executeLocalTransaction(Message message, Object argument) {
+                return LocalTransactionState.COMMIT_MESSAGE;
+            }
+
+            @Override
+            public LocalTransactionState checkLocalTransaction(MessageExt message) {
+                return LocalTransactionState.UNKNOW;
+            }
+        });
+        assertEquals(LocalTransactionState.COMMIT_MESSAGE, producer.sendMessageInTransaction(message(), null).getLocalTransactionState());
+        assertThrows(RequestTimeoutException.class, () -> producer.request(message(), 3000));  // nobody replies
+        assertEquals(2, a.messages.size() + b.messages.size());
+    }
+}

@@ -1,0 +1,28 @@
+import org.apache.rocketmq.spring.core.RocketMQTemplate;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.messaging.MessagingException;
+
+/** Sends through RocketMQTemplate, with the class ProducerConfiguration of docs/java.md. It talks to java_port.py as `Measure trouble` does. */
+@EnableAutoConfiguration
+public class Application {
+    public static void main(String[] arguments) throws Exception {
+        Class<?>[] sources = {Application.class, ProducerConfiguration.class};
+        RocketMQTemplate template = SpringApplication.run(sources, arguments).getBean(RocketMQTemplate.class);
+        String topic = arguments[0];
+        for (int i = 0; i < 16; i++) template.syncSend(topic, "warm-up", 30_000);
+        System.out.println("ready");
+        int sent = 0, failed = 0, slow = 0;
+        for (; System.in.available() == 0; sent++, Thread.sleep(10)) {
+            long start = System.nanoTime();
+            try {
+                template.syncSend(topic, "hello");
+            } catch (MessagingException e) {
+                failed++;
+            }
+            if (System.nanoTime() - start > 500_000_000) slow++;
+        }
+        System.out.println("sync\t" + template.getProducer().getClass().getSimpleName() + " in Spring\t" + sent + "\t" + failed + "\t" + slow);
+        System.exit(0);
+    }
+}
