@@ -85,7 +85,7 @@ final class Rule {
                 best = rank;
                 choice.place = place;
                 boolean stays = passedAlternative || !tried.isEmpty() && item.last == FaultItem.Result.UNANSWERED;  // [ST-15]
-                choice.cursor = stays ? topic.cursor : (start + step + 1) % size;
+                choice.cursor = stays ? start : (start + step + 1) % size;
             }
             passedAlternative |= age == 0 && !isolated;
         }

@@ -78,7 +78,7 @@ final class Send {
         lookupFailure = failure;
         if (failure == null && !topic.turn.isEmpty()) refused.clear();  // [ST-29]
         if (!attempts.isEmpty() || !topic.turn.isEmpty()) return next();
-        return ownRoute && failure == LookupFailure.UNKNOWN_TOPIC ? firstLookup(Kind.LOOK_UP_TEMPLATE) : fail();  // [ST-17]
+        return ownRoute && failure == LookupFailure.UNKNOWN_TOPIC ? firstLookup(Kind.LOOK_UP_TEMPLATE) : noRoute();
     }
 
     /** The caller was interrupted, or has cancelled the send [ST-34]. */
@@ -232,10 +232,14 @@ final class Send {
         return action;
     }
 
+    /** [ST-17] */
+    private Action noRoute() {
+        return finish(Kind.CLIENT_ERROR, lookupFailure == LookupFailure.NO_NAME_SERVER ? 10004 : 10005);
+    }
+
     /** [ST-35] */
     private Action fail() {
-        if (attempts.isEmpty() && left() < MIN_TIME) return finish(Kind.CALL_TIMEOUT, 0);  // [ST-18]
-        if (attempts.isEmpty()) return finish(Kind.CLIENT_ERROR, lookupFailure == LookupFailure.NO_NAME_SERVER ? 10004 : 10005);  // [ST-17]
+        if (attempts.isEmpty()) return left() < MIN_TIME ? finish(Kind.CALL_TIMEOUT, 0) : noRoute();  // [ST-18]
         Seen last = !finalError && attempts.stream().anyMatch(attempt -> attempt.open) ? Seen.SILENT : error;
         if (last == Seen.BROKER_ERROR) return finish(Kind.BROKER_ERROR, errorCode);
         if (last == Seen.NO_TIME) return finish(Kind.CALL_TIMEOUT, 0);
