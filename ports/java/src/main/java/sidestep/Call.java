@@ -64,7 +64,7 @@ final class Call {
         if (action.ends()) {
             finish(action);
         } else if (action.kind == Action.Kind.ATTEMPT) {
-            attempt(action.attempt, onCallersThread && (connected || oneway));
+            attempt(action.attempt, onCallersThread && (connected || oneway) && !Thread.currentThread().isInterrupted());
         } else if (action.kind != Action.Kind.WAIT) {
             client.lookUp(topic, action.kind == Action.Kind.LOOK_UP_TEMPLATE)
                     .thenAccept(failure -> step(now -> send.lookup == action.kind ? send.lookedUp(failure, now) : null, false));

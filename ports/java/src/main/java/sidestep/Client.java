@@ -87,17 +87,18 @@ final class Client {
         return pool;
     }
 
-    /** An error may come from the timer, which the user's callback must not block. A result already comes from the client's executor. */
+    /** SEND_OK comes on the client's thread for callbacks. Other outcomes may come on the timer, which the user must not block. */
     void callBack(SendCallback callback, SendResult result, Throwable error) {
-        if (error == null) {
-            callback.onSuccess(result);
-            return;
+        Runnable task = error == null ? () -> callback.onSuccess(result) : () -> callback.onException(error);
+        if (error != null || codeOf(result) != 0 || inAttempt()) {
+            try {
+                remoting().getCallbackExecutor().execute(task);
+                return;
+            } catch (RejectedExecutionException e) {
+                // The executor is full or shut down. The client, too, then uses the current thread.
+            }
         }
-        try {
-            remoting().getCallbackExecutor().execute(() -> callback.onException(error));
-        } catch (RejectedExecutionException e) {
-            callback.onException(error);
-        }
+        task.run();
     }
 
     /** Attempts skip the queue of the client's executor: a wait there would count against the broker. */
