@@ -7,10 +7,20 @@ import org.springframework.messaging.MessagingException;
 @EnableAutoConfiguration
 public class Application {
     public static void main(String[] arguments) throws Exception {
+        Thread.setDefaultUncaughtExceptionHandler((thread, error) -> {
+            error.printStackTrace();
+            Runtime.getRuntime().halt(1);  // the client's threads would go on
+        });
         Class<?>[] sources = {Application.class, ProducerConfiguration.class};
         RocketMQTemplate template = SpringApplication.run(sources, arguments).getBean(RocketMQTemplate.class);
         String topic = arguments[0];
-        for (int i = 0; i < 16; i++) template.syncSend(topic, "warm-up", 30_000);
+        for (int i = 0; i < 24; i++) {
+            try {
+                template.syncSend(topic, "warm-up", 30_000);
+            } catch (MessagingException e) {
+                if (i >= 8) throw e;  // on a busy machine, the first look-ups of a new process time out
+            }
+        }
         System.out.println("ready");
         int sent = 0, failed = 0, slow = 0;
         for (; System.in.available() == 0; sent++, Thread.sleep(10)) {

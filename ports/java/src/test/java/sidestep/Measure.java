@@ -33,7 +33,13 @@ public final class Measure {
         producer.setSendLatencyFaultEnable(name.contains("sendLatencyFaultEnable"));
         producer.setNamesrvAddr(nameServer);
         producer.start();
-        for (int i = 0; i < 16; i++) producer.send(new Message(topic, new byte[100]), 30_000);
+        for (int i = 0; i < 24; i++) {
+            try {
+                producer.send(new Message(topic, new byte[100]), 30_000);
+            } catch (Exception e) {
+                if (i >= 8) throw e;  // on a busy machine, the first look-ups of a new process time out
+            }
+        }
     }
 
     private void send() {
@@ -119,6 +125,10 @@ public final class Measure {
     }
 
     public static void main(String[] arguments) throws Exception {
+        Thread.setDefaultUncaughtExceptionHandler((thread, error) -> {
+            error.printStackTrace();
+            Runtime.getRuntime().halt(1);  // the client's threads would go on
+        });
         nameServer = arguments[1];
         topic = arguments[2];
         if (arguments[0].equals("trouble")) {
