@@ -111,6 +111,7 @@ public class StrictProducerTest {
     @Test
     public void aSilentBrokerIsLeftAndThenAvoided() throws Exception {
         producer.setTolerance(25);
+        producer.setAttemptCap(3000);  // a long silence, which also stands out on a busy machine
         a.code = FakeServer.SILENT;
         while (a.messages.isEmpty()) assertEquals("b", broker(producer.send(message())));
         for (int i = 0; i < 20; i++) assertEquals("b", broker(sendAsync(message())));
