@@ -1,0 +1,87 @@
+"""Installs the clients of clients.json, each with its program, into build/clients/NAME. There the script `run` starts the program."""
+import hashlib
+import json
+import os
+import pathlib
+import shlex
+import shutil
+import subprocess
+
+HERE = pathlib.Path(__file__).resolve().parent
+ROOT = HERE.parents[1]
+OUT = ROOT / "build/clients"
+SIDESTEP = ROOT / "build/release/bin/sidestep"
+CLIENTS = json.loads((HERE / "clients.json").read_text(encoding="utf-8"))
+UNSTABLE = "rocketmq_rust,rocketmq_common,rocketmq_remoting,rocketmq_client_rust,rocketmq_runtime,rocketmq_error"  # use features of Rust's next release
+
+
+def run(command, folder, **environment):
+    done = subprocess.run(command, cwd=folder, env=os.environ | environment, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+    if done.returncode:
+        raise SystemExit(f"{done.stdout}{done.stderr}\n{command[0]} could not install the client in {folder}")
+
+
+# Each function installs a client into `out`, and returns the command that starts its program.
+
+def cmake(client, _program, _out):
+    """./dev has built our own producer."""
+    return [SIDESTEP.with_name("delivery_producer"), *client.get("arguments", [])]
+
+
+def go(client, program, out):
+    shutil.copy(program, out)
+    if not (out / "go.sum").exists():
+        (out / "go.mod").write_text(f"module {client['package']}/sidestep\ngo 1.18\n")  # go-selection imports internal packages of the client
+        run(["go", "get", f"{client['package']}@{client['version']}"], out)
+    run(["go", "build", "-mod=mod", "-o", "program", "."], out)
+    return [out / "program"]
+
+
+def npm(client, program, out):
+    run(["npm", "install", "--no-audit", "--no-fund", "--prefix", ".", f"{client['package']}@{client['version']}"], out)
+    return ["node", shutil.copy(program, out)]
+
+
+def pip(client, program, out):
+    if not (out / "bin").exists():
+        run(["python3", "-m", "venv", "."], out)
+    run(["bin/python", "-m", "pip", "install", f"{client['package']}=={client['version']}"], out)
+    return [out / "bin/python", program]
+
+
+def cargo(_client, program, out):
+    """The Rust clients share the libraries that they were built with."""
+    shutil.copytree(program.parent, out, dirs_exist_ok=True, copy_function=shutil.copy)
+    run(["cargo", "build"], out, CARGO_TARGET_DIR=str(OUT / "cargo"), CARGO_PROFILE_DEV_DEBUG="0", CARGO_INCREMENTAL="0", RUSTC_BOOTSTRAP=UNSTABLE)
+    return [shutil.copy(OUT / "cargo/debug/program", out)]
+
+
+def maven(client, program, out):
+    group, artifact = client["package"].split(":")
+    (out / "pom.xml").write_text(
+        "<project><modelVersion>4.0.0</modelVersion><groupId>sidestep</groupId><artifactId>program</artifactId><version>1</version><dependencies><dependency>"
+        f"<groupId>{group}</groupId><artifactId>{artifact}</artifactId><version>{client['version']}</version></dependency></dependencies></project>")
+    if not (out / "jars").exists():
+        run(["mvn", "-B", "-q", "org.apache.maven.plugins:maven-dependency-plugin:3.6.1:copy-dependencies", "-DoutputDirectory=jars"], out)
+    code = program.read_text(encoding="utf-8").replace("org.apache.rocketmq", client.get("classes", "org.apache.rocketmq"))
+    (out / "Main.java").write_text(code, encoding="utf-8")
+    run(["javac", "-proc:none", "-d", "classes", "-cp", "jars/*", "Main.java"], out)
+    run(["jar", "cf", "jars/program.jar", "-C", "classes", "."], out)
+    opened = "--add-opens=java.base/java.nio=ALL-UNNAMED"  # netty 4.0 needs it: releases up to 4.9.0
+    return ["java", opened, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", f"-Duser.home={out / 'home'}", "-cp", out / "jars/*", "Main"]
+
+
+TOOLS = {tool.__name__: tool for tool in (cmake, go, npm, pip, cargo, maven)}
+
+
+def install(client):
+    """Returns the command that starts the client's program."""
+    program, out = HERE / client["program"], OUT / client["name"]
+    script, recipe = out / "run", [client.get(key) for key in ("package", "version", "arguments")]
+    stamp = "# " + hashlib.sha256(repr(recipe).encode() + program.read_bytes()).hexdigest()
+    if not script.exists() or stamp not in script.read_text():
+        (out / "home/logs/rocketmq").mkdir(parents=True, exist_ok=True)  # rocketmq-holder does not create the folder of its log
+        command = shlex.join(map(str, TOOLS[client["tool"]](client, program, out)))
+        script.write_text(f"#!/bin/sh\n{stamp}\nexport HOME={shlex.quote(str(out / 'home'))}\nexec {command}\n")
+        script.chmod(0o755)
+    return [str(script)]

@@ -1,0 +1,21 @@
+const { createInterface } = require('node:readline');
+const { Message, Producer } = require('ali-ons');
+
+async function main() {
+  const producer = new Producer({ nameSrv: process.env.NAMESRV_ADDR, httpclient: require('urllib'), producerGroup: 'example' });
+  await producer.ready();
+  for await (const line of createInterface({ input: process.stdin })) {
+    const [topic, body, key] = line.split(' ');
+    const message = new Message(topic, '', body);
+    if (key) message.shardingKey = key;
+    try {
+      await producer.send(message);
+      console.log(`ok ${body}`);
+    } catch (error) {
+      console.log(`error ${body} ${error}`);
+    }
+  }
+  await producer.close();
+}
+
+main();

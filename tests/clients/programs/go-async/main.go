@@ -1,0 +1,32 @@
+package main
+
+import (
+	"bufio"
+	"context"
+	"fmt"
+	"os"
+	"strings"
+
+	"github.com/apache/rocketmq-client-go/v2/primitive"
+	"github.com/apache/rocketmq-client-go/v2/producer"
+)
+
+func main() {
+	sender, _ := producer.NewDefaultProducer(producer.WithNameServer([]string{os.Getenv("NAMESRV_ADDR")}))
+	sender.Start()
+	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
+		words := strings.Fields(lines.Text()) // TOPIC BODY [KEY]
+		report := func(_ context.Context, _ *primitive.SendResult, err error) {
+			if err != nil {
+				fmt.Println("error", words[1], err)
+			} else {
+				fmt.Println("ok", words[1])
+			}
+		}
+		if len(words) > 2 {
+			fmt.Println("error", words[1], "async sends keep no order")
+		} else if err := sender.SendAsync(context.Background(), report, primitive.NewMessage(words[0], []byte(words[1]))); err != nil {
+			report(nil, nil, err)
+		}
+	}
+}
