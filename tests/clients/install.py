@@ -68,7 +68,12 @@ def maven(client, program, out):
     run(["javac", "-proc:none", "-d", "classes", "-cp", "jars/*", "Main.java"], out)
     run(["jar", "cf", "jars/program.jar", "-C", "classes", "."], out)
     opened = "--add-opens=java.base/java.nio=ALL-UNNAMED"  # netty 4.0 needs it: releases up to 4.9.0
-    return ["java", opened, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", f"-Duser.home={out / 'home'}", "-cp", out / "jars/*", "Main"]
+    java = ["java", opened, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", f"-Duser.home={out / 'home'}", "-cp", out / "jars/*"]
+    # A check starts about 50 processes. They start faster from an archive of the classes that one case has loaded.
+    play = [SIDESTEP, "check", "--only", "answer-lost", "--", *java, "-XX:DumpLoadedClassList=classes.txt", "Main"]
+    subprocess.run(play, cwd=out, stdout=subprocess.DEVNULL, check=False)  # the grade does not matter here
+    run([*java, "-Xshare:dump", "-XX:SharedClassListFile=classes.txt", "-XX:SharedArchiveFile=classes.jsa"], out)
+    return [*java, f"-XX:SharedArchiveFile={out / 'classes.jsa'}", "Main"]
 
 
 TOOLS = {tool.__name__: tool for tool in (cmake, go, npm, pip, cargo, maven)}

@@ -18,9 +18,6 @@ import time
 
 import results
 
-sys.path.insert(0, os.path.join(results.ROOT, "ports"))
-import sockets
-
 FROM, END, IGNORED = 5000, 25000, 3000  # ms: as in the simulator, the figures count from the trouble on, and not in the last seconds
 CLUSTER = {"about": "", "brokers": 3, "rate": 200, "busy_after": 200, "producers": 4, "load": 4, "end": END}
 CASES = {
@@ -68,13 +65,14 @@ class Cluster:
     """The servers of one client."""
 
     def __init__(self, sidestep, scenario, stack):
-        self.servers = sockets.Peer([sidestep, "serve", "--control", "--rate", str(scenario["rate"]), "--busy-after", str(scenario["busy_after"])])
-        stack.callback(self.servers.end)
-        self.address = self.servers.process.stdout.readline().strip()
+        command = [sidestep, "serve", "--control", "--rate", str(scenario["rate"]), "--busy-after", str(scenario["busy_after"])]
+        self.servers = stack.enter_context(subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True))
+        self.address = self.servers.stdout.readline().strip()
         self.tell({"do": "route", "topic": TOPIC, "route": ROUTE})
 
     def tell(self, event):
-        if error := self.servers.ask(event).get("error"):
+        print(json.dumps(event), file=self.servers.stdin, flush=True)
+        if error := json.loads(self.servers.stdout.readline()).get("error"):
             sys.exit(f"sidestep serve: {error}")
 
 

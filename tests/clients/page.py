@@ -1,0 +1,112 @@
+"""Writes the text of docs/clients.md."""
+import collections
+import os
+import re
+
+from confirm import CASES, MEANS, SERVERS
+from install import CLIENTS
+
+COLUMNS = {
+    "no trouble": "healthy many-queues burst first-queue",
+    "a broker is killed": "one-killed down-at-start burst-one-killed stays-down",
+    "two are killed": "two-killed rolling-restart",
+    "a broker hangs": "one-frozen one-grey burst-one-grey",
+    "brokers are slow": "one-slow all-slow",
+    "a broker refuses messages": "one-busy one-unavailable one-resets only-broker-blips fair-shares",
+    "no send can succeed": "no-queue all-frozen all-unavailable answer-lost",
+    "a broker returns": "recovers all-down-one-back dropped-connection",
+    "routes": "new-broker more-queues new-topic read-only master-missing name-server-down",
+    "keys": "keys keys-route-order",
+}
+ORDER = " ".join(COLUMNS.values()).split()
+assert sorted(ORDER) == sorted(CASES), "put each case of cases.json into one of COLUMNS"
+
+TEXT = """# Published producer clients
+
+What do the producers of RocketMQ clients do when brokers fail? [`sidestep check`](test-your-client.md) played [{cases} cases](../spec/delivery.md) with each client.
+Each failure was then played again on real servers. `./dev slow clients --write` did both, and wrote this page.
+
+A cell shows the worst case of its column. ✓ is good, plain text is weak, and **bold text** is broken. – is not judged. † marks a failure that real servers have not shown.
+The client with the fewest broken cases comes first; then the weak cases decide. Our producer was developed with these cases, and the other clients were not.
+
+{table}
+
+- A send that *fails* returns an error to its caller. The message is not lost silently.
+- *Throughput* is that of a sender with one thread.
+- A real proxy chooses the queue. So {about_queues} cases about queues are not played for gRPC.
+- Each client has its default settings, unless its section names others.
+
+## Findings
+
+The real servers confirmed {confirmed} failures, and have not shown {others}. They refuted {refuted}, which this page leaves out; [scorecard.tsv](../tests/clients/scorecard.tsv) has them.
+
+{findings}
+
+## The real servers
+
+{servers}
+
+| in a case | on real servers |
+|---|---|
+{means}
+
+## Queue selection
+
+The newest Go client selects queues like a Java client whose latency switch is off. `./dev slow clients go-newest` compares each of its choices, through [an adapter](../tests/clients/go-selection/main.go).
+Only [the cases with an empty list](../tests/clients/go-selection/known-failures.txt) fail: the selector panics.
+"""
+
+
+def symptom(figures):
+    """Leaves out the figures that show nothing wrong."""
+    parts = [part for part in figures.split("; ") if not part.startswith("0 of")]
+    return "; ".join(parts) or figures
+
+
+def brief(figures):
+    first = re.sub(r", slowest.*|: .*", "", symptom(figures).split("; ")[0])
+    return re.sub(r".* (\d+ %) of the throughput is lost", r"−\1 throughput", first).replace("sends fail", "fail")
+
+
+def harm(row):
+    share = re.match(r"(\d+) of (\d+) fail", brief(row.figures))
+    return row.grade == "broken", row.status == "confirmed", int(share[1]) / int(share[2]) if share else 0
+
+
+def cell(cases, rows, failures):
+    if own := [row for row in failures if row.case in cases]:
+        worst = max(own, key=harm)
+        text = brief(worst.figures) + ("" if worst.status == "confirmed" else " †")
+        return f"**{text}**" if worst.grade == "broken" else text
+    return "–" if set(cases) <= {row.case for row in rows if row.grade == "not judged"} else "✓"
+
+
+def finding(row):
+    real = f"Real servers: {symptom(row.real_figures)}" if row.status == "confirmed" else f"† {row.real_figures[:1].upper()}{row.real_figures[1:]}"
+    grade = "**broken**" if row.grade == "broken" else row.grade
+    return f"- {grade}, if {CASES[row.case]['title']}: {symptom(row.figures)}. {real}.".replace("<", "&lt;")
+
+
+def section(client, failures):
+    program = os.path.normpath("../tests/clients/" + client["program"])
+    about = f"[The program]({program}). {client.get('settings', '')}{'' if failures else ' No finding.'}"
+    return f"### {client['title']}\n\n{' '.join(about.split())}\n\n{os.linesep.join(map(finding, failures))}".strip()
+
+
+def page(rows):
+    rows = sorted(rows, key=lambda row: (row.grade, ORDER.index(row.case)))
+    own = {client["name"]: [row for row in rows if row.client == client["name"]] for client in CLIENTS}
+    failures = {name: [row for row in each if row.status not in ("", "refuted")] for name, each in own.items()}
+    counts = {name: [sum(row.grade == grade for row in each) for grade in ("broken", "weak")] for name, each in failures.items()}
+    clients = sorted(CLIENTS, key=lambda client: counts[client["name"]])
+    table = [["client", "language", "broken", "weak", *COLUMNS], ["---", "---", "---:", "---:", *["---"] * len(COLUMNS)]]
+    for client in clients:
+        name, anchor = client["name"], re.sub(r"[^\w -]", "", client["title"].lower()).replace(" ", "-")
+        table.append([f"[{client['title']}](#{anchor})", client["language"] + (", gRPC" if client.get("grpc") else ""), *map(str, counts[name]),
+                      *(cell(cases.split(), own[name], failures[name]) for cases in COLUMNS.values())])
+    statuses = collections.Counter(row.status for row in rows if row.status)
+    return TEXT.format(
+        cases=len(CASES), about_queues=sum("about_queues" in case for case in CASES.values()), servers=SERVERS,
+        confirmed=statuses.pop("confirmed", 0), refuted=statuses.pop("refuted", 0), others=statuses.total(),
+        table="\n".join(f"| {' | '.join(line)} |" for line in table), means="\n".join(f"| `{word}` | {how} |" for word, how in MEANS.items()),
+        findings="\n\n".join(section(client, failures[client["name"]]) for client in clients))

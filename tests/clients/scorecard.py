@@ -1,0 +1,101 @@
+"""Judges published clients with `sidestep check`, lets real servers confirm each failure, and compares the grades with scorecard.tsv."""
+import argparse
+import collections
+import subprocess
+import sys
+import xml.etree.ElementTree as xml
+
+from confirm import confirm
+from install import CLIENTS, HERE, OUT, ROOT, SIDESTEP, install
+from page import page
+
+RECORD = HERE / "scorecard.tsv"  # has no rows for good cases
+Row = collections.namedtuple("Row", "client case grade figures status real_figures", defaults=["", ""])
+TOO_BUSY = "the machine was too busy to judge"
+
+
+def properties(test):
+    return {each.get("name"): each.get("value") for each in test.iter("property")}
+
+
+def check(client, cases=()):
+    """Plays these cases, or all, and returns the JUnit report."""
+    file = OUT / client["name"] / "newest.xml"
+    print(f"== {client['title']}", flush=True)
+    command = [SIDESTEP, "check", "--junit", file, *(f"--only={case}" for case in cases), "--", *install(client)]
+    if subprocess.run(command, stdin=subprocess.DEVNULL, check=False).returncode not in (0, 1):
+        sys.exit(f"{client['name']} could not be judged, see above")
+    return xml.parse(file)
+
+
+def judge(client, reuse, again=()):
+    """Returns the properties of each case. Cases that the machine was too busy for are played once more."""
+    file = OUT / client["name"] / "result.xml"
+    if not (reuse and file.exists()):
+        check(client).write(file)
+    report = xml.parse(file)
+    tests = {test.get("name"): test for test in report.iter("testcase")}
+    if again := [case for case, test in tests.items() if case in again or properties(test)["figures"] == TOO_BUSY]:
+        for test in check(client, again).iter("testcase"):
+            tests[test.get("name")][:] = test
+        report.write(file)
+    return {case: properties(test) for case, test in tests.items()}
+
+
+def rows_of(clients, reuse):
+    """A row for each case that is not good, with the verdict of real servers if the case has failed."""
+    rows, suspects = [], []
+    for client in clients:
+        for case, result in judge(client, reuse).items():
+            if result["figures"] == TOO_BUSY:
+                sys.exit(f"The machine is too busy for {case}. Try again: ./dev slow clients --reuse")
+            if result["grade"] != "good":
+                rows.append(Row(client["name"], case, result["grade"], result["figures"]))
+            if result["grade"] in ("weak", "broken"):
+                suspects.append({"client": client["name"], "command": install(client), "grpc": result["protocol"] == "gRPC", "case": case,
+                                 "requirement": result["requirement"], "figures": result["figures"]})
+    verdicts = confirm(suspects, afresh=not reuse)
+    return [Row(*row[:4], *verdicts.get(row[:2], ())) for row in rows]
+
+
+def differences(recorded, rows):
+    old, new = ({(row.client, row.case): row.grade + (", but refuted" if row.status == "refuted" else "") for row in each} for each in (recorded, rows))
+    return [f"{' '.join(key)} is {new.get(key, 'good')}, but was {old.get(key, 'good')}" for key in sorted(old | new) if old.get(key) != new.get(key)]
+
+
+def compare_selection(client):
+    """The newest Go client must select queues like a Java client whose latency switch is off."""
+    command = install(client | {"name": "go-selection", "program": "go-selection/main.go"})
+    options = ["--group", "selection", "--allow-skips", "--known-failures", HERE / "go-selection/known-failures.txt"]
+    done = subprocess.run([SIDESTEP, "check", *options, "--", *command], stdin=subprocess.DEVNULL, check=False)
+    return ["the failed selection cases differ from tests/clients/go-selection/known-failures.txt"] if done.returncode else []
+
+
+def write(rows):
+    rows = sorted(Row(*(" ".join(field.split()) for field in row)) for row in rows)
+    RECORD.write_text("".join("\t".join(row).rstrip() + "\n" for row in [Row._fields, *rows]), encoding="utf-8")
+    (ROOT / "docs/clients.md").write_text(page(rows), encoding="utf-8")
+
+
+def main():
+    parser = argparse.ArgumentParser(prog="./dev slow clients", description=__doc__)
+    parser.add_argument("names", nargs="*", metavar="NAME", help="default: all of " + ", ".join(client["name"] for client in CLIENTS))
+    parser.add_argument("--write", action="store_true", help="record the results, and write docs/clients.md")
+    parser.add_argument("--reuse", action="store_true", help="continue with the results in build/clients")
+    options = parser.parse_args()
+    if unknown := set(options.names) - {client["name"] for client in CLIENTS}:
+        parser.error(f"there is no client {', '.join(unknown)}; --help lists the names")
+    clients = [client for client in CLIENTS if client["name"] in options.names or not options.names]
+    names = {client["name"] for client in clients}
+    recorded = [Row(*line.split("\t")) for line in RECORD.read_text(encoding="utf-8").splitlines()[1:]]
+    rows = rows_of(clients, options.reuse)
+    problems = [problem for client in clients if client["name"] == "go-newest" for problem in compare_selection(client)]
+    if options.write:
+        write(rows + [row for row in recorded if row.client not in names])
+    elif changed := differences([row for row in recorded if row.client in names], rows):
+        problems += [*changed, "If the new grades are right, record them: ./dev slow clients --reuse --write " + " ".join(options.names)]
+    sys.exit("\n".join(problems) or None)
+
+
+if __name__ == "__main__":
+    main()
