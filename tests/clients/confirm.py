@@ -259,11 +259,12 @@ class Play:
 
 def play_together(cluster, suspects, suffix, is_noticed):
     """Plays cases whose changes all begin the same list. `suffix` makes the names of special topics new. Returns the verdicts."""
-    cluster.heal()
+    script = max((changes(suspect["case"]) for suspect in suspects), key=len)
+    cluster.heal([topic + suffix for step in script for topic in step.get("topics", [])])
     plays = [Play(suspect, cluster, suffix) for suspect in suspects]
     running, timer = [play.steps() for play in plays], None
     with concurrent.futures.ThreadPoolExecutor(len(plays)) as pool:
-        for step in [*max((changes(suspect["case"]) for suspect in suspects), key=len), None]:
+        for step in [*script, None]:
             if not any(list(pool.map(lambda steps: next(steps, False), running))):
                 break
             if step["do"] == "route":
@@ -278,27 +279,24 @@ def play_together(cluster, suspects, suffix, is_noticed):
     return [play.verdict() for play in plays]
 
 
-def work(scenes):
+def work(folder, scenes):
     """Plays again what the first play has not confirmed."""
-    with tempfile.TemporaryDirectory() as folder:
-        real_cluster.shell(f"mount -t tmpfs servers {folder}")  # the machine's disk must not make a broker slow
-        cluster = real_cluster.Cluster(folder)
-        for number, suspects in enumerate(scenes):
-            for is_last in (False, True):
-                # A real restart is so slow that a client may read a route without the first broker, which the case does not mean.
-                is_noticed = not is_last and suspects[0]["case"] != "rolling-restart"
-                verdicts, again = play_together(cluster, suspects, f"{number}x{is_last:d}", is_noticed), []
-                for suspect, (status, figures) in zip(suspects, verdicts):
-                    if status == "confirmed" and is_last and HOW[suspect["case"]].startswith(MEANS["killed"]):
-                        figures += f"; {UNNOTICED}"
-                    if status == "confirmed" or is_last:
-                        print(json.dumps([name_of(suspect), status, figures]), flush=True)
-                    else:
-                        again.append(suspect)
-                if not (suspects := again):
-                    break
-        processes.end_all()
-        real_cluster.shell(f"umount --lazy {folder}")
+    real_cluster.shell(f"mount -t tmpfs servers {folder}")  # the machine's disk must not make a broker slow
+    cluster = real_cluster.Cluster(folder)
+    for number, suspects in enumerate(scenes):
+        for is_last in (False, True):
+            # A real restart is so slow that a client may read a route without the first broker, which the case does not mean.
+            is_noticed = not is_last and suspects[0]["case"] != "rolling-restart"
+            verdicts, again = play_together(cluster, suspects, f"{number}x{is_last:d}", is_noticed), []
+            for suspect, (status, figures) in zip(suspects, verdicts):
+                if status == "confirmed" and is_last and HOW[suspect["case"]].startswith(MEANS["killed"]):
+                    figures += f"; {UNNOTICED}"
+                if status == "confirmed" or is_last:
+                    print(json.dumps([name_of(suspect), status, figures]), flush=True)
+                else:
+                    again.append(suspect)
+            if not (suspects := again):
+                break
 
 
 def name_of(suspect):
@@ -334,7 +332,8 @@ def confirm(suspects, afresh=False):
 
     def run(own):
         command = ["unshare", "--map-root-user", "--net", "--pid", "--kill-child", "--mount-proc", sys.executable, "-B", os.path.abspath(__file__)]
-        with processes.start(command, subprocess.PIPE, stdin=subprocess.PIPE, stderr=None, text=True) as worker:
+        with (tempfile.TemporaryDirectory() as folder,
+              processes.start([*command, folder], subprocess.PIPE, stdin=subprocess.PIPE, stderr=None, text=True) as worker):
             json.dump(own, worker.stdin)
             worker.stdin.close()
             for name, status, figures in map(json.loads, worker.stdout):
@@ -354,4 +353,4 @@ def confirm(suspects, afresh=False):
 
 
 if __name__ == "__main__":
-    work(json.load(sys.stdin))
+    work(sys.argv[1], json.load(sys.stdin))

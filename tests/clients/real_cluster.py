@@ -1,7 +1,7 @@
 """A published name server and brokers, and real ways to get them into trouble. It needs its own network namespace.
 
-Each broker runs inside a proxy in local mode, so that one process serves both protocols. The broker "entry" has no topics: gRPC clients
-read routes from its proxy.
+Each broker runs inside a proxy in local mode, so that one process serves both protocols. gRPC clients read routes from the proxy of
+the broker "entry". That broker knows the types of the topics, but is in no route.
 """
 import glob
 import json
@@ -16,6 +16,7 @@ import threading
 import time
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.dirname(os.path.abspath(__file__))), "interop"))
+import guard
 import processes
 import release as releases
 import servers
@@ -25,9 +26,10 @@ from processes import Failed
 VERSION = "5.4.0"
 NAME_SERVER, ENTRY = "127.0.0.1:9876", "127.0.0.1:8081"
 ADMIN = "127.0.0.99"  # no rule of the firewall touches this address
+servers.START = 300  # s; several clusters start at once
 TOPICS = ["TopicTest", "SecondTopic", "OrderedTopic"]
 BODY = re.compile(rb"msg-\d+")
-SEND, SET_TOPIC, SET_CONFIG, ROUTE, CLUSTER = 10, 17, 25, 105, 106  # request codes
+SEND, SET_TOPIC, SET_CONFIG, UNREGISTER, ROUTE, CLUSTER = 10, 17, 25, 104, 105, 106  # request codes
 NORMAL = {"brokerRole": "ASYNC_MASTER", "enableSlaveActingMaster": "false", "asyncSendEnable": "true", "waitTimeMillsInSendQueue": 3000}
 SEND_THREADS, PROXY_QUEUE = 4, 400
 # What a send must meet after a change: a response code, or an exception.
@@ -40,7 +42,6 @@ def published(pom, *folder):
     release.jars = os.path.join(release.folder, *folder, "lib")
     os.makedirs(os.path.dirname(release.jars), exist_ok=True)
     releases.fetch(os.path.join(releases.HERE, pom), f"-Dserver.version={VERSION}", release.jars, f"the jars of {pom}")
-    release.tls = ["-Dtls.server.mode=permissive"]
     return release
 
 
@@ -69,12 +70,14 @@ class Broker(servers.Server):
 
     def __init__(self, release, folder, number, letter, name):
         # Each broker reaches the name server at another address, so that the firewall can separate one broker from it.
-        self.host, self.uplink, self.grpc_port, self.role = f"127.0.0.{number + 1}", f"127.0.1.{number + 1}", 8081 + number, {}
+        self.host, self.uplink, self.grpc_port = f"127.0.0.{number + 1}", f"127.0.1.{number + 1}", 8081 + number
         port = 10911 + 10 * number
         own = {**NORMAL, "brokerName": name, "brokerIP1": self.host, "brokerIP2": self.host, "bindAddress": self.host,
                "namesrvAddr": f"{self.uplink}:9876", "flushDiskType": "SYNC_FLUSH", "syncFlushTimeout": 600000, "timerWheelEnable": "false",
                "brokerNotActiveTimeoutMillis": 120000, "mappedFileSizeCommitLog": 1 << 27, "sendMessageThreadPoolNums": SEND_THREADS,
-               **({"brokerId": 1, "brokerRole": "SLAVE"} if letter == "slave" else {})}
+               "reviveQueueNum": 1,
+               **({"brokerId": 1, "brokerRole": "SLAVE"} if letter == "slave" else {}),
+               "disappearTimeAfterStart": 86400000 if letter == "entry" else -1}
         super().__init__(release, folder, letter, "org.apache.rocketmq.proxy.ProxyStartup", port,
                          lambda home: {**servers.broker_settings(name, port, 0)(home), **own})
         self.address, self.broker_name, self.read_to, self.disk = f"{self.host}:{port}", name, 0, None
@@ -82,7 +85,7 @@ class Broker(servers.Server):
             # The proxy's cache would delay a new route, and the client would get the blame.
             json.dump({"rocketMQClusterName": "interop", "namesrvAddr": own["namesrvAddr"], "grpcServerPort": self.grpc_port,
                        "remotingListenPort": 7080 + number, "topicRouteServiceCacheExpiredSeconds": 1, "topicRouteServiceCacheRefreshSeconds": 1,
-                       "grpcProducerThreadPoolNums": SEND_THREADS, "grpcProducerThreadQueueCapacity": PROXY_QUEUE}, stream)
+                       "grpcProducerThreadPoolNums": SEND_THREADS, "grpcProducerThreadQueueCapacity": PROXY_QUEUE, **release.certificate}, stream)
 
     def arguments(self):
         return ["-pm", "local", "-bc", self.settings, "-pc", f"{self.home}/proxy.json"]
@@ -140,6 +143,9 @@ class Broker(servers.Server):
 class Cluster:
     def __init__(self, folder):
         plain, release = jars()
+        file = guard.Guard(folder).file  # a proxy needs seconds to create its own certificates
+        release.certificate = {"tlsTestModeEnable": False, "tlsCertPath": file("server.pem"), "tlsKeyPath": file("server.key")}
+        release.tls = ["-Dtls.test.mode.enable=false", f"-Dtls.server.certPath={file('server.pem')}", f"-Dtls.server.keyPath={file('server.key')}"]
         self.name_server = servers.Server(plain, folder, "name-server", "org.apache.rocketmq.namesrv.NamesrvStartup", 9876,
                                           lambda home: {**servers.name_server_settings(9876)(home), "bindAddress": "0.0.0.0"})
         self.entry = Broker(release, folder, 0, "entry", "entry")
@@ -217,7 +223,7 @@ class Cluster:
             for topic in topics:
                 self.brokers[letter].set_topic(topic, queues, perm)
             self.register(self.brokers[letter], topics[-1])
-        until(30, f"the route {wanted}", lambda: all(self.listed(topic) == wanted for topic in topics))
+        until(30, f"the route {wanted} of {topics}", lambda: all(self.listed(topic) == wanted for topic in topics))
         for entry in entries:
             if entry.get("role") == "slave":
                 self.start(self.slave)
@@ -291,12 +297,15 @@ class Cluster:
         timer.start()
         return timer
 
-    def heal(self):
+    def heal(self, later_topics):
         if self.slave.process:
             self.slave.kill()
         for key in list(self.rules):
             self.firewall(key)
         self.start(self.name_server, self.entry)
+        for topic in TOPICS + later_topics:
+            self.entry.set_topic(topic)
+        ask(NAME_SERVER, UNREGISTER, clusterName="interop", brokerName="entry", brokerAddr=self.entry.address, brokerId=0)
         if sick := [letter for letter, state in self.states.items() if state != "healthy"]:
             self.set_state(sick, "healthy")
         self.set_route([{"broker": letter} for letter in "abc"], TOPICS)
