@@ -4,11 +4,14 @@ import sys
 
 from rocketmq.client_config import ClientConfig
 from rocketmq.producer import Endpoints, Message, Producer, SessionCredentials, SessionCredentialsProvider
+from rocketmq.protocol import definition_pb2 as protocol
 
 
 async def main():
+    host, port = os.environ["NAMESRV_ADDR"].split(":")
+    proxy = Endpoints(protocol.Endpoints(addresses=[{"host": host, "port": int(port)}]))  # Endpoints("127.0.0.1:8081") raises AttributeError
     credentials = SessionCredentialsProvider(SessionCredentials("none", "none"))
-    producer = Producer(ClientConfig(Endpoints(os.environ["NAMESRV_ADDR"]), credentials, ssl_enabled=False), {"TopicTest"})
+    producer = Producer(ClientConfig(proxy, credentials, ssl_enabled=False), {"TopicTest"})
     await producer.start()
     while line := await asyncio.to_thread(sys.stdin.readline):
         topic, body, *key = line.split()
