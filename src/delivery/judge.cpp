@@ -108,7 +108,7 @@ Measure start_elsewhere(const Sends& all) {
 /// [DL-8]
 bool is_runtime_error(const Sent& send) {
   static const std::regex kWords(
-      "divi\\w+ by zero|/ by zero|ZeroDivision|index ?(out|error)|null ?pointer|nil pointer|NoneType|TypeError|panic", std::regex::icase);
+      "by zero|divisor of zero|ZeroDivision|properties of (undefined|null)|index ?(out|error)|null ?pointer|nil pointer|NoneType|TypeError|panic", std::regex::icase);
   return has_failed(send) && (send.error.empty() || std::regex_search(send.error, kWords));
 }
 
@@ -134,6 +134,7 @@ class Judge {
       return {Grade::not_judged, "the program sends no message with a key: " + keyed.front()->error};
     std::vector<Finding> findings = of_every_send();
     std::erase_if(findings, [](const Finding& finding) { return finding.measure.witnesses.empty(); });
+    if (record_.sends.empty()) return {Grade::broken, "the program " + record_.fault, "DL-16", "before its first send"};
     if (!record_.fault.empty())  // [DL-16]
       findings.push_back({{"the program " + record_.fault, {&record_.sends.back()}}, Grade::broken, "DL-16"});
     else
@@ -206,26 +207,26 @@ class Judge {
     const Sends sends = those(judged_, [number](const Sent& send) { return send.step == number; });
     if (sends.empty()) return;
     if (step.until) findings.push_back(reach(step, sends, case_.requirement));
-    for (const Expectation expectation : step.expect) {
-      const char* own = expectation == Expectation::quick ? "DL-13" : expectation == Expectation::one_copy ? "DL-14" : nullptr;
+    for (const Expect expectation : step.expect) {
+      const char* own = expectation == Expect::quick ? "DL-13" : expectation == Expect::one_copy ? "DL-14" : nullptr;
       findings.push_back({measure(expectation, sends, number), step.grade, own != nullptr ? own : case_.requirement});
     }
   }
 
-  Measure measure(Expectation expectation, const Sends& sends, std::size_t step) const {
+  Measure measure(Expect expectation, const Sends& sends, std::size_t step) const {
     switch (expectation) {
-      case Expectation::stored: return are_stored(sends);
-      case Expectation::quick: return are_quick(sends);
-      case Expectation::one_copy:
+      case Expect::stored: return are_stored(sends);
+      case Expect::quick: return are_quick(sends);
+      case Expect::one_copy:
         return count_of(
             sends, [](const Sent& send) { return copies(send) > 1; }, "messages are stored twice");
-      case Expectation::spread: return are_spread(sends, record_.usable.at(step), record_.is_grpc ? "brokers" : "queues");
-      case Expectation::current_route:
+      case Expect::spread: return are_spread(sends, record_.usable.at(step), record_.is_grpc ? "brokers" : "queues");
+      case Expect::current_route:
         return count_of(
             sends, [](const Sent& send) { return !std::ranges::all_of(send.attempts, &Attempt::is_in_route); }, "sends use the old route");
-      case Expectation::same_queue: return keep_their_queue(sends, judged_);
-      case Expectation::other_start: return start_elsewhere(judged_);
-      case Expectation::clear_error: break;
+      case Expect::same_queue: return keep_their_queue(sends, judged_);
+      case Expect::other_start: return start_elsewhere(judged_);
+      case Expect::clear_error: break;
     }
     Measure measure = count_of(sends, is_runtime_error, "errors are unclear");
     measure.figure += slowest(sends);

@@ -1,0 +1,268 @@
+"""A small producer as a program for `sidestep check`: client.py [SWITCH…]
+
+Without a switch it is good in every case. Each subclass is a switch: BinaryHeader is `binary-header`.
+The switches in this file are harmless. Those in bugs.py plant a bug.
+"""
+import collections
+import json
+import os
+import random
+import re
+import select
+import socket
+import struct
+import sys
+import threading
+import time
+import zlib
+
+GET_ROUTE, SEND = 105, 310
+SUCCESS, BUSY, NO_TOPIC = 0, 2, 17
+WRITABLE = 2
+SWITCHES = {}
+
+Queue = collections.namedtuple("Queue", "broker id address")
+
+
+class Failed(Exception):
+    """The error of a request or of a send."""
+
+    def __init__(self, text, code=None):
+        super().__init__(text)
+        self.code = code
+
+
+class Send:
+    def __init__(self, topic, body, key=None):
+        self.topic, self.body, self.key = topic, body, key
+        self.queues, self.made = [], []  # `made` has the queue of each attempt
+
+
+class Client:
+    ATTEMPTS = 3
+    PATIENCE = 2.5  # seconds for one attempt
+    ROUTE_AGE = 2  # seconds; real clients take 30
+
+    def __init_subclass__(cls):
+        SWITCHES[re.sub("(?<=.)(?=[A-Z])", "-", cls.__name__).lower()] = cls
+
+    def __init__(self):
+        self.idle = collections.defaultdict(list)  # address -> connections
+        self.routes = {}  # topic -> (time of the look-up, queues)
+        self.cursors = collections.defaultdict(self.first_cursor)
+        self.isolated_until = collections.defaultdict(float)
+
+    # The program
+
+    def run(self):
+        for line in sys.stdin:
+            self.answer(Send(*line.split()))
+
+    def answer(self, send):
+        try:
+            self.send(send)
+            self.say(f"ok {send.body}")
+        except Exception as error:
+            self.say(f"error {send.body} {error}")
+
+    def say(self, line):
+        os.write(1, line.encode() + b"\n")
+
+    # Sends
+
+    def send(self, send):
+        send.queues = self.queues(send.topic)
+        self.require_queues(send)
+        while True:
+            send.made.append(self.choose_by_key(send) if send.key else self.choose(send))
+            try:
+                return self.attempt(send, send.made[-1])
+            except (Failed, OSError) as error:
+                if not self.retries(send, error):
+                    return self.give_up(error)
+
+    def require_queues(self, send):
+        if not send.queues:
+            raise Failed(f"{send.topic} has no writable queue")
+
+    def retries(self, send, error):
+        return len(send.made) < self.ATTEMPTS
+
+    def give_up(self, error):
+        raise error
+
+    def attempt(self, send, queue):
+        began = time.monotonic()
+        try:
+            self.store(send, queue)
+        except (Failed, OSError):
+            self.isolate(queue.broker, max(1, 8 * (time.monotonic() - began)))
+            raise
+        if time.monotonic() - began > 0.6:
+            self.note_slowness(queue.broker)
+
+    def note_slowness(self, broker):
+        self.isolate(broker, 6)
+
+    def isolate(self, broker, seconds):
+        self.isolated_until[broker] = time.monotonic() + seconds
+
+    def is_isolated(self, queue):
+        return self.isolated_until[queue.broker] > time.monotonic()
+
+    # The choice of a queue
+
+    def first_cursor(self):
+        return random.randrange(2**20)
+
+    def choose(self, send):
+        tried = {queue.broker for queue in send.made}
+        return self.scan(send, lambda queue: (queue.broker in tried, self.is_isolated(queue)))
+
+    def scan(self, send, cost):
+        """The next one of the cheapest queues."""
+        start, size = self.cursors[send.topic], len(send.queues)
+        position = min(range(start, start + size), key=lambda at: cost(send.queues[at % size]))
+        self.cursors[send.topic] = position + 1
+        return send.queues[position % size]
+
+    def choose_by_key(self, send):
+        return send.queues[zlib.crc32(send.key.encode()) % len(send.queues)]
+
+    # Routes
+
+    def queues(self, topic):
+        read_at, queues = self.routes.get(topic, (0, []))
+        if not queues or time.monotonic() - read_at > self.ROUTE_AGE:
+            try:
+                queues = self.update(queues, self.look_up(topic))
+            except (Failed, OSError):
+                queues = self.without_name_server(queues)
+            self.routes[topic] = time.monotonic(), queues
+        return queues
+
+    def update(self, old, new):
+        return sorted(new)
+
+    def without_name_server(self, old):
+        return old
+
+    def look_up(self, topic):
+        route = json.loads(self.request(os.environ["NAMESRV_ADDR"], GET_ROUTE, {"topic": topic, "acceptStandardJsonOnly": "true"}))
+        addresses = {data["brokerName"]: self.master(data["brokerAddrs"]) for data in route["brokerDatas"]}
+        return [Queue(data["brokerName"], number, addresses[data["brokerName"]]) for data in route["queueDatas"]
+                if self.is_writable(data) and addresses[data["brokerName"]] for number in range(data["writeQueueNums"])]
+
+    def master(self, addresses):
+        return addresses.get("0")
+
+    def is_writable(self, data):
+        return data["perm"] & WRITABLE
+
+    # The wire. A connection carries one request at a time.
+
+    def store(self, send, queue):
+        self.request(queue.address, SEND, {"a": "group", "b": send.topic, "e": str(queue.id)}, send.body.encode())
+
+    def request(self, address, code, fields, body=b""):
+        connection = self.connection(address)
+        try:
+            form, header = self.header(code, fields)
+            connection.sendall(struct.pack(">II", 4 + len(header) + len(body), form << 24 | len(header)) + header + body)
+            with connection.makefile("rb") as stream:
+                size, mark = struct.unpack(">II", stream.read(8))
+                frame = stream.read(size - 4)
+        except (OSError, struct.error) as error:
+            self.discard(address, connection)
+            raise error if isinstance(error, OSError) else Failed(f"{address} closed the connection")
+        self.idle[address].append(connection)
+        code = int.from_bytes(frame[:2], "big") if mark >> 24 else json.loads(frame[:mark])["code"]
+        if code != SUCCESS:
+            raise Failed(f"{address} answers with the code {code}", code)
+        return frame[mark & 0xFFFFFF:]
+
+    def header(self, code, fields):
+        return 0, json.dumps({"code": code, "language": "PYTHON", "version": 0, "opaque": 1, "flag": 0, "extFields": fields}).encode()
+
+    def connection(self, address):
+        try:
+            while select.select([connection := self.idle[address].pop()], [], [], 0)[0]:
+                connection.close()  # the server has closed it
+            return connection
+        except IndexError:
+            host, port = address.split(":")
+            return self.connect(host, int(port))
+
+    def connect(self, host, port):
+        return socket.create_connection((host.encode(), port), self.PATIENCE)
+
+    def discard(self, address, connection):
+        connection.close()
+
+
+# ---- Harmless switches ----
+
+class BinaryHeader(Client):
+    def header(self, code, fields):
+        pairs = b"".join(struct.pack(">H", len(k)) + k.encode() + struct.pack(">I", len(v)) + v.encode() for k, v in fields.items())
+        return 1, struct.pack(">HBHIIII", code, 3, 0, 1, 0, 0, len(pairs)) + pairs
+
+
+class VipPort(Client):
+    def connect(self, host, port):
+        return super().connect(host, port - 2)
+
+
+class Tls(Client):
+    def __init__(self):
+        import ssl  # takes time, so only here
+        super().__init__()
+        self.tls = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+        self.tls.check_hostname, self.tls.verify_mode = False, ssl.CERT_NONE
+
+    def connect(self, host, port):
+        return self.tls.wrap_socket(super().connect(host, port))
+
+
+class Async(Client):
+    """Answers in any order."""
+
+    def __init__(self):
+        super().__init__()
+        self.room = threading.Semaphore(8)
+
+    def answer(self, send):
+        def later(answer=super().answer):
+            answer(send)
+            self.room.release()
+        self.room.acquire()
+        threading.Timer(random.random() / 200, later).start()
+
+
+class LogsOnStdout(Client):
+    def store(self, send, queue):
+        self.say(f"ok, {send.body} goes to {queue}\nerror count: 0\r\n\nok msg-99999999999999999999\nDEBUG error {send.body} café")
+        os.write(2, f"error {send.body} is only an answer on stdout\n".encode())
+        super().store(send, queue)
+
+
+class RandomQueues(Client):
+    def scan(self, send, cost):
+        return min(random.sample(send.queues, len(send.queues)), key=cost)
+
+
+class NoKeys(Client):
+    def choose_by_key(self, send):
+        raise Failed("this client has no keys")
+
+
+def main(*bases):
+    import bugs  # registers its switches
+    if unknown := set(sys.argv[1:]) - set(SWITCHES):
+        sys.exit(f"there is no switch {unknown.pop()}. The switches are: {', '.join(SWITCHES)}")
+    type("Program", (*bases, *(SWITCHES[name] for name in sys.argv[1:]), Client), {})().run()
+
+
+if __name__ == "__main__":
+    sys.modules["client"] = sys.modules[__name__]  # else bugs.py would load this file again
+    main()
