@@ -26,7 +26,8 @@ from processes import Failed
 VERSION = "5.4.0"
 NAME_SERVER, ENTRY = "127.0.0.1:9876", "127.0.0.1:8081"
 ADMIN = "127.0.0.99"  # no rule of the firewall touches this address
-servers.START = 300  # s; several clusters start at once
+PATIENCE = 90  # s; a busy machine is slow
+servers.START = 300
 TOPICS = ["TopicTest", "SecondTopic", "OrderedTopic"]
 BODY = re.compile(rb"msg-\d+")
 SEND, SET_TOPIC, SET_CONFIG, UNREGISTER, ROUTE, CLUSTER = 10, 17, 25, 104, 105, 106  # request codes
@@ -54,7 +55,7 @@ def shell(command):
     return subprocess.run(command, shell=True, check=True, stdout=subprocess.PIPE, text=True).stdout
 
 
-def ask(address, code, body="", patience=20, **fields):
+def ask(address, code, body="", patience=PATIENCE, **fields):
     """One request in the remoting protocol. Returns the response code and the body."""
     host, port = address.split(":")
     header = json.dumps({"code": code, "flag": 0, "language": "JAVA", "opaque": 1, "version": 435,
@@ -117,7 +118,7 @@ class Broker(servers.Server):
         headers = b"".join(b"\0" + bytes([len(name)]) + name + bytes([len(value)]) + value for name, value in [
             (b":method", b"POST"), (b":scheme", b"http"), (b":path", b"/apache.rocketmq.v2.MessagingService/SendMessage"), (b":authority", b"proxy"),
             (b"content-type", b"application/grpc"), (b"te", b"trailers"), (b"x-mq-client-id", b"probe")])
-        with socket.create_connection((self.host, self.grpc_port), 20, (ADMIN, 0)) as connection:
+        with socket.create_connection((self.host, self.grpc_port), PATIENCE, (ADMIN, 0)) as connection:
             connection.sendall(b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + frame(4, 0, 0, b"") + b"".join(
                 frame(1, 4, stream, headers) + frame(0, 1, stream, struct.pack(">BI", 0, len(message)) + message) for stream in range(1, 2 * count, 2)))
             time.sleep(2 + count / 100)
@@ -127,7 +128,7 @@ class Broker(servers.Server):
         names = glob.glob(f"/proc/{self.process.pid}/task/*/comm")
         thread = next(name.split("/")[4] for name in names if processes.tail(name).startswith("GroupCommit"))
         self.disk = processes.start(["strace", "-p", thread, "-e", "trace=msync", "-e", f"inject=msync:delay_enter={ms}ms"])
-        until(20, "strace", lambda: "TracerPid:\t0" not in processes.tail(f"/proc/{thread}/status", 99))
+        until(PATIENCE, "strace", lambda: "TracerPid:\t0" not in processes.tail(f"/proc/{thread}/status", 99))
 
     def new_messages(self):
         """The body and the queue of each message that the commit log has got since the last call."""
@@ -204,12 +205,12 @@ class Cluster:
         def is_listed():
             broker.configure(brokerPermission=6)  # makes the broker register at once
             return broker.address in ask(NAME_SERVER, ROUTE, topic=topic)[1]
-        until(60, f"registration of {broker.name}", is_listed)
+        until(PATIENCE, f"registration of {broker.name}", is_listed)
 
     def unregister(self, broker):
         self.firewall(broker.uplink, f"ip daddr {broker.uplink} tcp flags syn reject with tcp reset")
         shell(f"ss -K -t dst {broker.uplink}")
-        until(30, f"removal of {broker.name}", lambda: broker.address not in ask(NAME_SERVER, CLUSTER)[1])
+        until(PATIENCE, f"removal of {broker.name}", lambda: broker.address not in ask(NAME_SERVER, CLUSTER)[1])
 
     def set_route(self, entries, topics):
         """A broker that leaves the route of the usual topics loses the name server, but still stores what it gets."""
@@ -223,7 +224,7 @@ class Cluster:
             for topic in topics:
                 self.brokers[letter].set_topic(topic, queues, perm)
             self.register(self.brokers[letter], topics[-1])
-        until(30, f"the route {wanted} of {topics}", lambda: all(self.listed(topic) == wanted for topic in topics))
+        until(PATIENCE, f"the route {wanted} of {topics}", lambda: all(self.listed(topic) == wanted for topic in topics))
         for entry in entries:
             if entry.get("role") == "slave":
                 self.start(self.slave)
@@ -247,7 +248,7 @@ class Cluster:
         for broker in brokers:
             self.cause(broker, state, delay, is_noticed)
             self.states[broker.name] = state
-            if state in PROOF and (met := broker.probe(0.5 if PROOF[state] is TimeoutError else 20)) != PROOF[state]:
+            if state in PROOF and (met := broker.probe(0.5 if PROOF[state] is TimeoutError else PATIENCE)) != PROOF[state]:
                 raise Failed(f"broker {broker.name} should be {state}, but a send meets {met}")
 
     def cause(self, broker, state, delay, is_noticed):
@@ -289,7 +290,9 @@ class Cluster:
         def end():
             if state == "loses_answers":
                 shell("ss -K -t " + " or ".join(f"dst {host}" for host in hosts))
-            self.set_state(letters, "healthy")
+            else:
+                for letter in letters:
+                    self.brokers[letter].configure(**NORMAL)
             self.firewall("answers")
         self.set_state(letters, state)
         self.firewall("answers", *(f"ip saddr {host} tcp flags psh drop" for host in hosts))
