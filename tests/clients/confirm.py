@@ -26,6 +26,7 @@ with open(os.path.join(ROOT, "src", "delivery", "cases.json"), encoding="utf-8")
 CLUSTERS = max(os.cpu_count() // 2, 1)  # an idle cluster needs a third of a core
 SILENCE, SOON, PATIENCE, LONG_WAIT, SETTLE = 60, 40, 65, 0.5, 0.3  # s, as in spec/delivery.md
 UNCLEAR = re.compile(r"^$|by zero|divisor of zero|properties of (undefined|null)|ZeroDivision|index ?(out|error)|null ?pointer|nil pointer|NoneType|TypeError|panic", re.I)
+FAULTS = re.compile("gives no answer|fails each|MiB")  # any other fault is a crash
 UNNOTICED = "while the name server still lists the killed broker"
 
 SERVERS = (f"A name server and three brokers {real_cluster.VERSION}. Each broker runs inside a proxy in local mode, and a fourth proxy answers "
@@ -231,7 +232,8 @@ class Play:
             offered = self.offered[send.topic]
             return set(self.places(send)) - offered or set(attempts(send)) - {broker for broker, _ in offered}
         tests = [("DL-11", "sends say ok, but are not stored", lambda send: send.answers and send.error is None and not self.places(send)),
-                 ("DL-11", "sends fail, but were confirmed", lambda send: send.error is not None and self.places(send)),
+                 ("DL-11", "sends fail, but were confirmed", lambda send: send.error is not None and any(
+                     self.cluster.states[broker] == "healthy" for broker, _ in self.places(send))),
                  ("DL-11", "sends have several results", lambda send: send.answers > 1),
                  ("DL-14", "messages are copied without any trouble", lambda send: len(self.places(send)) > 1),
                  ("DL-1", "sends go to a queue that no route offers", goes_astray)]
@@ -241,11 +243,14 @@ class Play:
 
     def verdict(self):
         """Only the suspect's own symptom counts."""
-        wanted, seen = self.suspect["requirement"], [part for part in self.suspect["figures"].split("; ") if not re.match(r"0 of \d+ [sme]", part)]
-        if wanted == "DL-16" and self.fault:
-            return "confirmed", self.fault
-        figures = [figure for _, _, figure, _ in self.findings]
+        wanted, figures = self.suspect["requirement"], [figure for _, _, figure, _ in self.findings]
+        seen = [part for part in self.suspect["figures"].split("; ") if not re.match(r"0 of \d+ (sends|messages|errors)", part)]
         if wanted == "DL-16":
+            kind = FAULTS.findall(self.suspect["figures"])[:1]
+            if self.fault:
+                return "confirmed" if FAULTS.findall(self.fault)[:1] == kind else "not shown", self.fault
+            if kind == ["MiB"]:
+                return "not shown", "memory and output are not measured on real servers"
             return "refuted", "; ".join(["the program answers each send", *figures])
         same = [(figure, shows) for requirement, words, figure, shows in self.of_every_send() + self.findings
                 if requirement == wanted and any(words in part for part in seen)]
@@ -287,7 +292,11 @@ def work(folder, scenes):
         for is_last in (False, True):
             # A real restart is so slow that a client may read a route without the first broker, which the case does not mean.
             is_noticed = not is_last and suspects[0]["case"] != "rolling-restart"
-            verdicts, again = play_together(cluster, suspects, f"{number}x{is_last:d}", is_noticed), []
+            try:
+                verdicts, again = play_together(cluster, suspects, f"{number}x{is_last:d}", is_noticed), []
+            except Failed as error:
+                print(f"real servers: {suspects[0]['case']}: {error}", file=sys.stderr)
+                break
             for suspect, (status, figures) in zip(suspects, verdicts):
                 if status == "confirmed" and is_last and HOW[suspect["case"]].startswith(MEANS["killed"]):
                     figures += f"; {UNNOTICED}"
