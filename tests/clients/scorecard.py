@@ -22,8 +22,11 @@ def check(client, cases=()):
     """Plays these cases, or all, and returns the JUnit report."""
     file = OUT / client["name"] / "newest.xml"
     print(f"== {client['title']}", flush=True)
-    command = [SIDESTEP, "check", "--junit", file, *(f"--only={case}" for case in cases), "--", *install(client)]
-    if subprocess.run(command, stdin=subprocess.DEVNULL, check=False).returncode not in (0, 1):
+    jobs = ["--jobs=8"] if client["language"] == "Java" else []  # more JVMs would hold each other up on a small machine
+    command = [SIDESTEP, "check", "--junit", file, *jobs, *(f"--only={case}" for case in cases), "--", *install(client)]
+    file.unlink(missing_ok=True)
+    subprocess.run(command, stdin=subprocess.DEVNULL, check=False)
+    if not file.exists():
         sys.exit(f"{client['name']} could not be judged, see above")
     return xml.parse(file)
 

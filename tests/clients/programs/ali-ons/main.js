@@ -2,7 +2,8 @@ const { createInterface } = require('node:readline');
 const { Message, Producer } = require('ali-ons');
 
 async function main() {
-  const producer = new Producer({ nameSrv: process.env.NAMESRV_ADDR, httpclient: require('urllib'), producerGroup: 'example' });
+  const httpclient = {};  // the client demands one, but needs it only to find a name server
+  const producer = new Producer({ nameSrv: process.env.NAMESRV_ADDR, httpclient, producerGroup: 'example' });
   await producer.ready();
   for await (const line of createInterface({ input: process.stdin })) {
     const [topic, body, key] = line.split(' ');
