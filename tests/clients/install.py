@@ -21,6 +21,11 @@ def run(command, folder, **environment):
         raise SystemExit(f"{done.stdout}{done.stderr}\n{command[0]} could not install the client in {folder}")
 
 
+def library(client):
+    """The source files of a port of ours."""
+    return sorted(ROOT.glob(client["library"])) if "library" in client else []
+
+
 # Each function installs a client into `out`, and returns the command that starts its program.
 
 def cmake(client, _program, _out):
@@ -64,16 +69,17 @@ def maven(client, program, out):
     if not (out / "jars").exists():
         run(["mvn", "-B", "-q", "org.apache.maven.plugins:maven-dependency-plugin:3.6.1:copy-dependencies", "-DoutputDirectory=jars"], out)
     code = program.read_text(encoding="utf-8").replace("org.apache.rocketmq", client.get("classes", "org.apache.rocketmq"))
-    (out / "Main.java").write_text(code, encoding="utf-8")
-    run(["javac", "-proc:none", "-d", "classes", "-cp", "jars/*", "Main.java"], out)
+    (out / program.name).write_text(code, encoding="utf-8")
+    (out / "jars/program.jar").unlink(missing_ok=True)
+    run(["javac", "-proc:none", "-d", "classes", "-cp", "jars/*", program.name, *library(client)], out)
     run(["jar", "cf", "jars/program.jar", "-C", "classes", "."], out)
     opened = "--add-opens=java.base/java.nio=ALL-UNNAMED"  # netty 4.0 needs it: releases up to 4.9.0
     java = ["java", opened, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", f"-Duser.home={out / 'home'}", "-cp", out / "jars/*"]
     # A check starts about 50 processes. They start faster from an archive of the classes that one case has loaded.
-    play = [SIDESTEP, "check", "--only", "answer-lost", "--", *java, "-XX:DumpLoadedClassList=classes.txt", "Main"]
+    play = [SIDESTEP, "check", "--only", "answer-lost", "--", *java, "-XX:DumpLoadedClassList=classes.txt", program.stem]
     subprocess.run(play, cwd=out, stdout=subprocess.DEVNULL, check=False)  # the grade does not matter here
     run([*java, "-Xshare:dump", "-XX:SharedClassListFile=classes.txt", "-XX:SharedArchiveFile=classes.jsa"], out)
-    return [*java, f"-XX:SharedArchiveFile={out / 'classes.jsa'}", "Main"]
+    return [*java, f"-XX:SharedArchiveFile={out / 'classes.jsa'}", program.stem]
 
 
 TOOLS = {tool.__name__: tool for tool in (cmake, go, npm, pip, cargo, maven)}
@@ -83,7 +89,7 @@ def install(client):
     """Returns the command that starts the client's program."""
     program, out = HERE / client["program"], OUT / client["name"]
     script, recipe = out / "run", [client.get(key) for key in ("package", "version", "arguments")]
-    stamp = "# " + hashlib.sha256(repr(recipe).encode() + program.read_bytes()).hexdigest()
+    stamp = "# " + hashlib.sha256(repr(recipe).encode() + b"".join(file.read_bytes() for file in [program, *library(client)])).hexdigest()
     if not script.exists() or stamp not in script.read_text():
         (out / "home/logs/rocketmq").mkdir(parents=True, exist_ok=True)  # rocketmq-holder does not create the folder of its log
         command = shlex.join(map(str, TOOLS[client["tool"]](client, program, out)))
