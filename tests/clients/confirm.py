@@ -1,6 +1,6 @@
 """Plays the cases in which clients failed again, on real servers, and says whether the same symptom shows.
 
-confirm() is the interface. It runs this file in new namespaces, each with a cluster: stdin has the work, stdout a line for each verdict.
+confirm() is the interface. It runs this file in new namespaces, each with a cluster: stdin has a line for each scene, stdout its verdicts.
 """
 import collections
 import concurrent.futures
@@ -87,7 +87,7 @@ class Play:
         self.suspect, self.case, self.cluster, self.suffix = suspect, CASES[suspect["case"]], cluster, suffix
         self.process, self.sends, self.judged, self.fault, self.answered = None, {}, [], None, threading.Condition()
         self.findings = []  # requirement, the words that name the symptom, figure, whether the symptom shows
-        self.offered = collections.defaultdict(set)
+        self.offered, self.of_processes = collections.defaultdict(set), []
 
     def steps(self):
         try:
@@ -110,6 +110,7 @@ class Play:
 
     def start(self, warm_up):
         self.stop()
+        self.of_processes.append([])
         address = real_cluster.ENTRY if self.suspect["grpc"] else real_cluster.NAME_SERVER
         with self.turn:
             self.process = subprocess.Popen(self.suspect["command"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL,
@@ -149,6 +150,7 @@ class Play:
     def write(self, topic, key=""):
         send = Send(f"msg-{next(self.numbers)}", topic if topic in TOPICS else topic + self.suffix, key, time.monotonic())
         self.sends[send.body] = send
+        self.of_processes[-1].append(send)
         try:
             self.process.stdin.write(f"{send.topic} {send.body} {key}".strip().encode() + b"\n")
         except BrokenPipeError:
@@ -215,8 +217,8 @@ class Play:
             first = {send.key: self.places(send)[0] for send in reversed(self.judged) if self.places(send)}
             return self.count(sends, "messages leave their key's queue", lambda send: any(place != first[send.key] for place in self.places(send)))
         if expectation == "other_start":
-            starts = [self.places(send)[0] for send in self.judged if self.places(send)]
-            return "new processes", f"{len(starts)} new processes start at {len(set(starts))} of the queues", starts == starts[:1] * len(self.judged) != []
+            starts = [place for sends in self.of_processes for place in [place for send in sends for place in self.places(send)][:1]]
+            return "new processes", f"{len(starts)} new processes start at {len(set(starts))} of the queues", len(starts) > 1 == len(set(starts))
         usable = {(broker, queue) for broker, queue in route if self.cluster.states[broker] == "healthy" and not (self.suspect["grpc"] and queue)}
         stored = [collections.Counter(place for send in sends if send.topic == topic for place in self.places(send) if place in usable)
                   for topic in {send.topic for send in sends}]
@@ -306,6 +308,7 @@ def work(folder, scenes):
                     again.append(suspect)
             if not (suspects := again):
                 break
+        print(flush=True)  # asks for the next scene
 
 
 def name_of(suspect):
@@ -332,29 +335,34 @@ def scenes_of(suspects):
     return scenes
 
 
+def play_scenes(waiting, lock):
+    """Starts a cluster, and gives it scenes until `waiting` has no more."""
+    command = ["unshare", "--map-root-user", "--net", "--pid", "--kill-child", "--mount-proc", sys.executable, "-B", os.path.abspath(__file__)]
+    with (tempfile.TemporaryDirectory() as folder,
+          processes.start([*command, folder], subprocess.PIPE, stdin=subprocess.PIPE, stderr=None, text=True) as worker):
+        for scene in waiting:
+            print(json.dumps(scene), file=worker.stdin, flush=True)
+            while (line := worker.stdout.readline()) != "\n":
+                if not line:
+                    return
+                name, status, figures = json.loads(line)
+                print(f"real servers: {name}: {status}: {figures}", file=sys.stderr, flush=True)
+                with lock:
+                    with open(f"{CACHE}.{os.getpid()}", "w", encoding="utf-8") as stream:
+                        json.dump({**cached(), name: [status, figures]}, stream, indent=1, sort_keys=True)
+                    os.replace(stream.name, CACHE)
+
+
 def confirm(suspects, afresh=False):
     """Returns {(client, case): (status, figures)}. Plays only what the cache lacks, or everything with `afresh`. Raises Failed."""
     if afresh and os.path.exists(CACHE):
         os.remove(CACHE)
-    known, lock = cached(), threading.Lock()
-    scenes = scenes_of([suspect for suspect in suspects if name_of(suspect) not in known])
-
-    def run(own):
-        command = ["unshare", "--map-root-user", "--net", "--pid", "--kill-child", "--mount-proc", sys.executable, "-B", os.path.abspath(__file__)]
-        with (tempfile.TemporaryDirectory() as folder,
-              processes.start([*command, folder], subprocess.PIPE, stdin=subprocess.PIPE, stderr=None, text=True) as worker):
-            json.dump(own, worker.stdin)
-            worker.stdin.close()
-            for name, status, figures in map(json.loads, worker.stdout):
-                print(f"real servers: {name}: {status}: {figures}", file=sys.stderr, flush=True)
-                with lock, open(f"{CACHE}.{os.getpid()}", "w", encoding="utf-8") as stream:
-                    json.dump({**cached(), name: [status, figures]}, stream, indent=1, sort_keys=True)
-                    stream.flush()
-                    os.replace(stream.name, CACHE)
-    if scenes:
+    known = cached()
+    if scenes := scenes_of([suspect for suspect in suspects if name_of(suspect) not in known]):
         real_cluster.jars()
-        with concurrent.futures.ThreadPoolExecutor(CLUSTERS) as pool:
-            list(pool.map(run, [scenes[first::CLUSTERS] for first in range(min(CLUSTERS, len(scenes)))]))
+        count = min(CLUSTERS, len(scenes))
+        with concurrent.futures.ThreadPoolExecutor(count) as pool:
+            list(pool.map(play_scenes, [iter(scenes)] * count, [threading.Lock()] * count))
     known = cached()
     if missing := [name_of(suspect) for suspect in suspects if name_of(suspect) not in known]:
         raise Failed(f"the real servers gave no verdict for: {', '.join(missing)}. Read the error above, and run the command again.")
@@ -362,4 +370,4 @@ def confirm(suspects, afresh=False):
 
 
 if __name__ == "__main__":
-    work(sys.argv[1], json.load(sys.stdin))
+    work(sys.argv[1], map(json.loads, sys.stdin))
