@@ -155,8 +155,9 @@ class Cluster:
         self.slave = Broker(release, folder, 4, "slave", "broker-aa")
         self.states, self.rules, self.routes = dict.fromkeys("abc", "healthy"), {}, {}
         self.stored, self.attempts, self.lock = {}, {}, threading.Lock()
+        shell("ip link set lo up; ip link add eth0 type veth")  # a client may need a MAC address for its message ids
         # A route gives all proxies the port of the entry, as if each had a machine of its own.
-        shell("ip link set lo up; nft 'add table ip t; add chain ip t trouble { type filter hook input priority 0; };"
+        shell("nft 'add table ip t; add chain ip t trouble { type filter hook input priority 0; };"
               "add chain ip t ports { type nat hook output priority -100; };" + "".join(
                   f"add rule ip t ports ip daddr {each.host} tcp dport 8081 dnat to {each.host}:{each.grpc_port};"
                   for each in (*self.brokers.values(), self.slave)) + "'")
