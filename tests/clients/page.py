@@ -14,9 +14,14 @@ COLUMNS = {
     "brokers are slow": "one-slow all-slow",
     "a broker refuses messages": "one-busy one-unavailable one-resets only-broker-blips fair-shares",
     "no send can succeed": "no-queue all-frozen all-unavailable answer-lost",
-    "a broker returns": "recovers all-down-one-back dropped-connection",
+    "a broker is reachable again": "recovers all-down-one-back dropped-connection",
     "routes": "new-broker more-queues new-topic read-only master-missing name-server-down",
     "keys": "keys keys-route-order",
+}
+SHORTER = {  # for the cells
+    r", slowest.*|: .*|^the program ": "", r".* (\d+ %) of the throughput is lost": r"−\1 throughput", "sends fail": "fail", "^exited with.*": "crashes",
+    r"broker \w gets nothing in": "unused for", "messages leave their key's queue": "move", "sends go to a queue that no route offers": "go astray",
+    r"\d+ new processes start at 1 queue": "same first queue",
 }
 ORDER = " ".join(COLUMNS.values()).split()
 assert sorted(ORDER) == sorted(CASES), "put each case of cases.json into one of COLUMNS"
@@ -32,6 +37,7 @@ The client with the fewest broken cases comes first; then the weak cases decide.
 {table}
 
 - A send that *fails* returns an error to its caller. The message is not lost silently.
+- A message that *moves* goes to another queue than earlier ones with its key. One that *goes astray* goes to a queue that is not writable.
 - *Throughput* is that of a sender with one thread.
 - A real proxy chooses the queue. So {about_queues} cases about queues are not played for gRPC.
 - Each client has its default settings, unless its section names others.
@@ -64,13 +70,15 @@ def symptom(figures):
 
 
 def brief(figures):
-    first = re.sub(r", slowest.*|: .*", "", symptom(figures).split("; ")[0])
-    return re.sub(r".* (\d+ %) of the throughput is lost", r"−\1 throughput", first).replace("sends fail", "fail")
+    text = symptom(figures).split("; ")[0]
+    for long, short in SHORTER.items():
+        text = re.sub(long, short, text)
+    return text
 
 
 def harm(row):
-    share = re.match(r"(\d+) of (\d+) fail", brief(row.figures))
-    return row.grade == "broken", row.status == "confirmed", int(share[1]) / int(share[2]) if share else 0
+    failed = re.match(r"(\d+) of \d+ fail", brief(row.figures))
+    return row.grade == "broken", row.status == "confirmed", int(failed[1]) if failed else 0
 
 
 def cell(cases, rows, failures):
@@ -84,7 +92,7 @@ def cell(cases, rows, failures):
 def finding(row):
     real = f"Real servers: {symptom(row.real_figures)}" if row.status == "confirmed" else f"† {row.real_figures[:1].upper()}{row.real_figures[1:]}"
     grade = "**broken**" if row.grade == "broken" else row.grade
-    return f"- {grade}, if {CASES[row.case]['title']}: {symptom(row.figures)}. {real}.".replace("<", "&lt;")
+    return f"- {CASES[row.case]['title'].capitalize()} ({grade}): {symptom(row.figures)}. {real}.".replace("<", "&lt;")
 
 
 def section(client, failures):
