@@ -26,7 +26,7 @@ with open(os.path.join(ROOT, "src", "delivery", "cases.json"), encoding="utf-8")
 CLUSTERS = max(os.cpu_count() // 2, 1)  # an idle cluster needs a third of a core
 SILENCE, SOON, PATIENCE, LONG_WAIT, SETTLE = 60, 40, 65, 0.5, 0.3  # s, as in spec/delivery.md
 UNCLEAR = re.compile(r"^$|by zero|divisor of zero|properties of (undefined|null)|ZeroDivision|index ?(out|error)|null ?pointer|nil pointer|NoneType|TypeError|panic", re.I)
-FAULTS = re.compile("gives no answer|fails each|MiB")  # any other fault is a crash
+FAULTS = re.compile("fails each|MiB")  # a crash and a hang are one kind: a Java program may end long after its exception
 UNNOTICED = "while the name server still lists the killed broker"
 
 SERVERS = (f"A name server and three brokers {real_cluster.VERSION}. Each broker runs inside a proxy in local mode, and a fourth proxy answers "
@@ -39,7 +39,8 @@ MEANS = {
     "slow": "strace delays the broker's calls of msync, like a slow disk",
     "busy": "the disk hangs, and other sends fill the threads of the broker and the queue of the proxy",
     "unavailable": "the admin protocol gives the broker the role of a slave",
-    "resets": "a firewall resets each connection that carries data",
+    "resets": "a firewall resets each connection that carries data; if that shows nothing, strace damages each request, so that the broker closes "
+              "the connection",
     "dropped": "a firewall drops the packets of the open connections",
     "loses_answers": "a firewall drops the answers, and `ss -K` closes the connections",
     "once": "the trouble ends before the first answer arrives",
@@ -264,7 +265,7 @@ class Play:
         return "refuted", text
 
 
-def play_together(cluster, suspects, suffix, is_noticed):
+def play_together(cluster, suspects, suffix, other_way):
     """Plays cases whose changes all begin the same list. `suffix` makes the names of special topics new. Returns the verdicts."""
     script = max((changes(suspect["case"]) for suspect in suspects), key=len)
     cluster.heal([topic + suffix for step in script for topic in step.get("topics", [])])
@@ -279,7 +280,7 @@ def play_together(cluster, suspects, suffix, is_noticed):
             elif step.get("once"):
                 timer = cluster.trouble_once(step["servers"], step["state"])
             else:
-                cluster.set_state(step["servers"], step["state"], step.get("delay", 700), is_noticed)
+                cluster.set_state(step["servers"], step["state"], step.get("delay", 700), other_way)
                 time.sleep(SETTLE)
     if timer:
         timer.join()
@@ -293,9 +294,9 @@ def work(folder, scenes):
     for number, suspects in enumerate(scenes):
         for is_last in (False, True):
             # A real restart is so slow that a client may read a route without the first broker, which the case does not mean.
-            is_noticed = not is_last and suspects[0]["case"] != "rolling-restart"
+            other_way = is_last or suspects[0]["case"] == "rolling-restart"
             try:
-                verdicts, again = play_together(cluster, suspects, f"{number}x{is_last:d}", is_noticed), []
+                verdicts, again = play_together(cluster, suspects, f"{number}x{is_last:d}", other_way), []
             except Failed as error:
                 print(f"real servers: {suspects[0]['case']}: {error}", file=sys.stderr)
                 break

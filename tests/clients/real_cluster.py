@@ -81,7 +81,7 @@ class Broker(servers.Server):
                "disappearTimeAfterStart": 86400000 if letter == "entry" else -1}
         super().__init__(release, folder, letter, "org.apache.rocketmq.proxy.ProxyStartup", port,
                          lambda home: {**servers.broker_settings(name, port, 0)(home), **own})
-        self.address, self.broker_name, self.read_to, self.disk = f"{self.host}:{port}", name, 0, None
+        self.address, self.broker_name, self.read_to, self.tracer = f"{self.host}:{port}", name, 0, None
         with open(f"{self.home}/proxy.json", "w", encoding="utf-8") as stream:
             # The proxy's cache would delay a new route, and the client would get the blame.
             json.dump({"rocketMQClusterName": "interop", "namesrvAddr": own["namesrvAddr"], "grpcServerPort": self.grpc_port,
@@ -123,12 +123,15 @@ class Broker(servers.Server):
                 frame(1, 4, stream, headers) + frame(0, 1, stream, struct.pack(">BI", 0, len(message)) + message) for stream in range(1, 2 * count, 2)))
             time.sleep(2 + count / 100)
 
+    def tamper(self, prefix, call, change):
+        """Changes a system call of the threads whose names have this prefix."""
+        threads = [name.split("/")[4] for name in glob.glob(f"/proc/{self.process.pid}/task/*/comm") if processes.tail(name).startswith(prefix)]
+        self.tracer = processes.start(["strace", "-p", ",".join(threads), "-e", f"trace={call}", "-e", f"inject={call}:{change}"])
+        until(PATIENCE, "strace", lambda: threads and all("TracerPid:\t0" not in processes.tail(f"/proc/{each}/status", 99) for each in threads))
+
     def delay_disk(self, ms):
         """The broker confirms a message after it has called msync."""
-        names = glob.glob(f"/proc/{self.process.pid}/task/*/comm")
-        thread = next(name.split("/")[4] for name in names if processes.tail(name).startswith("GroupCommit"))
-        self.disk = processes.start(["strace", "-p", thread, "-e", "trace=msync", "-e", f"inject=msync:delay_enter={ms}ms"])
-        until(PATIENCE, "strace", lambda: "TracerPid:\t0" not in processes.tail(f"/proc/{thread}/status", 99))
+        self.tamper("GroupCommit", "msync", f"delay_enter={ms}ms")
 
     def new_messages(self):
         """The body and the queue of each message that the commit log has got since the last call."""
@@ -237,8 +240,8 @@ class Cluster:
                                                   for queue in range(queues) if entry.get("role", "master") == "master"}))
         time.sleep(2)  # the proxy's cache
 
-    def set_state(self, letters, state, delay=700, is_noticed=True):
-        """Raises Failed unless a send meets the new state. `is_noticed`: whether the name server learns of a kill."""
+    def set_state(self, letters, state, delay=700, other_way=False):
+        """Raises Failed unless a send meets the new state. MEANS in confirm.py describes the `other_way` of some states."""
         if letters == ["name-server"]:
             self.name_server.kill()
             self.entry.kill()
@@ -247,23 +250,23 @@ class Cluster:
         if state == "healthy":
             self.start(*brokers)
         for broker in brokers:
-            self.cause(broker, state, delay, is_noticed)
+            self.cause(broker, state, delay, other_way)
             self.states[broker.name] = state
             if state in PROOF and (met := broker.probe(0.5 if PROOF[state] is TimeoutError else PATIENCE)) != PROOF[state]:
                 raise Failed(f"broker {broker.name} should be {state}, but a send meets {met}")
 
-    def cause(self, broker, state, delay, is_noticed):
+    def cause(self, broker, state, delay, other_way):
         if state == "healthy":
             self.firewall(broker.host)
             broker.signal(signal.SIGCONT)
-            if broker.disk:
-                processes.end(broker.disk)
+            if broker.tracer:
+                processes.end(broker.tracer)
             broker.configure(**NORMAL)
             if self.states[broker.name] == "killed":
                 broker.flood_proxy(1)  # the first send loads many classes
                 self.register(broker)
         elif state == "killed":
-            if not is_noticed:
+            if other_way:
                 self.firewall(broker.uplink, f"ip daddr {broker.uplink} drop")
             broker.kill()
         elif state == "frozen":
@@ -278,6 +281,9 @@ class Cluster:
             broker.flood_proxy(SEND_THREADS + PROXY_QUEUE)
         elif state == "unavailable":
             broker.configure(brokerRole="SLAVE", enableSlaveActingMaster="true")
+        elif state == "resets" and other_way:
+            broker.tamper("NettyServerNIO", "read", "poke_exit=@arg2=7f")  # the length of a request becomes too big
+            self.firewall(broker.host, f"tcp dport {broker.grpc_port} tcp flags psh reject with tcp reset")
         elif state == "resets":
             self.firewall(broker.host, f"ip daddr {broker.host} tcp flags psh reject with tcp reset")
         elif state == "dropped":
