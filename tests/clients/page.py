@@ -95,9 +95,9 @@ def finding(row):
     return f"- {CASES[row.case]['title'].capitalize()} ({grade}): {symptom(row.figures)}. {real}.".replace("<", "&lt;")
 
 
-def section(client, failures):
+def section(client, rows, failures):
     program = os.path.normpath("../tests/clients/" + client["program"])
-    about = f"[The program]({program}). {client.get('settings', '')}{'' if failures else ' No finding.'}"
+    about = f"[The program]({program}). {client.get('settings', '')}{'' if failures else ' No finding.' if rows else ' It has not been run.'}"
     return f"### {client['title']}\n\n{' '.join(about.split())}\n\n{os.linesep.join(map(finding, failures))}".strip()
 
 
@@ -106,15 +106,16 @@ def page(rows):
     own = {client["name"]: [row for row in rows if row.client == client["name"]] for client in CLIENTS}
     failures = {name: [row for row in each if row.status not in ("", "refuted")] for name, each in own.items()}
     counts = {name: [sum(row.grade == grade for row in each) for grade in ("broken", "weak")] for name, each in failures.items()}
-    clients = sorted(CLIENTS, key=lambda client: counts[client["name"]])
+    clients = sorted(CLIENTS, key=lambda client: (not own[client["name"]], counts[client["name"]]))
     table = [["client", "language", "broken", "weak", *COLUMNS], ["---", "---", "---:", "---:", *["---"] * len(COLUMNS)]]
     for client in clients:
         name, anchor = client["name"], re.sub(r"[^\w -]", "", client["title"].lower()).replace(" ", "-")
-        table.append([f"[{client['title']}](#{anchor})", client["language"] + (", gRPC" if client.get("grpc") else ""), *map(str, counts[name]),
-                      *(cell(cases.split(), own[name], failures[name]) for cases in COLUMNS.values())])
+        start = [f"[{client['title']}](#{anchor})", client["language"] + (", gRPC" if client.get("grpc") else "")]
+        cells = [*map(str, counts[name]), *(cell(cases.split(), own[name], failures[name]) for cases in COLUMNS.values())]
+        table.append(start + (cells if own[name] else ["", "", *["not run"] * len(COLUMNS)]))
     statuses = collections.Counter(row.status for row in rows if row.status)
     return TEXT.format(
         cases=len(CASES), about_queues=sum("about_queues" in case for case in CASES.values()), servers=SERVERS,
         confirmed=statuses.pop("confirmed", 0), refuted=statuses.pop("refuted", 0), others=statuses.total(),
         table="\n".join(f"| {' | '.join(line)} |" for line in table), means="\n".join(f"| `{word}` | {how} |" for word, how in MEANS.items()),
-        findings="\n\n".join(section(client, failures[client["name"]]) for client in clients))
+        findings="\n\n".join(section(client, own[client["name"]], failures[client["name"]]) for client in clients))

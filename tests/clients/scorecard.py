@@ -9,7 +9,7 @@ from confirm import confirm
 from install import CLIENTS, HERE, OUT, ROOT, SIDESTEP, install
 from page import page
 
-RECORD = HERE / "scorecard.tsv"  # has no rows for good cases
+RECORD = HERE / "scorecard.tsv"
 Row = collections.namedtuple("Row", "client case grade figures status real_figures", defaults=["", ""])
 TOO_BUSY = "the machine was too busy to judge"
 
@@ -46,14 +46,13 @@ def judge(client, reuse, again=()):
 
 
 def rows_of(clients, reuse):
-    """A row for each case that is not good, with the verdict of real servers if the case has failed."""
+    """A row for each case, with the verdict of real servers if the case has failed."""
     rows, suspects = [], []
     for client in clients:
         for case, result in judge(client, reuse).items():
             if result["figures"] == TOO_BUSY:
                 sys.exit(f"The machine is too busy for {case}. Try again: ./dev slow clients --reuse")
-            if result["grade"] != "good":
-                rows.append(Row(client["name"], case, result["grade"], result["figures"]))
+            rows.append(Row(client["name"], case, result["grade"], result["figures"]))
             if result["grade"] in ("weak", "broken"):
                 suspects.append({"client": client["name"], "command": install(client), "grpc": result["protocol"] == "gRPC", "case": case,
                                  "requirement": result["requirement"], "figures": result["figures"]})
@@ -63,7 +62,7 @@ def rows_of(clients, reuse):
 
 def differences(recorded, rows):
     old, new = ({(row.client, row.case): row.grade + (", but refuted" if row.status == "refuted" else "") for row in each} for each in (recorded, rows))
-    return [f"{' '.join(key)} is {new.get(key, 'good')}, but was {old.get(key, 'good')}" for key in sorted(old | new) if old.get(key) != new.get(key)]
+    return [f"{' '.join(key)} is {new.get(key, 'not run')}, but was {old.get(key, 'not run')}" for key in sorted(old | new) if old.get(key) != new.get(key)]
 
 
 def compare_selection(client):
