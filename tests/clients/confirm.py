@@ -37,7 +37,7 @@ MEANS = {
     "frozen": "SIGSTOP",
     "grey": "strace stops the broker's call of msync, like a disk that hangs",
     "slow": "strace delays the broker's calls of msync, like a slow disk",
-    "busy": "the disk hangs, and other sends fill the threads of the broker and the queue of the proxy",
+    "busy": "the disk hangs, and other sends fill the threads of the broker; not for gRPC",
     "unavailable": "the admin protocol gives the broker the role of a slave",
     "resets": "a firewall resets each connection that carries data; if that shows nothing, strace damages each request, so that the broker closes "
               "the connection",
@@ -358,13 +358,15 @@ def confirm(suspects, afresh=False):
     """Returns {(client, case): (status, figures)}. Plays only what the cache lacks, or everything with `afresh`. Raises Failed."""
     if afresh and os.path.exists(CACHE):
         os.remove(CACHE)
-    known = cached()
+    unplayable = {name_of(suspect): ["not shown", 'we found no way to make a real proxy answer "too many requests"'] for suspect in suspects
+                  if suspect["grpc"] and any(step.get("state") == "busy" for step in changes(suspect["case"]))}
+    known = cached() | unplayable
     if scenes := scenes_of([suspect for suspect in suspects if name_of(suspect) not in known]):
         real_cluster.jars()
         count = min(CLUSTERS, len(scenes))
         with concurrent.futures.ThreadPoolExecutor(count) as pool:
             list(pool.map(play_scenes, [iter(scenes)] * count, [threading.Lock()] * count))
-    known = cached()
+    known = cached() | unplayable
     if missing := [name_of(suspect) for suspect in suspects if name_of(suspect) not in known]:
         raise Failed(f"the real servers gave no verdict for: {', '.join(missing)}. Read the error above, and run the command again.")
     return {(suspect["client"], suspect["case"]): tuple(known[name_of(suspect)]) for suspect in suspects}

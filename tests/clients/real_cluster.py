@@ -31,8 +31,9 @@ servers.START = 300
 TOPICS = ["TopicTest", "SecondTopic", "OrderedTopic"]
 BODY = re.compile(rb"msg-\d+")
 SEND, SET_TOPIC, SET_CONFIG, UNREGISTER, ROUTE, CLUSTER = 10, 17, 25, 104, 105, 106  # request codes
+PROXY_OK = b"\x08\xa0\x9c\x01"  # the status 20000 in protobuf
 NORMAL = {"brokerRole": "ASYNC_MASTER", "enableSlaveActingMaster": "false", "asyncSendEnable": "true", "waitTimeMillsInSendQueue": 3000}
-SEND_THREADS, PROXY_QUEUE = 4, 400
+SEND_THREADS = 4
 # What a send must meet after a change: a response code, or an exception.
 PROOF = {"healthy": 0, "slow": 0, "busy": 2, "unavailable": 14, "killed": ConnectionRefusedError, "frozen": TimeoutError, "grey": TimeoutError}
 
@@ -86,7 +87,7 @@ class Broker(servers.Server):
             # The proxy's cache would delay a new route, and the client would get the blame.
             json.dump({"rocketMQClusterName": "interop", "namesrvAddr": own["namesrvAddr"], "grpcServerPort": self.grpc_port,
                        "remotingListenPort": 7080 + number, "topicRouteServiceCacheExpiredSeconds": 1, "topicRouteServiceCacheRefreshSeconds": 1,
-                       "grpcProducerThreadPoolNums": SEND_THREADS, "grpcProducerThreadQueueCapacity": PROXY_QUEUE, **release.certificate}, stream)
+                       **release.certificate}, stream)
 
     def arguments(self):
         return ["-pm", "local", "-bc", self.settings, "-pc", f"{self.home}/proxy.json"]
@@ -107,8 +108,8 @@ class Broker(servers.Server):
         except OSError as error:
             return type(error)
 
-    def flood_proxy(self, count):
-        """Writes gRPC sends, and ignores the answers."""
+    def probe_proxy(self):
+        """Raises Failed unless a gRPC send succeeds."""
         def field(number, content):
             return bytes([number << 3 | 2, len(content)]) + content
 
@@ -119,9 +120,13 @@ class Broker(servers.Server):
             (b":method", b"POST"), (b":scheme", b"http"), (b":path", b"/apache.rocketmq.v2.MessagingService/SendMessage"), (b":authority", b"proxy"),
             (b"content-type", b"application/grpc"), (b"te", b"trailers"), (b"x-mq-client-id", b"probe")])
         with socket.create_connection((self.host, self.grpc_port), PATIENCE, (ADMIN, 0)) as connection:
-            connection.sendall(b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + frame(4, 0, 0, b"") + b"".join(
-                frame(1, 4, stream, headers) + frame(0, 1, stream, struct.pack(">BI", 0, len(message)) + message) for stream in range(1, 2 * count, 2)))
-            time.sleep(2 + count / 100)
+            connection.sendall(b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + frame(4, 0, 0, b"") + frame(1, 4, 1, headers)
+                               + frame(0, 1, 1, struct.pack(">BI", 0, len(message)) + message))
+            answers = b""
+            while PROXY_OK not in answers:
+                if not (more := connection.recv(1 << 16)):
+                    raise Failed(f"the proxy {self.name} answers a send with {answers}")
+                answers += more
 
     def tamper(self, prefix, call, change):
         """Changes a system call of the threads whose names have this prefix."""
@@ -263,7 +268,7 @@ class Cluster:
                 processes.end(broker.tracer)
             broker.configure(**NORMAL)
             if self.states[broker.name] == "killed":
-                broker.flood_proxy(1)  # the first send loads many classes
+                broker.probe_proxy()  # the first send loads many classes
                 self.register(broker)
         elif state == "killed":
             if other_way:
@@ -278,7 +283,6 @@ class Cluster:
             broker.delay_disk(600000)
             for _ in range(SEND_THREADS):
                 broker.probe(0.3)
-            broker.flood_proxy(SEND_THREADS + PROXY_QUEUE)
         elif state == "unavailable":
             broker.configure(brokerRole="SLAVE", enableSlaveActingMaster="true")
         elif state == "resets" and other_way:
