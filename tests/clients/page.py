@@ -19,7 +19,7 @@ COLUMNS = {
     "keys": "keys keys-route-order",
 }
 SHORTER = {  # for the cells
-    r", slowest.*|: .*|^the program ": "", r".* (\d+ %) of the throughput is lost": r"−\1 throughput", "sends fail": "fail", "^exited with.*": "crashes",
+    r", slowest.*|: .*|^the program ": "", r".* (\d+ %) of the throughput is lost": r"−\1 throughput", "sends fail": "fail", "^exited with.*": "the program ends",
     r"broker \w gets nothing in": "unused for", "messages leave their key's queue": "move", "sends go to a queue that no route offers": "go astray",
     r"\d+ new processes start at 1 queue": "same first queue",
 }
