@@ -16,6 +16,7 @@
 
 namespace sidestep::net {
 
+struct Flow;
 struct Line;
 struct Send;
 using SharedSend = std::shared_ptr<Send>;
@@ -66,15 +67,18 @@ struct Send : Call, std::enable_shared_from_this<Send>, boost::intrusive::list_b
   std::function<void(UserWork)> run_on_caller;  ///< hands the selector to a caller who waits; null if nobody waits
   Millis began = 0;                             ///< the time of the call
   Millis timeout = 0;
-  bool blocks = false;        ///< the caller waits for the result
-  bool may_wait = false;      ///< the caller may wait for room
-  bool is_unchecked = false;  ///< Settings::validate has not returned yet
+  bool blocks = false;            ///< the caller waits for the result
+  bool may_wait = false;          ///< the caller may wait for room
+  bool is_from_producer = false;  ///< the caller's thread runs the producer
+  bool is_unchecked = false;      ///< Settings::validate has not returned yet
 
   // The gate sets these, under its lock.
   core::ServiceState service = core::ServiceState::running;  ///< at the call
   bool has_room = false;
   std::uint64_t number = 0;  ///< later sends have higher numbers; 0: not admitted
   std::size_t bytes = 0, load = 0;
+  std::size_t width = 1;  ///< so many sends like this one fill the window of its line
+  std::shared_ptr<Flow> flow;
   std::list<SharedSend>::iterator place;
 
   // What all attempts share: see prepare.h.
@@ -89,7 +93,10 @@ struct Send : Call, std::enable_shared_from_this<Send>, boost::intrusive::list_b
   std::int32_t slot = 0;      ///< in the rule
   Millis wakes_at = 0;        ///< its key in the queue of deadlines
   LateTimerGrace grace;
-  Line* line = nullptr;        ///< null unless it waits in a line, or is in the line's window
+  Line* line = nullptr;  ///< null unless it waits in a line, or is in the line's window
+  Millis lined_up_at = 0;
+  std::size_t ahead = 0;       ///< the sends that waited in the line at that time
+  Millis forecast = 0;         ///< how long the last send of the line would wait, as it seemed when this one began
   std::uint32_t look_ups = 0;  ///< how many it has begun
   bool is_looking_up = false;
   std::optional<core::LookupFailure> lookup_failure;  ///< why the latest look-up failed
