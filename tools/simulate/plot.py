@@ -15,6 +15,13 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 SCENARIOS = os.path.join(HERE, "../../src/simulate/scenarios")
 
 
+def title_of(client):
+    """The name of a simulated client, for readers who do not know the simulator."""
+    if client.endswith("-off") and client[0].isdigit():
+        return f"Java {client.removesuffix('-off')}, default"
+    return f"Java {client}, isolation on" if client[0].isdigit() else {"strict": "sidestep (strict)"}.get(client, client)
+
+
 def trouble_of(scenario):
     """From when to when something is wrong, in s."""
     end = scenario.get("end", 60000)
@@ -29,6 +36,12 @@ def scale(lines, columns):
     return -(-highest // step) * step, step
 
 
+def gnuplot(script, variables):
+    # JSON writes numbers and strings as gnuplot reads them.
+    subprocess.run(["gnuplot", "-e", "; ".join(f"{key} = {json.dumps(value)}" for key, value in variables.items()), os.path.join(HERE, script)], check=True)
+    print(variables["out"])
+
+
 def draw(sidestep, name, clients, out):
     with open(os.path.join(SCENARIOS, name + ".json"), encoding="utf-8") as stream:
         scenario = json.load(stream)
@@ -41,13 +54,10 @@ def draw(sidestep, name, clients, out):
         with open(path, encoding="utf-8") as stream:
             lines = list(csv.DictReader(stream))
         variables = {"csv": path, "out": out, "scenario": name, "about": scenario["about"], "clients": " ".join(clients), "brokers": brokers,
-                     "from_s": start, "to_s": end}
+                     "titles": " ".join(f"'{title_of(client)}'" for client in clients), "from_s": start, "to_s": end}
         for axis, columns in {"traffic": ["to_" + b for b in "abcdef"[:brokers]], "failed": ["failed"], "p99": ["p99_ms"]}.items():
             variables[axis + "_top"], variables[axis + "_step"] = scale(lines, columns)
-        # JSON writes numbers and strings as gnuplot reads them.
-        subprocess.run(["gnuplot", "-e", "; ".join(f"{key} = {json.dumps(value)}" for key, value in variables.items()),
-                        os.path.join(HERE, "plot.gp")], check=True)
-    print(out)
+        gnuplot("plot.gp", variables)
 
 
 def main():

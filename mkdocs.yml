@@ -1,0 +1,92 @@
+# ./dev site builds and tests the site. tools/site/hooks.py collects the pages from the whole project.
+site_name: sidestep
+site_description: How a RocketMQ producer should choose a queue when brokers fail
+site_dir: build/site/html
+use_directory_urls: false
+hooks: [tools/site/hooks.py]
+extra:
+  repository: !ENV [SIDESTEP_REPOSITORY, "https://github.com/OWNER/sidestep"]
+extra_css: [assets/site.css]
+validation: {omitted_files: warn, absolute_links: warn, unrecognized_links: warn, anchors: warn}
+
+theme:
+  name: material
+  font: false  # no request to another host
+  icon: {logo: material/call-split}
+  features: [navigation.tabs, navigation.footer, content.code.copy, search.highlight]
+  palette:
+    - {media: "(prefers-color-scheme: light)", scheme: default, primary: teal, toggle: {icon: material/weather-night, name: Dark colours}}
+    - {media: "(prefers-color-scheme: dark)", scheme: slate, primary: teal, toggle: {icon: material/weather-sunny, name: Light colours}}
+
+plugins:
+  - search:
+      separator: '[\s\u200b\u3000-\u303f\uff01-\uff1f,:;!?=\[\]()"`/]+|\.(?!\d)'  # jieba puts U+200B between Chinese words
+
+markdown_extensions:
+  - tables
+  - toc: {permalink: true, slugify: !!python/object/apply:pymdownx.slugs.slugify {kwds: {case: lower}}}  # the anchors of GitHub
+  - pymdownx.highlight
+  - pymdownx.superfences:
+      custom_fences: [{name: mermaid, class: mermaid, format: !!python/name:pymdownx.superfences.fence_code_format ""}]
+
+nav:
+  - Start: README.md
+  - The rule:
+      - docs/rule.md
+      - spec/strict-fault-table.md
+      - spec/strict-selection.md
+      - spec/strict-send.md
+      - docs/properties.md
+  - Test your client:
+      - docs/test-your-client.md
+      - spec/delivery.md
+      - docs/port-the-rule.md
+      - ports/python/README.md
+  - Findings:
+      - docs/findings.md
+      - docs/clients.md
+      - docs/java-bugs.md
+      - docs/upstream.md
+      - docs/simulator.md
+      - docs/property-table.md
+      - docs/interleavings.md
+  - Producers:
+      - Java: docs/java.md
+      - C++ and C: docs/producer.md
+      - docs/real-servers.md
+      - docs/speed.md
+      - docs/speed-results.md
+  - Reference:
+      - spec/README.md
+      - spec/vocabulary.md
+      - spec/route.md
+      - spec/validation.md
+      - spec/protocol.md
+      - spec/producer.md
+      - docs/wire-format.md
+      - Java releases:
+          - spec/revisions.md
+          - spec/selection.md
+          - spec/index.md
+          - spec/fault-table.md
+          - spec/detector.md
+          - spec/send-loop.md
+          - spec/reports.md
+      - CHANGELOG.md
+  - How it is checked:
+      - docs/testing.md
+      - formal/strict/README.md
+      - formal/proof/README.md
+      - docs/conversations.md
+      - Test programs:
+          - tests/interop/README.md
+          - tests/conversation/README.md
+          - tests/clients/java-selection/README.md
+          - tests/clients/java-send/README.md
+          - tests/wire/data/README.md
+      - CONTRIBUTING.md
+  - 中文:
+      - 简介: README.zh-CN.md
+      - docs/test-your-client.zh-CN.md
+      - docs/findings.zh-CN.md
+      - docs/java.zh-CN.md

@@ -1,0 +1,26 @@
+# Four figures of each client as bars. rivals.py sets the variables data and out. The first row is the rule, and the last one the oracle.
+set datafile separator tab
+set terminal svg size 640, 500 font "Helvetica,16" background "white"
+set output out
+
+columns = "3 2 4 6"
+titles = "'failed messages, %' 'time of a send, oracle = 1' 'messages stored twice, %' 'uneven queues, %'"
+unset border
+unset xtics
+set key off
+set style fill solid noborder
+
+set multiplot layout 2, 2 margins screen 0.27, 0.99, 0.01, 0.93 spacing screen 0.02, 0.1
+do for [i = 1:4] {
+  c = int(word(columns, i))
+  set autoscale
+  stats data using c nooutput
+  set xrange [0:1.3 * STATS_max]
+  set yrange [STATS_records - 0.5:-0.5]
+  set ytics scale 0 nomirror
+  set label 1 word(titles, i) at graph 0, 1.08 font "Helvetica:Bold,16"
+  plot data using (0):0:(0):c:($0 - 0.36):($0 + 0.36):($0 == 0 ? 0x00798c : $0 == STATS_records - 1 ? 0xd9dde2 : 0x8d96a3):ytic(i % 2 ? strcol(1) : "") \
+         with boxxyerror lc rgb variable, \
+       data using c:0:(strcol(c)) with labels left offset 0.4, 0
+}
+unset multiplot

@@ -1,0 +1,91 @@
+"""Lets MkDocs build the site from pages that are written for GitHub, and that stay where they are.
+
+- Each Markdown file and picture of the project has the same path in the site.
+- A link to any other file leads to the repository. A link to a missing file fails the build.
+- A line `[TEXT](PAGE) <!-- table -->` is a link on GitHub. The site shows the first table of PAGE instead.
+"""
+import logging
+import os
+import posixpath
+import re
+import sys
+
+from mkdocs.structure.files import File, Files
+
+ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "../.."))
+sys.path += [os.path.dirname(__file__), os.path.join(ROOT, "tests/house")]
+import scorecard_zh
+import tree
+
+LOG = logging.getLogger("mkdocs.hooks")
+CHINESE = ".zh-CN.md"
+ASSETS = {"assets/site.css": "tools/site/site.css", "assets/mermaid.js": "build/site/package/dist/mermaid.min.js"}
+FENCE = re.compile(r"^( *```[^\n]*\n.*?^ *```)$", re.MULTILINE | re.DOTALL)
+LINK = re.compile(r"(?<=\]\()(?!\w+:|#)([^)#\s]+)(#[^)\s]*)?(?=\))")
+INCLUDE = re.compile(r"^\[[^\]]+\]\(([^)#]+)\) <!-- table -->$", re.MULTILINE)
+TABLE = re.compile(r"(?:^\|.*\n)+", re.MULTILINE)
+ITEM = re.compile(r" *(?:[-*]|\d+\.) ")
+
+
+def on_files(files, config):
+    def served(path):
+        # Otherwise spec/README.md and spec/index.md would both become spec/index.html.
+        target = "index.html" if path == "README.md" else re.sub(r"\.md$", ".html", path)
+        return File(path, ROOT, config.site_dir, use_directory_urls=False, dest_uri=target)
+
+    return Files([*(file for file in files if file.src_dir != config.docs_dir),
+                  *(served(path) for path in tree.files(ROOT) if path.endswith((".md", ".svg"))),
+                  *(File.generated(config, path, abs_src_path=os.path.join(ROOT, source)) for path, source in ASSETS.items())])
+
+
+def resolve(page, link):
+    return posixpath.normpath(posixpath.join(posixpath.dirname(page), link))
+
+
+def included_table(page, link):
+    source = resolve(page, link)
+    table = TABLE.search(tree.text(ROOT, source))[0]
+    table = re.sub(r"(?<=\]\()(?=#)", link, table)
+    return scorecard_zh.translate(table, LOG.warning) if page.endswith(CHINESE) else table
+
+
+def site_link(page, found, files, repository):
+    path, anchor = resolve(page, found[1]), found[2] or ""
+    if path in files.src_uris:
+        return found[0]
+    if path + "/README.md" in files.src_uris:
+        return posixpath.join(found[1], "README.md") + anchor
+    if path == "../../releases":  # GitHub shows a page below blob/BRANCH/
+        return repository + "/releases"
+    if not os.path.exists(os.path.join(ROOT, path)):
+        LOG.warning("%s links to %s, which does not exist", page, path)
+    return f"{repository}/blob/HEAD/{path}{anchor}"
+
+
+def python_markdown(text):
+    """Unlike GitHub, Python-Markdown needs an empty line around a table and before a list, and four blanks before a nested item."""
+    lines, in_list = [""], False
+    for line in text.split("\n"):
+        is_item = bool(ITEM.match(line))
+        if lines[-1] and (line.startswith("|") != lines[-1].startswith("|") or is_item and not in_list):
+            lines.append("")
+        in_list = is_item or in_list and bool(line)
+        lines.append(re.sub(r"^ {2,3}(?=\S)", "    ", line) if is_item or not lines[-1] else line)
+    return "\n".join(lines[1:])
+
+
+def on_page_markdown(markdown, page, config, files):
+    path = page.file.src_uri
+    parts = FENCE.split(INCLUDE.sub(lambda found: included_table(path, found[1]), markdown))
+    parts[0::2] = [python_markdown(LINK.sub(lambda found: site_link(path, found, files, config.extra["repository"]), prose)) for prose in parts[0::2]]
+    parts[1::2] = [re.sub(r"^( *```\w*)[^\n]*", r"\1", block) for block in parts[1::2]]  # without the marks for tests/house/readme.py
+    return "".join(parts)
+
+
+def on_post_page(output, page, config):
+    if page.file.src_uri.endswith(CHINESE):
+        output = output.replace('<html lang="en"', '<html lang="zh-CN"', 1)
+    if 'class="mermaid"' in output:  # The theme would fetch Mermaid from another host. It is large, so only pages with diagrams load it.
+        script = posixpath.relpath("assets/mermaid.js", posixpath.dirname(page.file.dest_uri) or ".")
+        output = output.replace("</head>", f'<script src="{script}"></script></head>', 1)
+    return output

@@ -1,0 +1,2 @@
+def translate(table, warn):
+    return table
