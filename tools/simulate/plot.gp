@@ -2,7 +2,7 @@
 # csv, out, scenario, about, clients, their titles, brokers; from_s and to_s of the trouble; the end and the step of each vertical axis.
 set datafile separator ","
 n = words(clients)
-set terminal svg size 430 * n, 500 font "Helvetica,14" background "white"
+set terminal svg size 430 * n, 580 font "Helvetica,14" background "white"
 set output out
 
 # Columns of `sidestep simulate --seconds`
@@ -26,7 +26,7 @@ do for [row = 1:3] {
     set xlabel (row == 3 ? "seconds" : "") offset 0, 0.6
     set label 1 (row == 1 ? "messages/s to each broker" : row == 2 ? "failed messages/s" : "ms within which 99 % of the sends end") at graph 0, 1.12 tc rgb "#333333"
     if (row == 1) {
-      set label 2 word(titles, i) at graph 0.5, 1.35 center font ",16"
+      set label 2 word(titles, i) at graph 0.5, 1.45 center font "Helvetica:Bold,17"
       do for [b = 1:brokers] { set label 10 + b word("a b c d e f", b) at graph 0.80 + 0.06 * b, 1.12 tc rgb word(colours, b) font ",16" }
       plot for [b = 1:brokers] csv every ::1 using 5:(of(client, column(10 + b))) with lines lw 2.5 lc rgb word(colours, b)
       unset label

@@ -13,13 +13,14 @@ import tempfile
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 SCENARIOS = os.path.join(HERE, "../../src/simulate/scenarios")
+TITLES = {"strict": "sidestep (strict)", "kafka": "like Kafka", "envoy": "like Envoy"}
 
 
 def title_of(client):
     """The name of a simulated client, for readers who do not know the simulator."""
     if client.endswith("-off") and client[0].isdigit():
         return f"Java {client.removesuffix('-off')}, default"
-    return f"Java {client}, isolation on" if client[0].isdigit() else {"strict": "sidestep (strict)"}.get(client, client)
+    return f"Java {client}, isolation on" if client[0].isdigit() else TITLES.get(client, client)
 
 
 def trouble_of(scenario):

@@ -4,9 +4,10 @@ set terminal svg size 640, 500 font "Helvetica,16" background "white"
 set output out
 
 columns = "3 2 4 6"
-titles = "'failed messages, %' 'time of a send, oracle = 1' 'messages stored twice, %' 'uneven queues, %'"
+titles = "'failed messages, %' 'time (oracle = 1)' 'stored twice, %' 'uneven queues, %'"
+colour(row) = row == 0 ? 0x00798c : row == STATS_records - 1 ? 0xd9dde2 : 0x8d96a3
 unset border
-unset xtics
+unset tics
 set key off
 set style fill solid noborder
 
@@ -17,10 +18,9 @@ do for [i = 1:4] {
   stats data using c nooutput
   set xrange [0:1.3 * STATS_max]
   set yrange [STATS_records - 0.5:-0.5]
-  set ytics scale 0 nomirror
   set label 1 word(titles, i) at graph 0, 1.08 font "Helvetica:Bold,16"
-  plot data using (0):0:(0):c:($0 - 0.36):($0 + 0.36):($0 == 0 ? 0x00798c : $0 == STATS_records - 1 ? 0xd9dde2 : 0x8d96a3):ytic(i % 2 ? strcol(1) : "") \
-         with boxxyerror lc rgb variable, \
-       data using c:0:(strcol(c)) with labels left offset 0.4, 0
+  plot data using (0):0:(0):c:($0 - 0.36):($0 + 0.36):(colour($0)) with boxxyerror lc rgb variable, \
+       data using c:0:c with labels left offset 0.4, 0, \
+       data using (i % 2 ? 0 : NaN):0:1 with labels right offset -0.6, 0
 }
 unset multiplot
