@@ -1,6 +1,7 @@
 """Runs every check of this folder that needs no build."""
 import addresses
 import arrows
+import chinese
 import citations
 import house
 import manual
@@ -10,5 +11,5 @@ import reports
 import tree
 
 if __name__ == "__main__":
-    checks = (addresses, arrows, citations, house, manual, names, protocol, reports)
+    checks = (addresses, arrows, chinese, citations, house, manual, names, protocol, reports)
     tree.main("house rules", lambda root: [complaint for one in checks for complaint in one.check(root)], __doc__)
