@@ -6,7 +6,7 @@ cmd_site() {
   local mermaid=11.4.1
   no_options site "$@"
   need venv fonts
-  need_programs git npm chromium
+  need_programs npm chromium
   if ! cmp -s tools/site/requirements.txt $SITE/venv/requirements.txt; then
     say "installing MkDocs"
     python3 -m venv --clear $SITE/venv
