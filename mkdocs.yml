@@ -24,6 +24,7 @@ plugins:
 
 markdown_extensions:
   - tables
+  - md_in_html
   - toc: {permalink: true, slugify: !!python/object/apply:pymdownx.slugs.slugify {kwds: {case: lower}}}  # the anchors of GitHub
   - pymdownx.highlight
   - pymdownx.superfences:

@@ -2,8 +2,10 @@
 
 The pages have the same number of headings. Below each heading they have the same blocks of code, apart from comments. They also have the same code
 within lines, the same numbers, and links to the same files. A small number that the English page spells out must be spelt out in Chinese, too.
+A Chinese section may instead refer to the English one, by a single line with a link.
 """
 import collections
+import os
 import re
 
 import tree
@@ -38,6 +40,11 @@ def differences(english, chinese):
                if re.search(rf"\b{word}\b", english_prose, re.IGNORECASE) and not re.search(signs, chinese_prose)])
 
 
+def refers_to(original, section):
+    body = section.strip().splitlines()[2:]
+    return len(body) == 1 and f"]({os.path.basename(original)}#" in body[0]
+
+
 def check(root):
     complaints = []
     for file in (f for f in tree.files(root) if f.endswith(SUFFIX)):
@@ -47,5 +54,5 @@ def check(root):
             complaints.append(f"{file}: has {len(chinese)} headings, but {original} has {len(english)}; translate the change")
             continue
         complaints += [f"{file}: the translation of '{one.splitlines()[0]}' {difference}"
-                       for one, other in zip(english, chinese) for difference in differences(one, other)]
+                       for one, other in zip(english, chinese) if not refers_to(original, other) for difference in differences(one, other)]
     return complaints

@@ -8,6 +8,9 @@ CELLS = {
 }
 PHRASES = {
     r"(\d+) of (\d+) ": r"\1/\2 ",
+    r"the program gives no answer within ([\d.]+) s": r"程序 \1 秒内无应答",
+    r"the program fails each of its first (\d+) sends": r"前 \1 次发送全部失败",
+    r"the program [^*†]*[^*† ]": "程序异常",
     "fail, but were confirmed": "已确认却报失败",
     "fail": "失败",
     r"(−\d+ %) throughput": r"吞吐量 \1",
