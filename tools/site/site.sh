@@ -15,7 +15,7 @@ cmd_site() {
   fi
   [ -f $SITE/mermaid-$mermaid.tgz ] || (cd $SITE && npm pack --silent mermaid@$mermaid >/dev/null)
   tar -xzf $SITE/mermaid-$mermaid.tgz -C $SITE package/dist/mermaid.min.js
-  $SITE/venv/bin/python -B -m mkdocs build --strict
+  NO_MKDOCS_2_WARNING=1 $SITE/venv/bin/python -B -m mkdocs build --strict
   $SITE/venv/bin/python -B tests/browser/site_test.py $SITE/html "$REPORT/site"
   say "to read the site, run: python3 -m http.server --bind 127.0.0.1 --directory $SITE/html"
 }
