@@ -25,7 +25,7 @@ struct Sent {
   std::string topic, key;
   std::optional<std::size_t> step{};  ///< absent: warm-up
   Millis began = 0, ended = 0;        ///< a send without an answer ends with the play
-  int process = 0;  ///< how many have started
+  int process = 0;                    ///< how many have started
   int answers = 0;
   bool is_ok = false;
   std::string error{};

@@ -41,9 +41,14 @@ class TimeLine {
       const std::optional<RouteEntry>& entry = changes[i].entry;
       const bool is_writable = lane == 0 || (entry && entry->role == Role::master);
       if (x_of(span.end) == x_of(span.begin)) continue;
-      box(span, lane * kLane, kLane - 3, state != State::healthy ? "trouble" : is_writable ? "lane" : "absent", server + " " + describe(state));
+      box(span, lane * kLane, kLane - 3,
+          state != State::healthy ? "trouble"
+          : is_writable           ? "lane"
+                                  : "absent",
+          server + " " + describe(state));
       const std::string words = state != State::healthy ? word(state) : lane == 0 ? "" : entry ? describe(*entry) : "not in the route";
-      if (x_of(span.end) - x_of(span.begin) > 7 * std::ssize(words) && std::exchange(shown, words) != words) label(x_of(span.begin) + 3, lane, words);
+      if (x_of(span.end) - x_of(span.begin) > 7 * std::ssize(words) && std::exchange(shown, words) != words)
+        label(x_of(span.begin) + 3, lane, words);
     }
   }
 
@@ -129,7 +134,8 @@ void write_html(const Report& report, const std::string& file) {
   }
   add_text(body, "h2", "The cases, the worst first");
   add_text(body, "p",
-           "A low green mark is a stored message, or a send that says ok. A tall red mark is a failure. Grey sends are the warm-up. Point at a mark to read more.");
+           "A low green mark is a stored message, or a send that says ok. A tall red mark is a failure. Grey sends are the warm-up. Point "
+           "at a mark to read more.");
   add_text(body, "p", "An attempt leaves no mark at a broker that is killed or frozen, or on a connection that is dropped.");
   std::set<std::string> cited;
   for (const Verdict* failure : report.failures()) add_case(body, report, *failure, cited);

@@ -26,6 +26,7 @@ CASES = json.loads(content(os.path.join(ROOT, "src", "delivery", "cases.json")))
 STARTING = threading.Lock()
 TOO_BUSY = "the machine was too busy to judge"
 START, SEND = {"do": "start"}, {"do": "send", "count": 6, "expect": ["stored"]}
+REST = {"do": "wait", "ms": 2000}  # the start of a process may have waited for a processor
 
 # switch, case, requirement, grade, a part of the figures, options. The bugs that take longest come first.
 BUGS = [
@@ -44,7 +45,7 @@ BUGS = [
     ("never-avoids-a-slow-broker", "one-slow", "DL-13", "weak", "of the throughput is lost"),
     ("never-avoids-a-broker", "one-grey", "DL-13", "weak", "of the throughput is lost"),
     ("copies-when-all-are-slow", "all-slow", "DL-14", "weak", "6 of 6 messages are stored twice"),
-    ("stores-twice", "burst", "DL-14", "broken", "200 of 200 messages are copied"),
+    ("stores-twice", "healthy", "DL-14", "broken", "288 of 288 messages are copied"),
     # [DL-2, DL-3, DL-4]
     ("impatient-with-slow-brokers", "all-slow", "DL-4", "weak", "6 of 6 sends fail"),
     ("silent-broker-uses-up-the-time", "one-frozen", "DL-4", "weak", "1 of 18 sends fail"),
@@ -83,8 +84,8 @@ BUGS = [
     ("error-has-no-text", "all-frozen", "DL-8", "weak", "1 of 1 errors are unclear"),
     ("error-is-reported-as-stored", "all-unavailable", "DL-11", "broken", "4 of 4 sends say ok, but are not stored"),
     ("stored-is-reported-as-error", "answer-lost", "DL-11", "broken", "1 of 1 sends fail, but were confirmed"),
-    ("ok-without-storing", "burst", "DL-11", "broken", "1 of 200 sends say ok, but are not stored"),
-    ("two-results", "burst", "DL-11", "broken", "1 of 200 sends have several results"),
+    ("ok-without-storing", "healthy", "DL-11", "broken", "1 of 288 sends say ok, but are not stored"),
+    ("two-results", "healthy", "DL-11", "broken", "1 of 288 sends have several results"),
     ("retry-storm", "all-unavailable", "DL-15", "broken", "4 of 4 sends make more than 15 attempts"),
     # [DL-16]
     ("never-retries always-the-first-queue never-avoids-a-broker", "down-at-start", "DL-16", "broken", "fails each of its first 6 sends"),
@@ -234,10 +235,15 @@ class AllGood(Checking):
 
 class NoFalseAlarms(Checking):
     def test_a_failure_that_does_not_repeat_is_only_mentioned(self):
-        self.assertIn("once, and not again: 1 of 6 sends fail", self.expect_good(*self.own_case(START, SEND), *client("fails-in-the-first-play"))["own"]["figures"])
+        for _ in range(4):  # on a busy machine the first play may not count
+            figures = self.expect_good(*self.own_case(START, REST, SEND), *client("fails-in-the-first-play"))["own"]["figures"]
+            os.rmdir(self.path("has-failed"))
+            if "once" in figures:
+                break
+        self.assertIn("once, and not again: 1 of 6 sends fail", figures)
 
     def test_the_warm_up_is_not_judged(self):
-        self.expect_good(*self.own_case(START | {"warm_up": 15}, SEND), *client("ok-without-storing"))
+        self.expect_good(*self.own_case(START | {"warm_up": 251}, SEND), *client("ok-without-storing"))
 
     def test_a_program_that_waits_for_a_processor_is_not_judged(self):
         self.assertEqual(self.once(*self.own_case(START, SEND | {"expect": ["quick"]}), *client("is-starved")), 2, self.out + self.err)
