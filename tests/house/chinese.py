@@ -2,7 +2,7 @@
 
 The pages have the same number of headings. Below each heading they have the same blocks of code, apart from comments. They also have the same code
 within lines, the same numbers, and links to the same files. A small number that the English page spells out must be spelt out in Chinese, too.
-A Chinese section may instead refer to the English one, by a single line with a link.
+A Chinese section may instead refer to the English one, by a single line with a link. It may also include a generated table of the English page.
 """
 import collections
 import os
@@ -11,12 +11,17 @@ import re
 import tree
 
 SUFFIX = ".zh-CN.md"
+INCLUDE = re.compile(r"^\[[^\]]+\]\(([^)#]+)[^)]*\) <!-- table: (.+) -->$", re.MULTILINE)  # tools/site/hooks.py explains it
 FENCE = re.compile(r"^ *```.*?^ *```$", re.MULTILINE | re.DOTALL)
 COMMENT = re.compile(r"(?:^|\s+)(?:#|//) .*")
 CODE = re.compile(r"`[^`]+`")
 LINK = re.compile(r"\]\(([^)#]*)[^)]*\)")
 NUMBER = re.compile(r"\d+(?:[.,]\d+)*")
 SPELT = {"two": "两|二", "three": "三", "four": "四", "five": "五", "six": "六", "seven": "七", "eight": "八", "nine": "九", "ten": "十", "twelve": "十二"}
+
+
+def table_pattern(head):
+    return re.compile(rf"^\| {re.escape(head)} +\|.*\n\|[ :]*-.*\n(?:\|.*\n)*", re.MULTILINE)
 
 
 def sections(page):
@@ -40,6 +45,14 @@ def differences(english, chinese):
                if re.search(rf"\b{word}\b", english_prose, re.IGNORECASE) and not re.search(signs, chinese_prose)])
 
 
+def without_generated_tables(page, translation):
+    """Leaves out the tables that the translation includes, because the site translates them."""
+    text = INCLUDE.sub("", page)
+    for _, head in INCLUDE.findall(translation):
+        text = table_pattern(head).sub("", text)
+    return text
+
+
 def refers_to(original, section):
     body = section.strip().splitlines()[2:]
     return len(body) == 1 and f"]({os.path.basename(original)}#" in body[0]
@@ -49,7 +62,7 @@ def check(root):
     complaints = []
     for file in (f for f in tree.files(root) if f.endswith(SUFFIX)):
         original = file.replace(SUFFIX, ".md")
-        english, chinese = sections(tree.text(root, original)), sections(tree.text(root, file))
+        english, chinese = (sections(without_generated_tables(tree.text(root, page), tree.text(root, file))) for page in (original, file))
         if len(english) != len(chinese):
             complaints.append(f"{file}: has {len(chinese)} headings, but {original} has {len(english)}; translate the change")
             continue

@@ -2,7 +2,7 @@
 
 - Each Markdown file and picture of the project has the same path in the site.
 - A link to any other file leads to the repository. A link to a missing file fails the build.
-- A line `[TEXT](PAGE) <!-- table -->` is a link on GitHub. The site shows the first table of PAGE instead.
+- A line `[TEXT](PAGE) <!-- table: HEAD -->` is a link on GitHub. The site shows the table of PAGE whose first cell is HEAD instead.
 """
 import logging
 import os
@@ -14,16 +14,14 @@ from mkdocs.structure.files import File, Files
 
 ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "../.."))
 sys.path += [os.path.dirname(__file__), os.path.join(ROOT, "tests/house")]
-import scorecard_zh
+import chinese
+import chinese_tables
 import tree
 
 LOG = logging.getLogger("mkdocs.hooks")
-CHINESE = ".zh-CN.md"
 ASSETS = {"assets/site.css": "tools/site/site.css", "assets/mermaid.js": "build/site/package/dist/mermaid.min.js"}
 FENCE = re.compile(r"^( *```[^\n]*\n.*?^ *```)$", re.MULTILINE | re.DOTALL)
 LINK = re.compile(r"(?<=\]\()(?!\w+:|#)([^)#\s]+)(#[^)\s]*)?(?=\))")
-INCLUDE = re.compile(r"^\[[^\]]+\]\(([^)#]+)\) <!-- table -->$", re.MULTILINE)
-TABLE = re.compile(r"(?:^\|.*\n)+", re.MULTILINE)
 ITEM = re.compile(r" *(?:[-*]|\d+\.) ")
 
 
@@ -42,11 +40,10 @@ def resolve(page, link):
     return posixpath.normpath(posixpath.join(posixpath.dirname(page), link))
 
 
-def included_table(page, link):
-    source = resolve(page, link)
-    table = TABLE.search(tree.text(ROOT, source))[0]
+def included_table(page, link, head):
+    table = chinese.table_pattern(head).search(tree.text(ROOT, resolve(page, link)))[0]
     table = re.sub(r"(?<=\]\()(?=#)", link, table)
-    return scorecard_zh.translate(table, LOG.warning) if page.endswith(CHINESE) else table
+    return chinese_tables.translate(table, LOG.warning) if page.endswith(chinese.SUFFIX) else table
 
 
 def site_link(page, found, files, repository):
@@ -76,14 +73,14 @@ def python_markdown(text):
 
 def on_page_markdown(markdown, page, config, files):
     path = page.file.src_uri
-    parts = FENCE.split(INCLUDE.sub(lambda found: included_table(path, found[1]), markdown))
+    parts = FENCE.split(chinese.INCLUDE.sub(lambda found: included_table(path, *found.groups()), markdown))
     parts[0::2] = [python_markdown(LINK.sub(lambda found: site_link(path, found, files, config.extra["repository"]), prose)) for prose in parts[0::2]]
     parts[1::2] = [re.sub(r"^( *```\w*)[^\n]*", r"\1", block) for block in parts[1::2]]  # without the marks for tests/house/readme.py
     return "".join(parts)
 
 
 def on_post_page(output, page, config):
-    if page.file.src_uri.endswith(CHINESE):
+    if page.file.src_uri.endswith(chinese.SUFFIX):
         output = output.replace('<html lang="en"', '<html lang="zh-CN"', 1)
     if 'class="mermaid"' in output:  # The theme would fetch Mermaid from another host. It is large, so only pages with diagrams load it.
         script = posixpath.relpath("assets/mermaid.js", posixpath.dirname(page.file.dest_uri) or ".")
