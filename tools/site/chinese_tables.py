@@ -12,7 +12,7 @@ PHRASES = {
     r"fails each of its first (\d+) sends": r"前 \1 次发送全部失败",
     "fail, but were confirmed": "已确认却报失败",
     r"fail\b": "失败",
-    r"(−\d+ %) throughput": r"吞吐量 \1",
+    r"(−\d+) % throughput": r"吞吐量 \1%",
     "sends say ok, but are not stored": "报成功却未存储",
     "sends have several results": "有多个结果",
     "messages are copied without any trouble": "无故障却重复",
