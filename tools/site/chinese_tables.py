@@ -4,7 +4,7 @@ import re
 CELLS = {
     "client": "客户端", "language": "语言", "broken": "有缺陷", "weak": "较弱", "no trouble": "无故障", "a broker is killed": "一个 Broker 宕机",
     "two are killed": "两个宕机", "a broker hangs": "Broker 无响应", "brokers are slow": "Broker 变慢", "a broker refuses messages": "Broker 拒收消息",
-    "no send can succeed": "发送 必然失败", "a broker is reachable again": "Broker 恢复", "routes": "路由", "keys": "顺序消息",
+    "no send can succeed": "发送 必然失败", "a broker is reachable again": "Broker 恢复", "routes": "路由", "keys": "顺序消息", "not run": "未运行",
     "mode": "发送方式", "producer": "生产者", "sends": "发送次数", "failed": "失败", "messages a second": "每秒消息数", "change": "变化",
 }
 PHRASES = {
