@@ -79,7 +79,7 @@ Reply Cluster::decide(const std::string& topic, const QueueName& queue) const {
 }
 
 Reply Cluster::receive(const std::string& topic, const QueueName& queue, const std::vector<std::string>& bodies) {
-  constexpr std::size_t kMostAttempts = 1000;  // that are recorded for one send
+  constexpr std::size_t kMostRecorded = 1000;  // attempts of one send
   const SetState set = states_.at(queue.broker);
   const Reply reply = decide(topic, queue);
   const Attempt attempt{.at = record_.now(),
@@ -90,7 +90,7 @@ Reply Cluster::receive(const std::string& topic, const QueueName& queue, const s
                         .is_in_route = writable(topic).contains(queue)};
   for (const std::string& body : bodies) {
     const std::optional<std::size_t> number = number_in(body);
-    if (number && *number < record_.sends.size() && record_.sends[*number].attempts.size() < kMostAttempts)
+    if (number && *number < record_.sends.size() && record_.sends[*number].attempts.size() < kMostRecorded)
       record_.sends[*number].attempts.push_back(attempt);
   }
   if (set.once) apply(SetState{.servers = set.servers});
