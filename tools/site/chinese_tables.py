@@ -29,7 +29,7 @@ PHRASES = {
     r"(?:gets nothing in|unused for) (\d+) s": r"\1 秒未被使用",
     r"gets a message after ([\d.]+) s": r"\1 秒后才被使用",
     r"gives no answer within ([\d.]+) s": r"\1 秒内无应答",
-    "crashes": "崩溃",
+    "the program ends": "程序退出",
     r"\basync\b": "异步",
     r"\bsync\b": "同步",
     r"slower than ([\d.]+) s": r"耗时超过 \1 秒",
