@@ -86,7 +86,7 @@ Verdict Check::decide(const Case& c) const {
       return verdict;
     }
     if (plays < kMostPlays) continue;
-    verdict.judgement = {.grade = Grade::not_judged, .figures = "the machine was too busy to judge", .was_too_busy = true};
+    verdict.judgement = kTooBusy;
     return verdict;
   }
 }

@@ -162,8 +162,7 @@ class Judge {
       else if (grade > result.grade)
         result = {grade, "", requirement, describe(record_, *(needs_no_speed ? measure.witnesses : sure).back())};
     }
-    if (result.grade == Grade::good && result.was_too_busy)
-      return {.grade = Grade::not_judged, .figures = "the machine was too busy to judge", .was_too_busy = true};
+    if (result.grade == Grade::good && result.was_too_busy) return kTooBusy;
     result.was_too_busy = false;
     result.figures = check::join(figures, "; ");
     return result;

@@ -13,6 +13,8 @@ struct Judgement {
   bool was_too_busy = false;  ///< not judged, because the machine may have caused the failure
 };
 
+inline const Judgement kTooBusy{.grade = Grade::not_judged, .figures = "the machine was too busy to judge", .was_too_busy = true};
+
 Judgement judge(const Case& c, const Record& record);
 
 /// Whether the program or the servers waited for a processor during a quarter of the send.

@@ -40,6 +40,7 @@ The client with the fewest broken cases comes first; then the weak cases decide.
 - A message that *moves* goes to another queue than earlier ones with its key. One that *goes astray* goes to a queue that is not writable.
 - *Throughput* is that of a sender with one thread.
 - A real proxy chooses the queue. So {about_queues} cases about queues are not played for gRPC.
+- Only failures are played on real servers. A ✓ was seen only with the servers of `sidestep check`.
 - Each client has its default settings, unless its section names others.
 
 ## Findings

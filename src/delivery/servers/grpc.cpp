@@ -71,7 +71,7 @@ std::string route_response(Cluster& cluster, const std::string& request) {
   return response;
 }
 
-/// The client's settings, with the limits and the retry policy that a real proxy has by default.
+/// The client's settings, with the limit and the retry policy that it expects from a proxy.
 std::string settings_response(const std::string& settings) {
   std::string backoff = field(1, field(2, 10'000'000)) + field(2, field(1, 1));  // from 10 ms to 1 s
   protozero::pbf_writer(backoff).add_float(3, 2);
