@@ -84,6 +84,21 @@ TEST(WaitingForRoom, ASmallWindowToSlowBrokersLosesNoSend) {
   EXPECT_EQ(waiting.send(600), 600U);
 }
 
+TEST(WaitingForRoom, TheDefaultWindowToSlowBrokersLosesNoSend) {
+  WaitingProducer waiting({}, [](embedded::Broker& broker) { broker.limit(100, 1000000); });
+  EXPECT_EQ(waiting.send(1000), 1000U);
+}
+
+TEST(WaitingForRoom, DistantBrokersGetAFullWindow) {
+  std::size_t most = 0;
+  WaitingProducer waiting({.timeout = 30000, .window = 512}, [](embedded::Broker& broker) { broker.slow_down(100); });
+  for (int i = 0; i < 2000; ++i) {
+    waiting.producer->async_send({.topic = "T", .body = "x"}, {}, [](const SendResult&) {});
+    most = std::max(most, waiting.producer->pending());
+  }
+  EXPECT_GE(most, 512U);
+}
+
 TEST(WaitingForRoom, AKeyWhoseMessagesGoAloneLosesNoSend) {
   WaitingProducer waiting({.linger = 5}, [](embedded::Broker& broker) { broker.slow_down(50); });
   EXPECT_EQ(waiting.send(60, {.selector = net::by_key("k")}, 5000), 60U);
@@ -112,7 +127,11 @@ TEST(WaitingForRoom, ASilentBrokerOfANamedQueueDelaysOnlyItsOwnCallers) {
   const core::QueueName healthy = waiting.producer->send({.topic = "T", .body = "x"}).queue;
   waiting.servers.with([&](embedded::Cluster& cluster) { cluster.broker(cluster.broker(0).name() == silent.broker ? 0 : 1).freeze(true); });
   const std::jthread other([&] { waiting.send(1100, {.queue = silent}); });
-  while (waiting.producer->pending() < 1024) std::this_thread::yield();
+  while (waiting.producer->pending() < 32) std::this_thread::yield();
+  waiting.producer->async_send({.topic = "T", .body = "x"}, {.queue = healthy}, [&](const SendResult&) {  // fills the limit for all flows
+    for (int i = 0; i < 1024; ++i) waiting.producer->async_send({.topic = "T", .body = "x"}, {.queue = silent}, [](const SendResult&) {});
+  });
+  while (waiting.producer->pending() < 32 + 1024) std::this_thread::yield();
   EXPECT_EQ(waiting.send(2, {.timeout = 6000, .queue = healthy}), 2U);
   waiting.producer->shutdown(0);
 }

@@ -18,6 +18,7 @@ constexpr std::size_t kMaxErrorText = 4000;                  ///< of an error, i
 constexpr std::size_t kBytesPerLoad = 16384;                 ///< [PR-61] so many bytes count like one more send
 constexpr std::size_t kLeastLoad = 1024, kBurstLoad = 4096;  ///< of all sends
 constexpr std::size_t kLeastBurst = 256, kBurstWindows = 4;  ///< of one flow
+constexpr std::size_t kFirstLoad = 32;                       ///< of a flow whose callers wait for room
 constexpr std::size_t kMostPassedOn = 16384;                 ///< [PR-20] refusals that wait for the producer's thread
 constexpr Millis kLongestLead = 86400000;                    ///< keeps the products small
 constexpr std::size_t kUsualTimeout = 3000;                  ///< the credit for a burst grows with longer timeouts
@@ -119,7 +120,7 @@ bool Gate::fits_limits(const Send& send, std::size_t spare) const {
 }
 
 /// [PR-61] Brokers have shown what they store in a second. Idle brokers have shown nothing, so a burst gets some credit. A caller that may
-/// wait needs no credit. It loses nothing in a short line, which needs less memory and less time of the processor.
+/// wait needs no credit, and not even a full window at first. It loses nothing in a short line, which is also safe on a narrow network.
 bool Gate::fits_pace(const Send& send, std::size_t spare) const {
   const auto timeout = static_cast<std::size_t>(std::clamp<Millis>(send.timeout, 0, kLongestLead));
   const auto credit = [&](const Flow& flow, std::size_t usual) {
@@ -130,6 +131,7 @@ bool Gate::fits_pace(const Send& send, std::size_t spare) const {
   const std::size_t own_limit =
       std::max(send.width + flow.stored_in(std::max(lead, lingering)), credit(flow, std::max(kBurstWindows * send.width, kLeastBurst)));
   if (flow.load >= without(spare, own_limit)) return false;
+  if (send.may_wait && flow.load >= without(spare, kFirstLoad + flow.stored_in(std::max(timeout / 4, lingering)))) return false;
   const std::size_t limit = without(spare, std::max({window_, kLeastLoad, all_.stored_in(std::max(send.may_wait ? 0 : lead, lingering)),
                                                      second_ > overloaded_in_ + 1 ? credit(all_, kBurstLoad) : 0}));
   return all_.load < limit || flow.load < limit / flows_.size();  // no flow can take the share of another
