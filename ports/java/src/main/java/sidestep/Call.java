@@ -66,9 +66,16 @@ final class Call {
         } else if (action.kind == Action.Kind.ATTEMPT) {
             attempt(action.attempt, onCallersThread && (connected || oneway) && !Thread.currentThread().isInterrupted());
         } else if (action.kind != Action.Kind.WAIT) {
-            client.lookUp(topic, action.kind == Action.Kind.LOOK_UP_TEMPLATE)
-                    .thenAccept(failure -> step(now -> send.lookup == action.kind ? send.lookedUp(failure, now) : null, false));
+            lookUp(action.kind);
         }
+    }
+
+    /** A look-up that timed out may not have asked any name server, so it is repeated. The timer ends the wait. */
+    private void lookUp(Action.Kind kind) {
+        client.lookUp(topic, kind == Action.Kind.LOOK_UP_TEMPLATE).thenAccept(failure -> {
+            if (failure == Send.LookupFailure.TIMED_OUT && !outcome.isDone()) lookUp(kind);
+            else step(now -> send.lookup == kind ? send.lookedUp(failure, now) : null, false);
+        });
     }
 
     /** The client may block while it connects. Then only the thread of this broker waits, and the send can go on to another broker. */
@@ -79,6 +86,7 @@ final class Call {
             client.send(copy, attempt.place.queue, oneway, send.end - Client.now(), new SendCallback() {
                 @Override
                 public void onSuccess(SendResult result) {
+                    if (!oneway) Client.restoreIds(copy, result);
                     observe(attempt, oneway ? Seen.HANDED_OFF : Seen.ANSWER, oneway ? 0 : Client.codeOf(result), result, null);
                 }
 
@@ -113,7 +121,10 @@ final class Call {
         String what = "The send to " + topic + " failed. ", tried = " Brokers tried: " + send.tried;
         if (action.kind == Action.Kind.BROKER_ERROR) return lastError;
         if (action.kind == Action.Kind.INTERRUPTED) return new InterruptedException(what + "The thread was interrupted.");
-        if (action.kind == Action.Kind.CALL_TIMEOUT) return new RemotingTooMuchRequestException(what + "The timeout ended before a request was sent." + tried);
+        if (action.kind == Action.Kind.CALL_TIMEOUT) {
+            return new RemotingTooMuchRequestException(what + (send.lookup != null ? "No name server answered in time. Check the name servers."
+                    : "The timeout ended before a request was sent." + tried));
+        }
         String why = action.code == 10002 ? "No answer came in time, but the message may be stored." + tried
                 : action.code == 10004 ? "The producer has no name server. Call setNamesrvAddr()."
                 : action.code != 10005 ? "The last error was " + lastError + "." + tried

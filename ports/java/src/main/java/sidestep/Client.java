@@ -19,6 +19,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.stream.Collectors;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.impl.producer.DefaultMQProducerImpl;
@@ -31,6 +32,7 @@ import org.apache.rocketmq.common.ThreadFactoryImpl;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageAccessor;
 import org.apache.rocketmq.common.message.MessageBatch;
+import org.apache.rocketmq.common.message.MessageClientIDSetter;
 import org.apache.rocketmq.common.message.MessageQueue;
 import org.apache.rocketmq.remoting.exception.RemotingCommandException;
 import org.apache.rocketmq.remoting.exception.RemotingConnectException;
@@ -43,7 +45,7 @@ import sidestep.Send.LookupFailure;
 
 /** Everything that the rule needs from the published client: requests, routes and threads. Idle threads end, so nothing needs a shutdown. */
 final class Client {
-    private static final long ORIGIN = System.nanoTime(), REFRESH_INTERVAL = 1000, CHECK_TIMEOUT = 3000;
+    private static final long ORIGIN = System.nanoTime(), REFRESH_INTERVAL = 1000, CHECK_TIMEOUT = 3000, LOCK_TIMEOUT = 3000;
     private static final int CHECK_CLIENT_CONFIG = 46;  // RequestCode has another package in 4.9.8
 
     final Rule rule = new Rule(() -> ThreadLocalRandom.current().nextInt());
@@ -92,7 +94,7 @@ final class Client {
         Runnable task = error == null ? () -> callback.onSuccess(result) : () -> callback.onException(error);
         if (error != null || codeOf(result) != 0 || inAttempt()) {
             try {
-                remoting().getCallbackExecutor().execute(task);
+                remoting().getCallbackExecutor().submit(task);
                 return;
             } catch (RejectedExecutionException e) {
                 // The executor is full or shut down. The client, too, then uses the current thread.
@@ -120,18 +122,27 @@ final class Client {
 
     /** The client changes a message while it sends it, and two attempts may be open at once. */
     static Message copy(Message message, String topic) {
-        Message copy = new Message();
-        if (message instanceof MessageBatch) {
-            List<Message> parts = new ArrayList<>();
-            ((MessageBatch) message).forEach(parts::add);
-            copy = MessageBatch.generateFromList(parts);
-        }
+        Message copy = message instanceof MessageBatch ? MessageBatch.generateFromList(partsOf(message)) : new Message();
         copy.setTopic(topic);
         copy.setFlag(message.getFlag());
         copy.setBody(message.getBody());
         copy.setTransactionId(message.getTransactionId());
         MessageAccessor.setProperties(copy, new HashMap<>(message.getProperties()));
         return copy;
+    }
+
+    /** With a namespace, the client forgets that an async message is a batch, and reports one id instead of the id of each part. */
+    static void restoreIds(Message message, SendResult result) {
+        if (!(message instanceof MessageBatch)) return;
+        List<Message> parts = partsOf(message);
+        if (String.valueOf(result.getOffsetMsgId()).split(",").length != parts.size()) return;  // the broker stored the batch as one message
+        result.setMsgId(parts.stream().map(MessageClientIDSetter::getUniqID).collect(Collectors.joining(",")));
+    }
+
+    private static List<Message> partsOf(Message batch) {
+        List<Message> parts = new ArrayList<>();
+        ((MessageBatch) batch).forEach(parts::add);
+        return parts;
     }
 
     /** One request. It is async for the client, so that it can stay open while the next attempt starts [ST-23]. */
@@ -234,11 +245,14 @@ final class Client {
         List<String> nameServers = remoting().getNameServerAddressList();
         if (nameServers == null || nameServers.isEmpty()) return LookupFailure.NO_NAME_SERVER;
         impl.getTopicPublishInfoTable().putIfAbsent(topic, new TopicPublishInfo());  // from now on the client refreshes this topic
+        long start = now();
         try {
             impl.getMqClientFactory().updateTopicRouteInfoFromNameServer(topic, template, template ? producer : null);
         } catch (RuntimeException e) {
             return LookupFailure.CONNECT_FAILED;
         }
-        return impl.getTopicPublishInfoTable().get(topic).isHaveTopicRouterInfo() ? null : LookupFailure.UNKNOWN_TOPIC;
+        if (impl.getTopicPublishInfoTable().get(topic).isHaveTopicRouterInfo()) return null;
+        // The client also returns without a route, and without an error, if another look-up holds its lock for too long.
+        return now() - start < LOCK_TIMEOUT ? LookupFailure.UNKNOWN_TOPIC : LookupFailure.TIMED_OUT;
     }
 }

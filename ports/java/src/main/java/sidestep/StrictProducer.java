@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Semaphore;
 import org.apache.rocketmq.client.Validators;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.client.exception.MQClientException;
@@ -26,7 +27,11 @@ import org.apache.rocketmq.remoting.exception.RemotingException;
  */
 @SuppressWarnings("deprecation")  // 4.9.8 has only the older constructors and namespaces
 public class StrictProducer extends TransactionMQProducer {
+    private static final int MAX_OPEN_ASYNC_SENDS = 50_000;  // the size of the client's queue, which these sends bypass
+
     private final Client client = new Client(this, defaultMQProducerImpl);
+    private final ExecutorService defaultExecutor = defaultMQProducerImpl.getAsyncSenderExecutor();
+    private final Semaphore room = new Semaphore(MAX_OPEN_ASYNC_SENDS);
     private volatile long attemptCap;
     private volatile boolean batching;
 
@@ -44,7 +49,7 @@ public class StrictProducer extends TransactionMQProducer {
 
     public StrictProducer(String group, RPCHook credentials, boolean trace, String traceTopic) {
         super(null, group, credentials, trace, traceTopic);
-        setAsyncSenderExecutor(defaultMQProducerImpl.getAsyncSenderExecutor());
+        setAsyncSenderExecutor(null);
     }
 
     /** A broker is isolated while it needs more than twice the time of the best broker plus this tolerance. Default: 25 ms. */
@@ -84,7 +89,11 @@ public class StrictProducer extends TransactionMQProducer {
             return;
         }
         Call call = call(message, false, timeout, super.getRetryTimesWhenSendAsyncFailed());
-        if (callback != null) call.outcome.whenComplete((result, error) -> client.callBack(callback, result, error));
+        if (!room.tryAcquire()) throw new MQClientException(MAX_OPEN_ASYNC_SENDS + " async sends are open. Wait for their callbacks.", null);
+        call.outcome.whenComplete((result, error) -> {
+            room.release();
+            if (callback != null) client.callBack(callback, result, error);
+        });
         call.begin();
     }
 
@@ -140,7 +149,7 @@ public class StrictProducer extends TransactionMQProducer {
 
     @Override
     public void setAsyncSenderExecutor(ExecutorService executor) {
-        super.setAsyncSenderExecutor(executor == null ? defaultMQProducerImpl.getAsyncSenderExecutor() : client.bypassedByAttempts(executor));
+        super.setAsyncSenderExecutor(client.bypassedByAttempts(executor == null ? defaultExecutor : executor));
     }
 
     /** Within an attempt this is 0, because the client would retry at the same broker. */

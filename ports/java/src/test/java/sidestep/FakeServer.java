@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -19,12 +20,14 @@ import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 /** A name server or a broker on the loopback. It uses only classes that all supported clients have. */
 final class FakeServer implements AutoCloseable {
     static final int SILENT = -1, RESET = -2;
-    private static final int ROUTE = 105, SEND = 310, SEND_BATCH = 320, TOPIC_NOT_EXIST = 17;
+    private static final int ROUTE = 105, SEND = 310, SEND_BATCH = 320, CHECK = 46, TOPIC_NOT_EXIST = 17;
 
     final Map<String, String> routes = new ConcurrentHashMap<>();
-    final Queue<RemotingCommand> messages = new ConcurrentLinkedQueue<>();
+    final Queue<RemotingCommand> messages = new ConcurrentLinkedQueue<>(), lookups = new ConcurrentLinkedQueue<>(), checks = new ConcurrentLinkedQueue<>();
     /** The answer to each message. */
     volatile int code;
+    /** Look-ups get no answer until this future is complete. */
+    volatile CompletableFuture<Void> thaw = CompletableFuture.completedFuture(null);
 
     private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final List<Socket> connections = new CopyOnWriteArrayList<>();
@@ -68,21 +71,26 @@ final class FakeServer implements AutoCloseable {
     private RemotingCommand answer(RemotingCommand request) {
         RemotingCommand answer = RemotingCommand.createResponseCommand(0, "remark");
         if (request.getCode() == ROUTE) {
+            lookups.add(request);
+            thaw.join();
             String route = routes.get(request.getExtFields().get("topic"));
             if (route == null) answer.setCode(TOPIC_NOT_EXIST);
             else answer.setBody(route.getBytes(StandardCharsets.UTF_8));
         } else if (request.getCode() == SEND || request.getCode() == SEND_BATCH) {
             answer.setCode(code);
             messages.add(request);
-            answer.addExtField("msgId", "1");
+            answer.addExtField("msgId", "true".equals(request.getExtFields().get("m")) ? "1,2" : "1");
             answer.addExtField("queueId", request.getExtFields().get("e"));
             answer.addExtField("queueOffset", "0");
+        } else if (request.getCode() == CHECK) {
+            checks.add(request);
         }
         return answer;
     }
 
     @Override
     public void close() throws IOException {
+        thaw.complete(null);
         listener.close();
         for (Socket connection : connections) connection.close();
     }

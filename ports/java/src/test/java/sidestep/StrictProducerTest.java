@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.Assert.assertArrayEquals;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
+import static org.junit.Assert.assertNull;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.junit.Assume.assumeTrue;
@@ -20,6 +21,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.exception.RequestTimeoutException;
@@ -33,6 +35,7 @@ import org.apache.rocketmq.common.UtilAll;
 import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.common.message.MessageQueue;
+import org.apache.rocketmq.remoting.exception.RemotingTooMuchRequestException;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.junit.After;
 import org.junit.Before;
@@ -104,8 +107,13 @@ public class StrictProducerTest {
         return result.getMessageQueue().getBrokerName();
     }
 
-    private void awaitMessages(int count) throws InterruptedException {
-        for (int i = 0; i < 3000 && a.messages.size() + b.messages.size() < count; i++) Thread.sleep(10);
+    private static void await(BooleanSupplier condition) throws InterruptedException {
+        for (int i = 0; i < 2000 && !condition.getAsBoolean(); i++) Thread.sleep(10);
+        assertTrue(condition.getAsBoolean());
+    }
+
+    private static void assertSays(String text, Throwable error) {
+        assertTrue(error.getMessage(), error.getMessage().contains(text));
     }
 
     @Test
@@ -116,6 +124,21 @@ public class StrictProducerTest {
         while (a.messages.isEmpty()) assertEquals("b", broker(producer.send(message())));
         for (int i = 0; i < 20; i++) assertEquals("b", broker(sendAsync(message())));
         assertTrue(a.messages.size() + " messages", a.messages.size() < 5);
+        await(() -> !a.checks.isEmpty());
+    }
+
+    @Test
+    public void afterTheCapASendMovesOnAndAsksForTheRoute() throws Exception {
+        producer.setTolerance(25);
+        Thread.sleep(1000);  // the pause between two refreshes
+        nameServer.lookups.clear();
+        a.code = FakeServer.SILENT;
+        while (a.messages.isEmpty()) {
+            Outcome outcome = new Outcome();
+            producer.send(message(), outcome, 600_000);
+            assertEquals("b", broker(outcome.get(20, SECONDS)));
+        }
+        await(() -> !nameServer.lookups.isEmpty());
     }
 
     @Test
@@ -123,6 +146,11 @@ public class StrictProducerTest {
         a.code = 2;
         for (int i = 0; i < 4; i++) assertEquals("b", broker(sendAsync(message())));
         assertFalse(a.messages.isEmpty());
+        b.code = 2;
+        int before = a.messages.size() + b.messages.size();
+        producer.setRetryTimesWhenSendAsyncFailed(1);
+        assertThrows(ExecutionException.class, () -> sendAsync(message()));
+        assertEquals(before + 2, a.messages.size() + b.messages.size());
     }
 
     @Test
@@ -148,11 +176,12 @@ public class StrictProducerTest {
     public void allCopiesAreEqualAndTheMessageStaysAsItWas() throws Exception {
         a.code = b.code = 14;
         byte[] body = new byte[10_000];
-        Message message = new Message("T", "tag", "key", body);
+        Message message = new Message("T", "tag", "key", 7, body, true);
         assertEquals(14, assertThrows(MQBrokerException.class, () -> producer.send(message)).getResponseCode());
         assertEquals(3, a.messages.size() + b.messages.size());
         RemotingCommand one = a.messages.peek(), other = b.messages.peek();
         assertEquals("space%T", other.getExtFields().get("b"));
+        assertEquals("7", other.getExtFields().get("h"));
         assertEquals(one.getExtFields().get("i"), other.getExtFields().get("i"));
         assertTrue(one.getExtFields().get("i").contains(message.getProperty("UNIQ_KEY")));
         for (RemotingCommand copy : Arrays.asList(one, other)) assertArrayEquals(body, UtilAll.uncompress(copy.getBody()));
@@ -174,12 +203,20 @@ public class StrictProducerTest {
     }
 
     @Test
+    public void theResultOfABatchHasTheIdOfEachMessage() throws Exception {
+        Message one = message(), other = message();
+        String ids = producer.send(Arrays.asList(one, other)).getMsgId();
+        assertEquals(one.getProperty("UNIQ_KEY") + "," + other.getProperty("UNIQ_KEY"), ids);
+        assertFalse(ids.contains("null"));
+    }
+
+    @Test
     public void automaticBatchesFollowTheRule() throws Exception {
         assumeTrue(Arrays.stream(DefaultMQProducer.class.getMethods()).anyMatch(method -> method.getName().equals("setAutoBatch")));
         producer.setAutoBatch(true);
         a.code = 2;
-        for (int i = 0; i < 4; i++) assertEquals("b", broker(sendAsync(message())));
-        assertEquals("true", b.messages.peek().getExtFields().get("m"));
+        for (int i = 0; i < 4; i++) assertEquals("b", broker(i % 2 == 0 ? sendAsync(message()) : producer.send(message())));
+        for (RemotingCommand request : b.messages) assertEquals("true", request.getExtFields().get("m"));
     }
 
     @Test
@@ -190,7 +227,7 @@ public class StrictProducerTest {
         a.messages.clear();
         b.messages.clear();
         for (int i = 0; i < 4; i++) producer.sendOneway(message());
-        awaitMessages(4);
+        await(() -> a.messages.size() + b.messages.size() == 4);
         assertEquals(4, b.messages.size());
         assertTrue(b.messages.peek().isOnewayRPC());
     }
@@ -204,7 +241,10 @@ public class StrictProducerTest {
         Collections.shuffle(sends);
         for (Future<SendResult> result : threads.invokeAll(sends)) result.get();
         threads.shutdown();
-        assertEquals(Arrays.asList(1000, 1000), Arrays.asList(a.messages.size(), b.messages.size()));
+        for (FakeServer broker : Arrays.asList(a, b)) {
+            assertEquals(1000, broker.messages.size());
+            assertEquals(500, broker.messages.stream().filter(request -> request.getExtFields().get("e").equals("0")).count());
+        }
     }
 
     @Test
@@ -234,6 +274,88 @@ public class StrictProducerTest {
     }
 
     @Test
+    public void aSendWaitsWhileAnotherLookUpHoldsTheLock() throws Exception {
+        route("space%New", "b");
+        nameServer.lookups.clear();
+        nameServer.thaw = new CompletableFuture<>();
+        new Thread(() -> producer.getDefaultMQProducerImpl().getMqClientFactory().updateTopicRouteInfoFromNameServer("Other")).start();
+        await(() -> !nameServer.lookups.isEmpty());
+        Outcome outcome = new Outcome();
+        producer.send(new Message("New", new byte[] {1}), outcome);
+        Thread.sleep(4000);  // the client waits 3 s for its lock
+        nameServer.thaw.complete(null);
+        assertEquals("b", broker(outcome.get(60, SECONDS)));
+    }
+
+    @Test
+    public void aSilentOrDeadNameServerIsNamedAsTheCause() throws Exception {
+        Message message = new Message("New", new byte[] {1});
+        nameServer.thaw = new CompletableFuture<>();
+        assertSays("name server", assertThrows(RemotingTooMuchRequestException.class, () -> producer.send(message, 500)));
+        nameServer.thaw.complete(null);
+        assertSays("topic is unknown", assertThrows(MQClientException.class, () -> producer.send(message)));
+        nameServer.close();
+        assertSays("name server", assertThrows(Exception.class, () -> producer.send(message, 3000)));
+    }
+
+    @Test
+    public void openAsyncSendsAreLimited() throws Exception {
+        nameServer.thaw = new CompletableFuture<>();
+        Message message = new Message("New", new byte[] {1});
+        Outcome outcome = new Outcome();
+        assertThrows(MQClientException.class, () -> {
+            for (int i = 0; i <= 50_000; i++) producer.send(message, outcome);
+        });
+        assertEquals(SendStatus.SEND_OK, producer.send(message()).getSendStatus());
+        nameServer.thaw.complete(null);
+        assertThrows(ExecutionException.class, () -> outcome.get(60, SECONDS));
+        assertEquals(SendStatus.SEND_OK, sendAsync(message()).getSendStatus());
+    }
+
+    @Test
+    public void aCallbackHarmsNeitherTheTimerNorItsThread() throws Exception {
+        a.code = b.code = FakeServer.SILENT;
+        CompletableFuture<Thread> thread = new CompletableFuture<>();
+        CompletableFuture<Throwable> uncaught = new CompletableFuture<>();
+        producer.send(message(), new SendCallback() {
+            @Override
+            public void onSuccess(SendResult result) {}
+
+            @Override
+            public void onException(Throwable error) {
+                Thread.currentThread().setUncaughtExceptionHandler((dead, thrown) -> uncaught.complete(thrown));
+                thread.complete(Thread.currentThread());
+                throw new IllegalStateException("a bug of the user");
+            }
+        }, 300);
+        assertFalse(thread.get(60, SECONDS).getName().contains("timer"));
+        thread.get().join(300);
+        assertNull(uncaught.getNow(null));
+    }
+
+    @Test
+    public void nullRestoresTheExecutorOfTheClient() throws Exception {
+        ExecutorService executor = Executors.newSingleThreadExecutor();
+        executor.shutdown();
+        producer.setAsyncSenderExecutor(executor);
+        producer.setAsyncSenderExecutor(null);
+        Outcome outcome = new Outcome();
+        producer.send(message(), new MessageQueue("T", "a", 0), outcome);
+        assertEquals("a", broker(outcome.get(60, SECONDS)));
+    }
+
+    @Test
+    public void anInterruptedSendMakesNoFurtherAttempt() throws Exception {
+        a.code = b.code = 14;
+        producer.setRetryTimesWhenSendFailed(1000);
+        Thread.currentThread().interrupt();
+        assertThrows(InterruptedException.class, () -> producer.send(message()));
+        int before = a.messages.size() + b.messages.size();
+        Thread.sleep(1000);
+        assertTrue(a.messages.size() + b.messages.size() <= before + 2);  // a request to each broker may be on its way
+    }
+
+    @Test
     public void silenceEndsAtTheTimeoutOrByAnInterruption() {
         a.code = b.code = FakeServer.SILENT;
         assertEquals(10002, assertThrows(MQClientException.class, () -> producer.send(message(), 1000)).getResponseCode());
@@ -245,7 +367,7 @@ public class StrictProducerTest {
     public void theClientRefusesInvalidSends() {
         assertEquals(13, assertThrows(MQClientException.class, () -> producer.send(new Message("T", new byte[0]))).getResponseCode());
         assertThrows(ExecutionException.class, () -> sendAsync(new Message("T", new byte[0])));
-        assertThrows(MQClientException.class, () -> new StrictProducer("not-started").send(message()));
+        assertSays("CREATE_JUST", assertThrows(MQClientException.class, () -> new StrictProducer("not-started").send(message(), 1000)));
     }
 
     @Test
