@@ -63,6 +63,11 @@ final class Client {
         this.producer = producer;
         this.impl = impl;
         timers.setRemoveOnCancelPolicy(true);
+        try {
+            impl.getMqClientFactory();
+        } catch (NoSuchMethodError e) {  // later it would only end a thread of ours
+            throw new IllegalStateException("This rocketmq-client is too old for StrictProducer. Use 4.9.8, 5.3.2 or 5.5.0.", e);
+        }
     }
 
     // ---- time and threads ----
@@ -148,6 +153,7 @@ final class Client {
     /** One request. It is async for the client, so that it can stay open while the next attempt starts [ST-23]. */
     @SuppressWarnings("deprecation")  // the only async send with a queue and a timeout
     void send(Message message, MessageQueue queue, boolean oneway, long timeout, SendCallback callback) {
+        boolean inHook = inAttempt();  // a hook of the user may send, too
         inAttempt.set(true);
         try {
             if (oneway) impl.sendOneway(message, queue);
@@ -156,7 +162,7 @@ final class Client {
         } catch (MQClientException | RemotingException | InterruptedException | RuntimeException e) {
             callback.onException(e);
         } finally {
-            inAttempt.set(false);
+            inAttempt.set(inHook);
         }
     }
 

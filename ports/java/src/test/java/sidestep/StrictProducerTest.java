@@ -25,6 +25,8 @@ import java.util.function.BooleanSupplier;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.exception.RequestTimeoutException;
+import org.apache.rocketmq.client.hook.CheckForbiddenContext;
+import org.apache.rocketmq.client.hook.CheckForbiddenHook;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.LocalTransactionState;
 import org.apache.rocketmq.client.producer.SendCallback;
@@ -170,6 +172,27 @@ public class StrictProducerTest {
         assertThrows(MQClientException.class, () -> producer.send(message(), 3000));
         assertEquals(1, a.messages.size() + b.messages.size());
         assertEquals(2, producer.getRetryTimesWhenSendAsyncFailed());
+    }
+
+    @Test
+    @SuppressWarnings("deprecation")
+    public void aHookThatSendsBringsNoRetriesOfTheClient() {
+        a.code = b.code = FakeServer.RESET;
+        producer.setRetryTimesWhenSendFailed(0);
+        producer.getDefaultMQProducerImpl().registerCheckForbiddenHook(new CheckForbiddenHook() {
+            @Override
+            public String hookName() {
+                return "audit";
+            }
+
+            @Override
+            public void checkForbidden(CheckForbiddenContext context) throws MQClientException {
+                if (context.getMessage().getTags() != null) throw new MQClientException("This message goes nowhere.", null);
+                assertThrows(MQClientException.class, () -> producer.send(new Message("T", "audit", new byte[] {1})));
+            }
+        });
+        assertThrows(MQClientException.class, () -> producer.send(message(), 3000));
+        assertEquals(1, a.messages.size() + b.messages.size());
     }
 
     @Test
