@@ -16,6 +16,7 @@ using net::SendResult;
 /// Two brokers that store `rate` messages a second each, and never answer "busy".
 struct Flood {
   std::size_t refused = 0, stored = 0, failed = 0;  ///< `failed`: admitted, but not stored
+  std::string topic = "T";
   SimCluster sim;
 
   explicit Flood(double rate, net::Settings settings = {}) {
@@ -28,7 +29,7 @@ struct Flood {
   void send(std::size_t count, const net::SendOptions& options = {}, std::size_t size = 1) {
     for (std::size_t i = 0; i < count; ++i) {
       const auto is_in_call = std::make_shared<bool>(true);
-      sim.producer->async_send({.topic = "T", .body = std::string(size, 'x')}, options, [this, is_in_call](const SendResult& result) {
+      sim.producer->async_send({.topic = topic, .body = std::string(size, 'x')}, options, [this, is_in_call](const SendResult& result) {
         ++(result.ok() ? stored : *is_in_call ? refused : failed);
       });
       *is_in_call = false;
@@ -130,6 +131,18 @@ TEST(Overload, SendsToASilentBrokerLeaveRoomForTheOthers) {
     flood.sim.environment.run_for(10);
   }
   EXPECT_EQ(flood.stored, 4000U);
+}
+
+TEST(Overload, ATopicThatWaitsBehindAnotherOneKeepsItsLimit) {
+  Flood flood(1100, {.window = 2000});
+  flood.sim.publish("U", 2);
+  flood.send(2000);
+  flood.sim.environment.run_for(10);
+  flood.topic = "U";
+  flood.send(1);
+  flood.sim.environment.run_for(550);
+  flood_for_ten_seconds(flood, [&flood] { flood.send(30); });
+  EXPECT_EQ(flood.failed, 0U);
 }
 
 TEST(Overload, AnswersAreReadWhileTheSendsOfABurstAreTaken) {

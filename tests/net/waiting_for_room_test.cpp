@@ -61,6 +61,7 @@ TEST(WaitingForRoom, EachSendOfSeveralThreadsIsStoredWithinTheLimit) {
 struct WaitingProducer {
   embedded::Cluster servers{2};
   std::optional<net::Producer> producer;
+  std::vector<std::string> topics{"T"};
 
   WaitingProducer(net::Settings settings, const std::function<void(embedded::Broker&)>& set_up) {
     servers.with([&](embedded::Cluster& cluster) { cluster.publish("T", 1), set_up(cluster.broker(0)), set_up(cluster.broker(1)); });
@@ -72,8 +73,10 @@ struct WaitingProducer {
   /// Sends in a plain loop, and returns how many messages were stored.
   std::size_t send(std::size_t count, const net::SendOptions& options = {}, std::size_t size = 1) {
     std::vector<std::future<SendResult>> results;
-    while (results.size() < count)
-      results.push_back(producer->async_send({.topic = "T", .body = std::string(size, 'x')}, options, boost::asio::use_future));
+    while (results.size() < count) {
+      const std::string& topic = topics[results.size() % topics.size()];
+      results.push_back(producer->async_send({.topic = topic, .body = std::string(size, 'x')}, options, boost::asio::use_future));
+    }
     return static_cast<std::size_t>(std::ranges::count_if(results, [](auto& result) { return result.get().ok(); }));
   }
 };
@@ -84,9 +87,24 @@ TEST(WaitingForRoom, ASmallWindowToSlowBrokersLosesNoSend) {
   EXPECT_EQ(waiting.send(600), 600U);
 }
 
-TEST(WaitingForRoom, TheDefaultWindowToSlowBrokersLosesNoSend) {
+TEST(WaitingForRoom, ManyTopicsOnSlowBrokersLoseNoSend) {
   WaitingProducer waiting({}, [](embedded::Broker& broker) { broker.limit(100, 1000000); });
+  for (int i = 0; i < 30; ++i) {
+    waiting.topics.push_back("T" + std::to_string(i));
+    waiting.servers.with([&](embedded::Cluster& cluster) { cluster.publish(waiting.topics.back(), 1); });
+  }
   EXPECT_EQ(waiting.send(1000), 1000U);
+}
+
+TEST(WaitingForRoom, TheStartAllowsTwoRequests) {
+  for (const auto& [linger, size, count] : {std::tuple(5, 100U, 1000U), std::tuple(0, 600000U, 2U)}) {
+    WaitingProducer waiting({.timeout = 30000, .compress_above = 1000000, .linger = linger},
+                            [](embedded::Broker& broker) { broker.freeze(true); });
+    for (std::size_t i = 1; i <= count; ++i) {
+      waiting.producer->async_send({.topic = "T", .body = std::string(size, 'x')}, {}, [](const SendResult&) {});
+      ASSERT_EQ(waiting.producer->pending(), i) << "the only request could go to a frozen broker";
+    }
+  }
 }
 
 TEST(WaitingForRoom, DistantBrokersGetAFullWindow) {

@@ -18,7 +18,7 @@ constexpr std::size_t kMaxErrorText = 4000;                  ///< of an error, i
 constexpr std::size_t kBytesPerLoad = 16384;                 ///< [PR-61] so many bytes count like one more send
 constexpr std::size_t kLeastLoad = 1024, kBurstLoad = 4096;  ///< of all sends
 constexpr std::size_t kLeastBurst = 256, kBurstWindows = 4;  ///< of one flow
-constexpr std::size_t kFirstLoad = 32;                       ///< of a flow whose callers wait for room
+constexpr std::size_t kFirstLoad = 32;                       ///< for callers that wait for room
 constexpr std::size_t kMostPassedOn = 16384;                 ///< [PR-20] refusals that wait for the producer's thread
 constexpr Millis kLongestLead = 86400000;                    ///< keeps the products small
 constexpr std::size_t kUsualTimeout = 3000;                  ///< the credit for a burst grows with longer timeouts
@@ -104,10 +104,12 @@ void Gate::note_wake(std::uint64_t number) {
 void Gate::join_flow(Send& send) {
   const std::optional<core::QueueName>& queue = send.options.queue;
   const bool is_ordered = linger_ > 0 && (queue || send.options.selector);
-  const bool goes_alone = is_ordered && !may_suit_batch(send);
-  send.width = !is_ordered ? window_ : goes_alone ? 1 : std::clamp<std::size_t>(batch_size_ / (send.bytes + 1), 1, window_);
+  const bool goes_alone = linger_ == 0 || ((is_ordered || send.may_wait) && !may_suit_batch(send));
+  const std::size_t in_request = goes_alone ? 1 : std::clamp<std::size_t>(batch_size_ / (send.bytes + 1), 1, window_);
+  send.width = is_ordered ? in_request : window_;
+  send.first_load = std::max(kFirstLoad, 2 * in_request * send.load);  // the first request may go to a frozen broker
   const std::int32_t kind = send.options.selector ? -1 : is_ordered ? queue->id : 0;
-  const std::tuple target(send.may_wait, goes_alone, kind, queue ? std::string_view(queue->broker) : std::string_view(),
+  const std::tuple target(send.may_wait, is_ordered && goes_alone, kind, queue ? std::string_view(queue->broker) : std::string_view(),
                           send.messages.empty() ? std::string_view() : std::string_view(send.messages.front().topic));
   if (last_flow_ == flows_.end() || last_flow_->first != target) last_flow_ = flows_.find(target);
   if (last_flow_ == flows_.end()) last_flow_ = flows_.emplace(Target(target), std::make_shared<Flow>()).first;
@@ -127,13 +129,16 @@ bool Gate::fits_pace(const Send& send, std::size_t spare) const {
     return send.may_wait || flow.is_behind ? 0 : usual * std::max(timeout, kUsualTimeout) / kUsualTimeout;
   };
   const std::size_t lead = timeout / 6, lingering = 2 * std::min(linger_, lead);  // in ms of work
+  const auto start = [&](const Flow& flow) {
+    return send.may_wait ? std::max(send.first_load, flow.stored_in(std::max(timeout / 4, lingering))) : kAll;
+  };
   const Flow& flow = *send.flow;
   const std::size_t own_limit =
       std::max(send.width + flow.stored_in(std::max(lead, lingering)), credit(flow, std::max(kBurstWindows * send.width, kLeastBurst)));
-  if (flow.load >= without(spare, own_limit)) return false;
-  if (send.may_wait && flow.load >= without(spare, kFirstLoad + flow.stored_in(std::max(timeout / 4, lingering)))) return false;
-  const std::size_t limit = without(spare, std::max({window_, kLeastLoad, all_.stored_in(std::max(send.may_wait ? 0 : lead, lingering)),
-                                                     second_ > overloaded_in_ + 1 ? credit(all_, kBurstLoad) : 0}));
+  if (flow.load >= without(spare, std::min(own_limit, start(flow)))) return false;
+  const std::size_t common_limit = std::max({window_, kLeastLoad, all_.stored_in(std::max(send.may_wait ? 0 : lead, lingering)),
+                                             second_ > overloaded_in_ + 1 ? credit(all_, kBurstLoad) : 0});
+  const std::size_t limit = without(spare, std::min(common_limit, start(all_)));
   return all_.load < limit || flow.load < limit / flows_.size();  // no flow can take the share of another
 }
 

@@ -9,7 +9,7 @@ namespace sidestep::net {
 namespace {
 
 constexpr std::size_t kSendsPerBatch = 32;  ///< a batch takes the place of so many sends in a window
-constexpr Millis kStall = 500;              ///< [PR-61] a line is stuck if other lines got answers for so much longer
+constexpr Millis kStall = 500;              ///< [PR-61] a line is stuck if requests that left so much later were confirmed
 
 std::size_t largest_batch(const Settings& settings) {
   return std::min(settings.batch_size, static_cast<std::size_t>(settings.max_message_size));
@@ -38,7 +38,7 @@ void Sends::line_up(Send& send) {
   const Millis now = environment_.now(), left = send.deadline() - now;
   send.may_join = settings_.linger > 0 && left > 0 && suits_batch(send) && size_in_batch(send) <= largest_batch(settings_);
   Line& line = line_of(send, now);
-  if (line.confirmed_at + kStall < confirmed_at_) gate_.set_aside(send);
+  if (line.confirmed_at + kStall < confirmed_sent_at_) gate_.set_aside(send);
   if (!send.may_join && line.waiting.empty() && line.window.size() < line.width) return begin(send, &line);
   if (!send.may_join && (left <= 0 || !is_valid(send))) return begin(send);  // the rule says why it can't be sent
   send.stage = Stage::waiting;
@@ -70,7 +70,7 @@ Line& Sends::line_of(const Send& send, Millis now) {
 
 /// A stored message takes all earlier sends out of the window. So a silent broker does not stop the sends to the others.
 void Sends::leave_line(Send& send, bool is_confirmed, Millis now) {
-  if (is_confirmed) confirmed_at_ = now;
+  if (is_confirmed) confirmed_sent_at_ = std::max(confirmed_sent_at_, now - send.result.time.in_flight);
   if (send.line == nullptr) return;
   Line& line = *std::exchange(send.line, nullptr);
   if (send.stage == Stage::waiting) {
@@ -134,7 +134,7 @@ SharedSend Sends::take_next(Line& line) {
     timeout = std::max(timeout, send.timeout);
     deadline = std::max(deadline, send.deadline());
   }
-  const SharedSend next = parts.size() == 1 ? parts.front() : join(std::move(parts), bytes);
+  SharedSend next = parts.size() == 1 ? parts.front() : join(std::move(parts), bytes);
   line.bytes -= bytes;
   if (next->parts.empty()) {
     line.waiting.pop_front();

@@ -77,7 +77,8 @@ struct Send : Call, std::enable_shared_from_this<Send>, boost::intrusive::list_b
   bool has_room = false;
   std::uint64_t number = 0;  ///< later sends have higher numbers; 0: not admitted
   std::size_t bytes = 0, load = 0;
-  std::size_t width = 1;  ///< so many sends like this one fill the window of its line
+  std::size_t width = 1;       ///< so many sends like this one fill the window of its line
+  std::size_t first_load = 0;  ///< the limit for a caller that waits, while the brokers have shown no pace
   std::shared_ptr<Flow> flow;
   std::list<SharedSend>::iterator place;
 
