@@ -17,6 +17,8 @@ PAGE = pathlib.Path(__file__).parents[2] / "docs/testing.md"
 KINDS = ("noticed", "equivalent", "unit test", "missed")
 # A vector is JSON, so it can't hold ill-formed UTF-8. Validation.ReadsNothingAfterATopicThatEndsWithinACharacter notices this mutant.
 LEFT_TO_UNIT_TESTS = {("validate.h", "code_point", "length < size always holds in length < size ? length : size")}
+# This mutant is not counted. It differs from the rule only where it reads before the first attempt, so its outcome is a matter of chance.
+UNDEFINED = ("send.h", "newest_open", "0 becomes 1 more in open_attempt(0)")
 
 
 def read(text):
@@ -75,9 +77,9 @@ def compare(page, counts, by_properties):
 
 def main(program, mutants, vectors, jobs, report):
     listed = read(pathlib.Path(mutants).read_text(encoding="utf-8"))
-    results = run(program, vectors, len(listed), int(jobs))
+    results, stories = (run(program, cases, len(listed), int(jobs)) for cases in (vectors, "--properties"))
+    listed = [(number, file, line, place, change) for number, file, line, place, change in listed if (file, place, change) != UNDEFINED]
     counts, wrong = judge(listed, results, {tuple(key): why for *key, why in read(EQUIVALENT.read_text(encoding="utf-8"))[1:]})
-    stories = run(program, "--properties", len(listed), int(jobs))
     by_properties = collections.Counter(file for number, file, *_ in listed if stories[number][0])
     requirements = collections.Counter(name for _, cited in results.values() for name in cited)
     rows = [f"{file}:{line}\t{place}\t{change}\t{results[number][0]}\t{' '.join(results[number][1])}\t{stories[number][0]}\n"
