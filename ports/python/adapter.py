@@ -1,9 +1,9 @@
 """The adapter protocol: reads one JSON request per line from stdin, writes one JSON answer per line to stdout. Spec: spec/protocol.md.
 
 Copy this file to write an adapter in another language: it contains the protocol and nothing of the rule. It calls the port through
-PROFILES, a table from the name of a profile to a class with these members:
+the class Port, which has these members:
     NAME, VERSION, EXPOSES     copied into the answer to hello
-    EDITION                    of `strict`: the edition that the port follows
+    EDITION                    the edition of `strict` that the port follows
     EVENTS                     the names of the supported events; each has a method of the same name
     Port(settings)             starts a case from an empty state
     check_settings()           raises Fault if the settings of the case are invalid
@@ -16,21 +16,17 @@ from members import Fault, Malformed, Members
 from port import Port
 
 PROTOCOL = 1
-PROFILES = {"strict": Port}
 
 
-def hello(session, request):
-    """Answers with what the port supports, and switches to the requested profile."""
+def hello(request):
+    """Answers with what the port supports."""
     if request.integer("protocol") != PROTOCOL:
         raise Malformed("hello.protocol: only protocol %d is supported" % PROTOCOL)
-    profile = request.text("profile", session["profile"])
-    if profile not in PROFILES:
-        raise Malformed("hello.profile: %s is not supported, only %s" % (profile, ", ".join(PROFILES)))
-    session["profile"] = profile
-    port = PROFILES[profile]
-    edition = {"edition": port.EDITION} if profile == "strict" else {}
-    return {"hello": {"protocol": PROTOCOL, "name": port.NAME, "version": port.VERSION, "profile": profile, **edition, "clock": "set",
-                      "cursor": "set", "events": port.EVENTS, "exposes": port.EXPOSES, "selection": "queue"}}
+    profile = request.text("profile", "strict")
+    if profile != "strict":
+        raise Malformed("hello.profile: %s is not supported, only strict" % profile)
+    return {"hello": {"protocol": PROTOCOL, "name": Port.NAME, "version": Port.VERSION, "profile": profile, "edition": Port.EDITION,
+                      "clock": "set", "cursor": "set", "events": Port.EVENTS, "exposes": Port.EXPOSES, "selection": "queue"}}
 
 
 def outcome(port, event):
@@ -45,10 +41,10 @@ def outcome(port, event):
         return fault.outcome()
 
 
-def result(port_class, case):
+def result(case):
     """Executes one case."""
     try:
-        port = port_class(case.object("settings", {}))
+        port = Port(case.object("settings", {}))
         return {"outcomes": [outcome(port, event) for event in case.objects("events")]}
     except Malformed as error:
         return {"error": str(error)}
@@ -56,34 +52,32 @@ def result(port_class, case):
         return {"error": "the port failed: %r" % error}
 
 
-def batch(session, request):
+def batch(request):
     cases = request.list("batch")
-    port_class = PROFILES[session["profile"]]
     results = []
     for i, case in enumerate(cases):
         if isinstance(case, dict):
-            results.append(result(port_class, Members(case, "")))
+            results.append(result(Members(case, "")))
         else:
             results.append({"error": "batch[%d]: must be an object" % i})
     return {"batch": results}
 
 
-def answer(session, line):
+def answer(line):
     try:
         request = Members.parse(line)
         if "hello" in request:
-            return hello(session, request.object("hello"))
+            return hello(request.object("hello"))
         if "batch" in request:
-            return batch(session, request)
+            return batch(request)
         raise Malformed("the request must have a member 'hello' or 'batch'")
     except Malformed as error:
         return {"error": str(error)}
 
 
 def main():
-    session = {"profile": "strict"}  # until hello asks for another profile
     for line in sys.stdin.buffer:
-        sys.stdout.write(json.dumps(answer(session, line), separators=(",", ":")) + "\n")
+        sys.stdout.write(json.dumps(answer(line), separators=(",", ":")) + "\n")
         sys.stdout.flush()
 
 
