@@ -112,7 +112,7 @@ void Gate::join_flow(Send& send) {
   const std::tuple target(send.may_wait, is_ordered && goes_alone, kind, queue ? std::string_view(queue->broker) : std::string_view(),
                           send.messages.empty() ? std::string_view() : std::string_view(send.messages.front().topic));
   if (last_flow_ == flows_.end() || last_flow_->first != target) last_flow_ = flows_.find(target);
-  if (last_flow_ == flows_.end()) last_flow_ = flows_.emplace(Target(target), std::make_shared<Flow>()).first;
+  if (last_flow_ == flows_.end()) last_flow_ = flows_.emplace(Flows::key_type(target), std::make_shared<Flow>()).first;
   send.flow = last_flow_->second;
 }
 

@@ -4,9 +4,7 @@
 #include <algorithm>
 #include <condition_variable>
 #include <limits>
-#include <map>
 #include <mutex>
-#include <tuple>
 
 #include "net/counters.h"
 #include "net/sends/send.h"
@@ -72,8 +70,7 @@ class Gate {
   using SendList = std::list<SharedSend>;
   using Flushes = std::list<std::pair<std::uint64_t, std::function<void()>>>;
 
-  using Target = std::tuple<bool, bool, std::int32_t, std::string, std::string>;  ///< see join_flow()
-  using Flows = std::map<Target, std::shared_ptr<Flow>, std::less<>>;
+  using Flows = ByTarget<std::shared_ptr<Flow>, bool, bool, std::int32_t>::Map;  ///< see join_flow()
 
   // These need the lock.
   void join_flow(Send& send);

@@ -42,7 +42,7 @@ class Preparer {
   wire::Result<std::string> head(const Send& send, const std::string& broker, std::int32_t queue, std::int32_t opaque);
 
  private:
-  using HeadKey = std::tuple<std::int32_t, bool, bool, std::string, std::string>;  ///< queue id, batch, oneway, broker, topic
+  using Heads = ByTarget<wire::SendHead, std::int32_t, bool, bool>::Map;  ///< by queue id, batch and oneway
 
   void prepare_one(Send& send, Millis now);
   void prepare_batch(Send& send, Millis now);
@@ -54,7 +54,7 @@ class Preparer {
   std::uint16_t counter_ = 0;
   std::string id_;      ///< the latest message id …
   Millis id_time_ = 0;  ///< … and its time
-  std::map<HeadKey, wire::SendHead, std::less<>> heads_;
+  Heads heads_;
 };
 
 }  // namespace sidestep::net

@@ -7,7 +7,10 @@
 #include <boost/intrusive/list_hook.hpp>
 #include <boost/intrusive/set_hook.hpp>
 #include <list>
+#include <map>
 #include <memory>
+#include <string_view>
+#include <tuple>
 
 #include "core/event.h"
 #include "net/call.h"
@@ -20,6 +23,18 @@ struct Flow;
 struct Line;
 struct Send;
 using SharedSend = std::shared_ptr<Send>;
+
+/// A map whose keys are tuples of `Parts`, a broker and a topic. A search may give the names as views, and then copies nothing.
+template <typename Value, typename... Parts>
+struct ByTarget {
+  using View = std::tuple<Parts..., std::string_view, std::string_view>;
+  struct Less {  // std::less<> would compare tuples of different types, which Clang 14 can't
+    using is_transparent = void;
+    bool operator()(const View& a, const View& b) const { return a < b; }
+  };
+  using Key = std::tuple<Parts..., std::string, std::string>;
+  using Map = std::map<Key, Value, Less>;
+};
 
 /// Runs a function of the user, and returns what the producer's thread has to do next.
 using UserWork = std::function<std::function<void()>()>;
