@@ -41,6 +41,7 @@ The client with the fewest broken cases comes first; then the weak cases decide.
 - *Throughput* is that of a sender with one thread.
 - A real proxy chooses the queue. So {about_queues} cases about queues are not played for gRPC.
 - Only failures are played on real servers. A ✓ was seen only with the servers of `sidestep check`.
+- A few faults show only by chance, so another run may give another grade in a few cases.
 - Each client has its default settings, unless its section names others.
 
 ## Findings

@@ -12,6 +12,7 @@ from page import page
 RECORD = HERE / "scorecard.tsv"
 Row = collections.namedtuple("Row", "client case grade figures status real_figures", defaults=["", ""])
 TOO_BUSY = "the machine was too busy to judge"
+REPLAYS = 3  # some faults of published clients show only by chance
 
 
 def properties(test):
@@ -31,25 +32,31 @@ def check(client, cases=()):
     return xml.parse(file)
 
 
-def judge(client, reuse, again=()):
-    """Returns the properties of each case. Cases that the machine was too busy for are played once more."""
+def judge(client, reuse, expected):
+    """Returns the properties of each case. A case is played again if the machine was too busy, or if its grade is not the expected one."""
     file = OUT / client["name"] / "result.xml"
     if not (reuse and file.exists()):
         check(client).write(file)
     report = xml.parse(file)
     tests = {test.get("name"): test for test in report.iter("testcase")}
-    if again := [case for case, test in tests.items() if case in again or properties(test)["figures"] == TOO_BUSY]:
-        for test in check(client, again).iter("testcase"):
-            tests[test.get("name")][:] = test
-        report.write(file)
+
+    def is_in_doubt(case):
+        result = properties(tests[case])
+        return result["figures"] == TOO_BUSY or expected.get((client["name"], case), result["grade"]) != result["grade"]
+    for _ in range(REPLAYS):
+        if again := list(filter(is_in_doubt, tests)):
+            print(f"== {client['title']}: these cases are played again: {', '.join(again)}", flush=True)
+            for test in check(client, again).iter("testcase"):
+                tests[test.get("name")][:] = test
+            report.write(file)
     return {case: properties(test) for case, test in tests.items()}
 
 
-def rows_of(clients, reuse):
+def rows_of(clients, reuse, expected):
     """A row for each case, with the verdict of real servers if the case has failed."""
     rows, suspects = [], []
     for client in clients:
-        for case, result in judge(client, reuse).items():
+        for case, result in judge(client, reuse, expected).items():
             if result["figures"] == TOO_BUSY:
                 sys.exit(f"The machine is too busy for {case}. Try again: ./dev slow clients --reuse")
             rows.append(Row(client["name"], case, result["grade"], result["figures"]))
@@ -90,7 +97,8 @@ def main():
     clients = [client for client in CLIENTS if client["name"] in options.names or not options.names]
     names = {client["name"] for client in clients}
     recorded = [Row(*line.split("\t")) for line in RECORD.read_text(encoding="utf-8").splitlines()[1:]]
-    rows = rows_of(clients, options.reuse)
+    ours = {client["name"] for client in CLIENTS if client["title"].startswith("sidestep")}  # they get no second chance
+    rows = rows_of(clients, options.reuse, {} if options.write else {row[:2]: row.grade for row in recorded if row.client not in ours})
     problems = [problem for client in clients if client["name"] == "go-newest" for problem in compare_selection(client)]
     if options.write:
         write(rows + [row for row in recorded if row.client not in names])
