@@ -21,7 +21,7 @@ COLUMNS = {
 SHORTER = {  # for the cells
     r", slowest.*|: .*|^the program ": "", r".* (\d+ %) of the throughput is lost": r"−\1 throughput", "sends fail": "fail", "^exited with.*": "the program ends",
     r"broker \w gets nothing in": "unused for", "messages leave their key's queue": "move", "sends go to a queue that no route offers": "go astray",
-    r"\d+ new processes start at 1 queue": "same first queue",
+    r"\d+ new processes start at 1 queue": "same first queue", r"broker \w gets a message after (\d+)\.\d+": r"unused for \1",
 }
 ORDER = " ".join(COLUMNS.values()).split()
 assert sorted(ORDER) == sorted(CASES), "put each case of cases.json into one of COLUMNS"
