@@ -38,7 +38,7 @@ final class Send {
     private final Rule rule;
     private final Topic topic;
     private final boolean oneway, retryNotOk;
-    private final long cap, allowed;
+    private final long timeout, cap, allowed;
     private final Set<String> refused = new HashSet<>();
     private long now, due, resumeAt, pause = FIRST_PAUSE;
     private int attemptsBeforePause, errorCode;
@@ -52,6 +52,7 @@ final class Send {
         this.topic = topic;
         this.oneway = oneway;
         this.retryNotOk = retryNotOk;
+        this.timeout = timeout;
         end = start + timeout;  // [ST-18]
         allowed = oneway ? 1 : 1L + Math.max(0, retries);  // [ST-19]
         cap = Math.max(MIN_TIME, userCap > 0 ? userCap : timeout / allowed);  // [ST-20]
@@ -77,7 +78,7 @@ final class Send {
         resumeAt = 0;
         lookupFailure = failure;
         if (failure == null && !topic.turn.isEmpty()) refused.clear();  // [ST-29]
-        if (!attempts.isEmpty() || !topic.turn.isEmpty()) return next();
+        if (!attempts.isEmpty() || failure == null && !topic.turn.isEmpty()) return next();  // [ST-17]
         return ownRoute && failure == LookupFailure.UNKNOWN_TOPIC ? firstLookup(Kind.LOOK_UP_TEMPLATE) : noRoute();
     }
 
@@ -156,7 +157,7 @@ final class Send {
         if (newest != null && wait >= newest.limit && !wasOverdue) refresh = wasOverdue = true;  // [ST-30]
         boolean canStart = left() >= MIN_TIME && free > 0 && !finalError;
         if (left() <= 0 || newest == null && !canStart) return fail();  // [ST-34]
-        if (now < resumeAt) return waitFor(resumeAt - now);
+        if (now < resumeAt) return waitFor(attempts.isEmpty() ? timeToLookUp() : resumeAt - now);
         lookup = null;
         resumeAt = 0;
         if (newest != null && wait < newest.limit) return waitFor(newest.limit - wait);
@@ -177,7 +178,7 @@ final class Send {
     }
 
     private long left() {
-        return end - now;
+        return Math.min(end - now, timeout);  // the clock may go back
     }
 
     private Action attempt(Topic.Place place, Attempt repeated) {
@@ -196,7 +197,12 @@ final class Send {
     }
 
     private Action firstLookup(Kind kind) {
-        return left() < MIN_TIME ? fail() : lookUp(kind, left() - MIN_TIME + 1);  // [ST-18]
+        return left() < MIN_TIME ? fail() : lookUp(kind, timeToLookUp());
+    }
+
+    /** [ST-18] */
+    private long timeToLookUp() {
+        return left() - MIN_TIME + 1;
     }
 
     /** [ST-31] */
