@@ -1,11 +1,9 @@
 // Turns a user's messages into a send request. Everything that all attempts share is prepared once.
 #pragma once
 
-#include <map>
 #include <optional>
 #include <span>
 #include <string>
-#include <tuple>
 
 #include "net/secure/signer.h"
 #include "net/sends/send.h"
