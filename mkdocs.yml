@@ -1,9 +1,9 @@
-# ./dev site builds and tests the site. tools/site/hooks.py collects the pages from the whole project.
+# ./dev site builds and tests the site. scripts/site/hooks.py collects the pages from the whole project.
 site_name: sidestep
 site_description: How a RocketMQ producer should choose a queue when brokers fail
 site_dir: build/site/html
 use_directory_urls: false
-hooks: [tools/site/hooks.py]
+hooks: [scripts/site/hooks.py]
 extra:
   repository: !ENV [SIDESTEP_REPOSITORY, "https://github.com/OWNER/sidestep"]
 extra_css: [assets/site.css]
@@ -34,13 +34,13 @@ nav:
   - Start: README.md
   - The rule:
       - docs/rule.md
-      - spec/strict-fault-table.md
-      - spec/strict-selection.md
-      - spec/strict-send.md
+      - spec/strict/fault-table.md
+      - spec/strict/selection.md
+      - spec/strict/send.md
       - docs/properties.md
   - Test your client:
       - docs/test-your-client.md
-      - spec/delivery.md
+      - spec/check.md
       - docs/port-the-rule.md
       - ports/python/README.md
   - Findings:
@@ -53,7 +53,7 @@ nav:
       - docs/interleavings.md
   - Producers:
       - Java: docs/java.md
-      - C++ and C: docs/producer.md
+      - C++: docs/producer.md
       - docs/real-servers.md
       - docs/speed.md
       - docs/speed-results.md
@@ -62,16 +62,16 @@ nav:
       - spec/vocabulary.md
       - spec/route.md
       - spec/validation.md
-      - spec/protocol.md
+      - spec/adapter.md
       - spec/producer.md
       - docs/wire-format.md
       - Java releases:
-          - spec/revisions.md
-          - spec/selection.md
-          - spec/index.md
-          - spec/fault-table.md
-          - spec/detector.md
-          - spec/send-loop.md
+          - spec/releases/rows.md
+          - spec/releases/selection.md
+          - spec/releases/counter.md
+          - spec/releases/fault-table.md
+          - spec/releases/detector.md
+          - spec/releases/send-loop.md
           - spec/reports.md
       - CHANGELOG.md
   - How it is checked:
@@ -80,11 +80,11 @@ nav:
       - formal/proof/README.md
       - docs/conversations.md
       - Test programs:
-          - tests/interop/README.md
-          - tests/conversation/README.md
-          - tests/clients/java-selection/README.md
-          - tests/clients/java-send/README.md
-          - tests/wire/data/README.md
+          - tests/external/real_servers/README.md
+          - tests/external/conversation/README.md
+          - tests/external/java-selection/README.md
+          - tests/external/java-send/README.md
+          - tests/protocol/data/README.md
       - CONTRIBUTING.md
   - 中文:
       - 简介: README.zh-CN.md

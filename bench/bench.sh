@@ -21,7 +21,7 @@ cmd_bench() {
   need_programs go
   build test sidestep_bench sidestep_bench_client sidestep_bench_bare sidestep
   say "timing the compiler"
-  time_include sidestep/net/producer.h
+  time_include sidestep/producer/producer.h
   time_include functional map memory string vector
   say "timing sidestep"
   build/release/bin/sidestep_bench --benchmark_min_time=0.05 --benchmark_repetitions=5 --benchmark_report_aggregates_only=true \

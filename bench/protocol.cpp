@@ -1,13 +1,13 @@
 // Benchmarks of decoding and encoding a send request with a body of 4 KiB, with either form of header.
-#include "wire.h"
+#include "protocol.h"
 
 #include <benchmark/benchmark.h>
 
 #include <algorithm>
 #include <string>
 
-#include "wire/decoder.h"
-#include "wire/requests.h"
+#include "protocol/decoder.h"
+#include "protocol/requests.h"
 
 namespace sidestep::bench {
 namespace {
@@ -16,8 +16,8 @@ constexpr std::size_t kBody = 4096;
 constexpr std::size_t kFrames = 64;        // a stream of about 280 KiB
 constexpr std::size_t kPiece = 64 * 1024;  // bytes per read from a socket
 
-wire::Command send(wire::HeaderForm form) {
-  wire::Command command = wire::to_command(wire::SendRequest{.group = "producers",
+protocol::Command send(protocol::HeaderForm form) {
+  protocol::Command command = protocol::to_command(protocol::SendRequest{.group = "producers",
                                                              .topic = "orders",
                                                              .default_topic = "TBW102",
                                                              .queue_id = 3,
@@ -30,11 +30,11 @@ wire::Command send(wire::HeaderForm form) {
   return command;
 }
 
-void decode(benchmark::State& state, wire::HeaderForm form) {
+void decode(benchmark::State& state, protocol::HeaderForm form) {
   std::string stream;
-  for (std::size_t i = 0; i < kFrames; ++i) stream += *wire::encode(send(form));
+  for (std::size_t i = 0; i < kFrames; ++i) stream += *protocol::encode(send(form));
   std::size_t commands = 0;
-  wire::Decoder decoder;
+  protocol::Decoder decoder;
   for ([[maybe_unused]] auto unused : state) {
     for (std::size_t at = 0; at < stream.size(); at += kPiece) {
       decoder.feed(std::string_view(stream).substr(at, kPiece));
@@ -45,16 +45,16 @@ void decode(benchmark::State& state, wire::HeaderForm form) {
   state.SetBytesProcessed(static_cast<std::int64_t>(stream.size()) * static_cast<std::int64_t>(state.iterations()));
 }
 
-void encode(benchmark::State& state, wire::HeaderForm form) {
-  const wire::Command command = send(form);
-  for ([[maybe_unused]] auto unused : state) benchmark::DoNotOptimize(wire::encode_head(command, command.body.size()));
+void encode(benchmark::State& state, protocol::HeaderForm form) {
+  const protocol::Command command = send(form);
+  for ([[maybe_unused]] auto unused : state) benchmark::DoNotOptimize(protocol::encode_head(command, command.body.size()));
   state.SetItemsProcessed(static_cast<std::int64_t>(state.iterations()));
 }
 
 }  // namespace
 
 void register_wire() {
-  for (const auto& [name, form] : {std::pair{"json", wire::HeaderForm::json}, std::pair{"binary", wire::HeaderForm::binary}}) {
+  for (const auto& [name, form] : {std::pair{"json", protocol::HeaderForm::json}, std::pair{"binary", protocol::HeaderForm::binary}}) {
     benchmark::RegisterBenchmark((std::string("wire/decode, 4 KiB, ") + name).c_str(), decode, form);
     benchmark::RegisterBenchmark((std::string("wire/encode head, ") + name).c_str(), encode, form);
   }

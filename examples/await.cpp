@@ -1,5 +1,5 @@
 // Sends a message from a coroutine.
-#include <sidestep/net/producer.h>
+#include <sidestep/producer/producer.h>
 
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
@@ -9,7 +9,7 @@
 
 using boost::asio::use_awaitable;
 
-boost::asio::awaitable<void> greet(sidestep::net::Producer& producer, std::string topic) {
+boost::asio::awaitable<void> greet(sidestep::producer::Producer& producer, std::string topic) {
   const auto result = co_await producer.async_send({.topic = topic, .body = "hello"}, {}, use_awaitable);
   std::cout << (result.error ? result.error->text : "stored on " + result.queue.broker) << "\n";
   co_await producer.async_shutdown(use_awaitable);
@@ -21,7 +21,7 @@ int main(int argc, char** argv) {
     return 2;
   }
   boost::asio::io_context context;
-  sidestep::net::Producer producer(context, {.name_servers = argv[1]});
+  sidestep::producer::Producer producer(context, {.name_servers = argv[1]});
   producer.start();
   boost::asio::co_spawn(context, greet(producer, argv[2]), boost::asio::detached);
   context.run();

@@ -1,9 +1,9 @@
-#include <sidestep/net/producer.h>
+#include <sidestep/producer/producer.h>
 
 #include <iostream>
 
 int main() {
-  sidestep::net::Producer producer({.name_servers = "127.0.0.1:9876"});
+  sidestep::producer::Producer producer({.name_servers = "127.0.0.1:9876"});
   producer.start();
   const auto result = producer.send({.topic = "Greetings", .body = "hello"});
   std::cout << (result.error ? result.error->text : "stored on " + result.queue.broker) << "\n";

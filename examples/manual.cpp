@@ -1,5 +1,5 @@
 // The code of docs/producer.md, as a program that sends each kind of message.
-#include <sidestep/net/producer.h>
+#include <sidestep/producer/producer.h>
 
 #include <atomic>
 #include <chrono>
@@ -9,17 +9,17 @@
 #include <thread>
 #include <vector>
 
-using sidestep::net::Message;
-using sidestep::net::Producer;
-using sidestep::net::SendErrorKind;
-using sidestep::net::SendResult;
-using sidestep::net::Settings;
+using sidestep::producer::Message;
+using sidestep::producer::Producer;
+using sidestep::producer::SendErrorKind;
+using sidestep::producer::SendResult;
+using sidestep::producer::Settings;
 
 void report(const SendResult& result) {
   if (result.ok())
     std::cout << "stored on " << result.queue.broker << ", queue " << result.queue.id << "\n";
   else
-    std::cout << sidestep::net::text(result.error->kind) << ": " << result.error->text << "\n";
+    std::cout << sidestep::producer::text(result.error->kind) << ": " << result.error->text << "\n";
 }
 
 /// Returns the number of messages that failed.
@@ -46,8 +46,8 @@ void send_without_waiting(Producer& producer, const std::string& topic) {
 }
 
 void send_in_order(Producer& producer, const std::string& topic) {
-  report(producer.send({.topic = topic, .body = "paid"}, {.selector = sidestep::net::by_key("order-7")}));
-  report(producer.send({.topic = topic, .body = "shipped"}, {.selector = sidestep::net::by_key("order-7")}));
+  report(producer.send({.topic = topic, .body = "paid"}, {.selector = sidestep::producer::by_key("order-7")}));
+  report(producer.send({.topic = topic, .body = "shipped"}, {.selector = sidestep::producer::by_key("order-7")}));
 }
 
 void send_to_a_queue(Producer& producer, const std::string& topic, const std::string& broker) {

@@ -1,7 +1,7 @@
 // A producer's counters in the text format of Prometheus.
 #pragma once
 
-#include <sidestep/net/producer.h>
+#include <sidestep/producer/producer.h>
 
 #include <algorithm>
 #include <iomanip>
@@ -14,11 +14,11 @@ inline std::string one_line(std::string name) {
   return name;
 }
 
-inline std::string prometheus(const sidestep::net::Counters& counters) {
+inline std::string prometheus(const sidestep::producer::Counters& counters) {
   std::ostringstream out;
   out << "# TYPE rocketmq_failed_total counter\n";
   for (const auto& [kind, count] : counters.failed)
-    out << "rocketmq_failed_total{kind=\"" << sidestep::net::text(kind) << "\"} " << count << "\n";
+    out << "rocketmq_failed_total{kind=\"" << sidestep::producer::text(kind) << "\"} " << count << "\n";
   out << "# TYPE rocketmq_attempts_total counter\nrocketmq_attempts_total " << counters.attempts << "\n";
   out << "# TYPE rocketmq_in_flight gauge\nrocketmq_in_flight " << counters.in_flight << "\n# TYPE rocketmq_isolated gauge\n";
   for (const auto& broker : counters.isolated) out << "rocketmq_isolated{broker=" << std::quoted(one_line(broker)) << "} 1\n";

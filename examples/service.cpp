@@ -4,7 +4,7 @@
 //
 // The first word of a line is its key: lines with equal keys stay in order. For servers with access control and TLS, set ACCESS_KEY,
 // SECRET_KEY and CA_FILE, and if they want a certificate also CERTIFICATE_FILE and KEY_FILE.
-#include <sidestep/net/producer.h>
+#include <sidestep/producer/producer.h>
 
 #include <boost/asio.hpp>
 #include <csignal>
@@ -17,18 +17,18 @@ namespace asio = boost::asio;
 using asio::awaitable;
 using asio::use_awaitable;
 using asio::ip::tcp;
-using sidestep::net::Message;
-using sidestep::net::Producer;
-using sidestep::net::SendErrorKind;
-using sidestep::net::SendResult;
+using sidestep::producer::Message;
+using sidestep::producer::Producer;
+using sidestep::producer::SendErrorKind;
+using sidestep::producer::SendResult;
 
 std::string variable(const char* name) {
   const char* const value = std::getenv(name);
   return value ? value : "";
 }
 
-sidestep::net::Settings settings_for(const char* name_servers) {
-  sidestep::net::Settings settings{.name_servers = name_servers, .group = "orders", .timeout = 10000};
+sidestep::producer::Settings settings_for(const char* name_servers) {
+  sidestep::producer::Settings settings{.name_servers = name_servers, .group = "orders", .timeout = 10000};
   settings.log = [](const std::string& line) { std::cerr << line << "\n"; };
   if (!variable("SECRET_KEY").empty()) settings.credentials = {.access_key = variable("ACCESS_KEY"), .secret_key = variable("SECRET_KEY")};
   if (!variable("CA_FILE").empty())
@@ -43,7 +43,7 @@ bool may_try_again(const SendResult& result) {
 }
 
 awaitable<SendResult> deliver(Producer& producer, const Message& message) {
-  const sidestep::net::SendOptions in_order{.selector = sidestep::net::by_key(message.keys.front())};
+  const sidestep::producer::SendOptions in_order{.selector = sidestep::producer::by_key(message.keys.front())};
   asio::steady_timer pause(co_await asio::this_coro::executor);
   for (int left = 10;; --left) {
     SendResult result = co_await producer.async_send(message, in_order, use_awaitable);

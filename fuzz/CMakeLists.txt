@@ -36,18 +36,18 @@ endfunction()
 
 sidestep_fuzz(properties 4 sidestep_story properties_fuzz.cpp)
 sidestep_fuzz(model 3 sidestep::differential model_fuzz.cpp)
-sidestep_fuzz(wire 3 sidestep::wire wire_fuzz.cpp wire_parts.cpp ${PROJECT_SOURCE_DIR}/tests/wire/largest_allocation.cpp)
-target_link_libraries(sidestep_wire_harness PUBLIC sidestep::model)
+sidestep_fuzz(protocol 3 sidestep::protocol protocol_fuzz.cpp protocol_parts.cpp ${PROJECT_SOURCE_DIR}/tests/protocol/largest_allocation.cpp)
+target_link_libraries(sidestep_protocol_harness PUBLIC sidestep::model)
 if(NOT TARGET sidestep_sim)  # the simulated network belongs to the tests, which are not part of every build
-  add_library(sidestep_sim STATIC ${PROJECT_SOURCE_DIR}/tests/net/sim_environment.cpp ${PROJECT_SOURCE_DIR}/tests/net/sim_stream.cpp)
+  add_library(sidestep_sim STATIC ${PROJECT_SOURCE_DIR}/tests/producer/sim_environment.cpp ${PROJECT_SOURCE_DIR}/tests/producer/sim_stream.cpp)
   target_include_directories(sidestep_sim PUBLIC ${PROJECT_SOURCE_DIR})
-  target_link_libraries(sidestep_sim PUBLIC sidestep_embedded)
+  target_link_libraries(sidestep_sim PUBLIC sidestep_test_cluster)
 endif()
 sidestep_fuzz(session 3 sidestep_sim session_fuzz.cpp)
-sidestep_fuzz(sockets 2 sidestep_embedded sockets_fuzz.cpp)
-sidestep_fuzz(kit 2 sidestep::check kit_fuzz.cpp)
+sidestep_fuzz(sockets 2 sidestep_test_cluster sockets_fuzz.cpp)
+sidestep_fuzz(conform 2 sidestep::conform conform_fuzz.cpp)
 if(SIDESTEP_FUZZING_ENGINE)
-  target_sources(kit_fuzz PRIVATE json_mutator.cpp)
+  target_sources(conform_fuzz PRIVATE json_mutator.cpp)
 endif()
 
 # The inputs as cases for clients in any language. The sample port must pass them all, and a port with a planted bug must fail.
@@ -68,13 +68,13 @@ endif()
 # What the fuzzer needs to see new paths. The model only judges, so its paths do not count.
 # The caller of build.sh may have set it for the whole build.
 if(SIDESTEP_SANITIZE AND CMAKE_CXX_COMPILER_ID MATCHES Clang)
-  foreach(library sidestep_core sidestep_wire sidestep_net sidestep_check sidestep_properties_harness sidestep_model_harness
-      sidestep_wire_harness sidestep_session_harness sidestep_sockets_harness sidestep_kit_harness)
+  foreach(library sidestep_core sidestep_protocol sidestep_producer sidestep_conform sidestep_properties_harness sidestep_model_harness
+      sidestep_protocol_harness sidestep_session_harness sidestep_sockets_harness sidestep_conform_harness)
     target_compile_options(${library} PRIVATE -fsanitize=fuzzer-no-link -ffunction-sections)
   endforeach()
 endif()
 if(CMAKE_CXX_COMPILER_ID MATCHES Clang AND (SIDESTEP_SANITIZE OR CMAKE_CXX_FLAGS MATCHES "fuzzer-no-link"))
-  foreach(library sidestep_core sidestep_net sidestep_check sidestep_model_harness sidestep_session_harness sidestep_sockets_harness)
+  foreach(library sidestep_core sidestep_producer sidestep_conform sidestep_model_harness sidestep_session_harness sidestep_sockets_harness)
     target_compile_options(${library} PRIVATE -fsanitize-coverage-ignorelist=${CMAKE_CURRENT_SOURCE_DIR}/not_covered.txt)
   endforeach()
   foreach(library sidestep_core sidestep_model sidestep_story sidestep_properties_harness)
@@ -83,10 +83,10 @@ if(CMAKE_CXX_COMPILER_ID MATCHES Clang AND (SIDESTEP_SANITIZE OR CMAKE_CXX_FLAGS
 endif()
 # Comparisons are traced only where inputs have magic words. Tracing costs up to half of the speed.
 if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
-  foreach(library sidestep_core sidestep_model sidestep_net sidestep_properties_harness sidestep_model_harness
+  foreach(library sidestep_core sidestep_model sidestep_producer sidestep_properties_harness sidestep_model_harness
       sidestep_session_harness sidestep_sockets_harness)
     target_compile_options(${library} PRIVATE -fno-sanitize-coverage=trace-cmp)
   endforeach()
-  set_source_files_properties(../src/check/observer.cpp ../src/check/properties.cpp TARGET_DIRECTORY sidestep_check
+  set_source_files_properties(../tools/conform/observer.cpp ../tools/conform/properties.cpp TARGET_DIRECTORY sidestep_conform
     PROPERTIES COMPILE_OPTIONS -fno-sanitize-coverage=trace-cmp)
 endif()

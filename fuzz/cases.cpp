@@ -5,8 +5,8 @@
 #include <iostream>
 #include <set>
 
-#include "check/json/json_document.h"
-#include "check/plan.h"
+#include "support/json_document.h"
+#include "conform/plan.h"
 #include "core/executor.h"
 #include "fuzz/model_input.h"
 #include "fuzz/story_input.h"
@@ -27,9 +27,9 @@ class Recorder {
     return outcome;
   }
   void keep(const core::Event& event, const Outcome& outcome) {
-    if (!check::ill_formed(outcome)) case_.events.push_back(event);
+    if (!conform::ill_formed(outcome)) case_.events.push_back(event);
   }
-  check::Case finish(const std::string& harness, const std::string& input) {
+  conform::Case finish(const std::string& harness, const std::string& input) {
     add(Inspect{});
     const bool sends = std::ranges::any_of(case_.events, [](const auto& e) { return std::holds_alternative<Begin>(e); });
     case_.group = sends ? "send_loop" : "selection";
@@ -40,10 +40,10 @@ class Recorder {
 
  private:
   core::Executor executor_;
-  check::Case case_;
+  conform::Case case_;
 };
 
-check::Case story_case(InputReader steps, const std::string& name) {
+conform::Case story_case(InputReader steps, const std::string& name) {
   const proptests::Story story = story_of(steps);
   const Revision& strict = revisions().back();
   Recorder recorder(strict, proptests::settings_of(story, strict));
@@ -52,7 +52,7 @@ check::Case story_case(InputReader steps, const std::string& name) {
   return recorder.finish("properties", name);
 }
 
-check::Case model_case(InputReader events, const std::string& name) {
+conform::Case model_case(InputReader events, const std::string& name) {
   ModelInput input{events};
   Recorder recorder(input.revision, input.settings);
   input.play([&recorder](const core::Event& event, const Outcome& outcome) { recorder.keep(event, outcome); });
@@ -60,17 +60,17 @@ check::Case model_case(InputReader events, const std::string& name) {
 }
 
 void convert(const std::filesystem::path& corpus, const std::filesystem::path& folder) {
-  const std::pair<const char*, check::Case (*)(InputReader, const std::string&)> harnesses[] = {{"properties", story_case},
+  const std::pair<const char*, conform::Case (*)(InputReader, const std::string&)> harnesses[] = {{"properties", story_case},
                                                                                                 {"model", model_case}};
   std::filesystem::create_directories(folder);
   for (const auto& [harness, convert_one] : harnesses) {
-    std::vector<check::Case> cases;
+    std::vector<conform::Case> cases;
     const std::filesystem::directory_iterator inputs(corpus / harness);
     for (const std::filesystem::path& file : std::set<std::filesystem::path>(begin(inputs), end(inputs))) {
-      const std::string bytes = check::read_file(file.string());
+      const std::string bytes = support::read_file(file.string());
       cases.push_back(convert_one({reinterpret_cast<const std::uint8_t*>(bytes.data()), bytes.size()}, file.filename().string()));
     }
-    check::save_cases((folder / harness).string() + ".json", cases);
+    conform::save_cases((folder / harness).string() + ".json", cases);
     std::cout << harness << ": " << cases.size() << " cases\n";
   }
 }

@@ -4,10 +4,10 @@
 #include <algorithm>
 #include <string>
 
-#include "check/adapter/adapter.h"
-#include "core/revision.h"
+#include "conform/adapter/adapter.h"
+#include "core/rule.h"
 #include "fuzz/harness.h"
-#include "json/parse.h"
+#include "protocol/json/parse.h"
 
 namespace sidestep::fuzz {
 
@@ -15,8 +15,8 @@ namespace sidestep::fuzz {
 template <class Callback>
 void check_batch(const std::string& line, Callback on_outcome) {
   for (std::size_t n = 0; n <= 3; ++n) {
-    const check::CaseResult result = check::read_answer(line, n);
-    if (result.kind == check::CaseResult::Kind::outcomes)
+    const conform::CaseResult result = conform::read_answer(line, n);
+    if (result.kind == conform::CaseResult::Kind::outcomes)
       require(result.outcomes.size() == n, "an answer is accepted without one outcome for each event");
     else
       require(!result.detail.empty(), "an answer is rejected without a reason");
@@ -26,7 +26,7 @@ void check_batch(const std::string& line, Callback on_outcome) {
 
 /// A report names the rows of an adapter's profile, so the tables must have them. Throws FormError and JsonError.
 inline void check_hello(std::string_view line) {
-  const core::Revision* const revision = core::find_revision(check::hello_from_json(parse_json(line, DuplicateKeys::refused)).profile);
+  const core::Revision* const revision = core::find_revision(conform::hello_from_json(parse_json(line, DuplicateKeys::refused)).profile);
   if (revision == nullptr) return;
   const auto is_listed = [revision](const auto& rows, std::string_view name) {
     return revision->strict() ? name == "strict" : std::ranges::any_of(rows, [name](const auto& row) { return row.name == name; });

@@ -6,9 +6,9 @@
 #include <algorithm>
 #include <boost/json/serialize.hpp>
 
-#include "check/json/trace.h"
+#include "conform/json/trace.h"
 #include "core/executor.h"
-#include "fuzz/kit_answers.h"
+#include "fuzz/conform_answers.h"
 
 using namespace sidestep;
 using namespace sidestep::fuzz;
@@ -28,8 +28,8 @@ boost::json::value through_text(boost::json::value value) {
 }
 
 /// The case is executed as `strict`, and as the revision that its id names, or else as the oldest one.
-void check_case(const check::Case& c) {
-  require(check::case_from_json(through_text(check::to_json(c, true)), "") == c, "a case changes when it is written and read");
+void check_case(const conform::Case& c) {
+  require(conform::case_from_json(through_text(conform::to_json(c, true)), "") == c, "a case changes when it is written and read");
   const core::Revision* const named = core::find_revision(c.id);
   core::run(named != nullptr ? *named : core::revisions().front(), c.settings, c.events);
   core::Executor strict(core::revisions().back(), c.settings);
@@ -43,7 +43,7 @@ void check_case(const check::Case& c) {
 }
 
 void check_outcome(const core::Outcome& outcome) {
-  require(check::outcome_from_json(through_text(check::to_json(outcome)), "") == outcome, "an outcome changes");
+  require(conform::outcome_from_json(through_text(conform::to_json(outcome)), "") == outcome, "an outcome changes");
 }
 
 /// The kit reads traces only from files.
@@ -52,9 +52,9 @@ void check_trace(std::string_view text) {
   static const std::string name = "/proc/self/fd/" + std::to_string(file);
   require(ftruncate(file, 0) == 0 && pwrite(file, text.data(), text.size(), 0) == static_cast<ssize_t>(text.size()),
           "no memory for a file");
-  check::TraceReader reader(name);
+  conform::TraceReader reader(name);
   while (const auto step = reader.next()) {
-    require(check::event_from_json(through_text(check::to_json(step->event)), "") == step->event, "an event changes");
+    require(conform::event_from_json(through_text(conform::to_json(step->event)), "") == step->event, "an event changes");
     check_outcome(step->outcome);
   }
 }
@@ -65,14 +65,14 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   const std::string_view text(reinterpret_cast<const char*>(data), size);
   try {
     if (text.starts_with("{\"version\":"))
-      for (const check::Case& c : check::read_cases("f", text)) check_case(c);
+      for (const conform::Case& c : conform::read_cases("f", text)) check_case(c);
     else if (text.starts_with("{\"trace\":"))
       check_trace(text);
     else if (text.starts_with("{\"batch\":"))
       check_batch(std::string(text), check_outcome);
     else
       check_hello(text);
-  } catch (const check::FormError&) {
+  } catch (const conform::FormError&) {
   } catch (const JsonError&) {
   }
   return 0;

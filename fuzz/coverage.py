@@ -16,9 +16,9 @@ from fuzz import Failure, Fuzzer
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 LIST = ROOT / "fuzz" / "unreached.tsv"
-LEAST = {"src/core": 100, "src/wire": 95, "src/net": 85}  # percentages of lines
+LEAST = {"src/core": 100, "src/protocol": 95, "src/producer": 85}  # percentages of lines
 # Only the compiler runs the functions of these files. They make tables.
-TABLES = ("src/core/java/selection_rows.h", "src/core/java/send_rows.h")
+TABLES = ("src/core/releases/selection_rows.h", "src/core/releases/send_rows.h")
 
 
 def line_counts(segments):

@@ -19,9 +19,9 @@ from concurrent.futures import ThreadPoolExecutor
 HERE = pathlib.Path(__file__).resolve().parent
 
 # By harness: the number of faults that it can plant, and within how many runs the fuzzer must find each.
-BUDGETS = {"properties": (4, 100_000), "model": (3, 50_000), "wire": (3, 300_000), "session": (3, 10_000), "sockets": (2, 5_000), "kit": (2, 300_000)}
+BUDGETS = {"properties": (4, 100_000), "model": (3, 50_000), "protocol": (3, 300_000), "session": (3, 10_000), "sockets": (2, 5_000), "conform": (2, 300_000)}
 # The fewest runs in a second of processor time, not counting the corpus. A slow machine makes about ten times as many.
-SLOWEST = {"properties": 300, "model": 250, "wire": 100, "session": 10, "sockets": 5, "kit": 100}
+SLOWEST = {"properties": 300, "model": 250, "protocol": 100, "session": 10, "sockets": 5, "conform": 100}
 # Options for every other core: keep only inputs that reach a new edge, and prefer quick ones. This makes 1.5 times as many runs. The other
 # cores also keep inputs that reach an edge more often, which leads to a few more edges.
 QUICK = {"model": ["-use_counters=0", "-entropic=1", "-entropic_scale_per_exec_time=1"]}

@@ -35,9 +35,9 @@ core::Outcome step_with_fault(proptests::EdgeCaseEvents& core, core::Event event
 }
 
 /// The input as a case for `sidestep replay`.
-check::Case case_of(const std::uint8_t* data, std::size_t size) {
+conform::Case case_of(const std::uint8_t* data, std::size_t size) {
   ModelInput input{InputReader(data, size)};
-  check::Case c;
+  conform::Case c;
   c.settings = input.settings;
   input.play([&c](const core::Event& event, const core::Outcome&) { c.events.push_back(event); });
   c.events.emplace_back(core::Inspect{});
@@ -60,8 +60,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     if (!last) checked(event);  // for a Java release this only shows that the check survives any trace
     require(!input.revision.strict() || checked.check().first_broken().empty(), checked.check().first_broken().c_str());
     if (of_core == of_model) continue;
-    const std::string why = std::string(input.revision.name) + ": core " + boost::json::serialize(check::to_json(of_core)) + ", model " +
-                            boost::json::serialize(check::to_json(of_model));
+    const std::string why = std::string(input.revision.name) + ": core " + boost::json::serialize(conform::to_json(of_core)) + ", model " +
+                            boost::json::serialize(conform::to_json(of_model));
     if (planted != 0) throw PropertyViolation(why);
     throw PropertyViolation(why + "\nsidestep replay " +
                             proptests::write_vector(input.revision, case_of(data, size), why, std::filesystem::temp_directory_path()));

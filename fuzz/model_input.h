@@ -5,15 +5,15 @@
 #include <cstdint>
 #include <random>
 
-#include "check/random/random.h"
-#include "core/revision.h"
+#include "support/random.h"
+#include "core/rule.h"
 #include "fuzz/harness.h"
 #include "proptests/edge_cases.h"
 
 namespace sidestep::fuzz {
 
 /// Four bytes decide all choices for one event.
-class ByteRandom final : public check::Random {
+class ByteRandom final : public support::Random {
  public:
   explicit ByteRandom(const InputRecord& bytes) { read(bytes); }
   void read(const InputRecord& bytes) {
@@ -27,7 +27,7 @@ class ByteRandom final : public check::Random {
 };
 
 /// `strict` or, as often, a Java revision.
-inline const core::Revision& any_revision(check::Random& random) {
+inline const core::Revision& any_revision(support::Random& random) {
   const auto all = core::revisions();
   return random.percent(50) ? all.back() : all[random.below(all.size())];
 }

@@ -1,4 +1,4 @@
-// The properties of src/check/properties.h hold for `strict` in every story.
+// The properties of tools/conform/properties.h hold for `strict` in every story.
 #include "fuzz/story_input.h"
 
 using namespace sidestep;
@@ -24,7 +24,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   const core::Revision& strict = core::revisions().back();
   const core::Settings settings = proptests::settings_of(story, strict);
   core::Executor core(strict, settings);
-  check::PropertyCheck properties(strict, settings);
+  conform::PropertyCheck properties(strict, settings);
   std::vector<std::string> isolated;
   const bool runs_twice = size > 0 && data[0] == 255;  // for the property that compares two runs
   std::vector<core::Event> events;
@@ -37,7 +37,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   proptests::play(story, strict, std::ref(step), kShortStory);
   if (!properties.first_broken().empty()) throw PropertyViolation(properties.first_broken());
   if (!runs_twice) return 0;
-  const check::Finding finding = check::properties::names_and_dates_do_not_matter(strict, settings, events);
-  if (finding.kind == check::Finding::broken) throw PropertyViolation(finding.why);
+  const conform::Finding finding = conform::properties::names_and_dates_do_not_matter(strict, settings, events);
+  if (finding.kind == conform::Finding::broken) throw PropertyViolation(finding.why);
   return 0;
 }

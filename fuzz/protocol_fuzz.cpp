@@ -2,9 +2,9 @@
 // must survive writing and reading, and memory must stay in proportion to the input. wire_parts.cpp checks what the commands contain.
 #include <random>
 
-#include "fuzz/wire_parts.h"
-#include "tests/wire/largest_allocation.h"
-#include "wire/decoder.h"
+#include "fuzz/protocol_parts.h"
+#include "tests/protocol/largest_allocation.h"
+#include "protocol/decoder.h"
 
 using namespace sidestep;
 using namespace sidestep::fuzz;
@@ -12,8 +12,8 @@ using namespace sidestep::fuzz;
 namespace {
 
 struct DecoderOutput {
-  std::vector<wire::Command> commands;
-  std::optional<wire::Error> error;
+  std::vector<protocol::Command> commands;
+  std::optional<protocol::Error> error;
   std::size_t pending = 0;
   bool operator==(const DecoderOutput&) const = default;
 };
@@ -22,7 +22,7 @@ struct DecoderOutput {
 std::size_t announced_length(std::string_view stream, std::size_t frame) {
   std::size_t length = 0;
   for (const char byte : stream.substr(frame, 4)) length = length << 8 | static_cast<unsigned char>(byte);
-  return length < wire::kFrameLimit ? length : 0;
+  return length < protocol::kFrameLimit ? length : 0;
 }
 
 /// Decodes a stream in pieces of at most `most` bytes. Fault 1: a byte is lost if a piece ends after the length. Fault 3: after 6 bytes,
@@ -30,7 +30,7 @@ std::size_t announced_length(std::string_view stream, std::size_t frame) {
 DecoderOutput decode(std::string_view stream, std::size_t most) {
   static std::string announced;
   const std::string_view given = stream;
-  wire::Decoder decoder;
+  protocol::Decoder decoder;
   DecoderOutput all;
   std::minstd_rand random(static_cast<std::uint32_t>(most));
   while (!stream.empty() && !all.error) {
@@ -50,17 +50,17 @@ DecoderOutput decode(std::string_view stream, std::size_t most) {
 }
 
 /// Fault 2: the sign of a request id is lost.
-void check_written_again(const wire::Command& command) {
-  wire::Command sent = command;
+void check_written_again(const protocol::Command& command) {
+  protocol::Command sent = command;
   if (planted == 2) sent.opaque &= INT32_MAX;
-  const wire::Result<std::string> frame = wire::encode(sent);
+  const protocol::Result<std::string> frame = protocol::encode(sent);
   require(frame.has_value(), "a decoded command can't be encoded");
   const DecoderOutput again = decode(*frame, frame->size());
   require(again.commands.size() == 1 && again.commands[0] == command, "a command changes when it is written and read");
-  wire::Decoder decoder;
-  wire::AnswerFields fields;
+  protocol::Decoder decoder;
+  protocol::AnswerFields fields;
   decoder.feed(*frame);
-  require(decoder.next(&fields) && fields == wire::AnswerFields::of(command.ext), "the fields of an answer differ without a map");
+  require(decoder.next(&fields) && fields == protocol::AnswerFields::of(command.ext), "the fields of an answer differ without a map");
 }
 
 }  // namespace
@@ -68,11 +68,11 @@ void check_written_again(const wire::Command& command) {
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   if (size < 3) return 0;
   const std::string stream = stream_of({reinterpret_cast<const char*>(data) + 3, size - 3}, data[0], data[2]);
-  const wire::test::LargestAllocation largest;
+  const protocol::test::LargestAllocation largest;
   const DecoderOutput whole = decode(stream, stream.size());
   require(whole == decode(stream, 1 + data[1] % 64U), "the commands depend on the pieces");
   require(largest.bytes() <= 65536 + 64 * stream.size(), "an allocation is too large for the input");
-  for (const wire::Command& command : whole.commands) {
+  for (const protocol::Command& command : whole.commands) {
     check_written_again(command);
     check_parts(command);
   }

@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "fuzz/harness.h"
-#include "wire/command.h"
+#include "protocol/command.h"
 
 namespace sidestep::fuzz {
 
@@ -14,6 +14,6 @@ std::string stream_of(std::string_view bytes, std::uint8_t form, std::uint8_t bo
 
 /// Reads the command and its body with each reader of the library. Whatever a reader accepts must not change when it is written and read
 /// again.
-void check_parts(const wire::Command& command);
+void check_parts(const protocol::Command& command);
 
 }  // namespace sidestep::fuzz

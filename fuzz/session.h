@@ -9,51 +9,51 @@
 #include <string>
 #include <vector>
 
-#include "core/rule/codes.h"
-#include "embedded/broker.h"
-#include "embedded/name_server.h"
+#include "core/strict/codes.h"
+#include "test_cluster/broker.h"
+#include "test_cluster/name_server.h"
 #include "fuzz/harness.h"
-#include "net/producer.h"
-#include "tests/net/shadow.h"
-#include "tests/net/sim_environment.h"
-#include "wire/batch.h"
-#include "wire/compression.h"
+#include "producer/producer.h"
+#include "tests/producer/shadow.h"
+#include "tests/producer/sim_environment.h"
+#include "protocol/batch.h"
+#include "protocol/compression.h"
 
 namespace sidestep::fuzz {
 
 struct TrackedSend {
   std::string body;
   int outcomes = 0;
-  net::Millis time_left = 0;  ///< of its timeout, when the result came
+  producer::Millis time_left = 0;  ///< of its timeout, when the result came
   bool oneway = false;
   bool met_corrupt_answer = false;  ///< a damaged answer may say "stored" or "refused" wrongly
-  net::SendResult result{};
+  producer::SendResult result{};
   boost::asio::cancellation_signal cancel{};
 };
 
 struct Session {
   static constexpr std::size_t kBrokers = 3;
-  static constexpr net::Millis kLongestSend = 3000;
+  static constexpr producer::Millis kLongestSend = 3000;
 
   test::SimEnvironment environment;
-  embedded::NameServer name_server{environment, {"names", 9876}};
-  std::vector<std::unique_ptr<embedded::Broker>> brokers;
+  test_cluster::NameServer name_server{environment, {"names", 9876}};
+  std::vector<std::unique_ptr<test_cluster::Broker>> brokers;
   std::vector<std::unique_ptr<TrackedSend>> sends;
   std::string topic;                   ///< of the messages, as the servers call it
   std::set<std::string> faulty;        ///< the brokers that gave a reason to avoid them
   std::set<std::string> corrupting;    ///< the brokers that have damaged answers
   bool routes_may_be_corrupt = false;  ///< a damaged route may give a healthy broker a wrong address
   test::ShadowExecutor shadow;
-  std::unique_ptr<net::Producer> producer;
+  std::unique_ptr<producer::Producer> producer;
 
   /// `options`: a bit for each setting that differs from its default.
   explicit Session(std::uint8_t options) {
     environment.set_latency(1);
     for (const char* name : {"a", "b", "c"})
-      brokers.push_back(std::make_unique<embedded::Broker>(environment, name, net::Address{std::string("host-") + name, 10911}));
-    net::Settings settings;
+      brokers.push_back(std::make_unique<test_cluster::Broker>(environment, name, producer::Address{std::string("host-") + name, 10911}));
+    producer::Settings settings;
     settings.name_servers = "names:9876";
-    settings.origin = wire::ClientOrigin{{10, 0, 0, 1}, 7, 42};
+    settings.origin = protocol::ClientOrigin{{10, 0, 0, 1}, 7, 42};
     settings.watch = [this](const core::Event& event, const core::Outcome& outcome) { watch(event, outcome); };
     settings.log = [](const std::string& line) { require(!line.empty(), "an empty line is logged"); };
     if ((options & 1U) != 0) settings.credentials = {"account", "secret", "token"};
@@ -61,13 +61,13 @@ struct Session {
     if ((options & 4U) != 0) settings.attempt_cap = 100;
     if ((options & 8U) != 0) settings.retry_not_ok = true;
     if ((options & 12U) == 12U) settings.linger = 2;
-    if ((options & 16U) != 0) settings.validate = [](const net::Message& m) { return m.flag == 0 ? std::nullopt : std::optional("flag"); };
+    if ((options & 16U) != 0) settings.validate = [](const producer::Message& m) { return m.flag == 0 ? std::nullopt : std::optional("flag"); };
     if ((options & 32U) != 0) settings.max_in_flight = 2;
     if ((options & 64U) != 0) settings.max_message_size = 100;
     if ((options & 128U) != 0) settings.name_space = "shop";
     topic = (options & 128U) != 0 ? "shop%T" : "T";
     publish(topic, 7);
-    producer = std::make_unique<net::Producer>(environment, std::move(settings));
+    producer = std::make_unique<producer::Producer>(environment, std::move(settings));
     producer->start();
   }
   ~Session() {
@@ -79,20 +79,20 @@ struct Session {
 
   /// Publishes a route over the brokers with a bit in `which`; none: the topic does not exist.
   void publish(const std::string& name, std::uint8_t which) {
-    std::vector<std::pair<std::string, net::Address>> places;
+    std::vector<std::pair<std::string, producer::Address>> places;
     for (std::size_t b = 0; b < kBrokers; ++b)
       if ((which >> b & 1U) != 0) places.emplace_back(brokers[b]->name(), brokers[b]->address());
     if (places.empty()) return name_server.remove_route(name);
-    name_server.set_route(name, embedded::make_route(places, 1 + which / 128));
+    name_server.set_route(name, test_cluster::make_route(places, 1 + which / 128));
   }
 
   /// From now on a server replaces one byte of each answer. The input chooses the place and the value.
   void damage(const InputRecord& record) {
-    embedded::Reaction reaction;
+    test_cluster::Reaction reaction;
     reaction.damage = [record](std::string& frame) {
       frame[(record.target / 4U * 256U + record.x) % frame.size()] = static_cast<char>(record.y);
     };
-    const auto react = [reaction](const wire::Command&) { return reaction; };
+    const auto react = [reaction](const protocol::Command&) { return reaction; };
     if (const std::size_t target = record.target % (kBrokers + 1); target < kBrokers) {
       faulty.insert(brokers[target]->name());
       corrupting.insert(brokers[target]->name());
@@ -103,8 +103,8 @@ struct Session {
   }
 
   /// A message whose body begins with the number of the send. `extra` chooses what else it has; from 6 on, the producer must refuse it.
-  static net::Message message(const std::string& number, const InputRecord& record, int extra) {
-    net::Message m{.topic = record.x % 16 == 3 ? "unknown" : "T", .body = number};
+  static producer::Message message(const std::string& number, const InputRecord& record, int extra) {
+    producer::Message m{.topic = record.x % 16 == 3 ? "unknown" : "T", .body = number};
     switch (extra) {
       case 1: m.tags = "red", m.keys = {"k1", "k2"}, m.properties = {{"colour", "red"}}; break;
       case 2: m.delay_level = 3, m.wait_stored = false; break;
@@ -132,22 +132,22 @@ struct Session {
   void send(const InputRecord& record) {
     TrackedSend& sent = *sends.emplace_back(std::make_unique<TrackedSend>());
     const int extra = record.kind / 8;
-    const net::Message one = message(std::to_string(sends.size() - 1), record, extra);
+    const producer::Message one = message(std::to_string(sends.size() - 1), record, extra);
     sent.body = one.body;
     sent.oneway = record.x % 8 == 7;
-    const net::Millis timeout = record.y % 4 == 0 ? 600 : kLongestSend;
-    const auto done = [this, &sent, deadline = environment.now() + timeout](net::SendResult result) {
+    const producer::Millis timeout = record.y % 4 == 0 ? 600 : kLongestSend;
+    const auto done = [this, &sent, deadline = environment.now() + timeout](producer::SendResult result) {
       sent.time_left = deadline - environment.now();
       ++sent.outcomes;
       sent.result = std::move(result);
-      for (const net::AttemptRecord& attempt : sent.result.attempts)
+      for (const producer::AttemptRecord& attempt : sent.result.attempts)
         sent.met_corrupt_answer |= routes_may_be_corrupt ? !corrupting.empty() : corrupting.contains(attempt.queue.broker);
       if (planted == 2 && sent.result.error && sent.result.error->code == core::kNoPermission) sent.result.error.reset();
     };
-    net::SendOptions options;
+    producer::SendOptions options;
     options.timeout = planted == 3 ? kLongestSend : timeout;
     if (record.x >= 224) options.queue = core::QueueName{brokers[record.y % kBrokers]->name(), 0};
-    if (extra == 13) options.selector = net::by_key("k");
+    if (extra == 13) options.selector = producer::by_key("k");
     if (extra == 25) options.selector = [](std::span<const core::QueueName> all) { return all.size(); };
     if (sent.oneway) return producer->async_send_oneway(one, options, done);
     if (extra >= 14 && extra < 20) return producer->async_send_batch({one, one}, options, done);
@@ -174,10 +174,10 @@ struct Session {
 
   /// Whether a broker has the message, alone or in a batch.
   bool is_stored(const std::string& body) const {
-    const auto has = [&body](const wire::SendRequest& request) {
-      if (!request.batch) return *wire::decompress(request.body, request.sys_flag, 10000) == body;
-      const std::vector<wire::BatchMessage> parts = *wire::read_batch(request.body);
-      return std::ranges::count(parts, body, &wire::BatchMessage::body) > 0;
+    const auto has = [&body](const protocol::SendRequest& request) {
+      if (!request.batch) return *protocol::decompress(request.body, request.sys_flag, 10000) == body;
+      const std::vector<protocol::BatchMessage> parts = *protocol::read_batch(request.body);
+      return std::ranges::count(parts, body, &protocol::BatchMessage::body) > 0;
     };
     return std::ranges::any_of(brokers, [&](const auto& broker) { return std::ranges::any_of(broker->stored(), has); });
   }

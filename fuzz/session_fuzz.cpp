@@ -7,25 +7,25 @@ using namespace sidestep::fuzz;
 
 namespace {
 
-constexpr net::Millis kDurations[] = {0, 1, 100, 900, 3000, 10000, 29000, 60000};
-constexpr net::Millis kDelays[] = {0, 0, 0, 1, 20, 300, 900, 4000};
+constexpr producer::Millis kDurations[] = {0, 1, 100, 900, 3000, 10000, 29000, 60000};
+constexpr producer::Millis kDelays[] = {0, 0, 0, 1, 20, 300, 900, 4000};
 constexpr std::int32_t kCodes[] = {core::kSystemError,  core::kSystemBusy,    core::kMessageIllegal,   core::kServiceNotAvailable,
                                    core::kNoPermission, core::kTopicNotExist, core::kNotInCurrentUnit, core::kGoAway};
 
 void change_reaction(Session& session, const InputRecord& record) {
-  embedded::Reaction reaction{
-      static_cast<embedded::Reaction::Kind>(record.x % 6), kDelays[record.y % 8], kCodes[record.y / 8 % 8], "no", {}};
+  test_cluster::Reaction reaction{
+      static_cast<test_cluster::Reaction::Kind>(record.x % 6), kDelays[record.y % 8], kCodes[record.y / 8 % 8], "no", {}};
   const std::size_t target = record.target % (Session::kBrokers + 1);
-  if (target == Session::kBrokers) return session.name_server.react([reaction](const wire::Command&) { return reaction; });
-  const bool refuses = reaction.kind == embedded::Reaction::Kind::refuse, serves = reaction.kind == embedded::Reaction::Kind::serve;
+  if (target == Session::kBrokers) return session.name_server.react([reaction](const protocol::Command&) { return reaction; });
+  const bool refuses = reaction.kind == test_cluster::Reaction::Kind::refuse, serves = reaction.kind == test_cluster::Reaction::Kind::serve;
   const bool is_own_fault =
       reaction.code == core::kSystemError || reaction.code == core::kSystemBusy || reaction.code == core::kServiceNotAvailable;
   if (reaction.delay > 20 || (refuses && is_own_fault) || !(refuses || serves)) session.faulty.insert(session.brokers[target]->name());
-  session.brokers[target]->react([reaction](const wire::Command&) { return reaction; });
+  session.brokers[target]->react([reaction](const protocol::Command&) { return reaction; });
 }
 
 void crash(Session& session, const InputRecord& record) {
-  embedded::Broker& broker = *session.brokers[record.target % Session::kBrokers];
+  test_cluster::Broker& broker = *session.brokers[record.target % Session::kBrokers];
   session.faulty.insert(broker.name());
   switch (record.x % 4) {
     case 0: return broker.stop();
@@ -57,8 +57,8 @@ void check_results(Session& session) {
     const TrackedSend& sent = *one;
     require(sent.outcomes == 1, "a send has no result, or more than one");
     require(sent.time_left >= 0, "a send ends after its timeout");
-    for (const net::AttemptRecord& attempt : sent.result.attempts) require(*net::text(attempt.what) != 0, "an attempt has no text");
-    if (const auto& error = sent.result.error) require(*net::text(error->kind) != 0 && !error->text.empty(), "an error has no text");
+    for (const producer::AttemptRecord& attempt : sent.result.attempts) require(*producer::text(attempt.what) != 0, "an attempt has no text");
+    if (const auto& error = sent.result.error) require(*producer::text(error->kind) != 0 && !error->text.empty(), "an error has no text");
     if (sent.met_corrupt_answer) continue;
     const bool stored = session.is_stored(sent.body);
     require(sent.oneway || !sent.result.ok() || stored, "a send reports that the message is stored, but no broker has it");

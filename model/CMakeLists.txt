@@ -19,4 +19,4 @@ add_library(sidestep_model STATIC
   validation.cpp)
 add_library(sidestep::model ALIAS sidestep_model)
 target_include_directories(sidestep_model PUBLIC ${PROJECT_SOURCE_DIR})
-target_link_libraries(sidestep_model PUBLIC sidestep::core PRIVATE $<BUILD_INTERFACE:sidestep_warnings>)
+target_link_libraries(sidestep_model PUBLIC sidestep::core PRIVATE sidestep_warnings)

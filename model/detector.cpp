@@ -1,4 +1,4 @@
-// The rounds of Java's detector (spec/detector.md).
+// The rounds of Java's detector (spec/releases/detector.md).
 #include <algorithm>
 
 #include "model/names.h"

@@ -1,4 +1,4 @@
-// The fault table of `strict` (spec/strict-fault-table.md).
+// The fault table of `strict` (spec/strict/fault-table.md).
 #include <algorithm>
 
 #include "model/codes.h"

@@ -1,4 +1,4 @@
-// Counters and positions (spec/index.md). Sums are int64, and `wrap` cuts them to the 32 bits of Java's int.
+// Counters and positions (spec/releases/counter.md). Sums are int64, and `wrap` cuts them to the 32 bits of Java's int.
 #include "model/world.h"
 
 namespace sidestep::model {

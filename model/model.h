@@ -1,5 +1,5 @@
 // The executable model: a second implementation of the specification, as simple as possible and not fast. Tests compare the core with it.
-// It shares events and outcomes (core/event.h) and the revisions (core/revision.h) with the core, and no other code.
+// It shares events and outcomes (core/event.h) and the revisions (core/rule.h) with the core, and no other code.
 #pragma once
 
 #include <memory>
@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/event.h"
-#include "core/revision.h"
+#include "core/rule.h"
 
 namespace sidestep::model {
 

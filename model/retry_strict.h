@@ -1,4 +1,4 @@
-// The limits of a send in `strict`, and what an observation of an attempt means for the send (spec/strict-send.md).
+// The limits of a send in `strict`, and what an observation of an attempt means for the send (spec/strict/send.md).
 #pragma once
 
 #include <cstdint>

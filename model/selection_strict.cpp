@@ -1,4 +1,4 @@
-// Selection in `strict` (spec/strict-selection.md).
+// Selection in `strict` (spec/strict/selection.md).
 #include <algorithm>
 #include <tuple>
 

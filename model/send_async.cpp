@@ -1,4 +1,4 @@
-// Java's async sends after the first selection (spec/send-loop.md, SL-37 to SL-46, SL-51 to SL-53).
+// Java's async sends after the first selection (spec/releases/send-loop.md, SL-37 to SL-46, SL-51 to SL-53).
 #include <algorithm>
 
 #include "model/codes.h"

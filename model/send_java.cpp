@@ -1,4 +1,4 @@
-// The send loop of Java: look-ups, rounds and bookings (spec/send-loop.md, SL-10 to SL-36, SL-50).
+// The send loop of Java: look-ups, rounds and bookings (spec/releases/send-loop.md, SL-10 to SL-36, SL-50).
 #include "model/codes.h"
 #include "model/send_loop.h"
 #include "model/world.h"

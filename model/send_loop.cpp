@@ -1,4 +1,4 @@
-// Sends: what all revisions share (spec/send-loop.md). Each caller slot has one send at a time.
+// Sends: what all revisions share (spec/releases/send-loop.md). Each caller slot has one send at a time.
 #include "model/send_loop.h"
 
 #include <utility>

@@ -1,4 +1,4 @@
-// The send of `strict` (spec/strict-send.md). retry_strict.cpp says what an observation means for the send.
+// The send of `strict` (spec/strict/send.md). retry_strict.cpp says what an observation means for the send.
 #include <algorithm>
 #include <utility>
 

@@ -14,7 +14,7 @@
 #include <vector>
 
 #include "core/event.h"
-#include "core/revision.h"
+#include "core/rule.h"
 #include "model/send_loop.h"
 
 namespace sidestep::model {

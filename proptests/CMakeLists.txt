@@ -2,7 +2,7 @@
 # These two libraries are shared with the fuzz harnesses, so they need no RapidCheck.
 add_library(sidestep_story STATIC story.cpp)
 target_include_directories(sidestep_story PUBLIC ${PROJECT_SOURCE_DIR})
-target_link_libraries(sidestep_story PUBLIC sidestep::check PRIVATE sidestep_warnings)
+target_link_libraries(sidestep_story PUBLIC sidestep::conform PRIVATE sidestep_warnings)
 add_library(sidestep_differential STATIC differential.cpp edge_cases.cpp)
 add_library(sidestep::differential ALIAS sidestep_differential)
 target_link_libraries(sidestep_differential PUBLIC sidestep_story sidestep::model PRIVATE sidestep_warnings)
@@ -10,8 +10,6 @@ target_link_libraries(sidestep_differential PUBLIC sidestep_story sidestep::mode
 if(NOT SIDESTEP_TESTS)
   return()
 endif()
-find_package(GTest REQUIRED)
-find_package(rapidcheck REQUIRED)
 
 add_library(sidestep_stories STATIC stories.cpp)
 target_link_libraries(sidestep_stories PUBLIC sidestep_story rapidcheck PRIVATE sidestep_warnings)

@@ -10,7 +10,7 @@ TEST(CounterSlot, CoreAndModelAgreeOnSendsThatShareACounter) {
   route.topic = "T";
   route.route = {"a:2;b:2", std::vector<core::QueueData>{}, std::vector<core::BrokerData>{}, std::nullopt};
   for (const core::Revision& revision : core::revisions()) {
-    check::Case c;
+    conform::Case c;
     c.events = {route};
     for (const core::Mode mode : {core::Mode::sync, core::Mode::async}) {
       core::Begin begin;

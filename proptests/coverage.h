@@ -9,7 +9,7 @@
 #include <string>
 
 #include "core/event.h"
-#include "core/revision.h"
+#include "core/rule.h"
 #include "proptests/differential.h"
 
 namespace sidestep::proptests {

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "check/json/json_form.h"
+#include "conform/json/json_form.h"
 #include "core/executor.h"
 #include "model/model.h"
 #include "proptests/story.h"
@@ -40,13 +40,13 @@ class Differential {
 };
 
 /// Runs a whole case and describes the first difference. nullopt: there is none.
-std::optional<std::string> first_difference(const core::Revision& revision, const check::Case& c, const MakeSubject& make = core_subject,
+std::optional<std::string> first_difference(const core::Revision& revision, const conform::Case& c, const MakeSubject& make = core_subject,
                                             const std::function<void(const core::Event&, const Differential&)>& on_event = {});
 
 /// A small case that still shows a difference.
-check::Case shrink(const core::Revision& revision, const check::Case& c, const MakeSubject& make = core_subject);
+conform::Case shrink(const core::Revision& revision, const conform::Case& c, const MakeSubject& make = core_subject);
 
 /// Writes the case as a vector file that expects the model's outcomes, for `sidestep replay`. Returns the file's path.
-std::string write_vector(const core::Revision& revision, check::Case c, const std::string& why, const std::filesystem::path& folder);
+std::string write_vector(const core::Revision& revision, conform::Case c, const std::string& why, const std::filesystem::path& folder);
 
 }  // namespace sidestep::proptests

@@ -5,12 +5,12 @@
 #include <type_traits>
 #include <vector>
 
-#include "check/json/words.h"
+#include "conform/json/words.h"
 
 namespace sidestep::proptests {
 
 using namespace core;
-using check::Random;
+using support::Random;
 
 namespace {
 
@@ -44,7 +44,7 @@ class EventMutator {
     }
   }
   void operator()(Validate& event) {
-    event = check::random_message(random_);
+    event = conform::random_message(random_);
     if (random_.percent(50)) event.max_message_size = random_.of<std::int64_t>({10, 4194304});
     if (random_.percent(50)) event.body_size = random_.of<std::int64_t>({1, 0, 10, 11, 4194304, 4194305});
   }
@@ -133,7 +133,7 @@ class EventMutator {
   template <class E>
   static std::vector<E> all_of() {
     std::vector<E> all;
-    for (const auto& [value, text] : check::kWords<E>) all.push_back(value);
+    for (const auto& [value, text] : conform::kWords<E>) all.push_back(value);
     return all;
   }
   std::int64_t span() { return random_.of<std::int64_t>({-1, 0, 1, kEndOfTime, kEndOfTime - 1, -kEndOfTime, INT64_MAX, INT64_MIN}); }
@@ -152,10 +152,10 @@ class EventMutator {
 /// An event of a kind that this revision's clients may not have.
 Event any_kind(Random& random) { return random.of<Event>({Pick{}, Detect{}, Observe{}, Timer{}, SetCursor{}, Inspect{}, SetRoute{}}); }
 
-const check::GenerateOptions& all_events(const Revision& revision) {
+const conform::GenerateOptions& all_events(const Revision& revision) {
   static const auto kOptions = [] {
-    std::map<const Revision*, check::GenerateOptions> all;
-    for (const Revision& each : revisions()) all[&each] = {&each, {check::kEventWords.begin(), check::kEventWords.end()}};
+    std::map<const Revision*, conform::GenerateOptions> all;
+    for (const Revision& each : revisions()) all[&each] = {&each, {conform::kEventWords.begin(), conform::kEventWords.end()}};
     return all;
   }();
   return kOptions.at(&revision);
@@ -164,7 +164,7 @@ const check::GenerateOptions& all_events(const Revision& revision) {
 }  // namespace
 
 Settings edge_case_settings(Random& random, const Revision& revision) {
-  Settings settings = check::random_settings(random, revision);
+  Settings settings = conform::random_settings(random, revision);
   if (!random.percent(25)) return settings;
   settings.latency_switch = random.percent(50);
   settings.detector = random.percent(50);
@@ -182,8 +182,8 @@ Event EdgeCaseEvents::draw() {
   return event;
 }
 
-check::Case edge_case(Random& random, const Revision& revision, std::size_t length) {
-  check::Case c;
+conform::Case edge_case(Random& random, const Revision& revision, std::size_t length) {
+  conform::Case c;
   c.settings = edge_case_settings(random, revision);
   EdgeCaseEvents source(random, revision, c.settings);
   while (c.events.size() < length) {

@@ -22,16 +22,16 @@ void check_random_story() {
   const std::string property = testing::UnitTest::GetInstance()->current_test_info()->name();
   const core::Revision& strict = *core::find_revision("strict");
   static const rc::Gen<Story> kStories = stories();
-  check::Case c = case_of(*kStories, strict);
-  const check::Finding finding = finding_of(property, strict, c);
+  conform::Case c = case_of(*kStories, strict);
+  const conform::Finding finding = finding_of(property, strict, c);
   ++tallies[property].cases;
-  tallies[property].at_stake += finding.kind == check::Finding::not_at_stake ? 0 : 1;
-  RC_TAG(finding.kind == check::Finding::not_at_stake ? "the condition is not met" : "the condition is met");
-  if (finding.kind != check::Finding::broken) return;
+  tallies[property].at_stake += finding.kind == conform::Finding::not_at_stake ? 0 : 1;
+  RC_TAG(finding.kind == conform::Finding::not_at_stake ? "the condition is not met" : "the condition is met");
+  if (finding.kind != conform::Finding::broken) return;
   c = cut_at_break(property, strict, c);
   c.id = property;
   const std::string file = std::filesystem::absolute(property + ".json").string();
-  check::save_cases(file, {c});  // the last case that fails is the smallest
+  conform::save_cases(file, {c});  // the last case that fails is the smallest
   RC_FAIL(in_words(strict, c) + "To see each selection, type: sidestep explain " + file + " --revision strict");
 }
 
@@ -68,7 +68,7 @@ TEST(Stories, HaveListsOfUpTo1000Queues) {
   const core::Revision& strict = *core::find_revision("strict");
   std::size_t longest = 0;
   for (std::size_t k = 0; k < 300; ++k) {
-    const check::Case c = case_of(fixed_story(k).value(), strict);
+    const conform::Case c = case_of(fixed_story(k).value(), strict);
     for (const core::Outcome& outcome : core::run(strict, c.settings, c.events)) {
       if (const auto* list = std::get_if<core::Published>(&outcome)) longest = std::max(longest, list->queues.size());
     }

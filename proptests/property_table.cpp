@@ -8,8 +8,8 @@
 #include <iostream>
 #include <stdexcept>
 
-#include "check/json/json_document.h"
-#include "check/plan.h"
+#include "support/json_document.h"
+#include "conform/plan.h"
 #include "proptests/stories.h"
 
 namespace sidestep::proptests {
@@ -18,10 +18,10 @@ namespace {
 constexpr const char* kCasesFile = "formal/counterexamples/properties/java.json";
 constexpr const char* kPageFile = "docs/property-table.md";
 constexpr std::size_t kSearched = 2000, kSearchedByCheck = 100;
-constexpr std::size_t kColumns = check::kProperties.size() + 1;
+constexpr std::size_t kColumns = conform::kProperties.size() + 1;
 
 std::string property_of_column(std::size_t column) {
-  return std::string(column + 1 < kColumns ? check::kProperties[column].name : kNamesAndDates);
+  return std::string(column + 1 < kColumns ? conform::kProperties[column].name : kNamesAndDates);
 }
 
 /// Releases with the same selection and the same send loop, and one position of the latency switch.
@@ -29,7 +29,7 @@ struct TableRow {
   const core::Revision* revision;  ///< the first of the releases
   std::string_view last;
   bool latency_switch;
-  std::array<check::Finding::Kind, kColumns> cells{};
+  std::array<conform::Finding::Kind, kColumns> cells{};
   std::array<std::size_t, kColumns> case_numbers{};
 };
 
@@ -48,57 +48,57 @@ std::vector<TableRow> table_rows() {
 
 class TableMaker {
  public:
-  TableMaker(std::vector<check::Case> saved, std::size_t searched) : saved_(std::move(saved)) {
+  TableMaker(std::vector<conform::Case> saved, std::size_t searched) : saved_(std::move(saved)) {
     for (std::size_t k = 0; k < searched; ++k) stories_.push_back(fixed_story(k).value());
   }
 
   void fill(TableRow& row) {
     for (std::size_t column = 0; column < kColumns; ++column) {
-      for (const check::Case& c : saved_) {
-        if (row.cells[column] != check::Finding::broken && shows(c, row, column)) enter(c, row, column);
+      for (const conform::Case& c : saved_) {
+        if (row.cells[column] != conform::Finding::broken && shows(c, row, column)) enter(c, row, column);
       }
     }
     search(row);
   }
 
-  const std::vector<check::Case>& cases() const { return cases_; }
+  const std::vector<conform::Case>& cases() const { return cases_; }
 
  private:
   /// A case counts for another release only if its outcomes are the same there. Or else its replies and timers would make no sense.
-  static bool shows(const check::Case& c, const TableRow& row, std::size_t column) {
+  static bool shows(const conform::Case& c, const TableRow& row, std::size_t column) {
     const std::string property = property_of_column(column);
     return c.id.starts_with(property + "/") && c.settings.latency_switch == row.latency_switch &&
            core::run(*row.revision, c.settings, c.events) == c.expect.at(0).outcomes &&
-           finding_of(property, *row.revision, c).kind == check::Finding::broken;
+           finding_of(property, *row.revision, c).kind == conform::Finding::broken;
   }
 
-  void enter(const check::Case& c, TableRow& row, std::size_t column) {
-    auto known = std::ranges::find(cases_, c.id, &check::Case::id);
+  void enter(const conform::Case& c, TableRow& row, std::size_t column) {
+    auto known = std::ranges::find(cases_, c.id, &conform::Case::id);
     if (known == cases_.end()) {
       known = cases_.insert(known, c);
       known->expect.at(0).revisions.clear();
     }
     known->expect.at(0).revisions.emplace_back(row.revision->name);
-    row.cells[column] = check::Finding::broken;
+    row.cells[column] = conform::Finding::broken;
     row.case_numbers[column] = static_cast<std::size_t>(known - cases_.begin());
   }
 
   /// Shrinks the first few stories that break a property, and keeps the shortest case.
   void search(TableRow& row) {
     const core::Revision& revision = *row.revision;
-    std::array<std::vector<check::Case>, kColumns> found;
+    std::array<std::vector<conform::Case>, kColumns> found;
     for (std::size_t k = 0; k < stories_.size(); ++k) {
-      const std::vector<check::Finding> findings = findings_in(stories_[k], row);
+      const std::vector<conform::Finding> findings = findings_in(stories_[k], row);
       for (std::size_t column = 0; column < kColumns; ++column) {
-        if (findings[column].kind != check::Finding::broken)
+        if (findings[column].kind != conform::Finding::broken)
           row.cells[column] = std::max(row.cells[column], findings[column].kind);
-        else if (row.cells[column] != check::Finding::broken && found[column].size() < 10)
+        else if (row.cells[column] != conform::Finding::broken && found[column].size() < 10)
           found[column].push_back(shrunk_case(fixed_story(k), property_of_column(column), revision, row.latency_switch));
       }
     }
     for (std::size_t column = 0; column < kColumns; ++column) {
       if (found[column].empty()) continue;
-      check::Case c = std::ranges::min(found[column], {}, [](const check::Case& one) { return one.events.size(); });
+      conform::Case c = std::ranges::min(found[column], {}, [](const conform::Case& one) { return one.events.size(); });
       c.id = property_of_column(column) + "/" + std::string(revision.name) + (row.latency_switch ? "-on" : "-off");
       c.expect = {{{}, core::run(revision, c.settings, c.events)}};
       enter(saved_.emplace_back(c), row, column);
@@ -106,17 +106,17 @@ class TableMaker {
   }
 
   /// By column.
-  static std::vector<check::Finding> findings_in(const Story& story, const TableRow& row) {
+  static std::vector<conform::Finding> findings_in(const Story& story, const TableRow& row) {
     const core::Settings settings = settings_of(story, *row.revision, row.latency_switch);
     CheckedCore checked(*row.revision, settings);
     std::vector<core::Event> events;
     play(story, *row.revision, [&](const core::Event& event) { return checked(events.emplace_back(event)); });
-    std::vector<check::Finding> findings(checked.check().findings().begin(), checked.check().findings().end());
-    findings.push_back(check::properties::names_and_dates_do_not_matter(*row.revision, settings, events));
+    std::vector<conform::Finding> findings(checked.check().findings().begin(), checked.check().findings().end());
+    findings.push_back(conform::properties::names_and_dates_do_not_matter(*row.revision, settings, events));
     return findings;
   }
 
-  std::vector<check::Case> saved_, cases_;
+  std::vector<conform::Case> saved_, cases_;
   std::vector<Story> stories_;
 };
 
@@ -125,7 +125,7 @@ std::string table_page(const std::vector<TableRow>& rows) {
 
 `./dev update` writes this page. [properties.md](properties.md) explains the properties. The switch is `sendLatencyFaultEnable`.
 
-The stories run on our reproduction of each release, in `src/core/java`. They were not replayed on the published clients.
+The stories run on our reproduction of each release, in `src/core/releases`. They were not replayed on the published clients.
 
 - **fails** links to a shrunk counterexample for the first release of the line. `./dev test` replays one for each row of releases.
 - **holds**: none of 2,000 random stories breaks the property. That is a test, and no proof.
@@ -157,16 +157,16 @@ To read a counterexample, type: `sidestep explain --vectors formal/counterexampl
 
 void make_table(const std::filesystem::path& root, bool only_checks) {
   const std::string cases_file = (root / kCasesFile).string(), page_file = (root / kPageFile).string();
-  const std::vector<check::Case> saved = std::filesystem::exists(cases_file) ? check::load_cases(cases_file) : std::vector<check::Case>{};
+  const std::vector<conform::Case> saved = std::filesystem::exists(cases_file) ? conform::load_cases(cases_file) : std::vector<conform::Case>{};
   TableMaker maker(saved, only_checks ? kSearchedByCheck : kSearched);
   std::vector<TableRow> rows = table_rows();
   for (TableRow& row : rows) maker.fill(row);
   if (only_checks) {
-    if (maker.cases() != saved || table_page(rows) != check::read_file(page_file))
+    if (maker.cases() != saved || table_page(rows) != support::read_file(page_file))
       throw std::runtime_error(page_file + " or its counterexamples are out of date; run: ./dev update");
     return;
   }
-  check::save_cases(cases_file, maker.cases());
+  conform::save_cases(cases_file, maker.cases());
   if (!(std::ofstream(page_file) << table_page(rows) << std::flush)) throw std::runtime_error(page_file + " can't be written");
 }
 

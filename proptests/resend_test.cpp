@@ -1,8 +1,8 @@
 // Random sequences seldom reach the end of a resend. So core and model are compared on each way in which it can end.
 #include <gtest/gtest.h>
 
-#include "check/json/words.h"
-#include "core/rule/codes.h"
+#include "conform/json/words.h"
+#include "core/strict/codes.h"
 #include "proptests/differential.h"
 
 namespace sidestep::proptests {
@@ -21,8 +21,8 @@ TEST(Resend, AfterGoAwayKeepsTheHandOverOfAnAsyncSend) {
     return event;
   };
   for (const core::Revision& revision : core::revisions()) {
-    for (const auto& [what, name] : check::kWords<core::What>) {
-      check::Case c;
+    for (const auto& [what, name] : conform::kWords<core::What>) {
+      conform::Case c;
       c.events = {begin, observed(core::What::handed_off, 0), observed(core::What::broker_error, core::kGoAway), observed(what, 0)};
       EXPECT_EQ(first_difference(revision, c), std::nullopt) << revision.name << ", " << name;
     }

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "check/report/describe.h"
+#include "conform/report/describe.h"
 #include "proptests/coverage.h"
 #include "proptests/differential.h"
 #include "proptests/edge_cases.h"
@@ -19,7 +19,7 @@ namespace sidestep::proptests {
 namespace {
 
 /// Takes its choices from RapidCheck.
-class RapidRandom final : public check::Random {
+class RapidRandom final : public support::Random {
  public:
   explicit RapidRandom(const rc::Random& from) : source(from) {}
   std::size_t below(std::size_t n) override { return source.next() % n; }
@@ -44,7 +44,7 @@ struct BothSides {
   const core::Revision& revision;
   CheckedCore checked;
   Differential differential;
-  check::Case so_far;
+  conform::Case so_far;
 };
 
 struct GiveEvent : rc::state::Command<MachineState, BothSides> {
@@ -57,7 +57,7 @@ struct GiveEvent : rc::state::Command<MachineState, BothSides> {
     if (!wrong.empty())
       RC_FAIL(wrong + "\nsidestep replay " + write_vector(sides.revision, sides.so_far, wrong, std::filesystem::current_path()));
   }
-  void show(std::ostream& out) const override { out << check::describe(event); }
+  void show(std::ostream& out) const override { out << conform::describe(event); }
   core::Event event;
 };
 
@@ -104,8 +104,8 @@ TEST(Sequences, ReachEveryBranch) {
   for (std::uint64_t k = 0; k < 2000 && (k % 50 != 0 || !coverage.missing().empty()); ++k) {
     std::uint64_t seed = 0;
     for (const core::Revision* revision : tested_revisions()) {
-      check::SeededRandom random(++seed, k);
-      const check::Case c = edge_case(random, *revision, 15 + k % 60);
+      support::SeededRandom random(++seed, k);
+      const conform::Case c = edge_case(random, *revision, 15 + k % 60);
       const auto count = [&](const core::Event& event, const Differential& both) { coverage.count(*revision, c.settings, event, both); };
       ASSERT_EQ(first_difference(*revision, c, core_subject, count), std::nullopt) << revision->name;
     }

@@ -4,7 +4,7 @@
 
 #include <ostream>
 
-#include "check/text.h"
+#include "support/text.h"
 
 namespace sidestep::proptests {
 
@@ -30,17 +30,17 @@ rc::Gen<Story> stories() {
   return construct<Story>(choice, choice, choice, choice, scale(0.6, container<std::vector<StoryStep>>(step)));
 }
 
-void showValue(const Story& story, std::ostream& out) { out << "a story of " << check::counted(story.steps.size(), "step"); }
+void showValue(const Story& story, std::ostream& out) { out << "a story of " << support::counted(story.steps.size(), "step"); }
 
 rc::Shrinkable<Story> fixed_story(std::size_t k) {
   static const rc::Gen<Story> kStories = stories();
   return kStories(rc::Random(k), static_cast<int>(k % rc::kNominalSize));
 }
 
-check::Case shrunk_case(const rc::Shrinkable<Story>& story, std::string_view property, const core::Revision& revision,
+conform::Case shrunk_case(const rc::Shrinkable<Story>& story, std::string_view property, const core::Revision& revision,
                         bool latency_switch) {
   const auto breaks = [&](const Story& s) {
-    return finding_of(property, revision, case_of(s, revision, latency_switch)).kind == check::Finding::broken;
+    return finding_of(property, revision, case_of(s, revision, latency_switch)).kind == conform::Finding::broken;
   };
   return cut_at_break(property, revision, case_of(rc::shrinkable::findLocalMin(story, breaks).first, revision, latency_switch));
 }

@@ -6,9 +6,9 @@
 #include <optional>
 #include <stdexcept>
 
-#include "check/plan.h"
-#include "check/report/describe.h"
-#include "tests/check/fixtures.h"
+#include "conform/plan.h"
+#include "conform/report/describe.h"
+#include "tests/conform/fixtures.h"
 
 namespace sidestep::proptests {
 
@@ -16,7 +16,7 @@ using namespace core;
 
 namespace {
 
-using Reply = check::AttemptEnd;
+using Reply = conform::AttemptEnd;
 constexpr Reply error_reply(std::int32_t code) { return {What::broker_error, code}; }
 
 // clang-format off
@@ -56,7 +56,7 @@ std::string broker_name(std::size_t number) { return {static_cast<char>('a' + nu
 
 /// Whether the attempt ends before its request has left.
 bool is_unsent(What what) {
-  return check::no_connection(what) || what == What::send_failed || what == What::no_address || what == What::no_time ||
+  return conform::no_connection(what) || what == What::send_failed || what == What::no_address || what == What::no_time ||
          what == What::bad_argument || what == What::flow_control;
 }
 
@@ -149,7 +149,7 @@ class Stage {
     }
     SetRoute event;
     event.topic = topic.name;
-    event.route = check::route_of(names, 0);
+    event.route = conform::route_of(names, 0);
     for (QueueData& data : *event.route->queue_datas)
       data.read_queue_nums = data.write_queue_nums = topic.queues[number_of(*data.broker_name)];
     return event;
@@ -314,8 +314,8 @@ Outcome CheckedCore::operator()(const Event& event) {
   return outcome;
 }
 
-check::Case case_of(const Story& story, const Revision& revision, bool latency_switch) {
-  check::Case c;
+conform::Case case_of(const Story& story, const Revision& revision, bool latency_switch) {
+  conform::Case c;
   c.group = "send_loop";
   c.settings = settings_of(story, revision, latency_switch);
   Executor core(revision, c.settings);
@@ -323,31 +323,31 @@ check::Case case_of(const Story& story, const Revision& revision, bool latency_s
   return c;
 }
 
-check::Finding finding_of(std::string_view property, const Revision& revision, const check::Case& c) {
-  if (property == kNamesAndDates) return check::properties::names_and_dates_do_not_matter(revision, c.settings, c.events);
-  const auto* const found = std::ranges::find(check::kProperties, property, &check::Property::name);
-  if (found == check::kProperties.end()) throw std::invalid_argument("there is no property " + std::string(property));
+conform::Finding finding_of(std::string_view property, const Revision& revision, const conform::Case& c) {
+  if (property == kNamesAndDates) return conform::properties::names_and_dates_do_not_matter(revision, c.settings, c.events);
+  const auto* const found = std::ranges::find(conform::kProperties, property, &conform::Property::name);
+  if (found == conform::kProperties.end()) throw std::invalid_argument("there is no property " + std::string(property));
   CheckedCore core(revision, c.settings);
   for (const Event& event : c.events) core(event);
-  return core.check().findings()[static_cast<std::size_t>(found - check::kProperties.begin())];
+  return core.check().findings()[static_cast<std::size_t>(found - conform::kProperties.begin())];
 }
 
-check::Case cut_at_break(std::string_view property, const Revision& revision, check::Case c) {
-  const check::Finding finding = finding_of(property, revision, c);
+conform::Case cut_at_break(std::string_view property, const Revision& revision, conform::Case c) {
+  const conform::Finding finding = finding_of(property, revision, c);
   c.events.resize(finding.event);
   c.why = finding.why;
   Executor core(revision, c.settings);
   std::vector<Event> kept;
   for (const Event& event : c.events) {
-    if (!check::ill_formed(core.step(event)) || &event == &c.events.back()) kept.push_back(event);
+    if (!conform::ill_formed(core.step(event)) || &event == &c.events.back()) kept.push_back(event);
   }
   c.events = std::move(kept);
   return c;
 }
 
-std::string in_words(const Revision& revision, const check::Case& c) {
+std::string in_words(const Revision& revision, const conform::Case& c) {
   Executor core(revision, c.settings);
-  std::string words = c.settings == Settings{} ? "" : check::describe(c.settings) + "\n";
+  std::string words = c.settings == Settings{} ? "" : conform::describe(c.settings) + "\n";
   Millis now = 0;
   for (const Event& event : c.events) {
     const Outcome outcome = core.step(event);
@@ -356,7 +356,7 @@ std::string in_words(const Revision& revision, const check::Case& c) {
       continue;
     }
     const bool says_more = !std::holds_alternative<Done>(outcome) && !std::holds_alternative<Published>(outcome);
-    words += std::to_string(now) + " ms: " + check::describe(event) + (says_more ? "\n    " + check::describe(outcome) : "") + "\n";
+    words += std::to_string(now) + " ms: " + conform::describe(event) + (says_more ? "\n    " + conform::describe(outcome) : "") + "\n";
   }
   return words + "In the end " + c.why + ".\n";
 }

@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
-#include "check/json/json_form.h"
-#include "check/properties.h"
+#include "conform/json/json_form.h"
+#include "conform/properties.h"
 #include "core/executor.h"
 
 namespace sidestep::proptests {
@@ -66,27 +66,27 @@ class CheckedCore {
  public:
   CheckedCore(const core::Revision& revision, const core::Settings& settings) : core_(revision, settings), check_(revision, settings) {}
   core::Outcome operator()(const core::Event& event);
-  const check::PropertyCheck& check() const { return check_; }
+  const conform::PropertyCheck& check() const { return check_; }
 
  private:
   core::Executor core_;
-  check::PropertyCheck check_;
+  conform::PropertyCheck check_;
   std::vector<std::string> isolated_;
 };
 
 /// The events of a story on the core, without expectations.
-check::Case case_of(const Story& story, const core::Revision& revision, bool latency_switch = true);
+conform::Case case_of(const Story& story, const core::Revision& revision, bool latency_switch = true);
 
-/// The name of the property that check::kProperties lacks, because it compares two runs.
+/// The name of the property that conform::kProperties lacks, because it compares two runs.
 inline constexpr std::string_view kNamesAndDates = "names_and_dates_do_not_matter";
 
 /// What the property with this name says about the core in this case.
-check::Finding finding_of(std::string_view property, const core::Revision& revision, const check::Case& c);
+conform::Finding finding_of(std::string_view property, const core::Revision& revision, const conform::Case& c);
 
 /// The case up to the event that breaks the property, without the events that the core ignores. Its `why` says what happened.
-check::Case cut_at_break(std::string_view property, const core::Revision& revision, check::Case c);
+conform::Case cut_at_break(std::string_view property, const core::Revision& revision, conform::Case c);
 
 /// The case in words: one line for each event and its outcome, with the time.
-std::string in_words(const core::Revision& revision, const check::Case& c);
+std::string in_words(const core::Revision& revision, const conform::Case& c);
 
 }  // namespace sidestep::proptests

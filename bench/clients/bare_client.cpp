@@ -8,13 +8,13 @@
 #include <utility>
 
 #include "measure.h"
-#include "net/io/address.h"
-#include "wire/answers.h"
-#include "wire/batch.h"
-#include "wire/decoder.h"
-#include "wire/frame.h"
-#include "wire/header.h"
-#include "wire/requests.h"
+#include "producer/io/address.h"
+#include "protocol/answers.h"
+#include "protocol/batch.h"
+#include "protocol/decoder.h"
+#include "protocol/frame.h"
+#include "protocol/header.h"
+#include "protocol/requests.h"
 
 namespace sidestep::bench {
 namespace {
@@ -27,7 +27,7 @@ constexpr std::size_t kBatchBytes = 65536;  ///< the default of sidestep
 class BareLink {
  public:
   BareLink(asio::io_context& context, const std::string& address) : socket_(context) {
-    const net::Address to = net::parse_address(address);
+    const producer::Address to = producer::parse_address(address);
     socket_.connect({asio::ip::make_address(to.host), to.port});
     socket_.set_option(asio::ip::tcp::no_delay(true));
   }
@@ -57,22 +57,22 @@ class BareClient {
  public:
   explicit BareClient(const Section& section) {
     BareLink names(context_, section.name_servers);
-    names.write(*wire::encode(wire::to_command(wire::RouteRequest{section.topic})));
-    wire::Decoder decoder;
+    names.write(*protocol::encode(protocol::to_command(protocol::RouteRequest{section.topic})));
+    protocol::Decoder decoder;
     decoder.feed(names.read());
     const auto answer = decoder.next();
-    const auto route = wire::read_route_answer(answer ? answer->value() : wire::Command{});
-    if (!route) throw std::runtime_error("the topic has no route: " + wire::describe(route.error()));
+    const auto route = protocol::read_route_answer(answer ? answer->value() : protocol::Command{});
+    if (!route) throw std::runtime_error("the topic has no route: " + protocol::describe(route.error()));
     const std::string properties = "UNIQ_KEY\x01" + std::string(32, 'A') + "\x02WAIT\x01true\x02";
-    wire::SendRequest request{.group = "bench", .topic = section.topic, .default_topic = "TBW102", .properties = properties};
+    protocol::SendRequest request{.group = "bench", .topic = section.topic, .default_topic = "TBW102", .properties = properties};
     request.body.assign(section.body, 'x');
     if (section.kind == "batches") {
-      per_frame_ = std::max<std::size_t>(kBatchBytes / (wire::kBatchOverhead + section.body + properties.size()), 1);
-      request.body = *wire::write_batch(std::vector(per_frame_, wire::BatchMessage{0, request.body, properties}));
+      per_frame_ = std::max<std::size_t>(kBatchBytes / (protocol::kBatchOverhead + section.body + properties.size()), 1);
+      request.body = *protocol::write_batch(std::vector(per_frame_, protocol::BatchMessage{0, request.body, properties}));
       request.properties = "WAIT\x01true\x02";
       request.batch = true;
     }
-    frame_ = *wire::encode(wire::to_command(request));
+    frame_ = *protocol::encode(protocol::to_command(request));
     for (const core::BrokerData& broker : route->broker_datas.value()) brokers_.push_back({{context_, broker.broker_addrs->at(0).value()}});
     share_ = std::max<std::size_t>(static_cast<std::size_t>(section.window) / per_frame_ / brokers_.size(), 1);
   }
@@ -109,7 +109,7 @@ class BareClient {
   Broker& next_broker() { return brokers_[turn_++ % brokers_.size()]; }
   void await(Broker& broker, std::size_t most_open) {
     for (; broker.open > most_open; --broker.open)
-      failed_ += broker.link.read().substr(wire::kFramePrefix).starts_with(R"({"code":0,)") ? 0 : per_frame_;
+      failed_ += broker.link.read().substr(protocol::kFramePrefix).starts_with(R"({"code":0,)") ? 0 : per_frame_;
   }
 
   asio::io_context context_;

@@ -9,9 +9,9 @@ import sys
 HERE = os.path.dirname(os.path.abspath(__file__))
 ROOT = os.path.dirname(os.path.dirname(HERE))
 BUILD = os.path.join(ROOT, "build", "bench-clients")
-sys.path.insert(0, os.path.join(ROOT, "tests", "interop"))
+sys.path.insert(0, os.path.join(ROOT, "tests", "external", "real_servers"))
 
-import processes  # noqa: E402  in tests/interop/
+import processes  # noqa: E402  in tests/external/real_servers/
 import release  # noqa: E402
 
 JAVA_CLIENT = "5.5.0"

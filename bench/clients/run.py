@@ -9,7 +9,7 @@ import sys
 import tempfile
 import time
 
-import programs  # must be first: it adds tests/interop/ to the module path
+import programs  # must be first: it adds tests/external/real_servers/ to the module path
 import table
 from programs import say
 from table import Section

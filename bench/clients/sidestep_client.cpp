@@ -3,13 +3,13 @@
 #include <semaphore>
 
 #include "measure.h"
-#include "net/producer.h"
+#include "producer/producer.h"
 
 namespace sidestep::bench {
 namespace {
 
 constexpr std::int64_t kNeverCompressed = 1 << 20;
-constexpr net::Millis kLinger = 10;  ///< the default of the Java client
+constexpr producer::Millis kLinger = 10;  ///< the default of the Java client
 
 class BenchClient {
  public:
@@ -27,7 +27,7 @@ class BenchClient {
   void send_async(std::size_t count) {
     for (std::size_t i = 0; i < count; ++i) {
       room_.acquire();
-      producer_.async_send(message(), {}, [this](const net::SendResult& result) {
+      producer_.async_send(message(), {}, [this](const producer::SendResult& result) {
         note(result);
         room_.release();
       });
@@ -39,17 +39,17 @@ class BenchClient {
   std::size_t take_failed() { return failed_.exchange(0); }
 
  private:
-  net::Message message() const { return {.topic = section_.topic, .body = body_}; }
+  producer::Message message() const { return {.topic = section_.topic, .body = body_}; }
 
-  void note(const net::SendResult& result) {
-    if (!result.ok() && failed_++ == 0) std::cerr << net::text(result.error->kind) << ": " << result.error->text << "\n";
+  void note(const producer::SendResult& result) {
+    if (!result.ok() && failed_++ == 0) std::cerr << producer::text(result.error->kind) << ": " << result.error->text << "\n";
   }
 
   const Section& section_;
   std::string body_;
   std::atomic<std::size_t> failed_ = 0;
   std::counting_semaphore<> room_;
-  net::Producer producer_;
+  producer::Producer producer_;
 };
 
 }  // namespace

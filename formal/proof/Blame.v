@@ -1,4 +1,4 @@
-(* How the Java releases book their observations (spec/send-loop.md, src/core/java/booking.h). *)
+(* How the Java releases book their observations (spec/releases/send-loop.md, src/core/releases/send_update.h). *)
 From Coq Require Import ZArith List Bool.
 From Sidestep Require Import Index Choices FaultTable SendChoices.
 Import ListNotations.

@@ -1,4 +1,4 @@
-(* The independent choices of a revision, and the rows of the Java releases (spec/revisions.md, src/core/java/choices.h, src/core/java/selection_rows.h). *)
+(* The independent choices of a revision, and the rows of the Java releases (spec/releases/rows.md, src/core/releases/choices.h, src/core/releases/selection_rows.h). *)
 From Coq Require Import ZArith List Bool.
 From Sidestep Require Import Index.
 Import ListNotations.

@@ -1,5 +1,5 @@
 (* The fault table of the Java releases: items, ladders, updates, availability, the pick and the detector
-   (spec/fault-table.md, spec/detector.md). Times are in ms. *)
+   (spec/releases/fault-table.md, spec/releases/detector.md). Times are in ms. *)
 From Coq Require Import ZArith List Bool.
 From Sidestep Require Import Index Choices.
 Import ListNotations.

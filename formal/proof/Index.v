@@ -1,4 +1,4 @@
-(* The index: counters and positions (spec/index.md). All arithmetic is int32 and wraps around. *)
+(* The index: counters and positions (spec/releases/counter.md). All arithmetic is int32 and wraps around. *)
 From Coq Require Import ZArith List Bool.
 Import ListNotations.
 Open Scope Z_scope.

@@ -1,4 +1,4 @@
-(* The selection of the Java releases (spec/selection.md). One function maps list, health, cursors, request and moment [SE-1] to a result and
+(* The selection of the Java releases (spec/releases/selection.md). One function maps list, health, cursors, request and moment [SE-1] to a result and
    its effects [SE-2]. *)
 From Coq Require Import ZArith List Bool.
 From Sidestep Require Import Index Choices FaultTable.

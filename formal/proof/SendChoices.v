@@ -1,5 +1,5 @@
-(* The choices of the send loop, its rows, and the rows that make up each release (spec/send-loop.md, src/core/java/send_rows.h,
-   src/core/revision.cpp). *)
+(* The choices of the send loop, its rows, and the rows that make up each release (spec/releases/send-loop.md, src/core/releases/send_rows.h,
+   src/core/rule.cpp). *)
 From Coq Require Import ZArith List Bool String.
 From Sidestep Require Import Index Choices FaultTable.
 Import ListNotations.

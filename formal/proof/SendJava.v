@@ -1,4 +1,4 @@
-(* The send loop of the Java revisions, including its defects (spec/send-loop.md, src/core/java/send*.h). *)
+(* The send loop of the Java revisions, including its defects (spec/releases/send-loop.md, src/core/releases/send*.h). *)
 From Coq Require Import ZArith List Bool.
 From Sidestep Require Import Index Choices FaultTable Selection SendChoices Blame Send SendJavaState.
 Import ListNotations.

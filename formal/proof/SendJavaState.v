@@ -1,4 +1,4 @@
-(* The state of a send in the Java revisions, and a setter for each field (src/core/java/send_types.h). *)
+(* The state of a send in the Java revisions, and a setter for each field (src/core/releases/send_types.h). *)
 From Coq Require Import ZArith List Bool.
 From Sidestep Require Import Index Choices FaultTable Selection SendChoices Blame Send.
 Import ListNotations.

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Translates src/core/rule to Coq, in FOLDER. Then:
+# Translates src/core/strict to Coq, in FOLDER. Then:
 #   build.sh prove FOLDER                      checks the proofs, and fails if a theorem rests on an axiom
 #   build.sh compare FOLDER CALLS SEQUENCES    repeats the calls of the program CALLS (compare/calls.cpp) with the translated rule
 set -euo pipefail
@@ -17,7 +17,7 @@ python3 -B "$here/translate.py" "$root/src" >Source.v
 if [ "$1" = prove ]; then
   compile_all Examples.v Theorems.v
   theorems Theorems.v Examples.v >theorems.tsv
-  for name in $(sed -n 's/^Finding \([a-z_]*\)(.*/\1/p' "$root/src/check/properties.h") no_undefined_behaviour; do
+  for name in $(sed -n 's/^Finding \([a-z_]*\)(.*/\1/p' "$root/tools/conform/properties.h") no_undefined_behaviour; do
     grep -q "^$name\s" theorems.tsv || die "Theorems.v has no theorem $name"
   done
   check_assumptions "$(cat theorems.tsv)"

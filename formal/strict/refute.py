@@ -37,9 +37,9 @@ UNKNOWN_CPP = [
 def translate(folder, file, old, new):
     shutil.rmtree(folder / "core", ignore_errors=True)
     shutil.copytree(ROOT / "src/core", folder / "core")
-    path = folder / "core/rule" / file
+    path = folder / "core/strict" / file
     if path.read_text().count(old) != 1:
-        sys.exit(f"refute.py: src/core/rule/{file} must have this text once, to plant a fault there: {old}")
+        sys.exit(f"refute.py: src/core/strict/{file} must have this text once, to plant a fault there: {old}")
     path.write_text(path.read_text().replace(old, new))
     return subprocess.run([sys.executable, "-B", HERE / "translate.py", folder], capture_output=True, text=True)
 
@@ -106,7 +106,7 @@ def main(folder):
     shutil.copy(HERE / "Machine.v", folder)
     subprocess.run(["coqc", "-q", "-Q", ".", "Strict", "Machine.v"], cwd=folder, check=True)
     cases = {case["id"]: case for case in json.loads((ROOT / "formal/counterexamples/properties/wrong-rules.json").read_text())["cases"]}
-    for rule in json.loads((ROOT / "tools/mutants/wrong_rules.json").read_text()):
+    for rule in json.loads((ROOT / "scripts/mutants/wrong_rules.json").read_text()):
         refute(folder, rule, cases[rule["name"]])
         print(f"the wrong rule {rule['name']} makes the theorem {rule['property']} false", flush=True)
 

@@ -466,12 +466,12 @@ def translate(declaration):
 
 
 def main(source_folder):
-    for header in [*pathlib.Path(source_folder).glob("core/rule/*.h"), pathlib.Path(source_folder, "core/endings.h")]:
+    for header in [*pathlib.Path(source_folder).glob("core/strict/*.h"), pathlib.Path(source_folder, "core/endings.h")]:
         if re.search(r"^\s*(#|%:)(?!include |pragma once)", header.read_text(), re.M):
             refuse({"name": header.name}, "uses the preprocessor, so another compiler may see other code")
     tree = subprocess.run(["clang++-16", "-std=c++20", "-I", source_folder, "-fsyntax-only", "-Xclang", "-ast-dump=json", "-Xclang",
                            "-ast-dump-filter=sidestep", "-xc++", "-"],
-                          input='#include "core/rule/send.h"', text=True, stdout=subprocess.PIPE, check=True).stdout
+                          input='#include "core/strict/send.h"', text=True, stdout=subprocess.PIPE, check=True).stdout
     for namespace in re.findall(r"^\{$.*?^\}$", tree, re.M | re.S):
         index(json.loads(namespace))
     for name in WANTED:

@@ -1,4 +1,4 @@
-"""The adapter protocol: reads one JSON request per line from stdin, writes one JSON answer per line to stdout. Spec: spec/protocol.md.
+"""The adapter protocol: reads one JSON request per line from stdin, writes one JSON answer per line to stdout. Spec: spec/adapter.md.
 
 Copy this file to write an adapter in another language: it contains the protocol and nothing of the rule. It calls the port through
 the class Port, which has these members:

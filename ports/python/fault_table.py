@@ -1,4 +1,4 @@
-"""The fault table: what an attempt costs at each broker, and which brokers are isolated. Spec: spec/strict-fault-table.md.
+"""The fault table: what an attempt costs at each broker, and which brokers are isolated. Spec: spec/strict/fault-table.md.
 
 All times are in ms.
 """

@@ -1,4 +1,4 @@
-"""Reads members of a JSON object and checks their types and ranges. Spec: spec/protocol.md.
+"""Reads members of a JSON object and checks their types and ranges. Spec: spec/adapter.md.
 
 A missing member or a wrong type raises Malformed, whose message has the path of the member, for example `events[3].now`.
 A member that is null counts as absent.

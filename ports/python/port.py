@@ -1,4 +1,4 @@
-"""The state of one case, and a method for each event. Spec: spec/vocabulary.md, spec/protocol.md.
+"""The state of one case, and a method for each event. Spec: spec/vocabulary.md, spec/adapter.md.
 
 To test a client of your own, replace these methods by calls into the client.
 """

@@ -1,4 +1,4 @@
-"""Selects a message queue. Spec: spec/strict-selection.md."""
+"""Selects a message queue. Spec: spec/strict/selection.md."""
 from collections import Counter, namedtuple
 from fractions import Fraction
 

@@ -1,4 +1,4 @@
-"""One send. Spec: spec/strict-send.md.
+"""One send. Spec: spec/strict/send.md.
 
 A send does no I/O. Each event (begin, route_ended, observed, timer) returns the next action as a dict: look up a route ("lookup"), send a
 request ("send"), wait ("wait"), or end the send ("finish"). Read `next_step` first.

@@ -1,6 +1,6 @@
-# embed(TARGET FUNCTION PATTERN): compiles the files that match PATTERN into TARGET. FUNCTION, which src/cli/built_in.h declares, returns them.
-function(embed target function pattern)
-  file(GLOB files CONFIGURE_DEPENDS ${pattern})
+# embed(TARGET FUNCTION PATTERN…): compiles the files that match into TARGET. FUNCTION, which tools/cli/built_in.h declares, returns them.
+function(embed target function)
+  file(GLOB files CONFIGURE_DEPENDS ${ARGN})
   set(data "")
   set(rows "")
   set(labels ${function}_0)
@@ -16,7 +16,7 @@ function(embed target function pattern)
   list(JOIN labels ", " symbols)
   list(JOIN labels "[], " arrays)
   set(source ${CMAKE_CURRENT_BINARY_DIR}/${function}.cpp)
-  configure_file(${PROJECT_SOURCE_DIR}/tools/cmake/embedded.cpp.in ${source} @ONLY)
+  configure_file(${PROJECT_SOURCE_DIR}/scripts/cmake/embedded.cpp.in ${source} @ONLY)
   set_source_files_properties(${source} PROPERTIES OBJECT_DEPENDS "${files}" SKIP_UNITY_BUILD_INCLUSION ON)
   target_sources(${target} PRIVATE ${source})
 endfunction()

@@ -1,4 +1,4 @@
-# What cpack packs: the program alone, as tar.gz and as .deb. tools/packaging/package.sh makes the wheel.
+# What cpack packs: the program alone, as tar.gz and as .deb. scripts/packaging/package.sh makes the wheel.
 # The licences of what is part of the program. Boost's licence does not ask for this.
 set(copyright ${PROJECT_BINARY_DIR}/copyright)
 file(COPY_FILE LICENSE ${copyright})

@@ -1,5 +1,4 @@
 # Writes known.json and the tables of docs/java-bugs.md; the test fails if they are out of date.
-find_package(CLI11 REQUIRED)
 add_compile_options(-O0)  # the cases take longer to optimize than to run
 
 add_executable(sidestep_counterexamples

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/vectors/build.h"
+#include "scripts/vectors/build.h"
 
 namespace sidestep::vectors {
 

@@ -8,8 +8,8 @@
 #include <set>
 #include <sstream>
 
-#include "check/json/json_document.h"
-#include "core/revision.h"
+#include "support/json_document.h"
+#include "core/rule.h"
 
 namespace sidestep::vectors {
 
@@ -92,7 +92,7 @@ std::set<std::string> ids_of(const std::filesystem::path& scenarios) {
   std::ifstream in(scenarios);
   if (!in) throw RangeError(scenarios.string() + ": can't be read");
   const std::string text{std::istreambuf_iterator<char>(in), {}};
-  const boost::json::value all = check::parse_document(text);
+  const boost::json::value all = support::parse_document(text);
   std::set<std::string> ids;
   for (const auto& scenario : all.as_array()) ids.emplace(scenario.at("id").as_string());
   return ids;

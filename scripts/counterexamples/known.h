@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "tools/vectors/ranges.h"
+#include "scripts/vectors/ranges.h"
 
 namespace sidestep::vectors {
 

@@ -9,8 +9,8 @@
 #include "core/executor.h"
 #include "counterexample.h"
 #include "known.h"
-#include "tools/vectors/program.h"
-#include "tools/vectors/runs.h"
+#include "scripts/vectors/program.h"
+#include "scripts/vectors/runs.h"
 
 namespace sidestep::vectors {
 
@@ -79,7 +79,7 @@ void write_page(const fs::path& page, const std::vector<Known>& known, bool chec
 int write_all(const fs::path& folder, bool check_only) {
   const fs::path root = folder / "../..";
   const std::vector<Known> known = read_known(folder / "defects.tsv");
-  std::vector<std::string> complaints = unplayed(known, root / "tests/conversation/scenarios.json", root / "docs/conversations.md");
+  std::vector<std::string> complaints = unplayed(known, root / "tests/external/conversation/scenarios.json", root / "docs/conversations.md");
   const File file = cases_of(known, complaints);
   if (complaints.empty()) complaints = write_files(folder, {file}, read_ranges(root / "spec"), core_and_model(), check_only);
   if (complaints.empty()) write_page(root / "docs/java-bugs.md", known, check_only, complaints);

@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "counterexample.h"
-#include "tools/vectors/send_cases.h"
+#include "scripts/vectors/send_cases.h"
 
 namespace sidestep::vectors {
 

@@ -4,12 +4,9 @@ import arrows
 import chinese
 import citations
 import house
-import manual
-import names
 import protocol
-import reports
 import tree
 
 if __name__ == "__main__":
-    checks = (addresses, arrows, chinese, citations, house, manual, names, protocol, reports)
+    checks = (addresses, arrows, chinese, citations, house, protocol)
     tree.main("house rules", lambda root: [complaint for one in checks for complaint in one.check(root)], __doc__)

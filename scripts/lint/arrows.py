@@ -1,7 +1,7 @@
 """Checks which folder includes which.
 
-core <- json <- check <- cli, and json <- wire <- net <- embedded <- delivery <- cli. The model includes only the vocabulary of the core. Nothing under
-src includes the model.
+core <- protocol <- producer, and the tools use these three. The model includes only the vocabulary
+of the core. Nothing under src or tools includes the model.
 """
 import os
 import re
@@ -11,28 +11,28 @@ import tree
 INCLUDE = re.compile(r'^\s*#\s*include\s+(?:"([^"]+)"|<([^>]+)>)', re.MULTILINE)
 
 # The headers of src/core that need no standard library. They include <cstdint>, <cstddef> and each other.
-INNERMOST = re.compile(r"src/core/(?:endings|rule/\w+|java/(?!routes)\w+)\.h")
+INNERMOST = re.compile(r"src/core/(?:endings|strict/\w+|releases/\w+)\.h")
 INNERMOST_STANDARD = {"cstdint", "cstddef"}
 
-# What the Java releases share with the rule. So the rest of the rule can change without a change in src/core/java.
-JAVA_MAY_READ = re.compile(r"src/core/rule/(?:types|terms|codes|send_events|validate|validation_choices)\.h")
+# What the Java releases share with the rule. So the rest of the rule can change without a change in src/core/releases.
+JAVA_MAY_READ = re.compile(r"src/core/strict/(?:types|terms|codes|send_events|validate|validation_choices)\.h")
 
 # What the model may read of the core: the vocabulary and the rows, never the rule.
-MODEL_MAY_READ = re.compile(r"src/core/(?:event|declarations|endings|revision|rule/types|rule/terms|\w+/(?:\w+_)?choices)\.h")
+MODEL_MAY_READ = re.compile(r"src/core/(?:event|declarations|endings|rule|strict/types|strict/terms|\w+/(?:\w+_)?choices)\.h")
 
 # Folder -> (folders of ours, libraries) that it may include, the C++ standard library aside. No entry: anything.
+LIBRARY = ("src/core", "src/protocol", "src/producer")
 ALLOWED = {
-    "src/core": (("src/core",), ()),
-    "src/json": (("src/core", "src/json"), ("boost/",)),
-    "src/wire": (("src/core", "src/json", "src/wire"), ("boost/", "zlib.h")),
-    "src/net": (("src/core", "src/json", "src/wire", "src/net"), ("boost/", "ifaddrs.h", "linux/sockios.h", "netinet/in.h", "openssl/", "pthread.h", "sys/ioctl.h", "unistd.h")),
-    "src/c": (("src/core", "src/net", "src/c"), ("stddef.h", "stdint.h")),
-    "src/embedded": (("src/core", "src/wire", "src/net", "src/embedded"), ("boost/",)),
-    "src/check": (("src/core", "src/json", "src/check"), ("boost/", "fcntl.h", "pugixml.hpp", "rapidcheck.h", "sys/mman.h", "sys/prctl.h", "sys/wait.h", "unistd.h")),
-    "src/delivery": (("src/core", "src/json", "src/check", "src/wire", "src/net", "src/embedded", "src/delivery"),
-                     ("boost/", "linux/filter.h", "nghttp2/", "openssl/", "protozero/", "pugixml.hpp", "sys/resource.h")),
-    "src/simulate": (("src/core", "src/check", "src/simulate"), ("boost/json/",)),
-    "src/cli": (("src/core", "src/json", "src/check", "src/simulate", "src/wire", "src/net", "src/embedded", "src/delivery", "src/cli"), ("boost/", "CLI/")),
+    "src/core": (LIBRARY[:1], ()),
+    "src/protocol": (LIBRARY[:2], ("boost/", "zlib.h")),
+    "src/producer": (LIBRARY, ("boost/", "ifaddrs.h", "linux/sockios.h", "netinet/in.h", "openssl/", "pthread.h", "sys/ioctl.h", "unistd.h")),
+    "tools/support": ((*LIBRARY[:2], "tools/support"), ("boost/", "fcntl.h", "pugixml.hpp", "sys/", "unistd.h")),
+    "tools/test_cluster": ((*LIBRARY, "tools/test_cluster"), ("boost/",)),
+    "tools/conform": ((*LIBRARY[:2], "tools/support", "tools/conform"), ("boost/", "pugixml.hpp", "unistd.h")),
+    "tools/check": ((*LIBRARY, "tools/support", "tools/conform", "tools/test_cluster", "tools/check"),
+                    ("boost/", "linux/filter.h", "nghttp2/", "openssl/", "protozero/", "pugixml.hpp", "sys/resource.h")),
+    "tools/simulator": ((*LIBRARY[:2], "tools/support", "tools/conform", "tools/simulator"), ("boost/json/",)),
+    "tools/cli": ((*LIBRARY, "tools"), ("boost/", "CLI/")),
     "model": (("model", "src/core"), ()),
 }
 
@@ -43,7 +43,7 @@ def is_standard(name):
 
 def locate(root, includer, name):
     """The project file that a quoted include means, or None."""
-    for base in (os.path.dirname(includer), "src", "."):
+    for base in (os.path.dirname(includer), "src", "tools", "."):
         path = os.path.normpath(os.path.join(base, name))
         if os.path.isfile(os.path.join(root, path)):
             return path
@@ -68,11 +68,11 @@ def check_own(root, file, name):
     if target is None:
         return [f'{file}: includes "{name}", which is not in the project']
     rule = rule_of(file)
-    if file.startswith("src/core/rule/") and not target.startswith(("src/core/rule/", "src/core/endings.h")):
+    if file.startswith("src/core/strict/") and not target.startswith(("src/core/strict/", "src/core/endings.h")):
         return [f"{file}: the rule may not include {target}"]
-    is_read_by_java = file.startswith("src/core/java/") or JAVA_MAY_READ.fullmatch(file)
-    if is_read_by_java and target.startswith("src/core/rule/") and not JAVA_MAY_READ.fullmatch(target):
-        return [f"{file}: the Java releases may not depend on {target}; give src/core/java a type of its own"]
+    is_read_by_java = file.startswith("src/core/releases/") or JAVA_MAY_READ.fullmatch(file)
+    if is_read_by_java and target.startswith("src/core/strict/") and not JAVA_MAY_READ.fullmatch(target):
+        return [f"{file}: the Java releases may not depend on {target}; give src/core/releases a type of its own"]
     if INNERMOST.fullmatch(file) and not INNERMOST.fullmatch(target):
         return [f"{file}: an innermost header includes {target}"]
     if rule is not None and not target.startswith(tuple(f + "/" for f in rule[0])):

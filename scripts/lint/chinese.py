@@ -11,7 +11,7 @@ import re
 import tree
 
 SUFFIX = ".zh-CN.md"
-INCLUDE = re.compile(r"^\[[^\]]+\]\(([^)#]+)[^)]*\) <!-- table: (.+) -->$", re.MULTILINE)  # tools/site/hooks.py explains it
+INCLUDE = re.compile(r"^\[[^\]]+\]\(([^)#]+)[^)]*\) <!-- table: (.+) -->$", re.MULTILINE)  # scripts/site/hooks.py explains it
 FENCE = re.compile(r"^ *```.*?^ *```$", re.MULTILINE | re.DOTALL)
 COMMENT = re.compile(r"(?:^|\s+)(?:#|//) .*")
 CODE = re.compile(r"`[^`]+`")

@@ -12,7 +12,7 @@ PREFIXES = "ST|RT|QL|IX|SE|FT|DT|SL|VA|PR|DL"
 ID = re.compile(rf"\b(?:{PREFIXES})-\d+\b")
 REQUIREMENT = re.compile(rf"^- \*\*((?:{PREFIXES})-\d+)\*\*", re.MULTILINE)
 CITATION = re.compile(rf"\[((?:{PREFIXES})-\d+(?:, (?:{PREFIXES})-\d+)*)\]")
-CODE = ("src/", "model/", "proptests/", "fuzz/", "tests/", "bench/", "formal/proof/", "formal/strict/", "tools/")
+CODE = ("src/", "model/", "proptests/", "fuzz/", "tests/", "bench/", "formal/proof/", "formal/strict/", "tools/", "scripts/")
 TEXT = (".cpp", ".h", ".py", ".md", ".v", ".ml", ".txt", ".json", ".java")
 
 
@@ -20,7 +20,7 @@ def requirements(root):
     """Id -> file that defines it, and complaints about ids defined twice."""
     found, complaints = {}, []
     for file in tree.files(root):
-        if re.fullmatch(r"spec/[^/]+\.md", file):
+        if re.fullmatch(r"spec/.+\.md", file):
             for name in REQUIREMENT.findall(tree.text(root, file)):
                 if name in found:
                     complaints.append(f"{file}: {name} is defined in {found[name]} too")
@@ -33,8 +33,8 @@ def cited(content):
 
 
 def home_of(name):
-    """Where a requirement is implemented: the producer's in the producer, those of delivery in its check, the rule's in the core."""
-    return {"PR": "src/net/", "DL": "src/delivery/"}.get(name[:2], "src/core/")
+    """Where a requirement is implemented: the producer's in the producer, those of the check in the check, the rule's in the core."""
+    return {"PR": "src/producer/", "DL": "tools/check/"}.get(name[:2], "src/core/")
 
 
 def cited_by_vectors(content):

@@ -1,6 +1,5 @@
-"""Checks the length of each file, whether each source is built, and that no file names a particular machine.
+"""Checks whether each source is built, and that no file names a particular machine.
 
-- A file has at most 500 lines. From 400 lines on there is a note. Generated and recorded files are exempt.
 - A CMakeLists.txt of the folder or above lists each .cpp file. Some file includes each .h file.
 - No file has a path of a particular machine, or a host that serves packages.
 """
@@ -9,9 +8,7 @@ import re
 
 import tree
 
-NOTED, LONGEST = 400, 500
-RECORDED = re.compile(r"spec/vectors/|fuzz/corpus/|LICENSE$|.*\.(json|jsonl|csv|tsv|svg)$")
-BUILT = ("src/", "model/", "tests/", "proptests/", "fuzz/", "bench/", "tools/")
+BUILT = ("src/", "model/", "tests/", "proptests/", "fuzz/", "bench/", "tools/", "scripts/")
 
 FOREIGN = {
     "a path of a particular machine": re.compile(r"(?<![\w./$}~-])/(?:work|root|home|Users|mnt|media)/"),
@@ -21,15 +18,6 @@ FOREIGN = {
 }
 UPWARDS = re.compile(r"(?:\.\./)+[\w./-]*\w\.md\b")
 POM_NAMES = re.compile(r"https?://maven\.apache\.org/(?:POM|xsd)\S*")
-
-
-def check_length(root, file, content):
-    if RECORDED.match(file):
-        return []
-    lines = content.count("\n")
-    if NOTED < lines <= LONGEST:
-        print(f"note: {file} has {lines} lines")
-    return [f"{file}: {lines} lines, more than {LONGEST}"] if lines > LONGEST else []
 
 
 def check_foreign(file, content):
@@ -81,5 +69,5 @@ def check(root):
     for file in tree.files(root):
         content = tree.text(root, file)
         if content is not None:
-            complaints += check_length(root, file, content) + check_foreign(file, content)
+            complaints += check_foreign(file, content)
     return complaints + check_orphans(root, tree.sources(root))

@@ -1,4 +1,4 @@
-"""Checks the examples and the lists of words in spec/protocol.md.
+"""Checks the examples and the lists of words in spec/adapter.md.
 
 - Each block fenced as `session` is replayed. The sample port gets the `>` lines. It must answer with exactly the `<` lines, and end with exit
   code 0. An indented line belongs to the line above it.
@@ -13,7 +13,7 @@ import sys
 
 import tree
 
-PAGE, SCHEMA, PORT = "spec/protocol.md", "spec/vectors/schema.json", "ports/python/adapter.py"
+PAGE, SCHEMA, PORT = "spec/adapter.md", "spec/vectors/schema.json", "ports/python/adapter.py"
 SESSION = re.compile(r"^```session\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 TABLE = re.compile(r"^\| `(\w+)` \|[^\n]*\n\|---[^\n]*\n((?:\|[^\n]*\n)*)", re.MULTILINE)
 ENUMS = {"failure": "failure", "mode": "mode", "service": "service", "what": "what", "ending": "ending", "fault": "fault_kind"}
@@ -80,7 +80,7 @@ def words_of_the_schema(root):
 
 
 def parts_in_core(root):
-    settings = re.findall(r'"(\w+)"', INVALID_SETTING.search(tree.text(root, "src/core/choose.cpp"))[0])
+    settings = re.findall(r'"(\w+)"', INVALID_SETTING.search(tree.text(root, "src/core/executor/choose.cpp"))[0])
     return set(settings) | {part for file in tree.sources(root) if file.startswith("src/core/") for part in BAD_EVENT.findall(tree.text(root, file))}
 
 

@@ -1,5 +1,4 @@
 # Programs with a changed copy of the core, in which a switch turns on one change at a time.
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 file(GLOB_RECURSE core RELATIVE ${PROJECT_SOURCE_DIR}/src CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/src/core/*)
 
 # sidestep_changed_core(NAME RUNNER OUTPUT SCRIPT INPUT…): the program sidestep_NAME. SCRIPT makes the copy, and writes the file OUTPUT.

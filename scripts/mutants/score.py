@@ -63,7 +63,7 @@ def judge(mutants, results, reasons):
         if case and listed:
             wrong.append(f"{file}:{line}: {place}: {change}: is listed in {EQUIVALENT.name}, but the case {case!r} notices it; delete the line")
         if kind == "missed":
-            wrong.append(f"{file}:{line}: {place}: {change}: no vector notices it. In tools/vectors, add a case or move one to the new limit. If no client can notice the change, add the reason to {EQUIVALENT.name}")
+            wrong.append(f"{file}:{line}: {place}: {change}: no vector notices it. In scripts/vectors, add a case or move one to the new limit. If no client can notice the change, add the reason to {EQUIVALENT.name}")
     return counts, wrong + [f"{': '.join(key)}: is listed in {EQUIVALENT.name}, but the rule has no such operator, constant or statement; delete the line" for key in sorted(unused)]
 
 
@@ -87,7 +87,7 @@ def main(program, mutants, vectors, jobs, report):
     pathlib.Path(report).write_text("line\tplace\tchange\tnoticed by the case\trequirements\tnoticed by a property in\n" + "".join(rows), encoding="utf-8")
     print(f"Mutants noticed first by the vectors of each requirement ({report} lists them):")
     print("  " + "  ".join(f"{name} {count}" for name, count in sorted(requirements.items())))
-    print(f"\n{'src/core/rule':20} " + " ".join(f"{kind:>11}" for kind in KINDS) + "  by the properties alone")
+    print(f"\n{'src/core/strict':20} " + " ".join(f"{kind:>11}" for kind in KINDS) + "  by the properties alone")
     for shown in sorted({file for file, _ in counts}) + ["all"]:
         kinds = [sum(n for (file, of), n in counts.items() if of == kind and shown in (file, "all")) for kind in KINDS]
         alone = by_properties.total() if shown == "all" else by_properties[shown]

@@ -211,11 +211,11 @@ def main(source, target):
     source, target = pathlib.Path(source), pathlib.Path(target)
     shutil.copytree(source / "core", target / "core", dirs_exist_ok=True)
     mutants = []
-    for path in sorted((source / "core" / "rule").glob("*.h")):
+    for path in sorted((source / "core" / "strict").glob("*.h")):
         command = ["clang++-16", "-std=c++20", f"-I{source}", "-fsyntax-only", "-Xclang", "-ast-dump=json", "-x", "c++", "-Wno-pragma-once-outside-header"]
         tree = json.loads(subprocess.run([*command, path], check=True, capture_output=True).stdout)
         header = Switches(path, len(mutants) + 1, tree)
-        (target / "core" / "rule" / path.name).write_text(header.changed(), encoding="utf-8")
+        (target / "core" / "strict" / path.name).write_text(header.changed(), encoding="utf-8")
         mutants += header.mutants
     (target / "mutants.tsv").write_text("".join("\t".join(map(str, mutant)) + "\n" for mutant in mutants), encoding="utf-8")
 

@@ -6,10 +6,10 @@
 #include <iostream>
 #include <stdexcept>
 
-#include "check/json/json_document.h"
-#include "check/random/delete_parts.h"
+#include "support/json_document.h"
+#include "support/delete_parts.h"
 #include "proptests/stories.h"
-#include "tools/mutants/score/switches.h"
+#include "scripts/mutants/score/switches.h"
 
 namespace {
 
@@ -21,8 +21,8 @@ int planted_rule = 0;  ///< from 1; 0: the right rule
 
 const core::Revision& strict_rule() { return *core::find_revision("strict"); }
 
-bool breaks(const std::string& property, const check::Case& c) {
-  return proptests::finding_of(property, strict_rule(), c).kind == check::Finding::broken;
+bool breaks(const std::string& property, const conform::Case& c) {
+  return proptests::finding_of(property, strict_rule(), c).kind == conform::Finding::broken;
 }
 
 /// The number of the first story that breaks the property.
@@ -34,24 +34,24 @@ std::size_t first_story_against(const std::string& name, const std::string& prop
 }
 
 /// The proofs use these cases, too. So this also deletes single events.
-check::Case smallest_case(std::size_t story, const std::string& property) {
-  check::Case c = proptests::shrunk_case(proptests::fixed_story(story), property, strict_rule(), true);
+conform::Case smallest_case(std::size_t story, const std::string& property) {
+  conform::Case c = proptests::shrunk_case(proptests::fixed_story(story), property, strict_rule(), true);
   const auto still_break = [&](const std::vector<std::vector<core::Event>>& rests) {
     std::vector<bool> broken;
-    check::Case shorter = c;
+    conform::Case shorter = c;
     for (auto rest = rests.begin(); rest != rests.end() && (broken.empty() || !broken.back()); ++rest) {
       shorter.events = *rest;
       broken.push_back(breaks(property, shorter));
     }
     return broken;
   };
-  while (check::delete_parts(c.events, still_break, std::chrono::steady_clock::time_point::max())) {
+  while (support::delete_parts(c.events, still_break, std::chrono::steady_clock::time_point::max())) {
   }
   return proptests::cut_at_break(property, strict_rule(), c);
 }
 
 /// Whether the case breaks the property with the wrong rule, and not with the right one.
-bool tells_apart(const check::Case& c, const std::string& property) {
+bool tells_apart(const conform::Case& c, const std::string& property) {
   const int wrong = std::exchange(planted_rule, 0);
   const bool breaks_right_rule = breaks(property, c);
   planted_rule = wrong;
@@ -60,22 +60,22 @@ bool tells_apart(const check::Case& c, const std::string& property) {
 
 void catch_wrong_rules(const std::string& root, bool only_checks) {
   const std::string file = root + "/formal/counterexamples/properties/wrong-rules.json";
-  const std::vector<check::Case> saved = check::load_cases(file);
-  std::vector<check::Case> cases;
-  const boost::json::value rules = check::parse_document(check::read_file(root + "/tools/mutants/wrong_rules.json"));
+  const std::vector<conform::Case> saved = conform::load_cases(file);
+  std::vector<conform::Case> cases;
+  const boost::json::value rules = support::parse_document(support::read_file(root + "/scripts/mutants/wrong_rules.json"));
   for (const boost::json::value& rule : rules.as_array()) {
     ++planted_rule;
     const std::string name(rule.at("name").as_string()), property(rule.at("property").as_string());
     const std::size_t story = first_story_against(name, property);
     std::cout << name << " breaks " << property << " in story " << story + 1 << std::endl;
-    const auto known = std::ranges::find(saved, name, &check::Case::id);
+    const auto known = std::ranges::find(saved, name, &conform::Case::id);
     const bool is_saved = known != saved.end() && tells_apart(*known, property);
     if (!is_saved && only_checks) throw std::runtime_error("no saved case shows that " + name + " is wrong; run: ./dev update");
     cases.emplace_back(is_saved ? *known : smallest_case(story, property)).id = name;
     if (!tells_apart(cases.back(), property))
       throw std::runtime_error("the right rule breaks " + property + ", too; run: ./dev test proptests");
   }
-  if (!only_checks) check::save_cases(file, cases);
+  if (!only_checks) conform::save_cases(file, cases);
 }
 
 }  // namespace

@@ -14,12 +14,12 @@ def main(source, target):
     source, target = pathlib.Path(source), pathlib.Path(target)
     shutil.copytree(source / "core", target / "core", dirs_exist_ok=True)
     for number, rule in enumerate(json.loads(LIST.read_text(encoding="utf-8")), 1):
-        path = target / "core" / "rule" / rule["file"]
+        path = target / "core" / "strict" / rule["file"]
         text = path.read_text(encoding="utf-8")
         if text.count(rule["old"]) != 1:
             sys.exit(f"{LIST.name}: {rule['file']} must have the text of {rule['name']} exactly once; adapt `old` and `new` to the rule")
         switch = f"(mutants::on({number}) ? ({rule['new']}) : ({rule['old']}))"
-        path.write_text('#include "tools/mutants/score/switches.h"\n' + text.replace(rule["old"], switch), encoding="utf-8")
+        path.write_text('#include "scripts/mutants/score/switches.h"\n' + text.replace(rule["old"], switch), encoding="utf-8")
     (target / "planted").touch()
 
 

@@ -15,7 +15,7 @@ ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "../.."))
 WORK = os.path.join(ROOT, "build/compilers")
 PAGE = os.path.join(ROOT, "docs/producer.md")
 TABLE = re.compile(r"(?<=\n)\| compiler \| Boost \|\n\|---\|---\|\n(?:\|.*\n)*")
-NEEDED = ("CMakeLists.txt", "tools/cmake", "src", "tests/consumer")  # to build the library
+NEEDED = ("CMakeLists.txt", "scripts/cmake", "src", "tests/consumer")  # to build the library
 
 COMPILERS = [("GCC", version) for version in ("11", "12", "13", "14")] + [("Clang", version) for version in ("14", "16", "17", "18", "19")]
 BOOST = [f"1.{minor}" for minor in range(75, 92) if minor != 87]  # conda-forge has no 1.87

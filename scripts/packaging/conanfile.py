@@ -1,4 +1,4 @@
-"""The library as a Conan package: conan create tools/packaging --build missing. It was built with Debian's libraries, not with those of ConanCenter."""
+"""The library as a Conan package: conan create scripts/packaging --build missing. It was built with Debian's libraries, not with those of ConanCenter."""
 import os
 import re
 
@@ -24,7 +24,7 @@ class Sidestep(ConanFile):
         self.version = re.search(r"project\(sidestep VERSION (\S+)", load(self, os.path.join(self._root(), "CMakeLists.txt")))[1]
 
     def export_sources(self):
-        for pattern in ("CMakeLists.txt", "LICENSE", "tools/cmake/*", "src/*", "spec/vectors/*"):
+        for pattern in ("CMakeLists.txt", "LICENSE", "scripts/cmake/*", "src/*", "spec/vectors/*"):
             copy(self, pattern, self._root(), self.export_sources_folder)
 
     def layout(self):

@@ -89,7 +89,7 @@ def rate_of(scenario):
 
 def start_java(stack, release, cap, scenario, clusters):
     """Load.java describes its input and its output."""
-    java = start(stack, [os.path.join(results.ROOT, "tools/simulate/java_load.sh"), release])
+    java = start(stack, [os.path.join(results.ROOT, "scripts/simulator/java_load.sh"), release])
     producers = [f"{clusters[client].address} {client.mode} {client.switch} {cap}" for client in clusters
                  if (client.revision, client.cap) == (release, cap)]
     print(f"{rate_of(scenario)} {FROM - 1000} {END}", *producers * scenario["producers"], "", sep="\n", file=java.stdin, flush=True)

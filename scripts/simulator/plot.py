@@ -12,7 +12,7 @@ import subprocess
 import tempfile
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-SCENARIOS = os.path.join(HERE, "../../src/simulate/scenarios")
+SCENARIOS = os.path.join(HERE, "../../tools/simulator/scenarios")
 TITLES = {"strict": "sidestep (strict)", "kafka": "like Kafka", "envoy": "like Envoy"}
 
 

@@ -48,7 +48,7 @@ def translate_cell(cell, warn):
     for english, chinese in PHRASES.items():
         cell = re.sub(english, chinese, cell)
     if ENGLISH.search(cell):
-        warn(f"A Chinese table has English words: '{cell}'. Add them to tools/site/chinese_tables.py")
+        warn(f"A Chinese table has English words: '{cell}'. Add them to scripts/site/chinese_tables.py")
     return cell
 
 

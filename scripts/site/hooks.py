@@ -13,13 +13,13 @@ import sys
 from mkdocs.structure.files import File, Files
 
 ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "../.."))
-sys.path += [os.path.dirname(__file__), os.path.join(ROOT, "tests/house")]
+sys.path += [os.path.dirname(__file__), os.path.join(ROOT, "scripts/lint")]
 import chinese
 import chinese_tables
 import tree
 
 LOG = logging.getLogger("mkdocs.hooks")
-ASSETS = {"assets/site.css": "tools/site/site.css", "assets/mermaid.js": "build/site/package/dist/mermaid.min.js"}
+ASSETS = {"assets/site.css": "scripts/site/site.css", "assets/mermaid.js": "build/site/package/dist/mermaid.min.js"}
 FENCE = re.compile(r"^( *```[^\n]*\n.*?^ *```)$", re.MULTILINE | re.DOTALL)
 LINK = re.compile(r"(?<=\]\()(?!\w+:|#)([^)#\s]+)(#[^)\s]*)?(?=\))")
 ITEM = re.compile(r" *(?:[-*]|\d+\.) ")
@@ -27,7 +27,7 @@ ITEM = re.compile(r" *(?:[-*]|\d+\.) ")
 
 def on_files(files, config):
     def served(path):
-        # Otherwise spec/README.md and spec/index.md would both become spec/index.html.
+        # Only the first README is an index page.
         target = "index.html" if path == "README.md" else re.sub(r"\.md$", ".html", path)
         return File(path, ROOT, config.site_dir, use_directory_urls=False, dest_uri=target)
 
@@ -75,7 +75,7 @@ def on_page_markdown(markdown, page, config, files):
     path = page.file.src_uri
     parts = FENCE.split(chinese.INCLUDE.sub(lambda found: included_table(path, *found.groups()), markdown))
     parts[0::2] = [python_markdown(LINK.sub(lambda found: site_link(path, found, files, config.extra["repository"]), prose)) for prose in parts[0::2]]
-    parts[1::2] = [re.sub(r"^( *```\w*)[^\n]*", r"\1", block) for block in parts[1::2]]  # without the marks for tests/house/readme.py
+    parts[1::2] = [re.sub(r"^( *```\w*)[^\n]*", r"\1", block) for block in parts[1::2]]  # without the marks for scripts/lint/readme.py
     return "".join(parts)
 
 

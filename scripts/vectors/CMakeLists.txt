@@ -1,11 +1,10 @@
 # The program that writes spec/vectors/*.json, and the test that these files are up to date.
-find_package(CLI11 REQUIRED)
 add_compile_options(-O0)  # the cases take longer to optimize than to run
 
 # Everything except the cases. The tests use it, too.
 add_library(sidestep_vector_files STATIC build.cpp evidence.cpp files.cpp ranges.cpp send_words.cpp)
 target_include_directories(sidestep_vector_files PUBLIC ${PROJECT_SOURCE_DIR})
-target_link_libraries(sidestep_vector_files PUBLIC sidestep::check PRIVATE sidestep_warnings)
+target_link_libraries(sidestep_vector_files PUBLIC sidestep::conform PRIVATE sidestep_warnings)
 
 add_executable(sidestep_vectors
   fault_table_cases.cpp
@@ -16,7 +15,7 @@ add_executable(sidestep_vectors
   report_cases.cpp
   report_fault_table_cases.cpp
   report_index_cases.cpp
-  report_lookup_cases.cpp
+  report_route_query_cases.cpp
   report_retry_cases.cpp
   report_route_cases.cpp
   report_selection_cases.cpp

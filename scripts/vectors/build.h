@@ -11,12 +11,12 @@
 #include <utility>
 #include <vector>
 
-#include "check/json/json_form.h"
-#include "core/rule/codes.h"
+#include "conform/json/json_form.h"
+#include "core/strict/codes.h"
 
 namespace sidestep::vectors {
 
-using check::Case;
+using conform::Case;
 using core::Event;
 using core::Millis;
 

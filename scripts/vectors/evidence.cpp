@@ -10,7 +10,7 @@ namespace {
 using core::Outcome;
 
 const std::vector<Outcome>* expected(const Draft& d, const std::string& revision) {
-  for (const check::Expectation& e : d.c.expect) {
+  for (const conform::Expectation& e : d.c.expect) {
     if (std::find(e.revisions.begin(), e.revisions.end(), revision) != e.revisions.end()) return &e.outcomes;
   }
   return nullptr;
@@ -76,7 +76,7 @@ void judge_defect(const Draft& d, const Defect& defect, std::vector<std::string>
   if (defect.shown_by.empty()) found.emplace_back("the list names no revision with the defect");
   if (defect.shown_by.contains("strict")) found.emplace_back("strict can't have a defect");
   if (expected(d, "strict") == nullptr) found.emplace_back("has no outcome of strict");
-  for (const check::Expectation& e : d.c.expect) {
+  for (const conform::Expectation& e : d.c.expect) {
     for (const std::string& revision : e.revisions) {
       const bool named = defect.shown_by.contains(revision);
       if (defect.shows(e.outcomes) == named) continue;

@@ -6,7 +6,7 @@
 #include <iterator>
 #include <sstream>
 
-#include "check/text.h"
+#include "support/text.h"
 
 namespace sidestep::vectors {
 
@@ -17,7 +17,7 @@ bool applies(const Draft& d, const core::Revision& revision) {
   return (d.revisions == For::strict) == (revision.name == "strict");
 }
 
-std::string text(const core::Outcome& outcome) { return boost::json::serialize(check::to_json(outcome)); }
+std::string text(const core::Outcome& outcome) { return boost::json::serialize(conform::to_json(outcome)); }
 
 /// The first difference between two lists of outcomes. Empty: none.
 std::string difference(const std::vector<core::Outcome>& left, const std::vector<core::Outcome>& right) {
@@ -43,7 +43,7 @@ std::vector<std::string> holding(const Case& c, const core::Revision& revision, 
 }
 
 bool is_held(const Case& c, const std::string& id) {
-  return std::ranges::any_of(c.expect, [&](const check::Expectation& e) { return std::ranges::count(e.requirements, id) > 0; });
+  return std::ranges::any_of(c.expect, [&](const conform::Expectation& e) { return std::ranges::count(e.requirements, id) > 0; });
 }
 
 /// Complaints about ids that are no requirement, or that hold for none of the revisions of the case.
@@ -59,8 +59,8 @@ std::vector<std::string> idle(const Case& c, const Ranges& ranges) {
   return complaints;
 }
 
-void put(Case& c, const core::Revision& revision, const check::Expectation& expectation) {
-  auto same = std::ranges::find_if(c.expect, [&](const check::Expectation& e) {
+void put(Case& c, const core::Revision& revision, const conform::Expectation& expectation) {
+  auto same = std::ranges::find_if(c.expect, [&](const conform::Expectation& e) {
     return e.outcomes == expectation.outcomes && e.requirements == expectation.requirements;
   });
   if (same == c.expect.end()) same = c.expect.insert(c.expect.end(), expectation);
@@ -69,8 +69,8 @@ void put(Case& c, const core::Revision& revision, const check::Expectation& expe
 
 /// The case with the expectations of strict alone, or with those of the Java revisions alone.
 Case part_of(Case c, bool strict) {
-  for (check::Expectation& e : c.expect) std::erase_if(e.revisions, [&](const std::string& name) { return (name == "strict") != strict; });
-  std::erase_if(c.expect, [](const check::Expectation& e) { return e.revisions.empty(); });
+  for (conform::Expectation& e : c.expect) std::erase_if(e.revisions, [&](const std::string& name) { return (name == "strict") != strict; });
+  std::erase_if(c.expect, [](const conform::Expectation& e) { return e.revisions.empty(); });
   std::erase_if(c.requirements, [&](const std::string& id) { return !is_held(c, id); });
   return c;
 }
@@ -93,7 +93,7 @@ std::string document(const std::vector<Case>& cases) {
   std::ostringstream out;
   out << "{\"version\":1,\"edition\":" << core::kStrictEdition << ",\"cases\":[\n";
   for (std::size_t i = 0; i < cases.size(); ++i) {
-    out << boost::json::serialize(check::to_json(cases[i], true)) << (i + 1 < cases.size() ? ",\n" : "\n");
+    out << boost::json::serialize(conform::to_json(cases[i], true)) << (i + 1 < cases.size() ? ",\n" : "\n");
   }
   out << "]}\n";
   return out.str();
@@ -111,12 +111,12 @@ std::vector<std::string> complete(Draft& d, const Ranges& ranges, const CaseRunn
   for (const core::Revision& revision : core::revisions()) {
     if (!applies(d, revision)) continue;
     const auto complain = [&](const std::string& what) {
-      complaints.push_back(check::join({d.c.id, ", ", std::string(revision.name), ": ", what}, ""));
+      complaints.push_back(support::join({d.c.id, ", ", std::string(revision.name), ": ", what}, ""));
     };
     Case played;
     played.settings = d.c.settings;
     played.events = revision.strict() && !d.strict_events.empty() ? d.strict_events : d.c.events;
-    const check::Expectation expectation{{}, runs.core(revision, played), holding(d.c, revision, ranges)};
+    const conform::Expectation expectation{{}, runs.core(revision, played), holding(d.c, revision, ranges)};
     const std::string in_model = difference(expectation.outcomes, runs.model(revision, played));
     if (!in_model.empty()) complain("core and model differ: " + in_model);
     const std::string by_hand = revision.strict() ? difference(expectation.outcomes, with_those_by_hand(expectation.outcomes, d)) : "";

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "build.h"
-#include "core/revision.h"
+#include "core/rule.h"
 #include "ranges.h"
 
 namespace sidestep::vectors {

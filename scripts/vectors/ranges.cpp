@@ -5,7 +5,7 @@
 #include <fstream>
 #include <regex>
 
-#include "core/revision.h"
+#include "core/rule.h"
 
 namespace sidestep::vectors {
 

@@ -1,4 +1,4 @@
-// Reads from spec/*.md for which revisions each requirement holds. The grammar: spec/revisions.md, "The range of a requirement".
+// Reads from spec/*.md for which revisions each requirement holds. The grammar: spec/releases/rows.md, "The range of a requirement".
 #pragma once
 
 #include <filesystem>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "build.h"
-#include "check/json/words.h"
+#include "conform/json/words.h"
 
 namespace sidestep::vectors {
 

@@ -10,7 +10,7 @@ namespace {
 
 template <class E>
 std::string word_of(E value) {
-  for (const auto& [enumerator, name] : check::kWords<E>) {
+  for (const auto& [enumerator, name] : conform::kWords<E>) {
     if (enumerator == value) return std::string(name);
   }
   return "?";
@@ -85,7 +85,7 @@ Draft story(const std::string& id, const std::string& why, std::vector<std::stri
 const std::vector<What>& whats() {
   static const std::vector<What> all = [] {
     std::vector<What> found;
-    for (const auto& entry : check::kWords<What>) found.push_back(entry.first);
+    for (const auto& entry : conform::kWords<What>) found.push_back(entry.first);
     return found;
   }();
   return all;

@@ -1,4 +1,4 @@
-// The fault table of `strict`, in the order of spec/strict-fault-table.md.
+// The fault table of `strict`, in the order of spec/strict/fault-table.md.
 #include "send_cases.h"
 #include "steps.h"
 

@@ -1,4 +1,4 @@
-// Sends in `strict` whose attempts get no answer in time, and what a send records in the fault table. Spec: spec/strict-send.md.
+// Sends in `strict` whose attempts get no answer in time, and what a send records in the fault table. Spec: spec/strict/send.md.
 #include "send_cases.h"
 #include "steps.h"
 

@@ -1,4 +1,4 @@
-// The selection of `strict`, in the order of spec/strict-selection.md.
+// The selection of `strict`, in the order of spec/strict/selection.md.
 #include <sstream>
 
 #include "send_cases.h"

@@ -1,4 +1,4 @@
-// Sends in `strict` that have one open attempt at a time, in the order of spec/strict-send.md.
+// Sends in `strict` that have one open attempt at a time, in the order of spec/strict/send.md.
 #include <tuple>
 
 #include "send_cases.h"

@@ -7,7 +7,7 @@
 #include <variant>
 #include <vector>
 
-#include "rule/terms.h"
+#include "strict/terms.h"
 
 namespace sidestep::core {
 

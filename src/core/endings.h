@@ -1,4 +1,4 @@
-// How a send ends, and the kinds of faults: the words in the outcomes of all revisions. Spec: spec/protocol.md.
+// How a send ends, and the kinds of faults: the words in the outcomes of all revisions. Spec: spec/adapter.md.
 #pragma once
 
 #include <cstdint>

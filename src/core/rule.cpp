@@ -1,11 +1,11 @@
-#include "core/revision.h"
+#include "core/rule.h"
 
 #include <algorithm>
 #include <array>
 
-#include "core/java/selection_rows.h"
-#include "core/java/send_rows.h"
-#include "core/java/validation_rows.h"
+#include "core/releases/selection_rows.h"
+#include "core/releases/send_rows.h"
+#include "core/releases/validation_rows.h"
 
 namespace sidestep::core {
 

@@ -1,13 +1,13 @@
-// The revisions. A Java revision is one row of each of three tables. Spec: spec/revisions.md.
+// The revisions. A Java revision is one row of each of three tables. Spec: spec/releases/rows.md.
 #pragma once
 
 #include <cstdint>
 #include <span>
 #include <string_view>
 
-#include "java/choices.h"
-#include "java/send_choices.h"
-#include "rule/validation_choices.h"
+#include "releases/choices.h"
+#include "releases/send_choices.h"
+#include "strict/validation_choices.h"
 
 namespace sidestep::core {
 

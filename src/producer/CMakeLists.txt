@@ -1,7 +1,6 @@
 # The networked producer. The core decides, this library does the networking with Boost.Asio.
-find_package(Threads REQUIRED)
 
-sidestep_library(net
+sidestep_library(producer
   client_instance.cpp
   detector.cpp
   io/address.cpp
@@ -20,7 +19,7 @@ sidestep_library(net
   routes/name_servers.cpp
   routes/routes.cpp
   routes/templates.cpp
-  rule.cpp
+  rule_runner.cpp
   secure/signer.cpp
   sends/gate.cpp
   sends/java.cpp
@@ -33,13 +32,16 @@ sidestep_library(net
   sends/words.cpp
   settings.cpp)
 if(SIDESTEP_TLS)
-  target_sources(sidestep_net PRIVATE secure/hmac.cpp secure/tls_context.cpp secure/tls_stream.cpp)
+  target_sources(sidestep_producer PRIVATE secure/hmac.cpp secure/tls_context.cpp secure/tls_stream.cpp)
   set_source_files_properties(secure/hmac.cpp secure/tls_context.cpp secure/tls_stream.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-  target_link_libraries(sidestep_net PRIVATE OpenSSL::SSL OpenSSL::Crypto)
+  target_link_libraries(sidestep_producer PRIVATE OpenSSL::SSL OpenSSL::Crypto)
 else()
-  target_sources(sidestep_net PRIVATE secure/without_openssl.cpp)
+  target_sources(sidestep_producer PRIVATE secure/without_openssl.cpp)
 endif()
-target_link_libraries(sidestep_net PUBLIC sidestep_core sidestep_wire Boost::headers Threads::Threads PRIVATE sidestep_json)
+target_link_libraries(sidestep_producer PUBLIC sidestep_core sidestep_protocol Boost::headers Threads::Threads)
+sidestep_public_headers(producer
+  call.h completion.h counters.h message.h message_ref.h producer.h result.h settings.h
+  io/address.h io/asio_environment.h io/environment.h io/log.h secure/credentials.h secure/tls.h)
 
 # Lets GCC inline the small steps of a send into each other, although the code is position-independent.
-target_compile_options(sidestep_net PRIVATE $<$<CXX_COMPILER_ID:GNU>:-fno-semantic-interposition>)
+target_compile_options(sidestep_producer PRIVATE $<$<CXX_COMPILER_ID:GNU>:-fno-semantic-interposition>)

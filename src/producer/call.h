@@ -7,7 +7,7 @@
 #include "message.h"
 #include "result.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 struct Call {
   std::vector<Message> messages;  ///< one message, or the messages of a batch
@@ -19,4 +19,4 @@ struct Call {
 /// Called exactly once.
 using SendCallback = std::function<void(SendResult&&)>;
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

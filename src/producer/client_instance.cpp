@@ -1,13 +1,13 @@
-#include "net/client_instance.h"
+#include "producer/client_instance.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "core/rule/retry.h"
-#include "json/printable.h"
-#include "net/sends/name_space.h"
+#include "core/strict/retry.h"
+#include "protocol/json/printable.h"
+#include "producer/sends/name_space.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 namespace {
 
@@ -21,7 +21,7 @@ Millis probe_timeout(const Settings& settings) {
   return core::strict_cap(core::Mode::sync, settings.retries, settings.attempt_cap, settings.timeout);
 }
 
-std::string client_id(const Settings& settings, const wire::ClientOrigin& origin) {
+std::string client_id(const Settings& settings, const protocol::ClientOrigin& origin) {
   std::string id;
   for (const std::uint8_t byte : origin.address) id += (id.empty() ? "" : ".") + std::to_string(byte);
   return id + "@" + settings.instance + "@" + std::to_string(origin.pid);
@@ -35,7 +35,7 @@ Settings normalized(Settings settings) {
 
 }  // namespace
 
-ClientInstance::ClientInstance(Environment& environment, Gate& gate, Settings settings, wire::ClientOrigin origin)
+ClientInstance::ClientInstance(Environment& environment, Gate& gate, Settings settings, protocol::ClientOrigin origin)
     : environment_(&environment),
       settings_(normalized(std::move(settings))),
       gate_(&gate),
@@ -137,7 +137,7 @@ void ClientInstance::unregister(const std::function<void()>& done) {
     if (--*remaining > 0) return;
     if (const auto waiting = weak.lock()) finish(waiting);  // otherwise this object may not exist any more
   };
-  wire::Command request = wire::to_command(wire::UnregisterRequest{client_id_, settings_.group});
+  protocol::Command request = protocol::to_command(protocol::UnregisterRequest{client_id_, settings_.group});
   for (const auto& connection : brokers) {
     request.opaque = connections_.next_opaque();
     connection->send(request, nullptr, {.done = count_answer});
@@ -145,4 +145,4 @@ void ClientInstance::unregister(const std::function<void()>& done) {
   unregister_timer_ = environment_->after(*remaining == 0 ? 0 : kUnregisterTimeout, [finish, callbacks] { finish(callbacks); });
 }
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

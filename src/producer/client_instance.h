@@ -7,17 +7,17 @@
 #include <string>
 #include <vector>
 
-#include "net/detector.h"
-#include "net/routes/name_servers.h"
-#include "net/sends/sends.h"
-#include "net/settings.h"
+#include "producer/detector.h"
+#include "producer/routes/name_servers.h"
+#include "producer/sends/sends.h"
+#include "producer/settings.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 class ClientInstance {
  public:
   /// `environment` and `gate` must outlive this object.
-  ClientInstance(Environment& environment, Gate& gate, Settings settings, wire::ClientOrigin origin);
+  ClientInstance(Environment& environment, Gate& gate, Settings settings, protocol::ClientOrigin origin);
   ClientInstance(const ClientInstance&) = delete;
   ClientInstance& operator=(const ClientInstance&) = delete;
 
@@ -67,4 +67,4 @@ class ClientInstance {
       shutdown_callbacks_;  ///< for the shutdown in progress; owned by its timer, because the callbacks may own this object
 };
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

@@ -21,7 +21,7 @@ template <class Handler, class Default>
 struct associated_executor;  // defined only if the user includes its header, as most headers of Asio do
 }
 
-namespace sidestep::net::completion {
+namespace sidestep::producer::completion {
 
 /// Whether this thread refuses a send inside async_send(). Asio promises that a handler with an executor never runs there. [PR-20]
 bool is_refusing();
@@ -128,4 +128,4 @@ std::function<Signature> once(Handler handler) {
   }
 }
 
-}  // namespace sidestep::net::completion
+}  // namespace sidestep::producer::completion

@@ -9,7 +9,7 @@
 
 #include "result.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 /// What a producer has done since it was created.
 struct Counters {
@@ -25,4 +25,4 @@ struct Counters {
   std::set<std::string> isolated{};                  ///< brokers that get no messages for now, updated once a second
 };
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

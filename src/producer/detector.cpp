@@ -1,11 +1,11 @@
-#include "net/detector.h"
+#include "producer/detector.h"
 
 #include <utility>
 
-#include "net/io/late_timer_grace.h"
-#include "wire/codes.h"
+#include "producer/io/late_timer_grace.h"
+#include "protocol/codes.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 struct Detector::Probe {
   Millis queued_at = 0;  ///< when the request was handed to the connection
@@ -16,7 +16,7 @@ struct Detector::Probe {
 };
 
 Detector::Detector(Environment& environment, Rule& rule, const Brokers& brokers, Connections& connections, Millis interval, Millis timeout,
-                   wire::Heartbeat heartbeat)
+                   protocol::Heartbeat heartbeat)
     : environment_(&environment),
       rule_(&rule),
       brokers_(&brokers),
@@ -75,16 +75,16 @@ void Detector::send_probe(const std::string& broker, const std::shared_ptr<Probe
   probe->connection = opened.connection;
   probe->queued_at = environment_->now();
   probe->opaque = connections_->next_opaque();
-  wire::Command command = wire::to_command(heartbeat_);
+  protocol::Command command = protocol::to_command(heartbeat_);
   command.opaque = probe->opaque;
   const auto body = std::make_shared<const std::string>(std::exchange(command.body, {}));
   RequestCallbacks request;
   request.done = [this, broker, weak = std::weak_ptr(probe)](const ResponseOrError& reply) {
     const auto pending = weak.lock();
     if (!pending) return;
-    const auto* answer = std::get_if<wire::Command>(&reply);
-    if (answer && answer->code == wire::to_int(wire::ResponseCode::go_away)) pending->connection->retire();
-    finish(broker, answer && answer->code == wire::to_int(wire::ResponseCode::success));
+    const auto* answer = std::get_if<protocol::Command>(&reply);
+    if (answer && answer->code == protocol::to_int(protocol::ResponseCode::go_away)) pending->connection->retire();
+    finish(broker, answer && answer->code == protocol::to_int(protocol::ResponseCode::success));
   };
   opened.connection->send(command, body, std::move(request));
 }
@@ -96,4 +96,4 @@ void Detector::finish(const std::string& broker, bool is_alive) {
   end_round();
 }
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

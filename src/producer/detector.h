@@ -6,19 +6,19 @@
 #include <string>
 #include <vector>
 
-#include "net/io/connections.h"
-#include "net/routes/brokers.h"
-#include "net/rule.h"
-#include "wire/requests.h"
+#include "producer/io/connections.h"
+#include "producer/routes/brokers.h"
+#include "producer/rule_runner.h"
+#include "protocol/requests.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 class Detector {
  public:
   /// The referenced objects must outlive the detector. `interval`: ms between two rounds; `timeout`: how long a probe waits for its answer,
   /// in ms; `heartbeat`: the request that a probe sends.
   Detector(Environment& environment, Rule& rule, const Brokers& brokers, Connections& connections, Millis interval, Millis timeout,
-           wire::Heartbeat heartbeat);
+           protocol::Heartbeat heartbeat);
 
   void start();
   void stop();
@@ -40,10 +40,10 @@ class Detector {
   const Brokers* brokers_;
   Connections* connections_;
   Millis interval_, timeout_;
-  wire::Heartbeat heartbeat_;
+  protocol::Heartbeat heartbeat_;
   std::unique_ptr<Timer> round_timer_;
   std::map<std::string, std::shared_ptr<Probe>> probes_;
   std::vector<std::string> alive_;  ///< the brokers that have answered in this round
 };
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

@@ -11,15 +11,15 @@
 #include <optional>
 #include <thread>
 
-#include "net/client_instance.h"
-#include "net/io/asio_environment.h"
-#include "net/io/forks.h"
-#include "net/io/origin.h"
-#include "net/producer.h"
-#include "net/secure/openssl.h"
-#include "net/sends/outcome.h"
+#include "producer/client_instance.h"
+#include "producer/io/asio_environment.h"
+#include "producer/io/forks.h"
+#include "producer/io/origin.h"
+#include "producer/producer.h"
+#include "producer/secure/openssl.h"
+#include "producer/sends/outcome.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 inline constexpr const char* kForkedMessage = "fork() does not copy the producer's thread; create a new producer in the child process";
 
@@ -286,11 +286,11 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
   std::string name_servers_ = settings_->name_servers;
   std::optional<std::shared_ptr<const TlsContext>> tls_;  ///< absent before start(); null without TLS
   std::atomic<bool> was_shut_down_{false}, has_ended_{false};
-  wire::ClientOrigin origin_;
+  protocol::ClientOrigin origin_;
   std::optional<ClientInstance> client_;  ///< always present; a shutdown replaces it
   std::vector<Drain> drains_;             ///< the shutdowns that wait for sends
   std::thread thread_;
   std::pair<std::shared_ptr<Impl>, Impl*> leaked_{};  ///< see leak(): this object, and the one that was leaked before
 };
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

@@ -1,10 +1,10 @@
-#include "net/message.h"
+#include "producer/message.h"
 
 #include <string_view>
 
-#include "core/world/utf16.h"
+#include "core/routes/utf16.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 Selector by_key(std::string_view key) { return KeySelector{std::string(key), static_cast<std::int32_t>(core::java_hash(key))}; }
 
@@ -14,4 +14,4 @@ std::size_t KeySelector::operator()(std::span<const core::QueueName> queues) con
   return static_cast<std::size_t>(remainder < 0 ? -remainder : remainder);
 }
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

@@ -10,9 +10,9 @@
 #include <vector>
 
 #include "../core/declarations.h"
-#include "../wire/properties.h"
+#include "../protocol/properties.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 struct Message {
   std::string topic;
@@ -24,7 +24,7 @@ struct Message {
   std::int64_t deliver_at = 0;      ///< the same as a time of day, in ms since 1970; set at most one of the three
   bool wait_stored = true;          ///< the broker answers only after flushing and replicating as configured
   std::int32_t flag = 0;            ///< free for the user
-  wire::Properties properties{};    ///< your own properties; names that RocketMQ itself uses are refused
+  protocol::Properties properties{};    ///< your own properties; names that RocketMQ itself uses are refused
 };
 
 /// Chooses a message queue: returns an index into `queues`, which is never empty. After any other index or an exception, the send ends with
@@ -52,4 +52,4 @@ struct SendOptions {
   operator OptionsRef() const;  ///< for async_send(); refers to this object
 };
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

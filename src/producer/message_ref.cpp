@@ -1,6 +1,6 @@
-#include "net/message_ref.h"
+#include "producer/message_ref.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 Message MessageRef::copy() const { return {topic, body, tags, keys, delay_level, delay, deliver_at, wait_stored, flag, properties}; }
 
@@ -12,4 +12,4 @@ SendOptions OptionsRef::copy() const { return {timeout, queue.copy(), selector};
 
 SendOptions::operator OptionsRef() const { return {timeout, queue ? QueueRef(*queue) : QueueRef(), selector}; }
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

@@ -14,7 +14,7 @@
 
 #include "message.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 template <class T>
 concept IsMessage = std::same_as<std::remove_cvref_t<T>, Message>;
@@ -33,7 +33,7 @@ struct MessageRef {
   std::int64_t deliver_at = 0;
   bool wait_stored = true;
   std::int32_t flag = 0;
-  const wire::Properties& properties = kEmpty<wire::Properties>;
+  const protocol::Properties& properties = kEmpty<protocol::Properties>;
 
   Message copy() const;
 };
@@ -63,4 +63,4 @@ struct OptionsRef {
   SendOptions copy() const;
 };
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

@@ -1,10 +1,10 @@
-#include "net/producer.h"
+#include "producer/producer.h"
 
 #include <stdexcept>
 
-#include "net/impl.h"
+#include "producer/impl.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 namespace {
 
@@ -141,4 +141,4 @@ SendResult Producer::wait_for(Call call) {
   }
 }
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

@@ -1,6 +1,6 @@
 // A RocketMQ producer: a small networked client that follows the rule `strict`, or on request that of a Java release.
 //
-//   sidestep::net::Producer producer({.name_servers = "127.0.0.1:9876"});
+//   sidestep::producer::Producer producer({.name_servers = "127.0.0.1:9876"});
 //   producer.start();
 //   const auto result = producer.send({.topic = "T", .body = "hello"});
 //
@@ -30,7 +30,7 @@ namespace boost::asio {
 class io_context;  // its header takes long to compile
 }
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 class Environment;
 struct Send;
@@ -148,4 +148,4 @@ class Producer {
   std::shared_ptr<Impl> impl_;
 };
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

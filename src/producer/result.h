@@ -8,7 +8,7 @@
 
 #include "../core/declarations.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 using core::Millis;
 
@@ -84,4 +84,4 @@ struct SendResult {
   bool ok() const { return !error; }
 };
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

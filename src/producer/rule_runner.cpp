@@ -1,9 +1,9 @@
-#include "net/rule.h"
+#include "producer/rule_runner.h"
 
 #include <algorithm>
 #include <utility>
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 namespace {
 
@@ -74,4 +74,4 @@ core::Outcome Rule::perform(const core::Event& event) {
   return outcome;
 }
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

@@ -11,7 +11,7 @@
 #include "io/environment.h"
 #include "settings.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 class Rule {
  public:
@@ -49,4 +49,4 @@ class Rule {
   std::set<std::string> strays_;
 };
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

@@ -1,12 +1,12 @@
-#include "net/settings.h"
+#include "producer/settings.h"
 
 #include "core/executor.h"
-#include "core/rule/send.h"
-#include "net/io/address.h"
-#include "net/secure/openssl.h"
-#include "wire/utf8.h"
+#include "core/strict/send.h"
+#include "producer/io/address.h"
+#include "producer/secure/openssl.h"
+#include "protocol/utf8.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 namespace {
 
@@ -22,7 +22,7 @@ void check_range(const char* name, std::int64_t value, std::int64_t min, std::in
 
 void check_name(const char* name, const std::string& text) {
   if (text.size() > kMaxNameLength) throw SettingsError(name, "must have at most " + std::to_string(kMaxNameLength) + " bytes");
-  if (!wire::is_utf8(text)) throw SettingsError(name, "must be valid UTF-8");
+  if (!protocol::is_utf8(text)) throw SettingsError(name, "must be valid UTF-8");
 }
 
 /// Both sides must have a port, or neither.
@@ -40,7 +40,7 @@ void check_credentials(const Credentials& credentials) {
   if (credentials.access_key.empty()) throw SettingsError("credentials.access_key", "must not be empty");
   if (credentials.secret_key.empty()) throw SettingsError("credentials.secret_key", "must not be empty");
   check_name("credentials.access_key", credentials.access_key);
-  if (!wire::is_utf8(credentials.security_token)) throw SettingsError("credentials.security_token", "must be valid UTF-8");
+  if (!protocol::is_utf8(credentials.security_token)) throw SettingsError("credentials.security_token", "must be valid UTF-8");
   hmac_sha1(credentials.secret_key, "");  // throws if this build cannot sign
 }
 
@@ -116,4 +116,4 @@ std::vector<Address> check(const Settings& settings) {
   return check_name_servers(settings.name_servers);
 }
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

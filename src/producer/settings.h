@@ -11,14 +11,14 @@
 #include <vector>
 
 #include "../core/declarations.h"
-#include "../wire/message_id.h"
+#include "../protocol/message_id.h"
 #include "io/address.h"
 #include "io/log.h"
 #include "message.h"
 #include "secure/credentials.h"
 #include "secure/tls.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 using core::Millis;
 
@@ -85,7 +85,7 @@ struct Settings {
   std::map<std::string, std::string> broker_addresses{};
 
   /// Identifies this process in message ids. If absent, the producer determines the values.
-  std::optional<wire::ClientOrigin> origin{};
+  std::optional<protocol::ClientOrigin> origin{};
 
   /// Your own check of each message before a send. Return what is wrong, or nullopt. An exception also refuses the message. The check runs
   /// on the caller's thread, or on a helper thread if the caller's thread also runs the producer. Several threads may call the check at the
@@ -108,4 +108,4 @@ bool map_broker_address(Settings& settings, const std::string& mapping);
 /// The part of the settings that the rule needs.
 core::Settings rule_settings(const Settings& settings);
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

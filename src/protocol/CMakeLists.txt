@@ -1,7 +1,6 @@
 # Reads and writes RocketMQ's wire format: frames, headers, requests, answers, route documents. No sockets, no clock.
-find_package(ZLIB REQUIRED)
 
-sidestep_library(wire
+sidestep_library(protocol
   answers.cpp
   batch.cpp
   binary_header.cpp
@@ -11,6 +10,9 @@ sidestep_library(wire
   frame.cpp
   heartbeat.cpp
   integer_keys.cpp
+  json/form.cpp
+  json/parse.cpp
+  json/printable.cpp
   json_header.cpp
   message_id.cpp
   other_protocols.cpp
@@ -20,6 +22,9 @@ sidestep_library(wire
   route_writer.cpp
   signature.cpp
   text.cpp)
-target_link_libraries(sidestep_wire
-  PUBLIC sidestep_core Boost::headers
-  PRIVATE sidestep_json ZLIB::ZLIB)
+target_link_libraries(sidestep_protocol
+  PUBLIC sidestep_core Boost::json
+  PRIVATE ZLIB::ZLIB)
+sidestep_public_headers(protocol
+  answers.h batch.h codes.h command.h compression.h decoder.h error.h frame.h message_id.h
+  properties.h requests.h route_document.h signature.h)

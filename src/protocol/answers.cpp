@@ -1,8 +1,8 @@
-#include "wire/answers.h"
+#include "protocol/answers.h"
 
-#include "wire/ext_reader.h"
+#include "protocol/ext_reader.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 namespace {
 
 Error refusal(const Command& answer) {
@@ -105,4 +105,4 @@ Command answer_to(const Command& request, const core::RouteData& route, IntegerK
   return command;
 }
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

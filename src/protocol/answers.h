@@ -14,7 +14,7 @@
 #include "error.h"
 #include "route_document.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 
 /// The broker stored the message. `status` shows how safely.
 struct SendAnswer {
@@ -44,4 +44,4 @@ Command answer_to(const Command& request, ResponseCode code, std::string remark 
 Command answer_to(const Command& request, const SendAnswer& answer);
 Command answer_to(const Command& request, const core::RouteData& route, IntegerKeys keys);
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

@@ -1,10 +1,10 @@
-#include "wire/batch.h"
+#include "protocol/batch.h"
 
 #include <limits>
 
-#include "wire/bytes.h"
+#include "protocol/bytes.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 namespace {
 
 std::string part_of(std::size_t number, const char* member) { return "messages[" + std::to_string(number) + "]." + member; }
@@ -67,4 +67,4 @@ Result<std::vector<BatchMessage>> read_batch(std::string_view body) {
   return messages;
 }
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

@@ -8,7 +8,7 @@
 
 #include "error.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 
 struct BatchMessage {
   std::int32_t flag = 0;  ///< free for the user
@@ -28,4 +28,4 @@ void append_to_batch(std::string& batch, std::int32_t flag, std::string_view bod
 /// Errors: `cut`, `surplus` and `out_of_range`. The error names the part: `messages[2].body`.
 Result<std::vector<BatchMessage>> read_batch(std::string_view body);
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

@@ -1,11 +1,11 @@
 #include <limits>
 
-#include "wire/bytes.h"
-#include "wire/header.h"
-#include "wire/header_fields.h"
-#include "wire/text.h"
+#include "protocol/bytes.h"
+#include "protocol/header.h"
+#include "protocol/header_fields.h"
+#include "protocol/text.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 namespace {
 
 std::string text(std::string_view bytes, const std::string& part) {
@@ -74,4 +74,4 @@ std::string write_binary_header(const Command& command) {
   return out + ext;
 }
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

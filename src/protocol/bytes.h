@@ -6,9 +6,9 @@
 #include <string>
 #include <string_view>
 
-#include "wire/failure.h"
+#include "protocol/failure.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 
 template <class Integer>
 Integer load_big_endian(const char* at) {
@@ -62,4 +62,4 @@ class ByteReader {
   std::string_view remaining_;
 };
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

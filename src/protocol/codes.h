@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 
 /// Requests that producers and their tools send, and requests that servers send to producers.
 enum class RequestCode : std::int32_t {
@@ -159,4 +159,4 @@ constexpr std::string_view name_in(const CodeName<Code> (&names)[n], Code code) 
 constexpr std::string_view name_of(RequestCode code) { return name_in(kRequestNames, code); }
 constexpr std::string_view name_of(ResponseCode code) { return name_in(kResponseNames, code); }
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 
 /// The format of a frame's header. The value is the frame's type byte.
 enum class HeaderForm : std::uint8_t { json = 0, binary = 1 };
@@ -46,4 +46,4 @@ struct AnswerFields {
   bool operator==(const AnswerFields&) const = default;
 };
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

@@ -1,4 +1,4 @@
-#include "wire/compression.h"
+#include "protocol/compression.h"
 
 #include <zlib.h>
 
@@ -6,9 +6,9 @@
 #include <memory>
 #include <new>
 
-#include "wire/failure.h"
+#include "protocol/failure.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 namespace {
 
 constexpr std::size_t kInitialBufferSize = 16384;
@@ -68,4 +68,4 @@ Result<std::string> decompress(std::string_view body, std::int32_t flags, std::s
   return attempt([&] { return original_body(body, flags, limit); });
 }
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

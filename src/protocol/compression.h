@@ -8,7 +8,7 @@
 
 #include "error.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 
 namespace sys_flag {
 inline constexpr std::int32_t kCompressed = 0x1;
@@ -27,4 +27,4 @@ Result<std::string> compress(std::string_view body, int level = 5);
 /// data; `cut`; `surplus`; `out_of_range` above the limit.
 Result<std::string> decompress(std::string_view body, std::int32_t flags, std::size_t limit);
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

@@ -1,14 +1,14 @@
-#include "wire/decoder.h"
+#include "protocol/decoder.h"
 
 #include <algorithm>
 #include <cstring>
 #include <utility>
 
-#include "wire/bytes.h"
-#include "wire/header.h"
-#include "wire/other_protocols.h"
+#include "protocol/bytes.h"
+#include "protocol/header.h"
+#include "protocol/other_protocols.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 namespace {
 
 constexpr std::size_t kFieldSize = 4;            // bytes of the frame's length, and of the field after it
@@ -93,4 +93,4 @@ void Decoder::consume(std::size_t size) {
   if (buffer_.size() > kMaxIdleBuffer) buffer_ = std::vector<char>();
 }
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

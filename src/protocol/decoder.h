@@ -11,7 +11,7 @@
 #include "error.h"
 #include "frame.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 
 /// Decodes the incoming bytes of one connection. Memory grows with the bytes that have arrived, not with the length that a frame announces.
 /// The decoder uses at most twice the limit plus one piece.
@@ -50,4 +50,4 @@ class Decoder {
   std::optional<Error> failed_;
 };
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

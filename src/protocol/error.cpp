@@ -1,8 +1,8 @@
-#include "wire/error.h"
+#include "protocol/error.h"
 
-#include "wire/codes.h"
+#include "protocol/codes.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 
 std::string_view word(ErrorKind kind) {
   switch (kind) {
@@ -29,4 +29,4 @@ std::string describe(const Error& error) {
   return error.text.empty() ? code : code + ": " + error.text;
 }
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

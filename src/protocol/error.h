@@ -8,7 +8,7 @@
 #include <utility>
 #include <variant>
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 
 enum class ErrorKind : std::uint8_t {
   frame_too_short,  ///< the frame's length leaves no room for a header
@@ -60,4 +60,4 @@ class [[nodiscard]] Result {
   std::variant<T, Error> value_;
 };
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

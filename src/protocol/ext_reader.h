@@ -6,11 +6,11 @@
 #include <string>
 #include <string_view>
 
-#include "wire/command.h"
-#include "wire/failure.h"
-#include "wire/text.h"
+#include "protocol/command.h"
+#include "protocol/failure.h"
+#include "protocol/text.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 
 class ExtReader {
  public:
@@ -47,4 +47,4 @@ class ExtReader {
   const ExtFields& ext_;
 };
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

@@ -6,9 +6,9 @@
 #include <string>
 #include <utility>
 
-#include "wire/error.h"
+#include "protocol/error.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 
 struct ErrorException : std::exception {
   explicit ErrorException(Error cause) : error(std::move(cause)) {}
@@ -30,4 +30,4 @@ auto attempt(Function&& function) -> Result<decltype(function())> {
   }
 }
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

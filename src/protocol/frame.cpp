@@ -1,10 +1,10 @@
-#include "wire/frame.h"
+#include "protocol/frame.h"
 
-#include "wire/bytes.h"
-#include "wire/header.h"
-#include "wire/text.h"
+#include "protocol/bytes.h"
+#include "protocol/header.h"
+#include "protocol/text.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 namespace {
 
 constexpr std::size_t kHeaderLimit = 0xFFFFFF;  // 24 bits
@@ -42,4 +42,4 @@ Result<std::string> encode(const Command& command, std::size_t limit) {
   return attempt([&] { return head(command, command.body.size(), limit) + command.body; });
 }
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

@@ -7,7 +7,7 @@
 #include "command.h"
 #include "error.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 
 /// The largest frame that servers accept, in bytes, including its length field.
 inline constexpr std::size_t kFrameLimit = 16777216;
@@ -20,4 +20,4 @@ Result<std::string> encode_head(const Command& command, std::size_t body_size, s
 /// Encodes the whole frame with its body. Errors: as encode_head().
 Result<std::string> encode(const Command& command, std::size_t limit = kFrameLimit);
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

@@ -6,9 +6,9 @@
 #include <string>
 #include <string_view>
 
-#include "wire/command.h"
+#include "protocol/command.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 
 /// Reads a header into a command without a body. Fails if a text is not valid UTF-8. `fields`: see Decoder::next().
 Command read_json_header(std::string_view bytes, AnswerFields* fields);
@@ -26,4 +26,4 @@ inline constexpr std::size_t kFramePrefix = 8;
 /// Fills in the first bytes of `head`, which goes on with the header. Fails with `frame_too_long`.
 void write_frame_prefix(std::string& head, HeaderForm form, std::size_t body_size, std::size_t limit);
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

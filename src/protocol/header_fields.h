@@ -4,9 +4,9 @@
 #include <cstdint>
 #include <string_view>
 
-#include "wire/command.h"
+#include "protocol/command.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 
 constexpr std::string_view name_of(Language language) {
   switch (language) {
@@ -51,4 +51,4 @@ inline void set_flag(Command& command, std::int32_t flag) {
   command.oneway = (flag & kOnewayFlag) != 0;
 }
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

@@ -2,11 +2,11 @@
 #include <boost/json/object.hpp>
 #include <boost/json/serialize.hpp>
 
-#include "wire/codes.h"
-#include "wire/json_body.h"
-#include "wire/requests.h"
+#include "protocol/codes.h"
+#include "protocol/json_body.h"
+#include "protocol/requests.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 namespace {
 
 struct ProducerData {
@@ -18,23 +18,23 @@ struct HeartbeatData {
 };
 
 }  // namespace
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol
 
 namespace sidestep {
 
 template <>
-struct Members<wire::ProducerData> {
+struct Members<protocol::ProducerData> {
   template <class V>
   static void list(V& v) {
-    v.required("groupName", &wire::ProducerData::group_name);
+    v.required("groupName", &protocol::ProducerData::group_name);
   }
 };
 template <>
-struct Members<wire::HeartbeatData> {
+struct Members<protocol::HeartbeatData> {
   template <class V>
   static void list(V& v) {
     v.required("clientID", [](auto& data) -> auto& { return data.request.client_id; });
-    v.optional("producerDataSet", &wire::HeartbeatData::producers);
+    v.optional("producerDataSet", &protocol::HeartbeatData::producers);
     v.optional("heartbeatFingerprint", [](auto& data) -> auto& { return data.request.fingerprint; });
     v.optional("withoutSub", [](auto& data) -> auto& { return data.request.without_sub; });
   }
@@ -42,7 +42,7 @@ struct Members<wire::HeartbeatData> {
 
 }  // namespace sidestep
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 
 Command to_command(const Heartbeat& request) {
   json::array groups;
@@ -63,4 +63,4 @@ Result<Heartbeat> read_heartbeat(const Command& command) {
   });
 }
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

@@ -1,8 +1,8 @@
-#include "wire/integer_keys.h"
+#include "protocol/integer_keys.h"
 
 #include <algorithm>
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 namespace {
 
 constexpr std::string_view kSpace = " \t\r\n";
@@ -45,4 +45,4 @@ std::string quote_integer_keys(std::string_view text) {
   return out;
 }
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

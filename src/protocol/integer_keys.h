@@ -4,9 +4,9 @@
 #include <string>
 #include <string_view>
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 
 /// Puts quotes around every member name that is a bare integer. Strings in the text stay unchanged, and invalid JSON stays invalid.
 std::string quote_integer_keys(std::string_view text);
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

@@ -1,12 +1,12 @@
-// Reads the JSON bodies of commands with src/json/form.h. Private to this library.
+// Reads the JSON bodies of commands with src/protocol/json/form.h. Private to this library.
 #pragma once
 
 #include <string_view>
 
-#include "json/form.h"
-#include "wire/error.h"
+#include "protocol/json/form.h"
+#include "protocol/error.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 
 /// Throws JsonError and ValueError.
 template <class T>
@@ -36,4 +36,4 @@ auto catch_json_errors(Read read) -> Result<decltype(read())> {
   }
 }
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

@@ -6,12 +6,12 @@
 #include <limits>
 #include <utility>
 
-#include "json/parse.h"
-#include "wire/failure.h"
-#include "wire/header.h"
-#include "wire/header_fields.h"
+#include "protocol/json/parse.h"
+#include "protocol/failure.h"
+#include "protocol/header.h"
+#include "protocol/header_fields.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 namespace {
 
 namespace json = boost::json;
@@ -214,4 +214,4 @@ std::string write_json_header(const Command& command) {
   return out;
 }
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

@@ -1,11 +1,11 @@
-#include "wire/message_id.h"
+#include "protocol/message_id.h"
 
 #include <boost/algorithm/hex.hpp>
 #include <chrono>
 
-#include "wire/bytes.h"
+#include "protocol/bytes.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 namespace {
 
 /// Milliseconds since the month began (UTC): at most 31 days, which fit into 32 bits.
@@ -36,4 +36,4 @@ Result<std::string> message_id(const ClientOrigin& origin, std::int64_t now, std
   return attempt([&] { return id(origin, now, counter); });
 }
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

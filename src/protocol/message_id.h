@@ -7,7 +7,7 @@
 
 #include "error.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 
 /// Distinguishes one producing process from all others.
 struct ClientOrigin {
@@ -21,4 +21,4 @@ struct ClientOrigin {
 /// after 65536 messages within one millisecond. Errors: `out_of_range` for an address of another length or a negative `now`.
 Result<std::string> message_id(const ClientOrigin& origin, std::int64_t now, std::uint16_t counter);
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

@@ -1,9 +1,9 @@
-#include "wire/other_protocols.h"
+#include "protocol/other_protocols.h"
 
 #include <algorithm>
 #include <array>
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 namespace {
 
 using namespace std::string_view_literals;
@@ -35,4 +35,4 @@ std::string other_protocol_hint(std::string_view first_bytes) {
   return found.empty() ? "" : "; the bytes look like " + std::string(found) + ": wrong port or protocol";
 }
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

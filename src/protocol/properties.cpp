@@ -1,8 +1,8 @@
-#include "wire/properties.h"
+#include "protocol/properties.h"
 
-#include "wire/failure.h"
+#include "protocol/failure.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 namespace {
 
 constexpr char kNameEnd = '\x01', kValueEnd = '\x02';
@@ -63,4 +63,4 @@ Result<Properties> read_properties(std::string_view text) {
   return attempt([&] { return read(text); });
 }
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

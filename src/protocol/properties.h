@@ -9,7 +9,7 @@
 
 #include "error.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 
 using Properties = std::map<std::string, std::string, std::less<>>;
 
@@ -38,4 +38,4 @@ void append_property(std::string& text, std::string_view name, std::string_view 
 /// Errors: `illegal` if an entry has no \x01, more than one, or an empty name. The error names the entry's index from 0: `properties[2]`.
 Result<Properties> read_properties(std::string_view text);
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

@@ -1,14 +1,14 @@
-#include "wire/requests.h"
+#include "protocol/requests.h"
 
 #include <algorithm>
 #include <charconv>
 
-#include "wire/codes.h"
-#include "wire/ext_reader.h"
-#include "wire/frame.h"
-#include "wire/header.h"
+#include "protocol/codes.h"
+#include "protocol/ext_reader.h"
+#include "protocol/frame.h"
+#include "protocol/header.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 namespace {
 
 std::string boolean(bool value) { return value ? "true" : "false"; }
@@ -183,4 +183,4 @@ Result<UpdateTopicRequest> read_update_topic_request(const Command& command) {
   return attempt([&] { return update_topic_request(ExtReader(command.ext)); });
 }
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

@@ -12,7 +12,7 @@
 #include "command.h"
 #include "error.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 
 /// One message, or a batch of messages as one body (batch.h). The core checks topic and size.
 struct SendRequest {
@@ -97,4 +97,4 @@ struct UpdateTopicRequest {
 Command to_command(const UpdateTopicRequest& request);
 Result<UpdateTopicRequest> read_update_topic_request(const Command& command);
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

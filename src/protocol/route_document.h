@@ -9,7 +9,7 @@
 #include "../core/event.h"
 #include "error.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 
 /// How broker ids are written: as quoted strings, which is valid JSON, or bare, as servers write them to old clients.
 enum class IntegerKeys : std::uint8_t { quoted, bare };
@@ -27,4 +27,4 @@ Result<core::RouteData> read_route(std::string_view document);
 
 std::string write_route(const core::RouteData& route, IntegerKeys keys = IntegerKeys::quoted);
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

@@ -1,12 +1,12 @@
 #include <algorithm>
 #include <new>
 
-#include "json/route_members.h"
-#include "wire/integer_keys.h"
-#include "wire/json_body.h"
-#include "wire/route_document.h"
+#include "protocol/json/route_members.h"
+#include "protocol/integer_keys.h"
+#include "protocol/json_body.h"
+#include "protocol/route_document.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 namespace {
 
 /// The order configuration begins each entry with the name of a broker: `a:4;b:4`.
@@ -33,4 +33,4 @@ Result<core::RouteData> read_route(std::string_view document) {
   }
 }
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

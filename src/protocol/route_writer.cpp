@@ -3,9 +3,9 @@
 #include <utility>
 #include <vector>
 
-#include "wire/route_document.h"
+#include "protocol/route_document.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 namespace {
 
 namespace json = boost::json;
@@ -93,4 +93,4 @@ std::string write_route(const core::RouteData& route, IntegerKeys keys) {
   return object(members);
 }
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

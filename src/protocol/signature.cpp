@@ -1,6 +1,6 @@
-#include "wire/signature.h"
+#include "protocol/signature.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 
 std::string signed_bytes(const ExtFields& ext, std::string_view body) {
   std::string bytes;
@@ -10,4 +10,4 @@ std::string signed_bytes(const ExtFields& ext, std::string_view body) {
   return bytes.append(body);
 }
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

@@ -6,7 +6,7 @@
 
 #include "command.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 
 /// Extension fields of a signed request.
 namespace access {
@@ -17,4 +17,4 @@ inline constexpr std::string_view kAccessKey = "AccessKey", kSecurityToken = "Se
 /// signature is the HMAC-SHA1 of these bytes in Base64, with the secret key as key. It does not depend on the header's form.
 std::string signed_bytes(const ExtFields& ext, std::string_view body);
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

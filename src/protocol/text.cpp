@@ -1,10 +1,10 @@
-#include "wire/text.h"
+#include "protocol/text.h"
 
 #include <boost/locale/utf.hpp>
 
-#include "wire/failure.h"
+#include "protocol/failure.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 
 bool is_utf8(std::string_view text) {
   unsigned char bits = 0;
@@ -21,4 +21,4 @@ void require_utf8(std::string_view text, std::string_view part, std::string_view
   if (!is_utf8(text)) fail(ErrorKind::not_utf8, std::string(part).append(member), "is not UTF-8");
 }
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

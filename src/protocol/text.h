@@ -7,9 +7,9 @@
 #include <string>
 #include <string_view>
 
-#include "wire/utf8.h"
+#include "protocol/utf8.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 
 /// Fails with `not_utf8` if `text` is not valid UTF-8. The error names `part`, followed by `member`.
 void require_utf8(std::string_view text, std::string_view part, std::string_view member = {});
@@ -23,4 +23,4 @@ std::optional<Integer> to_integer(std::string_view text) {
   return value;
 }
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

@@ -3,8 +3,8 @@
 
 #include <string_view>
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 
 bool is_utf8(std::string_view text);
 
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

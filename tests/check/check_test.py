@@ -22,7 +22,7 @@ sys.path.insert(0, os.path.join(HERE, "..", "check"))
 from running import ROOT, SIDESTEP, Scratch, content, eventually  # noqa: E402
 
 PRODUCER = sys.argv.pop(1)
-CASES = json.loads(content(os.path.join(ROOT, "src", "delivery", "cases.json")))
+CASES = json.loads(content(os.path.join(ROOT, "tools", "check", "cases.json")))
 STARTING = threading.Lock()
 TOO_BUSY = "the machine was too busy to judge"
 START, SEND = {"do": "start"}, {"do": "send", "count": 6, "expect": ["stored"]}
@@ -104,7 +104,7 @@ def client(*switches):
 
 
 def grpc_client(*switches):
-    return ["--", "/usr/bin/python3", "-B", os.path.join(HERE, "grpc_client.py"), *switches]  # Debian's Python has Debian's modules
+    return ["--", sys.executable, "-B", os.path.join(HERE, "grpc_client.py"), *switches]
 
 
 def only(*cases):
@@ -343,7 +343,7 @@ class Command(Checking):
                 self.expect_refused(words, *self.own_case(*steps), *client())
                 self.assertIn("own.json: ", self.err)
         self.expect_refused("id: needs 1 to 40 letters", *self.own_case(START, SEND, id="../outside"), *client())
-        self.expect_refused("none is not in spec/delivery.md", *self.own_case(START, SEND, requirement="none"), *client())
+        self.expect_refused("none is not in spec/check.md", *self.own_case(START, SEND, requirement="none"), *client())
         for words, text in ("add --profile", "{}"), ("have no case", "[]"), ("own.json", "[{"), ("another case has this id", json.dumps(CASES[:1] * 2)):
             self.expect_refused(words, "--cases", self.write("own.json", text), *client())
 

@@ -3,10 +3,10 @@
 #include <iostream>
 #include <sstream>
 
-#include <sidestep/net/producer.h>
+#include <sidestep/producer/producer.h>
 
 int main(int argc, char**) {
-  using namespace sidestep::net;
+  using namespace sidestep::producer;
   Producer producer({.name_servers = std::getenv("NAMESRV_ADDR")});
   producer.start();
   for (std::string line; std::getline(std::cin, line);) {

@@ -1,11 +1,11 @@
 // Whatever an adapter does, the run goes on: the faulty case gets the failure, and the other cases are judged.
-#include "check/adapter/adapter.h"
+#include "conform/adapter/adapter.h"
 
 #include <gtest/gtest.h>
 
 #include "fixtures.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
 using ResultKind = CaseResult::Kind;
@@ -167,4 +167,4 @@ TEST(Adapter, MissingCommandIsAnError) {
 }
 
 }  // namespace
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -1,11 +1,11 @@
 // Outcomes are compared member by member, as far as the adapter exposes them.
-#include "check/compare.h"
+#include "conform/compare.h"
 
 #include <gtest/gtest.h>
 
 #include "fixtures.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
 core::Snapshot state_with(std::int32_t cursor, std::int64_t latency, std::int32_t pick) {
@@ -60,4 +60,4 @@ TEST(Compare, ReturnsTheFirstDifference) {
 }
 
 }  // namespace
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

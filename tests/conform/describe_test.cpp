@@ -1,11 +1,11 @@
 // Every event and outcome of the vectors has a description.
-#include "check/report/describe.h"
+#include "conform/report/describe.h"
 
 #include <gtest/gtest.h>
 
-#include "check/json/vectors.h"
+#include "conform/json/vectors.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
 TEST(Describe, EveryEventAndOutcomeOfEveryVector) {
@@ -28,4 +28,4 @@ TEST(Describe, RouteWithoutDataOrFailure) {
 }
 
 }  // namespace
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -1,5 +1,5 @@
 // An explanation names the requirement of each probe and the first event at which revisions differ.
-#include "check/report/explain.h"
+#include "conform/report/explain.h"
 
 #include <gtest/gtest.h>
 
@@ -8,7 +8,7 @@
 
 #include "fixtures.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
 TEST(Explain, ShowsProbesOutcomesChangesAndTheFirstDifference) {
@@ -65,4 +65,4 @@ TEST(Explain, NamesTheRequirementOfEachProbe) {
 }
 
 }  // namespace
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

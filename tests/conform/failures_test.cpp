@@ -1,16 +1,16 @@
 // A report names the requirements that a client breaks, the worst for users first, and the Java releases that behave like the client.
-#include "check/report/failure_groups.h"
+#include "conform/report/failure_groups.h"
 
 #include <gtest/gtest.h>
 
 #include <fstream>
 #include <iterator>
 
-#include "check/report/report.h"
-#include "check/report/similar_releases.h"
+#include "conform/report/report.h"
+#include "conform/report/similar_releases.h"
 #include "fixtures.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
 const core::Outcome kQueueA = core::Chosen{{"a", 0}}, kQueueB = core::Chosen{{"b", 0}}, kOtherQueueA = core::Chosen{{"a", 1}},
@@ -118,4 +118,4 @@ TEST(Markdown, IsShortAndShowsTextAsItIs) {
 }
 
 }  // namespace
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -1,6 +1,6 @@
 #include "fixtures.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 AdapterOptions misbehaving(const std::string& way) {
   AdapterOptions options;
@@ -9,4 +9,4 @@ AdapterOptions misbehaving(const std::string& way) {
   return options;
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
-#include "check/adapter/adapter.h"
+#include "conform/adapter/adapter.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 /// A case of clock events.
 inline Case clock_case(const std::string& id, const std::vector<std::int64_t>& moments) {
@@ -48,4 +48,4 @@ inline core::RouteData route_of(const std::vector<std::string>& brokers, std::in
   return route;
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -1,14 +1,14 @@
 // Random cases are reproducible, well-formed and varied.
-#include "check/random/generate.h"
+#include "conform/random/generate.h"
 
 #include <gtest/gtest.h>
 
 #include <map>
 
-#include "check/json/words.h"
+#include "conform/json/words.h"
 #include "fixtures.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
 GenerateOptions generate_options(const char* revision) { return {core::find_revision(revision), hello_of({}).events, 30}; }
@@ -107,4 +107,4 @@ TEST(Generate, DistinguishesNeighbouringRevisions) {
 }
 
 }  // namespace
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

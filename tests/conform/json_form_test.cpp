@@ -1,5 +1,5 @@
 // Writing and reading JSON gives the same value, and errors name the faulty part.
-#include "check/json/json_form.h"
+#include "conform/json/json_form.h"
 
 #include <gtest/gtest.h>
 
@@ -7,11 +7,11 @@
 #include <boost/json/serialize.hpp>
 #include <fstream>
 
-#include "check/random/generate.h"
-#include "core/rule/codes.h"
+#include "conform/random/generate.h"
+#include "core/strict/codes.h"
 #include "fixtures.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
 namespace json = boost::json;
@@ -161,4 +161,4 @@ TEST(JsonForm, ErrorsInVectorFilesNameTheFile) {
 }
 
 }  // namespace
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

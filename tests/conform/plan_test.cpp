@@ -1,15 +1,15 @@
 // How a case is sent and judged depends on what the adapter declares.
-#include "check/plan.h"
+#include "conform/plan.h"
 
 #include <gtest/gtest.h>
 
 #include <set>
 
-#include "check/json/words.h"
+#include "conform/json/words.h"
 #include "core/executor.h"
 #include "fixtures.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
 core::SetRoute route_event(const std::vector<std::string>& brokers, std::int32_t queues) {
@@ -324,4 +324,4 @@ TEST(Plan, RandomStartSkipsCasesThatSetTheCursorLater) {
 }
 
 }  // namespace
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

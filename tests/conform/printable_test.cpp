@@ -1,14 +1,14 @@
 // Text from adapters and files is safe for terminals, XML and HTML.
-#include "json/printable.h"
+#include "protocol/json/printable.h"
 
 #include <gtest/gtest.h>
 
 #include <pugixml.hpp>
 
-#include "check/report/report.h"
+#include "conform/report/report.h"
 #include "fixtures.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
 using namespace std::string_view_literals;
@@ -78,4 +78,4 @@ TEST(Printable, ReportsAreWellFormedForAnyText) {
 }
 
 }  // namespace
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -1,16 +1,16 @@
 // The runner counts passed, failed and skipped cases, and checks the list of known failures.
-#include "check/runner.h"
+#include "conform/runner.h"
 
 #include <gtest/gtest.h>
 
 #include <fstream>
 #include <iterator>
 
-#include "check/report/failure_groups.h"
-#include "check/report/report.h"
+#include "conform/report/failure_groups.h"
+#include "conform/report/report.h"
 #include "fixtures.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
 CheckOptions options_for(const std::string& way) {
@@ -165,4 +165,4 @@ TEST(Report, JUnitAndHtmlHaveTheSameResults) {
 }
 
 }  // namespace
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -5,9 +5,9 @@
 #include <fstream>
 #include <iterator>
 
-#include "check/json/form_case.h"
+#include "conform/json/form_case.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
 using Names = std::set<std::string>;
@@ -142,4 +142,4 @@ TEST_F(Schema, Words) {
 }
 
 }  // namespace
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -1,14 +1,14 @@
 // Shrinking keeps the fault and removes the rest. A second revision takes the place of a planted fault.
-#include "check/random/shrink.h"
+#include "conform/random/shrink.h"
 
 #include <gtest/gtest.h>
 
 #include <boost/json/array.hpp>
 
-#include "check/random/generate.h"
+#include "conform/random/generate.h"
 #include "fixtures.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
 using std::chrono::steady_clock;
@@ -70,4 +70,4 @@ TEST(Shrink, SimplerValuesAreCloserToZeroOrShorter) {
 }
 
 }  // namespace
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

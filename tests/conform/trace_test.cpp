@@ -1,5 +1,5 @@
 // A written trace can be read again. Errors name the line.
-#include "check/json/trace.h"
+#include "conform/json/trace.h"
 
 #include <gtest/gtest.h>
 
@@ -9,7 +9,7 @@
 
 #include "core/executor.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
 /// A file of its own for each test.
@@ -89,4 +89,4 @@ TEST_F(Trace, ErrorsNameTheLine) {
 TEST_F(Trace, UnwritableFileIsAnError) { EXPECT_THROW(TraceWriter("/no/such/folder/file", "strict", {}), FormError); }
 
 }  // namespace
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

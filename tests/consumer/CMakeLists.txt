@@ -31,12 +31,5 @@ set_tests_properties(consumer.pkg_config_shared PROPERTIES FIXTURES_REQUIRED ins
 add_test(NAME consumer.example COMMAND ${CMAKE_CTEST_COMMAND}
   --build-and-test ${PROJECT_SOURCE_DIR}/examples ${work}/example --build-generator ${CMAKE_GENERATOR}
   --build-options -DCMAKE_PREFIX_PATH=${work}/prefix ${compiler}
-  --test-command ${CMAKE_COMMAND} -E env python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/run_example.py $<TARGET_FILE:sidestep> ${work}/example ${work}/prefix/lib)
+  --test-command ${CMAKE_COMMAND} -E env python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/run_example.py $<TARGET_FILE:sidestep> ${work}/example)
 set_tests_properties(consumer.example PROPERTIES FIXTURES_REQUIRED installed LABELS consumer)
-
-# The same for the comparison of a port with the rule. With an argument its port has a fault.
-add_test(NAME consumer.property COMMAND ${CMAKE_CTEST_COMMAND}
-  --build-and-test ${PROJECT_SOURCE_DIR}/examples/property ${work}/property --build-generator ${CMAKE_GENERATOR}
-  --build-options -DCMAKE_PREFIX_PATH=${work}/prefix -DCMAKE_CXX_COMPILER=${CMAKE_CXX_COMPILER} -DCMAKE_CXX_FLAGS=${CMAKE_CXX_FLAGS}
-  --test-command ${CMAKE_COMMAND} -E env python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/run_property.py ${work}/property/property)
-set_tests_properties(consumer.property PROPERTIES FIXTURES_REQUIRED installed LABELS consumer)

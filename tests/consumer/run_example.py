@@ -1,8 +1,8 @@
-"""Runs the examples against the embedded servers, and checks that they store all of their messages.
+"""Runs the examples against the test cluster, and checks that they store all of their messages.
 
-    run_example.py SIDESTEP FOLDER LIBRARIES
+    run_example.py SIDESTEP FOLDER
 
-FOLDER has the compiled examples, LIBRARIES has libsidestep.so for the example in Python.
+FOLDER has the compiled examples.
 """
 import os
 import re
@@ -11,27 +11,24 @@ import subprocess
 import sys
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path.append(os.path.join(HERE, "../interop"))
+sys.path.append(os.path.join(HERE, "../external/real_servers"))
 import service
 
 QUEUE = r"stored on [ab], queue \d\n"
 PRINTED = {"manual": QUEUE * 4 + r"stored on a, queue 0\n" + QUEUE * 3 + r"stored\n",  # its oneway send prints nothing
-           "send": r"(?:[ab]/\d after 1 attempt\(s\)\n){10}", "await": r"stored on [ab]\n",
-           "send.py": r"(?:[ab]/\d\n){10}"}
-STORED = 32 + 10000 + len(service.LINES)  # the manual also sends in bulk
-EXAMPLES = os.path.join(HERE, "../../examples")
+           "send": r"(?:[ab]/\d after 1 attempt\(s\)\n){10}", "await": r"stored on [ab]\n"}
+STORED = 22 + 10000 + len(service.LINES)  # the manual also sends in bulk
 
 
 def main():
-    sidestep, folder, libraries = sys.argv[1:]
+    sidestep, folder = sys.argv[1:]
     complaints = []
-    environment = dict(os.environ, LD_LIBRARY_PATH=libraries)
     with subprocess.Popen([sidestep, "serve", "--topic", "T", "--brokers", "2"], stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as servers:
         try:
             address = servers.stdout.readline().strip()
             for name, printed in PRINTED.items():
-                program = [sys.executable, "-B", os.path.join(EXAMPLES, name)] if name.endswith(".py") else [os.path.join(folder, name)]
-                done = subprocess.run([*program, address, "T"], capture_output=True, text=True, timeout=60, check=False, env=environment)
+                program = os.path.join(folder, name)
+                done = subprocess.run([program, address, "T"], capture_output=True, text=True, timeout=60, check=False)
                 if done.returncode != 0 or not re.fullmatch(printed, done.stdout):
                     complaints.append(f"the example {name} ended with code {done.returncode} and this output: {done.stdout}{done.stderr}")
             complaints += service.run(os.path.join(folder, "service"), address, "T", servers.send_signal)

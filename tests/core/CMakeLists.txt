@@ -1,6 +1,4 @@
 # Route, index, fault table, detector and selection, in the order of the specification; and the vectors against the core.
-find_package(GTest REQUIRED)
-include(GoogleTest)
 
 add_executable(core_tests
   constants_test.cpp
@@ -29,5 +27,5 @@ foreach(test vectors_test vectors_cover)
   target_compile_definitions(${test} PRIVATE
     SIDESTEP_VECTORS="${PROJECT_SOURCE_DIR}/spec/vectors"
     SIDESTEP_COUNTEREXAMPLES="${PROJECT_SOURCE_DIR}/formal/counterexamples")
-  target_link_libraries(${test} PRIVATE sidestep::check sidestep_model GTest::gtest_main sidestep_warnings)
+  target_link_libraries(${test} PRIVATE sidestep::conform sidestep_model GTest::gtest_main sidestep_warnings)
 endforeach()

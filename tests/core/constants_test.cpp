@@ -8,17 +8,17 @@
 #include <regex>
 #include <sstream>
 
-#include "core/java/fault_table.h"
-#include "core/java/send.h"
-#include "core/java/validation_rows.h"
-#include "core/revision.h"
-#include "core/rule/codes.h"
-#include "core/rule/fault_table.h"
-#include "core/rule/select.h"
-#include "core/rule/send.h"
-#include "core/rule/validate.h"
-#include "core/world/queue_list.h"
-#include "core/world/route.h"
+#include "core/releases/fault_table.h"
+#include "core/releases/send.h"
+#include "core/releases/validation_rows.h"
+#include "core/rule.h"
+#include "core/strict/codes.h"
+#include "core/strict/fault_table.h"
+#include "core/strict/select.h"
+#include "core/strict/send.h"
+#include "core/strict/validate.h"
+#include "core/routes/queue_list.h"
+#include "core/routes/route.h"
 
 namespace sidestep::core {
 namespace {

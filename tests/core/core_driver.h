@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "core/executor.h"
-#include "core/rule/codes.h"
+#include "core/strict/codes.h"
 
 namespace sidestep::core::test {
 

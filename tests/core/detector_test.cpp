@@ -1,4 +1,4 @@
-// spec/detector.md
+// spec/releases/detector.md
 #include "core_driver.h"
 
 namespace sidestep::core {

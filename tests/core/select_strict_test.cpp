@@ -1,7 +1,7 @@
-// What single vectors can't show of the selection of `strict`: all small turns, and shares. Spec: spec/strict-selection.md.
-#include "core/rule/select.h"
+// What single vectors can't show of the selection of `strict`: all small turns, and shares. Spec: spec/strict/selection.md.
+#include "core/strict/select.h"
 
-#include "core/world/turn_table.h"
+#include "core/executor/turn_table.h"
 #include "core_driver.h"
 
 namespace sidestep::core {

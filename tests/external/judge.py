@@ -1,6 +1,6 @@
 """Judges ports with `sidestep` and prints a table, one line for each port. Their reports go to build/report.
 
-    judge.py clients CASES   the published Java clients that tests/clients/java-selection/build.sh fetched, the two ports of strict, the ports with planted bugs
+    judge.py clients CASES   the published Java clients that tests/external/java-selection/build.sh fetched, the two ports of strict, the ports with planted bugs
     judge.py oracle CASES    the rules extracted from the proofs, in the role of every Java revision
 
 CASES is the number of random sequences that are compared after the vectors. Exit code 1: the result of a port is not the expected one.
@@ -43,7 +43,7 @@ def planted():
 
 def clients(cases):
     for version in (JAVA / "versions").read_text().split():
-        yield Port(f"java-{version}", version, cases, ["tests/clients/java-selection/run.sh", version], java=True)
+        yield Port(f"java-{version}", version, cases, ["tests/external/java-selection/run.sh", version], java=True)
     yield Port("sample-strict", "strict", cases, ["python3", "-B", "ports/python/adapter.py"])
     yield Port("java-strict", "strict", cases, ["ports/java/run.sh", "sidestep.Adapter"])
     for bug in planted():

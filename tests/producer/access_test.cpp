@@ -4,27 +4,27 @@
 
 #include <map>
 
-#include "net/secure/openssl.h"
-#include "net/secure/signer.h"
-#include "tests/net/sim_cluster.h"
-#include "wire/frame.h"
-#include "wire/signature.h"
+#include "producer/secure/openssl.h"
+#include "producer/secure/signer.h"
+#include "tests/producer/sim_cluster.h"
+#include "protocol/frame.h"
+#include "protocol/signature.h"
 
 namespace sidestep::test {
 namespace {
 
-using embedded::Reaction;
-using net::Credentials;
+using test_cluster::Reaction;
+using producer::Credentials;
 
 const Credentials kAccount{.access_key = "producer-1", .secret_key = "s3cret-key"};
 
-std::string signature_of(wire::Command request, std::string_view body, const Credentials& account = kAccount) {
-  net::Signer(account).sign(request, body);
+std::string signature_of(protocol::Command request, std::string_view body, const Credentials& account = kAccount) {
+  producer::Signer(account).sign(request, body);
   EXPECT_EQ(request.ext.at("AccessKey"), account.access_key);
   return request.ext.at("Signature");
 }
 
-wire::SendRequest java_send() {
+protocol::SendRequest java_send() {
   return {.group = "orders",
           .topic = "Greetings",
           .default_topic = "TBW102",
@@ -37,33 +37,33 @@ wire::SendRequest java_send() {
 // [PR-32]
 TEST(Access, SignaturesAreThoseOfTheJavaClient) {
   const std::string body = "hello \u4e16";
-  EXPECT_EQ(signature_of(wire::to_command(java_send()), body), "rc59BjfM5jEAHLnJfE3yYL9f+p8=");
+  EXPECT_EQ(signature_of(protocol::to_command(java_send()), body), "rc59BjfM5jEAHLnJfE3yYL9f+p8=");
   Credentials temporary = kAccount;
   temporary.security_token = "token-7";
-  EXPECT_EQ(signature_of(wire::to_command(java_send()), body, temporary), "ZoLMXWUXFMAfTVKyQZZjd5BJhMc=");
-  EXPECT_EQ(signature_of(wire::to_command(wire::UnregisterRequest{"10.0.0.1@DEFAULT@7", "orders"}), ""), "Ic6YcnhZMUu7L+IagXgvEejdee8=");
+  EXPECT_EQ(signature_of(protocol::to_command(java_send()), body, temporary), "ZoLMXWUXFMAfTVKyQZZjd5BJhMc=");
+  EXPECT_EQ(signature_of(protocol::to_command(protocol::UnregisterRequest{"10.0.0.1@DEFAULT@7", "orders"}), ""), "Ic6YcnhZMUu7L+IagXgvEejdee8=");
   EXPECT_EQ(signature_of({.code = kHeartbeat}, "{}"), "YaHekemal/fSZciKsXp0WNQnAE4=");
 }
 
 // [PR-32]
 TEST(Access, ASignedSendHasTheSameFieldsInBothForms) {
-  for (const auto form : {wire::HeaderForm::json, wire::HeaderForm::binary}) {
-    wire::Command command = wire::to_command(java_send());
+  for (const auto form : {protocol::HeaderForm::json, protocol::HeaderForm::binary}) {
+    protocol::Command command = protocol::to_command(java_send());
     command.form = form;
-    net::Signer(kAccount).sign(command, "");
-    wire::Decoder decoder;
-    decoder.feed(*wire::encode(command));
+    producer::Signer(kAccount).sign(command, "");
+    protocol::Decoder decoder;
+    decoder.feed(*protocol::encode(command));
     EXPECT_EQ((**decoder.next()).ext, command.ext);
   }
 }
 
 /// Counts the requests with a valid signature, by code. An invalid one fails the test.
 struct SignatureChecker {
-  Reaction operator()(const wire::Command& request) const {
+  Reaction operator()(const protocol::Command& request) const {
     const auto signature = request.ext.find("Signature");
     EXPECT_NE(signature, request.ext.end()) << "unsigned request " << request.code;
     if (signature == request.ext.end()) return {.kind = Reaction::Kind::refuse};
-    EXPECT_EQ(signature->second, net::hmac_sha1(kAccount.secret_key, wire::signed_bytes(request.ext, request.body))) << request.code;
+    EXPECT_EQ(signature->second, producer::hmac_sha1(kAccount.secret_key, protocol::signed_bytes(request.ext, request.body))) << request.code;
     ++(*counts)[request.code];
     return {};
   }
@@ -78,8 +78,8 @@ TEST(Access, EveryRequestIsSigned) {
   sim.broker(0).react(checker);
   sim.start({.credentials = kAccount});
   ASSERT_TRUE(sim.send({.topic = "T", .body = std::string(10000, 'x')}).ok()) << "compressed";
-  sim.producer->async_send_oneway({.topic = "T", .body = "x"}, {}, [](const net::SendResult&) {});
-  sim.producer->async_send_batch({{.topic = "T", .body = "x"}, {.topic = "T", .body = "y"}}, {}, [](const net::SendResult&) {});
+  sim.producer->async_send_oneway({.topic = "T", .body = "x"}, {}, [](const producer::SendResult&) {});
+  sim.producer->async_send_batch({{.topic = "T", .body = "x"}, {.topic = "T", .body = "y"}}, {}, [](const producer::SendResult&) {});
   sim.environment.run_for(2000);
   sim.producer->async_shutdown([] {});
   sim.environment.run_for(2000);
@@ -92,7 +92,7 @@ std::string error_text_for(const std::string& remark, std::optional<Credentials>
   SimCluster sim(1, 1);
   sim.start({.credentials = std::move(credentials)});
   sim.broker(0).react(
-      [remark](const wire::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .code = kSystemError, .remark = remark}; });
+      [remark](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .code = kSystemError, .remark = remark}; });
   return sim.send().error->text;
 }
 
@@ -114,13 +114,13 @@ TEST(Access, ARefusalNamesTheCause) {
 
 template <class T>
 concept Printable = requires(std::ostream& out, const T& value) { out << value; };
-static_assert(Printable<std::string> && !Printable<Credentials> && !Printable<net::Settings> && !Printable<net::Tls>,
+static_assert(Printable<std::string> && !Printable<Credentials> && !Printable<producer::Settings> && !Printable<producer::Tls>,
               "these have secrets, which might get into a log");
 
 std::string credentials_error(const Credentials& credentials) {
   try {
-    net::check({.name_servers = "a:1", .credentials = credentials});
-  } catch (const net::SettingsError& error) {
+    producer::check({.name_servers = "a:1", .credentials = credentials});
+  } catch (const producer::SettingsError& error) {
     return error.what();
   }
   return "valid";
@@ -140,7 +140,7 @@ TEST(Access, AServerThatQuotesTheTokenDoesNotRevealIt) {
   EXPECT_EQ(error_text_for("token hidden-2 has expired", account), "token *** has expired");
   SimCluster sim(1, 1);
   sim.start({.credentials = account});
-  sim.name_server.react([](const wire::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .remark = "bad token hidden-2"}; });
+  sim.name_server.react([](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .remark = "bad token hidden-2"}; });
   const std::string text = sim.send().error->text;
   EXPECT_NE(text.find("bad token ***"), std::string::npos) << text;
 }
@@ -150,7 +150,7 @@ TEST(Access, TheLogShowsNoSecret) {
   SimCluster sim(1, 1);
   sim.start({.credentials = Credentials{"me", "hidden-1", "hidden-2"}, .log = [&logged](const std::string& line) { logged += line; }});
   EXPECT_TRUE(sim.send().ok());
-  const auto refuse = [](const wire::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .remark = "check signature failed."}; };
+  const auto refuse = [](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .remark = "check signature failed."}; };
   sim.name_server.react(refuse);
   sim.broker(0).react(refuse);
   EXPECT_FALSE(sim.send().ok());

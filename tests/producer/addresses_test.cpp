@@ -1,17 +1,17 @@
 // Reads lists of name servers as users write them. Tests named Report_… reproduce public bug reports: spec/reports.md.
 #include <gtest/gtest.h>
 
-#include "net/settings.h"
+#include "producer/settings.h"
 
 namespace sidestep::test {
 namespace {
 
-using net::Address;
+using producer::Address;
 
 std::string list_error(const std::string& list) {
   try {
-    net::check_name_servers(list);
-  } catch (const net::SettingsError& error) {
+    producer::check_name_servers(list);
+  } catch (const producer::SettingsError& error) {
     EXPECT_EQ(error.part, "name_servers");
     return error.what();
   }
@@ -20,13 +20,13 @@ std::string list_error(const std::string& list) {
 
 TEST(NameServerList, AcceptsSemicolonsCommasSpacesAndEmptyEntries) {
   const std::vector<Address> expected = {{"a", 1}, {"10.0.0.1", 9876}, {"ns.example", 65535}};
-  EXPECT_EQ(net::parse_addresses("a:1;10.0.0.1:9876,ns.example:65535"), expected);
-  EXPECT_EQ(net::parse_addresses(" a:1 ;; 10.0.0.1:9876 ,,ns.example:65535;a:1;"), expected);
+  EXPECT_EQ(producer::parse_addresses("a:1;10.0.0.1:9876,ns.example:65535"), expected);
+  EXPECT_EQ(producer::parse_addresses(" a:1 ;; 10.0.0.1:9876 ,,ns.example:65535;a:1;"), expected);
 }
 
 TEST(NameServerList, AcceptsIpv6WithAndWithoutBrackets) {
-  EXPECT_EQ(net::parse_addresses("[::1]:9876;2001:db8::7:1234"), (std::vector<Address>{{"::1", 9876}, {"2001:db8::7", 1234}}));
-  EXPECT_EQ(net::text(Address{"::1", 9876}), "[::1]:9876");
+  EXPECT_EQ(producer::parse_addresses("[::1]:9876;2001:db8::7:1234"), (std::vector<Address>{{"::1", 9876}, {"2001:db8::7", 1234}}));
+  EXPECT_EQ(producer::text(Address{"::1", 9876}), "[::1]:9876");
 }
 
 TEST(NameServerList, ErrorsNameTheInvalidAddress) {

@@ -5,25 +5,25 @@
 #include <boost/asio/bind_cancellation_slot.hpp>
 #include <boost/asio/cancellation_signal.hpp>
 
-#include "tests/net/sim_cluster.h"
+#include "tests/producer/sim_cluster.h"
 
 namespace sidestep::test {
 namespace {
 
-using net::SendErrorKind;
-using net::SendResult;
+using producer::SendErrorKind;
+using producer::SendResult;
 
 /// Each of two brokers reads one request per ms. The other requests wait in its socket.
 struct SlowBrokers {
   std::vector<SendResult> results;
   SimCluster sim;
 
-  explicit SlowBrokers(net::Settings settings = {}) {
+  explicit SlowBrokers(producer::Settings settings = {}) {
     sim.publish("U", 2);
     for (const auto& broker : sim.brokers) {
-      broker->react([this, idle_at = std::make_shared<Millis>(0)](const wire::Command&) {
+      broker->react([this, idle_at = std::make_shared<Millis>(0)](const protocol::Command&) {
         *idle_at = std::max(*idle_at, sim.environment.now()) + 1;
-        return embedded::Reaction{.delay = *idle_at - sim.environment.now()};
+        return test_cluster::Reaction{.delay = *idle_at - sim.environment.now()};
       });
     }
     sim.start(std::move(settings));
@@ -31,7 +31,7 @@ struct SlowBrokers {
   auto collect() {
     return [this](SendResult result) { results.push_back(std::move(result)); };
   }
-  void send(int count, const net::SendOptions& options = {}) {
+  void send(int count, const producer::SendOptions& options = {}) {
     for (int i = 0; i < count; ++i) sim.producer->async_send({.topic = "T", .body = std::to_string(i)}, options, collect());
   }
   std::size_t successes() const { return static_cast<std::size_t>(std::ranges::count_if(results, &SendResult::ok)); }
@@ -102,7 +102,7 @@ TEST(Backlog, OtherTopicsBlockingSendsAndInvalidMessagesDoNotWait) {
 }
 
 TEST(Backlog, AOnewaySendMakesNoRoom) {
-  for (const net::SendOptions& options : {net::SendOptions{}, net::SendOptions{.queue = {{"a", 0}}}}) {
+  for (const producer::SendOptions& options : {producer::SendOptions{}, producer::SendOptions{.queue = {{"a", 0}}}}) {
     SlowBrokers fixture({.window = 10});
     fixture.send(9, options);
     fixture.sim.producer->async_send_oneway({.topic = "T", .body = "x"}, options, fixture.collect());
@@ -114,9 +114,9 @@ TEST(Backlog, AOnewaySendMakesNoRoom) {
 
 TEST(Backlog, KeepsTheOrderOfAKey) {
   SlowBrokers fixture({.window = 3});
-  fixture.send(50, {.selector = net::by_key("k")});
+  fixture.send(50, {.selector = producer::by_key("k")});
   fixture.sim.environment.run_for(10);
-  const SendResult last = fixture.sim.send_sync({.topic = "T", .body = "50"}, {.selector = net::by_key("k")});
+  const SendResult last = fixture.sim.send_sync({.topic = "T", .body = "50"}, {.selector = producer::by_key("k")});
   EXPECT_EQ(last.time.total, 41) << "the wait counts";
   const auto& stored = fixture.sim.broker(last.queue.broker == "a" ? 0 : 1).stored();
   ASSERT_EQ(stored.size(), 51U);

@@ -1,16 +1,16 @@
 // What happens between two attempts of a send: it pauses, or it waits for a fresh route.
 #include <gtest/gtest.h>
 
-#include "core/rule/retry.h"
-#include "tests/net/watched_cluster.h"
+#include "core/strict/retry.h"
+#include "tests/producer/watched_cluster.h"
 
 namespace sidestep::test {
 namespace {
 
 using core::What;
-using embedded::Reaction;
-using net::SendErrorKind;
-using net::SendResult;
+using test_cluster::Reaction;
+using producer::SendErrorKind;
+using producer::SendResult;
 
 Reaction busy() { return {.kind = Reaction::Kind::refuse, .code = kSystemBusy}; }
 
@@ -25,7 +25,7 @@ struct SingleBroker {
   }
   /// The broker is busy when the next `n` messages come.
   void answer_busy(int n) {
-    sim.broker(0).react([left = n](const wire::Command&) mutable { return left-- > 0 ? busy() : Reaction{}; });
+    sim.broker(0).react([left = n](const protocol::Command&) mutable { return left-- > 0 ? busy() : Reaction{}; });
   }
 };
 
@@ -75,9 +75,9 @@ TEST(BetweenAttempts, AnOpenAttemptEndsASendThatPausesOrWaitsForARoute) {
     sim.environment.set_draws({0});
     sim.start();
     sim.warm_up();
-    sim.broker(0).react([](const wire::Command&) { return Reaction{.delay = 1050}; });
+    sim.broker(0).react([](const protocol::Command&) { return Reaction{.delay = 1050}; });
     const std::int32_t code = pauses ? kFlowControl : kSystemError;
-    sim.broker(1).react([code](const wire::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .code = code}; });
+    sim.broker(1).react([code](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .code = code}; });
     sim.name_server.freeze(true);
     const SendResult result = sim.send();
     ASSERT_TRUE(result.ok()) << result.error->text;
@@ -94,8 +94,8 @@ TEST(BetweenAttempts, TheTextOfAnErrorIsThatOfItsAttempt) {
   sim.environment.set_draws({0});
   sim.start();
   sim.warm_up();
-  sim.broker(0).react([](const wire::Command&) { return Reaction{Reaction::Kind::refuse, 1200, kMessageIllegal, "final"}; });
-  sim.broker(1).react([](const wire::Command&) { return Reaction{Reaction::Kind::refuse, 500, kSystemBusy, "later"}; });
+  sim.broker(0).react([](const protocol::Command&) { return Reaction{Reaction::Kind::refuse, 1200, kMessageIllegal, "final"}; });
+  sim.broker(1).react([](const protocol::Command&) { return Reaction{Reaction::Kind::refuse, 500, kSystemBusy, "later"}; });
   const SendResult result = sim.send();
   EXPECT_EQ(result.time.total, 1500);
   EXPECT_EQ(result.error.value().code, kMessageIllegal);
@@ -105,13 +105,13 @@ TEST(BetweenAttempts, TheTextOfAnErrorIsThatOfItsAttempt) {
 // [PR-27]
 TEST(BetweenAttempts, ALookUpThatBeganEarlierIsNotFresh) {
   SimCluster sim(1, 1);
-  embedded::Broker master(sim.environment, "a", {"other-host", 10911});
+  test_cluster::Broker master(sim.environment, "a", {"other-host", 10911});
   sim.start();
   ASSERT_TRUE(sim.send().ok());
   sim.environment.set_latency(10);
   const Millis poll = sim.environment.now() + 30000;  // the name server answers it at poll + 10 with the old route
-  sim.environment.at(poll + 11, [&] { sim.name_server.set_route("T", embedded::make_route({{"a", master.address()}}, 1)); });
-  sim.broker(0).react([](const wire::Command&) { return busy(); });
+  sim.environment.at(poll + 11, [&] { sim.name_server.set_route("T", test_cluster::make_route({{"a", master.address()}}, 1)); });
+  sim.broker(0).react([](const protocol::Command&) { return busy(); });
   sim.environment.run_until(poll - 5);
   const SendResult result = sim.send();
   ASSERT_TRUE(result.ok());
@@ -139,7 +139,7 @@ TEST(BetweenAttempts, ManySendsCauseAtMostTenLookUpsASecond) {
 TEST(BetweenAttempts, ASlowNameServerLeavesTimeForFurtherAttempts) {
   SingleBroker fixture;
   fixture.answer_busy(1);
-  fixture.sim.name_server.react([](const wire::Command&) { return Reaction{.delay = 1550}; });  // the send pauses by then
+  fixture.sim.name_server.react([](const protocol::Command&) { return Reaction{.delay = 1550}; });  // the send pauses by then
   const SendResult result = fixture.sim.send();
   ASSERT_TRUE(result.ok());
   EXPECT_EQ(result.time.looking_up, 1500) << "half of the timeout";
@@ -149,9 +149,9 @@ TEST(BetweenAttempts, ASlowNameServerLeavesTimeForFurtherAttempts) {
 // [ST-30]
 TEST(BetweenAttempts, ARefusedConnectAsksForTheNewAddressDuringTheSend) {
   SingleBroker fixture;
-  embedded::Broker master(fixture.sim.environment, "a", {"other-host", 10911});
+  test_cluster::Broker master(fixture.sim.environment, "a", {"other-host", 10911});
   fixture.sim.broker(0).stop();
-  fixture.sim.name_server.set_route("T", embedded::make_route({{"a", master.address()}}, 1));
+  fixture.sim.name_server.set_route("T", test_cluster::make_route({{"a", master.address()}}, 1));
   const SendResult result = fixture.sim.send();
   ASSERT_TRUE(result.ok());
   EXPECT_EQ(master.stored().size(), 1U);

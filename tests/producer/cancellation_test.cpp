@@ -4,13 +4,13 @@
 #include <boost/asio/bind_cancellation_slot.hpp>
 #include <boost/asio/cancellation_signal.hpp>
 
-#include "tests/net/sim_cluster.h"
+#include "tests/producer/sim_cluster.h"
 
 namespace sidestep::test {
 namespace {
 
-using net::SendErrorKind;
-using net::SendResult;
+using producer::SendErrorKind;
+using producer::SendResult;
 
 struct TwoSends {
   boost::asio::cancellation_signal signal;
@@ -18,7 +18,7 @@ struct TwoSends {
   SimCluster sim;  // ends first, because its end completes the pending sends
 
   /// Starts two sends, and cancels one of them after 10 ms.
-  void run(net::OptionsRef options) {
+  void run(producer::OptionsRef options) {
     const auto store_in = [](std::optional<SendResult>& into) { return [&into](SendResult result) { into = std::move(result); }; };
     sim.producer->async_send({.topic = "T", .body = "x"}, options, boost::asio::bind_cancellation_slot(signal.slot(), store_in(ended)));
     sim.producer->async_send({.topic = "T", .body = "x"}, options, store_in(other));
@@ -45,7 +45,7 @@ TEST(Cancellation, EndsASendThatWaitsForItsSelector) {
   TwoSends fixture;
   fixture.sim.start();
   fixture.sim.name_server.freeze(true);
-  fixture.run({.selector = net::by_key("k")});
+  fixture.run({.selector = producer::by_key("k")});
   ASSERT_TRUE(fixture.ended);
   EXPECT_EQ(fixture.ended->error->text, "the caller cancelled the send; the message was not sent");
   EXPECT_FALSE(fixture.other);
@@ -55,9 +55,9 @@ TEST(Cancellation, EndsASendThatWaitsForItsSelector) {
 TEST(Cancellation, NoFunctionOfTheUserBeginsAfterItsSendHasEnded) {
   int calls = 0;
   SimCluster checking, selecting;
-  checking.start({.validate = [&calls](const net::Message&) { return ++calls, std::nullopt; }});
+  checking.start({.validate = [&calls](const producer::Message&) { return ++calls, std::nullopt; }});
   selecting.start();
-  const net::Selector selector = [&calls](std::span<const core::QueueName>) { return ++calls, std::size_t{0}; };
+  const producer::Selector selector = [&calls](std::span<const core::QueueName>) { return ++calls, std::size_t{0}; };
   for (SimCluster* sim : {&checking, &selecting}) {
     sim->environment.delay_helpers(5000);
     EXPECT_EQ(sim->send({.topic = "T", .body = "x"}, {.selector = selector}).error.value().kind, SendErrorKind::timed_out);

@@ -3,25 +3,25 @@
 
 #include <map>
 
-#include "tests/net/watched_cluster.h"
+#include "tests/producer/watched_cluster.h"
 
 namespace sidestep::test {
 namespace {
 
 using core::QueueName;
-using embedded::Reaction;
-using net::SendResult;
+using test_cluster::Reaction;
+using producer::SendResult;
 
 /// Refuses the first `n` messages with `code`. Serves all other requests.
-embedded::React refuses(std::int32_t code, int n = 1000) {
-  return [code, n, seen = 0](const wire::Command& request) mutable {
-    const bool serves = !wire::read_send_request(request) || ++seen > n;
+test_cluster::React refuses(std::int32_t code, int n = 1000) {
+  return [code, n, seen = 0](const protocol::Command& request) mutable {
+    const bool serves = !protocol::read_send_request(request) || ++seen > n;
     return Reaction{.kind = serves ? Reaction::Kind::serve : Reaction::Kind::refuse, .code = code};
   };
 }
 
 /// Starts `n` async sends at once, and returns how many messages were stored.
-int burst(SimCluster& sim, int n, const net::SendOptions& options = {}) {
+int burst(SimCluster& sim, int n, const producer::SendOptions& options = {}) {
   auto stored = std::make_shared<int>(0);
   for (int i = 0; i < n; ++i)
     sim.producer->async_send({.topic = "T", .body = "x"}, options, [stored](const SendResult& r) { *stored += r.ok() ? 1 : 0; });
@@ -40,12 +40,12 @@ SendResult send_oneway(SimCluster& sim) {
 TEST(ClusterEvents, ANewMasterGetsTheMessageThatTheOldOneRefuses) {
   for (const std::int32_t code : {kSystemBusy, kServiceNotAvailable}) {
     SimCluster sim(1, 1);
-    embedded::Broker master(sim.environment, "a", {"other-host", 10911});
+    test_cluster::Broker master(sim.environment, "a", {"other-host", 10911});
     sim.start();
     ASSERT_TRUE(sim.send().ok());
     sim.environment.run_for(1000);
     sim.broker(0).react(refuses(code));
-    sim.name_server.set_route("T", embedded::make_route({{"a", master.address()}}, 1));
+    sim.name_server.set_route("T", test_cluster::make_route({{"a", master.address()}}, 1));
     const SendResult result = sim.send();
     ASSERT_TRUE(result.ok()) << code;
     EXPECT_EQ(result.attempts.size(), 2U);
@@ -62,8 +62,8 @@ TEST(ClusterEvents, ATopicMayLoseQueues) {
       ASSERT_EQ(burst(sim, 5), 5);
       sim.publish("T", 2);
       for (const auto& broker : sim.brokers)
-        broker->react([code](const wire::Command& request) {
-          const auto message = wire::read_send_request(request);
+        broker->react([code](const protocol::Command& request) {
+          const auto message = protocol::read_send_request(request);
           const bool is_gone = message && message->queue_id >= 2;
           return Reaction{.kind = is_gone ? Reaction::Kind::refuse : Reaction::Kind::serve, .code = code};
         });
@@ -94,7 +94,7 @@ TEST(ClusterEvents, BrokersThatAnswerAfterTheCapStillStoreTheMessage) {
   SimCluster sim(3, 1);
   sim.start();
   sim.warm_up();
-  for (const auto& broker : sim.brokers) broker->react([](const wire::Command&) { return Reaction{.delay = 1200}; });
+  for (const auto& broker : sim.brokers) broker->react([](const protocol::Command&) { return Reaction{.delay = 1200}; });
   const SendResult result = sim.send();
   ASSERT_TRUE(result.ok()) << result.error->text;
   EXPECT_EQ(result.time.total, 1200);
@@ -113,8 +113,8 @@ TEST(ClusterEvents, ALateErrorDoesNotEndTheSend) {
     sim.environment.set_draws({0});
     sim.start();
     sim.warm_up();
-    sim.broker(0).react([kind](const wire::Command&) { return Reaction{.kind = kind, .delay = 1200, .code = kMessageIllegal}; });
-    sim.broker(1).react([](const wire::Command&) { return Reaction{.delay = 500}; });
+    sim.broker(0).react([kind](const protocol::Command&) { return Reaction{.kind = kind, .delay = 1200, .code = kMessageIllegal}; });
+    sim.broker(1).react([](const protocol::Command&) { return Reaction{.delay = 500}; });
     const SendResult result = sim.send();
     ASSERT_TRUE(result.ok()) << result.error->text;
     EXPECT_EQ(brokers_tried(result), "a b");
@@ -129,8 +129,8 @@ TEST(ClusterEvents, ALateStatusDoesNotEndASendThatWantsABetterOne) {
     sim.environment.set_draws({0});
     sim.start({.retry_not_ok = retry_not_ok});
     sim.warm_up();
-    sim.broker(0).react([](const wire::Command&) { return Reaction{.delay = 1200, .status = wire::ResponseCode::flush_disk_timeout}; });
-    sim.broker(1).react([](const wire::Command&) { return Reaction{.delay = 500}; });
+    sim.broker(0).react([](const protocol::Command&) { return Reaction{.delay = 1200, .status = protocol::ResponseCode::flush_disk_timeout}; });
+    sim.broker(1).react([](const protocol::Command&) { return Reaction{.delay = 500}; });
     const SendResult result = sim.send();
     ASSERT_TRUE(result.ok());
     EXPECT_EQ(result.queue.broker, retry_not_ok ? "b" : "a");
@@ -145,7 +145,7 @@ TEST(ClusterEvents, AFailedSendSaysWhetherTheMessageMayBeStored) {
   sim.start({.retries = 1, .async_retries = 1});
   for (const auto& broker : sim.brokers) broker->react(refuses(kSystemError));
   EXPECT_FALSE(sim.send().may_be_stored);
-  sim.broker(0).react([](const wire::Command&) { return Reaction{.kind = Reaction::Kind::silence}; });
+  sim.broker(0).react([](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::silence}; });
   const SendResult silent = sim.send();
   ASSERT_FALSE(silent.ok());
   EXPECT_TRUE(silent.may_be_stored);
@@ -179,7 +179,7 @@ TEST(ClusterEvents, ABrokerThatAsksForANewConnectionGetsTheMessageAgain) {
   ASSERT_EQ(burst(sim, 2), 2);
   for (const bool sync : {false, true}) {
     sim.broker(1).react(refuses(kGoAway, 1));
-    const net::SendOptions named{.queue = QueueName{"b", 1}};
+    const producer::SendOptions named{.queue = QueueName{"b", 1}};
     const SendResult result = sync ? sim.send_sync({.topic = "T", .body = "x"}, named) : sim.send({.topic = "T", .body = "x"}, named);
     ASSERT_TRUE(result.ok()) << sync;
     EXPECT_EQ(result.queue, (QueueName{"b", 1}));
@@ -264,7 +264,7 @@ TEST(ClusterEvents, ABurstUsesAllQueuesEvenly) {
   EXPECT_EQ(burst(sim, 80), 80);
   std::map<QueueName, int> shares;
   for (const auto& broker : sim.brokers)
-    for (const wire::SendRequest& request : broker->stored()) ++shares[{broker->name(), request.queue_id}];
+    for (const protocol::SendRequest& request : broker->stored()) ++shares[{broker->name(), request.queue_id}];
   EXPECT_EQ(shares.size(), 8U);
   for (const auto& [queue, count] : shares) EXPECT_EQ(count, 10) << queue.broker << "/" << queue.id;
 }

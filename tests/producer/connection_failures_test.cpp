@@ -3,15 +3,15 @@
 
 #include <set>
 
-#include "tests/net/watched_cluster.h"
+#include "tests/producer/watched_cluster.h"
 
 namespace sidestep::test {
 namespace {
 
 using core::What;
-using embedded::Reaction;
-using net::SendErrorKind;
-using net::SendResult;
+using test_cluster::Reaction;
+using producer::SendErrorKind;
+using producer::SendResult;
 
 TEST(ConnectionFailures, FirstSendOpensTheConnections) {
   WatchedCluster fixture;
@@ -24,8 +24,8 @@ TEST(ConnectionFailures, FirstSendOpensTheConnections) {
 
 TEST(ConnectionFailures, Report_3929_RetriesAtOnceIfTheConnectionCloses) {
   WatchedCluster fixture;
-  fixture.broker(0).react([](const wire::Command&) { return Reaction{.kind = Reaction::Kind::close, .delay = 20}; });
-  fixture.broker(1).react([](const wire::Command&) { return Reaction{.kind = Reaction::Kind::serve}; });
+  fixture.broker(0).react([](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::close, .delay = 20}; });
+  fixture.broker(1).react([](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::serve}; });
   int retried = 0;
   for (int i = 0; i < 2; ++i) {
     const SendResult result = fixture.send();
@@ -52,7 +52,7 @@ TEST(ConnectionFailures, Report_10289_DoesNotBlameABrokerThatClosesAnIdleConnect
   }
   // If the broker closes the used connection during a send, the attempt fails, but that still says nothing about the broker.
   fixture.broker(0).react(
-      [n = 0](const wire::Command&) mutable { return Reaction{.kind = n++ == 0 ? Reaction::Kind::close : Reaction::Kind::serve}; });
+      [n = 0](const protocol::Command&) mutable { return Reaction{.kind = n++ == 0 ? Reaction::Kind::close : Reaction::Kind::serve}; });
   int lost = 0;
   for (int i = 0; i < 4; ++i) {
     const SendResult result = fixture.send();
@@ -68,7 +68,7 @@ TEST(ConnectionFailures, ReconnectsToABrokerThatAskedItToGoAway) {
   WatchedCluster fixture;
   fixture.sim.warm_up();
   // The first request waits for its answer on the connection that the second one's answer retires.
-  fixture.broker(0).react([n = 0](const wire::Command&) mutable {
+  fixture.broker(0).react([n = 0](const protocol::Command&) mutable {
     ++n;
     if (n == 1) return Reaction{.delay = 50};
     if (n == 2) return Reaction{.kind = Reaction::Kind::refuse, .code = kGoAway};
@@ -95,8 +95,8 @@ TEST(ConnectionFailures, Report_85_ALateAnswerCountsForItsOwnAttempt) {
   WatchedCluster fixture;
   fixture.sim.warm_up();
   for (std::size_t i = 0; i < 2; ++i) {
-    fixture.broker(i).react([&ids](const wire::Command& request) {
-      if (embedded::is_send(request)) ids.push_back(request.opaque);
+    fixture.broker(i).react([&ids](const protocol::Command& request) {
+      if (test_cluster::is_send(request)) ids.push_back(request.opaque);
       return Reaction{.delay = ids.size() == 1 ? 1500 : 700};  // the first answer arrives during the second attempt
     });
   }
@@ -110,17 +110,17 @@ TEST(ConnectionFailures, Report_85_ALateAnswerCountsForItsOwnAttempt) {
 
 TEST(ConnectionFailures, Report_6784_ErrorNamesTheOtherProtocol) {
   SimEnvironment environment;
-  std::vector<std::unique_ptr<net::Stream>> streams;
-  const auto listener = environment.listen({"web", 80}, [&](std::unique_ptr<net::Stream> stream) {
+  std::vector<std::unique_ptr<producer::Stream>> streams;
+  const auto listener = environment.listen({"web", 80}, [&](std::unique_ptr<producer::Stream> stream) {
     stream->write({std::make_shared<const std::string>("HTTP/1.1 400 Bad Request\r\n\r\n")}, [](auto) {});
     streams.push_back(std::move(stream));
   });
-  embedded::NameServer names(environment, {"names", 9876});
-  names.set_route("T", embedded::make_route({{"a", {"web", 80}}}, 1));
-  net::Settings settings;
+  test_cluster::NameServer names(environment, {"names", 9876});
+  names.set_route("T", test_cluster::make_route({{"a", {"web", 80}}}, 1));
+  producer::Settings settings;
   settings.name_servers = "names:9876";
   settings.retries = 0;
-  net::Producer producer(environment, settings);
+  producer::Producer producer(environment, settings);
   producer.start();
   std::optional<SendResult> outcome;
   producer.async_send({.topic = "T", .body = "x"}, {}, [&outcome](SendResult r) { outcome = std::move(r); });
@@ -147,7 +147,7 @@ TEST(ConnectionFailures, Report_2240_ErrorNamesTheBrokerAndItsAddress) {
   }
   const SendResult silent = fixture.send();
   EXPECT_EQ(silent.error->kind, SendErrorKind::no_answer);
-  const net::AttemptRecord& newest = silent.attempts.back();
+  const producer::AttemptRecord& newest = silent.attempts.back();
   EXPECT_EQ(silent.error->text, "no answer within " + std::to_string(3000 - newest.started) + " ms: broker " + newest.queue.broker +
                                     " at host-" + newest.queue.broker + ":10911");
 }
@@ -159,7 +159,7 @@ TEST(ConnectionFailures, SendsHeartbeatsToBrokersInRoutesAndUnregistersAtTheEnd)
   fixture.sim.environment.run_for(61500);
   EXPECT_EQ(fixture.broker(0).heartbeats(), 3U);
   EXPECT_EQ(fixture.broker(1).heartbeats(), 3U);
-  fixture.sim.name_server.set_route("T", embedded::make_route({{"a", fixture.broker(0).address()}}, 1));
+  fixture.sim.name_server.set_route("T", test_cluster::make_route({{"a", fixture.broker(0).address()}}, 1));
   fixture.sim.environment.run_for(240000);
   EXPECT_GE(fixture.broker(0).heartbeats(), 10U);
   EXPECT_LE(fixture.broker(1).heartbeats(), 4U) << "no route names this broker any more";

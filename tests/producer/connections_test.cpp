@@ -4,21 +4,21 @@
 
 #include <set>
 
-#include "net/io/connections.h"
-#include "tests/net/sim_cluster.h"
-#include "wire/frame.h"
+#include "producer/io/connections.h"
+#include "tests/producer/sim_cluster.h"
+#include "protocol/frame.h"
 
 namespace sidestep::test {
 namespace {
 
-using embedded::Reaction;
-using net::ConnectionOrError;
-using net::Connections;
-using net::OpenConnection;
-using net::RequestError;
-using net::ResponseOrError;
+using test_cluster::Reaction;
+using producer::ConnectionOrError;
+using producer::Connections;
+using producer::OpenConnection;
+using producer::RequestError;
+using producer::ResponseOrError;
 
-wire::Command heartbeat() { return wire::to_command(wire::Heartbeat{"client", {"group"}}); }
+protocol::Command heartbeat() { return protocol::to_command(protocol::Heartbeat{"client", {"group"}}); }
 
 /// Connections to a single broker, without a producer.
 struct ConnectionsFixture {
@@ -37,7 +37,7 @@ struct ConnectionsFixture {
   void request(bool oneway = false) {
     connections.get(sim.broker(0).address(), [this, oneway](const ConnectionOrError& result) {
       if (!std::holds_alternative<OpenConnection>(result)) return;
-      wire::Command command = heartbeat();
+      protocol::Command command = heartbeat();
       command.opaque = connections.next_opaque();
       command.oneway = oneway;
       std::get<OpenConnection>(result).connection->send(
@@ -54,7 +54,7 @@ struct ConnectionsFixture {
 TEST(Connections, Report_1108_FiftyCallersShareOneConnect) {
   ConnectionsFixture fixture;
   fixture.sim.environment.set_latency(10);
-  std::set<net::Connection*> distinct;
+  std::set<producer::Connection*> distinct;
   int fresh = 0;
   for (int i = 0; i < 50; ++i) {
     fixture.connections.get(fixture.sim.broker(0).address(), [&](const ConnectionOrError& result) {
@@ -76,7 +76,7 @@ TEST(Connections, ReportsAFailedConnectToAllCallers) {
   int refused = 0;
   for (int i = 0; i < 3; ++i) {
     fixture.connections.get(fixture.sim.broker(0).address(), [&](const ConnectionOrError& result) {
-      refused += std::get<net::IoError>(result) == net::IoError::refused ? 1 : 0;
+      refused += std::get<producer::IoError>(result) == producer::IoError::refused ? 1 : 0;
     });
   }
   fixture.sim.environment.run_for(10);
@@ -123,7 +123,7 @@ TEST(Connections, Report_7111_LeavesNoRequestPending) {
       return step == IoStep::write ? IoFault{IoFault::Kind::failed} : IoFault{};
     })
                                 : SimEnvironment::FaultInjector{};
-    fixture.sim.broker(0).react([i](const wire::Command&) {
+    fixture.sim.broker(0).react([i](const protocol::Command&) {
       const auto kind = i % 5 == 2 ? Reaction::Kind::close : i % 5 == 3 ? Reaction::Kind::garbage : Reaction::Kind::serve;
       return Reaction{.kind = kind};
     });
@@ -169,7 +169,7 @@ TEST(Connections, ReportsAFailedWriteOnlyForItsOwnRequest) {
 
 TEST(Connections, Report_85_DropsALateAnswer) {
   ConnectionsFixture fixture;
-  fixture.sim.broker(0).react([](const wire::Command& request) { return Reaction{.delay = request.opaque == 1 ? 500 : 0}; });
+  fixture.sim.broker(0).react([](const protocol::Command& request) { return Reaction{.delay = request.opaque == 1 ? 500 : 0}; });
   fixture.request();
   fixture.sim.environment.run_for(100);
   fixture.connections.get(fixture.sim.broker(0).address(),
@@ -178,17 +178,17 @@ TEST(Connections, Report_85_DropsALateAnswer) {
   fixture.request();
   fixture.sim.environment.run_for(1000);
   ASSERT_EQ(fixture.replies.size(), 1U);
-  EXPECT_EQ(std::get<wire::Command>(fixture.replies[0]).opaque, 2);
+  EXPECT_EQ(std::get<protocol::Command>(fixture.replies[0]).opaque, 2);
 }
 
 /// A server that sends requests to its client. `connection` is the server's end of the connection, `connections` has the client's end.
 struct RequestingServer {
   explicit RequestingServer(SimEnvironment& environment)
       : listener(environment.listen({"broker", 1},
-                                    [this, &environment](std::unique_ptr<net::Stream> stream) {
+                                    [this, &environment](std::unique_ptr<producer::Stream> stream) {
                                       connection =
-                                          std::make_shared<net::Connection>(environment, Address{}, std::move(stream),
-                                                                            net::Connection::Callbacks{[](auto&) {}, [](auto&, auto&) {}});
+                                          std::make_shared<producer::Connection>(environment, Address{}, std::move(stream),
+                                                                            producer::Connection::Callbacks{[](auto&) {}, [](auto&, auto&) {}});
                                       connection->start();
                                     })),
         connections(environment, {}) {
@@ -196,8 +196,8 @@ struct RequestingServer {
     environment.run_for(10);
   }
 
-  std::shared_ptr<net::Connection> connection;
-  std::unique_ptr<net::Listener> listener;
+  std::shared_ptr<producer::Connection> connection;
+  std::unique_ptr<producer::Listener> listener;
   Connections connections;
 };
 
@@ -207,12 +207,12 @@ TEST(Connections, AnswersRequestsOfTheServer) {
   RequestingServer server(environment);
   std::vector<ResponseOrError> replies;
   for (const bool oneway : {false, true}) {
-    wire::Command request{.code = wire::to_int(wire::RequestCode::check_transaction_state), .opaque = oneway ? 2 : 1, .oneway = oneway};
+    protocol::Command request{.code = protocol::to_int(protocol::RequestCode::check_transaction_state), .opaque = oneway ? 2 : 1, .oneway = oneway};
     server.connection->send(request, nullptr, {{}, [&](ResponseOrError reply) { replies.push_back(std::move(reply)); }});
     environment.run_for(10);
   }
   ASSERT_EQ(replies.size(), 1U);
-  EXPECT_EQ(std::get<wire::Command>(replies[0]).code, kRequestCodeNotSupported);
+  EXPECT_EQ(std::get<protocol::Command>(replies[0]).code, kRequestCodeNotSupported);
   EXPECT_EQ(server.connections.open_addresses().size(), 1U);
 }
 
@@ -227,7 +227,7 @@ TEST(Connections, DoesNotSendARequestCancelledInTheQueue) {
   std::vector<std::int32_t> cancelled;
   fixture.connections.get(fixture.sim.broker(0).address(), [&](const ConnectionOrError& result) {
     for (int i = 0; i < 3; ++i) {
-      wire::Command command = heartbeat();
+      protocol::Command command = heartbeat();
       command.opaque = fixture.connections.next_opaque();
       cancelled.push_back(command.opaque);
       std::get<OpenConnection>(result).connection->send(
@@ -253,7 +253,7 @@ TEST(Connections, FreesCancelledRequestsAndSendsTheOthers) {
   fixture.connections.get(fixture.sim.broker(0).address(), [&](const ConnectionOrError& result) {
     const auto& connection = std::get<OpenConnection>(result).connection;
     for (int i = 0; i < 1000; ++i) {
-      wire::Command command = heartbeat();
+      protocol::Command command = heartbeat();
       command.opaque = fixture.connections.next_opaque();
       connection->send(command, body, {{}, [&answered](const ResponseOrError&) { ++answered; }});
       if (i % 10 != 0) connection->cancel(command.opaque);
@@ -274,13 +274,13 @@ TEST(Connections, AnswersTheServerEvenBehindManyOwnRequests) {
       [](IoStep step, std::size_t, const Address&) { return step == IoStep::write ? IoFault{IoFault::Kind::silence} : IoFault{}; });
   server.connections.get({"broker", 1}, [&](const ConnectionOrError& result) {
     for (int i = 0; i < 20000; ++i) {
-      wire::Command command = heartbeat();
+      protocol::Command command = heartbeat();
       command.opaque = server.connections.next_opaque();
       std::get<OpenConnection>(result).connection->send(command, nullptr, {{}, [&lost](const ResponseOrError&) { ++lost; }});
     }
   });
   environment.post([&] {
-    server.connection->send(wire::Command{.code = wire::to_int(wire::RequestCode::check_transaction_state), .opaque = 1}, nullptr, {});
+    server.connection->send(protocol::Command{.code = protocol::to_int(protocol::RequestCode::check_transaction_state), .opaque = 1}, nullptr, {});
   });
   environment.run_for(0);
   environment.run_for(10);
@@ -294,9 +294,9 @@ TEST(Connections, DoesNotConfuseItsAnswersWithRequestsOfTheSameId) {
   environment.inject([](IoStep step, std::size_t, const Address&) {
     return step == IoStep::write ? IoFault{IoFault::Kind::late, 1000} : IoFault{};
   });
-  wire::Command command = heartbeat();
+  protocol::Command command = heartbeat();
   command.opaque = server.connections.next_opaque();
-  server.connection->send(wire::Command{.code = wire::to_int(wire::RequestCode::check_transaction_state), .opaque = command.opaque},
+  server.connection->send(protocol::Command{.code = protocol::to_int(protocol::RequestCode::check_transaction_state), .opaque = command.opaque},
                           nullptr, {});
   environment.run_for(10);  // the client is writing its answer now
   Millis written = 0;
@@ -314,7 +314,7 @@ TEST(Connections, ReportsTheHandOverBeforeAnEarlyAnswer) {
   fixture.sim.environment.delay_written(50);
   std::string order;
   fixture.connections.get(fixture.sim.broker(0).address(), [&](const ConnectionOrError& result) {
-    wire::Command command = heartbeat();
+    protocol::Command command = heartbeat();
     command.opaque = fixture.connections.next_opaque();
     std::get<OpenConnection>(result).connection->send(
         command, nullptr, {[&order] { order += "handed "; }, [&order](const ResponseOrError&) { order += "answered "; }});
@@ -330,7 +330,7 @@ TEST(Connections, DisconnectsAServerThatNeverReadsTheAnswers) {
   environment.inject(
       [](IoStep step, std::size_t, const Address&) { return step == IoStep::write ? IoFault{IoFault::Kind::silence} : IoFault{}; });
   RequestingServer server(environment);
-  const wire::Command request{.code = wire::to_int(wire::RequestCode::check_transaction_state), .opaque = 1};
+  const protocol::Command request{.code = protocol::to_int(protocol::RequestCode::check_transaction_state), .opaque = 1};
   for (int i = 0; i < 1000; ++i) server.connection->send(request, nullptr, {});
   environment.run_for(10);
   EXPECT_EQ(server.connections.open_addresses().size(), 1U);
@@ -342,7 +342,7 @@ TEST(Connections, DisconnectsAServerThatNeverReadsTheAnswers) {
 TEST(Connections, TestServerClosesIfItsAnswerIsTooLarge) {
   ConnectionsFixture fixture;
   fixture.sim.broker(0).react(
-      [](const wire::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .remark = std::string(wire::kFrameLimit, 'x')}; });
+      [](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .remark = std::string(protocol::kFrameLimit, 'x')}; });
   fixture.request();
   EXPECT_TRUE(fixture.failed_with(0, RequestError::closed));
 }

@@ -1,14 +1,14 @@
 // The producer replaces and closes connections that went silent, and connections whose server asked the client to go away.
 #include <gtest/gtest.h>
 
-#include "tests/net/watched_cluster.h"
+#include "tests/producer/watched_cluster.h"
 
 namespace sidestep::test {
 namespace {
 
 using core::What;
-using embedded::Reaction;
-using net::SendErrorKind;
+using test_cluster::Reaction;
+using producer::SendErrorKind;
 
 /// Makes the next connection to `peer` silent: no data arrives on it, and no end of the connection either.
 SimEnvironment::FaultInjector silence_next_connection(const WatchedCluster& fixture, const Address& peer) {
@@ -25,7 +25,7 @@ TEST(DeadConnection, ToTheOnlyBrokerCostsOneAttempt) {
   fixture.faults = [first = true](IoStep step, std::size_t, const Address&) mutable {
     return step == IoStep::write && std::exchange(first, false) ? IoFault{IoFault::Kind::silence} : IoFault{};
   };
-  const net::SendResult result = fixture.send();
+  const producer::SendResult result = fixture.send();
   ASSERT_TRUE(result.ok());
   ASSERT_EQ(result.attempts.size(), 2U);
   EXPECT_EQ(result.attempts[0].what, What::closed_reused);
@@ -39,7 +39,7 @@ TEST(DeadConnection, ToTheOnlyBrokerCostsOneAttempt) {
 TEST(DeadConnection, ThatTakesBytesGetsNoFurtherRequests) {
   WatchedCluster fixture({}, 1, 1);
   fixture.faults = silence_next_connection(fixture, fixture.broker(0).address());
-  const net::SendResult result = fixture.send();
+  const producer::SendResult result = fixture.send();
   EXPECT_EQ(result.error.value().kind, SendErrorKind::no_answer);
   EXPECT_EQ(fixture.broker(0).count(), 1U) << "the answer might still have come";
   EXPECT_EQ(fixture.send().time.total, 0);
@@ -87,7 +87,7 @@ struct BadConnection {
     EXPECT_FALSE(fixture.shadow.state().items.at("a").reachable);
     fixture.broker(0).start();
     const Address to = fixture.broker(0).address();
-    fixture.broker(0).react([this, to, reaction, last = fixture.connects_to(to) + 1](const wire::Command&) {
+    fixture.broker(0).react([this, to, reaction, last = fixture.connects_to(to) + 1](const protocol::Command&) {
       if (fixture.connects_to(to) > last) return Reaction{};
       ++bad_requests;
       return reaction;
@@ -113,11 +113,11 @@ TEST(GoAway, SendsReconnectAfterAProbeWasToldToGoAway) {
 TEST(DeadConnection, IsNotAssumedWhileOtherRequestsAreAnswered) {
   WatchedCluster fixture({}, 1, 1);
   ASSERT_TRUE(fixture.send().ok());
-  fixture.broker(0).react([n = 0](const wire::Command& request) mutable {
+  fixture.broker(0).react([n = 0](const protocol::Command& request) mutable {
     const bool first = !request.oneway && n++ == 0;
     return Reaction{.kind = first ? Reaction::Kind::silence : Reaction::Kind::serve, .delay = 500};
   });
-  for (int i = 0; i < 2; ++i) fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {}, [](const net::SendResult&) {});
+  for (int i = 0; i < 2; ++i) fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {}, [](const producer::SendResult&) {});
   fixture.sim.environment.run_for(5000);
   EXPECT_EQ(fixture.connects_to(fixture.broker(0).address()), 1);
 }
@@ -134,7 +134,7 @@ TEST(DeadConnection, IsNotAssumedAfterAShortTimeout) {
 // [PR-8]
 TEST(GoAway, LeavesNoOldConnectionsOpen) {
   WatchedCluster fixture({}, 1, 1);
-  fixture.broker(0).react([](const wire::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .code = kGoAway}; });
+  fixture.broker(0).react([](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .code = kGoAway}; });
   std::size_t max_connections = 0;
   for (int i = 0; i < 1000; ++i) {
     EXPECT_EQ(fixture.send().error->code, kGoAway);
@@ -153,10 +153,10 @@ TEST(DeadConnection, AClientThatLeavesManyBytesUnreadIsDisconnected) {
   large.broker_datas->push_back({"b", {{{0, std::string(1000000, 'h')}}}});
   sim.name_server.set_route("T", large);
   std::string requests;
-  for (int i = 0; i < 60; ++i) requests += *wire::encode(wire::to_command(wire::RouteRequest{"T"}));
-  std::unique_ptr<net::Stream> stream;
+  for (int i = 0; i < 60; ++i) requests += *protocol::encode(protocol::to_command(protocol::RouteRequest{"T"}));
+  std::unique_ptr<producer::Stream> stream;
   const auto connecting = sim.environment.connect(sim.name_server.address(), nullptr, 1000, [&](auto result) {
-    stream = std::get<std::unique_ptr<net::Stream>>(std::move(result));
+    stream = std::get<std::unique_ptr<producer::Stream>>(std::move(result));
     stream->write({std::make_shared<const std::string>(requests)}, [](auto) {});
   });
   sim.environment.run_for(100);
@@ -169,12 +169,12 @@ TEST(DeadConnection, AClientThatLeavesManyBytesUnreadIsDisconnected) {
 TEST(DeadConnection, ThatBringsBytesButNoAnswerIsReplaced) {
   WatchedCluster fixture({}, 1, 1);
   // The first answer announces a megabyte. All later answers on that connection become a part of it.
-  fixture.broker(0).react([first = true](const wire::Command&) mutable {
+  fixture.broker(0).react([first = true](const protocol::Command&) mutable {
     return std::exchange(first, false) ? Reaction{.damage = [](std::string& frame) { frame[1] = 0x10; }} : Reaction{};
   });
   const auto stored = std::make_shared<int>(0);
   for (int i = 0; i < 100; ++i) {
-    fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {}, [stored](const net::SendResult& r) { *stored += r.ok() ? 1 : 0; });
+    fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {}, [stored](const producer::SendResult& r) { *stored += r.ok() ? 1 : 0; });
     fixture.sim.environment.run_for(50);
   }
   EXPECT_GE(*stored, 75) << "the limit of an attempt, and two steps of the check";
@@ -185,7 +185,7 @@ TEST(DeadConnection, IsFoundByHeartbeatsAndSoonerByOnewaySends) {
   for (const bool sends : {false, true}) {
     WatchedCluster fixture({}, 1, 1);
     fixture.faults = silence_next_connection(fixture, fixture.broker(0).address());
-    const auto send = [&] { fixture.sim.producer->async_send_oneway({.topic = "T", .body = "x"}, {}, [](const net::SendResult&) {}); };
+    const auto send = [&] { fixture.sim.producer->async_send_oneway({.topic = "T", .body = "x"}, {}, [](const producer::SendResult&) {}); };
     fixture.sim.environment.run_for(2000);
     fixture.broker(0).freeze(!sends);  // the check after the first oneway send finds a paused broker
     send();
@@ -201,7 +201,7 @@ TEST(DeadConnection, IsFoundByHeartbeatsAndSoonerByOnewaySends) {
 TEST(GoAway, EachRequestHasAVersionThatBrokersSendItTo) {
   SimCluster sim(1, 1);
   std::set<std::pair<std::int32_t, bool>> seen;  // code, and whether the version is above 5.3.1
-  sim.broker(0).react([&seen](const wire::Command& request) { return seen.emplace(request.code, request.version > 475), Reaction{}; });
+  sim.broker(0).react([&seen](const protocol::Command& request) { return seen.emplace(request.code, request.version > 475), Reaction{}; });
   sim.start();
   sim.warm_up();
   sim.environment.run_for(2000);

@@ -9,7 +9,7 @@
 #include <random>
 #include <vector>
 
-#include "tests/net/failing_steps.h"
+#include "tests/producer/failing_steps.h"
 
 namespace sidestep::test {
 namespace {

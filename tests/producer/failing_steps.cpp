@@ -1,4 +1,4 @@
-#include "tests/net/failing_steps.h"
+#include "tests/producer/failing_steps.h"
 
 #include <algorithm>
 
@@ -6,7 +6,7 @@ namespace sidestep::test {
 
 namespace {
 
-Call call(net::Message message, core::Mode mode = core::Mode::async, net::SendOptions options = {}) {
+Call call(producer::Message message, core::Mode mode = core::Mode::async, producer::SendOptions options = {}) {
   return {{std::move(message)}, false, mode, std::move(options)};
 }
 
@@ -43,10 +43,10 @@ const Script& plain() {
 
 const Script& varied() {
   static const Script script = [] {
-    net::SendOptions named, selected;
+    producer::SendOptions named, selected;
     named.queue = core::QueueName{"b", 0};
-    selected.selector = net::by_key("a key");
-    const net::Message message{.topic = "T", .body = "hello"};
+    selected.selector = producer::by_key("a key");
+    const producer::Message message{.topic = "T", .body = "hello"};
     return Script{{call({.topic = "new", .body = "hello"}),
                    {{message, message}, true, core::Mode::sync, {}},
                    call(message, core::Mode::async, named),
@@ -59,10 +59,10 @@ const Script& varied() {
 }
 
 /// The server refuses the next request with the code `go_away`.
-void ask_to_go_away(embedded::Server& server) {
-  server.react([asked = false](const wire::Command&) mutable {
+void ask_to_go_away(test_cluster::Server& server) {
+  server.react([asked = false](const protocol::Command&) mutable {
     const auto code = kGoAway;
-    return std::exchange(asked, true) ? embedded::Reaction{} : embedded::Reaction{.kind = embedded::Reaction::Kind::refuse, .code = code};
+    return std::exchange(asked, true) ? test_cluster::Reaction{} : test_cluster::Reaction{.kind = test_cluster::Reaction::Kind::refuse, .code = code};
   });
 }
 
@@ -83,9 +83,9 @@ const Script& eventful() {
 }
 
 FaultyRun::FaultyRun() : sim_(2, 1), second_(sim_.environment, {"names-2", 9876}) {
-  for (embedded::NameServer* server : {&sim_.name_server, &second_})
+  for (test_cluster::NameServer* server : {&sim_.name_server, &second_})
     for (const char* topic : {"T", "TBW102"})
-      server->set_route(topic, embedded::make_route({{"a", sim_.broker(0).address()}, {"b", sim_.broker(1).address()}}, 1));
+      server->set_route(topic, test_cluster::make_route({{"a", sim_.broker(0).address()}, {"b", sim_.broker(1).address()}}, 1));
   sim_.environment.set_latency(1);
 }
 
@@ -110,7 +110,7 @@ void FaultyRun::fail_at(const FaultsByStep& faults, bool timers) {
 
 RunResult FaultyRun::run(const Script& script) {
   SimEnvironment& environment = sim_.environment;
-  net::Settings settings;
+  producer::Settings settings;
   settings.watch = [this](const core::Event& event, const core::Outcome& outcome) { shadow_.step(event, outcome); };
   DirectClient client(environment, settings, {sim_.name_server.address(), second_.address()});
   report_.sends = script.calls.size();
@@ -119,7 +119,7 @@ RunResult FaultyRun::run(const Script& script) {
   for (std::size_t i = 0; i < script.calls.size(); ++i) {
     if (i == report_.expected_to_end) wait_until_idle(client);
     if (script.before_send) script.before_send(sim_, client, i);
-    client.send(net::Call(script.calls[i]), [this](SendResult result) {
+    client.send(producer::Call(script.calls[i]), [this](SendResult result) {
       ++report_.outcomes;
       report_.results.push_back(std::move(result));
     });
@@ -142,8 +142,8 @@ RunResult FaultyRun::run(const Script& script) {
 /// [ST-10]. So the fault of an isolated broker may be met even later, and isolate it once more.
 void FaultyRun::send_afterwards(DirectClient& client) {
   report_.recovered = sim_.environment.now();
-  const auto send = [this, &client](const net::SendCallback& done) {
-    client.send(net::Call(plain().calls[0]), done);
+  const auto send = [this, &client](const producer::SendCallback& done) {
+    client.send(producer::Call(plain().calls[0]), done);
     sim_.environment.run_for(kLongestSend + 1);
   };
   for (int i = 0; i < 4; ++i) send([](SendResult&&) {});

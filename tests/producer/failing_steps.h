@@ -8,14 +8,14 @@
 #include <string>
 #include <vector>
 
-#include "tests/net/direct_client.h"
-#include "tests/net/shadow.h"
-#include "tests/net/sim_cluster.h"
+#include "tests/producer/direct_client.h"
+#include "tests/producer/shadow.h"
+#include "tests/producer/sim_cluster.h"
 
 namespace sidestep::test {
 
-using net::Call;
-using net::SendResult;
+using producer::Call;
+using producer::SendResult;
 using Violations = std::vector<std::string>;
 
 /// The results of one run.
@@ -80,7 +80,7 @@ class FaultyRun {
   };
   std::map<Address, ConnectionState> connections_;  ///< the latest connection to each address
   SimCluster sim_;
-  embedded::NameServer second_;
+  test_cluster::NameServer second_;
 };
 
 /// Returns what is wrong with a run; empty if nothing is.

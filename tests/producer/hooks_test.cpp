@@ -7,14 +7,14 @@
 #include <future>
 #include <thread>
 
-#include "embedded/cluster.h"
-#include "net/io/asio_environment.h"
-#include "net/producer.h"
+#include "test_cluster/cluster.h"
+#include "producer/io/asio_environment.h"
+#include "producer/producer.h"
 
 namespace sidestep::test {
 namespace {
 
-using net::SendResult;
+using producer::SendResult;
 using namespace std::chrono_literals;
 
 /// User code that blocks until a second message was sent, at most 10 s.
@@ -30,18 +30,18 @@ struct BlockingHook {
 };
 
 struct SlowHookFixture {
-  embedded::Cluster servers{1};
+  test_cluster::Cluster servers{1};
   BlockingHook slow;
-  std::unique_ptr<net::Producer> producer;
+  std::unique_ptr<producer::Producer> producer;
 
   SlowHookFixture() {
-    servers.with([](embedded::Cluster& cluster) { cluster.publish("T", 1); });
-    net::Settings settings{.name_servers = servers.name_servers()};
-    settings.validate = [this](const net::Message& message) {
+    servers.with([](test_cluster::Cluster& cluster) { cluster.publish("T", 1); });
+    producer::Settings settings{.name_servers = servers.name_servers()};
+    settings.validate = [this](const producer::Message& message) {
       if (message.tags == "checked slowly") slow.block();
       return std::nullopt;
     };
-    producer = std::make_unique<net::Producer>(settings);
+    producer = std::make_unique<producer::Producer>(settings);
     producer->start();
   }
 
@@ -54,12 +54,12 @@ struct SlowHookFixture {
   }
 };
 
-constexpr net::Millis kLongTimeout = 60000;
+constexpr producer::Millis kLongTimeout = 60000;
 
 // [PR-43]
 TEST(Hooks, ASlowSelectorDelaysOnlyItsOwnMessage) {
   SlowHookFixture fixture;
-  const net::Selector selector = [&fixture](std::span<const core::QueueName>) {
+  const producer::Selector selector = [&fixture](std::span<const core::QueueName>) {
     fixture.slow.block();
     return std::size_t{0};
   };
@@ -70,14 +70,14 @@ TEST(Hooks, ASlowSelectorDelaysOnlyItsOwnMessage) {
 // [PR-43]
 TEST(Hooks, ASlowCheckDelaysOnlyItsOwnMessage) {
   SlowHookFixture fixture;
-  const net::Message first{.topic = "T", .body = "first", .tags = "checked slowly"};
+  const producer::Message first{.topic = "T", .body = "first", .tags = "checked slowly"};
   fixture.expect_no_delay(std::async(std::launch::async, [&] { return fixture.producer->send(first, {.timeout = kLongTimeout}); }));
 }
 
 // [PR-43]
 TEST(Hooks, ASlowCheckOfAMessageSentByACallbackDelaysOnlyThatMessage) {
   SlowHookFixture fixture;
-  const net::Message first{.topic = "T", .body = "first", .tags = "checked slowly"};
+  const producer::Message first{.topic = "T", .body = "first", .tags = "checked slowly"};
   std::promise<SendResult> outcome;
   std::promise<void> begun;
   fixture.producer->async_send({.topic = "T", .body = "x"}, {}, [&](const SendResult&) {
@@ -92,21 +92,21 @@ TEST(Hooks, ASlowCheckOfAMessageSentByACallbackDelaysOnlyThatMessage) {
 struct HangingHookFixture {
   std::promise<void> end;
   std::shared_future<void> over = end.get_future().share();
-  embedded::Cluster servers{1};
-  std::unique_ptr<net::Producer> producer;
+  test_cluster::Cluster servers{1};
+  std::unique_ptr<producer::Producer> producer;
 
   HangingHookFixture() {
-    servers.with([](embedded::Cluster& cluster) { cluster.publish("T", 1); });
-    net::Settings settings{.name_servers = servers.name_servers()};
-    settings.validate = [over = over](const net::Message& message) {
+    servers.with([](test_cluster::Cluster& cluster) { cluster.publish("T", 1); });
+    producer::Settings settings{.name_servers = servers.name_servers()};
+    settings.validate = [over = over](const producer::Message& message) {
       if (message.tags == "hangs") over.wait();
       return std::nullopt;
     };
-    producer = std::make_unique<net::Producer>(settings);
+    producer = std::make_unique<producer::Producer>(settings);
     producer->start();
   }
   /// Sends from a callback, so that the check hangs on a helper thread.
-  std::future<SendResult> send(net::Millis timeout, boost::asio::cancellation_slot slot = {}) {
+  std::future<SendResult> send(producer::Millis timeout, boost::asio::cancellation_slot slot = {}) {
     const auto begin = [&] {
       return producer->async_send({.topic = "T", .body = "x", .tags = "hangs"}, {.timeout = timeout},
                                   boost::asio::bind_cancellation_slot(slot, boost::asio::use_future));
@@ -124,11 +124,11 @@ TEST(Hooks, ASendEndsAtItsTimeoutEvenIfItsCheckHangs) {
   HangingHookFixture fixture;
   const SendResult result = fixture.send(50).get();
   ASSERT_FALSE(result.ok());
-  EXPECT_EQ(result.error->kind, net::SendErrorKind::timed_out);
+  EXPECT_EQ(result.error->kind, producer::SendErrorKind::timed_out);
   EXPECT_GE(result.time.total, 50);
   EXPECT_FALSE(result.may_be_stored);
   EXPECT_TRUE(fixture.producer->send({.topic = "T", .body = "x"}).ok());
-  fixture.servers.with([](embedded::Cluster& cluster) { EXPECT_EQ(cluster.broker(0).count(), 1U); });
+  fixture.servers.with([](test_cluster::Cluster& cluster) { EXPECT_EQ(cluster.broker(0).count(), 1U); });
 }
 
 // [PR-43]
@@ -139,7 +139,7 @@ TEST(Hooks, AnAsyncSendEndsAtItsTimeoutEvenIfItsCheckHangs) {
     fixture.producer->async_send({.topic = "T", .body = "x", .tags = "hangs"}, {.timeout = 50},
                                  [&outcome](SendResult result) { outcome.set_value(std::move(result)); });
   });
-  EXPECT_EQ(outcome.get_future().get().error->kind, net::SendErrorKind::timed_out);
+  EXPECT_EQ(outcome.get_future().get().error->kind, producer::SendErrorKind::timed_out);
   fixture.end.set_value();
   caller.join();
   fixture.end = {};
@@ -151,13 +151,13 @@ TEST(Hooks, AShutdownDoesNotWaitForAHangingCheck) {
   auto first = fixture.send(kLongTimeout);
   fixture.producer->shutdown(50);
   const auto kind = first.get().error->kind;
-  EXPECT_TRUE(kind == net::SendErrorKind::cancelled || kind == net::SendErrorKind::shut_down);
+  EXPECT_TRUE(kind == producer::SendErrorKind::cancelled || kind == producer::SendErrorKind::shut_down);
 }
 
 TEST(Hooks, TheEnvironmentLeavesAHangingFunctionBehind) {
   std::promise<void> begun, end, ended;
   boost::asio::io_context context;
-  auto environment = std::make_unique<net::AsioEnvironment>(context, 1);
+  auto environment = std::make_unique<producer::AsioEnvironment>(context, 1);
   bool was_called = false;
   environment->run_blocking([&]() -> std::function<void()> {
     begun.set_value();
@@ -175,11 +175,11 @@ TEST(Hooks, TheEnvironmentLeavesAHangingFunctionBehind) {
 // [PR-23]
 TEST(Hooks, AShutdownWaitsForASendThatIsBeingChecked) {
   SlowHookFixture fixture;
-  const net::Message checked{.topic = "T", .body = "first", .tags = "checked slowly"};
+  const producer::Message checked{.topic = "T", .body = "first", .tags = "checked slowly"};
   auto first = std::async(std::launch::async, [&] { return fixture.producer->send(checked, {.timeout = kLongTimeout}); });
   while (!fixture.slow.has_begun) std::this_thread::yield();
   fixture.producer->async_shutdown([] {});
-  EXPECT_EQ(fixture.producer->send({.topic = "T", .body = "late"}).error.value().kind, net::SendErrorKind::shut_down);
+  EXPECT_EQ(fixture.producer->send({.topic = "T", .body = "late"}).error.value().kind, producer::SendErrorKind::shut_down);
   fixture.slow.second_was_sent.set_value();
   EXPECT_TRUE(first.get().ok());
 }
@@ -191,7 +191,7 @@ TEST(Hooks, ASendCanBeCancelledWhileItsCheckHangs) {
   auto outcome = fixture.send(10000, signal.slot());
   fixture.producer->async_send({.topic = "T", .body = "x"}, {},
                                [&signal](const SendResult&) { signal.emit(boost::asio::cancellation_type::terminal); });
-  EXPECT_EQ(outcome.get().error.value().kind, net::SendErrorKind::cancelled);
+  EXPECT_EQ(outcome.get().error.value().kind, producer::SendErrorKind::cancelled);
 }
 
 // [PR-43]
@@ -199,10 +199,10 @@ TEST(Hooks, ABlockingSendRunsThemOnTheCallersThread) {
   std::vector<std::thread::id> threads;
   const auto record_thread = [&threads] { threads.push_back(std::this_thread::get_id()); };
   SlowHookFixture fixture;
-  net::Producer producer(
-      {.name_servers = fixture.servers.name_servers(), .validate = [&](const net::Message&) { return record_thread(), std::nullopt; }});
+  producer::Producer producer(
+      {.name_servers = fixture.servers.name_servers(), .validate = [&](const producer::Message&) { return record_thread(), std::nullopt; }});
   producer.start();
-  const net::Selector selector = [&](std::span<const core::QueueName>) { return record_thread(), std::size_t{0}; };
+  const producer::Selector selector = [&](std::span<const core::QueueName>) { return record_thread(), std::size_t{0}; };
   EXPECT_TRUE(producer.send({.topic = "T", .body = "x"}, {.selector = selector}).ok());
   EXPECT_FALSE(producer.send({.topic = "unknown", .body = "x"}, {.selector = selector}).ok()) << "ends without a call of the selector";
   EXPECT_EQ(threads, std::vector(3, std::this_thread::get_id()));
@@ -213,7 +213,7 @@ TEST(Hooks, ABlockingSendThatTimesOutReturnsAfterItsSelector) {
   SlowHookFixture fixture;
   ASSERT_TRUE(fixture.producer->send({.topic = "T", .body = "x"}).ok());
   std::atomic<bool> runs = false;
-  const net::Selector too_slow = [&](std::span<const core::QueueName>) {
+  const producer::Selector too_slow = [&](std::span<const core::QueueName>) {
     runs = true;
     fixture.producer->flush(kLongTimeout);
     std::this_thread::sleep_for(50ms);
@@ -222,7 +222,7 @@ TEST(Hooks, ABlockingSendThatTimesOutReturnsAfterItsSelector) {
   };
   const SendResult result = fixture.producer->send({.topic = "T", .body = "x"}, {.timeout = 200, .selector = too_slow});
   EXPECT_FALSE(runs);
-  EXPECT_EQ(result.error.value().kind, net::SendErrorKind::timed_out);
+  EXPECT_EQ(result.error.value().kind, producer::SendErrorKind::timed_out);
   EXPECT_FALSE(result.may_be_stored);
 }
 

@@ -1,5 +1,5 @@
 // Slow host names delay neither other names nor the caller.
-#include "net/io/host_resolver.h"
+#include "producer/io/host_resolver.h"
 
 #include <gtest/gtest.h>
 
@@ -12,8 +12,8 @@
 namespace sidestep::test {
 namespace {
 
-using net::HostResolver;
-using net::ResolveResult;
+using producer::HostResolver;
+using producer::ResolveResult;
 
 /// A simulated resolver that finds every name but "unknown". Names that begin with "slow" block until unblock().
 struct FakeDns {
@@ -21,7 +21,7 @@ struct FakeDns {
     return [state = state](const std::string& host) -> ResolveResult {
       ++state->queries;
       if (host.starts_with("slow")) state->unblocked.wait();
-      if (host == "unknown") return net::IoError::not_resolved;
+      if (host == "unknown") return producer::IoError::not_resolved;
       if (host.starts_with("two"))
         return std::vector{boost::asio::ip::make_address("127.0.0.1"), boost::asio::ip::make_address("127.0.0.2")};
       return std::vector{boost::asio::ip::make_address("127.0.0.1")};
@@ -39,7 +39,7 @@ struct FakeDns {
 };
 
 std::string text(const ResolveResult& found) {
-  if (const auto* error = std::get_if<net::IoError>(&found)) return net::text(*error);
+  if (const auto* error = std::get_if<producer::IoError>(&found)) return producer::text(*error);
   return std::get<std::vector<boost::asio::ip::address>>(found).at(0).to_string();
 }
 

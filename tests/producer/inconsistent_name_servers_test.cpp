@@ -2,22 +2,22 @@
 #include <gtest/gtest.h>
 #include <malloc.h>
 
-#include "tests/net/watched_cluster.h"
+#include "tests/producer/watched_cluster.h"
 
 namespace sidestep::test {
 namespace {
 
-using embedded::Reaction;
-using net::SendErrorKind;
-using net::SendResult;
+using test_cluster::Reaction;
+using producer::SendErrorKind;
+using producer::SendResult;
 
 /// Two name servers that know the topic. The producer begins with `names`.
 struct TwoNameServers {
   SimCluster sim{1, 1};
-  embedded::NameServer second{sim.environment, {"names-2", 9876}};
+  test_cluster::NameServer second{sim.environment, {"names-2", 9876}};
 
   TwoNameServers() {
-    second.set_route("T", embedded::make_route({{"a", sim.broker(0).address()}}, 1));
+    second.set_route("T", test_cluster::make_route({{"a", sim.broker(0).address()}}, 1));
     sim.environment.set_draws({});
     sim.create();
     sim.producer->set_name_servers("names:9876;names-2:9876");
@@ -52,8 +52,8 @@ TEST(NameServers, KeepsTheRouteIfOneServerLosesTheTopic) {
 TEST(NameServers, AsksAllAddressesOfAHost) {
   for (const bool is_dead : {false, true}) {
     SimCluster sim{1, 1};
-    embedded::NameServer second{sim.environment, {"names-2", 9876}}, third{sim.environment, {"names-3", 9876}};
-    third.set_route("T", embedded::make_route({{"a", sim.broker(0).address()}}, 1));
+    test_cluster::NameServer second{sim.environment, {"names-2", 9876}}, third{sim.environment, {"names-3", 9876}};
+    third.set_route("T", test_cluster::make_route({{"a", sim.broker(0).address()}}, 1));
     sim.environment.set_host("all-names", {"names", "names-2", "names-3"});
     sim.name_server.remove_route("T");
     if (is_dead) second.stop();
@@ -81,7 +81,7 @@ TEST(NameServers, AsksTheOthersIfNoBrokerOfAnOrderedTopicHasAMaster) {
   for (const bool has_other_broker : {false, true}) {
     TwoNameServers fixture;
     ASSERT_TRUE(fixture.sim.send().ok());
-    core::RouteData partial = has_other_broker ? embedded::make_route({{"b", {"elsewhere", 1}}}, 1) : fixture.without_master();
+    core::RouteData partial = has_other_broker ? test_cluster::make_route({{"b", {"elsewhere", 1}}}, 1) : fixture.without_master();
     partial.order_topic_conf = "a:1";
     fixture.sim.name_server.set_route("T", partial);
     fixture.sim.environment.run_for(60000);
@@ -110,7 +110,7 @@ TEST(NameServers, WaitsForASlowServerBeforeATopicLosesItsLastQueue) {
   TwoNameServers fixture;
   ASSERT_TRUE(fixture.sim.send().ok());
   fixture.sim.name_server.set_route("T", fixture.without_master());
-  fixture.second.react([](const wire::Command&) { return Reaction{.delay = 400}; });
+  fixture.second.react([](const protocol::Command&) { return Reaction{.delay = 400}; });
   fixture.sim.environment.run_for(40000);
   EXPECT_TRUE(fixture.sim.send().ok());
 }
@@ -132,7 +132,7 @@ TEST(NameServers, TheTemplateDoesNotReplaceATopicThatOneServerKnows) {
   fixture.sim.publish("TBW102", 1);
   fixture.sim.name_server.remove_route("T");
   fixture.second.set_route("T", fixture.without_master());
-  EXPECT_FALSE(fixture.sim.send({.topic = "T", .body = "x"}, {.selector = net::by_key("k")}).ok());
+  EXPECT_FALSE(fixture.sim.send({.topic = "T", .body = "x"}, {.selector = producer::by_key("k")}).ok());
 }
 
 TEST(NameServers, ForgetsATopicOnlyIfNoServerKnowsIt) {
@@ -173,7 +173,7 @@ TEST(NameServers, ANewTopicWaitsOnlyOnceForASilentServer) {
 TEST(NameServers, IgnoresARouteWithoutQueuesAndBrokers) {
   TwoNameServers fixture;
   ASSERT_TRUE(fixture.sim.send().ok());
-  for (embedded::NameServer* server : {&fixture.sim.name_server, &fixture.second}) server->set_route("T", embedded::make_route({}, 1));
+  for (test_cluster::NameServer* server : {&fixture.sim.name_server, &fixture.second}) server->set_route("T", test_cluster::make_route({}, 1));
   fixture.sim.environment.run_for(300000);
   EXPECT_TRUE(fixture.sim.send().ok()) << "the old route stays";
 }
@@ -181,11 +181,11 @@ TEST(NameServers, IgnoresARouteWithoutQueuesAndBrokers) {
 // [PR-51]
 TEST(NameServers, ARouteAboveTheLimitIsRefused) {
   TwoNameServers fixture;
-  core::RouteData large = embedded::make_route({{"a", fixture.sim.broker(0).address()}}, 1);
+  core::RouteData large = test_cluster::make_route({{"a", fixture.sim.broker(0).address()}}, 1);
   for (int i = 0; i < 20; ++i) large.broker_datas->push_back({"b", {{{0, std::string(300000, 'h')}}}});
   fixture.sim.name_server.set_route("T", large);
   EXPECT_TRUE(fixture.sim.send().ok()) << "the other server has a usable route";
-  for (embedded::NameServer* server : {&fixture.sim.name_server, &fixture.second}) server->set_route("U", large);
+  for (test_cluster::NameServer* server : {&fixture.sim.name_server, &fixture.second}) server->set_route("U", large);
   const SendResult result = fixture.sim.send({.topic = "U", .body = "x"});
   ASSERT_FALSE(result.ok());
   EXPECT_NE(result.error->text.find("more than the limit of 4194304"), std::string::npos) << result.error->text;
@@ -222,7 +222,7 @@ TEST(NameServers, BrokersThatLeaveTheRouteLeakNoMemory) {
 TEST(NameServers, ABrokerWithoutARouteIsForgottenEvenIfItAnswersLate) {
   WatchedCluster fixture({.timeout = 30000, .poll = 1000});
   fixture.sim.warm_up();
-  for (std::size_t i = 0; i < 2; ++i) fixture.broker(i).react([](const wire::Command&) { return Reaction{.delay = 5000}; });
+  for (std::size_t i = 0; i < 2; ++i) fixture.broker(i).react([](const protocol::Command&) { return Reaction{.delay = 5000}; });
   const std::string slow = fixture.send().queue.broker;
   ASSERT_TRUE(fixture.shadow.state().items.contains(slow));
   const std::size_t before = fixture.broker(0).requests();
@@ -247,7 +247,7 @@ TEST(NameServers, ReconnectsIfAUsedConnectionCloses) {
   sim.publish("U", 1);
   int asked = 0;
   sim.name_server.react(
-      [&asked](const wire::Command&) { return Reaction{.kind = asked++ == 0 ? Reaction::Kind::close : Reaction::Kind::serve}; });
+      [&asked](const protocol::Command&) { return Reaction{.kind = asked++ == 0 ? Reaction::Kind::close : Reaction::Kind::serve}; });
   EXPECT_TRUE(sim.send({.topic = "U", .body = "x"}).ok());
   EXPECT_EQ(asked, 2);
 }
@@ -255,7 +255,7 @@ TEST(NameServers, ReconnectsIfAUsedConnectionCloses) {
 // [PR-50]
 TEST(NameServers, ASilentFirstAddressOfAHostCostsLittle) {
   SimCluster sim{1, 1};
-  embedded::NameServer silent{sim.environment, {"silent", 9876}};
+  test_cluster::NameServer silent{sim.environment, {"silent", 9876}};
   silent.freeze(true);
   sim.environment.set_host("all-names", {"silent", "names"});
   sim.start({.name_servers = "all-names:9876"});
@@ -267,9 +267,9 @@ TEST(NameServers, ASilentFirstAddressOfAHostCostsLittle) {
 // [PR-50]
 TEST(NameServers, ASlowAddressOfAHostIsAskedAgainIfTheOtherIsSilent) {
   SimCluster sim{1, 1};
-  embedded::NameServer silent{sim.environment, {"silent", 9876}};
+  test_cluster::NameServer silent{sim.environment, {"silent", 9876}};
   silent.freeze(true);
-  sim.name_server.react([](const wire::Command&) { return Reaction{.delay = 500}; });
+  sim.name_server.react([](const protocol::Command&) { return Reaction{.delay = 500}; });
   sim.environment.set_host("all-names", {"names", "silent"});
   sim.start({.name_servers = "all-names:9876"});
   EXPECT_TRUE(sim.send().ok());
@@ -279,7 +279,7 @@ TEST(NameServers, ASlowAddressOfAHostIsAskedAgainIfTheOtherIsSilent) {
 // [PR-50]
 TEST(NameServers, ConcurrentLookUpsEachAskAllAddressesOfAHost) {
   SimCluster sim{1, 1};
-  embedded::NameServer empty{sim.environment, {"empty", 9876}};
+  test_cluster::NameServer empty{sim.environment, {"empty", 9876}};
   sim.publish("U", 1);
   sim.environment.set_latency(10);
   sim.environment.set_host("all-names", {"empty", "names"});
@@ -295,7 +295,7 @@ TEST(NameServers, ConcurrentLookUpsEachAskAllAddressesOfAHost) {
 // [PR-65]
 TEST(NameServers, IfTheFreshRouteFailsTooTheNextServerIsAsked) {
   TwoNameServers fixture;
-  fixture.sim.name_server.set_route("T", embedded::make_route({{"a", {"gone", 1}}}, 1));
+  fixture.sim.name_server.set_route("T", test_cluster::make_route({{"a", {"gone", 1}}}, 1));
   EXPECT_TRUE(fixture.sim.send().ok());
   const std::size_t asked = fixture.sim.name_server.requests();
   fixture.sim.environment.run_for(100000);

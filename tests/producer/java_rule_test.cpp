@@ -4,20 +4,20 @@
 #include <limits>
 #include <map>
 
-#include "tests/net/watched_cluster.h"
+#include "tests/producer/watched_cluster.h"
 
 namespace sidestep::test {
 namespace {
 
-using embedded::Reaction;
-using net::SendErrorKind;
-using net::SendResult;
+using test_cluster::Reaction;
+using producer::SendErrorKind;
+using producer::SendResult;
 
 constexpr const char* kOldAndNewRelease[] = {"4.2.0", "5.5.0"};
 
 /// A new counter starts at `draw`, so that the first send goes to position 1 by default.
 struct JavaCluster : WatchedCluster {
-  explicit JavaCluster(const net::Settings& settings, std::int32_t queues = 1, std::size_t brokers = 3, std::int32_t draw = 0)
+  explicit JavaCluster(const producer::Settings& settings, std::int32_t queues = 1, std::size_t brokers = 3, std::int32_t draw = 0)
       : WatchedCluster(settings, queues, brokers) {
     sim.environment.run_for(1);  // start() has drawn its random numbers by now
     sim.environment.set_draws({draw});
@@ -25,7 +25,7 @@ struct JavaCluster : WatchedCluster {
   ~JavaCluster() { EXPECT_TRUE(shadow.same()) << "the trace does not replay"; }
 
   void react(std::size_t i, const Reaction& reaction) {
-    broker(i).react([reaction](const wire::Command& request) { return embedded::is_send(request) ? reaction : Reaction{}; });
+    broker(i).react([reaction](const protocol::Command& request) { return test_cluster::is_send(request) ? reaction : Reaction{}; });
   }
   /// Makes blocking sends, and returns the brokers of their attempts: "b c, a".
   std::string sends(int count) {
@@ -135,7 +135,7 @@ TEST(JavaRule, ABurstTakesTurnsLikeTheSendsOfOneThread) {
 
 // [PR-58]
 TEST(JavaRule, AnAttemptHasTheTimeThatTheReleaseGivesIt) {  // [SL-21] [SL-23] [SL-27]
-  const auto silence = [](const net::Settings& settings, bool blocking) {
+  const auto silence = [](const producer::Settings& settings, bool blocking) {
     JavaCluster java(settings);
     java.react(1, {.kind = Reaction::Kind::silence});
     const SendResult result = blocking ? java.sim.send_sync() : java.send();
@@ -220,12 +220,12 @@ TEST(JavaRule, TheErrorNamesTheRealCause) {
 
 TEST(JavaRule, AnUncheckedErrorDoesNotHideAStoredMessage) {  // [SL-29] [SL-36]
   JavaCluster java({.retry_not_ok = true, .rule = "5.5.0"});
-  java.react(1, {.status = wire::ResponseCode::flush_disk_timeout});
+  java.react(1, {.status = protocol::ResponseCode::flush_disk_timeout});
   java.react(2, {.kind = Reaction::Kind::garbage});
   const SendResult result = java.sim.send_sync();
   EXPECT_EQ(brokers_tried(result), "b c");
   EXPECT_TRUE(result.ok());
-  EXPECT_EQ(result.status, net::SendStatus::flush_disk_timeout);
+  EXPECT_EQ(result.status, producer::SendStatus::flush_disk_timeout);
   EXPECT_EQ(result.queue.broker, "b");
 }
 
@@ -247,7 +247,7 @@ TEST(JavaRule, TheDetectorFindsABrokerThatAnswersAgain) {
 
 TEST(JavaRule, AnUnknownReleaseIsRefusedByStart) {
   SimCluster sim;
-  EXPECT_THROW(sim.start({.rule = "4.5"}), net::SettingsError);
+  EXPECT_THROW(sim.start({.rule = "4.5"}), producer::SettingsError);
   EXPECT_EQ(sim.send().error.value().kind, SendErrorKind::not_started);
 }
 

@@ -4,24 +4,24 @@
 #include <map>
 #include <random>
 
-#include "tests/net/direct_client.h"
-#include "tests/net/shadow.h"
-#include "tests/net/sim_cluster.h"
+#include "tests/producer/direct_client.h"
+#include "tests/producer/shadow.h"
+#include "tests/producer/sim_cluster.h"
 
 namespace sidestep::test {
 namespace {
 
-using embedded::Reaction;
+using test_cluster::Reaction;
 
 class TroubledRun {
  public:
-  TroubledRun(net::Settings settings, unsigned seed) : random_(seed), shadow_(settings) {
+  TroubledRun(producer::Settings settings, unsigned seed) : random_(seed), shadow_(settings) {
     settings.watch = [this](const core::Event& event, const core::Outcome& outcome) { shadow_.step(event, outcome); };
     sim_.publish("TBW102", 2);
     sim_.environment.set_latency(1);
     sim_.environment.inject([this](IoStep step, std::size_t, const Address&) { return fault_of(step); });
-    sim_.name_server.react([this](const wire::Command&) { return reaction(); });
-    for (const auto& broker : sim_.brokers) broker->react([this](const wire::Command&) { return reaction(); });
+    sim_.name_server.react([this](const protocol::Command&) { return reaction(); });
+    for (const auto& broker : sim_.brokers) broker->react([this](const protocol::Command&) { return reaction(); });
     client_.emplace(sim_.environment, settings, std::vector{sim_.name_server.address()});
   }
 
@@ -40,7 +40,7 @@ class TroubledRun {
     int succeeded = 0;
     for (const auto& [body, send] : sends_) {
       EXPECT_EQ(send.results.size(), 1U) << "send " << body;
-      for (const net::SendResult& result : send.results) check(body, send, result);
+      for (const producer::SendResult& result : send.results) check(body, send, result);
       succeeded += !send.results.empty() && send.results[0].ok() ? 1 : 0;
     }
     return succeeded;
@@ -50,7 +50,7 @@ class TroubledRun {
   struct Send {
     core::Mode mode = core::Mode::sync;
     Millis timeout = 0;
-    std::vector<net::SendResult> results;
+    std::vector<producer::SendResult> results;
   };
 
   template <class T>
@@ -71,20 +71,20 @@ class TroubledRun {
     return {};
   }
 
-  std::weak_ptr<net::Send> begin(const std::string& body) {
+  std::weak_ptr<producer::Send> begin(const std::string& body) {
     Send& send = sends_[body];
     send.mode = one_of({core::Mode::sync, core::Mode::async, core::Mode::oneway});
     send.timeout = one_of<Millis>({0, 300, 3000, 3000, 3000});
-    net::Call call{.messages = {{.topic = one_of({"T", "T", "T", "new"}), .body = body}}, .mode = send.mode};
+    producer::Call call{.messages = {{.topic = one_of({"T", "T", "T", "new"}), .body = body}}, .mode = send.mode};
     call.options.timeout = send.timeout;
     if (random_() % 5 == 0) call.options.queue = core::QueueName{one_of({"a", "nobody"}), 0};
-    return client_->send(std::move(call), [&send](net::SendResult result) { send.results.push_back(std::move(result)); });
+    return client_->send(std::move(call), [&send](producer::SendResult result) { send.results.push_back(std::move(result)); });
   }
 
-  void check(const std::string& body, const Send& send, const net::SendResult& result) const {
+  void check(const std::string& body, const Send& send, const producer::SendResult& result) const {
     SCOPED_TRACE("send " + body + ": " + (result.error ? result.error->text : "ok"));
     const bool stored = std::ranges::any_of(
-        sim_.brokers, [&body](const auto& broker) { return std::ranges::count(broker->stored(), body, &wire::SendRequest::body) > 0; });
+        sim_.brokers, [&body](const auto& broker) { return std::ranges::count(broker->stored(), body, &protocol::SendRequest::body) > 0; });
     const Millis connect = std::max(send.timeout, sim_.environment.latency());
     EXPECT_LE(result.time.total, send.timeout + 3 * (connect + send.timeout + 1000));
     if (result.ok()) {
@@ -93,7 +93,7 @@ class TroubledRun {
     }
     EXPECT_TRUE(result.may_be_stored || !stored);
     EXPECT_NE(result.error->text, "");
-    EXPECT_NE(result.error->kind, net::SendErrorKind::invalid_message) << "the rule has refused an event";
+    EXPECT_NE(result.error->kind, producer::SendErrorKind::invalid_message) << "the rule has refused an event";
   }
 
   std::mt19937 random_;

@@ -1,13 +1,13 @@
 // If the producer's thread was blocked, its timers run late, and before it reads the answers that have arrived in the meantime. [PR-26]
 #include <gtest/gtest.h>
 
-#include "net/io/late_timer_grace.h"
-#include "tests/net/watched_cluster.h"
+#include "producer/io/late_timer_grace.h"
+#include "tests/producer/watched_cluster.h"
 
 namespace sidestep::test {
 namespace {
 
-using net::SendResult;
+using producer::SendResult;
 
 /// The limit of an attempt is 1000 ms, and its timer runs 100 ms late. The first broker answers after `delay` ms.
 SendResult send_with_late_timer(Millis delay) {
@@ -17,7 +17,7 @@ SendResult send_with_late_timer(Millis delay) {
   sim.warm_up();
   sim.environment.run_for(1500);  // all sends share one timer, which the first sends have set
   sim.environment.delay_timers([](Millis span) { return span == 1000 ? 100 : 0; });
-  sim.broker(0).react([delay](const wire::Command&) { return embedded::Reaction{.delay = delay}; });
+  sim.broker(0).react([delay](const protocol::Command&) { return test_cluster::Reaction{.delay = delay}; });
   return sim.send();
 }
 
@@ -41,7 +41,7 @@ TEST(Deadline, ARequestThatWasWrittenAtTheLimitMayBeStored) {
     return step == IoStep::connect && peer.host == "host-a" ? IoFault{IoFault::Kind::late, 1005} : IoFault{};
   });
   sim.environment.delay_timers([](Millis delay) { return delay > 900 ? 100 : 0; });
-  sim.broker(0).react([](const wire::Command&) { return embedded::Reaction{.delay = 500}; });
+  sim.broker(0).react([](const protocol::Command&) { return test_cluster::Reaction{.delay = 500}; });
   sim.start({.timeout = 1000, .retries = 0, .async_retries = 0});
   const SendResult result = sim.send();
   sim.environment.run_for(1000);
@@ -71,7 +71,7 @@ TEST(Deadline, ASilentHostIsIsolatedEvenWithSlightlyLateTimers) {
 
 // [PR-26]
 TEST(Deadline, ConstantDataDelaysALateTimerByAtMost200Ms) {
-  net::LateTimerGrace grace(1000);
+  producer::LateTimerGrace grace(1000);
   std::uint64_t reads = 1;
   EXPECT_FALSE(grace.should_keep_reading(++reads, 1019)) << "the timer is not late";
   for (Millis now = 1020; now < 1220; ++now) EXPECT_TRUE(grace.should_keep_reading(++reads, now)) << now;

@@ -6,15 +6,15 @@
 #include <functional>
 #include <future>
 
-#include "embedded/cluster.h"
-#include "tests/net/direct_client.h"
-#include "tests/net/sim_cluster.h"
+#include "test_cluster/cluster.h"
+#include "tests/producer/direct_client.h"
+#include "tests/producer/sim_cluster.h"
 
 namespace sidestep::test {
 namespace {
 
-using net::SendErrorKind;
-using net::SendResult;
+using producer::SendErrorKind;
+using producer::SendResult;
 
 TEST(Lifetime, DestroyedDuringAShutdown) {
   SimCluster sim;
@@ -80,11 +80,11 @@ TEST(Lifetime, DestroyedByItsOwnCallback) {
 }
 
 TEST(Lifetime, DestroyedByItsOwnCallbackOnItsOwnThread) {
-  embedded::Cluster servers(1);
-  servers.with([](embedded::Cluster& cluster) { cluster.publish("T", 1); });
-  net::Settings settings;
+  test_cluster::Cluster servers(1);
+  servers.with([](test_cluster::Cluster& cluster) { cluster.publish("T", 1); });
+  producer::Settings settings;
   settings.name_servers = servers.name_servers();
-  auto producer = std::make_unique<net::Producer>(settings);
+  auto producer = std::make_unique<producer::Producer>(settings);
   producer->start();
   std::promise<void> ended;
   producer->async_send({.topic = "T", .body = "x"}, {}, [&](const SendResult& result) {
@@ -96,22 +96,22 @@ TEST(Lifetime, DestroyedByItsOwnCallbackOnItsOwnThread) {
   std::size_t unregistrations = 0;
   for (int i = 0; i < 500 && unregistrations == 0; ++i) {
     std::this_thread::sleep_for(std::chrono::milliseconds(10));
-    servers.with([&unregistrations](embedded::Cluster& cluster) { unregistrations = cluster.broker(0).unregistrations(); });
+    servers.with([&unregistrations](test_cluster::Cluster& cluster) { unregistrations = cluster.broker(0).unregistrations(); });
   }
   EXPECT_EQ(unregistrations, 1U);
 }
 
 TEST(Lifetime, SendsStartedByCallbacksDuringTheDestructorHaveAnOutcome) {
   constexpr int kSends = 1000;
-  net::Settings settings;
+  producer::Settings settings;
   settings.name_servers = "127.0.0.1:1";
   int outcomes = 0;
-  net::Producer* sender = nullptr;
+  producer::Producer* sender = nullptr;
   const std::function<void(const SendResult&)> again = [&](const SendResult&) {
     if (++outcomes < kSends) sender->async_send({.topic = "T", .body = "again"}, {}, again);
   };
   {
-    net::Producer producer(settings);
+    producer::Producer producer(settings);
     sender = &producer;
     producer.start();
     again({});
@@ -120,11 +120,11 @@ TEST(Lifetime, SendsStartedByCallbacksDuringTheDestructorHaveAnOutcome) {
 }
 
 TEST(Lifetime, TheExecutorOfACallbackRunsUntilTheCall) {
-  embedded::Cluster servers(1);
-  servers.with([](embedded::Cluster& cluster) { cluster.publish("T", 1); });
-  net::Settings settings;
+  test_cluster::Cluster servers(1);
+  servers.with([](test_cluster::Cluster& cluster) { cluster.publish("T", 1); });
+  producer::Settings settings;
   settings.name_servers = servers.name_servers();
-  net::Producer producer(settings);
+  producer::Producer producer(settings);
   producer.start();
   boost::asio::io_context user_context;
   bool called = false;
@@ -139,12 +139,12 @@ TEST(Lifetime, TheExecutorOfACallbackRunsUntilTheCall) {
 /// A producer on a context that only the test runs, step by step.
 struct ManualContext {
   std::unique_ptr<boost::asio::io_context> context = std::make_unique<boost::asio::io_context>();
-  std::unique_ptr<net::Producer> producer;
+  std::unique_ptr<producer::Producer> producer;
 
   ManualContext() {
-    net::Settings settings;
+    producer::Settings settings;
     settings.name_servers = "127.0.0.1:1";
-    producer = std::make_unique<net::Producer>(*context, settings);
+    producer = std::make_unique<producer::Producer>(*context, settings);
     producer->start();
   }
 };
@@ -167,7 +167,7 @@ TEST(Lifetime, ABlockedSendEndsIfItsContextIsDestroyed) {
   std::this_thread::sleep_for(std::chrono::milliseconds(50));              // by now, send() is blocked
   fixture.producer.reset();
   fixture.context.reset();
-  EXPECT_EQ(waiting.get().error->kind, net::SendErrorKind::cancelled);
+  EXPECT_EQ(waiting.get().error->kind, producer::SendErrorKind::cancelled);
 }
 
 }  // namespace

@@ -4,20 +4,20 @@
 
 #include <limits>
 
-#include "tests/net/watched_cluster.h"
+#include "tests/producer/watched_cluster.h"
 
 namespace sidestep::test {
 namespace {
 
-using embedded::Reaction;
-using net::SendErrorKind;
-using net::SendResult;
+using test_cluster::Reaction;
+using producer::SendErrorKind;
+using producer::SendResult;
 
 // ---- Time ----
 
 TEST(Deadline, CoversLookUpConnectingAndAllAttempts) {
   SimCluster sim(3, 1);
-  sim.name_server.react([](const wire::Command&) { return Reaction{.delay = 700}; });
+  sim.name_server.react([](const protocol::Command&) { return Reaction{.delay = 700}; });
   sim.environment.inject([](IoStep step, std::size_t, const Address& peer) {
     const bool stuck = step == IoStep::connect && peer.host == "host-a";
     return stuck                                              ? IoFault{IoFault::Kind::silence}
@@ -49,7 +49,7 @@ TEST(Deadline, Report_4839_TimeOnABusyThreadCounts) {
   EXPECT_EQ(late.error->kind, SendErrorKind::timed_out);
   EXPECT_EQ(late.time.total, 4000);
   EXPECT_EQ(late.attempts.size(), 0U);
-  EXPECT_EQ(sim.send({.topic = "T", .body = "x"}, {.selector = net::by_key("k")}).error->kind, SendErrorKind::timed_out);
+  EXPECT_EQ(sim.send({.topic = "T", .body = "x"}, {.selector = producer::by_key("k")}).error->kind, SendErrorKind::timed_out);
   EXPECT_EQ(sim.broker(0).requests() + sim.broker(1).requests() - sim.broker(0).heartbeats() - sim.broker(1).heartbeats(), before);
   sim.environment.delay_posts(1000);
   for (std::size_t i = 0; i < 2; ++i) sim.broker(i).freeze(true);
@@ -91,10 +91,10 @@ TEST(Deadline, Report_760_HoldsIfAllBrokersAreSilent) {
 
 TEST(Deadline, Report_ClientGo701_TheTimeoutOfTheCallReplacesTheSetting) {
   SimCluster sim;
-  net::Settings settings;
+  producer::Settings settings;
   settings.async_retries = 0;
   sim.start(settings);
-  for (std::size_t i = 0; i < 2; ++i) sim.broker(i).react([](const wire::Command&) { return Reaction{.delay = 5000}; });
+  for (std::size_t i = 0; i < 2; ++i) sim.broker(i).react([](const protocol::Command&) { return Reaction{.delay = 5000}; });
   const SendResult slow = sim.send({.topic = "T", .body = "x"}, {.timeout = 10000});
   EXPECT_TRUE(slow.ok());
   EXPECT_EQ(slow.time.total, 5000);
@@ -106,7 +106,7 @@ TEST(Deadline, Report_ClientGo701_TheTimeoutOfTheCallReplacesTheSetting) {
 TEST(Deadline, Report_ClientCpp52_HoldsOnASlowNetwork) {
   SimCluster sim;
   sim.environment.set_latency(3000);
-  net::Settings settings;
+  producer::Settings settings;
   settings.async_retries = 6;
   sim.start(settings);
   const SendResult result = sim.send({.topic = "T", .body = "x"}, {.timeout = 1000});
@@ -129,7 +129,7 @@ int refused(SimCluster& sim, int n, std::size_t size) {
 
 TEST(InFlight, IsLimitedByCount) {
   SimCluster sim;
-  net::Settings settings;
+  producer::Settings settings;
   settings.max_in_flight = 10;
   sim.start(settings);
   EXPECT_EQ(refused(sim, 15, 1), 5);
@@ -140,7 +140,7 @@ TEST(InFlight, IsLimitedByCount) {
 // [PR-20]
 TEST(InFlight, RefusedSendsDoNotCount) {
   SimCluster sim;
-  net::Settings settings;
+  producer::Settings settings;
   settings.max_in_flight = 1;
   sim.start(settings);
   std::vector<SendResult> results;
@@ -164,7 +164,7 @@ TEST(InFlight, RefusedSendsDoNotCount) {
 
 TEST(InFlight, BlockingSendsAreNeverRefused) {
   SimCluster sim;
-  net::Settings settings;
+  producer::Settings settings;
   settings.max_in_flight = 1;
   sim.start(settings);
   sim.broker(0).freeze(true);
@@ -175,15 +175,15 @@ TEST(InFlight, BlockingSendsAreNeverRefused) {
 
 TEST(InFlight, IsLimitedByBytes) {
   SimCluster sim;
-  net::Settings settings;
+  producer::Settings settings;
   settings.max_bytes_in_flight = 1000;
   sim.start(settings);
   EXPECT_EQ(refused(sim, 12, 100), 2);
-  const net::SendError too_large = sim.send({.topic = "T", .body = std::string(1001, 'x')}).error.value();
+  const producer::SendError too_large = sim.send({.topic = "T", .body = std::string(1001, 'x')}).error.value();
   EXPECT_EQ(too_large.kind, SendErrorKind::invalid_message) << "waiting would not help";
   EXPECT_EQ(too_large.text, "body: is larger than Settings::max_bytes_in_flight, 1000 bytes");
   EXPECT_EQ(refused(sim, 10, 100), 0);
-  const net::Message rich{.topic = "T", .body = "x", .properties = {{"p", std::string(999, 'x')}}};
+  const producer::Message rich{.topic = "T", .body = "x", .properties = {{"p", std::string(999, 'x')}}};
   EXPECT_EQ(sim.send(rich).error.value().kind, SendErrorKind::invalid_message) << "properties count, too";
 }
 
@@ -192,7 +192,7 @@ TEST(InFlight, IsLimitedByBytes) {
 // [ST-9] [ST-10]
 TEST(Isolation, AFrozenBrokerGetsOneMessageAtATimeUntilItAnswers) {
   SimCluster sim;
-  net::Settings settings;
+  producer::Settings settings;
   settings.tolerance = 50;
   sim.start(settings);
   for (int i = 0; i < 2; ++i) ASSERT_TRUE(sim.send().ok());
@@ -213,7 +213,7 @@ TEST(Isolation, AFrozenBrokerGetsOneMessageAtATimeUntilItAnswers) {
 
 TEST(Isolation, TwentyDeadBrokersDelayNoSend) {
   SimCluster sim(21, 1);
-  net::Settings settings;
+  producer::Settings settings;
   settings.async_retries = 30;
   sim.start(settings);
   for (std::size_t i = 1; i < 21; ++i) sim.broker(i).stop();
@@ -249,59 +249,59 @@ TEST(Detector, Report_8804_TwentyDeadBrokersDelayNeitherSendsNorOtherProbes) {
 
 TEST(Settings, ErrorsNameTheInvalidSetting) {
   const auto part = [](auto change) {
-    net::Settings settings;
+    producer::Settings settings;
     settings.name_servers = "names:1";
     change(settings);
     try {
-      net::check(settings);
-    } catch (const net::SettingsError& error) {
+      producer::check(settings);
+    } catch (const producer::SettingsError& error) {
       EXPECT_NE(std::string(error.what()).find(error.part), std::string::npos);
       return error.part;
     }
     return std::string("none");
   };
-  EXPECT_EQ(part([](net::Settings&) {}), "none");
-  EXPECT_EQ(part([](net::Settings& s) { s.name_servers = "names"; }), "name_servers");
-  EXPECT_EQ(part([](net::Settings& s) { s.group = ""; }), "group");
-  EXPECT_EQ(part([](net::Settings& s) { s.group = std::string(256, 'g'); }), "group");
-  EXPECT_EQ(part([](net::Settings& s) { s.instance = "\xff"; }), "instance");
-  EXPECT_EQ(part([](net::Settings& s) { s.timeout = 9; }), "timeout");
-  EXPECT_EQ(part([](net::Settings& s) { s.retries = -1; }), "retries");
-  EXPECT_EQ(part([](net::Settings& s) { s.async_retries = 1001; }), "async_retries");
-  EXPECT_EQ(part([](net::Settings& s) { s.attempt_cap = -2; }), "attempt_cap");
-  EXPECT_EQ(part([](net::Settings& s) { s.max_message_size = 0; }), "max_message_size");
-  EXPECT_EQ(part([](net::Settings& s) { s.compress_above = -1; }), "compress_above");
-  EXPECT_EQ(part([](net::Settings& s) { s.compression_level = 10; }), "compression_level");
-  EXPECT_EQ(part([](net::Settings& s) { s.default_queue_nums = 0; }), "default_queue_nums");
-  EXPECT_EQ(part([](net::Settings& s) { s.poll = 0; }), "poll");
-  EXPECT_EQ(part([](net::Settings& s) { s.heartbeat = 0; }), "heartbeat");
-  EXPECT_EQ(part([](net::Settings& s) { s.detect = 0; }), "detect");
-  EXPECT_EQ(part([](net::Settings& s) { s.connect_timeout = 0; }), "connect_timeout");
-  EXPECT_EQ(part([](net::Settings& s) { s.name_server_timeout = 0; }), "name_server_timeout");
-  EXPECT_EQ(part([](net::Settings& s) { s.rule = "5.5.0", s.ladder = core::Ladder{{50, 40}, {1, 2}}; }), "ladder");
-  EXPECT_EQ(part([](net::Settings& s) { s.ladder = core::Ladder{{50}, {1}}; }), "ladder");
-  EXPECT_EQ(part([](net::Settings& s) { s.tolerance = 0; }), "tolerance");
-  EXPECT_EQ(part([](net::Settings& s) { s.tolerance = 1000001; }), "tolerance");
-  EXPECT_EQ(part([](net::Settings& s) { s.tolerance = 1000000; }), "none");
-  EXPECT_EQ(part([](net::Settings& s) { s.rule = "5.5.0", s.tolerance = 50; }), "tolerance");
-  EXPECT_EQ(part([](net::Settings& s) { s.detector = true; }), "detector");
-  EXPECT_EQ(part([](net::Settings& s) { s.rule = "4.5"; }), "rule");
-  EXPECT_EQ(part([](net::Settings& s) { s.rule = "5.1.3", s.detector = true; }), "detector");
-  EXPECT_EQ(part([](net::Settings& s) { s.rule = "5.1.4", s.detector = true; }), "none");
-  EXPECT_EQ(part([](net::Settings& s) { s.max_in_flight = 0; }), "max_in_flight");
-  EXPECT_EQ(part([](net::Settings& s) { s.max_bytes_in_flight = 0; }), "max_bytes_in_flight");
-  EXPECT_EQ(part([](net::Settings& s) { s.window = 0; }), "window");
-  EXPECT_EQ(part([](net::Settings& s) { s.linger = 501; }), "linger");
-  EXPECT_EQ(part([](net::Settings& s) { s.batch_size = 0; }), "batch_size");
+  EXPECT_EQ(part([](producer::Settings&) {}), "none");
+  EXPECT_EQ(part([](producer::Settings& s) { s.name_servers = "names"; }), "name_servers");
+  EXPECT_EQ(part([](producer::Settings& s) { s.group = ""; }), "group");
+  EXPECT_EQ(part([](producer::Settings& s) { s.group = std::string(256, 'g'); }), "group");
+  EXPECT_EQ(part([](producer::Settings& s) { s.instance = "\xff"; }), "instance");
+  EXPECT_EQ(part([](producer::Settings& s) { s.timeout = 9; }), "timeout");
+  EXPECT_EQ(part([](producer::Settings& s) { s.retries = -1; }), "retries");
+  EXPECT_EQ(part([](producer::Settings& s) { s.async_retries = 1001; }), "async_retries");
+  EXPECT_EQ(part([](producer::Settings& s) { s.attempt_cap = -2; }), "attempt_cap");
+  EXPECT_EQ(part([](producer::Settings& s) { s.max_message_size = 0; }), "max_message_size");
+  EXPECT_EQ(part([](producer::Settings& s) { s.compress_above = -1; }), "compress_above");
+  EXPECT_EQ(part([](producer::Settings& s) { s.compression_level = 10; }), "compression_level");
+  EXPECT_EQ(part([](producer::Settings& s) { s.default_queue_nums = 0; }), "default_queue_nums");
+  EXPECT_EQ(part([](producer::Settings& s) { s.poll = 0; }), "poll");
+  EXPECT_EQ(part([](producer::Settings& s) { s.heartbeat = 0; }), "heartbeat");
+  EXPECT_EQ(part([](producer::Settings& s) { s.detect = 0; }), "detect");
+  EXPECT_EQ(part([](producer::Settings& s) { s.connect_timeout = 0; }), "connect_timeout");
+  EXPECT_EQ(part([](producer::Settings& s) { s.name_server_timeout = 0; }), "name_server_timeout");
+  EXPECT_EQ(part([](producer::Settings& s) { s.rule = "5.5.0", s.ladder = core::Ladder{{50, 40}, {1, 2}}; }), "ladder");
+  EXPECT_EQ(part([](producer::Settings& s) { s.ladder = core::Ladder{{50}, {1}}; }), "ladder");
+  EXPECT_EQ(part([](producer::Settings& s) { s.tolerance = 0; }), "tolerance");
+  EXPECT_EQ(part([](producer::Settings& s) { s.tolerance = 1000001; }), "tolerance");
+  EXPECT_EQ(part([](producer::Settings& s) { s.tolerance = 1000000; }), "none");
+  EXPECT_EQ(part([](producer::Settings& s) { s.rule = "5.5.0", s.tolerance = 50; }), "tolerance");
+  EXPECT_EQ(part([](producer::Settings& s) { s.detector = true; }), "detector");
+  EXPECT_EQ(part([](producer::Settings& s) { s.rule = "4.5"; }), "rule");
+  EXPECT_EQ(part([](producer::Settings& s) { s.rule = "5.1.3", s.detector = true; }), "detector");
+  EXPECT_EQ(part([](producer::Settings& s) { s.rule = "5.1.4", s.detector = true; }), "none");
+  EXPECT_EQ(part([](producer::Settings& s) { s.max_in_flight = 0; }), "max_in_flight");
+  EXPECT_EQ(part([](producer::Settings& s) { s.max_bytes_in_flight = 0; }), "max_bytes_in_flight");
+  EXPECT_EQ(part([](producer::Settings& s) { s.window = 0; }), "window");
+  EXPECT_EQ(part([](producer::Settings& s) { s.linger = 501; }), "linger");
+  EXPECT_EQ(part([](producer::Settings& s) { s.batch_size = 0; }), "batch_size");
 }
 
 TEST(Settings, RejectsASendTimeoutAboveTheLongestTimeSpan) {
   SimCluster sim;
   sim.start();
-  const auto error = sim.send({.topic = "T", .body = "x"}, {.timeout = net::kLongest + 1, .selector = net::by_key("k")}).error;
+  const auto error = sim.send({.topic = "T", .body = "x"}, {.timeout = producer::kLongest + 1, .selector = producer::by_key("k")}).error;
   EXPECT_EQ(error->kind, SendErrorKind::invalid_message);
   EXPECT_EQ(error->part, "timeout");
-  EXPECT_TRUE(sim.send({.topic = "T", .body = "x"}, {.timeout = net::kLongest, .selector = net::by_key("k")}).ok());
+  EXPECT_TRUE(sim.send({.topic = "T", .body = "x"}, {.timeout = producer::kLongest, .selector = producer::by_key("k")}).ok());
 }
 
 // [PR-11] [PR-24]

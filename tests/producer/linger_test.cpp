@@ -5,40 +5,40 @@
 #include <boost/asio/cancellation_signal.hpp>
 #include <map>
 
-#include "tests/net/sim_cluster.h"
-#include "wire/batch.h"
+#include "tests/producer/sim_cluster.h"
+#include "protocol/batch.h"
 
 namespace sidestep::test {
 namespace {
 
-using net::SendErrorKind;
-using net::SendResult;
+using producer::SendErrorKind;
+using producer::SendResult;
 
 /// One broker with one queue, and a producer that knows the route.
 struct Lingering {
   std::map<std::string, SendResult> results;  ///< by body
   SimCluster sim{1, 1};
 
-  explicit Lingering(net::Settings settings = {.linger = 20}) {
+  explicit Lingering(producer::Settings settings = {.linger = 20}) {
     sim.start(std::move(settings));
     EXPECT_TRUE(sim.send_sync().ok());
   }
   auto keep(const std::string& body) {
     return [this, body](SendResult result) { EXPECT_TRUE(results.emplace(body, std::move(result)).second) << "a second result"; };
   }
-  void send(const net::Message& message, const net::SendOptions& options = {}) {
+  void send(const producer::Message& message, const producer::SendOptions& options = {}) {
     sim.producer->async_send(message, options, keep(message.body));
   }
-  void send(const char* body, const net::SendOptions& options = {}) { send({.topic = "T", .body = body}, options); }
+  void send(const char* body, const producer::SendOptions& options = {}) { send({.topic = "T", .body = body}, options); }
   /// The bodies that the broker has stored after the first one, with batches in brackets: "[1 2] 3".
   std::string requests() {
     std::string text;
-    for (const wire::SendRequest& request : std::span(sim.broker(0).stored()).subspan(1)) {
+    for (const protocol::SendRequest& request : std::span(sim.broker(0).stored()).subspan(1)) {
       std::string bodies = request.sys_flag != 0 ? "compressed" : request.body;
       if (request.batch) {
         bodies.clear();
-        const std::vector<wire::BatchMessage> parts = *wire::read_batch(request.body);
-        for (const wire::BatchMessage& part : parts) bodies += (bodies.empty() ? "[" : " ") + part.body;
+        const std::vector<protocol::BatchMessage> parts = *protocol::read_batch(request.body);
+        for (const protocol::BatchMessage& part : parts) bodies += (bodies.empty() ? "[" : " ") + part.body;
         bodies += "]";
       }
       text += (text.empty() ? "" : " ") + bodies;
@@ -56,12 +56,12 @@ TEST(Linger, EachMessageOfABatchKeepsItsContentAndGetsItsOwnResult) {
   EXPECT_EQ(fixture.requests(), "");
   fixture.sim.environment.run_for(1);
   ASSERT_EQ(fixture.requests(), "[1 2]");
-  const std::vector<wire::BatchMessage> parts = *wire::read_batch(fixture.sim.broker(0).stored().back().body);
+  const std::vector<protocol::BatchMessage> parts = *protocol::read_batch(fixture.sim.broker(0).stored().back().body);
   const SendResult &first = fixture.results.at("1"), &second = fixture.results.at("2");
   EXPECT_EQ(parts[0].flag, 7);
-  EXPECT_EQ(*wire::read_properties(parts[0].properties),
-            (wire::Properties{{"TAGS", "red"}, {"KEYS", "k"}, {"colour", "blue"}, {"UNIQ_KEY", first.message_id}, {"WAIT", "true"}}));
-  EXPECT_EQ(wire::read_properties(parts[1].properties)->at("UNIQ_KEY"), second.message_id);
+  EXPECT_EQ(*protocol::read_properties(parts[0].properties),
+            (protocol::Properties{{"TAGS", "red"}, {"KEYS", "k"}, {"colour", "blue"}, {"UNIQ_KEY", first.message_id}, {"WAIT", "true"}}));
+  EXPECT_EQ(protocol::read_properties(parts[1].properties)->at("UNIQ_KEY"), second.message_id);
   EXPECT_NE(first.message_id, second.message_id);
   EXPECT_EQ(std::tuple(first.offset_message_id, first.queue_offset, first.time.total, first.attempts.at(0).started),
             std::tuple("a-1", 1, 20, 20));
@@ -103,12 +103,12 @@ TEST(Linger, WhatABatchCannotHoldGoesAloneAndAtOnce) {
 TEST(Linger, AKeyKeepsItsOrderAcrossLoneMessagesAndRetries) {
   Lingering fixture({.linger = 20, .batch_size = 200});
   fixture.sim.environment.set_latency(1);
-  fixture.sim.broker(0).react([count = 0](const wire::Command&) mutable { return ++count == 1 ? embedded::busy() : embedded::Reaction{}; });
-  const net::SendOptions keyed{.selector = net::by_key("k")};
+  fixture.sim.broker(0).react([count = 0](const protocol::Command&) mutable { return ++count == 1 ? test_cluster::busy() : test_cluster::Reaction{}; });
+  const producer::SendOptions keyed{.selector = producer::by_key("k")};
   for (const char* body : {"1", "2", "3"}) fixture.send(body, keyed);
   fixture.send({.topic = "T", .body = "4", .delay = 1}, keyed);
   fixture.send("5", keyed);
-  fixture.send("6", {.selector = net::by_key("o")});
+  fixture.send("6", {.selector = producer::by_key("o")});
   EXPECT_TRUE(fixture.sim.send_sync({.topic = "T", .body = "7"}, keyed).ok());
   EXPECT_EQ(fixture.requests(), "[1 2] 3 4 [5 6] 7");
   EXPECT_EQ(fixture.results.at("1").attempts.size(), 2U);
@@ -119,13 +119,13 @@ TEST(Linger, ARequestNamesAKeyOnlyIfAllItsMessagesHaveIt) {
   Lingering fixture;
   const auto key_of_request = [&fixture] {
     fixture.sim.environment.run_for(20);
-    return (*wire::read_properties(fixture.sim.broker(0).stored().back().properties))["__SHARDINGKEY"];
+    return (*protocol::read_properties(fixture.sim.broker(0).stored().back().properties))["__SHARDINGKEY"];
   };
-  for (const char* body : {"1", "2"}) fixture.send(body, {.selector = net::by_key("k")});
+  for (const char* body : {"1", "2"}) fixture.send(body, {.selector = producer::by_key("k")});
   EXPECT_EQ(key_of_request(), "k");
-  for (const char* body : {"3", "4"}) fixture.send(body, {.selector = net::by_key(body)});
+  for (const char* body : {"3", "4"}) fixture.send(body, {.selector = producer::by_key(body)});
   EXPECT_EQ(key_of_request(), "");
-  fixture.sim.producer->async_send_batch({{.topic = "T", .body = "5"}}, {.selector = net::by_key("m")}, fixture.keep("5"));
+  fixture.sim.producer->async_send_batch({{.topic = "T", .body = "5"}}, {.selector = producer::by_key("m")}, fixture.keep("5"));
   EXPECT_EQ(key_of_request(), "m");
   EXPECT_EQ(fixture.requests(), "[1 2] [3 4] [5]");
 }
@@ -167,7 +167,7 @@ TEST(Linger, OneShortTimeoutMakesNoCopyOfTheBatch) {
   sim.start({.linger = 20});
   for (int i = 0; i < 2; ++i) ASSERT_TRUE(sim.send_sync().ok());
   for (std::size_t i = 0; i < 2; ++i) sim.broker(i).slow_down(100);
-  for (const net::Millis timeout : {3000, 60})
+  for (const producer::Millis timeout : {3000, 60})
     sim.producer->async_send({.topic = "T", .body = "x"}, {.timeout = timeout}, [](const SendResult&) {});
   sim.environment.run_for(3000);
   EXPECT_EQ(sim.broker(0).stored().size() + sim.broker(1).stored().size(), 2U + 1U);
@@ -176,7 +176,7 @@ TEST(Linger, OneShortTimeoutMakesNoCopyOfTheBatch) {
 TEST(Linger, TheErrorOfABatchIsThatOfEachMessage) {
   Lingering fixture;
   fixture.sim.broker(0).react(
-      [](const wire::Command&) { return embedded::Reaction{.kind = embedded::Reaction::Kind::refuse, .code = kMessageIllegal}; });
+      [](const protocol::Command&) { return test_cluster::Reaction{.kind = test_cluster::Reaction::Kind::refuse, .code = kMessageIllegal}; });
   for (const char* body : {"1", "2"}) fixture.send(body);
   fixture.sim.environment.run_for(3000);
   for (const char* body : {"1", "2"}) {

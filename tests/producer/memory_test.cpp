@@ -6,9 +6,9 @@
 #include <cstdlib>
 #include <new>
 
-#include "embedded/cluster.h"
-#include "net/io/host_resolver.h"
-#include "tests/net/sim_cluster.h"
+#include "test_cluster/cluster.h"
+#include "producer/io/host_resolver.h"
+#include "tests/producer/sim_cluster.h"
 
 namespace {
 
@@ -29,13 +29,13 @@ std::atomic<bool> is_exhausted = false;  ///< all allocations of all threads fai
 namespace sidestep::test {
 namespace {
 
-using net::SendResult;
+using producer::SendResult;
 
 constexpr std::int32_t kQueues = 20000;
 constexpr std::size_t kListBytes = kQueues * sizeof(core::QueueName);  ///< bytes
 
 /// Begins 200 sends at once, and expects that all succeed. Returns the bytes that were allocated meanwhile.
-std::size_t cost_of_burst(SimCluster& sim, const net::SendOptions& options) {
+std::size_t cost_of_burst(SimCluster& sim, const producer::SendOptions& options) {
   const std::size_t before = allocated;
   for (int i = 0; i < 200; ++i)
     sim.producer->async_send({.topic = "T", .body = "x"}, options, [](const SendResult& result) { EXPECT_TRUE(result.ok()); });
@@ -44,8 +44,8 @@ std::size_t cost_of_burst(SimCluster& sim, const net::SendOptions& options) {
 }
 
 /// The broker is busy for the first attempts of a burst, so that all sends wait for a fresh route.
-void refuse_a_burst(embedded::Broker& broker) {
-  broker.react([requests = 0](const wire::Command&) mutable { return ++requests <= 200 ? embedded::busy() : embedded::Reaction{}; });
+void refuse_a_burst(test_cluster::Broker& broker) {
+  broker.react([requests = 0](const protocol::Command&) mutable { return ++requests <= 200 ? test_cluster::busy() : test_cluster::Reaction{}; });
 }
 
 // [PR-49]
@@ -109,12 +109,12 @@ TEST(Memory, TheNamesOfBrokersThatNeverExistedAreFreed) {
 /// A producer that has sent one message over real sockets.
 struct RunningProducer {
   std::atomic<int> outcomes = 0;
-  embedded::Cluster servers{1};
-  net::Producer producer{{.name_servers = servers.name_servers(), .timeout = 10000}};
+  test_cluster::Cluster servers{1};
+  producer::Producer producer{{.name_servers = servers.name_servers(), .timeout = 10000}};
 
   /// `failing`: the number of the allocation that will fail on the producer's thread.
   explicit RunningProducer(int failing = 0) {
-    servers.with([](embedded::Cluster& cluster) { cluster.publish("T", 1); });
+    servers.with([](test_cluster::Cluster& cluster) { cluster.publish("T", 1); });
     producer.start();
     producer.async_send({.topic = "T", .body = "x"}, {}, [failing](const SendResult&) { fails_in = failing; });
     while (producer.pending() > 0) std::this_thread::yield();
@@ -152,15 +152,15 @@ TEST(Memory, ASendEndsWhicheverAllocationOfTheProducerFails) {
     running.send();
     ASSERT_TRUE(running.producer.flush(20000)) << "allocation " << failing;
     EXPECT_EQ(running.outcomes, 1);
-    lost += running.producer.counters().failed[net::SendErrorKind::out_of_memory];
+    lost += running.producer.counters().failed[producer::SendErrorKind::out_of_memory];
   }
   EXPECT_GT(lost, 0U);
 }
 
 // [PR-53]
 TEST(Memory, TheDestructorReturnsWithoutMemory) {
-  std::optional<net::Producer> producer(std::in_place,
-                                        net::Settings{.name_servers = "127.0.0.1:1", .rule = "5.5.0", .detector = true, .detect = 10});
+  std::optional<producer::Producer> producer(std::in_place,
+                                        producer::Settings{.name_servers = "127.0.0.1:1", .rule = "5.5.0", .detector = true, .detect = 10});
   producer->start();
   is_exhausted = true;
   producer.reset();  // the detector's timer makes the producer's thread run out of memory, too
@@ -169,10 +169,10 @@ TEST(Memory, TheDestructorReturnsWithoutMemory) {
 
 // [PR-53]
 TEST(Memory, ADestructorWithoutMemoryStillWaitsForASelector) {
-  embedded::Cluster servers{1};
-  servers.with([](embedded::Cluster& cluster) { cluster.publish("T", 1); });
+  test_cluster::Cluster servers{1};
+  servers.with([](test_cluster::Cluster& cluster) { cluster.publish("T", 1); });
   boost::asio::io_context context;
-  std::optional<net::Producer> producer(std::in_place, context, net::Settings{.name_servers = servers.name_servers(), .timeout = 20000});
+  std::optional<producer::Producer> producer(std::in_place, context, producer::Settings{.name_servers = servers.name_servers(), .timeout = 20000});
   producer->start();
   const auto steps = std::make_shared<std::atomic<int>>(0);
   const auto slow = [steps](std::span<const core::QueueName>) {
@@ -193,11 +193,11 @@ TEST(Memory, ADestructorWithoutMemoryStillWaitsForASelector) {
 TEST(Memory, ALookUpOfAHostEndsIfItsThreadHasNoMemory) {
   boost::asio::io_context context;
   const auto guard = boost::asio::make_work_guard(context);
-  net::HostResolver resolver(boost::asio::make_strand(context), [](const std::string&) -> net::ResolveResult {
+  producer::HostResolver resolver(boost::asio::make_strand(context), [](const std::string&) -> producer::ResolveResult {
     fails_in = 1;
-    return net::IoError::not_resolved;
+    return producer::IoError::not_resolved;
   });
-  resolver.resolve("a-name-whose-copy-needs-memory", [&context](const net::ResolveResult&) { context.stop(); });
+  resolver.resolve("a-name-whose-copy-needs-memory", [&context](const producer::ResolveResult&) { context.stop(); });
   context.run_for(std::chrono::seconds(20));
   EXPECT_TRUE(context.stopped());
 }

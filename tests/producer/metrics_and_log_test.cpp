@@ -4,14 +4,14 @@
 #include <algorithm>
 
 #include "examples/prometheus.h"
-#include "tests/net/sim_cluster.h"
+#include "tests/producer/sim_cluster.h"
 
 namespace sidestep::test {
 namespace {
 
-using embedded::Reaction;
-using net::Counters;
-using net::SendErrorKind;
+using test_cluster::Reaction;
+using producer::Counters;
+using producer::SendErrorKind;
 
 TEST(MetricsAndLog, CountersAddUp) {
   SimCluster sim;
@@ -20,10 +20,10 @@ TEST(MetricsAndLog, CountersAddUp) {
   Millis total = 0;
   for (int i = 0; i < 3; ++i) total += sim.send().time.total;
   for (std::size_t i = 0; i < 2; ++i)
-    sim.broker(i).react([](const wire::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .code = kServiceNotAvailable}; });
+    sim.broker(i).react([](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .code = kServiceNotAvailable}; });
   EXPECT_FALSE(sim.send().ok());
   EXPECT_FALSE(sim.send({.topic = "", .body = "x"}).ok());
-  sim.producer->async_send({.topic = "T", .body = "x"}, {}, [](const net::SendResult&) {});
+  sim.producer->async_send({.topic = "T", .body = "x"}, {}, [](const producer::SendResult&) {});
   const Counters counters = sim.producer->counters();
   EXPECT_EQ(counters.sent, 3U);
   EXPECT_EQ(counters.failed,
@@ -38,7 +38,7 @@ TEST(MetricsAndLog, CountersAddUp) {
 TEST(MetricsAndLog, TheLogHasConnectionsLookUpsAndIsolations) {
   SimCluster sim;
   std::vector<std::string> lines;
-  net::Settings settings;
+  producer::Settings settings;
   settings.log = [&lines](const std::string& line) { lines.push_back(line); };
   sim.start(settings);
   EXPECT_TRUE(sim.send().ok());
@@ -74,10 +74,10 @@ TEST(MetricsAndLog, TextsOfServersAreShortened) {
   std::size_t longest = 0;
   SimCluster sim;
   sim.start({.log = [&longest](const std::string& line) { longest = std::max(longest, line.size()); }});
-  for (embedded::Server* server : std::initializer_list<embedded::Server*>{&sim.name_server, &sim.broker(0), &sim.broker(1)}) {
+  for (test_cluster::Server* server : std::initializer_list<test_cluster::Server*>{&sim.name_server, &sim.broker(0), &sim.broker(1)}) {
     const bool names = server == &sim.name_server;
-    server->react([](const wire::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .remark = std::string(100000, 'x')}; });
-    const net::SendResult result = sim.send({.topic = names ? "U" : "T", .body = "x"});
+    server->react([](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .remark = std::string(100000, 'x')}; });
+    const producer::SendResult result = sim.send({.topic = names ? "U" : "T", .body = "x"});
     ASSERT_EQ(result.ok(), server == &sim.broker(0)) << "the other broker takes the message";
     EXPECT_LE(result.error ? result.error->text.size() : 0, 4003U);
     if (names) server->react({});
@@ -92,7 +92,7 @@ TEST(MetricsAndLog, TextsOfServersCannotForgeALine) {
   SimCluster sim;
   sim.start({.log = [&logged](const std::string& line) { logged += line; }});
   EXPECT_TRUE(sim.send().ok());
-  const auto forge = [](const wire::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .remark = "a\n\x1b\u202E\u202Cz"}; };
+  const auto forge = [](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .remark = "a\n\x1b\u202E\u202Cz"}; };
   sim.name_server.react(forge);
   for (const auto& broker : sim.brokers) broker->react(forge);
   const std::string error = sim.send().error.value().text;
@@ -107,19 +107,19 @@ TEST(MetricsAndLog, ErrorsAboutOurLimitsNameTheLimit) {
   EXPECT_EQ(error("x").part, "queueDatas[0].writeQueueNums");
   EXPECT_EQ(error("x").text, "the topic has more message queues than this producer takes: the limit is 65536");
   EXPECT_EQ(error(std::string(11, 'x')).text, "body: is larger than Settings::max_message_size, 10 bytes");
-  sim.producer->async_send({.topic = "T", .body = "x"}, {}, [](const net::SendResult&) {});
+  sim.producer->async_send({.topic = "T", .body = "x"}, {}, [](const producer::SendResult&) {});
   EXPECT_NE(error("x").text.find("max_in_flight (1)"), std::string::npos);
 }
 
 TEST(MetricsAndLog, EachWayToEndAnAttemptHasAText) {
   std::set<std::string> texts;
-  for (int i = 0; i <= static_cast<int>(core::What::handed_off); ++i) texts.insert(net::text(static_cast<core::What>(i)));
+  for (int i = 0; i <= static_cast<int>(core::What::handed_off); ++i) texts.insert(producer::text(static_cast<core::What>(i)));
   EXPECT_EQ(texts.size(), 15U) << "two pairs share a text";
   EXPECT_FALSE(texts.contains(""));
 }
 
 TEST(MetricsAndLog, TheNameOfABrokerCannotAddAMetric) {
-  net::Counters counters;
+  producer::Counters counters;
   counters.isolated = {"a\"} 1\nforged\\"};
   EXPECT_NE(prometheus(counters).find(R"(rocketmq_isolated{broker="a\"} 1 forged\\"} 1)"), std::string::npos) << prometheus(counters);
 }

@@ -3,14 +3,14 @@
 
 #include <map>
 
-#include "tests/net/sim_cluster.h"
+#include "tests/producer/sim_cluster.h"
 
 namespace sidestep::test {
 namespace {
 
-using embedded::Reaction;
-using net::SendErrorKind;
-using net::SendResult;
+using test_cluster::Reaction;
+using producer::SendErrorKind;
+using producer::SendResult;
 
 // ---- Which server is asked ----
 
@@ -18,12 +18,12 @@ using net::SendResult;
 struct ThreeNameServers {
   std::map<std::string, int> connects;  // outlives the cluster, which may still connect at its end
   SimCluster sim{1, 1};
-  std::vector<std::unique_ptr<embedded::NameServer>> servers;
+  std::vector<std::unique_ptr<test_cluster::NameServer>> servers;
 
-  explicit ThreeNameServers(std::int32_t draw = 0, net::Settings settings = {}) {
+  explicit ThreeNameServers(std::int32_t draw = 0, producer::Settings settings = {}) {
     for (const char* name : {"n0", "n1", "n2"}) {
-      servers.push_back(std::make_unique<embedded::NameServer>(sim.environment, Address{name, 9876}));
-      servers.back()->set_route("T", embedded::make_route({{"a", sim.broker(0).address()}}, 1));
+      servers.push_back(std::make_unique<test_cluster::NameServer>(sim.environment, Address{name, 9876}));
+      servers.back()->set_route("T", test_cluster::make_route({{"a", sim.broker(0).address()}}, 1));
     }
     sim.environment.inject([this](IoStep step, std::size_t, const Address& peer) {
       if (step == IoStep::connect) ++connects[peer.host];
@@ -102,7 +102,7 @@ TEST(NameServers, ASilentServerCostsLittleOfTheTimeoutOfACall) {
     const SendResult result = fixture.sim.send({.topic = "T", .body = "x"}, {.timeout = 200});
     ASSERT_TRUE(result.ok());
     EXPECT_EQ(result.time.looking_up, 20);
-    fixture.servers[1]->react([](const wire::Command&) { return Reaction{.delay = 100}; });
+    fixture.servers[1]->react([](const protocol::Command&) { return Reaction{.delay = 100}; });
     fixture.sim.environment.run_for(5000);
     EXPECT_EQ(fixture.requests()[2], 0U) << "later look-ups wait as long as before";
   }
@@ -119,7 +119,7 @@ TEST(NameServers, LaterSendsDoNotProlongTheWaitForASilentServer) {
 TEST(NameServers, AShortSendThatHasItsRouteShortensNoTimeout) {
   ThreeNameServers fixture(0);
   fixture.servers[1]->set_route("U", fixture.sim.route_on({0}));
-  fixture.servers[1]->react([](const wire::Command&) { return Reaction{.delay = 50}; });
+  fixture.servers[1]->react([](const protocol::Command&) { return Reaction{.delay = 50}; });
   ASSERT_TRUE(fixture.sim.send().ok());
   ASSERT_TRUE(fixture.sim.send({.topic = "T", .body = "x"}, {.timeout = 100}).ok());
   EXPECT_TRUE(fixture.sim.send({.topic = "U", .body = "x"}).ok());
@@ -130,7 +130,7 @@ TEST(NameServers, AShortSendThatHasItsRouteShortensNoTimeout) {
 TEST(NameServers, AShortSendHidesNoTopicFromOtherSends) {
   ThreeNameServers fixture(0);
   fixture.servers[1]->set_route("U", fixture.sim.route_on({0}));
-  fixture.servers[1]->react([](const wire::Command&) { return Reaction{.delay = 50}; });
+  fixture.servers[1]->react([](const protocol::Command&) { return Reaction{.delay = 50}; });
   ASSERT_TRUE(fixture.sim.send({.topic = "T", .body = "x"}, {.timeout = 100}).ok());
   EXPECT_TRUE(fixture.sim.send({.topic = "U", .body = "x"}).ok());
 }
@@ -139,7 +139,7 @@ TEST(NameServers, AShortSendHidesNoTopicFromOtherSends) {
 TEST(NameServers, AfterShortenedTimeoutsASilentServerStillCostsLittle) {
   ThreeNameServers fixture(0);
   fixture.servers[0]->freeze(true);
-  fixture.servers[1]->react([](const wire::Command&) { return Reaction{.delay = 100}; });
+  fixture.servers[1]->react([](const protocol::Command&) { return Reaction{.delay = 100}; });
   fixture.servers[2]->freeze(true);
   EXPECT_TRUE(fixture.sim.send({.topic = "T", .body = "x"}, {.timeout = 800}).ok());
 }
@@ -148,7 +148,7 @@ TEST(NameServers, AsksTheNextServerAfterAnInvalidAnswer) {
   for (const Reaction& bad : {Reaction{.kind = Reaction::Kind::refuse}, Reaction{.kind = Reaction::Kind::close},
                               Reaction{.kind = Reaction::Kind::garbage}, Reaction{.kind = Reaction::Kind::half}}) {
     ThreeNameServers fixture(2);
-    fixture.servers[2]->react([bad](const wire::Command&) { return bad; });
+    fixture.servers[2]->react([bad](const protocol::Command&) { return bad; });
     ASSERT_TRUE(fixture.sim.send().ok());
     EXPECT_EQ(fixture.requests(), (RequestCounts{1, 0, 1}));
   }
@@ -160,7 +160,7 @@ TEST(NameServers, TheListCanBeReplacedAtRunTime) {
   fixture.sim.producer->set_name_servers("n2:9876");
   fixture.sim.environment.run_for(2500);
   EXPECT_EQ(fixture.requests(), (RequestCounts{1, 0, 2}));
-  EXPECT_THROW(fixture.sim.producer->set_name_servers("n2"), net::SettingsError);
+  EXPECT_THROW(fixture.sim.producer->set_name_servers("n2"), producer::SettingsError);
   fixture.sim.environment.run_for(2000);
   EXPECT_EQ(fixture.requests(), (RequestCounts{1, 0, 4})) << "an invalid list changes nothing";
 }
@@ -168,7 +168,7 @@ TEST(NameServers, TheListCanBeReplacedAtRunTime) {
 // [PR-12]
 TEST(NameServers, ASlowServerStillHasTimeToAnswerIfTheOthersAreSilent) {
   ThreeNameServers fixture(0);
-  fixture.servers[0]->react([](const wire::Command&) { return Reaction{.delay = 500}; });
+  fixture.servers[0]->react([](const protocol::Command&) { return Reaction{.delay = 500}; });
   for (const std::size_t i : {1U, 2U}) fixture.servers[i]->freeze(true);
   const SendResult result = fixture.sim.send();
   ASSERT_TRUE(result.ok());
@@ -213,8 +213,8 @@ TEST(NameServers, Report_235_ResolvesTheHostForEachConnect) {
   ThreeNameServers fixture(0);
   ASSERT_TRUE(fixture.sim.send().ok());
   fixture.servers[0].reset();  // from now on, the name belongs to another machine
-  embedded::NameServer moved(fixture.sim.environment, {"n0", 9876});
-  moved.set_route("T", embedded::make_route({{"a", fixture.sim.broker(0).address()}}, 1));
+  test_cluster::NameServer moved(fixture.sim.environment, {"n0", 9876});
+  moved.set_route("T", test_cluster::make_route({{"a", fixture.sim.broker(0).address()}}, 1));
   fixture.sim.producer->set_name_servers("n0:9876");
   fixture.sim.environment.run_for(2500);
   EXPECT_EQ(moved.requests(), 2U);
@@ -231,7 +231,7 @@ TEST(NameServers, Report_278_ErrorsNameTheCauseAndTheServers) {
   EXPECT_EQ(unknown.error->kind, SendErrorKind::no_route);
   EXPECT_EQ(unknown.error->text,
             "no name server knows the topic or the template topic; create the topic, or start its brokers; name servers: names:9876");
-  sim.name_server.react([](const wire::Command&) { return Reaction{.kind = Reaction::Kind::refuse}; });
+  sim.name_server.react([](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::refuse}; });
   const SendResult refused = sim.send();
   EXPECT_EQ(refused.error->kind, SendErrorKind::no_name_server);
   EXPECT_EQ(refused.error->text,
@@ -245,7 +245,7 @@ TEST(NameServers, Report_278_ErrorsNameTheCauseAndTheServers) {
 
 TEST(NameServers, Report_278_ErrorsNameTheCauseForEachServer) {
   ThreeNameServers fixture(0);
-  fixture.servers[0]->react([](const wire::Command&) { return Reaction{.kind = Reaction::Kind::refuse}; });
+  fixture.servers[0]->react([](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::refuse}; });
   fixture.servers[2]->freeze(true);
   fixture.sim.environment.inject([](IoStep step, std::size_t, const Address& peer) {
     return step == IoStep::resolve && peer.host == "n1" ? IoFault{IoFault::Kind::not_resolved} : IoFault{};
@@ -261,9 +261,9 @@ TEST(NameServers, Report_278_ErrorsNameTheCauseForEachServer) {
 TEST(NameServers, ErrorsExplainAnInvalidAnswer) {
   SimCluster sim;
   sim.start();
-  sim.name_server.react([](const wire::Command&) { return Reaction{.kind = Reaction::Kind::garbage}; });
+  sim.name_server.react([](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::garbage}; });
   EXPECT_NE(sim.send().error->text.find("(names:9876: the answer is invalid ("), std::string::npos);
-  sim.name_server.react([](const wire::Command&) { return Reaction{.kind = Reaction::Kind::close}; });
+  sim.name_server.react([](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::close}; });
   EXPECT_NE(sim.send().error->text.find("(names:9876: connection closed without an answer; if the server wants TLS, set Settings::tls)"),
             std::string::npos);
 }
@@ -272,7 +272,7 @@ TEST(NameServers, ReconnectsToAServerThatAskedItToGoAway) {
   int asked = 0, connects = 0;  // they outlive the cluster, whose end still calls the functions below
   SimCluster sim;
   sim.name_server.react(
-      [&asked](const wire::Command&) { return asked++ == 0 ? Reaction{.kind = Reaction::Kind::refuse, .code = kGoAway} : Reaction{}; });
+      [&asked](const protocol::Command&) { return asked++ == 0 ? Reaction{.kind = Reaction::Kind::refuse, .code = kGoAway} : Reaction{}; });
   sim.environment.inject([&connects](IoStep step, std::size_t, const Address& peer) {
     connects += step == IoStep::connect && peer.host == "names" ? 1 : 0;
     return IoFault{};
@@ -321,19 +321,19 @@ TEST(NameServers, Report_7509_ASilentServerEndsTheSendWithATimeout) {
 
 TEST(NameServers, Report_1247_ProducersOfTwoClustersShareNothing) {
   SimEnvironment environment;
-  embedded::NameServer names_1(environment, {"names-1", 1}), names_2(environment, {"names-2", 1});
-  embedded::Broker broker_1(environment, "a", {"host-1", 1}), broker_2(environment, "a", {"host-2", 1});
-  names_1.set_route("T", embedded::make_route({{"a", broker_1.address()}}, 1));
-  names_2.set_route("T", embedded::make_route({{"a", broker_2.address()}}, 1));
-  net::Producer one(environment, {.name_servers = "names-1:1"}), two(environment, {.name_servers = "names-2:1"});
-  for (net::Producer* producer : {&one, &two}) {
+  test_cluster::NameServer names_1(environment, {"names-1", 1}), names_2(environment, {"names-2", 1});
+  test_cluster::Broker broker_1(environment, "a", {"host-1", 1}), broker_2(environment, "a", {"host-2", 1});
+  names_1.set_route("T", test_cluster::make_route({{"a", broker_1.address()}}, 1));
+  names_2.set_route("T", test_cluster::make_route({{"a", broker_2.address()}}, 1));
+  producer::Producer one(environment, {.name_servers = "names-1:1"}), two(environment, {.name_servers = "names-2:1"});
+  for (producer::Producer* producer : {&one, &two}) {
     producer->start();
     for (int i = 0; i < 3; ++i) producer->async_send({.topic = "T", .body = "x"}, {}, [](const SendResult& r) { EXPECT_TRUE(r.ok()); });
   }
   environment.run_for(100);
   EXPECT_EQ(broker_1.count(), 3U);
   EXPECT_EQ(broker_2.count(), 3U);
-  for (net::Producer* producer : {&one, &two}) producer->async_shutdown([] {});
+  for (producer::Producer* producer : {&one, &two}) producer->async_shutdown([] {});
   environment.run_for(1000);
 }
 

@@ -1,9 +1,9 @@
 // Clusters that several networks or users share: other addresses for the brokers, and namespaces.
-#include "net/sends/name_space.h"
+#include "producer/sends/name_space.h"
 
 #include <gtest/gtest.h>
 
-#include "tests/net/sim_cluster.h"
+#include "tests/producer/sim_cluster.h"
 
 namespace sidestep::test {
 namespace {
@@ -11,11 +11,11 @@ namespace {
 // [PR-34]
 TEST(SharedCluster, BrokersAreFoundAtTheMappedAddress) {
   SimCluster sim(2, 1);
-  const core::RouteData route = embedded::make_route({{"a", {"10.0.0.1", 1}}, {"b", {"10.0.0.2", 10911}}}, 1);
+  const core::RouteData route = test_cluster::make_route({{"a", {"10.0.0.1", 1}}, {"b", {"10.0.0.2", 10911}}}, 1);
   sim.name_server.set_route("T", route);
   sim.start({.broker_addresses = {{"10.0.0.1:1", "host-a:10911"}, {"10.0.0.2", "host-b"}}});
   for (int i = 0; i < 2; ++i) {
-    const net::SendResult result = sim.send();
+    const producer::SendResult result = sim.send();
     ASSERT_TRUE(result.ok()) << result.error->text;
     EXPECT_EQ(result.attempts.size(), 1U);
   }
@@ -25,8 +25,8 @@ TEST(SharedCluster, BrokersAreFoundAtTheMappedAddress) {
 
 std::string check_mapping(const std::string& from, const std::string& to) {
   try {
-    net::check({.name_servers = "a:1", .broker_addresses = {{from, to}}});
-  } catch (const net::SettingsError& error) {
+    producer::check({.name_servers = "a:1", .broker_addresses = {{from, to}}});
+  } catch (const producer::SettingsError& error) {
     return error.what();
   }
   return "valid";
@@ -56,8 +56,8 @@ TEST(SharedCluster, NamesInANamespaceAreThoseOfTheJavaClient) {
                                                        {"BenchmarkTest", "BenchmarkTest"},
                                                        {"CID_RMQ_SYS_x", "CID_RMQ_SYS_x"},
                                                        {"DEFAULT_PRODUCER", "ns%DEFAULT_PRODUCER"}};
-  for (const auto& [name, known] : names) EXPECT_EQ(net::in_namespace("ns", name), known);
-  EXPECT_EQ(net::in_namespace("", "T"), "T");
+  for (const auto& [name, known] : names) EXPECT_EQ(producer::in_namespace("ns", name), known);
+  EXPECT_EQ(producer::in_namespace("", "T"), "T");
 }
 
 // [PR-35]
@@ -66,9 +66,9 @@ TEST(SharedCluster, AProducerStaysInItsNamespace) {
   sim.publish("ns%T", 1);
   sim.start({.group = "g", .name_space = "ns"});
   std::string groups;
-  sim.broker(0).react([&groups](const wire::Command& request) {
-    if (request.code == kHeartbeat) groups = wire::read_heartbeat(request)->producer_groups.at(0);
-    return embedded::Reaction{};
+  sim.broker(0).react([&groups](const protocol::Command& request) {
+    if (request.code == kHeartbeat) groups = protocol::read_heartbeat(request)->producer_groups.at(0);
+    return test_cluster::Reaction{};
   });
   ASSERT_TRUE(sim.send().ok());
   sim.environment.run_for(2000);

@@ -5,13 +5,13 @@
 #include <boost/asio/io_context.hpp>
 
 #include "core/event.h"
-#include "tests/net/sim_cluster.h"
+#include "tests/producer/sim_cluster.h"
 
 namespace sidestep::test {
 namespace {
 
-using net::SendErrorKind;
-using net::SendResult;
+using producer::SendErrorKind;
+using producer::SendResult;
 
 /// Two brokers that store `rate` messages a second each, and never answer "busy".
 struct Flood {
@@ -19,14 +19,14 @@ struct Flood {
   std::string topic = "T";
   SimCluster sim;
 
-  explicit Flood(double rate, net::Settings settings = {}) {
+  explicit Flood(double rate, producer::Settings settings = {}) {
     for (const auto& broker : sim.brokers) {
       broker->limit(rate, 1000000);
       broker->discard_messages(true);
     }
     sim.start(std::move(settings));
   }
-  void send(std::size_t count, const net::SendOptions& options = {}, std::size_t size = 1) {
+  void send(std::size_t count, const producer::SendOptions& options = {}, std::size_t size = 1) {
     for (std::size_t i = 0; i < count; ++i) {
       const auto is_in_call = std::make_shared<bool>(true);
       sim.producer->async_send({.topic = topic, .body = std::string(size, 'x')}, options, [this, is_in_call](const SendResult& result) {
@@ -77,7 +77,7 @@ TEST(Overload, KeysWhoseMessagesGoAloneAdmitOnlyWhatTheirQueuesStore) {
     for (const auto& broker : flood.sim.brokers) broker->slow_down(5);
     std::size_t count = 0;
     const auto offer = [&] {  // one key has a sixth of the messages
-      for (int i = 0; i < 3; ++i, ++count) flood.send(1, {.selector = net::by_key(std::to_string(count % 6 ? count % keys : 0))}, 200);
+      for (int i = 0; i < 3; ++i, ++count) flood.send(1, {.selector = producer::by_key(std::to_string(count % 6 ? count % keys : 0))}, 200);
     };
     EXPECT_GE(flood_for_ten_seconds(flood, offer), keys == 1 ? 1900U : 5000U);
     EXPECT_EQ(flood.failed, 0U) << keys;
@@ -170,7 +170,7 @@ TEST(Overload, ACallbackThatSendsAgainAfterARefusalDoesNotRecurse) {
   };
   flood.sim.environment.set_latency(1);
   flood.send(1);
-  again({.error = net::SendError{}});
+  again({.error = producer::SendError{}});
   flood.sim.environment.run_for(100);
   EXPECT_EQ(refusals, 1000);
   EXPECT_LE(deepest, 2);
@@ -209,7 +209,7 @@ TEST(Overload, ARefusalReachesAHandlerWithAnExecutorOnlyAfterTheCall) {
   boost::asio::io_context context;
   std::string order;
   context.get_executor().execute([&] {
-    const auto note = [&order](const SendResult& result) { order += net::text(result.error.value().kind); };
+    const auto note = [&order](const SendResult& result) { order += producer::text(result.error.value().kind); };
     flood.sim.producer->async_send({.topic = "T", .body = "x"}, {}, boost::asio::bind_executor(context, note));
     order += "returned, ";
   });

@@ -1,15 +1,15 @@
 // Sends messages to the embedded servers, in simulated time.
 #include <gtest/gtest.h>
 
-#include "tests/net/sim_cluster.h"
-#include "wire/batch.h"
+#include "tests/producer/sim_cluster.h"
+#include "protocol/batch.h"
 
 namespace sidestep::test {
 namespace {
 
-using embedded::Reaction;
-using net::SendErrorKind;
-using net::SendResult;
+using test_cluster::Reaction;
+using producer::SendErrorKind;
+using producer::SendResult;
 
 Reaction refuse(std::int32_t code) { return {Reaction::Kind::refuse, 0, code, "refused on purpose"}; }
 
@@ -18,14 +18,14 @@ TEST(Producer, StoresAMessageAndReportsItsQueue) {
   sim.start();
   const SendResult result = sim.send({.topic = "T", .body = "hello", .tags = "red", .keys = {"k1", "k2"}});
   ASSERT_TRUE(result.ok());
-  EXPECT_EQ(result.status, net::SendStatus::ok);
+  EXPECT_EQ(result.status, producer::SendStatus::ok);
   EXPECT_EQ(result.attempts.size(), 1U);
   const auto& broker = sim.broker(result.queue.broker == "a" ? 0 : 1);
   ASSERT_EQ(broker.stored().size(), 1U);
-  const wire::SendRequest& stored = broker.stored()[0];
+  const protocol::SendRequest& stored = broker.stored()[0];
   EXPECT_EQ(stored.body, "hello");
   EXPECT_EQ(stored.queue_id, result.queue.id);
-  const auto properties = wire::read_properties(stored.properties);
+  const auto properties = protocol::read_properties(stored.properties);
   ASSERT_TRUE(properties);
   EXPECT_EQ(properties->at("TAGS"), "red");
   EXPECT_EQ(properties->at("KEYS"), "k1 k2");
@@ -36,19 +36,19 @@ TEST(Producer, GivesEachMessageOfABatchItsOwnId) {
   SimCluster sim;
   sim.start();
   std::optional<SendResult> result;
-  const std::vector<net::Message> batch{{.topic = "T", .body = "one"}, {.topic = "T", .body = "two"}};
+  const std::vector<producer::Message> batch{{.topic = "T", .body = "one"}, {.topic = "T", .body = "two"}};
   sim.producer->async_send_batch(batch, {}, [&result](SendResult ended) { result = std::move(ended); });
   sim.environment.run_for(1000);
   ASSERT_TRUE(result && result->ok());
-  const wire::SendRequest& stored = sim.broker(result->queue.broker == "a" ? 0 : 1).stored().at(0);
-  const auto messages = wire::read_batch(stored.body);
+  const protocol::SendRequest& stored = sim.broker(result->queue.broker == "a" ? 0 : 1).stored().at(0);
+  const auto messages = protocol::read_batch(stored.body);
   ASSERT_TRUE(messages && messages->size() == 2);
   std::string ids;
-  for (const wire::BatchMessage& message : *messages)
-    ids += (ids.empty() ? "" : ",") + wire::read_properties(message.properties)->at("UNIQ_KEY");
+  for (const protocol::BatchMessage& message : *messages)
+    ids += (ids.empty() ? "" : ",") + protocol::read_properties(message.properties)->at("UNIQ_KEY");
   EXPECT_EQ(ids, result->message_id);
   // Brokers copy the request's properties to each message, so the request must not have a message id.
-  EXPECT_EQ(*wire::read_properties(stored.properties), (wire::Properties{{"WAIT", "true"}}));
+  EXPECT_EQ(*protocol::read_properties(stored.properties), (protocol::Properties{{"WAIT", "true"}}));
 }
 
 TEST(Producer, UsesTheQueuesInTurn) {
@@ -67,7 +67,7 @@ TEST(Producer, UsesTheQueuesInTurn) {
 TEST(Producer, RetriesOnAnotherBrokerWhenBusy) {
   SimCluster sim;
   sim.start();
-  for (std::size_t i = 0; i < 2; ++i) sim.broker(i).react([](const wire::Command&) { return refuse(kSystemBusy); });
+  for (std::size_t i = 0; i < 2; ++i) sim.broker(i).react([](const protocol::Command&) { return refuse(kSystemBusy); });
   const SendResult result = sim.send();
   ASSERT_FALSE(result.ok());
   EXPECT_EQ(result.error->kind, SendErrorKind::broker_error);
@@ -140,7 +140,7 @@ TEST(Producer, SmallMessagesShareAWrite) {
     writes += step == IoStep::write ? 1 : 0;
     return IoFault{};
   });
-  for (int i = 0; i < 100; ++i) sim.producer->async_send({.topic = "T", .body = "x"}, {}, [](const net::SendResult&) {});
+  for (int i = 0; i < 100; ++i) sim.producer->async_send({.topic = "T", .body = "x"}, {}, [](const producer::SendResult&) {});
   sim.environment.run_for(10);
   EXPECT_EQ(sim.broker(0).count(), 101U);
   EXPECT_LE(writes, 3);
@@ -154,7 +154,7 @@ TEST(Producer, SendsAndTheirHandOversShareOneTimer) {
   sim.warm_up();
   sim.environment.run_for(1500);
   sim.environment.delay_written(5);
-  sim.broker(0).react([](const wire::Command&) { return Reaction{.delay = 10}; });
+  sim.broker(0).react([](const protocol::Command&) { return Reaction{.delay = 10}; });
   sim.environment.delay_timers([&timers](Millis delay) { return timers += delay > 900 ? 1 : 0, Millis{0}; });
   for (int i = 0; i < 20; ++i) EXPECT_EQ(sim.send().attempts.at(0).sent, 5);
   EXPECT_EQ(timers, 1);
@@ -166,7 +166,7 @@ TEST(Producer, LargeAndSmallBodiesKeepTheirPlaceInAWrite) {
   ASSERT_TRUE(sim.send().ok());
   std::vector<std::string> bodies;
   for (const std::size_t size : {1U, 8193U, 20000U, 8192U, 2U, 9000U}) bodies.emplace_back(size, static_cast<char>('a' + bodies.size()));
-  for (const std::string& body : bodies) sim.producer->async_send({.topic = "T", .body = body}, {}, [](const net::SendResult&) {});
+  for (const std::string& body : bodies) sim.producer->async_send({.topic = "T", .body = body}, {}, [](const producer::SendResult&) {});
   sim.environment.run_for(10);
   ASSERT_EQ(sim.broker(0).stored().size(), bodies.size() + 1);
   for (std::size_t i = 0; i < bodies.size(); ++i) EXPECT_EQ(sim.broker(0).stored()[i + 1].body, bodies[i]) << i;

@@ -11,9 +11,9 @@
 #include <new>
 #include <thread>
 
-#include "embedded/cluster.h"
-#include "net/io/asio_environment.h"
-#include "net/io/host_resolver.h"
+#include "test_cluster/cluster.h"
+#include "producer/io/asio_environment.h"
+#include "producer/io/host_resolver.h"
 
 namespace sidestep::test {
 namespace {
@@ -21,17 +21,17 @@ namespace {
 constexpr const char* kNoResources = "this process has run out of file descriptors, ports, threads or memory; check its limits";
 
 using boost::asio::ip::tcp;
-using net::Address;
+using producer::Address;
 using namespace std::chrono_literals;
 
 /// Connects, and returns the result as text.
 std::string connect_result(const Address& to) {
   boost::asio::io_context context;
-  net::AsioEnvironment environment(context);
+  producer::AsioEnvironment environment(context);
   std::string ended;
   const auto pending = environment.connect(to, nullptr, 5000, [&](auto result) {
-    const auto* error = std::get_if<net::IoError>(&result);
-    ended = error ? net::text(*error) : "connected";
+    const auto* error = std::get_if<producer::IoError>(&result);
+    ended = error ? producer::text(*error) : "connected";
   });
   context.run();
   return ended;
@@ -39,13 +39,13 @@ std::string connect_result(const Address& to) {
 
 TEST(RealSockets, ResolvesNamesAndConnectsOverIpv6) {
   boost::asio::io_context context;
-  net::AsioEnvironment environment(context);
-  const auto accept = [](std::unique_ptr<net::Stream>) {};
+  producer::AsioEnvironment environment(context);
+  const auto accept = [](std::unique_ptr<producer::Stream>) {};
   const auto v4 = environment.listen({"127.0.0.1", 0}, accept);
   EXPECT_EQ(connect_result({"localhost", v4->address().port}), "connected");
   EXPECT_EQ(connect_result({"no-such-host.invalid", 1}), "host not found");
   EXPECT_EQ(connect_result({"127.0.0.1", 1}), "connection refused");
-  std::unique_ptr<net::Listener> v6;
+  std::unique_ptr<producer::Listener> v6;
   try {
     v6 = environment.listen({"::1", 0}, accept);
   } catch (const std::system_error&) {
@@ -77,9 +77,9 @@ struct Peer {
 TEST(RealSockets, AStreamMayBeDestroyedDuringAWrite) {
   Peer peer;
   boost::asio::io_context context;
-  net::AsioEnvironment environment(context);
-  std::unique_ptr<net::Stream> stream;
-  std::unique_ptr<net::Timer> later;
+  producer::AsioEnvironment environment(context);
+  std::unique_ptr<producer::Stream> stream;
+  std::unique_ptr<producer::Timer> later;
   bool called = false;
   const auto destroy_during_write = [&] {
     EXPECT_TRUE(peer.accepted());
@@ -90,8 +90,8 @@ TEST(RealSockets, AStreamMayBeDestroyedDuringAWrite) {
     stream.reset();
   };
   const auto pending = environment.connect(peer.address(), nullptr, 5000, [&](auto result) {
-    stream = std::get<std::unique_ptr<net::Stream>>(std::move(result));
-    const std::vector<net::Bytes> more_than_sockets_hold(64, std::make_shared<std::string>(1 << 20, 'x'));
+    stream = std::get<std::unique_ptr<producer::Stream>>(std::move(result));
+    const std::vector<producer::Bytes> more_than_sockets_hold(64, std::make_shared<std::string>(1 << 20, 'x'));
     stream->write(more_than_sockets_hold, [&](auto) { called = true; });
     later = environment.after(100, destroy_during_write);
   });
@@ -105,7 +105,7 @@ TEST(RealSockets, AStreamMayBeDestroyedDuringAWrite) {
 TEST(RealSockets, ConnectingMayBeCancelledBetweenTwoSteps) {
   Peer peer;
   boost::asio::io_context context;
-  net::AsioEnvironment environment(context);
+  producer::AsioEnvironment environment(context);
   bool called = false;
   auto pending = environment.connect(peer.address(), nullptr, 5000, [&](auto) { called = true; });
   const std::function<void()> poll = [&] {
@@ -119,14 +119,14 @@ TEST(RealSockets, ConnectingMayBeCancelledBetweenTwoSteps) {
 }
 
 /// The same, but `system` resolves the names.
-std::string connect_result(const Address& to, net::Millis limit, net::HostResolver::ResolveFunction system) {
+std::string connect_result(const Address& to, producer::Millis limit, producer::HostResolver::ResolveFunction system) {
   boost::asio::io_context context;
   const auto strand = boost::asio::make_strand(context);
-  net::HostResolver resolver(strand, std::move(system));
+  producer::HostResolver resolver(strand, std::move(system));
   std::string ended;
-  const auto pending = net::asio_connect(strand, resolver, to, nullptr, limit, [&](auto result) {
-    const auto* error = std::get_if<net::IoError>(&result);
-    ended = error ? net::text(*error) : "connected";
+  const auto pending = producer::asio_connect(strand, resolver, to, nullptr, limit, [&](auto result) {
+    const auto* error = std::get_if<producer::IoError>(&result);
+    ended = error ? producer::text(*error) : "connected";
     context.stop();
   });
   const auto work = boost::asio::make_work_guard(context);
@@ -136,7 +136,7 @@ std::string connect_result(const Address& to, net::Millis limit, net::HostResolv
 
 /// The same, for a host with these addresses and a limit of one second.
 std::string connect_result(const std::vector<std::string>& addresses, std::uint16_t port) {
-  return connect_result({"host", port}, 1000, [addresses](const std::string&) -> net::ResolveResult {
+  return connect_result({"host", port}, 1000, [addresses](const std::string&) -> producer::ResolveResult {
     std::vector<boost::asio::ip::address> all;
     for (const std::string& address : addresses) all.push_back(boost::asio::ip::make_address(address));
     return all;
@@ -176,9 +176,9 @@ TEST(RealSockets, ASlowNameTimesOutLikeASlowConnect) {
   std::promise<void> test_is_over;
   const auto over = test_is_over.get_future().share();
   EXPECT_EQ(connect_result({"host", 1}, 100,
-                           [over](const std::string&) -> net::ResolveResult {
+                           [over](const std::string&) -> producer::ResolveResult {
                              over.wait();
-                             return net::IoError::not_resolved;
+                             return producer::IoError::not_resolved;
                            }),
             "connecting timed out");
   test_is_over.set_value();
@@ -186,7 +186,7 @@ TEST(RealSockets, ASlowNameTimesOutLikeASlowConnect) {
 
 // [PR-5]
 TEST(RealSockets, RunningOutOfMemoryIsNotTheHostsFault) {
-  EXPECT_EQ(connect_result({"host", 1}, 5000, [](const std::string&) -> net::ResolveResult { throw std::bad_alloc(); }), kNoResources);
+  EXPECT_EQ(connect_result({"host", 1}, 5000, [](const std::string&) -> producer::ResolveResult { throw std::bad_alloc(); }), kNoResources);
 }
 
 // [PR-5]
@@ -196,7 +196,7 @@ TEST(RealSockets, RunningOutOfFileDescriptorsIsNotTheHostsFault) {
 #endif
   for (const char* host : {"localhost", "127.0.0.1"}) {
     boost::asio::io_context context;
-    net::AsioEnvironment environment(context);
+    producer::AsioEnvironment environment(context);
     const auto first = environment.after(0, [] {});
     context.run();  // now the context has opened its own descriptors
     context.restart();
@@ -207,7 +207,7 @@ TEST(RealSockets, RunningOutOfFileDescriptorsIsNotTheHostsFault) {
     none.rlim_cur = 0;
     ASSERT_EQ(setrlimit(RLIMIT_NOFILE, &none), 0);
     const auto pending =
-        environment.connect({host, 1}, nullptr, 5000, [&](auto result) { ended = net::text(std::get<net::IoError>(result)); });
+        environment.connect({host, 1}, nullptr, 5000, [&](auto result) { ended = producer::text(std::get<producer::IoError>(result)); });
     context.run();
     ASSERT_EQ(setrlimit(RLIMIT_NOFILE, &before), 0);
     EXPECT_EQ(ended, kNoResources) << host;
@@ -215,18 +215,18 @@ TEST(RealSockets, RunningOutOfFileDescriptorsIsNotTheHostsFault) {
 }
 
 TEST(RealSockets, TestServersCloseSilentConnections) {
-  const embedded::Cluster servers(0, 0, 20);
+  const test_cluster::Cluster servers(0, 0, 20);
   boost::asio::io_context context;
-  net::AsioEnvironment environment(context);
-  std::unique_ptr<net::Stream> stream;
+  producer::AsioEnvironment environment(context);
+  std::unique_ptr<producer::Stream> stream;
   std::array<char, 1> buffer{};
-  std::optional<net::IoError> ended;
-  const auto pending = environment.connect(net::parse_address(servers.name_servers()), nullptr, 5000, [&](auto result) {
-    stream = std::get<std::unique_ptr<net::Stream>>(std::move(result));
-    stream->read(buffer, [&ended](std::optional<net::IoError> error, std::size_t) { ended = error; });
+  std::optional<producer::IoError> ended;
+  const auto pending = environment.connect(producer::parse_address(servers.name_servers()), nullptr, 5000, [&](auto result) {
+    stream = std::get<std::unique_ptr<producer::Stream>>(std::move(result));
+    stream->read(buffer, [&ended](std::optional<producer::IoError> error, std::size_t) { ended = error; });
   });
   context.run_for(60s);
-  EXPECT_EQ(ended, net::IoError::closed);
+  EXPECT_EQ(ended, producer::IoError::closed);
 }
 
 }  // namespace

@@ -1,20 +1,20 @@
 // Messages that brokers would store but never deliver, or that harm a broker, are refused. Delays and keys have members of their own.
 #include <gtest/gtest.h>
 
-#include "tests/net/sim_cluster.h"
+#include "tests/producer/sim_cluster.h"
 
 namespace sidestep::test {
 namespace {
 
-using net::Message;
-using net::SendError;
-using net::SendResult;
+using producer::Message;
+using producer::SendError;
+using producer::SendResult;
 
 struct StartedProducer {
   SimCluster sim;
 
   StartedProducer() { sim.start(); }
-  SendError error(Message message, net::SendOptions options = {}) {
+  SendError error(Message message, producer::SendOptions options = {}) {
     return sim.send(std::move(message), std::move(options)).error.value_or(SendError{});
   }
   SendError batch_error(std::vector<Message> messages) {
@@ -24,9 +24,9 @@ struct StartedProducer {
     return error;
   }
   /// The properties of the only stored message.
-  wire::Properties stored() {
+  protocol::Properties stored() {
     for (const auto& broker : sim.brokers) {
-      if (!broker->stored().empty()) return *wire::read_properties(broker->stored().back().properties);
+      if (!broker->stored().empty()) return *protocol::read_properties(broker->stored().back().properties);
     }
     return {};
   }
@@ -62,9 +62,9 @@ TEST(Refused, OnlyOneDelayCanBeSet) {
 // [PR-44]
 TEST(Refused, ASecondShardingKey) {
   StartedProducer fixture;
-  const wire::Properties own = {{"__SHARDINGKEY", "other"}};
-  EXPECT_EQ(fixture.error({.topic = "T", .body = "x", .properties = own}, {.selector = net::by_key("k")}).part, "properties.__SHARDINGKEY");
-  EXPECT_TRUE(fixture.sim.send({.topic = "T", .body = "x"}, {.selector = net::by_key("k")}).ok());
+  const protocol::Properties own = {{"__SHARDINGKEY", "other"}};
+  EXPECT_EQ(fixture.error({.topic = "T", .body = "x", .properties = own}, {.selector = producer::by_key("k")}).part, "properties.__SHARDINGKEY");
+  EXPECT_TRUE(fixture.sim.send({.topic = "T", .body = "x"}, {.selector = producer::by_key("k")}).ok());
   EXPECT_EQ(fixture.stored().at("__SHARDINGKEY"), "k");
 }
 
@@ -81,7 +81,7 @@ TEST(Refused, MessagesToTheTimerOfTheBroker) {
 TEST(Refused, MoreThan32767BytesOfProperties) {
   StartedProducer fixture;
   ASSERT_TRUE(fixture.sim.send({.topic = "T", .body = "x", .properties = {{"p", "v"}}}).ok());
-  const std::size_t rest = wire::write_properties(fixture.stored())->size() - 1;
+  const std::size_t rest = protocol::write_properties(fixture.stored())->size() - 1;
   EXPECT_TRUE(fixture.sim.send({.topic = "T", .body = "x", .properties = {{"p", std::string(32767 - rest, 'v')}}}).ok());
   const SendError error = fixture.error({.topic = "T", .body = "x", .properties = {{"p", std::string(32768 - rest, 'v')}}});
   EXPECT_EQ(error.part, "properties");
@@ -103,8 +103,8 @@ TEST(Refused, WhatNoSubscriptionMatchesAndNoBatchMayContain) {
 TEST(Refused, ByAProxyWithTheRemedy) {
   StartedProducer fixture;
   const auto text_after = [&fixture](const std::string& remark) {
-    const embedded::Reaction refusal{.kind = embedded::Reaction::Kind::refuse, .code = kMessageIllegal, .remark = remark};
-    for (const auto& broker : fixture.sim.brokers) broker->react([refusal](const wire::Command&) { return refusal; });
+    const test_cluster::Reaction refusal{.kind = test_cluster::Reaction::Kind::refuse, .code = kMessageIllegal, .remark = remark};
+    for (const auto& broker : fixture.sim.brokers) broker->react([refusal](const protocol::Command&) { return refusal; });
     return fixture.error({.topic = "T", .body = "x"}).text;
   };
   const std::string start = "TopicMessageType validate failed, the expected type is ";

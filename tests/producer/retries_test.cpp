@@ -3,16 +3,16 @@
 
 #include <map>
 
-#include "tests/net/shadow.h"
-#include "tests/net/sim_cluster.h"
+#include "tests/producer/shadow.h"
+#include "tests/producer/sim_cluster.h"
 
 namespace sidestep::test {
 namespace {
 
-using embedded::Reaction;
-using net::SendErrorKind;
-using net::SendResult;
-using net::SendStatus;
+using test_cluster::Reaction;
+using producer::SendErrorKind;
+using producer::SendResult;
+using producer::SendStatus;
 
 Reaction refusal(std::int32_t code) { return {.kind = Reaction::Kind::refuse, .code = code}; }
 
@@ -22,7 +22,7 @@ struct UniformBrokers {
   std::vector<std::int32_t> queue_ids;
   SimCluster sim;
 
-  explicit UniformBrokers(const net::Settings& settings = {}, std::size_t brokers = 3) : sim(brokers, 1) {
+  explicit UniformBrokers(const producer::Settings& settings = {}, std::size_t brokers = 3) : sim(brokers, 1) {
     sim.start(settings);
     sim.environment.run_for(1);  // start() has drawn its random numbers by now
   }
@@ -30,8 +30,8 @@ struct UniformBrokers {
     for (std::size_t i = 0; i < sim.brokers.size(); ++i) react(i, reaction);
   }
   void react(std::size_t broker, Reaction reaction) {
-    sim.broker(broker).react([this, reaction](const wire::Command& command) {
-      const auto request = wire::read_send_request(command);
+    sim.broker(broker).react([this, reaction](const protocol::Command& command) {
+      const auto request = protocol::read_send_request(command);
       if (!request) return Reaction{};
       ++requests;
       queue_ids.push_back(request->queue_id);
@@ -95,7 +95,7 @@ TEST(Retries, Report_3556_RetriesAnAsyncSendToADeadBroker) {
 }
 
 TEST(Retries, Report_1781_ARetryMayUseAllRemainingTime) {
-  net::Settings settings;
+  producer::Settings settings;
   settings.async_retries = 1;
   UniformBrokers fixture(settings, 2);
   fixture.sim.environment.set_draws({0});
@@ -109,7 +109,7 @@ TEST(Retries, Report_1781_ARetryMayUseAllRemainingTime) {
 TEST(Retries, Report_1497_ARetryNamesAQueueOfTheNewBroker) {
   UniformBrokers fixture({}, 2);
   fixture.sim.name_server.set_route("T", [&] {
-    core::RouteData route = embedded::make_route({{"a", fixture.sim.broker(0).address()}, {"b", fixture.sim.broker(1).address()}}, 2);
+    core::RouteData route = test_cluster::make_route({{"a", fixture.sim.broker(0).address()}, {"b", fixture.sim.broker(1).address()}}, 2);
     route.queue_datas->at(0).write_queue_nums = route.queue_datas->at(0).read_queue_nums = 8;
     return route;
   }());
@@ -123,7 +123,7 @@ TEST(Retries, Report_1497_ARetryNamesAQueueOfTheNewBroker) {
 }
 
 TEST(Retries, Report_Rust6455_SendsAsManyRequestsAsTheModeAllows) {
-  net::Settings settings;
+  producer::Settings settings;
   settings.retries = 1;
   settings.async_retries = 3;
   UniformBrokers fixture(settings);
@@ -142,11 +142,11 @@ TEST(Retries, Report_Rust6455_SendsAsManyRequestsAsTheModeAllows) {
 
 TEST(Retries, Report_4337_RetriesAnUnsafeStoreOnlyIfConfigured) {
   for (const bool again : {false, true}) {
-    net::Settings settings;
+    producer::Settings settings;
     settings.async_retries = 1;
     settings.retry_not_ok = again;
     UniformBrokers fixture(settings);
-    fixture.react({.status = wire::ResponseCode::flush_disk_timeout});
+    fixture.react({.status = protocol::ResponseCode::flush_disk_timeout});
     const SendResult result = fixture.sim.send();
     EXPECT_TRUE(result.ok());
     EXPECT_EQ(result.status, SendStatus::flush_disk_timeout);
@@ -155,12 +155,12 @@ TEST(Retries, Report_4337_RetriesAnUnsafeStoreOnlyIfConfigured) {
 }
 
 TEST(Retries, Report_4337_ALaterErrorDoesNotHideAStoredMessage) {
-  net::Settings settings;
+  producer::Settings settings;
   settings.retry_not_ok = true;
   UniformBrokers fixture(settings);
   fixture.sim.environment.set_draws({0});
   fixture.react(refusal(kServiceNotAvailable));
-  fixture.react(0, {.status = wire::ResponseCode::slave_not_available});
+  fixture.react(0, {.status = protocol::ResponseCode::slave_not_available});
   const SendResult result = fixture.sim.send();
   EXPECT_TRUE(result.ok());
   EXPECT_EQ(result.status, SendStatus::slave_not_available);
@@ -174,7 +174,7 @@ TEST(Retries, Report_1362_ReportsTheLastError) {
                                                                   {{.kind = Reaction::Kind::close}, SendErrorKind::connection_lost},
                                                                   {{.kind = Reaction::Kind::garbage}, SendErrorKind::connection_lost}};
   for (const auto& [reaction, kind] : causes) {
-    net::Settings settings;
+    producer::Settings settings;
     settings.async_retries = 1;
     UniformBrokers fixture(settings, 2);
     fixture.sim.environment.set_draws({0});
@@ -190,7 +190,7 @@ TEST(Retries, Report_1362_ReportsTheLastError) {
 TEST(Retries, Report_ClientGo_GoesOnIfABrokerHasNoAddress) {
   UniformBrokers fixture({}, 2);
   ASSERT_TRUE(fixture.sim.send().ok());
-  core::RouteData other = embedded::make_route({{"a", fixture.sim.broker(0).address()}}, 1);
+  core::RouteData other = test_cluster::make_route({{"a", fixture.sim.broker(0).address()}}, 1);
   other.broker_datas->at(0).broker_addrs = {{1, "host-a:10911"}};
   fixture.sim.name_server.set_route("U", other);
   fixture.sim.send({.topic = "U", .body = "x"});  // the route of U says that broker a no longer has an address
@@ -209,7 +209,7 @@ TEST(Retries, Report_ClientGo_GoesOnIfABrokerHasNoAddress) {
 // [PR-5]
 TEST(Retries, RunningOutOfSocketsIsolatesNoBroker) {
   ShadowExecutor shadow;
-  net::Settings settings;
+  producer::Settings settings;
   settings.watch = [&shadow](const core::Event& event, const core::Outcome& outcome) { shadow.step(event, outcome); };
   SimCluster sim;
   sim.start(settings);

@@ -3,14 +3,14 @@
 
 #include <map>
 
-#include "tests/net/sim_cluster.h"
+#include "tests/producer/sim_cluster.h"
 
 namespace sidestep::test {
 namespace {
 
-using embedded::Reaction;
-using net::SendErrorKind;
-using net::SendResult;
+using test_cluster::Reaction;
+using producer::SendErrorKind;
+using producer::SendResult;
 
 const std::string kTemplate = core::kTemplateTopic;
 
@@ -124,7 +124,7 @@ TEST(RouteUpdates, Report_6657_AnUnknownTopicErrorMakesTheSendFollowTheTemplate)
   EXPECT_EQ(fixture.send(2), 0);
   fixture.set_route(kTemplate, {2});
   for (const std::size_t i : {0U, 1U})
-    fixture.sim.broker(i).react([](const wire::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .code = kTopicNotExist}; });
+    fixture.sim.broker(i).react([](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .code = kTopicNotExist}; });
   EXPECT_EQ(fixture.send(4), 0);
   EXPECT_EQ(fixture.stored, (Shares{{"c", 4}}));
 }
@@ -134,7 +134,7 @@ TEST(RouteUpdates, Report_2423_UsesAsManyQueuesAsTemplateAndProducerAllow) {
     SimCluster sim(1, 1);
     sim.name_server.remove_route("T");
     sim.publish(kTemplate, of_template);
-    net::Settings settings;
+    producer::Settings settings;
     settings.default_queue_nums = of_producer;
     sim.start(settings);
     std::map<std::int32_t, int> queues;
@@ -160,7 +160,7 @@ TEST(RouteUpdates, Report_8025_ReportsTheBrokersErrorForADeletedTopic) {
   EXPECT_EQ(fixture.send(2), 0);
   fixture.sim.name_server.remove_route("T");
   for (const std::size_t i : {0U, 1U})
-    fixture.sim.broker(i).react([](const wire::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .code = kTopicNotExist}; });
+    fixture.sim.broker(i).react([](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .code = kTopicNotExist}; });
   const SendResult result = fixture.sim.send();
   EXPECT_EQ(result.error->kind, SendErrorKind::broker_error);
   EXPECT_EQ(result.error->code, kTopicNotExist);
@@ -208,7 +208,7 @@ TEST(RouteUpdates, KeepsRoutesWhenANameServerRestarts) {
   EXPECT_EQ(fixture.send(2), 0);
   fixture.sim.name_server.remove_route("T");
   for (const std::size_t i : {0U, 1U})
-    fixture.sim.broker(i).react([](const wire::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .code = kTopicNotExist}; });
+    fixture.sim.broker(i).react([](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .code = kTopicNotExist}; });
   EXPECT_EQ(fixture.send(8, 1100), 8) << "each send causes an early look-up";
   for (const std::size_t i : {0U, 1U}) fixture.sim.broker(i).react({});
   EXPECT_EQ(fixture.send(2), 0);
@@ -241,7 +241,7 @@ TEST(RouteUpdates, ForgetsTheBrokersOfATemplateThatCameTooLate) {
   EXPECT_TRUE(fixture.sim.send({.topic = "U", .body = "x"}).ok());
   fixture.set_route("U", {2});
   fixture.sim.environment.run_for(31000);
-  fixture.sim.name_server.react([](const wire::Command&) { return Reaction{.delay = 300}; });
+  fixture.sim.name_server.react([](const protocol::Command&) { return Reaction{.delay = 300}; });
   EXPECT_FALSE(fixture.sim.send({.topic = "new", .body = "x"}, {.timeout = 500}).ok()) << "the template's route comes too late";
   fixture.sim.environment.run_for(1000);
   const std::size_t heartbeats = fixture.sim.broker(0).heartbeats() + fixture.sim.broker(1).heartbeats();

@@ -3,17 +3,17 @@
 
 #include <set>
 
-#include "tests/net/sim_cluster.h"
+#include "tests/producer/sim_cluster.h"
 
 namespace sidestep::test {
 namespace {
 
-using embedded::Reaction;
-using net::SendErrorKind;
-using net::SendResult;
+using test_cluster::Reaction;
+using producer::SendErrorKind;
+using producer::SendResult;
 
 /// The topic that a route request names.
-std::string topic_of(const wire::Command& request) { return wire::read_route_request(request)->topic; }
+std::string topic_of(const protocol::Command& request) { return protocol::read_route_request(request)->topic; }
 
 /// Sends `sends` messages, and returns the brokers that stored them.
 std::set<std::string> brokers_of(SimCluster& sim, int sends, const std::string& topic = "T") {
@@ -35,7 +35,7 @@ TEST(Routes, SimultaneousSendsShareOneLookUp) {
   for (int i = 0; i < 20; ++i)
     sim.producer->async_send({.topic = "T", .body = "x"}, {}, [&stored](const SendResult& r) { stored += r.ok() ? 1 : 0; });
   for (int i = 0; i < 5; ++i)
-    sim.producer->async_send({.topic = "T", .body = "x"}, {.selector = net::by_key("k")},
+    sim.producer->async_send({.topic = "T", .body = "x"}, {.selector = producer::by_key("k")},
                              [&stored](const SendResult& r) { stored += r.ok() ? 1 : 0; });
   sim.environment.run_for(100);
   EXPECT_EQ(stored, 25);
@@ -58,7 +58,7 @@ TEST(Routes, PollsAKnownTopicEveryThirtySeconds) {
 // [PR-15]
 TEST(Routes, RefreshesEarlyAtMostOnceASecond) {
   SimCluster sim;
-  sim.broker(0).react([](const wire::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .code = kNoPermission}; });
+  sim.broker(0).react([](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .code = kNoPermission}; });
   sim.start();
   for (int i = 0; i < 100; ++i) {
     EXPECT_TRUE(sim.send().ok()) << "broker b stores the message, so no send waits for a look-up";
@@ -76,7 +76,7 @@ TEST(Routes, Report_ClientCpp222_KeepsAGoodRouteAfterAnyInvalidAnswer) {
   for (const Reaction& bad : {Reaction{.kind = Kind::refuse, .code = kTopicNotExist}, Reaction{.kind = Kind::refuse, .code = kSystemError},
                               Reaction{.kind = Kind::refuse, .code = kSuccess}, Reaction{.kind = Kind::silence},
                               Reaction{.kind = Kind::close}, Reaction{.kind = Kind::garbage}, Reaction{.kind = Kind::half}}) {
-    sim.name_server.react([bad](const wire::Command&) { return bad; });
+    sim.name_server.react([bad](const protocol::Command&) { return bad; });
     const std::size_t before = sim.name_server.requests();
     sim.environment.run_for(70000);
     EXPECT_GE(sim.name_server.requests(), before + 2) << "the name server is asked again";
@@ -112,7 +112,7 @@ TEST(Routes, AFailingLookUpDoesNotDelayOtherTopics) {
   SimCluster sim;
   sim.publish("U", 1);
   std::size_t polls = 0;
-  sim.name_server.react([&polls](const wire::Command& request) {
+  sim.name_server.react([&polls](const protocol::Command& request) {
     polls += topic_of(request) == "T" ? 1 : 0;
     return Reaction{.kind = topic_of(request) == "U" && polls > 0 ? Reaction::Kind::silence : Reaction::Kind::serve};
   });
@@ -126,7 +126,7 @@ TEST(Routes, AFailingLookUpDoesNotDelayOtherTopics) {
 
 TEST(Routes, KeepsTheCursorIfTheQueuesStayTheSame) {
   SimCluster sim(2, 2);
-  net::Settings settings;
+  producer::Settings settings;
   settings.poll = 10;
   sim.start(settings);
   std::vector<core::QueueName> taken;
@@ -146,7 +146,7 @@ TEST(Routes, Report_1377_LeavesABrokerThatLosesWritePermission) {
   core::RouteData route = sim.route_on({0, 1});
   route.queue_datas->at(0).perm = 4;
   sim.name_server.set_route("T", route);
-  sim.broker(0).react([&refused](const wire::Command& request) {
+  sim.broker(0).react([&refused](const protocol::Command& request) {
     refused += request.oneway ? 0 : 1;
     return Reaction{.kind = Reaction::Kind::refuse, .code = kNoPermission};
   });
@@ -178,7 +178,7 @@ TEST(Routes, TreatsAnInvalidAddressAsMissing) {
   sim.start();
   EXPECT_EQ(brokers_of(sim, 6), std::set<std::string>{"b"});
   const SendResult named = sim.send({.topic = "T", .body = "x"}, {.queue = core::QueueName{"a", 0}});
-  EXPECT_EQ(named.error->kind, net::SendErrorKind::no_address);
+  EXPECT_EQ(named.error->kind, producer::SendErrorKind::no_address);
   EXPECT_EQ(named.error->text, "the route has an invalid master address, 'no port': expected host:port, but the port is missing: broker a");
 }
 
@@ -189,7 +189,7 @@ TEST(Routes, AllSendsThatWaitForATopicShareOneQueueList) {
     sim.environment.set_latency(10);
     sim.publish("TBW102", 2);
     int routes = 0;
-    net::Settings settings;
+    producer::Settings settings;
     settings.watch = [&routes](const core::Event& event, const core::Outcome&) {
       routes += std::holds_alternative<core::SetRoute>(event) ? 1 : 0;
     };
@@ -214,7 +214,7 @@ TEST(Routes, SendsWithAKeyKeepTheirOrderWhileTheTemplateIsLookedUp) {
   std::string sent, stored;
   for (char body = 'a'; body <= 'z'; ++body) {
     sent += body;
-    sim.producer->async_send({.topic = "new", .body = {body}}, {.selector = net::by_key("k")}, [](const SendResult&) {});
+    sim.producer->async_send({.topic = "new", .body = {body}}, {.selector = producer::by_key("k")}, [](const SendResult&) {});
     sim.environment.run_for(7);
   }
   sim.environment.run_for(1000);

@@ -7,34 +7,34 @@
 #include <stdexcept>
 #include <utility>
 
-#include "net/io/environment.h"
-#include "wire/decoder.h"
+#include "producer/io/environment.h"
+#include "protocol/decoder.h"
 
 namespace sidestep::test {
 
 /// The server's end of a connection. Each function does nothing unless the client waits for it.
 struct ScriptedPeer {
-  std::weak_ptr<net::Connected> connecting;
-  std::function<void(std::optional<net::IoError>)> writer;
-  std::function<void(std::optional<net::IoError>, std::size_t)> reader;
+  std::weak_ptr<producer::Connected> connecting;
+  std::function<void(std::optional<producer::IoError>)> writer;
+  std::function<void(std::optional<producer::IoError>, std::size_t)> reader;
   std::span<char> into;
-  wire::Decoder received;
+  protocol::Decoder received;
 
-  struct ClientEnd final : net::Stream {
+  struct ClientEnd final : producer::Stream {
     explicit ClientEnd(ScriptedPeer& other) : peer(&other) {}
     ~ClientEnd() override {
       peer->writer = nullptr;
       peer->reader = nullptr;
     }
-    void read(std::span<char> buffer, std::function<void(std::optional<net::IoError>, std::size_t)> done) override {
+    void read(std::span<char> buffer, std::function<void(std::optional<producer::IoError>, std::size_t)> done) override {
       peer->into = buffer;
       peer->reader = std::move(done);
     }
-    void write(std::vector<net::Bytes> pieces, std::function<void(std::optional<net::IoError>)> done) override {
-      for (const net::Bytes& piece : pieces) peer->received.feed(*piece);
+    void write(std::vector<producer::Bytes> pieces, std::function<void(std::optional<producer::IoError>)> done) override {
+      for (const producer::Bytes& piece : pieces) peer->received.feed(*piece);
       peer->writer = std::move(done);
     }
-    net::SendQueue send_queue() const override { return {}; }
+    producer::SendQueue send_queue() const override { return {}; }
 
     ScriptedPeer* peer;
   };
@@ -42,10 +42,10 @@ struct ScriptedPeer {
   void accept() {
     if (const auto done = std::exchange(connecting, {}).lock()) (*done)(std::make_unique<ClientEnd>(*this));
   }
-  void refuse(net::IoError error) {
+  void refuse(producer::IoError error) {
     if (const auto done = std::exchange(connecting, {}).lock()) (*done)(error);
   }
-  void end_write(std::optional<net::IoError> error = std::nullopt) {
+  void end_write(std::optional<producer::IoError> error = std::nullopt) {
     if (const auto done = std::exchange(writer, nullptr)) done(error);
   }
   void send(std::string_view bytes) {
@@ -56,18 +56,18 @@ struct ScriptedPeer {
     }
   }
   void close() {
-    if (const auto done = std::exchange(reader, nullptr)) done(net::IoError::closed, 0);
+    if (const auto done = std::exchange(reader, nullptr)) done(producer::IoError::closed, 0);
   }
 };
 
-class ScriptedEnvironment final : public net::Environment {
+class ScriptedEnvironment final : public producer::Environment {
  public:
-  net::Millis clock = 0;
+  producer::Millis clock = 0;
   std::deque<std::int32_t> draws;               ///< after the last one, each draw is 0
   std::map<std::uint16_t, ScriptedPeer> peers;  ///< by port; only the first connect to a port can end
 
   /// Runs the posted work and the timers that are due, until `done` returns true. Leaves out the timers with a delay above `longest`.
-  void run(net::Millis longest, const std::function<bool()>& done) {
+  void run(producer::Millis longest, const std::function<bool()>& done) {
     const auto is_due = [&](const Work& work) { return work.at <= clock && work.delay <= longest; };
     while (!done()) {
       const auto next = std::ranges::find_if(work_, is_due);
@@ -78,8 +78,8 @@ class ScriptedEnvironment final : public net::Environment {
     }
   }
 
-  net::Millis now() const override { return clock; }
-  net::Millis wall_clock() const override { return clock; }
+  producer::Millis now() const override { return clock; }
+  producer::Millis wall_clock() const override { return clock; }
   std::int32_t draw() override {
     if (draws.empty()) return 0;
     const std::int32_t next = draws.front();
@@ -87,14 +87,14 @@ class ScriptedEnvironment final : public net::Environment {
     return next;
   }
   void post(std::function<void()> work) override { posted_.push_back(after(0, std::move(work))); }
-  std::unique_ptr<net::Timer> after(net::Millis delay, std::function<void()> work) override {
-    auto timer = std::make_unique<Owner<net::Timer, std::function<void()>>>(std::move(work));
+  std::unique_ptr<producer::Timer> after(producer::Millis delay, std::function<void()> work) override {
+    auto timer = std::make_unique<Owner<producer::Timer, std::function<void()>>>(std::move(work));
     work_.push_back({clock + delay, delay, timer->callback});
     return timer;
   }
-  std::unique_ptr<net::Connecting> connect(const net::Address& to, std::shared_ptr<const net::TlsContext>, net::Millis,
-                                           net::Connected done) override {
-    auto connecting = std::make_unique<Owner<net::Connecting, net::Connected>>(std::move(done));
+  std::unique_ptr<producer::Connecting> connect(const producer::Address& to, std::shared_ptr<const producer::TlsContext>, producer::Millis,
+                                           producer::Connected done) override {
+    auto connecting = std::make_unique<Owner<producer::Connecting, producer::Connected>>(std::move(done));
     if (!peers.contains(to.port)) peers[to.port].connecting = connecting->callback;
     return connecting;
   }
@@ -102,7 +102,7 @@ class ScriptedEnvironment final : public net::Environment {
   std::size_t address_count(const std::string&) const override { return 1; }
   void rotate_addresses(const std::string&) override {}
   void run_blocking(std::function<std::function<void()>()>) override { throw std::logic_error("a script has no helper threads"); }
-  std::unique_ptr<net::Listener> listen(const net::Address&, std::function<void(std::unique_ptr<net::Stream>)>) override {
+  std::unique_ptr<producer::Listener> listen(const producer::Address&, std::function<void(std::unique_ptr<producer::Stream>)>) override {
     throw std::logic_error("a script has no listeners");
   }
 
@@ -113,12 +113,12 @@ class ScriptedEnvironment final : public net::Environment {
     std::shared_ptr<Callback> callback;
   };
   struct Work {
-    net::Millis at, delay;
+    producer::Millis at, delay;
     std::weak_ptr<std::function<void()>> callback;
   };
 
   std::vector<Work> work_;
-  std::vector<std::unique_ptr<net::Timer>> posted_;
+  std::vector<std::unique_ptr<producer::Timer>> posted_;
 };
 
 }  // namespace sidestep::test

@@ -4,28 +4,28 @@
 #include <random>
 #include <set>
 
-#include "tests/net/sim_cluster.h"
-#include "wire/batch.h"
-#include "wire/compression.h"
+#include "tests/producer/sim_cluster.h"
+#include "protocol/batch.h"
+#include "protocol/compression.h"
 
 namespace sidestep::test {
 namespace {
 
 using core::QueueName;
-using embedded::Reaction;
-using net::SendErrorKind;
-using net::SendResult;
+using test_cluster::Reaction;
+using producer::SendErrorKind;
+using producer::SendResult;
 
 /// Records all send requests, in order.
 struct RecordingBrokers {
-  std::vector<wire::SendRequest> requests;
+  std::vector<protocol::SendRequest> requests;
   std::vector<Reaction> reactions;  ///< to the first requests; later ones are served
   SimCluster sim;
 
-  explicit RecordingBrokers(std::size_t brokers = 2, std::int32_t queues = 2, const net::Settings& settings = {}) : sim(brokers, queues) {
+  explicit RecordingBrokers(std::size_t brokers = 2, std::int32_t queues = 2, const producer::Settings& settings = {}) : sim(brokers, queues) {
     for (const auto& broker : sim.brokers) {
-      broker->react([this](const wire::Command& command) {
-        const auto request = wire::read_send_request(command);
+      broker->react([this](const protocol::Command& command) {
+        const auto request = protocol::read_send_request(command);
         if (!request) return Reaction{};
         requests.push_back(*request);
         return requests.size() <= reactions.size() ? reactions[requests.size() - 1] : Reaction{};
@@ -35,7 +35,7 @@ struct RecordingBrokers {
   }
 };
 
-wire::Properties properties_of(const wire::SendRequest& request) { return *wire::read_properties(request.properties); }
+protocol::Properties properties_of(const protocol::SendRequest& request) { return *protocol::read_properties(request.properties); }
 
 std::string random_body(std::size_t size) {
   std::mt19937 random(5);
@@ -44,7 +44,7 @@ std::string random_body(std::size_t size) {
   return body;
 }
 
-SendResult send_batch(SimCluster& sim, std::vector<net::Message> messages) {
+SendResult send_batch(SimCluster& sim, std::vector<producer::Message> messages) {
   std::optional<SendResult> outcome;
   sim.producer->async_send_batch(std::move(messages), {}, [&outcome](SendResult r) { outcome = std::move(r); });
   sim.environment.run_for(5000);
@@ -52,7 +52,7 @@ SendResult send_batch(SimCluster& sim, std::vector<net::Message> messages) {
 }
 
 TEST(SendKinds, Report_ClientCpp186_MarksABatchAndDoesNotCompressIt) {
-  net::Settings settings;
+  producer::Settings settings;
   settings.compress_above = 10;
   RecordingBrokers fixture(2, 2, settings);
   const std::string large(1000, 'x');
@@ -63,13 +63,13 @@ TEST(SendKinds, Report_ClientCpp186_MarksABatchAndDoesNotCompressIt) {
   ASSERT_EQ(fixture.requests.size(), 1U);
   EXPECT_TRUE(fixture.requests[0].batch);
   EXPECT_EQ(fixture.requests[0].sys_flag, 0);
-  const auto messages = wire::read_batch(fixture.requests[0].body);
+  const auto messages = protocol::read_batch(fixture.requests[0].body);
   ASSERT_TRUE(messages);
   ASSERT_EQ(messages->size(), 3U);
   EXPECT_EQ(messages->at(0).body, large);
   EXPECT_EQ(messages->at(2).body, "3");
   std::string ids;
-  for (const auto& message : *messages) ids += (ids.empty() ? "" : ",") + wire::read_properties(message.properties)->at("UNIQ_KEY");
+  for (const auto& message : *messages) ids += (ids.empty() ? "" : ",") + protocol::read_properties(message.properties)->at("UNIQ_KEY");
   EXPECT_EQ(result.message_id, ids);
 }
 
@@ -89,23 +89,23 @@ TEST(SendKinds, Report_Externals66_CompressesABodyOnceForAllAttempts) {
   RecordingBrokers fixture;
   fixture.reactions = {{.kind = Reaction::Kind::refuse, .code = kServiceNotAvailable}, {.kind = Reaction::Kind::close}};
   const std::string body = random_body(1 << 20) + std::string(1 << 10, 'x');  // larger than the threshold even when compressed
-  const net::Message message{.topic = "T", .body = body};
+  const producer::Message message{.topic = "T", .body = body};
   const SendResult result = fixture.sim.send(message);
   ASSERT_TRUE(result.ok());
   ASSERT_EQ(fixture.requests.size(), 3U);
-  for (const wire::SendRequest& request : fixture.requests) {
-    EXPECT_EQ(request.sys_flag, wire::kZlibBody);
+  for (const protocol::SendRequest& request : fixture.requests) {
+    EXPECT_EQ(request.sys_flag, protocol::kZlibBody);
     EXPECT_EQ(request.body, fixture.requests[0].body);
     EXPECT_EQ(properties_of(request).at("UNIQ_KEY"), result.message_id);
   }
-  EXPECT_EQ(*wire::decompress(fixture.requests[0].body, fixture.requests[0].sys_flag, body.size()), body);
+  EXPECT_EQ(*protocol::decompress(fixture.requests[0].body, fixture.requests[0].sys_flag, body.size()), body);
   EXPECT_EQ(message.body, body) << "the user's message is unchanged";
 }
 
 // [PR-22]
 TEST(SendKinds, SendsABodyUnchangedIfCompressingDoesNotHelp) {
   RecordingBrokers fixture;
-  const std::string largest = random_body(static_cast<std::size_t>(net::Settings().max_message_size));
+  const std::string largest = random_body(static_cast<std::size_t>(producer::Settings().max_message_size));
   ASSERT_TRUE(fixture.sim.send({.topic = "T", .body = largest}).ok());
   EXPECT_EQ(fixture.requests[0].sys_flag, 0);
   EXPECT_EQ(fixture.requests[0].body, largest) << "brokers accept no larger body";
@@ -116,16 +116,16 @@ TEST(SendKinds, CompressesOnlyBodiesAboveTheThreshold) {
   ASSERT_TRUE(fixture.sim.send({.topic = "T", .body = std::string(4096, 'x')}).ok());
   ASSERT_TRUE(fixture.sim.send({.topic = "T", .body = std::string(4097, 'x')}).ok());
   EXPECT_EQ(fixture.requests[0].sys_flag, 0);
-  EXPECT_EQ(fixture.requests[1].sys_flag, wire::kZlibBody);
+  EXPECT_EQ(fixture.requests[1].sys_flag, protocol::kZlibBody);
 }
 
 TEST(SendKinds, SendsAllMembersAndPropertiesOfAMessage) {
   RecordingBrokers fixture;
-  net::Message message{.topic = "T", .body = "x", .tags = "red", .keys = {"k1", "k2"}, .delay_level = 3, .wait_stored = false, .flag = 7};
+  producer::Message message{.topic = "T", .body = "x", .tags = "red", .keys = {"k1", "k2"}, .delay_level = 3, .wait_stored = false, .flag = 7};
   message.properties = {{"colour", "blue"}};
   const SendResult result = fixture.sim.send(message);
   ASSERT_TRUE(result.ok());
-  const wire::Properties expected = {{"KEYS", "k1 k2"}, {"TAGS", "red"}, {"DELAY", "3"}, {"WAIT", "false"}, {"UNIQ_KEY", result.message_id},
+  const protocol::Properties expected = {{"KEYS", "k1 k2"}, {"TAGS", "red"}, {"DELAY", "3"}, {"WAIT", "false"}, {"UNIQ_KEY", result.message_id},
                                      {"colour", "blue"}};
   EXPECT_EQ(properties_of(fixture.requests[0]), expected);
   EXPECT_EQ(fixture.requests[0].flag, 7);
@@ -133,7 +133,7 @@ TEST(SendKinds, SendsAllMembersAndPropertiesOfAMessage) {
 
 TEST(SendKinds, ErrorsNameTheInvalidPartOfAMessage) {
   RecordingBrokers fixture;
-  const auto part = [&fixture](net::Message message) { return fixture.sim.send(std::move(message)).error.value_or(net::SendError{}).part; };
+  const auto part = [&fixture](producer::Message message) { return fixture.sim.send(std::move(message)).error.value_or(producer::SendError{}).part; };
   EXPECT_EQ(part({.topic = "", .body = "x"}), "topic");
   EXPECT_EQ(part({.topic = std::string(128, 'x'), .body = "x"}), "topic");
   EXPECT_EQ(part({.topic = "T", .body = ""}), "body");
@@ -151,9 +151,9 @@ TEST(SendKinds, ErrorsNameTheInvalidPartOfAMessage) {
 }
 
 TEST(SendKinds, AMessageTooLargeForAFrameEndsOnlyItsOwnSend) {
-  net::Settings settings;
+  producer::Settings settings;
   settings.max_message_size = 16777216;
-  settings.compress_above = net::kLongest;
+  settings.compress_above = producer::kLongest;
   RecordingBrokers fixture(2, 2, settings);
   const SendResult large = fixture.sim.send({.topic = "T", .body = std::string(16777216, 'x')});
   EXPECT_EQ(large.error->kind, SendErrorKind::invalid_message);
@@ -192,9 +192,9 @@ TEST(SendKinds, Report_1999_AKeySelectsTheSameQueueWhateverTheRoutesOrder) {
     std::vector<std::pair<std::string, Address>> addresses;
     for (const auto& broker : fixture.sim.brokers) addresses.emplace_back(broker->name(), broker->address());
     if (reversed) std::reverse(addresses.begin(), addresses.end());
-    fixture.sim.name_server.set_route("T", embedded::make_route(addresses, 2));
+    fixture.sim.name_server.set_route("T", test_cluster::make_route(addresses, 2));
     std::set<QueueName>& queues = chosen.emplace_back();
-    for (int i = 0; i < 5; ++i) queues.insert(fixture.sim.send({.topic = "T", .body = "x"}, {.selector = net::by_key("7")}).queue);
+    for (int i = 0; i < 5; ++i) queues.insert(fixture.sim.send({.topic = "T", .body = "x"}, {.selector = producer::by_key("7")}).queue);
     EXPECT_EQ(queues.size(), 1U);
   }
   EXPECT_EQ(chosen[0], chosen[1]);
@@ -202,8 +202,8 @@ TEST(SendKinds, Report_1999_AKeySelectsTheSameQueueWhateverTheRoutesOrder) {
 
 TEST(SendKinds, Report_3559_ReportsASelectorThatThrowsOrChoosesNoQueue) {
   RecordingBrokers fixture;
-  const auto error = [&fixture](net::Selector selector, const std::string& topic = "T") {
-    return fixture.sim.send({.topic = topic, .body = "x"}, {.selector = std::move(selector)}).error.value_or(net::SendError{});
+  const auto error = [&fixture](producer::Selector selector, const std::string& topic = "T") {
+    return fixture.sim.send({.topic = topic, .body = "x"}, {.selector = std::move(selector)}).error.value_or(producer::SendError{});
   };
   const auto none = error([](std::span<const QueueName> queues) { return queues.size(); });
   EXPECT_EQ(none.kind, SendErrorKind::invalid_message);
@@ -211,7 +211,7 @@ TEST(SendKinds, Report_3559_ReportsASelectorThatThrowsOrChoosesNoQueue) {
   const auto thrown = error([](std::span<const QueueName>) -> std::size_t { throw std::runtime_error("no luck"); });
   EXPECT_EQ(thrown.kind, SendErrorKind::invalid_message);
   EXPECT_EQ(thrown.text, "selector: threw: no luck");
-  const auto both = fixture.sim.send({.topic = "T", .body = "x"}, {.queue = QueueName{"a", 0}, .selector = net::by_key("k")}).error;
+  const auto both = fixture.sim.send({.topic = "T", .body = "x"}, {.queue = QueueName{"a", 0}, .selector = producer::by_key("k")}).error;
   ASSERT_TRUE(both);
   EXPECT_EQ(both->part, "selector");
   int asked = 0;
@@ -226,13 +226,13 @@ TEST(SendKinds, Report_3559_ReportsASelectorThatThrowsOrChoosesNoQueue) {
 TEST(SendKinds, ReportsTheSameErrorsWithAndWithoutASelector) {
   for (const bool selects : {false, true}) {
     RecordingBrokers fixture;
-    net::SendOptions options;
+    producer::SendOptions options;
     options.timeout = 700;
-    if (selects) options.selector = net::by_key("k");
+    if (selects) options.selector = producer::by_key("k");
     const auto error = [&](const std::string& topic) {
-      return fixture.sim.send({.topic = topic, .body = "x"}, options).error.value_or(net::SendError{});
+      return fixture.sim.send({.topic = topic, .body = "x"}, options).error.value_or(producer::SendError{});
     };
-    core::RouteData bad = embedded::make_route({{"a", fixture.sim.broker(0).address()}}, 1);
+    core::RouteData bad = test_cluster::make_route({{"a", fixture.sim.broker(0).address()}}, 1);
     bad.queue_datas->front().broker_name.reset();
     fixture.sim.name_server.set_route("bad", bad);
     EXPECT_EQ(error("bad").kind, SendErrorKind::bad_route) << selects;
@@ -253,7 +253,7 @@ TEST(SendKinds, ReportsTheSameErrorsWithAndWithoutASelector) {
 TEST(SendKinds, ANamedQueueNeedNotBeInTheRoute) {
   RecordingBrokers fixture;
   fixture.sim.publish("closed", 0);
-  net::SendOptions options;
+  producer::SendOptions options;
   options.queue = QueueName{"a", 0};
   for (int i = 0; i < 2; ++i) EXPECT_TRUE(fixture.sim.send({.topic = "closed", .body = "x"}, options).ok()) << i;
 }
@@ -263,7 +263,7 @@ TEST(SendKinds, ASendThatEndsDuringTheLookUpReportsItsIdAndTimes) {
     RecordingBrokers fixture;
     fixture.sim.name_server.freeze(true);
     std::optional<SendResult> outcome;
-    fixture.sim.producer->async_send({.topic = "U", .body = "x"}, {.timeout = 700, .selector = net::by_key("k")},
+    fixture.sim.producer->async_send({.topic = "U", .body = "x"}, {.timeout = 700, .selector = producer::by_key("k")},
                                      [&outcome](SendResult result) { outcome = std::move(result); });
     fixture.sim.environment.run_for(400);
     if (shuts_down) fixture.sim.producer->async_shutdown(0, [] {});
@@ -277,8 +277,8 @@ TEST(SendKinds, ASendThatEndsDuringTheLookUpReportsItsIdAndTimes) {
 
 TEST(SendKinds, TimesOfAttemptsCountFromTheCall) {
   RecordingBrokers fixture;
-  fixture.sim.name_server.react([](const wire::Command&) { return embedded::Reaction{.delay = 300}; });
-  const SendResult result = fixture.sim.send({.topic = "T", .body = "x"}, {.selector = net::by_key("k")});
+  fixture.sim.name_server.react([](const protocol::Command&) { return test_cluster::Reaction{.delay = 300}; });
+  const SendResult result = fixture.sim.send({.topic = "T", .body = "x"}, {.selector = producer::by_key("k")});
   ASSERT_TRUE(result.ok());
   EXPECT_EQ(result.time.looking_up, 300);
   EXPECT_EQ(result.attempts.at(0).started, 300);
@@ -288,10 +288,10 @@ TEST(SendKinds, TimesOfAttemptsCountFromTheCall) {
 // [PR-21]
 TEST(SendKinds, AnInvalidMessageCausesNoLookUp) {
   RecordingBrokers fixture;
-  net::SendOptions chosen, named;
+  producer::SendOptions chosen, named;
   chosen.selector = [](std::span<const QueueName>) -> std::size_t { throw std::logic_error("asked"); };
   named.queue = QueueName{"not-known-yet", 0};
-  for (const net::SendOptions& options : {chosen, named}) {
+  for (const producer::SendOptions& options : {chosen, named}) {
     const SendResult result = fixture.sim.send({.topic = "no topic", .body = "x"}, options);
     EXPECT_EQ(result.error->kind, SendErrorKind::invalid_message);
     EXPECT_EQ(result.error->part, "topic");
@@ -302,7 +302,7 @@ TEST(SendKinds, AnInvalidMessageCausesNoLookUp) {
 TEST(SendKinds, RejectsAnInvalidNamedQueue) {
   RecordingBrokers fixture;
   for (const QueueName& queue : {QueueName{"a", -1}, QueueName{"", 0}}) {
-    net::SendOptions options;
+    producer::SendOptions options;
     options.queue = queue;
     const SendResult result = fixture.sim.send({.topic = "T", .body = "x"}, options);
     EXPECT_EQ(result.error->kind, SendErrorKind::invalid_message);
@@ -312,8 +312,8 @@ TEST(SendKinds, RejectsAnInvalidNamedQueue) {
 }
 
 TEST(SendKinds, TheUsersValidationComesFirstAndMayThrow) {
-  net::Settings settings;
-  settings.validate = [](const net::Message& message) -> std::optional<std::string> {
+  producer::Settings settings;
+  settings.validate = [](const producer::Message& message) -> std::optional<std::string> {
     if (message.body == "throw") throw std::runtime_error("out of order");
     if (message.body == "odd") throw 1;
     return message.body == "bad" ? std::optional<std::string>("no bad ones") : std::nullopt;
@@ -337,7 +337,7 @@ TEST(Oneway, CountsNoTimeTwice) {
   sim.environment.set_latency(50);
   sim.start();
   SendResult result;
-  sim.producer->async_send_oneway({.topic = "T", .body = "x"}, {.selector = net::by_key("k")},
+  sim.producer->async_send_oneway({.topic = "T", .body = "x"}, {.selector = producer::by_key("k")},
                                   [&](SendResult r) { result = std::move(r); });
   sim.environment.run_for(1000);
   ASSERT_TRUE(result.ok());

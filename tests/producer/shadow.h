@@ -5,14 +5,14 @@
 #include <string>
 
 #include "core/executor.h"
-#include "net/settings.h"
+#include "producer/settings.h"
 
 namespace sidestep::test {
 
 class ShadowExecutor {
  public:
-  ShadowExecutor() : ShadowExecutor(net::Settings{}) {}
-  explicit ShadowExecutor(const net::Settings& settings) : executor_(*core::find_revision(settings.rule), net::rule_settings(settings)) {}
+  ShadowExecutor() : ShadowExecutor(producer::Settings{}) {}
+  explicit ShadowExecutor(const producer::Settings& settings) : executor_(*core::find_revision(settings.rule), producer::rule_settings(settings)) {}
 
   void step(const core::Event& event, const core::Outcome& outcome) {
     same_ = executor_.step(event) == outcome && same_;

@@ -1,13 +1,13 @@
 // A shutdown waits for pending sends, and reports whether the cancelled ones may be stored.
 #include <gtest/gtest.h>
 
-#include "tests/net/sim_cluster.h"
+#include "tests/producer/sim_cluster.h"
 
 namespace sidestep::test {
 namespace {
 
-using net::SendErrorKind;
-using net::SendResult;
+using producer::SendErrorKind;
+using producer::SendResult;
 
 /// A producer whose sends take 20 ms to connect, and as long in each direction.
 struct SlowNetwork {

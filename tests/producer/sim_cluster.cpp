@@ -1,4 +1,4 @@
-#include "tests/net/sim_cluster.h"
+#include "tests/producer/sim_cluster.h"
 
 #include <gtest/gtest.h>
 
@@ -9,7 +9,7 @@ namespace sidestep::test {
 SimCluster::SimCluster(std::size_t count, std::int32_t queues) : name_server(environment, {"names", 9876}) {
   for (std::size_t i = 0; i < count; ++i) {
     const std::string name(1, static_cast<char>('a' + i));
-    brokers.push_back(std::make_unique<embedded::Broker>(environment, name, Address{"host-" + name, 10911}));
+    brokers.push_back(std::make_unique<test_cluster::Broker>(environment, name, Address{"host-" + name, 10911}));
   }
   publish("T", queues);
 }
@@ -22,39 +22,39 @@ SimCluster::~SimCluster() {
 void SimCluster::publish(const std::string& topic, std::int32_t queues) {
   std::vector<std::pair<std::string, Address>> addresses;
   for (const auto& broker : brokers) addresses.emplace_back(broker->name(), broker->address());
-  name_server.set_route(topic, embedded::make_route(addresses, queues));
+  name_server.set_route(topic, test_cluster::make_route(addresses, queues));
 }
 
 core::RouteData SimCluster::route_on(const std::vector<std::size_t>& chosen) const {
   std::vector<std::pair<std::string, Address>> addresses;
   for (const std::size_t i : chosen) addresses.emplace_back(brokers.at(i)->name(), brokers.at(i)->address());
-  return embedded::make_route(addresses, 1);
+  return test_cluster::make_route(addresses, 1);
 }
 
-net::Producer& SimCluster::create(net::Settings settings) {
-  if (settings.name_servers.empty()) settings.name_servers = net::text(name_server.address());
-  settings.origin = wire::ClientOrigin{{10, 0, 0, 1}, 7, 42};
-  producer = std::make_unique<net::Producer>(environment, std::move(settings));
+producer::Producer& SimCluster::create(producer::Settings settings) {
+  if (settings.name_servers.empty()) settings.name_servers = producer::text(name_server.address());
+  settings.origin = protocol::ClientOrigin{{10, 0, 0, 1}, 7, 42};
+  producer = std::make_unique<producer::Producer>(environment, std::move(settings));
   return *producer;
 }
 
-net::Producer& SimCluster::start(net::Settings settings) {
+producer::Producer& SimCluster::start(producer::Settings settings) {
   create(std::move(settings)).start();
   return *producer;
 }
 
-net::SendResult SimCluster::send(net::Message message, net::SendOptions options) {
-  std::optional<net::SendResult> outcome;
-  producer->async_send(std::move(message), std::move(options), [&outcome](net::SendResult result) {
+producer::SendResult SimCluster::send(producer::Message message, producer::SendOptions options) {
+  std::optional<producer::SendResult> outcome;
+  producer->async_send(std::move(message), std::move(options), [&outcome](producer::SendResult result) {
     EXPECT_FALSE(outcome) << "the send has a second outcome";
     outcome = std::move(result);
   });
   EXPECT_TRUE(environment.run_until(environment.now() + 60000, [&] { return outcome.has_value(); })) << "the send does not end";
-  return outcome.value_or(net::SendResult{});
+  return outcome.value_or(producer::SendResult{});
 }
 
-net::SendResult SimCluster::send_sync(net::Message message, net::SendOptions options) {
-  net::SendResult result;
+producer::SendResult SimCluster::send_sync(producer::Message message, producer::SendOptions options) {
+  producer::SendResult result;
   environment.run_for(0);  // a send posts nothing while the turn of an earlier send is still to come
   const std::size_t posts = environment.posts();
   std::thread caller([&] { result = producer->send(std::move(message), std::move(options)); });
@@ -68,9 +68,9 @@ void SimCluster::warm_up() {
   for (std::size_t i = 0; i < brokers.size(); ++i) ASSERT_TRUE(send().ok());
 }
 
-std::string brokers_tried(const net::SendResult& result) {
+std::string brokers_tried(const producer::SendResult& result) {
   std::string text;
-  for (const net::AttemptRecord& attempt : result.attempts) text += (text.empty() ? "" : " ") + attempt.queue.broker;
+  for (const producer::AttemptRecord& attempt : result.attempts) text += (text.empty() ? "" : " ") + attempt.queue.broker;
   return text;
 }
 

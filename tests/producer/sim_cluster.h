@@ -6,11 +6,11 @@
 #include <string>
 #include <vector>
 
-#include "embedded/broker.h"
-#include "embedded/name_server.h"
-#include "net/producer.h"
-#include "tests/net/codes.h"
-#include "tests/net/sim_environment.h"
+#include "test_cluster/broker.h"
+#include "test_cluster/name_server.h"
+#include "producer/producer.h"
+#include "tests/producer/codes.h"
+#include "tests/producer/sim_environment.h"
 
 namespace sidestep::test {
 
@@ -22,28 +22,28 @@ struct SimCluster {
   SimCluster& operator=(const SimCluster&) = delete;
 
   /// Creates a producer, and completes its settings with name server and origin.
-  net::Producer& create(net::Settings settings = {});
+  producer::Producer& create(producer::Settings settings = {});
   /// Creates and starts a producer.
-  net::Producer& start(net::Settings settings = {});
+  producer::Producer& start(producer::Settings settings = {});
   /// Sends a message with async_send(), and runs the simulation until the send ends. The test fails if that takes more than a minute.
-  net::SendResult send(net::Message message = {.topic = "T", .body = "hello"}, net::SendOptions options = {});
+  producer::SendResult send(producer::Message message = {.topic = "T", .body = "hello"}, producer::SendOptions options = {});
   /// Sends a message with the blocking send(), on a separate thread.
-  net::SendResult send_sync(net::Message message = {.topic = "T", .body = "hello"}, net::SendOptions options = {});
+  producer::SendResult send_sync(producer::Message message = {.topic = "T", .body = "hello"}, producer::SendOptions options = {});
   /// Sends one message to each broker, so that each has a connection and a result [ST-23].
   void warm_up();
   /// Sets the route of a topic: `queues` message queues on every broker.
   void publish(const std::string& topic, std::int32_t queues);
   /// Builds a route with one message queue on each of these brokers.
   core::RouteData route_on(const std::vector<std::size_t>& chosen) const;
-  embedded::Broker& broker(std::size_t i) { return *brokers.at(i); }
+  test_cluster::Broker& broker(std::size_t i) { return *brokers.at(i); }
 
   SimEnvironment environment;
-  embedded::NameServer name_server;
-  std::vector<std::unique_ptr<embedded::Broker>> brokers;
-  std::unique_ptr<net::Producer> producer;
+  test_cluster::NameServer name_server;
+  std::vector<std::unique_ptr<test_cluster::Broker>> brokers;
+  std::unique_ptr<producer::Producer> producer;
 };
 
 /// Returns the brokers of a result's attempts: "a b a".
-std::string brokers_tried(const net::SendResult& result);
+std::string brokers_tried(const producer::SendResult& result);
 
 }  // namespace sidestep::test

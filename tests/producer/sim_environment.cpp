@@ -1,12 +1,12 @@
-#include "tests/net/sim_environment.h"
+#include "tests/producer/sim_environment.h"
 
-#include "tests/net/sim_stream.h"
+#include "tests/producer/sim_stream.h"
 
 namespace sidestep::test {
 
 namespace {
 
-class SimTimer final : public net::Timer {
+class SimTimer final : public producer::Timer {
  public:
   SimTimer(SimEnvironment& environment, Millis delay, std::function<void()> work) {
     environment.at(environment.now() + delay, [weak = std::weak_ptr(alive_), work = std::move(work)] {
@@ -18,13 +18,13 @@ class SimTimer final : public net::Timer {
   std::shared_ptr<bool> alive_ = std::make_shared<bool>();
 };
 
-class SimConnecting final : public net::Connecting {
+class SimConnecting final : public producer::Connecting {
  public:
-  explicit SimConnecting(net::Connected callback) : done(std::make_shared<net::Connected>(std::move(callback))) {}
-  std::shared_ptr<net::Connected> done;
+  explicit SimConnecting(producer::Connected callback) : done(std::make_shared<producer::Connected>(std::move(callback))) {}
+  std::shared_ptr<producer::Connected> done;
 };
 
-class SimListener final : public net::Listener {
+class SimListener final : public producer::Listener {
  public:
   SimListener(SimEnvironment& environment, Address at) : environment_(&environment), at_(std::move(at)) {}
   ~SimListener() override { environment_->unlisten(at_); }
@@ -60,14 +60,14 @@ std::int32_t SimEnvironment::draw() {
   return static_cast<std::int32_t>(random_);
 }
 
-std::unique_ptr<net::Timer> SimEnvironment::after(Millis delay, std::function<void()> work) {
+std::unique_ptr<producer::Timer> SimEnvironment::after(Millis delay, std::function<void()> work) {
   const IoFault fault = fault_of(IoStep::timer, {});
   const Millis late = fault.delay + (lateness_ ? lateness_(delay) : 0);
   return std::make_unique<SimTimer>(*this, delay + late, std::move(work));
 }
 
-std::unique_ptr<net::Connecting> SimEnvironment::connect(const Address& to, std::shared_ptr<const net::TlsContext> tls, Millis limit,
-                                                         net::Connected done) {
+std::unique_ptr<producer::Connecting> SimEnvironment::connect(const Address& to, std::shared_ptr<const producer::TlsContext> tls, Millis limit,
+                                                         producer::Connected done) {
   const IoFault name = fault_of(IoStep::resolve, to);
   const bool is_known = name.kind != IoFault::Kind::not_resolved;
   const IoFault fault = is_known ? fault_of(IoStep::connect, to) : IoFault{name.kind};
@@ -84,7 +84,7 @@ std::unique_ptr<net::Connecting> SimEnvironment::connect(const Address& to, std:
   return connecting;
 }
 
-void SimEnvironment::complete_connect(const Address& named, const net::Connected& done, IoFault::Kind fault) {
+void SimEnvironment::complete_connect(const Address& named, const producer::Connected& done, IoFault::Kind fault) {
   const auto hosts = hosts_.find(named.host);
   const Address to = hosts == hosts_.end() ? named : Address{hosts->second[rotations_[named.host] % hosts->second.size()], named.port};
   if (fault == IoFault::Kind::not_resolved) return done(IoError::not_resolved);
@@ -97,9 +97,9 @@ void SimEnvironment::complete_connect(const Address& named, const net::Connected
   done(std::move(client));
 }
 
-std::unique_ptr<net::Listener> SimEnvironment::listen(const Address& at, std::function<void(std::unique_ptr<net::Stream>)> accepted) {
+std::unique_ptr<producer::Listener> SimEnvironment::listen(const Address& at, std::function<void(std::unique_ptr<producer::Stream>)> accepted) {
   const Address bound{at.host, at.port == 0 ? next_port_++ : at.port};
-  listeners_[bound] = std::make_shared<std::function<void(std::unique_ptr<net::Stream>)>>(std::move(accepted));
+  listeners_[bound] = std::make_shared<std::function<void(std::unique_ptr<producer::Stream>)>>(std::move(accepted));
   return std::make_unique<SimListener>(*this, bound);
 }
 

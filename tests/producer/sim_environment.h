@@ -9,14 +9,14 @@
 #include <utility>
 #include <vector>
 
-#include "net/io/environment.h"
+#include "producer/io/environment.h"
 
 namespace sidestep::test {
 
-using net::Address;
-using net::Bytes;
-using net::IoError;
-using net::Millis;
+using producer::Address;
+using producer::Bytes;
+using producer::IoError;
+using producer::Millis;
 
 /// A step on the client's side.
 enum class IoStep { resolve, connect, read, write, timer };
@@ -38,7 +38,7 @@ struct IoFault {
   Millis delay = 0;
 };
 
-class SimEnvironment final : public net::Environment {
+class SimEnvironment final : public producer::Environment {
  public:
   SimEnvironment();
   ~SimEnvironment() override;
@@ -52,14 +52,14 @@ class SimEnvironment final : public net::Environment {
     at(now_ + helper_delay_, [work = std::move(work)] { work()(); });
   }
   bool running_in_this_thread() const override { return helper_delay_ > 0; }
-  std::unique_ptr<net::Timer> after(Millis delay, std::function<void()> work) override;
-  std::unique_ptr<net::Connecting> connect(const Address& to, std::shared_ptr<const net::TlsContext> tls, Millis limit,
-                                           net::Connected done) override;
+  std::unique_ptr<producer::Timer> after(Millis delay, std::function<void()> work) override;
+  std::unique_ptr<producer::Connecting> connect(const Address& to, std::shared_ptr<const producer::TlsContext> tls, Millis limit,
+                                           producer::Connected done) override;
   std::size_t address_count(const std::string& host) const override { return rotations_.contains(host) ? hosts_.at(host).size() : 1; }
   void rotate_addresses(const std::string& host) override { ++rotations_[host]; }
   /// Lets a host name stand for several hosts.
   void set_host(const std::string& name, std::vector<std::string> hosts) { hosts_[name] = std::move(hosts); }
-  std::unique_ptr<net::Listener> listen(const Address& at, std::function<void(std::unique_ptr<net::Stream>)> accepted) override;
+  std::unique_ptr<producer::Listener> listen(const Address& at, std::function<void(std::unique_ptr<producer::Stream>)> accepted) override;
 
   /// Runs all events up to `moment`, in order. Then the clock shows `moment`.
   void run_until(Millis moment);
@@ -106,12 +106,12 @@ class SimEnvironment final : public net::Environment {
 
  private:
   bool run_next(Millis until);
-  void complete_connect(const Address& named, const net::Connected& done, IoFault::Kind fault);
+  void complete_connect(const Address& named, const producer::Connected& done, IoFault::Kind fault);
 
   Millis now_ = 1000;
   std::uint64_t order_ = 0;
   std::map<std::pair<Millis, std::uint64_t>, std::function<void()>> due_;
-  std::map<Address, std::shared_ptr<std::function<void(std::unique_ptr<net::Stream>)>>> listeners_;
+  std::map<Address, std::shared_ptr<std::function<void(std::unique_ptr<producer::Stream>)>>> listeners_;
   std::uint16_t next_port_ = 40000;
   std::uint32_t random_ = 1;
   Millis latency_ = 0;

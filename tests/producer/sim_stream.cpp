@@ -1,4 +1,4 @@
-#include "tests/net/sim_stream.h"
+#include "tests/producer/sim_stream.h"
 
 #include <algorithm>
 #include <optional>
@@ -52,7 +52,7 @@ void serve(SimEnvironment& environment, const WeakEndpoint& weak) {
   end->end_read(std::nullopt, size);
 }
 
-class SimStream final : public net::Stream {
+class SimStream final : public producer::Stream {
  public:
   SimStream(SimEnvironment& environment, std::optional<Address> connected_to)
       : environment_(&environment), connected_to_(std::move(connected_to)) {}
@@ -96,7 +96,7 @@ class SimStream final : public net::Stream {
     });
   }
 
-  net::SendQueue send_queue() const override {
+  producer::SendQueue send_queue() const override {
     const std::size_t unsent = stuck_ + static_cast<std::size_t>(core::elapsed(environment_->now(), sent_at_) * environment_->link_rate());
     return {unsent, unsent};
   }
@@ -119,7 +119,7 @@ class SimStream final : public net::Stream {
 
 }  // namespace
 
-std::pair<std::unique_ptr<net::Stream>, std::unique_ptr<net::Stream>> sim_pipe(SimEnvironment& environment, const Address& peer) {
+std::pair<std::unique_ptr<producer::Stream>, std::unique_ptr<producer::Stream>> sim_pipe(SimEnvironment& environment, const Address& peer) {
   auto client = std::make_unique<SimStream>(environment, peer);
   auto server = std::make_unique<SimStream>(environment, std::nullopt);
   SimStream::join(*client, *server);

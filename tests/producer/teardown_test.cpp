@@ -9,22 +9,22 @@
 #include <new>
 #include <thread>
 
-#include "embedded/cluster.h"
-#include "net/io/asio_environment.h"
-#include "net/producer.h"
+#include "test_cluster/cluster.h"
+#include "producer/io/asio_environment.h"
+#include "producer/producer.h"
 
 namespace sidestep::test {
 namespace {
 
-using net::SendErrorKind;
-using net::SendResult;
+using producer::SendErrorKind;
+using producer::SendResult;
 
 /// A broker with the topic T.
-struct OneBroker : embedded::Cluster {
+struct OneBroker : test_cluster::Cluster {
   OneBroker() : Cluster(1) {
     with([](Cluster& servers) { servers.publish("T", 1); });
   }
-  net::Settings settings() const { return {.name_servers = name_servers()}; }
+  producer::Settings settings() const { return {.name_servers = name_servers()}; }
 };
 
 TEST(Teardown, AfterAShutdownNothingUsesTheEnvironment) {
@@ -32,9 +32,9 @@ TEST(Teardown, AfterAShutdownNothingUsesTheEnvironment) {
   boost::asio::io_context context;
   auto work = boost::asio::make_work_guard(context);
   std::thread thread([&context] { context.run(); });
-  auto environment = std::make_unique<net::AsioEnvironment>(context);
+  auto environment = std::make_unique<producer::AsioEnvironment>(context);
   {
-    net::Producer producer(*environment, servers.settings());
+    producer::Producer producer(*environment, servers.settings());
     producer.start();
     EXPECT_TRUE(producer.send({.topic = "T", .body = "x"}).ok());
     producer.shutdown();
@@ -48,7 +48,7 @@ TEST(Teardown, AfterAShutdownNothingUsesTheEnvironment) {
 TEST(Teardown, AfterAShutdownNoCallNeedsTheContext) {
   boost::asio::io_context context;
   {
-    net::Producer producer(context, {.name_servers = "127.0.0.1:1"});
+    producer::Producer producer(context, {.name_servers = "127.0.0.1:1"});
     producer.start();
     producer.async_shutdown([] {});
     context.run();
@@ -70,14 +70,14 @@ TEST(Teardown, AfterAShutdownNoCallNeedsTheContext) {
 TEST(Teardown, AFlushWaitsAtMostAsLongAsItsLimit) {
   std::atomic<bool> ended = false;  // outlives the producer, which completes the pending send
   OneBroker servers;
-  net::Producer producer(servers.settings());
+  producer::Producer producer(servers.settings());
   producer.start();
   EXPECT_TRUE(producer.flush(0)) << "there is nothing to wait for";
   const auto end = [&ended](const SendResult&) { ended = true; };
   producer.async_send({.topic = "T", .body = "x"}, {}, end);
   EXPECT_TRUE(producer.flush(60000));
   EXPECT_TRUE(ended);
-  servers.with([](embedded::Cluster& cluster) { cluster.broker(0).freeze(true); });
+  servers.with([](test_cluster::Cluster& cluster) { cluster.broker(0).freeze(true); });
   producer.async_send({.topic = "T", .body = "x"}, {}, end);
   EXPECT_FALSE(producer.flush(50));
 }
@@ -98,9 +98,9 @@ bool in_child(const std::function<bool()>& test) {
 TEST(Teardown, InAChildProcessSendsFailAndTheDestructorReturns) {
   OneBroker servers;
   const auto state = std::make_shared<int>();
-  net::Settings settings = servers.settings();
+  producer::Settings settings = servers.settings();
   settings.log = [state](const std::string&) {};
-  auto producer = std::make_unique<net::Producer>(settings);
+  auto producer = std::make_unique<producer::Producer>(settings);
   producer->start();
   EXPECT_TRUE(producer->send({.topic = "T", .body = "x"}).ok());
   EXPECT_TRUE(in_child([&producer, &state] {
@@ -122,11 +122,11 @@ TEST(Teardown, ALackOfMemoryEndsTheSendsAndNotTheProcess) {
   std::size_t lost = 0;
   for (int at = 0; at < 40; ++at) {
     int events = 0;
-    net::Settings settings = servers.settings();
+    producer::Settings settings = servers.settings();
     settings.watch = [&events, at](const core::Event&, const core::Outcome&) {
       if (events++ == at) throw std::bad_alloc();
     };
-    net::Producer producer(settings);
+    producer::Producer producer(settings);
     producer.start();
     std::atomic<int> outcomes = 0;
     for (int i = 0; i < 3; ++i) producer.async_send({.topic = "T", .body = "x"}, {}, [&outcomes](const SendResult&) { ++outcomes; });
@@ -143,12 +143,12 @@ TEST(Teardown, ALackOfMemoryEndsTheSendsAndNotTheProcess) {
 TEST(Teardown, TheLargestLimitMeansToWait) {
   std::atomic<int> stored = 0;
   const auto count = [&stored](const SendResult& result) { stored += result.ok() ? 1 : 0; };
-  const net::Selector slowly = [](std::span<const core::QueueName>) {
+  const producer::Selector slowly = [](std::span<const core::QueueName>) {
     std::this_thread::sleep_for(std::chrono::milliseconds(50));
     return std::size_t{0};
   };
   OneBroker servers;
-  net::Producer producer(servers.settings());
+  producer::Producer producer(servers.settings());
   producer.start();
   producer.async_send({.topic = "T", .body = "x"}, {.timeout = 60000, .selector = slowly}, count);
   EXPECT_TRUE(producer.flush(INT64_MAX));

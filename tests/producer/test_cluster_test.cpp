@@ -4,12 +4,12 @@
 #include <optional>
 #include <vector>
 
-#include "tests/net/sim_cluster.h"
+#include "tests/producer/sim_cluster.h"
 
 namespace sidestep::test {
 namespace {
 
-using net::SendResult;
+using producer::SendResult;
 
 /// A broker that stores 10 messages a second, and a producer that makes one attempt for each message.
 struct RateLimitedBroker {
@@ -17,7 +17,7 @@ struct RateLimitedBroker {
   std::vector<std::optional<SendResult>> results;
 
   RateLimitedBroker() {
-    net::Settings settings;
+    producer::Settings settings;
     settings.async_retries = 0;
     sim.start(settings);
     EXPECT_TRUE(sim.send().ok());
@@ -37,7 +37,7 @@ TEST(EmbeddedBroker, AnswersBusyToAMessageThatWaitedTooLong) {
   fixture.sim.environment.run_for(1000);
   for (std::size_t i = 0; i < 3; ++i) {
     ASSERT_TRUE(fixture.results[i] && fixture.results[i]->ok()) << i;
-    EXPECT_EQ(fixture.results[i]->time.total, 100 * (static_cast<net::Millis>(i) + 1));
+    EXPECT_EQ(fixture.results[i]->time.total, 100 * (static_cast<producer::Millis>(i) + 1));
   }
   ASSERT_TRUE(fixture.results[3] && fixture.results[3]->error);
   EXPECT_EQ(fixture.results[3]->error->code, kSystemBusy);

@@ -14,8 +14,8 @@
 #include <thread>
 #include <vector>
 
-#include "embedded/cluster.h"
-#include "net/producer.h"
+#include "test_cluster/cluster.h"
+#include "producer/producer.h"
 
 #if BOOST_VERSION >= 107700
 #include <boost/asio/experimental/awaitable_operators.hpp>
@@ -25,18 +25,18 @@ namespace sidestep::test {
 namespace {
 
 using namespace std::chrono_literals;
-using net::SendErrorKind;
-using net::SendResult;
+using producer::SendErrorKind;
+using producer::SendResult;
 
 /// Brokers a and b with the topic T.
-struct TwoBrokers : embedded::Cluster {
+struct TwoBrokers : test_cluster::Cluster {
   TwoBrokers() : Cluster(2) {
     with([](Cluster& servers) { servers.publish("T", 2); });
   }
 };
 
-net::Settings settings_for(const TwoBrokers& servers) {
-  net::Settings settings;
+producer::Settings settings_for(const TwoBrokers& servers) {
+  producer::Settings settings;
   settings.name_servers = servers.name_servers();
   settings.poll = 50;
   settings.heartbeat = 50;
@@ -56,13 +56,13 @@ struct SendCounts {
 };
 
 /// How many of the ids are from this broker.
-std::size_t count_ids_from(const embedded::Broker& broker, const std::set<std::string>& ids) {
+std::size_t count_ids_from(const test_cluster::Broker& broker, const std::set<std::string>& ids) {
   std::size_t found = 0;
   for (std::size_t i = 0; i < broker.count(); ++i) found += ids.count(broker.name() + "-" + std::to_string(i));
   return found;
 }
 
-void send_many(net::Producer& producer, SendCounts& counts, const std::atomic<bool>& stop, int seed) {
+void send_many(producer::Producer& producer, SendCounts& counts, const std::atomic<bool>& stop, int seed) {
   for (int i = seed; !stop; ++i) {
     ++counts.started;
     if (i % 3 == 0) {
@@ -82,16 +82,16 @@ TEST(Threads, Report_4154_6290_ClientGo815_EightThreadsSendWhileBrokersAndRoutes
   SendCounts counts;
   std::atomic<bool> stop{false};
   {
-    net::Producer producer(settings_for(servers));
+    producer::Producer producer(settings_for(servers));
     producer.start();
     std::vector<std::thread> threads;
     for (int t = 0; t < 8; ++t) threads.emplace_back([&, t] { send_many(producer, counts, stop, t); });
     for (int round = 0; round < 6; ++round) {
-      servers.with([&](embedded::Cluster& cluster) { cluster.publish("T", 2 + round % 3); });
-      servers.with([&](embedded::Cluster& cluster) { cluster.broker(round % 2 == 0 ? 0 : 1).stop(); });
+      servers.with([&](test_cluster::Cluster& cluster) { cluster.publish("T", 2 + round % 3); });
+      servers.with([&](test_cluster::Cluster& cluster) { cluster.broker(round % 2 == 0 ? 0 : 1).stop(); });
       producer.set_name_servers(servers.name_servers() + ";127.0.0.1:1");
       std::this_thread::sleep_for(60ms);
-      servers.with([&](embedded::Cluster& cluster) { cluster.broker(round % 2 == 0 ? 0 : 1).start(); });
+      servers.with([&](test_cluster::Cluster& cluster) { cluster.broker(round % 2 == 0 ? 0 : 1).start(); });
       std::this_thread::sleep_for(40ms);
     }
     producer.shutdown();  // while all eight threads are still sending
@@ -103,7 +103,7 @@ TEST(Threads, Report_4154_6290_ClientGo815_EightThreadsSendWhileBrokersAndRoutes
   EXPECT_EQ(counts.ended, counts.started);
   EXPECT_GT(counts.stored, 100);
   std::size_t found = 0;
-  servers.with([&](embedded::Cluster& cluster) {
+  servers.with([&](test_cluster::Cluster& cluster) {
     found = count_ids_from(cluster.broker(0), counts.ids) + count_ids_from(cluster.broker(1), counts.ids);
   });
   EXPECT_EQ(found, static_cast<std::size_t>(counts.stored)) << "each message that was reported as stored is stored exactly once";
@@ -112,7 +112,7 @@ TEST(Threads, Report_4154_6290_ClientGo815_EightThreadsSendWhileBrokersAndRoutes
 TEST(Threads, CompletionTokensWorkOnTheUsersContext) {
   TwoBrokers servers;
   boost::asio::io_context context;
-  net::Producer producer(context, settings_for(servers));
+  producer::Producer producer(context, settings_for(servers));
   producer.start();
   int done = 0;
   boost::asio::co_spawn(
@@ -125,7 +125,7 @@ TEST(Threads, CompletionTokensWorkOnTheUsersContext) {
         }
         const SendResult keyed =
             co_await producer.async_send({.topic = "T", .body = "awaited", .tags = "a-tag-that-needs-the-heap"},
-                                         {.selector = net::by_key("a key that needs the heap")}, boost::asio::use_awaitable);
+                                         {.selector = producer::by_key("a key that needs the heap")}, boost::asio::use_awaitable);
         EXPECT_TRUE(keyed.ok());
         co_await producer.async_shutdown(boost::asio::use_awaitable);
       },
@@ -138,13 +138,13 @@ TEST(Threads, CompletionTokensWorkOnTheUsersContext) {
 TEST(Threads, ATimerCancelsAnAwaitedSend) {
   using boost::asio::use_awaitable;
   using boost::asio::experimental::awaitable_operators::operator||;
-  embedded::Cluster servers(1);
-  servers.with([](embedded::Cluster& cluster) {
+  test_cluster::Cluster servers(1);
+  servers.with([](test_cluster::Cluster& cluster) {
     cluster.publish("T", 1);
     cluster.broker(0).freeze(true);
   });
   boost::asio::io_context context;
-  net::Producer producer(context, {.name_servers = servers.name_servers(), .timeout = 60000});
+  producer::Producer producer(context, {.name_servers = servers.name_servers(), .timeout = 60000});
   producer.start();
   const auto give_up = [&]() -> boost::asio::awaitable<void> {
     boost::asio::steady_timer timer(context, 50ms);
@@ -162,7 +162,7 @@ TEST(Threads, SeveralThreadsMayRunOneContext) {
   TwoBrokers servers;
   boost::asio::io_context context;
   SendCounts counts;
-  auto producer = std::make_unique<net::Producer>(context, settings_for(servers));
+  auto producer = std::make_unique<producer::Producer>(context, settings_for(servers));
   producer->start();
   for (int i = 0; i < 500; ++i) {
     ++counts.started;
@@ -179,7 +179,7 @@ TEST(Threads, SeveralThreadsMayRunOneContext) {
 
 TEST(Threads, SendThrowsOnTheProducersOwnThread) {
   TwoBrokers servers;
-  net::Producer producer(settings_for(servers));
+  producer::Producer producer(settings_for(servers));
   producer.start();
   std::promise<bool> refused;
   producer.async_send({.topic = "T", .body = "x"}, {}, [&](const SendResult&) {
@@ -195,11 +195,11 @@ TEST(Threads, SendThrowsOnTheProducersOwnThread) {
 
 TEST(Threads, AProducerDestroyedByItsCallbackLeaksNothing) {
   TwoBrokers servers;
-  net::Settings settings = settings_for(servers);
+  producer::Settings settings = settings_for(servers);
   auto token = std::make_shared<int>();
   const std::weak_ptr<int> alive = token;
   settings.watch = [token = std::exchange(token, nullptr)](const core::Event&, const core::Outcome&) {};
-  auto producer = std::make_unique<net::Producer>(std::exchange(settings, {}));
+  auto producer = std::make_unique<producer::Producer>(std::exchange(settings, {}));
   producer->start();
   std::promise<void> destroyed;
   producer->async_send({.topic = "T", .body = "x"}, {}, [&producer, &destroyed](const SendResult&) {
@@ -215,7 +215,7 @@ TEST(Threads, TheDestructorWaitsForAPendingShutdown) {
   TwoBrokers servers;
   std::atomic<int> ends = 0;
   {
-    net::Producer producer(settings_for(servers));
+    producer::Producer producer(settings_for(servers));
     producer.start();
     EXPECT_TRUE(producer.send({.topic = "T", .body = "x"}).ok());
     producer.async_shutdown([&ends] { ++ends; });
@@ -224,9 +224,9 @@ TEST(Threads, TheDestructorWaitsForAPendingShutdown) {
 }
 
 TEST(Threads, AProducerThatWasNeverStartedRefusesSends) {
-  net::Settings settings;
+  producer::Settings settings;
   settings.name_servers = "127.0.0.1:1";
-  net::Producer producer(settings);
+  producer::Producer producer(settings);
   EXPECT_EQ(producer.send({.topic = "T", .body = "x"}).error->kind, SendErrorKind::not_started);
 }
 

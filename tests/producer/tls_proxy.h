@@ -13,7 +13,7 @@
 #include <memory>
 #include <string>
 
-#include "net/io/address.h"
+#include "producer/io/address.h"
 
 namespace sidestep::test {
 
@@ -24,7 +24,7 @@ class TlsProxy {
   /// `folder` has the files that tests/certificates.sh writes; `name` is one of its certificates. A proxy that `requires_certificate`
   /// refuses clients without one. All proxies of a context need a single thread.
   TlsProxy(boost::asio::io_context& context, const std::string& folder, const std::string& name, bool requires_certificate,
-           const net::Address& backend)
+           const producer::Address& backend)
       : acceptor_(context, {boost::asio::ip::make_address("127.0.0.1"), 0}),
         backend_(boost::asio::ip::make_address(backend.host), backend.port) {
     tls_.use_certificate_chain_file(folder + "/" + name + ".pem");
@@ -33,7 +33,7 @@ class TlsProxy {
     if (requires_certificate) tls_.set_verify_mode(boost::asio::ssl::verify_peer | boost::asio::ssl::verify_fail_if_no_peer_cert);
     boost::asio::co_spawn(context, accept(), boost::asio::detached);
   }
-  net::Address address() const { return {"127.0.0.1", acceptor_.local_endpoint().port()}; }
+  producer::Address address() const { return {"127.0.0.1", acceptor_.local_endpoint().port()}; }
   /// From now on, refuses clients that do not name a server in their handshake.
   void require_server_name() {
     const auto check = [](SSL* session, void*) { return SSL_get_servername(session, TLSEXT_NAMETYPE_host_name) != nullptr ? 1 : 0; };

@@ -9,16 +9,16 @@
 #include <filesystem>
 #include <thread>
 
-#include "embedded/broker.h"
-#include "embedded/name_server.h"
-#include "net/io/asio_environment.h"
-#include "net/producer.h"
-#include "tests/net/tls_proxy.h"
+#include "test_cluster/broker.h"
+#include "test_cluster/name_server.h"
+#include "producer/io/asio_environment.h"
+#include "producer/producer.h"
+#include "tests/producer/tls_proxy.h"
 
 namespace sidestep::test {
 namespace {
 
-using net::Tls;
+using producer::Tls;
 
 /// The files of tests/certificates.sh, as long as the tests run.
 class Certificates {
@@ -41,7 +41,7 @@ struct TlsCluster {
   explicit TlsCluster(const std::string& name = "server", bool wants_certificate = false)
       : names_proxy(context, certificates(), name, wants_certificate, names.address()),
         broker_proxy(context, certificates(), name, wants_certificate, broker.address()) {
-    names.set_route("T", embedded::make_route({{"a", broker_proxy.address()}}, 2));
+    names.set_route("T", test_cluster::make_route({{"a", broker_proxy.address()}}, 2));
     thread = std::thread([this] { context.run(); });
   }
   ~TlsCluster() {
@@ -53,18 +53,18 @@ struct TlsCluster {
 
   boost::asio::io_context context;
   boost::asio::executor_work_guard<boost::asio::io_context::executor_type> guard{context.get_executor()};
-  net::AsioEnvironment environment{context};
-  embedded::NameServer names{environment, {"127.0.0.1", 0}};
-  embedded::Broker broker{environment, "a", {"127.0.0.1", 0}};
+  producer::AsioEnvironment environment{context};
+  test_cluster::NameServer names{environment, {"127.0.0.1", 0}};
+  test_cluster::Broker broker{environment, "a", {"127.0.0.1", 0}};
   TlsProxy names_proxy, broker_proxy;
   std::thread thread;
 };
 
 /// Sends a message and returns "stored", or the error's text.
-std::string send_result(const net::Address& name_server, std::optional<Tls> tls, std::string body = "hello") {
-  net::Producer producer({.name_servers = net::text(name_server), .timeout = 10000, .tls = std::move(tls)});
+std::string send_result(const producer::Address& name_server, std::optional<Tls> tls, std::string body = "hello") {
+  producer::Producer producer({.name_servers = producer::text(name_server), .timeout = 10000, .tls = std::move(tls)});
   producer.start();
-  const net::SendResult result = producer.send({.topic = "T", .body = std::move(body)});
+  const producer::SendResult result = producer.send({.topic = "T", .body = std::move(body)});
   return result.ok() ? "stored" : result.error->text;
 }
 
@@ -79,7 +79,7 @@ TEST(Tls, SendsToServersThatItTrusts) {
   std::string large(3000000, 'x');  // does not become smaller when compressed
   for (std::size_t i = 0; i < large.size(); ++i) large[i] = static_cast<char>((i * i * 2654435761U) >> 13);
   EXPECT_EQ(send_result(servers.names_proxy.address(), trusting_test_ca(), large), "stored");
-  const net::Address by_name{"localhost", servers.names_proxy.address().port};
+  const producer::Address by_name{"localhost", servers.names_proxy.address().port};
   EXPECT_CONTAINS(send_result(by_name, trusting_test_ca()), "the server's certificate is for another host");
   Tls named = trusting_test_ca();
   named.server_name = "server";
@@ -115,7 +115,7 @@ TEST(Tls, TrustsTheAuthoritiesOfTheSystem) {
 // [PR-23]
 TEST(Tls, AGlobalProducerSendsItsMessagesAtTheEndOfTheProgram) {
   TlsCluster servers;
-  EXPECT_EQ(std::system((GLOBAL_PRODUCER " " + net::text(servers.names_proxy.address()) + " " + trusting_test_ca().ca_file).c_str()), 0);
+  EXPECT_EQ(std::system((GLOBAL_PRODUCER " " + producer::text(servers.names_proxy.address()) + " " + trusting_test_ca().ca_file).c_str()), 0);
   EXPECT_EQ(boost::asio::post(servers.context, boost::asio::use_future([&servers] { return servers.broker.count(); })).get(), 1U);
 }
 
@@ -149,7 +149,7 @@ TEST(Tls, ShowsItsOwnCertificateIfAServerWantsOne) {
 TEST(Tls, AServerThatDoesNotAnswerTheHandshakeTimesOut) {
   boost::asio::io_context context;
   TlsProxy::tcp::acceptor silent(context, {boost::asio::ip::make_address("127.0.0.1"), 0});
-  net::Producer producer(
+  producer::Producer producer(
       {.name_servers = "127.0.0.1:" + std::to_string(silent.local_endpoint().port()), .connect_timeout = 200, .tls = Tls{.verify = false}});
   producer.start();
   EXPECT_CONTAINS(producer.send({.topic = "T", .body = "x"}).error->text, "connecting timed out");
@@ -157,8 +157,8 @@ TEST(Tls, AServerThatDoesNotAnswerTheHandshakeTimesOut) {
 
 std::string load_result(const Tls& tls) {
   try {
-    net::check({.name_servers = "a:1", .tls = tls});
-  } catch (const net::SettingsError& error) {
+    producer::check({.name_servers = "a:1", .tls = tls});
+  } catch (const producer::SettingsError& error) {
     return error.what();
   }
   return "valid";

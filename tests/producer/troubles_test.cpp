@@ -3,22 +3,22 @@
 
 #include <algorithm>
 
-#include "tests/net/watched_cluster.h"
+#include "tests/producer/watched_cluster.h"
 
 namespace sidestep::test {
 namespace {
 
-using embedded::Reaction;
-using net::SendResult;
+using test_cluster::Reaction;
+using producer::SendResult;
 using Results = std::vector<SendResult>;
 
 /// The broker reacts like this to messages, and serves other requests at once.
-void on_messages(embedded::Broker& broker, const Reaction& reaction) {
-  broker.react([reaction](const wire::Command& request) { return embedded::is_send(request) ? reaction : Reaction{}; });
+void on_messages(test_cluster::Broker& broker, const Reaction& reaction) {
+  broker.react([reaction](const protocol::Command& request) { return test_cluster::is_send(request) ? reaction : Reaction{}; });
 }
 
 /// Starts an async send every `gap` ms. Returns the results in the order of the sends.
-Results send_at_intervals(SimCluster& sim, std::size_t count, Millis gap, const net::SendOptions& options = {},
+Results send_at_intervals(SimCluster& sim, std::size_t count, Millis gap, const producer::SendOptions& options = {},
                           const std::string& body = "x") {
   Results results(count);
   for (SendResult& result : results) {
@@ -54,9 +54,9 @@ TEST(Troubles, ASlowClusterStoresEachMessageOnce) {
 TEST(Troubles, ASlowClusterUnderLoadFailsNoSend) {
   SimCluster sim(3, 4);
   for (const auto& broker : sim.brokers) {
-    broker->react([&sim, idle_at = Millis{0}](const wire::Command& request) mutable {  // stores 50 messages a second
-      if (!embedded::is_send(request)) return Reaction{};
-      if (idle_at - sim.environment.now() > 200) return embedded::busy();
+    broker->react([&sim, idle_at = Millis{0}](const protocol::Command& request) mutable {  // stores 50 messages a second
+      if (!test_cluster::is_send(request)) return Reaction{};
+      if (idle_at - sim.environment.now() > 200) return test_cluster::busy();
       idle_at = std::max(idle_at, sim.environment.now()) + 20;
       return Reaction{.delay = 1200};
     });
@@ -118,7 +118,7 @@ TEST(Troubles, OneBadMessageIsolatesNobody) {
 TEST(Troubles, ABrokerWithAReplicaIsPreferred) {
   for (const bool retry_not_ok : {false, true}) {
     SimCluster sim(2, 4);
-    on_messages(sim.broker(0), {.status = wire::ResponseCode::slave_not_available});
+    on_messages(sim.broker(0), {.status = protocol::ResponseCode::slave_not_available});
     sim.start({.retry_not_ok = retry_not_ok});
     EXPECT_EQ(failures(send_at_intervals(sim, 200, 10)), 0);
     EXPECT_EQ(sim.broker(0).count(), 2U) << "the second unsafe answer isolates the broker for 4.5 s";
@@ -127,12 +127,12 @@ TEST(Troubles, ABrokerWithAReplicaIsPreferred) {
 
 // [ST-30]
 TEST(Troubles, SilenceAsksForTheNewMaster) {
-  for (const net::SendOptions& options : {net::SendOptions{}, net::SendOptions{.selector = net::by_key("k")}}) {
+  for (const producer::SendOptions& options : {producer::SendOptions{}, producer::SendOptions{.selector = producer::by_key("k")}}) {
     SimCluster sim(1, 4);
-    embedded::Broker master(sim.environment, "a", {"other-host", 10911});
+    test_cluster::Broker master(sim.environment, "a", {"other-host", 10911});
     const Millis began = sim.environment.now();
     sim.environment.at(began + 2000, [&] { sim.broker(0).freeze(true); });
-    sim.environment.at(began + 3900, [&] { sim.name_server.set_route("T", embedded::make_route({{"a", master.address()}}, 4)); });
+    sim.environment.at(began + 3900, [&] { sim.name_server.set_route("T", test_cluster::make_route({{"a", master.address()}}, 4)); });
     sim.start();
     const Results results = send_at_intervals(sim, 30, 500, options);
     EXPECT_EQ(failures({results.begin() + 10, results.end()}), 0) << "from 5 s on";

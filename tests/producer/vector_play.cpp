@@ -1,13 +1,13 @@
-#include "tests/net/vector_play.h"
+#include "tests/producer/vector_play.h"
 
 #include <boost/json/serialize.hpp>
 
-#include "core/rule/retry.h"
-#include "embedded/name_server.h"
-#include "net/sends/sends.h"
-#include "tests/net/scripted_environment.h"
-#include "wire/answers.h"
-#include "wire/frame.h"
+#include "core/strict/retry.h"
+#include "test_cluster/name_server.h"
+#include "producer/sends/sends.h"
+#include "tests/producer/scripted_environment.h"
+#include "protocol/answers.h"
+#include "protocol/frame.h"
 
 namespace sidestep::test {
 
@@ -16,11 +16,11 @@ namespace {
 using core::Ending;
 using core::Millis;
 using core::What;
-using net::SendErrorKind;
+using producer::SendErrorKind;
 
 constexpr std::uint16_t kNameServerPort = 65535;
 
-std::string to_text(const core::Outcome& outcome) { return boost::json::serialize(check::to_json(outcome)); }
+std::string to_text(const core::Outcome& outcome) { return boost::json::serialize(conform::to_json(outcome)); }
 
 bool is_of_a_send(const core::Event& event) {
   const auto* route = std::get_if<core::SetRoute>(&event);
@@ -30,12 +30,12 @@ bool is_of_a_send(const core::Event& event) {
 }
 
 /// How the connect fails if an attempt ends in this way. `bad_argument`: this machine has no socket left.
-std::optional<net::IoError> connect_error(What what) {
+std::optional<producer::IoError> connect_error(What what) {
   switch (what) {
-    case What::connect_refused: return net::IoError::refused;
-    case What::connect_timed_out: return net::IoError::timed_out;
-    case What::name_not_resolved: return net::IoError::not_resolved;
-    case What::bad_argument: return net::IoError::failed;
+    case What::connect_refused: return producer::IoError::refused;
+    case What::connect_timed_out: return producer::IoError::timed_out;
+    case What::name_not_resolved: return producer::IoError::not_resolved;
+    case What::bad_argument: return producer::IoError::failed;
     default: return std::nullopt;
   }
 }
@@ -47,7 +47,7 @@ struct PlannedAttempt {
   bool is_handed_over = false;  ///< the case has the hand-over; otherwise the request is written at once
   std::optional<What> end{};    ///< absent: the send or the case ends first
   Millis ended = 0;
-  wire::Command request{};
+  protocol::Command request{};
 
   bool is_connected() const { return !end || (end != What::no_address && !connect_error(*end)); }
 };
@@ -75,7 +75,7 @@ SendErrorKind kind_of(const core::Finished& end, core::ServiceState service, boo
 
 class CasePlayer {
  public:
-  CasePlayer(const check::Case& test_case, const std::vector<core::Outcome>& expected)
+  CasePlayer(const conform::Case& test_case, const std::vector<core::Outcome>& expected)
       : events_(test_case.events),
         expected_(expected),
         rule_(environment_, {.tolerance = test_case.settings.tolerance, .watch = std::bind_front(&CasePlayer::watch, this)}),
@@ -105,7 +105,7 @@ class CasePlayer {
       const auto* route = std::get_if<core::SetRoute>(&event);
       if (route && route->for_send && route->default_queue_nums) return *route->default_queue_nums;
     }
-    return net::Settings{}.default_queue_nums;
+    return producer::Settings{}.default_queue_nums;
   }
 
   /// The network must know beforehand how an attempt ends.
@@ -140,7 +140,7 @@ class CasePlayer {
         outcome);
     const auto* next = std::get_if<core::Attempt>(&outcome);
     if (!next || !started_.contains(index_)) return;
-    core::RouteData route = embedded::make_route({{next->broker, {"broker", started_[index_]->port}}}, 1);
+    core::RouteData route = test_cluster::make_route({{next->broker, {"broker", started_[index_]->port}}}, 1);
     if (started_[index_]->end == What::no_address) route.broker_datas->front().broker_addrs.reset();
     brokers_.update("addresses", route);
   }
@@ -152,7 +152,7 @@ class CasePlayer {
     if (is_refused) return drop_late_event();
     PlannedAttempt* const next = started_.contains(index_) ? started_[index_] : nullptr;
     if (next && next->end == What::closed_reused) {
-      connections_.get({"broker", next->port}, [](const net::ConnectionOrError&) {});
+      connections_.get({"broker", next->port}, [](const producer::ConnectionOrError&) {});
       environment_.peers[next->port].accept();
     }
     if (const auto* begin = std::get_if<core::Begin>(&event)) cause(*begin);
@@ -192,8 +192,8 @@ class CasePlayer {
     settings_.retries = settings_.async_retries = begin.retries;
     settings_.retry_not_ok = begin.retry_not_ok;
     settings_.attempt_cap = begin.cap;
-    const auto send = std::make_shared<net::Send>(net::Call{{}, false, begin.mode, {.queue = begin.queue}});
-    send->done = [this](net::SendResult&& result) { results_.push_back(std::move(result)); };
+    const auto send = std::make_shared<producer::Send>(producer::Call{{}, false, begin.mode, {.queue = begin.queue}});
+    send->done = [this](producer::SendResult&& result) { results_.push_back(std::move(result)); };
     send->began = began_;
     send->timeout = begin.timeout;
     gate_.admit(send);
@@ -208,7 +208,7 @@ class CasePlayer {
   void cause(const core::SetRoute& route) {
     if (route.failure && route.failure != core::LookupFailure::unknown_topic && route.failure != core::LookupFailure::bad_answer)
       throw Unplayable{"the scripted name server always answers"};
-    if (route.route && !wire::read_route_answer(wire::answer_to({}, *route.route, wire::IntegerKeys::quoted)))
+    if (route.route && !protocol::read_route_answer(protocol::answer_to({}, *route.route, protocol::IntegerKeys::quoted)))
       throw Unplayable{"the producer refuses the route before the rule gets it"};
     for (int i = 0; i < 3 && reported_.empty(); ++i) answer_look_up(route);
   }
@@ -219,11 +219,11 @@ class CasePlayer {
     ScriptedPeer& server = environment_.peers[kNameServerPort];
     server.accept();
     server.end_write();
-    const std::optional<wire::Command> request = *server.received.next();
+    const std::optional<protocol::Command> request = *server.received.next();
     if (!request) return;
     const bool is_unknown = route.failure == core::LookupFailure::unknown_topic;
-    const auto code = is_unknown ? wire::ResponseCode::topic_not_exist : wire::ResponseCode::system_error;
-    server.send(*wire::encode(route.route ? answer_to(*request, *route.route, wire::IntegerKeys::quoted) : answer_to(*request, code)));
+    const auto code = is_unknown ? protocol::ResponseCode::topic_not_exist : protocol::ResponseCode::system_error;
+    server.send(*protocol::encode(route.route ? answer_to(*request, *route.route, protocol::IntegerKeys::quoted) : answer_to(*request, code)));
   }
 
   void cause(const core::Observe& seen) {
@@ -235,23 +235,23 @@ class CasePlayer {
     if (const auto error = connect_error(seen.what)) return broker.refuse(*error);
     switch (seen.what) {
       case What::handed_off: return broker.end_write();
-      case What::send_failed: return broker.end_write(net::IoError::failed);
+      case What::send_failed: return broker.end_write(producer::IoError::failed);
       case What::closed_fresh:
       case What::closed_reused: return broker.close();
       case What::undecodable: return broker.send("\xff\xff\xff\xff no frame");
       case What::answer:
-      case What::broker_error: return broker.send(*wire::encode(answer_of(seen, planned.request)));
+      case What::broker_error: return broker.send(*protocol::encode(answer_of(seen, planned.request)));
       default: throw Unplayable{"a producer never reports this observation"};
     }
   }
 
-  wire::Command answer_of(const core::Observe& seen, const wire::Command& request) const {
+  protocol::Command answer_of(const core::Observe& seen, const protocol::Command& request) const {
     if (begin_.mode == core::Mode::oneway) throw Unplayable{"a oneway message gets no answer"};
     const bool is_stored = seen.code == core::kSuccess || (seen.code >= core::kFlushDiskTimeout && seen.code <= core::kFlushSlaveTimeout);
     if (is_stored != (seen.what == What::answer)) throw Unplayable{"the code of an answer does not fit its kind"};
-    wire::SendAnswer stored;
+    protocol::SendAnswer stored;
     stored.message_id = "id";
-    wire::Command answer = answer_to(request, stored);
+    protocol::Command answer = answer_to(request, stored);
     answer.code = seen.code;
     answer.remark = "a remark";
     return answer;
@@ -260,8 +260,8 @@ class CasePlayer {
   void connect(PlannedAttempt& planned) {
     ScriptedPeer& broker = environment_.peers[planned.port];
     broker.accept();
-    planned.request = broker.received.next()->value_or(wire::Command{});
-    const auto message = wire::read_send_request(planned.request);
+    planned.request = broker.received.next()->value_or(protocol::Command{});
+    const auto message = protocol::read_send_request(planned.request);
     require(message && message->queue_id == planned.attempt.queue.id, "the broker gets no request for the queue");
     if (planned.is_handed_over || planned.end == What::send_failed || begin_.mode == core::Mode::oneway) return;
     broker.end_write();
@@ -279,11 +279,11 @@ class CasePlayer {
   /// The send must have exactly one result, which agrees with the rule's outcome.
   void check_result(const core::Finished& end) {
     if (results_.size() != 1 || results_[0].attempts.size() != of_the_send_.size()) return require(false, "the result is missing or wrong");
-    const net::SendResult& result = results_[0];
+    const producer::SendResult& result = results_[0];
     bool had_no_socket = false;
     for (std::size_t i = 0; i < of_the_send_.size(); ++i) {
       const PlannedAttempt& planned = *of_the_send_[i];
-      const net::AttemptRecord& record = result.attempts[i];
+      const producer::AttemptRecord& record = result.attempts[i];
       require(record.queue == planned.attempt.queue, "a record has another queue");
       require(!planned.end || record.what == planned.end, "a record has another end");
       require(began_ + record.ended == (planned.end ? planned.ended : environment_.clock), "a record has another time");
@@ -310,27 +310,27 @@ class CasePlayer {
   core::Begin begin_;                                          ///< of the current send
   Millis began_ = 0;
   std::vector<const PlannedAttempt*> of_the_send_;
-  std::vector<net::SendResult> results_;
+  std::vector<producer::SendResult> results_;
   std::vector<std::string> differences_;
 
   ScriptedEnvironment environment_;
-  net::Rule rule_;
-  net::Brokers brokers_;
-  net::Signer signer_{std::nullopt};
-  net::Settings settings_;
-  net::Gate gate_{settings_};
-  net::Preparer preparer_{settings_, signer_, {}};
-  net::Connections connections_{environment_, {}};
-  net::ConnectionChecks checks_{environment_, connections_, signer_, {"client", {"group"}}};
-  net::NameServers name_servers_{environment_, connections_, {{"names", kNameServerPort}}, core::kTimeEnd, core::kTimeEnd};
-  net::Routes routes_{environment_,  rule_,   brokers_,
+  producer::Rule rule_;
+  producer::Brokers brokers_;
+  producer::Signer signer_{std::nullopt};
+  producer::Settings settings_;
+  producer::Gate gate_{settings_};
+  producer::Preparer preparer_{settings_, signer_, {}};
+  producer::Connections connections_{environment_, {}};
+  producer::ConnectionChecks checks_{environment_, connections_, signer_, {"client", {"group"}}};
+  producer::NameServers name_servers_{environment_, connections_, {{"names", kNameServerPort}}, core::kTimeEnd, core::kTimeEnd};
+  producer::Routes routes_{environment_,  rule_,   brokers_,
                       name_servers_, signer_, {.poll = core::kTimeEnd, .min_between = 0, .min_for_sends = 0, .min_unknown = 0}};
-  net::Sends sends_;
+  producer::Sends sends_;
 };
 
 }  // namespace
 
-std::vector<std::string> play(const check::Case& test_case, const std::vector<core::Outcome>& expected) {
+std::vector<std::string> play(const conform::Case& test_case, const std::vector<core::Outcome>& expected) {
   return CasePlayer(test_case, expected).run();
 }
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "check/json/json_form.h"
+#include "conform/json/json_form.h"
 
 namespace sidestep::test {
 
@@ -14,6 +14,6 @@ struct Unplayable {
 };
 
 /// Describes all differences from `expected`, which has an outcome for each event. Empty if there are none. Throws Unplayable.
-std::vector<std::string> play(const check::Case& test_case, const std::vector<core::Outcome>& expected);
+std::vector<std::string> play(const conform::Case& test_case, const std::vector<core::Outcome>& expected);
 
 }  // namespace sidestep::test

@@ -6,24 +6,24 @@
 #include <iostream>
 #include <map>
 
-#include "check/json/vectors.h"
-#include "tests/net/vector_play.h"
+#include "conform/json/vectors.h"
+#include "tests/producer/vector_play.h"
 
 namespace sidestep::test {
 namespace {
 
 /// The outcomes that are expected of `strict`; none if the case has no such expectation.
-std::vector<core::Outcome> expected_of_strict(const check::Case& test_case) {
-  for (const check::Expectation& expectation : test_case.expect) {
+std::vector<core::Outcome> expected_of_strict(const conform::Case& test_case) {
+  for (const conform::Expectation& expectation : test_case.expect) {
     if (std::ranges::count(expectation.revisions, "strict") > 0) return expectation.outcomes;
   }
   return {};
 }
 
 /// The cases that begin a send and have an expectation for `strict`.
-std::vector<check::Case> cases() {
-  std::vector<check::Case> found = check::load_vectors({SPEC_VECTORS});
-  std::erase_if(found, [](const check::Case& test_case) {
+std::vector<conform::Case> cases() {
+  std::vector<conform::Case> found = conform::load_vectors({SPEC_VECTORS});
+  std::erase_if(found, [](const conform::Case& test_case) {
     const bool sends = std::ranges::any_of(test_case.events, [](const auto& e) { return std::holds_alternative<core::Begin>(e); });
     return !sends || expected_of_strict(test_case).empty();
   });
@@ -50,7 +50,7 @@ const CaseCounts kPinned = {
 
 TEST(Vectors, HoldForTheRealProducer) {
   CaseCounts counts;
-  for (const check::Case& test_case : cases()) {
+  for (const conform::Case& test_case : cases()) {
     try {
       for (const std::string& difference : play(test_case, expected_of_strict(test_case)))
         ADD_FAILURE() << test_case.id << ": " << difference;
@@ -64,8 +64,8 @@ TEST(Vectors, HoldForTheRealProducer) {
 }
 
 TEST(Vectors, FindAChangedExpectation) {
-  const std::vector<check::Case> all = cases();
-  const auto sample = std::ranges::find(all, "send_loop/report C52", &check::Case::id);
+  const std::vector<conform::Case> all = cases();
+  const auto sample = std::ranges::find(all, "send_loop/report C52", &conform::Case::id);
   ASSERT_NE(sample, all.end());
   const std::vector<core::Outcome> good = expected_of_strict(*sample);
   ASSERT_TRUE(play(*sample, good).empty());

@@ -7,37 +7,37 @@
 #include <future>
 #include <thread>
 
-#include "embedded/cluster.h"
-#include "net/producer.h"
+#include "test_cluster/cluster.h"
+#include "producer/producer.h"
 
 namespace sidestep::test {
 namespace {
 
-using net::SendErrorKind;
-using net::SendResult;
+using producer::SendErrorKind;
+using producer::SendResult;
 
 /// A producer whose only place is taken by a send to a frozen broker.
 struct FullProducer {
-  embedded::Cluster servers{1};
-  net::Producer producer{{.name_servers = servers.name_servers(), .timeout = 600000, .max_in_flight = 1, .wait_for_room = true}};
+  test_cluster::Cluster servers{1};
+  producer::Producer producer{{.name_servers = servers.name_servers(), .timeout = 600000, .max_in_flight = 1, .wait_for_room = true}};
 
   FullProducer() {
-    servers.with([](embedded::Cluster& cluster) { cluster.publish("T", 1), cluster.broker(0).freeze(true); });
+    servers.with([](test_cluster::Cluster& cluster) { cluster.publish("T", 1), cluster.broker(0).freeze(true); });
     producer.start();
     producer.async_send({.topic = "T", .body = "first"}, {}, [](const SendResult&) {});
   }
   ~FullProducer() { producer.shutdown(0); }
-  SendResult send(net::Millis timeout = 600000) {
+  SendResult send(producer::Millis timeout = 600000) {
     return producer.async_send({.topic = "T", .body = "second"}, {.timeout = timeout}, boost::asio::use_future).get();
   }
 };
 
 TEST(WaitingForRoom, EachSendOfSeveralThreadsIsStoredWithinTheLimit) {
-  for (const net::Millis linger : {0, 2}) {
+  for (const producer::Millis linger : {0, 2}) {
     std::atomic<std::size_t> stored = 0, too_many = 0;
-    embedded::Cluster servers(2);
-    servers.with([](embedded::Cluster& cluster) { cluster.publish("T", 2); });
-    net::Producer producer(
+    test_cluster::Cluster servers(2);
+    servers.with([](test_cluster::Cluster& cluster) { cluster.publish("T", 2); });
+    producer::Producer producer(
         {.name_servers = servers.name_servers(), .timeout = 600000, .max_in_flight = 50, .wait_for_room = true, .linger = linger});
     producer.start();
     const auto send_many = [&] {
@@ -53,25 +53,25 @@ TEST(WaitingForRoom, EachSendOfSeveralThreadsIsStoredWithinTheLimit) {
     producer.shutdown();
     EXPECT_EQ(stored, 8000U);
     EXPECT_EQ(too_many, 0U);
-    servers.with([](embedded::Cluster& cluster) { EXPECT_EQ(cluster.broker(0).count() + cluster.broker(1).count(), 8000U); });
+    servers.with([](test_cluster::Cluster& cluster) { EXPECT_EQ(cluster.broker(0).count() + cluster.broker(1).count(), 8000U); });
   }
 }
 
 /// Two brokers with one queue each, and a producer that waits for room.
 struct WaitingProducer {
-  embedded::Cluster servers{2};
-  std::optional<net::Producer> producer;
+  test_cluster::Cluster servers{2};
+  std::optional<producer::Producer> producer;
   std::vector<std::string> topics{"T"};
 
-  WaitingProducer(net::Settings settings, const std::function<void(embedded::Broker&)>& set_up) {
-    servers.with([&](embedded::Cluster& cluster) { cluster.publish("T", 1), set_up(cluster.broker(0)), set_up(cluster.broker(1)); });
+  WaitingProducer(producer::Settings settings, const std::function<void(test_cluster::Broker&)>& set_up) {
+    servers.with([&](test_cluster::Cluster& cluster) { cluster.publish("T", 1), set_up(cluster.broker(0)), set_up(cluster.broker(1)); });
     settings.name_servers = servers.name_servers();
     settings.wait_for_room = true;
     producer.emplace(std::move(settings)).start();
   }
   ~WaitingProducer() { producer->shutdown(0); }
   /// Sends in a plain loop, and returns how many messages were stored.
-  std::size_t send(std::size_t count, const net::SendOptions& options = {}, std::size_t size = 1) {
+  std::size_t send(std::size_t count, const producer::SendOptions& options = {}, std::size_t size = 1) {
     std::vector<std::future<SendResult>> results;
     while (results.size() < count) {
       const std::string& topic = topics[results.size() % topics.size()];
@@ -83,15 +83,15 @@ struct WaitingProducer {
 
 // [PR-61]
 TEST(WaitingForRoom, ASmallWindowToSlowBrokersLosesNoSend) {
-  WaitingProducer waiting({.window = 16}, [](embedded::Broker& broker) { broker.limit(100, 1000000); });
+  WaitingProducer waiting({.window = 16}, [](test_cluster::Broker& broker) { broker.limit(100, 1000000); });
   EXPECT_EQ(waiting.send(600), 600U);
 }
 
 TEST(WaitingForRoom, ManyTopicsOnSlowBrokersLoseNoSend) {
-  WaitingProducer waiting({}, [](embedded::Broker& broker) { broker.limit(100, 1000000); });
+  WaitingProducer waiting({}, [](test_cluster::Broker& broker) { broker.limit(100, 1000000); });
   for (int i = 0; i < 30; ++i) {
     waiting.topics.push_back("T" + std::to_string(i));
-    waiting.servers.with([&](embedded::Cluster& cluster) { cluster.publish(waiting.topics.back(), 1); });
+    waiting.servers.with([&](test_cluster::Cluster& cluster) { cluster.publish(waiting.topics.back(), 1); });
   }
   EXPECT_EQ(waiting.send(1000), 1000U);
 }
@@ -99,7 +99,7 @@ TEST(WaitingForRoom, ManyTopicsOnSlowBrokersLoseNoSend) {
 TEST(WaitingForRoom, TheStartAllowsTwoRequests) {
   for (const auto& [linger, size, count] : {std::tuple(5, 100U, 1000U), std::tuple(0, 600000U, 2U)}) {
     WaitingProducer waiting({.timeout = 30000, .compress_above = 1000000, .linger = linger},
-                            [](embedded::Broker& broker) { broker.freeze(true); });
+                            [](test_cluster::Broker& broker) { broker.freeze(true); });
     for (std::size_t i = 1; i <= count; ++i) {
       waiting.producer->async_send({.topic = "T", .body = std::string(size, 'x')}, {}, [](const SendResult&) {});
       ASSERT_EQ(waiting.producer->pending(), i) << "the only request could go to a frozen broker";
@@ -109,7 +109,7 @@ TEST(WaitingForRoom, TheStartAllowsTwoRequests) {
 
 TEST(WaitingForRoom, DistantBrokersGetAFullWindow) {
   std::size_t most = 0;
-  WaitingProducer waiting({.timeout = 30000, .window = 512}, [](embedded::Broker& broker) { broker.slow_down(100); });
+  WaitingProducer waiting({.timeout = 30000, .window = 512}, [](test_cluster::Broker& broker) { broker.slow_down(100); });
   for (int i = 0; i < 2000; ++i) {
     waiting.producer->async_send({.topic = "T", .body = "x"}, {}, [](const SendResult&) {});
     most = std::max(most, waiting.producer->pending());
@@ -118,15 +118,15 @@ TEST(WaitingForRoom, DistantBrokersGetAFullWindow) {
 }
 
 TEST(WaitingForRoom, AKeyWhoseMessagesGoAloneLosesNoSend) {
-  WaitingProducer waiting({.linger = 5}, [](embedded::Broker& broker) { broker.slow_down(50); });
-  EXPECT_EQ(waiting.send(60, {.selector = net::by_key("k")}, 5000), 60U);
+  WaitingProducer waiting({.linger = 5}, [](test_cluster::Broker& broker) { broker.slow_down(50); });
+  EXPECT_EQ(waiting.send(60, {.selector = producer::by_key("k")}, 5000), 60U);
 }
 
 TEST(WaitingForRoom, CallbacksThatSendAgainLeaveRoomForTheCaller) {
   for (const std::size_t limit : {65536U, 1500U}) {
     std::function<void(const SendResult&)> again;
     std::promise<void> begun;
-    WaitingProducer waiting({.timeout = 15000, .max_in_flight = limit}, [](embedded::Broker& broker) { broker.slow_down(100); });
+    WaitingProducer waiting({.timeout = 15000, .max_in_flight = limit}, [](test_cluster::Broker& broker) { broker.slow_down(100); });
     again = [&](const SendResult& result) {
       if (result.ok()) waiting.producer->async_send({.topic = "T", .body = "x"}, {}, again);
     };
@@ -140,10 +140,10 @@ TEST(WaitingForRoom, CallbacksThatSendAgainLeaveRoomForTheCaller) {
 }
 
 TEST(WaitingForRoom, ASilentBrokerOfANamedQueueDelaysOnlyItsOwnCallers) {
-  WaitingProducer waiting({.timeout = 600000}, [](embedded::Broker&) {});
+  WaitingProducer waiting({.timeout = 600000}, [](test_cluster::Broker&) {});
   const core::QueueName silent = waiting.producer->send({.topic = "T", .body = "x"}).queue;
   const core::QueueName healthy = waiting.producer->send({.topic = "T", .body = "x"}).queue;
-  waiting.servers.with([&](embedded::Cluster& cluster) { cluster.broker(cluster.broker(0).name() == silent.broker ? 0 : 1).freeze(true); });
+  waiting.servers.with([&](test_cluster::Cluster& cluster) { cluster.broker(cluster.broker(0).name() == silent.broker ? 0 : 1).freeze(true); });
   const std::jthread other([&] { waiting.send(1100, {.queue = silent}); });
   while (waiting.producer->pending() < 32) std::this_thread::yield();
   waiting.producer->async_send({.topic = "T", .body = "x"}, {.queue = healthy}, [&](const SendResult&) {  // fills the limit for all flows
@@ -174,11 +174,11 @@ TEST(WaitingForRoom, NeverBlocksTheProducersThread) {
   std::promise<SendResult> second;
   FullProducer full;
   full.producer.async_flush([&] {
-    full.servers.with([](embedded::Cluster& cluster) { cluster.broker(0).freeze(true); });
+    full.servers.with([](test_cluster::Cluster& cluster) { cluster.broker(0).freeze(true); });
     full.producer.async_send({.topic = "T", .body = "takes the place"}, {}, [](const SendResult&) {});
     full.producer.async_send({.topic = "T", .body = "x"}, {}, [&second](SendResult result) { second.set_value(std::move(result)); });
   });
-  full.servers.with([](embedded::Cluster& cluster) { cluster.broker(0).freeze(false); });
+  full.servers.with([](test_cluster::Cluster& cluster) { cluster.broker(0).freeze(false); });
   EXPECT_EQ(second.get_future().get().error.value().kind, SendErrorKind::too_much_in_flight);
 }
 

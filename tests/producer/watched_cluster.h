@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <vector>
 
-#include "tests/net/shadow.h"
-#include "tests/net/sim_cluster.h"
+#include "tests/producer/shadow.h"
+#include "tests/producer/sim_cluster.h"
 
 namespace sidestep::test {
 
@@ -17,7 +17,7 @@ struct WatchedCluster {
   std::vector<Address> connects;
   SimCluster sim;  ///< the last member: while it is destroyed, it still uses the others
 
-  explicit WatchedCluster(net::Settings settings = {}, std::int32_t queues = 1, std::size_t brokers = 2)
+  explicit WatchedCluster(producer::Settings settings = {}, std::int32_t queues = 1, std::size_t brokers = 2)
       : shadow(settings), sim(brokers, queues) {
     settings.watch = [this](const core::Event& event, const core::Outcome& outcome) { shadow.step(event, outcome); };
     sim.environment.inject([this](IoStep step, std::size_t number, const Address& peer) {
@@ -26,8 +26,8 @@ struct WatchedCluster {
     });
     sim.start(settings);
   }
-  net::SendResult send() { return sim.send(); }
-  embedded::Broker& broker(std::size_t i) { return sim.broker(i); }
+  producer::SendResult send() { return sim.send(); }
+  test_cluster::Broker& broker(std::size_t i) { return sim.broker(i); }
   auto connects_to(const Address& peer) const { return std::ranges::count(connects, peer); }
 };
 

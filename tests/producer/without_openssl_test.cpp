@@ -1,17 +1,17 @@
 // What a producer says that was built without OpenSSL.
 #include <gtest/gtest.h>
 
-#include "net/producer.h"
+#include "producer/producer.h"
 
 namespace sidestep::test {
 namespace {
 
-std::string start_result(net::Settings settings) {
+std::string start_result(producer::Settings settings) {
   settings.name_servers = "127.0.0.1:1";
-  net::Producer producer(std::move(settings));
+  producer::Producer producer(std::move(settings));
   try {
     producer.start();
-  } catch (const net::SettingsError& error) {
+  } catch (const producer::SettingsError& error) {
     return error.what();
   }
   return "started";
@@ -19,8 +19,8 @@ std::string start_result(net::Settings settings) {
 
 TEST(WithoutOpenssl, TlsAndCredentialsAreRejected) {
   const std::string missing = ": this build of sidestep has no OpenSSL; install OpenSSL and build again with -DSIDESTEP_TLS=ON";
-  EXPECT_EQ(start_result({.tls = net::Tls{}}), "tls" + missing);
-  EXPECT_EQ(start_result({.credentials = net::Credentials{"me", "secret"}}), "credentials" + missing);
+  EXPECT_EQ(start_result({.tls = producer::Tls{}}), "tls" + missing);
+  EXPECT_EQ(start_result({.credentials = producer::Credentials{"me", "secret"}}), "credentials" + missing);
   EXPECT_EQ(start_result({}), "started");
 }
 

@@ -1,8 +1,6 @@
-# Tests of src/wire, including frames recorded from real clients and servers.
-find_package(GTest REQUIRED)
-include(GoogleTest)
+# Tests of src/protocol, including frames recorded from real clients and servers.
 
-add_executable(wire_test
+add_executable(protocol_test
   answers_test.cpp
   decoder_test.cpp
   header_test.cpp
@@ -14,6 +12,6 @@ add_executable(wire_test
   route_document_test.cpp
   signature_test.cpp)
 set_source_files_properties(largest_allocation.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # replaces operator new: nothing else may see its definition
-target_compile_definitions(wire_test PRIVATE TEST_DATA="${CMAKE_CURRENT_SOURCE_DIR}/data")
-target_link_libraries(wire_test PRIVATE sidestep::wire Boost::json GTest::gtest_main sidestep_warnings)
-gtest_discover_tests(wire_test PROPERTIES LABELS wire)
+target_compile_definitions(protocol_test PRIVATE TEST_DATA="${CMAKE_CURRENT_SOURCE_DIR}/data")
+target_link_libraries(protocol_test PRIVATE sidestep::protocol Boost::json GTest::gtest_main sidestep_warnings)
+gtest_discover_tests(protocol_test PROPERTIES LABELS protocol)

@@ -1,15 +1,15 @@
 // Reads and writes answers, including those that report an error.
-#include "wire/answers.h"
+#include "protocol/answers.h"
 
 #include <gtest/gtest.h>
 
 #include <set>
 
 #include "recorded.h"
-#include "wire/decoder.h"
-#include "wire/frame.h"
+#include "protocol/decoder.h"
+#include "protocol/frame.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 namespace {
 
 using test::recorded;
@@ -152,4 +152,4 @@ TEST(Answers, TheDecoderReadsTheFieldsOfASendAnswerWithoutAMap) {
 }
 
 }  // namespace
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

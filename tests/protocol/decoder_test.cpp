@@ -1,5 +1,5 @@
 // Decodes frames from a stream that arrives in pieces, and rejects each kind of bad frame.
-#include "wire/decoder.h"
+#include "protocol/decoder.h"
 
 #include <gtest/gtest.h>
 
@@ -9,7 +9,7 @@
 #include "largest_allocation.h"
 #include "recorded.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 namespace {
 
 using namespace std::string_literals;
@@ -197,4 +197,4 @@ TEST(Decoder, FreesALargeBufferOnceItIsEmpty) {
 }
 
 }  // namespace
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

@@ -2,10 +2,10 @@
 #include <gtest/gtest.h>
 
 #include "recorded.h"
-#include "wire/decoder.h"
-#include "wire/frame.h"
+#include "protocol/decoder.h"
+#include "protocol/frame.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 namespace {
 
 using namespace std::string_literals;
@@ -210,4 +210,4 @@ TEST(Encode, RejectsInvalidUtf8AndNamesTheField) {
 }
 
 }  // namespace
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

@@ -23,10 +23,10 @@ void operator delete(void* memory) noexcept { std::free(memory); }
 void operator delete(void* memory, std::size_t) noexcept { std::free(memory); }
 void operator delete(void* memory, const std::nothrow_t&) noexcept { std::free(memory); }
 
-namespace sidestep::wire::test {
+namespace sidestep::protocol::test {
 
 LargestAllocation::LargestAllocation() { largest = 0; }
 
 std::size_t LargestAllocation::bytes() const { return largest; }
 
-}  // namespace sidestep::wire::test
+}  // namespace sidestep::protocol::test

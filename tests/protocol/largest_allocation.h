@@ -3,7 +3,7 @@
 
 #include <cstddef>
 
-namespace sidestep::wire::test {
+namespace sidestep::protocol::test {
 
 /// The largest allocation by this thread since the object was created.
 class LargestAllocation {
@@ -12,4 +12,4 @@ class LargestAllocation {
   std::size_t bytes() const;
 };
 
-}  // namespace sidestep::wire::test
+}  // namespace sidestep::protocol::test

@@ -3,13 +3,13 @@
 
 #include "largest_allocation.h"
 #include "recorded.h"
-#include "wire/batch.h"
-#include "wire/compression.h"
-#include "wire/message_id.h"
-#include "wire/properties.h"
-#include "wire/requests.h"
+#include "protocol/batch.h"
+#include "protocol/compression.h"
+#include "protocol/message_id.h"
+#include "protocol/properties.h"
+#include "protocol/requests.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 namespace {
 
 using namespace std::string_literals;
@@ -171,4 +171,4 @@ TEST(MessageId, AcceptsIpv6AddressesAndRejectsInvalidValues) {
 }
 
 }  // namespace
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

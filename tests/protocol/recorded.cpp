@@ -8,9 +8,9 @@
 #include <iterator>
 #include <stdexcept>
 
-#include "wire/decoder.h"
+#include "protocol/decoder.h"
 
-namespace sidestep::wire::test {
+namespace sidestep::protocol::test {
 namespace {
 
 Recorded recorded_of(const std::string& servers, const std::string& line) {
@@ -59,4 +59,4 @@ Command decoded(std::string_view frame) {
   return std::move(**command);
 }
 
-}  // namespace sidestep::wire::test
+}  // namespace sidestep::protocol::test

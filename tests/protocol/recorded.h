@@ -8,9 +8,9 @@
 #include <string_view>
 #include <vector>
 
-#include "wire/command.h"
+#include "protocol/command.h"
 
-namespace sidestep::wire::test {
+namespace sidestep::protocol::test {
 
 struct Recorded {
   std::string servers;  ///< their release: 4.9.7 or 5.4.0
@@ -30,4 +30,4 @@ const Recorded& recorded(std::string_view servers, std::string_view id, bool req
 /// Decodes exactly one complete frame; throws otherwise.
 Command decoded(std::string_view frame);
 
-}  // namespace sidestep::wire::test
+}  // namespace sidestep::protocol::test

@@ -6,11 +6,11 @@
 #include <boost/json/parse.hpp>
 #include <map>
 
-#include "wire/answers.h"
-#include "wire/decoder.h"
-#include "wire/requests.h"
+#include "protocol/answers.h"
+#include "protocol/decoder.h"
+#include "protocol/requests.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 namespace {
 
 using test::Recorded;
@@ -165,4 +165,4 @@ TEST(Recorded, WritesTheExactBytesOfJavasSends) {
 }
 
 }  // namespace
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

@@ -1,15 +1,15 @@
 // Reads and writes a producer's requests, with missing and invalid fields.
-#include "wire/requests.h"
+#include "protocol/requests.h"
 
 #include <gtest/gtest.h>
 
 #include "recorded.h"
-#include "wire/codes.h"
-#include "wire/compression.h"
-#include "wire/frame.h"
-#include "wire/properties.h"
+#include "protocol/codes.h"
+#include "protocol/compression.h"
+#include "protocol/frame.h"
+#include "protocol/properties.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 namespace {
 
 using test::recorded;
@@ -186,4 +186,4 @@ TEST(Requests, ReadsAndWritesTopicSettings) {
 }
 
 }  // namespace
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

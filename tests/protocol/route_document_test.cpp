@@ -1,13 +1,13 @@
 // Reads and writes route documents. An invalid document is always an error, never an empty route.
-#include "wire/route_document.h"
+#include "protocol/route_document.h"
 
 #include <gtest/gtest.h>
 
-#include "core/world/strict_routes.h"
+#include "core/routes/strict_routes.h"
 #include "recorded.h"
-#include "wire/integer_keys.h"
+#include "protocol/integer_keys.h"
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 namespace {
 
 core::RouteData route(std::string_view document) {
@@ -192,4 +192,4 @@ TEST(IntegerKeys, LeavesInvalidJsonInvalid) {
 }
 
 }  // namespace
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

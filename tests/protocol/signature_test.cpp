@@ -1,8 +1,8 @@
-#include "wire/signature.h"
+#include "protocol/signature.h"
 
 #include <gtest/gtest.h>
 
-namespace sidestep::wire {
+namespace sidestep::protocol {
 namespace {
 
 TEST(Signature, CoversAllValuesInTheOrderOfTheirNamesThenTheBody) {
@@ -11,4 +11,4 @@ TEST(Signature, CoversAllValuesInTheOrderOfTheirNamesThenTheBody) {
 }
 
 }  // namespace
-}  // namespace sidestep::wire
+}  // namespace sidestep::protocol

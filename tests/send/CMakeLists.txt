@@ -1,8 +1,5 @@
-find_package(GTest REQUIRED)
-include(GoogleTest)
-
 add_executable(send_test
-  bookings_test.cpp
+  updates_test.cpp
   send_async_test.cpp
   send_begin_test.cpp
   send_exhaustive_test.cpp
@@ -11,5 +8,5 @@ add_executable(send_test
   send_rows_test.cpp
   validation_test.cpp)
 target_link_libraries(send_test PRIVATE sidestep::core sidestep_warnings GTest::gtest_main)
-target_compile_definitions(send_test PRIVATE SIDESTEP_PLAYED="${PROJECT_SOURCE_DIR}/tests/conversation/play.sh")
+target_compile_definitions(send_test PRIVATE SIDESTEP_PLAYED="${PROJECT_SOURCE_DIR}/tests/external/conversation/play.sh")
 gtest_discover_tests(send_test)

@@ -1,4 +1,4 @@
-// Java revisions: async sends, in the order of spec/send-loop.md.
+// Java revisions: async sends, in the order of spec/releases/send-loop.md.
 #include "send_driver.h"
 
 namespace sidestep::core::test {

@@ -7,9 +7,9 @@
 #include <string_view>
 #include <vector>
 
-#include "core/java/send.h"
-#include "core/revision.h"
-#include "core/rule/codes.h"
+#include "core/releases/send.h"
+#include "core/rule.h"
+#include "core/strict/codes.h"
 
 namespace sidestep::core {
 

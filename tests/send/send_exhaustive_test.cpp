@@ -1,5 +1,5 @@
 // Runs every sequence of three observations in every revision, mode and time step, and checks the limits that always hold.
-#include "core/rule/send.h"
+#include "core/strict/send.h"
 #include "send_driver.h"
 
 namespace sidestep::core::test {

@@ -1,4 +1,4 @@
-// Java revisions: the rounds of the loop, in the order of spec/send-loop.md.
+// Java revisions: the rounds of the loop, in the order of spec/releases/send-loop.md.
 #include "send_driver.h"
 
 namespace sidestep::core::test {

@@ -1,5 +1,5 @@
 // What an observation does to its broker: the bookings of Java.
-#include "core/java/booking.h"
+#include "core/releases/send_update.h"
 
 #include "send_driver.h"
 

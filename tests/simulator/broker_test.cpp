@@ -1,14 +1,14 @@
 // The answers of a simulated broker, and their times.
-#include "simulate/broker.h"
+#include "simulator/broker.h"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 #include <numeric>
 
-#include "core/rule/codes.h"
+#include "core/strict/codes.h"
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 namespace {
 
 using core::What;
@@ -165,4 +165,4 @@ TEST(SimulatedBroker, ForecastsWhenItConfirmsAMessage) {
 }
 
 }  // namespace
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

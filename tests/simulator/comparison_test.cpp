@@ -1,9 +1,9 @@
 // How the results of many scenarios are summed up.
-#include "simulate/comparison.h"
+#include "simulator/comparison.h"
 
 #include <gtest/gtest.h>
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 namespace {
 
 /// Of 1000 messages, Java's default fails 10 and the oracle none. The oracle needs 1 ms, and stores 800 messages a second.
@@ -45,4 +45,4 @@ TEST(Comparison, QueuesAreComparedWithoutTroubleAtModerateLoad) {
 }
 
 }  // namespace
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

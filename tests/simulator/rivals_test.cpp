@@ -1,18 +1,18 @@
 // The choices of each rival, and the send loop that they share with `strict`.
-#include "simulate/rivals.h"
+#include "simulator/rivals.h"
 
 #include <gtest/gtest.h>
 
 #include "runs.h"
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 namespace {
 
 /// A rival with two brokers.
 struct RivalFixture {
   Scenario scenario{.brokers = 2};
   SimulatedCluster cluster{scenario, 1};
-  check::SeededRandom random{1, 0};
+  support::SeededRandom random{1, 0};
   std::unique_ptr<Rival> rival;
 
   explicit RivalFixture(const std::string& name) : rival(make_rival(name, {scenario, cluster, random})) {}
@@ -123,4 +123,4 @@ TEST(Rivals, TheOracleSparesBrokersACostlyBusyAnswer) {
 }
 
 }  // namespace
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

@@ -5,10 +5,10 @@
 #include <utility>
 #include <vector>
 
-#include "core/rule/codes.h"
-#include "simulate/simulate.h"
+#include "core/strict/codes.h"
+#include "simulator/simulate.h"
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 
 /// Three brokers of 100 messages a second for 30 s.
 inline Scenario scenario_with(std::vector<Trouble> troubles) {
@@ -36,4 +36,4 @@ inline std::vector<SecondStats> seconds_of(const Scenario& scenario, const std::
   return simulate(scenario, client_named(client), 1).seconds();
 }
 
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

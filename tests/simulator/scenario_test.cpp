@@ -1,22 +1,22 @@
 // Scenario files: what is read, and which part an error names.
-#include "simulate/scenario.h"
+#include "simulator/scenario.h"
 
 #include <gtest/gtest.h>
 
 #include <filesystem>
 
-#include "check/json/json_form.h"
-#include "core/rule/codes.h"
-#include "simulate/client.h"
-#include "simulate/random_scenario.h"
+#include "conform/json/json_form.h"
+#include "core/strict/codes.h"
+#include "simulator/client.h"
+#include "simulator/random_scenario.h"
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 namespace {
 
 std::string error_of(const std::string& text) {
   try {
     read_scenario(text);
-  } catch (const check::FormError& error) {
+  } catch (const conform::FormError& error) {
     return error.what();
   }
   return "no error";
@@ -126,9 +126,9 @@ TEST(ClientConfig, IsNamedAfterItsRevision) {
   EXPECT_TRUE(client_named("5.5.0").settings.latency_switch);
   EXPECT_FALSE(client_named("5.5.0-off").settings.latency_switch);
   EXPECT_EQ(client_named("strict-off").revision, "round-robin");
-  EXPECT_THROW(client_named("5.5"), check::FormError);
-  EXPECT_THROW(client_named("kafka-off"), check::FormError);
+  EXPECT_THROW(client_named("5.5"), conform::FormError);
+  EXPECT_THROW(client_named("kafka-off"), conform::FormError);
 }
 
 }  // namespace
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

@@ -1,16 +1,16 @@
 // Whole runs.
-#include "simulate/simulate.h"
+#include "simulator/simulate.h"
 
 #include <gtest/gtest.h>
 
 #include <sstream>
 
-#include "core/rule/codes.h"
+#include "core/strict/codes.h"
 #include "runs.h"
-#include "simulate/report.h"
-#include "simulate/rivals.h"
+#include "simulator/report.h"
+#include "simulator/rivals.h"
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 namespace {
 
 Scenario grey_broker() { return scenario_with({{.kind = TroubleKind::grey, .brokers = {"a"}, .from = 5000}}); }
@@ -216,4 +216,4 @@ TEST(Simulation, AnAsyncSendOfJavaNoticesItsTimeoutLateAndClosesNothing) {
 }
 
 }  // namespace
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

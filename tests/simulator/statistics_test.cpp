@@ -1,11 +1,11 @@
 // What is counted, and what the counts say.
-#include "simulate/statistics.h"
+#include "simulator/statistics.h"
 
 #include <gtest/gtest.h>
 
 #include <algorithm>
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 namespace {
 
 /// Ten messages a second for 20 s, each stored after 1 ms; those sent in one of `bad` fail.
@@ -82,4 +82,4 @@ TEST(Summary, ComparesTheQueuesOfBrokersThatNoTroubleNames) {
 }
 
 }  // namespace
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

@@ -1,6 +1,4 @@
 # Tests of the vector files, and of the program that generates them.
-find_package(GTest REQUIRED)
-include(GoogleTest)
 
 add_executable(vector_files_test all_vectors_test.cpp files_test.cpp)
 target_compile_definitions(vector_files_test PRIVATE

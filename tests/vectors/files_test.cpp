@@ -1,5 +1,5 @@
 // The generator writes its files only if core and model agree on every case, and each revision of a case has a requirement.
-#include "tools/vectors/files.h"
+#include "scripts/vectors/files.h"
 
 #include <gtest/gtest.h>
 
@@ -66,7 +66,7 @@ TEST(Complete, GroupsRevisionsWithEqualOutcomesAndRequirements) {
   Draft d = one_selection({"SE-1", "SE-2", "SE-3"});
   EXPECT_TRUE(complete(d, ranges(), {run, run}).empty());
   std::size_t revisions = 0;
-  for (const check::Expectation& e : d.c.expect) {
+  for (const conform::Expectation& e : d.c.expect) {
     const bool strict = e.revisions.front() == "strict";
     EXPECT_EQ(e.requirements, (std::vector<std::string>{"SE-1", strict ? "SE-3" : "SE-2"}));
     revisions += e.revisions.size();
@@ -113,14 +113,14 @@ TEST_F(Files, AreUpToDateAfterWriting) {
   EXPECT_EQ(read_sound_json(), "old");
   EXPECT_TRUE(write_both(run).empty());
   EXPECT_TRUE(write_both(run, true).empty());
-  EXPECT_EQ(check::load_cases((folder / "sound.json").string()).size(), 1U);
+  EXPECT_EQ(conform::load_cases((folder / "sound.json").string()).size(), 1U);
 }
 
 TEST_F(Files, GiveStrictACaseOfItsOwnForItsOwnEvents) {
   Draft d = one_selection({"SE-2", "SE-3"});
   d.strict_events = {select()};
   ASSERT_TRUE(write_files(folder, {{"sound", {d}}}, ranges(), {run, run}, false).empty());
-  const std::vector<Case> cases = check::load_cases((folder / "sound.json").string());
+  const std::vector<Case> cases = conform::load_cases((folder / "sound.json").string());
   ASSERT_EQ(cases.size(), 2U);
   EXPECT_EQ(cases[0].events, d.c.events);
   EXPECT_EQ(cases[0].requirements, std::vector<std::string>{"SE-2"});

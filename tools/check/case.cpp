@@ -1,22 +1,22 @@
-#include "delivery/case.h"
+#include "check/case.h"
 
 #include <algorithm>
 #include <boost/json/serialize.hpp>
 #include <set>
 
-#include "check/json/form.h"
-#include "check/json/json_document.h"
-#include "check/text.h"
+#include "conform/json/form.h"
+#include "support/json_document.h"
+#include "support/text.h"
 
 namespace sidestep {
 
-using delivery::Expect;
-using delivery::Grade;
-using delivery::Role;
-using delivery::State;
+using check::Expect;
+using check::Grade;
+using check::Role;
+using check::State;
 
 template <>
-inline constexpr auto check::kWords<State> = std::to_array<Word<State>>({
+inline constexpr auto conform::kWords<State> = std::to_array<Word<State>>({
     {State::healthy, "healthy"},
     {State::killed, "killed"},
     {State::frozen, "frozen"},
@@ -29,10 +29,10 @@ inline constexpr auto check::kWords<State> = std::to_array<Word<State>>({
     {State::loses_answers, "loses_answers"},
 });
 template <>
-inline constexpr auto check::kWords<Role> =
+inline constexpr auto conform::kWords<Role> =
     std::to_array<Word<Role>>({{Role::master, "master"}, {Role::read_only, "read_only"}, {Role::slave, "slave"}});
 template <>
-inline constexpr auto check::kWords<Expect> = std::to_array<Word<Expect>>({
+inline constexpr auto conform::kWords<Expect> = std::to_array<Word<Expect>>({
     {Expect::stored, "stored"},
     {Expect::quick, "quick"},
     {Expect::one_copy, "one_copy"},
@@ -43,45 +43,45 @@ inline constexpr auto check::kWords<Expect> = std::to_array<Word<Expect>>({
     {Expect::clear_error, "clear_error"},
 });
 template <>
-inline constexpr auto check::kWords<Grade> = std::to_array<Word<Grade>>(
+inline constexpr auto conform::kWords<Grade> = std::to_array<Word<Grade>>(
     {{Grade::good, "good"}, {Grade::not_judged, "not judged"}, {Grade::weak, "weak"}, {Grade::broken, "broken"}});
 
 template <>
-struct Members<delivery::RouteEntry> {
+struct Members<check::RouteEntry> {
   static void list(auto& v) {
-    v.required("broker", &delivery::RouteEntry::broker);
-    v.optional("queues", &delivery::RouteEntry::queues);
-    v.optional("role", &delivery::RouteEntry::role);
+    v.required("broker", &check::RouteEntry::broker);
+    v.optional("queues", &check::RouteEntry::queues);
+    v.optional("role", &check::RouteEntry::role);
   }
 };
 template <>
-struct Members<delivery::Start> {
-  static void list(auto& v) { v.optional("warm_up", &delivery::Start::warm_up); }
+struct Members<check::Start> {
+  static void list(auto& v) { v.optional("warm_up", &check::Start::warm_up); }
 };
 template <>
-struct Members<delivery::SetState> {
+struct Members<check::SetState> {
   static void list(auto& v) {
-    v.required("servers", &delivery::SetState::servers);
-    v.required("state", &delivery::SetState::state);
-    v.optional("delay", &delivery::SetState::delay);
-    v.optional("once", &delivery::SetState::once);
+    v.required("servers", &check::SetState::servers);
+    v.required("state", &check::SetState::state);
+    v.optional("delay", &check::SetState::delay);
+    v.optional("once", &check::SetState::once);
   }
 };
 template <>
-struct Members<delivery::SetRoute> {
+struct Members<check::SetRoute> {
   static void list(auto& v) {
-    v.required("brokers", &delivery::SetRoute::brokers);
-    v.optional("topics", &delivery::SetRoute::topics);
+    v.required("brokers", &check::SetRoute::brokers);
+    v.optional("topics", &check::SetRoute::topics);
   }
 };
 template <>
-struct Members<delivery::Wait> {
-  static void list(auto& v) { v.required("ms", &delivery::Wait::ms); }
+struct Members<check::Wait> {
+  static void list(auto& v) { v.required("ms", &check::Wait::ms); }
 };
 template <>
-struct Members<delivery::SendMessages> {
+struct Members<check::SendMessages> {
   static void list(auto& v) {
-    using T = delivery::SendMessages;
+    using T = check::SendMessages;
     v.optional("count", &T::count);
     v.optional("seconds", &T::seconds);
     v.optional("until", &T::until);
@@ -94,19 +94,19 @@ struct Members<delivery::SendMessages> {
   }
 };
 template <>
-struct Members<delivery::Case> {
+struct Members<check::Case> {
   static void list(auto& v) {
-    v.required("id", &delivery::Case::id);
-    v.required("title", &delivery::Case::title);
-    v.required("requirement", &delivery::Case::requirement);
-    v.optional("about_queues", &delivery::Case::about_queues);
-    v.required("steps", &delivery::Case::steps);
+    v.required("id", &check::Case::id);
+    v.required("title", &check::Case::title);
+    v.required("requirement", &check::Case::requirement);
+    v.optional("about_queues", &check::Case::about_queues);
+    v.required("steps", &check::Case::steps);
   }
 };
 
 }  // namespace sidestep
 
-namespace sidestep::delivery {
+namespace sidestep::check {
 namespace {
 
 constexpr auto kStepWords = std::to_array<const char*>({"start", "state", "route", "wait", "send"});
@@ -181,7 +181,7 @@ std::string in_words(const Start&) { return "The program starts."; }
 std::string in_words(const Wait& wait) { return in_seconds(wait.ms) + " pass."; }
 
 std::string in_words(const SetState& set) {
-  const std::string names = check::join(set.servers, ", ");
+  const std::string names = support::join(set.servers, ", ");
   const std::string who = names == kNameServer ? "The name server" : set.servers.size() == 1 ? "Broker " + names : "Each of " + names;
   return who + " " + describe(set.state) + (set.state == State::slow ? ", by " + in_seconds(set.delay) : "") +
          (set.once ? ", for one message." : ".");
@@ -190,41 +190,41 @@ std::string in_words(const SetState& set) {
 std::string in_words(const SetRoute& route) {
   std::vector<std::string> brokers;
   for (const RouteEntry& entry : route.brokers) brokers.push_back(entry.broker + " (" + describe(entry) + ")");
-  return "The route" + (route.topics == SetRoute{}.topics ? "" : " of " + check::join(route.topics, ", ")) + " has " +
-         (brokers.empty() ? "no broker" : check::join(brokers, ", ")) + ".";
+  return "The route" + (route.topics == SetRoute{}.topics ? "" : " of " + support::join(route.topics, ", ")) + " has " +
+         (brokers.empty() ? "no broker" : support::join(brokers, ", ")) + ".";
 }
 
 std::string in_words(const SendMessages& send) {
-  std::string amount = check::counted(static_cast<std::size_t>(send.count), "message") + (send.at_once ? " at once" : "");
+  std::string amount = support::counted(static_cast<std::size_t>(send.count), "message") + (send.at_once ? " at once" : "");
   if (send.seconds > 0) amount = "for " + std::to_string(send.seconds) + " s";
   if (send.until) amount = "until " + send.until->broker + " stores one" + (send.until->id > 0 ? " in a new queue" : "");
   return "The program sends " + amount + (send.keys.empty() ? "" : " with keys") +
-         (send.topics == SendMessages{}.topics ? "" : " to " + check::join(send.topics, " and ")) + ".";
+         (send.topics == SendMessages{}.topics ? "" : " to " + support::join(send.topics, " and ")) + ".";
 }
 
 }  // namespace
-}  // namespace sidestep::delivery
+}  // namespace sidestep::check
 
 template <>
-struct sidestep::Form<sidestep::delivery::Step> {
-  static delivery::Step read(const json::value& value, const std::string& path) {
+struct sidestep::Form<sidestep::check::Step> {
+  static check::Step read(const json::value& value, const std::string& path) {
     Fields fields(value, path);
-    return delivery::read_step(Form<std::string>::read(fields.require("do"), fields.path_of("do")), fields);
+    return check::read_step(Form<std::string>::read(fields.require("do"), fields.path_of("do")), fields);
   }
-  static json::value write(const delivery::Step& step) {
-    json::object out{{"do", delivery::kStepWords[step.index()]}};
+  static json::value write(const check::Step& step) {
+    json::object out{{"do", check::kStepWords[step.index()]}};
     std::visit([&out](const auto& one) { write_members(one, out); }, step);
     return out;
   }
 };
 
-namespace sidestep::delivery {
+namespace sidestep::check {
 
-std::vector<Case> read_cases(const std::vector<check::TextFile>& files) {
+std::vector<Case> read_cases(const std::vector<conform::TextFile>& files) {
   std::vector<Case> cases;
-  for (const check::TextFile& file : files) {
+  for (const conform::TextFile& file : files) {
     try {
-      const json::value document = check::parse_document(file.text);
+      const json::value document = support::parse_document(file.text);
       if (!document.is_array()) reject("", "must be an array of cases. For the cases of `sidestep diff`, add --profile");
       for (Case& c : Form<std::vector<Case>>::read(document, "")) {
         require_names({c.id}, "id");
@@ -245,9 +245,9 @@ std::vector<Case> read_cases(const std::vector<check::TextFile>& files) {
 
 std::string write_case(const Case& c) { return json::serialize(Form<std::vector<Case>>::write({c})) + "\n"; }
 
-std::string word(State state) { return std::string(check::word(state)); }
+std::string word(State state) { return std::string(conform::word(state)); }
 
-std::string word(Grade grade) { return std::string(check::word(grade)); }
+std::string word(Grade grade) { return std::string(conform::word(grade)); }
 
 std::string describe(State state) {
   switch (state) {
@@ -267,7 +267,7 @@ std::string describe(State state) {
 
 std::string describe(const RouteEntry& entry) {
   const char* role = entry.role == Role::read_only ? ", read-only" : entry.role == Role::slave ? ", only a slave" : "";
-  return check::counted(static_cast<std::size_t>(entry.queues), "queue") + role;
+  return support::counted(static_cast<std::size_t>(entry.queues), "queue") + role;
 }
 
 std::string describe(const Step& step) {
@@ -279,4 +279,4 @@ std::string in_seconds(Millis time) {
   return std::to_string(tenths / 10) + "." + std::to_string(tenths % 10) + " s";
 }
 
-}  // namespace sidestep::delivery
+}  // namespace sidestep::check

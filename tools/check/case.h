@@ -1,4 +1,4 @@
-// A case: what happens to the cluster, what the program sends, and what is expected. Spec: spec/delivery.md, "A case in a file".
+// A case: what happens to the cluster, what the program sends, and what is expected. Spec: spec/check.md, "A case in a file".
 #pragma once
 
 #include <cstdint>
@@ -8,9 +8,9 @@
 #include <variant>
 #include <vector>
 
-#include "check/json/vectors.h"
+#include "conform/json/vectors.h"
 
-namespace sidestep::delivery {
+namespace sidestep::check {
 
 using core::Millis;
 using core::QueueName;
@@ -82,7 +82,7 @@ struct Case {
 inline constexpr Millis kSoon = 40000, kPatience = 65000;
 
 /// Throws FormError that names the file and the invalid part.
-std::vector<Case> read_cases(const std::vector<check::TextFile>& files);
+std::vector<Case> read_cases(const std::vector<conform::TextFile>& files);
 /// The text of a file with this case.
 std::string write_case(const Case& c);
 
@@ -95,4 +95,4 @@ std::string describe(const Step& step);
 /// "3.0 s"
 std::string in_seconds(Millis time);
 
-}  // namespace sidestep::delivery
+}  // namespace sidestep::check

@@ -1,4 +1,4 @@
-#include "delivery/check.h"
+#include "check/check.h"
 
 #include <sys/resource.h>
 
@@ -7,10 +7,10 @@
 #include <mutex>
 #include <numeric>
 
-#include "check/text.h"
-#include "json/printable.h"
+#include "support/text.h"
+#include "protocol/json/printable.h"
 
-namespace sidestep::delivery {
+namespace sidestep::check {
 namespace {
 
 constexpr int kMostPlays = 4;
@@ -63,7 +63,7 @@ Check::Check(CheckOptions options) : options_(std::move(options)) {
   throw ProgramError(printable("with healthy servers, the program " +
                                (last.is_ok ? "says ok, but no broker has the message" : record.fault) + "\n" + describe(record, last) +
                                (record.look_ups.empty() ? "\nIt looked up no route at NAMESRV_ADDR." : "") + hint +
-                               (record.log.empty() ? "" : "\nIts last lines:\n" + check::last_lines(record.log, 20))));
+                               (record.log.empty() ? "" : "\nIts last lines:\n" + support::last_lines(record.log, 20))));
 }
 
 /// A case is good at once, or after more good plays than failures. A failure needs two plays, and gets the milder grade.
@@ -120,4 +120,4 @@ std::vector<Verdict> Check::run(const std::vector<Case>& cases) const {
   return verdicts;
 }
 
-}  // namespace sidestep::delivery
+}  // namespace sidestep::check

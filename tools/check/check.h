@@ -1,13 +1,13 @@
-// Plays many cases at once, and repeats each failure before it counts. Spec: spec/delivery.md, "No false alarms".
+// Plays many cases at once, and repeats each failure before it counts. Spec: spec/check.md, "No false alarms".
 #pragma once
 
 #include <functional>
 #include <stdexcept>
 
-#include "delivery/judge.h"
-#include "delivery/play.h"
+#include "check/judge.h"
+#include "check/play.h"
 
-namespace sidestep::delivery {
+namespace sidestep::check {
 
 /// The result of one case, with the play that shows it.
 struct Verdict {
@@ -31,7 +31,7 @@ struct ProgramError : std::runtime_error {
 
 class Check {
  public:
-  /// Tries the program with one message. Throws ProgramError and check::StartError.
+  /// Tries the program with one message. Throws ProgramError and support::StartError.
   explicit Check(CheckOptions options);
 
   bool is_grpc() const { return is_grpc_; }
@@ -52,4 +52,4 @@ class Check {
 /// one verdict for all. A trouble is left out if its case `one-STATE` is in `known_failures`.
 Verdict check_at_random(const Check& check, std::uint64_t seed, std::int32_t seconds, const std::set<std::string>& known_failures);
 
-}  // namespace sidestep::delivery
+}  // namespace sidestep::check

@@ -1,12 +1,12 @@
-#include "delivery/judge.h"
+#include "check/judge.h"
 
 #include <algorithm>
 #include <functional>
 #include <regex>
 
-#include "check/text.h"
+#include "support/text.h"
 
-namespace sidestep::delivery {
+namespace sidestep::check {
 namespace {
 
 constexpr Millis kLongWait = 500;          ///< [DL-13] a healthy broker answers much sooner
@@ -105,7 +105,7 @@ Measure start_elsewhere(const std::vector<Sent>& all) {
     first.push_back(&send);
     queues.insert(send.attempts.front().queue);
   }
-  return {std::to_string(first.size()) + " new processes start at " + check::counted(queues.size(), "queue"),
+  return {std::to_string(first.size()) + " new processes start at " + support::counted(queues.size(), "queue"),
           queues.size() == 1 && first.size() > 1 ? first : Sends{}};
 }
 
@@ -164,7 +164,7 @@ class Judge {
     }
     if (result.grade == Grade::good && result.was_too_busy) return kTooBusy;
     result.was_too_busy = false;
-    result.figures = check::join(figures, "; ");
+    result.figures = support::join(figures, "; ");
     return result;
   }
 
@@ -265,8 +265,8 @@ std::string describe(const Record& record, const Sent& send) {
   }
   const std::string result = send.answers == 0 ? "no answer" : send.is_ok ? "ok" : "error";
   return body_of(static_cast<std::size_t>(&send - record.sends.data())) + (send.key.empty() ? "" : " with the key " + send.key) +
-         (attempts.empty() ? " was read by no broker" : " reached " + check::join(attempts, ", ")) + "; " + result + " after " +
+         (attempts.empty() ? " was read by no broker" : " reached " + support::join(attempts, ", ")) + "; " + result + " after " +
          in_seconds(send.took()) + (send.error.empty() ? "" : ": " + send.error);
 }
 
-}  // namespace sidestep::delivery
+}  // namespace sidestep::check

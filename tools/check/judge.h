@@ -1,9 +1,9 @@
-// Grades the record of one play. Spec: spec/delivery.md.
+// Grades the record of one play. Spec: spec/check.md.
 #pragma once
 
-#include "delivery/record.h"
+#include "check/record.h"
 
-namespace sidestep::delivery {
+namespace sidestep::check {
 
 struct Judgement {
   Grade grade = Grade::good;
@@ -23,4 +23,4 @@ bool was_held_up(const Record& record, const Sent& send);
 /// "msg-17: a/2 (busy), b/0; ok after 0.1 s"
 std::string describe(const Record& record, const Sent& send);
 
-}  // namespace sidestep::delivery
+}  // namespace sidestep::check

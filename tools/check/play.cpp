@@ -1,4 +1,4 @@
-#include "delivery/play.h"
+#include "check/play.h"
 
 #include <algorithm>
 #include <boost/asio/executor_work_guard.hpp>
@@ -6,10 +6,10 @@
 #include <mutex>
 #include <thread>
 
-#include "delivery/program.h"
-#include "delivery/servers/sockets.h"
+#include "check/program.h"
+#include "check/servers/sockets.h"
 
-namespace sidestep::delivery {
+namespace sidestep::check {
 namespace {
 
 constexpr Millis kTick = 50, kLateTick = 400;
@@ -173,4 +173,4 @@ Record play(const Case& c, const ProgramOptions& options, const std::atomic<bool
   return Player(options, is_cancelled).play(c);
 }
 
-}  // namespace sidestep::delivery
+}  // namespace sidestep::check

@@ -3,9 +3,9 @@
 
 #include <atomic>
 
-#include "delivery/record.h"
+#include "check/record.h"
 
-namespace sidestep::delivery {
+namespace sidestep::check {
 
 struct ProgramOptions {
   std::vector<std::string> command;
@@ -14,7 +14,7 @@ struct ProgramOptions {
 };
 
 /// Blocks until the case has ended, or until `is_cancelled` is true. Many threads may call it at once; then the processes start one after
-/// the other. Throws check::StartError, and std::exception if the machine lacks a resource.
+/// the other. Throws support::StartError, and std::exception if the machine lacks a resource.
 Record play(const Case& c, const ProgramOptions& options, const std::atomic<bool>& is_cancelled = false);
 
-}  // namespace sidestep::delivery
+}  // namespace sidestep::check

@@ -1,11 +1,11 @@
-#include "delivery/program.h"
+#include "check/program.h"
 
 #include <charconv>
 
-#include "check/adapter/usage.h"
-#include "json/printable.h"
+#include "support/usage.h"
+#include "protocol/json/printable.h"
 
-namespace sidestep::delivery {
+namespace sidestep::check {
 namespace {
 
 const std::string kAddressVariable = "NAMESRV_ADDR";
@@ -76,13 +76,13 @@ bool Program::take_answer(std::string_view line) {
 void Program::inspect() {
   const Millis now = record_.now();
   if (closed_at_ && now - *closed_at_ > 100) {  // stderr may still have the reason
-    if (const std::optional<int> status = child_.status()) return fail(check::describe_status(*status));
+    if (const std::optional<int> status = child_.status()) return fail(support::describe_status(*status));
     if (now - *closed_at_ > 5000) return fail("closed its stdout");
   }
   if (now - inspected_at_ < kInspection) return;
-  if (check::memory_of_group(child_.id()) > options_.memory)
+  if (support::memory_of_group(child_.id()) > options_.memory)
     return fail("used more than " + std::to_string(options_.memory >> 20U) + " MiB of memory");
-  auto before = std::exchange(waits_, check::waits_for_processor(child_.id()));
+  auto before = std::exchange(waits_, support::waits_for_processor(child_.id()));
   const auto was_held_up = [&](const auto& wait) {
     return 2 * (wait.second - before[wait.first]) > std::chrono::milliseconds(now - inspected_at_);
   };
@@ -97,7 +97,7 @@ void Program::fail(const std::string& fault) {
 void Program::stop() {
   is_stopped_ = true;
   child_.kill();
-  for (const pid_t process : check::processes_with_variable(kAddressVariable + "=" + name_server_)) ::kill(process, SIGKILL);
+  for (const pid_t process : support::processes_with_variable(kAddressVariable + "=" + name_server_)) ::kill(process, SIGKILL);
 }
 
-}  // namespace sidestep::delivery
+}  // namespace sidestep::check

@@ -1,17 +1,17 @@
-// The user's program: gets a line for each message, and answers `ok BODY` or `error BODY TEXT`. Spec: spec/delivery.md, "The program".
+// The user's program: gets a line for each message, and answers `ok BODY` or `error BODY TEXT`. Spec: spec/check.md, "The program".
 #pragma once
 
 #include <array>
 
-#include "check/adapter/child.h"
-#include "delivery/play.h"
+#include "support/child.h"
+#include "check/play.h"
 
-namespace sidestep::delivery {
+namespace sidestep::check {
 
 /// Writes answers, logs and faults to the record.
 class Program : public std::enable_shared_from_this<Program> {
  public:
-  /// Throws check::StartError.
+  /// Throws support::StartError.
   Program(boost::asio::io_context& io, const ProgramOptions& options, const std::string& name_server, Record& record);
 
   /// Begins to read. Call it once.
@@ -39,7 +39,7 @@ class Program : public std::enable_shared_from_this<Program> {
   const ProgramOptions& options_;
   const std::string name_server_;
   Record& record_;
-  check::Child child_;
+  support::Child child_;
   Output out_{child_.out}, err_{child_.err};
   std::size_t output_size_ = 0;
   bool has_answered_ = false, is_stopped_ = false;
@@ -48,4 +48,4 @@ class Program : public std::enable_shared_from_this<Program> {
   std::map<pid_t, std::chrono::nanoseconds> waits_;
 };
 
-}  // namespace sidestep::delivery
+}  // namespace sidestep::check

@@ -1,13 +1,13 @@
-// Random sequences of troubles, and the search for the shortest one that fails. Spec: spec/delivery.md, "Random cases".
-#include "check/random/random.h"
+// Random sequences of troubles, and the search for the shortest one that fails. Spec: spec/check.md, "Random cases".
+#include "support/random.h"
 
 #include <mutex>
 
-#include "check/random/delete_parts.h"
-#include "check/text.h"
-#include "delivery/check.h"
+#include "support/delete_parts.h"
+#include "support/text.h"
+#include "check/check.h"
 
-namespace sidestep::delivery {
+namespace sidestep::check {
 namespace {
 
 constexpr std::chrono::minutes kShrinkTime{3};
@@ -21,7 +21,7 @@ struct Episode {
 using Episodes = std::vector<Episode>;
 
 /// A send must succeed if one broker is in trouble. With more, only the requirements for every send hold.
-Episodes random_episodes(check::Random& random, const std::vector<State>& troubles) {
+Episodes random_episodes(support::Random& random, const std::vector<State>& troubles) {
   Episodes episodes(static_cast<std::size_t>(random.between(2, 6)));
   for (Episode& episode : episodes) {
     std::vector<std::string> brokers(kServers.begin() + 1, kServers.end());
@@ -57,10 +57,10 @@ Verdict shrink(const Check& check, Episodes episodes, Verdict failure) {
     if (same == verdicts.end()) return fails;
     fails[static_cast<std::size_t>(same - verdicts.begin())] = true;
     failure = std::move(*same);
-    check.options().progress("it also fails with " + check::counted(failure.played.steps.size(), "step"));
+    check.options().progress("it also fails with " + support::counted(failure.played.steps.size(), "step"));
     return fails;
   };
-  check::delete_parts(episodes, still_fail, std::chrono::steady_clock::now() + kShrinkTime);
+  support::delete_parts(episodes, still_fail, std::chrono::steady_clock::now() + kShrinkTime);
   return failure;
 }
 
@@ -75,7 +75,7 @@ Verdict check_at_random(const Check& check, std::uint64_t seed, std::int32_t sec
   std::map<std::size_t, std::pair<Episodes, Verdict>> failures;  // by number, so that a seed gives the same report each time
   std::size_t good = 0, not_judged = 0;
   check.in_parallel([&](std::size_t n) {
-    check::SeededRandom random(seed, n);
+    support::SeededRandom random(seed, n);
     const Episodes episodes = random_episodes(random, troubles);
     const Verdict verdict = check.decide(case_of(episodes, "random-" + std::to_string(seed) + "-" + std::to_string(n)));
     const std::lock_guard lock(mutex);
@@ -87,9 +87,9 @@ Verdict check_at_random(const Check& check, std::uint64_t seed, std::int32_t sec
   if (!failures.empty()) return shrink(check, failures.begin()->second.first, failures.begin()->second.second);
   const bool was_too_busy = not_judged > good;
   const std::string figures =
-      check::counted(good, "sequence") + " without a failure; for " + std::to_string(not_judged) + " the machine was too busy";
+      support::counted(good, "sequence") + " without a failure; for " + std::to_string(not_judged) + " the machine was too busy";
   return {
       case_of({}, "random-" + std::to_string(seed)), {}, {was_too_busy ? Grade::not_judged : Grade::good, figures, "", "", was_too_busy}};
 }
 
-}  // namespace sidestep::delivery
+}  // namespace sidestep::check

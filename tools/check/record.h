@@ -6,9 +6,9 @@
 #include <map>
 #include <set>
 
-#include "delivery/case.h"
+#include "check/case.h"
 
-namespace sidestep::delivery {
+namespace sidestep::check {
 
 /// A message has arrived at a broker. An attempt whose connection is refused, frozen or dropped does not arrive.
 struct Attempt {
@@ -78,4 +78,4 @@ struct Record {
   Millis end = 0;
 };
 
-}  // namespace sidestep::delivery
+}  // namespace sidestep::check

@@ -1,14 +1,14 @@
-#include "delivery/report.h"
+#include "check/report.h"
 
 #include <filesystem>
 #include <pugixml.hpp>
 #include <sstream>
 
-#include "check/report/markdown.h"
-#include "check/text.h"
-#include "json/printable.h"
+#include "conform/report/markdown.h"
+#include "support/text.h"
+#include "protocol/json/printable.h"
 
-namespace sidestep::delivery {
+namespace sidestep::check {
 namespace {
 
 constexpr std::string_view kAdvice = "\n  - Instead: ";
@@ -55,14 +55,14 @@ std::string Report::summary() const {
     const auto count = std::ranges::count(verdicts, grade, [](const Verdict& verdict) { return verdict.judgement.grade; });
     if (count > 0 || grade != Grade::not_judged) counts.push_back(std::to_string(count) + " " + word(grade));
   }
-  return check::join(counts, ", ");
+  return support::join(counts, ", ");
 }
 
 std::string Report::story(const Verdict& failure) const {
   std::string text;
   for (const Step& step : failure.played.steps) text += describe(step) + "\n";
   text += "=> " + failure.judgement.figures + "\n=> For example, " + failure.judgement.example + "\n";
-  std::istringstream log(check::last_lines(failure.record.log, 8));
+  std::istringstream log(support::last_lines(failure.record.log, 8));
   for (std::string line; std::getline(log, line);) text += "log: " + in_brief(line, 200) + "\n";
   return text;
 }
@@ -87,7 +87,7 @@ std::string Report::advice(const std::string& id) const {
 std::string report_text(const Report& report) {
   std::vector<std::vector<std::string>> rows{{"grade", "case", "figures"}};
   for (const Verdict& verdict : report.verdicts) rows.push_back({grade_of(report, verdict), verdict.played.id, verdict.judgement.figures});
-  std::string text = check::table(rows, 3);
+  std::string text = support::table(rows, 3);
   for (const Verdict* failure : report.failures()) {
     if (report.is_known(*failure)) continue;
     text += "\n" + heading_of(report, *failure) + "\n";
@@ -105,10 +105,10 @@ void write_junit(const Report& report, const std::string& file) {
   };
   pugi::xml_document document;
   const pugi::xml_node suite =
-      set(set(document.append_child("testsuites"), "name", "sidestep check").append_child("testsuite"), "name", "delivery");
+      set(set(document.append_child("testsuites"), "name", "sidestep check").append_child("testsuite"), "name", "check");
   for (const Verdict& verdict : report.verdicts) {
     const Judgement& judgement = verdict.judgement;
-    pugi::xml_node test = set(set(pugi::xml_node(suite).append_child("testcase"), "classname", "delivery"), "name", verdict.played.id);
+    pugi::xml_node test = set(set(pugi::xml_node(suite).append_child("testcase"), "classname", "check"), "name", verdict.played.id);
     pugi::xml_node properties = test.append_child("properties");
     for (const auto& [name, value] : {std::pair{"title", verdict.played.title},
                                       {"grade", word(judgement.grade)},
@@ -128,11 +128,11 @@ void write_junit(const Report& report, const std::string& file) {
     set(suite, name, std::to_string(suite.select_nodes(path).size()));
   std::ostringstream text;
   document.save(text, "  ");
-  check::write_text(text.str(), file);
+  conform::write_text(text.str(), file);
 }
 
 void write_markdown(const Report& report, const std::string& file) {
-  using check::in_markdown;
+  using conform::in_markdown;
   std::string text = "### " + in_markdown(report.command) + ": " + report.summary() + "\n\n| grade | case | figures |\n|---|---|---|\n";
   for (const Verdict& verdict : report.verdicts)
     text += "| " + grade_of(report, verdict) + " | " + in_markdown(verdict.played.title) + " | " + in_markdown(verdict.judgement.figures) +
@@ -140,8 +140,8 @@ void write_markdown(const Report& report, const std::string& file) {
   for (const std::string& id : report.stale()) text += "\n" + stale_words(id) + "\n";
   for (const Verdict* failure : report.failures())
     if (!report.is_known(*failure))
-      text += check::foldable(word(failure->judgement.grade) + ": " + failure->played.id, explanation_of(report, *failure));
-  check::write_text(text, file);
+      text += conform::foldable(word(failure->judgement.grade) + ": " + failure->played.id, explanation_of(report, *failure));
+  conform::write_text(text, file);
 }
 
 std::vector<std::string> save_failures(const Report& report, const std::string& folder) {
@@ -149,10 +149,10 @@ std::vector<std::string> save_failures(const Report& report, const std::string& 
   for (const Verdict* failure : report.failures()) {
     if (report.is_known(*failure)) continue;
     std::filesystem::create_directories(folder);
-    check::write_text(write_case(failure->played),
+    conform::write_text(write_case(failure->played),
                       files.emplace_back((std::filesystem::path(folder) / (failure->played.id + ".json")).string()));
   }
   return files;
 }
 
-}  // namespace sidestep::delivery
+}  // namespace sidestep::check

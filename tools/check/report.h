@@ -1,9 +1,9 @@
 // The reports of a check: terminal, JUnit XML, Markdown and HTML.
 #pragma once
 
-#include "delivery/check.h"
+#include "check/check.h"
 
-namespace sidestep::delivery {
+namespace sidestep::check {
 
 struct Report {
   std::string command;
@@ -25,7 +25,7 @@ struct Report {
   std::string story(const Verdict& failure) const;
   /// The paragraph of a requirement, without its id; empty if there is no such requirement.
   std::string requirement(const std::string& id) const;
-  /// What a requirement of spec/delivery.md demands, and what a client should do instead of violating it.
+  /// What a requirement of spec/check.md demands, and what a client should do instead of violating it.
   std::string demand(const std::string& id) const;
   std::string advice(const std::string& id) const;
 };
@@ -39,4 +39,4 @@ void write_html(const Report& report, const std::string& file);
 /// Writes each failure that is not known to a file of its own. Returns the names of the files.
 std::vector<std::string> save_failures(const Report& report, const std::string& folder);
 
-}  // namespace sidestep::delivery
+}  // namespace sidestep::check

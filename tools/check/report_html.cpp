@@ -1,13 +1,13 @@
 // The report as one HTML page. It draws each case on a time line.
 #include <regex>
 
-#include "check/report/page.h"
-#include "delivery/report.h"
+#include "conform/report/page.h"
+#include "check/report.h"
 
-namespace sidestep::delivery {
+namespace sidestep::check {
 namespace {
 
-using check::add_text;
+using conform::add_text;
 
 /// A lane for each server, and one for the sends.
 class TimeLine {
@@ -122,7 +122,7 @@ void add_case(pugi::xml_node body, const Report& report, const Verdict& verdict,
 }  // namespace
 
 void write_html(const Report& report, const std::string& file) {
-  check::Page page(report.summary());
+  conform::Page page(report.summary());
   pugi::xml_node body = page.body();
   add_text(body, "pre", report.command + (report.is_grpc ? " (gRPC)" : " (remoting)"));
   pugi::xml_node table = add_text(body, "table", "", "texts");
@@ -146,4 +146,4 @@ void write_html(const Report& report, const std::string& file) {
   page.save(file);
 }
 
-}  // namespace sidestep::delivery
+}  // namespace sidestep::check

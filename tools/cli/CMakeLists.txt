@@ -1,6 +1,5 @@
 # The command line: one file a command.
-find_package(CLI11 REQUIRED)
-include(${PROJECT_SOURCE_DIR}/tools/cmake/embed.cmake)
+include(${PROJECT_SOURCE_DIR}/scripts/cmake/embed.cmake)
 
 add_executable(sidestep
   access_options.cpp
@@ -13,7 +12,7 @@ add_executable(sidestep
   interrupt.cpp
   main.cpp
   printable_stream.cpp
-  profiles_command.cpp
+  list_command.cpp
   progress.cpp
   replay_command.cpp
   send_command.cpp
@@ -24,8 +23,8 @@ add_executable(sidestep
   vector_source.cpp
   vectors_command.cpp)
 embed(sidestep built_in_vectors ${PROJECT_SOURCE_DIR}/spec/vectors/*.json)
-embed(sidestep built_in_scenarios ${PROJECT_SOURCE_DIR}/src/simulate/scenarios/*.json)
-embed(sidestep built_in_delivery_cases ${PROJECT_SOURCE_DIR}/src/delivery/cases.json)
-embed(sidestep built_in_pages ${PROJECT_SOURCE_DIR}/spec/*.md)
+embed(sidestep built_in_scenarios ${PROJECT_SOURCE_DIR}/tools/simulator/scenarios/*.json)
+embed(sidestep built_in_delivery_cases ${PROJECT_SOURCE_DIR}/tools/check/cases.json)
+embed(sidestep built_in_pages ${PROJECT_SOURCE_DIR}/spec/*.md ${PROJECT_SOURCE_DIR}/spec/*/*.md)
 target_compile_definitions(sidestep PRIVATE SIDESTEP_VERSION="${PROJECT_VERSION}")
-target_link_libraries(sidestep PRIVATE sidestep_check sidestep_delivery sidestep_simulate sidestep_embedded CLI11::CLI11 $<BUILD_INTERFACE:sidestep_warnings>)
+target_link_libraries(sidestep PRIVATE sidestep_conform sidestep_check sidestep_simulator sidestep_test_cluster CLI11::CLI11 sidestep_warnings)

@@ -17,10 +17,10 @@ std::string from_environment(const char* name) {
 }
 
 /// Reads lines such as `accessKey: me`, as in the file conf/tools.yml of RocketMQ's tools. Errors never quote a line: it may be a key.
-net::Credentials from_file(const std::string& path) {
+producer::Credentials from_file(const std::string& path) {
   std::ifstream file(path);
   if (!file) throw std::runtime_error("--credentials: " + path + " can't be read");
-  net::Credentials found;
+  producer::Credentials found;
   int number = 0;
   for (std::string line; std::getline(file, line);) {
     ++number;
@@ -42,15 +42,15 @@ net::Credentials from_file(const std::string& path) {
 
 }  // namespace
 
-void AccessArguments::apply(net::Settings& settings) const {
-  const net::Credentials named{from_environment("SIDESTEP_ACCESS_KEY"), from_environment("SIDESTEP_SECRET_KEY"),
+void AccessArguments::apply(producer::Settings& settings) const {
+  const producer::Credentials named{from_environment("SIDESTEP_ACCESS_KEY"), from_environment("SIDESTEP_SECRET_KEY"),
                                from_environment("SIDESTEP_SECURITY_TOKEN")};
   if (!credentials.empty())
     settings.credentials = from_file(credentials);
   else if (!named.access_key.empty() || !named.secret_key.empty())
     settings.credentials = named;
   for (const std::string& mapping : broker_addresses)
-    if (!net::map_broker_address(settings, mapping)) throw std::runtime_error("--broker-address: expected FROM=TO, not " + mapping);
+    if (!producer::map_broker_address(settings, mapping)) throw std::runtime_error("--broker-address: expected FROM=TO, not " + mapping);
   if (!encrypted) return;
   settings.tls = tls;
   settings.tls->verify = !insecure;

@@ -5,18 +5,18 @@
 #include <string>
 #include <vector>
 
-#include "net/settings.h"
+#include "producer/settings.h"
 
 namespace sidestep::cli {
 
 struct AccessArguments {
   bool encrypted = false, insecure = false;
-  net::Tls tls;
+  producer::Tls tls;
   std::string credentials;                    ///< a file
   std::vector<std::string> broker_addresses;  ///< each FROM=TO
 
   /// Completes the settings. Reads the keys from the file, or else from the environment. Throws std::runtime_error.
-  void apply(net::Settings& settings) const;
+  void apply(producer::Settings& settings) const;
 };
 
 /// Keys and passwords never are options: other users of the machine can see the command line.

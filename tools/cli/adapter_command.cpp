@@ -1,6 +1,6 @@
 #include "cli/adapter_command.h"
 
-#include "check/adapter/process_groups.h"
+#include "support/process_groups.h"
 #include "cli/numbers.h"
 
 namespace sidestep::cli {
@@ -23,9 +23,9 @@ void AdapterCommand::add_to(CLI::App& command) {
   command.add_option("--line-limit", line_limit_mib_, "longest accepted answer, in MiB")->check(CLI::Range(1, 4096))->capture_default_str();
 }
 
-check::AdapterOptions AdapterCommand::options() const {
-  check::start_adapter_watchdog();
-  check::AdapterOptions options;
+conform::AdapterOptions AdapterCommand::options() const {
+  support::start_adapter_watchdog();
+  conform::AdapterOptions options;
   options.command = command_;
   const auto milliseconds = [](double seconds) { return std::chrono::milliseconds(static_cast<std::int64_t>(seconds * 1000)); };
   options.start_timeout = milliseconds(start_timeout_);

@@ -3,7 +3,7 @@
 
 #include <CLI/CLI.hpp>
 
-#include "check/adapter/adapter.h"
+#include "conform/adapter/adapter.h"
 
 namespace sidestep::cli {
 
@@ -11,7 +11,7 @@ class AdapterCommand {
  public:
   void add_to(CLI::App& command);
   /// Call it before any adapter starts: from now on a watchdog ends the adapters with this program.
-  check::AdapterOptions options() const;
+  conform::AdapterOptions options() const;
 
  private:
   std::vector<std::string> command_;

@@ -1,15 +1,15 @@
-// The files that are compiled into the program, so that it needs no other file (tools/cmake/embed.cmake).
+// The files that are compiled into the program, so that it needs no other file (scripts/cmake/embed.cmake).
 #pragma once
 
 #include <vector>
 
-#include "check/json/vectors.h"
+#include "conform/json/vectors.h"
 
 namespace sidestep::cli {
 
-std::vector<check::TextFile> built_in_vectors();  ///< spec/vectors, with their schema
-std::vector<check::TextFile> built_in_scenarios();
-std::vector<check::TextFile> built_in_delivery_cases();
-std::vector<check::TextFile> built_in_pages();  ///< spec/*.md
+std::vector<conform::TextFile> built_in_vectors();  ///< spec/vectors, with their schema
+std::vector<conform::TextFile> built_in_scenarios();
+std::vector<conform::TextFile> built_in_delivery_cases();
+std::vector<conform::TextFile> built_in_pages();  ///< spec/*.md
 
 }  // namespace sidestep::cli

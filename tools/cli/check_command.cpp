@@ -4,11 +4,11 @@
 #include <memory>
 #include <sstream>
 
-#include "check/json/json_document.h"
-#include "check/report/report.h"
-#include "check/report/writable.h"
-#include "check/saved_cases.h"
-#include "check/text.h"
+#include "support/json_document.h"
+#include "conform/report/report.h"
+#include "conform/report/writable.h"
+#include "conform/saved_cases.h"
+#include "support/text.h"
 #include "cli/adapter_command.h"
 #include "cli/built_in.h"
 #include "cli/commands.h"
@@ -16,7 +16,7 @@
 #include "cli/progress.h"
 #include "cli/repeated_option.h"
 #include "cli/vector_source.h"
-#include "delivery/report.h"
+#include "check/report.h"
 
 namespace sidestep::cli {
 namespace {
@@ -33,19 +33,19 @@ or could not judge on a busy machine.)";
 struct CheckArguments {
   AdapterCommand adapter;
   VectorSource vectors;
-  check::CheckOptions options;
+  conform::CheckOptions options;
   std::vector<std::string> saved, only;
   std::string junit, html, markdown, known_failures, out;
   std::uint64_t seed = 1;
   std::int32_t random_seconds = 0;
-  std::size_t jobs = delivery::CheckOptions{}.jobs;
+  std::size_t jobs = check::CheckOptions{}.jobs;
   bool allow_skips = false;
 };
 
 std::set<std::string> read_known_failures(const std::string& file) {
   std::set<std::string> ids;
   if (file.empty()) return ids;
-  std::istringstream lines(check::read_file(file));
+  std::istringstream lines(support::read_file(file));
   for (std::string line; std::getline(lines, line);) {
     line = CLI::detail::trim_copy(line.substr(0, line.find('#')));
     if (!line.empty()) ids.insert(line);
@@ -57,13 +57,13 @@ std::set<std::string> read_known_failures(const std::string& file) {
 struct ReportFile {
   const char* option;
   std::string file;
-  void (*write)(const check::Report&, const std::string&);
-  void (*write_delivery)(const delivery::Report&, const std::string&);
+  void (*write)(const conform::Report&, const std::string&);
+  void (*write_delivery)(const check::Report&, const std::string&);
 };
 std::vector<ReportFile> targets(const CheckArguments& arguments) {
-  std::vector<ReportFile> all = {{"--junit", arguments.junit, check::write_junit, delivery::write_junit},
-                                 {"--html", arguments.html, check::write_html, delivery::write_html},
-                                 {"--markdown", arguments.markdown, check::write_markdown, delivery::write_markdown}};
+  std::vector<ReportFile> all = {{"--junit", arguments.junit, conform::write_junit, check::write_junit},
+                                 {"--html", arguments.html, conform::write_html, check::write_html},
+                                 {"--markdown", arguments.markdown, conform::write_markdown, check::write_markdown}};
   std::erase_if(all, [](const ReportFile& target) { return target.file.empty(); });
   return all;
 }
@@ -71,16 +71,16 @@ std::vector<ReportFile> targets(const CheckArguments& arguments) {
 /// Reports an unwritable file before the run, so that no result is lost.
 void check_targets(const std::vector<ReportFile>& all) {
   for (const ReportFile& target : all) {
-    check::check_writable_file(target.file);
+    conform::check_writable_file(target.file);
     for (const ReportFile& other : all)
-      if (&other < &target && check::same_file(other.file, target.file))
-        throw check::FormError(target.file + ": " + other.option + " and " + target.option + " name the same file");
+      if (&other < &target && conform::same_file(other.file, target.file))
+        throw conform::FormError(target.file + ": " + other.option + " and " + target.option + " name the same file");
   }
 }
 
-int print_conclusion(const check::Report& report, bool allow_skips) {
+int print_conclusion(const conform::Report& report, bool allow_skips) {
   const std::size_t skipped = report.missing();
-  const bool nothing = report.count(check::CaseStatus::passed) + report.count(check::CaseStatus::failed) == 0;
+  const bool nothing = report.count(conform::CaseStatus::passed) + report.count(conform::CaseStatus::failed) == 0;
   if (report.clean() && nothing) {
     std::cout << "\nNo case was executed, so nothing is known about the port.\n";
     return kExitCouldNotRun;
@@ -89,7 +89,7 @@ int print_conclusion(const check::Report& report, bool allow_skips) {
     std::cout << "\nDoes not conform.\n";
   else if (skipped > 0 && !allow_skips)
     std::cout << "\nNo failures, but some cases were skipped. Pass --allow-skips to accept that.\n";
-  else if (skipped < report.count(check::CaseStatus::skipped))
+  else if (skipped < report.count(conform::CaseStatus::skipped))
     std::cout << "\nConforms. What the port leaves to its client was not checked.\n";
   else
     std::cout << "\nConforms.\n";
@@ -97,22 +97,22 @@ int print_conclusion(const check::Report& report, bool allow_skips) {
 }
 
 /// The cases of --cases, or else those of this program; of these, the ones in --only.
-std::vector<delivery::Case> delivery_cases(const CheckArguments& arguments) {
-  const std::vector<delivery::Case> built_in = delivery::read_cases(built_in_delivery_cases());
-  std::vector<check::TextFile> files;
+std::vector<check::Case> delivery_cases(const CheckArguments& arguments) {
+  const std::vector<check::Case> built_in = check::read_cases(built_in_delivery_cases());
+  std::vector<conform::TextFile> files;
   for (const std::string& path : arguments.saved)
-    for (const std::string& file : check::vector_files(path)) files.push_back({file, check::read_file(file)});
-  std::vector<delivery::Case> cases = files.empty() ? built_in : delivery::read_cases(files);
+    for (const std::string& file : conform::vector_files(path)) files.push_back({file, support::read_file(file)});
+  std::vector<check::Case> cases = files.empty() ? built_in : check::read_cases(files);
   std::vector<std::string> ids;
-  for (const delivery::Case& c : cases) ids.push_back(c.id);
+  for (const check::Case& c : cases) ids.push_back(c.id);
   const auto unknown = [&ids](const std::string& option, const std::string& id) {
-    return FormError(option + ": there is no case " + id + ". The cases are: " + check::join(ids, ", "));
+    return FormError(option + ": there is no case " + id + ". The cases are: " + support::join(ids, ", "));
   };
   for (const std::string& id : arguments.only)
     if (std::ranges::count(ids, id) == 0) throw unknown("--only", id);
   for (const std::string& id : arguments.options.known_failures)
     if (files.empty() && std::ranges::count(ids, id) == 0 && !id.starts_with("random-")) throw unknown("--known-failures", id);
-  std::erase_if(cases, [&](const delivery::Case& c) { return !arguments.only.empty() && std::ranges::count(arguments.only, c.id) == 0; });
+  std::erase_if(cases, [&](const check::Case& c) { return !arguments.only.empty() && std::ranges::count(arguments.only, c.id) == 0; });
   if (cases.empty()) throw FormError("--cases: the files have no case");
   return cases;
 }
@@ -120,45 +120,45 @@ std::vector<delivery::Case> delivery_cases(const CheckArguments& arguments) {
 int run_delivery(const CheckArguments& arguments, const CLI::App& command) {
   if (command.count("--start-timeout") + command.count("--line-limit") > 0)
     throw FormError("--start-timeout and --line-limit need --profile");
-  const check::AdapterOptions& process = arguments.options.adapter;
-  const std::vector<delivery::Case> cases = delivery_cases(arguments);
-  delivery::Report report{check::join(process.command, " "), false, {}, arguments.options.known_failures, ""};
-  for (const check::TextFile& page : built_in_pages()) report.specification += "\n" + page.text;
-  for (const delivery::Case& c : cases)
-    if (report.advice(c.requirement).empty()) throw FormError(c.id + ".requirement: " + c.requirement + " is not in spec/delivery.md");
-  delivery::ProgramOptions program{.command = process.command, .memory = process.limits.memory};
+  const conform::AdapterOptions& process = arguments.options.adapter;
+  const std::vector<check::Case> cases = delivery_cases(arguments);
+  check::Report report{support::join(process.command, " "), false, {}, arguments.options.known_failures, ""};
+  for (const conform::TextFile& page : built_in_pages()) report.specification += "\n" + page.text;
+  for (const check::Case& c : cases)
+    if (report.advice(c.requirement).empty()) throw FormError(c.id + ".requirement: " + c.requirement + " is not in spec/check.md");
+  check::ProgramOptions program{.command = process.command, .memory = process.limits.memory};
   if (command.count("--timeout") > 0) program.timeout = process.timeout.count();
-  const delivery::Check check({program, arguments.jobs, [](const std::string& line) { std::cerr << line << "\n"; }});
+  const check::Check check({program, arguments.jobs, [](const std::string& line) { std::cerr << line << "\n"; }});
   report.is_grpc = check.is_grpc();
   std::cerr << "The program works, and speaks " << (report.is_grpc ? "gRPC" : "remoting") << ". Now the cases run.\n";
   report.verdicts = arguments.random_seconds == 0
                         ? check.run(cases)
-                        : std::vector{delivery::check_at_random(check, arguments.seed, arguments.random_seconds, report.known_failures)};
-  std::cout << delivery::report_text(report);
-  const bool was_too_busy = std::ranges::any_of(report.verdicts, [](const delivery::Verdict& v) { return v.judgement.was_too_busy; });
+                        : std::vector{check::check_at_random(check, arguments.seed, arguments.random_seconds, report.known_failures)};
+  std::cout << check::report_text(report);
+  const bool was_too_busy = std::ranges::any_of(report.verdicts, [](const check::Verdict& v) { return v.judgement.was_too_busy; });
   if (was_too_busy) std::cout << "The machine was too busy for some cases. Stop other programs, lower --jobs, or pass --allow-skips.\n";
   std::cout.flush();
   for (const ReportFile& target : targets(arguments)) target.write_delivery(report, target.file);
   if (!arguments.out.empty())
-    for (const std::string& file : delivery::save_failures(report, arguments.out)) std::cout << "written to " << file << "\n";
+    for (const std::string& file : check::save_failures(report, arguments.out)) std::cout << "written to " << file << "\n";
   return report.has_news() ? kExitFailure : was_too_busy && !arguments.allow_skips ? kExitCouldNotRun : kExitSuccess;
 }
 
 int run_check(CheckArguments& arguments, const CLI::App& command) {
-  check::CheckOptions& options = arguments.options;
+  conform::CheckOptions& options = arguments.options;
   options.adapter = arguments.adapter.options();
   check_targets(targets(arguments));
   options.known_failures = read_known_failures(arguments.known_failures);
-  if (!arguments.out.empty()) check::check_writable_folder(arguments.out);
+  if (!arguments.out.empty()) conform::check_writable_folder(arguments.out);
   if (command.count("--profile") + command.count("--group") + command.count("--vectors") == 0) return run_delivery(arguments, command);
   if (std::ranges::count(options.profiles, "delivery") > 0)
     throw FormError("--profile: leave it out to check the delivery; see: sidestep check --help");
   Progress progress;
   options.progress = [&](const std::string& profile, std::size_t done, std::size_t all) { progress.at("profile " + profile, done, all); };
-  const std::vector<check::Case> cases = arguments.saved.empty() ? arguments.vectors.load() : check::load_saved(arguments.saved);
-  const check::Report report = check::check_adapter(cases, options);
-  if (report.cases.empty()) throw check::FormError("no case has an expectation for this profile; see: sidestep vectors list");
-  std::cout << check::report_text(report);
+  const std::vector<conform::Case> cases = arguments.saved.empty() ? arguments.vectors.load() : conform::load_saved(arguments.saved);
+  const conform::Report report = conform::check_adapter(cases, options);
+  if (report.cases.empty()) throw conform::FormError("no case has an expectation for this profile; see: sidestep vectors list");
+  std::cout << conform::report_text(report);
   const int code = print_conclusion(report, arguments.allow_skips);
   std::cout.flush();
   for (const ReportFile& target : targets(arguments)) target.write(report, target.file);
@@ -175,7 +175,7 @@ void add_check(CLI::App& app, int& exit_code) {
                              ->check(not_empty())
                              ->type_name("NAME");
   CLI::Option* group = command->add_option("--group", arguments->options.group, "only the test vectors of this group")
-                           ->check(CLI::IsMember(std::vector<std::string>(check::kGroups.begin(), check::kGroups.end())));
+                           ->check(CLI::IsMember(std::vector<std::string>(conform::kGroups.begin(), conform::kGroups.end())));
   CLI::Option* vectors = arguments->vectors.add_to(*command);
   const auto for_delivery = [&](CLI::Option* option) { return option->excludes(profile, group, vectors); };
   command->add_option("--junit", arguments->junit, "write a JUnit report")->check(not_empty())->type_name("FILE");

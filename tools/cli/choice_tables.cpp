@@ -5,7 +5,7 @@
 #include <type_traits>
 
 #include "cli/choice_words.h"
-#include "core/revision.h"
+#include "core/rule.h"
 
 namespace sidestep::cli {
 

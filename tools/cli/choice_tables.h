@@ -6,7 +6,7 @@
 
 namespace sidestep::cli {
 
-/// For check::table. The first row is the head.
+/// For support::table. The first row is the head.
 using TextTable = std::vector<std::vector<std::string>>;
 
 /// Each release (and strict) with its row of each table.

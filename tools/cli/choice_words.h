@@ -1,9 +1,9 @@
-// The words for a row's choices in `sidestep profiles`. Their meaning: core/java/choices.h, send_choices.h, validation_choices.h.
+// The words for a row's choices in `sidestep profiles`. Their meaning: core/releases/choices.h, send_choices.h, validation_choices.h.
 #pragma once
 
 #include <string_view>
 
-#include "core/revision.h"
+#include "core/rule.h"
 
 namespace sidestep::cli {
 

@@ -7,34 +7,34 @@
 #include <mutex>
 #include <thread>
 
-#include "check/text.h"
+#include "support/text.h"
 #include "cli/commands.h"
 #include "cli/interrupt.h"
 #include "cli/rule_option.h"
-#include "embedded/cluster.h"
-#include "net/producer.h"
+#include "test_cluster/cluster.h"
+#include "producer/producer.h"
 
 namespace sidestep::cli {
 namespace {
 
 using namespace std::chrono_literals;
-using embedded::Reaction;
+using test_cluster::Reaction;
 
 constexpr int kRate = 100;                            ///< messages a second
 constexpr int kSlowFrom = 2, kSlowTo = 5, kEnd = 11;  ///< seconds
-constexpr net::Millis kSlow = 250;
+constexpr producer::Millis kSlow = 250;
 
 /// From now on broker b delays its answers by `delay` ms.
-void slow_down(embedded::Cluster& servers, net::Millis delay) {
-  servers.with([delay](embedded::Cluster& s) {
-    s.broker(1).react([delay](const wire::Command&) { return Reaction{Reaction::Kind::serve, delay}; });
+void slow_down(test_cluster::Cluster& servers, producer::Millis delay) {
+  servers.with([delay](test_cluster::Cluster& s) {
+    s.broker(1).react([delay](const protocol::Command&) { return Reaction{Reaction::Kind::serve, delay}; });
   });
 }
 
 /// Counts messages by the second in which they were sent.
 class CountsBySecond {
  public:
-  void add(int second, const net::SendResult& result) {
+  void add(int second, const producer::SendResult& result) {
     const std::lock_guard lock(mutex_);
     SecondCounts& counts = seconds_[second];
     if (result.error)
@@ -57,7 +57,7 @@ class CountsBySecond {
   struct SecondCounts {
     std::map<std::string, int> stored;
     int failed = 0;
-    net::Millis slowest = 0;
+    producer::Millis slowest = 0;
   };
   std::mutex mutex_;
   std::map<int, SecondCounts> seconds_;
@@ -69,27 +69,27 @@ std::string describe_second(int second) {
   return "";
 }
 
-void send_for_a_second(net::Producer& producer, CountsBySecond& seconds, int second) {
+void send_for_a_second(producer::Producer& producer, CountsBySecond& seconds, int second) {
   const auto begin = std::chrono::steady_clock::now();
   for (int i = 0; i < kRate && !interrupted(); ++i) {
     std::this_thread::sleep_until(begin + i * (1000ms / kRate));
     producer.async_send({.topic = "Demo", .body = "hello"}, {},
-                        [&seconds, second](const net::SendResult& result) { seconds.add(second, result); });
+                        [&seconds, second](const producer::SendResult& result) { seconds.add(second, result); });
   }
   std::this_thread::sleep_until(begin + 1000ms);
 }
 
-int run_demo(net::Settings settings) {
+int run_demo(producer::Settings settings) {
   catch_interrupts();
-  embedded::Cluster servers(3);
-  servers.with([](embedded::Cluster& s) { s.publish("Demo", 2); });
+  test_cluster::Cluster servers(3);
+  servers.with([](test_cluster::Cluster& s) { s.publish("Demo", 2); });
   settings.name_servers = servers.name_servers();
   // The isolations of a Java release are shorter than usual here, so that the traffic returns within the demo.
   if (settings.rule != "strict") settings.ladder = core::Ladder{{100}, {2000}};
   CountsBySecond seconds;
   std::vector<std::vector<std::string>> rows{{"from", "what happens", "a", "b", "c", "failed", "slowest"}};
   {
-    net::Producer producer(settings);
+    producer::Producer producer(settings);
     producer.start();
     std::cerr << "sending " << kRate << " messages a second to three brokers for " << kEnd << " s\n";
     for (int second = 0; second < kEnd && !interrupted(); ++second) {
@@ -100,7 +100,7 @@ int run_demo(net::Settings settings) {
     while (producer.pending() > 0) std::this_thread::sleep_for(10ms);
   }
   for (int second = 0; second < kEnd; ++second) rows.push_back(seconds.row(second, describe_second(second)));
-  std::cout << check::table(rows, 2);
+  std::cout << support::table(rows, 2);
   return kExitSuccess;
 }
 
@@ -108,7 +108,7 @@ int run_demo(net::Settings settings) {
 
 void add_demo(CLI::App& app, int& exit_code) {
   CLI::App* command = app.add_subcommand("demo", "Watch traffic leave a slow broker and return, on three local test brokers");
-  const auto settings = std::make_shared<net::Settings>();
+  const auto settings = std::make_shared<producer::Settings>();
   add_rule_option(*command, *settings);
   command->callback([settings, &exit_code] { exit_code = run_demo(*settings); });
 }

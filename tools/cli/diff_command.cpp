@@ -4,19 +4,19 @@
 #include <limits>
 #include <memory>
 
-#include "check/differ.h"
-#include "check/json/words.h"
-#include "check/report/describe.h"
-#include "check/report/failure.h"
-#include "check/report/writable.h"
-#include "check/saved_cases.h"
-#include "check/text.h"
+#include "conform/differ.h"
+#include "conform/json/words.h"
+#include "conform/report/describe.h"
+#include "conform/report/failure.h"
+#include "conform/report/writable.h"
+#include "conform/saved_cases.h"
+#include "support/text.h"
 #include "cli/adapter_command.h"
 #include "cli/commands.h"
 #include "cli/numbers.h"
 #include "cli/progress.h"
 #include "cli/repeated_option.h"
-#include "cli/revision_named.h"
+#include "cli/rule_named.h"
 
 namespace sidestep::cli {
 namespace {
@@ -31,50 +31,50 @@ Example: sidestep diff --profile 5.2.0 --cases 20000 -- python3 my_adapter.py)";
 
 struct DiffArguments {
   AdapterCommand adapter;
-  check::DifferOptions options;
+  conform::DifferOptions options;
   std::string against, out = ".";
   std::vector<std::string> without;
   std::int64_t seconds = 0;
 };
 
-void show_failure(const check::ShrunkFailure& found) {
-  const check::Case& c = found.minimal;
-  std::cout << "\nA difference in case " << found.case_number << ", shrunk from " << check::counted(found.original_events, "event")
+void show_failure(const conform::ShrunkFailure& found) {
+  const conform::Case& c = found.minimal;
+  std::cout << "\nA difference in case " << found.case_number << ", shrunk from " << support::counted(found.original_events, "event")
             << " to " << c.events.size() << ":\n";
-  if (c.settings != core::Settings{}) std::cout << check::describe(c.settings) << "\n";
+  if (c.settings != core::Settings{}) std::cout << conform::describe(c.settings) << "\n";
   for (std::size_t i = 0; i < c.events.size(); ++i) {
-    std::cout << "  " << i + 1 << ". " << check::describe(c.events[i]) << "\n";
+    std::cout << "  " << i + 1 << ". " << conform::describe(c.events[i]) << "\n";
     if (!found.difference || i != found.difference->event) continue;
-    for (const std::string& line : check::difference_lines(*found.difference)) std::cout << "   " << line << "\n";
+    for (const std::string& line : conform::difference_lines(*found.difference)) std::cout << "   " << line << "\n";
   }
   if (!found.detail.empty()) std::cout << found.detail << "\n";
 }
 
 int run_diff(DiffArguments& arguments) {
-  check::DifferOptions& options = arguments.options;
+  conform::DifferOptions& options = arguments.options;
   options.adapter = arguments.adapter.options();
   options.rules = &revision_named(arguments.against.empty() ? options.profile : arguments.against);
   options.without = {arguments.without.begin(), arguments.without.end()};
   if (arguments.seconds > 0) options.time = std::chrono::seconds(arguments.seconds);
-  check::check_writable_folder(arguments.out);
+  conform::check_writable_folder(arguments.out);
   Progress progress;
   options.progress = [&](std::uint64_t done) {
     progress.print([&] { return "case " + std::to_string(options.from + done) + " of seed " + std::to_string(options.seed); });
   };
-  const check::DifferResult result = check::differ(options);
+  const conform::DifferResult result = conform::differ(options);
   std::cout << result.hello.name << " " << result.hello.version << ", profile " << result.hello.profile << ", against "
             << options.rules->name << "\n"
-            << check::counted(result.compared, "case") << ", " << check::counted(result.events, "event") << " compared; seed "
+            << support::counted(result.compared, "case") << ", " << support::counted(result.events, "event") << " compared; seed "
             << options.seed << ", resume with --from " << result.next << "\n";
-  if (!result.omitted_events.empty()) std::cout << "events left out: " << check::join(result.omitted_events, ", ") << "\n";
-  for (const auto& [reason, number] : result.skipped) std::cout << "skipped, " << reason << ": " << check::counted(number, "case") << "\n";
+  if (!result.omitted_events.empty()) std::cout << "events left out: " << support::join(result.omitted_events, ", ") << "\n";
+  for (const auto& [reason, number] : result.skipped) std::cout << "skipped, " << reason << ": " << support::counted(number, "case") << "\n";
   for (const std::string& incident : result.incidents) std::cout << "incident: " << incident << "\n";
   if (result.found.empty() && result.incidents.empty() && result.observed == 0)
-    throw check::FormError("nothing was compared: the adapter neither executes nor exposes anything that this run can check");
-  for (const check::ShrunkFailure& found : result.found) {
+    throw conform::FormError("nothing was compared: the adapter neither executes nor exposes anything that this run can check");
+  for (const conform::ShrunkFailure& found : result.found) {
     show_failure(found);
     std::cout.flush();
-    std::cout << "written to " << check::save_case(found.minimal, arguments.out) << " (see: sidestep explain FILE)\n";
+    std::cout << "written to " << conform::save_case(found.minimal, arguments.out) << " (see: sidestep explain FILE)\n";
   }
   if (result.found.empty()) std::cout << "no difference\n";
   return result.found.empty() && result.incidents.empty() ? kExitSuccess : kExitFailure;
@@ -85,7 +85,7 @@ int run_diff(DiffArguments& arguments) {
 void add_diff(CLI::App& app, int& exit_code) {
   CLI::App* command = app.add_subcommand("diff", "Compare a port with the rule on random cases");
   const auto arguments = std::make_shared<DiffArguments>();
-  check::DifferOptions& options = arguments->options;
+  conform::DifferOptions& options = arguments->options;
   command->footer(kDiffFooter);
   command->add_option("--profile", options.profile, "a revision (see: sidestep profiles) or strict")
       ->required()
@@ -105,7 +105,7 @@ void add_diff(CLI::App& app, int& exit_code) {
       ->capture_default_str();
   command->add_option("--time", arguments->seconds, "stop after this many seconds")->check(CLI::Range(1, 31536000))->type_name("S");
   add_repeated(*command, "--without", arguments->without, "leave out events of this kind, to look past a known difference")
-      ->check(CLI::IsMember(std::vector<std::string>(check::kEventWords.begin(), check::kEventWords.end())))
+      ->check(CLI::IsMember(std::vector<std::string>(conform::kEventWords.begin(), conform::kEventWords.end())))
       ->type_name("EVENT");
   command->add_option("--failures", options.failures, "go on until so many different failures are found")
       ->check(CLI::Range(1, 1000))

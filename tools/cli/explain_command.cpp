@@ -5,10 +5,10 @@
 #include <iostream>
 #include <memory>
 
-#include "check/report/explain.h"
+#include "conform/report/explain.h"
 #include "cli/commands.h"
 #include "cli/repeated_option.h"
-#include "cli/revision_named.h"
+#include "cli/rule_named.h"
 #include "cli/vector_source.h"
 
 namespace sidestep::cli {
@@ -27,22 +27,22 @@ bool names_a_file(const std::string& subject) {
 }
 
 /// The cases of a file, or the case with this id.
-std::vector<check::Case> cases_of(const ExplainArguments& arguments) {
+std::vector<conform::Case> cases_of(const ExplainArguments& arguments) {
   if (names_a_file(arguments.subject)) {
-    std::vector<check::Case> cases = check::load_cases(arguments.subject);
-    if (cases.empty()) throw check::FormError(arguments.subject + ": contains no case");
+    std::vector<conform::Case> cases = conform::load_cases(arguments.subject);
+    if (cases.empty()) throw conform::FormError(arguments.subject + ": contains no case");
     return cases;
   }
-  std::vector<check::Case> all = arguments.source.load();
-  std::erase_if(all, [&](const check::Case& c) { return c.id != arguments.subject; });
-  if (all.empty()) throw check::FormError(arguments.subject + ": neither a file nor the id of a case; see: sidestep vectors list");
+  std::vector<conform::Case> all = arguments.source.load();
+  std::erase_if(all, [&](const conform::Case& c) { return c.id != arguments.subject; });
+  if (all.empty()) throw conform::FormError(arguments.subject + ": neither a file nor the id of a case; see: sidestep vectors list");
   return all;
 }
 
 /// The revisions in `names`. Without names one revision of each expectation, and without expectations strict.
-std::vector<const core::Revision*> revisions_for(const check::Case& c, std::vector<std::string> names) {
+std::vector<const core::Revision*> revisions_for(const conform::Case& c, std::vector<std::string> names) {
   if (names.empty())
-    for (const check::Expectation& expectation : c.expect)
+    for (const conform::Expectation& expectation : c.expect)
       if (!expectation.revisions.empty()) names.push_back(expectation.revisions.front());
   if (names.empty()) names.emplace_back("strict");
   std::vector<const core::Revision*> revisions;
@@ -52,8 +52,8 @@ std::vector<const core::Revision*> revisions_for(const check::Case& c, std::vect
 
 void run_explain(const ExplainArguments& arguments) {
   bool first = true;
-  for (const check::Case& c : cases_of(arguments)) {
-    std::cout << (first ? "" : "\n") << check::explain(c, revisions_for(c, arguments.revisions));
+  for (const conform::Case& c : cases_of(arguments)) {
+    std::cout << (first ? "" : "\n") << conform::explain(c, revisions_for(c, arguments.revisions));
     first = false;
   }
 }

@@ -6,16 +6,16 @@
 #include <iostream>
 #include <memory>
 
-#include "check/text.h"
+#include "support/text.h"
 #include "cli/choice_tables.h"
 #include "cli/commands.h"
-#include "core/revision.h"
+#include "core/rule.h"
 
 namespace sidestep::cli {
 namespace {
 
 void show(const std::string& title, const TextTable& text) {
-  std::cout << title << "\n" << check::table(text, text.front().size()) << "\n";
+  std::cout << title << "\n" << support::table(text, text.front().size()) << "\n";
 }
 
 void show_tables() {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "check/adapter/process_groups.h"
+#include "support/process_groups.h"
 #include "cli/commands.h"
 #include "cli/printable_stream.h"
 
@@ -55,7 +55,7 @@ int run(int argc, char** argv) {
 
 int main(int argc, char** argv) {
   using namespace sidestep::cli;
-  sidestep::check::kill_adapters_on_signal();
+  sidestep::support::kill_adapters_on_signal();
   PrintableStream out(std::cout), err(std::cerr);
   const int exit_code = run(argc, argv);
   if (out.finish()) return exit_code;

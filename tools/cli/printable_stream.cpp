@@ -1,6 +1,6 @@
 #include "cli/printable_stream.h"
 
-#include "json/printable.h"
+#include "protocol/json/printable.h"
 
 namespace sidestep::cli {
 

@@ -5,15 +5,15 @@
 #include <memory>
 #include <optional>
 
-#include "check/compare.h"
-#include "check/json/trace.h"
-#include "check/json/vectors.h"
-#include "check/properties.h"
-#include "check/report/describe.h"
-#include "check/text.h"
+#include "conform/compare.h"
+#include "conform/json/trace.h"
+#include "conform/json/vectors.h"
+#include "conform/properties.h"
+#include "conform/report/describe.h"
+#include "support/text.h"
 #include "cli/commands.h"
 #include "cli/progress.h"
-#include "cli/revision_named.h"
+#include "cli/rule_named.h"
 #include "core/executor.h"
 
 namespace sidestep::cli {
@@ -26,30 +26,30 @@ struct ReplayCounts {
 };
 
 /// An adapter that exposes all state.
-check::Hello exposes_all() {
-  check::Hello hello;
+conform::Hello exposes_all() {
+  conform::Hello hello;
   hello.events = {"cursor", "entropy"};  // without them the cursors would not be compared
   hello.exposes = {"queues", "cursor", "items", "pick"};
   return hello;
 }
 
-std::string as_json(const core::Outcome& outcome) { return boost::json::serialize(check::to_json(outcome)); }
+std::string as_json(const core::Outcome& outcome) { return boost::json::serialize(conform::to_json(outcome)); }
 
-void show_difference(const check::Case& c, const std::string& revision, const check::Difference& difference) {
-  std::cout << c.id << ", " << revision << ", at event " << difference.event + 1 << " (" << check::describe(c.events[difference.event])
+void show_difference(const conform::Case& c, const std::string& revision, const conform::Difference& difference) {
+  std::cout << c.id << ", " << revision << ", at event " << difference.event + 1 << " (" << conform::describe(c.events[difference.event])
             << ")" << (difference.member.empty() ? "" : ", in " + difference.member) << ":\n  expected  " << as_json(difference.expected)
             << "\n  core      " << as_json(difference.got) << "\n";
 }
 
 /// Compares the core with every expectation of the cases.
 ReplayCounts replay_vectors(const std::vector<std::string>& paths) {
-  const check::Hello hello = exposes_all();
+  const conform::Hello hello = exposes_all();
   ReplayCounts counts;
-  for (const check::Case& c : check::load_vectors(paths)) {
-    for (const check::Expectation& expectation : c.expect) {
+  for (const conform::Case& c : conform::load_vectors(paths)) {
+    for (const conform::Expectation& expectation : c.expect) {
       for (const std::string& revision : expectation.revisions) {
         const std::vector<core::Outcome> got = core::run(*core::find_revision(revision), c.settings, c.events);
-        const auto difference = check::first_difference(expectation.outcomes, got, hello);
+        const auto difference = conform::first_difference(expectation.outcomes, got, hello);
         ++counts.compared;
         if (!difference) continue;
         ++counts.differences;
@@ -64,10 +64,10 @@ ReplayCounts replay_vectors(const std::vector<std::string>& paths) {
 /// The properties are checked on the recorded outcomes. The Java releases lack most properties, so there a broken one is no failure.
 /// `other`: the revision that executes the trace; nullptr: the one that wrote it.
 ReplayCounts replay_trace(const std::string& file, const core::Revision* other) {
-  check::TraceReader trace(file);
+  conform::TraceReader trace(file);
   const core::Revision& revision = other ? *other : trace.revision();
   core::Executor executor(revision, trace.settings());
-  check::PropertyCheck properties(trace.revision(), trace.settings());
+  conform::PropertyCheck properties(trace.revision(), trace.settings());
   ReplayCounts counts;
   Progress progress;
   while (const auto step = trace.next()) {
@@ -78,7 +78,7 @@ ReplayCounts replay_trace(const std::string& file, const core::Revision* other) 
     if (++counts.compared % 65536 == 0) progress.print([&] { return std::to_string(counts.compared) + " events"; });
     if (got == step->outcome) continue;
     if (++counts.differences > 1) continue;
-    std::cout << file << ", " << revision.name << ", at event " << counts.compared << " (" << check::describe(step->event)
+    std::cout << file << ", " << revision.name << ", at event " << counts.compared << " (" << conform::describe(step->event)
               << "):\n  trace  " << as_json(step->outcome) << "\n  core   " << as_json(got) << "\n";
   }
   if (!properties.first_broken().empty()) {
@@ -100,7 +100,7 @@ int run_replay(const ReplayArguments& arguments) {
   std::vector<std::string> vectors;
   ReplayCounts events, expectations;
   for (const std::string& path : arguments.paths) {
-    if (!check::TraceReader::is_trace(path)) {
+    if (!conform::TraceReader::is_trace(path)) {
       vectors.push_back(path);
       continue;
     }
@@ -112,12 +112,12 @@ int run_replay(const ReplayArguments& arguments) {
   }
   if (!vectors.empty()) expectations = replay_vectors(vectors);
   if (events.compared > 0)
-    std::cout << check::counted(events.compared, "event") << ", " << check::counted(events.differences, "difference") << "\n";
+    std::cout << support::counted(events.compared, "event") << ", " << support::counted(events.differences, "difference") << "\n";
   if (!vectors.empty())
-    std::cout << check::counted(expectations.compared, "expectation") << ", " << check::counted(expectations.differences, "difference")
+    std::cout << support::counted(expectations.compared, "expectation") << ", " << support::counted(expectations.differences, "difference")
               << "\n";
   if (events.compared + expectations.compared == 0)
-    throw check::FormError(vectors.empty()
+    throw conform::FormError(vectors.empty()
                                ? "the trace has no events, so nothing was compared"
                                : "the cases have no expectations, so nothing was compared; see: sidestep explain FILE --revision NAME");
   return events.differences + expectations.differences == 0 && !events.breaks_strict ? kExitSuccess : kExitFailure;

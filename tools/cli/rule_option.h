@@ -5,13 +5,13 @@
 #include <string>
 #include <string_view>
 
-#include "net/settings.h"
+#include "producer/settings.h"
 
 namespace sidestep::cli {
 
-/// Takes the names that `sidestep simulate` has for Java clients. net::check() refuses an unknown release. `settings` must outlive
+/// Takes the names that `sidestep simulate` has for Java clients. producer::check() refuses an unknown release. `settings` must outlive
 /// `command`.
-inline void add_rule_option(CLI::App& command, net::Settings& settings) {
+inline void add_rule_option(CLI::App& command, producer::Settings& settings) {
   const auto set = [&settings](const std::string& name) {
     constexpr std::string_view kOff = "-off";
     settings.latency_switch = !name.ends_with(kOff);

@@ -11,7 +11,7 @@
 #include <stop_token>
 #include <thread>
 
-#include "check/json/trace.h"
+#include "conform/json/trace.h"
 #include "cli/access_options.h"
 #include "cli/commands.h"
 #include "cli/interrupt.h"
@@ -20,7 +20,7 @@
 #include "cli/repeated_option.h"
 #include "cli/rule_option.h"
 #include "cli/send_tally.h"
-#include "net/producer.h"
+#include "producer/producer.h"
 
 namespace sidestep::cli {
 namespace {
@@ -30,10 +30,10 @@ using std::chrono::steady_clock;
 constexpr std::size_t kMaxBodySize = 67108864;  ///< larger than any server takes
 
 struct SendArguments {
-  net::Settings settings;
+  producer::Settings settings;
   AccessArguments access;
   core::Ladder ladder;
-  net::Message message;
+  producer::Message message;
   std::size_t count = 1;
   double rate = 0;
   std::size_t size = 0;
@@ -53,7 +53,7 @@ bool wait_until_due(const SendArguments& arguments, steady_clock::time_point beg
 }
 
 /// After Ctrl-C, sends in progress have 3 s to end, whatever their timeout is. Then the producer shuts down and ends them.
-void shut_down_after_interrupt(const std::stop_token& all_have_ended, net::Producer& producer) {
+void shut_down_after_interrupt(const std::stop_token& all_have_ended, producer::Producer& producer) {
   const auto wait_until = [&all_have_ended](auto condition) {
     while (!all_have_ended.stop_requested() && !condition()) std::this_thread::sleep_for(std::chrono::milliseconds(50));
   };
@@ -63,7 +63,7 @@ void shut_down_after_interrupt(const std::stop_token& all_have_ended, net::Produ
   if (!all_have_ended.stop_requested()) producer.shutdown(0);
 }
 
-void send_one_by_one(net::Producer& producer, const SendArguments& arguments, SendTally& tally) {
+void send_one_by_one(producer::Producer& producer, const SendArguments& arguments, SendTally& tally) {
   Progress progress;
   const auto begin = steady_clock::now();
   for (std::size_t i = 0; i < arguments.count && wait_until_due(arguments, begin, i); ++i) {
@@ -72,14 +72,14 @@ void send_one_by_one(net::Producer& producer, const SendArguments& arguments, Se
   }
 }
 
-void send_async(net::Producer& producer, const SendArguments& arguments, SendTally& tally) {
+void send_async(producer::Producer& producer, const SendArguments& arguments, SendTally& tally) {
   Progress progress;
   const auto begin = steady_clock::now();
   for (std::size_t i = 0; i < arguments.count && wait_until_due(arguments, begin, i); ++i) {
-    producer.async_send(arguments.message, {}, [&tally](const net::SendResult& result) { tally.add(result); });
+    producer.async_send(arguments.message, {}, [&tally](const producer::SendResult& result) { tally.add(result); });
     progress.print([&tally] { return tally.line(); });
   }
-  producer.flush(net::kLongest);
+  producer.flush(producer::kLongest);
 }
 
 int run_send(SendArguments& arguments) {
@@ -90,13 +90,13 @@ int run_send(SendArguments& arguments) {
     arguments.settings.ladder = arguments.ladder;
   }
   arguments.settings.wait_for_room = true;
-  net::check(arguments.settings);  // before the trace file is created
-  std::optional<check::TraceWriter> trace;
+  producer::check(arguments.settings);  // before the trace file is created
+  std::optional<conform::TraceWriter> trace;
   if (!arguments.trace.empty()) {
     std::error_code ignored;  // the writer reports a file that it can't write
     if (std::filesystem::is_regular_file(arguments.trace, ignored))
       std::filesystem::permissions(arguments.trace, std::filesystem::perms::owner_read | std::filesystem::perms::owner_write, ignored);
-    trace.emplace(arguments.trace, arguments.settings.rule, net::rule_settings(arguments.settings));
+    trace.emplace(arguments.trace, arguments.settings.rule, producer::rule_settings(arguments.settings));
     arguments.settings.watch = [&trace](const core::Event& event, const core::Outcome& outcome) { trace->add(event, outcome); };
   }
   if (arguments.size > 0) arguments.message.body.assign(arguments.size, 'x');
@@ -104,7 +104,7 @@ int run_send(SendArguments& arguments) {
   std::signal(SIGPIPE, SIG_IGN);  // if the trace goes to a pipe that closes, trace->close() reports it after the summary
   SendTally tally;
   {
-    net::Producer producer(arguments.settings);
+    producer::Producer producer(arguments.settings);
     producer.start();
     const std::jthread interrupt_watcher([&producer](const std::stop_token& stop) { shut_down_after_interrupt(stop, producer); });
     arguments.async ? send_async(producer, arguments, tally) : send_one_by_one(producer, arguments, tally);

@@ -3,23 +3,23 @@
 #include <algorithm>
 #include <vector>
 
-#include "check/json/words.h"
-#include "check/text.h"
-#include "json/printable.h"
+#include "conform/json/words.h"
+#include "support/text.h"
+#include "protocol/json/printable.h"
 
 namespace sidestep::cli {
 
 namespace {
 
-bool is_success(const net::AttemptRecord& attempt) { return attempt.what == core::What::answer || attempt.what == core::What::handed_off; }
+bool is_success(const producer::AttemptRecord& attempt) { return attempt.what == core::What::answer || attempt.what == core::What::handed_off; }
 
-std::string describe_attempt(const net::AttemptRecord& attempt) {
-  const std::string word(check::word(attempt.what));
+std::string describe_attempt(const producer::AttemptRecord& attempt) {
+  const std::string word(conform::word(attempt.what));
   return attempt.what == core::What::broker_error ? word + " " + std::to_string(attempt.code) : word;
 }
 
-std::string kind_of(const net::SendError& error) {
-  return net::text(error.kind) + (error.code == 0 ? "" : " " + std::to_string(error.code));
+std::string kind_of(const producer::SendError& error) {
+  return producer::text(error.kind) + (error.code == 0 ? "" : " " + std::to_string(error.code));
 }
 
 /// Limits text that a server chose.
@@ -27,7 +27,7 @@ std::string abbreviated(const std::string& text) { return in_brief(text, 300); }
 
 constexpr std::size_t kMaxBrokers = 100;  ///< a name server may invent brokers without end
 
-std::string describe_error(const net::SendError& error) {
+std::string describe_error(const producer::SendError& error) {
   return (error.text.starts_with(error.part) ? "" : ": " + abbreviated(error.part)) +
          (error.text.empty() ? "" : ": " + abbreviated(error.text));
 }
@@ -35,11 +35,11 @@ std::string describe_error(const net::SendError& error) {
 std::string describe_counts(const std::map<std::string, std::size_t>& counts) {
   std::vector<std::string> parts;
   for (const auto& [what, count] : counts) parts.push_back(what + " " + std::to_string(count));
-  return parts.empty() ? "-" : check::join(parts, ", ");
+  return parts.empty() ? "-" : support::join(parts, ", ");
 }
 
 /// The time within which `per_mille` of 1000 sends ended.
-net::Millis quantile(const std::map<net::Millis, std::size_t>& times, std::size_t all, std::size_t per_mille) {
+producer::Millis quantile(const std::map<producer::Millis, std::size_t>& times, std::size_t all, std::size_t per_mille) {
   std::size_t below = 0;
   for (const auto& [time, count] : times) {
     below += count;
@@ -50,11 +50,11 @@ net::Millis quantile(const std::map<net::Millis, std::size_t>& times, std::size_
 
 }  // namespace
 
-void SendTally::add(const net::SendResult& result) {
+void SendTally::add(const producer::SendResult& result) {
   const std::lock_guard lock(mutex_);
   ++ended_;
   ++times_[result.time.total];
-  for (const net::AttemptRecord& attempt : result.attempts) {
+  for (const producer::AttemptRecord& attempt : result.attempts) {
     BrokerCounts& broker = broker_of(attempt.queue);
     if (!is_success(attempt)) ++broker.failed[describe_attempt(attempt)];
   }
@@ -93,16 +93,16 @@ std::string SendTally::line() const {
   const std::chrono::duration<double> since = std::chrono::steady_clock::now() - began_;
   const auto rate = static_cast<std::size_t>(static_cast<double>(ended_) / std::max(since.count(), 0.001));
   return std::to_string(stored_) + " stored, " + std::to_string(ended_ - stored_) + " failed, " + std::to_string(rate) + " per second" +
-         (shares.empty() ? "" : "; " + check::join(shares, ", "));
+         (shares.empty() ? "" : "; " + support::join(shares, ", "));
 }
 
 std::string SendTally::report(const std::string& done) const {
   const std::lock_guard lock(mutex_);
   std::vector<std::vector<std::string>> rows{{"broker", "failed attempts", done}};
   for (const auto& [name, broker] : brokers_) rows.push_back({name, describe_counts(broker.failed), std::to_string(broker.stored)});
-  std::string all = rows.size() > 1 ? check::table(rows, 2) + "\n" : "";
+  std::string all = rows.size() > 1 ? support::table(rows, 2) + "\n" : "";
   for (const auto& [kind, error] : errors_)
-    all += check::counted(error.count, "message") + " failed: " + kind + (error.count > 1 ? ", the last one" : "") + error.last + "\n";
+    all += support::counted(error.count, "message") + " failed: " + kind + (error.count > 1 ? ", the last one" : "") + error.last + "\n";
   all += std::to_string(ended_) + " sent: " + std::to_string(stored_) + " " + done + ", " + std::to_string(ended_ - stored_) +
          " failed; half of them within " + std::to_string(quantile(times_, ended_, 500)) + " ms, 99 of 100 within " +
          std::to_string(quantile(times_, ended_, 990)) + " ms\n";

@@ -7,14 +7,14 @@
 #include <mutex>
 #include <string>
 
-#include "net/result.h"
+#include "producer/result.h"
 
 namespace sidestep::cli {
 
 class SendTally {
  public:
   /// Thread-safe.
-  void add(const net::SendResult& result);
+  void add(const producer::SendResult& result);
   std::size_t ended() const;
   std::size_t stored() const;
   /// "1200 stored, 3 failed, 400 per second; a 590, b 607 (failed: silent 3)", for progress.
@@ -39,7 +39,7 @@ class SendTally {
     std::string last;  ///< text of the last error; the texts may differ
   };
   std::map<std::string, ErrorCounts> errors_;  ///< by kind and code
-  std::map<net::Millis, std::size_t> times_;   ///< number of sends by duration
+  std::map<producer::Millis, std::size_t> times_;   ///< number of sends by duration
   std::size_t stored_ = 0, ended_ = 0;
 };
 

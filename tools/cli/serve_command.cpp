@@ -8,15 +8,15 @@
 #include <system_error>
 #include <thread>
 
-#include "check/json/words.h"
-#include "check/text.h"
+#include "conform/json/words.h"
+#include "support/text.h"
 #include "cli/commands.h"
 #include "cli/interrupt.h"
 #include "cli/numbers.h"
 #include "cli/serve_control.h"
-#include "core/revision.h"
-#include "core/rule/validate.h"
-#include "embedded/cluster.h"
+#include "core/rule.h"
+#include "core/strict/validate.h"
+#include "test_cluster/cluster.h"
 
 namespace sidestep::cli {
 namespace {
@@ -27,7 +27,7 @@ struct ServeArguments {
   std::int32_t queues = 4;
   std::uint16_t port = 0;
   double rate = 0;
-  net::Millis busy_after = embedded::kMaxQueueWait;
+  producer::Millis busy_after = test_cluster::kMaxQueueWait;
   bool control = false;
 };
 
@@ -35,15 +35,15 @@ struct ServeArguments {
 CLI::Validator topic() {
   return {[](std::string& text) {
             const core::Verdict verdict = core::check_topic(text.data(), text.size(), core::find_revision("strict")->validation->choices);
-            return verdict.ok ? std::string() : "'" + text + "' is not a valid topic: " + std::string(check::word(verdict.kind));
+            return verdict.ok ? std::string() : "'" + text + "' is not a valid topic: " + std::string(conform::word(verdict.kind));
           },
           "", "topic"};
 }
 
-std::unique_ptr<embedded::Cluster> start_cluster(const ServeArguments& arguments) {
+std::unique_ptr<test_cluster::Cluster> start_cluster(const ServeArguments& arguments) {
   try {
-    auto cluster = std::make_unique<embedded::Cluster>(arguments.brokers, arguments.port);
-    cluster->with([&](embedded::Cluster& servers) { servers.limit(arguments.rate, arguments.busy_after); });
+    auto cluster = std::make_unique<test_cluster::Cluster>(arguments.brokers, arguments.port);
+    cluster->with([&](test_cluster::Cluster& servers) { servers.limit(arguments.rate, arguments.busy_after); });
     return cluster;
   } catch (const std::system_error& error) {
     throw std::runtime_error("can't listen on 127.0.0.1:" + std::to_string(arguments.port) + ": " + error.code().message());
@@ -52,7 +52,7 @@ std::unique_ptr<embedded::Cluster> start_cluster(const ServeArguments& arguments
 
 int run_controlled(ServeArguments arguments) {
   arguments.brokers = 0;  // each starts when an event names it
-  const std::unique_ptr<embedded::Cluster> servers = start_cluster(arguments);
+  const std::unique_ptr<test_cluster::Cluster> servers = start_cluster(arguments);
   std::cout << servers->name_servers() << "\n" << std::flush;
   run_control_loop(*servers);
   return kExitSuccess;
@@ -61,19 +61,19 @@ int run_controlled(ServeArguments arguments) {
 int run_serve(const ServeArguments& arguments) {
   if (arguments.control) return run_controlled(arguments);
   catch_interrupts();
-  const std::unique_ptr<embedded::Cluster> cluster = start_cluster(arguments);
-  embedded::Cluster& servers = *cluster;
-  servers.with([&](embedded::Cluster& s) {
+  const std::unique_ptr<test_cluster::Cluster> cluster = start_cluster(arguments);
+  test_cluster::Cluster& servers = *cluster;
+  servers.with([&](test_cluster::Cluster& s) {
     s.publish(arguments.topic, arguments.queues);
     for (std::size_t i = 0; i < s.size(); ++i) s.broker(i).discard_messages(true);
   });
   std::cout << servers.name_servers() << "\n" << std::flush;
   while (!interrupted()) std::this_thread::sleep_for(std::chrono::milliseconds(50));
   std::vector<std::vector<std::string>> rows{{"broker", "stored"}};
-  servers.with([&](embedded::Cluster& s) {
+  servers.with([&](test_cluster::Cluster& s) {
     for (std::size_t i = 0; i < s.size(); ++i) rows.push_back({s.broker(i).name(), std::to_string(s.broker(i).count())});
   });
-  std::cerr << check::table(rows, 1);
+  std::cerr << support::table(rows, 1);
   return kExitSuccess;
 }
 

@@ -5,21 +5,21 @@
 #include <stdexcept>
 #include <string>
 
-#include "check/json/json_document.h"
-#include "wire/route_document.h"
+#include "support/json_document.h"
+#include "protocol/route_document.h"
 
 namespace sidestep::cli {
 namespace {
 
-using embedded::Reaction;
+using test_cluster::Reaction;
 
-Reaction stays_silent(const wire::Command&) { return {.kind = Reaction::Kind::silence}; }
+Reaction stays_silent(const protocol::Command&) { return {.kind = Reaction::Kind::silence}; }
 
-Reaction is_busy(const wire::Command& request) { return embedded::is_send(request) ? embedded::busy() : Reaction{}; }
+Reaction is_busy(const protocol::Command& request) { return test_cluster::is_send(request) ? test_cluster::busy() : Reaction{}; }
 
-Reaction is_grey(const wire::Command& request) { return embedded::is_send(request) ? stays_silent(request) : Reaction{}; }
+Reaction is_grey(const protocol::Command& request) { return test_cluster::is_send(request) ? stays_silent(request) : Reaction{}; }
 
-void bring_down(embedded::Broker& broker, const boost::json::object& event) {
+void bring_down(test_cluster::Broker& broker, const boost::json::object& event) {
   const std::string how(event.at("how").as_string());
   if (how == "refused") {
     broker.stop();
@@ -39,7 +39,7 @@ void bring_down(embedded::Broker& broker, const boost::json::object& event) {
   }
 }
 
-void bring_up(embedded::Broker& broker) {
+void bring_up(test_cluster::Broker& broker) {
   broker.react({});
   broker.slow_down(0);
   broker.start();
@@ -47,32 +47,32 @@ void bring_up(embedded::Broker& broker) {
 }
 
 /// Returns the address of every broker.
-boost::json::object publish(embedded::Cluster& cluster, const boost::json::object& event) {
-  auto route = wire::read_route(boost::json::serialize(event.at("route")));
-  if (!route) throw std::invalid_argument("route: " + wire::describe(route.error()));
+boost::json::object publish(test_cluster::Cluster& cluster, const boost::json::object& event) {
+  auto route = protocol::read_route(boost::json::serialize(event.at("route")));
+  if (!route) throw std::invalid_argument("route: " + protocol::describe(route.error()));
   cluster.publish(std::string(event.at("topic").as_string()), std::move(*route));
   boost::json::object addresses;
-  for (std::size_t i = 0; i < cluster.size(); ++i) addresses[cluster.broker(i).name()] = net::text(cluster.broker(i).address());
+  for (std::size_t i = 0; i < cluster.size(); ++i) addresses[cluster.broker(i).name()] = producer::text(cluster.broker(i).address());
   return {{"addresses", addresses}};
 }
 
-boost::json::object execute_control_event(embedded::Cluster& cluster, const boost::json::object& event) {
+boost::json::object execute_control_event(test_cluster::Cluster& cluster, const boost::json::object& event) {
   const std::string kind(event.at("do").as_string());
   if (kind == "route") return publish(cluster, event);
   if (kind != "down" && kind != "up") throw std::invalid_argument("do: there is no event '" + kind + "'; use route, down or up");
   for (const boost::json::value& name : event.at("brokers").as_array()) {
-    embedded::Broker& broker = cluster.broker(std::string(name.as_string()));
+    test_cluster::Broker& broker = cluster.broker(std::string(name.as_string()));
     bring_up(broker);
     if (kind == "down") bring_down(broker, event);
   }
   return {};
 }
 
-boost::json::object answer(embedded::Cluster& cluster, const std::string& line) {
+boost::json::object answer(test_cluster::Cluster& cluster, const std::string& line) {
   boost::json::object answer;
-  cluster.with([&](embedded::Cluster& servers) {
+  cluster.with([&](test_cluster::Cluster& servers) {
     try {
-      answer = execute_control_event(servers, check::parse_document(line).as_object());
+      answer = execute_control_event(servers, support::parse_document(line).as_object());
     } catch (const std::exception& error) {
       answer = {{"error", error.what()}};
     }
@@ -82,7 +82,7 @@ boost::json::object answer(embedded::Cluster& cluster, const std::string& line) 
 
 }  // namespace
 
-void run_control_loop(embedded::Cluster& cluster) {
+void run_control_loop(test_cluster::Cluster& cluster) {
   for (std::string line; std::getline(std::cin, line);) std::cout << boost::json::serialize(answer(cluster, line)) << "\n" << std::flush;
 }
 

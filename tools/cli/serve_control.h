@@ -1,12 +1,12 @@
 // sidestep serve --control: servers that follow the events of a test.
 #pragma once
 
-#include "embedded/cluster.h"
+#include "test_cluster/cluster.h"
 
 namespace sidestep::cli {
 
 /// Reads the events `route`, `down` and `up` from stdin, one JSON object a line, until stdin ends. Answers each line.
 /// `"how":"paused"` stops a broker like a long garbage collection: after `up` it reads what has arrived in between.
-void run_control_loop(embedded::Cluster& cluster);
+void run_control_loop(test_cluster::Cluster& cluster);
 
 }  // namespace sidestep::cli

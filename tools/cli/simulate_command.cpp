@@ -11,22 +11,22 @@
 #include <string_view>
 #include <thread>
 
-#include "check/text.h"
+#include "support/text.h"
 #include "cli/built_in.h"
 #include "cli/commands.h"
 #include "cli/numbers.h"
 #include "cli/progress.h"
 #include "cli/repeated_option.h"
-#include "simulate/random_scenario.h"
-#include "simulate/report.h"
-#include "simulate/rivals.h"
-#include "simulate/simulate.h"
+#include "simulator/random_scenario.h"
+#include "simulator/report.h"
+#include "simulator/rivals.h"
+#include "simulator/simulate.h"
 
 namespace sidestep::cli {
 namespace {
 
 namespace fs = std::filesystem;
-using simulate::NamedScenario;
+using simulator::NamedScenario;
 
 constexpr const char* kSimulateFooter =
     R"(The figures count from the first trouble on. Failed sends are among the times; in the mean they count as their timeout. Recovery: seconds
@@ -61,31 +61,31 @@ std::string name_of(const std::string& file) { return fs::path(file).stem().stri
 
 std::vector<NamedScenario> built_in() {
   std::vector<NamedScenario> all;
-  for (const check::TextFile& file : built_in_scenarios()) all.push_back({name_of(file.name), simulate::read_scenario(file.text)});
+  for (const conform::TextFile& file : built_in_scenarios()) all.push_back({name_of(file.name), simulator::read_scenario(file.text)});
   return all;
 }
 
 NamedScenario random_one(std::uint64_t seed, std::uint64_t number) {
-  return {std::string(kRandomPrefix) + std::to_string(number), simulate::random_scenario(seed, number)};
+  return {std::string(kRandomPrefix) + std::to_string(number), simulator::random_scenario(seed, number)};
 }
 
 /// `name`: a file, a built-in scenario, or a random one.
 NamedScenario scenario_named(const std::string& name, std::uint64_t seed) {
   std::error_code error;
-  if (fs::is_regular_file(name, error)) return {name_of(name), simulate::load_scenario(name)};
+  if (fs::is_regular_file(name, error)) return {name_of(name), simulator::load_scenario(name)};
   for (NamedScenario& known : built_in())
     if (known.name == name) return std::move(known);
   std::uint64_t number = 0;
   if (name.starts_with(kRandomPrefix)) std::from_chars(name.data() + kRandomPrefix.size(), name.data() + name.size(), number);
   if (NamedScenario drawn = random_one(seed, number); drawn.name == name) return drawn;
-  throw check::FormError(name + ": neither a file nor a scenario; see: sidestep simulate --list");
+  throw conform::FormError(name + ": neither a file nor a scenario; see: sidestep simulate --list");
 }
 
 /// Whether a trouble names a broker that the scenario does not have.
 bool lacks_brokers(const NamedScenario& named) {
-  const auto is_missing = [&](const std::string& broker) { return simulate::broker_number(broker) >= named.scenario.brokers; };
+  const auto is_missing = [&](const std::string& broker) { return simulator::broker_number(broker) >= named.scenario.brokers; };
   return std::ranges::any_of(named.scenario.troubles,
-                             [&](const simulate::Trouble& trouble) { return std::ranges::any_of(trouble.brokers, is_missing); });
+                             [&](const simulator::Trouble& trouble) { return std::ranges::any_of(trouble.brokers, is_missing); });
 }
 
 /// The scenarios asked for. If none is: all that are compiled into the program, except those that need more than --brokers.
@@ -105,36 +105,36 @@ std::vector<NamedScenario> scenarios_of(const SimulateArguments& arguments) {
 
 std::vector<std::string> default_clients(const SimulateArguments& arguments) {
   if (arguments.random == 0) return {"strict", "strict-off", "5.5.0", "5.5.0-off"};
-  std::vector<std::string> names = simulate::rival_names();
-  names.insert(names.begin(), {"strict", simulate::kJavaDefault});
+  std::vector<std::string> names = simulator::rival_names();
+  names.insert(names.begin(), {"strict", simulator::kJavaDefault});
   return names;
 }
 
-std::vector<simulate::ClientConfig> clients_of(const SimulateArguments& arguments) {
+std::vector<simulator::ClientConfig> clients_of(const SimulateArguments& arguments) {
   const bool asked = !arguments.clients.empty() || !arguments.clients_file.empty();
   const std::vector<std::string> names = asked ? arguments.clients : default_clients(arguments);
-  std::vector<simulate::ClientConfig> clients;
-  for (const std::string& name : names) clients.push_back(simulate::client_named(name));
-  if (!arguments.clients_file.empty()) std::ranges::move(simulate::load_clients(arguments.clients_file), std::back_inserter(clients));
-  return arguments.random == 0 ? clients : simulate::with_baselines(clients);
+  std::vector<simulator::ClientConfig> clients;
+  for (const std::string& name : names) clients.push_back(simulator::client_named(name));
+  if (!arguments.clients_file.empty()) std::ranges::move(simulator::load_clients(arguments.clients_file), std::back_inserter(clients));
+  return arguments.random == 0 ? clients : simulator::with_baselines(clients);
 }
 
 void list_scenarios(const std::vector<NamedScenario>& scenarios) {
   std::vector<std::vector<std::string>> rows{{"scenario", "what happens"}};
   for (const auto& [name, scenario] : scenarios) rows.push_back({name, scenario.about});
-  std::cout << check::table(rows, 2);
+  std::cout << support::table(rows, 2);
 }
 
-void write_csv(const std::string& file, void (*write)(std::ostream&, const std::vector<simulate::PlayedScenario>&),
-               const std::vector<simulate::PlayedScenario>& played) {
+void write_csv(const std::string& file, void (*write)(std::ostream&, const std::vector<simulator::PlayedScenario>&),
+               const std::vector<simulator::PlayedScenario>& played) {
   if (file.empty()) return;
   std::ofstream out(file);
   write(out, played);
-  if (!out.flush()) throw check::FormError(file + ": can't be written");
+  if (!out.flush()) throw conform::FormError(file + ": can't be written");
 }
 
 void print_scenarios(const std::vector<NamedScenario>& scenarios) {
-  for (const auto& [name, scenario] : scenarios) std::cout << simulate::write_scenario(scenario) << "\n";
+  for (const auto& [name, scenario] : scenarios) std::cout << simulator::write_scenario(scenario) << "\n";
 }
 
 void run_simulate(const SimulateArguments& arguments) {
@@ -142,18 +142,18 @@ void run_simulate(const SimulateArguments& arguments) {
   if (arguments.list) return list_scenarios(scenarios);
   if (arguments.print) return print_scenarios(scenarios);
   Progress progress;
-  const simulate::PlayOptions options{.seed = arguments.seed,
+  const simulator::PlayOptions options{.seed = arguments.seed,
                                       .jobs = arguments.jobs,
                                       .keep_seconds = !arguments.seconds_file.empty(),
                                       .progress = [&](std::size_t done, std::size_t all) { progress.at("runs", done, all); }};
-  const std::vector<simulate::PlayedScenario> played = simulate::play(scenarios, clients_of(arguments), options);
+  const std::vector<simulator::PlayedScenario> played = simulator::play(scenarios, clients_of(arguments), options);
   if (arguments.random > 0) {
-    std::cout << simulate::comparison_report(simulate::compare(played));
+    std::cout << simulator::comparison_report(simulator::compare(played));
   } else {
-    for (const simulate::PlayedScenario& one : played) std::cout << simulate::scenario_report(one) << "\n";
+    for (const simulator::PlayedScenario& one : played) std::cout << simulator::scenario_report(one) << "\n";
   }
-  write_csv(arguments.summary_file, simulate::write_summaries, played);
-  write_csv(arguments.seconds_file, simulate::write_seconds, played);
+  write_csv(arguments.summary_file, simulator::write_summaries, played);
+  write_csv(arguments.seconds_file, simulator::write_seconds, played);
 }
 
 }  // namespace

@@ -2,7 +2,7 @@
 
 #include <filesystem>
 
-#include "check/json/json_document.h"
+#include "support/json_document.h"
 #include "cli/built_in.h"
 #include "cli/repeated_option.h"
 
@@ -13,20 +13,20 @@ CLI::Option* VectorSource::add_to(CLI::App& command) {
       ->type_name("PATH");
 }
 
-std::vector<check::Case> VectorSource::load() const {
-  if (!given_.empty()) return check::load_vectors(given_);
-  std::vector<check::TextFile> files = built_in_vectors();
-  std::erase_if(files, [](const check::TextFile& file) { return file.name == check::kSchemaFile; });
-  return check::read_vectors(files);
+std::vector<conform::Case> VectorSource::load() const {
+  if (!given_.empty()) return conform::load_vectors(given_);
+  std::vector<conform::TextFile> files = built_in_vectors();
+  std::erase_if(files, [](const conform::TextFile& file) { return file.name == conform::kSchemaFile; });
+  return conform::read_vectors(files);
 }
 
-std::vector<check::TextFile> VectorSource::files() const {
+std::vector<conform::TextFile> VectorSource::files() const {
   if (given_.empty()) return built_in_vectors();
-  std::vector<check::TextFile> files;
+  std::vector<conform::TextFile> files;
   for (const std::string& path : given_) {
-    for (const std::string& file : check::vector_files(path)) files.push_back({file, check::read_file(file)});
-    const std::filesystem::path schema = std::filesystem::path(path) / check::kSchemaFile;
-    if (std::filesystem::exists(schema)) files.push_back({schema.string(), check::read_file(schema.string())});
+    for (const std::string& file : conform::vector_files(path)) files.push_back({file, support::read_file(file)});
+    const std::filesystem::path schema = std::filesystem::path(path) / conform::kSchemaFile;
+    if (std::filesystem::exists(schema)) files.push_back({schema.string(), support::read_file(schema.string())});
   }
   return files;
 }

@@ -5,16 +5,16 @@
 #include <string>
 #include <vector>
 
-#include "check/json/vectors.h"
+#include "conform/json/vectors.h"
 
 namespace sidestep::cli {
 
 class VectorSource {
  public:
   CLI::Option* add_to(CLI::App& command);
-  std::vector<check::Case> load() const;
+  std::vector<conform::Case> load() const;
   /// The vector files, and each schema that is in their folder.
-  std::vector<check::TextFile> files() const;
+  std::vector<conform::TextFile> files() const;
 
  private:
   std::vector<std::string> given_;

@@ -6,7 +6,7 @@
 #include <map>
 #include <memory>
 
-#include "check/text.h"
+#include "support/text.h"
 #include "cli/commands.h"
 #include "cli/vector_source.h"
 
@@ -23,32 +23,32 @@ struct VectorsArguments {
 
 void list(const VectorsArguments& arguments) {
   std::vector<std::vector<std::string>> rows{{"group", "id", "events", "why"}};
-  for (const check::Case& c : arguments.source.load())
+  for (const conform::Case& c : arguments.source.load())
     if (arguments.group.empty() || c.group == arguments.group) rows.push_back({c.group, c.id, std::to_string(c.events.size()), c.why});
-  std::cout << check::table(rows, 4) << check::counted(rows.size() - 1, "case") << "\n";
+  std::cout << support::table(rows, 4) << support::counted(rows.size() - 1, "case") << "\n";
 }
 
 /// Refuses two files of one name: one would overwrite the other.
-void check_names(const std::vector<check::TextFile>& files) {
+void check_names(const std::vector<conform::TextFile>& files) {
   std::map<std::string, std::string> file_of;
-  for (const check::TextFile& file : files)
+  for (const conform::TextFile& file : files)
     if (const auto [entry, fresh] = file_of.emplace(fs::path(file.name).filename().string(), file.name); !fresh)
-      throw check::FormError(file.name + ": has the same name as " + entry->second + ", so only one of them could be written");
+      throw conform::FormError(file.name + ": has the same name as " + entry->second + ", so only one of them could be written");
 }
 
 void write(const VectorsArguments& arguments) {
-  const std::vector<check::TextFile> files = arguments.source.files();
+  const std::vector<conform::TextFile> files = arguments.source.files();
   check_names(files);
   std::error_code error;
   fs::create_directories(arguments.directory, error);
-  if (error) throw check::FormError(arguments.directory + ": can't be created: " + error.message());
-  for (const check::TextFile& file : files) {
+  if (error) throw conform::FormError(arguments.directory + ": can't be created: " + error.message());
+  for (const conform::TextFile& file : files) {
     const fs::path target = fs::path(arguments.directory) / fs::path(file.name).filename();
     std::ofstream out(target, std::ios::binary);
     out << file.text;
-    if (!out.flush()) throw check::FormError(target.string() + ": can't be written");
+    if (!out.flush()) throw conform::FormError(target.string() + ": can't be written");
   }
-  std::cout << check::counted(files.size(), "file") << " written to " << arguments.directory << "\n";
+  std::cout << support::counted(files.size(), "file") << " written to " << arguments.directory << "\n";
 }
 
 }  // namespace
@@ -59,7 +59,7 @@ void add_vectors(CLI::App& app, int& exit_code) {
   const auto arguments = std::make_shared<VectorsArguments>();
   CLI::App* list_command = command->add_subcommand("list", "List the cases");
   list_command->add_option("--group", arguments->group, "only the cases of this group")
-      ->check(CLI::IsMember(std::vector<std::string>(check::kGroups.begin(), check::kGroups.end())));
+      ->check(CLI::IsMember(std::vector<std::string>(conform::kGroups.begin(), conform::kGroups.end())));
   arguments->source.add_to(*list_command);
   list_command->callback([arguments, &exit_code] {
     list(*arguments);

@@ -1,6 +1,6 @@
-#include "check/compare.h"
+#include "conform/compare.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 namespace json = boost::json;
 
@@ -93,4 +93,4 @@ std::optional<Difference> first_difference(std::span<const core::Outcome> expect
   return std::nullopt;
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

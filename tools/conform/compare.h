@@ -1,4 +1,4 @@
-// Compares an adapter's outcomes with the expected ones, as far as the adapter exposes them. Spec: spec/protocol.md.
+// Compares an adapter's outcomes with the expected ones, as far as the adapter exposes them. Spec: spec/adapter.md.
 #pragma once
 
 #include <boost/json/value.hpp>
@@ -8,9 +8,9 @@
 #include <string>
 #include <string_view>
 
-#include "adapter/adapter.h"
+#include "conform/adapter/adapter.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 /// The first event with an unexpected outcome.
 struct Difference {
@@ -40,4 +40,4 @@ std::string differing_member(const boost::json::value& expected, const boost::js
 /// Both spans have one outcome for each event.
 std::optional<Difference> first_difference(std::span<const core::Outcome> expected, std::span<const core::Outcome> got, const Hello& hello);
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

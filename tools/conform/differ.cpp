@@ -1,15 +1,15 @@
-#include "check/differ.h"
+#include "conform/differ.h"
 
 #include <algorithm>
 #include <limits>
 
-#include "check/json/words.h"
-#include "check/plan.h"
-#include "check/random/generate.h"
-#include "check/random/shrink.h"
-#include "check/report/describe.h"
+#include "conform/json/words.h"
+#include "conform/plan.h"
+#include "conform/random/generate.h"
+#include "conform/random/shrink.h"
+#include "conform/report/describe.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
 std::vector<core::Outcome> core_outcomes(const core::Revision& rules, const Case& c) { return core::run(rules, c.settings, c.events); }
@@ -159,4 +159,4 @@ class DifferRun {
 
 DifferResult differ(const DifferOptions& options) { return DifferRun(options).run(); }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

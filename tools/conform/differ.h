@@ -10,11 +10,11 @@
 #include <string>
 #include <vector>
 
-#include "../core/revision.h"
-#include "adapter/adapter.h"
-#include "compare.h"
+#include "core/rule.h"
+#include "conform/adapter/adapter.h"
+#include "conform/compare.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 struct DifferOptions {
   AdapterOptions adapter;
@@ -54,4 +54,4 @@ struct DifferResult {
 /// Throws AdapterError.
 DifferResult differ(const DifferOptions& options);
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

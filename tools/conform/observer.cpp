@@ -1,10 +1,10 @@
-#include "check/observer.h"
+#include "conform/observer.h"
 
 #include <utility>
 
-#include "core/choose.h"
+#include "core/executor/choose.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
 using core::Millis;
@@ -263,4 +263,4 @@ BrokerNotes& Observer::target_of(const SendMoment& moment, const core::QueueName
   return broker(found == topic.queues.end() ? queue.broker : topic.owners[static_cast<std::size_t>(found - topic.queues.begin())]);
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

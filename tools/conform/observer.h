@@ -9,10 +9,10 @@
 #include <string>
 #include <vector>
 
-#include "../core/event.h"
-#include "../core/revision.h"
+#include "core/event.h"
+#include "core/rule.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 /// The clock may have been set back.
 inline core::Millis passed_since(core::Millis since, core::Millis now) { return std::max<core::Millis>(now - since, 0); }
@@ -165,4 +165,4 @@ class Observer {
   std::map<std::int32_t, SendNotes> sends_;
 };
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

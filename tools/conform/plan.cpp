@@ -1,8 +1,8 @@
-#include "check/plan.h"
+#include "conform/plan.h"
 
 #include <algorithm>
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 const Expectation* expectation_of(const Case& c, std::string_view revision) {
   for (const Expectation& expectation : c.expect)
@@ -50,4 +50,4 @@ Plan plan(const Case& c, std::string_view revision_name, const Hello& hello) {
                      }};
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -1,5 +1,5 @@
 // Plans how an adapter is checked on a case: what is sent, and which outcomes are right. What an adapter does not have is left out if the
-// rest of the case does not depend on it. A cursor that can't be set may start anywhere. Spec: spec/protocol.md, "hello".
+// rest of the case does not depend on it. A cursor that can't be set may start anywhere. Spec: spec/adapter.md, "hello".
 #pragma once
 
 #include <functional>
@@ -9,10 +9,10 @@
 #include <variant>
 #include <vector>
 
-#include "../core/revision.h"
-#include "compare.h"
+#include "core/rule.h"
+#include "conform/compare.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 /// The adapter can't be checked on the case. Reports count these cases by reason.
 struct Skip {
@@ -56,4 +56,4 @@ std::optional<bool> fixed_switch(const Hello& hello);
 /// The plan for an adapter whose cursors may start anywhere. Explained in plan_random.cpp.
 Plan plan_any_start(const Case& c, const core::Revision& revision, const Hello& hello);
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <numeric>
 
-#include "check/plan.h"
+#include "conform/plan.h"
 #include "core/executor.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
 bool can_set_cursors(const Hello& hello) { return hello.cursor == Hello::Cursor::set && hello.events.contains("cursor"); }
@@ -108,4 +108,4 @@ Plan plan_any_start(const Case& c, const core::Revision& revision, const Hello& 
       sent, [sent, &revision, &hello](const std::vector<core::Outcome>& got) { return StartSearch(revision, sent, got, hello).run(); }};
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

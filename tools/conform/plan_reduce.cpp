@@ -4,11 +4,11 @@
 #include <map>
 #include <utility>
 
-#include "check/json/words.h"
-#include "check/plan.h"
+#include "conform/json/words.h"
+#include "conform/plan.h"
 #include "core/executor.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
 /// Events that only set where a cursor starts. plan_random.cpp deals with them.
@@ -203,4 +203,4 @@ std::variant<ReducedCase, Skip, NotApplicable> reduce_case(const Case& c, const 
   return Skip{std::move(reason)};
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

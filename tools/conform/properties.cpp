@@ -1,11 +1,11 @@
 // The numbers here are the promise, so they are written out. If they came from the rule, a wrong rule would change its own test.
-#include "check/properties.h"
+#include "conform/properties.h"
 
-#include "check/report/describe.h"
-#include "check/text.h"
+#include "conform/report/describe.h"
+#include "support/text.h"
 #include "core/executor.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
 using core::Ending;
@@ -122,7 +122,7 @@ Finding keeps_share(const SendMoment& m, Right right, const char* reason) {
         topic.round - std::max(listed.owed_since[static_cast<std::size_t>(right)], listed.queues.front().chosen_in);
     if (passed_over >= std::ssize(topic.queues))
       return broken_by("queue " + describe(core::QueueName{b.name, listed.queues.front().id}) + " got none of the last " +
-                       counted(topic.queues.size(), "first attempt") + ", although its broker " + reason);
+                       support::counted(topic.queues.size(), "first attempt") + ", although its broker " + reason);
     const bool had_trouble =
         b.has_declined || !is_within(b.last, m.tolerance) || (right == Right::recovered && !is_within(b.before, m.tolerance));
     at_stake = at_stake || (passed_over > 0 && had_trouble);
@@ -324,7 +324,7 @@ Finding copies(const SendMoment& m) {
   const SendNotes& s = m.send;
   if (m.resent && m.chosen != m.resent->target) return broken_by("the resend after the code 1500 goes to another broker");
   if (!m.resent && reached_attempts(s) >= allowed_attempts(s))
-    return broken_by("more than " + counted(static_cast<std::size_t>(allowed_attempts(s)), "attempt") + " may reach a broker");
+    return broken_by("more than " + support::counted(static_cast<std::size_t>(allowed_attempts(s)), "attempt") + " may reach a broker");
   if (store_status(s) == 0) return broken_by("an attempt follows a confirmation");
   const AttemptNotes& first = s.attempts.front();
   if (s.attempts.size() == 1 && first.is_open && passed_since(first.since, m.now) < std::min(cap_of_send(s), first.time_at_start))
@@ -393,4 +393,4 @@ void PropertyCheck::step(const core::Event& event, const core::Outcome& outcome,
   observer_.note_action(*moment);
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

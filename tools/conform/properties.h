@@ -7,9 +7,9 @@
 #include <string_view>
 #include <vector>
 
-#include "observer.h"
+#include "conform/observer.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 struct Finding {
   enum Kind : std::uint8_t {
@@ -86,4 +86,4 @@ class PropertyCheck {
   std::string first_broken_;
 };
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -1,15 +1,15 @@
-#include "check/runner.h"
+#include "conform/runner.h"
 
 #include <algorithm>
 
-#include "check/plan.h"
-#include "check/report/diagrams.h"
-#include "check/report/failure.h"
-#include "check/report/similar_releases.h"
-#include "core/revision.h"
-#include "json/printable.h"
+#include "conform/plan.h"
+#include "conform/report/diagrams.h"
+#include "conform/report/failure.h"
+#include "conform/report/similar_releases.h"
+#include "core/rule.h"
+#include "protocol/json/printable.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
 /// Checks one profile: plans every case, runs the adapter, judges the outcomes.
@@ -129,4 +129,4 @@ Report check_adapter(const std::vector<Case>& cases, const CheckOptions& options
   return report;
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

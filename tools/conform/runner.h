@@ -8,12 +8,12 @@
 #include <string>
 #include <vector>
 
-#include "adapter/adapter.h"
-#include "compare.h"
-#include "report/diagram.h"
-#include "report/impact.h"
+#include "conform/adapter/adapter.h"
+#include "conform/compare.h"
+#include "conform/report/diagram.h"
+#include "conform/report/impact.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 enum class CaseStatus {
   passed,
@@ -65,4 +65,4 @@ struct CheckOptions {
 /// Throws AdapterError if the adapter can't be used for one of the profiles.
 Report check_adapter(const std::vector<Case>& cases, const CheckOptions& options);
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -1,13 +1,13 @@
-#include "check/saved_cases.h"
+#include "conform/saved_cases.h"
 
 #include <algorithm>
 #include <filesystem>
 
-#include "check/json/vectors.h"
-#include "check/plan.h"
+#include "conform/json/vectors.h"
+#include "conform/plan.h"
 #include "core/executor.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 std::string save_case(const Case& c, const std::string& folder) {
   std::error_code error;
@@ -30,4 +30,4 @@ std::vector<Case> load_saved(const std::vector<std::string>& paths) {
   return cases;
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

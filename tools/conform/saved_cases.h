@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
-#include "json/json_form.h"
+#include "conform/json/json_form.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 /// Writes the case to a file of its own and returns the file's name. Creates the folder. Throws FormError.
 std::string save_case(const Case& c, const std::string& folder);
@@ -14,4 +14,4 @@ std::string save_case(const Case& c, const std::string& folder);
 /// The saved cases. Each gets an expectation for every revision, so that it can be checked on any port. Throws FormError.
 std::vector<Case> load_saved(const std::vector<std::string>& paths);
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

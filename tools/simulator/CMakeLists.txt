@@ -1,7 +1,6 @@
 # The simulator: producers that execute the core's rule, against brokers that are queues, in virtual time.
-find_package(Threads REQUIRED)
 
-add_library(sidestep_simulate STATIC
+add_library(sidestep_simulator STATIC
   broker.cpp
   client.cpp
   cluster.cpp
@@ -18,5 +17,5 @@ add_library(sidestep_simulate STATIC
   simulate.cpp
   statistics.cpp
   timeline.cpp)
-add_library(sidestep::simulate ALIAS sidestep_simulate)
-target_link_libraries(sidestep_simulate PUBLIC sidestep_check PRIVATE Threads::Threads $<BUILD_INTERFACE:sidestep_warnings>)
+add_library(sidestep::simulator ALIAS sidestep_simulator)
+target_link_libraries(sidestep_simulator PUBLIC sidestep_conform PRIVATE Threads::Threads sidestep_warnings)

@@ -1,12 +1,12 @@
-#include "simulate/broker.h"
+#include "simulator/broker.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "core/rule/codes.h"
-#include "simulate/chance.h"
+#include "core/strict/codes.h"
+#include "simulator/chance.h"
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 
 namespace {
 
@@ -101,4 +101,4 @@ BrokerReply SimulatedBroker::deliver(Time arrived, BrokerReply reply) const {
   return reply;
 }
 
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

@@ -5,11 +5,11 @@
 #include <string>
 #include <vector>
 
-#include "check/random/random.h"
-#include "simulate/scenario.h"
-#include "simulate/timeline.h"
+#include "support/random.h"
+#include "simulator/scenario.h"
+#include "simulator/timeline.h"
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 
 /// A message, and the queue that an attempt names.
 struct BrokerRequest {
@@ -71,8 +71,8 @@ class SimulatedBroker {
   std::string name_;
   Timeline troubles_;
   std::vector<std::int32_t> queues_;  ///< by topic
-  check::SeededRandom random_;
+  support::SeededRandom random_;
   Time idle_at_ = 0;  ///< when the broker has stored all messages that have arrived
 };
 
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

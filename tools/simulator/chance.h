@@ -4,9 +4,9 @@
 #include <cmath>
 #include <cstdint>
 
-#include "check/random/random.h"
+#include "support/random.h"
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 
 /// The uses of random numbers. Each has its own stream, so that every client gets the same load.
 enum class RandomStream : std::uint8_t { messages, start_times, draws, broker };
@@ -16,11 +16,11 @@ constexpr std::uint64_t stream_of(RandomStream stream, std::int64_t of) {
 }
 
 /// From 0 to below 1.
-inline double uniform(check::Random& random) { return static_cast<double>(random.below(std::size_t{1} << 53U)) * 0x1p-53; }
+inline double uniform(support::Random& random) { return static_cast<double>(random.below(std::size_t{1} << 53U)) * 0x1p-53; }
 
-inline double exponential(check::Random& random, double mean) { return -std::log1p(-uniform(random)) * mean; }
+inline double exponential(support::Random& random, double mean) { return -std::log1p(-uniform(random)) * mean; }
 
 /// True once in `n` calls, on average; n >= 1.
-inline bool one_in(check::Random& random, std::int64_t n) { return random.between(1, n) == 1; }
+inline bool one_in(support::Random& random, std::int64_t n) { return random.between(1, n) == 1; }
 
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

@@ -1,14 +1,14 @@
-#include "simulate/client.h"
+#include "simulator/client.h"
 
 #include <algorithm>
 
-#include "check/json/json_document.h"
-#include "check/text.h"
+#include "support/json_document.h"
+#include "support/text.h"
 #include "core/executor.h"
-#include "simulate/rivals.h"
-#include "simulate/scenario_form.h"
+#include "simulator/rivals.h"
+#include "simulator/scenario_form.h"
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 
 namespace {
 
@@ -16,7 +16,7 @@ constexpr std::string_view kOff = "-off";
 
 bool is_rival(const std::string& name) { return std::ranges::count(rival_names(), name) > 0; }
 
-std::string known_names() { return "see: sidestep profiles. The rivals are " + check::join(rival_names(), ", "); }
+std::string known_names() { return "see: sidestep profiles. The rivals are " + support::join(rival_names(), ", "); }
 
 void check_settings(const core::Revision& revision, const core::Settings& settings, const std::string& path) {
   core::Settings of_java = settings;
@@ -41,7 +41,7 @@ void check_client(const ClientConfig& client, const std::string& path) {
 }
 
 std::vector<ClientConfig> read_clients(std::string_view text) {
-  auto clients = Form<std::vector<ClientConfig>>::read(check::parse_document(text), "");
+  auto clients = Form<std::vector<ClientConfig>>::read(support::parse_document(text), "");
   for (std::size_t i = 0; i < clients.size(); ++i) check_client(clients[i], "[" + std::to_string(i) + "]");
   return clients;
 }
@@ -56,7 +56,7 @@ ClientConfig client_named(const std::string& name) {
   client.name = name;
   const bool off = name.ends_with(kOff);
   client.revision = off ? name.substr(0, name.size() - kOff.size()) : name;
-  if (client.rules() == nullptr && !is_rival(name)) throw check::FormError(name + ": no such revision; " + known_names());
+  if (client.rules() == nullptr && !is_rival(name)) throw conform::FormError(name + ": no such revision; " + known_names());
   if (off && client.java()) client.settings.latency_switch = false;
   if (off && !client.java()) client.revision = "round-robin";  // strict has no switch
   return client;
@@ -64,4 +64,4 @@ ClientConfig client_named(const std::string& name) {
 
 std::vector<ClientConfig> load_clients(const std::string& file) { return read_from(file, read_clients); }
 
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "core/event.h"
-#include "core/revision.h"
+#include "core/rule.h"
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 
 struct ClientConfig {
   std::string name;
@@ -29,10 +29,10 @@ struct ClientConfig {
 };
 
 /// `5.5.0`, `strict`: the revision with isolation. `5.5.0-off`: without isolation. `kafka`: a rival. `strict-off`: round robin, in the send
-/// loop of `strict`. Throws check::FormError if there is no such revision or rival.
+/// loop of `strict`. Throws conform::FormError if there is no such revision or rival.
 ClientConfig client_named(const std::string& name);
 
-/// Reads a JSON array of clients. Throws check::FormError that starts with the file's name.
+/// Reads a JSON array of clients. Throws conform::FormError that starts with the file's name.
 std::vector<ClientConfig> load_clients(const std::string& file);
 
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

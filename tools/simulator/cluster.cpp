@@ -1,6 +1,6 @@
-#include "simulate/cluster.h"
+#include "simulator/cluster.h"
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 
 SimulatedCluster::SimulatedCluster(const Scenario& scenario, std::uint64_t seed) {
   for (std::int64_t number = 0; number < scenario.brokers; ++number) brokers_.emplace_back(scenario, broker_name(number), seed);
@@ -25,4 +25,4 @@ std::optional<core::RouteData> SimulatedCluster::route(Time now, std::int32_t to
   return route;
 }
 
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "core/event.h"
-#include "simulate/broker.h"
+#include "simulator/broker.h"
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 
 /// The values of `perm` in a route.
 inline constexpr std::int32_t kReadable = 4, kReadableAndWritable = 6;
@@ -28,11 +28,11 @@ class SimulatedCluster {
   /// A topic's route; nullopt: no broker has the topic, so the name server does not know it.
   std::optional<core::RouteData> route(Time now, std::int32_t topic) const;
   /// The topic of a new message. A topic is drawn in proportion to the number of its brokers.
-  std::int32_t draw_topic(check::Random& random) const { return topics_.back() == 0 ? 0 : random.of(topics_); }
+  std::int32_t draw_topic(support::Random& random) const { return topics_.back() == 0 ? 0 : random.of(topics_); }
 
  private:
   std::vector<SimulatedBroker> brokers_;
   std::vector<std::int32_t> topics_;  ///< each topic once for each of its brokers, ascending
 };
 
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

@@ -1,9 +1,9 @@
-#include "simulate/comparison.h"
+#include "simulator/comparison.h"
 
 #include <algorithm>
 #include <cmath>
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 
 namespace {
 
@@ -59,4 +59,4 @@ std::vector<Standing> compare(const std::vector<PlayedScenario>& played) {
   return standings;
 }
 
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

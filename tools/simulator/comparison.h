@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "simulate/simulate.h"
+#include "simulator/simulate.h"
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 
 /// The clients that each comparison needs.
 inline constexpr const char* kOracle = "oracle";
@@ -38,4 +38,4 @@ std::vector<ClientConfig> with_baselines(std::vector<ClientConfig> clients);
 /// A standing for each client; its losses point into `played`. `played` must not be empty, and its clients must be with_baselines().
 std::vector<Standing> compare(const std::vector<PlayedScenario>& played);
 
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

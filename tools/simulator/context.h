@@ -3,14 +3,14 @@
 
 #include <cstdint>
 
-#include "simulate/client.h"
-#include "simulate/cluster.h"
-#include "simulate/scenario.h"
-#include "simulate/statistics.h"
-#include "simulate/task_queue.h"
-#include "simulate/timeline.h"
+#include "simulator/client.h"
+#include "simulator/cluster.h"
+#include "simulator/scenario.h"
+#include "simulator/statistics.h"
+#include "simulator/task_queue.h"
+#include "simulator/timeline.h"
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 
 /// The context must outlive every object that gets it.
 struct SimulationContext {
@@ -23,4 +23,4 @@ struct SimulationContext {
   Statistics statistics{scenario};
 };
 
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

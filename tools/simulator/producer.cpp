@@ -1,10 +1,10 @@
-#include "simulate/producer.h"
+#include "simulator/producer.h"
 
 #include <algorithm>
 
-#include "simulate/chance.h"
+#include "simulator/chance.h"
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 
 namespace {
 
@@ -35,7 +35,7 @@ SimulatedProducer::SimulatedProducer(SimulationContext& context, std::uint32_t n
       routes_(context, *rule_, number),
       sends_(context, routes_, *rule_, number) {
   const Scenario& scenario = context.scenario;
-  check::SeededRandom start_times(context.seed, stream_of(RandomStream::start_times, number));
+  support::SeededRandom start_times(context.seed, stream_of(RandomStream::start_times, number));
   routes_.start(start_times.between(0, kPollInterval));
   const Time first_round = start_times.between(0, kSecond);  // drawn for every client, so that all get the same load
   if (context.client.settings.detector) context.tasks.add(first_round, {.kind = TaskKind::detect, .producer = number});
@@ -111,4 +111,4 @@ void SimulatedProducer::detect(Time now) {
   rule_->step(now, round);
 }
 
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

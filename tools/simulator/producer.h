@@ -4,13 +4,13 @@
 #include <cstdint>
 #include <memory>
 
-#include "check/random/random.h"
-#include "simulate/context.h"
-#include "simulate/routes.h"
-#include "simulate/rule.h"
-#include "simulate/sends.h"
+#include "support/random.h"
+#include "simulator/context.h"
+#include "simulator/routes.h"
+#include "simulator/rule.h"
+#include "simulator/sends.h"
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 
 class SimulatedProducer {
  public:
@@ -30,7 +30,7 @@ class SimulatedProducer {
 
   SimulationContext* context_;
   std::uint32_t number_;
-  check::SeededRandom random_;
+  support::SeededRandom random_;
   std::int64_t peak_load_;  ///< %: the highest load, with surges
   double pause_;            ///< µs from one message to the next at this load, on average
   std::unique_ptr<SimulatedRule> rule_;
@@ -38,4 +38,4 @@ class SimulatedProducer {
   SimulatedSends sends_;
 };
 
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

@@ -1,14 +1,14 @@
-#include "simulate/random_scenario.h"
+#include "simulator/random_scenario.h"
 
 #include <algorithm>
 #include <cmath>
 
-#include "check/text.h"
-#include "core/rule/codes.h"
-#include "simulate/chance.h"
-#include "simulate/scenario_form.h"
+#include "support/text.h"
+#include "core/strict/codes.h"
+#include "simulator/chance.h"
+#include "simulator/scenario_form.h"
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 
 namespace {
 
@@ -18,7 +18,7 @@ constexpr std::int64_t kMostMessages = 1800;
 constexpr std::int64_t kUsualLoadOfThreads = 70;  ///< %
 
 /// The brokers, and the load that the producers put on them.
-void draw_size(check::Random& random, Scenario& scenario) {
+void draw_size(support::Random& random, Scenario& scenario) {
   std::int64_t load = 0;
   do {
     scenario.brokers = random.of({2, 3, 4, 5, 8, 12, 16});
@@ -31,7 +31,7 @@ void draw_size(check::Random& random, Scenario& scenario) {
 }
 
 /// Most users keep the defaults.
-void draw_settings(check::Random& random, Scenario& scenario) {
+void draw_settings(support::Random& random, Scenario& scenario) {
   scenario.queues = random.of({1, 2, 4, 8, 16});
   scenario.round_trip_us = random.of({300, 300, 2000, 10'000, 40'000});
   scenario.spread = random.of({0, 50, 100});
@@ -41,7 +41,7 @@ void draw_settings(check::Random& random, Scenario& scenario) {
 }
 
 /// The names of `count` brokers, in the order of their numbers.
-std::vector<std::string> draw_brokers(check::Random& random, const Scenario& scenario, std::int64_t count) {
+std::vector<std::string> draw_brokers(support::Random& random, const Scenario& scenario, std::int64_t count) {
   std::vector<std::string> names;
   for (std::int64_t b = 0; b < scenario.brokers; ++b)
     if (random.between(1, scenario.brokers - b) <= count - std::ssize(names)) names.push_back(broker_name(b));
@@ -49,7 +49,7 @@ std::vector<std::string> draw_brokers(check::Random& random, const Scenario& sce
 }
 
 /// The first topic is on all brokers. Every broker has equally many topics, so that its load is that of the scenario.
-void draw_topics(check::Random& random, Scenario& scenario) {
+void draw_topics(support::Random& random, Scenario& scenario) {
   if (scenario.brokers >= 4 && random.percent(25)) {
     const Topic some{.brokers = draw_brokers(random, scenario, random.between(2, scenario.brokers - 2))};
     Topic others{.queues = random.of({1, 4, 16})};
@@ -61,7 +61,7 @@ void draw_topics(check::Random& random, Scenario& scenario) {
   if (scenario.threads == 0 && random.percent(10)) scenario.topics.push_back({.mode = core::Mode::oneway});
 }
 
-void draw_times(check::Random& random, Trouble& trouble) {
+void draw_times(support::Random& random, Trouble& trouble) {
   using enum TroubleKind;
   trouble.from = kWarmUp + random.between(0, 10'000);
   if (trouble.kind != refused_messages && random.percent(20)) {
@@ -74,7 +74,7 @@ void draw_times(check::Random& random, Trouble& trouble) {
   }
 }
 
-void draw_strength(check::Random& random, const Scenario& scenario, Trouble& trouble) {
+void draw_strength(support::Random& random, const Scenario& scenario, Trouble& trouble) {
   switch (trouble.kind) {
     case TroubleKind::slow:
       trouble.delay = std::llround(30 * std::pow(80, uniform(random)));  // from 30 to 2400 ms, each doubling as likely as the next
@@ -94,7 +94,7 @@ void draw_strength(check::Random& random, const Scenario& scenario, Trouble& tro
   }
 }
 
-Trouble draw_trouble(check::Random& random, const Scenario& scenario) {
+Trouble draw_trouble(support::Random& random, const Scenario& scenario) {
   using enum TroubleKind;
   Trouble trouble;
   do {
@@ -113,15 +113,15 @@ std::string describe(const Scenario& scenario) {
   for (const Trouble& trouble : scenario.troubles) {
     const std::int64_t brokers = trouble.brokers.empty() ? scenario.brokers : std::ssize(trouble.brokers);
     const std::string who = of_producers(trouble.kind) ? "" : std::to_string(brokers) + " of " + std::to_string(scenario.brokers) + " ";
-    parts.push_back(who + std::string(check::word(trouble.kind)) + (trouble.period ? " (flapping)" : ""));
+    parts.push_back(who + std::string(conform::word(trouble.kind)) + (trouble.period ? " (flapping)" : ""));
   }
-  return parts.empty() ? "no trouble" : check::join(parts, ", ");
+  return parts.empty() ? "no trouble" : support::join(parts, ", ");
 }
 
 }  // namespace
 
 Scenario random_scenario(std::uint64_t seed, std::uint64_t number) {
-  check::SeededRandom random(seed, ~number);  // the low numbers are the streams of a run
+  support::SeededRandom random(seed, ~number);  // the low numbers are the streams of a run
   Scenario scenario{.count_from = kWarmUp, .end = kRandomEnd};
   draw_size(random, scenario);
   draw_settings(random, scenario);
@@ -131,4 +131,4 @@ Scenario random_scenario(std::uint64_t seed, std::uint64_t number) {
   return scenario;
 }
 
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

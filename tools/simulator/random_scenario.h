@@ -3,11 +3,11 @@
 
 #include <cstdint>
 
-#include "simulate/scenario.h"
+#include "simulator/scenario.h"
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 
 /// The scenario with this number, of this seed. It has 2 to 16 brokers and up to three troubles, and its results count for 35 s.
 Scenario random_scenario(std::uint64_t seed, std::uint64_t number);
 
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

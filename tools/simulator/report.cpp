@@ -1,12 +1,12 @@
-#include "simulate/report.h"
+#include "simulator/report.h"
 
 #include <algorithm>
 #include <iomanip>
 #include <sstream>
 
-#include "check/text.h"
+#include "support/text.h"
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 
 namespace {
 
@@ -77,7 +77,7 @@ void write_second(std::ostream& out, const SecondStats& second, std::size_t brok
   out << std::string(broker_columns - second.attempts.size(), ',');
 }
 
-std::string counted(std::int64_t n, const std::string& noun) { return check::counted(static_cast<std::size_t>(n), noun); }
+std::string counted(std::int64_t n, const std::string& noun) { return support::counted(static_cast<std::size_t>(n), noun); }
 
 /// "60 % load, 20 producers", or "4 producers with 2 threads".
 std::string senders(const Scenario& scenario) {
@@ -88,7 +88,7 @@ std::string senders(const Scenario& scenario) {
 
 std::string losses_report(const Standing& standing) {
   const std::string head = standing.client + " fails more messages than " + kJavaDefault + ", by over " + with_digits(kNoise, 1) +
-                           " points, in " + check::counted(standing.losses.size(), "scenario") + ".\n";
+                           " points, in " + support::counted(standing.losses.size(), "scenario") + ".\n";
   if (standing.losses.empty()) return head;
   std::vector<std::vector<std::string>> rows{{"scenario", "senders", "what happens", "failed %", kJavaDefault}};
   for (const Loss& loss : standing.losses) {
@@ -96,7 +96,7 @@ std::string losses_report(const Standing& standing) {
     rows.push_back(
         {name, senders(scenario), scenario.about, with_digits(loss.failed_percent, 2), with_digits(loss.java_failed_percent, 2)});
   }
-  return head + "\n" + check::table(rows, 3);
+  return head + "\n" + support::table(rows, 3);
 }
 
 }  // namespace
@@ -107,7 +107,7 @@ std::string scenario_report(const PlayedScenario& played) {
   std::vector<std::vector<std::string>> rows{head(brokers)};
   for (const SimulationRun& run : played.runs) rows.push_back(row(run, brokers));
   return played.name + ": " + scenario.about + "\n" + counted(scenario.brokers, "broker") + ", " + senders(scenario) + "\n\n" +
-         check::table(rows, 1);
+         support::table(rows, 1);
 }
 
 std::string comparison_report(const std::vector<Standing>& standings) {
@@ -118,7 +118,7 @@ std::string comparison_report(const std::vector<Standing>& standings) {
                     with_digits(standing.stored_twice_percent, 2), std::to_string(standing.losses.size()),
                     with_digits(standing.queues_differ, 1)});
   }
-  return check::table(rows, 1) + "\n" + losses_report(standings.front());
+  return support::table(rows, 1) + "\n" + losses_report(standings.front());
 }
 
 void write_summaries(std::ostream& out, const std::vector<PlayedScenario>& all) {
@@ -151,4 +151,4 @@ void write_seconds(std::ostream& out, const std::vector<PlayedScenario>& all) {
   }
 }
 
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

@@ -5,10 +5,10 @@
 #include <string>
 #include <vector>
 
-#include "simulate/comparison.h"
-#include "simulate/simulate.h"
+#include "simulator/comparison.h"
+#include "simulator/simulate.h"
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 
 /// What happens in a scenario, and its clients side by side.
 std::string scenario_report(const PlayedScenario& played);
@@ -20,4 +20,4 @@ void write_summaries(std::ostream& out, const std::vector<PlayedScenario>& all);
 /// A line for each second of each run. All runs have columns for as many brokers as the largest scenario.
 void write_seconds(std::ostream& out, const std::vector<PlayedScenario>& all);
 
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

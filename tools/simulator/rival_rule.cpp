@@ -1,10 +1,10 @@
-#include "simulate/rival_rule.h"
+#include "simulator/rival_rule.h"
 
 #include <algorithm>
 
-#include "simulate/chance.h"
+#include "simulator/chance.h"
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 
 RivalRule::RivalRule(const SimulationContext& context, std::uint32_t producer)
     : context_(&context),
@@ -137,4 +137,4 @@ void RivalRule::trust_forecast(Send& send, std::size_t broker, Time forecast) {
   if (forecast != kNever) send.state.cap = std::max(send.state.cap, 3 * forecast / kMillisecond);  // a forecast is only an average
 }
 
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

@@ -9,11 +9,11 @@
 #include <string>
 #include <vector>
 
-#include "core/rule/send.h"
-#include "simulate/rivals.h"
-#include "simulate/rule.h"
+#include "core/strict/send.h"
+#include "simulator/rivals.h"
+#include "simulator/rule.h"
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 
 class RivalRule final : public SimulatedRule {
  public:
@@ -55,7 +55,7 @@ class RivalRule final : public SimulatedRule {
   void trust_forecast(Send& send, std::size_t broker, Time forecast);
 
   const SimulationContext* context_;
-  check::SeededRandom random_;
+  support::SeededRandom random_;
   std::unique_ptr<Rival> rival_;
   std::map<std::string, Route> routes_;  ///< by topic
   std::vector<Send> sends_;              ///< by caller slot
@@ -64,4 +64,4 @@ class RivalRule final : public SimulatedRule {
   Candidates candidates_;                ///< another one
 };
 
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

@@ -1,10 +1,10 @@
-#include "simulate/rivals.h"
+#include "simulator/rivals.h"
 
 #include <algorithm>
 #include <cmath>
 #include <string_view>
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 
 namespace {
 
@@ -14,7 +14,7 @@ void avoid(Candidates& candidates, auto bad) {
 }
 
 /// "The power of two choices": the cheaper one of two random candidates.
-RivalChoice cheaper_of_two(check::Random& random, const Candidates& candidates, auto cost) {
+RivalChoice cheaper_of_two(support::Random& random, const Candidates& candidates, auto cost) {
   const std::size_t size = candidates.size();
   if (size == 1) return {candidates.front()};
   const std::size_t first = random.below(size), second = (first + 1 + random.below(size - 1)) % size;
@@ -190,4 +190,4 @@ std::unique_ptr<Rival> make_rival(const std::string& name, const RivalContext& c
   return found == std::end(kRivals) ? nullptr : found->make(context);
 }
 
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

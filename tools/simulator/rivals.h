@@ -8,10 +8,10 @@
 #include <string>
 #include <vector>
 
-#include "check/random/random.h"
-#include "simulate/cluster.h"
+#include "support/random.h"
+#include "simulator/cluster.h"
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 
 /// The numbers of the brokers that an attempt may use, at least one. The first one is next in the topic's turn.
 using Candidates = std::vector<std::int32_t>;
@@ -25,7 +25,7 @@ struct RivalChoice {
 struct RivalContext {
   const Scenario& scenario;
   const SimulatedCluster& cluster;
-  check::Random& random;
+  support::Random& random;
 };
 
 /// The rival of one producer. It serves all topics.
@@ -59,4 +59,4 @@ std::vector<std::string> rival_names();
 /// nullptr if `name` is not among rival_names().
 std::unique_ptr<Rival> make_rival(const std::string& name, const RivalContext& context);
 
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

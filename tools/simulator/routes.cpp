@@ -1,9 +1,9 @@
-#include "simulate/routes.h"
+#include "simulator/routes.h"
 
 #include <algorithm>
 #include <utility>
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 
 namespace {
 
@@ -55,4 +55,4 @@ void SimulatedRoutes::schedule(Time at, std::int32_t topic) {
   tasks_->add(at, {.kind = TaskKind::look_up, .producer = producer_, .subject = topic, .generation = ++lookups(topic).generation});
 }
 
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

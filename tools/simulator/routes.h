@@ -5,10 +5,10 @@
 #include <optional>
 #include <vector>
 
-#include "simulate/context.h"
-#include "simulate/rule.h"
+#include "simulator/context.h"
+#include "simulator/rule.h"
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 
 inline constexpr Time kPollInterval = 30 * kSecond;
 
@@ -47,4 +47,4 @@ class SimulatedRoutes {
   std::vector<Lookups> lookups_;  ///< by topic
 };
 
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

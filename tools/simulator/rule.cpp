@@ -1,13 +1,13 @@
-#include "simulate/rule.h"
+#include "simulator/rule.h"
 
 #include <string>
 #include <vector>
 
 #include "core/executor.h"
-#include "simulate/chance.h"
-#include "simulate/rival_rule.h"
+#include "simulator/chance.h"
+#include "simulator/rival_rule.h"
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 
 namespace {
 
@@ -41,7 +41,7 @@ class CoreRule final : public SimulatedRule {
   }
 
   core::Executor executor_;
-  check::SeededRandom random_;
+  support::SeededRandom random_;
   std::vector<std::string> brokers_;
   std::int64_t clock_ = -1;
 };
@@ -53,4 +53,4 @@ std::unique_ptr<SimulatedRule> make_rule(const SimulationContext& context, std::
   return std::make_unique<CoreRule>(context, producer);
 }
 
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

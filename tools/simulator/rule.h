@@ -5,9 +5,9 @@
 #include <memory>
 
 #include "core/event.h"
-#include "simulate/context.h"
+#include "simulator/context.h"
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 
 class SimulatedRule {
  public:
@@ -19,4 +19,4 @@ class SimulatedRule {
 /// The rule of the context's client, for the producer with this number.
 std::unique_ptr<SimulatedRule> make_rule(const SimulationContext& context, std::uint32_t producer);
 
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

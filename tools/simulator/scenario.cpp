@@ -1,14 +1,14 @@
-#include "simulate/scenario.h"
+#include "simulator/scenario.h"
 
 #include <algorithm>
 #include <boost/json/serialize.hpp>
 #include <initializer_list>
 #include <limits>
 
-#include "check/json/json_document.h"
-#include "simulate/scenario_form.h"
+#include "support/json_document.h"
+#include "simulator/scenario_form.h"
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 
 namespace {
 
@@ -52,7 +52,7 @@ constexpr TroubleMember kTroubleMembers[] = {
 };
 
 [[noreturn]] void reject_for_kind(const std::string& path, TroubleKind kind) {
-  reject(path, "does not belong to a trouble of kind " + std::string(check::word(kind)));
+  reject(path, "does not belong to a trouble of kind " + std::string(conform::word(kind)));
 }
 
 void check_members(const Trouble& trouble, const std::string& path) {
@@ -152,7 +152,7 @@ void check_ranges(const Scenario& scenario) {
 }
 
 Scenario read_scenario(std::string_view text) {
-  auto scenario = Form<Scenario>::read(check::parse_document(text), "");
+  auto scenario = Form<Scenario>::read(support::parse_document(text), "");
   check_ranges(scenario);
   return scenario;
 }
@@ -161,4 +161,4 @@ Scenario load_scenario(const std::string& file) { return read_from(file, read_sc
 
 std::string write_scenario(const Scenario& scenario) { return json::serialize(Form<Scenario>::write(scenario)); }
 
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

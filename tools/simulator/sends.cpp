@@ -1,12 +1,12 @@
-#include "simulate/sends.h"
+#include "simulator/sends.h"
 
 #include <algorithm>
 #include <stdexcept>
 #include <utility>
 
-#include "core/java/send.h"
+#include "core/releases/send.h"
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 
 namespace {
 
@@ -189,4 +189,4 @@ void SimulatedSends::set_timer(Time due, std::int32_t slot) {
   context_->tasks.add(due + kTimerDelay, {.kind = TaskKind::timer, .producer = producer_, .subject = slot, .generation = at(slot).timers});
 }
 
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

@@ -6,11 +6,11 @@
 #include <optional>
 #include <vector>
 
-#include "simulate/context.h"
-#include "simulate/routes.h"
-#include "simulate/rule.h"
+#include "simulator/context.h"
+#include "simulator/routes.h"
+#include "simulator/rule.h"
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 
 struct Message {
   std::int32_t topic = 0;    ///< the position in the scenario's topics
@@ -69,4 +69,4 @@ class SimulatedSends {
   std::deque<std::int32_t> idle_;  ///< free slots; the slot that was used last is at the end
 };
 
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

@@ -1,4 +1,4 @@
-#include "simulate/simulate.h"
+#include "simulator/simulate.h"
 
 #include <algorithm>
 #include <atomic>
@@ -6,10 +6,10 @@
 #include <future>
 #include <utility>
 
-#include "check/json/json_form.h"
-#include "simulate/producer.h"
+#include "conform/json/json_form.h"
+#include "simulator/producer.h"
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 
 namespace {
 
@@ -17,8 +17,8 @@ namespace {
 PlayedScenario prepare(const NamedScenario& named, const std::vector<ClientConfig>& clients) {
   try {
     check_ranges(named.scenario);
-  } catch (const check::FormError& error) {
-    throw check::FormError(named.name + ": " + error.what());
+  } catch (const conform::FormError& error) {
+    throw conform::FormError(named.name + ": " + error.what());
   }
   PlayedScenario played{named, {}};
   for (const ClientConfig& client : clients) played.runs.push_back({client});
@@ -67,4 +67,4 @@ std::vector<PlayedScenario> play(const std::vector<NamedScenario>& scenarios, co
   return played;
 }
 
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

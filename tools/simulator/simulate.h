@@ -6,13 +6,13 @@
 #include <string>
 #include <vector>
 
-#include "simulate/client.h"
-#include "simulate/scenario.h"
-#include "simulate/statistics.h"
+#include "simulator/client.h"
+#include "simulator/scenario.h"
+#include "simulator/statistics.h"
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 
-/// The same arguments give the same result. Throws check::FormError if the scenario is out of range.
+/// The same arguments give the same result. Throws conform::FormError if the scenario is out of range.
 Statistics simulate(Scenario scenario, const ClientConfig& client, std::uint64_t seed);
 
 struct NamedScenario {
@@ -39,8 +39,8 @@ struct PlayOptions {
   std::function<void(std::size_t done, std::size_t all)> progress{};  ///< counts runs; only the thread that called play() calls it
 };
 
-/// Plays each scenario with each client. Throws check::FormError that starts with the name of a scenario that is out of range.
+/// Plays each scenario with each client. Throws conform::FormError that starts with the name of a scenario that is out of range.
 std::vector<PlayedScenario> play(const std::vector<NamedScenario>& scenarios, const std::vector<ClientConfig>& clients,
                                  const PlayOptions& options);
 
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

@@ -1,11 +1,11 @@
-#include "simulate/statistics.h"
+#include "simulator/statistics.h"
 
 #include <algorithm>
 #include <limits>
 #include <numeric>
 #include <utility>
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 
 namespace {
 
@@ -127,4 +127,4 @@ Summary Statistics::summary() const {
   return all;
 }
 
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

@@ -5,10 +5,10 @@
 #include <optional>
 #include <vector>
 
-#include "simulate/scenario.h"
-#include "simulate/task_queue.h"
+#include "simulator/scenario.h"
+#include "simulator/task_queue.h"
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 
 /// The messages that were sent within one second, even if their outcome came later, and the attempts made within that second.
 struct SecondStats {
@@ -76,4 +76,4 @@ class Statistics {
 /// The time within which `percent` % of the messages had their outcome; 0 if there are none. Reorders `times`.
 Time percentile(std::vector<Time>& times, double percent);
 
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

@@ -5,9 +5,9 @@
 #include <queue>
 #include <vector>
 
-#include "core/rule/terms.h"
+#include "core/strict/terms.h"
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 
 /// µs from the simulation's start.
 using Time = std::int64_t;
@@ -51,4 +51,4 @@ class TaskQueue {
   std::uint64_t added_ = 0;
 };
 
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

@@ -1,8 +1,8 @@
-#include "simulate/timeline.h"
+#include "simulator/timeline.h"
 
 #include <algorithm>
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 
 Timeline::Timeline(const Scenario& scenario, const std::string& broker) {
   for (const Trouble& trouble : scenario.troubles) {
@@ -42,4 +42,4 @@ std::int32_t Timeline::ended(TroubleKind kind, Time now) const {
       std::ranges::count_if(entries_, [&](const Entry& entry) { return entry.trouble->kind == kind && now >= entry.to; }));
 }
 
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

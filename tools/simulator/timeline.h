@@ -4,10 +4,10 @@
 #include <string>
 #include <vector>
 
-#include "simulate/scenario.h"
-#include "simulate/task_queue.h"
+#include "simulator/scenario.h"
+#include "simulator/task_queue.h"
 
-namespace sidestep::simulate {
+namespace sidestep::simulator {
 
 class Timeline {
  public:
@@ -42,4 +42,4 @@ class Timeline {
   std::vector<Entry> entries_;
 };
 
-}  // namespace sidestep::simulate
+}  // namespace sidestep::simulator

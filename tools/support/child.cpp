@@ -1,8 +1,26 @@
-#include "check/adapter/child.h"
+#include "support/child.h"
 
 #include <fcntl.h>
 
 #include <algorithm>
+#include <csignal>
+#include <cstring>
+#include <filesystem>
+#include <mutex>
+
+// Since Boost 1.86 this interface is in the folder v1. Its successor needs Boost 1.80.
+#if __has_include(<boost/process/v1/child.hpp>)
+#define BOOST_PROCESS_VERSION 1
+#include <boost/process/v1/args.hpp>
+#include <boost/process/v1/async_pipe.hpp>
+#include <boost/process/v1/child.hpp>
+#include <boost/process/v1/env.hpp>
+#include <boost/process/v1/exe.hpp>
+#include <boost/process/v1/extend.hpp>
+#include <boost/process/v1/group.hpp>
+#include <boost/process/v1/io.hpp>
+#include <boost/process/v1/search_path.hpp>
+#else
 #include <boost/process/args.hpp>
 #include <boost/process/async_pipe.hpp>
 #include <boost/process/child.hpp>
@@ -12,15 +30,12 @@
 #include <boost/process/group.hpp>
 #include <boost/process/io.hpp>
 #include <boost/process/search_path.hpp>
-#include <csignal>
-#include <cstring>
-#include <filesystem>
-#include <mutex>
+#endif
 
-#include "check/adapter/process.h"
-#include "check/adapter/process_groups.h"
+#include "support/process.h"
+#include "support/process_groups.h"
 
-namespace sidestep::check {
+namespace sidestep::support {
 
 namespace bp = boost::process;
 
@@ -100,4 +115,4 @@ std::string describe_status(int status) {
   return "ended by signal " + std::to_string(WTERMSIG(status)) + " (" + ::strsignal(WTERMSIG(status)) + ")";
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::support

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-namespace sidestep::check {
+namespace sidestep::support {
 
 class Child {
  public:
@@ -38,4 +38,4 @@ class Child {
 /// "exited with 3", "ended by signal 11 (Segmentation fault)".
 std::string describe_status(int status);
 
-}  // namespace sidestep::check
+}  // namespace sidestep::support

@@ -1,4 +1,4 @@
-// Shortens a failing list of events. Shared by the cases of the rule and the random cases of src/delivery.
+// Shortens a failing list of events. Shared by the cases of the rule and the random cases of tools/check.
 #pragma once
 
 #include <algorithm>
@@ -6,7 +6,7 @@
 #include <cstddef>
 #include <vector>
 
-namespace sidestep::check {
+namespace sidestep::support {
 
 /// Each list that lacks one part of `size` elements. Starts at the end, to delete the events after the fault first.
 template <class T>
@@ -39,4 +39,4 @@ bool delete_parts(std::vector<T>& all, StillFails still_fails, std::chrono::stea
   return any;
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::support

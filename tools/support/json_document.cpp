@@ -1,14 +1,14 @@
-#include "check/json/json_document.h"
+#include "support/json_document.h"
 
 #include <algorithm>
 #include <array>
 #include <filesystem>
 #include <fstream>
 
-#include "check/json/form.h"
-#include "json/parse.h"
+#include "protocol/json/form.h"
+#include "protocol/json/parse.h"
 
-namespace sidestep::check {
+namespace sidestep::support {
 
 std::string read_file(const std::string& file) {
   constexpr std::size_t kMaxBytes = std::size_t{1} << 30U;
@@ -36,4 +36,4 @@ json::value parse_document(std::string_view text) {
   }
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::support

@@ -1,5 +1,5 @@
 // Three pipes and a timer on one io_context, which runs only inside calls.
-#include "check/adapter/process.h"
+#include "support/process.h"
 
 #include <algorithm>
 #include <array>
@@ -7,10 +7,10 @@
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/write.hpp>
 
-#include "check/adapter/child.h"
-#include "check/adapter/usage.h"
+#include "support/child.h"
+#include "support/usage.h"
 
-namespace sidestep::check {
+namespace sidestep::support {
 
 namespace asio = boost::asio;
 using boost::system::error_code;
@@ -213,4 +213,4 @@ std::string Process::stderr_tail() const {
   return state_->tail;
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::support

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace sidestep::check {
+namespace sidestep::support {
 
 /// The command could not be started.
 struct StartError : std::runtime_error {
@@ -59,4 +59,4 @@ class Process {
   std::unique_ptr<State> state_;
 };
 
-}  // namespace sidestep::check
+}  // namespace sidestep::support

@@ -1,4 +1,4 @@
-#include "check/adapter/process_groups.h"
+#include "support/process_groups.h"
 
 #include <fcntl.h>
 #include <sys/mman.h>
@@ -14,9 +14,9 @@
 #include <new>
 #include <string>
 
-#include "check/adapter/usage.h"
+#include "support/usage.h"
 
-namespace sidestep::check {
+namespace sidestep::support {
 namespace {
 
 constexpr std::array kTerminationSignals = {SIGINT, SIGTERM, SIGHUP, SIGQUIT};
@@ -115,4 +115,4 @@ void BlockedSignals::in_child() const {
 void register_group(pid_t group) { replace(0, group); }
 void unregister_group(pid_t group) { replace(group, 0); }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::support

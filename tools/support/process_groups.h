@@ -3,7 +3,7 @@
 
 #include <csignal>
 
-namespace sidestep::check {
+namespace sidestep::support {
 
 /// From now on SIGINT, SIGTERM, SIGHUP and SIGQUIT kill all adapters and end the program with 128 + signal. Ignored signals stay ignored.
 void kill_adapters_on_signal();
@@ -30,4 +30,4 @@ class BlockedSignals {
 void register_group(pid_t group);
 void unregister_group(pid_t group);
 
-}  // namespace sidestep::check
+}  // namespace sidestep::support

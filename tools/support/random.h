@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-namespace sidestep::check {
+namespace sidestep::support {
 
 /// A source of random choices.
 class Random {
@@ -68,4 +68,4 @@ class SeededRandom final : public Random {
   std::mt19937_64 engine_;
 };
 
-}  // namespace sidestep::check
+}  // namespace sidestep::support

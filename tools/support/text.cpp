@@ -1,6 +1,6 @@
-#include "check/text.h"
+#include "support/text.h"
 
-namespace sidestep::check {
+namespace sidestep::support {
 
 std::string last_lines(const std::string& text, int n) {
   for (std::size_t at = text.size(); at-- > 0;)
@@ -27,4 +27,4 @@ std::string table(const std::vector<std::vector<std::string>>& rows, std::size_t
   return all;
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::support

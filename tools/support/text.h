@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-namespace sidestep::check {
+namespace sidestep::support {
 
 inline std::string join(const std::vector<std::string>& parts, std::string_view between) {
   std::string all;
@@ -34,4 +34,4 @@ std::string last_lines(const std::string& text, int n);
 /// Aligns rows of cells in columns. The first row is the head. The first `left` columns are left-aligned, the others right-aligned.
 std::string table(const std::vector<std::vector<std::string>>& rows, std::size_t left);
 
-}  // namespace sidestep::check
+}  // namespace sidestep::support

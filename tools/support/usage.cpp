@@ -1,4 +1,4 @@
-#include "check/adapter/usage.h"
+#include "support/usage.h"
 
 #include <unistd.h>
 
@@ -6,7 +6,7 @@
 #include <filesystem>
 #include <fstream>
 
-namespace sidestep::check {
+namespace sidestep::support {
 namespace {
 
 /// The entries of a folder of /proc that stand for a process or a thread.
@@ -61,4 +61,4 @@ std::vector<pid_t> processes_with_variable(const std::string& variable) {
   return processes;
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::support

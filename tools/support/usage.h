@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-namespace sidestep::check {
+namespace sidestep::support {
 
 /// The bytes of physical memory that the processes of a group use. Address space that is only reserved does not count, because a Java
 /// virtual machine reserves much more than it needs.
@@ -20,4 +20,4 @@ std::map<pid_t, std::chrono::nanoseconds> waits_for_processor(pid_t group);
 /// The processes that were started with this variable, `NAME=value`.
 std::vector<pid_t> processes_with_variable(const std::string& variable);
 
-}  // namespace sidestep::check
+}  // namespace sidestep::support

@@ -6,14 +6,14 @@
 #include <utility>
 #include <vector>
 
-#include "embedded/server.h"
-#include "wire/answers.h"
-#include "wire/requests.h"
+#include "test_cluster/server.h"
+#include "protocol/answers.h"
+#include "protocol/requests.h"
 
-namespace sidestep::embedded {
+namespace sidestep::test_cluster {
 
 /// Whether the request has a message or a batch to store.
-bool is_send(const wire::Command& request);
+bool is_send(const protocol::Command& request);
 /// The answer of an overloaded broker, after `delay` ms.
 Reaction busy(Millis delay = 0);
 
@@ -26,7 +26,7 @@ class Broker final : public Server {
 
   const std::string& name() const { return name_; }
   /// The stored send requests, in order. A batch is one request.
-  const std::vector<wire::SendRequest>& stored() const { return stored_; }
+  const std::vector<protocol::SendRequest>& stored() const { return stored_; }
   std::size_t heartbeats() const { return heartbeats_; }
   std::size_t unregistrations() const { return unregistrations_; }
   /// If `discard` is true, the broker only counts messages and does not keep them.
@@ -43,12 +43,12 @@ class Broker final : public Server {
   void slow_down(Millis delay) { delay_ = delay; }
 
  private:
-  std::optional<wire::Command> serve(const wire::Command& request) override;
-  Reaction default_reaction(const wire::Command& request) override;
-  wire::Command store(const wire::Command& request);
+  std::optional<protocol::Command> serve(const protocol::Command& request) override;
+  Reaction default_reaction(const protocol::Command& request) override;
+  protocol::Command store(const protocol::Command& request);
 
   std::string name_;
-  std::vector<wire::SendRequest> stored_;
+  std::vector<protocol::SendRequest> stored_;
   std::map<std::pair<std::string, std::int32_t>, std::int64_t> offsets_;  ///< the next queue offset, by topic and queue id
   std::size_t count_ = 0, heartbeats_ = 0, unregistrations_ = 0;
   bool discards_ = false;
@@ -57,4 +57,4 @@ class Broker final : public Server {
   double idle_at_ = 0;  ///< when the broker has stored all messages that have arrived, in ms
 };
 
-}  // namespace sidestep::embedded
+}  // namespace sidestep::test_cluster

@@ -1,10 +1,10 @@
-#include "embedded/cluster.h"
+#include "test_cluster/cluster.h"
 
 #include <algorithm>
 #include <future>
 #include <random>
 
-namespace sidestep::embedded {
+namespace sidestep::test_cluster {
 
 namespace {
 
@@ -57,7 +57,7 @@ void Cluster::publish(const std::string& topic, core::RouteData route) {
   if (!route.broker_datas) route.broker_datas.emplace();
   for (core::BrokerData& data : *route.broker_datas) {
     if (!data.broker_name || !data.broker_addrs) continue;
-    const std::string address = net::text(broker(*data.broker_name).address());
+    const std::string address = producer::text(broker(*data.broker_name).address());
     for (auto& entry : *data.broker_addrs) entry.second = address;
   }
   name_server_.set_route(topic, std::move(route));
@@ -77,4 +77,4 @@ void Cluster::limit(double rate, Millis max_wait) {
   for (const auto& broker : brokers_) broker->limit(rate, max_wait);
 }
 
-}  // namespace sidestep::embedded
+}  // namespace sidestep::test_cluster

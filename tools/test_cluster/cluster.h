@@ -9,11 +9,11 @@
 #include <thread>
 #include <vector>
 
-#include "embedded/broker.h"
-#include "embedded/name_server.h"
-#include "net/io/asio_environment.h"
+#include "test_cluster/broker.h"
+#include "test_cluster/name_server.h"
+#include "producer/io/asio_environment.h"
 
-namespace sidestep::embedded {
+namespace sidestep::test_cluster {
 
 class Cluster {
  public:
@@ -25,7 +25,7 @@ class Cluster {
   Cluster& operator=(const Cluster&) = delete;
 
   /// The name server's address as `host:port`: the value for Settings::name_servers.
-  std::string name_servers() const { return net::text(name_server_.address()); }
+  std::string name_servers() const { return producer::text(name_server_.address()); }
   /// Runs `work` on the servers' thread and waits until it is done. Call the functions below only from such work.
   void with(const std::function<void(Cluster&)>& work);
 
@@ -45,14 +45,14 @@ class Cluster {
 
   boost::asio::io_context context_;
   boost::asio::executor_work_guard<boost::asio::io_context::executor_type> guard_{context_.get_executor()};
-  net::AsioEnvironment environment_{context_};
+  producer::AsioEnvironment environment_{context_};
   NameServer name_server_;
   std::vector<std::unique_ptr<Broker>> brokers_;
   double rate_ = 0;
   Millis max_wait_ = kMaxQueueWait;
   Millis idle_timeout_;
-  std::unique_ptr<net::Timer> idle_timer_;
+  std::unique_ptr<producer::Timer> idle_timer_;
   std::thread thread_;
 };
 
-}  // namespace sidestep::embedded
+}  // namespace sidestep::test_cluster

@@ -4,10 +4,10 @@
 #include <map>
 #include <string>
 
-#include "embedded/server.h"
-#include "wire/route_document.h"
+#include "test_cluster/server.h"
+#include "protocol/route_document.h"
 
-namespace sidestep::embedded {
+namespace sidestep::test_cluster {
 
 class NameServer final : public Server {
  public:
@@ -16,16 +16,16 @@ class NameServer final : public Server {
   void remove_route(const std::string& topic) { routes_.erase(topic); }
 
  private:
-  std::optional<wire::Command> serve(const wire::Command& request) override;
+  std::optional<protocol::Command> serve(const protocol::Command& request) override;
 
   std::map<std::string, core::RouteData> routes_;
 };
 
 /// Returns the route of a topic, or nullopt if there is no such topic.
 using FindRoute = std::function<std::optional<core::RouteData>(const std::string& topic)>;
-wire::Command answer_as_name_server(const wire::Command& request, const FindRoute& find_route);
+protocol::Command answer_as_name_server(const protocol::Command& request, const FindRoute& find_route);
 
 /// Builds the route of a topic with `queues` readable and writable message queues on each broker. `brokers` has names and addresses.
 core::RouteData make_route(const std::vector<std::pair<std::string, Address>>& brokers, std::int32_t queues);
 
-}  // namespace sidestep::embedded
+}  // namespace sidestep::test_cluster

@@ -1,11 +1,11 @@
-#include "embedded/server.h"
+#include "test_cluster/server.h"
 
 #include <utility>
 
-#include "wire/answers.h"
-#include "wire/frame.h"
+#include "protocol/answers.h"
+#include "protocol/frame.h"
 
-namespace sidestep::embedded {
+namespace sidestep::test_cluster {
 
 Server::Server(Environment& environment, const Address& at) : environment_(&environment), address_(at) {
   start();
@@ -15,7 +15,7 @@ Server::Server(Environment& environment, const Address& at) : environment_(&envi
 Server::~Server() { stop(); }
 
 void Server::start() {
-  if (!listener_) listener_ = environment_->listen(address_, [this](std::unique_ptr<net::Stream> stream) { on_accept(std::move(stream)); });
+  if (!listener_) listener_ = environment_->listen(address_, [this](std::unique_ptr<producer::Stream> stream) { on_accept(std::move(stream)); });
 }
 
 void Server::stop() {
@@ -37,18 +37,18 @@ void Server::freeze(bool frozen) {
   for (const auto& work : std::exchange(deferred_work_, {})) work();
 }
 
-void Server::on_accept(std::unique_ptr<net::Stream> stream) {
-  net::Connection::Callbacks callbacks;
-  callbacks.on_close = [this](net::Connection& connection) { sessions_.erase(connection.shared_from_this()); };
-  callbacks.on_request = [this](net::Connection& connection, const wire::Command& request) {
+void Server::on_accept(std::unique_ptr<producer::Stream> stream) {
+  producer::Connection::Callbacks callbacks;
+  callbacks.on_close = [this](producer::Connection& connection) { sessions_.erase(connection.shared_from_this()); };
+  callbacks.on_request = [this](producer::Connection& connection, const protocol::Command& request) {
     on_request(connection.shared_from_this(), request);
   };
-  const auto session = std::make_shared<net::Connection>(*environment_, Address{}, std::move(stream), std::move(callbacks));
+  const auto session = std::make_shared<producer::Connection>(*environment_, Address{}, std::move(stream), std::move(callbacks));
   sessions_.insert(session);
   session->start();
 }
 
-void Server::on_request(const Session& session, const wire::Command& request) {
+void Server::on_request(const Session& session, const protocol::Command& request) {
   ++requests_;
   if (frozen_) {
     deferred_work_.push_back([this, session, request] { on_request(session, request); });
@@ -63,7 +63,7 @@ void Server::on_request(const Session& session, const wire::Command& request) {
   });
 }
 
-void Server::perform(const Session& session, const wire::Command& request, const Reaction& reaction) {
+void Server::perform(const Session& session, const protocol::Command& request, const Reaction& reaction) {
   if (frozen_) {
     deferred_work_.push_back([this, session, request, reaction] { perform(session, request, reaction); });
     return;
@@ -73,20 +73,20 @@ void Server::perform(const Session& session, const wire::Command& request, const
     case Reaction::Kind::close: return session->close();
     case Reaction::Kind::garbage: return session->send_bytes(std::make_shared<const std::string>("\xff\xff\xff\xff no frame"));
     case Reaction::Kind::refuse:
-      return answer(session, wire::answer_to(request, wire::ResponseCode{reaction.code}, reaction.remark), reaction);
+      return answer(session, protocol::answer_to(request, protocol::ResponseCode{reaction.code}, reaction.remark), reaction);
     case Reaction::Kind::half:
     case Reaction::Kind::serve:
     default:
       if (auto response = serve(request)) {
-        if (response->code == wire::to_int(wire::ResponseCode::success)) response->code = static_cast<std::int32_t>(reaction.status);
+        if (response->code == protocol::to_int(protocol::ResponseCode::success)) response->code = static_cast<std::int32_t>(reaction.status);
         answer(session, *response, reaction);
       }
   }
 }
 
-void Server::answer(const Session& session, const wire::Command& answer, const Reaction& reaction) {
+void Server::answer(const Session& session, const protocol::Command& answer, const Reaction& reaction) {
   if (answer.oneway) return;
-  auto frame = wire::encode(answer);
+  auto frame = protocol::encode(answer);
   if (!frame) return session->close();  // too long for a frame, for example because it repeats a text of the request
   if (reaction.damage) reaction.damage(*frame);
   const bool half = reaction.kind == Reaction::Kind::half;
@@ -95,4 +95,4 @@ void Server::answer(const Session& session, const wire::Command& answer, const R
   if (half) environment_->post([session] { session->close(); });
 }
 
-}  // namespace sidestep::embedded
+}  // namespace sidestep::test_cluster

@@ -5,15 +5,15 @@
 #include <memory>
 #include <set>
 
-#include "net/io/connection.h"
-#include "net/io/environment.h"
-#include "wire/codes.h"
+#include "producer/io/connection.h"
+#include "producer/io/environment.h"
+#include "protocol/codes.h"
 
-namespace sidestep::embedded {
+namespace sidestep::test_cluster {
 
-using net::Address;
-using net::Environment;
-using net::Millis;
+using producer::Address;
+using producer::Environment;
+using producer::Millis;
 
 /// How a server reacts to a request.
 struct Reaction {
@@ -27,14 +27,14 @@ struct Reaction {
   };
   Kind kind = Kind::serve;
   Millis delay = 0;  ///< ms to wait first
-  std::int32_t code = wire::to_int(wire::ResponseCode::system_error);
+  std::int32_t code = protocol::to_int(protocol::ResponseCode::system_error);
   std::string remark = "refused on purpose";
   /// For `serve`: the code of a successful answer. Other codes than `success` say that the message is stored, but not as safely as wanted.
-  wire::ResponseCode status = wire::ResponseCode::success;
+  protocol::ResponseCode status = protocol::ResponseCode::success;
   std::function<void(std::string& frame)> damage{};  ///< changes the bytes of the answer; may be empty
 };
 
-using React = std::function<Reaction(const wire::Command&)>;
+using React = std::function<Reaction(const protocol::Command&)>;
 
 class Server {
  public:
@@ -63,28 +63,28 @@ class Server {
 
  protected:
   /// The answer of a working server; nullopt if it sends none.
-  virtual std::optional<wire::Command> serve(const wire::Command& request) = 0;
+  virtual std::optional<protocol::Command> serve(const protocol::Command& request) = 0;
   /// The reaction of a healthy server.
-  virtual Reaction default_reaction(const wire::Command&) { return {}; }
+  virtual Reaction default_reaction(const protocol::Command&) { return {}; }
   Millis now() const { return environment_->now(); }
 
  private:
-  using Session = std::shared_ptr<net::Connection>;
-  void on_accept(std::unique_ptr<net::Stream> stream);
-  void on_request(const Session& session, const wire::Command& request);
-  void perform(const Session& session, const wire::Command& request, const Reaction& reaction);
-  void answer(const Session& session, const wire::Command& answer, const Reaction& reaction);
+  using Session = std::shared_ptr<producer::Connection>;
+  void on_accept(std::unique_ptr<producer::Stream> stream);
+  void on_request(const Session& session, const protocol::Command& request);
+  void perform(const Session& session, const protocol::Command& request, const Reaction& reaction);
+  void answer(const Session& session, const protocol::Command& answer, const Reaction& reaction);
 
   Environment* environment_;
   Address address_;
-  std::unique_ptr<net::Listener> listener_;
+  std::unique_ptr<producer::Listener> listener_;
   std::set<Session> sessions_;
   React react_;
   bool frozen_ = false;
   std::vector<std::function<void()>> deferred_work_;
-  std::map<std::uint64_t, std::unique_ptr<net::Timer>> delayed_;
+  std::map<std::uint64_t, std::unique_ptr<producer::Timer>> delayed_;
   std::uint64_t delays_ = 0;
   std::size_t requests_ = 0;
 };
 
-}  // namespace sidestep::embedded
+}  // namespace sidestep::test_cluster

@@ -1,4 +1,4 @@
-(* The oracle: an adapter (spec/protocol.md) whose rule is extracted from the proofs. *)
+(* The oracle: an adapter (spec/adapter.md) whose rule is extracted from the proofs. *)
 open Members
 
 let events = ["clock", Case.clock; "entropy", Case.entropy; "cursor", Case.cursor; "switch", Case.turn_switch; "route", Sends.route; "select", Case.select;

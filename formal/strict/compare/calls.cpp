@@ -3,9 +3,9 @@
 #include <iostream>
 #include <string>
 
-#include "check/json/vectors.h"
-#include "check/json/words.h"
-#include "check/random/generate.h"
+#include "conform/json/vectors.h"
+#include "conform/json/words.h"
+#include "conform/random/generate.h"
 
 int main(int count, char** arguments) {
   using namespace sidestep;
@@ -15,8 +15,8 @@ int main(int count, char** arguments) {
   }
   std::ios::sync_with_stdio(false);
   const core::Revision& strict = *core::find_revision("strict");
-  for (const check::Case& c : check::load_vectors({arguments[1]})) core::run(strict, c.settings, c.events);
-  const check::GenerateOptions options{&strict, {check::kEventWords.begin(), check::kEventWords.end()}, 60};
+  for (const conform::Case& c : conform::load_vectors({arguments[1]})) core::run(strict, c.settings, c.events);
+  const conform::GenerateOptions options{&strict, {conform::kEventWords.begin(), conform::kEventWords.end()}, 60};
   for (std::uint64_t k = 0; k < std::stoull(arguments[2]); ++k)
-    check::generate(options, std::stoull(arguments[3]), k);  // executes the events
+    conform::generate(options, std::stoull(arguments[3]), k);  // executes the events
 }

@@ -8,7 +8,7 @@
 #include <span>
 #include <type_traits>
 
-#include "core/rule/send.h"
+#include "core/strict/send.h"
 
 namespace sidestep::core::recording {
 

@@ -14,10 +14,10 @@
 #include <exception>
 #include <functional>
 
-#include "check/json/vectors.h"
+#include "conform/json/vectors.h"
 #include "core/executor.h"
 #include "proptests/stories.h"
-#include "tools/mutants/score/switches.h"
+#include "scripts/mutants/score/switches.h"
 
 namespace {
 
@@ -49,11 +49,11 @@ std::vector<std::vector<std::size_t>>& reached() {
 }
 
 /// The steps of `strict` come first, because most of the rule belongs to it.
-std::vector<Step> steps_of(const std::vector<check::Case>& cases) {
+std::vector<Step> steps_of(const std::vector<conform::Case>& cases) {
   std::vector<Step> steps;
   for (const bool strict : {true, false}) {
-    for (const check::Case& c : cases) {
-      for (const check::Expectation& e : c.expect) {
+    for (const conform::Case& c : cases) {
+      for (const conform::Expectation& e : c.expect) {
         const core::Revision& revision = *core::find_revision(e.revisions.back());
         const auto passes = [&] { return core::run(revision, c.settings, c.events) == e.outcomes; };
         if (revision.strict() == strict) steps.push_back({c.id, e.requirements.empty() ? c.requirements : e.requirements, passes});
@@ -139,7 +139,7 @@ int main(int argc, char** argv) {
   if (argc != 4) return 2;
   const int last = std::atoi(argv[3]);
   const bool has_stories = std::string_view(argv[1]) == "--properties";
-  const std::vector<check::Case> cases = has_stories ? std::vector<check::Case>{} : check::load_vectors({argv[1]});
+  const std::vector<conform::Case> cases = has_stories ? std::vector<conform::Case>{} : conform::load_vectors({argv[1]});
   const std::vector<Step> steps = has_stories ? story_steps() : steps_of(cases);
   for (present = 0; present < steps.size(); ++present) {
     if (succeeds(steps[present])) continue;

@@ -1,12 +1,12 @@
-#include "core/choose.h"
+#include "core/executor/choose.h"
 
 #include <algorithm>
 
-#include "core/java/routes.h"
-#include "core/world/java_steps.h"
-#include "core/world/steps.h"
-#include "core/world/strict_routes.h"
-#include "core/world/strict_steps.h"
+#include "core/routes/java_routes.h"
+#include "core/executor/java_steps.h"
+#include "core/executor/steps.h"
+#include "core/routes/strict_routes.h"
+#include "core/executor/strict_steps.h"
 
 namespace sidestep::core {
 

@@ -1,4 +1,4 @@
-// Chooses for each operation between the rule (core/rule) and the code for the Java releases (core/java).
+// Chooses for each operation between the rule (core/strict) and the code for the Java releases (core/releases).
 // No other file of the core checks whether a revision is `strict`.
 // Java: MQFaultStrategy. Its methods are select_queue() and observe_broker() here, and World holds its state.
 #pragma once
@@ -6,11 +6,11 @@
 #include <variant>
 #include <vector>
 
-#include "event.h"
-#include "java/send_types.h"
-#include "revision.h"
-#include "rule/send.h"
-#include "world/world.h"
+#include "../event.h"
+#include "../releases/send_types.h"
+#include "../rule.h"
+#include "../strict/send.h"
+#include "world.h"
 
 namespace sidestep::core {
 

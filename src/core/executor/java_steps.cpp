@@ -1,13 +1,13 @@
-#include "core/world/java_steps.h"
+#include "core/executor/java_steps.h"
 
 #include <algorithm>
 #include <set>
 
-#include "core/java/booking.h"
-#include "core/java/routes.h"
-#include "core/java/select.h"
-#include "core/world/notes.h"
-#include "core/world/steps.h"
+#include "core/releases/send_update.h"
+#include "core/routes/java_routes.h"
+#include "core/releases/select.h"
+#include "core/executor/notes.h"
+#include "core/executor/steps.h"
 
 namespace sidestep::core {
 

@@ -3,8 +3,8 @@
 
 #include <vector>
 
-#include "../java/selection.h"
-#include "../java/send_types.h"
+#include "../releases/selection.h"
+#include "../releases/send_types.h"
 #include "world.h"
 
 namespace sidestep::core {

@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-#include "../rule/types.h"
+#include "../strict/types.h"
 
 namespace sidestep::core {
 

@@ -1,4 +1,4 @@
-#include "core/world/notes.h"
+#include "core/executor/notes.h"
 
 namespace sidestep::core {
 

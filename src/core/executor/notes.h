@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "../event.h"
-#include "../java/selection.h"
+#include "../releases/selection.h"
 
 namespace sidestep::core {
 

@@ -2,8 +2,8 @@
 #include <set>
 #include <utility>
 
-#include "core/choose.h"
-#include "core/world/steps.h"
+#include "core/executor/choose.h"
+#include "core/executor/steps.h"
 
 namespace sidestep::core {
 

@@ -1,10 +1,10 @@
-#include "core/world/sends.h"
+#include "core/executor/sends.h"
 
 #include <algorithm>
 
-#include "core/java/send.h"
-#include "core/rule/send.h"
-#include "core/world/java_steps.h"
+#include "core/releases/send.h"
+#include "core/strict/send.h"
+#include "core/executor/java_steps.h"
 
 namespace sidestep::core {
 

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "../choose.h"
+#include "choose.h"
 #include "steps.h"
 #include "strict_steps.h"
 

@@ -1,9 +1,9 @@
-#include "core/world/steps.h"
+#include "core/executor/steps.h"
 
 #include <utility>
 
-#include "core/choose.h"
-#include "core/rule/validate.h"
+#include "core/executor/choose.h"
+#include "core/strict/validate.h"
 
 namespace sidestep::core {
 

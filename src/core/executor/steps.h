@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "../event.h"
-#include "../rule/validate.h"
+#include "../strict/validate.h"
 #include "world.h"
 
 namespace sidestep::core {

@@ -1,6 +1,6 @@
-#include "core/world/strict_steps.h"
+#include "core/executor/strict_steps.h"
 
-#include "core/world/steps.h"
+#include "core/executor/steps.h"
 
 namespace sidestep::core {
 

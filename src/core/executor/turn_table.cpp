@@ -1,4 +1,4 @@
-#include "core/world/turn_table.h"
+#include "core/executor/turn_table.h"
 
 #include <algorithm>
 #include <map>

@@ -1,9 +1,9 @@
-// Builds the turn of a queue list, and owns its memory. Spec: spec/strict-selection.md. Not part of the public interface.
+// Builds the turn of a queue list, and owns its memory. Spec: spec/strict/selection.md. Not part of the public interface.
 #pragma once
 
 #include <vector>
 
-#include "../rule/select.h"
+#include "../strict/select.h"
 
 namespace sidestep::core {
 

@@ -1,8 +1,8 @@
-#include "core/world/world.h"
+#include "core/executor/world.h"
 
 #include <tuple>
 
-#include "core/world/utf16.h"
+#include "core/routes/utf16.h"
 
 namespace sidestep::core {
 

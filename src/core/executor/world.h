@@ -9,11 +9,11 @@
 #include <vector>
 
 #include "../event.h"
-#include "../java/draws.h"
-#include "../java/fault_table.h"
-#include "../revision.h"
+#include "../releases/random_numbers.h"
+#include "../releases/fault_table.h"
+#include "../rule.h"
 #include "names.h"
-#include "route.h"
+#include "../routes/route.h"
 #include "turn_table.h"
 
 namespace sidestep::core {

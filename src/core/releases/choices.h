@@ -1,7 +1,7 @@
-// What differs between Java releases in selection and fault table. Spec: spec/revisions.md. The choices of each release: selection_rows.h.
+// What differs between Java releases in selection and fault table. Spec: spec/releases/rows.md. The choices of each release: selection_rows.h.
 #pragma once
 
-#include "../rule/types.h"
+#include "../strict/types.h"
 
 namespace sidestep::core {
 

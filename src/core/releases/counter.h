@@ -1,8 +1,8 @@
-// The counter of a caller slot in the Java releases, and the positions that its index means. Spec: spec/index.md (IX).
+// The counter of a caller slot in the Java releases, and the positions that its index means. Spec: spec/releases/counter.md (IX).
 #pragma once
 
 #include "choices.h"
-#include "draws.h"
+#include "random_numbers.h"
 
 namespace sidestep::core {
 

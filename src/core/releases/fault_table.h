@@ -1,8 +1,8 @@
-// The fault items of the Java releases, and how they change. Spec: spec/fault-table.md (FT), spec/detector.md (DT).
+// The fault items of the Java releases, and how they change. Spec: spec/releases/fault-table.md (FT), spec/releases/detector.md (DT).
 #pragma once
 
 #include "choices.h"
-#include "ladder.h"
+#include "latency_table.h"
 
 namespace sidestep::core {
 

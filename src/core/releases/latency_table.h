@@ -1,7 +1,7 @@
-// The ladders of the Java releases: how long a latency isolates a broker. Spec: spec/fault-table.md (FT-1 .. FT-4).
+// The ladders of the Java releases: how long a latency isolates a broker. Spec: spec/releases/fault-table.md (FT-1 .. FT-4).
 #pragma once
 
-#include "../rule/types.h"
+#include "../strict/types.h"
 
 namespace sidestep::core {
 

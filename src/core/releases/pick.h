@@ -1,4 +1,4 @@
-// Pick: the Java releases choose a broker from the fault table (pickOneAtLeast). Spec: spec/fault-table.md (FT-20 .. FT-25).
+// Pick: the Java releases choose a broker from the fault table (pickOneAtLeast). Spec: spec/releases/fault-table.md (FT-20 .. FT-25).
 #pragma once
 
 #include "counter.h"

@@ -1,7 +1,7 @@
-// The state of a Java counter, and the random numbers from which counters start. Spec: spec/index.md.
+// The state of a Java counter, and the random numbers from which counters start. Spec: spec/releases/counter.md.
 #pragma once
 
-#include "../rule/types.h"
+#include "../strict/types.h"
 
 namespace sidestep::core {
 

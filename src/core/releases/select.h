@@ -1,4 +1,4 @@
-// Selection in the Java releases, with their defects. Spec: spec/selection.md (SE-3 .. SE-22).
+// Selection in the Java releases, with their defects. Spec: spec/releases/selection.md (SE-3 .. SE-22).
 #pragma once
 
 #include "pick.h"

@@ -1,7 +1,7 @@
-// What a selection of the Java releases reads and what it returns. Spec: spec/selection.md (SE-1, SE-2).
+// What a selection of the Java releases reads and what it returns. Spec: spec/releases/selection.md (SE-1, SE-2).
 #pragma once
 
-#include "draws.h"
+#include "random_numbers.h"
 #include "fault_table.h"
 
 namespace sidestep::core {

@@ -1,8 +1,8 @@
-// The send loop of the Java releases, with their defects. Spec: spec/send-loop.md (SL-10 .. SL-53).
+// The send loop of the Java releases, with their defects. Spec: spec/releases/send-loop.md (SL-10 .. SL-53).
 #pragma once
 
-#include "../rule/codes.h"
-#include "booking.h"
+#include "../strict/codes.h"
+#include "send_update.h"
 #include "send_types.h"
 
 namespace sidestep::core {

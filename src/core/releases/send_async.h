@@ -1,4 +1,4 @@
-// The send loop of the Java releases: an async send from the hand-over to the callback. Spec: spec/send-loop.md (SL-37 .. SL-46).
+// The send loop of the Java releases: an async send from the hand-over to the callback. Spec: spec/releases/send-loop.md (SL-37 .. SL-46).
 #pragma once
 
 #include "send.h"

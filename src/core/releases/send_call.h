@@ -1,4 +1,4 @@
-// The send loop of the Java releases: before the first attempt, and the rounds. Spec: spec/send-loop.md (SL-10 .. SL-36).
+// The send loop of the Java releases: before the first attempt, and the rounds. Spec: spec/releases/send-loop.md (SL-10 .. SL-36).
 #pragma once
 
 #include "send.h"

@@ -1,7 +1,7 @@
-// What differs between Java releases in the send loop. Spec: spec/send-loop.md. The choices of each release: send_rows.h.
+// What differs between Java releases in the send loop. Spec: spec/releases/send-loop.md. The choices of each release: send_rows.h.
 #pragma once
 
-#include "../rule/types.h"
+#include "../strict/types.h"
 
 namespace sidestep::core {
 

@@ -1,7 +1,7 @@
-// The state and the actions of the send loop in the Java releases. Spec: spec/send-loop.md (SL-10 .. SL-53).
+// The state and the actions of the send loop in the Java releases. Spec: spec/releases/send-loop.md (SL-10 .. SL-53).
 #pragma once
 
-#include "../rule/send_events.h"
+#include "../strict/send_events.h"
 
 namespace sidestep::core {
 

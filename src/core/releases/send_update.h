@@ -1,8 +1,8 @@
-// How the Java releases book an observation of a send. Spec: spec/send-loop.md (SL-50 .. SL-53).
+// How the Java releases book an observation of a send. Spec: spec/releases/send-loop.md (SL-50 .. SL-53).
 #pragma once
 
-#include "../rule/codes.h"
-#include "../rule/terms.h"
+#include "../strict/codes.h"
+#include "../strict/terms.h"
 #include "send_choices.h"
 
 namespace sidestep::core {

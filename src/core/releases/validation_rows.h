@@ -1,7 +1,7 @@
 // The choices of all revisions in validation, oldest first and `strict` last. Spec: spec/validation.md.
 #pragma once
 
-#include "../rule/validation_choices.h"
+#include "../strict/validation_choices.h"
 
 namespace sidestep::core {
 

@@ -1,10 +1,10 @@
-#include "core/java/routes.h"
+#include "core/routes/java_routes.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "core/world/queue_list.h"
-#include "core/world/utf16.h"
+#include "core/routes/queue_list.h"
+#include "core/routes/utf16.h"
 
 namespace sidestep::core {
 

@@ -1,11 +1,11 @@
-// How the Java releases apply new route data. Spec: spec/route.md (RT-6 .. RT-13), spec/selection.md (SE-21, SE-22).
+// How the Java releases apply new route data. Spec: spec/route.md (RT-6 .. RT-13), spec/releases/selection.md (SE-21, SE-22).
 #pragma once
 
 #include <string_view>
 #include <variant>
 
-#include "../world/route.h"
-#include "choices.h"
+#include "route.h"
+#include "../releases/choices.h"
 
 namespace sidestep::core {
 

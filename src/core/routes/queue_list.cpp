@@ -1,4 +1,4 @@
-#include "core/world/queue_list.h"
+#include "core/routes/queue_list.h"
 
 #include <algorithm>
 #include <charconv>
@@ -6,7 +6,7 @@
 #include <set>
 #include <utility>
 
-#include "core/world/utf16.h"
+#include "core/routes/utf16.h"
 
 namespace sidestep::core {
 

@@ -1,8 +1,8 @@
-#include "core/world/strict_routes.h"
+#include "core/routes/strict_routes.h"
 
 #include <utility>
 
-#include "core/world/queue_list.h"
+#include "core/routes/queue_list.h"
 
 namespace sidestep::core {
 

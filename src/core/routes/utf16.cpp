@@ -1,4 +1,4 @@
-#include "core/world/utf16.h"
+#include "core/routes/utf16.h"
 
 #include <cstdint>
 

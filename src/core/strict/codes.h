@@ -1,4 +1,4 @@
-// Names for the codes in observations and results. Spec: spec/protocol.md.
+// Names for the codes in observations and results. Spec: spec/adapter.md.
 #pragma once
 
 #include <cstdint>

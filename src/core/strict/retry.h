@@ -1,4 +1,4 @@
-// How often a send tries, how long it waits, and what an error means for it. Spec: spec/strict-send.md.
+// How often a send tries, how long it waits, and what an error means for it. Spec: spec/strict/send.md.
 #pragma once
 
 #include "fault_table.h"

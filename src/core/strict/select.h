@@ -1,4 +1,4 @@
-// The selection: the message queue for the next attempt of a send. Spec: spec/strict-selection.md.
+// The selection: the message queue for the next attempt of a send. Spec: spec/strict/selection.md.
 #pragma once
 
 #include "fault_table.h"

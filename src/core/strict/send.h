@@ -1,4 +1,4 @@
-// The send loop: from the call to its result. Spec: spec/strict-send.md.
+// The send loop: from the call to its result. Spec: spec/strict/send.md.
 //
 // StrictSend has a function for each event. Most of them end in next(), which chooses the action.
 // An attempt's `number` counts from 1, and its `index` from 0.

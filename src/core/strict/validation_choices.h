@@ -1,4 +1,4 @@
-// What differs between revisions in validation. Spec: spec/validation.md. The choices of each revision: src/core/java/validation_rows.h.
+// What differs between revisions in validation. Spec: spec/validation.md. The choices of each revision: src/core/releases/validation_rows.h.
 #pragma once
 
 #include "types.h"

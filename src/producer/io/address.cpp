@@ -1,4 +1,4 @@
-#include "net/io/address.h"
+#include "producer/io/address.h"
 
 #include <algorithm>
 #include <boost/algorithm/string/split.hpp>
@@ -6,7 +6,7 @@
 #include <boost/asio/ip/address_v6.hpp>
 #include <charconv>
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 namespace {
 
@@ -56,4 +56,4 @@ std::vector<Address> parse_addresses(std::string_view list) {
   return addresses;
 }
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

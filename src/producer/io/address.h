@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 struct Address {
   std::string host;  ///< a host name, an IPv4 address, or an IPv6 address without brackets
@@ -31,4 +31,4 @@ Address parse_address(std::string_view text);
 /// address, or with the whole list if the list has no address.
 std::vector<Address> parse_addresses(std::string_view list);
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

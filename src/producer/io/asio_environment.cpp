@@ -1,4 +1,4 @@
-#include "net/io/asio_environment.h"
+#include "producer/io/asio_environment.h"
 
 #include <boost/asio/post.hpp>
 #include <chrono>
@@ -9,10 +9,10 @@
 #include <system_error>
 #include <thread>
 
-#include "net/io/asio_streams.h"
-#include "net/io/host_resolver.h"
+#include "producer/io/asio_streams.h"
+#include "producer/io/host_resolver.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 namespace asio = boost::asio;
 
@@ -151,4 +151,4 @@ std::unique_ptr<Listener> AsioEnvironment::listen(const Address& at, std::functi
   return asio_listen(strand_, at, std::move(accepted));
 }
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

@@ -9,7 +9,7 @@
 
 #include "environment.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 class HostResolver;
 
@@ -45,4 +45,4 @@ class AsioEnvironment final : public Environment {
   std::shared_ptr<HelperPool> helpers_;
 };
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

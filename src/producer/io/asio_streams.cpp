@@ -1,17 +1,17 @@
-#include "net/io/asio_streams.h"
+#include "producer/io/asio_streams.h"
 
 #include <boost/system/system_error.hpp>
 #include <system_error>
 
-#include "net/io/host_resolver.h"
-#include "net/secure/tls_stream.h"
+#include "producer/io/host_resolver.h"
+#include "producer/secure/tls_stream.h"
 
 #ifdef __linux__
 #include <linux/sockios.h>
 #include <sys/ioctl.h>
 #endif
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 namespace asio = boost::asio;
 using boost::system::error_code;
@@ -234,8 +234,8 @@ std::unique_ptr<Listener> asio_listen(const Strand& strand, const Address& at, s
   try {
     return std::make_unique<AsioListener>(strand, at, std::move(accepted));
   } catch (const boost::system::system_error& error) {
-    throw std::system_error(error.code(), net::text(at));
+    throw std::system_error(error.code(), producer::text(at));
   }
 }
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

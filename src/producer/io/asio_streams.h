@@ -9,9 +9,9 @@
 #include <boost/system/error_code.hpp>
 #include <chrono>
 
-#include "net/io/environment.h"
+#include "producer/io/environment.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 using Strand = boost::asio::strand<boost::asio::io_context::executor_type>;
 using Socket = boost::asio::basic_stream_socket<boost::asio::ip::tcp, Strand>;
@@ -59,4 +59,4 @@ std::unique_ptr<Connecting> asio_connect(const Strand& strand, HostResolver& res
                                          std::shared_ptr<const TlsContext> tls, Millis limit, Connected done);
 std::unique_ptr<Listener> asio_listen(const Strand& strand, const Address& at, std::function<void(std::unique_ptr<Stream>)> accepted);
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

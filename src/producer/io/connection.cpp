@@ -1,11 +1,11 @@
-#include "net/io/connection.h"
+#include "producer/io/connection.h"
 
 #include <algorithm>
 #include <utility>
 
-#include "wire/frame.h"
+#include "protocol/frame.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 namespace {
 
@@ -28,11 +28,11 @@ Connection::Connection(Environment& environment, Address peer, std::unique_ptr<S
 
 void Connection::start() { read(); }
 
-void Connection::send(wire::Command head, Bytes body, RequestCallbacks request) {
+void Connection::send(protocol::Command head, Bytes body, RequestCallbacks request) {
   const std::string_view bytes = body ? std::string_view(*body) : std::string_view();
-  if (!head.response) head.version = wire::kVersion;  // [PR-8]
+  if (!head.response) head.version = protocol::kVersion;  // [PR-8]
   if (callbacks_.signer && !head.response) callbacks_.signer->sign(head, bytes);
-  send({wire::encode_head(head, bytes.size()), head.opaque, head.oneway}, std::move(body), std::move(request));
+  send({protocol::encode_head(head, bytes.size()), head.opaque, head.oneway}, std::move(body), std::move(request));
 }
 
 void Connection::send(Head head, Bytes body, RequestCallbacks request) {
@@ -48,7 +48,7 @@ void Connection::send(Head head, Bytes body, RequestCallbacks request) {
   enqueue(std::move(outgoing));
 }
 
-void Connection::answer(const wire::Command& answer) {
+void Connection::answer(const protocol::Command& answer) {
   if (check_unread_answers()) send(answer, nullptr, {});
 }
 
@@ -159,7 +159,7 @@ void Connection::on_read(std::optional<IoError> error, std::size_t size) {
   for (;;) {
     auto next = decoder_.next(callbacks_.is_producer ? &answer_fields_ : nullptr);
     if (!next) {
-      close_reason_ = wire::describe(next.error());
+      close_reason_ = protocol::describe(next.error());
       return fail(RequestError::undecodable);
     }
     if (!*next) break;
@@ -178,7 +178,7 @@ std::string Connection::reason(IoError error) const {
   return reads_ > 0 || callbacks_.encrypted ? "" : "connection closed without an answer; if the server wants TLS, set Settings::tls";
 }
 
-void Connection::dispatch(wire::Command&& command) {
+void Connection::dispatch(protocol::Command&& command) {
   if (!command.response) return callbacks_.on_request(*this, command);
   // The answer may arrive before the write reports its end: then the request counts as handed over now. Unexpected answers are dropped.
   if (!mark_written(command.opaque)) return;
@@ -258,4 +258,4 @@ std::string describe(RequestError error, const Connection& connection) {
   }
 }
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

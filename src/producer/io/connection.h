@@ -7,12 +7,12 @@
 #include <memory>
 #include <unordered_map>
 
-#include "net/io/environment.h"
-#include "net/secure/signer.h"
-#include "wire/command.h"
-#include "wire/decoder.h"
+#include "producer/io/environment.h"
+#include "producer/secure/signer.h"
+#include "protocol/command.h"
+#include "protocol/decoder.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 /// Why a request got no answer.
 enum class RequestError : std::uint8_t {
@@ -21,7 +21,7 @@ enum class RequestError : std::uint8_t {
   undecodable,  ///< the server sent an invalid frame
 };
 
-using ResponseOrError = std::variant<wire::Command, RequestError>;
+using ResponseOrError = std::variant<protocol::Command, RequestError>;
 
 /// The callbacks of a request. None is called after cancel(). `written` and `done` are called at most once, in this order. For a oneway
 /// request, only one of them is called: `written` on success, `done` on failure. Each may be empty. Without `done`, none is called.
@@ -36,7 +36,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   /// The owner's callbacks, and what the owner's connections have in common.
   struct Callbacks {
     std::function<void(Connection&)> on_close;                          ///< called once, after the last done()
-    std::function<void(Connection&, const wire::Command&)> on_request;  ///< the server sent a request
+    std::function<void(Connection&, const protocol::Command&)> on_request;  ///< the server sent a request
     const Signer* signer = nullptr;                                     ///< signs the requests; null: they stay unsigned
     bool encrypted = false;
     bool is_producer = false;  ///< commands arrive without extension fields; see answer_fields()
@@ -48,16 +48,16 @@ class Connection : public std::enable_shared_from_this<Connection> {
   void start();
   /// The encoded frame of a request, without its body.
   struct Head {
-    wire::Result<std::string> bytes;
+    protocol::Result<std::string> bytes;
     std::int32_t opaque = 0;
     bool oneway = false;
   };
   /// Sends a request. Its opaque must differ from those of all pending requests. If the connection is closed, the request
   /// fails with RequestError::closed. If encoding the head failed, the request fails with RequestError::send_failed. `body` may be null.
   void send(Head head, Bytes body, RequestCallbacks request);
-  void send(wire::Command head, Bytes body, RequestCallbacks request);
+  void send(protocol::Command head, Bytes body, RequestCallbacks request);
   /// Answers a request of the server. A peer that keeps sending requests without reading the answers is disconnected.
-  void answer(const wire::Command& answer);
+  void answer(const protocol::Command& answer);
   /// Sends bytes unchanged: an answer of a test server. Disconnects the peer in the same case as answer().
   void send_bytes(Bytes bytes);
   /// Cancels a request. Its answer will be dropped; if the request is still in the queue, it is not sent.
@@ -80,7 +80,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   const std::string& close_reason() const { return close_reason_; }
   std::size_t pending() const { return pending_.size(); }
   /// The fields of the answer that done() is getting.
-  wire::AnswerFields& answer_fields() { return answer_fields_; }
+  protocol::AnswerFields& answer_fields() { return answer_fields_; }
   /// How many times data has arrived.
   std::uint64_t reads() const { return reads_; }
   /// How many whole answers have arrived, and when the last one did. Single bytes do not show that a connection is of use [PR-7].
@@ -117,7 +117,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   void read();
   void on_read(std::optional<IoError> error, std::size_t size);
   std::string reason(IoError error) const;
-  void dispatch(wire::Command&& command);
+  void dispatch(protocol::Command&& command);
   void write();
   void on_write(std::optional<IoError> error);
   void watch_progress();
@@ -129,8 +129,8 @@ class Connection : public std::enable_shared_from_this<Connection> {
   Address peer_;
   std::unique_ptr<Stream> stream_;
   Callbacks callbacks_;
-  wire::Decoder decoder_;
-  wire::AnswerFields answer_fields_;
+  protocol::Decoder decoder_;
+  protocol::AnswerFields answer_fields_;
   std::unordered_map<std::int32_t, Pending> pending_;
   std::deque<Outgoing> queued_;      ///< for the next writes
   std::size_t untracked_ = 0;        ///< number of queued entries without done() …
@@ -151,4 +151,4 @@ class Connection : public std::enable_shared_from_this<Connection> {
 /// Describes for error messages why a request got no answer.
 std::string describe(RequestError error, const Connection& connection);
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

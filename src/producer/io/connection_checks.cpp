@@ -1,8 +1,8 @@
-#include "net/io/connection_checks.h"
+#include "producer/io/connection_checks.h"
 
 #include <utility>
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 namespace {
 
@@ -25,11 +25,11 @@ struct ConnectionChecks::Check {
 };
 
 ConnectionChecks::ConnectionChecks(Environment& environment, Connections& connections, const Signer& signer,
-                                   const wire::Heartbeat& heartbeat)
+                                   const protocol::Heartbeat& heartbeat)
     : environment_(&environment),
       connections_(&connections),
       signer_(&signer),
-      heartbeat_(wire::to_command(heartbeat)),
+      heartbeat_(protocol::to_command(heartbeat)),
       heartbeat_body_(std::make_shared<const std::string>(std::exchange(heartbeat_.body, {}))) {}
 
 ConnectionChecks::~ConnectionChecks() = default;
@@ -91,9 +91,9 @@ void ConnectionChecks::ask_on_second_connection(Check& check) {
     const auto* opened = std::get_if<OpenConnection>(&result);
     if (opened == nullptr) return;
     ask(*opened->connection, {.done = [this, &check](const ResponseOrError& reply) {
-      if (std::holds_alternative<wire::Command>(reply)) check.answered_at = environment_->now();
+      if (std::holds_alternative<protocol::Command>(reply)) check.answered_at = environment_->now();
     }});
   });
 }
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

@@ -4,17 +4,17 @@
 #include <map>
 #include <memory>
 
-#include "net/io/connections.h"
-#include "wire/requests.h"
+#include "producer/io/connections.h"
+#include "protocol/requests.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 /// A slow broker answers a heartbeat. A paused one answers on no connection, but will answer the pending requests later. So a connection
 /// is given up only if it stays silent while the broker answers on a second one.
 class ConnectionChecks {
  public:
   /// The referenced objects must outlive this one.
-  ConnectionChecks(Environment& environment, Connections& connections, const Signer& signer, const wire::Heartbeat& heartbeat);
+  ConnectionChecks(Environment& environment, Connections& connections, const Signer& signer, const protocol::Heartbeat& heartbeat);
   ~ConnectionChecks();
 
   /// Reports that a request has waited in vain since `since`. Starts a check, unless the connection has brought an answer meanwhile.
@@ -37,9 +37,9 @@ class ConnectionChecks {
   Environment* environment_;
   Connections* connections_;
   const Signer* signer_;
-  wire::Command heartbeat_;
+  protocol::Command heartbeat_;
   Bytes heartbeat_body_;
   std::map<const Connection*, std::unique_ptr<Check>> checks_;
 };
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

@@ -1,12 +1,12 @@
-#include "net/io/connections.h"
+#include "producer/io/connections.h"
 
 #include <algorithm>
 #include <functional>
 #include <limits>
 
-#include "wire/codes.h"
+#include "protocol/codes.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 Connections::Connections(Environment& environment, Limits limits, const Signer* signer)
     : environment_(&environment), limits_(limits), signer_(signer) {}
@@ -34,7 +34,7 @@ std::shared_ptr<Connection> Connections::find(const Address& to) const {
 void Connections::connected(const Address& to, std::variant<IoError, std::unique_ptr<Stream>> result) {
   const auto node = connecting_.extract(to);
   const IoError* error = std::get_if<IoError>(&result);
-  if (log_) log_((error ? net::text(*error) : "connected") + (": " + net::text(to)));
+  if (log_) log_((error ? producer::text(*error) : "connected") + (": " + producer::text(to)));
   if (error) {
     for (const auto& waiter : node.mapped().waiters) waiter(*error);
     return;
@@ -93,11 +93,11 @@ std::size_t Connections::pending() const {
 }
 
 /// [PR-10] Servers also send requests meant for transactional producers and for consumers. Answer: not supported.
-void Connections::on_request(Connection& connection, const wire::Command& request) {
+void Connections::on_request(Connection& connection, const protocol::Command& request) {
   if (request.oneway) return;
-  wire::Command answer;
+  protocol::Command answer;
   answer.form = request.form;
-  answer.code = wire::to_int(wire::ResponseCode::request_code_not_supported);
+  answer.code = protocol::to_int(protocol::ResponseCode::request_code_not_supported);
   answer.opaque = request.opaque;
   answer.response = true;
   answer.remark = "this producer does not support requests from servers";
@@ -106,10 +106,10 @@ void Connections::on_request(Connection& connection, const wire::Command& reques
 
 void Connections::on_close(Connection& connection) {
   if (log_)
-    log_("disconnected: " + net::text(connection.peer()) + (connection.close_reason().empty() ? "" : ": " + connection.close_reason()));
+    log_("disconnected: " + producer::text(connection.peer()) + (connection.close_reason().empty() ? "" : ": " + connection.close_reason()));
   const auto found = open_.find(connection.peer());
   if (found != open_.end() && found->second.get() == &connection) open_.erase(found);
   std::erase_if(retired_, [&](const auto& retired) { return retired.get() == &connection; });
 }
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

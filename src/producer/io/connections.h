@@ -5,10 +5,10 @@
 #include <memory>
 #include <vector>
 
-#include "net/io/connection.h"
-#include "net/io/log.h"
+#include "producer/io/connection.h"
+#include "producer/io/log.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 /// An open connection. `fresh`: it was opened for this caller, not used before.
 struct OpenConnection {
@@ -59,7 +59,7 @@ class Connections {
   };
 
   void connected(const Address& to, std::variant<IoError, std::unique_ptr<Stream>> result);
-  void on_request(Connection& connection, const wire::Command& request);
+  void on_request(Connection& connection, const protocol::Command& request);
   void on_close(Connection& connection);
 
   Environment* environment_;
@@ -73,4 +73,4 @@ class Connections {
   Log log_;
 };
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

@@ -14,10 +14,10 @@
 #include <variant>
 #include <vector>
 
-#include "../../core/rule/types.h"
+#include "../../core/strict/types.h"
 #include "address.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 using core::Millis;
 
@@ -109,4 +109,4 @@ class Environment {
   virtual std::unique_ptr<Listener> listen(const Address& at, std::function<void(std::unique_ptr<Stream>)> accepted) = 0;
 };
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

@@ -1,10 +1,10 @@
-#include "net/io/forks.h"
+#include "producer/io/forks.h"
 
 #include <pthread.h>
 
 #include <atomic>
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 namespace {
 
@@ -17,4 +17,4 @@ unsigned forks() {
   return forks_so_far;
 }
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

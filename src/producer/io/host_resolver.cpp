@@ -1,4 +1,4 @@
-#include "net/io/host_resolver.h"
+#include "producer/io/host_resolver.h"
 
 #include <algorithm>
 #include <boost/asio/ip/tcp.hpp>
@@ -13,7 +13,7 @@
 #include <thread>
 #include <utility>
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 namespace asio = boost::asio;
 
@@ -158,4 +158,4 @@ ResolveResult HostResolver::system_resolve(const std::string& host) {
   return addresses;
 }
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

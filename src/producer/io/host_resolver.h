@@ -9,9 +9,9 @@
 #include <variant>
 #include <vector>
 
-#include "net/io/asio_streams.h"
+#include "producer/io/asio_streams.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 /// The addresses of a host, at least one, or an error: `not_resolved`, or `failed` if this machine lacks a resource.
 using ResolveResult = std::variant<IoError, std::vector<boost::asio::ip::address>>;
@@ -57,4 +57,4 @@ class HostResolver {
   std::map<std::string, Rotation> rotations_;
 };
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

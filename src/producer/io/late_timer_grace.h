@@ -3,9 +3,9 @@
 
 #include <optional>
 
-#include "net/io/connection.h"
+#include "producer/io/connection.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 /// If the producer's thread was blocked for a while, its timers run before it reads the answers that have arrived in the meantime. Without
 /// this class, these answers would count as missing. [PR-26]
@@ -40,4 +40,4 @@ class LateTimerGrace {
   std::uint64_t reads_ = 0;  ///< how many times data had arrived at the last call
 };
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

@@ -4,9 +4,9 @@
 #include <functional>
 #include <string>
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 /// Gets lines for people. May be empty.
 using Log = std::function<void(const std::string& line)>;
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

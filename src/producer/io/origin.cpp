@@ -1,4 +1,4 @@
-#include "net/io/origin.h"
+#include "producer/io/origin.h"
 
 #include <ifaddrs.h>
 #include <netinet/in.h>
@@ -7,7 +7,7 @@
 #include <cstring>
 #include <memory>
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 namespace {
 
@@ -28,6 +28,6 @@ std::vector<std::uint8_t> local_address() {
 
 }  // namespace
 
-wire::ClientOrigin local_origin(std::uint32_t instance) { return {local_address(), getpid(), instance}; }
+protocol::ClientOrigin local_origin(std::uint32_t instance) { return {local_address(), getpid(), instance}; }
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

@@ -1,8 +1,8 @@
-#include "net/routes/brokers.h"
+#include "producer/routes/brokers.h"
 
 #include <algorithm>
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 namespace {
 
@@ -75,4 +75,4 @@ std::set<Address> Brokers::masters() const {
   return addresses;
 }
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "core/event.h"
-#include "net/io/address.h"
+#include "producer/io/address.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 class Brokers {
  public:
@@ -47,4 +47,4 @@ class Brokers {
   std::map<std::string, std::string> address_map_;
 };
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

@@ -1,17 +1,17 @@
-#include "net/routes/name_servers.h"
+#include "producer/routes/name_servers.h"
 
 #include <algorithm>
 #include <map>
 #include <utility>
 
-#include "json/printable.h"
-#include "net/io/late_timer_grace.h"
-#include "wire/codes.h"
+#include "protocol/json/printable.h"
+#include "producer/io/late_timer_grace.h"
+#include "protocol/codes.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 struct NameServers::Query {
-  wire::Command request;
+  protocol::Command request;
   Classifier classify;
   std::function<void(NameServerResult)> done;
   std::vector<Address> remaining;          ///< servers still to ask; the next one is last
@@ -34,12 +34,12 @@ struct NameServers::Query {
   bool fresh = false;                            ///< whether the connection was opened for this query
   Millis queued_at = 0;                          ///< when the request was handed to the connection
   std::string errors;                            ///< what was wrong with each server so far
-  std::optional<wire::Command> fallback_answer;  ///< an answer of a server that knows no queue of the topic …
+  std::optional<protocol::Command> fallback_answer;  ///< an answer of a server that knows no queue of the topic …
   Address fallback_server;                       ///< … and the address of that server
   bool may_skip_retries = false;                 ///< that answer does no harm, so silent servers are not asked again
-  std::optional<wire::Command> invalid_answer;   ///< the last invalid answer
+  std::optional<protocol::Command> invalid_answer;   ///< the last invalid answer
 
-  void add_error(const std::string& what) { errors += (errors.empty() ? "" : "; ") + net::text(server) + ": " + in_brief(what); }
+  void add_error(const std::string& what) { errors += (errors.empty() ? "" : "; ") + producer::text(server) + ": " + in_brief(what); }
   /// Asks the same server again, over a new connection. This happens at most once per query.
   void reconnect_once() {
     if (!std::exchange(has_reconnected, true)) remaining.push_back(server);
@@ -106,7 +106,7 @@ auto NameServers::guarded(Query& query, F callback) {
   };
 }
 
-void NameServers::ask(wire::Command request, Classifier classify, std::function<void(NameServerResult)> done) {
+void NameServers::ask(protocol::Command request, Classifier classify, std::function<void(NameServerResult)> done) {
   if (list_.empty() || stopped_) return environment_->post([done = std::move(done)] { done(NameServerError::no_name_server); });
   Query& query = *queries_.emplace_back(std::make_shared<Query>());
   query.request = std::move(request);
@@ -167,7 +167,7 @@ void NameServers::ask_next(Query& query) {
   start_timeout(query);
   connections_->get(query.server, guarded(query, [this](Query& current, const ConnectionOrError& result) {
                       if (const IoError* error = std::get_if<IoError>(&result)) {
-                        current.add_error(net::text(*error));
+                        current.add_error(producer::text(*error));
                         return finish_try(current, name_server_error(*error));
                       }
                       // Connecting may have shown that the host has several addresses.
@@ -182,7 +182,7 @@ void NameServers::send(Query& query, const std::shared_ptr<Connection>& connecti
   query.queued_at = environment_->now();
   query.request.opaque = connections_->next_opaque();
   connection->send(query.request, nullptr, {{}, guarded(query, [this](Query& current, ResponseOrError reply) {
-                                              if (auto* command = std::get_if<wire::Command>(&reply))
+                                              if (auto* command = std::get_if<protocol::Command>(&reply))
                                                 return on_answer(current, std::move(*command));
                                               on_request_error(current, std::get<RequestError>(reply));
                                             })});
@@ -211,8 +211,8 @@ void NameServers::on_request_error(Query& query, RequestError reason) {
   finish_try(query, NameServerError::bad_answer);
 }
 
-void NameServers::on_answer(Query& query, wire::Command answer) {
-  if (answer.code == wire::to_int(wire::ResponseCode::go_away)) {
+void NameServers::on_answer(Query& query, protocol::Command answer) {
+  if (answer.code == protocol::to_int(protocol::ResponseCode::go_away)) {
     query.connection->retire();
     query.reconnect_once();
   }
@@ -220,7 +220,7 @@ void NameServers::on_answer(Query& query, wire::Command answer) {
 }
 
 /// Returns whether the answer is good. Other answers are kept in case no server gives a good one.
-bool NameServers::accept(Query& query, const wire::Command& answer) {
+bool NameServers::accept(Query& query, const protocol::Command& answer) {
   const Classification classification = query.classify(answer);
   if (classification.kind == RouteAnswer::invalid) {
     query.add_error(classification.error);
@@ -263,7 +263,7 @@ void NameServers::ask_other_address(Query& query) {
 }
 
 void NameServers::finish_try(Query& query, NameServerResult answer) {
-  const wire::Command* command = std::get_if<wire::Command>(&answer);
+  const protocol::Command* command = std::get_if<protocol::Command>(&answer);
   if (!command && query.connection) query.connection->cancel(query.request.opaque);
   query.connection.reset();
   ++query.generation;
@@ -292,4 +292,4 @@ void NameServers::set_current(const Address& server, std::size_t offset) {
   if (found != list_.end()) current_ = (static_cast<std::size_t>(found - list_.begin()) + offset) % list_.size();
 }
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

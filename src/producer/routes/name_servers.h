@@ -9,9 +9,9 @@
 #include <string_view>
 #include <vector>
 
-#include "net/io/connections.h"
+#include "producer/io/connections.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 /// Why no name server answered.
 enum class NameServerError : std::uint8_t {
@@ -27,7 +27,7 @@ struct NameServerStatus {
   std::string_view errors;  ///< see NameServers::errors()
 };
 
-using NameServerResult = std::variant<wire::Command, NameServerError>;
+using NameServerResult = std::variant<protocol::Command, NameServerError>;
 
 /// What a name server's answer says about a topic. Unless the answer is good, another server may know more.
 enum class RouteAnswer : std::uint8_t {
@@ -49,11 +49,11 @@ class NameServers {
     RouteAnswer kind = RouteAnswer::good;
     std::string error;  ///< why the answer is invalid
   };
-  using Classifier = std::function<Classification(const wire::Command&)>;
+  using Classifier = std::function<Classification(const protocol::Command&)>;
 
   /// Asks one server after the other until one gives a good answer. All of this takes at most `limit` ms. If no answer is good, `done`
   /// gets one without queues, or else the first valid one, or else the last invalid one. `done` is called once, never from within ask().
-  void ask(wire::Command request, Classifier classify, std::function<void(NameServerResult)> done);
+  void ask(protocol::Command request, Classifier classify, std::function<void(NameServerResult)> done);
   /// [PR-12] A send with a timeout of `send_timeout` ms needs a route. During that time, each server first gets a tenth of it.
   void shorten_timeouts(Millis send_timeout);
   /// Replaces the list at once, also for queries in progress. Closes the connections to the servers that are no longer in it.
@@ -77,14 +77,14 @@ class NameServers {
   void start_timeout(Query& query);
   void ask_next(Query& query);
   void send(Query& query, const std::shared_ptr<Connection>& connection);
-  void on_answer(Query& query, wire::Command answer);
+  void on_answer(Query& query, protocol::Command answer);
   void set_timer(Query& query, Millis delay);
   void on_timeout(Query& query);
   void on_request_error(Query& query, RequestError reason);
   void rotate_addresses(const std::string& host);
   void return_to_timed_out_address(Query& query);
   void ask_other_address(Query& query);
-  static bool accept(Query& query, const wire::Command& answer);
+  static bool accept(Query& query, const protocol::Command& answer);
   void finish_try(Query& query, NameServerResult answer);
   void set_current(const Address& server, std::size_t offset);
   /// Wraps a callback. It is ignored once the query no longer waits for its current server.
@@ -105,4 +105,4 @@ class NameServers {
   bool stopped_ = false;
 };
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

@@ -1,17 +1,17 @@
-#include "net/routes/routes.h"
+#include "producer/routes/routes.h"
 
 #include <algorithm>
 #include <boost/algorithm/string/join.hpp>
 #include <set>
 #include <utility>
 
-#include "core/world/queue_list.h"
-#include "core/world/strict_routes.h"
-#include "net/sends/outcome.h"
-#include "wire/answers.h"
-#include "wire/requests.h"
+#include "core/routes/queue_list.h"
+#include "core/routes/strict_routes.h"
+#include "producer/sends/outcome.h"
+#include "protocol/answers.h"
+#include "protocol/requests.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 namespace {
 
@@ -46,12 +46,12 @@ bool has_empty_order(const core::RouteData& route) {
 /// answer may also be the problem of one server, and so may a route above our limits [PR-51]. `has_queues`: the topic has queues so far. A
 /// server that was just restarted may know too little about them [PR-47].
 NameServers::Classifier make_classifier(bool has_queues, const Signer& signer) {
-  return [has_queues, &signer](const wire::Command& answer) -> NameServers::Classification {
-    if (answer.code == wire::to_int(wire::ResponseCode::topic_not_exist)) return {RouteAnswer::topic_not_found, ""};
-    const auto route = wire::read_route_answer(answer);
+  return [has_queues, &signer](const protocol::Command& answer) -> NameServers::Classification {
+    if (answer.code == protocol::to_int(protocol::ResponseCode::topic_not_exist)) return {RouteAnswer::topic_not_found, ""};
+    const auto route = protocol::read_route_answer(answer);
     if (!route) {
       const std::optional<std::string> cause = signer.explain(route.error().text);  // a proxy checks the keys of look-ups [PR-67]
-      return {RouteAnswer::invalid, (cause ? *cause + "; " : "") + wire::describe(route.error())};
+      return {RouteAnswer::invalid, (cause ? *cause + "; " : "") + protocol::describe(route.error())};
     }
     if (is_usable(*route)) return {RouteAnswer::good, ""};
     return {has_queues ? RouteAnswer::would_remove_all_queues : RouteAnswer::no_queues, ""};
@@ -70,9 +70,9 @@ core::LookupFailure failure_of(NameServerError reason) {
 
 RouteResult to_route_result(const NameServerResult& answer) {
   if (const NameServerError* reason = std::get_if<NameServerError>(&answer)) return failure_of(*reason);
-  auto route = wire::read_route_answer(std::get<wire::Command>(answer));
+  auto route = protocol::read_route_answer(std::get<protocol::Command>(answer));
   if (route) return std::move(*route);
-  const bool unknown = route.error().code == wire::to_int(wire::ResponseCode::topic_not_exist);
+  const bool unknown = route.error().code == protocol::to_int(protocol::ResponseCode::topic_not_exist);
   return unknown ? core::LookupFailure::unknown_topic : core::LookupFailure::bad_answer;
 }
 
@@ -193,7 +193,7 @@ void Routes::ask(const std::string& topic, TopicState& entry) {
   entry.next.reset();
   const bool was_doubted = std::exchange(entry.is_doubted, false);
   if (was_doubted && entry.was_in_vain) name_servers_->move_on();  // [PR-65]
-  name_servers_->ask(wire::to_command(wire::RouteRequest{topic}), make_classifier(has_queues(topic), *signer_),
+  name_servers_->ask(protocol::to_command(protocol::RouteRequest{topic}), make_classifier(has_queues(topic), *signer_),
                      [this, topic, was_doubted](const NameServerResult& answer) { on_answer(topic, answer, was_doubted); });
 }
 
@@ -201,7 +201,7 @@ void Routes::on_answer(const std::string& topic, const NameServerResult& answer,
   RouteResult found = to_route_result(answer);
   TopicState& entry = topics_[topic];
   entry.in_flight = false;
-  const auto* command = std::get_if<wire::Command>(&answer);
+  const auto* command = std::get_if<protocol::Command>(&answer);
   const std::size_t before = std::exchange(entry.fingerprint, command ? std::hash<std::string>()(command->body) : 0);
   entry.was_in_vain = was_doubted && command && entry.fingerprint == before;
   const bool is_applied = apply(topic, entry, found);
@@ -271,4 +271,4 @@ void Routes::schedule(const std::string& topic, TopicState& entry, Millis delay)
   if (!stopped_) entry.next = environment_->after(delay, [this, topic] { ask(topic, topics_[topic]); });
 }
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

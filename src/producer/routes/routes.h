@@ -10,11 +10,11 @@
 #include <vector>
 
 #include "core/event.h"
-#include "net/routes/brokers.h"
-#include "net/routes/name_servers.h"
-#include "net/rule.h"
+#include "producer/routes/brokers.h"
+#include "producer/routes/name_servers.h"
+#include "producer/rule_runner.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 /// The result of a look-up.
 using RouteResult = std::variant<core::RouteData, core::LookupFailure>;
@@ -139,4 +139,4 @@ class Routes {
   Log log_;
 };
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

@@ -2,9 +2,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "net/routes/routes.h"
+#include "producer/routes/routes.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 void Routes::look_up_template(const std::string& topic, RouteCallback done) {
   topics_[topic].is_template = true;
@@ -44,4 +44,4 @@ void Routes::drop_template(const std::string& topic) {
   if (!is_used) brokers_->update(topic, {});
 }
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

@@ -3,7 +3,7 @@
 
 #include <string>
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 /// The secret key signs every request, and is never sent. Neither the secret key nor the security token appears in an error or a trace.
 struct Credentials {
@@ -12,4 +12,4 @@ struct Credentials {
   std::string security_token{};  ///< only for temporary accounts; empty: none
 };
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

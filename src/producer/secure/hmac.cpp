@@ -5,9 +5,9 @@
 #include <array>
 #include <new>
 
-#include "net/secure/openssl.h"
+#include "producer/secure/openssl.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 namespace {
 
@@ -28,4 +28,4 @@ std::string hmac_sha1(std::string_view key, std::string_view text) {
   return {reinterpret_cast<const char*>(encoded.data()), static_cast<std::size_t>(length)};
 }
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

@@ -7,10 +7,10 @@
 #include <string>
 #include <string_view>
 
-#include "net/io/environment.h"
-#include "net/secure/tls.h"
+#include "producer/io/environment.h"
+#include "producer/secure/tls.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 /// Returns the HMAC-SHA1 of `text` in Base64.
 std::string hmac_sha1(std::string_view key, std::string_view text);
@@ -18,4 +18,4 @@ std::string hmac_sha1(std::string_view key, std::string_view text);
 /// Loads the certificates and the key. Throws SettingsError for the first invalid file. Returns null if `tls` is absent.
 std::shared_ptr<const TlsContext> load_tls(const std::optional<Tls>& tls);
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

@@ -1,19 +1,19 @@
-#include "net/secure/signer.h"
+#include "producer/secure/signer.h"
 
 #include <boost/algorithm/string/replace.hpp>
 
-#include "net/secure/openssl.h"
-#include "wire/signature.h"
+#include "producer/secure/openssl.h"
+#include "protocol/signature.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
-void Signer::sign(wire::Command& request, std::string_view body) const {
+void Signer::sign(protocol::Command& request, std::string_view body) const {
   if (!credentials_) return;
-  request.ext.insert_or_assign(std::string(wire::access::kAccessKey), credentials_->access_key);
+  request.ext.insert_or_assign(std::string(protocol::access::kAccessKey), credentials_->access_key);
   if (!credentials_->security_token.empty())
-    request.ext.insert_or_assign(std::string(wire::access::kSecurityToken), credentials_->security_token);
-  request.ext.insert_or_assign(std::string(wire::access::kSignature),
-                               hmac_sha1(credentials_->secret_key, wire::signed_bytes(request.ext, body)));
+    request.ext.insert_or_assign(std::string(protocol::access::kSecurityToken), credentials_->security_token);
+  request.ext.insert_or_assign(std::string(protocol::access::kSignature),
+                               hmac_sha1(credentials_->secret_key, protocol::signed_bytes(request.ext, body)));
 }
 
 void Signer::redact_token(std::string& remark) const {
@@ -34,4 +34,4 @@ std::optional<std::string> Signer::explain(std::string_view remark) const {
   return std::nullopt;
 }
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

@@ -4,10 +4,10 @@
 #include <optional>
 #include <string_view>
 
-#include "net/secure/credentials.h"
-#include "wire/command.h"
+#include "producer/secure/credentials.h"
+#include "protocol/command.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 /// Leaves requests unsigned if there are no credentials. [PR-32]
 class Signer {
@@ -15,7 +15,7 @@ class Signer {
   explicit Signer(std::optional<Credentials> credentials) : credentials_(std::move(credentials)) {}
 
   /// Adds the fields `AccessKey`, `SecurityToken` and `Signature`. `body` is the request's body; `request.body` is ignored.
-  void sign(wire::Command& request, std::string_view body) const;
+  void sign(protocol::Command& request, std::string_view body) const;
   bool signs() const { return credentials_.has_value(); }
   /// Replaces the security token in a server's remark, because errors and log lines quote remarks. Servers never get the secret key.
   void redact_token(std::string& remark) const;
@@ -26,4 +26,4 @@ class Signer {
   std::optional<Credentials> credentials_;
 };
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

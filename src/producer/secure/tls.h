@@ -3,7 +3,7 @@
 
 #include <string>
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 /// TLS for all connections, to name servers and brokers. All files are PEM files.
 struct Tls {
@@ -15,4 +15,4 @@ struct Tls {
   std::string key_password{};      ///< empty: the key is not encrypted
 };
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

@@ -1,9 +1,9 @@
-#include "net/secure/tls_context.h"
+#include "producer/secure/tls_context.h"
 
-#include "net/secure/openssl.h"
-#include "net/settings.h"
+#include "producer/secure/openssl.h"
+#include "producer/settings.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 namespace {
 
@@ -41,4 +41,4 @@ std::shared_ptr<const TlsContext> load_tls(const std::optional<Tls>& tls) {
   return loaded;
 }
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

@@ -4,7 +4,7 @@
 #include <boost/asio/ssl/context.hpp>
 #include <string>
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 class TlsContext {
  public:
@@ -12,4 +12,4 @@ class TlsContext {
   std::string server_name;                                                           ///< see Tls
 };
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

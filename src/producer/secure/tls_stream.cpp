@@ -1,4 +1,4 @@
-#include "net/secure/tls_stream.h"
+#include "producer/secure/tls_stream.h"
 
 #include <openssl/x509v3.h>
 
@@ -7,9 +7,9 @@
 #include <boost/asio/ip/address.hpp>
 #include <boost/asio/ssl/stream.hpp>
 
-#include "net/secure/tls_context.h"
+#include "producer/secure/tls_context.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 namespace asio = boost::asio;
 namespace ssl = boost::asio::ssl;
@@ -145,4 +145,4 @@ std::unique_ptr<Connecting> start_handshake(Socket socket, const TlsContext& tls
   return std::make_unique<Handshake>(std::move(socket), tls, host, std::move(done));
 }
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

@@ -1,9 +1,9 @@
 // Replaces the other files of this folder that need OpenSSL, if CMake is called with SIDESTEP_TLS=OFF or finds no OpenSSL.
-#include "net/secure/openssl.h"
-#include "net/secure/tls_stream.h"
-#include "net/settings.h"
+#include "producer/secure/openssl.h"
+#include "producer/secure/tls_stream.h"
+#include "producer/settings.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 namespace {
 
@@ -24,4 +24,4 @@ std::shared_ptr<const TlsContext> load_tls(const std::optional<Tls>& tls) {
 
 std::unique_ptr<Connecting> start_handshake(Socket, const TlsContext&, const std::string&, Connected) { throw_no_openssl("tls"); }
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

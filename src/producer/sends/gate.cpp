@@ -1,16 +1,16 @@
-#include "net/sends/gate.h"
+#include "producer/sends/gate.h"
 
 #include <algorithm>
 #include <exception>
 #include <new>
 #include <utility>
 
-#include "json/printable.h"
-#include "net/completion.h"
-#include "net/sends/outcome.h"
-#include "net/sends/prepare.h"
+#include "protocol/json/printable.h"
+#include "producer/completion.h"
+#include "producer/sends/outcome.h"
+#include "producer/sends/prepare.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 namespace {
 
@@ -357,4 +357,4 @@ void Gate::set_isolated(std::set<std::string> brokers) {
   counters_.isolated = std::move(brokers);
 }
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

@@ -6,11 +6,11 @@
 #include <limits>
 #include <mutex>
 
-#include "net/counters.h"
-#include "net/sends/send.h"
-#include "net/settings.h"
+#include "producer/counters.h"
+#include "producer/sends/send.h"
+#include "producer/settings.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 /// [PR-61] Some async sends, and the pace at which the brokers have stored their like.
 struct Flow {
@@ -111,4 +111,4 @@ class Gate {
   Counters counters_;
 };
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

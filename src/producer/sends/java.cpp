@@ -1,10 +1,10 @@
 // What the send loop of a Java release leaves to the producer: an end for each wait, and a result that says what has happened.
 #include <algorithm>
 
-#include "core/java/send.h"
-#include "net/sends/sends.h"
+#include "core/releases/send.h"
+#include "producer/sends/sends.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 /// [PR-58] The release decides when an attempt times out. It has no limit for a look-up or a oneway attempt.
 void Sends::java_timer(Send& send) {
@@ -60,4 +60,4 @@ core::Finished Sends::real_ending(const Send& send, core::Finished finished) {
   return ends_as(Ending::client_error, core::java_error_code(last.what));
 }
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

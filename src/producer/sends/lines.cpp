@@ -2,9 +2,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "net/sends/sends.h"
+#include "producer/sends/sends.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 namespace {
 
@@ -190,4 +190,4 @@ void Sends::end_part_early(Send& part, SendError error) {
   give_up(part, std::move(error));
 }
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

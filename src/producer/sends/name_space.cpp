@@ -1,11 +1,11 @@
-#include "net/sends/name_space.h"
+#include "producer/sends/name_space.h"
 
 #include <algorithm>
 #include <string_view>
 
-#include "core/rule/validate.h"
+#include "core/strict/validate.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 namespace {
 
@@ -28,4 +28,4 @@ std::string in_namespace(const std::string& name_space, const std::string& name)
   return name.starts_with(start) ? name : start + name;
 }
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

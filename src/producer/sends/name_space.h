@@ -3,10 +3,10 @@
 
 #include <string>
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 /// Returns the name that servers know for a topic or a group: `namespace%name`. The Java client builds the same names. RocketMQ's own
 /// topics belong to no namespace. [PR-35]
 std::string in_namespace(const std::string& name_space, const std::string& name);
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

@@ -1,11 +1,11 @@
-#include "net/sends/outcome.h"
+#include "producer/sends/outcome.h"
 
 #include <algorithm>
 
-#include "core/java/send.h"
-#include "core/world/route.h"
+#include "core/releases/send.h"
+#include "core/routes/route.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 namespace {
 
@@ -33,7 +33,7 @@ const char* cause(core::LookupFailure why) {
 
 std::string asked_of(const NameServerStatus& asked) {
   std::string text;
-  for (const Address& address : asked.list) text += (text.empty() ? "; name servers: " : ", ") + net::text(address);
+  for (const Address& address : asked.list) text += (text.empty() ? "; name servers: " : ", ") + producer::text(address);
   return text;
 }
 
@@ -230,4 +230,4 @@ void settle(Send& send, const core::Finished& finished, const Routes& routes) {
   }
 }
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

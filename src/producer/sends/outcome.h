@@ -4,12 +4,12 @@
 #include <optional>
 #include <string>
 
-#include "net/io/connection.h"
-#include "net/result.h"
-#include "net/routes/routes.h"
-#include "net/sends/send.h"
+#include "producer/io/connection.h"
+#include "producer/result.h"
+#include "producer/routes/routes.h"
+#include "producer/sends/send.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 /// Translates a failed connect for the rule.
 core::What seen(IoError connecting);
@@ -32,4 +32,4 @@ std::string explain_proxy(const std::string& remark);
 /// Completes the user's result after the rule has finished the send.
 void settle(Send& send, const core::Finished& finished, const Routes& routes);
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

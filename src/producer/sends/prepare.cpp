@@ -1,18 +1,18 @@
-#include "net/sends/prepare.h"
+#include "producer/sends/prepare.h"
 
 #include <boost/algorithm/string/join.hpp>
 #include <exception>
 #include <utility>
 
-#include "net/sends/name_space.h"
-#include "net/sends/outcome.h"
-#include "net/sends/reserved.h"
-#include "wire/batch.h"
-#include "wire/compression.h"
-#include "wire/frame.h"
-#include "wire/utf8.h"
+#include "producer/sends/name_space.h"
+#include "producer/sends/outcome.h"
+#include "producer/sends/reserved.h"
+#include "protocol/batch.h"
+#include "protocol/compression.h"
+#include "protocol/frame.h"
+#include "protocol/utf8.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 namespace {
 
@@ -28,13 +28,13 @@ struct Refused {
 [[noreturn]] void refuse(std::string part, const std::string& text) { throw Refused{invalid(std::move(part), text)}; }
 
 template <class T>
-T value(wire::Result<T> result, const std::string& where) {
+T value(protocol::Result<T> result, const std::string& where) {
   if (!result) refuse(where + result.error().part, result.error().text);
   return std::move(*result);
 }
 
 void need_utf8(std::string_view text, const std::string& where, const char* member) {
-  if (!wire::is_utf8(text)) refuse(where + member, "must be valid UTF-8");
+  if (!protocol::is_utf8(text)) refuse(where + member, "must be valid UTF-8");
 }
 
 void check_options(const SendOptions& options) {
@@ -65,7 +65,7 @@ void check_words(const Message& message, const std::string& where) {
   }
 }
 
-wire::Properties own_properties(const wire::Properties& properties, const std::string& where) {
+protocol::Properties own_properties(const protocol::Properties& properties, const std::string& where) {
   for (const auto& [name, text] : properties) {
     need_utf8(name, where, "properties, a name");
     const std::string part = std::string(where).append("properties.").append(name);
@@ -76,15 +76,15 @@ wire::Properties own_properties(const wire::Properties& properties, const std::s
 }
 
 /// [PR-44]
-void add_delay(wire::Properties& properties, const Message& message, const std::string& where) {
+void add_delay(protocol::Properties& properties, const Message& message, const std::string& where) {
   const auto add = [&](const char* member, std::int64_t amount, std::string_view property) {
     if (amount < 0) refuse(where + member, "must not be negative");
     if (amount > 0) properties.emplace(property, std::to_string(amount));
     return amount > 0 ? 1 : 0;
   };
   if (message.delay_level < 0) refuse(where + "delay_level", "must be 0 (no delay) or a level from 1 on");
-  const int set = add("delay_level", message.delay_level, wire::property::kDelay) + add("delay", message.delay, wire::property::kDelayMs) +
-                  add("deliver_at", message.deliver_at, wire::property::kDeliverAt);
+  const int set = add("delay_level", message.delay_level, protocol::property::kDelay) + add("delay", message.delay, protocol::property::kDelayMs) +
+                  add("deliver_at", message.deliver_at, protocol::property::kDeliverAt);
   if (set > 1) refuse(where + "delay", "set only one of delay_level, delay and deliver_at");
 }
 
@@ -93,19 +93,19 @@ std::string_view wait_text(const Message& message) { return message.wait_stored 
 std::string properties_of(const Message& message, std::string_view id, std::string_view key, const std::string& where) {
   check_topic(message.topic, where);
   check_words(message, where);
-  wire::Properties all = own_properties(message.properties, where);
-  if (!message.keys.empty()) all.emplace(wire::property::kKeys, boost::algorithm::join(message.keys, " "));
-  if (!message.tags.empty()) all.emplace(wire::property::kTags, message.tags);
+  protocol::Properties all = own_properties(message.properties, where);
+  if (!message.keys.empty()) all.emplace(protocol::property::kKeys, boost::algorithm::join(message.keys, " "));
+  if (!message.tags.empty()) all.emplace(protocol::property::kTags, message.tags);
   add_delay(all, message, where);
   if (!key.empty()) {
     need_utf8(key, "", "selector, the key");
-    if (!all.emplace(wire::property::kShardingKey, key).second)
-      refuse(where + "properties." + std::string(wire::property::kShardingKey), "is set by by_key(); leave it out");
+    if (!all.emplace(protocol::property::kShardingKey, key).second)
+      refuse(where + "properties." + std::string(protocol::property::kShardingKey), "is set by by_key(); leave it out");
   }
-  std::string text = all.empty() ? std::string() : value(wire::write_properties(all), where);
+  std::string text = all.empty() ? std::string() : value(protocol::write_properties(all), where);
   text.reserve(text.size() + id.size() + sizeof "UNIQ_KEY  WAIT false ");
-  wire::append_property(text, wire::property::kUniqueKey, id);
-  wire::append_property(text, wire::property::kWait, wait_text(message));
+  protocol::append_property(text, protocol::property::kUniqueKey, id);
+  protocol::append_property(text, protocol::property::kWait, wait_text(message));
   if (text.size() > kMostProperties)
     refuse(where + "properties", "take " + std::to_string(text.size()) + " bytes with names, keys and tags, but brokers accept at most " +
                                      std::to_string(kMostProperties));
@@ -122,8 +122,8 @@ std::string_view sharding_key(const Send& send) {
 /// message id. A proxy looks for the key in the request [PR-67].
 std::string batch_properties(const Message& first, std::string_view key) {
   std::string text;
-  wire::append_property(text, wire::property::kWait, wait_text(first));
-  if (!key.empty()) wire::append_property(text, wire::property::kShardingKey, key);
+  protocol::append_property(text, protocol::property::kWait, wait_text(first));
+  if (!key.empty()) protocol::append_property(text, protocol::property::kShardingKey, key);
   return text;
 }
 
@@ -149,10 +149,10 @@ void compress(Send& send, const Settings& settings) {
   const std::string& body = send.messages.front().body;
   const auto size = static_cast<std::int64_t>(body.size());
   if (size <= settings.compress_above || size > settings.max_message_size) return;  // validation refuses larger messages later
-  auto compressed = wire::compress(body, settings.compression_level);
+  auto compressed = protocol::compress(body, settings.compression_level);
   if (!compressed || compressed->size() >= body.size()) return;  // a larger result might exceed the broker's limit
   send.body = std::move(*compressed);
-  send.fields.sys_flag |= wire::kZlibBody;
+  send.fields.sys_flag |= protocol::kZlibBody;
 }
 
 std::optional<SendError> ask_hook(const Settings& settings, std::span<const Message> messages) {
@@ -198,28 +198,28 @@ void Preparer::prepare_one(Send& send, Millis now) {
 /// A batch is not compressed, because brokers split it without decompressing.
 void Preparer::prepare_batch(Send& send, Millis now) {
   check_batch(send.messages);
-  std::vector<wire::BatchMessage> parts;
+  std::vector<protocol::BatchMessage> parts;
   for (Message& message : send.messages) {
     const std::string& id = next_id(now);
     const std::string where = "messages[" + std::to_string(parts.size()) + "].";
     send.result.message_id += (parts.empty() ? "" : ",") + id;
     parts.push_back({message.flag, std::move(message.body), properties_of(message, id, sharding_key(send), where)});
   }
-  send.body = value(wire::write_batch(parts), "");
+  send.body = value(protocol::write_batch(parts), "");
   send.fields.properties = batch_properties(send.messages.front(), sharding_key(send));
   send.facts.body_size = std::ssize(send.body);
 }
 
 /// Within one ms, ids differ only in their last four digits.
 const std::string& Preparer::next_id(Millis now) {
-  if (id_.empty() || now != id_time_) id_ = value(wire::message_id(origin_, now, 0), "");
+  if (id_.empty() || now != id_time_) id_ = value(protocol::message_id(origin_, now, 0), "");
   id_time_ = now;
   const unsigned counter = counter_++;
   for (std::size_t i = 0; i < 4; ++i) id_[id_.size() - 1 - i] = "0123456789ABCDEF"[(counter >> (4 * i)) & 15U];
   return id_;
 }
 
-std::size_t size_in_batch(const Send& send) { return wire::kBatchOverhead + send.body.size() + send.fields.properties.size(); }
+std::size_t size_in_batch(const Send& send) { return protocol::kBatchOverhead + send.body.size() + send.fields.properties.size(); }
 
 bool may_suit_batch(const Send& send) {
   if (send.mode != core::Mode::async || send.as_batch || send.fields.sys_flag != 0) return false;
@@ -241,7 +241,7 @@ SharedSend join(std::vector<SharedSend> parts, std::size_t bytes) {
   batch->body.reserve(bytes);
   std::string_view key = sharding_key(first);
   for (const SharedSend& part : parts) {
-    wire::append_to_batch(batch->body, part->fields.flag, std::exchange(part->body, {}), part->fields.properties);
+    protocol::append_to_batch(batch->body, part->fields.flag, std::exchange(part->body, {}), part->fields.properties);
     if (!key.empty() && key != sharding_key(*part)) key = {};
   }
   batch->fields = {.born = first.fields.born, .properties = batch_properties(first.messages.front(), key)};
@@ -249,9 +249,9 @@ SharedSend join(std::vector<SharedSend> parts, std::size_t bytes) {
   return batch;
 }
 
-wire::Result<std::string> Preparer::head(const Send& send, const std::string& broker, std::int32_t queue, std::int32_t opaque) {
-  const auto request = [&](const wire::SendFields& own) {
-    wire::Command command = wire::to_command(wire::SendRequest{.group = settings_->group,
+protocol::Result<std::string> Preparer::head(const Send& send, const std::string& broker, std::int32_t queue, std::int32_t opaque) {
+  const auto request = [&](const protocol::SendFields& own) {
+    protocol::Command command = protocol::to_command(protocol::SendRequest{.group = settings_->group,
                                                                .topic = send.topic(),
                                                                .default_topic = core::kTemplateTopic,
                                                                .default_queue_nums = settings_->default_queue_nums,
@@ -262,21 +262,21 @@ wire::Result<std::string> Preparer::head(const Send& send, const std::string& br
                                                                .properties = own.properties,
                                                                .batch = send.as_batch,
                                                                .broker_name = broker});
-    command.language = wire::Language::cpp;
-    command.version = wire::kVersion;  // [PR-8]
+    command.language = protocol::Language::cpp;
+    command.version = protocol::kVersion;  // [PR-8]
     command.opaque = opaque;
     command.oneway = send.mode == core::Mode::oneway;
     return command;
   };
   if (signer_->signs()) {  // the signature covers all fields, and comes before them
-    wire::Command command = request(send.fields);
+    protocol::Command command = request(send.fields);
     signer_->sign(command, send.body);
-    return wire::encode_head(command, send.body.size());
+    return protocol::encode_head(command, send.body.size());
   }
   const std::tuple key(queue, send.as_batch, send.mode == core::Mode::oneway, std::string_view(broker), std::string_view(send.topic()));
   auto known = heads_.find(key);
   if (known == heads_.end()) {
-    auto prepared = wire::SendHead::prepare(request({}));
+    auto prepared = protocol::SendHead::prepare(request({}));
     if (!prepared) return prepared.error();
     if (heads_.size() >= kMostHeads) heads_.clear();
     known = heads_.emplace(Heads::key_type(key), std::move(*prepared)).first;
@@ -284,4 +284,4 @@ wire::Result<std::string> Preparer::head(const Send& send, const std::string& br
   return known->second.encode(send.fields, opaque, send.body.size());
 }
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

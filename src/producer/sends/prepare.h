@@ -5,12 +5,12 @@
 #include <span>
 #include <string>
 
-#include "net/secure/signer.h"
-#include "net/sends/send.h"
-#include "net/settings.h"
-#include "wire/message_id.h"
+#include "producer/secure/signer.h"
+#include "producer/sends/send.h"
+#include "producer/settings.h"
+#include "protocol/message_id.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 /// [PR-22] Compresses the body of a large message. Compressing takes long, so call this on the user's thread, not on the thread that all
 /// sends share.
@@ -30,17 +30,17 @@ SharedSend join(std::vector<SharedSend> parts, std::size_t bytes);
 class Preparer {
  public:
   /// `settings` and `signer` must outlive this object.
-  Preparer(const Settings& settings, const Signer& signer, wire::ClientOrigin origin)
+  Preparer(const Settings& settings, const Signer& signer, protocol::ClientOrigin origin)
       : settings_(&settings), signer_(&signer), origin_(std::move(origin)) {}
 
   /// Prepares the send's message, or its messages as one batch [PR-22]. Moves the bodies out of the messages. `now`: the time of day in ms
   /// since 1970. Errors: `invalid_message`, naming the part (`properties.KEYS`, `messages[1].topic`).
   std::optional<SendError> prepare(Send& send, Millis now);
-  /// The part of an attempt's frame before the body. Errors: as wire::encode_head().
-  wire::Result<std::string> head(const Send& send, const std::string& broker, std::int32_t queue, std::int32_t opaque);
+  /// The part of an attempt's frame before the body. Errors: as protocol::encode_head().
+  protocol::Result<std::string> head(const Send& send, const std::string& broker, std::int32_t queue, std::int32_t opaque);
 
  private:
-  using Heads = ByTarget<wire::SendHead, std::int32_t, bool, bool>::Map;  ///< by queue id, batch and oneway
+  using Heads = ByTarget<protocol::SendHead, std::int32_t, bool, bool>::Map;  ///< by queue id, batch and oneway
 
   void prepare_one(Send& send, Millis now);
   void prepare_batch(Send& send, Millis now);
@@ -48,11 +48,11 @@ class Preparer {
 
   const Settings* settings_;
   const Signer* signer_;
-  wire::ClientOrigin origin_;
+  protocol::ClientOrigin origin_;
   std::uint16_t counter_ = 0;
   std::string id_;      ///< the latest message id …
   Millis id_time_ = 0;  ///< … and its time
   Heads heads_;
 };
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

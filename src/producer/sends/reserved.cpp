@@ -1,9 +1,9 @@
-#include "net/sends/reserved.h"
+#include "producer/sends/reserved.h"
 
 #include <algorithm>
 #include <array>
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 namespace {
 
@@ -90,4 +90,4 @@ std::string why_reserved(std::string_view name) {
   return "reserved for RocketMQ itself; if you copy a message, leave this property out";
 }
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

@@ -3,11 +3,11 @@
 
 #include <string>
 
-#include "net/message.h"
+#include "producer/message.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 /// [PR-44] Explains why a property with this name can't be a user's own. Empty if the name is free.
 std::string why_reserved(std::string_view name);
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

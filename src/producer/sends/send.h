@@ -13,11 +13,11 @@
 #include <tuple>
 
 #include "core/event.h"
-#include "net/call.h"
-#include "net/io/late_timer_grace.h"
-#include "wire/requests.h"
+#include "producer/call.h"
+#include "producer/io/late_timer_grace.h"
+#include "protocol/requests.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 struct Flow;
 struct Line;
@@ -66,7 +66,7 @@ struct OpenAttempt {
   bool is_overdue(Millis now) const { return now - since >= limit; }
   /// Describes an error of this attempt, with its broker.
   std::string describe(const std::string& seen) const {
-    return seen + ": broker " + broker + (address ? " at " + net::text(*address) : "");
+    return seen + ": broker " + broker + (address ? " at " + producer::text(*address) : "");
   }
 };
 
@@ -99,7 +99,7 @@ struct Send : Call, std::enable_shared_from_this<Send>, boost::intrusive::list_b
 
   // What all attempts share: see prepare.h.
   core::Validate facts;
-  wire::SendFields fields;
+  protocol::SendFields fields;
   std::string body;
 
   // Only the producer's thread uses the rest.
@@ -124,4 +124,4 @@ struct Send : Call, std::enable_shared_from_this<Send>, boost::intrusive::list_b
   SendResult result;
 };
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

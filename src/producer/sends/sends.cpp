@@ -1,15 +1,15 @@
 // The functions are in the order in which a send passes them.
-#include "net/sends/sends.h"
+#include "producer/sends/sends.h"
 
 #include <algorithm>
 #include <exception>
 #include <utility>
 
-#include "core/rule/retry.h"
-#include "net/sends/outcome.h"
-#include "wire/answers.h"
+#include "core/strict/retry.h"
+#include "producer/sends/outcome.h"
+#include "protocol/answers.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 namespace {
 
@@ -241,7 +241,7 @@ void Sends::send_request(OpenAttempt& attempt, OpenConnection opened) {
   attempt.opaque = connections_.next_opaque();  // [PR-9]
   if (!attempt.connection->is_open()) return fail_soon(attempt, seen(RequestError::closed, opened.fresh), text(IoError::closed));
   auto head = preparer_.head(send, attempt.broker, record.queue.id, attempt.opaque);
-  if (!head) return fail_soon(attempt, core::What::bad_argument, wire::describe(head.error()));
+  if (!head) return fail_soon(attempt, core::What::bad_argument, protocol::describe(head.error()));
   const bool oneway = send.mode == core::Mode::oneway;
   RequestCallbacks callbacks{.written = [this, &attempt] { handed_over(attempt); },
                              .done = [this, &attempt](const ResponseOrError& reply) { answered(attempt, reply); }};
@@ -258,12 +258,12 @@ void Sends::handed_over(OpenAttempt& attempt) {
 void Sends::answered(OpenAttempt& attempt, const ResponseOrError& reply) {
   if (const auto* lost = std::get_if<RequestError>(&reply))
     return fail(attempt, seen(*lost, attempt.fresh), describe(*lost, *attempt.connection));
-  const auto& command = std::get<wire::Command>(reply);
-  if (command.code == wire::to_int(wire::ResponseCode::go_away)) attempt.connection->retire();
-  auto answer = wire::read_send_answer(command, std::move(attempt.connection->answer_fields()));
+  const auto& command = std::get<protocol::Command>(reply);
+  if (command.code == protocol::to_int(protocol::ResponseCode::go_away)) attempt.connection->retire();
+  auto answer = protocol::read_send_answer(command, std::move(attempt.connection->answer_fields()));
   if (!answer) {
-    const wire::Error& error = answer.error();
-    if (!error.code) return fail(attempt, core::What::undecodable, wire::describe(error));
+    const protocol::Error& error = answer.error();
+    if (!error.code) return fail(attempt, core::What::undecodable, protocol::describe(error));
     attempt.send.remarks.emplace_back(attempt.index, signer_.explain(error.text).value_or(explain_proxy(error.text)));
     return observe(attempt, core::What::broker_error, command.code);
   }
@@ -432,4 +432,4 @@ void Sends::expire(Send& send) {
   perform(send, rule_.step(core::Timer{send.slot}));
 }
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

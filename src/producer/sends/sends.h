@@ -4,12 +4,12 @@
 #include <boost/intrusive/list.hpp>
 #include <boost/intrusive/set.hpp>
 
-#include "net/io/connection_checks.h"
-#include "net/routes/routes.h"
-#include "net/sends/gate.h"
-#include "net/sends/prepare.h"
+#include "producer/io/connection_checks.h"
+#include "producer/routes/routes.h"
+#include "producer/sends/gate.h"
+#include "producer/sends/prepare.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 /// [PR-55] The sends to one target. In a socket their wait would count against the broker.
 struct Line {
@@ -139,4 +139,4 @@ class Sends : SendTools {
   Millis confirmed_sent_at_ = 0;  ///< when the latest confirmed request of all lines left
 };
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

@@ -1,7 +1,7 @@
 // The texts for what happened to an attempt.
-#include "net/result.h"
+#include "producer/result.h"
 
-namespace sidestep::net {
+namespace sidestep::producer {
 
 const char* text(core::What what) {
   switch (what) {
@@ -26,4 +26,4 @@ const char* text(core::What what) {
   }
 }
 
-}  // namespace sidestep::net
+}  // namespace sidestep::producer

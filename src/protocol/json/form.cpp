@@ -1,9 +1,9 @@
-#include "json/form.h"
+#include "protocol/json/form.h"
 
 #include <charconv>
 #include <cmath>
 
-#include "json/printable.h"
+#include "protocol/json/printable.h"
 
 namespace sidestep {
 namespace {

@@ -1,4 +1,4 @@
-#include "json/parse.h"
+#include "protocol/json/parse.h"
 
 #include <boost/json/basic_parser_impl.hpp>
 #include <boost/json/parse.hpp>

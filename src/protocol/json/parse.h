@@ -1,4 +1,4 @@
-// Parses JSON documents and names the place of an error. Shared by src/wire and src/check.
+// Parses JSON documents and names the place of an error. Shared by src/protocol and tools/conform.
 #pragma once
 
 #include <boost/json/value.hpp>

@@ -1,4 +1,4 @@
-#include "json/printable.h"
+#include "protocol/json/printable.h"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
-// The members of route data in JSON: in a name server's answer (docs/wire-format.md), and in the event `route` (spec/protocol.md).
+// The members of route data in JSON: in a name server's answer (docs/wire-format.md), and in the event `route` (spec/adapter.md).
 #pragma once
 
-#include "../core/event.h"
+#include "../../core/event.h"
 #include "form.h"
 
 namespace sidestep {

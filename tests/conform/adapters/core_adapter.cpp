@@ -4,7 +4,7 @@
 #include <boost/json/serialize.hpp>
 #include <iostream>
 
-#include "check/json/json_form.h"
+#include "conform/json/json_form.h"
 #include "core/executor.h"
 
 namespace {
@@ -24,9 +24,9 @@ json::object hello(const json::string& profile, const core::Revision& revision) 
 }
 
 json::object result(const json::value& request, const core::Revision& revision) {
-  const check::Case c = check::case_from_json(request, "");
+  const conform::Case c = conform::case_from_json(request, "");
   json::array outcomes;
-  for (const core::Outcome& outcome : core::run(revision, c.settings, c.events)) outcomes.push_back(check::to_json(outcome));
+  for (const core::Outcome& outcome : core::run(revision, c.settings, c.events)) outcomes.push_back(conform::to_json(outcome));
   return {{"outcomes", outcomes}};
 }
 

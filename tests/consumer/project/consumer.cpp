@@ -1,9 +1,9 @@
 // A small program that uses the library. One of two brokers is failing, so the rule `strict` must select a message queue of the other one.
 // Then the program encodes a send request for this queue, and asks a producer that was not started to send.
 #include <sidestep/core/executor.h>
-#include <sidestep/net/producer.h>
-#include <sidestep/wire/decoder.h>
-#include <sidestep/wire/requests.h>
+#include <sidestep/producer/producer.h>
+#include <sidestep/protocol/decoder.h>
+#include <sidestep/protocol/requests.h>
 
 #include <iostream>
 
@@ -11,10 +11,10 @@
 #include <boost/asio/bind_cancellation_slot.hpp>
 #endif
 
-#include "net/producer.h"  // the user's own header
+#include "producer/producer.h"  // the user's own header
 
 namespace core = sidestep::core;
-namespace wire = sidestep::wire;
+namespace protocol = sidestep::protocol;
 
 namespace {
 
@@ -31,19 +31,19 @@ core::RouteData two_brokers() {
 
 /// Encodes a send request for the queue. Returns whether decoding gives the same request.
 bool can_send(const core::QueueName& queue) {
-  const wire::SendRequest request{.group = "g", .topic = own_topic(), .queue_id = queue.id, .broker_name = queue.broker, .body = "hello"};
-  const wire::Result<std::string> frame = wire::encode(wire::to_command(request));
+  const protocol::SendRequest request{.group = "g", .topic = own_topic(), .queue_id = queue.id, .broker_name = queue.broker, .body = "hello"};
+  const protocol::Result<std::string> frame = protocol::encode(protocol::to_command(request));
   if (!frame) return false;
-  wire::Decoder decoder;
+  protocol::Decoder decoder;
   decoder.feed(*frame);
-  const wire::Result<std::optional<wire::Command>> command = decoder.next();
-  return command && *command && *wire::read_send_request(**command) == request;
+  const protocol::Result<std::optional<protocol::Command>> command = decoder.next();
+  return command && *command && *protocol::read_send_request(**command) == request;
 }
 
 bool refuses_to_send() {
-  sidestep::net::Producer producer({.name_servers = "127.0.0.1:1"});
-  const sidestep::net::SendResult result = producer.send({.topic = own_topic(), .body = "hello"});
-  return result.error && result.error->kind == sidestep::net::SendErrorKind::not_started;
+  sidestep::producer::Producer producer({.name_servers = "127.0.0.1:1"});
+  const sidestep::producer::SendResult result = producer.send({.topic = own_topic(), .body = "hello"});
+  return result.error && result.error->kind == sidestep::producer::SendErrorKind::not_started;
 }
 
 #if BOOST_VERSION >= 107700
@@ -53,7 +53,7 @@ struct OwnHandler {
   executor_type get_executor() const { return {}; }
 };
 using Wrapped = boost::asio::cancellation_slot_binder<OwnHandler, boost::asio::cancellation_slot>;
-static_assert(std::is_same_v<decltype(sidestep::net::completion::executor_of(std::declval<Wrapped>())), OwnHandler::executor_type>);
+static_assert(std::is_same_v<decltype(sidestep::producer::completion::executor_of(std::declval<Wrapped>())), OwnHandler::executor_type>);
 #endif
 
 }  // namespace

@@ -1,5 +1,5 @@
 // Sends with each kind of completion token. Asio's headers come after the producer's, which does not include them.
-#include <sidestep/net/producer.h>
+#include <sidestep/producer/producer.h>
 
 #include <boost/asio/bind_executor.hpp>
 #include <boost/asio/io_context.hpp>
@@ -18,8 +18,8 @@
 #include <iostream>
 
 namespace asio = boost::asio;
-using sidestep::net::Producer;
-using sidestep::net::SendResult;
+using sidestep::producer::Producer;
+using sidestep::producer::SendResult;
 
 namespace {
 

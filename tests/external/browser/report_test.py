@@ -15,7 +15,7 @@ import tempfile
 import unittest
 import urllib.parse
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
+ROOT = pathlib.Path(__file__).resolve().parents[3]
 SIDESTEP = os.path.abspath(sys.argv.pop(1)) if len(sys.argv) > 1 else "sidestep"
 PHONE, DESK = 360, 1100
 # Writes what the browser has drawn into an element of its own.
@@ -122,7 +122,7 @@ class Report(unittest.TestCase):
     def test_time_lines(self):
         """A client that never retries. Its errors and its log are markup."""
         cases = [word for case in ("one-busy", "one-frozen", "rolling-restart", "keys") for word in ("--only", case)]
-        found = self.expect_good(self.report(*cases, "--", sys.executable, "-B", "tests/delivery/surroundings.py", "hostile-texts", "never-retries"))
+        found = self.expect_good(self.report(*cases, "--", sys.executable, "-B", "tests/check/surroundings.py", "hostile-texts", "never-retries"))
         self.assertIn("log: log <script>", found["text"])
         line = found["timeLines"]["one-busy"]
         [trouble] = [shape["box"] for shape in line["shapes"] if shape["style"] == "trouble"]

@@ -19,12 +19,12 @@ import time
 import real_cluster
 from real_cluster import TOPICS, Failed, processes
 
-ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
+ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "../../.."))
 CACHE = os.path.join(ROOT, "build", "clients", "confirmed.json")
-with open(os.path.join(ROOT, "src", "delivery", "cases.json"), encoding="utf-8") as file:
+with open(os.path.join(ROOT, "tools", "check", "cases.json"), encoding="utf-8") as file:
     CASES = {case["id"]: case for case in json.load(file)}
 CLUSTERS = max(os.cpu_count() // 2, 1)  # an idle cluster needs a third of a core
-SILENCE, SOON, PATIENCE, LONG_WAIT, SETTLE = 60, 40, 65, 0.5, 0.3  # s, as in spec/delivery.md
+SILENCE, SOON, PATIENCE, LONG_WAIT, SETTLE = 60, 40, 65, 0.5, 0.3  # s, as in spec/check.md
 UNCLEAR = re.compile(r"^$|by zero|divisor of zero|properties of (undefined|null)|ZeroDivision|index ?(out|error)|null ?pointer|nil pointer|NoneType|TypeError|panic", re.I)
 FAULTS = re.compile("fails each|MiB")  # a crash and a hang are one kind: a Java program may end long after its exception
 UNNOTICED = "while the name server still lists the killed broker"
@@ -199,7 +199,7 @@ class Play:
         return words, f"{found} of {len(sends)} {words}{more}", found > 0
 
     def measure(self, expectation, sends):
-        """The measures of src/delivery/judge.cpp, from the commit logs and the wire."""
+        """The measures of tools/check/judge.cpp, from the commit logs and the wire."""
         slowest, route = f", slowest {max(send.ended - send.began for send in sends):.1f} s", self.cluster.routes.get(sends[0].topic, set())
         if expectation == "stored":
             return self.count(sends, "sends fail", lambda send: send.error is not None, slowest)

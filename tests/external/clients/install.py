@@ -8,7 +8,7 @@ import shutil
 import subprocess
 
 HERE = pathlib.Path(__file__).resolve().parent
-ROOT = HERE.parents[1]
+ROOT = HERE.parents[2]
 OUT = ROOT / "build/clients"
 SIDESTEP = ROOT / "build/release/bin/sidestep"
 CLIENTS = json.loads((HERE / "clients.json").read_text(encoding="utf-8"))
@@ -30,13 +30,13 @@ def library(client):
 
 def cmake(client, _program, _out):
     """./dev has built our own producer."""
-    return [SIDESTEP.with_name("delivery_producer"), *client.get("arguments", [])]
+    return [SIDESTEP.with_name("check_producer"), *client.get("arguments", [])]
 
 
 def go(client, program, out):
     shutil.copy(program, out)
     if not (out / "go.sum").exists():
-        (out / "go.mod").write_text(f"module {client['package']}/sidestep\ngo 1.18\n")  # go-selection imports internal packages of the client
+        (out / "go.mod").write_text("module sidestep\ngo 1.18\n")
         run(["go", "get", f"{client['package']}@{client['version']}"], out)
     run(["go", "build", "-mod=mod", "-o", "program", "."], out)
     return [out / "program"]

@@ -28,7 +28,7 @@ assert sorted(ORDER) == sorted(CASES), "put each case of cases.json into one of 
 
 TEXT = """# Published producer clients
 
-What do the producers of RocketMQ clients do when brokers fail? [`sidestep check`](test-your-client.md) played [{cases} cases](../spec/delivery.md) with each client.
+What do the producers of RocketMQ clients do when brokers fail? [`sidestep check`](test-your-client.md) played [{cases} cases](../spec/check.md) with each client.
 Each failure was then played again on real servers. `./dev slow clients --write` did both, and wrote this page.
 
 A cell shows the worst case of its column. ✓ is good, plain text is weak, and **bold text** is broken. – is not judged. † marks a failure that real servers have not shown.
@@ -46,7 +46,7 @@ The client with the fewest broken cases comes first; then the weak cases decide.
 
 ## Findings
 
-The real servers confirmed {confirmed} failures, and have not shown {others}. They refuted {refuted}, which this page leaves out; [scorecard.tsv](../tests/clients/scorecard.tsv) has them.
+The real servers confirmed {confirmed} failures, and have not shown {others}. They refuted {refuted}, which this page leaves out; [scorecard.tsv](../tests/external/clients/scorecard.tsv) has them.
 
 {findings}
 
@@ -57,11 +57,6 @@ The real servers confirmed {confirmed} failures, and have not shown {others}. Th
 | in a case | on real servers |
 |---|---|
 {means}
-
-## Queue selection
-
-The newest Go client selects queues like a Java client whose latency switch is off. `./dev slow clients go-newest` compares each of its choices, through [an adapter](../tests/clients/go-selection/main.go).
-Only [the cases with an empty list](../tests/clients/go-selection/known-failures.txt) fail: the selector panics.
 """
 
 
@@ -98,7 +93,7 @@ def finding(row):
 
 
 def section(client, rows, failures):
-    program = os.path.normpath("../tests/clients/" + client["program"])
+    program = os.path.normpath("../tests/external/clients/" + client["program"])
     about = f"[The program]({program}). {client.get('settings', '')}{'' if failures else ' No finding.' if rows else ' It has not been run.'}"
     return f"### {client['title']}\n\n{' '.join(about.split())}\n\n{os.linesep.join(map(finding, failures))}".strip()
 

@@ -15,7 +15,7 @@ import sys
 import threading
 import time
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.dirname(os.path.abspath(__file__))), "interop"))
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.dirname(os.path.abspath(__file__))), "real_servers"))
 import guard
 import processes
 import release as releases
@@ -39,7 +39,7 @@ PROOF = {"healthy": 0, "slow": 0, "busy": 2, "unavailable": 14, "killed": Connec
 
 
 def published(pom, *folder):
-    """The jars of a pom in tests/interop. Fetches them if they are missing."""
+    """The jars of a pom in tests/external/real_servers. Fetches them if they are missing."""
     release = releases.Release(VERSION)
     release.jars = os.path.join(release.folder, *folder, "lib")
     os.makedirs(os.path.dirname(release.jars), exist_ok=True)

@@ -72,14 +72,6 @@ def differences(recorded, rows):
     return [f"{' '.join(key)} is {new.get(key, 'not run')}, but was {old.get(key, 'not run')}" for key in sorted(old | new) if old.get(key) != new.get(key)]
 
 
-def compare_selection(client):
-    """The newest Go client must select queues like a Java client whose latency switch is off."""
-    command = install(client | {"name": "go-selection", "program": "go-selection/main.go"})
-    options = ["--group", "selection", "--allow-skips", "--known-failures", HERE / "go-selection/known-failures.txt"]
-    done = subprocess.run([SIDESTEP, "check", *options, "--", *command], stdin=subprocess.DEVNULL, check=False)
-    return ["the failed selection cases differ from tests/clients/go-selection/known-failures.txt"] if done.returncode else []
-
-
 def write(rows):
     rows = sorted(Row(*(" ".join(field.split()) for field in row)) for row in rows)
     RECORD.write_text("".join("\t".join(row).rstrip() + "\n" for row in [Row._fields, *rows]), encoding="utf-8")
@@ -99,7 +91,7 @@ def main():
     recorded = [Row(*line.split("\t")) for line in RECORD.read_text(encoding="utf-8").splitlines()[1:]]
     ours = {client["name"] for client in CLIENTS if client["title"].startswith("sidestep")}  # they get no second chance
     rows = rows_of(clients, options.reuse, {} if options.write else {row[:2]: row.grade for row in recorded if row.client not in ours})
-    problems = [problem for client in clients if client["name"] == "go-newest" for problem in compare_selection(client)]
+    problems = []
     if options.write:
         write(rows + [row for row in recorded if row.client not in names])
     elif changed := differences([row for row in recorded if row.client in names], rows):

@@ -1,5 +1,4 @@
 # Lets published Java producers talk to scripted servers. ./dev slow conversation runs it.
-find_package(CLI11 REQUIRED)
 
 add_executable(sidestep_conversation EXCLUDE_FROM_ALL
   compare.cpp
@@ -11,4 +10,4 @@ add_executable(sidestep_conversation EXCLUDE_FROM_ALL
   scenario.cpp
   servers.cpp)
 target_include_directories(sidestep_conversation PRIVATE ${PROJECT_SOURCE_DIR})
-target_link_libraries(sidestep_conversation PRIVATE sidestep_embedded sidestep_check CLI11::CLI11 sidestep_warnings)
+target_link_libraries(sidestep_conversation PRIVATE sidestep_test_cluster sidestep_conform CLI11::CLI11 sidestep_warnings)

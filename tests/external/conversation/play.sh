@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Compares published Java producers with the core's send loop: tests/conversation/play.sh --help
+# Compares published Java producers with the core's send loop: tests/external/conversation/play.sh --help
 set -euo pipefail
 
 all="4.2.0 4.7.1 4.9.3 4.9.7 5.1.1 5.1.4 5.2.0 5.3.1 5.3.3 5.5.0"
@@ -7,7 +7,7 @@ few="4.9.7 5.5.0"
 
 usage() {
   cat <<TEXT
-usage: tests/conversation/play.sh [--quick | --write | VERSION…]
+usage: tests/external/conversation/play.sh [--quick | --write | VERSION…]
 
 Plays scenarios.json with published Java clients, which Maven fetches, and compares the results with the core's send loop.
 Build build/release/bin/sidestep_conversation first.
@@ -31,7 +31,7 @@ for version in $versions; do
   case " $all " in *" $version "*) ;; *) usage >&2; exit 2 ;; esac
 done
 
-cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../.."
+cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../../.."
 talks=build/report/conversation
 
 # The neighbour in the list of releases, which the scenarios must distinguish from this one: the previous release, for the first one the next.
@@ -40,7 +40,7 @@ unlike() { awk -v version="$1" '{ for (i = 1; i <= NF; ++i) if ($i == version) p
 # converse VERSION [OPTION…]: plays all scenarios with one release.
 converse() {
   local version=$1; shift
-  build/release/bin/sidestep_conversation --scenarios tests/conversation/scenarios.json --release "$version" "$@" -- tests/clients/java-send/run.sh "$version"
+  build/release/bin/sidestep_conversation --scenarios tests/external/conversation/scenarios.json --release "$version" "$@" -- tests/external/java-send/run.sh "$version"
 }
 
 # table FILE…: prints a table of scenarios and releases (= equal, X different, - skipped), then the differences and the reasons for skipping.
@@ -63,7 +63,7 @@ table() {
 
 bad=0
 # shellcheck disable=SC2086  # one word a version
-tests/clients/java-send/build.sh $versions >&2 || exit 1
+tests/external/java-send/build.sh $versions >&2 || exit 1
 rm -rf "$talks" && mkdir -p "$talks"
 files=() tallies=()
 for version in $versions; do
@@ -74,7 +74,7 @@ for version in $versions; do
 done
 table "${files[@]}"
 if [ "$results" = check ] || [ "$bad" = 0 ]; then
-  python3 -B tests/conversation/results.py "$results" docs/conversations.md "${files[@]}" || bad=1
+  python3 -B tests/external/conversation/results.py "$results" docs/conversations.md "${files[@]}" || bad=1
 fi
 printf '\n'
 cat "${tallies[@]}"

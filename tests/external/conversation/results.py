@@ -12,7 +12,7 @@ import sys
 SIGNS = {"equal": "=", "different": "**X**", "skipped": "–"}
 HEAD = """# Results with published Java producers
 
-`./dev slow conversation --write` creates this page; [tests/conversation](../tests/conversation/README.md) describes the test. A column is a release of the Java client.
+`./dev slow conversation --write` creates this page; [tests/external/conversation](../tests/external/conversation/README.md) describes the test. A column is a release of the Java client.
 
 - `=`: the Java client behaves like sidestep's send loop for this release.
 - `–`: the scenario cannot be compared for this release; the reasons are below the table.

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds the Java adapter and fetches the published jars of the releases that it drives: tests/clients/java-selection/build.sh --help
+# Builds the Java adapter and fetches the published jars of the releases that it drives: tests/external/java-selection/build.sh --help
 set -euo pipefail
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -9,7 +9,7 @@ retry_for=${RETRY_SECONDS:-300}
 
 usage() {
   cat <<TEXT
-usage: tests/clients/java-selection/build.sh [VERSION…]
+usage: tests/external/java-selection/build.sh [VERSION…]
 
 Compiles the Java adapter and fetches the published jars of these releases with Maven. Default: all releases:
 $all
@@ -21,7 +21,7 @@ Exit codes: 0 all releases are ready, 1 a jar could not be fetched or the adapte
 TEXT
 }
 
-complain() { printf '%s\n' "tests/clients/java-selection: $*" >&2; }
+complain() { printf '%s\n' "tests/external/java-selection: $*" >&2; }
 
 case ${1:-} in
   -h | --help) usage; exit 0 ;;
@@ -120,4 +120,4 @@ lacking=$(jars_of_all | missing | awk '{ printf " %s-%s", $2, $3 }')
 javac --release 11 -Xlint:all,-options -d "$out/classes" -cp "$out/lib/*" "$here"/src/sidestep/adapter/*.java || exit 1
 # shellcheck disable=SC2086  # one word a version
 printf '%s\n' $versions >"$out/versions"
-echo "tests/clients/java-selection: ready to run: $versions"
+echo "tests/external/java-selection: ready to run: $versions"

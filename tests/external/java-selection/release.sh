@@ -1,4 +1,4 @@
-# Starts java with the published client of one release. Sourced by tests/clients/java-selection/run.sh and tests/clients/java-send/run.sh.
+# Starts java with the published client of one release. Sourced by tests/external/java-selection/run.sh and tests/external/java-send/run.sh.
 # shellcheck shell=bash
 
 out=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../.." && pwd)/build/java

@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
-# Builds the driver for real Java producers: tests/clients/java-send/build.sh --help
+# Builds the driver for real Java producers: tests/external/java-send/build.sh --help
 set -euo pipefail
 
 usage() {
   cat <<'TEXT'
-usage: tests/clients/java-send/build.sh [VERSION…]
+usage: tests/external/java-send/build.sh [VERSION…]
 
-Fetches the published jars with tests/clients/java-selection/build.sh, and compiles the driver for real Java producers.
-Exit codes: those of tests/clients/java-selection/build.sh; also 1 if the driver does not compile.
+Fetches the published jars with tests/external/java-selection/build.sh, and compiles the driver for real Java producers.
+Exit codes: those of tests/external/java-selection/build.sh; also 1 if the driver does not compile.
 TEXT
 }
 case ${1:-} in -h | --help) usage; exit 0 ;; esac

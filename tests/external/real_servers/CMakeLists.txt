@@ -1,8 +1,7 @@
 # sidestep_interop sends messages to real servers. ./dev slow interop runs it and checks what the servers have stored.
-find_package(CLI11 REQUIRED)
 
 add_executable(sidestep_interop EXCLUDE_FROM_ALL
-  ${PROJECT_SOURCE_DIR}/src/cli/access_options.cpp
+  ${PROJECT_SOURCE_DIR}/tools/cli/access_options.cpp
   batches.cpp
   contents.cpp
   load.cpp
@@ -10,11 +9,11 @@ add_executable(sidestep_interop EXCLUDE_FROM_ALL
   result_log.cpp
   ways.cpp)
 target_include_directories(sidestep_interop PRIVATE ${PROJECT_SOURCE_DIR})
-target_link_libraries(sidestep_interop PRIVATE sidestep::net Boost::json CLI11::CLI11 sidestep_warnings)
+target_link_libraries(sidestep_interop PRIVATE sidestep::producer Boost::json CLI11::CLI11 sidestep_warnings)
 
 # The service of docs/producer.md, which ./dev slow interop runs with access control and TLS.
 add_executable(sidestep_service EXCLUDE_FROM_ALL ${PROJECT_SOURCE_DIR}/examples/service.cpp)
-target_link_libraries(sidestep_service PRIVATE sidestep::net sidestep_warnings)
+target_link_libraries(sidestep_service PRIVATE sidestep::producer sidestep_warnings)
 
 # A false alarm of GCC 12 about the memory of Asio's coroutines, which depends on what the compiler inlines.
 foreach(program sidestep_interop sidestep_service)

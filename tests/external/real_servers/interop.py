@@ -21,7 +21,7 @@ import tables
 
 HEAD = """# Results with real servers
 
-`./dev slow interop --write` creates this page; [tests/interop](../tests/interop/README.md) describes the test.
+`./dev slow interop --write` creates this page; [tests/external/real_servers](../tests/external/real_servers/README.md) describes the test.
 
 In the tables of faults, three clients send at the same time: sidestep, and the published Java producer of the servers' release with its latency switch
 (`sendLatencyFaultEnable`) off and on. Four threads of each client send sync, one sends async. All refresh their routes every 5 s.

@@ -15,7 +15,7 @@ import release as releases
 import servers as cluster
 import tables
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
+ROOT = pathlib.Path(__file__).resolve().parents[3]
 PAGE, PORT, JARS = ROOT / "docs/java.md", ROOT / "ports/java", ROOT / "build/java/jars"
 BUILD = pathlib.Path(releases.BUILD) / "java-port"
 CLIENTS, SERVERS, STARTER = ("4.9.8", "5.3.2", "5.5.0"), "5.4.0", "2.3.4"

@@ -7,7 +7,7 @@ import sys
 import processes
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-BUILD = os.path.join(os.path.dirname(os.path.dirname(HERE)), "build", "interop")
+BUILD = os.path.join(os.path.abspath(os.path.join(HERE, "../../..")), "build", "interop")
 
 # Without these a server 4.x cannot unmap its files on a JDK from 9 on, and its next start with the same data fails without a message.
 MODULES = ["--add-opens=java.base/java.nio=ALL-UNNAMED", "--add-exports=java.base/jdk.internal.ref=ALL-UNNAMED"]

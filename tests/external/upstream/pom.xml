@@ -8,7 +8,7 @@
   <version>1</version>
   <properties>
     <rocketmq.version>5.5.0</rocketmq.version>
-    <out>${project.basedir}/../../build/upstream/${rocketmq.version}</out>
+    <out>${project.basedir}/../../../build/upstream/${rocketmq.version}</out>
     <maven.compiler.source>8</maven.compiler.source>
     <maven.compiler.target>8</maven.compiler.target>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>

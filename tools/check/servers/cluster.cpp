@@ -1,8 +1,8 @@
-#include "delivery/servers/cluster.h"
+#include "check/servers/cluster.h"
 
 #include <charconv>
 
-namespace sidestep::delivery {
+namespace sidestep::check {
 namespace {
 
 /// The number of the send. A client may wrap the body, for example in quotes.
@@ -97,4 +97,4 @@ Reply Cluster::receive(const std::string& topic, const QueueName& queue, const s
   return set.state == State::loses_answers ? Reply{Reply::Kind::close} : reply;
 }
 
-}  // namespace sidestep::delivery
+}  // namespace sidestep::check

@@ -1,10 +1,10 @@
 // What the servers of one play know and decide, whatever protocol the client speaks. No I/O.
 #pragma once
 
-#include "delivery/record.h"
-#include "net/io/address.h"
+#include "check/record.h"
+#include "producer/io/address.h"
 
-namespace sidestep::delivery {
+namespace sidestep::check {
 
 /// What a broker does with a request that has messages.
 struct Reply {
@@ -35,7 +35,7 @@ class Cluster {
   /// `bodies` has one element, or those of a batch.
   Reply receive(const std::string& topic, const QueueName& queue, const std::vector<std::string>& bodies);
 
-  std::map<std::string, net::Address> addresses;  ///< by server
+  std::map<std::string, producer::Address> addresses;  ///< by server
 
  private:
   void note_change(const std::string& server);
@@ -49,4 +49,4 @@ class Cluster {
   std::map<std::string, std::map<std::string, RouteEntry>> known_;  ///< a broker keeps its queues when it leaves the route
 };
 
-}  // namespace sidestep::delivery
+}  // namespace sidestep::check

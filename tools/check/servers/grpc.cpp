@@ -9,10 +9,10 @@
 #include <protozero/pbf_writer.hpp>
 #include <stdexcept>
 
-#include "delivery/servers/protocol.h"
-#include "wire/frame.h"
+#include "check/servers/protocol.h"
+#include "protocol/frame.h"
 
-namespace sidestep::delivery {
+namespace sidestep::check {
 namespace {
 
 // ---- Protobuf ----
@@ -60,7 +60,7 @@ std::string route_response(Cluster& cluster, const std::string& request) {
   if (entries == nullptr) return status(kTopicNotFound, "No topic route info of " + topic);
   std::string response = status(kOk);
   for (const RouteEntry& entry : *entries) {
-    const net::Address& address = cluster.addresses.at(entry.broker);
+    const producer::Address& address = cluster.addresses.at(entry.broker);
     const std::string endpoints = field(1, kIpv4) + field(2, field(1, address.host) + field(2, address.port));
     const std::string broker = field(1, entry.broker) + field(2, entry.role == Role::slave ? 1 : 0) + field(3, endpoints);
     const std::string types(1, topic == kKeyTopic ? kFifo : kNormal);  // a packed list
@@ -135,7 +135,7 @@ class Grpc final : public Protocol {
     if (input.size() < kPrefix) return std::nullopt;
     std::size_t size = 0;
     for (std::size_t i = 1; i < kPrefix; ++i) size = size << 8U | static_cast<unsigned char>(input[i]);
-    if (input[0] != 0 || size > wire::kFrameLimit) throw std::runtime_error("a message is compressed, or too long");
+    if (input[0] != 0 || size > protocol::kFrameLimit) throw std::runtime_error("a message is compressed, or too long");
     if (input.size() < kPrefix + size) return std::nullopt;
     std::string message = input.substr(kPrefix, size);
     input.erase(0, kPrefix + size);
@@ -248,4 +248,4 @@ class Grpc final : public Protocol {
 
 std::unique_ptr<Protocol> speak_grpc(Link& link, const Site& site) { return std::make_unique<Grpc>(link, site); }
 
-}  // namespace sidestep::delivery
+}  // namespace sidestep::check

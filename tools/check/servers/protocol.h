@@ -4,9 +4,9 @@
 #include <functional>
 #include <memory>
 
-#include "delivery/servers/cluster.h"
+#include "check/servers/cluster.h"
 
-namespace sidestep::delivery {
+namespace sidestep::check {
 
 /// A connection, as its protocol sees it. After close(), the other functions do nothing.
 class Link {
@@ -42,4 +42,4 @@ inline std::unique_ptr<Protocol> speak(char first, Link& link, const Site& site)
   return (first == kTlsHandshake ? speak_tls : first == kHttp2Preface ? speak_grpc : speak_remoting)(link, site);
 }
 
-}  // namespace sidestep::delivery
+}  // namespace sidestep::check

@@ -1,22 +1,22 @@
 // The name server and the brokers for clients of the remoting protocol, with both types of header.
 #include <stdexcept>
 
-#include "check/text.h"
-#include "delivery/servers/protocol.h"
-#include "embedded/broker.h"
-#include "embedded/name_server.h"
-#include "wire/batch.h"
-#include "wire/decoder.h"
-#include "wire/frame.h"
+#include "support/text.h"
+#include "check/servers/protocol.h"
+#include "test_cluster/broker.h"
+#include "test_cluster/name_server.h"
+#include "protocol/batch.h"
+#include "protocol/decoder.h"
+#include "protocol/frame.h"
 
-namespace sidestep::delivery {
+namespace sidestep::check {
 namespace {
 
-using wire::ResponseCode;
+using protocol::ResponseCode;
 
 template <class T>
-T value_of(wire::Result<T> result) {
-  if (!result) throw std::runtime_error(wire::describe(result.error()));
+T value_of(protocol::Result<T> result) {
+  if (!result) throw std::runtime_error(protocol::describe(result.error()));
   return *std::move(result);
 }
 
@@ -26,14 +26,14 @@ class Remoting final : public Protocol {
 
   void receive(std::string_view bytes) override {
     decoder_.feed(bytes);
-    while (const std::optional<wire::Command> request = value_of(decoder_.next())) {
+    while (const std::optional<protocol::Command> request = value_of(decoder_.next())) {
       if (is_closed_ || request->response) continue;
       if (site_.server == kNameServer)
-        answer(*request, embedded::answer_as_name_server(*request, [this](const std::string& topic) { return route_of(topic); }));
-      else if (embedded::is_send(*request))
+        answer(*request, test_cluster::answer_as_name_server(*request, [this](const std::string& topic) { return route_of(topic); }));
+      else if (test_cluster::is_send(*request))
         store(*request);
       else
-        answer(*request, wire::answer_to(*request, ResponseCode::success));  // heartbeats and probes
+        answer(*request, protocol::answer_to(*request, ResponseCode::success));  // heartbeats and probes
     }
   }
 
@@ -41,7 +41,7 @@ class Remoting final : public Protocol {
   std::optional<core::RouteData> route_of(const std::string& topic) {
     const std::vector<RouteEntry>* entries = site_.cluster.look_up(topic);
     if (entries == nullptr) return std::nullopt;
-    core::RouteData route = embedded::make_route({}, 0);
+    core::RouteData route = test_cluster::make_route({}, 0);
     for (const RouteEntry& entry : *entries) {
       route.queue_datas->push_back({entry.broker, entry.queues, entry.queues, entry.role == Role::read_only ? 4 : 6, 0});
       route.broker_datas->push_back(
@@ -50,16 +50,16 @@ class Remoting final : public Protocol {
     return route;
   }
 
-  void store(const wire::Command& request) {
-    const wire::SendRequest send = value_of(wire::read_send_request(request));
+  void store(const protocol::Command& request) {
+    const protocol::SendRequest send = value_of(protocol::read_send_request(request));
     std::vector<std::string> bodies;
     if (!send.batch) bodies.push_back(send.body);
     if (send.batch)
-      for (const wire::BatchMessage& message : value_of(wire::read_batch(send.body))) bodies.push_back(message.body);
+      for (const protocol::BatchMessage& message : value_of(protocol::read_batch(send.body))) bodies.push_back(message.body);
     const Reply reply = site_.cluster.receive(send.topic, {site_.server, send.queue_id}, bodies);
-    const auto refuse = [&](ResponseCode code, std::string remark) { answer(request, wire::answer_to(request, code, std::move(remark))); };
+    const auto refuse = [&](ResponseCode code, std::string remark) { answer(request, protocol::answer_to(request, code, std::move(remark))); };
     switch (reply.kind) {
-      case Reply::Kind::busy: return refuse(ResponseCode::system_busy, embedded::busy().remark);
+      case Reply::Kind::busy: return refuse(ResponseCode::system_busy, test_cluster::busy().remark);
       case Reply::Kind::unavailable: return refuse(ResponseCode::service_not_available, "service not available now");
       case Reply::Kind::no_topic: return refuse(ResponseCode::topic_not_exist, "this broker does not have the topic");
       case Reply::Kind::no_queue: return refuse(ResponseCode::invalid_parameter, "this broker does not have the queue");
@@ -68,19 +68,19 @@ class Remoting final : public Protocol {
       case Reply::Kind::confirm: break;
     }
     const std::vector<std::string> ids(bodies.size(), "7F00000100002A9F0000000000000000");  // clients read a host, a port and an offset
-    const wire::SendAnswer stored{.message_id = check::join(ids, ","), .queue_id = send.queue_id, .region = "DefaultRegion"};
-    link_.after(reply.delay, [this, request, stored] { answer(request, wire::answer_to(request, stored)); });
+    const protocol::SendAnswer stored{.message_id = support::join(ids, ","), .queue_id = send.queue_id, .region = "DefaultRegion"};
+    link_.after(reply.delay, [this, request, stored] { answer(request, protocol::answer_to(request, stored)); });
   }
 
-  void answer(const wire::Command& request, wire::Command response) {
-    response.language = wire::Language::java;
-    response.version = wire::kVersion;
-    if (!request.oneway) link_.write(value_of(wire::encode(response)));
+  void answer(const protocol::Command& request, protocol::Command response) {
+    response.language = protocol::Language::java;
+    response.version = protocol::kVersion;
+    if (!request.oneway) link_.write(value_of(protocol::encode(response)));
   }
 
   Link& link_;
   Site site_;
-  wire::Decoder decoder_;
+  protocol::Decoder decoder_;
   bool is_closed_ = false;
 };
 
@@ -88,4 +88,4 @@ class Remoting final : public Protocol {
 
 std::unique_ptr<Protocol> speak_remoting(Link& link, const Site& site) { return std::make_unique<Remoting>(link, site); }
 
-}  // namespace sidestep::delivery
+}  // namespace sidestep::check

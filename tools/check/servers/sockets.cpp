@@ -1,4 +1,4 @@
-#include "delivery/servers/sockets.h"
+#include "check/servers/sockets.h"
 
 #include <linux/filter.h>
 
@@ -7,10 +7,10 @@
 #include <boost/asio/write.hpp>
 #include <random>
 
-#include "delivery/servers/protocol.h"
-#include "wire/frame.h"
+#include "check/servers/protocol.h"
+#include "protocol/frame.h"
 
-namespace sidestep::delivery {
+namespace sidestep::check {
 
 namespace asio = boost::asio;
 using asio::ip::tcp;
@@ -45,7 +45,7 @@ class Sockets::Connection final : public Link, public std::enable_shared_from_th
   void write(std::string_view bytes) override {
     if (is_dropped_ || !is_open()) return;
     queued_ += bytes;
-    if (queued_.size() > wire::kFrameLimit) return close();  // the client does not read
+    if (queued_.size() > protocol::kFrameLimit) return close();  // the client does not read
     if (queued_.empty() || !writing_.empty()) return;
     writing_.swap(queued_);
     asio::async_write(socket_, asio::buffer(writing_), [this, self = shared_from_this()](error_code error, std::size_t) {
@@ -112,7 +112,7 @@ Sockets::Sockets(asio::io_context& io, Cluster& cluster) : io_(io), cluster_(clu
 
 void Sockets::listen(const std::string& server) {
   constexpr int kVipOffset = 2;  // clients with the VIP channel send to a lower port
-  const net::Address& address = cluster_.addresses.at(server);
+  const producer::Address& address = cluster_.addresses.at(server);
   for (const int port : {int{address.port}, address.port - kVipOffset}) {
     const tcp::endpoint endpoint(asio::ip::make_address(address.host), static_cast<std::uint16_t>(port));
     accept(server, acceptors_[server].emplace_back(std::make_shared<tcp::acceptor>(io_, endpoint)));
@@ -140,4 +140,4 @@ void Sockets::follow_state(const std::string& server) {
   for (const auto& connection : connections_[server]) state == State::dropped ? connection->drop() : connection->go_on();
 }
 
-}  // namespace sidestep::delivery
+}  // namespace sidestep::check

@@ -6,9 +6,9 @@
 #include <list>
 #include <memory>
 
-#include "delivery/servers/cluster.h"
+#include "check/servers/cluster.h"
 
-namespace sidestep::delivery {
+namespace sidestep::check {
 
 class Sockets {
  public:
@@ -30,4 +30,4 @@ class Sockets {
   std::map<std::string, std::list<std::shared_ptr<Connection>>> connections_;
 };
 
-}  // namespace sidestep::delivery
+}  // namespace sidestep::check

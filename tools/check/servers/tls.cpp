@@ -7,9 +7,9 @@
 #include <array>
 #include <stdexcept>
 
-#include "delivery/servers/protocol.h"
+#include "check/servers/protocol.h"
 
-namespace sidestep::delivery {
+namespace sidestep::check {
 namespace {
 
 template <class T>
@@ -96,4 +96,4 @@ std::unique_ptr<Protocol> speak_tls(Link& link, const Site& site) {
   return std::make_unique<Tls>(link, site, context.get());
 }
 
-}  // namespace sidestep::delivery
+}  // namespace sidestep::check

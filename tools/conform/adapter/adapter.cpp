@@ -1,24 +1,24 @@
-#include "check/adapter/adapter.h"
+#include "conform/adapter/adapter.h"
 
 #include <algorithm>
 #include <boost/json/serialize.hpp>
 
-#include "check/json/form.h"
-#include "check/text.h"
-#include "json/parse.h"
-#include "json/printable.h"
+#include "conform/json/form.h"
+#include "support/text.h"
+#include "protocol/json/parse.h"
+#include "protocol/json/printable.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
 /// Bytes of an adapter's error that are kept.
 constexpr std::size_t kLongestError = 1000;
 
-CaseResult::Kind result_kind(ProcessReply::Kind kind) {
+CaseResult::Kind result_kind(support::ProcessReply::Kind kind) {
   switch (kind) {
-    case ProcessReply::Kind::exited:
-    case ProcessReply::Kind::out_of_memory: return CaseResult::Kind::crashed;
-    case ProcessReply::Kind::silent: return CaseResult::Kind::hung;
+    case support::ProcessReply::Kind::exited:
+    case support::ProcessReply::Kind::out_of_memory: return CaseResult::Kind::crashed;
+    case support::ProcessReply::Kind::silent: return CaseResult::Kind::hung;
     default: return CaseResult::Kind::garbage;
   }
 }
@@ -71,18 +71,18 @@ CaseResult read_answer(const std::string& line, std::size_t events) { return res
 Adapter::Adapter(AdapterOptions options, std::string profile) : options_(std::move(options)), profile_(std::move(profile)) {
   try {
     start();
-  } catch (const StartError& error) {
+  } catch (const support::StartError& error) {
     throw AdapterError(error.what());
   }
 }
 
 void Adapter::start() {
-  process_ = std::make_unique<Process>(options_.command, options_.limits);
+  process_ = std::make_unique<support::Process>(options_.command, options_.limits);
   json::object hello{{"protocol", 1}};
   if (!profile_.empty()) hello["profile"] = profile_;
-  const ProcessReply reply = process_->exchange(json::serialize(json::object{{"hello", std::move(hello)}}), options_.start_timeout);
-  const std::string hint = reply.kind == ProcessReply::Kind::silent ? "; it must flush its output after each line" : "";
-  if (reply.kind != ProcessReply::Kind::line) throw AdapterError(with_stderr("no answer to hello: the adapter " + reply.text + hint));
+  const support::ProcessReply reply = process_->exchange(json::serialize(json::object{{"hello", std::move(hello)}}), options_.start_timeout);
+  const std::string hint = reply.kind == support::ProcessReply::Kind::silent ? "; it must flush its output after each line" : "";
+  if (reply.kind != support::ProcessReply::Kind::line) throw AdapterError(with_stderr("no answer to hello: the adapter " + reply.text + hint));
   try {
     hello_ = hello_from_json(parse_line(reply.text));
   } catch (const FormError& error) {
@@ -108,14 +108,14 @@ bool Adapter::ready() {
 }
 
 std::string Adapter::with_stderr(const std::string& message) const {
-  const std::string tail = process_ ? last_lines(process_->stderr_tail(), 20) : "";
+  const std::string tail = process_ ? support::last_lines(process_->stderr_tail(), 20) : "";
   return printable(tail.empty() ? message : message + std::string(kStderrHeading) + tail);  // what() ends at a NUL
 }
 
 CaseResult Adapter::exchange(json::object c) {
   const std::size_t events = c.at("events").as_array().size();
-  const ProcessReply reply = process_->exchange(json::serialize(json::object{{"batch", json::array{std::move(c)}}}), options_.timeout);
-  if (reply.kind != ProcessReply::Kind::line) return fail(result_kind(reply.kind), "the adapter " + reply.text);
+  const support::ProcessReply reply = process_->exchange(json::serialize(json::object{{"batch", json::array{std::move(c)}}}), options_.timeout);
+  if (reply.kind != support::ProcessReply::Kind::line) return fail(result_kind(reply.kind), "the adapter " + reply.text);
   try {
     CaseResult result = read_answer(reply.text, events);
     answered_ = true;
@@ -143,4 +143,4 @@ void Adapter::finish() {
   process_.reset();
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

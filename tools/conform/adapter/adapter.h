@@ -1,4 +1,4 @@
-// Runs cases on an adapter, and restarts the adapter when it crashes, hangs or violates the protocol. Spec: spec/protocol.md.
+// Runs cases on an adapter, and restarts the adapter when it crashes, hangs or violates the protocol. Spec: spec/adapter.md.
 #pragma once
 
 #include <boost/json/value.hpp>
@@ -10,10 +10,10 @@
 #include <string>
 #include <vector>
 
-#include "../json/json_form.h"
-#include "process.h"
+#include "conform/json/json_form.h"
+#include "support/process.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 /// What an adapter declares about itself.
 struct Hello {
@@ -33,7 +33,7 @@ struct AdapterOptions {
   std::vector<std::string> command;
   std::chrono::milliseconds start_timeout{60000};  ///< for the answer to hello
   std::chrono::milliseconds timeout{10000};        ///< for each case
-  ProcessLimits limits;
+  support::ProcessLimits limits;
   std::size_t max_initial_failures = 5;  ///< an adapter that failed so often without answering any case is given up
 };
 
@@ -89,11 +89,11 @@ class Adapter {
   AdapterOptions options_;
   std::string profile_;
   Hello hello_;
-  std::unique_ptr<Process> process_;  ///< nullptr after a failure
+  std::unique_ptr<support::Process> process_;  ///< nullptr after a failure
   std::vector<std::string> incidents_;
   bool answered_ = false;     ///< any case
   std::size_t faults_ = 0;    ///< crashes, hangs and violations of the protocol
   std::string why_given_up_;  ///< empty: not given up
 };
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -1,11 +1,11 @@
-// Reads the answer to hello. Spec: spec/protocol.md, "hello".
+// Reads the answer to hello. Spec: spec/adapter.md, "hello".
 #include <algorithm>
 
-#include "check/adapter/adapter.h"
-#include "check/json/form.h"
-#include "json/printable.h"
+#include "conform/adapter/adapter.h"
+#include "conform/json/form.h"
+#include "protocol/json/printable.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 template <>
 inline constexpr auto kWords<Hello::Cursor> =
@@ -89,4 +89,4 @@ Hello hello_from_json(const json::value& value) {
   return hello;
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

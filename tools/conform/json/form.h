@@ -1,9 +1,9 @@
-// Adds queues and enumerators to the types that src/json/form.h reads and writes. Private to the JSON form: include json_form.h instead.
+// Adds queues and enumerators to the types that src/protocol/json/form.h reads and writes. Private to the JSON form: include json_form.h instead.
 #pragma once
 
-#include "../../json/form.h"
-#include "json_form.h"
-#include "words.h"
+#include "protocol/json/form.h"
+#include "conform/json/json_form.h"
+#include "conform/json/words.h"
 
 namespace sidestep {
 
@@ -23,10 +23,10 @@ template <class E>
 struct Form<E> {
   static E read(const json::value& value, const std::string& path) {
     const std::string text = Form<std::string>::read(value, path);
-    if (const auto known = check::from_word<E>(text)) return *known;
+    if (const auto known = conform::from_word<E>(text)) return *known;
     reject(path, "unknown word \"" + text + "\"");
   }
-  static json::value write(E value) { return json::value(check::word(value)); }
+  static json::value write(E value) { return json::value(conform::word(value)); }
 };
 
 }  // namespace sidestep

@@ -1,48 +1,48 @@
-// The members of a case in JSON, in the order of spec/protocol.md. Private to the JSON form.
+// The members of a case in JSON, in the order of spec/adapter.md. Private to the JSON form.
 #pragma once
 
-#include "form_events.h"
-#include "form_outcomes.h"
+#include "conform/json/form_events.h"
+#include "conform/json/form_outcomes.h"
 
 namespace sidestep {
 
 template <>
 struct Form<core::Event> {
-  static core::Event read(const json::value& value, const std::string& path) { return check::event_from_json(value, path); }
-  static json::value write(const core::Event& event) { return check::to_json(event); }
+  static core::Event read(const json::value& value, const std::string& path) { return conform::event_from_json(value, path); }
+  static json::value write(const core::Event& event) { return conform::to_json(event); }
 };
 template <>
 struct Form<core::Outcome> {
-  static core::Outcome read(const json::value& value, const std::string& path) { return check::outcome_from_json(value, path); }
-  static json::value write(const core::Outcome& outcome) { return check::to_json(outcome); }
+  static core::Outcome read(const json::value& value, const std::string& path) { return conform::outcome_from_json(value, path); }
+  static json::value write(const core::Outcome& outcome) { return conform::to_json(outcome); }
 };
 
 template <>
-struct Members<check::Expectation> {
+struct Members<conform::Expectation> {
   template <class V>
   static void list(V& v) {
-    v.required("for", &check::Expectation::revisions);
-    v.optional("requirements", &check::Expectation::requirements);
-    v.required("outcomes", &check::Expectation::outcomes);
+    v.required("for", &conform::Expectation::revisions);
+    v.optional("requirements", &conform::Expectation::requirements);
+    v.required("outcomes", &conform::Expectation::outcomes);
   }
 };
 /// `list`: the members in a vector file. `for_adapter`: the members that are sent to an adapter.
 template <>
-struct Members<check::Case> {
+struct Members<conform::Case> {
   template <class V>
   static void list(V& v) {
-    v.optional("id", &check::Case::id);
-    v.optional("group", &check::Case::group);
-    v.optional("why", &check::Case::why);
-    v.optional("requirements", &check::Case::requirements);
-    v.optional("issue", &check::Case::issue);
+    v.optional("id", &conform::Case::id);
+    v.optional("group", &conform::Case::group);
+    v.optional("why", &conform::Case::why);
+    v.optional("requirements", &conform::Case::requirements);
+    v.optional("issue", &conform::Case::issue);
     for_adapter(v);
-    v.optional("expect", &check::Case::expect);
+    v.optional("expect", &conform::Case::expect);
   }
   template <class V>
   static void for_adapter(V& v) {
-    v.always_written("settings", &check::Case::settings);
-    v.required("events", &check::Case::events);
+    v.always_written("settings", &conform::Case::settings);
+    v.required("events", &conform::Case::events);
   }
 };
 

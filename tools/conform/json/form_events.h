@@ -1,8 +1,8 @@
-// The members of events and settings in JSON, in the order of spec/protocol.md. Private to the JSON form.
+// The members of events and settings in JSON, in the order of spec/adapter.md. Private to the JSON form.
 #pragma once
 
-#include "../../json/route_members.h"
-#include "form.h"
+#include "protocol/json/route_members.h"
+#include "conform/json/form.h"
 
 namespace sidestep {
 

@@ -1,9 +1,9 @@
-// The members of outcomes in JSON, in the order of spec/protocol.md. Private to the JSON form.
+// The members of outcomes in JSON, in the order of spec/adapter.md. Private to the JSON form.
 #pragma once
 
 #include <array>
 
-#include "form.h"
+#include "conform/json/form.h"
 
 namespace sidestep {
 
@@ -134,7 +134,7 @@ struct Members<core::Snapshot> {
 
 }  // namespace sidestep
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 /// The name that encloses the members of an outcome, as in {"send":{…}}. Empty: there is none.
 template <class T>
@@ -169,4 +169,4 @@ inline constexpr TagMembers kTagMembers<core::Snapshot> = {"topics", "items", "p
 template <>
 inline constexpr TagMembers kTagMembers<core::Fault> = {"fault"};
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -1,14 +1,14 @@
-// The JSON form of cases and vector files. Spec: spec/protocol.md, "A case in a vector file".
+// The JSON form of cases and vector files. Spec: spec/adapter.md, "A case in a vector file".
 #include <algorithm>
 #include <boost/json/serialize.hpp>
 #include <fstream>
 
-#include "check/json/form_case.h"
-#include "check/json/json_document.h"
-#include "core/revision.h"
-#include "json/printable.h"
+#include "conform/json/form_case.h"
+#include "support/json_document.h"
+#include "core/rule.h"
+#include "protocol/json/printable.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
 /// Checks that each expectation has an outcome for each event, cites only requirements of its case, and is the only one for its revisions.
@@ -70,13 +70,13 @@ Case case_from_json(const json::value& value, const std::string& path) {
 
 std::vector<Case> read_cases(const std::string& file, std::string_view text) {
   try {
-    return cases_of_document(parse_document(text));
+    return cases_of_document(support::parse_document(text));
   } catch (const FormError& error) {
     throw FormError(file + ": " + error.what());
   }
 }
 
-std::vector<Case> load_cases(const std::string& file) { return read_cases(file, read_file(file)); }
+std::vector<Case> load_cases(const std::string& file) { return read_cases(file, support::read_file(file)); }
 
 void save_cases(const std::string& file, const std::vector<Case>& cases) {
   std::ofstream out(file, std::ios::binary);
@@ -86,4 +86,4 @@ void save_cases(const std::string& file, const std::vector<Case>& cases) {
   if (!out.flush()) throw FormError(file + ": can't be written");
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -1,9 +1,9 @@
-// The JSON form of events and settings. Spec: spec/protocol.md, "Events".
+// The JSON form of events and settings. Spec: spec/adapter.md, "Events".
 #include <utility>
 
-#include "check/json/form_events.h"
+#include "conform/json/form_events.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
 /// The member `broker` decides which of the two lists applies.
@@ -74,4 +74,4 @@ json::object to_json(const core::Settings& settings) {
   return out;
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

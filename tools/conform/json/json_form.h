@@ -1,4 +1,4 @@
-// The JSON form of events, outcomes and cases. Spec: spec/protocol.md; schema: spec/vectors/schema.json.
+// The JSON form of events, outcomes and cases. Spec: spec/adapter.md; schema: spec/vectors/schema.json.
 #pragma once
 
 #include <array>
@@ -9,10 +9,10 @@
 #include <string_view>
 #include <vector>
 
-#include "../../core/event.h"
-#include "../../json/parse.h"
+#include "core/event.h"
+#include "protocol/json/parse.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 using sidestep::FormError;
 
@@ -62,4 +62,4 @@ std::vector<Case> load_cases(const std::string& file);
 /// Writes a vector file with one case per line. Throws FormError if the file can't be written.
 void save_cases(const std::string& file, const std::vector<Case>& cases);
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -1,10 +1,10 @@
-// The JSON form of outcomes. Spec: spec/protocol.md, "Events".
+// The JSON form of outcomes. Spec: spec/adapter.md, "Events".
 #include <algorithm>
 #include <utility>
 
-#include "check/json/form_outcomes.h"
+#include "conform/json/form_outcomes.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
 template <class T>
@@ -70,4 +70,4 @@ core::Outcome outcome_from_json(const json::value& value, const std::string& pat
   return read_outcome_kind(value, path, std::make_index_sequence<std::variant_size_v<core::Outcome>>());
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -1,4 +1,4 @@
-#include "check/json/trace.h"
+#include "conform/json/trace.h"
 
 #include <fcntl.h>
 #include <unistd.h>
@@ -6,11 +6,11 @@
 #include <boost/json/serialize.hpp>
 #include <filesystem>
 
-#include "check/json/form_case.h"
-#include "check/text.h"
-#include "json/parse.h"
+#include "conform/json/form_case.h"
+#include "support/text.h"
+#include "protocol/json/parse.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 namespace {
 
@@ -84,7 +84,7 @@ void TraceReader::read_end(Fields fields) {
   const std::size_t events = number_ - 2;  // without the first line and this one
   if (const json::value& announced = fields.require("end"); announced != events)
     throw FormError(fields.path_of("end") + ": " + json::serialize(announced) + " events announced, but the trace has " +
-                    counted(events, "event"));
+                    support::counted(events, "event"));
   fields.done();
   complete_ = true;
 }
@@ -105,4 +105,4 @@ std::optional<TraceStep> TraceReader::next() {
   return step;
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

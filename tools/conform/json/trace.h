@@ -1,5 +1,5 @@
 // Traces: files with the events that a producer's rule executed. The first line is {"trace":1,"revision":"strict","settings":{…}}. Each
-// event has a line {"event":{…},"outcome":{…}}. The last line is {"end":N}, with the number of events. Spec: spec/protocol.md, "Traces".
+// event has a line {"event":{…},"outcome":{…}}. The last line is {"end":N}, with the number of events. Spec: spec/adapter.md, "Traces".
 #pragma once
 
 #include <cstddef>
@@ -7,14 +7,14 @@
 #include <optional>
 #include <string>
 
-#include "../../core/revision.h"
-#include "json_form.h"
+#include "core/rule.h"
+#include "conform/json/json_form.h"
 
 namespace sidestep {
 class Fields;
 }
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 inline constexpr std::int64_t kTraceVersion = 1;
 
@@ -65,4 +65,4 @@ class TraceReader {
   core::Settings settings_;
 };
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -1,15 +1,15 @@
-#include "check/json/vectors.h"
+#include "conform/json/vectors.h"
 
 #include <algorithm>
 #include <filesystem>
 #include <map>
 
-#include "check/json/json_document.h"
-#include "check/text.h"
-#include "core/revision.h"
-#include "json/printable.h"
+#include "support/json_document.h"
+#include "support/text.h"
+#include "core/rule.h"
+#include "protocol/json/printable.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 namespace fs = std::filesystem;
 
@@ -19,7 +19,7 @@ void check_revisions(const std::string& file, const Case& c) {
   for (const Expectation& expectation : c.expect)
     for (const std::string& name : expectation.revisions)
       if (core::find_revision(name) == nullptr)
-        throw FormError(printable(join({file, ": case ", c.id, " has an expectation for \"", name, "\", which is not a revision"}, "")));
+        throw FormError(printable(support::join({file, ": case ", c.id, " has an expectation for \"", name, "\", which is not a revision"}, "")));
 }
 
 }  // namespace
@@ -53,8 +53,8 @@ std::vector<Case> read_vectors(const std::vector<TextFile>& files) {
 std::vector<Case> load_vectors(const std::vector<std::string>& paths) {
   std::vector<TextFile> files;
   for (const std::string& path : paths)
-    for (const std::string& file : vector_files(path)) files.push_back({file, read_file(file)});
+    for (const std::string& file : vector_files(path)) files.push_back({file, support::read_file(file)});
   return read_vectors(files);
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -1,12 +1,12 @@
-// Finds and reads vector files. Spec: spec/protocol.md, "A case in a vector file".
+// Finds and reads vector files. Spec: spec/adapter.md, "A case in a vector file".
 #pragma once
 
 #include <string>
 #include <vector>
 
-#include "json_form.h"
+#include "conform/json/json_form.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 /// The name of the vectors' JSON Schema in their folder.
 inline constexpr const char* kSchemaFile = "schema.json";
@@ -23,4 +23,4 @@ std::vector<Case> read_vectors(const std::vector<TextFile>& files);
 /// The same for all vector files of these paths.
 std::vector<Case> load_vectors(const std::vector<std::string>& paths);
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -1,4 +1,4 @@
-// The words for enumerators and kinds of events in JSON. Spec: spec/protocol.md.
+// The words for enumerators and kinds of events in JSON. Spec: spec/adapter.md.
 #pragma once
 
 #include <array>
@@ -6,9 +6,9 @@
 #include <string_view>
 #include <utility>
 
-#include "../../core/event.h"
+#include "core/event.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 /// One enumerator and its word.
 template <class E>
@@ -154,4 +154,4 @@ inline std::string_view word(const core::Event& event) {
   return std::visit([]<class E>(const E&) { return kEventWord<E>; }, event);
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

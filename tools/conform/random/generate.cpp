@@ -1,10 +1,10 @@
-#include "check/random/generate.h"
+#include "conform/random/generate.h"
 
-#include "check/random/generate_events.h"
+#include "conform/random/generate_events.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
-core::Settings random_settings(Random& random, const core::Revision& revision) {
+core::Settings random_settings(support::Random& random, const core::Revision& revision) {
   core::Settings settings;
   if (revision.strict()) {
     if (random.percent(15)) settings.tolerance = random.of<std::int64_t>({1, 10, 200, 5000});
@@ -16,7 +16,7 @@ core::Settings random_settings(Random& random, const core::Revision& revision) {
 }
 
 Case generate(const GenerateOptions& options, std::uint64_t seed, std::uint64_t k) {
-  SeededRandom random(seed, k);
+  support::SeededRandom random(seed, k);
   Case c;
   c.id = std::string(options.revision->name) + "-" + std::to_string(seed) + "-" + std::to_string(k);
   c.group = "selection";
@@ -32,4 +32,4 @@ Case generate(const GenerateOptions& options, std::uint64_t seed, std::uint64_t 
   return c;
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -7,11 +7,11 @@
 #include <string>
 #include <vector>
 
-#include "../../core/executor.h"
-#include "../json/json_form.h"
-#include "random.h"
+#include "core/executor.h"
+#include "conform/json/json_form.h"
+#include "support/random.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 struct GenerateOptions {
   const core::Revision* revision = nullptr;   ///< executes the events, so that later events suit earlier outcomes
@@ -23,7 +23,7 @@ struct GenerateOptions {
 /// Case `k` of `seed`. No event is ill-formed (bad_event) for the revision.
 Case generate(const GenerateOptions& options, std::uint64_t seed, std::uint64_t k);
 
-core::Settings random_settings(Random& random, const core::Revision& revision);
+core::Settings random_settings(support::Random& random, const core::Revision& revision);
 
 /// The brokers and topics of one case.
 struct NamePool {
@@ -34,16 +34,16 @@ struct NamePool {
 };
 
 /// Route data for some of the brokers: mostly valid, often unusual. Most have at most 12 queues, and a few of `strict` have 32 to 500.
-core::RouteData random_route(Random& random, const NamePool& names);
+core::RouteData random_route(support::Random& random, const NamePool& names);
 /// The same route, unchanged, in another order, or with another number.
-core::RouteData changed_route(Random& random, core::RouteData route);
+core::RouteData changed_route(support::Random& random, core::RouteData route);
 /// `strict`: the same as changed_route(), or a route without one of the brokers.
-core::RouteData next_route(Random& random, core::RouteData route);
+core::RouteData next_route(support::Random& random, core::RouteData route);
 /// An order configuration, valid or not.
-std::string random_order_conf(Random& random, const NamePool& names);
+std::string random_order_conf(support::Random& random, const NamePool& names);
 /// Topics for each rule of validation except the length, and valid topics.
 const std::vector<std::string>& notable_topics();
 /// A message to validate, mostly with an unusual part.
-core::Validate random_message(Random& random);
+core::Validate random_message(support::Random& random);
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -1,13 +1,13 @@
 // The events outside of sends. Those of a send are in generate_sends.cpp.
-#include "check/random/generate_events.h"
+#include "conform/random/generate_events.h"
 
 #include <algorithm>
 #include <limits>
 
-#include "check/json/words.h"
-#include "check/plan.h"
+#include "conform/json/words.h"
+#include "conform/plan.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 namespace {
 
@@ -17,7 +17,7 @@ const std::vector<std::int64_t> kDurations = {50,    100,   550,   1000,   1800,
 
 constexpr std::int64_t kTimeLimit = std::int64_t{1} << 61;
 
-NamePool random_name_pool(Random& random, const GenerateOptions& options) {
+NamePool random_name_pool(support::Random& random, const GenerateOptions& options) {
   static const std::vector<std::string> kPlain = {"a", "b", "c", "d", "e"};
   static const std::vector<std::string> kUnusual = {"a", "a10", "a2", "B", "b"};
   NamePool names;
@@ -35,7 +35,7 @@ NamePool random_name_pool(Random& random, const GenerateOptions& options) {
 
 }  // namespace
 
-EventSource::EventSource(Random& random, const GenerateOptions& options, const core::Settings& settings)
+EventSource::EventSource(support::Random& random, const GenerateOptions& options, const core::Settings& settings)
     : random_(random), names_(random_name_pool(random, options)), options_(options), executor_(*options.revision, settings) {
   static const std::vector<WeightedKind> kAll = {
       {"select", 34, &EventSource::select},     {"observe", 22, &EventSource::observe}, {"clock", 12, &EventSource::clock},
@@ -231,4 +231,4 @@ void EventSource::track_action(std::int32_t slot, const core::Outcome& action) {
   if (strict() || waiting == nullptr) sends_.insert_or_assign(slot, action);
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

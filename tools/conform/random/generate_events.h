@@ -6,13 +6,13 @@
 #include <optional>
 #include <set>
 
-#include "generate.h"
+#include "conform/random/generate.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 class EventSource {
  public:
-  EventSource(Random& random, const GenerateOptions& options, const core::Settings& settings);
+  EventSource(support::Random& random, const GenerateOptions& options, const core::Settings& settings);
   /// The next event. nullopt: the chosen event was ill-formed, try again.
   std::optional<core::Event> next();
 
@@ -62,7 +62,7 @@ class EventSource {
   void track(const core::Event& event, const core::Outcome& outcome);
   void track_action(std::int32_t slot, const core::Outcome& action);
 
-  Random& random_;
+  support::Random& random_;
   NamePool names_;
   const GenerateOptions& options_;
   std::vector<const WeightedKind*> kinds_;  ///< the offered kinds of events
@@ -77,4 +77,4 @@ class EventSource {
   core::Observe last_observation_;  ///< the last observation of any send
 };
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -1,12 +1,12 @@
 // Random route data and messages.
 #include <algorithm>
 
-#include "check/random/generate.h"
+#include "conform/random/generate.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
-core::QueueData random_queue_data(Random& random, const std::string& broker) {
+core::QueueData random_queue_data(support::Random& random, const std::string& broker) {
   core::QueueData data;
   data.broker_name = broker;
   data.write_queue_nums = static_cast<std::int32_t>(random.between(1, 3));
@@ -17,7 +17,7 @@ core::QueueData random_queue_data(Random& random, const std::string& broker) {
   return data;
 }
 
-core::BrokerData random_broker_data(Random& random, const std::string& broker) {
+core::BrokerData random_broker_data(support::Random& random, const std::string& broker) {
   core::BrokerData data;
   data.broker_name = broker;
   const std::string address = "127.0.0." + std::to_string(1 + random.below(200)) + ":1";  // short, so that a copy allocates nothing
@@ -29,7 +29,7 @@ core::BrokerData random_broker_data(Random& random, const std::string& broker) {
 }
 
 /// The queue mapping of a static topic. All brokers share one scope: two scopes could give equal ids, whose order Java leaves open.
-std::map<std::string, core::QueueMapping> random_mapping(Random& random, const std::vector<std::string>& brokers) {
+std::map<std::string, core::QueueMapping> random_mapping(support::Random& random, const std::vector<std::string>& brokers) {
   std::map<std::string, core::QueueMapping> mapping;
   const auto total = static_cast<std::int32_t>(random.between(0, 6));
   std::int32_t next = 0;
@@ -50,7 +50,7 @@ std::map<std::string, core::QueueMapping> random_mapping(Random& random, const s
 }
 
 /// Changes the route into one that no correct name server sends.
-void corrupt_route(Random& random, core::RouteData& route) {
+void corrupt_route(support::Random& random, core::RouteData& route) {
   switch (random.below(8)) {
     case 0: route.queue_datas.reset(); break;
     case 1: route.broker_datas.reset(); break;
@@ -64,7 +64,7 @@ void corrupt_route(Random& random, core::RouteData& route) {
 }
 
 /// Gives the queue data 32 to 500 queues together.
-void add_many_queues(Random& random, core::RouteData& route) {
+void add_many_queues(support::Random& random, core::RouteData& route) {
   if (!route.queue_datas || route.queue_datas->empty()) return;
   const auto parts = static_cast<std::int64_t>(route.queue_datas->size());
   for (core::QueueData& data : *route.queue_datas) {
@@ -75,7 +75,7 @@ void add_many_queues(Random& random, core::RouteData& route) {
 
 }  // namespace
 
-std::string random_order_conf(Random& random, const NamePool& names) {
+std::string random_order_conf(support::Random& random, const NamePool& names) {
   static const std::vector<std::string> kBadEntries = {"a:x;b:2", "b;a:1", "a b:2;a:2", "a:2;:1;b:1", "b:1;a:", "a:2147483648;b:3"};
   if (names.strict && random.percent(40)) return random.of(kBadEntries);
   static const std::vector<std::string> kPool = {"a:2;b:1", "b:1;a:2;", "a:1;b:2;a:2", "a",     "a:",       ";", "a:x", "a: 2", "a:-1",
@@ -87,7 +87,7 @@ std::string random_order_conf(Random& random, const NamePool& names) {
   return conf;
 }
 
-core::RouteData random_route(Random& random, const NamePool& names) {
+core::RouteData random_route(support::Random& random, const NamePool& names) {
   std::vector<std::string> brokers = random.percent(60) ? names.brokers : random.some(names.brokers, 70);
   if (brokers.empty()) brokers = names.brokers;
   random.shuffle(brokers);
@@ -108,7 +108,7 @@ core::RouteData random_route(Random& random, const NamePool& names) {
   return route;
 }
 
-core::RouteData next_route(Random& random, core::RouteData route) {
+core::RouteData next_route(support::Random& random, core::RouteData route) {
   const bool can_lose = route.queue_datas && route.broker_datas && route.broker_datas->size() > 1;
   if (!can_lose || random.percent(60)) return changed_route(random, std::move(route));
   const std::optional<std::string> lost = random.of(*route.broker_datas).broker_name;
@@ -118,7 +118,7 @@ core::RouteData next_route(Random& random, core::RouteData route) {
   return route;
 }
 
-core::RouteData changed_route(Random& random, core::RouteData route) {
+core::RouteData changed_route(support::Random& random, core::RouteData route) {
   switch (random.below(4)) {
     case 0: break;
     case 1:
@@ -168,7 +168,7 @@ const std::vector<std::string>& notable_topics() {
   return kTopics;
 }
 
-core::Validate random_message(Random& random) {
+core::Validate random_message(support::Random& random) {
   core::Validate message;
   message.message = !random.percent(4);
   if (!random.percent(5)) message.topic = random.of(notable_topics());
@@ -179,4 +179,4 @@ core::Validate random_message(Random& random) {
   return message;
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -1,9 +1,9 @@
 // Begins sends, and answers the actions that they wait for.
-#include "check/random/generate_events.h"
+#include "conform/random/generate_events.h"
 
-#include "core/rule/codes.h"
+#include "core/strict/codes.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 core::Observe EventSource::random_observation() {
   static const std::vector<core::What> kRareResults = {
@@ -136,4 +136,4 @@ core::Event EventSource::timer() {
   return core::Timer{caller};
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

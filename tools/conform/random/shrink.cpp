@@ -1,12 +1,12 @@
 // Simplifies values in their JSON form. The JSON reader then refuses the variants that are not events.
-#include "check/random/shrink.h"
+#include "conform/random/shrink.h"
 
 #include <algorithm>
 #include <boost/json/array.hpp>
 
-#include "check/random/delete_parts.h"
+#include "support/delete_parts.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 namespace json = boost::json;
 
@@ -32,7 +32,7 @@ bool delete_events(Case& c, const StillFails& still_fails, Deadline deadline) {
     for (std::size_t i = 0; i < rests.size(); ++i) candidates[i].events = rests[i];
     return still_fails(candidates);
   };
-  return delete_parts(c.events, rest_fails, deadline);
+  return support::delete_parts(c.events, rest_fails, deadline);
 }
 
 /// Variants with one event or one setting simplified.
@@ -128,4 +128,4 @@ Case shrink(Case c, const StillFails& still_fails, Deadline deadline) {
   return c;
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

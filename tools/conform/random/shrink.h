@@ -5,9 +5,9 @@
 #include <functional>
 #include <vector>
 
-#include "../json/json_form.h"
+#include "conform/json/json_form.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 /// Whether each candidate still fails. The result may be shorter: missing answers count as false.
 using StillFails = std::function<std::vector<bool>(const std::vector<Case>& candidates)>;
@@ -19,4 +19,4 @@ Case shrink(Case c, const StillFails& still_fails, std::chrono::steady_clock::ti
 /// simpler part.
 std::vector<boost::json::value> simpler(const boost::json::value& value);
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -1,10 +1,10 @@
 // Describes events. Outcomes and states are in describe_outcome.cpp.
-#include "check/report/describe.h"
+#include "conform/report/describe.h"
 
-#include "check/json/words.h"
-#include "check/text.h"
+#include "conform/json/words.h"
+#include "support/text.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
 std::string quoted_or_null(const std::optional<std::string>& text) { return text ? "\"" + *text + "\"" : "null"; }
@@ -30,12 +30,12 @@ std::string describe_route(const core::RouteData& route) {
   for (const core::QueueData& data : route.queue_datas.value_or(std::vector<core::QueueData>{}))
     parts.push_back(data.broker_name.value_or("null") + " " + std::to_string(data.write_queue_nums) + " write, " +
                     std::to_string(data.read_queue_nums) + " read, perm " + std::to_string(data.perm));
-  description += join(parts, "; ");
+  description += support::join(parts, "; ");
   std::vector<std::string> without_master;
   for (const core::BrokerData& data : route.broker_datas.value_or(std::vector<core::BrokerData>{}))
     if (!data.broker_addrs || !data.broker_addrs->contains(0)) without_master.push_back(data.broker_name.value_or("null"));
   if (!route.broker_datas) description += "; no broker data";
-  if (!without_master.empty()) description += "; no master address: " + join(without_master, ", ");
+  if (!without_master.empty()) description += "; no master address: " + support::join(without_master, ", ");
   if (route.topic_queue_mapping)
     description += "; static queue mapping of " + std::to_string(route.topic_queue_mapping->size()) + " brokers";
   return description;
@@ -44,8 +44,8 @@ std::string describe_route(const core::RouteData& route) {
 struct EventDescriber {
   std::string operator()(const core::SetClock& event) const { return "the clock shows " + std::to_string(event.now) + " ms"; }
   std::string operator()(const core::SupplyEntropy& event) const {
-    std::string description = "next random draws: " + (event.draws.empty() ? "none" : join_numbers(event.draws));
-    if (event.shuffle) description += "; shuffles begin with: " + join(*event.shuffle, ", ");
+    std::string description = "next random draws: " + (event.draws.empty() ? "none" : support::join_numbers(event.draws));
+    if (event.shuffle) description += "; shuffles begin with: " + support::join(*event.shuffle, ", ");
     return description;
   }
   std::string operator()(const core::SetCursor& event) const {
@@ -80,8 +80,8 @@ struct EventDescriber {
     std::string description = "select a queue of topic " + event.topic + of_slot(event.slot);
     if (event.last) description += ", last broker " + *event.last;
     if (event.reset) description += ", with reset";
-    if (!event.tried.empty()) description += ", tried: " + join(event.tried, ", ");
-    if (!event.refused.empty()) description += ", refused by: " + join(event.refused, ", ");
+    if (!event.tried.empty()) description += ", tried: " + support::join(event.tried, ", ");
+    if (!event.refused.empty()) description += ", refused by: " + support::join(event.refused, ", ");
     return description;
   }
   std::string operator()(const core::Observe& event) const {
@@ -96,8 +96,8 @@ struct EventDescriber {
   }
   std::string operator()(const core::Timer& event) const { return "the send's timer" + of_slot(event.slot) + " may have run out"; }
   std::string operator()(const core::Detect& event) const {
-    return "a round of the detector; with an address: " + (event.resolved.empty() ? "none" : join(event.resolved, ", ")) +
-           "; alive: " + (event.alive.empty() ? "none" : join(event.alive, ", "));
+    return "a round of the detector; with an address: " + (event.resolved.empty() ? "none" : support::join(event.resolved, ", ")) +
+           "; alive: " + (event.alive.empty() ? "none" : support::join(event.alive, ", "));
   }
   std::string operator()(const core::Remove& event) const { return "remove the fault item of " + event.broker; }
   std::string operator()(const core::Pick&) const { return "pick a broker from the fault table"; }
@@ -118,8 +118,8 @@ std::string describe(const core::Settings& settings) {
   description += settings.detector ? ", detector on" : ", detector off";
   if (settings.ladder)
     description +=
-        ", latencies [" + join_numbers(settings.ladder->latency) + "], isolations [" + join_numbers(settings.ladder->isolation) + "]";
+        ", latencies [" + support::join_numbers(settings.ladder->latency) + "], isolations [" + support::join_numbers(settings.ladder->isolation) + "]";
   return has_tolerance ? description + ", " + tolerance : description;
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

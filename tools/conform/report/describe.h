@@ -3,9 +3,9 @@
 
 #include <string>
 
-#include "../../core/event.h"
+#include "core/event.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 std::string describe(const core::QueueName& queue);
 std::string describe(const core::Event& event);
@@ -15,4 +15,4 @@ std::string describe(const core::Settings& settings);
 /// What differs between two states, one line for each difference.
 std::string describe_change(const core::Snapshot& before, const core::Snapshot& after);
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

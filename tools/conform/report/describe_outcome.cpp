@@ -1,16 +1,16 @@
 // Describes outcomes and states.
-#include "check/json/words.h"
-#include "check/report/describe.h"
-#include "check/text.h"
+#include "conform/json/words.h"
+#include "conform/report/describe.h"
+#include "support/text.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
 std::string describe_queues(const std::vector<core::QueueName>& queues) {
   std::vector<std::string> parts;
   parts.reserve(queues.size());
   for (const core::QueueName& queue : queues) parts.push_back(describe(queue));
-  return parts.empty() ? "no queue" : join(parts, " ");
+  return parts.empty() ? "no queue" : support::join(parts, " ");
 }
 
 /// Only `strict` gives a limit.
@@ -35,7 +35,7 @@ std::string describe_state(const core::Snapshot& state) {
   }
   for (const auto& [broker, item] : state.items) parts.push_back("broker " + broker + ": " + describe_item(item));
   if (state.pick_cursor) parts.push_back("pick's counter " + std::to_string(*state.pick_cursor));
-  return parts.empty() ? "an empty state" : join(parts, "; ");
+  return parts.empty() ? "an empty state" : support::join(parts, "; ");
 }
 
 std::string describe_refresh(bool refresh) { return refresh ? ", and asks for a route refresh" : ""; }
@@ -49,8 +49,8 @@ struct OutcomeDescriber {
   std::string operator()(const core::None&) const { return "none"; }
   std::string operator()(const core::Picked& outcome) const { return "broker " + outcome.broker; }
   std::string operator()(const core::Detected& outcome) const {
-    return "probed: " + (outcome.probed.empty() ? "none" : join(outcome.probed, ", ")) +
-           "; removed: " + (outcome.removed.empty() ? "none" : join(outcome.removed, ", "));
+    return "probed: " + (outcome.probed.empty() ? "none" : support::join(outcome.probed, ", ")) +
+           "; removed: " + (outcome.removed.empty() ? "none" : support::join(outcome.removed, ", "));
   }
   std::string operator()(const core::Lookup& outcome) const {
     return "the send asks for the route of topic " + outcome.topic + (outcome.from_template ? " (the template)" : "") +
@@ -62,8 +62,8 @@ struct OutcomeDescriber {
   }
   std::string operator()(const core::Finished& outcome) const {
     std::string description = "the send ends: " + std::string(word(outcome.ending)) + " " + std::to_string(outcome.code) + " after " +
-                              counted(static_cast<std::size_t>(outcome.attempts), "request");
-    if (!outcome.brokers.empty()) description += " to " + join(outcome.brokers, ", ");
+                              support::counted(static_cast<std::size_t>(outcome.attempts), "request");
+    if (!outcome.brokers.empty()) description += " to " + support::join(outcome.brokers, ", ");
     if (outcome.callbacks != 1) description += ", callbacks " + std::to_string(outcome.callbacks);
     if (outcome.fault) description += ", " + (*this)(*outcome.fault);
     if (outcome.lookup) description += ", the look-up: " + std::string(word(*outcome.lookup));
@@ -112,7 +112,7 @@ std::string describe_change(const core::Snapshot& before, const core::Snapshot& 
   changed_items(before.items, after.items, lines);
   if (after.pick_cursor && before.pick_cursor != after.pick_cursor)
     lines.push_back("pick's counter: " + std::to_string(*after.pick_cursor));
-  return join(lines, "\n");
+  return support::join(lines, "\n");
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "../../core/event.h"
+#include "core/event.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 /// What happened at a queue, in a word.
 struct QueueLabel {
@@ -23,4 +23,4 @@ struct StepDiagram {
   std::vector<QueueLabel> labels{};
 };
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -1,10 +1,10 @@
-#include "check/report/diagrams.h"
+#include "conform/report/diagrams.h"
 
-#include "check/report/describe.h"
+#include "conform/report/describe.h"
 #include "core/executor.h"
-#include "core/revision.h"
+#include "core/rule.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
 /// The queue that an outcome is about.
@@ -61,4 +61,4 @@ std::vector<StepDiagram> diagrams_of(const Case& sent, const std::string& profil
   return diagrams;
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -1,15 +1,15 @@
-#include "check/report/explain.h"
+#include "conform/report/explain.h"
 
 #include <algorithm>
 #include <deque>
 #include <map>
 
-#include "check/plan.h"
-#include "check/report/describe.h"
-#include "check/text.h"
+#include "conform/plan.h"
+#include "conform/report/describe.h"
+#include "support/text.h"
 #include "core/executor.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
 /// Executes a case for one revision and describes each step.
@@ -82,7 +82,7 @@ std::string heading(const Case& c, const std::vector<const core::Revision*>& rev
   std::string text = c.id + (c.group.empty() ? "" : "  (" + c.group + ")") + "\n";
   if (!c.why.empty()) text += c.why + "\n";
   const std::vector<std::string> requirements = requirements_of_any(c, revisions);
-  if (!requirements.empty()) text += "requirements: " + join(requirements, ", ") + "\n";
+  if (!requirements.empty()) text += "requirements: " + support::join(requirements, ", ") + "\n";
   if (!c.issue.empty()) text += "public report: " + c.issue + "\n";
   if (c.settings == core::Settings{} && revisions.size() == 1 && revisions.front()->strict()) return text + "\n";
   return text + "settings: " + describe(c.settings) + "\n\n";
@@ -118,7 +118,7 @@ std::string explain(const Case& c, const std::vector<const core::Revision*>& rev
     const std::vector<Behaviour> behaviours = step_all(explainers, c.events[i]);
     if (behaviours.size() > 1 && first_different_event == 0) first_different_event = i + 1;
     for (const Behaviour& behaviour : behaviours) {
-      if (behaviours.size() > 1) text += "   " + join(behaviour.names, ", ") + ":\n";
+      if (behaviours.size() > 1) text += "   " + support::join(behaviour.names, ", ") + ":\n";
       for (const std::string& line : behaviour.lines) text += std::string(behaviours.size() > 1 ? "     " : "   ") + line + "\n";
     }
   }
@@ -126,9 +126,9 @@ std::string explain(const Case& c, const std::vector<const core::Revision*>& rev
   std::vector<std::string> names;
   names.reserve(explainers.size());
   for (const Explainer& explainer : explainers) names.push_back(explainer.name());
-  return text + "\nexplained for " + join(names, ", ") + "; " +
+  return text + "\nexplained for " + support::join(names, ", ") + "; " +
          (first_different_event == 0 ? "no difference" : "the first difference is at event " + std::to_string(first_different_event)) +
          "\n";
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -4,12 +4,12 @@
 #include <string>
 #include <vector>
 
-#include "../../core/revision.h"
-#include "../json/json_form.h"
+#include "core/rule.h"
+#include "conform/json/json_form.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 /// Needs at least one revision.
 std::string explain(const Case& c, const std::vector<const core::Revision*>& revisions);
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -1,13 +1,13 @@
-#include "check/report/failure.h"
+#include "conform/report/failure.h"
 
 #include <boost/json/serialize.hpp>
 
-#include "check/plan.h"
-#include "check/report/describe.h"
-#include "check/text.h"
-#include "json/printable.h"
+#include "conform/plan.h"
+#include "conform/report/describe.h"
+#include "support/text.h"
+#include "protocol/json/printable.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
 /// Bytes of a line that are kept.
@@ -38,7 +38,7 @@ std::vector<std::string> describe_failure(const FailedCase& failure) {
   std::vector<std::string> lines{c.id + "  (" + c.group + ", profile " + failure.profile + ")"};
   if (!c.why.empty()) lines.push_back(c.why);
   const std::vector<std::string>& requirements = requirements_of(c, failure.profile);
-  if (!requirements.empty()) lines.push_back("requirements: " + join(requirements, ", "));
+  if (!requirements.empty()) lines.push_back("requirements: " + support::join(requirements, ", "));
   if (!c.issue.empty()) lines.push_back("public report: " + c.issue);
   if (c.settings != core::Settings{}) lines.push_back(describe(c.settings));
   add_events(failure, lines);
@@ -53,4 +53,4 @@ std::vector<std::string> describe_failure(const FailedCase& failure) {
   return lines;
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

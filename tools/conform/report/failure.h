@@ -5,10 +5,10 @@
 #include <string>
 #include <vector>
 
-#include "../adapter/adapter.h"
-#include "../compare.h"
+#include "conform/adapter/adapter.h"
+#include "conform/compare.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 struct FailedCase {
   const Case& original;
@@ -25,4 +25,4 @@ std::vector<std::string> describe_failure(const FailedCase& failure);
 /// The expected and the wrong outcome, each in words and as JSON.
 std::vector<std::string> difference_lines(const Difference& difference);
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

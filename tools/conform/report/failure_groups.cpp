@@ -1,13 +1,13 @@
-#include "check/report/failure_groups.h"
+#include "conform/report/failure_groups.h"
 
 #include <algorithm>
 #include <map>
 #include <tuple>
 
-#include "check/plan.h"
-#include "check/text.h"
+#include "conform/plan.h"
+#include "support/text.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
 void sort_examples(std::vector<const CaseReport*>& cases) {
@@ -45,7 +45,7 @@ FailureGroup take_worst(std::vector<const CaseReport*>& left) {
 }  // namespace
 
 std::string FailureGroup::title() const {
-  return (requirement.empty() ? "" : requirement + ", ") + counted(cases.size(), "case") + ": " + std::string(describe(impact));
+  return (requirement.empty() ? "" : requirement + ", ") + support::counted(cases.size(), "case") + ": " + std::string(describe(impact));
 }
 
 std::string FailureGroup::known_bug() const {
@@ -69,4 +69,4 @@ std::vector<const CaseReport*> failures_of_adapter(const Report& report) {
   return cases;
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
-#include "../runner.h"
+#include "conform/runner.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 /// Failing cases that break one requirement.
 struct FailureGroup {
@@ -26,4 +26,4 @@ std::vector<FailureGroup> group_failures(const Report& report);
 /// The cases in which the adapter gave no outcomes, the best example first.
 std::vector<const CaseReport*> failures_of_adapter(const Report& report);
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

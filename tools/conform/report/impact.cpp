@@ -1,9 +1,9 @@
-#include "check/report/impact.h"
+#include "conform/report/impact.h"
 
 #include <optional>
 #include <string>
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
 /// The queue that gets the message. nullptr: the outcome names none.
@@ -46,4 +46,4 @@ std::string_view describe(Impact impact) {
   }
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -3,9 +3,9 @@
 
 #include <string_view>
 
-#include "../compare.h"
+#include "conform/compare.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 /// The worst first.
 enum class Impact { send_fails, wrong_broker, wrong_list, wrong_end, wrong_queue, wrong_state };
@@ -13,4 +13,4 @@ enum class Impact { send_fails, wrong_broker, wrong_list, wrong_end, wrong_queue
 Impact impact_of(const Difference& difference);
 std::string_view describe(Impact impact);
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -1,11 +1,11 @@
-#include "check/report/markdown.h"
+#include "conform/report/markdown.h"
 
 #include <fstream>
 #include <stdexcept>
 
-#include "json/printable.h"
+#include "protocol/json/printable.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
 constexpr std::size_t kLongestBlock = 4000;  ///< bytes; GitHub refuses a comment of more than 65,536 characters
@@ -40,4 +40,4 @@ void write_text(const std::string& text, const std::string& file) {
   if (!out.flush()) throw std::runtime_error(file + ": can't be written");
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -3,7 +3,7 @@
 
 #include <string>
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 /// On one line, so that every character shows itself.
 std::string in_markdown(const std::string& text);
@@ -14,4 +14,4 @@ std::string foldable(const std::string& title, const std::string& text);
 /// Throws std::runtime_error if the file can't be written.
 void write_text(const std::string& text, const std::string& file);
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -1,4 +1,4 @@
-#include "check/report/page.h"
+#include "conform/report/page.h"
 
 #include <algorithm>
 #include <fstream>
@@ -6,9 +6,9 @@
 #include <set>
 #include <stdexcept>
 
-#include "json/printable.h"
+#include "protocol/json/printable.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
 /// Without < > and &, which a browser does not unescape in a style sheet.
@@ -134,4 +134,4 @@ void Page::save(const std::string& file) const {
   if (!out.flush()) throw std::runtime_error(file + ": can't be written");
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "diagram.h"
+#include "conform/report/diagram.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 /// Appends an element with text of any origin. `style` is a class of the page's style sheet.
 pugi::xml_node add_text(pugi::xml_node parent, const char* tag, const std::string& text, const char* style = nullptr);
@@ -28,4 +28,4 @@ class Page {
   pugi::xml_node body_;
 };
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

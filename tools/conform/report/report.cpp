@@ -1,15 +1,15 @@
 // Counts results and writes the text report.
-#include "check/report/report.h"
+#include "conform/report/report.h"
 
 #include <algorithm>
 #include <map>
 
-#include "check/report/failure_groups.h"
-#include "check/text.h"
-#include "core/revision.h"
-#include "json/printable.h"
+#include "conform/report/failure_groups.h"
+#include "support/text.h"
+#include "core/rule.h"
+#include "protocol/json/printable.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
 /// The state that an adapter does not expose. Empty: it exposes everything.
@@ -44,14 +44,14 @@ constexpr std::size_t kMaxOtherCases = 10;
 
 /// The best example, and the ids of a few others.
 std::string examples(const std::vector<const CaseReport*>& cases) {
-  std::string text = join(cases.front()->description, "\n") + "\n";
+  std::string text = support::join(cases.front()->description, "\n") + "\n";
   if (cases.size() == 1) return text;
   std::vector<std::string> others;
   for (std::size_t i = 1; i < cases.size() && i <= kMaxOtherCases; ++i)
     others.push_back(cases[i]->original->id + (cases[i]->known ? " (known)" : ""));
   if (cases.size() > kMaxOtherCases + 1)
     others.push_back("and " + std::to_string(cases.size() - kMaxOtherCases - 1) + " more (--html and --junit list all)");
-  return text + "Also: " + join(others, "; ") + "\n";
+  return text + "Also: " + support::join(others, "; ") + "\n";
 }
 
 std::string failures_text(const Report& report) {
@@ -68,7 +68,7 @@ std::string adapter_text(const Report& report) {
   const std::vector<std::string> lines = adapter_errors(report);
   if (lines.empty()) return "";
   const std::vector<const CaseReport*> cases = failures_of_adapter(report);
-  return "\n" + std::string(kAdapterErrors) + ":\n" + join(lines, "\n") + "\n" + (cases.empty() ? "" : "\n" + examples(cases));
+  return "\n" + std::string(kAdapterErrors) + ":\n" + support::join(lines, "\n") + "\n" + (cases.empty() ? "" : "\n" + examples(cases));
 }
 
 void add_to(GroupCount& count, CaseStatus status) {
@@ -119,7 +119,7 @@ std::vector<std::string> adapter_errors(const Report& report) {
   std::vector<std::string> lines;
   lines.reserve(found.size());
   for (const auto& [what, errors] : found)
-    lines.push_back("the adapter " + what.first + " " + counted(errors.times, "time") + ": " + what.second + ", first in " +
+    lines.push_back("the adapter " + what.first + " " + support::counted(errors.times, "time") + ": " + what.second + ", first in " +
                     errors.first_case + (errors.last_stderr_line.empty() ? "" : "; stderr: " + errors.last_stderr_line));
   for (const std::string& incident : report.incidents) lines.push_back("incident: " + incident);
   return lines;
@@ -169,7 +169,7 @@ std::string title_of(const Report& report) {
 }
 
 std::string summary_of(const Report& report) {
-  const std::string counts = counted(report.count(CaseStatus::passed), "case") + " passed, " +
+  const std::string counts = support::counted(report.count(CaseStatus::passed), "case") + " passed, " +
                              std::to_string(report.count(CaseStatus::failed)) + " failed, " +
                              std::to_string(report.count(CaseStatus::skipped)) + " skipped";
   const std::size_t not_run = report.count(CaseStatus::not_run);
@@ -177,10 +177,10 @@ std::string summary_of(const Report& report) {
 }
 
 std::string report_text(const Report& report) {
-  std::string text = join(summary_lines(report), "\n") + "\n\n" + table(count_rows(report), 2);
-  for (const auto& [reason, number] : count_skips(report)) text += "skipped, " + reason + ": " + counted(number, "case") + "\n";
+  std::string text = support::join(summary_lines(report), "\n") + "\n\n" + support::table(count_rows(report), 2);
+  for (const auto& [reason, number] : count_skips(report)) text += "skipped, " + reason + ": " + support::counted(number, "case") + "\n";
   for (const std::string& entry : report.stale) text += "\nstale known failure: " + entry + "\n";
   return printable(text + failures_text(report) + adapter_text(report));
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

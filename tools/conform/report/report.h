@@ -5,9 +5,9 @@
 #include <string_view>
 #include <vector>
 
-#include "../runner.h"
+#include "conform/runner.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 /// Counts the results of one group with one profile.
 struct GroupCount {
@@ -42,4 +42,4 @@ void write_html(const Report& report, const std::string& file);
 /// A summary for a pull request.
 void write_markdown(const Report& report, const std::string& file);
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -1,10 +1,10 @@
 // Writes the report as one self-contained HTML page.
-#include "check/report/failure_groups.h"
-#include "check/report/page.h"
-#include "check/report/report.h"
-#include "check/text.h"
+#include "conform/report/failure_groups.h"
+#include "conform/report/page.h"
+#include "conform/report/report.h"
+#include "support/text.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
 void add_table(pugi::xml_node body, const Report& report) {
@@ -36,7 +36,7 @@ void add_cases(pugi::xml_node body, const std::vector<const CaseReport*>& cases)
     if (c == cases.front()) details.append_attribute("open") = "open";
     add_text(details, "summary", c->original->id + " (" + c->profile + ")" + (c->known ? ", known" : ""));
     if (!c->diagrams.empty()) add_diagrams(details, c->diagrams);
-    add_text(details, "pre", join(c->description, "\n"));
+    add_text(details, "pre", support::join(c->description, "\n"));
   }
 }
 
@@ -58,11 +58,11 @@ void write_html(const Report& report, const std::string& file) {
   add_text(body, "p", summary_of(report), report.clean() ? "good" : "bad");
   add_table(body, report);
   std::vector<std::string> skips;
-  for (const auto& [reason, number] : count_skips(report)) skips.push_back(reason + ": " + counted(number, "case"));
+  for (const auto& [reason, number] : count_skips(report)) skips.push_back(reason + ": " + support::counted(number, "case"));
   add_list(body, "Skipped", skips);
   add_list(body, "Stale known failures", report.stale);
   add_failures(body, report);
   page.save(file);
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

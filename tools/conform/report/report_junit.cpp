@@ -4,11 +4,11 @@
 #include <pugixml.hpp>
 #include <stdexcept>
 
-#include "check/report/report.h"
-#include "check/text.h"
-#include "json/printable.h"
+#include "conform/report/report.h"
+#include "support/text.h"
+#include "protocol/json/printable.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
 void set_counts(pugi::xml_node node, std::size_t tests, std::size_t failures, std::size_t skipped) {
@@ -24,7 +24,7 @@ void set(pugi::xml_node node, const char* attribute, const std::string& text) {
 void add_failure(pugi::xml_node test, const CaseReport& c) {
   pugi::xml_node failure = test.append_child("failure");
   set(failure, "message", c.reason.empty() ? c.original->why : c.reason);
-  failure.text() = printable(join(c.description, "\n")).c_str();
+  failure.text() = printable(support::join(c.description, "\n")).c_str();
 }
 
 void add_case(pugi::xml_node suite, const CaseReport& c) {
@@ -76,8 +76,8 @@ void write_junit(const Report& report, const std::string& file) {
   std::vector<std::string> not_run;
   if (const std::size_t n = report.count(CaseStatus::not_run); n > 0) {
     not_run = adapter_errors(report);
-    not_run.insert(not_run.begin(), counted(n, "case") + " not run, because the adapter was given up");
-    not_run = {join(not_run, "\n")};
+    not_run.insert(not_run.begin(), support::counted(n, "case") + " not run, because the adapter was given up");
+    not_run = {support::join(not_run, "\n")};
   }
   add_incidents(root, "not run", not_run);
   add_incidents(root, "incident", report.incidents);
@@ -90,4 +90,4 @@ void write_junit(const Report& report, const std::string& file) {
   if (!out.flush()) throw std::runtime_error(file + ": can't be written");
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -1,10 +1,10 @@
 // Writes a summary in Markdown, short enough for a comment on a pull request.
-#include "check/report/failure_groups.h"
-#include "check/report/markdown.h"
-#include "check/report/report.h"
-#include "check/text.h"
+#include "conform/report/failure_groups.h"
+#include "conform/report/markdown.h"
+#include "conform/report/report.h"
+#include "support/text.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
 constexpr std::size_t kMaxGroups = 10;
@@ -24,7 +24,7 @@ std::string table_of(const std::vector<std::vector<std::string>>& rows) {
 }
 
 std::string example(const std::vector<const CaseReport*>& cases) {
-  return foldable("The shortest case", join(cases.front()->description, "\n"));
+  return foldable("The shortest case", support::join(cases.front()->description, "\n"));
 }
 
 std::string bullets(const std::string& title, const std::vector<std::string>& lines) {
@@ -42,10 +42,10 @@ void write_markdown(const Report& report, const std::string& file) {
   for (std::size_t i = 0; i < groups.size() && i < kMaxGroups; ++i) {
     text += "\n**" + in_markdown(groups[i].title()) + "**  \n" + in_markdown(groups[i].known_bug()) + "\n" + example(groups[i].cases);
   }
-  if (groups.size() > kMaxGroups) text += "\n" + counted(groups.size() - kMaxGroups, "more requirement") + " failed.\n";
+  if (groups.size() > kMaxGroups) text += "\n" + support::counted(groups.size() - kMaxGroups, "more requirement") + " failed.\n";
   text += bullets("Stale known failures", report.stale) + bullets(std::string(kAdapterErrors), adapter_errors(report));
   if (const auto cases = failures_of_adapter(report); !cases.empty()) text += example(cases);
   write_text(text, file);
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -1,13 +1,13 @@
-#include "check/report/similar_releases.h"
+#include "conform/report/similar_releases.h"
 
 #include <map>
 #include <tuple>
 
-#include "check/plan.h"
-#include "check/text.h"
+#include "conform/plan.h"
+#include "support/text.h"
 #include "core/executor.h"
 
-namespace sidestep::check {
+namespace sidestep::conform {
 namespace {
 
 bool gives_same_outcomes(const core::Revision& revision, Case c, const std::vector<core::Outcome>& got, const Hello& hello) {
@@ -41,7 +41,7 @@ std::string find_similar_releases(Case sent, std::vector<core::Outcome> got, std
     last = revision.name;
   }
   close();
-  return ranges.empty() ? "" : "Java " + join(ranges, ", ");
+  return ranges.empty() ? "" : "Java " + support::join(ranges, ", ");
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

@@ -1,4 +1,4 @@
-#include "check/report/writable.h"
+#include "conform/report/writable.h"
 
 #include <cerrno>
 #include <cstring>
@@ -6,7 +6,7 @@
 #include <fstream>
 #include <stdexcept>
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 namespace fs = std::filesystem;
 
@@ -42,4 +42,4 @@ bool same_file(const std::string& one, const std::string& other) {
   return fs::weakly_canonical(fs::absolute(one, error), error) == fs::weakly_canonical(fs::absolute(other, error), error);
 }
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

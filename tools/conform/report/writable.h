@@ -3,7 +3,7 @@
 
 #include <string>
 
-namespace sidestep::check {
+namespace sidestep::conform {
 
 /// Both throw std::runtime_error with the path and the reason, and leave no file behind. If the folder does not exist, the nearest existing
 /// folder above it must be writable.
@@ -13,4 +13,4 @@ void check_writable_folder(const std::string& folder);
 /// Whether two paths name the same file, existing or not.
 bool same_file(const std::string& one, const std::string& other);
 
-}  // namespace sidestep::check
+}  // namespace sidestep::conform

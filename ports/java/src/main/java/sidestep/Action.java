@@ -1,6 +1,6 @@
 package sidestep;
 
-/** What a send asks for after an event. Spec: spec/protocol.md, "Actions". */
+/** What a send asks for after an event. Spec: spec/adapter.md, "Actions". */
 final class Action {
     /** The words from ANSWERED on are the endings of a send. */
     enum Kind { LOOK_UP, LOOK_UP_TEMPLATE, ATTEMPT, WAIT, ANSWERED, HANDED_OVER, CLIENT_ERROR, BROKER_ERROR, CALL_TIMEOUT, INTERRUPTED, CANCELLED }

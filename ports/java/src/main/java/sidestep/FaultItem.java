@@ -1,6 +1,6 @@
 package sidestep;
 
-/** What the producer knows about one broker [ST-1]. Spec: spec/strict-fault-table.md. */
+/** What the producer knows about one broker [ST-1]. Spec: spec/strict/fault-table.md. */
 final class FaultItem {
     enum Result { STORED, UNSAFE, REJECTED, BUSY, REFUSED, UNREACHED, FAILED, UNANSWERED, DECLINED, NEUTRAL }
 

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.IntSupplier;
 
-/** What all sends of a producer share, and the selection. It reads no clock. Callers hold its lock. Spec: spec/strict-selection.md. */
+/** What all sends of a producer share, and the selection. It reads no clock. Callers hold its lock. Spec: spec/strict/selection.md. */
 final class Rule {
     static final int EDITION = 5;
     static final long NO_THRESHOLD = Long.MAX_VALUE;

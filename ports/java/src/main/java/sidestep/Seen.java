@@ -1,6 +1,6 @@
 package sidestep;
 
-/** What the producer saw of an attempt. The names are the words `what` of spec/protocol.md. */
+/** What the producer saw of an attempt. The names are the words `what` of spec/adapter.md. */
 enum Seen {
     ANSWER, BROKER_ERROR, CONNECT_REFUSED, CONNECT_TIMED_OUT, NAME_NOT_RESOLVED, SEND_FAILED, UNDECODABLE, CLOSED_REUSED, SILENT,
     NO_ADDRESS, NO_TIME, BAD_ARGUMENT, FLOW_CONTROL, INTERRUPTED, CANCELLED, HANDED_OFF;

@@ -10,7 +10,7 @@ import java.util.Set;
 import sidestep.Action.Kind;
 import sidestep.FaultItem.Result;
 
-/** One send: each method takes an event and returns the next action. Callers hold the lock of the rule. Spec: spec/strict-send.md. */
+/** One send: each method takes an event and returns the next action. Callers hold the lock of the rule. Spec: spec/strict/send.md. */
 final class Send {
     enum LookupFailure { UNKNOWN_TOPIC, NO_NAME_SERVER, CONNECT_FAILED, TIMED_OUT, BAD_ANSWER }
 

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.apache.rocketmq.common.message.MessageQueue;
 
-/** The queues of a topic in the order of their use, and the cursor. Spec: spec/strict-selection.md. */
+/** The queues of a topic in the order of their use, and the cursor. Spec: spec/strict/selection.md. */
 final class Topic {
     /** A queue and the broker that stores its messages. The queue of a static topic has another broker name [QL-16]. */
     static final class Place {

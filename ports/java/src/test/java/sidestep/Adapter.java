@@ -16,7 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Lets `sidestep check --profile strict` and `sidestep diff` drive the rule of the library. Spec: spec/protocol.md. */
+/** Lets `sidestep check --profile strict` and `sidestep diff` drive the rule of the library. Spec: spec/adapter.md. */
 public final class Adapter {
     private static final Gson GSON = new GsonBuilder().serializeNulls().create();
 

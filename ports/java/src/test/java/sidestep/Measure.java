@@ -11,7 +11,7 @@ import org.apache.rocketmq.client.producer.SendResult;
 import org.apache.rocketmq.common.message.Message;
 
 /**
- * Sends to real servers for tests/interop/java_port.py: Measure speed|trouble NAME_SERVER TOPIC. It prints rows with tabs between the cells.
+ * Sends to real servers for tests/external/real_servers/java_port.py: Measure speed|trouble NAME_SERVER TOPIC. It prints rows with tabs between the cells.
  * `trouble` prints "ready", and sends until a byte comes on stdin.
  */
 public final class Measure {

@@ -170,7 +170,7 @@ final class Client {
         for (File folder : folders) {
             File[] files = folder.listFiles((dir, name) -> name.endsWith(".jar"));
             if (files == null || files.length == 0) {
-                throw new IllegalStateException("no jars in " + folder + "; fetch them with tests/clients/java-selection/build.sh");
+                throw new IllegalStateException("no jars in " + folder + "; fetch them with tests/external/java-selection/build.sh");
             }
             for (File file : files) {
                 try {

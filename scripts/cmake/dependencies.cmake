@@ -1,0 +1,102 @@
+# Finds the libraries that the chosen parts need. One message names all that are missing.
+
+if(SIDESTEP_STATIC)
+  set(Boost_USE_STATIC_LIBS ON)
+  set(OPENSSL_USE_STATIC_LIBS ON)
+  set(ZLIB_USE_STATIC_LIBS ON)
+endif()
+
+macro(sidestep_find_boost_and_zlib)
+  find_package(Boost 1.75 QUIET CONFIG COMPONENTS json)
+  find_package(ZLIB QUIET)
+endmacro()
+
+function(sidestep_default_for_producer result)
+  set(${result} ON PARENT_SCOPE)
+  if(PROJECT_IS_TOP_LEVEL OR DEFINED SIDESTEP_PRODUCER)
+    return()
+  endif()
+  sidestep_find_boost_and_zlib()
+  if(NOT Boost_FOUND OR NOT ZLIB_FOUND)
+    message(STATUS "sidestep: only the core is built. For the producer, install Boost.JSON and "
+      "zlib, and set SIDESTEP_PRODUCER=ON.")
+    set(${result} OFF PARENT_SCOPE)
+  endif()
+endfunction()
+
+# Adds a line to `missing` unless the variable `found` is true. `package` is Debian's name.
+macro(sidestep_require found name package)
+  if(NOT ${found})
+    string(APPEND missing "  ${name} (Debian: ${package})\n")
+    set(way_out "${without_this_part}")
+  endif()
+endmacro()
+
+# A validator for find_program(). A machine can have several Pythons, and only one may have h2.
+function(sidestep_python_has_h2 result python)
+  execute_process(COMMAND ${python} -c "import h2" RESULT_VARIABLE failed ERROR_QUIET)
+  if(failed)
+    set(${result} FALSE PARENT_SCOPE)
+  endif()
+endfunction()
+
+# The outer parts come first, so that the advice names the option that avoids every missing library.
+macro(sidestep_find_dependencies)
+  set(missing "")
+  if(SIDESTEP_TESTS)
+    set(without_this_part "without the tests: -DSIDESTEP_TESTS=OFF")
+    find_package(GTest QUIET)
+    sidestep_require(GTest_FOUND GoogleTest libgtest-dev)
+    find_package(rapidcheck QUIET)
+    sidestep_require(rapidcheck_FOUND RapidCheck librapidcheck-dev)
+    find_program(Python3_EXECUTABLE python3 VALIDATOR sidestep_python_has_h2)
+    sidestep_require(Python3_EXECUTABLE "Python 3 with the module h2" python3-h2)
+    find_package(Python3 QUIET COMPONENTS Interpreter)
+    find_program(PKG_CONFIG_EXECUTABLE pkg-config)
+    sidestep_require(PKG_CONFIG_EXECUTABLE pkg-config pkg-config)
+    find_program(OPENSSL_COMMAND openssl)
+    sidestep_require(OPENSSL_COMMAND "the command openssl" openssl)
+  endif()
+
+  if(SIDESTEP_TOOLS)
+    set(without_this_part "only the libraries: -DSIDESTEP_TOOLS=OFF")
+    find_package(CLI11 QUIET)
+    sidestep_require(CLI11_FOUND CLI11 libcli11-dev)
+    find_package(pugixml QUIET)
+    sidestep_require(pugixml_FOUND pugixml libpugixml-dev)
+    find_path(PROTOZERO_INCLUDE protozero/pbf_reader.hpp)
+    sidestep_require(PROTOZERO_INCLUDE protozero libprotozero-dev)
+    find_path(NGHTTP2_INCLUDE nghttp2/nghttp2.h)
+    sidestep_require(NGHTTP2_INCLUDE nghttp2 libnghttp2-dev)
+    if(SIDESTEP_STATIC)
+      find_library(NGHTTP2_LIBRARY libnghttp2.a)
+    endif()
+    find_library(NGHTTP2_LIBRARY nghttp2)
+  endif()
+
+  if(SIDESTEP_PRODUCER)
+    # TLS and access control need OpenSSL. Without a value for SIDESTEP_TLS, the producer has them
+    # if CMake finds OpenSSL. The command always needs it.
+    find_package(OpenSSL 1.1.1 QUIET COMPONENTS SSL Crypto)
+    if(NOT DEFINED SIDESTEP_TLS)
+      set(SIDESTEP_TLS ${OPENSSL_FOUND})
+    elseif(SIDESTEP_TLS)
+      set(without_this_part "only the core: -DSIDESTEP_PRODUCER=OFF")
+    endif()
+    if(SIDESTEP_TLS OR SIDESTEP_TOOLS)
+      sidestep_require(OPENSSL_FOUND OpenSSL libssl-dev)
+    endif()
+
+    set(without_this_part "only the core: -DSIDESTEP_PRODUCER=OFF")
+    sidestep_find_boost_and_zlib()
+    sidestep_require(Boost_FOUND "Boost 1.75 or newer, with Boost.JSON"
+      "libboost-json-dev; on Debian 12 libboost-json1.81-dev")
+    sidestep_require(ZLIB_FOUND zlib zlib1g-dev)
+    find_package(Threads REQUIRED)
+  endif()
+
+  if(missing)
+    message(FATAL_ERROR "sidestep needs these, and CMake did not find them:\n${missing}"
+      "Install them, or build ${way_out}")
+  endif()
+endmacro()

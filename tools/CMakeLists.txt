@@ -1,0 +1,7 @@
+# What a user runs: the command `sidestep` and its parts.
+add_subdirectory(support)
+add_subdirectory(test_cluster)
+add_subdirectory(conform)
+add_subdirectory(check)
+add_subdirectory(simulator)
+add_subdirectory(cli)
