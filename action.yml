@@ -6,7 +6,7 @@ inputs:
   command:
     description: the command that starts your program, or your adapter
     required: true
-  profile:
+  rule:
     description: for an adapter, what the client is compared with, such as strict
     default: ""
   options:
@@ -21,7 +21,7 @@ runs:
     - shell: bash
       env:
         COMMAND: ${{ inputs.command }}
-        PROFILE: ${{ inputs.profile }}
+        RULE: ${{ inputs.rule }}
         OPTIONS: ${{ inputs.options }}
         REPOSITORY: ${{ github.action_repository }}
         VERSION: ${{ inputs.version || github.action_ref }}
@@ -29,6 +29,6 @@ runs:
       run: |
         gh release download "$VERSION" --repo "$REPOSITORY" --pattern "*-linux-$(uname -m).tar.gz" --dir "$RUNNER_TEMP" --clobber
         tar -xzf "$RUNNER_TEMP"/sidestep-*.tar.gz --strip-components=1 -C "$RUNNER_TEMP"
-        check() { "$RUNNER_TEMP/bin/sidestep" check ${PROFILE:+--profile "$PROFILE"} $OPTIONS "$@" -- sh -c "$COMMAND"; }
+        check() { "$RUNNER_TEMP/bin/sidestep" check ${RULE:+--rule "$RULE"} $OPTIONS "$@" -- sh -c "$COMMAND"; }
         if ls sidestep-failures/*.json 2>/dev/null; then check --cases sidestep-failures; fi
-        if [ -n "$PROFILE" ]; then check; else check --out sidestep-failures --markdown "$GITHUB_STEP_SUMMARY"; fi
+        if [ -n "$RULE" ]; then check; else check --out sidestep-failures --markdown "$GITHUB_STEP_SUMMARY"; fi

@@ -79,7 +79,7 @@ void secure(Settings& settings) {
 void use_java_rule(Settings& settings) {
   settings.rule = "4.9.8";
   settings.latency_switch = true;                                            // sendLatencyFaultEnable
-  settings.ladder = {.latency = {550, 3000}, .isolation = {30000, 180000}};  // latencyMax, notAvailableDuration
+  settings.latency_table = {.latency = {550, 3000}, .isolation = {30000, 180000}};  // latencyMax, notAvailableDuration
 }
 
 /// Returns whether the message is stored. Throws if only a person can help.

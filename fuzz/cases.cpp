@@ -1,5 +1,5 @@
 // Writes the inputs of the harnesses `properties` and `model` as cases, so that clients in any language can be tested with them:
-// sidestep_fuzz_cases CORPUS FOLDER, then sidestep check --profile strict --cases FOLDER -- ADAPTER
+// sidestep_fuzz_cases CORPUS FOLDER, then sidestep check --rule strict --cases FOLDER -- ADAPTER
 #include <algorithm>
 #include <filesystem>
 #include <iostream>
@@ -19,7 +19,7 @@ using namespace core;
 /// Collects the events of a case. An event that is impossible at its point is left out: kits skip cases that have one.
 class Recorder {
  public:
-  Recorder(const Revision& revision, const Settings& settings) : executor_(revision, settings) { case_.settings = settings; }
+  Recorder(const Rule& rule, const Settings& settings) : executor_(rule, settings) { case_.settings = settings; }
 
   Outcome add(const core::Event& event) {
     Outcome outcome = executor_.step(event);
@@ -45,7 +45,7 @@ class Recorder {
 
 conform::Case story_case(InputReader steps, const std::string& name) {
   const proptests::Story story = story_of(steps);
-  const Revision& strict = revisions().back();
+  const Rule& strict = rules().back();
   Recorder recorder(strict, proptests::settings_of(story, strict));
   proptests::play(
       story, strict, [&recorder](const core::Event& event) { return recorder.add(event); }, kShortStory);
@@ -54,7 +54,7 @@ conform::Case story_case(InputReader steps, const std::string& name) {
 
 conform::Case model_case(InputReader events, const std::string& name) {
   ModelInput input{events};
-  Recorder recorder(input.revision, input.settings);
+  Recorder recorder(input.rule, input.settings);
   input.play([&recorder](const core::Event& event, const Outcome& outcome) { recorder.keep(event, outcome); });
   return recorder.finish("model", name);
 }

@@ -24,15 +24,15 @@ void check_batch(const std::string& line, Callback on_outcome) {
   }
 }
 
-/// A report names the rows of an adapter's profile, so the tables must have them. Throws FormError and JsonError.
+/// A report names the rows of an adapter's rule, so the tables must have them. Throws FormError and JsonError.
 inline void check_hello(std::string_view line) {
-  const core::Revision* const revision = core::find_revision(conform::hello_from_json(parse_json(line, DuplicateKeys::refused)).profile);
-  if (revision == nullptr) return;
-  const auto is_listed = [revision](const auto& rows, std::string_view name) {
-    return revision->strict() ? name == "strict" : std::ranges::any_of(rows, [name](const auto& row) { return row.name == name; });
+  const core::Rule* const rule = core::find_rule(conform::hello_from_json(parse_json(line, DuplicateKeys::refused)).rule);
+  if (rule == nullptr) return;
+  const auto is_listed = [rule](const auto& rows, std::string_view name) {
+    return rule->strict() ? name == "strict" : std::ranges::any_of(rows, [name](const auto& row) { return row.name == name; });
   };
-  require(is_listed(core::selection_rows(), revision->selection_name()) && is_listed(core::send_rows(), revision->send_name()),
-          "a profile has a row that the tables lack");
+  require(is_listed(core::selection_rows(), rule->selection_name()) && is_listed(core::send_rows(), rule->send_name()),
+          "a rule has a row that the tables lack");
 }
 
 }  // namespace sidestep::fuzz

@@ -27,12 +27,12 @@ boost::json::value through_text(boost::json::value value) {
   return parse_json(boost::json::serialize(value), DuplicateKeys::refused);
 }
 
-/// The case is executed as `strict`, and as the revision that its id names, or else as the oldest one.
+/// The case is executed as `strict`, and as the rule that its id names, or else as the oldest one.
 void check_case(const conform::Case& c) {
   require(conform::case_from_json(through_text(conform::to_json(c, true)), "") == c, "a case changes when it is written and read");
-  const core::Revision* const named = core::find_revision(c.id);
-  core::run(named != nullptr ? *named : core::revisions().front(), c.settings, c.events);
-  core::Executor strict(core::revisions().back(), c.settings);
+  const core::Rule* const named = core::find_rule(c.id);
+  core::run(named != nullptr ? *named : core::rules().front(), c.settings, c.events);
+  core::Executor strict(core::rules().back(), c.settings);
   for (const core::Event& event : c.events) {
     const core::Outcome outcome = strict.step(event);
     if (!std::holds_alternative<core::Chosen>(outcome)) continue;

@@ -66,11 +66,11 @@ def measure(out, work):
             code, log, _ = f.run("-runs=0", f.seeds(pathlib.Path(folder, f.name)), LLVM_PROFILE_FILE=f"{folder}/{f.name}.profraw")
             if code != 0:
                 raise Failure(f"{f.name}: the corpus has an input that breaks a property\n{log[-1000:]}")
-        profile = f"{folder}/profile"
-        subprocess.run(["llvm-profdata-16", "merge", "-o", profile, *pathlib.Path(folder).glob("*.profraw")], check=True)
+        rule = f"{folder}/rule"
+        subprocess.run(["llvm-profdata-16", "merge", "-o", rule, *pathlib.Path(folder).glob("*.profraw")], check=True)
         # The libraries count files that no fuzzer links. llvm-cov can't read every archive, so it gets the object files.
         objects = [out / f"{f.name}_fuzz" for f in fuzzers] + [path for name in LEAST for path in sorted((work / name).rglob("*.o"))]
-        export = ["llvm-cov-16", "export", f"-instr-profile={profile}", objects[0], *(f"-object={path}" for path in objects[1:])]
+        export = ["llvm-cov-16", "export", f"-instr-profile={rule}", objects[0], *(f"-object={path}" for path in objects[1:])]
         files = json.loads(subprocess.run(export, check=True, capture_output=True).stdout)["data"][0]["files"]
     found = {name[name.rindex("/src/") + 1:]: data for data in files if "/src/" in (name := data["filename"])}
     return [Source(name, data) for name, data in sorted(found.items()) if name.startswith(tuple(LEAST)) and name not in TABLES]

@@ -1,4 +1,4 @@
-// Core against model: both execute the same events, for any revision. Each outcome must be the same, and in the end the whole state.
+// Core against model: both execute the same events, for any rule. Each outcome must be the same, and in the end the whole state.
 // In `strict` no event breaks a property either.
 #include <boost/json/serialize.hpp>
 #include <filesystem>
@@ -30,7 +30,7 @@ core::Outcome step_with_fault(proptests::EdgeCaseEvents& core, core::Event event
     if (planted == 2) skip_wrap(core, *select);
   }
   auto* seen = std::get_if<core::Observe>(&event);
-  if (planted == 3 && seen != nullptr && seen->broker && seen->what == core::What::answer && seen->sent >= 0) seen->sent = now;
+  if (planted == 3 && seen != nullptr && seen->broker && seen->what == core::ObservationKind::answer && seen->sent >= 0) seen->sent = now;
   return core.step(event);
 }
 
@@ -48,8 +48,8 @@ conform::Case case_of(const std::uint8_t* data, std::size_t size) {
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   ModelInput input{InputReader(data, size)};
-  model::Model model(input.revision, input.settings);
-  proptests::CheckedCore checked(input.revision, input.settings);
+  model::Model model(input.rule, input.settings);
+  proptests::CheckedCore checked(input.rule, input.settings);
   std::int64_t now = 0;
   for (bool last = false; !last;) {
     last = input.bytes.ended();
@@ -58,13 +58,13 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     const core::Outcome of_core = planted == 0 ? input.core.step(event) : step_with_fault(input.core, event, now);
     const core::Outcome of_model = model.step(event);
     if (!last) checked(event);  // for a Java release this only shows that the check survives any trace
-    require(!input.revision.strict() || checked.check().first_broken().empty(), checked.check().first_broken().c_str());
+    require(!input.rule.strict() || checked.check().first_broken().empty(), checked.check().first_broken().c_str());
     if (of_core == of_model) continue;
-    const std::string why = std::string(input.revision.name) + ": core " + boost::json::serialize(conform::to_json(of_core)) + ", model " +
+    const std::string why = std::string(input.rule.name) + ": core " + boost::json::serialize(conform::to_json(of_core)) + ", model " +
                             boost::json::serialize(conform::to_json(of_model));
     if (planted != 0) throw PropertyViolation(why);
     throw PropertyViolation(why + "\nsidestep replay " +
-                            proptests::write_vector(input.revision, case_of(data, size), why, std::filesystem::temp_directory_path()));
+                            proptests::write_vector(input.rule, case_of(data, size), why, std::filesystem::temp_directory_path()));
   }
   return 0;
 }

@@ -26,19 +26,19 @@ class ByteRandom final : public support::Random {
   std::linear_congruential_engine<std::uint64_t, 6364136223846793005U, 1442695040888963407U, 0> engine_;
 };
 
-/// `strict` or, as often, a Java revision.
-inline const core::Revision& any_revision(support::Random& random) {
-  const auto all = core::revisions();
+/// `strict` or, as often, a Java release.
+inline const core::Rule& any_rule(support::Random& random) {
+  const auto all = core::rules();
   return random.percent(50) ? all.back() : all[random.below(all.size())];
 }
 
-/// The first four bytes decide the revision and the settings.
+/// The first four bytes decide the rule and the settings.
 struct ModelInput {
   InputReader bytes;
   ByteRandom random{bytes.next()};
-  const core::Revision& revision = any_revision(random);
-  core::Settings settings = proptests::edge_case_settings(random, revision);
-  proptests::EdgeCaseEvents core{random, revision, settings};  ///< executes the events, too
+  const core::Rule& rule = any_rule(random);
+  core::Settings settings = proptests::edge_case_settings(random, rule);
+  proptests::EdgeCaseEvents core{random, rule, settings};  ///< executes the events, too
 
   core::Event next() {
     random.read(bytes.next());

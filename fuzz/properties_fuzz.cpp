@@ -11,9 +11,9 @@ namespace {
 core::Event with_fault(core::Event event) {
   if (auto* begin = std::get_if<core::Begin>(&event); begin && planted == 2) ++begin->retries;
   auto* const seen = std::get_if<core::Observe>(&event);
-  if (seen && planted == 1 && seen->what == core::What::connect_refused) seen->what = core::What::no_time;
+  if (seen && planted == 1 && seen->what == core::ObservationKind::connect_refused) seen->what = core::ObservationKind::no_time;
   if (seen && planted == 3 && seen->code == 17) seen->code = 14;
-  if (seen && planted == 4 && seen->what == core::What::answer) seen->code = 0;
+  if (seen && planted == 4 && seen->what == core::ObservationKind::answer) seen->code = 0;
   return event;
 }
 
@@ -21,7 +21,7 @@ core::Event with_fault(core::Event event) {
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const proptests::Story story = story_of(InputReader(data, size));
-  const core::Revision& strict = core::revisions().back();
+  const core::Rule& strict = core::rules().back();
   const core::Settings settings = proptests::settings_of(story, strict);
   core::Executor core(strict, settings);
   conform::PropertyCheck properties(strict, settings);

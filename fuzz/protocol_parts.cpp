@@ -59,8 +59,8 @@ void check_route(const protocol::Command& command, const core::RouteData& route)
   core::SetRoute event;
   event.topic = "T";
   event.route = route;
-  for (const core::Revision* revision : {&core::revisions().front(), &core::revisions().back()})
-    require(core::Executor(*revision, {}).step(event) == model::Model(*revision, {}).step(event),
+  for (const core::Rule* rule : {&core::rules().front(), &core::rules().back()})
+    require(core::Executor(*rule, {}).step(event) == model::Model(*rule, {}).step(event),
             "core and model read a route differently");
 }
 

@@ -1,4 +1,4 @@
-# The executable model. It shares events, outcomes and revisions with the core, and no other code.
+# The executable model. It shares events, outcomes and rules with the core, and no other code.
 add_library(sidestep_model STATIC
   detector.cpp
   fault_table.cpp

@@ -9,21 +9,21 @@ namespace {
 
 using core::Availability;
 using core::FaultKind;
-using core::Ladder;
+using core::LatencyTable;
 using core::UpdateKind;
 
-const Ladder kLongLadder{{50, 100, 550, 1000, 2000, 3000, 15000}, {0, 0, 30000, 60000, 120000, 180000, 600000}};  // [FT-2]
-const Ladder kShortLadder{{50, 100, 550, 1800, 3000, 5000, 15000}, {0, 0, 2000, 5000, 6000, 10000, 30000}};       // [FT-3]
+const LatencyTable kLongLatencyTable{{50, 100, 550, 1000, 2000, 3000, 15000}, {0, 0, 30000, 60000, 120000, 180000, 600000}};  // [FT-2]
+const LatencyTable kShortLatencyTable{{50, 100, 550, 1800, 3000, 5000, 15000}, {0, 0, 2000, 5000, 6000, 10000, 30000}};       // [FT-3]
 
-/// The latency in ms that an error counts as, also with a configured ladder [FT-4].
-std::int64_t latency_of_error(const World& world) { return world.choices.short_ladder ? 10000 : 30000; }
+/// The latency in ms that an error counts as, also with a configured latency table [FT-4].
+std::int64_t latency_of_error(const World& world) { return world.choices.short_latency_table ? 10000 : 30000; }
 
 /// The isolation in ms that a latency earns [FT-1].
 std::int64_t duration_for(const World& world, std::int64_t latency) {
-  const Ladder ladder = world.settings.ladder.value_or(world.choices.short_ladder ? kShortLadder : kLongLadder);
+  const LatencyTable latency_table = world.settings.latency_table.value_or(world.choices.short_latency_table ? kShortLatencyTable : kLongLatencyTable);
   std::int64_t duration = 0;
-  for (std::size_t step = 0; step < ladder.latency.size(); ++step) {
-    if (latency >= ladder.latency[step]) duration = ladder.isolation[step];
+  for (std::size_t step = 0; step < latency_table.latency.size(); ++step) {
+    if (latency >= latency_table.latency[step]) duration = latency_table.isolation[step];
   }
   return duration;
 }
@@ -128,7 +128,7 @@ std::vector<FaultItem> items_in_table_order(const World& world) {
 }
 
 std::optional<std::string> pick(World& world, std::int32_t slot) {
-  if (world.revision->strict()) return std::nullopt;
+  if (world.rule->strict()) return std::nullopt;
   std::vector<FaultItem> items = items_in_table_order(world);
   world.record_branch(items.empty() ? "pick.empty" : items.size() == 1 ? "pick.one" : "pick.many");
   if (items.empty()) return std::nullopt;

@@ -7,7 +7,7 @@
 
 namespace sidestep::model {
 
-using core::What;
+using core::ObservationKind;
 
 namespace {
 
@@ -39,22 +39,22 @@ StrictItem strict_item(const World& world, const std::string& broker) {
 }
 
 /// [ST-2]
-Result result_of(What what, std::int32_t code) {
+Result result_of(ObservationKind what, std::int32_t code) {
   switch (what) {
-    case What::answer: return code == kSuccess ? Result::stored : Result::unsafe;
-    case What::broker_error:
+    case ObservationKind::answer: return code == kSuccess ? Result::stored : Result::unsafe;
+    case ObservationKind::broker_error:
       if (code == kSystemError) return Result::rejected;
       if (code == kSystemBusy) return Result::busy;
       return code == kServiceNotAvailable ? Result::failed : Result::declined;
-    case What::connect_refused: return Result::refused;
-    case What::connect_timed_out:
-    case What::name_not_resolved:
-    case What::send_failed: return Result::unreached;
-    case What::undecodable:
-    case What::closed_fresh: return Result::failed;
-    case What::silent:
-    case What::interrupted:
-    case What::cancelled: return Result::unanswered;
+    case ObservationKind::connect_refused: return Result::refused;
+    case ObservationKind::connect_timed_out:
+    case ObservationKind::name_not_resolved:
+    case ObservationKind::send_failed: return Result::unreached;
+    case ObservationKind::undecodable:
+    case ObservationKind::closed_fresh: return Result::failed;
+    case ObservationKind::silent:
+    case ObservationKind::interrupted:
+    case ObservationKind::cancelled: return Result::unanswered;
     default: return Result::neutral;
   }
 }

@@ -21,25 +21,25 @@ std::int32_t not_negative(std::int32_t value) { return value < 0 ? 0 : value; }
 std::int32_t masked(std::int32_t value) { return value & 0x7FFFFFFF; }
 
 /// The value at which a counter starts.
-std::int32_t first_value(CounterKind kind, std::int32_t draw) {
+std::int32_t first_value(CounterKind kind, std::int32_t random_number) {
   switch (kind) {
-    case CounterKind::t1: return not_negative(java_abs(draw));
-    case CounterKind::t2:
-    case CounterKind::t3:
-    case CounterKind::t4: return java_abs(draw);
-    case CounterKind::t5: return draw;
+    case CounterKind::abs_or_zero: return not_negative(java_abs(random_number));
+    case CounterKind::abs_stored:
+    case CounterKind::abs_returned:
+    case CounterKind::masked: return java_abs(random_number);
+    case CounterKind::masked_any_start: return random_number;
   }
-  return draw;
+  return random_number;
 }
 
 /// The branch to record when a counter wraps around.
 std::string_view wrap_branch_of(CounterKind kind) {
   switch (kind) {
-    case CounterKind::t1: return "wrap.t1";
-    case CounterKind::t2: return "wrap.t2";
-    case CounterKind::t3: return "wrap.t3";
-    case CounterKind::t4: return "wrap.t4";
-    case CounterKind::t5: return "wrap.t5";
+    case CounterKind::abs_or_zero: return "wrap.t1";
+    case CounterKind::abs_stored: return "wrap.t2";
+    case CounterKind::abs_returned: return "wrap.t3";
+    case CounterKind::masked: return "wrap.t4";
+    case CounterKind::masked_any_start: return "wrap.t5";
   }
   return "";
 }
@@ -47,27 +47,27 @@ std::string_view wrap_branch_of(CounterKind kind) {
 /// Steps the value of a counter and returns the index.
 std::int32_t step(CounterKind kind, std::int32_t& value) {
   switch (kind) {
-    case CounterKind::t1: return value = not_negative(java_abs(plus_one(value)));
-    case CounterKind::t2: return value = java_abs(plus_one(value));
-    case CounterKind::t3: value = plus_one(value); return java_abs(value);
-    case CounterKind::t4:
-    case CounterKind::t5: value = plus_one(value); return masked(value);
+    case CounterKind::abs_or_zero: return value = not_negative(java_abs(plus_one(value)));
+    case CounterKind::abs_stored: return value = java_abs(plus_one(value));
+    case CounterKind::abs_returned: value = plus_one(value); return java_abs(value);
+    case CounterKind::masked:
+    case CounterKind::masked_any_start: value = plus_one(value); return masked(value);
   }
   return value;
 }
 
 }  // namespace
 
-std::int32_t World::draw() {
-  if (draws.empty()) return 0;
-  const std::int32_t first = draws.front();
-  draws.pop_front();
+std::int32_t World::random_number() {
+  if (random_numbers.empty()) return 0;
+  const std::int32_t first = random_numbers.front();
+  random_numbers.pop_front();
   return first;
 }
 
 std::int32_t next_index(World& world, std::map<std::int32_t, std::int32_t>& counters, std::int32_t slot) {
   world.record_branch(counters.contains(slot) ? "counter.known" : "counter.first");
-  if (!counters.contains(slot)) counters[slot] = first_value(world.choices.counter, world.draw());
+  if (!counters.contains(slot)) counters[slot] = first_value(world.choices.counter, world.random_number());
   if (counters[slot] == 2147483647) world.record_branch(wrap_branch_of(world.choices.counter));
   return step(world.choices.counter, counters[slot]);
 }
@@ -75,7 +75,7 @@ std::int32_t next_index(World& world, std::map<std::int32_t, std::int32_t>& coun
 void reset_index(World& world, PublishInfo& info, std::int32_t slot) {
   world.record_branch("counter.reset");
   const std::int64_t all_but_the_largest = 2147483647;
-  info.cursors[slot] = static_cast<std::int32_t>(masked(world.draw()) % all_but_the_largest);
+  info.cursors[slot] = static_cast<std::int32_t>(masked(world.random_number()) % all_but_the_largest);
 }
 
 std::size_t position_of(World& world, std::int32_t index, std::size_t size) {

@@ -28,15 +28,15 @@ Outcome perform(World& world, const SetClock& event) {
 }
 
 Outcome perform(World& world, const SupplyEntropy& event) {
-  world.draws.insert(world.draws.end(), event.draws.begin(), event.draws.end());
+  world.random_numbers.insert(world.random_numbers.end(), event.random_numbers.begin(), event.random_numbers.end());
   if (event.shuffle) world.shuffle = *event.shuffle;
   return Done{};
 }
 
 Outcome perform(World& world, const SetCursor& event) {
   if (event.topic) {
-    info_of(world, *event.topic).cursors[world.revision->strict() ? 0 : event.slot] = event.value;  // [ST-13]
-  } else if (!world.revision->strict()) {
+    info_of(world, *event.topic).cursors[world.rule->strict() ? 0 : event.slot] = event.value;  // [ST-13]
+  } else if (!world.rule->strict()) {
     world.pick_counters[event.slot] = event.value;
   }
   return Done{};
@@ -64,7 +64,7 @@ Outcome perform(World& world, const Begin& event) { return begin_send(world, eve
 
 Outcome perform(World& world, const Select& event) {
   PublishInfo& info = info_of(world, event.topic);
-  if (!world.revision->strict()) return Chosen{select(world, info, {event.slot, event.last, event.reset}).queue};
+  if (!world.rule->strict()) return Chosen{select(world, info, {event.slot, event.last, event.reset}).queue};
   const std::optional<StrictChoice> choice = select_strict(world, info, event.tried, event.refused);
   if (!choice) return None{};
   use_choice(world, info, *choice);
@@ -74,12 +74,12 @@ Outcome perform(World& world, const Select& event) {
 Outcome perform(World& world, const Observe& event) {
   if (!event.broker) return event.slot < 0 ? Outcome{bad_event("slot")} : observe_attempt(world, event);
   if (!is_valid_time(event.sent)) return bad_event("sent");
-  if (!world.revision->strict()) {
-    book(world, event);
+  if (!world.rule->strict()) {
+    record(world, event);
     return Done{};
   }
   record_start(world, *event.broker, event.sent);
-  if (event.what != What::handed_off) record_result(world, *event.broker, result_of(event.what, event.code), world.since(event.sent));
+  if (event.what != ObservationKind::handed_off) record_result(world, *event.broker, result_of(event.what, event.code), world.since(event.sent));
   return Done{};
 }
 
@@ -113,20 +113,20 @@ Outcome perform(World& world, const Inspect&) {
   for (const auto& [name, topic] : world.topics) {
     snapshot.topics[name] = TopicState{topic.info->queues, topic.info->cursors};
   }
-  if (world.revision->strict()) snapshot.items = strict_item_states(world);
+  if (world.rule->strict()) snapshot.items = strict_item_states(world);
   for (const FaultItem& item : world.items) snapshot.items[item.broker] = item_state_of(world, item);
   if (world.pick_counters.contains(0)) snapshot.pick_cursor = world.pick_counters.at(0);
   return snapshot;
 }
 
-/// Whether the configured ladder is well-formed (FT-18).
-bool is_well_formed(const std::optional<Ladder>& ladder) {
-  if (!ladder) return true;
-  if (ladder->latency.size() != ladder->isolation.size()) return false;
+/// Whether the configured latency table is well-formed (FT-18).
+bool is_well_formed(const std::optional<LatencyTable>& latency_table) {
+  if (!latency_table) return true;
+  if (latency_table->latency.size() != latency_table->isolation.size()) return false;
   std::int64_t below = 0;
-  for (std::size_t step = 0; step < ladder->latency.size(); ++step) {
-    if (ladder->latency[step] < below || !is_valid_time(ladder->latency[step]) || !is_valid_time(ladder->isolation[step])) return false;
-    below = ladder->latency[step];
+  for (std::size_t step = 0; step < latency_table->latency.size(); ++step) {
+    if (latency_table->latency[step] < below || !is_valid_time(latency_table->latency[step]) || !is_valid_time(latency_table->isolation[step])) return false;
+    below = latency_table->latency[step];
   }
   return true;
 }
@@ -141,9 +141,9 @@ bool has_bad_slot(const E& event) {
 
 }  // namespace
 
-Model::Model(const Revision& revision, Settings settings) : state_(std::make_unique<State>()) {
-  state_->world.revision = &revision;
-  if (!revision.strict()) state_->world.choices = revision.selection->choices;
+Model::Model(const Rule& rule, Settings settings) : state_(std::make_unique<State>()) {
+  state_->world.rule = &rule;
+  if (!rule.strict()) state_->world.choices = rule.selection->choices;
   state_->world.settings = std::move(settings);
 }
 Model::~Model() = default;
@@ -155,8 +155,8 @@ const std::vector<std::string_view>& Model::branches() const { return state_->wo
 Outcome Model::step(const Event& event) {
   state_->world.branches.clear();
   const Settings& settings = state_->world.settings;
-  const bool strict = state_->world.revision->strict();
-  if (!strict && !is_well_formed(settings.ladder)) return bad_event("ladder");
+  const bool strict = state_->world.rule->strict();
+  if (!strict && !is_well_formed(settings.latency_table)) return bad_event("latency_table");
   if (strict && (settings.tolerance < 1 || settings.tolerance > 1000000)) return bad_event("tolerance");  // [ST-8]
   return std::visit(
       [&](const auto& alternative) -> Outcome {

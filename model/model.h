@@ -1,5 +1,5 @@
 // The executable model: a second implementation of the specification, as simple as possible and not fast. Tests compare the core with it.
-// It shares events and outcomes (core/event.h) and the revisions (core/rule.h) with the core, and no other code.
+// It shares events and outcomes (core/event.h) and the rules (core/rule.h) with the core, and no other code.
 #pragma once
 
 #include <memory>
@@ -13,7 +13,7 @@ namespace sidestep::model {
 
 class Model {
  public:
-  Model(const core::Revision& revision, core::Settings settings);
+  Model(const core::Rule& rule, core::Settings settings);
   ~Model();
   Model(Model&&) noexcept;
   Model& operator=(Model&&) noexcept;

@@ -74,7 +74,7 @@ std::vector<QueueName> from_order_conf(World& world, const std::string& conf) {
   const std::vector<std::string> entries = java_split(conf, ';');
   for (std::size_t i = 0; i < entries.size(); ++i) {
     const std::string part = "orderTopicConf[" + std::to_string(i) + "]";
-    const std::optional<Entry> entry = world.revision->strict() ? read_valid_entry(entries[i]) : read_entry(entries[i], part);
+    const std::optional<Entry> entry = world.rule->strict() ? read_valid_entry(entries[i]) : read_entry(entries[i], part);
     if (!entry && !first_bad) first_bad = part;
     if (!entry) continue;
     add_queues(queues, entry->broker, entry->count, part);
@@ -155,7 +155,7 @@ void add_queues(std::vector<QueueName>& queues, const std::string& broker, std::
 }
 
 PublishInfo to_publish_info(World& world, const RouteData& route) {
-  const bool strict = world.revision->strict();
+  const bool strict = world.rule->strict();
   PublishInfo info;
   info.queue_datas = route.queue_datas;
   const bool has_mappings = route.topic_queue_mapping && !route.topic_queue_mapping->empty();

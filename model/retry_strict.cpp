@@ -9,12 +9,12 @@
 namespace sidestep::model {
 
 using core::Ending;
-using core::What;
+using core::ObservationKind;
 
 namespace {
 
-bool is_code(What what, std::int32_t code, std::initializer_list<std::int32_t> codes) {
-  return what == What::broker_error && std::find(codes.begin(), codes.end(), code) != codes.end();
+bool is_code(ObservationKind what, std::int32_t code, std::initializer_list<std::int32_t> codes) {
+  return what == ObservationKind::broker_error && std::find(codes.begin(), codes.end(), code) != codes.end();
 }
 
 }  // namespace
@@ -30,51 +30,51 @@ std::int64_t cap_of(const core::Begin& begin) {
 }
 
 /// [ST-35]
-LastError error_of(What what, std::int32_t code) {
+LastError error_of(ObservationKind what, std::int32_t code) {
   switch (what) {
-    case What::broker_error: return {Ending::broker_error, code};
-    case What::no_time: return {Ending::call_timeout, 0};
-    case What::connect_refused:
-    case What::connect_timed_out:
-    case What::name_not_resolved: return {Ending::client_error, kClientConnectFailed};
-    case What::silent: return {Ending::client_error, kClientTimeout};
-    case What::no_address:
-    case What::bad_argument:
-    case What::flow_control: return {Ending::client_error, kClientBrokerNotExist};
+    case ObservationKind::broker_error: return {Ending::broker_error, code};
+    case ObservationKind::no_time: return {Ending::call_timeout, 0};
+    case ObservationKind::connect_refused:
+    case ObservationKind::connect_timed_out:
+    case ObservationKind::name_not_resolved: return {Ending::client_error, kClientConnectFailed};
+    case ObservationKind::silent: return {Ending::client_error, kClientTimeout};
+    case ObservationKind::no_address:
+    case ObservationKind::bad_argument:
+    case ObservationKind::flow_control: return {Ending::client_error, kClientBrokerNotExist};
     default: return {Ending::client_error, -1};
   }
 }
 
 /// [ST-28]
-bool is_final(What what, std::int32_t code, bool named) {
-  if (what == What::bad_argument || what == What::flow_control) return true;
-  if (what != What::broker_error) return false;
+bool is_final(ObservationKind what, std::int32_t code, bool named) {
+  if (what == ObservationKind::bad_argument || what == ObservationKind::flow_control) return true;
+  if (what != ObservationKind::broker_error) return false;
   if (named && (code == kNoBuyerId || code == kNotInCurrentUnit)) return true;
   return !is_code(what, code,
                   {kSystemError, kSystemBusy, kServiceNotAvailable, kNoPermission, kTopicNotExist, kInvalidParameter, kNoBuyerId,
                    kNotInCurrentUnit, kFlowControl, kGoAway});
 }
 
-std::optional<Ending> ending_if_aborted(What what) {
-  if (what == What::interrupted) return Ending::interrupted;
-  if (what == What::cancelled) return Ending::cancelled;
+std::optional<Ending> ending_if_aborted(ObservationKind what) {
+  if (what == ObservationKind::interrupted) return Ending::interrupted;
+  if (what == ObservationKind::cancelled) return Ending::cancelled;
   return std::nullopt;
 }
 
-bool is_go_away(What what, std::int32_t code) { return is_code(what, code, {kGoAway}); }
+bool is_go_away(ObservationKind what, std::int32_t code) { return is_code(what, code, {kGoAway}); }
 
 /// [ST-29]
-bool refuses_message(What what, std::int32_t code) {
-  return what == What::no_address || is_code(what, code, {kNoPermission, kTopicNotExist, kNoBuyerId, kNotInCurrentUnit});
+bool refuses_message(ObservationKind what, std::int32_t code) {
+  return what == ObservationKind::no_address || is_code(what, code, {kNoPermission, kTopicNotExist, kNoBuyerId, kNotInCurrentUnit});
 }
 
 /// [ST-31]
-bool suggests_stale_route(What what, std::int32_t code) {
-  return what == What::no_address ||
+bool suggests_stale_route(ObservationKind what, std::int32_t code) {
+  return what == ObservationKind::no_address ||
          is_code(what, code, {kSystemError, kSystemBusy, kServiceNotAvailable, kNoPermission, kTopicNotExist, kInvalidParameter});
 }
 
 /// [ST-19]
-bool reached_no_broker(What what) { return is_connect_failure(what) || what == What::no_address || what == What::no_time; }
+bool reached_no_broker(ObservationKind what) { return is_connect_failure(what) || what == ObservationKind::no_address || what == ObservationKind::no_time; }
 
 }  // namespace sidestep::model

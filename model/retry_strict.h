@@ -18,19 +18,19 @@ struct LastError {
   core::Ending ending = core::Ending::client_error;
   std::int32_t code = 0;
 };
-LastError error_of(core::What what, std::int32_t code);
+LastError error_of(core::ObservationKind what, std::int32_t code);
 
 /// Whether another attempt would not help. `named`: the user named the queue.
-bool is_final(core::What what, std::int32_t code, bool named);
+bool is_final(core::ObservationKind what, std::int32_t code, bool named);
 /// The ending if the user interrupted or cancelled the send.
-std::optional<core::Ending> ending_if_aborted(core::What what);
+std::optional<core::Ending> ending_if_aborted(core::ObservationKind what);
 /// Whether the broker asks for a new connection.
-bool is_go_away(core::What what, std::int32_t code);
+bool is_go_away(core::ObservationKind what, std::int32_t code);
 /// Whether the broker can't take this message.
-bool refuses_message(core::What what, std::int32_t code);
+bool refuses_message(core::ObservationKind what, std::int32_t code);
 /// Whether the route may be out of date, because of the broker's answer or because the broker has no address.
-bool suggests_stale_route(core::What what, std::int32_t code);
+bool suggests_stale_route(core::ObservationKind what, std::int32_t code);
 /// Whether the attempt certainly reached no broker, so that it uses up no retry.
-bool reached_no_broker(core::What what);
+bool reached_no_broker(core::ObservationKind what);
 
 }  // namespace sidestep::model

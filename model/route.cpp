@@ -130,10 +130,10 @@ core::Outcome strict_refresh(World& world, const std::string& topic, RouteData r
 core::Outcome apply_route(World& world, const std::string& topic, RouteData route, std::optional<std::int32_t> default_queue_nums) {
   if (default_queue_nums) world.record_branch("route.template");
   try {
-    if (default_queue_nums) adapt_template_route(route, *default_queue_nums, world.revision->strict());
-    return world.revision->strict() ? strict_refresh(world, topic, std::move(route)) : java_refresh(world, topic, std::move(route));
+    if (default_queue_nums) adapt_template_route(route, *default_queue_nums, world.rule->strict());
+    return world.rule->strict() ? strict_refresh(world, topic, std::move(route)) : java_refresh(world, topic, std::move(route));
   } catch (const BadRoute& bad) {
-    return as_fault(bad, world.revision->strict());
+    return as_fault(bad, world.rule->strict());
   }
 }
 

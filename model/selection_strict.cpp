@@ -85,7 +85,7 @@ std::optional<StrictChoice> select_strict(World& world, PublishInfo& info, const
                                           const std::vector<std::string>& no_candidates) {
   const std::vector<Place> turn = turn_of(info);
   const auto length = std::ssize(turn);
-  if (length > 0 && !info.cursors.contains(0)) info.cursors[0] = static_cast<std::int32_t>(mod(world.draw(), length));  // [ST-13]
+  if (length > 0 && !info.cursors.contains(0)) info.cursors[0] = static_cast<std::int32_t>(mod(world.random_number(), length));  // [ST-13]
   const std::optional<std::int64_t> threshold = threshold_of(world, brokers_in(info));
   if (length > 0 && !threshold) world.record_branch("takes.no_threshold");
 

@@ -12,25 +12,25 @@ using namespace core;
 namespace {
 
 /// Whether the observation means that the hand-over failed. If connecting is asynchronous, a hand-over can't fail.
-bool is_hand_over_failure(const World& world, What what) {
+bool is_hand_over_failure(const World& world, ObservationKind what) {
   if (choices_of(world).dispatch == Dispatch::deferred) return false;
-  if (what == What::flow_control) return choices_of(world).own_limit == OwnLimit::dispatch;
-  return is_connect_failure(what) || what == What::no_time;
+  if (what == ObservationKind::flow_control) return choices_of(world).own_limit == OwnLimit::dispatch;
+  return is_connect_failure(what) || what == ObservationKind::no_time;
 }
 
-// ---- Bookings ----
+// ---- Updates ----
 
-/// Books the hand-over of the first attempt, if that is still to be done.
-void book_hand_over(World& world, Send& send) {
-  if (send.unbooked && !send.named()) update_item(world, send.unbooked->queue.broker, world.now - send.unbooked->started, false, true);
-  send.unbooked.reset();
+/// Records the hand-over of the first attempt, if that is still to be done.
+void record_hand_over(World& world, Send& send) {
+  if (send.unrecorded && !send.named()) update_item(world, send.unrecorded->queue.broker, world.now - send.unrecorded->started, false, true);
+  send.unrecorded.reset();
   send.callbacks = std::max(send.callbacks, 0);
 }
 
-/// Books an answer or a failure after the hand-over. In 4.9.3 to 5.2.0 a failure that looks like a failed hand-over makes the broker
+/// Records an answer or a failure after the hand-over. In 4.9.3 to 5.2.0 a failure that looks like a failed hand-over makes the broker
 /// unreachable even then.
-void book_in_callback(World& world, Send& send, What what) {
-  const bool failed = what != What::answer;
+void record_in_callback(World& world, Send& send, ObservationKind what) {
+  const bool failed = what != ObservationKind::answer;
   const bool unreachable = choices_of(world).dispatch == Dispatch::caught && is_hand_over_failure(world, what);
   const AttemptState& last_attempt = *send.last_attempt;
   const std::int64_t since = choices_of(world).late_latency ? last_attempt.handed_off.value_or(last_attempt.started) : last_attempt.started;
@@ -41,22 +41,22 @@ void book_in_callback(World& world, Send& send, What what) {
 
 /// Ends the send in its callback.
 Outcome end(World& world, Send& send, Ending ending, std::int32_t code) {
-  book_hand_over(world, send);
+  record_hand_over(world, send);
   return finish(world, send, ending, code);
 }
 
 /// Ends the send before the hand-over, like a loop of one round (SL-40). A lack of time has the same result as flow control.
-Outcome end_before_hand_over(World& world, Send& send, What what) {
-  if (what != What::cancelled) book_in_loop(world, send, what);
-  send.unbooked.reset();
-  if (what == What::interrupted) return finish(world, send, Ending::interrupted, 0);
-  if (what == What::cancelled) return finish(world, send, Ending::cancelled, 0);
-  store_error(send, what == What::no_time ? What::flow_control : what, 0);
+Outcome end_before_hand_over(World& world, Send& send, ObservationKind what) {
+  if (what != ObservationKind::cancelled) record_in_loop(world, send, what);
+  send.unrecorded.reset();
+  if (what == ObservationKind::interrupted) return finish(world, send, Ending::interrupted, 0);
+  if (what == ObservationKind::cancelled) return finish(world, send, Ending::cancelled, 0);
+  store_error(send, what == ObservationKind::no_time ? ObservationKind::flow_control : what, 0);
   return end_loop(world, send);
 }
 
 /// Ends the send with the unwrapped error of a hand-over.
-Outcome end_with_raw_error(World& world, Send& send, What what) {
+Outcome end_with_raw_error(World& world, Send& send, ObservationKind what) {
   if (is_connect_failure(what)) return end(world, send, Ending::remoting_error, kClientConnectFailed);
   return end(world, send, Ending::call_timeout, 0);
 }
@@ -99,9 +99,9 @@ bool may_retry(const World& world, Send& send) {
 
 // ---- Failures ----
 
-/// Books a failure after the hand-over, and retries it if possible.
-Outcome handle_failure(World& world, Send& send, What what) {
-  book_in_callback(world, send, what);
+/// Records a failure after the hand-over, and retries it if possible.
+Outcome handle_failure(World& world, Send& send, ObservationKind what) {
+  record_in_callback(world, send, what);
   if (may_retry(world, send)) return retry(world, send, time_for_retry(world, send));
   return end(world, send, Ending::client_error, -1);
 }
@@ -109,16 +109,16 @@ Outcome handle_failure(World& world, Send& send, What what) {
 /// From 5.3.0: a retry with no time left ends the send. Up to 5.3.3 it fails again after the callback, and this failure may be retried
 /// (SL-44).
 Outcome handle_no_time(World& world, Send& send) {
-  book_in_callback(world, send, What::no_time);
+  record_in_callback(world, send, ObservationKind::no_time);
   ++send.failures;
   if (!choices_of(world).double_callback) return end(world, send, Ending::client_error, -1);
   world.record_branch("send.fails_twice");
   ++send.callbacks;
-  return handle_failure(world, send, What::no_time);
+  return handle_failure(world, send, ObservationKind::no_time);
 }
 
 /// 4.9.3 to 5.2.0: a hand-over that fails isolates the broker and is retried (SL-41).
-Outcome caught_at_hand_over(World& world, Send& send, What what) {
+Outcome caught_at_hand_over(World& world, Send& send, ObservationKind what) {
   world.record_branch("send.caught_at_hand_over");
   update_item(world, send.last_attempt->queue.broker, world.now - send.last_attempt->started, true, false);
   if (may_retry(world, send)) return retry(world, send, time_for_retry(world, send));
@@ -126,7 +126,7 @@ Outcome caught_at_hand_over(World& world, Send& send, What what) {
 }
 
 /// Up to 4.9.2: a retry that can't connect isolates the previous broker, and the next retry gets the same time (SL-42).
-Outcome thrown_by_retry(World& world, Send& send, What what) {
+Outcome thrown_by_retry(World& world, Send& send, ObservationKind what) {
   if (!is_connect_failure(what)) return end(world, send, Ending::call_timeout, 0);
   world.record_branch("send.charges_previous");
   update_item(world, send.previous, 3000, true, true);
@@ -135,7 +135,7 @@ Outcome thrown_by_retry(World& world, Send& send, What what) {
   return end_with_raw_error(world, send, what);
 }
 
-Outcome handle_hand_over_failure(World& world, Send& send, What what) {
+Outcome handle_hand_over_failure(World& world, Send& send, ObservationKind what) {
   if (choices_of(world).dispatch == Dispatch::caught) return caught_at_hand_over(world, send, what);
   if (send.retrying) return thrown_by_retry(world, send, what);
   return end_before_hand_over(world, send, what);
@@ -144,38 +144,38 @@ Outcome handle_hand_over_failure(World& world, Send& send, What what) {
 Outcome no_time_for_retry(World& world, Send& send) {
   world.record_branch("send.no_time_for_retry");
   if (choices_of(world).dispatch == Dispatch::deferred) return handle_no_time(world, send);
-  return handle_hand_over_failure(world, send, What::no_time);
+  return handle_hand_over_failure(world, send, ObservationKind::no_time);
 }
 
 }  // namespace
 
-Outcome async_observed(World& world, Send& send, What what, std::int32_t code) {
+Outcome async_observed(World& world, Send& send, ObservationKind what, std::int32_t code) {
   const bool handing_over = !send.retrying && !send.last_attempt->handed_off;
-  const bool aborted = is_client_error(what) || what == What::interrupted || what == What::cancelled;
+  const bool aborted = is_client_error(what) || what == ObservationKind::interrupted || what == ObservationKind::cancelled;
   if (aborted && handing_over) return end_before_hand_over(world, send, what);
-  if (what == What::cancelled) return finish(world, send, Ending::cancelled, 0);
-  if (what == What::interrupted) return finish(world, send, Ending::interrupted, 0);
+  if (what == ObservationKind::cancelled) return finish(world, send, Ending::cancelled, 0);
+  if (what == ObservationKind::interrupted) return finish(world, send, Ending::interrupted, 0);
   if (is_client_error(what)) return finish(world, send, Ending::client_error, -1);
   if (!send.last_attempt->handed_off && is_hand_over_failure(world, what)) return handle_hand_over_failure(world, send, what);
 
   // The message was handed over, even if no event said so.
-  book_hand_over(world, send);
-  if (what == What::handed_off) {
+  record_hand_over(world, send);
+  if (what == ObservationKind::handed_off) {
     send.last_attempt->handed_off = world.now;
     return Waiting{};
   }
-  if (what == What::answer) {
-    book_in_callback(world, send, what);
+  if (what == ObservationKind::answer) {
+    record_in_callback(world, send, what);
     return finish(world, send, Ending::answered, code);
   }
-  if (what == What::broker_error || what == What::undecodable) {
-    book_in_callback(world, send, what);
-    if (what == What::broker_error) return finish(world, send, Ending::broker_error, code);
+  if (what == ObservationKind::broker_error || what == ObservationKind::undecodable) {
+    record_in_callback(world, send, what);
+    if (what == ObservationKind::broker_error) return finish(world, send, Ending::broker_error, code);
     return finish(world, send, Ending::unchecked, 0, Fault{FaultKind::null, "", std::nullopt});
   }
-  if (what == What::no_time && choices_of(world).dispatch == Dispatch::deferred) return handle_no_time(world, send);
-  if (what == What::flow_control && choices_of(world).own_limit == OwnLimit::final) {
-    book_in_callback(world, send, what);
+  if (what == ObservationKind::no_time && choices_of(world).dispatch == Dispatch::deferred) return handle_no_time(world, send);
+  if (what == ObservationKind::flow_control && choices_of(world).own_limit == OwnLimit::final) {
+    record_in_callback(world, send, what);
     return finish(world, send, Ending::client_error, -1);
   }
   return handle_failure(world, send, what);

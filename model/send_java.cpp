@@ -1,4 +1,4 @@
-// The send loop of Java: look-ups, rounds and bookings (spec/releases/send-loop.md, SL-10 to SL-36, SL-50).
+// The send loop of Java: route queries, rounds and updates (spec/releases/send-loop.md, SL-10 to SL-36, SL-50).
 #include "model/codes.h"
 #include "model/send_loop.h"
 #include "model/world.h"
@@ -34,14 +34,14 @@ Outcome start_rounds(World& world, Send& send) {
 
 Outcome ask_for_route(const World& world, Send& send, SendPhase phase) {
   send.phase = phase;
-  if (phase == SendPhase::template_route) return Lookup{template_topic(world), true};
-  return Lookup{*send.begin.message.topic, false};
+  if (phase == SendPhase::template_route) return RouteQuery{template_topic(world), true};
+  return RouteQuery{*send.begin.message.topic, false};
 }
 
-/// A look-up failed in a way that counts as an unknown topic. `failure` is the real reason.
-Outcome no_route(World& world, Send& send, LookupFailure failure) {
+/// A route query failed in a way that counts as an unknown topic. `failure` is the real reason.
+Outcome no_route(World& world, Send& send, RouteQueryFailure failure) {
   if (send.phase == SendPhase::route && !send.had_publish_info) return ask_for_route(world, send, SendPhase::template_route);
-  const bool no_name_server = failure == LookupFailure::no_name_server && choices_of(world).lookup_error == LookupError::swallowed;
+  const bool no_name_server = failure == RouteQueryFailure::no_name_server && choices_of(world).route_query_error == RouteQueryError::swallowed;
   return finish(world, send, Ending::client_error, no_name_server ? kClientNoNameServer : kClientNoRoute);
 }
 
@@ -76,8 +76,8 @@ Outcome next_round(World& world, Send& send) {
     if (!fails_unsent) return start_attempt(world, send, queue, limit);
     world.record_branch("send.fails_unsent");
     send.last_attempt = AttemptState{queue, world.now, std::nullopt, limit, false};
-    book_in_loop(world, send, What::silent);
-    store_error(send, What::silent, 0);
+    record_in_loop(world, send, ObservationKind::silent);
+    store_error(send, ObservationKind::silent, 0);
   }
   return end_loop(world, send);
 }
@@ -96,38 +96,38 @@ Outcome go_away(World& world, Send& send) {
 }
 
 Outcome sync_answer(World& world, Send& send, std::int32_t status) {
-  book_in_loop(world, send, What::answer);
+  record_in_loop(world, send, ObservationKind::answer);
   const bool try_another = status != kSuccess && send.begin.retry_not_ok && send.begin.mode == Mode::sync && !send.named();
   if (!try_another) return finish(world, send, Ending::answered, status);
   send.stored_status = status;
   return next_round(world, send);
 }
 
-Outcome sync_observed(World& world, Send& send, What what, std::int32_t code) {
+Outcome sync_observed(World& world, Send& send, ObservationKind what, std::int32_t code) {
   const bool oneway = send.begin.mode == Mode::oneway;
-  if (what == What::handed_off && !oneway) {
+  if (what == ObservationKind::handed_off && !oneway) {
     send.last_attempt->handed_off = world.now;
     return Waiting{};
   }
   const bool handed_over_already =
-      oneway && choices_of(world).dispatch == Dispatch::deferred && (is_connect_failure(what) || what == What::flow_control);
-  if (what == What::handed_off || handed_over_already) {
-    book_in_loop(world, send, What::handed_off);
+      oneway && choices_of(world).dispatch == Dispatch::deferred && (is_connect_failure(what) || what == ObservationKind::flow_control);
+  if (what == ObservationKind::handed_off || handed_over_already) {
+    record_in_loop(world, send, ObservationKind::handed_off);
     return finish(world, send, Ending::handed_over, 0);
   }
-  if (what == What::answer) return sync_answer(world, send, code);
-  if (what == What::cancelled) return finish(world, send, Ending::cancelled, 0);
-  if (what == What::undecodable) return finish(world, send, Ending::unchecked, 0, Fault{FaultKind::null, "", std::nullopt});
-  book_in_loop(world, send, what);
+  if (what == ObservationKind::answer) return sync_answer(world, send, code);
+  if (what == ObservationKind::cancelled) return finish(world, send, Ending::cancelled, 0);
+  if (what == ObservationKind::undecodable) return finish(world, send, Ending::unchecked, 0, Fault{FaultKind::null, "", std::nullopt});
+  record_in_loop(world, send, what);
   store_error(send, what, code);
-  if (what == What::interrupted) return finish(world, send, Ending::interrupted, 0);
-  if (what == What::broker_error && !is_retry_code(world, code)) return finish_unless_stored(world, send, Ending::broker_error, code);
+  if (what == ObservationKind::interrupted) return finish(world, send, Ending::interrupted, 0);
+  if (what == ObservationKind::broker_error && !is_retry_code(world, code)) return finish_unless_stored(world, send, Ending::broker_error, code);
   return next_round(world, send);
 }
 
 }  // namespace
 
-// ---- Bookings ----
+// ---- Updates ----
 
 namespace {
 
@@ -136,31 +136,31 @@ struct UpdateFlags {
   bool reachable;
 };
 
-UpdateFlags flags_for(const World& world, What what) {
+UpdateFlags flags_for(const World& world, ObservationKind what) {
   const bool unreachable = choices_of(world).detector_flag && world.settings.detector;
-  if (what == What::answer || what == What::handed_off || what == What::interrupted) return {false, true};
+  if (what == ObservationKind::answer || what == ObservationKind::handed_off || what == ObservationKind::interrupted) return {false, true};
   if (is_client_error(what)) return {choices_of(world).client_error_isolates, true};
-  if (what == What::broker_error) return {true, false};
+  if (what == ObservationKind::broker_error) return {true, false};
   return {true, !unreachable};
 }
 
 }  // namespace
 
-void book(World& world, const Observe& observation) {
-  const bool closed = observation.what == What::closed_fresh || observation.what == What::closed_reused;
-  const bool unseen = observation.what == What::cancelled || observation.what == What::handed_off ||
-                      observation.what == What::undecodable || (closed && !choices_of(world).closed_fails);
-  const bool unbooked = unseen || observation.explicit_queue;
-  if (unbooked && !observation.isolation) return;
+void record(World& world, const Observe& observation) {
+  const bool closed = observation.what == ObservationKind::closed_fresh || observation.what == ObservationKind::closed_reused;
+  const bool unseen = observation.what == ObservationKind::cancelled || observation.what == ObservationKind::handed_off ||
+                      observation.what == ObservationKind::undecodable || (closed && !choices_of(world).closed_fails);
+  const bool unrecorded = unseen || observation.explicit_queue;
+  if (unrecorded && !observation.isolation) return;
   const bool go_away_fails_send =
-      observation.what == What::broker_error && observation.code == kGoAway && choices_of(world).go_away == GoAway::send_error;
+      observation.what == ObservationKind::broker_error && observation.code == kGoAway && choices_of(world).go_away == GoAway::send_error;
   const UpdateFlags flags =
-      unbooked ? UpdateFlags{false, true} : flags_for(world, go_away_fails_send ? What::send_failed : observation.what);
+      unrecorded ? UpdateFlags{false, true} : flags_for(world, go_away_fails_send ? ObservationKind::send_failed : observation.what);
   update_item(world, *observation.broker, world.now - observation.sent, observation.isolation.value_or(flags.isolation),
               observation.reachable.value_or(flags.reachable));
 }
 
-void book_in_loop(World& world, Send& send, What what) {
+void record_in_loop(World& world, Send& send, ObservationKind what) {
   if (send.named()) return;
   const UpdateFlags flags = flags_for(world, what);
   update_item(world, send.last_attempt->queue.broker, world.now - send.last_attempt->started, flags.isolation, flags.reachable);
@@ -168,20 +168,20 @@ void book_in_loop(World& world, Send& send, What what) {
 
 // ---- How a loop ends ----
 
-void store_error(Send& send, What what, std::int32_t code) {
+void store_error(Send& send, ObservationKind what, std::int32_t code) {
   send.error = send.named() ? Ending::remoting_error : Ending::client_error;
   send.error_code = -1;
-  if (what == What::broker_error) {
+  if (what == ObservationKind::broker_error) {
     send.error_code = code;
     if (send.named()) send.error = Ending::broker_error;
   } else if (is_connect_failure(what)) {
     send.error_code = kClientConnectFailed;
-  } else if (what == What::silent || what == What::no_time) {
+  } else if (what == ObservationKind::silent || what == ObservationKind::no_time) {
     send.error_code = kClientTimeout;
   } else if (is_client_error(what)) {
     send.error = Ending::client_error;
     send.error_code = send.named() ? -1 : kClientBrokerNotExist;
-  } else if (what == What::flow_control && send.named()) {
+  } else if (what == ObservationKind::flow_control && send.named()) {
     send.error = Ending::call_timeout;
     send.error_code = 0;
   }
@@ -189,13 +189,13 @@ void store_error(Send& send, What what, std::int32_t code) {
 
 Outcome end_loop(World& world, Send& send) { return finish_unless_stored(world, send, send.error, send.error_code); }
 
-const SendChoices& choices_of(const World& world) { return world.revision->send->choices; }
+const SendChoices& choices_of(const World& world) { return world.rule->send->choices; }
 
-bool is_connect_failure(What what) {
-  return what == What::connect_refused || what == What::connect_timed_out || what == What::name_not_resolved;
+bool is_connect_failure(ObservationKind what) {
+  return what == ObservationKind::connect_refused || what == ObservationKind::connect_timed_out || what == ObservationKind::name_not_resolved;
 }
 
-bool is_client_error(What what) { return what == What::no_address || what == What::bad_argument; }
+bool is_client_error(ObservationKind what) { return what == ObservationKind::no_address || what == ObservationKind::bad_argument; }
 
 PublishInfo& publish_info_of(World& world, Send& send) {
   if (!send.info) send.info = world.topics[*send.begin.message.topic].info;
@@ -205,12 +205,12 @@ PublishInfo& publish_info_of(World& world, Send& send) {
 // ---- Events ----
 
 bool java_throws_after_shutdown(const World& world, const Send& send) {
-  const bool on_executor = !world.revision->strict() && choices_of(world).async_on_executor;
+  const bool on_executor = !world.rule->strict() && choices_of(world).async_on_executor;
   return on_executor && send.async() && send.begin.service == ServiceState::shut_down;
 }
 
 bool java_times_out_at_once(const World& world, const Send& send) {
-  const bool on_executor = !world.revision->strict() && choices_of(world).async_on_executor;
+  const bool on_executor = !world.rule->strict() && choices_of(world).async_on_executor;
   return on_executor && send.async() && !send.named() && send.begin.timeout <= 0;
 }
 
@@ -227,26 +227,26 @@ Outcome java_begin(World& world, Send& send) {
 }
 
 Outcome java_looked_up(World& world, Send& send, const SetRoute& answer) {
-  const bool swallowed = choices_of(world).lookup_error == LookupError::swallowed;
+  const bool swallowed = choices_of(world).route_query_error == RouteQueryError::swallowed;
   if (answer.failure) {
-    if (*answer.failure == LookupFailure::unknown_topic || swallowed) return no_route(world, send, *answer.failure);
+    if (*answer.failure == RouteQueryFailure::unknown_topic || swallowed) return no_route(world, send, *answer.failure);
     return finish(world, send, Ending::unchecked, 0);
   }
   const Outcome route_outcome = apply_route(world, answer.topic, *answer.route, answer.default_queue_nums);
   if (const auto* fault = std::get_if<Fault>(&route_outcome)) {
-    if (swallowed) return no_route(world, send, LookupFailure::bad_answer);
+    if (swallowed) return no_route(world, send, RouteQueryFailure::bad_answer);
     return finish(world, send, Ending::unchecked, 0, *fault);
   }
   if (std::get<Published>(route_outcome).queues.empty()) return finish(world, send, Ending::client_error, kClientNoRoute);
   return start_rounds(world, send);
 }
 
-Outcome java_observed(World& world, Send& send, What what, std::int32_t code) {
-  const bool closed = what == What::closed_fresh || what == What::closed_reused;
+Outcome java_observed(World& world, Send& send, ObservationKind what, std::int32_t code) {
+  const bool closed = what == ObservationKind::closed_fresh || what == ObservationKind::closed_reused;
   if (closed && !choices_of(world).closed_fails) return Waiting{};
-  if (what == What::broker_error && code == kGoAway && choices_of(world).go_away != GoAway::error) {
+  if (what == ObservationKind::broker_error && code == kGoAway && choices_of(world).go_away != GoAway::error) {
     if (!send.last_attempt->resent) return go_away(world, send);
-    if (choices_of(world).go_away == GoAway::send_error) what = What::send_failed;
+    if (choices_of(world).go_away == GoAway::send_error) what = ObservationKind::send_failed;
   }
   return send.async() ? async_observed(world, send, what, code) : sync_observed(world, send, what, code);
 }
@@ -259,7 +259,7 @@ Outcome java_timer(World& world, Send& send) {
   if (send.begin.mode == Mode::oneway) return Waiting{};
   const std::int64_t scan_delay = send.async() ? 1000 : 0;
   if (world.now - since < last_attempt.limit + scan_delay) return Waiting{};
-  return java_observed(world, send, What::silent, 0);
+  return java_observed(world, send, ObservationKind::silent, 0);
 }
 
 }  // namespace sidestep::model

@@ -87,7 +87,7 @@ Outcome fail(World& world, Send& send) {
   if (send.attempts == 0) return finish(world, send, Ending::call_timeout, 0);  // [ST-18]
   const bool unanswered = newest_open(world, send) != nullptr && !send.strict.error_is_final;
   if (unanswered) world.record_branch("send.ends_unanswered");
-  const LastError error = unanswered ? error_of(What::silent, 0) : LastError{send.error, send.error_code};
+  const LastError error = unanswered ? error_of(ObservationKind::silent, 0) : LastError{send.error, send.error_code};
   give_up_open_attempts(world, send);
   return finish_unless_stored(world, send, error.ending, error.code);
 }
@@ -106,15 +106,15 @@ Outcome attempt_at(World& world, Send& send, const QueueName& queue, const std::
   return Attempt{queue, limit, ++send.attempts, std::exchange(send.refresh, false)};
 }
 
-/// [ST-18] How long a look-up before the first attempt may still take, in ms.
+/// [ST-18] How long a route query before the first attempt may still take, in ms.
 std::int64_t time_for_first_route(const World& world, const Send& send) { return left(world, send) - (kLeastTime - 1); }
 
 /// [ST-17]
-Outcome look_up_first_route(World& world, Send& send, SendPhase phase) {
+Outcome query_first_route(World& world, Send& send, SendPhase phase) {
   if (left(world, send) < kLeastTime) return fail(world, send);
   send.phase = phase;
   const bool from_template = phase == SendPhase::template_route;
-  return Lookup{from_template ? template_topic(world) : *send.begin.message.topic, from_template,
+  return RouteQuery{from_template ? template_topic(world) : *send.begin.message.topic, from_template,
                 set_timer(world, send, time_for_first_route(world, send))};
 }
 
@@ -127,11 +127,11 @@ std::int64_t start_delay(const World& world, Send& send, SendPhase phase, std::i
 }
 
 /// [ST-31]
-Outcome look_up_fresh_route(World& world, Send& send, std::string_view branch) {
+Outcome query_fresh_route(World& world, Send& send, std::string_view branch) {
   world.record_branch(branch);
   send.strict.route_is_stale = false;
   send.refresh = send.strict.refresh_at_end = false;  // [ST-30]
-  return Lookup{*send.begin.message.topic, false, set_timer(world, send, start_delay(world, send, SendPhase::fresh_route, kEndOfTime))};
+  return RouteQuery{*send.begin.message.topic, false, set_timer(world, send, start_delay(world, send, SendPhase::fresh_route, kEndOfTime))};
 }
 
 /// [ST-32]
@@ -161,18 +161,18 @@ bool is_much_faster(const World& world, const Send& send, const std::string& bro
   return !is_known && is_late;
 }
 
-/// The look-up [ST-31] or the pause [ST-32] that comes instead of an attempt at a broker, if any. `last_attempt`: the number of the send's
+/// The route query [ST-31] or the pause [ST-32] that comes instead of an attempt at a broker, if any. `last_attempt`: the number of the send's
 /// last attempt at this broker; 0: none.
 std::optional<Outcome> delay_before_attempt(World& world, Send& send, std::size_t last_attempt) {
   const StrictSendState& strict = send.strict;
   if (strict.failed_last == 0) return std::nullopt;
   const bool failed_last = last_attempt == strict.failed_last;
   const bool doubts_route = send.error == Ending::broker_error && send.error_code != kSystemBusy;
-  if (strict.route_is_stale && failed_last) return look_up_fresh_route(world, send, "send.looks_up_for_other");
+  if (strict.route_is_stale && failed_last) return query_fresh_route(world, send, "send.looks_up_for_other");
   if (strict.route_is_stale && attempts_left(send) == 1 && doubts_route)
-    return look_up_fresh_route(world, send, "send.looks_up_for_last_attempt");
+    return query_fresh_route(world, send, "send.looks_up_for_last_attempt");
   if (last_attempt <= strict.attempts_before_pause) return std::nullopt;
-  if (failed_last && strict.failure != What::closed_reused) return pause(world, send, "send.pauses_for_last");
+  if (failed_last && strict.failure != ObservationKind::closed_reused) return pause(world, send, "send.pauses_for_last");
   if (!failed_last && reached_no_broker(strict.failure)) return pause(world, send, "send.pauses_for_tried");
   return std::nullopt;
 }
@@ -187,7 +187,7 @@ Outcome select_and_attempt(World& world, Send& send) {
   const std::optional<StrictChoice> choice = select_strict(world, info, send.brokers, no_candidates);
   const StrictAttempt* open = newest_open(world, send);
   if (!choice) {
-    if (send.strict.route_is_stale) return look_up_fresh_route(world, send, "send.looks_up_for_candidate");
+    if (send.strict.route_is_stale) return query_fresh_route(world, send, "send.looks_up_for_candidate");
     if (open != nullptr) return select_again_later(world, send, "send.waits_for_candidate");
     world.record_branch("send.no_candidate");
     return fail(world, send);
@@ -246,7 +246,7 @@ Outcome repeat(World& world, Send& send, std::size_t number) {
   return repetition;
 }
 
-void remember_failure(Send& send, std::size_t number, What what, std::int32_t code) {
+void remember_failure(Send& send, std::size_t number, ObservationKind what, std::int32_t code) {
   StrictSendState& strict = send.strict;
   strict.failed_last = number;
   strict.failure = what;
@@ -255,11 +255,11 @@ void remember_failure(Send& send, std::size_t number, What what, std::int32_t co
   if (is_connect_failure(what)) send.refresh = true;                                    // [ST-30]
   if (suggests_stale_route(what, code)) {
     strict.route_is_stale = true;  // [ST-31]
-    const bool can_wait = what == What::broker_error && (code == kSystemError || code == kSystemBusy);
+    const bool can_wait = what == ObservationKind::broker_error && (code == kSystemError || code == kSystemBusy);
     (can_wait ? strict.refresh_at_end : send.refresh) = true;  // [ST-30]
   }
-  if (what == What::answer) send.stored_status = code;        // [ST-27]
-  if (what == What::answer || strict.error_is_final) return;  // [ST-28]
+  if (what == ObservationKind::answer) send.stored_status = code;        // [ST-27]
+  if (what == ObservationKind::answer || strict.error_is_final) return;  // [ST-28]
   const LastError error = error_of(what, code);
   send.error = error.ending;
   send.error_code = error.code;
@@ -272,7 +272,7 @@ Outcome strict_begin(World& world, Send& send) {
   const std::string& topic = *send.begin.message.topic;
   const bool has_list = world.topics.contains(topic) && !world.topics[topic].info->queues.empty();
   if (send.named() || has_list) return continue_send(world, send);  // [ST-17]
-  return look_up_first_route(world, send, SendPhase::route);
+  return query_first_route(world, send, SendPhase::route);
 }
 
 Outcome strict_looked_up(World& world, Send& send, const SetRoute& answer) {
@@ -286,11 +286,11 @@ Outcome strict_looked_up(World& world, Send& send, const SetRoute& answer) {
     send.phase = SendPhase::answer;
     return continue_send(world, send);
   }
-  send.lookup_failure = answer.failure;
+  send.route_query_failure = answer.failure;
   if (has_queues) return continue_send(world, send);
-  if (answer.failure == LookupFailure::unknown_topic && send.phase == SendPhase::route)
-    return look_up_first_route(world, send, SendPhase::template_route);
-  const std::int32_t code = answer.failure == LookupFailure::no_name_server ? kClientNoNameServer : kClientNoRoute;
+  if (answer.failure == RouteQueryFailure::unknown_topic && send.phase == SendPhase::route)
+    return query_first_route(world, send, SendPhase::template_route);
+  const std::int32_t code = answer.failure == RouteQueryFailure::no_name_server ? kClientNoNameServer : kClientNoRoute;
   const auto* fault = std::get_if<Fault>(&route_outcome);
   return finish(world, send, Ending::client_error, code, fault == nullptr ? std::nullopt : std::optional(*fault));  // [ST-17]
 }
@@ -305,7 +305,7 @@ Outcome strict_observed(World& world, Send& send, const Observe& seen) {
     give_up_open_attempts(world, send);
     return finish_unless_stored(world, send, *aborted, 0);
   }
-  if (seen.what == What::handed_off) {  // [ST-22]
+  if (seen.what == ObservationKind::handed_off) {  // [ST-22]
     if (send.begin.mode == Mode::oneway) {
       record_hand_over(world, send.brokers[number - 1]);
       return finish(world, send, Ending::handed_over, 0);
@@ -314,7 +314,7 @@ Outcome strict_observed(World& world, Send& send, const Observe& seen) {
     return continue_send(world, send);
   }
   close_attempt(world, send, number, result_of(seen.what, seen.code));
-  if (seen.what == What::answer && (seen.code == kSuccess || !send.begin.retry_not_ok)) {  // [ST-27]
+  if (seen.what == ObservationKind::answer && (seen.code == kSuccess || !send.begin.retry_not_ok)) {  // [ST-27]
     if (number < send.strict.attempts.size()) world.record_branch("send.late_answer");
     give_up_open_attempts(world, send);
     return finish(world, send, Ending::answered, seen.code);

@@ -64,9 +64,9 @@ bool is_forbidden(ForbiddenTopics which, const std::string& topic) {
   switch (which) {
     case ForbiddenTopics::none: count = 0; break;
     case ForbiddenTopics::schedule: count = 1; break;
-    case ForbiddenTopics::six: count = 6; break;
-    case ForbiddenTopics::eight: count = 8; break;
-    case ForbiddenTopics::nine: count = 9; break;
+    case ForbiddenTopics::system: count = 6; break;
+    case ForbiddenTopics::system_and_rocksdb: count = 8; break;
+    case ForbiddenTopics::all: count = 9; break;
   }
   const auto end = kForbidden.begin() + count;
   return std::find(kForbidden.begin(), end, topic) != end;
@@ -94,7 +94,7 @@ std::optional<FaultKind> body_fault(const std::optional<std::int64_t>& size, std
 
 std::optional<Fault> validate(const World& world, const core::Validate& message) {
   if (!message.message) return Fault{FaultKind::message_null, "", kMessageIllegal};
-  if (const auto kind = topic_fault(world.revision->validation->choices, message.topic)) return Fault{*kind, "", kNoCode};
+  if (const auto kind = topic_fault(world.rule->validation->choices, message.topic)) return Fault{*kind, "", kNoCode};
   if (const auto kind = body_fault(message.body_size, message.max_message_size)) return Fault{*kind, "", kMessageIllegal};
   return std::nullopt;
 }

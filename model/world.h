@@ -68,11 +68,11 @@ struct StrictItem {
 inline constexpr std::int64_t kEndOfTime = std::int64_t{1} << 61;
 
 struct World {
-  const core::Revision* revision = nullptr;
-  core::SelectionChoices choices;  ///< the choices of a Java revision
+  const core::Rule* rule = nullptr;
+  core::SelectionChoices choices;  ///< the choices of a Java release
   core::Settings settings;
   std::int64_t now = 0;
-  std::deque<std::int32_t> draws;
+  std::deque<std::int32_t> random_numbers;
   std::vector<std::string> shuffle;
   std::map<std::string, TopicEntry> topics;
   std::vector<FaultItem> items;                        ///< Java: the fault table, oldest item first
@@ -85,8 +85,8 @@ struct World {
 
   /// The time in ms since a moment. It is 0 if the clock was set back meanwhile [ST-1].
   std::int64_t since(std::int64_t moment) const { return std::max<std::int64_t>(0, now - moment); }
-  /// The next draw, or 0 if none is left.
-  std::int32_t draw();
+  /// The next random number, or 0 if none is left.
+  std::int32_t random_number();
   /// Records a branch in `branches`.
   void record_branch(std::string_view branch) { branches.push_back(branch); }
 };
@@ -126,7 +126,7 @@ std::optional<std::string> pick(World& world, std::int32_t slot);
 // ---- fault_table_strict.cpp ----
 /// The fault item of the broker, or a new one.
 StrictItem strict_item(const World& world, const std::string& broker);
-Result result_of(core::What what, std::int32_t code);
+Result result_of(core::ObservationKind what, std::int32_t code);
 void record_start(World& world, const std::string& broker, std::int64_t started);
 void record_result(World& world, const std::string& broker, Result result, std::int64_t latency);
 void record_hand_over(World& world, const std::string& broker);

@@ -9,7 +9,7 @@ TEST(CounterSlot, CoreAndModelAgreeOnSendsThatShareACounter) {
   core::SetRoute route;
   route.topic = "T";
   route.route = {"a:2;b:2", std::vector<core::QueueData>{}, std::vector<core::BrokerData>{}, std::nullopt};
-  for (const core::Revision& revision : core::revisions()) {
+  for (const core::Rule& rule : core::rules()) {
     conform::Case c;
     c.events = {route};
     for (const core::Mode mode : {core::Mode::sync, core::Mode::async}) {
@@ -19,10 +19,10 @@ TEST(CounterSlot, CoreAndModelAgreeOnSendsThatShareACounter) {
       begin.message = {.topic = "T", .body_size = 1};
       begin.mode = mode;
       begin.counter_slot = 0;
-      failure.what = core::What::send_failed;
+      failure.what = core::ObservationKind::send_failed;
       c.events.insert(c.events.end(), {begin, failure});
     }
-    EXPECT_EQ(first_difference(revision, c), std::nullopt) << revision.name;
+    EXPECT_EQ(first_difference(rule, c), std::nullopt) << rule.name;
   }
 }
 

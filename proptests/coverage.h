@@ -17,7 +17,7 @@ namespace sidestep::proptests {
 class Coverage {
  public:
   /// Counts one event.
-  void count(const core::Revision& revision, const core::Settings& settings, const core::Event& event, const Differential& differential);
+  void count(const core::Rule& rule, const core::Settings& settings, const core::Event& event, const Differential& differential);
   void add(const std::string& branch) { ++counts_[branch]; }
 
   /// Prints what was reached, by group, and every missing branch.
@@ -26,7 +26,7 @@ class Coverage {
   std::set<std::string> missing() const;
 
  private:
-  void count_phase(const core::Revision& revision, const core::Event& event, const core::Outcome& outcome);
+  void count_phase(const core::Rule& rule, const core::Event& event, const core::Outcome& outcome);
 
   void count_strict(const core::Event& event, const core::Outcome& outcome);
 

@@ -16,14 +16,14 @@
 namespace sidestep::proptests {
 
 /// A new subject for each case.
-using MakeSubject = std::function<Subject(const core::Revision&, const core::Settings&)>;
+using MakeSubject = std::function<Subject(const core::Rule&, const core::Settings&)>;
 
 /// The core.
-Subject core_subject(const core::Revision& revision, const core::Settings& settings);
+Subject core_subject(const core::Rule& rule, const core::Settings& settings);
 
 class Differential {
  public:
-  Differential(const core::Revision& revision, const core::Settings& settings, Subject subject);
+  Differential(const core::Rule& rule, const core::Settings& settings, Subject subject);
 
   /// Executes an event on both sides and compares outcome and state. nullopt: they agree.
   std::optional<std::string> step(const core::Event& event);
@@ -40,13 +40,13 @@ class Differential {
 };
 
 /// Runs a whole case and describes the first difference. nullopt: there is none.
-std::optional<std::string> first_difference(const core::Revision& revision, const conform::Case& c, const MakeSubject& make = core_subject,
+std::optional<std::string> first_difference(const core::Rule& rule, const conform::Case& c, const MakeSubject& make = core_subject,
                                             const std::function<void(const core::Event&, const Differential&)>& on_event = {});
 
 /// A small case that still shows a difference.
-conform::Case shrink(const core::Revision& revision, const conform::Case& c, const MakeSubject& make = core_subject);
+conform::Case shrink(const core::Rule& rule, const conform::Case& c, const MakeSubject& make = core_subject);
 
 /// Writes the case as a vector file that expects the model's outcomes, for `sidestep replay`. Returns the file's path.
-std::string write_vector(const core::Revision& revision, conform::Case c, const std::string& why, const std::filesystem::path& folder);
+std::string write_vector(const core::Rule& rule, conform::Case c, const std::string& why, const std::filesystem::path& folder);
 
 }  // namespace sidestep::proptests

@@ -36,7 +36,7 @@ class EventMutator {
       case 2: event.for_send = !event.for_send; break;
       case 3:
         event.route.reset();
-        event.failure = random_.of(all_of<LookupFailure>());
+        event.failure = random_.of(all_of<RouteQueryFailure>());
         break;
       case 4: event.default_queue_nums = random_.of<std::int32_t>({4, 1, 8, 0, -1}); break;
       default:
@@ -75,7 +75,7 @@ class EventMutator {
       case 1: event.broker.reset(); break;
       case 2: mutate_slot(event.slot); break;
       case 3: event.sent = random_.of<std::int64_t>({-1, 0, event.sent + 1000, kEndOfTime}); break;
-      case 4: event.what = random_.of(all_of<What>()); break;
+      case 4: event.what = random_.of(all_of<ObservationKind>()); break;
       case 5: event.explicit_queue = !event.explicit_queue; break;
       case 6: event.attempt = random_.of<std::int32_t>({-1, 0, 1, 2, 3}); break;
       case 7: mutate_flag(event.isolation); break;
@@ -83,7 +83,7 @@ class EventMutator {
       default:
         event.isolation.reset();
         event.reachable.reset();
-        event.what = random_.of(all_of<What>());
+        event.what = random_.of(all_of<ObservationKind>());
     }
   }
   void operator()(Timer& event) { mutate_slot(event.slot); }
@@ -149,32 +149,32 @@ class EventMutator {
   Random& random_;
 };
 
-/// An event of a kind that this revision's clients may not have.
+/// An event of a kind that this rule's clients may not have.
 Event any_kind(Random& random) { return random.of<Event>({Pick{}, Detect{}, Observe{}, Timer{}, SetCursor{}, Inspect{}, SetRoute{}}); }
 
-const conform::GenerateOptions& all_events(const Revision& revision) {
+const conform::GenerateOptions& all_events(const Rule& rule) {
   static const auto kOptions = [] {
-    std::map<const Revision*, conform::GenerateOptions> all;
-    for (const Revision& each : revisions()) all[&each] = {&each, {conform::kEventWords.begin(), conform::kEventWords.end()}};
+    std::map<const Rule*, conform::GenerateOptions> all;
+    for (const Rule& each : rules()) all[&each] = {&each, {conform::kEventWords.begin(), conform::kEventWords.end()}};
     return all;
   }();
-  return kOptions.at(&revision);
+  return kOptions.at(&rule);
 }
 
 }  // namespace
 
-Settings edge_case_settings(Random& random, const Revision& revision) {
-  Settings settings = conform::random_settings(random, revision);
+Settings edge_case_settings(Random& random, const Rule& rule) {
+  Settings settings = conform::random_settings(random, rule);
   if (!random.percent(25)) return settings;
   settings.latency_switch = random.percent(50);
   settings.detector = random.percent(50);
-  settings.ladder = random.of<Ladder>({{{0, 50, 50}, {10, 0, 700}}, {{}, {}}, {{0, 3000}, {0, kEndOfTime - 1}}});
-  if (revision.strict()) settings.tolerance = random.of<std::int64_t>({1, 50, 1000000});
+  settings.latency_table = random.of<LatencyTable>({{{0, 50, 50}, {10, 0, 700}}, {{}, {}}, {{0, 3000}, {0, kEndOfTime - 1}}});
+  if (rule.strict()) settings.tolerance = random.of<std::int64_t>({1, 50, 1000000});
   return settings;
 }
 
-EdgeCaseEvents::EdgeCaseEvents(Random& random, const Revision& revision, const Settings& settings)
-    : random_(random), source_(random, all_events(revision), settings) {}
+EdgeCaseEvents::EdgeCaseEvents(Random& random, const Rule& rule, const Settings& settings)
+    : random_(random), source_(random, all_events(rule), settings) {}
 
 Event EdgeCaseEvents::draw() {
   Event event = random_.percent(4) ? any_kind(random_) : source_.draw();
@@ -182,10 +182,10 @@ Event EdgeCaseEvents::draw() {
   return event;
 }
 
-conform::Case edge_case(Random& random, const Revision& revision, std::size_t length) {
+conform::Case edge_case(Random& random, const Rule& rule, std::size_t length) {
   conform::Case c;
-  c.settings = edge_case_settings(random, revision);
-  EdgeCaseEvents source(random, revision, c.settings);
+  c.settings = edge_case_settings(random, rule);
+  EdgeCaseEvents source(random, rule, c.settings);
   while (c.events.size() < length) {
     c.events.push_back(source.draw());
     source.step(c.events.back());

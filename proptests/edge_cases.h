@@ -11,12 +11,12 @@
 namespace sidestep::proptests {
 
 /// Settings as `sidestep diff` generates them, or unusual ones.
-core::Settings edge_case_settings(support::Random& random, const core::Revision& revision);
+core::Settings edge_case_settings(support::Random& random, const core::Rule& rule);
 
 /// Events as `sidestep diff` generates them, except that some carry values that no client sends. Some of them are ill-formed.
 class EdgeCaseEvents {
  public:
-  EdgeCaseEvents(support::Random& random, const core::Revision& revision, const core::Settings& settings);
+  EdgeCaseEvents(support::Random& random, const core::Rule& rule, const core::Settings& settings);
   core::Event draw();
   /// Executes an event, so that the next ones suit its outcome.
   core::Outcome step(const core::Event& event) { return source_.step(event); }
@@ -27,6 +27,6 @@ class EdgeCaseEvents {
 };
 
 /// A case with `length` such events.
-conform::Case edge_case(support::Random& random, const core::Revision& revision, std::size_t length);
+conform::Case edge_case(support::Random& random, const core::Rule& rule, std::size_t length);
 
 }  // namespace sidestep::proptests

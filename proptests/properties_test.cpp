@@ -20,7 +20,7 @@ std::map<std::string, Tally> tallies;  ///< by property
 /// Checks the property after which the running test is named.
 void check_random_story() {
   const std::string property = testing::UnitTest::GetInstance()->current_test_info()->name();
-  const core::Revision& strict = *core::find_revision("strict");
+  const core::Rule& strict = *core::find_rule("strict");
   static const rc::Gen<Story> kStories = stories();
   conform::Case c = case_of(*kStories, strict);
   const conform::Finding finding = finding_of(property, strict, c);
@@ -32,7 +32,7 @@ void check_random_story() {
   c.id = property;
   const std::string file = std::filesystem::absolute(property + ".json").string();
   conform::save_cases(file, {c});  // the last case that fails is the smallest
-  RC_FAIL(in_words(strict, c) + "To see each selection, type: sidestep explain " + file + " --revision strict");
+  RC_FAIL(in_words(strict, c) + "To see each selection, type: sidestep explain " + file + " --rule strict");
 }
 
 RC_GTEST_PROP(Property, isolated_broker_is_never_chosen, ()) { check_random_story(); }
@@ -65,7 +65,7 @@ class PropertyRun : public testing::Environment {
 const auto* const kPropertyRun = testing::AddGlobalTestEnvironment(new PropertyRun);
 
 TEST(Stories, HaveListsOfUpTo1000Queues) {
-  const core::Revision& strict = *core::find_revision("strict");
+  const core::Rule& strict = *core::find_rule("strict");
   std::size_t longest = 0;
   for (std::size_t k = 0; k < 300; ++k) {
     const conform::Case c = case_of(fixed_story(k).value(), strict);

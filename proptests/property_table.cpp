@@ -26,7 +26,7 @@ std::string property_of_column(std::size_t column) {
 
 /// Releases with the same selection and the same send loop, and one position of the latency switch.
 struct TableRow {
-  const core::Revision* revision;  ///< the first of the releases
+  const core::Rule* rule;  ///< the first of the releases
   std::string_view last;
   bool latency_switch;
   std::array<conform::Finding::Kind, kColumns> cells{};
@@ -36,13 +36,13 @@ struct TableRow {
 std::vector<TableRow> table_rows() {
   std::vector<TableRow> rows;
   for (const bool on : {true, false}) {
-    for (const core::Revision& revision : core::revisions().first(core::revisions().size() - 1)) {
-      if (rows.empty() || rows.back().revision->selection != revision.selection || rows.back().revision->send != revision.send)
-        rows.push_back({&revision, {}, on});
-      rows.back().last = revision.name;
+    for (const core::Rule& rule : core::rules().first(core::rules().size() - 1)) {
+      if (rows.empty() || rows.back().rule->selection != rule.selection || rows.back().rule->send != rule.send)
+        rows.push_back({&rule, {}, on});
+      rows.back().last = rule.name;
     }
   }
-  rows.push_back({&core::revisions().back(), "strict", true});
+  rows.push_back({&core::rules().back(), "strict", true});
   return rows;
 }
 
@@ -68,24 +68,24 @@ class TableMaker {
   static bool shows(const conform::Case& c, const TableRow& row, std::size_t column) {
     const std::string property = property_of_column(column);
     return c.id.starts_with(property + "/") && c.settings.latency_switch == row.latency_switch &&
-           core::run(*row.revision, c.settings, c.events) == c.expect.at(0).outcomes &&
-           finding_of(property, *row.revision, c).kind == conform::Finding::broken;
+           core::run(*row.rule, c.settings, c.events) == c.expect.at(0).outcomes &&
+           finding_of(property, *row.rule, c).kind == conform::Finding::broken;
   }
 
   void enter(const conform::Case& c, TableRow& row, std::size_t column) {
     auto known = std::ranges::find(cases_, c.id, &conform::Case::id);
     if (known == cases_.end()) {
       known = cases_.insert(known, c);
-      known->expect.at(0).revisions.clear();
+      known->expect.at(0).rules.clear();
     }
-    known->expect.at(0).revisions.emplace_back(row.revision->name);
+    known->expect.at(0).rules.emplace_back(row.rule->name);
     row.cells[column] = conform::Finding::broken;
     row.case_numbers[column] = static_cast<std::size_t>(known - cases_.begin());
   }
 
   /// Shrinks the first few stories that break a property, and keeps the shortest case.
   void search(TableRow& row) {
-    const core::Revision& revision = *row.revision;
+    const core::Rule& rule = *row.rule;
     std::array<std::vector<conform::Case>, kColumns> found;
     for (std::size_t k = 0; k < stories_.size(); ++k) {
       const std::vector<conform::Finding> findings = findings_in(stories_[k], row);
@@ -93,26 +93,26 @@ class TableMaker {
         if (findings[column].kind != conform::Finding::broken)
           row.cells[column] = std::max(row.cells[column], findings[column].kind);
         else if (row.cells[column] != conform::Finding::broken && found[column].size() < 10)
-          found[column].push_back(shrunk_case(fixed_story(k), property_of_column(column), revision, row.latency_switch));
+          found[column].push_back(shrunk_case(fixed_story(k), property_of_column(column), rule, row.latency_switch));
       }
     }
     for (std::size_t column = 0; column < kColumns; ++column) {
       if (found[column].empty()) continue;
       conform::Case c = std::ranges::min(found[column], {}, [](const conform::Case& one) { return one.events.size(); });
-      c.id = property_of_column(column) + "/" + std::string(revision.name) + (row.latency_switch ? "-on" : "-off");
-      c.expect = {{{}, core::run(revision, c.settings, c.events)}};
+      c.id = property_of_column(column) + "/" + std::string(rule.name) + (row.latency_switch ? "-on" : "-off");
+      c.expect = {{{}, core::run(rule, c.settings, c.events)}};
       enter(saved_.emplace_back(c), row, column);
     }
   }
 
   /// By column.
   static std::vector<conform::Finding> findings_in(const Story& story, const TableRow& row) {
-    const core::Settings settings = settings_of(story, *row.revision, row.latency_switch);
-    CheckedCore checked(*row.revision, settings);
+    const core::Settings settings = settings_of(story, *row.rule, row.latency_switch);
+    CheckedCore checked(*row.rule, settings);
     std::vector<core::Event> events;
-    play(story, *row.revision, [&](const core::Event& event) { return checked(events.emplace_back(event)); });
+    play(story, *row.rule, [&](const core::Event& event) { return checked(events.emplace_back(event)); });
     std::vector<conform::Finding> findings(checked.check().findings().begin(), checked.check().findings().end());
-    findings.push_back(conform::properties::names_and_dates_do_not_matter(*row.revision, settings, events));
+    findings.push_back(conform::properties::names_and_dates_do_not_matter(*row.rule, settings, events));
     return findings;
   }
 
@@ -139,9 +139,9 @@ To read a counterexample, type: `sidestep explain --vectors formal/counterexampl
   for (auto row = rows.begin(); row != rows.end();) {
     const auto next =
         std::find_if(row, rows.end(), [&](const TableRow& r) { return r.cells != row->cells || r.latency_switch != row->latency_switch; });
-    const std::string first(row->revision->name), last((next - 1)->last);
+    const std::string first(row->rule->name), last((next - 1)->last);
     page += "| " + first + (first == last ? "" : " to " + last) + " | " +
-            (row->revision->strict() ? ""
+            (row->rule->strict() ? ""
              : row->latency_switch   ? "on"
                                      : "off") +
             " |";

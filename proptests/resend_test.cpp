@@ -14,17 +14,17 @@ TEST(Resend, AfterGoAwayKeepsTheHandOverOfAnAsyncSend) {
   begin.mode = core::Mode::async;
   begin.retries = 0;
   begin.queue = core::QueueName{"a", 0};
-  const auto observed = [](core::What what, std::int32_t code) {
+  const auto observed = [](core::ObservationKind what, std::int32_t code) {
     core::Observe event;
     event.what = what;
     event.code = code;
     return event;
   };
-  for (const core::Revision& revision : core::revisions()) {
-    for (const auto& [what, name] : conform::kWords<core::What>) {
+  for (const core::Rule& rule : core::rules()) {
+    for (const auto& [what, name] : conform::kWords<core::ObservationKind>) {
       conform::Case c;
-      c.events = {begin, observed(core::What::handed_off, 0), observed(core::What::broker_error, core::kGoAway), observed(what, 0)};
-      EXPECT_EQ(first_difference(revision, c), std::nullopt) << revision.name << ", " << name;
+      c.events = {begin, observed(core::ObservationKind::handed_off, 0), observed(core::ObservationKind::broker_error, core::kGoAway), observed(what, 0)};
+      EXPECT_EQ(first_difference(rule, c), std::nullopt) << rule.name << ", " << name;
     }
   }
 }

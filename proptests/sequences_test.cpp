@@ -1,4 +1,4 @@
-// Core against model, as a state machine of RapidCheck: on any sequence of events both agree, for every revision. In `strict` no event
+// Core against model, as a state machine of RapidCheck: on any sequence of events both agree, for every rule. In `strict` no event
 // breaks a property either. Unlike stories, these sequences have every kind of event, odd routes, and ill-formed events.
 #include <gtest/gtest.h>
 #include <rapidcheck.h>
@@ -28,8 +28,8 @@ class RapidRandom final : public support::Random {
 
 /// The state from which the next event is generated: which sends are open, and what they wait for.
 struct Situation {
-  Situation(const core::Revision& revision, std::uint64_t seed)
-      : random(rc::Random(seed)), settings(edge_case_settings(random, revision)), events(random, revision, settings) {}
+  Situation(const core::Rule& rule, std::uint64_t seed)
+      : random(rc::Random(seed)), settings(edge_case_settings(random, rule)), events(random, rule, settings) {}
   RapidRandom random;
   core::Settings settings;
   EdgeCaseEvents events;
@@ -37,11 +37,11 @@ struct Situation {
 using MachineState = std::unique_ptr<Situation>;
 
 struct BothSides {
-  BothSides(const core::Revision& of, const core::Settings& settings)
-      : revision(of), checked(of, settings), differential(of, settings, std::ref(checked)) {
+  BothSides(const core::Rule& of, const core::Settings& settings)
+      : rule(of), checked(of, settings), differential(of, settings, std::ref(checked)) {
     so_far.settings = settings;
   }
-  const core::Revision& revision;
+  const core::Rule& rule;
   CheckedCore checked;
   Differential differential;
   conform::Case so_far;
@@ -53,9 +53,9 @@ struct GiveEvent : rc::state::Command<MachineState, BothSides> {
   void run(const MachineState&, BothSides& sides) const override {
     sides.so_far.events.push_back(event);
     std::string wrong = sides.differential.step(event).value_or("");
-    if (wrong.empty() && sides.revision.strict()) wrong = sides.checked.check().first_broken();
+    if (wrong.empty() && sides.rule.strict()) wrong = sides.checked.check().first_broken();
     if (!wrong.empty())
-      RC_FAIL(wrong + "\nsidestep replay " + write_vector(sides.revision, sides.so_far, wrong, std::filesystem::current_path()));
+      RC_FAIL(wrong + "\nsidestep replay " + write_vector(sides.rule, sides.so_far, wrong, std::filesystem::current_path()));
   }
   void show(std::ostream& out) const override { out << conform::describe(event); }
   core::Event event;
@@ -70,28 +70,28 @@ rc::Gen<AnyCommand> next_event(const MachineState& state) {
   };
 }
 
-/// `strict` is our own revision, so it comes four times.
-std::vector<const core::Revision*> tested_revisions() {
-  std::vector<const core::Revision*> all(3, core::find_revision("strict"));
-  for (const core::Revision& revision : core::revisions()) all.push_back(&revision);
+/// `strict` is our own rule, so it comes four times.
+std::vector<const core::Rule*> tested_rules() {
+  std::vector<const core::Rule*> all(3, core::find_rule("strict"));
+  for (const core::Rule& rule : core::rules()) all.push_back(&rule);
   return all;
 }
 
-class CoreAndModel : public testing::TestWithParam<core::Revision> {};
+class CoreAndModel : public testing::TestWithParam<core::Rule> {};
 
 TEST_P(CoreAndModel, Agree) {
-  const core::Revision& revision = *core::find_revision(GetParam().name);
+  const core::Rule& rule = *core::find_rule(GetParam().name);
   EXPECT_TRUE(rc::check([&] {
-    for (auto left = std::ranges::count(tested_revisions(), &revision); left > 0; --left) {
+    for (auto left = std::ranges::count(tested_rules(), &rule); left > 0; --left) {
       const auto seed = *rc::gen::noShrink(rc::gen::resize(rc::kNominalSize, rc::gen::arbitrary<std::uint64_t>())).as("names and settings");
-      const auto start = [&revision, seed] { return std::make_unique<Situation>(revision, seed); };
-      BothSides sides(revision, start()->settings);
+      const auto start = [&rule, seed] { return std::make_unique<Situation>(rule, seed); };
+      BothSides sides(rule, start()->settings);
       rc::state::runAll(*rc::gen::resize(90, rc::state::gen::commands(start, &next_event)), start, sides);
     }
   }));
 }
 
-INSTANTIATE_TEST_SUITE_P(Revisions, CoreAndModel, testing::ValuesIn(core::revisions().begin(), core::revisions().end()),
+INSTANTIATE_TEST_SUITE_P(Rules, CoreAndModel, testing::ValuesIn(core::rules().begin(), core::rules().end()),
                          [](const auto& test) {
                            std::string name(test.param.name);
                            std::ranges::replace(name, '.', '_');
@@ -103,11 +103,11 @@ TEST(Sequences, ReachEveryBranch) {
   Coverage coverage;
   for (std::uint64_t k = 0; k < 2000 && (k % 50 != 0 || !coverage.missing().empty()); ++k) {
     std::uint64_t seed = 0;
-    for (const core::Revision* revision : tested_revisions()) {
+    for (const core::Rule* rule : tested_rules()) {
       support::SeededRandom random(++seed, k);
-      const conform::Case c = edge_case(random, *revision, 15 + k % 60);
-      const auto count = [&](const core::Event& event, const Differential& both) { coverage.count(*revision, c.settings, event, both); };
-      ASSERT_EQ(first_difference(*revision, c, core_subject, count), std::nullopt) << revision->name;
+      const conform::Case c = edge_case(random, *rule, 15 + k % 60);
+      const auto count = [&](const core::Event& event, const Differential& both) { coverage.count(*rule, c.settings, event, both); };
+      ASSERT_EQ(first_difference(*rule, c, core_subject, count), std::nullopt) << rule->name;
     }
   }
   coverage.print(std::cout);

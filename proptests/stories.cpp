@@ -37,12 +37,12 @@ rc::Shrinkable<Story> fixed_story(std::size_t k) {
   return kStories(rc::Random(k), static_cast<int>(k % rc::kNominalSize));
 }
 
-conform::Case shrunk_case(const rc::Shrinkable<Story>& story, std::string_view property, const core::Revision& revision,
+conform::Case shrunk_case(const rc::Shrinkable<Story>& story, std::string_view property, const core::Rule& rule,
                         bool latency_switch) {
   const auto breaks = [&](const Story& s) {
-    return finding_of(property, revision, case_of(s, revision, latency_switch)).kind == conform::Finding::broken;
+    return finding_of(property, rule, case_of(s, rule, latency_switch)).kind == conform::Finding::broken;
   };
-  return cut_at_break(property, revision, case_of(rc::shrinkable::findLocalMin(story, breaks).first, revision, latency_switch));
+  return cut_at_break(property, rule, case_of(rc::shrinkable::findLocalMin(story, breaks).first, rule, latency_switch));
 }
 
 }  // namespace sidestep::proptests

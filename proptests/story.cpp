@@ -17,16 +17,16 @@ using namespace core;
 namespace {
 
 using Reply = conform::AttemptEnd;
-constexpr Reply error_reply(std::int32_t code) { return {What::broker_error, code}; }
+constexpr Reply error_reply(std::int32_t code) { return {ObservationKind::broker_error, code}; }
 
 // clang-format off
 // A Java release gets only the first 12 replies, and the first 3 values of each setting. So its counterexamples are everyday stories.
 constexpr Reply kReplies[] = {
-    {What::connect_refused}, error_reply(1), error_reply(2), error_reply(17), {What::answer, 10}, error_reply(14), {What::send_failed},
-    error_reply(13), {What::closed_reused}, {What::closed_fresh}, {What::connect_timed_out}, error_reply(1500), {What::silent},
-    {What::name_not_resolved}, {What::undecodable}, {What::no_address}, error_reply(16), error_reply(29), error_reply(204), error_reply(205),
-    error_reply(215), {What::no_time}, {What::bad_argument}, {What::flow_control}, {What::interrupted}, {What::cancelled},
-    {What::answer, 0}, {What::handed_off}};
+    {ObservationKind::connect_refused}, error_reply(1), error_reply(2), error_reply(17), {ObservationKind::answer, 10}, error_reply(14), {ObservationKind::send_failed},
+    error_reply(13), {ObservationKind::closed_reused}, {ObservationKind::closed_fresh}, {ObservationKind::connect_timed_out}, error_reply(1500), {ObservationKind::silent},
+    {ObservationKind::name_not_resolved}, {ObservationKind::undecodable}, {ObservationKind::no_address}, error_reply(16), error_reply(29), error_reply(204), error_reply(205),
+    error_reply(215), {ObservationKind::no_time}, {ObservationKind::bad_argument}, {ObservationKind::flow_control}, {ObservationKind::interrupted}, {ObservationKind::cancelled},
+    {ObservationKind::answer, 0}, {ObservationKind::handed_off}};
 // Many times lie at a limit of a property.
 constexpr Millis kDelays[] = {0, 1, 5, 20, 25, 26, 50, 100, 101, 300, 500, 600, 1000, 1500, 2500, 5000, 100000, 1200000};
 constexpr Millis kFirstDelays[] = {0, 1, 5, 0, 30, 100, 300, 1500};
@@ -41,7 +41,7 @@ constexpr Mode kModes[] = {Mode::sync, Mode::async, Mode::oneway};
 constexpr Millis kTimeouts[] = {3000, 1000, 10000, 300, 100, 30, 11, 10, 9, 0, 60000};
 constexpr std::int32_t kRetries[] = {2, 1, 0, 3, 5, -1, 16};
 constexpr Millis kCaps[] = {-1, 1000, 100, 2000, 5000, 10, 5, 0};
-constexpr LookupFailure kLookupFailures[] = {LookupFailure::timed_out, LookupFailure::unknown_topic, LookupFailure::no_name_server};
+constexpr RouteQueryFailure kRouteQueryFailures[] = {RouteQueryFailure::timed_out, RouteQueryFailure::unknown_topic, RouteQueryFailure::no_name_server};
 // clang-format on
 constexpr std::int32_t kSlots = 4;
 constexpr std::size_t kMostBrokers = StoryLimits{}.brokers;
@@ -55,17 +55,17 @@ T entry(const T (&table)[N], std::size_t choice) {
 std::string broker_name(std::size_t number) { return {static_cast<char>('a' + number)}; }
 
 /// Whether the attempt ends before its request has left.
-bool is_unsent(What what) {
-  return conform::no_connection(what) || what == What::send_failed || what == What::no_address || what == What::no_time ||
-         what == What::bad_argument || what == What::flow_control;
+bool is_unsent(ObservationKind what) {
+  return conform::no_connection(what) || what == ObservationKind::send_failed || what == ObservationKind::no_address || what == ObservationKind::no_time ||
+         what == ObservationKind::bad_argument || what == ObservationKind::flow_control;
 }
 
 /// Plays the brokers, the name server, the timers and the user of one producer.
 class Stage {
  public:
-  Stage(const Story& story, const Revision& revision, const Subject& subject, StoryLimits limits)
+  Stage(const Story& story, const Rule& rule, const Subject& subject, StoryLimits limits)
       : subject_(subject),
-        strict_(revision.strict()),
+        strict_(rule.strict()),
         limits_(limits),
         brokers_(std::min(entry(kBrokerCounts, story.brokers), limits.brokers)) {
     for (std::size_t b = 0; b < brokers_; ++b) {
@@ -76,7 +76,7 @@ class Stage {
     request_.message.body_size = 1;
     if (!strict_) request_.counter_slot = 0;           // all sends come from one thread, which is the best case for Java's shares
     if (!strict_) timer_delay_ = story.tolerance % 2;  // Java has no tolerance. Its real timers are a little late, and that matters [SL-22]
-    give(route_of_topic(topics_[0]));                  // the second topic needs a look-up
+    give(route_of_topic(topics_[0]));                  // the second topic needs a route query
   }
 
   void take(StoryStep step) {
@@ -163,7 +163,7 @@ class Stage {
     const std::int32_t slot = during_send ? begin(Behaviour{reply_of(step.when / 4U), 1}) : 0;
     std::int32_t& queues = topic().queues[broker];
     queues = std::min(entry(kLaterQueues, step.what), limits_.queues - topic().size() + queues);
-    if (step.when % 4 != 3) give(route_of_topic(topic()));  // or else the producer learns it from its next look-up
+    if (step.when % 4 != 3) give(route_of_topic(topic()));  // or else the producer learns it from its next route query
     if (during_send) wait_for(slot);
   }
 
@@ -238,7 +238,7 @@ class Stage {
     event.for_send = true;
     if (name_server_.who % 2 == 1) {
       event.route.reset();
-      event.failure = entry(kLookupFailures, name_server_.what);
+      event.failure = entry(kRouteQueryFailures, name_server_.what);
     }
     react(due.slot, give(event));
   }
@@ -257,9 +257,9 @@ class Stage {
       if (!strict_) cancel(slot);
       set_timer(slot, attempt->limit);
       plan_reply(slot, *attempt);
-    } else if (const auto* lookup = std::get_if<Lookup>(&action)) {
+    } else if (const auto* route_query = std::get_if<RouteQuery>(&action)) {
       cancel(slot, Due::route);
-      if (strict_) set_timer(slot, lookup->limit);
+      if (strict_) set_timer(slot, route_query->limit);
       agenda_.push_back({now_ + entry(kDelays, name_server_.when), slot, Due::route});
     } else if (const auto* waiting = std::get_if<Waiting>(&action)) {
       if (strict_ || waiting->left > 0) set_timer(slot, strict_ ? waiting->limit : waiting->left);
@@ -275,7 +275,7 @@ class Stage {
     const Behaviour does =
         open.everywhere ? *open.everywhere : std::exchange(next_reply_[broker], std::nullopt).value_or(behaviour_[broker]);
     const std::int32_t number = strict_ ? attempt.attempt : 0;
-    if (open.mode != Mode::sync && !is_unsent(does.reply.what)) agenda_.push_back({now_, slot, Due::reply, number, {What::handed_off}});
+    if (open.mode != Mode::sync && !is_unsent(does.reply.what)) agenda_.push_back({now_, slot, Due::reply, number, {ObservationKind::handed_off}});
     agenda_.push_back({now_ + does.delay, slot, Due::reply, number, does.reply});
   }
 
@@ -296,15 +296,15 @@ class Stage {
 
 }  // namespace
 
-Settings settings_of(const Story& story, const Revision& revision, bool latency_switch) {
+Settings settings_of(const Story& story, const Rule& rule, bool latency_switch) {
   Settings settings;
   settings.latency_switch = latency_switch;
-  if (revision.strict()) settings.tolerance = entry(kTolerances, story.tolerance);
+  if (rule.strict()) settings.tolerance = entry(kTolerances, story.tolerance);
   return settings;
 }
 
-void play(const Story& story, const Revision& revision, const Subject& subject, StoryLimits limits) {
-  Stage stage(story, revision, subject, limits);
+void play(const Story& story, const Rule& rule, const Subject& subject, StoryLimits limits) {
+  Stage stage(story, rule, subject, limits);
   for (const StoryStep step : story.steps) stage.take(step);
 }
 
@@ -314,29 +314,29 @@ Outcome CheckedCore::operator()(const Event& event) {
   return outcome;
 }
 
-conform::Case case_of(const Story& story, const Revision& revision, bool latency_switch) {
+conform::Case case_of(const Story& story, const Rule& rule, bool latency_switch) {
   conform::Case c;
   c.group = "send_loop";
-  c.settings = settings_of(story, revision, latency_switch);
-  Executor core(revision, c.settings);
-  play(story, revision, [&](const Event& event) { return core.step(c.events.emplace_back(event)); });
+  c.settings = settings_of(story, rule, latency_switch);
+  Executor core(rule, c.settings);
+  play(story, rule, [&](const Event& event) { return core.step(c.events.emplace_back(event)); });
   return c;
 }
 
-conform::Finding finding_of(std::string_view property, const Revision& revision, const conform::Case& c) {
-  if (property == kNamesAndDates) return conform::properties::names_and_dates_do_not_matter(revision, c.settings, c.events);
+conform::Finding finding_of(std::string_view property, const Rule& rule, const conform::Case& c) {
+  if (property == kNamesAndDates) return conform::properties::names_and_dates_do_not_matter(rule, c.settings, c.events);
   const auto* const found = std::ranges::find(conform::kProperties, property, &conform::Property::name);
   if (found == conform::kProperties.end()) throw std::invalid_argument("there is no property " + std::string(property));
-  CheckedCore core(revision, c.settings);
+  CheckedCore core(rule, c.settings);
   for (const Event& event : c.events) core(event);
   return core.check().findings()[static_cast<std::size_t>(found - conform::kProperties.begin())];
 }
 
-conform::Case cut_at_break(std::string_view property, const Revision& revision, conform::Case c) {
-  const conform::Finding finding = finding_of(property, revision, c);
+conform::Case cut_at_break(std::string_view property, const Rule& rule, conform::Case c) {
+  const conform::Finding finding = finding_of(property, rule, c);
   c.events.resize(finding.event);
   c.why = finding.why;
-  Executor core(revision, c.settings);
+  Executor core(rule, c.settings);
   std::vector<Event> kept;
   for (const Event& event : c.events) {
     if (!conform::ill_formed(core.step(event)) || &event == &c.events.back()) kept.push_back(event);
@@ -345,8 +345,8 @@ conform::Case cut_at_break(std::string_view property, const Revision& revision, 
   return c;
 }
 
-std::string in_words(const Revision& revision, const conform::Case& c) {
-  Executor core(revision, c.settings);
+std::string in_words(const Rule& rule, const conform::Case& c) {
+  Executor core(rule, c.settings);
   std::string words = c.settings == Settings{} ? "" : conform::describe(c.settings) + "\n";
   Millis now = 0;
   for (const Event& event : c.events) {

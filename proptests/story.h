@@ -26,7 +26,7 @@ struct StoryStep {
     bad_message,   ///< one send gets the same reply from every broker
     configure,     ///< one setting of the later sends changes
     change_route,  ///< one broker gets another number of queues, perhaps while a send is open
-    name_server,   ///< from now on, look-ups take some time, or fail
+    name_server,   ///< from now on, route queries take some time, or fail
     set_cursor,
     // Only for `strict`: a Java client has no such events.
     reply_now,   ///< any reply to any attempt, open or not
@@ -49,7 +49,7 @@ struct Story {
 /// Executes events.
 using Subject = std::function<core::Outcome(const core::Event&)>;
 
-core::Settings settings_of(const Story& story, const core::Revision& revision, bool latency_switch = true);
+core::Settings settings_of(const Story& story, const core::Rule& rule, bool latency_switch = true);
 
 /// How large a story may become.
 struct StoryLimits {
@@ -59,12 +59,12 @@ struct StoryLimits {
 };
 
 /// Gives the events of the story to the subject, and reacts to its outcomes as brokers and timers would.
-void play(const Story& story, const core::Revision& revision, const Subject& subject, StoryLimits limits = {});
+void play(const Story& story, const core::Rule& rule, const Subject& subject, StoryLimits limits = {});
 
 /// The core, with the properties checked after each event.
 class CheckedCore {
  public:
-  CheckedCore(const core::Revision& revision, const core::Settings& settings) : core_(revision, settings), check_(revision, settings) {}
+  CheckedCore(const core::Rule& rule, const core::Settings& settings) : core_(rule, settings), check_(rule, settings) {}
   core::Outcome operator()(const core::Event& event);
   const conform::PropertyCheck& check() const { return check_; }
 
@@ -75,18 +75,18 @@ class CheckedCore {
 };
 
 /// The events of a story on the core, without expectations.
-conform::Case case_of(const Story& story, const core::Revision& revision, bool latency_switch = true);
+conform::Case case_of(const Story& story, const core::Rule& rule, bool latency_switch = true);
 
 /// The name of the property that conform::kProperties lacks, because it compares two runs.
 inline constexpr std::string_view kNamesAndDates = "names_and_dates_do_not_matter";
 
 /// What the property with this name says about the core in this case.
-conform::Finding finding_of(std::string_view property, const core::Revision& revision, const conform::Case& c);
+conform::Finding finding_of(std::string_view property, const core::Rule& rule, const conform::Case& c);
 
 /// The case up to the event that breaks the property, without the events that the core ignores. Its `why` says what happened.
-conform::Case cut_at_break(std::string_view property, const core::Revision& revision, conform::Case c);
+conform::Case cut_at_break(std::string_view property, const core::Rule& rule, conform::Case c);
 
 /// The case in words: one line for each event and its outcome, with the time.
-std::string in_words(const core::Revision& revision, const conform::Case& c);
+std::string in_words(const core::Rule& rule, const conform::Case& c);
 
 }  // namespace sidestep::proptests

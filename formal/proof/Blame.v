@@ -1,4 +1,4 @@
-(* How the Java releases book their observations (spec/releases/send-loop.md, src/core/releases/send_update.h). *)
+(* How the Java releases record their observations (spec/releases/send-loop.md, src/core/releases/send_update.h). *)
 From Coq Require Import ZArith List Bool.
 From Sidestep Require Import Index Choices FaultTable SendChoices.
 Import ListNotations.
@@ -9,11 +9,11 @@ Definition is_async (m : mode) : bool := match m with Async => true | _ => false
 Definition is_sync (m : mode) : bool := match m with Sync => true | _ => false end.
 Definition is_oneway (m : mode) : bool := match m with Oneway => true | _ => false end.
 
-(* None: the observation is not booked. Otherwise the pair (isolation, reachable). *)
-Definition booking := option (bool * bool).
+(* None: the observation is not recorded. Otherwise the pair (isolation, reachable). *)
+Definition update := option (bool * bool).
 
 (* [SL-50] *)
-Definition book_loop (c : send_choices) (m : mode) (detector_on : bool) (w : what) : booking :=
+Definition record_loop (c : send_choices) (m : mode) (detector_on : bool) (w : what) : update :=
   match w with
   | Answer | Interrupted => Some (false, true)
   | HandedOff => if is_sync m then None else Some (false, true)
@@ -24,26 +24,26 @@ Definition book_loop (c : send_choices) (m : mode) (detector_on : bool) (w : wha
   end.
 
 (* [SL-51] *)
-Definition book_async (c : send_choices) (detector_on : bool) (w : what) : booking :=
+Definition record_async (c : send_choices) (detector_on : bool) (w : what) : update :=
   match w with
   | ConnectRefused | ConnectTimedOut | NameNotResolved | NoTime =>
       Some (true, match dispatch c with CaughtHere => false | _ => true end)
   | FlowControl => Some (true, match own_limit c with LimitDispatch => false | _ => true end)
   | BrokerError | SendFailed | Undecodable | ClosedFresh | ClosedReused | Silent => Some (true, true)
-  | _ => book_loop c Async detector_on w
+  | _ => record_loop c Async detector_on w
   end.
 
 Definition is_closed (w : what) : bool := match w with ClosedFresh | ClosedReused => true | _ => false end.
 Definition is_broker_error (w : what) : bool := match w with BrokerError => true | _ => false end.
 (* [SL-35] *)
-Definition as_booked (c : send_choices) (w : what) (code : Z) : what :=
+Definition as_recorded (c : send_choices) (w : what) (code : Z) : what :=
   match go_away c with SendError => if is_broker_error w && (code =? 1500) then SendFailed else w | _ => w end.
 
-Definition book_java (c : send_choices) (m : mode) (explicit_queue detector_on : bool) (w : what) (code : Z) : booking :=
-  let w := as_booked c w code in
+Definition update_flags (c : send_choices) (m : mode) (explicit_queue detector_on : bool) (w : what) (code : Z) : update :=
+  let w := as_recorded c w code in
   if is_closed w && negb (closed_fails c) then None (* [SL-26] *)
   else if explicit_queue && negb (is_async m) then None (* [SL-53] *)
-  else match (if is_async m then book_async c detector_on w else book_loop c m detector_on w) with
+  else match (if is_async m then record_async c detector_on w else record_loop c m detector_on w) with
        | None => None
        | Some (isolation, r) => Some (isolation, r || negb (reachable_flag c))
        end.
@@ -51,20 +51,20 @@ Definition book_java (c : send_choices) (m : mode) (explicit_queue detector_on :
 (* What the producer saw of one exchange of a sync send. *)
 Record observation := { o_what : what; o_code : Z; o_explicit : bool; o_sent : Z; o_now : Z }.
 
-(* How one exchange changes a fault item. [FT-5] A Java release books nothing while the latency switch is off. *)
-Record book_settings := { switch : bool; detector_on : bool }.
+(* How one exchange changes a fault item. [FT-5] A Java release records nothing while the latency switch is off. *)
+Record record_settings := { switch : bool; detector_on : bool }.
 Definition the_update (o : observation) (isolation r : bool) : java_update :=
   {| u_now := o_now o; u_latency := o_now o - o_sent o; u_isolation := isolation; u_reachable := r |}.
-Definition book (v : release) (st : book_settings) (it : item) (o : observation) : item :=
+Definition record (v : release) (st : record_settings) (it : item) (o : observation) : item :=
   if negb (switch st) then it
-  else match book_java (send_row v) Sync (o_explicit o) (detector_on st) (o_what o) (o_code o) with
+  else match update_flags (send_row v) Sync (o_explicit o) (detector_on st) (o_what o) (o_code o) with
        | None => it
-       | Some (isolation, r) => update_java (row v) (ladder_of (row v)) it (the_update o isolation r)
+       | Some (isolation, r) => update_java (row v) (latency_table_of (row v)) it (the_update o isolation r)
        end.
 (* The isolation that an observation gives. *)
-Definition earned (v : release) (st : book_settings) (o : observation) : Z :=
+Definition earned (v : release) (st : record_settings) (o : observation) : Z :=
   if negb (switch st) then 0
-  else match book_java (send_row v) Sync (o_explicit o) (detector_on st) (o_what o) (o_code o) with
+  else match update_flags (send_row v) Sync (o_explicit o) (detector_on st) (o_what o) (o_code o) with
        | None => 0
-       | Some (isolation, r) => earned_java (ladder_of (row v)) (the_update o isolation r)
+       | Some (isolation, r) => earned_java (latency_table_of (row v)) (the_update o isolation r)
        end.

@@ -1,4 +1,4 @@
-(* The independent choices of a revision, and the rows of the Java releases (spec/releases/rows.md, src/core/releases/choices.h, src/core/releases/selection_rows.h). *)
+(* The independent choices of a rule, and the rows of the Java releases (spec/releases/rows.md, src/core/releases/choices.h, src/core/releases/selection_rows.h). *)
 From Coq Require Import ZArith List Bool.
 From Sidestep Require Import Index.
 Import ListNotations.
@@ -23,39 +23,39 @@ Record choices := {
   installs_first : bool;
   update : update_kind;
   available_by : availability;
-  short_ladder : bool;
+  short_latency_table : bool;
   detector : bool }.
 
 Definition row_4_0_0 := {| counter := T1; position := AbsClamped; off_probe := LocalProbe; last_means := LastRequired;
   fallback := PickOverwrite; pick_shuffles := true; pick_reachable := false; writable_only := false; static_topics := false;
-  installs_first := true; update := Overwrite; available_by := ByTime; short_ladder := false; detector := false |}.
+  installs_first := true; update := Overwrite; available_by := ByTime; short_latency_table := false; detector := false |}.
 Definition row_4_8_0 := {| counter := T2; position := AbsClamped; off_probe := CounterProbe; last_means := LastIgnored;
   fallback := PickOverwrite; pick_shuffles := true; pick_reachable := false; writable_only := false; static_topics := false;
-  installs_first := true; update := Overwrite; available_by := ByTime; short_ladder := false; detector := false |}.
+  installs_first := true; update := Overwrite; available_by := ByTime; short_latency_table := false; detector := false |}.
 Definition row_4_9_0 := {| counter := T3; position := AbsClamped; off_probe := CounterProbe; last_means := LastIgnored;
   fallback := PickOverwrite; pick_shuffles := true; pick_reachable := false; writable_only := false; static_topics := false;
-  installs_first := true; update := Overwrite; available_by := ByTime; short_ladder := false; detector := false |}.
+  installs_first := true; update := Overwrite; available_by := ByTime; short_latency_table := false; detector := false |}.
 Definition row_4_9_3 := {| counter := T3; position := AbsClamped; off_probe := CounterProbe; last_means := LastIgnored;
   fallback := PickOverwrite; pick_shuffles := true; pick_reachable := false; writable_only := false; static_topics := false;
-  installs_first := false; update := Overwrite; available_by := ByTime; short_ladder := false; detector := false |}.
+  installs_first := false; update := Overwrite; available_by := ByTime; short_latency_table := false; detector := false |}.
 Definition row_4_9_4 := {| counter := T4; position := AbsClamped; off_probe := CounterProbe; last_means := LastIgnored;
   fallback := PickOverwrite; pick_shuffles := false; pick_reachable := false; writable_only := false; static_topics := false;
-  installs_first := false; update := Overwrite; available_by := ByTime; short_ladder := false; detector := false |}.
+  installs_first := false; update := Overwrite; available_by := ByTime; short_latency_table := false; detector := false |}.
 Definition row_4_9_8 := {| counter := T4; position := AbsClamped; off_probe := CounterProbe; last_means := LastIgnored;
   fallback := PickCopy; pick_shuffles := false; pick_reachable := false; writable_only := true; static_topics := false;
-  installs_first := false; update := Overwrite; available_by := ByTime; short_ladder := false; detector := false |}.
+  installs_first := false; update := Overwrite; available_by := ByTime; short_latency_table := false; detector := false |}.
 Definition row_5_0_0 := {| counter := T5; position := AbsClamped; off_probe := CounterProbe; last_means := LastIgnored;
   fallback := PickOverwrite; pick_shuffles := false; pick_reachable := false; writable_only := false; static_topics := true;
-  installs_first := false; update := Overwrite; available_by := ByTime; short_ladder := false; detector := false |}.
+  installs_first := false; update := Overwrite; available_by := ByTime; short_latency_table := false; detector := false |}.
 Definition row_5_1_0 := {| counter := T5; position := Remainder; off_probe := CounterProbe; last_means := LastIgnored;
   fallback := PickOverwrite; pick_shuffles := false; pick_reachable := false; writable_only := false; static_topics := true;
-  installs_first := false; update := Overwrite; available_by := ByTime; short_ladder := false; detector := false |}.
+  installs_first := false; update := Overwrite; available_by := ByTime; short_latency_table := false; detector := false |}.
 Definition row_5_1_1 := {| counter := T5; position := Remainder; off_probe := CounterProbe; last_means := LastAvoided;
   fallback := PickOverwrite; pick_shuffles := false; pick_reachable := false; writable_only := false; static_topics := true;
-  installs_first := false; update := Overwrite; available_by := ByTime; short_ladder := false; detector := false |}.
+  installs_first := false; update := Overwrite; available_by := ByTime; short_latency_table := false; detector := false |}.
 Definition row_5_1_4 := {| counter := T5; position := Remainder; off_probe := CounterProbe; last_means := LastAvoided;
   fallback := Tiers; pick_shuffles := true; pick_reachable := true; writable_only := false; static_topics := true;
-  installs_first := false; update := Extend; available_by := ByTimeAndReachable; short_ladder := true; detector := true |}.
+  installs_first := false; update := Extend; available_by := ByTimeAndReachable; short_latency_table := true; detector := true |}.
 Definition row_5_2_0 := {| counter := T5; position := Remainder; off_probe := CounterProbe; last_means := LastAvoided;
   fallback := Tiers; pick_shuffles := true; pick_reachable := true; writable_only := false; static_topics := true;
-  installs_first := false; update := Extend; available_by := ByTime; short_ladder := true; detector := true |}.
+  installs_first := false; update := Extend; available_by := ByTime; short_latency_table := true; detector := true |}.

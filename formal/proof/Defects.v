@@ -1,4 +1,4 @@
-(* Known defects of the Java revisions that no property covers. Each theorem shows one defect in a concrete example. *)
+(* Known defects of the Java releases that no property covers. Each theorem shows one defect in a concrete example. *)
 From Coq Require Import ZArith List Bool Lia.
 From Sidestep Require Import Index Choices FaultTable Selection World SendChoices Blame Properties Witnesses.
 Import ListNotations.

@@ -4,5 +4,5 @@ From Coq Require Import ExtrOcamlBasic ExtrOcamlNativeString ZArith.
 From Sidestep Require Import Index Choices FaultTable Selection World SendChoices Blame Send SendJavaState SendJava.
 
 Extraction Language OCaml.
-Extraction "rule.ml" java_releases select_in pick update_java book_java detect_java available ladder_of java_step java_idle
+Extraction "rule.ml" java_releases select_in pick update_java update_flags detect_java available latency_table_of java_step java_idle
   Z.div_eucl Z.of_nat Z.to_nat.

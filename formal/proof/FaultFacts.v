@@ -1,4 +1,4 @@
-(* How ladders, observations and updates change a fault item. *)
+(* How latency tables, observations and updates change a fault item. *)
 From Coq Require Import ZArith List Bool Lia.
 From Sidestep Require Import Index Choices FaultTable SendChoices Blame.
 Import ListNotations.
@@ -6,8 +6,8 @@ Open Scope Z_scope.
 
 Ltac cases := repeat match goal with |- context [if ?b then _ else _] => destruct b eqn:? end.
 
-Lemma long_bounds x : 0 <= duration long_ladder x <= 600000.
-Proof. unfold duration, long_ladder. cbn [fold_left steps fst snd]. cases; lia. Qed.
+Lemma long_bounds x : 0 <= duration long_latency_table x <= 600000.
+Proof. unfold duration, long_latency_table. cbn [fold_left steps fst snd]. cases; lia. Qed.
 Lemma short_bounds x : 0 <= duration short_steps x <= 30000.
 Proof. unfold duration, short_steps. cbn [fold_left steps fst snd]. cases; lia. Qed.
 

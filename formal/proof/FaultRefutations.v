@@ -1,4 +1,4 @@
-(* The Java revisions that break properties 8, 9 and 12 while the latency switch is on. *)
+(* The Java releases that break properties 8, 9 and 12 while the latency switch is on. *)
 From Coq Require Import ZArith List Bool Lia.
 From Sidestep Require Import Index Choices FaultTable Selection World SendChoices Blame Properties Witnesses.
 Import ListNotations.

@@ -1,4 +1,4 @@
-(* The fault table of the Java releases: items, ladders, updates, availability, the pick and the detector
+(* The fault table of the Java releases: items, latency tables, updates, availability, the pick and the detector
    (spec/releases/fault-table.md, spec/releases/detector.md). Times are in ms. *)
 From Coq Require Import ZArith List Bool.
 From Sidestep Require Import Index Choices.
@@ -20,29 +20,29 @@ Record item := {
   reachable : bool }.
 Definition fresh := {| isolated_until := never; latency := 0; next_check := 0; present := false; reachable := true |}.
 
-(* ---- Ladder: steps (latency, isolation) in ascending order ---- *)
+(* ---- LatencyTable: steps (latency, isolation) in ascending order ---- *)
 
-Record ladder := { steps : list (Z * Z); error_latency : Z }.
+Record latency_table := { steps : list (Z * Z); error_latency : Z }.
 
 (* [FT-1] The highest step that is not above the latency gives the isolation. A latency below the first step gives no isolation. *)
-Definition duration (l : ladder) (x : Z) : Z := fold_left (fun d step => if fst step <=? x then snd step else d) (steps l) 0.
+Definition duration (l : latency_table) (x : Z) : Z := fold_left (fun d step => if fst step <=? x then snd step else d) (steps l) 0.
 
 (* [FT-2] *)
-Definition long_ladder := {| steps := [(50, 0); (100, 0); (550, 30000); (1000, 60000); (2000, 120000); (3000, 180000); (15000, 600000)];
+Definition long_latency_table := {| steps := [(50, 0); (100, 0); (550, 30000); (1000, 60000); (2000, 120000); (3000, 180000); (15000, 600000)];
   error_latency := 30000 |}.
 (* [FT-3] *)
 Definition short_steps := {| steps := [(50, 0); (100, 0); (550, 2000); (1800, 5000); (3000, 6000); (5000, 10000); (15000, 30000)];
   error_latency := 10000 |}.
-Definition ladder_of (c : choices) : ladder := if short_ladder c then short_steps else long_ladder.
+Definition latency_table_of (c : choices) : latency_table := if short_latency_table c then short_steps else long_latency_table.
 
-(* ---- Updates in the Java revisions ---- *)
+(* ---- Updates in the Java releases ---- *)
 
 Record java_update := { u_now : Z; u_latency : Z; u_isolation : bool; u_reachable : bool }.
 
 (* [FT-4] *)
-Definition earned_java (l : ladder) (u : java_update) : Z := duration l (if u_isolation u then error_latency l else u_latency u).
+Definition earned_java (l : latency_table) (u : java_update) : Z := duration l (if u_isolation u then error_latency l else u_latency u).
 
-Definition update_java (c : choices) (l : ladder) (it : item) (u : java_update) : item :=
+Definition update_java (c : choices) (l : latency_table) (it : item) (u : java_update) : item :=
   let d := earned_java l u in
   let before := if present it then isolated_until it else 0 in
   let extends := (0 <? d) && (before <? u_now u + d) in

@@ -13,12 +13,12 @@ Definition wrap_abs (v : Z) : Z := if v <? 0 then wrap (- v) else v.
 
 Inductive counter_kind := T1 | T2 | T3 | T4 | T5.
 
-(* The start value of a counter: [IX-2] guarded, [IX-3] [IX-4] [IX-5] the absolute value of the draw, [IX-6] the draw itself. *)
-Definition first_value (kind : counter_kind) (draw : Z) : Z :=
+(* The start value of a counter: [IX-2] guarded, [IX-3] [IX-4] [IX-5] the absolute value of the random number, [IX-6] the random number itself. *)
+Definition first_value (kind : counter_kind) (random_number : Z) : Z :=
   match kind with
-  | T1 => Z.max 0 (wrap_abs draw)
-  | T5 => draw
-  | _ => wrap_abs draw
+  | T1 => Z.max 0 (wrap_abs random_number)
+  | T5 => random_number
+  | _ => wrap_abs random_number
   end.
 
 (* A step stores one value and returns an index. *)
@@ -35,12 +35,12 @@ Definition index_of (kind : counter_kind) (v : Z) : Z :=
   | T4 | T5 => Z.land v int_max (* [IX-5] [IX-6] *)
   end.
 
-(* The next random draw. An empty list of draws gives 0. *)
-Definition draw (ds : list Z) : Z := hd 0 ds.
+(* The next random number. An empty list of random numbers gives 0. *)
+Definition random_number (ds : list Z) : Z := hd 0 ds.
 
-(* One step of a counter. None is a counter that was never used; its start value comes from a random draw. *)
+(* One step of a counter. None is a counter that was never used; its start value comes from a random number. *)
 Definition next_index (kind : counter_kind) (c : option Z) (ds : list Z) : Z * Z * list Z :=
-  let '(v, ds') := match c with Some v => (v, ds) | None => (first_value kind (draw ds), tl ds) end in
+  let '(v, ds') := match c with Some v => (v, ds) | None => (first_value kind (random_number ds), tl ds) end in
   let v' := stored kind v in
   (index_of kind v', v', ds').
 

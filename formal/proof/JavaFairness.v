@@ -1,4 +1,4 @@
-(* Property 7 of every Java revision, far from the wrap of the counter: unfiltered selections take every queue in turn. *)
+(* Property 7 of every Java release, far from the wrap of the counter: unfiltered selections take every queue in turn. *)
 From Coq Require Import ZArith List Bool Lia.
 From Sidestep Require Import Index Choices FaultTable Selection World SendChoices Blame Properties JavaSelection Rounds Cycle JavaFar.
 Import ListNotations.

@@ -1,4 +1,4 @@
-(* The Java revisions far from the wrap of their counters: n probes visit every position once. Property 1 for first attempts. *)
+(* The Java releases far from the wrap of their counters: n probes visit every position once. Property 1 for first attempts. *)
 From Coq Require Import ZArith List Bool Lia.
 From Sidestep Require Import Index Choices FaultTable Selection World SendChoices Blame Properties JavaSelection Rounds Cycle.
 Import ListNotations.
@@ -16,7 +16,7 @@ Qed.
 
 (* Every kind of counter adds 1 in each step as long as it is far from its largest value. *)
 Lemma next_far c s v : cursor s = Some v -> 0 <= v < int_max ->
-  next c s = (v + 1, {| cursor := Some (v + 1); pick_cursor := pick_cursor s; draws := draws s |}).
+  next c s = (v + 1, {| cursor := Some (v + 1); pick_cursor := pick_cursor s; random_numbers := random_numbers s |}).
 Proof.
   intros C V. unfold next, next_index. rewrite C. unfold int_max in V.
   assert (wrap (v + 1) = v + 1) as W by (apply wrap_small; unfold int_min, int_max; lia).
@@ -61,7 +61,7 @@ Proof.
     destruct (look c l (v + 1)) as [q|] eqn:Q.
     + destruct (ok (fst q)) eqn:O.
       * exists 0, q. rewrite Z.add_0_r. repeat split; auto; try lia; intros; lia.
-      * specialize (IH {| cursor := Some (v + 1); pick_cursor := pick_cursor s; draws := draws s |} (v + 1) eq_refl ltac:(lia) ltac:(lia)).
+      * specialize (IH {| cursor := Some (v + 1); pick_cursor := pick_cursor s; random numbers := random numbers s |} (v + 1) eq_refl ltac:(lia) ltac:(lia)).
         destruct (filtered c l ok k _) as [[a|] s'].
         -- destruct IH as (j & q1 & E & J & L & O1 & C1 & F). exists (j + 1), q1. replace (v + 1 + (j + 1)) with (v + 1 + 1 + j) by lia.
            repeat split; auto; try lia. intros i q' I Li. destruct (Z.eq_dec i 0) as [->|Z0].

@@ -1,4 +1,4 @@
-(* Indices and positions of the Java revisions: where they stay in range (property 6), and their values far from the wrap. *)
+(* Indices and positions of the Java releases: where they stay in range (property 6), and their values far from the wrap. *)
 From Coq Require Import ZArith List Bool Lia.
 From Sidestep Require Import Index Choices FaultTable Selection World SendChoices Blame Properties JavaSelection.
 Import ListNotations.
@@ -89,7 +89,7 @@ Proof.
   destruct ranks as [|b1 [|b2 rest]] eqn:E; try discriminate.
   destruct (next_index (counter c) x ds) as [[i v] ds'] eqn:X. cbn [fst].
   assert (0 <= i) as I.
-  { pose proof (next_not_negative c {| cursor := x; pick_cursor := None; draws := ds |} i) as N. unfold next in N. simpl in N.
+  { pose proof (next_not_negative c {| cursor := x; pick_cursor := None; random_numbers := ds |} i) as N. unfold next in N. simpl in N.
     rewrite X in N. exact (N _ K eq_refl). }
   assert (2 <= Z.of_nat (length os)) as L2 by (rewrite <- L; simpl; lia).
   assert (1 <= Z.of_nat (length os) / 2 <= Z.of_nat (length os)) as H by (split; [apply Z.div_le_lower_bound|apply Z.div_le_upper_bound]; lia).
@@ -127,7 +127,7 @@ Section Row.
     { unfold select. rewrite On. destruct (fallback (row v)); congruence. }
     unfold select_walk. destruct (next (row v) s) as [i s1]. destruct (walk _ _ _ _ _) eqn:X; simpl; [split; discriminate| |].
     - exfalso. eapply walk_all_in_range; eauto.
-    - unfold select_picked. pose proof (pick_never_fails (row v) (health w) (order w) (now r) (pick_cursor s1) (draws s1) K) as N.
+    - unfold select_picked. pose proof (pick_never_fails (row v) (health w) (order w) (now r) (pick_cursor s1) (random_numbers s1) K) as N.
       destruct (pick _ _ _ _ _ _) as [[p x] ds]. specialize (N p eq_refl). cbv zeta.
       destruct p as [|b|f]; [apply then_plain_fails; [exact P|discriminate]| |exfalso; exact (N f eq_refl)].
       destruct (write_nums w b) as [n|]; [|apply then_plain_fails; [exact P|discriminate]].
@@ -138,7 +138,7 @@ Section Row.
         - destruct (next _ s2). simpl. split; [reflexivity|discriminate].
         - simpl. split; [reflexivity|discriminate].
         - simpl. split; [reflexivity|]. intros g H. inversion H; subst.
-          apply (plainly_fails (row v) w {| cursor := cursor s1; pick_cursor := x; draws := ds |}); [left; exact P|]. unfold plainly. rewrite Pl. reflexivity. }
+          apply (plainly_fails (row v) w {| cursor := cursor s1; pick_cursor := x; random_numbers := ds |}); [left; exact P|]. unfold plainly. rewrite Pl. reflexivity. }
       destruct (result R) as [q| |f] eqn:RR.
       + split; [rewrite RR; discriminate|rewrite C; discriminate].
       + apply then_plain_fails; [exact P|discriminate].

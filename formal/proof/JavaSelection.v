@@ -1,4 +1,4 @@
-(* The Java revisions that have properties 4, 5 and 6. *)
+(* The Java releases that have properties 4, 5 and 6. *)
 From Coq Require Import ZArith List Bool Lia.
 From Sidestep Require Import Index Choices FaultTable Selection World SendChoices Blame Properties.
 Import ListNotations.

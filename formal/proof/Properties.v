@@ -10,7 +10,7 @@ Definition sensible (sw : bool) (r : request) : Prop :=
   switch_on r = sw /\ refused r = [] /\
   match last r with None => tried r = [] /\ reset r = false | Some b => among (tried r) b = true end.
 Definition int_cursors (s : cursors) : Prop :=
-  (forall v, cursor s = Some v -> is_int v) /\ (forall v, pick_cursor s = Some v -> is_int v) /\ Forall is_int (draws s).
+  (forall v, cursor s = Some v -> is_int v) /\ (forall v, pick_cursor s = Some v -> is_int v) /\ Forall is_int (random_numbers s).
 (* No counter comes near its largest value: the next `k` steps stay below it. *)
 Definition far_from_wrap (s : cursors) (k : Z) : Prop := exists v, cursor s = Some v /\ 0 <= v /\ v + k < int_max.
 
@@ -112,9 +112,9 @@ Section For_a_row.
 
   (* 8. An observation that isolates never moves the end of an isolation back. Every isolation is bounded: it is over once `bound` ms have
      passed since the last observation, whatever was observed. The broker is available after the end of its isolation. *)
-  Definition history (d : bool) (it : item) (os : list observation) : item := fold_left (book v (st d)) os it.
+  Definition history (d : bool) (it : item) (os : list observation) : item := fold_left (record v (st d)) os it.
   Definition P8_back : Prop := forall d os o, let it := history d fresh os in
-    0 < earned v (st d) o -> isolated_until it <= isolated_until (book v (st d) it o).
+    0 < earned v (st d) o -> isolated_until it <= isolated_until (record v (st d) it o).
   Definition P8_bounded : Prop := forall d, exists bound, forall os t now,
     Forall (fun o => o_now o <= t) os -> 0 <= t -> let it := history d fresh os in
     (t + bound <= now -> isolated_until it <= now) /\ (isolated_until it <= now -> available c it now = true).
@@ -124,7 +124,7 @@ Section For_a_row.
   Definition answers (o : observation) : Prop := o_what o = Answer \/ o_what o = BrokerError.
   Definition P9 : Prop := forall d it blaming os o,
     0 < earned v (st d) blaming -> answers o -> o_sent o <= o_now blaming ->
-    let before := history d it (blaming :: os) in isolated_until before <= isolated_until (book v (st d) before o).
+    let before := history d it (blaming :: os) in isolated_until before <= isolated_until (record v (st d) before o).
 
   (* 10. No attempt goes to a tried broker while an available untried candidate exists. This half is property 1 for each selection of a
      send. While no untried broker of the list is isolated, the first min(b, attempts) attempts go to different brokers, where b is the
@@ -146,7 +146,7 @@ Section For_a_row.
   (* 12. An observation that says nothing about the broker leaves the health of the broker unchanged. *)
   Definition says_nothing (w : what) : Prop :=
     In w [ClosedReused; NoAddress; NoTime; BadArgument; FlowControl; Interrupted; Cancelled; HandedOff].
-  Definition P12 : Prop := forall d it o, says_nothing (o_what o) -> book v (st d) it o = it.
+  Definition P12 : Prop := forall d it o, says_nothing (o_what o) -> record v (st d) it o = it.
 
   (* 13. Renaming the brokers of a built list only renames the result. The order of the fault table depends on the names, so the statement
      fixes this order for the pick. Shifting all times, including those of past observations, doesn't change the result. *)

@@ -1,4 +1,4 @@
-(* The Java revisions that break properties 1 to 7. Each proof computes one concrete example. *)
+(* The Java releases that break properties 1 to 7. Each proof computes one concrete example. *)
 From Coq Require Import ZArith List Bool Lia.
 From Sidestep Require Import Index Choices FaultTable Selection World SendChoices Blame Properties Witnesses.
 Import ListNotations.
@@ -120,7 +120,7 @@ Qed.
 Theorem P6_index_fails v : java v -> In (counter (row v)) [T2; T3] \/ (position (row v) = Remainder /\ walks v) -> ~ P6_index v true.
 Proof.
   intros J W P.
-  pose (s := {| cursor := Some 2147483646; pick_cursor := Some 2147483647; draws := [] |}).
+  pose (s := {| cursor := Some 2147483646; pick_cursor := Some 2147483647; random_numbers := [] |}).
   assert (int_cursors s) as I.
   { split; [|split; [|constructor]]; intros x E; inversion E; in_range. }
   specialize (P (three none_available [1; 2; 3; 4; 5; 6]%positive one_each) (first_attempt true) s (sensible_first _) I).

@@ -21,8 +21,8 @@ Record request := {
   tried : list broker;
   refused : list broker }.
 
-(* The state of a caller slot: its cursor in the publish info, its counter for the pick, and its future random draws. *)
-Record cursors := { cursor : option Z; pick_cursor : option Z; draws : list Z }.
+(* The state of a caller slot: its cursor in the publish info, its counter for the pick, and its future random numbers. *)
+Record cursors := { cursor : option Z; pick_cursor : option Z; random_numbers : list Z }.
 
 (* The result of a selection: a queue, no queue, or a fault. *)
 Inductive answer := Chosen (q : queue) | NoneChosen | Fault (f : fault).
@@ -43,8 +43,8 @@ Definition brokers_of (l : list queue) : list broker := nodup Pos.eq_dec (map fs
 Definition is_last (r : request) (b : broker) : bool := match last r with Some l => same b l | None => false end.
 
 Definition next (c : choices) (s : cursors) : Z * cursors :=
-  let '(i, v, ds) := next_index (counter c) (cursor s) (draws s) in
-  (i, {| cursor := Some v; pick_cursor := pick_cursor s; draws := ds |}).
+  let '(i, v, ds) := next_index (counter c) (cursor s) (random_numbers s) in
+  (i, {| cursor := Some v; pick_cursor := pick_cursor s; random_numbers := ds |}).
 
 Definition look (c : choices) (l : list queue) (i : Z) : option queue := at_position l (position_of (position c) i (size l)).
 
@@ -124,8 +124,8 @@ Definition then_plain (c : choices) (v : view) (s : cursors) (gone : option brok
 
 (* [SE-11] [SE-15] [SE-16] [SE-21] *)
 Definition select_picked (c : choices) (v : view) (r : request) (s : cursors) : selection :=
-  let '(picked, cursor', ds) := pick c (health v) (order v) (now r) (pick_cursor s) (draws s) in
-  let s := {| cursor := cursor s; pick_cursor := cursor'; draws := ds |} in
+  let '(picked, cursor', ds) := pick c (health v) (order v) (now r) (pick_cursor s) (random_numbers s) in
+  let s := {| cursor := cursor s; pick_cursor := cursor'; random_numbers := ds |} in
   match picked with
   | PickFault f => then_plain c v s None (Some f)
   | PickedNone => then_plain c v s None None
@@ -157,7 +157,7 @@ Definition tier (c : choices) (v : view) (r : request) (ok : item -> bool) (s : 
   filtered c (queues v) (fun b => ok (health v b) && negb (is_last r b)) (length (queues v)) s.
 Definition select_tiers (c : choices) (v : view) (r : request) (s : cursors) : selection :=
   if switch_on r then
-    let s := if reset r then {| cursor := Some (reset_value (draw (draws s))); pick_cursor := pick_cursor s; draws := tl (draws s) |} else s in
+    let s := if reset r then {| cursor := Some (reset_value (random_number (random_numbers s))); pick_cursor := pick_cursor s; random_numbers := tl (random_numbers s) |} else s in
     match tier c v r (fun it => available c it (now r)) s with
     | (Some a, s) => selected a s
     | (None, s) => match tier c v r reachable s with

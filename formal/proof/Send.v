@@ -5,8 +5,8 @@ Import ListNotations.
 Open Scope Z_scope.
 
 Inductive cached_list := NoList | EmptyList | SomeQueues.
-Inductive lookup_failure := UnknownTopic | NoNameServer | OtherFailure.
-Inductive lookup_result := GotQueues | GotNothing | LookupFailed (f : lookup_failure) | LookupFault.
+Inductive route_query_failure := UnknownTopic | NoNameServer | OtherFailure.
+Inductive route_query_result := GotQueues | GotNothing | RouteQueryFailed (f : route_query_failure) | RouteQueryFault.
 
 Record send_request := {
   s_mode : mode; running : bool; shut_down : bool;
@@ -17,7 +17,7 @@ Record send_request := {
   with_detector : bool }.
 
 Inductive event :=
-  | Begin (rq : send_request) | LookedUp (r : lookup_result)
+  | Begin (rq : send_request) | LookedUp (r : route_query_result)
   | Selected (q : option queue)
   | Observed (w : what) (code : Z) | Timer.
 
@@ -28,7 +28,7 @@ Inductive ending :=
 Inductive action :=
   | Ignore                                          (* the event does not fit the state; nothing changed *)
   | Wait
-  | LookUp (template : bool)
+  | RouteQuery (template : bool)
   | Select (l : option broker) (rs : bool) (n : option queue) (* last broker, reset, and the queue that the user named, if any *)
   | Attempt (q : queue) (limit number : Z)
   | Finish (e : ending) (code attempts callbacks : Z) (route_fault null_fault : bool).

@@ -13,7 +13,7 @@ Inductive go_away_kind := PlainError | Resent | SendError.
 
 Record send_choices := {
   budget : budget_kind;              (* SL-21 *)
-  lookup_unchecked : bool;           (* SL-14 SL-15 *)
+  route_query_unchecked : bool;           (* SL-14 SL-15 *)
   auto_create_key : bool;            (* SL-16 *)
   async_on_executor : bool;          (* SL-40 *)
   retry_without_info : bool;         (* SL-46 *)
@@ -32,63 +32,63 @@ Record send_choices := {
   late_latency : bool;               (* SL-52 *)
   double_callback : bool }.          (* SL-44 *)
 
-Definition send_4_0_0 := {| budget := PerAttempt; lookup_unchecked := false; auto_create_key := false; async_on_executor := false;
+Definition send_4_0_0 := {| budget := PerAttempt; route_query_unchecked := false; auto_create_key := false; async_on_executor := false;
   retry_without_info := false; dispatch := Throws; own_limit := LimitDispatch; retry_time := ZeroTime; retry_busy := false;
   retry_go_away := false; go_away := PlainError; per_request_cap := false; zero_limit_fails := false; closed_fails := false;
   client_error_isolates := true; reachable_flag := false; detector_flag := false; late_latency := true; double_callback := false |}.
-Definition send_4_1_0 := {| budget := PerAttempt; lookup_unchecked := false; auto_create_key := false; async_on_executor := false;
+Definition send_4_1_0 := {| budget := PerAttempt; route_query_unchecked := false; auto_create_key := false; async_on_executor := false;
   retry_without_info := true; dispatch := Throws; own_limit := LimitDispatch; retry_time := ZeroTime; retry_busy := false;
   retry_go_away := false; go_away := PlainError; per_request_cap := false; zero_limit_fails := false; closed_fails := false;
   client_error_isolates := true; reachable_flag := false; detector_flag := false; late_latency := true; double_callback := false |}.
-Definition send_4_3_0 := {| budget := Total; lookup_unchecked := false; auto_create_key := true; async_on_executor := true;
+Definition send_4_3_0 := {| budget := Total; route_query_unchecked := false; auto_create_key := true; async_on_executor := true;
   retry_without_info := true; dispatch := Throws; own_limit := LimitDispatch; retry_time := ZeroTime; retry_busy := false;
   retry_go_away := false; go_away := PlainError; per_request_cap := false; zero_limit_fails := false; closed_fails := false;
   client_error_isolates := true; reachable_flag := false; detector_flag := false; late_latency := true; double_callback := false |}.
-Definition send_4_3_1 := {| budget := Total; lookup_unchecked := false; auto_create_key := false; async_on_executor := true;
+Definition send_4_3_1 := {| budget := Total; route_query_unchecked := false; auto_create_key := false; async_on_executor := true;
   retry_without_info := true; dispatch := Throws; own_limit := LimitDispatch; retry_time := ZeroTime; retry_busy := false;
   retry_go_away := false; go_away := PlainError; per_request_cap := false; zero_limit_fails := false; closed_fails := false;
   client_error_isolates := true; reachable_flag := false; detector_flag := false; late_latency := true; double_callback := false |}.
-Definition send_4_6_0 := {| budget := Total; lookup_unchecked := true; auto_create_key := false; async_on_executor := true;
+Definition send_4_6_0 := {| budget := Total; route_query_unchecked := true; auto_create_key := false; async_on_executor := true;
   retry_without_info := true; dispatch := Throws; own_limit := LimitDispatch; retry_time := ZeroTime; retry_busy := false;
   retry_go_away := false; go_away := PlainError; per_request_cap := false; zero_limit_fails := false; closed_fails := false;
   client_error_isolates := true; reachable_flag := false; detector_flag := false; late_latency := true; double_callback := false |}.
-Definition send_4_7_0 := {| budget := Total; lookup_unchecked := true; auto_create_key := false; async_on_executor := true;
+Definition send_4_7_0 := {| budget := Total; route_query_unchecked := true; auto_create_key := false; async_on_executor := true;
   retry_without_info := true; dispatch := Throws; own_limit := LimitDispatch; retry_time := RemainingTime; retry_busy := false;
   retry_go_away := false; go_away := PlainError; per_request_cap := false; zero_limit_fails := false; closed_fails := false;
   client_error_isolates := true; reachable_flag := false; detector_flag := false; late_latency := true; double_callback := false |}.
-Definition send_4_9_3 := {| budget := Total; lookup_unchecked := true; auto_create_key := false; async_on_executor := true;
+Definition send_4_9_3 := {| budget := Total; route_query_unchecked := true; auto_create_key := false; async_on_executor := true;
   retry_without_info := true; dispatch := CaughtHere; own_limit := LimitDispatch; retry_time := RemainingTime; retry_busy := false;
   retry_go_away := false; go_away := PlainError; per_request_cap := false; zero_limit_fails := false; closed_fails := false;
   client_error_isolates := true; reachable_flag := false; detector_flag := false; late_latency := true; double_callback := false |}.
-Definition send_5_1_2 := {| budget := Total; lookup_unchecked := true; auto_create_key := false; async_on_executor := true;
+Definition send_5_1_2 := {| budget := Total; route_query_unchecked := true; auto_create_key := false; async_on_executor := true;
   retry_without_info := true; dispatch := CaughtHere; own_limit := LimitDispatch; retry_time := RemainingTime; retry_busy := false;
   retry_go_away := false; go_away := PlainError; per_request_cap := false; zero_limit_fails := false; closed_fails := true;
   client_error_isolates := true; reachable_flag := false; detector_flag := false; late_latency := true; double_callback := false |}.
-Definition send_5_1_4 := {| budget := Total; lookup_unchecked := true; auto_create_key := false; async_on_executor := true;
+Definition send_5_1_4 := {| budget := Total; route_query_unchecked := true; auto_create_key := false; async_on_executor := true;
   retry_without_info := true; dispatch := CaughtHere; own_limit := LimitDispatch; retry_time := RemainingTime; retry_busy := false;
   retry_go_away := false; go_away := PlainError; per_request_cap := false; zero_limit_fails := true; closed_fails := true;
   client_error_isolates := false; reachable_flag := true; detector_flag := false; late_latency := true; double_callback := false |}.
-Definition send_5_2_0 := {| budget := Total; lookup_unchecked := true; auto_create_key := false; async_on_executor := true;
+Definition send_5_2_0 := {| budget := Total; route_query_unchecked := true; auto_create_key := false; async_on_executor := true;
   retry_without_info := true; dispatch := CaughtHere; own_limit := LimitRetried; retry_time := RemainingTime; retry_busy := false;
   retry_go_away := false; go_away := Resent; per_request_cap := false; zero_limit_fails := true; closed_fails := true;
   client_error_isolates := false; reachable_flag := true; detector_flag := true; late_latency := false; double_callback := false |}.
-Definition send_5_3_0 := {| budget := Total; lookup_unchecked := true; auto_create_key := false; async_on_executor := true;
+Definition send_5_3_0 := {| budget := Total; route_query_unchecked := true; auto_create_key := false; async_on_executor := true;
   retry_without_info := true; dispatch := Deferred; own_limit := LimitRetried; retry_time := RemainingTime; retry_busy := true;
   retry_go_away := false; go_away := Resent; per_request_cap := false; zero_limit_fails := true; closed_fails := true;
   client_error_isolates := false; reachable_flag := true; detector_flag := true; late_latency := false; double_callback := true |}.
-Definition send_5_3_1 := {| budget := Total; lookup_unchecked := true; auto_create_key := false; async_on_executor := true;
+Definition send_5_3_1 := {| budget := Total; route_query_unchecked := true; auto_create_key := false; async_on_executor := true;
   retry_without_info := true; dispatch := Deferred; own_limit := LimitRetried; retry_time := RemainingTime; retry_busy := true;
   retry_go_away := true; go_away := Resent; per_request_cap := false; zero_limit_fails := true; closed_fails := true;
   client_error_isolates := false; reachable_flag := true; detector_flag := true; late_latency := false; double_callback := true |}.
-Definition send_5_3_2 := {| budget := Total; lookup_unchecked := true; auto_create_key := false; async_on_executor := true;
+Definition send_5_3_2 := {| budget := Total; route_query_unchecked := true; auto_create_key := false; async_on_executor := true;
   retry_without_info := true; dispatch := Deferred; own_limit := LimitFinal; retry_time := PositiveTime; retry_busy := true;
   retry_go_away := true; go_away := SendError; per_request_cap := false; zero_limit_fails := true; closed_fails := true;
   client_error_isolates := false; reachable_flag := true; detector_flag := true; late_latency := false; double_callback := true |}.
-Definition send_5_3_3 := {| budget := Total; lookup_unchecked := true; auto_create_key := false; async_on_executor := true;
+Definition send_5_3_3 := {| budget := Total; route_query_unchecked := true; auto_create_key := false; async_on_executor := true;
   retry_without_info := true; dispatch := Deferred; own_limit := LimitFinal; retry_time := PositiveTime; retry_busy := true;
   retry_go_away := true; go_away := SendError; per_request_cap := true; zero_limit_fails := true; closed_fails := true;
   client_error_isolates := false; reachable_flag := true; detector_flag := true; late_latency := false; double_callback := true |}.
-Definition send_5_4_0 := {| budget := Total; lookup_unchecked := true; auto_create_key := false; async_on_executor := true;
+Definition send_5_4_0 := {| budget := Total; route_query_unchecked := true; auto_create_key := false; async_on_executor := true;
   retry_without_info := true; dispatch := Deferred; own_limit := LimitFinal; retry_time := PositiveTime; retry_busy := true;
   retry_go_away := true; go_away := SendError; per_request_cap := true; zero_limit_fails := true; closed_fails := true;
   client_error_isolates := false; reachable_flag := true; detector_flag := true; late_latency := false; double_callback := false |}.

@@ -1,12 +1,12 @@
-(* The send loop of the Java revisions, including its defects (spec/releases/send-loop.md, src/core/releases/send*.h). *)
+(* The send loop of the Java releases, including its defects (spec/releases/send-loop.md, src/core/releases/send*.h). *)
 From Coq Require Import ZArith List Bool.
 From Sidestep Require Import Index Choices FaultTable Selection SendChoices Blame Send SendJavaState.
 Import ListNotations.
 Open Scope Z_scope.
 
-(* A booking holds broker, latency, isolation and reachable. *)
-Definition java_booking : Type := broker * Z * bool * bool.
-Definition out : Type := java_send * list java_booking * action.
+(* A update holds broker, latency, isolation and reachable. *)
+Definition java_update : Type := broker * Z * bool * bool.
+Definition out : Type := java_send * list java_update * action.
 
 (* [SL-30] [SL-31] *)
 Definition java_retries (c : send_choices) (code : Z) : bool :=
@@ -28,29 +28,29 @@ Section Row.
 
   (* ---- Actions ---- *)
 
-  Definition ends (s : java_send) (bs : list java_booking) (e : ending) (code : Z) : out :=
+  Definition ends (s : java_send) (bs : list java_update) (e : ending) (code : Z) : out :=
     let thrown := is_async (s_mode (j_rq s)) && negb (j_in_callback s) && negb (async_on_executor c) in (* [SL-40] *)
     (set_phase s Done, bs, Finish e code (j_attempts s) (if thrown then 0 else j_callbacks s + 1) false false).
 
   (* The send ends with a null error that the Java client doesn't check for. *)
-  Definition ends_with_null (s : java_send) (bs : list java_booking) : out :=
+  Definition ends_with_null (s : java_send) (bs : list java_update) : out :=
     match ends s bs Unchecked 0 with (s, bs, Finish e code n k f _) => (s, bs, Finish e code n k f true) | x => x end.
 
-  Definition selects (s : java_send) (bs : list java_booking) : out :=
+  Definition selects (s : java_send) (bs : list java_update) : out :=
     (set_phase s Selecting, bs,
      Select (broker_of (a_queue (j_at s))) (negb (j_in_callback s) && (0 <? j_tries s)) (named (j_rq s))). (* [SL-28] *)
 
-  Definition hand_over (s : java_send) (bs : list java_booking) (lim : Z) : out :=
+  Definition hand_over (s : java_send) (bs : list java_update) (lim : Z) : out :=
     let n := j_attempts s + 1 in
     (set_phase (set_attempts s n) InFlight, bs, match a_queue (j_at s) with Some q => Attempt q lim n | None => Ignore end).
 
-  Definition books (s : java_send) (w : what) (code latency : Z) : list java_booking :=
-    match book_java c (s_mode (j_rq s)) (is_named s) (with_detector (j_rq s)) w code, a_queue (j_at s) with
+  Definition records (s : java_send) (w : what) (code latency : Z) : list java_update :=
+    match update_flags c (s_mode (j_rq s)) (is_named s) (with_detector (j_rq s)) w code, a_queue (j_at s) with
     | Some (isolation, r), Some q => [(fst q, latency, isolation, r)]
     | _, _ => []
     end.
   (* [SL-41] *)
-  Definition settles (s : java_send) : list java_booking :=
+  Definition settles (s : java_send) : list java_update :=
     match j_owed s with Some (b, since) => [(b, now - since, false, true)] | None => [] end.
   Definition settled (s : java_send) : java_send := set_owed s None.
   Definition since_began (s : java_send) : Z := now - a_began (j_at s).
@@ -58,14 +58,14 @@ Section Row.
   (* ---- The call ---- *)
 
   (* [SL-36] *)
-  Definition end_loop (s : java_send) (bs : list java_booking) : out :=
+  Definition end_loop (s : java_send) (bs : list java_update) : out :=
     match j_kept s with Some code => ends s bs Answered code | None => ends s bs (fst (j_error s)) (snd (j_error s)) end.
-  Definition next_round (s : java_send) (bs : list java_booking) : out :=
+  Definition next_round (s : java_send) (bs : list java_update) : out :=
     let s := set_tries s (j_tries s + 1) in
     if j_tries s <? j_total s then selects s bs else end_loop s bs.
 
   (* [SL-12] *)
-  Definition end_raw (s : java_send) (bs : list java_booking) (w : what) (code : Z) : out :=
+  Definition end_raw (s : java_send) (bs : list java_update) (w : what) (code : Z) : out :=
     match w with
     | Answer => ends s bs Answered code
     | BrokerError => ends s bs EndsInBrokerError code
@@ -76,22 +76,22 @@ Section Row.
     | _ => ends s bs RemotingError (java_error_code w)
     end.
 
-  Definition handed_off (s : java_send) (bs : list java_booking) : out :=
+  Definition handed_off (s : java_send) (bs : list java_update) : out :=
     let s := set_at s (set_handed (j_at s) now) in
     match s_mode (j_rq s) with
     | Sync => (s, bs, Wait)
-    | Oneway => ends s (bs ++ books s HandedOff 0 (since_began s)) HandedOver 0
+    | Oneway => ends s (bs ++ records s HandedOff 0 (since_began s)) HandedOver 0
     | Async => (set_in_callback (settled s), bs ++ settles s, Wait)
     end.
 
-  Definition observed_in_call (s : java_send) (bs : list java_booking) (w : what) (code : Z) : out :=
+  Definition observed_in_call (s : java_send) (bs : list java_update) (w : what) (code : Z) : out :=
     if is_oneway (s_mode (j_rq s)) && match dispatch c with Deferred => true | _ => false end
        && (connect_failure w || match w with FlowControl => true | _ => false end)
     then handed_off s bs                                             (* [SL-43] *)
     else if match w with Undecodable => true | _ => false end then ends_with_null s bs (* [SL-29] *)
     else if is_named s then end_raw s bs w code                      (* [SL-53] *)
     else
-      let bs := bs ++ books s w code (since_began s) in
+      let bs := bs ++ records s w code (since_began s) in
       match w with
       | Answer => if (code =? 0) || negb (retry_not_ok (j_rq s)) then ends s bs Answered code else next_round (set_kept s code) bs
       | BrokerError =>
@@ -107,7 +107,7 @@ Section Row.
   Definition async_latency (s : java_send) : Z := now - (if late_latency c then a_sent (j_at s) else a_began (j_at s)). (* [SL-52] *)
 
   (* [SL-38] [SL-39] [SL-46] *)
-  Definition retry_or_end (s : java_send) (bs : list java_booking) (e : ending) (code : Z) : out :=
+  Definition retry_or_end (s : java_send) (bs : list java_update) (e : ending) (code : Z) : out :=
     let s := set_tries s (j_tries s + 1) in
     let left := match retry_time c with ZeroTime => 0 | _ => a_limit (j_at s) - since_began s end in
     let in_time := match retry_time c with PositiveTime => 0 <? left | _ => true end in
@@ -118,31 +118,31 @@ Section Row.
       then (set_phase s Done, bs, Finish Unchecked 0 (j_attempts s) (j_callbacks s) false true)
       else selects s bs.
 
-  Definition failed_final (s : java_send) (bs : list java_booking) (w : what) (code : Z) (e : ending) (end_code : Z) : out :=
+  Definition failed_final (s : java_send) (bs : list java_update) (w : what) (code : Z) (e : ending) (end_code : Z) : out :=
     let bs := bs ++ settles s in
     let s := set_in_callback (settled s) in
-    ends s (bs ++ books s w code (async_latency s)) e end_code.
+    ends s (bs ++ records s w code (async_latency s)) e end_code.
 
-  Definition failed_async (s : java_send) (bs : list java_booking) (w : what) : out :=
+  Definition failed_async (s : java_send) (bs : list java_update) (w : what) : out :=
     let bs := bs ++ settles s in
     let s := set_in_callback (settled s) in
-    let bs := bs ++ books s w 0 (async_latency s) in
+    let bs := bs ++ records s w 0 (async_latency s) in
     match w, own_limit c, dispatch c with
     | FlowControl, LimitFinal, _ => ends s bs ClientError (-1)       (* [SL-45] *)
     | NoTime, _, Deferred =>                                         (* [SL-44] *)
         if negb (double_callback c) then ends s bs ClientError (-1)
         else let s := set_callbacks (set_tries s (j_tries s + 1)) (j_callbacks s + 1) in
-             retry_or_end s (bs ++ books s w 0 (since_began s)) ClientError (-1)
+             retry_or_end s (bs ++ records s w 0 (since_began s)) ClientError (-1)
     | _, _, _ => retry_or_end s bs ClientError (-1)
     end.
 
-  Definition dispatch_failed (s : java_send) (bs : list java_booking) (w : what) : out :=
+  Definition dispatch_failed (s : java_send) (bs : list java_update) (w : what) : out :=
     let connect := connect_failure w in
     let e := if connect then RemotingError else CallTimeout in
     let code := if connect then java_error_code w else 0 in
     match dispatch c with
     | CaughtHere =>                                                  (* [SL-41] *)
-        let s := set_in_callback s in retry_or_end s (bs ++ books s w 0 (since_began s)) e code
+        let s := set_in_callback s in retry_or_end s (bs ++ records s w 0 (since_began s)) e code
     | _ =>
         if negb (j_in_callback s) then observed_in_call (settled s) bs (match w with NoTime => FlowControl | _ => w end) 0 (* [SL-40] *)
         else if negb connect then ends s bs e code                   (* [SL-42] *)
@@ -150,18 +150,18 @@ Section Row.
              retry_or_end (set_at s (set_began (j_at s) now)) (bs ++ stale) e code
     end.
 
-  Definition observed_async (s : java_send) (bs : list java_booking) (w : what) (code : Z) : out :=
+  Definition observed_async (s : java_send) (bs : list java_update) (w : what) (code : Z) : out :=
     let over := a_handed (j_at s) || match dispatch c with Deferred => true | _ => false end in
     match w with
     | Answer =>
         let bs := bs ++ settles s in
         let s := set_in_callback (settled s) in
-        ends s (bs ++ books s Answer code (async_latency s)) Answered code
+        ends s (bs ++ records s Answer code (async_latency s)) Answered code
     | BrokerError => failed_final s bs w code EndsInBrokerError code (* [SL-37] *)
     | Undecodable =>
         let bs := bs ++ settles s in
         let s := set_in_callback (settled s) in
-        ends_with_null s (bs ++ books s w code (async_latency s))
+        ends_with_null s (bs ++ records s w code (async_latency s))
     | ConnectRefused | ConnectTimedOut | NameNotResolved | NoTime => if over then failed_async s bs w else dispatch_failed s bs w
     | FlowControl => if over || match own_limit c with LimitDispatch => false | _ => true end then failed_async s bs w else dispatch_failed s bs w
     | NoAddress | BadArgument | Interrupted | Cancelled =>
@@ -185,7 +185,7 @@ Section Row.
     if j_total s <? 0 then ends s [] Unchecked 0 else if j_total s =? 0 then end_loop s [] else selects s [].
 
   Definition looks_up (s : java_send) (template : bool) : out :=
-    (set_phase s (if template then LookingUpTemplate else LookingUp), [], LookUp template).
+    (set_phase s (if template then LookingUpTemplate else LookingUp), [], RouteQuery template).
 
   Definition java_begin (r : send_request) : out :=
     let n := match s_mode r, named r with Sync, None => 1 + retries r | _, _ => 1 end in
@@ -208,7 +208,7 @@ Section Row.
                    end
          end.
 
-  Definition java_looked_up (s : java_send) (r : lookup_result) : out :=
+  Definition java_looked_up (s : java_send) (r : route_query_result) : out :=
     let swallowed no_server :=
       match j_phase s, cached (j_rq s) with
       | LookingUp, NoList => looks_up s true                         (* [SL-16] *)
@@ -217,12 +217,12 @@ Section Row.
     match r with
     | GotQueues => enter_loop s
     | GotNothing => ends s [] ClientError 10005                      (* [SL-17] *)
-    | LookupFailed UnknownTopic => swallowed false
-    | LookupFailed f =>
-        if lookup_unchecked c then ends s [] Unchecked 0             (* [SL-15] *)
+    | RouteQueryFailed UnknownTopic => swallowed false
+    | RouteQueryFailed f =>
+        if route_query_unchecked c then ends s [] Unchecked 0             (* [SL-15] *)
         else swallowed match f with NoNameServer => true | _ => false end
-    | LookupFault =>
-        if lookup_unchecked c then (set_phase s Done, [], match ends s [] Unchecked 0 with
+    | RouteQueryFault =>
+        if route_query_unchecked c then (set_phase s Done, [], match ends s [] Unchecked 0 with
                                                           | (_, _, Finish e code n k _ x) => Finish e code n k true x | (_, _, a) => a end)
         else swallowed false
     end.

@@ -1,4 +1,4 @@
-(* The state of a send in the Java revisions, and a setter for each field (src/core/releases/send_types.h). *)
+(* The state of a send in the Java releases, and a setter for each field (src/core/releases/send_types.h). *)
 From Coq Require Import ZArith List Bool.
 From Sidestep Require Import Index Choices FaultTable Selection SendChoices Blame Send.
 Import ListNotations.
@@ -11,7 +11,7 @@ Record java_send := {
   j_total : Z; j_tries : Z; j_attempts : Z; j_phase : phase;
   j_at : java_attempt;
   j_in_callback : bool;              (* the first hand-over of an async send is complete *)
-  j_owed : option (broker * Z);      (* the broker whose hand-over isn't booked yet, and the start of that hand-over *)
+  j_owed : option (broker * Z);      (* the broker whose hand-over isn't recorded yet, and the start of that hand-over *)
   j_callbacks : Z; j_kept : option Z; j_error : ending * Z }.
 
 Definition no_attempt := {| a_queue := None; a_previous := None; a_began := 0; a_sent := 0; a_limit := 0; a_handed := false; a_resent := false |}.

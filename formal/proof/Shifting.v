@@ -8,7 +8,7 @@ Section Shift.
   Variable k : Z.
 
   Definition moment_moved (t t' : Z) : Prop := (t' = t + k /\ a_time k t) \/ (t = never /\ t' = never).
-  (* In a revision that extends isolations [FT-7], an end that was never moved on stays 0. Such an isolation is over at any time. *)
+  (* In a rule that extends isolations [FT-7], an end that was never moved on stays 0. Such an isolation is over at any time. *)
   Definition moved (c : choices) (it it' : item) : Prop :=
     reachable it' = reachable it /\ latency it' = latency it /\ present it' = present it /\
     (moment_moved (isolated_until it) (isolated_until it') \/ (update c = Extend /\ isolated_until it <= 0 /\ isolated_until it' <= 0)).
@@ -58,17 +58,17 @@ Section Shift.
       destruct U as [U|[_ U]]; destruct (present it); bools; simpl; try (left; lia); try (right; split; [reflexivity|lia]); exfalso; lia.
   Qed.
 
-  Lemma book_moved v st it it' o : moved (row v) it it' -> times o -> moved (row v) (book v st it o) (book v st it' (shifted k o)).
+  Lemma record_moved v st it it' o : moved (row v) it it' -> times o -> moved (row v) (record v st it o) (record v st it' (shifted k o)).
   Proof.
-    intros M T. unfold book. destruct (negb _); [exact M|]. simpl. destruct (book_java _ _ _ _ _ _) as [[i r]|]; [|exact M].
-    apply update_moved; try reflexivity; [apply earned_java_bounds, ladder_is|exact M|apply T|simpl; lia].
+    intros M T. unfold record. destruct (negb _); [exact M|]. simpl. destruct (update_flags _ _ _ _ _ _) as [[i r]|]; [|exact M].
+    apply update_moved; try reflexivity; [apply earned_java_bounds, latency_table_is|exact M|apply T|simpl; lia].
   Qed.
 
   Lemma history_moved v sw d os : Forall times os -> moved (row v) (history v sw d fresh os) (history v sw d fresh (map (shifted k) os)).
   Proof.
     unfold history. generalize (fresh_moved (row v)). generalize fresh at 1 3 as it. generalize fresh as it'.
     induction os as [|o os IH]; simpl; intros it' it M F; [exact M|]. inversion F; subst. apply IH; [|assumption].
-    apply book_moved; assumption.
+    apply record_moved; assumption.
   Qed.
 End Shift.
 

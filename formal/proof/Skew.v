@@ -1,4 +1,4 @@
-(* The skew of the revisions that walk on a copy of the index [SE-6] [SE-7]. The list is read as a circle. In n calls each accepted queue is
+(* The skew of the rules that walk on a copy of the index [SE-6] [SE-7]. The list is read as a circle. In n calls each accepted queue is
    chosen once, and once more for each skipped queue directly before it. Up to 5.1.3 with the latency switch on, the first healthy queue
    after an isolated broker therefore gets the share of that broker. Up to 4.7.1 with the switch off, the first queue after those of the
    last broker gets their share. From 4.8.0 on, every probe with the switch off is a step of the counter, and these selections are even. *)

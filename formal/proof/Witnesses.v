@@ -1,4 +1,4 @@
-(* The examples in which the Java revisions break a property. They have brokers a, b and c with one queue each. *)
+(* The examples in which the Java releases break a property. They have brokers a, b and c with one queue each. *)
 From Coq Require Import ZArith List Bool Lia.
 From Sidestep Require Import Index Choices FaultTable Selection World SendChoices Blame Properties.
 Import ListNotations.
@@ -21,7 +21,7 @@ Definition one_each : broker -> option Z := fun _ => Some 1.
 Definition first_attempt (sw : bool) : request := {| now := 0; last := None; reset := false; switch_on := sw; tried := []; refused := [] |}.
 Definition after_attempts (sw : bool) (l : broker) (ts : list broker) : request :=
   {| now := 0; last := Some l; reset := false; switch_on := sw; tried := ts; refused := [] |}.
-Definition standing_at (v : Z) : cursors := {| cursor := Some v; pick_cursor := None; draws := [] |}.
+Definition standing_at (v : Z) : cursors := {| cursor := Some v; pick_cursor := None; random_numbers := [] |}.
 
 (* `java`: a release of the Java client. `walks`: its latency-aware selection walks and then picks. *)
 Definition java (v : release) : Prop := In v (map snd java_releases).
@@ -42,6 +42,6 @@ Proof. intro I. repeat split; simpl; intros; try discriminate; try constructor; 
 
 Ltac in_range := unfold is_int, int_min, int_max; lia.
 
-(* A broker without a fault item is available in every revision. *)
+(* A broker without a fault item is available in every rule. *)
 Lemma fresh_is_available ch w r q : health w (fst q) = fresh -> now r = 0 -> is_available ch w r q = true.
 Proof. unfold is_available, available. intros -> ->. destruct (available_by ch); reflexivity. Qed.

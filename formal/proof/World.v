@@ -30,7 +30,7 @@ Fixpoint replaced {A : Type} (l : list A) (p : nat) (x : A) : list A :=
 Definition view_of (w : world) (key : Z) (order : list broker) : view :=
   {| queues := listed (infos w key); health := table w; order := order; write_nums := nums (infos w key) |}.
 Definition cursors_of (w : world) (key slot : Z) : cursors :=
-  {| cursor := slots (infos w key) slot; pick_cursor := pick_slots w slot; draws := entropy w |}.
+  {| cursor := slots (infos w key) slot; pick_cursor := pick_slots w slot; random_numbers := entropy w |}.
 
 (* A selection in a world, with its effects applied. *)
 Definition select_in (c : choices) (w : world) (key slot : Z) (order : list broker) (r : request) : answer * world :=
@@ -41,4 +41,4 @@ Definition select_in (c : choices) (w : world) (key slot : Z) (order : list brok
    {| table := match evicted e with Some b => at_broker (table w) b fresh | None => table w end;
       infos := at_key (infos w) key {| listed := entries; slots := at_key (slots i) slot (cursor (left e)); nums := nums i |};
       pick_slots := at_key (pick_slots w) slot (pick_cursor (left e));
-      entropy := draws (left e) |}).
+      entropy := random_numbers (left e) |}).

@@ -109,10 +109,10 @@ Definition classifies what code result := forall a now r,
     means (news_of a what code now) a now r.
 
 Ltac classify := intros a time r ->; unfold news_of, broken_connection; cbn [no_connection]; decide_ifs; cbn; try lia.
-Lemma result_of_spec what code : what <> What.cancelled -> what <> What.interrupted -> gives (result_of what code) (classifies what code).
+Lemma result_of_spec what code : what <> ObservationKind.cancelled -> what <> ObservationKind.interrupted -> gives (result_of what code) (classifies what code).
 Proof. intros. enter. execute; classify; arithmetic. Qed.
-Lemma giving_up_classifies : classifies What.silent 0 R.unanswered. Proof. classify. Qed.
-Lemma hand_over_classifies : classifies What.handed_off 0 R.neutral. Proof. classify. Qed.
+Lemma giving_up_classifies : classifies ObservationKind.silent 0 R.unanswered. Proof. classify. Qed.
+Lemma hand_over_classifies : classifies ObservationKind.handed_off 0 R.neutral. Proof. classify. Qed.
 
 Lemma table_changes {brokers_ tolerance_} table known counted b (item : FaultItem.t) (seen : broker) items :
   table_ok brokers_ tolerance_ table known counted -> size_of items = brokers_ -> get items b = item -> item_ok counted item seen ->
@@ -181,7 +181,7 @@ Proof.
     [lia|now split| |].
   - clear Tracks Made Count this. intros i this I [Tracks Log]. rewrite loop_last by lia. set (k := loop 0 i give_up n) in *. clearbody k.
     unfold give_up. rewrite <- Log in *.
-    pose proof (close_spec this k i What.silent 0 R.unanswered Tracks I) as Close. open_send Tracks. open_attempt i. rewrite <- IsOpen in *.
+    pose proof (close_spec this k i ObservationKind.silent 0 R.unanswered Tracks I) as Close. open_send Tracks. open_attempt i. rewrite <- IsOpen in *.
     execute; rewrite Branch; [|now split].
     eapply gives_then; [apply Close; [assumption|apply giving_up_classifies]|]. intros next [State Next].
     execute; [now rewrite State|now split].

@@ -7,7 +7,7 @@ From Strict Require Import Logic History Items Turns Choices Rights Attempts Sen
 Section AnEvent.
 Context {brokers_ tolerance_ room time : Z} (turn : Turn.t) (passed : reason -> Z -> Z).
 Notation follows := (tracks brokers_ tolerance_ room time).
-Notation books := (books brokers_).
+Notation records := (records brokers_).
 Notation state := StrictSend.state.
 Notation steps_well := (steps_well (brokers_ := brokers_) (room := room)).
 
@@ -21,21 +21,21 @@ Definition has_room (n : notes) :=
 Ltac hear := unfold hears, note_event, resent_by; cbn [aborts is_about_attempt is_hand_over]; cbv zeta; decide_ifs.
 Ltac calm := lazymatch goal with Room : has_room _ |- _ => revert Room end; unfold is_calm, has_room; cbn; lia.
 
-Lemma timer_spec this n e : SendEvent.kind e = SendEventKind.timer -> has_room n -> follows this n -> books (state this) (the_send n) ->
+Lemma timer_spec this n e : SendEvent.kind e = SendEventKind.timer -> has_room n -> follows this n -> records (state this) (the_send n) ->
   gives (StrictSend_next this) (steps_well (hears e n)).
-Proof. intros Kind Room Tracks Books. hear. apply next_spec; auto. calm. Qed.
+Proof. intros Kind Room Tracks Records. hear. apply next_spec; auto. calm. Qed.
 
-Lemma look_up_spec m this phase :
-  is_calm (room := room) m -> tracks brokers_ (tolerance m) room (now m) this (noted m) -> books (state this) (send_at m) ->
+Lemma route_query_spec m this phase :
+  is_calm (room := room) m -> tracks brokers_ (tolerance m) room (now m) this (noted m) -> records (state this) (send_at m) ->
   SendPhase.looking_up <= phase <= SendPhase.looking_up_template /\ count (log (send_at m)) = 0 /\ is_named (send_at m) = false /\
   SendRequest.cached (request (send_at m)) <> Cached.queues /\ was_routed (log (send_at m)) = false ->
-    gives (StrictSend_look_up this phase) (steps_well m).
+    gives (StrictSend_route_query this phase) (steps_well m).
 Proof.
-  intros Calm Tracks Books Unrouted. rename phase into new_phase. open_send Tracks. clear Attempts SomeOpen. open_books Books.
+  intros Calm Tracks Records Unrouted. rename phase into new_phase. open_send Tracks. clear Attempts SomeOpen. open_records Records.
   cbn in Unrouted.
   assert (can_try_another_broker m = false) by (unfold can_try_another_broker; cbn; clear - Unrouted; lia).
   enter. execute; apply gives_left; [apply fail_spec; auto; cbn; lia|].
-  apply ask_for_route_spec; [exact Calm|exact Tracks|keep_books Stories|simplify; lia|congruence].
+  apply ask_for_route_spec; [exact Calm|exact Tracks|keep_records Stories|simplify; lia|congruence].
 Qed.
 
 Definition ends_early m := fits m = true /\ is_hand_over (event m) = false /\ status (log (send_at m)) = None /\
@@ -77,27 +77,27 @@ Proof.
     lazymatch code with context [StrictSend.make ?st ?a ?t ?c] =>
     assert (follows (StrictSend.make st a t c) (Observer.noted moment)) as Tracks by (unfold tracks, send_ok, same_attempts, has_room in
       *; cbn in *; splits; auto; lia);
-    assert (books st (send_at moment)) as Books by (unfold Sends.books, numbers, stories, cap_of; simplify; rewrite <- ?Attempts; splits;
+    assert (records st (send_at moment)) as Records by (unfold Sends.records, numbers, stories, cap_of; simplify; rewrite <- ?Attempts; splits;
       auto; arithmetic)
   end end.
-  execute; try end_early Tracks; [apply next_spec|apply look_up_spec];
-    [calm|exact Tracks|exact Books|now left|calm|exact Tracks|exact Books|cbn; lia].
+  execute; try end_early Tracks; [apply next_spec|apply route_query_spec];
+    [calm|exact Tracks|exact Records|now left|calm|exact Tracks|exact Records|cbn; lia].
 Qed.
 
 Lemma looked_up_spec this n e : SendEvent.kind e = SendEventKind.looked_up -> has_room n -> follows this n ->
-  books (state this) (the_send n) ->
+  records (state this) (the_send n) ->
   value (waits_for_route (state this)) = true -> gives (StrictSend_looked_up this e) (steps_well (hears e n)).
 Proof.
-  intros Kind Room' Tracks Books Waits. hear. open_send Tracks. clear SomeOpen. open_books Books. cbn in Waits. enter. execute.
+  intros Kind Room' Tracks Records Waits. hear. open_send Tracks. clear SomeOpen. open_records Records. cbn in Waits. enter. execute.
   - pose proof Stories as (Status & Unsafe & Looking & _). cbn in Status, Unsafe, Looking. specialize (Looking ltac:(lia)).
     replace (unsafe =? 0) with true in Status by lia. clear Unsafe. enter.
-    execute; try end_early Tracks. apply look_up_spec; [calm|exact Tracks|keep_books Stories|cbn; lia].
+    execute; try end_early Tracks. apply route_query_spec; [calm|exact Tracks|keep_records Stories|cbn; lia].
   - apply set_each with (change := fun x => A.set_refused x false); [apply Count|cbn; intros; now execute|]. intros others Size Each.
     execute.
-    apply next_spec; [calm| |keep_books Stories|now left]. unfold tracks, send_ok. cbn in *.
+    apply next_spec; [calm| |keep_records Stories|now left]. unfold tracks, send_ok. cbn in *.
     splits; try assumption; try reflexivity; try lia.
     eapply each_attempt_changes; [lia|exact Attempts|]. intros i I. now rewrite Each.
-  - apply next_spec; [calm|exact Tracks|keep_books Stories|now left].
+  - apply next_spec; [calm|exact Tracks|keep_records Stories|now left].
 Qed.
 
 Lemma attempt_changes st attempts_ table n i x noted :
@@ -112,25 +112,25 @@ Proof.
 Qed.
 
 Lemma handed_over_spec this n e : let i := subject (the_send n) e in
-  is_hand_over e = true -> has_room n -> follows this n -> books (state this) (the_send n) -> 0 <= i < count (log (the_send n)) ->
+  is_hand_over e = true -> has_room n -> follows this n -> records (state this) (the_send n) -> 0 <= i < count (log (the_send n)) ->
     is_open (attempts (the_send n) i) = true ->
   gives (StrictSend_handed_over this i) (steps_well (hears e n)).
 Proof.
-  cbn [aborts is_about_attempt is_hand_over]. intros Event Room' Tracks Books I Opened. hear; set (i := subject (the_send n) e) in
+  cbn [aborts is_about_attempt is_hand_over]. intros Event Room' Tracks Records I Opened. hear; set (i := subject (the_send n) e) in
     *; clearbody i.
-  all: open_send Tracks; clear SomeOpen; open_books Books; pose proof (proj2 Attempts i I) as Same; set (a := attempts (the_send n) i) in *.
+  all: open_send Tracks; clear SomeOpen; open_records Records; pose proof (proj2 Attempts i I) as Same; set (a := attempts (the_send n) i) in *.
   all: assert (Handed := attempt_changes _ _ _ _ i (A.set_since (get attempts_ i) time)
     (update (attempts (the_send n)) i (changed a time (is_open a) (held_up a))) Tracks I).
   all: specialize (Handed ltac:(others) ltac:(simplify; unfold same_attempt in *; cbn; tauto) ltac:(now simplify)).
   all: cbn in * |- ; enter; execute; try (exfalso; lia).
-  2: apply next_spec; [calm|exact Handed|exact Books|now left].
-  eapply gives_then; [apply (close_spec _ _ i What.handed_off 0 _ Handed I); [now simplify|apply hand_over_classifies]|].
+  2: apply next_spec; [calm|exact Handed|exact Records|now left].
+  eapply gives_then; [apply (close_spec _ _ i ObservationKind.handed_off 0 _ Handed I); [now simplify|apply hand_over_classifies]|].
   assert (status (log (the_send n)) = None) as Status.
   { destruct Stories as (-> & Unsafe & _). cbn in Unsafe |- *.
     pose proof (how_many_range _ (fun i => is_open (attempts (the_send n) i)) (proj1 Count)) as [_ Some].
     rewrite <- (proj1 Attempts), (proj2 (any_true _ _)) in Some by eauto. unfold allowed in Left. clear - Unsafe Some Left Numbers Branch.
     by_cases; auto; lia. }
-  clear Handed Tracks Stories Books Numbers. set (ended := end_attempt _ _ _ _ _). intros [st closed [items counted tol] clock] [_ Next].
+  clear Handed Tracks Stories Records Numbers. set (ended := end_attempt _ _ _ _ _). intros [st closed [items counted tol] clock] [_ Next].
   pose proof Next as (Clock & _ & Size & Fit & Recorded & Send). cbn [StrictSend.now] in Clock. subst clock.
   cbn [StrictSend.attempts] in Size.
   assert (Queue.broker (A.queue (get closed i)) = target a) as Target
@@ -150,11 +150,11 @@ Lemma note_failure_spec this n i what code : follows this n -> 0 <= i < count (l
   gives (StrictSend_note_failure this i what code) (fun next => follows next n /\ exists stale now later final error error_code unsafe,
     state next = S.set_unsafe_status (S.set_error_code (S.set_error (S.set_is_final (S.set_refresh_at_end (S.set_refresh_now (S.set_stale st
                    stale) now) later) final) error) error_code) unsafe /\
-    unsafe = (if what =? What.answer then code else S.unsafe_status st) /\
+    unsafe = (if what =? ObservationKind.answer then code else S.unsafe_status st) /\
       (Ending.handed_over < S.error st -> Ending.handed_over < error) /\
     (S.is_final st = true -> final = true) /\
     (final = true -> is_named (the_send n) = false -> S.is_final st || is_final what code = true) /\
-    (stale = true -> S.stale st || (what =? What.broker_error) || (what =? What.no_address) = true)).
+    (stale = true -> S.stale st || (what =? ObservationKind.broker_error) || (what =? ObservationKind.no_address) = true)).
 Proof.
   intros Tracks I st. subst st.
   assert (Refused : forall refused,
@@ -169,10 +169,10 @@ Qed.
 #[global] Arguments StrictSend_note_failure : simpl never.
 
 Lemma observed_spec this n e : SendEvent.kind e = SendEventKind.observed -> has_room n -> follows this n ->
-  books (state this) (the_send n) ->
+  records (state this) (the_send n) ->
   (is_about_attempt e = true -> 0 <= subject (the_send n) e) -> gives (StrictSend_observed this e) (steps_well (hears e n)).
 Proof.
-  intros Kind Room' Tracks Books Fitting. destruct (open_attempt_spec this n (SendEvent.attempt e) Tracks) as [Safe Value].
+  intros Kind Room' Tracks Records Fitting. destruct (open_attempt_spec this n (SendEvent.attempt e) Tracks) as [Safe Value].
   pose proof (handed_over_spec this n e) as HandedOver.
   pose proof (find_open_spec (the_send n) (SendEvent.attempt e) ltac:(apply Tracks)) as Found.
   change (find_open (the_send n) (SendEvent.attempt e)) with (subject (the_send n) e) in *. cbn zeta in Found, HandedOver. cbn in Fitting.
@@ -186,23 +186,23 @@ Proof.
   pose proof (close_spec this n _ _ _ _ Tracks I Opened Classifies) as Close. remember (hears e n) as m eqn:Hears.
   set (i := subject (the_send n) e) in *. set (a := attempts (the_send n) i) in *. set (ended := end_attempt i _ _ time n) in *.
   set (heard := on_send (note (Ended (SendEvent.what e) (SendEvent.code e))) ended).
-  set (again := (SendEvent.what e =? What.broker_error) && (SendEvent.code e =? 1500) && negb (is_resend a)).
+  set (again := (SendEvent.what e =? ObservationKind.broker_error) && (SendEvent.code e =? 1500) && negb (is_resend a)).
   assert (m = Build_moment time tolerance_ turn e true heard (if again then Some a else None) passed
                            SendAction.default Queue.default (fun _ => false)) as ->.
   { subst m again. unfold hears, note_event, resent_by. fold i a. replace (is_about_attempt e) with true by (cbn; lia).
     replace (is_hand_over e) with false by (cbn; lia). now rewrite Kind. }
-  clear Hears. clearbody i. open_send Tracks. open_books Books. open_attempt i. fold a in Target, Returns, Repeats, Exists.
+  clear Hears. clearbody i. open_send Tracks. open_records Records. open_attempt i. fold a in Target, Returns, Repeats, Exists.
   assert (0 < open) by (rewrite (proj2 (any_true _ _)) in SomeOpen by eauto; lia).
-  clear SomeOpen Since IsOpen Held SinceTime Limit FirstLimit Tracks Table Attempts Books Classifies.
+  clear SomeOpen Since IsOpen Held SinceTime Limit FirstLimit Tracks Table Attempts Records Classifies.
   apply aside in Returns. execute. eapply gives_then; [exact Close|]. clear Close. intros [st closed recorded clock] [State Next].
   pose proof Next as (Clock & _). cbn in State, Clock. subst clock st.
   assert (is_calm (room := room) (Build_moment time tolerance_ turn e true heard
             (if again then Some a else None) passed SendAction.default Queue.default (fun _ => false))) as Calm by calm.
   apply aside in Kind, Branch, Branch0. execute.
   { eapply gives_then; [exact (finish_spec _ heard _ _ Next)|]. intros [action next] (Finish & Ends & Code & Phase & Done). left.
-    apply finishes_well; [reflexivity|exact Finish|exact Phase|exact Done|cbn; now replace (SendEvent.what e =? What.answer) with true
+    apply finishes_well; [reflexivity|exact Finish|exact Phase|exact Done|cbn; now replace (SendEvent.what e =? ObservationKind.answer) with true
       by lia|lia]. }
-  { replace again with true in * by (subst again; lia). assert (SendEvent.what e = What.broker_error /\
+  { replace again with true in * by (subst again; lia). assert (SendEvent.what e = ObservationKind.broker_error /\
       SendEvent.code e = 1500) as [What Code] by lia. clear Branch1. destruct Returns as [Returns].
     pose proof Next as (_ & _ & _ & _ & (_ & _ & Counted & _) & _). pose proof Calm as [_ Limits]. cbn in Limits, Counted.
     eapply gives_then; [eapply (start_spec (StrictSend.make _ closed recorded time) heard recorded _ (Some a))|].
@@ -214,13 +214,13 @@ Proof.
     + revert Stories. unfold stories. cbn. rewrite What, Code. cbn. rewrite Z.sub_0_r.
       repeat (simple apply each; [try first [exact (fun H => H)|intros; lia]|]). exact (fun H => H).
     + unfold first_has_waited. cbn. intros One. replace i with 0 by lia. now simplify.
-    + rewrite State. subst heard. rewrite What, Code. split; [keep_books Stories|cbn; lia]. }
+    + rewrite State. subst heard. rewrite What, Code. split; [keep_records Stories|cbn; lia]. }
   all: eapply gives_then; [apply (note_failure_spec _ ended); [exact Next|exact I]|].
   all: intros [st ? ? ?] (Noted & stale' & ? & ? & final' & error' & ? & unsafe' & State & Unsafe & Error & Stays & Final & Stale).
   all: cbn in State, Unsafe, Error, Stays, Final, Stale; subst st; clear Next; specialize (Error ltac:(lia)).
   all: apply next_spec; [exact Calm|exact Noted| |cbn; destruct again eqn:Again;
     [right; subst again; clear Final Stale Unsafe; lia|now left]].
-  all: clear Repeats Branch2 Stays; apply aside in Final, Stale, Unsafe; keep_books Stories.
+  all: clear Repeats Branch2 Stays; apply aside in Final, Stale, Unsafe; keep_records Stories.
   all: destruct Final as [Final], Stale as [Stale], Unsafe as [Unsafe].
   all: lazymatch goal with
        | |- status _ = _ -> _ => intros ->; subst unsafe'; clear - Branch1; by_cases; try reflexivity; exfalso; lia

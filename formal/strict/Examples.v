@@ -8,9 +8,9 @@ Definition two_brokers := Turn.make (array_of (TurnEntry.make 0 0 0) [TurnEntry.
 
 Definition begins id time := Event id 0 time (value (send_begin (SendRequest.set_cached SendRequest.default Cached.queues))).
 Definition sees id time what code := Event id 0 time (value (send_observed what code 0)).
-Definition stored id time latency := [begins id time; sees id (time + latency) What.answer 0].
+Definition stored id time latency := [begins id time; sees id (time + latency) ObservationKind.answer 0].
 (* Broker a is not available, and the retry goes to b. *)
-Definition a_fails := [begins 1 0; sees 1 5 What.broker_error 14; sees 1 10 What.answer 0].
+Definition a_fails := [begins 1 0; sees 1 5 ObservationKind.broker_error 14; sees 1 10 ObservationKind.answer 0].
 
 Definition attempt_at queue :=
   (SendAction.set_limit (SendAction.set_kind SendAction.default SendActionKind.attempt) 1000, Queue.make queue queue).

@@ -119,10 +119,10 @@ Lemma select_and_step_spec m this cursor :
   turn_ok brokers_ (topic_list m) -> is_due (topic_list m) (passed_over m) cursor ->
     gives (select_and_step this (topic_list m) cursor) (replies_well m).
 Proof.
-  intros Calm Ready Named Delay Turn Due. pose proof Ready as (Tracks & Books & Resent & First & Phase & Rest).
+  intros Calm Ready Named Delay Turn Due. pose proof Ready as (Tracks & Records & Resent & First & Phase & Rest).
   pose proof Calm as (_ & _ & _ & _ & Tolerance).
   pose proof Tracks as (Clock & Time & _ & _ & (Size & Tol & Counted & Selections & Items) & _ & Made & Count & _).
-  pose proof Books as ((_ & _ & Timer & _ & _ & _ & _ & _ & Range & _) & _).
+  pose proof Records as ((_ & _ & Timer & _ & _ & _ & _ & _ & Range & _) & _).
   assert (Step : forall selected e, SendEvent.kind e = SendEventKind.selected ->
     (if SendEvent.selection e =? SelectResult.queue
      then let b := Queue.broker (SendEvent.queue e) in 0 <= b < brokers_ /\ selected = Some (SendEvent.queue e) /\
@@ -178,7 +178,7 @@ Definition caller_ok brokers_ (c : caller) :=
   match watched c with
   | None => state_of c = S.default
   | Some s => send_ok brokers_ (state_of c) (made c) s /\
-              (has_finished (log s) = true /\ S.phase (state_of c) = SendPhase.done \/ books brokers_ (state_of c) s /\
+              (has_finished (log s) = true /\ S.phase (state_of c) = SendPhase.done \/ records brokers_ (state_of c) s /\
                 is_under_way (state_of c) s)
   end.
 Definition topic_ok brokers_ t := turn_ok brokers_ (turn_of t) /\ is_due (turn_of t) (passed t) (cursor_of t).
@@ -253,8 +253,8 @@ Proof.
                                  gives (StrictSend_step this e) (steps_well (brokers_ := brokers_) (room := room) m)).
   { unfold takes, is_over, caller_ok in *. subst m start. cbv beta in *. pose proof Takes as Fitting. cbn in Fitting.
     destruct (watched c) as [s|].
-    - destruct Callers as [(_ & Made & _) [[_ Done]|[Books [Busy _]]]]; [rewrite Done in *; cbn in Fitting; lia|].
-      pose proof Books as ((_ & _ & Timer & _ & _ & _ & _ & _ & Range & _ & _ & _ & _ & _ & _ & Phase) & Stories).
+    - destruct Callers as [(_ & Made & _) [[_ Done]|[Records [Busy _]]]]; [rewrite Done in *; cbn in Fitting; lia|].
+      pose proof Records as ((_ & _ & Timer & _ & _ & _ & _ & _ & Range & _ & _ & _ & _ & _ & _ & Phase) & Stories).
       replace (_ || _) with false in Fitting by lia.
       assert (Room : has_room (tolerance_ := tol) (room := room) (Build_notes (known w) (counted w) s)) by (unfold has_room; cbn; lia).
       split; [intros; cbn; replace (has_finished (log s)) with false by (symmetry; apply Stories); lia|].
@@ -292,11 +292,11 @@ Proof.
   replace (request (note_delay _ _)) with (SendEvent.request e) by (unfold note_delay; now by_cases).
   destruct (_ && _) eqn:Valid in |- *; [|reflexivity]. cbn [negb orb].
   assert (Begin : forall this, StrictSend.now this = time ->
-                  SendAction.kind (fst (value (StrictSend_begin this (SendEvent.request e)))) = SendActionKind.lookup).
+                  SendAction.kind (fst (value (StrictSend_begin this (SendEvent.request e)))) = SendActionKind.route_query).
   { intros [[] ? ? ?] Clock. cbn in Clock. subst. unfold StrictSend_begin. cbn.
-    decide_ifs; unfold StrictSend_look_up; simplify; now decide_ifs. }
+    decide_ifs; unfold StrictSend_route_query; simplify; now decide_ifs. }
   assert (Step : SendAction.kind (fst (value (StrictSend_step (StrictSend.make S.default attempts_ (table_of w) time) e))) =
-    SendActionKind.lookup).
+    SendActionKind.route_query).
   { unfold StrictSend_step, StrictSend_fits. cbn -[StrictSend_begin]. rewrite Kind. cbn -[StrictSend_begin]. apply Begin. now by_cases. }
   unfold drive. rewrite Kind. cbn. destruct (value (StrictSend_step _ _)) as [action next]. cbn in Step. rewrite Step. cbn.
   now rewrite Step.

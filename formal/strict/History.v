@@ -46,7 +46,7 @@ Definition must_take (s : option send) e action :=
 
 Definition resent_by s e :=
   let a := attempts s (subject s e) in
-  if is_about_attempt e && (SendEvent.what e =? What.broker_error) && (SendEvent.code e =? 1500) && negb (is_resend a) then Some a
+  if is_about_attempt e && (SendEvent.what e =? ObservationKind.broker_error) && (SendEvent.code e =? 1500) && negb (is_resend a) then Some a
     else None.
 
 Definition moment_of w (c : caller) (t : topic) time e (r : reply) :=

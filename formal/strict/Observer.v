@@ -71,20 +71,20 @@ Definition note_result r now b :=
 Definition note_no_result (declined : bool) b :=
   Build_broker (last b) (before b) (has_declined b || declined) (busy_at b) (tried_at b) (tried_after b) never.
 
-Definition no_connection what := (what =? What.connect_refused) || (what =? What.connect_timed_out) || (what =? What.name_not_resolved).
-Definition broken_connection what := (what =? What.send_failed) || (what =? What.undecodable) || (what =? What.closed_fresh).
+Definition no_connection what := (what =? ObservationKind.connect_refused) || (what =? ObservationKind.connect_timed_out) || (what =? ObservationKind.name_not_resolved).
+Definition broken_connection what := (what =? ObservationKind.send_failed) || (what =? ObservationKind.undecodable) || (what =? ObservationKind.closed_fresh).
 
 Inductive news := Result (r : result) | Declined | Unanswered | Nothing.
 
 (* What the end of an attempt says about the broker. A second code 1 for the same message says nothing. *)
 Definition news_of (a : attempt) what code now :=
   let wait := waited (since a) now in
-  if what =? What.answer then Result (if code =? 0 then Stored (if held_up a then 0 else wait) wait else Unsafe)
-  else if what =? What.broker_error then
+  if what =? ObservationKind.answer then Result (if code =? 0 then Stored (if held_up a then 0 else wait) wait else Unsafe)
+  else if what =? ObservationKind.broker_error then
     if code =? 1 then (if returns a then Nothing else Result Rejected)
     else if code =? 2 then Result Busy else if code =? 14 then Result Failed else Declined
   else if no_connection what || broken_connection what then Result Failed
-  else if (what =? What.silent) && negb (held_up a) then Unanswered else Nothing.
+  else if (what =? ObservationKind.silent) && negb (held_up a) then Unanswered else Nothing.
 
 Definition note_news news (a : attempt) now b :=
   match news with
@@ -112,9 +112,9 @@ Definition note_hand_over b :=
 Record notes := { brokers : Z -> broker; selections : Z; the_send : send }.
 
 Definition aborts e :=
-  (SendEvent.kind e =? SendEventKind.observed) && ((SendEvent.what e =? What.cancelled) || (SendEvent.what e =? What.interrupted)).
+  (SendEvent.kind e =? SendEventKind.observed) && ((SendEvent.what e =? ObservationKind.cancelled) || (SendEvent.what e =? ObservationKind.interrupted)).
 Definition is_about_attempt e := (SendEvent.kind e =? SendEventKind.observed) && negb (aborts e).
-Definition is_hand_over e := is_about_attempt e && (SendEvent.what e =? What.handed_off).
+Definition is_hand_over e := is_about_attempt e && (SendEvent.what e =? ObservationKind.handed_off).
 
 (* The open attempt that the event is about, or -1. An event counts attempts from 1; 0 means the last open one. *)
 Definition subject s e :=
@@ -139,10 +139,10 @@ Definition note_delay now s :=
 Definition note_event e now (n : notes) :=
   let i := subject (the_send n) e in
   let a := attempts (the_send n) i in
-  if SendEvent.kind e =? SendEventKind.looked_up then on_send (note (Routed (SendEvent.lookup e =? LookupResult.queues))) n
+  if SendEvent.kind e =? SendEventKind.looked_up then on_send (note (Routed (SendEvent.route_query e =? RouteQueryResult.queues))) n
   else if is_hand_over e then
     let n := on_send (fun s => with_attempts (update (attempts s) i (changed a now (is_open a) (held_up a))) s) n in
-    if is_oneway (the_send n) then on_broker (target a) note_hand_over (end_attempt i What.handed_off 0 now n) else n
+    if is_oneway (the_send n) then on_broker (target a) note_hand_over (end_attempt i ObservationKind.handed_off 0 now n) else n
   else if is_about_attempt e then
     on_send (note (Ended (SendEvent.what e) (SendEvent.code e))) (end_attempt i (SendEvent.what e) (SendEvent.code e) now n)
   else n.
@@ -159,7 +159,7 @@ Definition start_attempt broker (resent : option attempt) now (n : notes) :=
      the_send := note (Started is_resend) (with_attempts (update (attempts s) (count (log s)) a) s) |}.
 
 Definition give_up_attempts now (n : notes) :=
-  loop 0 (count (log (the_send n))) (fun i n => if is_open (attempts (the_send n) i) then end_attempt i What.silent 0 now n else n) n.
+  loop 0 (count (log (the_send n))) (fun i n => if is_open (attempts (the_send n) i) then end_attempt i ObservationKind.silent 0 now n else n) n.
 
 (* A queue is named by its place in the topic's list, 0 .. queues - 1. *)
 Definition queues (list : Turn.t) := Turn.size list.
@@ -191,6 +191,6 @@ Definition note_action m :=
   let timer := on_send (note (TimerDue due)) in
   if does m SendActionKind.finish then on_send (note Finished) (give_up_attempts (now m) (noted m))
   else if does m SendActionKind.attempt then timer (start_attempt (Queue.broker (queue m)) (resent m) (now m) (noted m))
-  else if does m SendActionKind.lookup then timer (on_send (note (LooksUpUntil due)) (noted m))
+  else if does m SendActionKind.route_query then timer (on_send (note (LooksUpUntil due)) (noted m))
   else if does m SendActionKind.wait then timer (if has_untried_broker m then noted m else on_send (note WaitsWithAllTried) (noted m))
   else noted m.

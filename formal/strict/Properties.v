@@ -105,12 +105,12 @@ Fixpoint reached log :=
   match log with
   | [] => 0
   | Started false :: l => reached l + 1
-  | Ended what _ :: l => reached l - (if no_connection what || (what =? What.no_address) || (what =? What.no_time) then 1 else 0)
+  | Ended what _ :: l => reached l - (if no_connection what || (what =? ObservationKind.no_address) || (what =? ObservationKind.no_time) then 1 else 0)
   | _ :: l => reached l
   end.
 (* The latest store status that a broker gave. *)
 Fixpoint status log :=
-  match log with [] => None | Ended what code :: l => if what =? What.answer then Some code else status l | _ :: l => status l end.
+  match log with [] => None | Ended what code :: l => if what =? ObservationKind.answer then Some code else status l | _ :: l => status l end.
 
 Definition copies :=
   let first := attempts s 0 in
@@ -132,25 +132,25 @@ Definition one_honest_result :=
     | None => negb (ends_as Ending.answered) && Bool.eqb (ends_as Ending.handed_over) handed_over
     end
   else
-    (does m SendActionKind.wait || does m SendActionKind.lookup || does m SendActionKind.attempt) &&
+    (does m SendActionKind.wait || does m SendActionKind.route_query || does m SendActionKind.attempt) &&
     (0 <? limit) && (limit <=? time_left s (now m)) && negb handed_over && negb (aborts (event m)) &&
     match status (log s) with Some code => negb (code =? 0) && SendRequest.retry_not_ok (request s) | None => true end.
 
 (* ---- 4 ---- *)
 
 Definition is_final what code :=
-  (what =? What.bad_argument) || (what =? What.flow_control) ||
-  ((what =? What.broker_error) && negb (existsb (Z.eqb code) [1; 2; 14; 16; 17; 29; 204; 205; 215; 1500])).
+  (what =? ObservationKind.bad_argument) || (what =? ObservationKind.flow_control) ||
+  ((what =? ObservationKind.broker_error) && negb (existsb (Z.eqb code) [1; 2; 14; 16; 17; 29; 204; 205; 215; 1500])).
 Fixpoint had_final_error log :=
   match log with [] => false | Ended what code :: l => is_final what code || had_final_error l | _ :: l => had_final_error l end.
 Fixpoint was_routed log := match log with [] => false | Routed queues :: l => queues || was_routed l | _ :: l => was_routed l end.
 Fixpoint had_tried_all log := match log with [] => false | WaitsWithAllTried :: _ => true | _ :: l => had_tried_all l end.
 Fixpoint looks_up_until log := match log with [] | Routed _ :: _ => never | LooksUpUntil time :: _ => time | _ :: l => looks_up_until l end.
-(* An error code, or a missing address, since the latest look-up. *)
+(* An error code, or a missing address, since the latest route query. *)
 Fixpoint doubts_route log :=
   match log with
   | [] | LooksUpUntil _ :: _ => false
-  | Ended what _ :: l => (what =? What.broker_error) || (what =? What.no_address) || doubts_route l
+  | Ended what _ :: l => (what =? ObservationKind.broker_error) || (what =? ObservationKind.no_address) || doubts_route l
   | _ :: l => doubts_route l
   end.
 
@@ -172,14 +172,14 @@ Definition has_reason_to_wait patience :=
 
 Definition looks_up_first :=
   fits m && (SendEvent.kind (event m) =? SendEventKind.begin) && is_valid && negb (SendRequest.cached (request s) =? Cached.queues) &&
-  (SendRequest.timeout (request s) >=? 10) ==> does m SendActionKind.lookup.
+  (SendRequest.timeout (request s) >=? 10) ==> does m SendActionKind.route_query.
 Definition keeps_trying :=
   (fails && some_attempt s is_open ==> (time_left s (now m) <=? 0)) &&
   (can_try_another_broker ==>
      negb fails &&
      (chooses ==> negb (has_tried s chosen) && (limit <=? cap) &&
                   (is_first || beside_prompt_broker (fun _ => match last (broker chosen) with Stored _ _ => true | _ => false end))) &&
-     (does m SendActionKind.lookup ==> doubts_route (log s) && (2 * limit <=? time_left s (now m))) &&
+     (does m SendActionKind.route_query ==> doubts_route (log s) && (2 * limit <=? time_left s (now m))) &&
      (does m SendActionKind.wait ==>
         has_reason_to_wait (2 ^ 61) && beside_prompt_broker (fun delay => has_reason_to_wait (4 * delay + 3 * tolerance m)) &&
         (others_are_new ==> has_reason_to_wait (3 * Z.min cap (time_left s (now m)))))).

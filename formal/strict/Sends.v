@@ -31,15 +31,15 @@ Definition stories brokers_ (st : S.t) (s : send) :=
 Definition is_under_way st (s : send) := S.phase st <> SendPhase.idle /\ (count (log s) = 0 -> S.phase st <= SendPhase.looking_up_template).
 #[global] Arguments is_under_way st s /.
 
-Definition books brokers_ st s := numbers st s /\ stories brokers_ st s.
+Definition records brokers_ st s := numbers st s /\ stories brokers_ st s.
 
-Ltac open_books Books :=
-  pose proof Books as [(Began & Cap & Timer & Left & Numbers) Stories]; cbn in Began, Cap, Timer, Left, Numbers;
+Ltac open_records Records :=
+  pose proof Records as [(Began & Cap & Timer & Left & Numbers) Stories]; cbn in Began, Cap, Timer, Left, Numbers;
   match type of Began with ?started = _ => subst started end.
 
-(* Proves the books for a changed state. Each story gets only its own old version, so that lia stays quick. *)
+(* Proves the records for a changed state. Each story gets only its own old version, so that lia stays quick. *)
 Lemma each (A A' B B' : Prop) : (A -> A') -> (B -> B') -> A /\ B -> A' /\ B'. Proof. tauto. Qed.
-Ltac keep_books Stories :=
+Ltac keep_records Stories :=
   split; [unfold numbers; simplify; try arithmetic|
           revert Stories; unfold stories; simplify; repeat (simple apply each; [try first [exact (fun H => H)|intros; arithmetic]|]);
             try exact (fun H => H)].
@@ -74,12 +74,12 @@ Proof. intros. unfold is_much_faster. cbn. by_cases; simplify; lia. Qed.
 Section AtAMoment.
 Context {brokers_ room : Z}.
 Notation follows m := (tracks brokers_ (tolerance m) room (now m)).
-Notation books := (books brokers_).
+Notation records := (records brokers_).
 Notation state := StrictSend.state.
 Notation time_left_at m := (time_left (send_at m) (now m)).
 
 Definition goes_on m this (n : notes) :=
-  follows m this n /\ (has_finished (log (the_send n)) = true /\ S.phase (state this) = SendPhase.done \/ books (state this) (the_send n) /\
+  follows m this n /\ (has_finished (log (the_send n)) = true /\ S.phase (state this) = SendPhase.done \/ records (state this) (the_send n) /\
     is_under_way (state this) (the_send n)).
 
 (* `selected`: the queue that a selection has just chosen. *)
@@ -101,7 +101,7 @@ Ltac judge := unfold acts_well, copies, keeps_trying, chooses, fails, ends_as, n
   repeat change (others_are_new (with_action ?m _ _)) with (others_are_new m);
   cbn [does send_at with_action action queue noted now event fits resent].
 
-Lemma can_try_means m st : books st (send_at m) -> can_try_another_broker m = true ->
+Lemma can_try_means m st : records st (send_at m) -> can_try_another_broker m = true ->
   is_named (send_at m) = false /\ has_untried_broker m = true /\ S.is_final st = false /\ 0 < S.attempts_left st /\ 10 <= time_left_at m /\
   ~ SendPhase.looking_up <= S.phase st <= SendPhase.looking_up_template.
 Proof. intros [(_ & _ & _ & Left & _) (_ & _ & Looking & Final & _)]. unfold can_try_another_broker, is_valid. rewrite !andb_true_iff. lia.
@@ -127,7 +127,7 @@ Proof.
 Qed.
 
 Lemma fail_with_spec selected m this ending code :
-  follows m this (noted m) -> books (state this) (send_at m) -> fits m = true -> is_oneway (send_at m) && is_hand_over (event m) = false ->
+  follows m this (noted m) -> records (state this) (send_at m) -> fits m = true -> is_oneway (send_at m) && is_hand_over (event m) = false ->
     Ending.handed_over < ending ->
   (aborts (event m) = true \/ (some_attempt (send_at m) is_open = true -> time_left_at m <= 0) /\ can_try_another_broker m = false) ->
   gives (StrictSend_fail_with this ending code) (acts_well selected m).
@@ -139,14 +139,14 @@ Qed.
 #[global] Arguments StrictSend_fail_with : simpl never.
 
 Lemma fail_spec selected m this :
-  is_calm m -> follows m this (noted m) -> books (state this) (send_at m) -> (0 < S.open (state this) -> time_left_at m <= 0) ->
+  is_calm m -> follows m this (noted m) -> records (state this) (send_at m) -> (0 < S.open (state this) -> time_left_at m <= 0) ->
     can_try_another_broker m = false ->
   gives (StrictSend_fail this) (acts_well selected m).
 Proof.
-  intros [(Fit & _ & Oneway) _] Tracks Books Over Stuck. open_send Tracks. open_books Books. cbn in Over.
+  intros [(Fit & _ & Oneway) _] Tracks Records Over Stuck. open_send Tracks. open_records Records. cbn in Over.
   assert (some_attempt (send_at m) is_open = true -> time_left_at m <= 0) by (unfold some_attempt; cbn; clear - Over SomeOpen; lia).
   enter. execute; repeat (lazymatch goal with |- gives (StrictSend_note_error _ _ _ _) _ => enter; execute end).
-  all: apply fail_with_spec; auto; [try keep_books Stories|..]; cbn; lia.
+  all: apply fail_with_spec; auto; [try keep_records Stories|..]; cbn; lia.
 Qed.
 #[global] Arguments StrictSend_fail : simpl never.
 
@@ -154,7 +154,7 @@ Qed.
 Lemma is_honest m st action queue :
   is_calm m -> stories brokers_ st (send_at m) \/
     (exists e, stories brokers_ st (note e (send_at m)) /\ status (e :: log (send_at m)) = status (log (send_at m))) ->
-  In (SendAction.kind action) [SendActionKind.wait; SendActionKind.lookup; SendActionKind.attempt] ->
+  In (SendAction.kind action) [SendActionKind.wait; SendActionKind.route_query; SendActionKind.attempt] ->
     0 < SendAction.limit action <= time_left_at m ->
   one_honest_result (with_action m action queue) = true /\ status (log (send_at m)) <> Some 0.
 Proof.
@@ -166,21 +166,21 @@ Proof.
   destruct Kind as [<-|[<-|[<-|[]]]]; cbn; by_cases; split; try lia; try discriminate; intros [=]; lia.
 Qed.
 
-Lemma books_after_wait m st : books st (send_at m) -> books st (after_wait m).
+Lemma records_after_wait m st : records st (send_at m) -> records st (after_wait m).
 Proof. intros [Numbers Stories]. unfold after_wait. destruct (has_untried_broker m); [now split|]. split; [exact Numbers|]. revert Stories.
 unfold stories. cbn. tauto. Qed.
 
 Lemma wait_spec selected m this limit :
-  is_calm m -> follows m this (noted m) -> books (state this) (after_wait m) -> is_under_way (state this) (send_at m) /\ 0 < limit /\
+  is_calm m -> follows m this (noted m) -> records (state this) (after_wait m) -> is_under_way (state this) (send_at m) /\ 0 < limit /\
     0 < time_left_at m ->
   (can_try_another_broker m = true -> may_wait m (Z.min limit (time_left_at m))) ->
     gives (StrictSend_wait this limit) (acts_well selected m).
 Proof.
-  intros Calm Tracks Books Limit Reason. open_send Tracks. clear Attempts SomeOpen Table. unfold after_wait in Books. cbn in Limit.
-  destruct (has_untried_broker m) eqn:Untried; open_books Books; enter; execute; enter; execute; simplify; judge; rewrite Untried;
+  intros Calm Tracks Records Limit Reason. open_send Tracks. clear Attempts SomeOpen Table. unfold after_wait in Records. cbn in Limit.
+  destruct (has_untried_broker m) eqn:Untried; open_records Records; enter; execute; enter; execute; simplify; judge; rewrite Untried;
     cbn -[one_honest_result].
   all: splits; try reflexivity; try discriminate.
-  all: try solve [split; [exact Tracks|right; split; [keep_books Stories|cbn; lia]]].
+  all: try solve [split; [exact Tracks|right; split; [keep_records Stories|cbn; lia]]].
   all: try solve [eapply proj1, (is_honest m); [exact Calm|eauto|cbn; auto|cbn; lia]].
   all: destruct (can_try_another_broker m); [|reflexivity]; specialize (Reason eq_refl).
   all: lazymatch goal with |- context [has_reason_to_wait ?moment] =>
@@ -194,16 +194,16 @@ Qed.
 #[global] Arguments StrictSend_wait : simpl never.
 
 Lemma ask_for_route_spec selected m this limit :
-  is_calm m -> follows m this (noted m) -> books (state this) (note (LooksUpUntil (now m + limit)) (send_at m)) ->
+  is_calm m -> follows m this (noted m) -> records (state this) (note (LooksUpUntil (now m + limit)) (send_at m)) ->
   is_under_way (state this) (send_at m) /\ 0 < limit <= time_left_at m ->
   (can_try_another_broker m = true -> doubts_route (log (send_at m)) = true /\ 2 * limit <= time_left_at m) ->
   gives (StrictSend_ask_for_route this limit) (acts_well selected m).
 Proof.
-  intros Calm Tracks Books Limit Reason. open_send Tracks. clear Attempts SomeOpen Table. open_books Books. cbn in Limit, Reason.
+  intros Calm Tracks Records Limit Reason. open_send Tracks. clear Attempts SomeOpen Table. open_records Records. cbn in Limit, Reason.
   enter; execute; enter; execute; simplify; judge; cbn -[one_honest_result]. splits; try easy.
   - eapply proj1, (is_honest m); [exact Calm|eauto|cbn; auto|cbn; lia].
   - clear - Reason. lia.
-  - split; [exact Tracks|right; split; [keep_books Stories|cbn; lia]].
+  - split; [exact Tracks|right; split; [keep_records Stories|cbn; lia]].
 Qed.
 #[global] Arguments StrictSend_ask_for_route : simpl never.
 
@@ -219,10 +219,10 @@ Lemma attempts_well selected m st action next :
                (count (log s) <> 0 -> forall delay, is_prompt m delay -> match last (brokers (noted m) broker) with Stored _ _ =>
                  true | _ => false end = true))
   end ->
-  books (state next) (note (TimerDue (now m + SendAction.limit action)) (the_send after)) /\ is_under_way (state next) (the_send after) ->
+  records (state next) (note (TimerDue (now m + SendAction.limit action)) (the_send after)) /\ is_under_way (state next) (the_send after) ->
     acts_well selected m (action, next).
 Proof.
-  cbv zeta. intros Calm Stories Kind Limit Tracks First Right Books.
+  cbv zeta. intros Calm Stories Kind Limit Tracks First Right Records.
   destruct (is_honest m st action (last_queue next) Calm) as [Honest Unconfirmed]; [auto|cbn; auto|lia|].
   unfold acts_well. split; [|split; [exact Honest|]]; clear Honest; judge; rewrite Kind; unfold first_has_waited in First; cbn in
     First, Right, Unconfirmed.
@@ -239,18 +239,18 @@ Qed.
 
 (* The send has come to step 5 of the specification. *)
 Definition can_start m this :=
-  follows m this (noted m) /\ books (state this) (send_at m) /\ resent m = None /\ first_has_waited m /\
+  follows m this (noted m) /\ records (state this) (send_at m) /\ resent m = None /\ first_has_waited m /\
   S.phase (state this) = SendPhase.sending /\ 0 < S.attempts_left (state this) /\ 10 <= time_left_at m.
 
 Lemma refresh_spec selected m this : is_calm m -> can_start m this -> S.stale (state this) = true ->
   gives (StrictSend_refresh this) (acts_well selected m).
 Proof.
-  intros Calm (Tracks & Books & _ & _ & Ready) Stale. open_send Tracks. clear Attempts SomeOpen Table. open_books Books.
+  intros Calm (Tracks & Records & _ & _ & Ready) Stale. open_send Tracks. clear Attempts SomeOpen Table. open_records Records.
   cbn in Ready, Stale.
   pose proof Stories as (_ & _ & _ & _ & Doubts & _). apply Doubts in Stale as [Stale Some]. cbn in Some.
   assert (forall t, 10 <= t -> 0 < Z.quot t 2 /\ 2 * Z.quot t 2 <= t) as Half by (clear; intros; Z.quot_rem_to_equations; lia).
   specialize (Half _ (proj2 (proj2 Ready))). enter. execute.
-  apply ask_for_route_spec; [exact Calm|exact Tracks|keep_books Stories|simplify; lia|split; [exact Stale|simplify; lia]].
+  apply ask_for_route_spec; [exact Calm|exact Tracks|keep_records Stories|simplify; lia|split; [exact Stale|simplify; lia]].
 Qed.
 #[global] Arguments StrictSend_refresh : simpl never.
 
@@ -259,12 +259,12 @@ Lemma pause_spec selected m this :
   (is_named (send_at m) = true \/ has_untried_broker m = false) /\ 0 < count (log (send_at m)) ->
     gives (StrictSend_pause this) (acts_well selected m).
 Proof.
-  intros Calm (Tracks & Books & _ & _ & Ready) AllTried. pose proof (can_try_means m _ Books) as Can. open_send Tracks.
-  clear Attempts SomeOpen Table. open_books Books. cbn in Ready, AllTried.
+  intros Calm (Tracks & Records & _ & _ & Ready) AllTried. pose proof (can_try_means m _ Records) as Can. open_send Tracks.
+  clear Attempts SomeOpen Table. open_records Records. cbn in Ready, AllTried.
   assert (can_try_another_broker m = false) as Stuck by (clear - Can AllTried; cbn in Can; lia). clear Can.
   assert (forall t, 10 <= t -> 0 < Z.quot t 2 /\ 2 * Z.quot t 2 <= t) as Half by (clear; intros; Z.quot_rem_to_equations; lia).
   specialize (Half _ (proj2 (proj2 Ready))). enter. execute.
-  apply wait_spec; [exact Calm|exact Tracks|unfold after_wait; destruct (has_untried_broker m); keep_books Stories|simplify;
+  apply wait_spec; [exact Calm|exact Tracks|unfold after_wait; destruct (has_untried_broker m); keep_records Stories|simplify;
     lia|congruence].
 Qed.
 #[global] Arguments StrictSend_pause : simpl never.
@@ -274,8 +274,8 @@ Lemma select_again_later_spec selected m this : is_calm m -> can_start m this ->
      is_open (attempts (send_at m) i) = true /\ passed_since (since (attempts (send_at m) i)) (now m) <= patience) ->
   gives (StrictSend_select_again_later this) (acts_well selected m).
 Proof.
-  intros Calm (Tracks & Books & _ & _ & Ready) Open Reason. pose proof Books as [(_ & Cap & Numbers) _]. enter. execute.
-  apply wait_spec; [exact Calm|exact Tracks|now apply books_after_wait|cbn in *; simplify; lia|]. clear Numbers.
+  intros Calm (Tracks & Records & _ & _ & Ready) Open Reason. pose proof Records as [(_ & Cap & Numbers) _]. enter. execute.
+  apply wait_spec; [exact Calm|exact Tracks|now apply records_after_wait|cbn in *; simplify; lia|]. clear Numbers.
   intros Can patience Patience. destruct (Reason Can patience Patience) as (i & ? & ? & ?). right. right. exists i. cbn in *. simplify.
   rewrite Cap. lia.
 Qed.
@@ -311,15 +311,15 @@ Lemma selected_spec selected m this queue tried : let broker := Queue.broker que
    else selected = Some queue /\ suits m (get (FaultTable.items (StrictSend.table this)) broker) broker tried) ->
   gives (StrictSend_selected this queue tried) (acts_well selected m).
 Proof.
-  intros broker Calm CanStart Broker Suits. pose proof CanStart as (Tracks & Books & Resent & First & Ready). pose proof Calm as [_ Limits].
-  destruct (newest_is m this Tracks) as (NewestSafe & i & Newest). open_send Tracks. clear Attempts SomeOpen. open_books Books.
+  intros broker Calm CanStart Broker Suits. pose proof CanStart as (Tracks & Records & Resent & First & Ready). pose proof Calm as [_ Limits].
+  destruct (newest_is m this Tracks) as (NewestSafe & i & Newest). open_send Tracks. clear Attempts SomeOpen. open_records Records.
   cbn in Ready, Limits, Suits, NewestSafe, Newest.
   pose proof Table as (Size & Tolerance & Counted & Selections & Items). specialize (Items broker). subst broker.
   assert (0 < tried -> (is_named (send_at m) = true \/ has_untried_broker m = false) /\ 0 < count (log (send_at m))) as AllTried.
   { clear - Suits. cbn. destruct (SendRequest.explicit_queue _); [lia|]. destruct Suits as (_ & _ & Tried & ? & _). intros.
     replace (tried >? 0) with true in Tried by lia. symmetry in Tried. apply any_true in Tried as (? & Count & _). cbn in Count. lia. }
   apply aside in AllTried. enter. statement; try solve [apply NewestSafe; lia | eapply much_faster_safe; [apply Items|lia..]]. statement.
-  { apply select_again_later_spec; [assumption..|cbn; lia|]. intros (Can & Untried & _)%(can_try_means m _ Books) patience Patience.
+  { apply select_again_later_spec; [assumption..|cbn; lia|]. intros (Can & Untried & _)%(can_try_means m _ Records) patience Patience.
     cbn in Can. rewrite Can in Suits. destruct Suits as (_ & _ & _ & Zero & New & Quick). exists i. cbn.
     match type of Branch with context [is_much_faster ?item ?wait ?patience ?time ?tolerance] =>
       pose proof (much_faster_value item wait patience time tolerance) as Faster end.
@@ -335,7 +335,7 @@ Proof.
   all: try solve [destruct table; cbn in *; f_equal; lia | destruct Suits as (_ & _ & Tried & _); cbn in Tried; clear - Tried; lia].
   all: intros [action next] (Kind & Limit & Queue & Next & State); cbn in Queue, Limit.
   all: eapply attempts_well; rewrite ?Resent, ?Queue;
-    [exact Calm|exact Stories|exact Kind|cbn; lia|exact Next|exact First| |rewrite State; split; [keep_books Stories|cbn; lia]].
+    [exact Calm|exact Stories|exact Kind|cbn; lia|exact Next|exact First| |rewrite State; split; [keep_records Stories|cbn; lia]].
   all: cbn; (split; [lia|]); rewrite Named; try discriminate; intros _.
   destruct Suits as (Selected & _ & Tried & Untried & _ & Quick). split; [exact Selected|].
   split; [cbn in Tried; clear - Tried Untried; lia|].
@@ -348,12 +348,12 @@ Definition selects m (result : SendAction.t * StrictSend.t) :=
   SendAction.kind (fst result) = SendActionKind.select /\ is_calm m /\ is_named (send_at m) = false /\ can_start m (snd result).
 Definition steps_well m result := acts_well None m result \/ selects m result.
 
-Lemma next_spec m this : is_calm m -> follows m this (noted m) -> books (state this) (send_at m) ->
+Lemma next_spec m this : is_calm m -> follows m this (noted m) -> records (state this) (send_at m) ->
   resent m = None \/ S.is_final (state this) = true \/ time_left_at m < 10 -> gives (StrictSend_next this) (steps_well m).
 Proof.
-  intros Calm Tracks Books Resent. pose proof (can_try_means m _ Books) as Can.
+  intros Calm Tracks Records Resent. pose proof (can_try_means m _ Records) as Can.
   destruct (newest_is m this Tracks) as (NewestSafe & i & Newest).
-  open_send Tracks. clear Attempts Table. open_books Books. cbn in Can, Resent, NewestSafe, Newest.
+  open_send Tracks. clear Attempts Table. open_records Records. cbn in Can, Resent, NewestSafe, Newest.
   assert (count (log (the_send (noted m))) = 1 -> is_open (attempts (the_send (noted m)) 0) = true -> 0 < open) as FirstOpen.
   { intros One Opened. rewrite (proj2 (any_true _ _)) in SomeOpen; [lia|]. exists 0. split; [lia|exact Opened]. }
   clear SomeOpen. apply aside in Can, Resent, FirstOpen. set (x := value (StrictSend_newest_open _)) in *.
@@ -361,14 +361,14 @@ Proof.
   enter. fold x. clearbody x. execute; try (apply NewestSafe; lia); clear NewestSafe.
   all: try lazymatch goal with
        | |- gives (StrictSend_fail _) _ => apply gives_left, fail_spec;
-         [exact Calm|exact Tracks|split; [exact (proj1 Books)|exact Stories]| |]
+         [exact Calm|exact Tracks|split; [exact (proj1 Records)|exact Stories]| |]
        | |- gives (StrictSend_wait _ _) _ =>
          apply gives_left, wait_spec;
-           [exact Calm|exact Tracks|apply books_after_wait; first [exact Books|keep_books Stories]| |intros Could]
+           [exact Calm|exact Tracks|apply records_after_wait; first [exact Records|keep_records Stories]| |intros Could]
        | |- gives (StrictSend_selected _ _ _) _ => apply gives_left, selected_spec; [exact Calm| |apply Stories|]
        | |- steps_well _ _ => right; split; [reflexivity|split; [exact Calm|split]]
        end.
-  all: try lazymatch goal with |- can_start _ _ => split; [exact Tracks|split; [keep_books Stories|split; [|split]]] end.
+  all: try lazymatch goal with |- can_start _ _ => split; [exact Tracks|split; [keep_records Stories|split; [|split]]] end.
   all: try lazymatch goal with
        | |- resent _ = None => destruct Resent as [[?|?]]; [assumption|exfalso; lia]
        | |- first_has_waited _ => destruct FirstOpen as [FirstOpen], Newest as [Newest]; unfold first_has_waited; cbn; intros One Opened;

@@ -75,7 +75,7 @@ def history_of(case):
                 request = f"SendRequest.set_{name} ({request}) ({json.dumps(event[name])})"
             call = f"send_begin ({request})"
         elif kind == "observe":
-            call = f"send_observed What.{event['what']} {event.get('code', 0)} {event.get('attempt', 0)}"
+            call = f"send_observed ObservationKind.{event['what']} {event.get('code', 0)} {event.get('attempt', 0)}"
         elif kind == "timer" or event.get("for_send") and event.get("route") == route:
             call = "send_timer" if kind == "timer" else "send_looked_up true"
         else:

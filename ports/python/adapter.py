@@ -22,10 +22,10 @@ def hello(request):
     """Answers with what the port supports."""
     if request.integer("protocol") != PROTOCOL:
         raise Malformed("hello.protocol: only protocol %d is supported" % PROTOCOL)
-    profile = request.text("profile", "strict")
-    if profile != "strict":
-        raise Malformed("hello.profile: %s is not supported, only strict" % profile)
-    return {"hello": {"protocol": PROTOCOL, "name": Port.NAME, "version": Port.VERSION, "profile": profile, "edition": Port.EDITION,
+    rule = request.text("rule", "strict")
+    if rule != "strict":
+        raise Malformed("hello.rule: %s is not supported, only strict" % rule)
+    return {"hello": {"protocol": PROTOCOL, "name": Port.NAME, "version": Port.VERSION, "rule": rule, "edition": Port.EDITION,
                       "clock": "set", "cursor": "set", "events": Port.EVENTS, "exposes": Port.EXPOSES, "selection": "queue"}}
 
 

@@ -43,7 +43,7 @@ class Port:
 
     def __init__(self, settings):
         self.now = 0
-        self.draws = []   # the random numbers that the case supplies
+        self.random_numbers = []   # the random numbers that the case supplies
         self.table = FaultTable(settings.long("tolerance", TOLERANCE))
         self.topics = {}  # topic -> PublishInfo
         self.routes = {}  # topic -> RouteData
@@ -64,7 +64,7 @@ class Port:
         return {}
 
     def entropy(self, event):
-        self.draws.extend(event.integers("draws", []))
+        self.random_numbers.extend(event.integers("random_numbers", []))
         return {}
 
     def cursor(self, event):
@@ -87,7 +87,7 @@ class Port:
         nums = event.integer("default_queue_nums", None)
         send = self.send_in(slot_of(event)) if for_send else None
         if send is not None:
-            send.check_look_up(topic)
+            send.check_route_query(topic)
         if (data is None) == (failure is None):
             raise Fault("bad_event", "route")
         try:
@@ -151,7 +151,7 @@ class Port:
 
     def choose(self, info, tried, excluded):
         if info.cursor is None and info.queues:  # [ST-13]
-            info.cursor = (self.draws.pop(0) if self.draws else 0) % len(info.queues)
+            info.cursor = (self.random_numbers.pop(0) if self.random_numbers else 0) % len(info.queues)
         return selection.select(info, self.table, self.now, tried, excluded)
 
     def pick(self, event):

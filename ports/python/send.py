@@ -1,6 +1,6 @@
 """One send. Spec: spec/strict/send.md.
 
-A send does no I/O. Each event (begin, route_ended, observed, timer) returns the next action as a dict: look up a route ("lookup"), send a
+A send does no I/O. Each event (begin, route_ended, observed, timer) returns the next action as a dict: look up a route ("route_query"), send a
 request ("send"), wait ("wait"), or end the send ("finish"). Read `next_step` first.
 """
 from dataclasses import dataclass
@@ -79,8 +79,8 @@ class Send:
         self.final = False        # no attempt starts after this error [ST-28]
         self.status = None        # the latest store status other than OK: the message is stored [ST-27]
 
-        self.waiting_for = self.waiting_until = None  # a look-up or a pause
-        self.lookup_failure = None
+        self.waiting_for = self.waiting_until = None  # a route query or a pause
+        self.route_query_failure = None
         self.next_pause = FIRST_PAUSE
         self.rested = 0           # how many attempts were made before the latest pause
         self.stale = False        # [ST-31]
@@ -95,9 +95,9 @@ class Send:
         fault = validation.check(self.message)
         if fault is not None:
             return self.finish("invalid", fault.code, fault)
-        return self.next_step() if self.named_queue is not None or self.info().queues else self.first_look_up(ROUTE)  # [ST-17]
+        return self.next_step() if self.named_queue is not None or self.info().queues else self.first_route_query(ROUTE)  # [ST-17]
 
-    def check_look_up(self, topic):
+    def check_route_query(self, topic):
         """Raises Fault unless this send waits for the route of this topic."""
         if self.waiting_for not in (ROUTE, TEMPLATE, FRESH_ROUTE):
             raise Fault("bad_event", "slot")
@@ -105,18 +105,18 @@ class Send:
             raise Fault("bad_event", "topic")
 
     def route_ended(self, failure, fault):
-        """The look-up ended with a failure, with the fault of bad route data, or with a route that the topic has taken."""
+        """The route query ended with a failure, with the fault of bad route data, or with a route that the topic has taken."""
         self.check_delay()
         looked_up, self.waiting_for = self.waiting_for, None
         has_queues = failure is None and fault is None and self.info().queues
         if has_queues:
             self.refused.clear()  # [ST-29]
         if looked_up != FRESH_ROUTE:
-            self.lookup_failure = failure
+            self.route_query_failure = failure
         if has_queues or looked_up == FRESH_ROUTE:
             return self.next_step()
         if failure == "unknown_topic" and looked_up == ROUTE:  # [ST-17]
-            return self.first_look_up(TEMPLATE)
+            return self.first_route_query(TEMPLATE)
         return self.finish(*(NO_NAME_SERVER if failure == "no_name_server" else NO_ROUTE), fault)
 
     def timer(self):
@@ -198,7 +198,7 @@ class Send:
         return self.timeout - elapsed(self.began, self.port.now)
 
     def time_for_route(self):
-        """A look-up before the first attempt ends when too little time is left. [ST-18]"""
+        """A route query before the first attempt ends when too little time is left. [ST-18]"""
         return self.remaining() - LEAST_TIME + 1
 
     def waited(self, attempt):
@@ -233,7 +233,7 @@ class Send:
             choice = self.port.choose(info, self.tried, self.refused | {attempt.broker for attempt in self.open})
             if choice is None:
                 if self.stale:
-                    return self.look_up_fresh_route()
+                    return self.query_fresh_route()
                 return self.fail(self.error) if newest is None else self.select_later()
             broker = info.broker_at(choice.place)
             last_attempt = max((number for number, name in enumerate(self.tried, 1) if name == broker), default=0)
@@ -242,7 +242,7 @@ class Send:
         failed_last = self.failed is not None and self.failed.number == last_attempt
         last_chance = self.attempts_left == 1 and self.error[0] == "broker_error" and self.error[1] != SYSTEM_BUSY
         if self.stale and (failed_last or last_chance):  # [ST-31]
-            return self.look_up_fresh_route()
+            return self.query_fresh_route()
         if last_attempt > self.rested and (self.failed.what != "closed_reused" if failed_last else self.failed.what in REACHED_NO_BROKER):
             return self.pause()  # [ST-32]
         self.attempts_left -= 1
@@ -266,17 +266,17 @@ class Send:
             self.port.table.start(broker, self.port.now)
         return {"send": {"queue": list(queue), **self.set_timer(limit), "attempt": len(self.tried), **self.take_refresh()}}
 
-    def first_look_up(self, which):
-        return self.fail(CALL_TIMEOUT) if self.remaining() < LEAST_TIME else self.look_up(which, self.time_for_route())  # [ST-18]
+    def first_route_query(self, which):
+        return self.fail(CALL_TIMEOUT) if self.remaining() < LEAST_TIME else self.query_route(which, self.time_for_route())  # [ST-18]
 
-    def look_up_fresh_route(self):  # [ST-31]
+    def query_fresh_route(self):  # [ST-31]
         self.stale = self.refresh = self.refresh_at_finish = False
-        return self.look_up(FRESH_ROUTE, self.remaining() // 2)
+        return self.query_route(FRESH_ROUTE, self.remaining() // 2)
 
-    def look_up(self, which, limit):
+    def query_route(self, which, limit):
         self.waiting_for, self.waiting_until = which, self.port.now + limit
         topic = validation.TEMPLATE_TOPIC if which == TEMPLATE else self.message.topic
-        return {"lookup": {"topic": topic, "template": which == TEMPLATE, **self.set_timer(limit)}}
+        return {"route_query": {"topic": topic, "template": which == TEMPLATE, **self.set_timer(limit)}}
 
     def pause(self):  # [ST-32]
         limit = min(self.next_pause, self.remaining() // 2)
@@ -309,7 +309,7 @@ class Send:
         finish = {"ending": ending, "code": code, "attempts": len(self.tried), "callbacks": 1, "brokers": self.tried}
         if fault is not None:
             finish["fault"] = fault.outcome()
-        if self.lookup_failure is not None:  # [ST-17]
-            finish["lookup"] = self.lookup_failure
+        if self.route_query_failure is not None:  # [ST-17]
+            finish["route_query"] = self.route_query_failure
         self.refresh |= self.refresh_at_finish
         return {"finish": {**finish, **self.take_refresh()}}

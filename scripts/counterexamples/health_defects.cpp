@@ -7,7 +7,7 @@ namespace {
 
 /// A probe of broker a that got no answer within a second. Java keeps the item's flag.
 Event unanswered_probe(Millis sent, bool flag) {
-  auto e = std::get<core::Observe>(observed("a", sent, core::What::silent));
+  auto e = std::get<core::Observe>(observed("a", sent, core::ObservationKind::silent));
   e.isolation = false;
   e.reachable = flag;
   return e;
@@ -33,7 +33,7 @@ std::vector<Counterexample> health_counterexamples() {
                                          then(probed_in_vain(false), {clock(11500), cursor(0), select()})))),
                  goes_to("a", 10)});
   all.push_back({draft("one-bad-message-isolates-the-broker", "fault_table", "", {"FT-6", "FT-7", "ST-2"},
-                       then(two, {observed("a", 990, core::What::broker_error, core::kMessageIllegal), cursor(0), select()})),
+                       then(two, {observed("a", 990, core::ObservationKind::broker_error, core::kMessageIllegal), cursor(0), select()})),
                  goes_past("a", 4)});
   all.push_back({with_answers_for_strict(
                      with_detector(draft("detector-never-says-unreachable", "detector", "", {"FT-9", "DT-1", "DT-4", "ST-2", "ST-14"},
@@ -42,7 +42,7 @@ std::vector<Counterexample> health_counterexamples() {
   core::Observe by_the_row;
   by_the_row.broker = "a";
   by_the_row.sent = 900;
-  by_the_row.what = core::What::send_failed;
+  by_the_row.what = core::ObservationKind::send_failed;
   all.push_back(
       {with_answers_for_strict(with_detector(draft("detector-switch-has-no-effect", "send_loop", "", {"FT-8", "ST-2", "SE-11", "ST-14"},
                                                    then(two, {Event(by_the_row), failed("b", 990, true), cursor(0), select()})))),

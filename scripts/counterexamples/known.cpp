@@ -160,11 +160,11 @@ std::vector<std::string> unplayed(const std::vector<Known>& known, const std::fi
 }
 
 std::string table_of(const std::vector<Known>& known) {
-  const std::string_view newest = core::revisions().end()[-2].name;  // strict is the last
+  const std::string_view newest = core::rules().end()[-2].name;  // strict is the last
   std::ostringstream current, fixed;
   for (const Known& k : known) {
     std::ostringstream& table = k.shown_by.contains(newest) ? current : fixed;
-    table << "| " << k.what << " | " << (k.range == "Java revisions" ? "all" : k.range) << " | "
+    table << "| " << k.what << " | " << (k.range == "Java releases" ? "all" : k.range) << " | "
           << (k.latency_switch == "any" ? "" : k.latency_switch) << " | " << links_of(k.reports) << " | " << place_of(k) << " |\n";
   }
   const std::string head = "\n\n| what happens | releases | switch | reports | case |\n|---|---|---|---|---|\n";

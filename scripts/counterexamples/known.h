@@ -15,7 +15,7 @@ enum class EvidenceKind { vector, race, sockets };
 /// One line of the list.
 struct Known {
   std::string what;            ///< what a user of the client sees
-  std::string range;           ///< the revisions that have the defect, written as in a requirement's line
+  std::string range;           ///< the rules that have the defect, written as in a requirement's line
   Range shown_by;              ///< the same, read
   std::string latency_switch;  ///< the position in which the defect shows: on, off or any
   std::string reports;         ///< apache/rocketmq#1576 #2046; `-`: none is known

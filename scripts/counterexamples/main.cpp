@@ -1,6 +1,6 @@
 // Writes formal/counterexamples/known.json, a case for each known defect, and the tables of docs/java-bugs.md.
 //
-// The program writes nothing if core and model differ, or if a defect shows in other revisions than the list says.
+// The program writes nothing if core and model differ, or if a defect shows in other rules than the list says.
 #include <algorithm>
 #include <fstream>
 #include <iostream>
@@ -32,7 +32,7 @@ bool shows_with_switch(const Known& known, const Counterexample& made) {
   Case turned = made.draft.c;
   turned.settings.latency_switch = !turned.settings.latency_switch;
   return std::ranges::all_of(known.shown_by, [&](std::string_view release) {
-    return made.shows(core::run(*core::find_revision(release), turned.settings, turned.events));
+    return made.shows(core::run(*core::find_rule(release), turned.settings, turned.events));
   });
 }
 

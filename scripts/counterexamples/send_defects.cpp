@@ -9,7 +9,7 @@ namespace sidestep::vectors {
 namespace {
 
 using core::Mode;
-using core::What;
+using core::ObservationKind;
 
 /// Three brokers with one queue each, these events, and the state at the end.
 Draft sending(const std::string& id, std::vector<std::string> requirements, const std::vector<Event>& events) {
@@ -22,7 +22,7 @@ Draft looking_up(const std::string& id, const Event& found) {
 
 /// Topic T has only broker a, which is dead. A send to it ends with an event that says nothing about a. Topic U also has b, which is
 /// reachable.
-Draft dead_broker(const std::string& id, Mode mode, What what) {
+Draft dead_broker(const std::string& id, Mode mode, ObservationKind what) {
   return with_answers_for_strict(
       draft(id, "send_loop", "", {"SL-50", "ST-25", "ST-2", "ST-14"},
             {clock(10000), route({{"a", 2}}), route({{"a", 2}, {"b", 2}}, "U"), failed("a", 9990), failed("b", 9990, true), cursor(0),
@@ -75,11 +75,11 @@ std::vector<Counterexample> send_counterexamples() {
   core::Begin patient = message();
   patient.retry_not_ok = true;
   all.push_back({draft("status-not-ok-retried-on-the-same-broker", "send_loop", "", {"SL-36", "ST-27", "SE-8", "SE-17"},
-                       {clock(10000), route({{"a", 3}, {"b", 3}}), cursor(0), patient, seen(What::answer, core::kFlushDiskTimeout)}),
+                       {clock(10000), route({{"a", 3}, {"b", 3}}), cursor(0), patient, seen(ObservationKind::answer, core::kFlushDiskTimeout)}),
                  goes_to("a", 4)});
-  all.push_back({dead_broker("client-error-marks-the-broker-reachable", Mode::sync, What::no_address), goes_to("a", 10)});
-  all.push_back({dead_broker("hand-over-marks-the-broker-reachable", Mode::oneway, What::handed_off), goes_to("a", 10)});
-  all.push_back({dead_broker("interruption-marks-the-broker-reachable", Mode::sync, What::interrupted), goes_to("a", 10)});
+  all.push_back({dead_broker("client-error-marks-the-broker-reachable", Mode::sync, ObservationKind::no_address), goes_to("a", 10)});
+  all.push_back({dead_broker("hand-over-marks-the-broker-reachable", Mode::oneway, ObservationKind::handed_off), goes_to("a", 10)});
+  all.push_back({dead_broker("interruption-marks-the-broker-reachable", Mode::sync, ObservationKind::interrupted), goes_to("a", 10)});
   all.push_back({with_quick_b_for_strict(sending("first-timeout-uses-up-the-time", {"SL-21", "SL-24", "SL-25", "ST-20", "ST-23"},
                                                  {begun(), clock(11000), timer(), clock(13000), timer()})),
                  never_retried_in_time});
@@ -87,20 +87,20 @@ std::vector<Counterexample> send_counterexamples() {
   core::RouteData conf = route_of({{"a", 2}});
   conf.order_topic_conf = "a:two";
   all.push_back({looking_up("unreadable-order-conf-is-an-unchecked-error", found(conf)), ends_unchecked});
-  all.push_back({looking_up("no-name-server-is-an-unchecked-error", lookup_fails(core::LookupFailure::no_name_server)), ends_unchecked});
+  all.push_back({looking_up("no-name-server-is-an-unchecked-error", route_query_fails(core::RouteQueryFailure::no_name_server)), ends_unchecked});
   all.push_back({sending("go-away-is-not-retried", {"SL-31", "SL-33", "SL-34", "SL-35", "ST-28"},
-                         {begun(), seen(What::broker_error, core::kGoAway), seen(What::broker_error, core::kGoAway)}),
+                         {begun(), seen(ObservationKind::broker_error, core::kGoAway), seen(ObservationKind::broker_error, core::kGoAway)}),
                  [](const Outcomes& o) { return count_of(first_broker(o), o) == queues_of(o).size(); }});
   all.push_back({sending("oneway-to-a-dead-broker-is-reported-sent", {"SL-43", "SL-50", "ST-19", "ST-22", "ST-35"},
-                         {begun(Mode::oneway), seen(What::connect_refused)}),
+                         {begun(Mode::oneway), seen(ObservationKind::connect_refused)}),
                  [](const Outcomes& o) {
                    const core::Finished* end = last_finish(o);
                    return end != nullptr && end->ending == core::Ending::handed_over;
                  }});
-  all.push_back({sending("closed-connection-noticed-at-the-timeout", {"SL-26", "ST-35"}, {begun(), clock(10100), seen(What::closed_fresh)}),
+  all.push_back({sending("closed-connection-noticed-at-the-timeout", {"SL-26", "ST-35"}, {begun(), clock(10100), seen(ObservationKind::closed_fresh)}),
                  [](const Outcomes& o) { return std::holds_alternative<core::Waiting>(o[5]); }});
   all.push_back({sending("connecting-counts-as-latency", {"SL-50", "ST-25"},
-                         {begun(), clock(10700), seen(What::handed_off), clock(10710), seen(What::answer)}),
+                         {begun(), clock(10700), seen(ObservationKind::handed_off), clock(10710), seen(ObservationKind::answer)}),
                  [](const Outcomes& o) { return isolated(first_broker(o), o); }});
   core::Begin none = message();
   none.retries = -1;
@@ -113,10 +113,10 @@ std::vector<Counterexample> send_counterexamples() {
 
 std::vector<Counterexample> async_counterexamples() {
   std::vector<Counterexample> all;
-  const Event refused = seen(What::connect_refused);
-  const Event handed = seen(What::handed_off);
+  const Event refused = seen(ObservationKind::connect_refused);
+  const Event handed = seen(ObservationKind::handed_off);
   all.push_back({sending("flow-control-isolates-the-broker", {"SL-40", "SL-41", "SL-45", "SL-50", "SL-51", "ST-34"},
-                         {begun(Mode::async), seen(What::flow_control)}),
+                         {begun(Mode::async), seen(ObservationKind::flow_control)}),
                  [](const Outcomes& o) { return isolated(first_broker(o), o); }});
   all.push_back({sending("retry-ends-an-isolation", {"SL-40", "SL-41", "SL-43", "SL-51", "ST-35"},
                          {begun(Mode::async), clock(10010), refused, clock(10020), handed}),
@@ -128,7 +128,7 @@ std::vector<Counterexample> async_counterexamples() {
                          {begun(Mode::async), handed, clock(14000), timer()}),
                  another_is_isolated});
   all.push_back(
-      {sending("callback-fires-twice", {"SL-40", "SL-41", "SL-44", "ST-16"}, {begun(Mode::async), clock(13001), seen(What::no_time)}),
+      {sending("callback-fires-twice", {"SL-40", "SL-41", "SL-44", "ST-16"}, {begun(Mode::async), clock(13001), seen(ObservationKind::no_time)}),
        [](const Outcomes& o) {
          const core::Finished* end = last_finish(o);
          return end != nullptr && end->callbacks > 1;

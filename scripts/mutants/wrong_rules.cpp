@@ -19,7 +19,7 @@ constexpr std::size_t kMostStories = 10000;
 
 int planted_rule = 0;  ///< from 1; 0: the right rule
 
-const core::Revision& strict_rule() { return *core::find_revision("strict"); }
+const core::Rule& strict_rule() { return *core::find_rule("strict"); }
 
 bool breaks(const std::string& property, const conform::Case& c) {
   return proptests::finding_of(property, strict_rule(), c).kind == conform::Finding::broken;

@@ -37,9 +37,9 @@ Figures = collections.namedtuple("Figures", "failed mean")  # % and ms; in the m
 Send = collections.namedtuple("Send", "began took stored")
 
 
-class Client(collections.namedtuple("Client", "mode revision switch cap", defaults=(True, -1))):
+class Client(collections.namedtuple("Client", "mode rule switch cap", defaults=(True, -1))):
     def __str__(self):
-        return self.revision if self == OURS else f"{self.revision}, {'on' if self.switch else 'off'}{', capped' if self.cap > 0 else ''}"
+        return self.rule if self == OURS else f"{self.rule}, {'on' if self.switch else 'off'}{', capped' if self.cap > 0 else ''}"
 
 
 JVMS = (("4.9.8", -1), ("5.3.2", -1), ("5.5.0", -1), ("5.5.0", 1000))  # the release and the cap of each
@@ -51,7 +51,7 @@ OURS = Client("async", "strict")  # a sync send of our producer only waits for a
 
 def simulated(sidestep, folder, scenario, client):
     paths = [os.path.join(folder, name) for name in ("scenario.json", "clients.json")]
-    form = {"name": "client", "revision": client.revision, "settings": {"latency_switch": client.switch}, "cap": client.cap}
+    form = {"name": "client", "rule": client.rule, "settings": {"latency_switch": client.switch}, "cap": client.cap}
     for path, content in zip(paths, (scenario | {"mode": client.mode}, [form])):
         with open(path, "w", encoding="utf-8") as stream:
             json.dump(content, stream)
@@ -91,7 +91,7 @@ def start_java(stack, release, cap, scenario, clusters):
     """Load.java describes its input and its output."""
     java = start(stack, [os.path.join(results.ROOT, "scripts/simulator/java_load.sh"), release])
     producers = [f"{clusters[client].address} {client.mode} {client.switch} {cap}" for client in clusters
-                 if (client.revision, client.cap) == (release, cap)]
+                 if (client.rule, client.cap) == (release, cap)]
     print(f"{rate_of(scenario)} {FROM - 1000} {END}", *producers * scenario["producers"], "", sep="\n", file=java.stdin, flush=True)
     return java
 

@@ -45,7 +45,7 @@ Event template_route(core::RouteData data, std::int32_t n) {
 Event clock(Millis now) { return core::SetClock{now}; }
 Event cursor(std::int32_t value, const std::string& topic, std::int32_t slot) { return core::SetCursor{topic, slot, value}; }
 Event pick_cursor(std::int32_t value) { return core::SetCursor{std::nullopt, 0, value}; }
-Event entropy(std::vector<std::int32_t> draws) { return core::SupplyEntropy{std::move(draws), std::nullopt}; }
+Event entropy(std::vector<std::int32_t> random_numbers) { return core::SupplyEntropy{std::move(random_numbers), std::nullopt}; }
 Event shuffle(std::vector<std::string> order) { return core::SupplyEntropy{{}, std::move(order)}; }
 
 Event select(const std::string& topic) {
@@ -72,7 +72,7 @@ Event select_refused(std::vector<std::string> refused, std::vector<std::string> 
 
 namespace {
 
-Event observation(const std::string& broker, Millis sent, core::What what, std::int32_t code, bool isolation, bool reachable) {
+Event observation(const std::string& broker, Millis sent, core::ObservationKind what, std::int32_t code, bool isolation, bool reachable) {
   core::Observe e;
   e.broker = broker;
   e.sent = sent;
@@ -85,13 +85,13 @@ Event observation(const std::string& broker, Millis sent, core::What what, std::
 
 }  // namespace
 
-Event answered(const std::string& broker, Millis sent) { return observation(broker, sent, core::What::answer, 0, false, true); }
+Event answered(const std::string& broker, Millis sent) { return observation(broker, sent, core::ObservationKind::answer, 0, false, true); }
 Event failed(const std::string& broker, Millis sent, bool reachable) {
-  return reachable ? observation(broker, sent, core::What::broker_error, core::kServiceNotAvailable, true, true)
-                   : observation(broker, sent, core::What::connect_refused, 0, true, false);
+  return reachable ? observation(broker, sent, core::ObservationKind::broker_error, core::kServiceNotAvailable, true, true)
+                   : observation(broker, sent, core::ObservationKind::connect_refused, 0, true, false);
 }
-Event observed(const std::string& broker, Millis sent, core::What what, std::int32_t code) {
-  const bool fine = what == core::What::answer;
+Event observed(const std::string& broker, Millis sent, core::ObservationKind what, std::int32_t code) {
+  const bool fine = what == core::ObservationKind::answer;
   return observation(broker, sent, what, code, !fine, fine);
 }
 
@@ -105,20 +105,20 @@ Event detect(std::vector<std::string> resolved, std::vector<std::string> alive) 
 void append(std::vector<Event>& events, const std::vector<Event>& more) { events.insert(events.end(), more.begin(), more.end()); }
 
 Draft draft(std::string id, std::string group, std::string why, std::vector<std::string> requirements, std::vector<Event> events,
-            For revisions) {
+            For rules) {
   Draft d;
   d.c.id = group + "/" + std::move(id);
   d.c.group = std::move(group);
   d.c.why = std::move(why);
   d.c.requirements = std::move(requirements);
   d.c.events = std::move(events);
-  d.revisions = revisions;
+  d.rules = rules;
   return d;
 }
 
 Draft route_case(const std::string& id, const std::string& why, std::vector<std::string> requirements, core::RouteData data,
-                 For revisions) {
-  return draft(id, "route", why, std::move(requirements), {route(std::move(data)), state()}, revisions);
+                 For rules) {
+  return draft(id, "route", why, std::move(requirements), {route(std::move(data)), state()}, rules);
 }
 Draft switched_off(Draft d) {
   d.c.settings.latency_switch = false;
@@ -129,8 +129,8 @@ Draft with_detector(Draft d) {
   d.c.settings.detector = true;
   return d;
 }
-Draft with_ladder(Draft d, core::Ladder ladder) {
-  d.c.settings.ladder = std::move(ladder);
+Draft with_latency_table(Draft d, core::LatencyTable latency_table) {
+  d.c.settings.latency_table = std::move(latency_table);
   return d;
 }
 Draft with_tolerance(Draft d, Millis tolerance) {
@@ -148,7 +148,7 @@ Draft with_answers_for_strict(Draft d) {
 }
 
 std::vector<Draft> only_for_java(std::vector<Draft> all) {
-  for (Draft& d : all) d.revisions = For::java;
+  for (Draft& d : all) d.rules = For::java;
   return all;
 }
 

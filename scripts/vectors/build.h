@@ -43,18 +43,18 @@ Event template_route(core::RouteData data, std::int32_t n);
 Event clock(Millis now);
 Event cursor(std::int32_t value, const std::string& topic = "T", std::int32_t slot = 0);
 Event pick_cursor(std::int32_t value);
-Event entropy(std::vector<std::int32_t> draws);
+Event entropy(std::vector<std::int32_t> random_numbers);
 Event shuffle(std::vector<std::string> order);
 Event select(const std::string& topic = "T");
 /// The selection for a retry: `last` and a reset for Java, the tried brokers for strict.
 Event retry(const std::string& last, std::vector<std::string> tried = {}, const std::string& topic = "T");
 /// A selection after some brokers have refused the message.
 Event select_refused(std::vector<std::string> refused, std::vector<std::string> tried = {});
-/// An answer with status OK to a request sent at `sent`. Java books: no isolation, reachable.
+/// An answer with status OK to a request sent at `sent`. Java records: no isolation, reachable.
 Event answered(const std::string& broker, Millis sent);
 /// A failure that isolates the broker. strict sees a refused connection or, if `reachable`, the error code 14.
 Event failed(const std::string& broker, Millis sent, bool reachable = false);
-Event observed(const std::string& broker, Millis sent, core::What what, std::int32_t code = 0);
+Event observed(const std::string& broker, Millis sent, core::ObservationKind what, std::int32_t code = 0);
 Event state();
 Event remove(const std::string& broker);
 /// Turns the latency switch.
@@ -63,35 +63,35 @@ Event pick();
 Event detect(std::vector<std::string> resolved, std::vector<std::string> alive = {});
 void append(std::vector<Event>& events, const std::vector<Event>& more);
 
-/// The revisions a case is for.
+/// The rules a case is for.
 enum class For { all, java, strict };
 
-/// What a client with the reported bug would show at one event, if it claims to be one of `revisions`.
+/// What a client with the reported bug would show at one event, if it claims to be one of `rules`.
 struct Slip {
-  std::vector<std::string> revisions;
+  std::vector<std::string> rules;
   std::size_t event = 0;
   std::vector<core::Outcome> wrong;  ///< outcomes that show the bug
 };
 
-/// Why a client with the reported bug fails the case: two revisions with different outcomes, or slips and the reason why no Java revision
+/// Why a client with the reported bug fails the case: two rules with different outcomes, or slips and the reason why no Java release
 /// has the bug.
 struct Evidence {
-  std::string shows;  ///< a Java revision with the bug
-  std::string fixed;  ///< a revision without the bug
+  std::string shows;  ///< a Java release with the bug
+  std::string fixed;  ///< a rule without the bug
   std::string not_in_java;
   std::vector<Slip> slips;
 };
 
 /// A known defect that the case shows. The case needs no other evidence.
 struct Defect {
-  std::set<std::string_view> shown_by;                           ///< the revisions that should have the defect
+  std::set<std::string_view> shown_by;                           ///< the rules that should have the defect
   std::function<bool(const std::vector<core::Outcome>&)> shows;  ///< whether these outcomes show the defect
 };
 
 /// A case without its expectations.
 struct Draft {
   Case c;
-  For revisions = For::all;
+  For rules = For::all;
   /// If not empty, strict gets these events instead, in a case of its own. Its id ends with "/strict".
   std::vector<Event> strict_events;
   /// Outcomes of strict that were derived by hand, by the number of the event.
@@ -105,13 +105,13 @@ struct Draft {
 std::vector<std::string> lacks(const Draft& d);
 
 Draft draft(std::string id, std::string group, std::string why, std::vector<std::string> requirements, std::vector<Event> events,
-            For revisions = For::all);
+            For rules = For::all);
 /// A case that takes this route and looks at the state.
 Draft route_case(const std::string& id, const std::string& why, std::vector<std::string> requirements, core::RouteData data,
-                 For revisions = For::all);
+                 For rules = For::all);
 Draft switched_off(Draft d);
 Draft with_detector(Draft d);
-Draft with_ladder(Draft d, core::Ladder ladder);
+Draft with_latency_table(Draft d, core::LatencyTable latency_table);
 Draft with_tolerance(Draft d, Millis tolerance);
 /// Gives strict an answer in place of each failed() that is `reachable`. In strict, the code 14 is as bad as a refused connection.
 Draft with_answers_for_strict(Draft d);

@@ -9,16 +9,16 @@ namespace {
 
 using core::Outcome;
 
-const std::vector<Outcome>* expected(const Draft& d, const std::string& revision) {
+const std::vector<Outcome>* expected(const Draft& d, const std::string& rule) {
   for (const conform::Expectation& e : d.c.expect) {
-    if (std::find(e.revisions.begin(), e.revisions.end(), revision) != e.revisions.end()) return &e.outcomes;
+    if (std::find(e.rules.begin(), e.rules.end(), rule) != e.rules.end()) return &e.outcomes;
   }
   return nullptr;
 }
 
-/// A wait or a look-up without its timer and its refresh, which only strict has. Other outcomes stay as they are.
+/// A wait or a route query without its timer and its refresh, which only strict has. Other outcomes stay as they are.
 Outcome without_timer(Outcome outcome) {
-  if (auto* lookup = std::get_if<core::Lookup>(&outcome)) lookup->limit = 0;
+  if (auto* route_query = std::get_if<core::RouteQuery>(&outcome)) route_query->limit = 0;
   return std::holds_alternative<core::Waiting>(outcome) ? core::Waiting{} : outcome;
 }
 
@@ -41,9 +41,9 @@ void judge_pair(const Draft& d, std::vector<std::string>& found) {
   const Evidence& e = d.evidence;
   const std::vector<Outcome>* shows = expected(d, e.shows);
   const std::vector<Outcome>* fixed = expected(d, e.fixed);
-  if (shows == nullptr) found.push_back("should show the bug in " + e.shows + ", but the case is not for this revision");
-  if (fixed == nullptr) found.push_back("should be right in " + e.fixed + ", but the case is not for this revision");
-  if (e.shows == "strict") found.emplace_back("strict can't be the revision with the bug");
+  if (shows == nullptr) found.push_back("should show the bug in " + e.shows + ", but the case is not for this rule");
+  if (fixed == nullptr) found.push_back("should be right in " + e.fixed + ", but the case is not for this rule");
+  if (e.shows == "strict") found.emplace_back("strict can't be the rule with the bug");
   if (e.shows == "strict" || shows == nullptr || fixed == nullptr || parted(*shows, *fixed, e.fixed == "strict")) return;
   found.push_back("does not show the bug: " + e.shows + ", which has it, and " + e.fixed + ", which does not, have the same outcomes");
 }
@@ -56,14 +56,14 @@ void judge_strict(const Draft& d, std::vector<std::string>& found) {
   if (e.shows == "strict" || e.fixed == "strict") return;
   if (shows == nullptr || strict == nullptr || parted(*shows, *strict, true)) return;
   for (const Slip& slip : e.slips) {
-    if (std::find(slip.revisions.begin(), slip.revisions.end(), "strict") != slip.revisions.end()) return;
+    if (std::find(slip.rules.begin(), slip.rules.end(), "strict") != slip.rules.end()) return;
   }
   found.push_back("strict and " + e.shows + " differ only in what the cursor means: add a slip for strict");
 }
 
-void judge_slip(const Draft& d, const Slip& slip, const std::string& revision, std::vector<std::string>& found) {
-  const std::vector<Outcome>* right = expected(d, revision);
-  const std::string where = revision + ", event " + std::to_string(slip.event);
+void judge_slip(const Draft& d, const Slip& slip, const std::string& rule, std::vector<std::string>& found) {
+  const std::vector<Outcome>* right = expected(d, rule);
+  const std::string where = rule + ", event " + std::to_string(slip.event);
   if (right == nullptr || slip.event >= right->size() || slip.wrong.empty()) {
     found.push_back("has no valid slip for " + where);
   } else if (std::find(slip.wrong.begin(), slip.wrong.end(), without_timer((*right)[slip.event])) != slip.wrong.end()) {
@@ -71,17 +71,17 @@ void judge_slip(const Draft& d, const Slip& slip, const std::string& revision, s
   }
 }
 
-/// The defect must show in the revisions that the list names, and in no other revision. The case must have an outcome of strict.
+/// The defect must show in the rules that the list names, and in no other rule. The case must have an outcome of strict.
 void judge_defect(const Draft& d, const Defect& defect, std::vector<std::string>& found) {
-  if (defect.shown_by.empty()) found.emplace_back("the list names no revision with the defect");
+  if (defect.shown_by.empty()) found.emplace_back("the list names no rule with the defect");
   if (defect.shown_by.contains("strict")) found.emplace_back("strict can't have a defect");
   if (expected(d, "strict") == nullptr) found.emplace_back("has no outcome of strict");
   for (const conform::Expectation& e : d.c.expect) {
-    for (const std::string& revision : e.revisions) {
-      const bool named = defect.shown_by.contains(revision);
+    for (const std::string& rule : e.rules) {
+      const bool named = defect.shown_by.contains(rule);
       if (defect.shows(e.outcomes) == named) continue;
-      found.push_back(named ? "does not show the defect in " + revision
-                            : "shows the defect in " + revision + ", which the list does not name");
+      found.push_back(named ? "does not show the defect in " + rule
+                            : "shows the defect in " + rule + ", which the list does not name");
     }
   }
 }
@@ -100,16 +100,16 @@ std::vector<std::string> lacks(const Draft& d) {
   std::vector<std::string> found;
   if (d.c.issue.empty() == (pair || elsewhere)) {
     found.emplace_back(d.c.issue.empty() ? "has evidence of a bug, but no issue"
-                                         : "names neither a revision with the bug nor a reason why there is none");
+                                         : "names neither a rule with the bug nor a reason why there is none");
     return found;
   }
-  if (pair && elsewhere) found.emplace_back("names a revision with the bug, and also a reason why there is none");
+  if (pair && elsewhere) found.emplace_back("names a rule with the bug, and also a reason why there is none");
   if (elsewhere && e.slips.empty())
-    found.emplace_back("no revision has the bug: add a slip that says what a client with the bug would show");
+    found.emplace_back("no rule has the bug: add a slip that says what a client with the bug would show");
   if (pair) judge_pair(d, found);
   if (pair) judge_strict(d, found);
   for (const Slip& slip : e.slips) {
-    for (const std::string& revision : slip.revisions) judge_slip(d, slip, revision, found);
+    for (const std::string& rule : slip.rules) judge_slip(d, slip, rule, found);
   }
   return found;
 }

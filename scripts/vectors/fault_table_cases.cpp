@@ -1,13 +1,13 @@
-// The fault table of Java: both ladders on both sides of each step, an update after an earlier one, availability, and configured ladders.
+// The fault table of Java: both latency tables on both sides of each step, an update after an earlier one, availability, and configured latency tables.
 #include "build.h"
 
 namespace sidestep::vectors {
 
 namespace {
 
-const std::vector<std::string> kLadder = {"FT-1", "FT-2", "FT-3", "FT-4"};
+const std::vector<std::string> kLatencyTable = {"FT-1", "FT-2", "FT-3", "FT-4"};
 
-/// The latency of every step of both ladders, and 1 ms less and more.
+/// The latency of every step of both latency tables, and 1 ms less and more.
 std::vector<Millis> edges() {
   std::vector<Millis> all = {0};
   for (Millis step : {50, 100, 550, 1000, 1800, 2000, 3000, 5000, 15000}) {
@@ -16,7 +16,7 @@ std::vector<Millis> edges() {
   return all;
 }
 
-/// The state 1 ms before the end of an isolation and at its end, for every isolation of both ladders.
+/// The state 1 ms before the end of an isolation and at its end, for every isolation of both latency tables.
 std::vector<Event> around_ends(Millis from) {
   std::vector<Event> events;
   for (Millis d : {0, 2000, 5000, 6000, 10000, 30000, 60000, 120000, 180000, 600000}) {
@@ -29,10 +29,10 @@ std::vector<Event> around_ends(Millis from) {
   return events;
 }
 
-void ladders(std::vector<Draft>& all) {
+void latency_tables(std::vector<Draft>& all) {
   for (Millis latency : edges()) {
     all.push_back(draft("latency " + std::to_string(latency), "fault_table",
-                        "an answer after " + std::to_string(latency) + " ms isolates the broker for as long as the ladder says", kLadder,
+                        "an answer after " + std::to_string(latency) + " ms isolates the broker for as long as the latency table says", kLatencyTable,
                         {clock(100000 + latency), answered("a", 100000), state()}));
   }
   for (Millis latency : {Millis{550}, Millis{1800}, Millis{15000}}) {
@@ -92,20 +92,20 @@ void meetings(std::vector<Draft>& all) {
                       {clock(1000), failed("a", 900), remove("a"), state(), remove("b"), answered("a", 990), state()}));
 }
 
-void configured_ladders(std::vector<Draft>& all) {
-  const auto add = [&](const std::string& id, const std::string& why, std::vector<std::string> ids, core::Ladder ladder) {
+void configured_latency_tables(std::vector<Draft>& all) {
+  const auto add = [&](const std::string& id, const std::string& why, std::vector<std::string> ids, core::LatencyTable latency_table) {
     const std::vector<Event> events = {clock(1000), answered("a", 991), answered("b", 990), answered("c", 980), failed("d", 990), state()};
-    all.push_back(with_ladder(draft("own ladder, " + id, "fault_table", why, std::move(ids), events), std::move(ladder)));
+    all.push_back(with_latency_table(draft("own latency table, " + id, "fault_table", why, std::move(ids), events), std::move(latency_table)));
   };
   const std::vector<std::string> valid = {"FT-1", "FT-4", "FT-18"};
-  add("four steps", "a configured ladder replaces the steps, but an error still counts as the latency of the release", valid,
+  add("four steps", "a configured latency table replaces the steps, but an error still counts as the latency of the release", valid,
       {{10, 20, 10000, 30000}, {300, 700, 900, 1100}});
-  add("empty", "with an empty ladder nothing isolates a broker", valid, {{}, {}});
+  add("empty", "with an empty latency table nothing isolates a broker", valid, {{}, {}});
   add("a latency twice", "of two steps with the same latency the later one counts", valid, {{0, 10, 10}, {5, 300, 700}});
   add("largest numbers", "a latency and an isolation just below 2^61 ms are accepted", valid,
       {{20, core::kTimeEnd - 1}, {core::kTimeEnd - 1, 0}});
-  const auto invalid = [&](const std::string& what, core::Ladder ladder) {
-    add(what, "with this ladder every event is refused: " + what, {"FT-18"}, std::move(ladder));
+  const auto invalid = [&](const std::string& what, core::LatencyTable latency_table) {
+    add(what, "with this latency table every event is refused: " + what, {"FT-18"}, std::move(latency_table));
   };
   invalid("fewer isolations than latencies", {{10, 20}, {700}});
   invalid("more isolations than latencies", {{10}, {700, 800}});
@@ -120,11 +120,11 @@ void configured_ladders(std::vector<Draft>& all) {
 
 std::vector<Draft> fault_table_cases() {
   std::vector<Draft> all;
-  ladders(all);
-  configured_ladders(all);
+  latency_tables(all);
+  configured_latency_tables(all);
   meetings(all);
   all.push_back(draft("flags given", "fault_table", "an update uses the flags that the event gives, whatever was observed",
-                      {"FT-4", "FT-8"}, {clock(1000), observed("a", 990, core::What::cancelled), state()}));
+                      {"FT-4", "FT-8"}, {clock(1000), observed("a", 990, core::ObservationKind::cancelled), state()}));
   all.push_back(draft("blamed at zero", "fault_table", "an error at time 0 counts like any other", {"FT-4"},
                       {failed("a", 0), state(), answered("a", 0), state(), clock(5), answered("a", 1), state()}));
   return only_for_java(all);

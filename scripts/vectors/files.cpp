@@ -12,9 +12,9 @@ namespace sidestep::vectors {
 
 namespace {
 
-bool applies(const Draft& d, const core::Revision& revision) {
-  if (d.revisions == For::all) return true;
-  return (d.revisions == For::strict) == (revision.name == "strict");
+bool applies(const Draft& d, const core::Rule& rule) {
+  if (d.rules == For::all) return true;
+  return (d.rules == For::strict) == (rule.name == "strict");
 }
 
 std::string text(const core::Outcome& outcome) { return boost::json::serialize(conform::to_json(outcome)); }
@@ -32,12 +32,12 @@ std::vector<core::Outcome> with_those_by_hand(std::vector<core::Outcome> outcome
   return outcomes;
 }
 
-/// The requirements of the case that hold for this revision.
-std::vector<std::string> holding(const Case& c, const core::Revision& revision, const Ranges& ranges) {
+/// The requirements of the case that hold for this rule.
+std::vector<std::string> holding(const Case& c, const core::Rule& rule, const Ranges& ranges) {
   std::vector<std::string> ids = c.requirements;
   std::erase_if(ids, [&](const std::string& id) {
     const auto range = ranges.find(id);
-    return range == ranges.end() || !range->second.contains(revision.name);
+    return range == ranges.end() || !range->second.contains(rule.name);
   });
   return ids;
 }
@@ -46,31 +46,31 @@ bool is_held(const Case& c, const std::string& id) {
   return std::ranges::any_of(c.expect, [&](const conform::Expectation& e) { return std::ranges::count(e.requirements, id) > 0; });
 }
 
-/// Complaints about ids that are no requirement, or that hold for none of the revisions of the case.
+/// Complaints about ids that are no requirement, or that hold for none of the rules of the case.
 std::vector<std::string> idle(const Case& c, const Ranges& ranges) {
   std::vector<std::string> complaints;
   for (const std::string& id : c.requirements) {
     if (!ranges.contains(id)) {
       complaints.push_back(c.id + ": " + id + " is not a requirement");
     } else if (!is_held(c, id)) {
-      complaints.push_back(c.id + ": " + id + " holds for none of the revisions of the case");
+      complaints.push_back(c.id + ": " + id + " holds for none of the rules of the case");
     }
   }
   return complaints;
 }
 
-void put(Case& c, const core::Revision& revision, const conform::Expectation& expectation) {
+void put(Case& c, const core::Rule& rule, const conform::Expectation& expectation) {
   auto same = std::ranges::find_if(c.expect, [&](const conform::Expectation& e) {
     return e.outcomes == expectation.outcomes && e.requirements == expectation.requirements;
   });
   if (same == c.expect.end()) same = c.expect.insert(c.expect.end(), expectation);
-  same->revisions.emplace_back(revision.name);
+  same->rules.emplace_back(rule.name);
 }
 
-/// The case with the expectations of strict alone, or with those of the Java revisions alone.
+/// The case with the expectations of strict alone, or with those of the Java releases alone.
 Case part_of(Case c, bool strict) {
-  for (conform::Expectation& e : c.expect) std::erase_if(e.revisions, [&](const std::string& name) { return (name == "strict") != strict; });
-  std::erase_if(c.expect, [](const conform::Expectation& e) { return e.revisions.empty(); });
+  for (conform::Expectation& e : c.expect) std::erase_if(e.rules, [&](const std::string& name) { return (name == "strict") != strict; });
+  std::erase_if(c.expect, [](const conform::Expectation& e) { return e.rules.empty(); });
   std::erase_if(c.requirements, [&](const std::string& id) { return !is_held(c, id); });
   return c;
 }
@@ -108,21 +108,21 @@ std::string content(const std::filesystem::path& file) {
 
 std::vector<std::string> complete(Draft& d, const Ranges& ranges, const CaseRunners& runs) {
   std::vector<std::string> complaints;
-  for (const core::Revision& revision : core::revisions()) {
-    if (!applies(d, revision)) continue;
+  for (const core::Rule& rule : core::rules()) {
+    if (!applies(d, rule)) continue;
     const auto complain = [&](const std::string& what) {
-      complaints.push_back(support::join({d.c.id, ", ", std::string(revision.name), ": ", what}, ""));
+      complaints.push_back(support::join({d.c.id, ", ", std::string(rule.name), ": ", what}, ""));
     };
     Case played;
     played.settings = d.c.settings;
-    played.events = revision.strict() && !d.strict_events.empty() ? d.strict_events : d.c.events;
-    const conform::Expectation expectation{{}, runs.core(revision, played), holding(d.c, revision, ranges)};
-    const std::string in_model = difference(expectation.outcomes, runs.model(revision, played));
+    played.events = rule.strict() && !d.strict_events.empty() ? d.strict_events : d.c.events;
+    const conform::Expectation expectation{{}, runs.core(rule, played), holding(d.c, rule, ranges)};
+    const std::string in_model = difference(expectation.outcomes, runs.model(rule, played));
     if (!in_model.empty()) complain("core and model differ: " + in_model);
-    const std::string by_hand = revision.strict() ? difference(expectation.outcomes, with_those_by_hand(expectation.outcomes, d)) : "";
+    const std::string by_hand = rule.strict() ? difference(expectation.outcomes, with_those_by_hand(expectation.outcomes, d)) : "";
     if (!by_hand.empty()) complain("core and the outcomes derived by hand differ: " + by_hand);
-    if (expectation.requirements.empty()) complain("none of the requirements of the case holds for this revision");
-    put(d.c, revision, expectation);
+    if (expectation.requirements.empty()) complain("none of the requirements of the case holds for this rule");
+    put(d.c, rule, expectation);
   }
   std::ranges::copy(idle(d.c, ranges), std::back_inserter(complaints));
   for (const std::string& lack : lacks(d)) complaints.push_back(d.c.id + ": " + lack);

@@ -1,4 +1,4 @@
-// Turns drafts into vector files: each case gets its outcomes, and the requirements that hold, for each of its revisions.
+// Turns drafts into vector files: each case gets its outcomes, and the requirements that hold, for each of its rules.
 #pragma once
 
 #include <filesystem>
@@ -12,8 +12,8 @@
 
 namespace sidestep::vectors {
 
-/// Executes a case as a revision.
-using CaseRunner = std::function<std::vector<core::Outcome>(const core::Revision&, const Case&)>;
+/// Executes a case as a rule.
+using CaseRunner = std::function<std::vector<core::Outcome>(const core::Rule&, const Case&)>;
 /// An outcome is written only if both agree on it.
 struct CaseRunners {
   CaseRunner core, model;
@@ -25,10 +25,10 @@ struct File {
   std::vector<Draft> drafts;
 };
 
-/// Fills in the expectations. Revisions with the same outcomes and the same requirements share one. Returns complaints:
+/// Fills in the expectations. Rules with the same outcomes and the same requirements share one. Returns complaints:
 /// - core and model differ, or core and the outcomes derived by hand;
-/// - an id is no requirement, or holds for no revision of the case;
-/// - none of the requirements holds for a revision of the case;
+/// - an id is no requirement, or holds for no rule of the case;
+/// - none of the requirements holds for a rule of the case;
 /// - a client with the reported bug would pass the case.
 std::vector<std::string> complete(Draft& d, const Ranges& ranges, const CaseRunners& runs);
 

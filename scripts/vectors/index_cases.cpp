@@ -36,27 +36,27 @@ std::vector<Draft> index_cases() {
     for (const auto& [from, what] : starts) {
       const std::string id = "n=" + std::to_string(n) + " from " + std::to_string(from);
       all.push_back(
-          walk(id, std::string("four selections give the queues and the counter values of the revision, starting with a counter ") + what,
+          walk(id, std::string("four selections give the queues and the counter values of the rule, starting with a counter ") + what,
                n, from, false));
       if (n == 3 || n == 4)
         all.push_back(walk(id,
-                           std::string("four selections with the latency switch on give the queues and the counter values of the revision, "
+                           std::string("four selections with the latency switch on give the queues and the counter values of the rule, "
                                        "starting with a counter ") +
                                what,
                            n, from, true));
     }
   }
   for (std::int32_t drawn : {0, 7, -7, kMax, kMin, kMin + 1}) {
-    all.push_back(draft("first use draws " + std::to_string(drawn), "index",
-                        "a new counter starts from the draw, and the second selection goes on from there",
+    all.push_back(draft("first use at " + std::to_string(drawn), "index",
+                        "a new counter starts from the random number, and the second selection goes on from there",
                         {"IX-2", "IX-3", "IX-4", "IX-5", "IX-6", "ST-13"},
                         {route({{"a", 2}, {"b", 3}}), entropy({drawn, 3}), select(), state(), select(), state()}));
-    all.push_back(draft("reset draws " + std::to_string(drawn), "index",
-                        "from 5.1.4 a retry resets the counter to a value made from the draw; other revisions take no draw",
+    all.push_back(draft("reset at " + std::to_string(drawn), "index",
+                        "from 5.1.4 a retry resets the counter to a value made from the random number; other rules take no random number",
                         {"IX-8", "SE-7", "SE-20", "ST-14"},
                         {route({{"a", 2}, {"b", 3}}), cursor(1), entropy({drawn}), retry("a"), state()}));
   }
-  all.push_back(draft("no draw left", "index", "if no draw is left, a new counter starts as if the draw were 0",
+  all.push_back(draft("no random number left", "index", "if no random number is left, a new counter starts as if the random number were 0",
                       {"IX-2", "IX-3", "IX-4", "IX-5", "IX-6", "ST-13"}, {route({{"a", 2}, {"b", 3}}), select(), state()}));
   all.push_back(draft(
       "slots", "index", "each caller slot has its own counter for each topic; strict has one cursor for each topic", {"ST-13", "RT-1"},

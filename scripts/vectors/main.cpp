@@ -1,4 +1,4 @@
-// Writes the vector files: each case with its outcomes, and the requirements that hold, for each of its revisions.
+// Writes the vector files: each case with its outcomes, and the requirements that hold, for each of its rules.
 //
 // The outcomes of Java are those of the core; the adapter for the published jars compares them with the real classes. An outcome is written
 // only if core and model agree on it. Some outcomes of strict are derived by hand, as for the public reports. Core and model must show the

@@ -34,7 +34,7 @@ std::vector<Draft> pick_cases() {
               "from 4.8.0 to 4.9.3 the counter may become negative after its largest value, and pick then ends with an index fault",
               {"FT-23", "FT-24", "FT-25"}, events));
   }
-  all.push_back(draft("first use draws", "pick", "the counter of pick takes its draw only once there are two items or more",
+  all.push_back(draft("first use", "pick", "the counter of pick takes its random number only once there are two items or more",
                       {"FT-23", "FT-25"},
                       {clock(1000), entropy({1, -5}), answered("a", 990), pick(), state(), answered("b", 980), answered("c", 970),
                        answered("d", 960), pick(), state()}));
@@ -54,7 +54,7 @@ std::vector<Draft> pick_cases() {
   all.push_back(draft("one bucket", "pick", "up to 5.1.3 equal items in one hash bucket keep the order in which they came",
                       {"FT-22", "FT-25"},
                       {clock(1000), answered("BB", 990), answered("Aa", 990), pick(), remove("BB"), answered("BB", 990), pick(), state()}));
-  all.push_back(draft("shuffled ties", "pick", "a revision that shuffles takes equal items in the order of the shuffle", {"FT-22", "FT-25"},
+  all.push_back(draft("shuffled ties", "pick", "a rule that shuffles takes equal items in the order of the shuffle", {"FT-22", "FT-25"},
                       {clock(1000), answered("a", 990), answered("b", 990), answered("c", 990), shuffle({"c", "b"}), pick(), pick_cursor(0),
                        pick(), shuffle({}), pick(), state()}));
   all.push_back(draft("reachable", "pick", "from 5.1.4 pick returns the first reachable item, or none", {"FT-21", "FT-25"},

@@ -27,23 +27,23 @@ ReleaseNumber version_of(std::string_view release) {
   return version_of(match, 1);
 }
 
-/// The revisions for which `holds` is true. The releases are ordered by their numbers, as in core::revisions().
+/// The rules for which `holds` is true. The releases are ordered by their numbers, as in core::rules().
 template <class Holds>
-Range revisions_where(Holds holds) {
+Range rules_where(Holds holds) {
   Range range;
-  for (const core::Revision& revision : core::revisions())
-    if (holds(revision.name)) range.insert(revision.name);
+  for (const core::Rule& rule : core::rules())
+    if (holds(rule.name)) range.insert(rule.name);
   return range;
 }
 
 Range everything() {
-  return revisions_where([](std::string_view) { return true; });
+  return rules_where([](std::string_view) { return true; });
 }
 Range java() {
-  return revisions_where([](std::string_view name) { return name != kStrict; });
+  return rules_where([](std::string_view name) { return name != kStrict; });
 }
 Range releases_between(const ReleaseNumber& first, const ReleaseNumber& last) {
-  return revisions_where([&](std::string_view name) { return name != kStrict && first <= version_of(name) && version_of(name) <= last; });
+  return rules_where([&](std::string_view name) { return name != kStrict && first <= version_of(name) && version_of(name) <= last; });
 }
 
 /// Reads one page line by line.
@@ -66,7 +66,7 @@ class SpecPageReader {
     for (std::sregex_token_iterator scope(text.begin(), text.end(), kAnd, -1), end; scope != end; ++scope) {
       Range more = scope_of(*scope);
       std::erase_if(more, [&](std::string_view name) { return !section_.contains(name); });
-      if (more.empty()) complain("\"" + scope->str() + "\" includes no revision of this section");
+      if (more.empty()) complain("\"" + scope->str() + "\" includes no rule of this section");
       const std::size_t before = range.size() + more.size();
       range.merge(more);
       if (range.size() != before) complain("\"" + scope->str() + "\" overlaps an earlier part of the range");
@@ -80,11 +80,11 @@ class SpecPageReader {
   }
 
   Range section_of(const std::string& heading) const {
-    static const std::regex kOfSome(R"(## (strict|Java revisions)(: .+)?)");
+    static const std::regex kOfSome(R"(## (strict|Java releases)(: .+)?)");
     std::smatch match;
     if (std::regex_match(heading, match, kOfSome)) return match[1] == std::string(kStrict) ? Range{kStrict} : java();
-    if (heading.find(kStrict) != std::string::npos || heading.find("Java revisions") != std::string::npos)
-      complain("a heading that limits the revisions begins with \"## strict\" or \"## Java revisions\"; more words follow after \": \"");
+    if (heading.find(kStrict) != std::string::npos || heading.find("Java releases") != std::string::npos)
+      complain("a heading that limits the rules begins with \"## strict\" or \"## Java releases\"; more words follow after \": \"");
     return everything();
   }
 
@@ -100,10 +100,10 @@ class SpecPageReader {
   Range scope_of(const std::string& text) const {
     static const std::regex kScope(R"((?:(up to|from) )?(\d+)\.(\d+)\.(\d+)(?: to (\d+)\.(\d+)\.(\d+))?)");
     if (text == "`strict`") return {kStrict};
-    if (text == "Java revisions") return java();
+    if (text == "Java releases") return java();
     std::smatch match;
     if (!std::regex_match(text, match, kScope) || (match[1].matched && match[5].matched))
-      complain("\"" + text + "\" is no range; use `strict`, Java revisions, up to V, from V, V to V, or V");
+      complain("\"" + text + "\" is no range; use `strict`, Java releases, up to V, from V, V to V, or V");
     const ReleaseNumber version = version_of(match, 2);
     if (match[1] == "up to") return releases_between({}, version);
     known(version, text);
@@ -111,10 +111,10 @@ class SpecPageReader {
     return releases_between(version, match[5].matched ? version_of(match, 5) : version);
   }
 
-  /// A range must begin with a revision, because each revision is the first release with its behaviour.
+  /// A range must begin with a rule, because each rule is the first release with its behaviour.
   void known(const ReleaseNumber& first, const std::string& text) const {
     if (releases_between(first, first).empty())
-      complain("\"" + text + "\" begins with a release that is no revision (sidestep profiles lists them)");
+      complain("\"" + text + "\" begins with a release that is no rule (sidestep rules lists them)");
   }
 
   std::string name_;

@@ -28,7 +28,7 @@ std::vector<Draft> report_cases() {
   add_route_reports(all);
   add_validation_reports(all);
   add_retry_reports(all);
-  add_lookup_reports(all);
+  add_route_query_reports(all);
   return all;
 }
 

@@ -11,21 +11,21 @@
 
 namespace sidestep::vectors {
 
-/// For slips: a wait of any length, and a look-up of the template topic with any limit.
+/// For slips: a wait of any length, and a route query of the template topic with any limit.
 inline const core::Outcome kWaiting = waiting(0);
-inline const core::Outcome kTemplateLookup = asking_for_template(0);
+inline const core::Outcome kTemplateRouteQuery = asking_for_template(0);
 
 /// For slips that look the same in strict and in the current Java client.
 inline const std::vector<std::string> kBoth = {"strict", "5.5.0"};
 
 /// `shows` has the bug, `fixed` does not. Slips are other ways in which the bug may show.
 Evidence shown(const std::string& shows, const std::string& fixed, std::vector<Slip> slips = {});
-/// No Java revision has the bug.
+/// No Java release has the bug.
 Evidence not_in_java(const std::string& why, std::vector<Slip> slips);
 
 Draft report(const std::string& id, const std::string& issue, const std::string& group, const std::string& why,
              std::vector<std::string> requirements, const Steps& story, Evidence evidence);
-/// The story of the report is only that of strict. The Java revisions get these events instead.
+/// The story of the report is only that of strict. The Java releases get these events instead.
 Draft with_java_events(Draft d, std::vector<Event> events);
 
 // The parts of report_cases.cpp.
@@ -36,6 +36,6 @@ void add_pick_reports(std::vector<Draft>& all);
 void add_route_reports(std::vector<Draft>& all);
 void add_validation_reports(std::vector<Draft>& all);
 void add_retry_reports(std::vector<Draft>& all);
-void add_lookup_reports(std::vector<Draft>& all);
+void add_route_query_reports(std::vector<Draft>& all);
 
 }  // namespace sidestep::vectors

@@ -27,7 +27,7 @@ void isolation(std::vector<Draft>& all) {
                        "the code 13 is about the message, so that the broker stays available", {"FT-6", "FT-7", "ST-2"},
                        {{route({{"a", 2}, {"b", 2}}, "U"), two_out()},
                         clock(1000),
-                        observed("a", 990, core::What::broker_error, core::kMessageIllegal),
+                        observed("a", 990, core::ObservationKind::broker_error, core::kMessageIllegal),
                         cursor(0, "U"),
                         {select("U"), q("a", 0)}},
                        shown("5.5.0", "strict")));
@@ -66,7 +66,7 @@ void isolation(std::vector<Draft>& all) {
 }
 
 /// When a probe fails, Java's detector leaves the item as it was. An update without isolation does the same for a reachable broker.
-Event probed(const std::string& broker, Millis sent, core::What what) {
+Event probed(const std::string& broker, Millis sent, core::ObservationKind what) {
   core::Observe e = std::get<core::Observe>(observed(broker, sent, what));
   e.isolation = false;
   e.reachable = true;
@@ -85,18 +85,18 @@ void detector(std::vector<Draft>& all) {
                             failed("b", 980, true),
                             clock(1700),
                             {detect({"a", "b"}, {"b"}), nothing_probed},
-                            probed("a", 1690, core::What::connect_refused),
+                            probed("a", 1690, core::ObservationKind::connect_refused),
                             cursor(0),
                             {select(), q("b", 0)},
                             clock(1800),
-                            probed("a", 1790, core::What::answer),
+                            probed("a", 1790, core::ObservationKind::answer),
                             cursor(0),
                             {select(), q("a", 0)}},
                            shown("5.5.0", "strict")))));
 }
 
-/// Both sides of each step of Java's current ladder: the broker is isolated until 1 ms before the end, and available at the end.
-void ladder(std::vector<Draft>& all) {
+/// Both sides of each step of Java's current latency table: the broker is isolated until 1 ms before the end, and available at the end.
+void latency_table(std::vector<Draft>& all) {
   const auto around_the_end = [](const Event& seen, Millis isolation) {
     Steps story = {two(), clock(100000), seen};
     if (isolation > 0) story = in_order({story, {clock(100000 + isolation - 1), cursor(0), {select(), q("a", 0)}}});
@@ -107,10 +107,10 @@ void ladder(std::vector<Draft>& all) {
                                              {4999, 6000}, {5000, 10000}, {14999, 10000}, {15000, 30000}};
   for (const auto& [latency, isolation] : steps) {
     const Evidence below =
-        not_in_java("both ladders isolate from 550 ms on only", {{{"strict"}, 5, {q("b", 0)}}, {{"5.1.3"}, 5, {q("b", 0)}}});
+        not_in_java("both latency tables isolate from 550 ms on only", {{{"strict"}, 5, {q("b", 0)}}, {{"5.1.3"}, 5, {q("b", 0)}}});
     all.push_back(
         report("C32 " + std::to_string(latency), "apache/rocketmq#6568", "fault_table",
-               "in Java a latency isolates the broker for as long as its step of the ladder says; in strict one slow answer does not",
+               "in Java a latency isolates the broker for as long as its step of the latency table says; in strict one slow answer does not",
                {"FT-2", "FT-3", "ST-4"}, around_the_end(answered("a", 100000 - latency), isolation),
                isolation == 0 ? below : shown("5.1.3", "5.1.4")));
   }
@@ -130,7 +130,7 @@ void ladder(std::vector<Draft>& all) {
 void add_fault_table_reports(std::vector<Draft>& all) {
   isolation(all);
   detector(all);
-  ladder(all);
+  latency_table(all);
 }
 
 void add_pick_reports(std::vector<Draft>& all) {

@@ -14,7 +14,7 @@ core::RouteData with_order_conf(const char* conf) {
   return data;
 }
 
-Event failed_refresh(core::LookupFailure failure) {
+Event failed_refresh(core::RouteQueryFailure failure) {
   core::SetRoute e;
   e.topic = "T";
   e.failure = failure;
@@ -51,11 +51,11 @@ void add_route_reports(std::vector<Draft>& all) {
                        not_in_java("Java reads it", {{kBoth, 1, {unread}}})));
   const Outcome kept = q("a", 0);
   all.push_back(report("C78 refresh", "apache/rocketmq-client-cpp#222", "route",
-                       "a failed look-up leaves the queue list as it was, also if the answer had no body or the topic is unknown", {"RT-9"},
+                       "a failed route query leaves the queue list as it was, also if the answer had no body or the topic is unknown", {"RT-9"},
                        {{route({{"a", 2}}), published({{"a", 2}})},
                         cursor(0),
-                        failed_refresh(core::LookupFailure::bad_answer),
-                        failed_refresh(core::LookupFailure::unknown_topic),
+                        failed_refresh(core::RouteQueryFailure::bad_answer),
+                        failed_refresh(core::RouteQueryFailure::unknown_topic),
                         {select(), kept},
                         {route({{"a", 2}}), published({{"a", 2}}, false, false)}},
                        not_in_java("Java keeps the list", {{{"strict"}, 4, {kNone}},

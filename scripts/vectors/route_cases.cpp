@@ -314,11 +314,11 @@ void refreshes(std::vector<Draft>& all) {
   all.push_back(draft("refresh empty twice", "route",
                       "in Java every refresh of an empty list is a change and starts a new counter; in strict an equal list is no change",
                       {"RT-6"}, {route(route_of({})), cursor(7), route(route_of({})), state()}));
-  core::SetRoute failed_lookup;
-  failed_lookup.topic = "T";
-  failed_lookup.failure = core::LookupFailure::unknown_topic;
-  all.push_back(draft("refresh failed", "route", "a failed look-up changes nothing", {"RT-9"},
-                      {route(base), cursor(0), Event(failed_lookup), state(), select()}));
+  core::SetRoute failed_route_query;
+  failed_route_query.topic = "T";
+  failed_route_query.failure = core::RouteQueryFailure::unknown_topic;
+  all.push_back(draft("refresh failed", "route", "a failed route query changes nothing", {"RT-9"},
+                      {route(base), cursor(0), Event(failed_route_query), state(), select()}));
 }
 
 }  // namespace

@@ -32,7 +32,7 @@ void numbers(std::vector<Draft>& all) {
   };
   for (const auto& [conf, why] : confs)
     all.push_back(route_case(std::string("order-conf ") + conf, why, {"QL-1", "QL-4", "RT-7"}, ordered(conf)));
-  // Java accepts digits of every script, but the core's Java revisions do not. So these cases are for strict only.
+  // Java accepts digits of every script, but the core's Java releases do not. So these cases are for strict only.
   const std::pair<const char*, const char*> digits[] = {
       {"Arabic", "a:\u0662"}, {"full width", "a:\uFF12"}, {"superscript", "a:\u00b2"}, {"ASCII, then Arabic", "a:1\u0662"}};
   for (const auto& [script, conf] : digits) {

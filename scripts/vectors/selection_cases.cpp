@@ -1,4 +1,4 @@
-// Selection: every branch of every revision, for one to five brokers, with and without a last broker, and where the counter wraps around.
+// Selection: every branch of every rule, for one to five brokers, with and without a last broker, and where the counter wraps around.
 #include "build.h"
 
 namespace sidestep::vectors {
@@ -24,7 +24,7 @@ Draft health(std::size_t n, std::size_t down, std::int32_t queues, std::int32_t 
   append(events, selections({kNames[0], kNames[n - 1], "z"}));
   return draft(std::to_string(n) + "x" + std::to_string(queues) + " down " + std::to_string(down) + " from " + std::to_string(from),
                "selection",
-               "first attempts and retries avoid isolated brokers, and the broker of the last attempt, as far as the revision does",
+               "first attempts and retries avoid isolated brokers, and the broker of the last attempt, as far as the rule does",
                {"SE-1", "SE-2", "SE-3", "SE-7", "SE-8", "SE-11", "SE-12", "SE-17", "SE-18", "SE-20", "ST-14", "ST-15"}, events);
 }
 
@@ -115,7 +115,7 @@ void fallbacks(std::vector<Draft>& all) {
             "the fallback of 4.9.8 skips read-only queue data before it looks at their broker name, so that there is no null error",
             {"SE-18", "SE-21", "SE-22", "ST-14"},
             {route(nameless), clock(100000), failed("a", 99990), failed("b", 99000), cursor(1), select(), state()}));
-  // With three write queues, a counter that becomes negative inside the fallback gives a negative queue id in some revisions.
+  // With three write queues, a counter that becomes negative inside the fallback gives a negative queue id in some rules.
   for (std::int32_t from : {kMax - 3, kMax - 2, kMax - 1, kMax, kMin}) {
     all.push_back(
         draft("queue id at the wrap from " + std::to_string(from), "selection",
@@ -135,8 +135,8 @@ void fallbacks(std::vector<Draft>& all) {
                failed("e", 99004), failed("f", 99005), pick_cursor(from), cursor(0), select(), state(), select(), state()}));
   }
   all.push_back(
-      draft("draws in order", "selection",
-            "a first selection takes a draw for its counter and, if the fallback picks a broker, the next draw for the counter of pick",
+      draft("random numbers in order", "selection",
+            "a first selection takes a random number for its counter and, if the fallback picks a broker, the next random number for the counter of pick",
             {"FT-23", "IX-2", "IX-3", "IX-4", "IX-5", "IX-6", "ST-13"},
             {route(brokers(2, 2)), clock(100000), failed("a", 99000), failed("b", 99001), entropy({10, 20, 30}), select(), state()}));
 }

@@ -1,4 +1,4 @@
-// Draws, shuffles and caller slots as inputs. The order of a hash table that has grown, and of names beyond Latin-1.
+// Random numbers, shuffles and caller slots as inputs. The order of a hash table that has grown, and of names beyond Latin-1.
 #include "build.h"
 
 namespace sidestep::vectors {
@@ -34,10 +34,10 @@ std::vector<Draft> selection_edge_cases() {
   all.push_back(draft("two slots", "selection", "each caller slot selects with its own cursor; in strict all slots share one",
                       {"ST-13", "SE-1", "SE-2", "SE-3"},
                       {route({{"a", 4}}), cursor(0), cursor(2, "T", 1), select_in(1), select(), select_in(1), select(), state()}));
-  all.push_back(draft("draws in two events", "selection", "draws are used in the order in which they came, even if they came in two events",
+  all.push_back(draft("random numbers in two events", "selection", "random numbers are used in the order in which they came, even if they came in two events",
                       {"IX-6", "ST-13", "SE-2"},
                       {route({{"a", 4}}), entropy({1}), entropy({2, 3}), select(), select_in(1), select_in(2), state()}));
-  all.push_back(draft("list of one queue", "selection", "a new cursor takes a draw even if the list has only one queue",
+  all.push_back(draft("list of one queue", "selection", "a new cursor takes a random number even if the list has only one queue",
                       {"IX-6", "ST-13", "SE-2"},
                       {route({{"a", 1}}), route({{"a", 4}}, "U"), entropy({3, 2}), select(), select("U"), state()}));
   return all;
@@ -46,7 +46,7 @@ std::vector<Draft> selection_edge_cases() {
 std::vector<Draft> pick_edge_cases() {
   std::vector<Draft> all;
   const std::vector<std::string> ids = {"FT-22", "FT-25"};
-  all.push_back(draft("draws leave the shuffle", "pick", "an event with draws alone keeps the shuffle that was set before", ids,
+  all.push_back(draft("random numbers leave the shuffle", "pick", "an event with random numbers alone keeps the shuffle that was set before", ids,
                       {clock(1000), answered("a", 990), answered("b", 990), answered("c", 990), shuffle({"c", "b"}), entropy({7}),
                        pick_cursor(-1), pick(), entropy({}), pick_cursor(-1), pick(), state()}));
   // A table of 32 buckets doubles at 24 items, one of 64 at 48. `a` is in bucket 1 of 32, in 33 of 64; `B` in 2 of both.

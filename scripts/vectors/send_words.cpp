@@ -4,7 +4,7 @@
 namespace sidestep::vectors {
 
 using core::Mode;
-using core::What;
+using core::ObservationKind;
 
 namespace {
 
@@ -56,36 +56,36 @@ Event found(core::RouteData data) {
   e.route = std::move(data);
   return e;
 }
-Event lookup_fails(core::LookupFailure failure) {
+Event route_query_fails(core::RouteQueryFailure failure) {
   core::SetRoute e = for_send();
   e.failure = failure;
   return e;
 }
-Event seen(What what, std::int32_t code) {
+Event seen(ObservationKind what, std::int32_t code) {
   core::Observe e;
   e.what = what;
   e.code = code;
   return e;
 }
 Event timer() { return core::Timer{}; }
-std::string word(What what) { return word_of(what); }
-std::string word(core::LookupFailure failure) { return word_of(failure); }
+std::string word(ObservationKind what) { return word_of(what); }
+std::string word(core::RouteQueryFailure failure) { return word_of(failure); }
 std::string word(Mode mode) { return word_of(mode); }
 
 std::vector<Event> three_brokers() { return {clock(10000), route({{"a", 1}, {"b", 1}, {"c", 1}}), cursor(0)}; }
 
 Draft story(const std::string& id, const std::string& why, std::vector<std::string> requirements, const std::vector<Event>& events,
-            For revisions) {
+            For rules) {
   std::vector<Event> all = three_brokers();
   all.insert(all.end(), events.begin(), events.end());
   all.push_back(state());
-  return draft(id, "send_loop", why, std::move(requirements), all, revisions);
+  return draft(id, "send_loop", why, std::move(requirements), all, rules);
 }
 
-const std::vector<What>& whats() {
-  static const std::vector<What> all = [] {
-    std::vector<What> found;
-    for (const auto& entry : conform::kWords<What>) found.push_back(entry.first);
+const std::vector<ObservationKind>& whats() {
+  static const std::vector<ObservationKind> all = [] {
+    std::vector<ObservationKind> found;
+    for (const auto& entry : conform::kWords<ObservationKind>) found.push_back(entry.first);
     return found;
   }();
   return all;

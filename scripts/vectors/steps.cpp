@@ -49,8 +49,8 @@ core::Outcome attempt(const std::string& broker, std::int32_t id, Millis limit, 
 }
 
 core::Outcome waiting(Millis limit) { return core::Waiting{limit, false}; }
-core::Outcome asking(Millis limit) { return core::Lookup{"T", false, limit}; }
-core::Outcome asking_for_template(Millis limit) { return core::Lookup{"TBW102", true, limit}; }
+core::Outcome asking(Millis limit) { return core::RouteQuery{"T", false, limit}; }
+core::Outcome asking_for_template(Millis limit) { return core::RouteQuery{"TBW102", true, limit}; }
 
 core::Outcome ended(core::Ending ending, std::int32_t code, const std::vector<std::string>& brokers) {
   return core::Finished{ending, code, static_cast<std::int32_t>(brokers.size()), 1, brokers, std::nullopt, std::nullopt, false};
@@ -58,7 +58,7 @@ core::Outcome ended(core::Ending ending, std::int32_t code, const std::vector<st
 
 core::Outcome stored(const std::vector<std::string>& brokers) { return ended(core::Ending::answered, 0, brokers); }
 
-core::Outcome unrouted(std::int32_t code, core::LookupFailure why) {
+core::Outcome unrouted(std::int32_t code, core::RouteQueryFailure why) {
   return core::Finished{core::Ending::client_error, code, 0, 1, {}, std::nullopt, why, false};
 }
 

@@ -33,14 +33,14 @@ core::Outcome refused_event(const std::string& part);
 
 core::Outcome attempt(const std::string& broker, std::int32_t id, Millis limit, std::int32_t number);
 core::Outcome waiting(Millis limit);
-/// A look-up of the topic T.
+/// A route query of the topic T.
 core::Outcome asking(Millis limit);
 core::Outcome asking_for_template(Millis limit);
 /// The end of a send that made one attempt at each of these brokers.
 core::Outcome ended(core::Ending ending, std::int32_t code, const std::vector<std::string>& brokers);
 core::Outcome stored(const std::vector<std::string>& brokers);
-/// The end of a send without a route, and why the look-up failed.
-core::Outcome unrouted(std::int32_t code, core::LookupFailure why);
+/// The end of a send without a route, and why the route query failed.
+core::Outcome unrouted(std::int32_t code, core::RouteQueryFailure why);
 /// The same attempt, wait or end, but with a request for an early refresh of the route.
 core::Outcome refreshing(core::Outcome outcome);
 

@@ -6,7 +6,7 @@ namespace sidestep::vectors {
 
 namespace {
 
-using core::What;
+using core::ObservationKind;
 
 constexpr Millis kNow = 100000;
 
@@ -30,13 +30,13 @@ core::Outcome a_isolated(Millis cost) { return state_with_a(core::ItemState{std:
 core::Outcome a_failing(Millis cost) { return state_with_a(core::ItemState{std::nullopt, cost, 0, false, false}); }
 
 /// An attempt that ends at kNow.
-Event took(const std::string& broker, Millis latency, What what = What::answer, std::int32_t code = 0) {
+Event took(const std::string& broker, Millis latency, ObservationKind what = ObservationKind::answer, std::int32_t code = 0) {
   return observed(broker, kNow - latency, what, code);
 }
-Event error_of(const std::string& broker, std::int32_t code) { return took(broker, 0, What::broker_error, code); }
-Event handed_to(const std::string& broker, Millis sent) { return observed(broker, sent, What::handed_off); }
+Event error_of(const std::string& broker, std::int32_t code) { return took(broker, 0, ObservationKind::broker_error, code); }
+Event handed_to(const std::string& broker, Millis sent) { return observed(broker, sent, ObservationKind::handed_off); }
 /// An attempt with a neutral result. It changes no cost, but an isolation counts from its start.
-Event neutral_at(const std::string& broker, Millis sent) { return observed(broker, sent, What::closed_reused); }
+Event neutral_at(const std::string& broker, Millis sent) { return observed(broker, sent, ObservationKind::closed_reused); }
 /// Gives the broker this cost, and an attempt that started at kNow.
 Steps slow(const std::string& broker, Millis cost) { return {took(broker, cost), took(broker, cost), neutral_at(broker, kNow)}; }
 
@@ -65,14 +65,14 @@ Draft fault_table_example() {
                             row(a_available(40)),
                             {after(200)},
                             row(a_isolated(200)),
-                            {after(600), {seen(What::answer), stored({"a"})}},
+                            {after(600), {seen(ObservationKind::answer), stored({"a"})}},
                             row(a_available(5)),
                             {after(640), {third_confirmed, stored({"a"})}},
                             row(a_isolated(600)),
                             repeated(5, {a_is_avoided()}),
                             {after(5439), a_is_avoided(), after(5440), {begun(), attempt("a", 0, 1000, 1)}},
                             row(a_isolated(600)),
-                            {after(5445), {seen(What::answer), stored({"a"})}},
+                            {after(5445), {seen(ObservationKind::answer), stored({"a"})}},
                             row(a_available(5))}));
 }
 
@@ -102,10 +102,10 @@ void spans_of_time(std::vector<Draft>& all) {
                {clock(0), failed("a", 0), a_is_avoided(), a_is_avoided(), clock(1999), a_is_avoided(), clock(2000), a_is_chosen()}));
   all.push_back(beside_b("busy at time 0", "0 is a time like any other, and does not mean that `busy_at` is not set", {"ST-1", "ST-7"},
                          {clock(600), answered("a", 0), answered("a", 0), a_is_avoided(), clock(0),
-                          observed("b", 0, What::broker_error, core::kSystemBusy), answered("b", 0), a_is_chosen()}));
+                          observed("b", 0, ObservationKind::broker_error, core::kSystemBusy), answered("b", 0), a_is_chosen()}));
   all.push_back(beside_b("one table for all topics", "what the producer has seen of a broker counts in each topic that has this broker",
                          {"ST-1"},
-                         {route(brokers(3, 1), "U"), cursor(0, "U"), begun(), seen(What::closed_fresh), {select("U"), q("b", 0)}}));
+                         {route(brokers(3, 1), "U"), cursor(0, "U"), begun(), seen(ObservationKind::closed_fresh), {select("U"), q("b", 0)}}));
   for (const Millis now : {Millis{-1}, core::kTimeEnd}) {
     all.push_back(beside_b("time " + std::to_string(now), "a time below 0, or of 2^61 ms or more, is refused", {"ST-1"},
                            {{clock(now), refused_event("now")}, {answered("a", now), refused_event("sent")}, state()}));
@@ -116,8 +116,8 @@ void spans_of_time(std::vector<Draft>& all) {
 
 /// Each observation twice, with a latency of 100 ms. The two states and the last selection distinguish all results.
 void results(std::vector<Draft>& all) {
-  const auto add = [&](const std::string& result, What what, std::int32_t code, const core::Outcome& once, const core::Outcome& twice) {
-    const std::string name = word(what) + (what == What::answer || what == What::broker_error ? " " + std::to_string(code) : "");
+  const auto add = [&](const std::string& result, ObservationKind what, std::int32_t code, const core::Outcome& once, const core::Outcome& twice) {
+    const std::string name = word(what) + (what == ObservationKind::answer || what == ObservationKind::broker_error ? " " + std::to_string(code) : "");
     all.push_back(beside_b("result of " + name, name + " has the result \"" + result + "\"", {"ST-2", "ST-4"},
                            {took("a", 100, what, code),
                             {state(), once},
@@ -129,20 +129,20 @@ void results(std::vector<Draft>& all) {
                             cursor(0),
                             select()}));
   };
-  add("stored", What::answer, 0, a_available(0), a_available(100));
-  for (const std::int32_t status : {10, 11, 12}) add("unsafe", What::answer, status, a_available(0), a_isolated(600));
-  add("rejected", What::broker_error, 1, a_available(0), a_failing(600));
-  add("busy", What::broker_error, 2, a_isolated(600), a_isolated(600));
-  add("refused", What::connect_refused, 0, a_failing(600), a_failing(600));
-  add("failed", What::broker_error, 14, a_failing(600), a_failing(600));
-  for (const What what : {What::undecodable, What::closed_fresh}) add("failed", what, 0, a_failing(600), a_failing(600));
-  for (const What what : {What::connect_timed_out, What::name_not_resolved, What::send_failed})
+  add("stored", ObservationKind::answer, 0, a_available(0), a_available(100));
+  for (const std::int32_t status : {10, 11, 12}) add("unsafe", ObservationKind::answer, status, a_available(0), a_isolated(600));
+  add("rejected", ObservationKind::broker_error, 1, a_available(0), a_failing(600));
+  add("busy", ObservationKind::broker_error, 2, a_isolated(600), a_isolated(600));
+  add("refused", ObservationKind::connect_refused, 0, a_failing(600), a_failing(600));
+  add("failed", ObservationKind::broker_error, 14, a_failing(600), a_failing(600));
+  for (const ObservationKind what : {ObservationKind::undecodable, ObservationKind::closed_fresh}) add("failed", what, 0, a_failing(600), a_failing(600));
+  for (const ObservationKind what : {ObservationKind::connect_timed_out, ObservationKind::name_not_resolved, ObservationKind::send_failed})
     add("unreached", what, 0, a_failing(600), a_failing(600));
-  for (const What what : {What::silent, What::interrupted, What::cancelled}) add("unanswered", what, 0, a_available(100), a_available(100));
+  for (const ObservationKind what : {ObservationKind::silent, ObservationKind::interrupted, ObservationKind::cancelled}) add("unanswered", what, 0, a_available(100), a_available(100));
   const core::Outcome no_item = state_with_a(std::nullopt);
   for (const std::int32_t code : {-1, 0, 3, 13, 15, 16, 17, 29, 204, 205, 215, 1500, 9999})
-    add("declined", What::broker_error, code, no_item, no_item);
-  for (const What what : {What::closed_reused, What::no_address, What::no_time, What::bad_argument, What::flow_control})
+    add("declined", ObservationKind::broker_error, code, no_item, no_item);
+  for (const ObservationKind what : {ObservationKind::closed_reused, ObservationKind::no_address, ObservationKind::no_time, ObservationKind::bad_argument, ObservationKind::flow_control})
     add("neutral", what, 0, no_item, no_item);
 }
 
@@ -167,7 +167,7 @@ void changes_of_an_item(std::vector<Draft>& all) {
                          {failed("a", kNow, true), took("a", 900), {state(), a_isolated(500)}}));
   all.push_back(beside_b("error after slow answers", "an error replaces the cost, also by a lower one", {"ST-4"},
                          in_order({slow("a", 900), {error_of("a", core::kSystemBusy), {state(), a_isolated(500)}}})));
-  const Event rejection = took("a", 20, What::broker_error, core::kSystemError);
+  const Event rejection = took("a", 20, ObservationKind::broker_error, core::kSystemError);
   for (const bool reachable : {true, false}) {
     all.push_back(beside_b(std::string("rejection after ") + (reachable ? "failed" : "refused"),
                            "the rejection of a failing broker counts as failed, with an isolation of more than 2000 ms", {"ST-4"},
@@ -186,33 +186,33 @@ void changes_of_an_item(std::vector<Draft>& all) {
                           {state(), a_failing(500)}}));
   all.push_back(beside_b(
       "unanswered after a short wait", "an unanswered attempt lowers neither `cost` nor `latest`", {"ST-4"},
-      in_order({slow("a", 600), {took("a", 100, What::silent), {state(), a_isolated(600)}, took("a", 700), {state(), a_isolated(600)}}})));
+      in_order({slow("a", 600), {took("a", 100, ObservationKind::silent), {state(), a_isolated(600)}, took("a", 700), {state(), a_isolated(600)}}})));
   all.push_back(beside_b("slow answer after an unanswered attempt", "an unanswered attempt raises `latest`, so the next slow answer counts",
-                         {"ST-4"}, {took("a", 800, What::silent), took("a", 900), {state(), a_isolated(800)}}));
+                         {"ST-4"}, {took("a", 800, ObservationKind::silent), took("a", 900), {state(), a_isolated(800)}}));
   for (const Millis silence : {199, 200, 201}) {
     all.push_back(beside_b("unanswered for 200 ms, silent for " + std::to_string(silence),
                            "an unanswered attempt counts, and ends the silence, only if the silence is at least as long as its latency",
                            {"ST-5"},
                            {handed_to("a", kNow - silence),
-                            took("a", 200, What::silent),
+                            took("a", 200, ObservationKind::silent),
                             clock(kNow + 50),
                             {state(), a_isolated(silence < 200 ? silence + 50 : silence)}}));
   }
   all.push_back(beside_b("young attempt cancelled", "an unanswered attempt costs the whole silence, however short its own wait", {"ST-4"},
-                         {handed_to("a", kNow - 2000), took("a", 1, What::cancelled), {state(), a_isolated(2000)}}));
+                         {handed_to("a", kNow - 2000), took("a", 1, ObservationKind::cancelled), {state(), a_isolated(2000)}}));
   all.push_back(beside_b("one lost message", "a broker that has answered another message meanwhile has only lost one", {"ST-5"},
                          {begun(),
                           clock(kNow + 500),
                           answered("a", kNow + 495),
                           clock(kNow + 900),
-                          seen(What::cancelled),
+                          seen(ObservationKind::cancelled),
                           cursor(0),
                           {state(), a_available(0)}}));
 }
 
 void oneway_hand_overs(std::vector<Draft>& all) {
-  const auto oneway_at = [](Millis now) { return Steps{clock(now), {to_queue(core::Mode::oneway, "a", 0)}, seen(What::handed_off)}; };
-  const auto add = [&](const std::string& id, What what, std::int32_t code, Millis at, const core::Outcome& afterwards) {
+  const auto oneway_at = [](Millis now) { return Steps{clock(now), {to_queue(core::Mode::oneway, "a", 0)}, seen(ObservationKind::handed_off)}; };
+  const auto add = [&](const std::string& id, ObservationKind what, std::int32_t code, Millis at, const core::Outcome& afterwards) {
     const Event failure = observed("a", at, what, code);
     all.push_back(beside_b("oneway hand-over after " + id, "a oneway hand-over ends only a failure to connect, and only after 30000 ms",
                            {"ST-25"},
@@ -222,14 +222,14 @@ void oneway_hand_overs(std::vector<Draft>& all) {
                                      oneway_at(at + 30000),
                                      {{state(), afterwards}, handed_to("a", at + 30000), state(), answered("a", at + 29100), state()}})));
   };
-  add("connect_refused", What::connect_refused, 0, 0, state_with_a(std::nullopt));
-  add("connect_timed_out", What::connect_timed_out, 0, kNow, state_with_a(std::nullopt));
-  add("closed_fresh", What::closed_fresh, 0, kNow, a_failing(500));
-  for (const std::int32_t code : {1, 14}) add("code " + std::to_string(code), What::broker_error, code, kNow, a_failing(500));
+  add("connect_refused", ObservationKind::connect_refused, 0, 0, state_with_a(std::nullopt));
+  add("connect_timed_out", ObservationKind::connect_timed_out, 0, kNow, state_with_a(std::nullopt));
+  add("closed_fresh", ObservationKind::closed_fresh, 0, kNow, a_failing(500));
+  for (const std::int32_t code : {1, 14}) add("code " + std::to_string(code), ObservationKind::broker_error, code, kNow, a_failing(500));
   all.push_back(strict_case("oneway hand-over without an attempt", "fault_table",
                             "without `attempted_at`, a oneway hand-over ends a failure to connect at once", {"ST-6", "ST-25"},
-                            in_order({{route(brokers(2, 1)), cursor(0), begun(), route({{"b", 1}}), seen(What::connect_refused),
-                                       seen(What::answer), route(brokers(2, 1)), state()},
+                            in_order({{route(brokers(2, 1)), cursor(0), begun(), route({{"b", 1}}), seen(ObservationKind::connect_refused),
+                                       seen(ObservationKind::answer), route(brokers(2, 1)), state()},
                                       oneway_at(0),
                                       {state()}})));
 }
@@ -263,11 +263,11 @@ void lost_brokers(std::vector<Draft>& all) {
        route({{"d", 1}, {"e", 1}, {"f", 1}, {"g", 1}}),
        route({{"h", 1}}),
        state(),
-       {seen(What::closed_fresh), attempt("h", 0, 1000, 2)}});
+       {seen(ObservationKind::closed_fresh), attempt("h", 0, 1000, 2)}});
   all.push_back(strict_case("result after the route, broker returns", "fault_table",
                             "a fault item that only a result has created has no `attempted_at`, so only selections count for its isolation",
                             {"ST-1", "ST-6", "ST-10"},
-                            {route(brokers(2, 1)), cursor(0), begun(), route({{"b", 1}}), seen(What::connect_refused), route(brokers(2, 1)),
+                            {route(brokers(2, 1)), cursor(0), begun(), route({{"b", 1}}), seen(ObservationKind::connect_refused), route(brokers(2, 1)),
                              cursor(0), a_is_chosen(), state()}));
 }
 
@@ -281,7 +281,7 @@ void thresholds(std::vector<Draft>& all) {
         "a broker that has declined a message is no standard until it stores one",
         {slow("a", 2000),
          {error_of("b", core::kNoPermission), neutral_at("b", kNow), a_is_chosen(), cursor(0)},
-         {error_of("b", core::kSystemError), a_is_chosen(), cursor(0), took("b", 5, What::answer, status), a_is_avoided()}});
+         {error_of("b", core::kSystemError), a_is_chosen(), cursor(0), took("b", 5, ObservationKind::answer, status), a_is_avoided()}});
   }
   all.push_back(beside_b(
       "retry while all decline", "without a threshold, no broker that has stored a message is above it", {"ST-7", "ST-14"},

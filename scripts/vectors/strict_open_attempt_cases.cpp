@@ -8,10 +8,10 @@ namespace {
 
 using core::Ending;
 using core::Mode;
-using core::What;
+using core::ObservationKind;
 
 /// An observation of the attempt with this number.
-Event seen_of(std::int32_t number, What what, std::int32_t code = 0) {
+Event seen_of(std::int32_t number, ObservationKind what, std::int32_t code = 0) {
   core::Observe e = std::get<core::Observe>(seen(what, code));
   e.attempt = number;
   return e;
@@ -31,9 +31,9 @@ void send_example(std::vector<Draft>& all) {
   all.push_back(strict_send("example of the send", "the example of strict-send.md: the first of three attempts is confirmed", ids, 3,
                             in_order({two_open(),
                                       {clock(11005),
-                                       {seen_of(2, What::broker_error, core::kSystemBusy), attempt("c", 0, 1000, 3)},
+                                       {seen_of(2, ObservationKind::broker_error, core::kSystemBusy), attempt("c", 0, 1000, 3)},
                                        clock(11008),
-                                       {seen_of(1, What::answer), refreshing(stored({"a", "b", "c"}))}}})));
+                                       {seen_of(1, ObservationKind::answer), refreshing(stored({"a", "b", "c"}))}}})));
   all.push_back(strict_send("example of the send, all slow", "the example of strict-send.md: if b and c are slow, the send waits for a",
                             ids, 3,
                             {answered("b", 8800),
@@ -42,7 +42,7 @@ void send_example(std::vector<Draft>& all) {
                              clock(11000),
                              {timer(), refreshing(waiting(100))},
                              clock(11008),
-                             {seen(What::answer), stored({"a"})}}));
+                             {seen(ObservationKind::answer), stored({"a"})}}));
 }
 
 void waits_of_attempts(std::vector<Draft>& all) {
@@ -54,9 +54,9 @@ void waits_of_attempts(std::vector<Draft>& all) {
   add("repeated hand-over", "each hand-over starts the wait anew",
       {one_open(),
        {clock(10400),
-        {seen(What::handed_off), waiting(1000)},
+        {seen(ObservationKind::handed_off), waiting(1000)},
         clock(10900),
-        {seen(What::handed_off), waiting(1000)},
+        {seen(ObservationKind::handed_off), waiting(1000)},
         clock(11899),
         {timer(), waiting(1)},
         clock(11900),
@@ -65,9 +65,9 @@ void waits_of_attempts(std::vector<Draft>& all) {
       {one_open(),
        {clock(11800),
         {timer(), refreshing(attempt("b", 0, 900, 2))},
-        {seen_of(1, What::handed_off), waiting(900)},
+        {seen_of(1, ObservationKind::handed_off), waiting(900)},
         clock(11801),
-        {seen_of(1, What::handed_off), waiting(1000)}}});
+        {seen_of(1, ObservationKind::handed_off), waiting(1000)}}});
   add("hand-overs of two older attempts", "of two attempts with the shortest wait the latest counts, also if a third one is open",
       {one_open(limited(10000, 2, 1000)),
        {clock(11000),
@@ -75,15 +75,15 @@ void waits_of_attempts(std::vector<Draft>& all) {
         clock(12000),
         timer(),
         clock(18800),
-        seen_of(1, What::broker_error, core::kGoAway),
-        seen_of(2, What::broker_error, core::kGoAway),
+        seen_of(1, ObservationKind::broker_error, core::kGoAway),
+        seen_of(2, ObservationKind::broker_error, core::kGoAway),
         clock(18801),
-        {seen_of(3, What::handed_off), waiting(1000)},
-        {seen_of(4, What::handed_off), waiting(900)}}});
+        {seen_of(3, ObservationKind::handed_off), waiting(1000)},
+        {seen_of(4, ObservationKind::handed_off), waiting(900)}}});
   add("attempt at the time 0", "an attempt that starts at the time 0 has its limit like any other",
       {{clock(0), begun(), clock(1), {timer(), waiting(999)}}});
   add("older attempt fails", "after the older attempt has failed, the send still waits for the limit of the open one",
-      {two_open(), {clock(11300), seen_of(1, What::handed_off), clock(11400), {seen_of(1, What::closed_reused), waiting(600)}}});
+      {two_open(), {clock(11300), seen_of(1, ObservationKind::handed_off), clock(11400), {seen_of(1, ObservationKind::closed_reused), waiting(600)}}});
   add("three silent brokers", "later limits shrink, so that a third broker is tried in time; the refresh is asked for only once",
       {two_open(),
        {clock(12000),
@@ -109,7 +109,7 @@ void faster_brokers(std::vector<Draft>& all) {
   all.back() = with_tolerance(all.back(), 990);
   add("other broker is silent, too", "a broker that is silent itself is not much faster, until it answers",
       in_order({one_open(),
-                {observed("b", 10000, What::handed_off),
+                {observed("b", 10000, ObservationKind::handed_off),
                  clock(11000),
                  {timer(), refreshing(waiting(100))},
                  clock(11100),
@@ -122,17 +122,17 @@ void faster_brokers(std::vector<Draft>& all) {
   const Steps late = {begun(), clock(12249), {timer(), refreshing(waiting(100))}, clock(12250)};
   const Steps tries_b = {{timer(), attempt("b", 0, 562, 2)}}, waits = {{timer(), waiting(100)}};
   add("broker gave no answer long ago", "a broker that gave no answer before this send is tried as late as a new one",
-      in_order({{observed("b", 7000, What::silent)}, late, tries_b}));
+      in_order({{observed("b", 7000, ObservationKind::silent)}, late, tries_b}));
   add("broker was slow long ago", "a broker that stored slowly is not tried beside an open attempt",
       in_order({{answered("b", 7000)}, late, waits}));
   add("broker was slow and unsafe long ago", "the same holds after a store status other than OK",
-      in_order({{observed("b", 7000, What::answer, core::kSlaveNotAvailable)}, late, waits}));
+      in_order({{observed("b", 7000, ObservationKind::answer, core::kSlaveNotAvailable)}, late, waits}));
   add("broker gave no answer at the start", "an attempt that is as old as the wait says nothing recent",
-      in_order({late, {observed("b", 10000, What::silent)}, tries_b}));
+      in_order({late, {observed("b", 10000, ObservationKind::silent)}, tries_b}));
   add("broker gave no answer meanwhile", "a broker that gave no answer during the wait is known to be slow",
-      in_order({late, {observed("b", 10001, What::silent)}, waits}));
+      in_order({late, {observed("b", 10001, ObservationKind::silent)}, waits}));
   add("new broker is silent", "a broker without a result is not tried while it is silent itself",
-      in_order({{observed("b", 9000, What::handed_off)}, late, waits}));
+      in_order({{observed("b", 9000, ObservationKind::handed_off)}, late, waits}));
   for (const auto& [cap, again] : {std::pair<Millis, Millis>{99, 10}, {109, 10}, {110, 11}}) {
     all.push_back(strict_send("no other broker, cap " + std::to_string(cap),
                               "without a candidate, the send selects again after a tenth of the cap, rounded down, and at least 10 ms",
@@ -157,7 +157,7 @@ void faster_brokers(std::vector<Draft>& all) {
                              answered("a", 10995),
                              {timer(), refreshing(waiting(2000))},
                              clock(12999),
-                             {seen(What::answer), stored({"a"})}}));
+                             {seen(ObservationKind::answer), stored({"a"})}}));
 }
 
 void results_of_open_attempts(std::vector<Draft>& all) {
@@ -166,37 +166,37 @@ void results_of_open_attempts(std::vector<Draft>& all) {
   };
   for (const std::int32_t number : {0, 1, 2}) {
     add("confirmation for attempt " + std::to_string(number), "the first confirmation ends the send, and the other attempt is unanswered",
-        {"ST-16", "ST-25", "ST-27"}, {two_open(), {clock(11200), {seen_of(number, What::answer), stored({"a", "b"})}}});
+        {"ST-16", "ST-25", "ST-27"}, {two_open(), {clock(11200), {seen_of(number, ObservationKind::answer), stored({"a", "b"})}}});
   }
   const core::Outcome no_such = refused_event("slot");
   add("attempt that is not open", "an observation of an attempt that is not open is refused, but a cancellation fits any number",
       {"SL-1", "ST-34"},
       {two_open(),
-       {{seen_of(3, What::answer), no_such},
-        {seen_of(-1, What::answer), no_such},
-        {seen_of(1, What::silent), waiting(1000)},
-        {seen_of(1, What::answer), no_such},
+       {{seen_of(3, ObservationKind::answer), no_such},
+        {seen_of(-1, ObservationKind::answer), no_such},
+        {seen_of(1, ObservationKind::silent), waiting(1000)},
+        {seen_of(1, ObservationKind::answer), no_such},
         clock(11100),
-        {seen_of(7, What::cancelled), ended(Ending::cancelled, 0, {"a", "b"})}}});
+        {seen_of(7, ObservationKind::cancelled), ended(Ending::cancelled, 0, {"a", "b"})}}});
   add("open attempts count", "an open attempt uses up a retry", {"ST-19", "ST-34"},
       {two_open(limited(3000, 1, 1000)), {clock(12000), {timer(), waiting(1000)}}});
   add("last attempt fails first", "a send does not fail while it has time and an open attempt", {"ST-34"},
       {two_open(limited(3000, 1, 1000)),
-       {{seen(What::closed_fresh), waiting(2000)}, clock(12999), {timer(), waiting(1)}, {seen(What::answer), stored({"a", "b"})}}});
+       {{seen(ObservationKind::closed_fresh), waiting(2000)}, clock(12999), {timer(), waiting(1)}, {seen(ObservationKind::answer), stored({"a", "b"})}}});
   add("time is over after an error", "if an attempt is open when the time is over, the send ends with 10002, not with an earlier error",
-      {"ST-35"}, {two_open(limited(3000, 1, 1000)), {seen(What::closed_fresh), clock(13000), {timer(), timed_out({"a", "b"})}}});
-  const Steps illegal = in_order({two_open(), {{seen(What::broker_error, core::kMessageIllegal), waiting(2000)}}});
+      {"ST-35"}, {two_open(limited(3000, 1, 1000)), {seen(ObservationKind::closed_fresh), clock(13000), {timer(), timed_out({"a", "b"})}}});
+  const Steps illegal = in_order({two_open(), {{seen(ObservationKind::broker_error, core::kMessageIllegal), waiting(2000)}}});
   const core::Outcome with_13 = ended(Ending::broker_error, core::kMessageIllegal, {"a", "b"});
   add("final error, then a confirmation", "after a final error no attempt starts, but an open one may still be confirmed",
-      {"ST-28", "ST-34"}, {illegal, {{seen(What::answer), stored({"a", "b"})}}});
+      {"ST-28", "ST-34"}, {illegal, {{seen(ObservationKind::answer), stored({"a", "b"})}}});
   add("final error, then another error", "a later error does not replace a final one", {"ST-28", "ST-35"},
-      {illegal, {{seen(What::closed_fresh), with_13}}});
+      {illegal, {{seen(ObservationKind::closed_fresh), with_13}}});
   add("final error, then no answer", "the end of the time does not replace a final error", {"ST-28", "ST-35"},
       {illegal, {clock(13000), {timer(), with_13}}});
   add("final error, then go away", "after a final error the message is not sent again over a new connection", {"ST-28", "ST-33"},
-      {illegal, {{seen(What::broker_error, core::kGoAway), with_13}}});
+      {illegal, {{seen(ObservationKind::broker_error, core::kGoAway), with_13}}});
   add("go away for the older attempt", "the message goes again to the queue of the attempt that got the code 1500", {"ST-33"},
-      {two_open(), {{seen_of(1, What::broker_error, core::kGoAway), attempt("a", 0, 1000, 3)}}});
+      {two_open(), {{seen_of(1, ObservationKind::broker_error, core::kGoAway), attempt("a", 0, 1000, 3)}}});
 }
 
 /// Attempt 1 is open at a. Attempt 2 has failed at b, the only other broker.
@@ -204,61 +204,61 @@ void delays_beside_an_open_attempt(std::vector<Draft>& all) {
   const auto add = [&](const std::string& id, const std::string& why, std::vector<std::string> ids, std::initializer_list<Steps> parts) {
     all.push_back(strict_send(id, why, std::move(ids), 2, in_order(parts)));
   };
-  const Steps looks_up = in_order({two_open(), {{seen(What::broker_error, core::kNoPermission), asking(1000)}}});
-  add("confirmation during a look-up", "an attempt stays open while the send waits for a fresh route", {"ST-31", "ST-34"},
-      {looks_up, {clock(11300), {timer(), waiting(700)}, {seen(What::answer), stored({"a", "b"})}}});
+  const Steps looks_up = in_order({two_open(), {{seen(ObservationKind::broker_error, core::kNoPermission), asking(1000)}}});
+  add("confirmation during a route query", "an attempt stays open while the send waits for a fresh route", {"ST-31", "ST-34"},
+      {looks_up, {clock(11300), {timer(), waiting(700)}, {seen(ObservationKind::answer), stored({"a", "b"})}}});
   add("fresh route beside an open attempt", "after a fresh route, only the broker with the open attempt is no candidate",
       {"ST-14", "ST-29", "ST-31"}, {looks_up, {{found(brokers(2, 1)), waiting(100)}, clock(11100), {timer(), attempt("b", 0, 1000, 3)}}});
-  add("go away during a look-up", "the message is sent again at once, and the look-up goes on", {"ST-31", "ST-33"},
+  add("go away during a route query", "the message is sent again at once, and the route query goes on", {"ST-31", "ST-33"},
       {looks_up,
        {clock(11300),
-        {seen(What::broker_error, core::kGoAway), attempt("a", 0, 1000, 3)},
+        {seen(ObservationKind::broker_error, core::kGoAway), attempt("a", 0, 1000, 3)},
         {timer(), waiting(700)},
         {found(brokers(2, 1)), waiting(1000)}}});
   add("error during a pause", "a pause goes on when an open attempt fails", {"ST-32"},
       {two_open(),
-       {{seen(What::silent), waiting(100)},
+       {{seen(ObservationKind::silent), waiting(100)},
         clock(11030),
-        {seen(What::closed_reused), waiting(70)},
+        {seen(ObservationKind::closed_reused), waiting(70)},
         clock(11100),
         {timer(), attempt("a", 0, 1000, 3)}}});
 }
 
 void records(std::vector<Draft>& all) {
-  const Event rejection = seen(What::broker_error, core::kSystemError);
-  const Event go_away = seen(What::broker_error, core::kGoAway);
+  const Event rejection = seen(ObservationKind::broker_error, core::kSystemError);
+  const Event go_away = seen(ObservationKind::broker_error, core::kGoAway);
   const Steps back_at_a = {begun(), rejection, rejection, {found(brokers(2, 1)), attempt("a", 0, 1000, 3)}};
   all.push_back(strict_send(
       "one message rejected twice", "a rejection is neutral at a broker that this send has tried before", {"ST-25"}, 2,
       in_order(
-          {back_at_a, {clock(10200), rejection, answered("b", 9200), answered("b", 9200), observed("b", 10200, What::closed_reused)}})));
+          {back_at_a, {clock(10200), rejection, answered("b", 9200), answered("b", 9200), observed("b", 10200, ObservationKind::closed_reused)}})));
   all.push_back(strict_send("one message rejected twice, go away", "a new connection does not make a tried broker an untried one",
                             {"ST-25", "ST-33"}, 2, in_order({back_at_a, {go_away, rejection}})));
   all.push_back(strict_send("two messages rejected", "the rejections of two sends count, also over a new connection", {"ST-25", "ST-33"}, 1,
                             {{limited(3000, 0)}, rejection, state(), {limited(3000, 0)}, go_away, rejection}));
   all.push_back(strict_send("error at a tried broker", "only a rejection is neutral at a broker that this send has tried before", {"ST-25"},
-                            2, in_order({back_at_a, {seen(What::closed_fresh)}})));
+                            2, in_order({back_at_a, {seen(ObservationKind::closed_fresh)}})));
   all.push_back(strict_send("oneway is no silence", "a oneway attempt that is handed over starts no silence", {"ST-22", "ST-25"}, 2,
-                            {begun(Mode::oneway), clock(10900), state(), {seen(What::handed_off), ended(Ending::handed_over, 0, {"a"})}}));
-  for (const What what : {What::handed_off, What::closed_reused, What::send_failed}) {
+                            {begun(Mode::oneway), clock(10900), state(), {seen(ObservationKind::handed_off), ended(Ending::handed_over, 0, {"a"})}}));
+  for (const ObservationKind what : {ObservationKind::handed_off, ObservationKind::closed_reused, ObservationKind::send_failed}) {
     all.push_back(strict_send("oneway at an isolated broker, " + word(what),
                               "a oneway attempt starts the isolation anew only if it fails; it records the count of selections at its end",
                               {"ST-25"}, 2,
                               in_order({{failed("a", 10000, true), clock(20000), {to_queue(Mode::oneway, "a", 0)}},
                                         repeated(10, {{select(), q("b", 0)}}),
-                                        {seen(what), clock(30000), {select(), q(what == What::send_failed ? "b" : "a", 0)}}})));
+                                        {seen(what), clock(30000), {select(), q(what == ObservationKind::send_failed ? "b" : "a", 0)}}})));
   }
   const Steps needs_two_selections = {clock(1000), failed("a", 1000), clock(10000)};
   const Steps one_was_counted = {cursor(0), {select(), q("b", 0)}, {select(), q("a", 0)}};
   all.push_back(strict_send("what counts as a selection", "a named queue and a repetition over a new connection are no selections",
                             {"ST-15", "ST-24", "ST-33"}, 2,
                             in_order({needs_two_selections,
-                                      {{to_queue(Mode::sync, "b", 0)}, seen(What::answer), begun(), go_away, seen(What::answer)},
+                                      {{to_queue(Mode::sync, "b", 0)}, seen(ObservationKind::answer), begun(), go_away, seen(ObservationKind::answer)},
                                       one_was_counted})));
   all.push_back(strict_send("selection before a wait", "a selection that leads to no attempt neither moves the cursor nor counts",
                             {"ST-15"}, 2,
                             in_order({needs_two_selections,
-                                      {begun(), clock(11000), {timer(), refreshing(waiting(100))}, state(), seen(What::answer)},
+                                      {begun(), clock(11000), {timer(), refreshing(waiting(100))}, state(), seen(ObservationKind::answer)},
                                       {answered("b", 11000)},
                                       one_was_counted})));
 }
@@ -267,14 +267,14 @@ void late_events(std::vector<Draft>& all) {
   for (const Millis late : {100, 101}) {
     const std::string why = "an event more than 100 ms after its timer shows that the client was held up: ";
     all.push_back(strict_send("answer " + std::to_string(late) + " ms after the timer", why + "the answer has the latency 0", {"ST-26"}, 2,
-                              {answered("a", 8000), begun(), clock(11000 + late), seen(What::answer)}));
+                              {answered("a", 8000), begun(), clock(11000 + late), seen(ObservationKind::answer)}));
     all.push_back(strict_send("timer " + std::to_string(late) + " ms late",
                               why + "the open attempts cost nothing, but not those that start afterwards", {"ST-26"}, 3,
-                              in_order({two_open(), {clock(12000 + late), timer(), clock(12500), seen(What::cancelled)}})));
+                              in_order({two_open(), {clock(12000 + late), timer(), clock(12500), seen(ObservationKind::cancelled)}})));
   }
   all.push_back(
       strict_send("late event that does not fit", "an event that is refused does not show that the client was held up", {"SL-1", "ST-26"},
-                  2, {begun(), clock(12000), {seen_of(2, What::answer), refused_event("slot")}, clock(10900), seen(What::cancelled)}));
+                  2, {begun(), clock(12000), {seen_of(2, ObservationKind::answer), refused_event("slot")}, clock(10900), seen(ObservationKind::cancelled)}));
 }
 
 }  // namespace

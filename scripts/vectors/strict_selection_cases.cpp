@@ -8,7 +8,7 @@ namespace sidestep::vectors {
 
 namespace {
 
-using core::What;
+using core::ObservationKind;
 
 /// The clock is at 100000, and the cursor is 0. The state comes last.
 Draft choosing(const std::string& id, const std::string& why, std::vector<std::string> requirements, const core::RouteData& data,
@@ -26,7 +26,7 @@ Steps chooses(const std::string& queues) {
 
 Event after_trying(std::vector<std::string> attempts) { return select_refused({}, std::move(attempts)); }
 Event answers_in(const std::string& broker, Millis latency) { return answered(broker, 100000 - latency); }
-Event is_busy(const std::string& broker, Millis sent) { return observed(broker, sent, What::broker_error, core::kSystemBusy); }
+Event is_busy(const std::string& broker, Millis sent) { return observed(broker, sent, ObservationKind::broker_error, core::kSystemBusy); }
 
 Draft selection_example() {
   return choosing("example of the selection", "the example of strict-selection.md: its turn, and the four selections of its table",
@@ -82,7 +82,7 @@ void cursors(std::vector<Draft>& all) {
   }
   all.push_back(choosing("another list", "the cursor keeps its value when the list changes", {"ST-13"}, route_of(brokers(2, 4)),
                          in_order({{cursor(4)}, chooses("a2"), {route(brokers(3, 1)), state()}, chooses("c0 a0")})));
-  all.push_back(strict_case("one draw for each topic", "selection", "only the first selection of a topic takes a draw", {"ST-13"},
+  all.push_back(strict_case("one random number for each topic", "selection", "only the first selection of a topic takes a random number", {"ST-13"},
                             {route(brokers(3, 1)),
                              route(brokers(3, 1), "U"),
                              entropy({5, -2}),
@@ -90,7 +90,7 @@ void cursors(std::vector<Draft>& all) {
                              {select(), q("a", 0)},
                              {select("U"), q("b", 0)},
                              state()}));
-  all.push_back(strict_case("draw without a choice", "selection",
+  all.push_back(strict_case("random number without a choice", "selection",
                             "the first selection from a list with queues sets the cursor, even if it chooses nothing", {"ST-13"},
                             {entropy({1, 2}),
                              {select(), kNone},
@@ -107,7 +107,7 @@ void cursors(std::vector<Draft>& all) {
   all.push_back(choosing("a retry passes tried and isolated brokers", "they are no alternatives, so the cursor moves", {"ST-15"},
                          route_of(brokers(4, 1)),
                          {failed("c", 99900), answers_in("b", 5), {after_trying({"a"}), q("b", 0)}, {select(), q("d", 0)}}));
-  const Event b_is_unanswered = observed("b", 99990, What::silent);
+  const Event b_is_unanswered = observed("b", 99990, ObservationKind::silent);
   all.push_back(choosing("a retry leaves the turn of an unanswered broker", "the cursor stays, so b also gets the next first attempt",
                          {"ST-15"}, route_of(brokers(2, 2)),
                          in_order({{b_is_unanswered, {select(), q("a", 0)}, {after_trying({"a"}), q("b", 0)}}, chooses("b0 a1 b1")})));
@@ -115,7 +115,7 @@ void cursors(std::vector<Draft>& all) {
                          route_of(brokers(2, 2)), in_order({{b_is_unanswered, {after_trying({"a"}), q("b", 0)}}, chooses("a0 b0")})));
   all.push_back(choosing("a first attempt at an unanswered broker", "only a retry leaves the cursor: b costs 40 ms and is not isolated",
                          {"ST-15"}, route_of(brokers(2, 2)),
-                         in_order({{answers_in("a", 20), observed("b", 99960, What::silent)}, chooses("a0 b0 a1 b1")})));
+                         in_order({{answers_in("a", 20), observed("b", 99960, ObservationKind::silent)}, chooses("a0 b0 a1 b1")})));
   all.push_back(choosing("selections of all topics", "the selections of all topics count for an isolation, unless they choose nothing",
                          {"ST-10", "ST-15"}, three,
                          {route({{"z", 1}}, "U"),
@@ -146,7 +146,7 @@ void criteria(std::vector<Draft>& all) {
   add("isolated brokers with equal costs", "of isolated brokers with equal costs, the next in the turn comes first",
       {failed("a", 99900), failed("b", 99900, true), {select_refused({"c"}), q("a", 0)}, {select_refused({"c"}), q("b", 0)}});
   add("isolated and silent", "the silence of an isolated broker counts as its cost",
-      {observed("a", 99399, What::handed_off), failed("b", 99900), {select_refused({"c"}), q("b", 0)}});
+      {observed("a", 99399, ObservationKind::handed_off), failed("b", 99900), {select_refused({"c"}), q("b", 0)}});
   add("isolated, with a slow last answer", "isolated brokers are compared by their current cost, not by their expected cost",
       {failed("a", 99900), answers_in("b", 400), answers_in("b", 900), {select_refused({"c"}), q("b", 0)}});
   add("doubtful before isolated", "a retry prefers a broker that is not isolated, even if its expected cost is higher",
@@ -159,7 +159,7 @@ void criteria(std::vector<Draft>& all) {
       {answers_in("b", 20), {after_trying({"c"}), q("b", 0)}});
   add("retry after a rejection", "a retry prefers a broker that has stored a message to one whose latest result is another one",
       {answers_in("a", 5),
-       observed("a", 99995, What::broker_error, core::kSystemError),
+       observed("a", 99995, ObservationKind::broker_error, core::kSystemError),
        answers_in("b", 20),
        {after_trying({"c"}), q("b", 0)}});
   for (const Millis latency : {35, 36}) {
@@ -199,7 +199,7 @@ void alternatives(std::vector<Draft>& all) {
   all.push_back(strict_send(
       "retry without an alternative", "a broker that this send has tried is no alternative, so the retry goes to the isolated broker",
       {"ST-14"}, 2,
-      {failed("a", 10000), {begun(), attempt("b", 0, 1000, 1)}, {seen(What::broker_error, core::kSystemError), attempt("a", 0, 1000, 2)}}));
+      {failed("a", 10000), {begun(), attempt("b", 0, 1000, 1)}, {seen(ObservationKind::broker_error, core::kSystemError), attempt("a", 0, 1000, 2)}}));
 }
 
 void unusual_events(std::vector<Draft>& all) {

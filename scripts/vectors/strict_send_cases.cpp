@@ -9,13 +9,13 @@ namespace sidestep::vectors {
 namespace {
 
 using core::Ending;
-using core::LookupFailure;
+using core::RouteQueryFailure;
 using core::Mode;
-using core::What;
+using core::ObservationKind;
 
-Event answers_code(std::int32_t code) { return seen(What::broker_error, code); }
+Event answers_code(std::int32_t code) { return seen(ObservationKind::broker_error, code); }
 
-/// The rest of a pause or a look-up, with timer events just before its end and at its end. `next`: the outcome at its end.
+/// The rest of a pause or a route query, with timer events just before its end and at its end. `next`: the outcome at its end.
 Steps until(Millis end, const core::Outcome& next) { return {clock(end - 1), {timer(), waiting(1)}, clock(end), {timer(), next}}; }
 
 void first_routes(std::vector<Draft>& all) {
@@ -23,8 +23,8 @@ void first_routes(std::vector<Draft>& all) {
       "no answer about the template topic", "send_loop", "a send waits for the template topic's route until less than 10 ms are left",
       {"ST-17", "ST-18"},
       in_order(
-          {{clock(10000), {begun(), asking(2991)}, clock(10500), {lookup_fails(LookupFailure::unknown_topic), asking_for_template(2491)}},
-           until(12991, core::Finished{Ending::call_timeout, 0, 0, 1, {}, {}, LookupFailure::unknown_topic, false})})));
+          {{clock(10000), {begun(), asking(2991)}, clock(10500), {route_query_fails(RouteQueryFailure::unknown_topic), asking_for_template(2491)}},
+           until(12991, core::Finished{Ending::call_timeout, 0, 0, 1, {}, {}, RouteQueryFailure::unknown_topic, false})})));
   for (const Millis left : {1001, 1000, 999, 10}) {
     all.push_back(strict_case("first attempt with " + std::to_string(left) + " ms left", "send_loop",
                               "the limit of the first attempt is the cap, or all of the remaining time if that is less", {"ST-18", "ST-21"},
@@ -35,9 +35,9 @@ void first_routes(std::vector<Draft>& all) {
 void attempts_and_limits(std::vector<Draft>& all) {
   for (const Mode mode : {Mode::sync, Mode::oneway}) {
     const Millis first = mode == Mode::sync ? 1000 : 3000, later = mode == Mode::sync ? 1000 : 2250;
-    for (const What what : {What::no_address, What::connect_refused, What::connect_timed_out, What::name_not_resolved, What::no_time}) {
+    for (const ObservationKind what : {ObservationKind::no_address, ObservationKind::connect_refused, ObservationKind::connect_timed_out, ObservationKind::name_not_resolved, ObservationKind::no_time}) {
       const auto next = [&](const std::string& broker, std::int32_t number) {
-        return Step{seen(what), what == What::no_time ? attempt(broker, 0, later, number) : refreshing(attempt(broker, 0, later, number))};
+        return Step{seen(what), what == ObservationKind::no_time ? attempt(broker, 0, later, number) : refreshing(attempt(broker, 0, later, number))};
       };
       all.push_back(strict_send("three times " + word(what) + ", " + word(mode),
                                 "an attempt that can't have reached a broker uses up no retry", {"ST-11", "ST-19", "ST-30"}, 4,
@@ -46,7 +46,7 @@ void attempts_and_limits(std::vector<Draft>& all) {
   }
   all.push_back(
       strict_send("no time after an error", "if the last attempt had no time left before sending, the send ends as call timeout", {"ST-35"},
-                  2, {begun(), seen(What::closed_fresh), clock(12995), {seen(What::no_time), ended(Ending::call_timeout, 0, {"a", "b"})}}));
+                  2, {begun(), seen(ObservationKind::closed_fresh), clock(12995), {seen(ObservationKind::no_time), ended(Ending::call_timeout, 0, {"a", "b"})}}));
   const std::tuple<Millis, std::int32_t, Millis, Millis> caps[] = {
       {3002, 2, -1, 1000}, {3003, 2, 0, 1001}, {3000, -1, -1, 3000}, {3000, 2, 1, 10}, {3000, 2, 11, 11}, {29, 2, -1, 10}, {33, 2, -1, 11}};
   for (const auto& [timeout, retries, cap, limit] : caps) {
@@ -58,7 +58,7 @@ void attempts_and_limits(std::vector<Draft>& all) {
   for (const auto& [left, limit] : {std::pair<Millis, Millis>{1335, 1000}, {1334, 1000}, {1333, 999}}) {
     all.push_back(strict_send("retry with " + std::to_string(left) + " ms left",
                               "the limit of a later attempt is the cap, or 3/4 of the remaining time if that is less, rounded down",
-                              {"ST-21"}, 2, {begun(), clock(13000 - left), {seen(What::closed_reused), attempt("b", 0, limit, 2)}}));
+                              {"ST-21"}, 2, {begun(), clock(13000 - left), {seen(ObservationKind::closed_reused), attempt("b", 0, limit, 2)}}));
   }
 }
 
@@ -68,10 +68,10 @@ void queues_by_name(std::vector<Draft>& all) {
   };
   add("retry at a named queue",
       "the retries of a send go to the queue that the user named, after a pause unless a used connection was closed", {"ST-24", "ST-32"},
-      in_order({{{seen(What::closed_reused), attempt("b", 0, 1000, 2)}, {answers_code(core::kFlowControl), waiting(100)}},
+      in_order({{{seen(ObservationKind::closed_reused), attempt("b", 0, 1000, 2)}, {answers_code(core::kFlowControl), waiting(100)}},
                 until(10100, attempt("b", 0, 1000, 3))}));
   add("go away, named queue", "the message goes to the same queue over a new connection", {"ST-24", "ST-33"},
-      {{answers_code(core::kGoAway), attempt("b", 0, 1000, 2)}, {seen(What::answer), stored({"b", "b"})}});
+      {{answers_code(core::kGoAway), attempt("b", 0, 1000, 2)}, {seen(ObservationKind::answer), stored({"b", "b"})}});
   for (const std::int32_t code : {core::kNoBuyerId, core::kNotInCurrentUnit}) {
     add("named queue, code " + std::to_string(code), "at a queue that the user named, the codes 204 and 205 are final", {"ST-24", "ST-28"},
         {{answers_code(code), ended(Ending::broker_error, code, {"b"})}});
@@ -79,7 +79,7 @@ void queues_by_name(std::vector<Draft>& all) {
   for (const std::int32_t code : {core::kNoPermission, core::kTopicNotExist}) {
     add("named queue, code " + std::to_string(code), "a send to a named queue waits for a fresh route, and tries again whatever it brings",
         {"ST-24", "ST-28", "ST-31"},
-        in_order({{{answers_code(code), asking(1500)}, {lookup_fails(LookupFailure::timed_out), waiting(100)}},
+        in_order({{{answers_code(code), asking(1500)}, {route_query_fails(RouteQueryFailure::timed_out), waiting(100)}},
                   until(10100, attempt("b", 0, 1000, 2))}));
   }
 }
@@ -97,18 +97,18 @@ void error_codes(std::vector<Draft>& all) {
                               {"ST-28", "ST-30"}, 2,
                               {begun(),
                                {answers_code(code), at_once ? refreshing(second) : second},
-                               {seen(What::answer), at_end ? refreshing(stored({"a", "b"})) : stored({"a", "b"})}}));
+                               {seen(ObservationKind::answer), at_end ? refreshing(stored({"a", "b"})) : stored({"a", "b"})}}));
     all.push_back(strict_send("only broker answers " + std::to_string(code),
                               "the code decides whether the send looks up the route, and whether the broker has refused the message",
                               {"ST-29", "ST-31", "ST-32"}, 1,
-                              {begun(), answers_code(code), lookup_fails(LookupFailure::timed_out), clock(10100), timer()}));
+                              {begun(), answers_code(code), route_query_fails(RouteQueryFailure::timed_out), clock(10100), timer()}));
   }
   all.push_back(strict_send("code 1, then 14", "after the code 1 the finish asks for a refresh, even if an attempt has asked for one",
                             {"ST-30"}, 3,
                             {{limited(3000, 5)},
                              {answers_code(core::kSystemError), attempt("b", 0, 500, 2)},
                              {answers_code(core::kServiceNotAvailable), refreshing(attempt("c", 0, 500, 3))},
-                             {seen(What::answer), refreshing(stored({"a", "b", "c"}))}}));
+                             {seen(ObservationKind::answer), refreshing(stored({"a", "b", "c"}))}}));
 }
 
 void fresh_routes(std::vector<Draft>& all) {
@@ -120,7 +120,7 @@ void fresh_routes(std::vector<Draft>& all) {
         {"ST-30", "ST-31", "ST-32"}, 1,
         {{begun(), {answers_code(code), asking(1500)}, {found(brokers(1, 1)), waiting(100)}},
          until(10100, attempt("a", 0, 1000, 2)),
-         {{seen(What::answer), stored({"a", "a"})}}});
+         {{seen(ObservationKind::answer), stored({"a", "a"})}}});
   }
   add("queue is gone", "a broker that no longer has the queue gets the message for another queue", {"ST-28", "ST-31"}, 1,
       {{route({{"a", 8}}),
@@ -135,20 +135,20 @@ void fresh_routes(std::vector<Draft>& all) {
   const core::Outcome with_17 = ended(Ending::broker_error, core::kTopicNotExist, {"a", "b"});
   add("fresh route after all refused", "with a fresh route, every broker may take the message again", {"ST-29", "ST-31"}, 2,
       {both_refuse, {{found(brokers(2, 1)), attempt("a", 0, 1000, 3)}}});
-  add("no fresh route after all refused", "if the look-up fails, the brokers have still refused the message", {"ST-29", "ST-31", "ST-34"},
-      2, {both_refuse, {{lookup_fails(LookupFailure::unknown_topic), with_17}}});
+  add("no fresh route after all refused", "if the route query fails, the brokers have still refused the message", {"ST-29", "ST-31", "ST-34"},
+      2, {both_refuse, {{route_query_fails(RouteQueryFailure::unknown_topic), with_17}}});
   add("no answer after all refused", "a send waits for a fresh route for half of its remaining time", {"ST-31", "ST-34"}, 2,
       {both_refuse, until(11500, with_17)});
   add("empty route after all refused", "a fresh route without queues leaves no candidate", {"ST-29", "ST-31"}, 2,
       {both_refuse, {{found(brokers(0, 0)), with_17}}});
   add("bad route after all refused", "after bad route data the send ends with its last error, not with the fault", {"ST-29", "ST-31"}, 2,
       {both_refuse, {{found(changed(brokers(1, 1), [](core::RouteData& d) { d.order_topic_conf = "a"; })), with_17}}});
-  add("cancelled during a look-up", "the user can cancel a send that waits for a fresh route", {"ST-31", "ST-34"}, 2,
-      {both_refuse, {{seen(What::cancelled), ended(Ending::cancelled, 0, {"a", "b"})}}});
-  add("fresh route too late", "a send that has less than 10 ms left after a look-up ends with its last error", {"ST-18", "ST-31"}, 2,
+  add("cancelled during a route query", "the user can cancel a send that waits for a fresh route", {"ST-31", "ST-34"}, 2,
+      {both_refuse, {{seen(ObservationKind::cancelled), ended(Ending::cancelled, 0, {"a", "b"})}}});
+  add("fresh route too late", "a send that has less than 10 ms left after a route query ends with its last error", {"ST-18", "ST-31"}, 2,
       {both_refuse, {clock(12991), {found(brokers(2, 1)), with_17}}});
   add("only broker has no address", "a broker without an address has refused the message, and the route is stale", {"ST-29", "ST-31"}, 1,
-      {{begun(), clock(10001), {seen(What::no_address), asking(1499)}},
+      {{begun(), clock(10001), {seen(ObservationKind::no_address), asking(1499)}},
        until(11500, ended(Ending::client_error, core::kClientBrokerNotExist, {"a"}))});
   add("route after its time", "when the wait for a fresh route is over, the send goes on with the old list", {"SL-1", "ST-31"}, 1,
       {{begun(), {answers_code(core::kServiceNotAvailable), asking(1500)}},
@@ -164,11 +164,11 @@ void fresh_routes(std::vector<Draft>& all) {
   add("busy before the last attempt", "after the code 2, the last attempt does not wait for a fresh route", {"ST-31"}, 3,
       {stale, {{answers_code(core::kSystemBusy), attempt("c", 0, 1000, 3)}}});
   add("no code before the last attempt", "after an error without a code, the last attempt does not wait for a fresh route", {"ST-31"}, 3,
-      {stale, {{seen(What::closed_fresh), attempt("c", 0, 1000, 3)}}});
+      {stale, {{seen(ObservationKind::closed_fresh), attempt("c", 0, 1000, 3)}}});
   add("last attempt, route not stale", "the last attempt waits for no route unless the route is stale", {"ST-31"}, 3,
       {{begun(), answers_code(core::kFlowControl), {answers_code(core::kFlowControl), attempt("c", 0, 1000, 3)}}});
   add("refused before other attempts", "a broker that has refused the message stays no candidate, also after later attempts elsewhere",
-      {"ST-14", "ST-29"}, 2, {{{limited(3000, 5)}, answers_code(core::kNoBuyerId), {seen(What::closed_reused), attempt("b", 0, 500, 3)}}});
+      {"ST-14", "ST-29"}, 2, {{{limited(3000, 5)}, answers_code(core::kNoBuyerId), {seen(ObservationKind::closed_reused), attempt("b", 0, 500, 3)}}});
 }
 
 void pauses(std::vector<Draft>& all) {
@@ -180,11 +180,11 @@ void pauses(std::vector<Draft>& all) {
   for (const Millis length : lengths) {
     now += length;
     outage = in_order(
-        {outage, {{seen(What::connect_refused), refreshing(waiting(length))}, clock(now), {timer(), attempt("a", 0, 60000, ++number)}}});
+        {outage, {{seen(ObservationKind::connect_refused), refreshing(waiting(length))}, clock(now), {timer(), attempt("a", 0, 60000, ++number)}}});
   }
   all.push_back(strict_send("long outage", "each pause takes twice as long, up to 1000 ms; a length that always doubled would overflow",
                             {"ST-19", "ST-32"}, 1, outage));
-  const Event refusal = seen(What::connect_refused);
+  const Event refusal = seen(ObservationKind::connect_refused);
   all.push_back(strict_send("both brokers refuse connects", "a send pauses when it has tried each broker since its last pause",
                             {"ST-14", "ST-19", "ST-32"}, 2,
                             in_order({{begun(), {refusal, refreshing(attempt("b", 0, 1000, 2))}, {refusal, refreshing(waiting(100))}},
@@ -204,7 +204,7 @@ void pauses(std::vector<Draft>& all) {
                   {"ST-18", "ST-32", "ST-35"}, 1,
                   in_order({pausing, {clock(12991), {timer(), ended(Ending::client_error, core::kClientConnectFailed, {"a"})}}})));
   all.push_back(strict_send("interrupted during a pause", "the user can interrupt a send that pauses", {"ST-32", "ST-34"}, 1,
-                            in_order({pausing, {{seen(What::interrupted), ended(Ending::interrupted, 0, {"a"})}}})));
+                            in_order({pausing, {{seen(ObservationKind::interrupted), ended(Ending::interrupted, 0, {"a"})}}})));
   all.push_back(strict_send("clock set back after a pause", "a pause that is over does not begin again", {"ST-32"}, 1,
                             in_order({pausing, until(10100, attempt("a", 0, 1000, 2)), {clock(10050), {timer(), waiting(1000)}}})));
 }
@@ -238,7 +238,7 @@ void owned_queues(std::vector<Draft>& all) {
                               in_order({{route(static_topic()), cursor(0)}, steps, {state()}})));
   };
   const std::string mock = "__syslo__global__";
-  const Event refusal = seen(What::connect_refused);
+  const Event refusal = seen(ObservationKind::connect_refused);
   core::RouteData moved = static_topic();
   moved.topic_queue_mapping->at("b").curr_id_map->emplace(0, 2);
   moved.topic_queue_mapping->at("b").epoch = 2;
@@ -254,7 +254,7 @@ void owned_queues(std::vector<Draft>& all) {
        found(moved),
        clock(100),
        timer(),
-       {seen(What::answer), stored({"a", "b"})}});
+       {seen(ObservationKind::answer), stored({"a", "b"})}});
 }
 
 }  // namespace

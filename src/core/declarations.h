@@ -18,11 +18,11 @@ struct QueueName {
   auto operator<=>(const QueueName&) const = default;
 };
 
-/// A ladder that the user configured for a Java revision [FT-4].
-struct Ladder {
+/// A latency table that the user configured for a Java release [FT-4].
+struct LatencyTable {
   std::vector<std::int64_t> latency;    ///< ms, not descending
   std::vector<std::int64_t> isolation;  ///< ms, as many as latencies
-  bool operator==(const Ladder&) const = default;
+  bool operator==(const LatencyTable&) const = default;
 };
 
 struct Settings;
@@ -31,7 +31,7 @@ using Event =
     std::variant<struct SetClock, struct SupplyEntropy, struct SetCursor, struct TurnSwitch, struct SetRoute, struct Validate, struct Begin,
                  struct Select, struct Observe, struct Timer, struct Detect, struct Remove, struct Pick, struct Inspect>;
 
-using Outcome = std::variant<struct Done, struct Published, struct Chosen, struct None, struct Picked, struct Detected, struct Lookup,
+using Outcome = std::variant<struct Done, struct Published, struct Chosen, struct None, struct Picked, struct Detected, struct RouteQuery,
                              struct Attempt, struct Finished, struct Waiting, struct Snapshot, struct Fault>;
 
 }  // namespace sidestep::core

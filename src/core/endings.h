@@ -1,4 +1,4 @@
-// How a send ends, and the kinds of faults: the words in the outcomes of all revisions. Spec: spec/adapter.md.
+// How a send ends, and the kinds of faults: the words in the outcomes of all rules. Spec: spec/adapter.md.
 #pragma once
 
 #include <cstdint>
@@ -11,17 +11,17 @@ enum class Ending : std::uint8_t {
   handed_over,     ///< a oneway message was handed to the socket
   client_error,    ///< `code` 10001: connect, 10002: timeout, 10003: client, 10004: no name server, 10005: no route, -1: other
   broker_error,    ///< `code` is the error code of the broker
-  remoting_error,  ///< Java revisions: send() throws a transport error as it came
+  remoting_error,  ///< Java releases: send() throws a transport error as it came
   call_timeout,    ///< the time of the whole send was used up
   interrupted,
   cancelled,
   invalid,      ///< validation refused the message; `fault` says why
   not_running,  ///< the producer was not running
-  unchecked,    ///< Java revisions: send() throws an unchecked error, `fault`
+  unchecked,    ///< Java releases: send() throws an unchecked error, `fault`
 };
 
 enum class FaultKind : std::uint8_t {
-  // Java revisions: errors that Java code throws.
+  // Java releases: errors that Java code throws.
   arithmetic,
   index,
   null,

@@ -53,8 +53,8 @@ constexpr auto row_named(const Rows& rows, std::string_view name) {
   return found == std::end(rows) ? nullptr : &*found;
 }
 
-constexpr auto kRevisions = [] {
-  std::array<Revision, kReleases.size()> all{};
+constexpr auto kRules = [] {
+  std::array<Rule, kReleases.size()> all{};
   for (std::size_t i = 0; i < all.size(); ++i) {
     const Release& release = kReleases[i];
     all[i] = {release.name, row_named(kSelectionRows, release.selection), row_named(kSendRows, release.send),
@@ -62,18 +62,18 @@ constexpr auto kRevisions = [] {
   }
   return all;
 }();
-static_assert(std::count_if(kRevisions.begin(), kRevisions.end(),
-                            [](const Revision& r) { return r.selection == nullptr || r.send == nullptr; }) == 1);
-static_assert(kRevisions.back().strict());
+static_assert(std::count_if(kRules.begin(), kRules.end(),
+                            [](const Rule& r) { return r.selection == nullptr || r.send == nullptr; }) == 1);
+static_assert(kRules.back().strict());
 
 }  // namespace
 
-std::span<const Revision> revisions() { return kRevisions; }
+std::span<const Rule> rules() { return kRules; }
 
 std::span<const SelectionRow> selection_rows() { return kSelectionRows; }
 
 std::span<const SendRow> send_rows() { return kSendRows; }
 
-const Revision* find_revision(std::string_view name) { return row_named(kRevisions, name); }
+const Rule* find_rule(std::string_view name) { return row_named(kRules, name); }
 
 }  // namespace sidestep::core

@@ -1,4 +1,4 @@
-// The revisions. A Java revision is one row of each of three tables. Spec: spec/releases/rows.md.
+// The rules. A Java release is one row of each of three tables. Spec: spec/releases/rows.md.
 #pragma once
 
 #include <cstdint>
@@ -18,7 +18,7 @@ struct SelectionRow {
 };
 
 /// A release of the Java client, or `strict`, the rule as it should be.
-struct Revision {
+struct Rule {
   std::string_view name;
   const SelectionRow* selection = nullptr;  ///< nullptr for `strict`: the rule itself has no choices
   const SendRow* send = nullptr;            ///< nullptr for `strict`
@@ -33,13 +33,13 @@ struct Revision {
 /// The edition of `strict`. CHANGELOG.md says what changed between editions.
 inline constexpr std::int64_t kStrictEdition = 5;
 
-/// Every revision, oldest first; `strict` last.
-std::span<const Revision> revisions();
+/// Every rule, oldest first; `strict` last.
+std::span<const Rule> rules();
 /// The rows of selection and fault table, oldest first.
 std::span<const SelectionRow> selection_rows();
 /// The rows of the send loop, oldest first.
 std::span<const SendRow> send_rows();
-/// The revision with this name; nullptr if there is none.
-const Revision* find_revision(std::string_view name);
+/// The rule with this name; nullptr if there is none.
+const Rule* find_rule(std::string_view name);
 
 }  // namespace sidestep::core

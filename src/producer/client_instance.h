@@ -48,7 +48,7 @@ class ClientInstance {
   Gate* gate_;
   bool is_started_ = false, was_shut_down_ = false;
   std::string client_id_;
-  Rule rule_;
+  RuleRunner rule_;
   Brokers brokers_;
   Signer signer_;
   Preparer preparer_;

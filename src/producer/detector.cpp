@@ -15,7 +15,7 @@ struct Detector::Probe {
   std::int32_t opaque = 0;
 };
 
-Detector::Detector(Environment& environment, Rule& rule, const Brokers& brokers, Connections& connections, Millis interval, Millis timeout,
+Detector::Detector(Environment& environment, RuleRunner& rule, const Brokers& brokers, Connections& connections, Millis interval, Millis timeout,
                    protocol::Heartbeat heartbeat)
     : environment_(&environment),
       rule_(&rule),

@@ -17,7 +17,7 @@ class Detector {
  public:
   /// The referenced objects must outlive the detector. `interval`: ms between two rounds; `timeout`: how long a probe waits for its answer,
   /// in ms; `heartbeat`: the request that a probe sends.
-  Detector(Environment& environment, Rule& rule, const Brokers& brokers, Connections& connections, Millis interval, Millis timeout,
+  Detector(Environment& environment, RuleRunner& rule, const Brokers& brokers, Connections& connections, Millis interval, Millis timeout,
            protocol::Heartbeat heartbeat);
 
   void start();
@@ -36,7 +36,7 @@ class Detector {
   void finish(const std::string& broker, bool is_alive);
 
   Environment* environment_;
-  Rule* rule_;
+  RuleRunner* rule_;
   const Brokers* brokers_;
   Connections* connections_;
   Millis interval_, timeout_;

@@ -44,7 +44,7 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
         environment_(environment),
         settings_(std::make_shared<const Settings>(std::move(settings))),
         gate_(std::make_shared<Gate>(*settings_)),
-        origin_(settings_->origin ? *settings_->origin : local_origin(static_cast<std::uint32_t>(environment_.draw()))) {
+        origin_(settings_->origin ? *settings_->origin : local_origin(static_cast<std::uint32_t>(environment_.random_number()))) {
     make_client();
   }
 

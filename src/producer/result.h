@@ -39,7 +39,7 @@ enum class SendErrorKind : std::uint8_t {
 const char* text(SendErrorKind kind);
 
 /// Says how an attempt ended: AttemptRecord::what.
-const char* text(core::What what);
+const char* text(core::ObservationKind what);
 
 struct SendError {
   SendErrorKind kind = SendErrorKind::cancelled;
@@ -55,7 +55,7 @@ struct AttemptRecord {
   std::optional<Millis> connected{};  ///< absent if there was no connection
   std::optional<Millis> sent{};       ///< when the request was handed to the socket; absent if it never was
   Millis ended = 0;
-  core::What what = core::What::silent;  ///< how it ended; if the send ended first, `silent`, or `cancelled` before its limit
+  core::ObservationKind what = core::ObservationKind::silent;  ///< how it ended; if the send ended first, `silent`, or `cancelled` before its limit
   std::int32_t code = 0;                 ///< the broker's response code
 };
 

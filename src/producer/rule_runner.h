@@ -13,12 +13,12 @@
 
 namespace sidestep::producer {
 
-class Rule {
+class RuleRunner {
  public:
-  /// Runs the revision that `settings` names [PR-56].
-  Rule(Environment& environment, const Settings& settings);
+  /// Runs the rule that `settings` names [PR-56].
+  RuleRunner(Environment& environment, const Settings& settings);
 
-  bool is_java() const { return !revision_->strict(); }
+  bool is_java() const { return !rule_->strict(); }
 
   /// The time of the latest event. The limits in its outcome count from then.
   Millis now() const { return clock_; }
@@ -41,10 +41,10 @@ class Rule {
   core::Outcome perform(const core::Event& event);
 
   Environment* environment_;
-  const core::Revision* revision_;
+  const core::Rule* rule_;
   core::Executor executor_;
   Watch watch_;
-  std::size_t draws_per_event_;  ///< no event needs more random numbers
+  std::size_t random_numbers_per_event_;  ///< no event needs more random numbers
   Millis clock_ = 0;
   std::set<std::string> strays_;
 };

@@ -45,22 +45,22 @@ void check_credentials(const Credentials& credentials) {
 }
 
 void check_rule(const Settings& settings) {
-  const core::Revision* revision = core::find_revision(settings.rule);
-  if (revision == nullptr) {
+  const core::Rule* rule = core::find_rule(settings.rule);
+  if (rule == nullptr) {
     std::string names;
-    for (const core::Revision& known : core::revisions()) names += (names.empty() ? "" : ", ") + std::string(known.name);
+    for (const core::Rule& known : core::rules()) names += (names.empty() ? "" : ", ") + std::string(known.name);
     throw SettingsError("rule", "'" + settings.rule + "' is unknown; use one of " + names);
   }
-  if (settings.detector && (revision->strict() || !revision->selection->choices.detector))
+  if (settings.detector && (rule->strict() || !rule->selection->choices.detector))
     throw SettingsError("detector", settings.rule + " has no detector; turn it off, or use a release from 5.1.4 on");
-  if (settings.ladder && revision->strict())
-    throw SettingsError("ladder", "strict has no ladder; set tolerance instead, or set rule to a Java release, such as 5.5.0");
-  if (settings.tolerance && !revision->strict())
-    throw SettingsError("tolerance", settings.rule + " has no tolerance; set its ladder instead, or set rule to strict");
+  if (settings.latency_table && rule->strict())
+    throw SettingsError("latency_table", "strict has no latency table; set tolerance instead, or set rule to a Java release, such as 5.5.0");
+  if (settings.tolerance && !rule->strict())
+    throw SettingsError("tolerance", settings.rule + " has no tolerance; set its latency table instead, or set rule to strict");
   if (settings.tolerance) check_range("tolerance", *settings.tolerance, 1, core::kMaxCost);
-  core::Executor rule(*revision, rule_settings(settings));
-  if (std::holds_alternative<core::Fault>(rule.step(core::Inspect{})))
-    throw SettingsError("ladder", "needs as many isolations as latencies; no value may be negative, and the latencies must not descend");
+  core::Executor executor(*rule, rule_settings(settings));
+  if (std::holds_alternative<core::Fault>(executor.step(core::Inspect{})))
+    throw SettingsError("latency_table", "needs as many isolations as latencies; no value may be negative, and the latencies must not descend");
 }
 
 }  // namespace
@@ -68,7 +68,7 @@ void check_rule(const Settings& settings) {
 core::Settings rule_settings(const Settings& settings) {
   return {.latency_switch = settings.rule == "strict" || settings.latency_switch,
           .detector = settings.detector,
-          .ladder = settings.ladder,
+          .latency_table = settings.latency_table,
           .tolerance = settings.tolerance.value_or(core::kDefaultTolerance)};
 }
 

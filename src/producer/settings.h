@@ -56,7 +56,7 @@ struct Settings {
   bool latency_switch = false;  ///< Java releases: sendLatencyFaultEnable. `strict` always isolates brokers
   bool detector = false;        ///< Java releases from 5.1.4 on: startDetectorEnable
   /// Java releases: latencyMax and notAvailableDuration, which map latencies to isolation times; absent: those of the release.
-  std::optional<core::Ladder> ladder{};
+  std::optional<core::LatencyTable> latency_table{};
 
   std::int64_t max_message_size = 4194304;
   std::int64_t compress_above = 4096;  ///< larger bodies are compressed, except those of a batch
@@ -72,11 +72,11 @@ struct Settings {
   Millis linger = 0;               ///< from 0 to 500: async messages wait so long for others, and go as one batch; 0: no batches [PR-63]
   std::size_t batch_size = 65536;  ///< from 1 to 1048576: the largest such batch; a full batch does not wait
 
-  Millis poll = 30000;       ///< time between two look-ups of a topic's route
+  Millis poll = 30000;       ///< time between two route queries of a topic's route
   Millis heartbeat = 30000;  ///< time between two heartbeats to the brokers
   Millis detect = 1000;      ///< Java releases: time between two rounds of the detector
   Millis connect_timeout = 3000;
-  Millis name_server_timeout = 3000;  ///< for one look-up; the name servers that are asked in turn share this time
+  Millis name_server_timeout = 3000;  ///< for one route query; the name servers that are asked in turn share this time
 
   std::optional<Credentials> credentials{};  ///< for servers with access control
   std::optional<Tls> tls{};                  ///< absent: connections are not encrypted
@@ -91,7 +91,7 @@ struct Settings {
   /// on the caller's thread, or on a helper thread if the caller's thread also runs the producer. Several threads may call the check at the
   /// same time.
   std::function<std::optional<std::string>(const Message&)> validate{};
-  /// Gets a line for each connection, look-up and isolation. Called on the producer's thread, so it must be quick.
+  /// Gets a line for each connection, route query and isolation. Called on the producer's thread, so it must be quick.
   Log log{};
   /// Called for every event of the rule, on the producer's thread.
   Watch watch{};

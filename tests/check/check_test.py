@@ -323,8 +323,8 @@ class Command(Checking):
         for words, *options in [("there is no case nothing. The cases are: healthy", "--only", "nothing"),
                                 ("--known-failures: there is no case typo", "--known-failures", self.write("known", "typo")),
                                 ("--jobs", "--jobs", "0"), ("--random", "--random", "0"), ("--seed requires --random", "--seed", "1"),
-                                ("excludes", "--random", "1", "--only", "keys"), ("excludes", "--only", "keys", "--profile", "strict"),
-                                ("leave it out", "--profile", "delivery"), ("need --profile", "--line-limit", "1"),
+                                ("excludes", "--random", "1", "--only", "keys"), ("excludes", "--only", "keys", "--rule", "strict"),
+                                ("leave it out", "--rule", "delivery"), ("need --rule", "--line-limit", "1"),
                                 ("name the same file", "--html", self.path("junit.xml")), ("gone", "--cases", self.path("gone")),
                                 ("known", "--out", self.path("known/saved"))]:
             with self.subTest(options):
@@ -344,7 +344,7 @@ class Command(Checking):
                 self.assertIn("own.json: ", self.err)
         self.expect_refused("id: needs 1 to 40 letters", *self.own_case(START, SEND, id="../outside"), *client())
         self.expect_refused("none is not in spec/check.md", *self.own_case(START, SEND, requirement="none"), *client())
-        for words, text in ("add --profile", "{}"), ("have no case", "[]"), ("own.json", "[{"), ("another case has this id", json.dumps(CASES[:1] * 2)):
+        for words, text in ("add --rule", "{}"), ("have no case", "[]"), ("own.json", "[{"), ("another case has this id", json.dumps(CASES[:1] * 2)):
             self.expect_refused(words, "--cases", self.write("own.json", text), *client())
 
     def test_a_program_that_never_works(self):

@@ -48,7 +48,7 @@ class Client:
 
     def __init__(self):
         self.idle = collections.defaultdict(list)  # address -> connections
-        self.routes = {}  # topic -> (time of the look-up, queues)
+        self.routes = {}  # topic -> (time of the route query, queues)
         self.cursors = collections.defaultdict(self.first_cursor)
         self.isolated_until = collections.defaultdict(float)
 
@@ -135,7 +135,7 @@ class Client:
         read_at, queues = self.routes.get(topic, (0, []))
         if not queues or time.monotonic() - read_at > self.ROUTE_AGE:
             try:
-                queues = self.update(queues, self.look_up(topic))
+                queues = self.update(queues, self.query_route(topic))
             except (Failed, OSError):
                 queues = self.without_name_server(queues)
             self.routes[topic] = time.monotonic(), queues
@@ -147,7 +147,7 @@ class Client:
     def without_name_server(self, old):
         return old
 
-    def look_up(self, topic):
+    def query_route(self, topic):
         route = json.loads(self.request(os.environ["NAMESRV_ADDR"], GET_ROUTE, {"topic": topic, "acceptStandardJsonOnly": "true"}))
         addresses = {data["brokerName"]: self.master(data["brokerAddrs"]) for data in route["brokerDatas"]}
         return [Queue(data["brokerName"], number, addresses[data["brokerName"]]) for data in route["queueDatas"]

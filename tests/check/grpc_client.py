@@ -13,7 +13,7 @@ from client import BUSY, Client, Failed, Queue, Tls, main
 
 
 class Grpc(Client):
-    def look_up(self, topic):
+    def query_route(self, topic):
         queues = []
         for queue in self.call(os.environ["NAMESRV_ADDR"], "QueryRoute", field(1, field(2, topic.encode())))[2]:
             queue = fields_of(queue)

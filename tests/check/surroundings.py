@@ -39,7 +39,7 @@ class LeavesChildren(Accident):
 
 class NeedsARouteToStart(Client):
     def run(self):
-        self.look_up("TopicTest")
+        self.query_route("TopicTest")
         super().run()
 
 

@@ -62,7 +62,7 @@ INSTANTIATE_TEST_SUITE_P(
 
 TEST(Adapter, AnswersAllCases) {
   Adapter adapter(misbehaving("good"), "");
-  EXPECT_EQ(adapter.hello().profile, "5.2.0");
+  EXPECT_EQ(adapter.hello().rule, "5.2.0");
   for (const CaseResult& result : run_all(adapter, cases_with_trigger())) EXPECT_EQ(result.kind, ResultKind::outcomes);
   adapter.finish();
   EXPECT_TRUE(adapter.incidents().empty());
@@ -149,8 +149,8 @@ TEST_P(UnusableAdapter, ErrorNamesTheReason) {
 
 INSTANTIATE_TEST_SUITE_P(Misbehaviours, UnusableAdapter,
                          testing::Values(BadHello{"banner", "not JSON"}, BadHello{"silent_hello", "1000 ms; it must flush"},
-                                         BadHello{"exit_before_hello", "libfoo"}, BadHello{"refuses", "profile not served"},
-                                         BadHello{"other_profile", "answers with profile 4.0.0"},
+                                         BadHello{"exit_before_hello", "libfoo"}, BadHello{"refuses", "rule not served"},
+                                         BadHello{"other_rule", "answers with rule 4.0.0"},
                                          BadHello{"wrong_protocol", "hello.protocol"}, BadHello{"unknown_event", "hello.events"},
                                          BadHello{"unknown_member", "hello.colour"},
                                          BadHello{"long_name", "hello.name: is longer than 200 bytes"},

@@ -18,9 +18,9 @@ from running import HERE, JAVA, PORT, ROOT, SIDESTEP, SMALL, Scratch, adapter, c
 
 class CommandLine(Scratch):
     def test_check_conforms(self):
-        for profile, port in ("5.2.0", JAVA), ("strict", PORT):
-            code, out, err = run("check", "--profile", profile, "--vectors", SMALL, *adapter(port))
-            complaints = re.sub(r"profile \S+: \d+ of \d+\n", "", err)  # a slow run shows its progress
+        for rule, port in ("5.2.0", JAVA), ("strict", PORT):
+            code, out, err = run("check", "--rule", rule, "--vectors", SMALL, *adapter(port))
+            complaints = re.sub(r"rule \S+: \d+ of \d+\n", "", err)  # a slow run shows its progress
             self.assertEqual((code, complaints), (0, ""), out)
             self.assertIn("\nConforms.\n", out)
 
@@ -28,17 +28,17 @@ class CommandLine(Scratch):
         file = vector_file(self.folder, [clock_case(1), clock_case(666)])
         code, out, _ = run("check", "--vectors", file, *misbehaving("wrong_outcome"))
         self.assertEqual(code, 1)
-        self.assertEqual(out, """misbehave wrong_outcome, profile 5.2.0
+        self.assertEqual(out, """misbehave wrong_outcome, rule 5.2.0
 Not exposed by the adapter, so not checked: queues, cursor, items, pick
 
-profile  group        executed  passed  failed  skipped
+rule  group        executed  passed  failed  skipped
 5.2.0    fault_table         2       1       1        0
 total                        2       1       1        0
 
 Failures, the worst for users first:
 
 == 1 case: the state is wrong
-clock-666  (fault_table, profile 5.2.0)
+clock-666  (fault_table, rule 5.2.0)
   1. the clock shows 666 ms
 at event 1:
   expected  done
@@ -52,7 +52,7 @@ Does not conform.
     def test_check_exit_codes(self):
         good = vector_file(self.folder, [clock_case(1), clock_case(666)])
         for way, expected in [("good", 0), ("crash", 1), ("garbage", 1), ("wrong_count", 1), ("says_error", 1), ("no_exit", 1), ("bad_exit", 1),
-                              ("banner", 2), ("exit_before_hello", 2), ("refuses", 2), ("unknown_profile", 2)]:
+                              ("banner", 2), ("exit_before_hello", 2), ("refuses", 2), ("unknown_rule", 2)]:
             with self.subTest(way):
                 code, out, err = run("check", "--vectors", good, "--timeout", "20", *misbehaving(way))
                 self.assertEqual(code, expected, out + err)
@@ -96,7 +96,7 @@ Does not conform.
                 self.assertEqual((code, out), (2, ""))
                 self.assertIn(option[-1], err)
         self.assertFalse(os.path.exists(page))
-        code, _, err = run("diff", "--profile", "5.2.0", "--out", os.path.join(SMALL, "x"), "--", "no-such-command")
+        code, _, err = run("diff", "--rule", "5.2.0", "--out", os.path.join(SMALL, "x"), "--", "no-such-command")
         self.assertEqual(code, 2)
         self.assertIn("is not a folder", err)
 
@@ -109,7 +109,7 @@ Does not conform.
 
     def test_a_full_output_is_an_error(self):
         with open("/dev/full", "w", encoding="utf-8") as full:
-            for arguments in ["profiles"], ["vectors", "list", "--vectors", SMALL], ["replay", SMALL], ["--help"]:
+            for arguments in ["rules"], ["vectors", "list", "--vectors", SMALL], ["replay", SMALL], ["--help"]:
                 done = subprocess.run([SIDESTEP, *arguments], stdout=full, stderr=subprocess.PIPE, text=True, check=False, timeout=60)
                 self.assertEqual(done.returncode, 2, arguments)
                 self.assertIn("can't be written", done.stderr)
@@ -154,10 +154,10 @@ Does not conform.
 
     def test_invalid_arguments_are_refused(self):
         for arguments, words in [(["check", "--timeout", "nan"], "--timeout"), (["check", "--start-timeout", "nan"], "--start-timeout"),
-                                 (["check", "--profile", ""], "--profile"), (["diff", "--profile", "5.2.0", "--time", "0"], "--time"),
-                                 (["diff", "--profile", "5.2.0", "--time", "-5"], "--time"), (["diff", "--profile", ""], "--profile"),
-                                 (["diff", "--profile", "5.2.0", "--cases", "0"], "0 is not a number of cases"),
-                                 (["diff", "--profile", "5.2.0", "--seed", "-1"], "-1 is not"), (["check", "--prof", "strict"], "--prof"),
+                                 (["check", "--rule", ""], "--rule"), (["diff", "--rule", "5.2.0", "--time", "0"], "--time"),
+                                 (["diff", "--rule", "5.2.0", "--time", "-5"], "--time"), (["diff", "--rule", ""], "--rule"),
+                                 (["diff", "--rule", "5.2.0", "--cases", "0"], "0 is not a number of cases"),
+                                 (["diff", "--rule", "5.2.0", "--seed", "-1"], "-1 is not"), (["check", "--prof", "strict"], "--prof"),
                                  (["check", "--junit", ""], "--junit")]:
             with self.subTest(arguments):
                 code, out, err = run(*arguments, *misbehaving("good"))
@@ -227,9 +227,9 @@ Does not conform.
                 (["check", "--vectors", SMALL, "--", "no-such-command"], "command not found"),
                 (["check", "--vectors", SMALL, "--group", "colour", *misbehaving("good")], "colour"),
                 (["check", "--vectors", SMALL, "--group", "pick", *misbehaving("good")], "vectors list"),
-                (["diff", "--profile", "9.9", *misbehaving("good")], "sidestep profiles"),
+                (["diff", "--rule", "9.9", *misbehaving("good")], "sidestep rules"),
                 (["explain", "nothing", "--vectors", SMALL], "sidestep vectors list"),
-                (["replay", vector_file(self.folder, [clock_case(1, "9.9")])], "not a revision"),
+                (["replay", vector_file(self.folder, [clock_case(1, "9.9")])], "not a rule"),
                 (["fly"], "fly"), ([], "subcommand")]:
             with self.subTest(arguments):
                 code, out, err = run(*arguments)
@@ -237,7 +237,7 @@ Does not conform.
                 self.assertIn(words, err)
 
     def test_every_command_has_help(self):
-        for arguments in [], ["check"], ["diff"], ["explain"], ["replay"], ["profiles"], ["vectors"], ["vectors", "list"], ["vectors", "write"]:
+        for arguments in [], ["check"], ["diff"], ["explain"], ["replay"], ["rules"], ["vectors"], ["vectors", "list"], ["vectors", "write"]:
             code, out, _ = run(*arguments, "--help")
             self.assertEqual(code, 0)
             self.assertIn("Usage: sidestep", out)
@@ -246,19 +246,19 @@ Does not conform.
     def test_a_report_names_the_bug_of_java_that_a_port_has(self):
         summary = os.path.join(self.folder, "summary.md")
         port = adapter(JAVA, "4.7.1")
-        code, out, _ = run("check", "--profile", "5.2.0", "--group", "selection", "--markdown", summary, *port)
+        code, out, _ = run("check", "--rule", "5.2.0", "--group", "selection", "--markdown", summary, *port)
         self.assertEqual(code, 1)
         for text in out, content(summary):
             self.assertRegex(text, r"like Java 4\.0\.0 to 5\.1\.0: apache/rocketmq\\?#1576")
 
     def test_a_client_without_isolation_gets_the_cases_that_suit_it(self):
         port = declaring(lacks=["isolation"], events=["route", "select", "cursor", "entropy"], exposes=[])
-        code, out, err = run("check", "--allow-skips", "--profile", "5.2.0", "--group", "selection", *port)
+        code, out, err = run("check", "--allow-skips", "--rule", "5.2.0", "--group", "selection", *port)
         self.assertEqual(code, 0, out + err)
         passed = int(re.search(r"total +\d+ +(\d+)", out)[1])
         self.assertGreater(passed, 40)
         self.assertLess(passed, 170, "the cases of isolated brokers are left out")
-        code, _, err = run("check", "--profile", "strict", *port)
+        code, _, err = run("check", "--rule", "strict", *port)
         self.assertEqual(code, 2)
         self.assertIn("strict isolates brokers", err)
 
@@ -277,7 +277,7 @@ Does not conform.
         steps = [{"event": event, "outcome": outcome} for event, outcome in zip(case["events"], case["expect"][0]["outcomes"])]
         trace = os.path.join(self.folder, "java.trace")
         with open(trace, "w", encoding="utf-8") as stream:
-            for line in {"trace": 1, "revision": "4.0.0", "settings": case["settings"]}, *steps, {"end": len(steps)}:
+            for line in {"trace": 1, "rule": "4.0.0", "settings": case["settings"]}, *steps, {"end": len(steps)}:
                 print(json.dumps(line, separators=(",", ":")), file=stream)
         code, out, _ = run("replay", trace)
         self.assertEqual(code, 0, "Java is known to lack the property")
@@ -291,7 +291,7 @@ Does not conform.
             self.assertEqual(run("replay", vector_file(self.folder, [case]))[0], code)
 
     def test_explain(self):
-        code, out, _ = run("explain", "small-round", "--vectors", SMALL, "--revision", "5.2.0", "--revision", "strict")
+        code, out, _ = run("explain", "small-round", "--vectors", SMALL, "--rule", "5.2.0", "--rule", "strict")
         self.assertEqual(code, 0)
         self.assertIn("the first difference is at event 3", out)
         pipe = os.path.join(self.folder, "pipe")
@@ -318,15 +318,15 @@ Does not conform.
             if name.endswith(".json"):
                 self.assertEqual(content(os.path.join(self.folder, name)), content(os.path.join(source, name)), name)
 
-    def test_profiles(self):
-        code, out, _ = run("profiles")
+    def test_rules(self):
+        code, out, _ = run("rules")
         self.assertEqual(code, 0)
         for words in "strict", "time_and_reachable":
             self.assertIn(words, out)
-        tables = json.loads(run("profiles", "--json")[1])
-        self.assertIn({"profile": "5.1.3", "selection": "5.1.1", "send_loop": "5.1.2", "validation": "4.9.4"}, tables["profiles"])
+        tables = json.loads(run("rules", "--json")[1])
+        self.assertIn({"rule": "5.1.3", "selection": "5.1.1", "send_loop": "5.1.2", "validation": "4.9.4"}, tables["rules"])
         for table in "selection", "send_loop", "validation":
-            self.assertEqual({row["row"] for row in tables[table]}, {release[table] for release in tables["profiles"]})
+            self.assertEqual({row["row"] for row in tables[table]}, {release[table] for release in tables["rules"]})
 
 
 if __name__ == "__main__":

@@ -24,7 +24,7 @@ TEST(Describe, RouteWithoutDataOrFailure) {
   neither.topic = "T";
   EXPECT_EQ(describe(core::Event(neither)), "route of topic T has neither data nor a failure");
   neither.for_send = true;
-  EXPECT_EQ(describe(core::Event(neither)), "the send's look-up of topic T has neither data nor a failure");
+  EXPECT_EQ(describe(core::Event(neither)), "the send's route query of topic T has neither data nor a failure");
 }
 
 }  // namespace

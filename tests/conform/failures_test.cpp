@@ -47,7 +47,7 @@ struct ReportFixture {
     for (std::size_t i = 0; i < failures.size(); ++i) {
       CaseReport entry;
       entry.original = &cases[i];
-      entry.profile = "5.2.0";
+      entry.rule = "5.2.0";
       entry.status = CaseStatus::failed;
       entry.impact = failures[i].impact;
       entry.events = failures[i].events;

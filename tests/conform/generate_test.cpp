@@ -11,7 +11,7 @@
 namespace sidestep::conform {
 namespace {
 
-GenerateOptions generate_options(const char* revision) { return {core::find_revision(revision), hello_of({}).events, 30}; }
+GenerateOptions generate_options(const char* rule) { return {core::find_rule(rule), hello_of({}).events, 30}; }
 
 TEST(Generate, SeedAndNumberDetermineTheCase) {
   const GenerateOptions options = generate_options("5.2.0");
@@ -46,20 +46,20 @@ TEST(Generate, BrokersHaveLocalAddresses) {
   EXPECT_GT(seen, 100U);
 }
 
-/// Counts what happens in many cases of a revision.
+/// Counts what happens in many cases of a rule.
 struct CaseStatistics {
   std::map<std::string, int> events, outcomes;
   std::map<std::size_t, int> list_sizes;
   int ill_formed = 0, unflagged = 0;
 };
 
-CaseStatistics collect_statistics(const char* revision, std::uint64_t cases) {
-  const GenerateOptions options = generate_options(revision);
+CaseStatistics collect_statistics(const char* rule, std::uint64_t cases) {
+  const GenerateOptions options = generate_options(rule);
   CaseStatistics counts;
   for (std::uint64_t k = 0; k < cases; ++k) {
     const Case c = generate(options, 1, k);
     EXPECT_EQ(c.events.size(), options.length);
-    const auto outcomes = core::run(*options.revision, c.settings, c.events);
+    const auto outcomes = core::run(*options.rule, c.settings, c.events);
     for (std::size_t i = 0; i < outcomes.size(); ++i) {
       ++counts.events[std::string(word(c.events[i]))];
       ++counts.outcomes[to_json(outcomes[i]).empty() ? "done" : std::string(to_json(outcomes[i]).begin()->key())];
@@ -73,29 +73,29 @@ CaseStatistics collect_statistics(const char* revision, std::uint64_t cases) {
 }
 
 TEST(Generate, IsWellFormedAndVaried) {
-  for (const char* revision : {"4.0.0", "4.9.8", "5.1.1", "5.2.0", "strict"}) {
-    const CaseStatistics counts = collect_statistics(revision, 400);
-    EXPECT_EQ(counts.ill_formed, 0) << revision;
+  for (const char* rule : {"4.0.0", "4.9.8", "5.1.1", "5.2.0", "strict"}) {
+    const CaseStatistics counts = collect_statistics(rule, 400);
+    EXPECT_EQ(counts.ill_formed, 0) << rule;
     for (const std::size_t n : {0U, 1U, 3U, 5U, 6U, 7U, 8U})
-      EXPECT_GE(counts.list_sizes.count(n), 1U) << revision << " has no list of " << n;
+      EXPECT_GE(counts.list_sizes.count(n), 1U) << rule << " has no list of " << n;
     for (const char* event : {"clock", "entropy", "cursor", "route", "validate", "begin", "select", "observe", "timer", "remove", "state"})
-      EXPECT_GE(counts.events.count(event), 1U) << revision << " " << event;
-    for (const char* outcome : {"queue", "queues", "fault", "send", "finish", "lookup", "wait"})
-      EXPECT_GE(counts.outcomes.count(outcome), 1U) << revision << " " << outcome;
-    if (std::string(revision) != "strict") {
-      EXPECT_EQ(counts.unflagged, 0) << revision << ": updateFaultItem needs both flags";
+      EXPECT_GE(counts.events.count(event), 1U) << rule << " " << event;
+    for (const char* outcome : {"queue", "queues", "fault", "send", "finish", "route_query", "wait"})
+      EXPECT_GE(counts.outcomes.count(outcome), 1U) << rule << " " << outcome;
+    if (std::string(rule) != "strict") {
+      EXPECT_EQ(counts.unflagged, 0) << rule << ": updateFaultItem needs both flags";
     }
   }
 }
 
-/// A neighbouring revision takes the place of a planted fault.
-TEST(Generate, DistinguishesNeighbouringRevisions) {
-  std::vector<const core::Revision*> rows;
-  for (const core::SelectionRow& row : core::selection_rows()) rows.push_back(core::find_revision(row.name));
-  rows.push_back(core::find_revision("strict"));
+/// A neighbouring rule takes the place of a planted fault.
+TEST(Generate, DistinguishesNeighbouringRules) {
+  std::vector<const core::Rule*> rows;
+  for (const core::SelectionRow& row : core::selection_rows()) rows.push_back(core::find_rule(row.name));
+  rows.push_back(core::find_rule("strict"));
   for (std::size_t i = 1; i < rows.size(); ++i) {
-    const core::Revision* before = rows[i - 1];
-    const core::Revision* after = rows[i];
+    const core::Rule* before = rows[i - 1];
+    const core::Rule* after = rows[i];
     GenerateOptions options{after, {"clock", "entropy", "cursor", "route", "select", "observe", "remove", "pick", "state"}, 30};
     int parted = 0;
     for (std::uint64_t k = 0; k < 1500 && parted == 0; ++k) {

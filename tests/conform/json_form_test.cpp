@@ -30,12 +30,12 @@ std::vector<core::Event> every_event() {
           core::SetCursor{"T", 2, INT32_MIN},
           core::TurnSwitch{false},
           core::SetRoute{"T", 1, true, route, std::nullopt, 4},
-          core::SetRoute{"T", 0, false, std::nullopt, core::LookupFailure::timed_out, std::nullopt},
+          core::SetRoute{"T", 0, false, std::nullopt, core::RouteQueryFailure::timed_out, std::nullopt},
           core::Validate{false, "T", 7, 8},
           begin,
           core::Select{"T", 1, "a", true, {"a"}, {"b"}},
-          core::Observe{"a", 0, 3, core::What::silent, 4, 0, true, false, true},
-          core::Observe{std::nullopt, 1, 0, core::What::broker_error, core::kFlowControl, 2, false, std::nullopt, std::nullopt},
+          core::Observe{"a", 0, 3, core::ObservationKind::silent, 4, 0, true, false, true},
+          core::Observe{std::nullopt, 1, 0, core::ObservationKind::broker_error, core::kFlowControl, 2, false, std::nullopt, std::nullopt},
           core::Timer{3},
           core::Detect{{"a"}, {"b"}},
           core::Remove{"a"},
@@ -56,9 +56,9 @@ std::vector<core::Outcome> every_outcome() {
           core::None{},
           core::Picked{"a"},
           core::Detected{{"a"}, {"b"}},
-          core::Lookup{"T", true, 7},
+          core::RouteQuery{"T", true, 7},
           core::Attempt{{"a", 1}, 5, 2, true},
-          core::Finished{core::Ending::unchecked, -1, 2, 0, {"a", "b"}, fault, core::LookupFailure::timed_out, true},
+          core::Finished{core::Ending::unchecked, -1, 2, 0, {"a", "b"}, fault, core::RouteQueryFailure::timed_out, true},
           core::Waiting{},
           core::Waiting{100, true},
           state,
@@ -86,10 +86,10 @@ TEST(JsonForm, OutcomesSurviveWritingAndReading) {
 
 TEST(JsonForm, RandomCasesSurviveWritingAndReading) {
   for (const char* name : {"4.0.0", "5.2.0", "strict"}) {
-    const GenerateOptions options{core::find_revision(name), hello_of({}).events, 40};
+    const GenerateOptions options{core::find_rule(name), hello_of({}).events, 40};
     for (std::uint64_t k = 0; k < 20; ++k) {
       Case c = generate(options, 7, k);
-      c.expect = {Expectation{{name}, core::run(*options.revision, c.settings, c.events)}};
+      c.expect = {Expectation{{name}, core::run(*options.rule, c.settings, c.events)}};
       EXPECT_EQ(case_from_json(json::parse(json::serialize(to_json(c, true))), ""), c);
     }
   }

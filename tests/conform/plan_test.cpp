@@ -23,7 +23,7 @@ Case selections(std::int32_t cursor) {
   c.id = "selections";
   c.group = "selection";
   c.events = {route_event({"a", "b", "c"}, 1), core::SetCursor{"T", 0, cursor}, select_event(), select_event(), select_event()};
-  for (const char* name : {"5.2.0", "strict"}) c.expect.push_back({{name}, core::run(*core::find_revision(name), c.settings, c.events)});
+  for (const char* name : {"5.2.0", "strict"}) c.expect.push_back({{name}, core::run(*core::find_rule(name), c.settings, c.events)});
   return c;
 }
 
@@ -35,16 +35,16 @@ std::vector<core::Outcome> port_outcomes(std::size_t start, std::size_t step) {
   return outcomes;
 }
 
-Case with_core(Case c, const char* revision) {
-  c.expect = {{{revision}, core::run(*core::find_revision(revision), c.settings, c.events)}};
+Case with_core(Case c, const char* rule) {
+  c.expect = {{{rule}, core::run(*core::find_rule(rule), c.settings, c.events)}};
   return c;
 }
 
-core::Observe refused(const char* broker) { return {broker, 0, 0, core::What::connect_refused, 0, 0, false, true, false}; }
+core::Observe refused(const char* broker) { return {broker, 0, 0, core::ObservationKind::connect_refused, 0, 0, false, true, false}; }
 
 /// The reason why the case is skipped, or the words of the events that are sent.
-std::string planned(const Case& c, const char* revision, const Hello& hello) {
-  const Plan result = plan(c, revision, hello);
+std::string planned(const Case& c, const char* rule, const Hello& hello) {
+  const Plan result = plan(c, rule, hello);
   if (const auto* skip = std::get_if<Skip>(&result)) return skip->reason;
   if (std::holds_alternative<NotApplicable>(result)) return "foreign";
   std::string words;
@@ -96,7 +96,7 @@ TEST(Plan, SkipsCasesThatNeedAnObservationThatTheClientCanNotDistinguish) {
 }
 
 /// A send to the brokers a and b, and these further events.
-Case send_with(const std::vector<core::Event>& events, const char* revision = "strict", core::Mode mode = core::Mode::sync) {
+Case send_with(const std::vector<core::Event>& events, const char* rule = "strict", core::Mode mode = core::Mode::sync) {
   core::Begin begin;
   begin.message = {true, "T", 1, 4194304};
   begin.mode = mode;
@@ -104,10 +104,10 @@ Case send_with(const std::vector<core::Event>& events, const char* revision = "s
   Case c;
   c.events = {route_event({"a", "b"}, 1), begin};
   c.events.insert(c.events.end(), events.begin(), events.end());
-  return with_core(c, revision);
+  return with_core(c, rule);
 }
 
-core::Observe seen(core::What what) {
+core::Observe seen(core::ObservationKind what) {
   core::Observe event;
   event.what = what;
   return event;
@@ -115,7 +115,7 @@ core::Observe seen(core::What what) {
 
 Hello strict_without(const char* feature) {
   Hello hello = hello_of({"items"});
-  hello.profile = "strict";
+  hello.rule = "strict";
   hello.lacks = {feature};
   return hello;
 }
@@ -133,8 +133,8 @@ TEST(Plan, SkipsCasesThatNeedALimitForEachAttempt) {
   const Hello hello = strict_without("limit");
   const std::string skipped = "has no limit for each attempt";
   EXPECT_EQ(planned(send_with({core::SetClock{1000}, core::Timer{}}), "strict", hello), skipped);
-  EXPECT_EQ(planned(send_with({core::SetClock{1200}, seen(core::What::answer)}), "strict", hello), skipped) << "the client was held up";
-  const core::Observe failure = seen(core::What::connect_refused);
+  EXPECT_EQ(planned(send_with({core::SetClock{1200}, seen(core::ObservationKind::answer)}), "strict", hello), skipped) << "the client was held up";
+  const core::Observe failure = seen(core::ObservationKind::connect_refused);
   EXPECT_EQ(planned(send_with({failure, failure, core::SetClock{100}, core::Timer{}}), "strict", hello),
             "route begin observe observe clock timer ")
       << "a pause is no attempt";
@@ -146,15 +146,15 @@ TEST(Plan, SkipsCasesThatNeedALimitForEachAttempt) {
 
 TEST(Plan, HandOversAreOptionalInStrict) {
   const Hello hello = strict_without("handed_off");
-  const core::Observe handed = seen(core::What::handed_off), answer = seen(core::What::answer);
+  const core::Observe handed = seen(core::ObservationKind::handed_off), answer = seen(core::ObservationKind::answer);
   EXPECT_EQ(planned(send_with({handed, answer}), "strict", hello), "route begin observe ");
   EXPECT_EQ(planned(send_with({core::SetClock{500}, handed, core::Timer{}}), "strict", hello), "foreign") << "the wait starts anew";
   EXPECT_EQ(planned(send_with({handed}, "strict", core::Mode::oneway), "strict", hello), "route begin observe ");
 }
 
 TEST(Plan, NewConnectionsAreOptionalInStrict) {
-  EXPECT_EQ(planned(send_with({seen(core::What::closed_fresh)}), "strict", strict_without("closed_fresh")), "foreign");
-  EXPECT_EQ(planned(send_with({seen(core::What::closed_reused)}), "strict", strict_without("closed_reused")),
+  EXPECT_EQ(planned(send_with({seen(core::ObservationKind::closed_fresh)}), "strict", strict_without("closed_fresh")), "foreign");
+  EXPECT_EQ(planned(send_with({seen(core::ObservationKind::closed_reused)}), "strict", strict_without("closed_reused")),
             "can't distinguish closed_reused from other errors");
 }
 
@@ -223,7 +223,7 @@ TEST(Plan, ObservationWithoutFlagsNeedsTheSendLoop) {
   observe.isolation = observe.reachable = false;
   c.events.back() = observe;
   EXPECT_EQ(planned(with_core(c, "5.2.0"), "5.2.0", hello), "clock observe ");
-  hello.profile = "strict";
+  hello.rule = "strict";
   observe.isolation = observe.reachable = std::nullopt;
   c.events.back() = observe;
   EXPECT_EQ(planned(with_core(c, "strict"), "strict", hello), "clock observe ");
@@ -232,7 +232,7 @@ TEST(Plan, ObservationWithoutFlagsNeedsTheSendLoop) {
 TEST(Plan, SkipsCasesThatCheckOnlyHiddenState) {
   Case c = clock_case("c", {1});
   c.events.emplace_back(core::Inspect{});
-  c.expect = {{{"5.2.0"}, core::run(*core::find_revision("5.2.0"), c.settings, c.events)}};
+  c.expect = {{{"5.2.0"}, core::run(*core::find_rule("5.2.0"), c.settings, c.events)}};
   Hello hello = hello_of({"items"});
   EXPECT_TRUE(std::holds_alternative<PlannedCase>(plan(c, "5.2.0", hello)));
   hello.exposes.clear();
@@ -256,11 +256,11 @@ TEST(Plan, CursorMayStartAnywhere) {
   hello.cursor = Hello::Cursor::random;
   hello.events.erase("cursor");
   hello.events.erase("entropy");
-  for (const char* profile : {"5.2.0", "strict"}) {
-    const PlannedCase planned_case = std::get<PlannedCase>(plan(c, profile, hello));
+  for (const char* rule : {"5.2.0", "strict"}) {
+    const PlannedCase planned_case = std::get<PlannedCase>(plan(c, rule, hello));
     EXPECT_EQ(planned_case.sent.events.size(), 4U) << "the cursor is left out";
     for (std::size_t start = 0; start < 3; ++start)
-      EXPECT_EQ(planned_case.judge(port_outcomes(start, 1)), std::nullopt) << profile << " " << start;
+      EXPECT_EQ(planned_case.judge(port_outcomes(start, 1)), std::nullopt) << rule << " " << start;
     EXPECT_NE(planned_case.judge(port_outcomes(0, 2)), std::nullopt) << "no start value explains steps of two";
     EXPECT_NE(planned_case.judge(port_outcomes(1, 0)), std::nullopt) << "no start value explains a cursor that stays";
   }
@@ -281,12 +281,12 @@ Case two_topics() {
 TEST(Plan, EachNewCursorMayStartElsewhere) {
   Hello hello = hello_of({});
   hello.cursor = Hello::Cursor::random;
-  for (const char* profile : {"5.2.0", "strict"}) {
-    const PlannedCase planned_case = std::get<PlannedCase>(plan(with_core(two_topics(), profile), profile, hello));
+  for (const char* rule : {"5.2.0", "strict"}) {
+    const PlannedCase planned_case = std::get<PlannedCase>(plan(with_core(two_topics(), rule), rule, hello));
     for (std::size_t start = 0; start < 3; ++start) {
       std::vector<core::Outcome> got = port_outcomes(2, 1);
       std::ranges::copy(port_outcomes(start, 1), std::back_inserter(got));
-      EXPECT_EQ(planned_case.judge(got), std::nullopt) << profile << " " << start;
+      EXPECT_EQ(planned_case.judge(got), std::nullopt) << rule << " " << start;
       got.back() = got[got.size() - 2];
       EXPECT_EQ(planned_case.judge(got)->event, 7U) << "a queue is repeated";
     }
@@ -298,7 +298,7 @@ TEST(Plan, ANewCursorMayStartAnywhereInAListThatWasReplaced) {
   core::Begin begin;
   begin.message = {true, "T", 1, 4194304};
   Case c;
-  c.events = {route_event({"a", "b", "c"}, 1), begin, route_event({}, 0), seen(core::What::connect_refused)};
+  c.events = {route_event({"a", "b", "c"}, 1), begin, route_event({}, 0), seen(core::ObservationKind::connect_refused)};
   Hello hello = hello_of({});
   hello.cursor = Hello::Cursor::random;
   const PlannedCase planned_case = std::get<PlannedCase>(plan(with_core(c, "5.2.0"), "5.2.0", hello));

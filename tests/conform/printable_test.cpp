@@ -60,7 +60,7 @@ TEST(Printable, ReportsAreWellFormedForAnyText) {
   for (const Case& c : cases) {
     report.cases.push_back({});
     report.cases.back().original = &c;
-    report.cases.back().profile = "5.2.0";
+    report.cases.back().rule = "5.2.0";
     report.cases.back().status = &c == &cases[0] ? CaseStatus::skipped : CaseStatus::failed;
     report.cases.back().reason = odd;
   }

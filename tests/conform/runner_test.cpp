@@ -48,7 +48,7 @@ TEST(Runner, WrongOutcomeFailsAndIsReported) {
     EXPECT_NE(text.find(words), std::string::npos) << words << "\n" << text;
 }
 
-TEST(Runner, FailureNamesTheRequirementsOfItsRevision) {
+TEST(Runner, FailureNamesTheRequirementsOfItsRule) {
   std::vector<Case> cases = cases_with_trigger();
   cases[2].requirements = {"SE-17", "ST-14"};
   EXPECT_NE(report_text(check_adapter(cases, options_for("wrong_outcome"))).find("requirements: SE-17, ST-14\n"), std::string::npos);
@@ -106,9 +106,9 @@ TEST(Runner, ReportsKeepOnlyTheBeginningOfALongOutcome) {
   EXPECT_LT(kept, 10000U);
 }
 
-TEST(Runner, RepeatedProfileRunsOnce) {
+TEST(Runner, RepeatedRuleRunsOnce) {
   CheckOptions options = options_for("good");
-  options.profiles = {"5.2.0", "5.2.0"};
+  options.rules = {"5.2.0", "5.2.0"};
   const std::vector<Case> cases = cases_with_trigger();
   EXPECT_EQ(check_adapter(cases, options).cases.size(), 4U);
 }
@@ -144,7 +144,7 @@ TEST(Runner, KnownFailureIsAcceptedAndStaleEntryIsReported) {
   EXPECT_EQ(report.stale, (std::vector<std::string>{"gone: no vector has this id", "one: passes"}));
 }
 
-TEST(Runner, UnknownProfileIsAnError) { EXPECT_THROW(check_adapter(cases_with_trigger(), options_for("unknown_profile")), AdapterError); }
+TEST(Runner, UnknownRuleIsAnError) { EXPECT_THROW(check_adapter(cases_with_trigger(), options_for("unknown_rule")), AdapterError); }
 
 TEST(Report, JUnitAndHtmlHaveTheSameResults) {
   const std::vector<Case> cases = cases_with_trigger();

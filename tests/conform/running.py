@@ -64,9 +64,9 @@ def vector_file(folder, cases):
     return path
 
 
-def clock_case(now, revision="5.2.0"):
+def clock_case(now, rule="5.2.0"):
     return {"id": "clock-%d" % now, "group": "fault_table", "events": [{"do": "clock", "now": now}],
-            "expect": [{"for": [revision], "outcomes": [{}]}]}
+            "expect": [{"for": [rule], "outcomes": [{}]}]}
 
 
 class Scratch(unittest.TestCase):

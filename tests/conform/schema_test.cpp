@@ -105,7 +105,7 @@ TEST_F(Schema, Outcomes) {
   expect_same<core::Fault>("outcome_fault");
   expect_same<core::Snapshot>("outcome_state");
   const auto wrapped = [&](const char* name, std::string_view member) { return defs.at(name).at("properties").at(member).as_object(); };
-  expect_same(wrapped("outcome_lookup", kWrapperName<core::Lookup>), names_of<core::Lookup>(), "lookup");
+  expect_same(wrapped("outcome_route_query", kWrapperName<core::RouteQuery>), names_of<core::RouteQuery>(), "route_query");
   expect_same(wrapped("outcome_attempt", kWrapperName<core::Attempt>), names_of<core::Attempt>(), "attempt");
   expect_same(wrapped("outcome_finished", kWrapperName<core::Finished>), names_of<core::Finished>(), "finished");
   EXPECT_EQ(wrapped("outcome_none", kFlagName<core::None>).at("const"), json::value(true));
@@ -120,7 +120,7 @@ TEST_F(Schema, Parts) {
   expect_same<core::RouteData>("route");
   expect_same<core::TopicState>("topic_state");
   expect_same<core::ItemState>("item_state");
-  expect_same<core::Ladder>("ladder");
+  expect_same<core::LatencyTable>("latency_table");
   expect_same<core::Settings>("settings");
   expect_same<Expectation>("expectation");
 }
@@ -133,10 +133,10 @@ TEST_F(Schema, CasesOfAVectorFileHaveAnIdAndAGroup) {
 }
 
 TEST_F(Schema, Words) {
-  expect_words<core::LookupFailure>("failure");
+  expect_words<core::RouteQueryFailure>("failure");
   expect_words<core::Mode>("mode");
   expect_words<core::ServiceState>("service");
-  expect_words<core::What>("what");
+  expect_words<core::ObservationKind>("what");
   expect_words<core::Ending>("ending");
   expect_words<core::FaultKind>("fault_kind");
 }

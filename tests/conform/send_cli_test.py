@@ -139,16 +139,16 @@ class Sends(unittest.TestCase):
 
     def test_the_trace_of_a_java_release_replays_with_that_release(self):
         tables = "--latency-max", "50,550", "--not-available-duration", "0,9000"
-        ladder = {"latency": [50, 550], "isolation": [0, 9000]}
+        latency_table = {"latency": [50, 550], "isolation": [0, 9000]}
         for options, release, settings in ((("--rule", "4.2.0-off"), "4.2.0", {"latency_switch": False}),
-                                           (("--rule", "5.5.0", "--async", "--detector", *tables), "5.5.0", {"detector": True, "ladder": ladder})):
+                                           (("--rule", "5.5.0", "--async", "--detector", *tables), "5.5.0", {"detector": True, "latency_table": latency_table})):
             code, out, err = self.send("--count", "30", "--trace", self.trace, *options)
             self.assertEqual(code, 0, out + err)
             lines = content(self.trace).splitlines()
-            self.assertEqual(json.loads(lines[0]), {"trace": 1, "revision": release, "settings": settings})
+            self.assertEqual(json.loads(lines[0]), {"trace": 1, "rule": release, "settings": settings})
             code, out, _ = run("replay", self.trace)
             self.assertEqual((code, out.splitlines()[-1]), (0, f"{len(lines) - 2} events, 0 differences"))  # a slow answer may break a property
-            self.assertEqual(run("replay", self.trace, "--revision", "strict")[0], 1)
+            self.assertEqual(run("replay", self.trace, "--rule", "strict")[0], 1)
 
     def test_a_wrong_rule_is_reported_with_the_remedy(self):
         for options, words in ((("--rule", "4.5"), "rule: '4.5' is unknown; use one of 4.0.0, "),

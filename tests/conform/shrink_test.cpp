@@ -1,4 +1,4 @@
-// Shrinking keeps the fault and removes the rest. A second revision takes the place of a planted fault.
+// Shrinking keeps the fault and removes the rest. A second rule takes the place of a planted fault.
 #include "conform/random/shrink.h"
 
 #include <gtest/gtest.h>
@@ -18,17 +18,17 @@ bool ill_formed(const core::Outcome& outcome) {
   return fault != nullptr && fault->kind == core::FaultKind::bad_event;
 }
 
-/// Whether two revisions differ on a case.
+/// Whether two rules differ on a case.
 bool differs(const Case& c, const char* one, const char* other) {
-  const auto a = core::run(*core::find_revision(one), c.settings, c.events),
-             b = core::run(*core::find_revision(other), c.settings, c.events);
+  const auto a = core::run(*core::find_rule(one), c.settings, c.events),
+             b = core::run(*core::find_rule(other), c.settings, c.events);
   for (const auto& outcome : a)
     if (ill_formed(outcome)) return false;
   return a != b;
 }
 
 Case first_that_differs(const char* one, const char* other) {
-  const GenerateOptions options{core::find_revision(one), hello_of({}).events, 30};
+  const GenerateOptions options{core::find_rule(one), hello_of({}).events, 30};
   for (std::uint64_t k = 0; k < 500; ++k)
     if (Case c = generate(options, 3, k); differs(c, one, other)) return c;
   return {};

@@ -36,13 +36,13 @@ TEST_F(Trace, SurvivesWritingAndReading) {
   core::Settings settings;
   settings.detector = true;
   const std::vector<core::Event> events = {core::SetClock{1000}, core::SupplyEntropy{{7}, {}}, core::Begin(), core::Inspect{}};
-  const std::vector<core::Outcome> outcomes = core::run(*core::find_revision("5.5.0"), settings, events);
+  const std::vector<core::Outcome> outcomes = core::run(*core::find_rule("5.5.0"), settings, events);
   TraceWriter writer(file, "5.5.0", settings);
   for (std::size_t i = 0; i < events.size(); ++i) writer.add(events[i], outcomes[i]);
   writer.close();
   EXPECT_TRUE(TraceReader::is_trace(file));
   TraceReader reader(file);
-  EXPECT_EQ(reader.revision().name, "5.5.0");
+  EXPECT_EQ(reader.rule().name, "5.5.0");
   EXPECT_EQ(reader.settings(), settings);
   for (std::size_t i = 0; i < events.size(); ++i) {
     const auto step = reader.next();
@@ -61,9 +61,9 @@ TEST_F(Trace, WithoutEndMarkIsIncomplete) {
   EXPECT_FALSE(reader.is_complete());
 }
 
-TEST_F(Trace, WithoutARevisionIsOneOfStrict) {
+TEST_F(Trace, WithoutARuleIsOneOfStrict) {
   std::ofstream(file) << "{\"trace\":1,\"settings\":{}}\n";
-  EXPECT_TRUE(TraceReader(file).revision().strict());
+  EXPECT_TRUE(TraceReader(file).rule().strict());
 }
 
 TEST_F(Trace, ErrorsNameTheLine) {
@@ -72,7 +72,7 @@ TEST_F(Trace, ErrorsNameTheLine) {
       {"", "can't be read, or is empty"},
       {"{\"trace\":2,\"settings\":{}}\n", ":1: trace: version 2"},
       {"{\"trace\":1}\n", ":1"},
-      {"{\"trace\":1,\"revision\":\"9.9\",\"settings\":{}}\n", ":1.revision: no such revision"},
+      {"{\"trace\":1,\"rule\":\"9.9\",\"settings\":{}}\n", ":1.rule: no such rule"},
       {head + "{\"event\":{\"do\":\"clock\",\"now\":1},\"outcome\":{}", ":2: outcome, byte 44: is not JSON"},
       {head + "{\"event\":{\"do\":\"dance\"},\"outcome\":{}}\n", ":2.event.do: unknown event \"dance\""},
       {head + "{\"event\":{\"do\":\"clock\",\"now\":5,\"now\":6},\"outcome\":{}}\n", ":2: event.now, byte 35: duplicate key"},

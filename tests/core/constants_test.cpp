@@ -31,8 +31,8 @@ Numbers joined(std::initializer_list<Numbers> parts) {
   return all;
 }
 
-Numbers steps(const auto& ladder) {
-  return joined({{ladder.latency, ladder.latency + ladder.size}, {ladder.isolation, ladder.isolation + ladder.size}});
+Numbers steps(const auto& latency_table) {
+  return joined({{latency_table.latency, latency_table.latency + latency_table.size}, {latency_table.isolation, latency_table.isolation + latency_table.size}});
 }
 
 /// The broker's error codes for which this holds.
@@ -47,8 +47,8 @@ Numbers codes(Holds holds) {
 /// Each requirement with the numbers of the code that its text has, in this order.
 const std::map<std::string, Numbers> kInCode{
     {"DT-4", {kDetectInterval}},
-    {"FT-2", joined({steps(kJavaLongLadder), {kJavaLongLadder.error_latency}})},
-    {"FT-3", joined({steps(kJavaShortLadder), {kJavaShortLadder.error_latency}})},
+    {"FT-2", joined({steps(kJavaLongLatencyTable), {kJavaLongLatencyTable.error_latency}})},
+    {"FT-3", joined({steps(kJavaShortLatencyTable), {kJavaShortLatencyTable.error_latency}})},
     {"FT-18", {kTimeEnd}},
     {"QL-10", {kWritable}},
     {"QL-14", {kMaxQueues}},

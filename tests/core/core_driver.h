@@ -16,12 +16,12 @@ using Strings = std::vector<std::string>;
 /// An executor with a function for each event that the tests use.
 class CoreDriver {
  public:
-  explicit CoreDriver(const std::string& revision, Settings settings = {}) : executor_(*find_revision(revision), std::move(settings)) {}
+  explicit CoreDriver(const std::string& rule, Settings settings = {}) : executor_(*find_rule(rule), std::move(settings)) {}
 
   Outcome step(const Event& event) { return executor_.step(event); }
   CoreDriver& at(std::int64_t now) { return done(SetClock{now}); }
   CoreDriver& cursor(std::int32_t value) { return done(SetCursor{"T", 0, value}); }
-  CoreDriver& draws(std::vector<std::int32_t> values) { return done(SupplyEntropy{std::move(values), std::nullopt}); }
+  CoreDriver& random_numbers(std::vector<std::int32_t> values) { return done(SupplyEntropy{std::move(values), std::nullopt}); }
   /// Sets a route with `queues` queues on each broker. All brokers are writable and have a master.
   CoreDriver& brokers(const std::vector<std::string>& names, std::int32_t queues) {
     RouteData data;
@@ -42,7 +42,7 @@ class CoreDriver {
     Observe e;
     e.broker = broker;
     e.sent = sent;
-    e.what = !isolation ? What::answer : reachable ? What::broker_error : What::connect_refused;
+    e.what = !isolation ? ObservationKind::answer : reachable ? ObservationKind::broker_error : ObservationKind::connect_refused;
     e.code = isolation ? kServiceNotAvailable : 0;
     e.isolation = isolation;
     e.reachable = reachable;

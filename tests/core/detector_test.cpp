@@ -17,11 +17,11 @@ Settings switched_on() {
   return settings;
 }
 
-TEST(Detector, OnlyRevisionsWithADetectorProbe) {  // [DT-1]
-  for (const auto& [revision, probes] : {std::pair("5.1.3", 0U), std::pair("5.1.4", 1U), std::pair("5.5.0", 1U), std::pair("strict", 0U)}) {
-    CoreDriver run(revision, switched_on());
+TEST(Detector, OnlyRulesWithADetectorProbe) {  // [DT-1]
+  for (const auto& [rule, probes] : {std::pair("5.1.3", 0U), std::pair("5.1.4", 1U), std::pair("5.5.0", 1U), std::pair("strict", 0U)}) {
+    CoreDriver run(rule, switched_on());
     run.at(1000).update("a", 990, true, false);
-    EXPECT_EQ(run_round(run, {"a"}).probed.size(), probes) << revision;
+    EXPECT_EQ(run_round(run, {"a"}).probed.size(), probes) << rule;
   }
   CoreDriver off("5.5.0");
   off.at(1000).update("a", 990, true, false);

@@ -50,7 +50,7 @@ TEST(SelectStrict, IsAConstantExpression) {  // [SE-1]
 // apache/rocketmq-client-go producer/selector.go: new producers must not all start at the same queue.
 TEST(SelectStrict, Report_ClientGoSelector_FreshProducersSpread) {  // [ST-13]
   std::map<std::string, int> counts;
-  for (std::int32_t draw = -4000; draw < 4000; ++draw) ++counts[CoreDriver("strict").brokers({"a", "b"}, 4).draws({draw}).select()];
+  for (std::int32_t random_number = -4000; random_number < 4000; ++random_number) ++counts[CoreDriver("strict").brokers({"a", "b"}, 4).random_numbers({random_number}).select()];
   EXPECT_EQ(counts.size(), 8U);
   for (const auto& [queue, n] : counts) EXPECT_EQ(n, 1000) << queue;
 }

@@ -1,7 +1,7 @@
 """Judges ports with `sidestep` and prints a table, one line for each port. Their reports go to build/report.
 
     judge.py clients CASES   the published Java clients that tests/external/java-selection/build.sh fetched, the two ports of strict, the ports with planted bugs
-    judge.py oracle CASES    the rules extracted from the proofs, in the role of every Java revision
+    judge.py oracle CASES    the rules extracted from the proofs, in the role of every Java release
 
 CASES is the number of random sequences that are compared after the vectors. Exit code 1: the result of a port is not the expected one.
 """
@@ -24,13 +24,13 @@ JAVA = pathlib.Path("build/java")
 BROKEN = pathlib.Path("tests/broken_ports")
 DEFECTS = pathlib.Path("formal/counterexamples")
 LINE = "{:<18} {:<8} {:<20} {:>9} {:>7} {:>7} {:>8}  {:<12} {:<12} {}"
-HEAD = ("port", "profile", "rows of the rule", "executed", "passed", "failed", "skipped", "differences", "differs from", "verdict")
+HEAD = ("port", "rule", "rows of the rule", "executed", "passed", "failed", "skipped", "differences", "differs from", "verdict")
 
 
 @dataclasses.dataclass
 class Port:
     name: str
-    profile: str
+    rule: str
     cases: int
     command: list
     java: bool = False         # a published client: its adapter does not drive the send loop, so those cases are skipped
@@ -51,22 +51,22 @@ def clients(cases):
 
 
 def oracle(cases):
-    for profile in releases():
-        if profile != "strict":
-            yield Port(f"oracle-{profile}", profile, cases, ["build/proof/oracle"])
+    for rule in releases():
+        if rule != "strict":
+            yield Port(f"oracle-{rule}", rule, cases, ["build/proof/oracle"])
 
 
 @functools.cache
 def releases():
-    """{profile: its row of each table}, the oldest first"""
-    done = subprocess.run([SIDESTEP, "profiles", "--json"], capture_output=True, check=True)
-    return {release.pop("profile"): release for release in json.loads(done.stdout)["profiles"]}
+    """{rule: its row of each table}, the oldest first"""
+    done = subprocess.run([SIDESTEP, "rules", "--json"], capture_output=True, check=True)
+    return {release.pop("rule"): release for release in json.loads(done.stdout)["rules"]}
 
 
-def neighbour(profile):
+def neighbour(rule):
     """The nearest release with another row of the selection: the one before, or for the oldest row the one after."""
-    names, row = list(releases()), releases()[profile]["selection"]
-    at = names.index(profile)
+    names, row = list(releases()), releases()[rule]["selection"]
+    at = names.index(rule)
     return next(name for name in names[at::-1] + names[at:] if releases()[name]["selection"] != row)
 
 
@@ -77,7 +77,7 @@ def sidestep(port, log, command, *options):
     if port.java and command == "check":
         options += ("--allow-skips",)
     with open(REPORT / f"{port.name}.{log}", "w", encoding="utf-8") as out:
-        return subprocess.run([SIDESTEP, command, "--profile", port.profile, *options, "--", *port.command],
+        return subprocess.run([SIDESTEP, command, "--rule", port.rule, *options, "--", *port.command],
                               stdin=subprocess.DEVNULL, stdout=out, stderr=subprocess.STDOUT, check=False).returncode
 
 
@@ -143,15 +143,15 @@ def judge(port):
             if sidestep(port, "diff.txt", "diff", "--cases", str(port.cases), "--out", str(REPORT)) != 0:
                 verdict, differences = "fails", "differs"
         if port.java:
-            other = neighbour(port.profile)
+            other = neighbour(port.rule)
             found = first_difference(port, other)
             differs_from = f"{other} at {found}" if found else "none"
             verdict = verdict if found else f"behaves like {other}"
     expected = "fails" if port.shown_by else "conforms"
     note = "" if verdict == expected else f"   <- {expected} was expected; see {REPORT}/{port.name}.txt"
     print(f"== {port.name}: {verdict}", file=sys.stderr, flush=True)
-    rows = "/".join(releases()[port.profile].values())
-    return LINE.format(port.name, port.profile, rows, *numbers, differences, differs_from, verdict + note), not note
+    rows = "/".join(releases()[port.rule].values())
+    return LINE.format(port.name, port.rule, rows, *numbers, differences, differs_from, verdict + note), not note
 
 
 # ---- judging all ----

@@ -7,14 +7,14 @@
 namespace sidestep::test {
 namespace {
 
-using core::What;
+using core::ObservationKind;
 using test_cluster::Reaction;
 using producer::SendErrorKind;
 using producer::SendResult;
 
 Reaction busy() { return {.kind = Reaction::Kind::refuse, .code = kSystemBusy}; }
 
-/// One broker, which has stored a message. The next look-up may begin at once.
+/// One broker, which has stored a message. The next route query may begin at once.
 struct SingleBroker {
   SimCluster sim{1, 1};
 
@@ -38,7 +38,7 @@ TEST(BetweenAttempts, TheTimesOfASendAddUp) {
   ASSERT_TRUE(result.ok());
   ASSERT_EQ(result.attempts.size(), 2U);
   EXPECT_EQ(result.attempts[0].ended, 10);
-  EXPECT_EQ(result.attempts[1].started, 10 + 10 + core::kFirstPause) << "an attempt, a look-up and a pause";
+  EXPECT_EQ(result.attempts[1].started, 10 + 10 + core::kFirstPause) << "an attempt, a route query and a pause";
   EXPECT_EQ(result.time.looking_up, 10);
   EXPECT_EQ(result.time.in_flight, 20);
   EXPECT_EQ(result.time.total, 30 + core::kFirstPause);
@@ -61,7 +61,7 @@ TEST(BetweenAttempts, AShutdownEndsASendThatPausesOrWaitsForARoute) {
     EXPECT_EQ(results[0].time.total, 50);
     EXPECT_EQ(results[0].time.looking_up, pauses ? 0 : 50);
     ASSERT_EQ(results[0].attempts.size(), 1U);
-    EXPECT_EQ(results[0].attempts[0].what, What::broker_error);
+    EXPECT_EQ(results[0].attempts[0].what, ObservationKind::broker_error);
     fixture.sim.environment.run_for(10000);
     EXPECT_EQ(results.size(), 1U);
     EXPECT_EQ(fixture.sim.producer->pending(), 0U);
@@ -72,7 +72,7 @@ TEST(BetweenAttempts, AShutdownEndsASendThatPausesOrWaitsForARoute) {
 TEST(BetweenAttempts, AnOpenAttemptEndsASendThatPausesOrWaitsForARoute) {
   for (const bool pauses : {false, true}) {
     SimCluster sim(2, 1);
-    sim.environment.set_draws({0});
+    sim.environment.set_random_numbers({0});
     sim.start();
     sim.warm_up();
     sim.broker(0).react([](const protocol::Command&) { return Reaction{.delay = 1050}; });
@@ -91,7 +91,7 @@ TEST(BetweenAttempts, AnOpenAttemptEndsASendThatPausesOrWaitsForARoute) {
 // [ST-28] [ST-35]
 TEST(BetweenAttempts, TheTextOfAnErrorIsThatOfItsAttempt) {
   SimCluster sim(2, 1);
-  sim.environment.set_draws({0});
+  sim.environment.set_random_numbers({0});
   sim.start();
   sim.warm_up();
   sim.broker(0).react([](const protocol::Command&) { return Reaction{Reaction::Kind::refuse, 1200, kMessageIllegal, "final"}; });
@@ -103,7 +103,7 @@ TEST(BetweenAttempts, TheTextOfAnErrorIsThatOfItsAttempt) {
 }
 
 // [PR-27]
-TEST(BetweenAttempts, ALookUpThatBeganEarlierIsNotFresh) {
+TEST(BetweenAttempts, ARouteQueryThatBeganEarlierIsNotFresh) {
   SimCluster sim(1, 1);
   test_cluster::Broker master(sim.environment, "a", {"other-host", 10911});
   sim.start();
@@ -120,7 +120,7 @@ TEST(BetweenAttempts, ALookUpThatBeganEarlierIsNotFresh) {
 }
 
 // [PR-27]
-TEST(BetweenAttempts, ManySendsCauseAtMostTenLookUpsASecond) {
+TEST(BetweenAttempts, ManySendsCauseAtMostTenRouteQueriesASecond) {
   SingleBroker fixture;
   fixture.answer_busy(1 << 30);
   const std::size_t before = fixture.sim.name_server.requests();

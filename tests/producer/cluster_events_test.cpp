@@ -100,8 +100,8 @@ TEST(ClusterEvents, BrokersThatAnswerAfterTheCapStillStoreTheMessage) {
   EXPECT_EQ(result.time.total, 1200);
   ASSERT_EQ(result.attempts.size(), 2U);
   EXPECT_EQ(result.queue, result.attempts[0].queue);
-  EXPECT_EQ(result.attempts[0].what, core::What::answer);
-  EXPECT_EQ(result.attempts[1].what, core::What::cancelled);
+  EXPECT_EQ(result.attempts[0].what, core::ObservationKind::answer);
+  EXPECT_EQ(result.attempts[1].what, core::ObservationKind::cancelled);
   sim.environment.run_for(5000);
   EXPECT_TRUE(sim.send().ok());
 }
@@ -110,7 +110,7 @@ TEST(ClusterEvents, BrokersThatAnswerAfterTheCapStillStoreTheMessage) {
 TEST(ClusterEvents, ALateErrorDoesNotEndTheSend) {
   for (const auto kind : {Reaction::Kind::refuse, Reaction::Kind::close}) {
     SimCluster sim(2, 1);
-    sim.environment.set_draws({0});
+    sim.environment.set_random_numbers({0});
     sim.start();
     sim.warm_up();
     sim.broker(0).react([kind](const protocol::Command&) { return Reaction{.kind = kind, .delay = 1200, .code = kMessageIllegal}; });
@@ -126,7 +126,7 @@ TEST(ClusterEvents, ALateErrorDoesNotEndTheSend) {
 TEST(ClusterEvents, ALateStatusDoesNotEndASendThatWantsABetterOne) {
   for (const bool retry_not_ok : {false, true}) {
     SimCluster sim(2, 1);
-    sim.environment.set_draws({0});
+    sim.environment.set_random_numbers({0});
     sim.start({.retry_not_ok = retry_not_ok});
     sim.warm_up();
     sim.broker(0).react([](const protocol::Command&) { return Reaction{.delay = 1200, .status = protocol::ResponseCode::flush_disk_timeout}; });
@@ -141,7 +141,7 @@ TEST(ClusterEvents, ALateStatusDoesNotEndASendThatWantsABetterOne) {
 // [PR-31]
 TEST(ClusterEvents, AFailedSendSaysWhetherTheMessageMayBeStored) {
   SimCluster sim(2, 1);
-  sim.environment.set_draws({0});
+  sim.environment.set_random_numbers({0});
   sim.start({.retries = 1, .async_retries = 1});
   for (const auto& broker : sim.brokers) broker->react(refuses(kSystemError));
   EXPECT_FALSE(sim.send().may_be_stored);
@@ -245,7 +245,7 @@ TEST(ClusterEvents, AStaticTopicsMessageGoesToTheOwnerOfItsQueue) {
 }
 
 // [QL-16] [PR-25]
-TEST(ClusterEvents, ANamedQueueOfAKnownStaticTopicNeedsNoLookUp) {
+TEST(ClusterEvents, ANamedQueueOfAKnownStaticTopicNeedsNoRouteQuery) {
   SimCluster sim;
   sim.name_server.set_route("T", static_route(sim));
   sim.start();
@@ -259,7 +259,7 @@ TEST(ClusterEvents, ANamedQueueOfAKnownStaticTopicNeedsNoLookUp) {
 // [ST-13]
 TEST(ClusterEvents, ABurstUsesAllQueuesEvenly) {
   SimCluster sim(2, 4);
-  sim.environment.set_draws({});  // all draws are 0, so separate cursors would all begin at the same queue
+  sim.environment.set_random_numbers({});  // all random numbers are 0, so separate cursors would all begin at the same queue
   sim.start();
   EXPECT_EQ(burst(sim, 80), 80);
   std::map<QueueName, int> shares;
@@ -286,7 +286,7 @@ TEST(ClusterEvents, ABrokerThatLeavesTheClusterIsForgotten) {
 // [ST-14]
 TEST(ClusterEvents, OfTwoBusyBrokersTheThirdAttemptAsksTheFirstAgain) {
   SimCluster sim;
-  sim.environment.set_draws({0});
+  sim.environment.set_random_numbers({0});
   sim.start();
   sim.broker(0).react(refuses(kSystemBusy, 1));
   sim.broker(1).react(refuses(kSystemBusy));

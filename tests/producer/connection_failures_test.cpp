@@ -8,7 +8,7 @@
 namespace sidestep::test {
 namespace {
 
-using core::What;
+using core::ObservationKind;
 using test_cluster::Reaction;
 using producer::SendErrorKind;
 using producer::SendResult;
@@ -57,7 +57,7 @@ TEST(ConnectionFailures, Report_10289_DoesNotBlameABrokerThatClosesAnIdleConnect
   for (int i = 0; i < 4; ++i) {
     const SendResult result = fixture.send();
     EXPECT_TRUE(result.ok());
-    for (const auto& attempt : result.attempts) lost += attempt.what == What::closed_reused ? 1 : 0;
+    for (const auto& attempt : result.attempts) lost += attempt.what == ObservationKind::closed_reused ? 1 : 0;
   }
   EXPECT_EQ(lost, 1);
   EXPECT_TRUE(fixture.shadow.avoided().empty());

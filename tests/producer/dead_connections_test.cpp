@@ -6,7 +6,7 @@
 namespace sidestep::test {
 namespace {
 
-using core::What;
+using core::ObservationKind;
 using test_cluster::Reaction;
 using producer::SendErrorKind;
 
@@ -28,7 +28,7 @@ TEST(DeadConnection, ToTheOnlyBrokerCostsOneAttempt) {
   const producer::SendResult result = fixture.send();
   ASSERT_TRUE(result.ok());
   ASSERT_EQ(result.attempts.size(), 2U);
-  EXPECT_EQ(result.attempts[0].what, What::closed_reused);
+  EXPECT_EQ(result.attempts[0].what, ObservationKind::closed_reused);
   EXPECT_EQ(result.time.total, 1200) << "the limit of the attempt, and two steps of the check";
   EXPECT_EQ(fixture.connects_to(fixture.broker(0).address()), 3) << "the dead connection, that of the check, and a new one";
   fixture.sim.environment.run_for(10);
@@ -65,7 +65,7 @@ TEST(DeadConnection, IsNotAssumedWhileTheBrokerIsPaused) {
   }
 }
 
-TEST(DeadConnection, ToTheOnlyNameServerCostsOneLookUp) {
+TEST(DeadConnection, ToTheOnlyNameServerCostsOneRouteQuery) {
   WatchedCluster fixture({}, 1, 1);
   fixture.faults = silence_next_connection(fixture, fixture.sim.name_server.address());
   EXPECT_EQ(fixture.send().error->kind, SendErrorKind::timed_out);

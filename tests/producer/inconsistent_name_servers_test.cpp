@@ -18,7 +18,7 @@ struct TwoNameServers {
 
   TwoNameServers() {
     second.set_route("T", test_cluster::make_route({{"a", sim.broker(0).address()}}, 1));
-    sim.environment.set_draws({});
+    sim.environment.set_random_numbers({});
     sim.create();
     sim.producer->set_name_servers("names:9876;names-2:9876");
     sim.producer->start();
@@ -277,7 +277,7 @@ TEST(NameServers, ASlowAddressOfAHostIsAskedAgainIfTheOtherIsSilent) {
 }
 
 // [PR-50]
-TEST(NameServers, ConcurrentLookUpsEachAskAllAddressesOfAHost) {
+TEST(NameServers, ConcurrentRouteQueriesEachAskAllAddressesOfAHost) {
   SimCluster sim{1, 1};
   test_cluster::NameServer empty{sim.environment, {"empty", 9876}};
   sim.publish("U", 1);

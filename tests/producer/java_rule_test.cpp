@@ -15,12 +15,12 @@ using producer::SendResult;
 
 constexpr const char* kOldAndNewRelease[] = {"4.2.0", "5.5.0"};
 
-/// A new counter starts at `draw`, so that the first send goes to position 1 by default.
+/// A new counter starts at `random_number`, so that the first send goes to position 1 by default.
 struct JavaCluster : WatchedCluster {
-  explicit JavaCluster(const producer::Settings& settings, std::int32_t queues = 1, std::size_t brokers = 3, std::int32_t draw = 0)
+  explicit JavaCluster(const producer::Settings& settings, std::int32_t queues = 1, std::size_t brokers = 3, std::int32_t random_number = 0)
       : WatchedCluster(settings, queues, brokers) {
     sim.environment.run_for(1);  // start() has drawn its random numbers by now
-    sim.environment.set_draws({draw});
+    sim.environment.set_random_numbers({random_number});
   }
   ~JavaCluster() { EXPECT_TRUE(shadow.same()) << "the trace does not replay"; }
 
@@ -80,7 +80,7 @@ TEST(JavaRule, WithTheSwitchOnAnOldReleaseRetriesTheDeadBroker) {  // [SE-8] [SE
 
 TEST(JavaRule, UsesTheTablesOfTheUser) {  // [FT-4]
   for (const auto& [release, after_error] : {std::pair("4.2.0", 900), std::pair("5.5.0", 700)}) {
-    JavaCluster java({.rule = release, .latency_switch = true, .ladder = core::Ladder{{20, 20000}, {700, 900}}});
+    JavaCluster java({.rule = release, .latency_switch = true, .latency_table = core::LatencyTable{{20, 20000}, {700, 900}}});
     java.react(1, {.delay = 20});
     java.react(2, {.kind = Reaction::Kind::refuse, .code = kMessageIllegal});
     EXPECT_EQ(java.sends(2), "b, c");
@@ -108,7 +108,7 @@ TEST(JavaRule, SendsANegativeQueueIdAsJavaDoes) {  // [SE-13]
   EXPECT_EQ(java.broker(0).stored().back().queue_id, -2);
 }
 
-TEST(JavaRule, AStaticTopicsMessageGoesToTheOwnerButTheMockBrokerIsBooked) {
+TEST(JavaRule, AStaticTopicsMessageGoesToTheOwnerButTheMockBrokerIsRecorded) {
   JavaCluster java({.rule = "5.5.0", .latency_switch = true});
   core::RouteData route = java.sim.route_on({0, 1});
   route.topic_queue_mapping = {{"a", {"a", "__global__", 1, 2, {{{0, 0}}}}}, {"b", {"b", "__global__", 1, 2, {{{1, 0}}}}}};
@@ -165,7 +165,7 @@ TEST(JavaRule, AnOldReleaseWaitsOnAClosedConnection) {  // [SL-26]
   EXPECT_EQ(result.time.in_flight, 3000);
 }
 
-TEST(JavaRule, ALookUpEndsAtTheTimeoutAndLeavesTheSlotFree) {
+TEST(JavaRule, ARouteQueryEndsAtTheTimeoutAndLeavesTheSlotFree) {
   for (const char* release : kOldAndNewRelease) {
     JavaCluster java({.rule = release, .name_server_timeout = 20000});
     java.sim.name_server.freeze(true);

@@ -105,16 +105,16 @@ class TroubledRun {
 
 TEST(JavaTroubles, EachSendOfEachReleaseEndsOnceInTimeAndHonestly) {
   unsigned seed = 0;
-  for (const core::Revision& revision : core::revisions()) {
-    if (revision.strict()) continue;
+  for (const core::Rule& rule : core::rules()) {
+    if (rule.strict()) continue;
     int succeeded = 0;
     for (const bool on : {false, true}) {
-      SCOPED_TRACE(std::string(revision.name) + (on ? ", switch on" : ", switch off"));
-      const bool detector = on && revision.selection->choices.detector;
-      succeeded += TroubledRun({.rule = std::string(revision.name), .latency_switch = on, .detector = detector}, ++seed).check_sends(80);
+      SCOPED_TRACE(std::string(rule.name) + (on ? ", switch on" : ", switch off"));
+      const bool detector = on && rule.selection->choices.detector;
+      succeeded += TroubledRun({.rule = std::string(rule.name), .latency_switch = on, .detector = detector}, ++seed).check_sends(80);
     }
-    EXPECT_GT(succeeded, 16) << revision.name;
-    EXPECT_LT(succeeded, 144) << revision.name;
+    EXPECT_GT(succeeded, 16) << rule.name;
+    EXPECT_LT(succeeded, 144) << rule.name;
   }
 }
 

@@ -12,7 +12,7 @@ using producer::SendResult;
 /// The limit of an attempt is 1000 ms, and its timer runs 100 ms late. The first broker answers after `delay` ms.
 SendResult send_with_late_timer(Millis delay) {
   SimCluster sim;
-  sim.environment.set_draws({0});
+  sim.environment.set_random_numbers({0});
   sim.start();
   sim.warm_up();
   sim.environment.run_for(1500);  // all sends share one timer, which the first sends have set
@@ -30,7 +30,7 @@ TEST(Deadline, ALateTimerStillAcceptsAnAnswerThatHasArrived) {
   const SendResult later = send_with_late_timer(1101);
   ASSERT_TRUE(later.ok());
   ASSERT_EQ(later.attempts.size(), 2U);
-  EXPECT_EQ(later.attempts[0].what, core::What::silent);
+  EXPECT_EQ(later.attempts[0].what, core::ObservationKind::silent);
   EXPECT_EQ(later.attempts[0].ended, 1100);
 }
 
@@ -45,7 +45,7 @@ TEST(Deadline, ARequestThatWasWrittenAtTheLimitMayBeStored) {
   sim.start({.timeout = 1000, .retries = 0, .async_retries = 0});
   const SendResult result = sim.send();
   sim.environment.run_for(1000);
-  ASSERT_EQ(result.attempts.at(0).what, core::What::silent);
+  ASSERT_EQ(result.attempts.at(0).what, core::ObservationKind::silent);
   EXPECT_EQ(sim.broker(0).count(), 1U);
   EXPECT_TRUE(result.may_be_stored);
 }

@@ -15,7 +15,7 @@ using producer::SendResult;
 
 // ---- Time ----
 
-TEST(Deadline, CoversLookUpConnectingAndAllAttempts) {
+TEST(Deadline, CoversRouteQueryConnectingAndAllAttempts) {
   SimCluster sim(3, 1);
   sim.name_server.react([](const protocol::Command&) { return Reaction{.delay = 700}; });
   sim.environment.inject([](IoStep step, std::size_t, const Address& peer) {
@@ -25,14 +25,14 @@ TEST(Deadline, CoversLookUpConnectingAndAllAttempts) {
                                                               : IoFault{};
   });
   for (std::size_t i = 1; i < 3; ++i) sim.broker(i).freeze(true);
-  sim.environment.set_draws({0});
+  sim.environment.set_random_numbers({0});
   sim.start();
   const SendResult result = sim.send();
   EXPECT_EQ(result.error->kind, SendErrorKind::no_answer);
   ASSERT_EQ(brokers_tried(result), "a b c");
   EXPECT_EQ(result.time.total, 3000);
   EXPECT_EQ(result.time.looking_up, 700);
-  EXPECT_EQ(result.attempts[0].what, core::What::silent) << "connecting took the attempt's whole time";
+  EXPECT_EQ(result.attempts[0].what, core::ObservationKind::silent) << "connecting took the attempt's whole time";
   EXPECT_EQ(result.attempts[1].connected, 2500 + 400) << "an unknown broker is tried after three times the remaining time [ST-23]";
   EXPECT_EQ(result.attempts[2].started, 2500 + 375) << "three quarters of the remaining time [ST-21]";
   EXPECT_EQ(result.time.connecting, 2300 + 400);
@@ -278,8 +278,8 @@ TEST(Settings, ErrorsNameTheInvalidSetting) {
   EXPECT_EQ(part([](producer::Settings& s) { s.detect = 0; }), "detect");
   EXPECT_EQ(part([](producer::Settings& s) { s.connect_timeout = 0; }), "connect_timeout");
   EXPECT_EQ(part([](producer::Settings& s) { s.name_server_timeout = 0; }), "name_server_timeout");
-  EXPECT_EQ(part([](producer::Settings& s) { s.rule = "5.5.0", s.ladder = core::Ladder{{50, 40}, {1, 2}}; }), "ladder");
-  EXPECT_EQ(part([](producer::Settings& s) { s.ladder = core::Ladder{{50}, {1}}; }), "ladder");
+  EXPECT_EQ(part([](producer::Settings& s) { s.rule = "5.5.0", s.latency_table = core::LatencyTable{{50, 40}, {1, 2}}; }), "latency_table");
+  EXPECT_EQ(part([](producer::Settings& s) { s.latency_table = core::LatencyTable{{50}, {1}}; }), "latency_table");
   EXPECT_EQ(part([](producer::Settings& s) { s.tolerance = 0; }), "tolerance");
   EXPECT_EQ(part([](producer::Settings& s) { s.tolerance = 1000001; }), "tolerance");
   EXPECT_EQ(part([](producer::Settings& s) { s.tolerance = 1000000; }), "none");

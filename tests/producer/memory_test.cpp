@@ -73,9 +73,9 @@ TEST(Memory, SendsThatWaitForAFreshRouteDoNotCopyIt) {
   sim.name_server.set_route("T", route);
   sim.environment.set_latency(10);
   sim.start();
-  const std::size_t with_look_up = cost_of_burst(sim, {});
+  const std::size_t with_route_query = cost_of_burst(sim, {});
   refuse_a_burst(sim.broker(0));
-  EXPECT_LT(cost_of_burst(sim, {}), 3 * with_look_up);
+  EXPECT_LT(cost_of_burst(sim, {}), 3 * with_route_query);
   EXPECT_GT(sim.name_server.requests(), 1U);
 }
 
@@ -190,7 +190,7 @@ TEST(Memory, ADestructorWithoutMemoryStillWaitsForASelector) {
 }
 
 // [PR-53]
-TEST(Memory, ALookUpOfAHostEndsIfItsThreadHasNoMemory) {
+TEST(Memory, ARouteQueryOfAHostEndsIfItsThreadHasNoMemory) {
   boost::asio::io_context context;
   const auto guard = boost::asio::make_work_guard(context);
   producer::HostResolver resolver(boost::asio::make_strand(context), [](const std::string&) -> producer::ResolveResult {

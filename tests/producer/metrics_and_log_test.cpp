@@ -35,7 +35,7 @@ TEST(MetricsAndLog, CountersAddUp) {
   EXPECT_EQ(counters.total_time, total);
 }
 
-TEST(MetricsAndLog, TheLogHasConnectionsLookUpsAndIsolations) {
+TEST(MetricsAndLog, TheLogHasConnectionsRouteQueriesAndIsolations) {
   SimCluster sim;
   std::vector<std::string> lines;
   producer::Settings settings;
@@ -113,7 +113,7 @@ TEST(MetricsAndLog, ErrorsAboutOurLimitsNameTheLimit) {
 
 TEST(MetricsAndLog, EachWayToEndAnAttemptHasAText) {
   std::set<std::string> texts;
-  for (int i = 0; i <= static_cast<int>(core::What::handed_off); ++i) texts.insert(producer::text(static_cast<core::What>(i)));
+  for (int i = 0; i <= static_cast<int>(core::ObservationKind::handed_off); ++i) texts.insert(producer::text(static_cast<core::ObservationKind>(i)));
   EXPECT_EQ(texts.size(), 15U) << "two pairs share a text";
   EXPECT_FALSE(texts.contains(""));
 }

@@ -20,7 +20,7 @@ struct ThreeNameServers {
   SimCluster sim{1, 1};
   std::vector<std::unique_ptr<test_cluster::NameServer>> servers;
 
-  explicit ThreeNameServers(std::int32_t draw = 0, producer::Settings settings = {}) {
+  explicit ThreeNameServers(std::int32_t random_number = 0, producer::Settings settings = {}) {
     for (const char* name : {"n0", "n1", "n2"}) {
       servers.push_back(std::make_unique<test_cluster::NameServer>(sim.environment, Address{name, 9876}));
       servers.back()->set_route("T", test_cluster::make_route({{"a", sim.broker(0).address()}}, 1));
@@ -29,7 +29,7 @@ struct ThreeNameServers {
       if (step == IoStep::connect) ++connects[peer.host];
       return IoFault{};
     });
-    sim.environment.set_draws({draw, draw});
+    sim.environment.set_random_numbers({random_number, random_number});
     settings.name_servers = "n0:9876;n1:9876;n2:9876";
     settings.poll = 1000;
     sim.start(settings);
@@ -94,17 +94,17 @@ TEST(NameServers, ASilentServerCostsLittleOfAShortSend) {
 
 // [PR-12]
 TEST(NameServers, ASilentServerCostsLittleOfTheTimeoutOfACall) {
-  for (const bool joins_a_look_up : {false, true}) {
+  for (const bool joins_a_route_query : {false, true}) {
     ThreeNameServers fixture(0);
     fixture.servers[0]->freeze(true);
-    if (joins_a_look_up) fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {}, [](const SendResult&) {});
+    if (joins_a_route_query) fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {}, [](const SendResult&) {});
     fixture.sim.environment.run_for(10);
     const SendResult result = fixture.sim.send({.topic = "T", .body = "x"}, {.timeout = 200});
     ASSERT_TRUE(result.ok());
     EXPECT_EQ(result.time.looking_up, 20);
     fixture.servers[1]->react([](const protocol::Command&) { return Reaction{.delay = 100}; });
     fixture.sim.environment.run_for(5000);
-    EXPECT_EQ(fixture.requests()[2], 0U) << "later look-ups wait as long as before";
+    EXPECT_EQ(fixture.requests()[2], 0U) << "later route queries wait as long as before";
   }
 }
 
@@ -194,7 +194,7 @@ TEST(NameServers, StaysWithTheCurrentServerIfTheNewListHasIt) {
   EXPECT_EQ(fixture.requests(), (RequestCounts{0, 3, 0}));
 }
 
-TEST(NameServers, Report_ClientGo445_TheListMayShrinkDuringALookUp) {
+TEST(NameServers, Report_ClientGo445_TheListMayShrinkDuringARouteQuery) {
   std::optional<SendResult> outcome;
   ThreeNameServers fixture(2);
   fixture.servers[2]->freeze(true);
@@ -295,7 +295,7 @@ TEST(NameServers, ALateTimerStillAcceptsAnAnswerThatHasArrived) {
   EXPECT_EQ(result.time.looking_up, 1600);
 }
 
-TEST(NameServers, AShutdownEndsALookUpWithoutAskingFurtherServers) {
+TEST(NameServers, AShutdownEndsARouteQueryWithoutAskingFurtherServers) {
   ThreeNameServers fixture;
   for (const auto& server : fixture.servers) server->freeze(true);
   int outcomes = 0;

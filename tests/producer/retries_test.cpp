@@ -59,7 +59,7 @@ TEST(Retries, Report_5838_RetriesOnlyIfAnotherBrokerMayHelp) {
   for (const auto& [code, attempts] : expected) {
     const bool again = attempts > 1;
     UniformBrokers fixture;
-    fixture.sim.environment.set_draws({0});
+    fixture.sim.environment.set_random_numbers({0});
     fixture.react(0, refusal(code));
     const SendResult result = fixture.sim.send();
     EXPECT_EQ(result.ok(), again) << code;
@@ -81,7 +81,7 @@ TEST(Retries, Report_C35_ARefusedMessageDoesNotIsolateTheBroker) {
 TEST(Retries, Report_3556_RetriesAnAsyncSendToADeadBroker) {
   for (const bool dead : {true, false}) {
     UniformBrokers fixture({}, 2);
-    fixture.sim.environment.set_draws({0});
+    fixture.sim.environment.set_random_numbers({0});
     if (dead) fixture.sim.broker(0).stop();
     if (!dead)
       fixture.sim.environment.inject([](IoStep step, std::size_t, const Address& peer) {
@@ -98,7 +98,7 @@ TEST(Retries, Report_1781_ARetryMayUseAllRemainingTime) {
   producer::Settings settings;
   settings.async_retries = 1;
   UniformBrokers fixture(settings, 2);
-  fixture.sim.environment.set_draws({0});
+  fixture.sim.environment.set_random_numbers({0});
   fixture.react(0, {.kind = Reaction::Kind::refuse, .delay = 100, .code = kServiceNotAvailable});
   fixture.react(1, {.delay = 2899});
   const SendResult result = fixture.sim.send();
@@ -113,7 +113,7 @@ TEST(Retries, Report_1497_ARetryNamesAQueueOfTheNewBroker) {
     route.queue_datas->at(0).write_queue_nums = route.queue_datas->at(0).read_queue_nums = 8;
     return route;
   }());
-  fixture.sim.environment.set_draws({9});  // the last place of the turn
+  fixture.sim.environment.set_random_numbers({9});  // the last place of the turn
   fixture.react(0, refusal(kServiceNotAvailable));
   fixture.react(1, {});
   const SendResult result = fixture.sim.send();
@@ -158,7 +158,7 @@ TEST(Retries, Report_4337_ALaterErrorDoesNotHideAStoredMessage) {
   producer::Settings settings;
   settings.retry_not_ok = true;
   UniformBrokers fixture(settings);
-  fixture.sim.environment.set_draws({0});
+  fixture.sim.environment.set_random_numbers({0});
   fixture.react(refusal(kServiceNotAvailable));
   fixture.react(0, {.status = protocol::ResponseCode::slave_not_available});
   const SendResult result = fixture.sim.send();
@@ -177,7 +177,7 @@ TEST(Retries, Report_1362_ReportsTheLastError) {
     producer::Settings settings;
     settings.async_retries = 1;
     UniformBrokers fixture(settings, 2);
-    fixture.sim.environment.set_draws({0});
+    fixture.sim.environment.set_random_numbers({0});
     fixture.sim.broker(0).stop();
     fixture.react(1, reaction);
     const SendResult result = fixture.sim.send();

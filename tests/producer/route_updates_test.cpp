@@ -54,7 +54,7 @@ TEST(RouteUpdates, Report_ClientGo730_NoSendFailsWhileOneBrokerWorks) {
   EXPECT_GT(fixture.stored["a"], 20) << "the broker is used again within seconds";
 }
 
-TEST(RouteUpdates, Report_ClientGo730_ARefusedConnectCausesAnEarlyLookUp) {
+TEST(RouteUpdates, Report_ClientGo730_ARefusedConnectCausesAnEarlyRouteQuery) {
   SimCluster sim;
   sim.start();
   ASSERT_TRUE(sim.send().ok());
@@ -67,16 +67,16 @@ TEST(RouteUpdates, Report_ClientGo730_ARefusedConnectCausesAnEarlyLookUp) {
   const Millis began = sim.environment.now();
   for (int i = 0; i < 20; ++i) EXPECT_FALSE(sim.send({.topic = "T", .body = "x"}, {.timeout = 100}).ok());
   EXPECT_LE(sim.environment.now() - began, 2000);
-  EXPECT_LE(sim.name_server.requests(), early + 2) << "not one look-up for each send";
+  EXPECT_LE(sim.name_server.requests(), early + 2) << "not one route query for each send";
 }
 
 // [PR-15]
-TEST(RouteUpdates, ASilentConnectCausesAnEarlyLookUp) {
+TEST(RouteUpdates, ASilentConnectCausesAnEarlyRouteQuery) {
   SimCluster sim;
   sim.environment.inject([](IoStep step, std::size_t, const Address& to) {
     return step == IoStep::connect && to.host == "host-a" ? IoFault{IoFault::Kind::silence} : IoFault{};
   });
-  sim.environment.set_draws({0});
+  sim.environment.set_random_numbers({0});
   sim.start();
   const SendResult result = sim.send();
   ASSERT_EQ(brokers_tried(result), "a b");
@@ -209,7 +209,7 @@ TEST(RouteUpdates, KeepsRoutesWhenANameServerRestarts) {
   fixture.sim.name_server.remove_route("T");
   for (const std::size_t i : {0U, 1U})
     fixture.sim.broker(i).react([](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .code = kTopicNotExist}; });
-  EXPECT_EQ(fixture.send(8, 1100), 8) << "each send causes an early look-up";
+  EXPECT_EQ(fixture.send(8, 1100), 8) << "each send causes an early route query";
   for (const std::size_t i : {0U, 1U}) fixture.sim.broker(i).react({});
   EXPECT_EQ(fixture.send(2), 0);
 }
@@ -220,7 +220,7 @@ TEST(RouteUpdates, Report_6657_ForgetsATopicWhoseTemplateWasDeleted) {
   EXPECT_TRUE(fixture.sim.send({.topic = "new", .body = "x"}).ok());
   fixture.sim.name_server.remove_route(kTemplate);
   fixture.sim.environment.run_for(60000);
-  EXPECT_TRUE(fixture.sim.send({.topic = "new", .body = "x"}).ok()) << "two look-ups are not enough";
+  EXPECT_TRUE(fixture.sim.send({.topic = "new", .body = "x"}).ok()) << "two route queries are not enough";
   fixture.sim.environment.run_for(60000);
   const SendResult result = fixture.sim.send({.topic = "new", .body = "x"});
   ASSERT_FALSE(result.ok());

@@ -27,7 +27,7 @@ std::set<std::string> brokers_of(SimCluster& sim, int sends, const std::string& 
 }
 
 // [PR-14]
-TEST(Routes, SimultaneousSendsShareOneLookUp) {
+TEST(Routes, SimultaneousSendsShareOneRouteQuery) {
   SimCluster sim;
   sim.environment.set_latency(5);
   sim.start();
@@ -61,7 +61,7 @@ TEST(Routes, RefreshesEarlyAtMostOnceASecond) {
   sim.broker(0).react([](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .code = kNoPermission}; });
   sim.start();
   for (int i = 0; i < 100; ++i) {
-    EXPECT_TRUE(sim.send().ok()) << "broker b stores the message, so no send waits for a look-up";
+    EXPECT_TRUE(sim.send().ok()) << "broker b stores the message, so no send waits for a route query";
     sim.environment.run_for(100);
   }
   EXPECT_GE(sim.name_server.requests(), 10U);
@@ -108,7 +108,7 @@ TEST(Routes, IgnoresInvalidRouteData) {
 }
 
 // [PR-16]
-TEST(Routes, AFailingLookUpDoesNotDelayOtherTopics) {
+TEST(Routes, AFailingRouteQueryDoesNotDelayOtherTopics) {
   SimCluster sim;
   sim.publish("U", 1);
   std::size_t polls = 0;

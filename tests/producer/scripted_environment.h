@@ -63,7 +63,7 @@ struct ScriptedPeer {
 class ScriptedEnvironment final : public producer::Environment {
  public:
   producer::Millis clock = 0;
-  std::deque<std::int32_t> draws;               ///< after the last one, each draw is 0
+  std::deque<std::int32_t> random_numbers;               ///< after the last one, each random number is 0
   std::map<std::uint16_t, ScriptedPeer> peers;  ///< by port; only the first connect to a port can end
 
   /// Runs the posted work and the timers that are due, until `done` returns true. Leaves out the timers with a delay above `longest`.
@@ -80,10 +80,10 @@ class ScriptedEnvironment final : public producer::Environment {
 
   producer::Millis now() const override { return clock; }
   producer::Millis wall_clock() const override { return clock; }
-  std::int32_t draw() override {
-    if (draws.empty()) return 0;
-    const std::int32_t next = draws.front();
-    draws.pop_front();
+  std::int32_t random_number() override {
+    if (random_numbers.empty()) return 0;
+    const std::int32_t next = random_numbers.front();
+    random_numbers.pop_front();
     return next;
   }
   void post(std::function<void()> work) override { posted_.push_back(after(0, std::move(work))); }

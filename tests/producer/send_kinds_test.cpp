@@ -258,7 +258,7 @@ TEST(SendKinds, ANamedQueueNeedNotBeInTheRoute) {
   for (int i = 0; i < 2; ++i) EXPECT_TRUE(fixture.sim.send({.topic = "closed", .body = "x"}, options).ok()) << i;
 }
 
-TEST(SendKinds, ASendThatEndsDuringTheLookUpReportsItsIdAndTimes) {
+TEST(SendKinds, ASendThatEndsDuringTheRouteQueryReportsItsIdAndTimes) {
   for (const bool shuts_down : {false, true}) {
     RecordingBrokers fixture;
     fixture.sim.name_server.freeze(true);
@@ -286,7 +286,7 @@ TEST(SendKinds, TimesOfAttemptsCountFromTheCall) {
 }
 
 // [PR-21]
-TEST(SendKinds, AnInvalidMessageCausesNoLookUp) {
+TEST(SendKinds, AnInvalidMessageCausesNoRouteQuery) {
   RecordingBrokers fixture;
   producer::SendOptions chosen, named;
   chosen.selector = [](std::span<const QueueName>) -> std::size_t { throw std::logic_error("asked"); };

@@ -50,10 +50,10 @@ void SimEnvironment::post(std::function<void()> work) {
   ++posts_;
 }
 
-std::int32_t SimEnvironment::draw() {
-  if (draws_) {
-    const std::int32_t next = draws_->empty() ? 0 : draws_->front();
-    if (!draws_->empty()) draws_->erase(draws_->begin());
+std::int32_t SimEnvironment::random_number() {
+  if (random_numbers_) {
+    const std::int32_t next = random_numbers_->empty() ? 0 : random_numbers_->front();
+    if (!random_numbers_->empty()) random_numbers_->erase(random_numbers_->begin());
     return next;
   }
   random_ = random_ * 1664525U + 1013904223U;

@@ -45,7 +45,7 @@ class SimEnvironment final : public producer::Environment {
 
   Millis now() const override { return now_; }
   Millis wall_clock() const override { return 1700000000000 + now_; }
-  std::int32_t draw() override;
+  std::int32_t random_number() override;
   /// Another thread may call this only while the test's thread waits for posts() to change.
   void post(std::function<void()> work) override;
   void run_blocking(std::function<std::function<void()>()> work) override {
@@ -76,7 +76,7 @@ class SimEnvironment final : public producer::Environment {
   /// `lateness` gets the delay of each timer, and returns how many ms later than that the timer runs.
   void delay_timers(std::function<Millis(Millis)> lateness) { lateness_ = std::move(lateness); }
   /// Sets the next random numbers. After them, all random numbers are 0.
-  void set_draws(std::vector<std::int32_t> draws) { draws_ = std::move(draws); }
+  void set_random_numbers(std::vector<std::int32_t> random_numbers) { random_numbers_ = std::move(random_numbers); }
   /// Simulates a busy thread: posted work waits for `delay` ms.
   void delay_posts(Millis delay) { post_delay_ = delay; }
   /// The next post() calls `fault` first, which may throw.
@@ -119,7 +119,7 @@ class SimEnvironment final : public producer::Environment {
   std::size_t max_pieces_ = 0;
   FaultInjector faults_;
   std::function<Millis(Millis)> lateness_;
-  std::optional<std::vector<std::int32_t>> draws_;
+  std::optional<std::vector<std::int32_t>> random_numbers_;
   std::function<void()> before_post_;
   Millis post_delay_ = 0;
   Millis helper_delay_ = 0;

@@ -147,7 +147,7 @@ TEST(Troubles, TheFirstSendLeavesAZoneThatIsLost) {
       return step == IoStep::connect && peer.host <= "host-c" ? IoFault{IoFault::Kind::silence} : IoFault{};
     });
     sim.start();
-    sim.environment.set_draws({cursor});
+    sim.environment.set_random_numbers({cursor});
     EXPECT_TRUE(sim.send().ok()) << cursor;
   }
 }

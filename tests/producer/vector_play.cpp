@@ -15,7 +15,7 @@ namespace {
 
 using core::Ending;
 using core::Millis;
-using core::What;
+using core::ObservationKind;
 using producer::SendErrorKind;
 
 constexpr std::uint16_t kNameServerPort = 65535;
@@ -30,12 +30,12 @@ bool is_of_a_send(const core::Event& event) {
 }
 
 /// How the connect fails if an attempt ends in this way. `bad_argument`: this machine has no socket left.
-std::optional<producer::IoError> connect_error(What what) {
+std::optional<producer::IoError> connect_error(ObservationKind what) {
   switch (what) {
-    case What::connect_refused: return producer::IoError::refused;
-    case What::connect_timed_out: return producer::IoError::timed_out;
-    case What::name_not_resolved: return producer::IoError::not_resolved;
-    case What::bad_argument: return producer::IoError::failed;
+    case ObservationKind::connect_refused: return producer::IoError::refused;
+    case ObservationKind::connect_timed_out: return producer::IoError::timed_out;
+    case ObservationKind::name_not_resolved: return producer::IoError::not_resolved;
+    case ObservationKind::bad_argument: return producer::IoError::failed;
     default: return std::nullopt;
   }
 }
@@ -45,11 +45,11 @@ struct PlannedAttempt {
   core::Attempt attempt;
   std::uint16_t port = 0;
   bool is_handed_over = false;  ///< the case has the hand-over; otherwise the request is written at once
-  std::optional<What> end{};    ///< absent: the send or the case ends first
+  std::optional<ObservationKind> end{};    ///< absent: the send or the case ends first
   Millis ended = 0;
   protocol::Command request{};
 
-  bool is_connected() const { return !end || (end != What::no_address && !connect_error(*end)); }
+  bool is_connected() const { return !end || (end != ObservationKind::no_address && !connect_error(*end)); }
 };
 
 /// The kind of error that the user should get.
@@ -63,7 +63,7 @@ SendErrorKind kind_of(const core::Finished& end, core::ServiceState service, boo
     default: break;
   }
   if (end.fault) return SendErrorKind::bad_route;
-  if (end.lookup) return *end.lookup == core::LookupFailure::unknown_topic ? SendErrorKind::no_route : SendErrorKind::no_name_server;
+  if (end.route_query) return *end.route_query == core::RouteQueryFailure::unknown_topic ? SendErrorKind::no_route : SendErrorKind::no_name_server;
   switch (end.code) {
     case core::kClientConnectFailed: return SendErrorKind::connect_failed;
     case core::kClientTimeout: return SendErrorKind::no_answer;
@@ -111,17 +111,17 @@ class CasePlayer {
   /// The network must know beforehand how an attempt ends.
   void plan(std::size_t i) {
     if (const auto* entropy = std::get_if<core::SupplyEntropy>(&events_[i]))
-      environment_.draws.insert(environment_.draws.end(), entropy->draws.begin(), entropy->draws.end());
+      environment_.random_numbers.insert(environment_.random_numbers.end(), entropy->random_numbers.begin(), entropy->random_numbers.end());
     const auto* seen = std::get_if<core::Observe>(&events_[i]);
-    if (seen && !seen->broker && seen->what != What::cancelled && !std::holds_alternative<core::Fault>(expected_[i])) {
+    if (seen && !seen->broker && seen->what != ObservationKind::cancelled && !std::holds_alternative<core::Fault>(expected_[i])) {
       const auto found = std::find_if(attempts_.rbegin(), attempts_.rend(), [seen](const PlannedAttempt& planned) {
         return !planned.end && (seen->attempt == 0 || seen->attempt == planned.attempt.attempt);
       });
-      if (seen->what == What::interrupted) throw Unplayable{"a producer never reports this observation"};
+      if (seen->what == ObservationKind::interrupted) throw Unplayable{"a producer never reports this observation"};
       if (found == attempts_.rend()) throw Unplayable{"several sends at a time"};
-      if (seen->what != What::handed_off) found->end = seen->what;
-      if (seen->what == What::handed_off && std::exchange(found->is_handed_over, true)) throw Unplayable{"a hand-over is repeated"};
-      if (found->is_handed_over && (!found->is_connected() || found->end == What::send_failed))
+      if (seen->what != ObservationKind::handed_off) found->end = seen->what;
+      if (seen->what == ObservationKind::handed_off && std::exchange(found->is_handed_over, true)) throw Unplayable{"a hand-over is repeated"};
+      if (found->is_handed_over && (!found->is_connected() || found->end == ObservationKind::send_failed))
         throw Unplayable{"a request is handed over, and then fails to be sent"};
       observed_[i] = &*found;
     }
@@ -141,7 +141,7 @@ class CasePlayer {
     const auto* next = std::get_if<core::Attempt>(&outcome);
     if (!next || !started_.contains(index_)) return;
     core::RouteData route = test_cluster::make_route({{next->broker, {"broker", started_[index_]->port}}}, 1);
-    if (started_[index_]->end == What::no_address) route.broker_datas->front().broker_addrs.reset();
+    if (started_[index_]->end == ObservationKind::no_address) route.broker_datas->front().broker_addrs.reset();
     brokers_.update("addresses", route);
   }
 
@@ -151,7 +151,7 @@ class CasePlayer {
     if (is_refused && std::holds_alternative<core::Begin>(event)) throw Unplayable{"a producer begins no such send"};
     if (is_refused) return drop_late_event();
     PlannedAttempt* const next = started_.contains(index_) ? started_[index_] : nullptr;
-    if (next && next->end == What::closed_reused) {
+    if (next && next->end == ObservationKind::closed_reused) {
       connections_.get({"broker", next->port}, [](const producer::ConnectionOrError&) {});
       environment_.peers[next->port].accept();
     }
@@ -179,7 +179,7 @@ class CasePlayer {
 
   /// No send waits for the event. The rule must not hear of a late route.
   void drop_late_event() {
-    if (std::holds_alternative<core::SetRoute>(events_[index_]) && gate_.pending() == 0) answer_look_up({});
+    if (std::holds_alternative<core::SetRoute>(events_[index_]) && gate_.pending() == 0) answer_route_query({});
     require(std::exchange(reported_, {}).empty(), "the rule gets a late event");
   }
 
@@ -204,16 +204,16 @@ class CasePlayer {
     sends_.begin(*send);
   }
 
-  /// An older look-up or that of the template may come in between.
+  /// An older route query or that of the template may come in between.
   void cause(const core::SetRoute& route) {
-    if (route.failure && route.failure != core::LookupFailure::unknown_topic && route.failure != core::LookupFailure::bad_answer)
+    if (route.failure && route.failure != core::RouteQueryFailure::unknown_topic && route.failure != core::RouteQueryFailure::bad_answer)
       throw Unplayable{"the scripted name server always answers"};
     if (route.route && !protocol::read_route_answer(protocol::answer_to({}, *route.route, protocol::IntegerKeys::quoted)))
       throw Unplayable{"the producer refuses the route before the rule gets it"};
-    for (int i = 0; i < 3 && reported_.empty(); ++i) answer_look_up(route);
+    for (int i = 0; i < 3 && reported_.empty(); ++i) answer_route_query(route);
   }
 
-  void answer_look_up(const core::SetRoute& route) {
+  void answer_route_query(const core::SetRoute& route) {
     run_timers(0);
     if (!environment_.peers.contains(kNameServerPort)) return;
     ScriptedPeer& server = environment_.peers[kNameServerPort];
@@ -221,26 +221,26 @@ class CasePlayer {
     server.end_write();
     const std::optional<protocol::Command> request = *server.received.next();
     if (!request) return;
-    const bool is_unknown = route.failure == core::LookupFailure::unknown_topic;
+    const bool is_unknown = route.failure == core::RouteQueryFailure::unknown_topic;
     const auto code = is_unknown ? protocol::ResponseCode::topic_not_exist : protocol::ResponseCode::system_error;
     server.send(*protocol::encode(route.route ? answer_to(*request, *route.route, protocol::IntegerKeys::quoted) : answer_to(*request, code)));
   }
 
   void cause(const core::Observe& seen) {
-    if (seen.what == What::cancelled) return sends_.cancel_all();
+    if (seen.what == ObservationKind::cancelled) return sends_.cancel_all();
     PlannedAttempt& planned = *observed_.at(index_);
     planned.ended = environment_.clock;
-    if (seen.what == What::no_address) return run_timers(0);
+    if (seen.what == ObservationKind::no_address) return run_timers(0);
     ScriptedPeer& broker = environment_.peers[planned.port];
     if (const auto error = connect_error(seen.what)) return broker.refuse(*error);
     switch (seen.what) {
-      case What::handed_off: return broker.end_write();
-      case What::send_failed: return broker.end_write(producer::IoError::failed);
-      case What::closed_fresh:
-      case What::closed_reused: return broker.close();
-      case What::undecodable: return broker.send("\xff\xff\xff\xff no frame");
-      case What::answer:
-      case What::broker_error: return broker.send(*protocol::encode(answer_of(seen, planned.request)));
+      case ObservationKind::handed_off: return broker.end_write();
+      case ObservationKind::send_failed: return broker.end_write(producer::IoError::failed);
+      case ObservationKind::closed_fresh:
+      case ObservationKind::closed_reused: return broker.close();
+      case ObservationKind::undecodable: return broker.send("\xff\xff\xff\xff no frame");
+      case ObservationKind::answer:
+      case ObservationKind::broker_error: return broker.send(*protocol::encode(answer_of(seen, planned.request)));
       default: throw Unplayable{"a producer never reports this observation"};
     }
   }
@@ -248,7 +248,7 @@ class CasePlayer {
   protocol::Command answer_of(const core::Observe& seen, const protocol::Command& request) const {
     if (begin_.mode == core::Mode::oneway) throw Unplayable{"a oneway message gets no answer"};
     const bool is_stored = seen.code == core::kSuccess || (seen.code >= core::kFlushDiskTimeout && seen.code <= core::kFlushSlaveTimeout);
-    if (is_stored != (seen.what == What::answer)) throw Unplayable{"the code of an answer does not fit its kind"};
+    if (is_stored != (seen.what == ObservationKind::answer)) throw Unplayable{"the code of an answer does not fit its kind"};
     protocol::SendAnswer stored;
     stored.message_id = "id";
     protocol::Command answer = answer_to(request, stored);
@@ -263,7 +263,7 @@ class CasePlayer {
     planned.request = broker.received.next()->value_or(protocol::Command{});
     const auto message = protocol::read_send_request(planned.request);
     require(message && message->queue_id == planned.attempt.queue.id, "the broker gets no request for the queue");
-    if (planned.is_handed_over || planned.end == What::send_failed || begin_.mode == core::Mode::oneway) return;
+    if (planned.is_handed_over || planned.end == ObservationKind::send_failed || begin_.mode == core::Mode::oneway) return;
     broker.end_write();
     const std::vector<core::Outcome> outcomes = std::exchange(reported_, {});
     require(outcomes.size() == 1 && std::holds_alternative<core::Waiting>(outcomes[0]), "the send does not wait after the hand-over");
@@ -287,7 +287,7 @@ class CasePlayer {
       require(record.queue == planned.attempt.queue, "a record has another queue");
       require(!planned.end || record.what == planned.end, "a record has another end");
       require(began_ + record.ended == (planned.end ? planned.ended : environment_.clock), "a record has another time");
-      had_no_socket = had_no_socket || planned.end == What::bad_argument;
+      had_no_socket = had_no_socket || planned.end == ObservationKind::bad_argument;
     }
     if (end.ending == Ending::answered || end.ending == Ending::handed_over)
       return require(result.ok() && static_cast<std::int32_t>(result.status) == end.code, "the result has another status");

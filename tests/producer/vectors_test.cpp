@@ -15,7 +15,7 @@ namespace {
 /// The outcomes that are expected of `strict`; none if the case has no such expectation.
 std::vector<core::Outcome> expected_of_strict(const conform::Case& test_case) {
   for (const conform::Expectation& expectation : test_case.expect) {
-    if (std::ranges::count(expectation.revisions, "strict") > 0) return expectation.outcomes;
+    if (std::ranges::count(expectation.rules, "strict") > 0) return expectation.outcomes;
   }
   return {};
 }

@@ -1,4 +1,4 @@
-// Java revisions: async sends, in the order of spec/releases/send-loop.md.
+// Java releases: async sends, in the order of spec/releases/send-loop.md.
 #include "send_driver.h"
 
 namespace sidestep::core::test {
@@ -8,16 +8,16 @@ TEST(SendAsync, ErrorAnswersAreFinal) {  // [SL-37] [SL-51]
   for (const SendRow* row : rows_between("4.0.0", "5.4.0")) {
     SendDriver send(row->choices);
     send.begin_and_select(request_with_route(Mode::async), a0);
-    send.observed(What::handed_off);
+    send.observed(ObservationKind::handed_off);
     SendDriver other = send;
-    const Action error = send.observed(What::broker_error, kServiceNotAvailable);
+    const Action error = send.observed(ObservationKind::broker_error, kServiceNotAvailable);
     expect_finish(error, Ending::broker_error, kServiceNotAvailable, 1);
-    expect_booking(error, 0, a, 0, true, true);
-    const Action undecodable = other.observed(What::undecodable);
+    expect_update(error, 0, a, 0, true, true);
+    const Action undecodable = other.observed(ObservationKind::undecodable);
     expect_finish(undecodable, Ending::unchecked, 0, 1);
     EXPECT_TRUE(undecodable.end.has_fault);
     EXPECT_EQ(undecodable.end.fault, FaultKind::null);
-    expect_booking(undecodable, 0, a, 0, true, true);
+    expect_update(undecodable, 0, a, 0, true, true);
   }
 }
 
@@ -25,16 +25,16 @@ TEST(SendAsync, RetriesOnOtherBrokers) {  // [SL-38] [SL-28]
   for (const SendRow* row : rows_between("4.0.0", "5.4.0")) {
     SendDriver send(row->choices);
     send.begin_and_select(request_with_route(Mode::async), a0);
-    send.observed(What::handed_off);
+    send.observed(ObservationKind::handed_off);
     send.now = 100;
-    const Action retry = send.observed(What::send_failed);
+    const Action retry = send.observed(ObservationKind::send_failed);
     EXPECT_EQ(retry.kind, SendActionKind::select);
     EXPECT_EQ(retry.select.last, a);
     EXPECT_FALSE(retry.select.reset);
     const bool zero = row->choices.retry_time == RetryTime::zero;
     expect_attempt(send.selected(b0), b0, zero ? 0 : 2900, 2);
-    send.fail_and_select(What::send_failed, c0);
-    expect_finish(send.observed(What::send_failed), Ending::client_error, -1, 3);
+    send.fail_and_select(ObservationKind::send_failed, c0);
+    expect_finish(send.observed(ObservationKind::send_failed), Ending::client_error, -1, 3);
   }
 }
 
@@ -43,14 +43,14 @@ TEST(SendAsync, WithoutRetriesAFailureIsFinal) {  // [SL-38]
   request.retries = -1;
   SendDriver send("5.4.0");
   send.begin_and_select(request, a0);
-  expect_finish(send.observed(What::send_failed), Ending::client_error, -1, 1);
+  expect_finish(send.observed(ObservationKind::send_failed), Ending::client_error, -1, 1);
 }
 
 TEST(SendAsync, ATimeoutIsNoticedLate) {  // [SL-27] [SL-38] [SL-39] [SL-44]
   const auto silent = [](const SendRow* row, SendDriver& send) {
     send = SendDriver(row->choices);
     send.begin_and_select(request_with_route(Mode::async), a0);
-    send.observed(What::handed_off);
+    send.observed(ObservationKind::handed_off);
     send.now = 3999;
     EXPECT_EQ(send.timer().kind, SendActionKind::wait);
     send.now = 4000;
@@ -65,25 +65,25 @@ TEST(SendAsync, ATimeoutIsNoticedLate) {  // [SL-27] [SL-38] [SL-39] [SL-44]
     send.now = 5000;
     EXPECT_EQ(send.timer().kind, SendActionKind::select);
   }
-  for (const SendRow* row : rows_between("4.7.0", "4.7.0")) {  // the retry fails for lack of time, and nothing is booked
+  for (const SendRow* row : rows_between("4.7.0", "4.7.0")) {  // the retry fails for lack of time, and nothing is recorded
     EXPECT_EQ(silent(row, send).kind, SendActionKind::select);
     const Action end = send.selected(b0);
     expect_finish(end, Ending::call_timeout, 0, 1);
-    EXPECT_EQ(end.bookings.size, 0U);
+    EXPECT_EQ(end.updates.size, 0U);
   }
   for (const SendRow* row : rows_between("4.9.3", "5.2.0")) {  // healthy brokers are isolated
     EXPECT_EQ(silent(row, send).kind, SendActionKind::select);
     const Action next = send.selected(b0);
     EXPECT_EQ(next.kind, SendActionKind::select);
-    expect_booking(next, 0, b, 0, true, !row->choices.reachable_flag);
+    expect_update(next, 0, b, 0, true, !row->choices.reachable_flag);
     expect_finish(send.selected(c0), Ending::call_timeout, 0, 1);
   }
   for (const SendRow* row : rows_between("5.3.0", "5.3.1")) {  // the callback is called twice
     EXPECT_EQ(silent(row, send).kind, SendActionKind::select);
     const Action end = send.selected(b0);
     expect_finish(end, Ending::client_error, -1, 1, 2);
-    ASSERT_EQ(end.bookings.size, 2U);
-    expect_booking(end, 1, b, 0, true, true);
+    ASSERT_EQ(end.updates.size, 2U);
+    expect_update(end, 1, b, 0, true, true);
   }
   for (const SendRow* row : rows_between("5.3.2", "5.4.0")) expect_finish(silent(row, send), Ending::client_error, -1, 1);
 }
@@ -104,13 +104,13 @@ TEST(SendAsync, AFirstAttemptWithoutTimeFails) {  // [SL-44]
     SendDriver send(row->choices);
     send.begin_and_select(request_with_route(Mode::async), a0);
     send.now = 3001;
-    const Action action = send.observed(What::no_time);
-    expect_booking(action, 0, a, 3001, false, true);
-    expect_booking(action, 1, a, 3001, true, true);
+    const Action action = send.observed(ObservationKind::no_time);
+    expect_update(action, 0, a, 3001, false, true);
+    expect_update(action, 1, a, 3001, true, true);
     const std::string_view name = row->name;
     if (name < "5.4.0") {
-      ASSERT_EQ(action.bookings.size, 3U);
-      expect_booking(action, 2, a, 3001, true, true);
+      ASSERT_EQ(action.updates.size, 3U);
+      expect_update(action, 2, a, 3001, true, true);
     }
     if (name <= "5.3.1") {  // retried after the callback
       EXPECT_EQ(action.kind, SendActionKind::select);
@@ -122,14 +122,14 @@ TEST(SendAsync, AFirstAttemptWithoutTimeFails) {  // [SL-44]
 }
 
 TEST(SendAsync, AFirstConnectThatFailsIsRetriedFrom493) {  // [SL-40] [SL-41] [SL-43]
-  for (const What what : {What::connect_refused, What::connect_timed_out, What::name_not_resolved}) {
+  for (const ObservationKind what : {ObservationKind::connect_refused, ObservationKind::connect_timed_out, ObservationKind::name_not_resolved}) {
     for (const SendRow* row : rows_between("4.0.0", "4.7.0")) {
       SendDriver send(row->choices);
       send.begin_and_select(request_with_route(Mode::async), a0);
       const Action end = send.observed(what);
       expect_finish(end, Ending::client_error, kClientConnectFailed, 1, row->choices.async_on_executor ? 1 : 0);
-      ASSERT_EQ(end.bookings.size, 1U);
-      expect_booking(end, 0, a, 0, true, true);
+      ASSERT_EQ(end.updates.size, 1U);
+      expect_update(end, 0, a, 0, true, true);
     }
     for (const SendRow* row : rows_between("4.9.3", "5.2.0")) {
       SendDriver send(row->choices);
@@ -137,23 +137,23 @@ TEST(SendAsync, AFirstConnectThatFailsIsRetriedFrom493) {  // [SL-40] [SL-41] [S
       send.now = 10;
       const Action retry = send.observed(what);
       EXPECT_EQ(retry.kind, SendActionKind::select);
-      ASSERT_EQ(retry.bookings.size, 1U);
-      expect_booking(retry, 0, a, 10, true, !row->choices.reachable_flag);
+      ASSERT_EQ(retry.updates.size, 1U);
+      expect_update(retry, 0, a, 10, true, !row->choices.reachable_flag);
       expect_attempt(send.selected(b0), b0, 2990, 2);
       send.now = 20;
-      const Action handed = send.observed(What::handed_off);
-      ASSERT_EQ(handed.bookings.size, 1U);
-      expect_booking(handed, 0, a, 20, false, true);  // this booking ends the isolation of a at once
+      const Action handed = send.observed(ObservationKind::handed_off);
+      ASSERT_EQ(handed.updates.size, 1U);
+      expect_update(handed, 0, a, 20, false, true);  // this update ends the isolation of a at once
       send.now = 30;
-      const Action done = send.observed(What::answer, 0);
+      const Action done = send.observed(ObservationKind::answer, 0);
       expect_finish(done, Ending::answered, 0, 2);
-      ASSERT_EQ(done.bookings.size, 1U);
-      EXPECT_EQ(done.bookings.data[0].broker, b);
+      ASSERT_EQ(done.updates.size, 1U);
+      EXPECT_EQ(done.updates.data[0].broker, b);
     }
     for (const SendRow* row : rows_between("5.3.0", "5.4.0")) {
       SendDriver send(row->choices);
       send.begin_and_select(request_with_route(Mode::async), a0);
-      send.observed(What::handed_off);
+      send.observed(ObservationKind::handed_off);
       send.fail_and_select(what, b0);
       send.fail_and_select(what, c0);
       expect_finish(send.observed(what), Ending::client_error, -1, 3);
@@ -166,48 +166,48 @@ TEST(SendAsync, EndsWithTheRawErrorIfEveryConnectFails) {  // [SL-41]
   SendRequest request = request_with_route(Mode::async);
   request.retries = 1;
   send.begin_and_select(request, a0);
-  send.fail_and_select(What::connect_refused, b0);
-  const Action end = send.observed(What::connect_refused);
+  send.fail_and_select(ObservationKind::connect_refused, b0);
+  const Action end = send.observed(ObservationKind::connect_refused);
   expect_finish(end, Ending::remoting_error, kClientConnectFailed, 2);
-  ASSERT_EQ(end.bookings.size, 2U);
-  expect_booking(end, 0, b, 0, true, false);
-  expect_booking(end, 1, a, 0, false, true);
+  ASSERT_EQ(end.updates.size, 2U);
+  expect_update(end, 0, b, 0, true, false);
+  expect_update(end, 1, a, 0, false, true);
 }
 
 TEST(SendAsync, ARetryThatCannotConnectIsolatesThePreviousBroker) {  // [SL-42]
   for (const SendRow* row : rows_between("4.0.0", "4.7.0")) {
     SendDriver send(row->choices);
     send.begin_and_select(request_with_route(Mode::async), a0);
-    send.observed(What::handed_off);
-    send.fail_and_select(What::send_failed, b0);
+    send.observed(ObservationKind::handed_off);
+    send.fail_and_select(ObservationKind::send_failed, b0);
     const Millis limit = send.java.limit;
     send.now = 50;
     SendDriver late = send;
-    const Action retry = send.observed(What::connect_refused);
+    const Action retry = send.observed(ObservationKind::connect_refused);
     EXPECT_EQ(retry.kind, SendActionKind::select);
-    ASSERT_EQ(retry.bookings.size, 1U);
-    expect_booking(retry, 0, a, 3000, true, true);  // a is isolated, although b failed
+    ASSERT_EQ(retry.updates.size, 1U);
+    expect_update(retry, 0, a, 3000, true, true);  // a is isolated, although b failed
     expect_attempt(send.selected(c0), c0, limit, 3);
-    expect_finish(send.observed(What::connect_refused), Ending::remoting_error, kClientConnectFailed, 3);
-    const Action end = late.observed(What::flow_control);
+    expect_finish(send.observed(ObservationKind::connect_refused), Ending::remoting_error, kClientConnectFailed, 3);
+    const Action end = late.observed(ObservationKind::flow_control);
     expect_finish(end, Ending::call_timeout, 0, 2);
-    EXPECT_EQ(end.bookings.size, 0U);
+    EXPECT_EQ(end.updates.size, 0U);
   }
 }
 
 TEST(SendAsync, AHandOverThatSucceededCannotFailLater) {  // [SL-38] [SL-42]
   for (const SendRow* row : rows_between("4.0.0", "5.2.0")) {
-    for (const What what : {What::connect_refused, What::no_time, What::flow_control}) {
+    for (const ObservationKind what : {ObservationKind::connect_refused, ObservationKind::no_time, ObservationKind::flow_control}) {
       SendDriver send(row->choices);
       send.begin_and_select(request_with_route(Mode::async), a0);
-      send.observed(What::handed_off);
+      send.observed(ObservationKind::handed_off);
       const Action retry = send.observed(what);
       EXPECT_EQ(retry.kind, SendActionKind::select);
-      ASSERT_EQ(retry.bookings.size, 1U);
-      EXPECT_EQ(retry.bookings.data[0].broker, a);
+      ASSERT_EQ(retry.updates.size, 1U);
+      EXPECT_EQ(retry.updates.data[0].broker, a);
       send.selected(b0);
-      send.observed(What::handed_off);
-      EXPECT_EQ(send.observed(what).bookings.data[0].broker, b);
+      send.observed(ObservationKind::handed_off);
+      EXPECT_EQ(send.observed(what).updates.data[0].broker, b);
     }
   }
 }
@@ -216,19 +216,19 @@ TEST(SendAsync, AOnewayMessageCountsAsHandedOverBeforeTheConnectFrom530) {  // [
   for (const SendRow* row : rows_between("4.0.0", "5.2.0")) {
     SendDriver send(row->choices);
     send.begin_and_select(request_with_route(Mode::oneway), a0);
-    const Action end = send.observed(What::connect_refused);
+    const Action end = send.observed(ObservationKind::connect_refused);
     expect_finish(end, Ending::client_error, kClientConnectFailed, 1);
-    expect_booking(end, 0, a, 0, true, true);
+    expect_update(end, 0, a, 0, true, true);
   }
   for (const SendRow* row : rows_between("5.3.0", "5.4.0")) {
     SendDriver send(row->choices);
     send.begin_and_select(request_with_route(Mode::oneway), a0);
-    const Action end = send.observed(What::connect_refused);
+    const Action end = send.observed(ObservationKind::connect_refused);
     expect_finish(end, Ending::handed_over, 0, 1);
-    expect_booking(end, 0, a, 0, false, true);
+    expect_update(end, 0, a, 0, false, true);
     send = SendDriver(row->choices);
     send.begin_and_select(request_with_route(Mode::oneway), a0);
-    expect_finish(send.observed(What::send_failed), Ending::client_error, -1, 1);
+    expect_finish(send.observed(ObservationKind::send_failed), Ending::client_error, -1, 1);
   }
 }
 
@@ -236,22 +236,22 @@ TEST(SendAsync, FlowControlIsRetriedOrFinal) {  // [SL-45] [SL-40]
   for (const SendRow* row : rows_between("4.0.0", "5.4.0")) {
     SendDriver send(row->choices);
     send.begin_and_select(request_with_route(Mode::async), a0);
-    const Action action = send.observed(What::flow_control);
+    const Action action = send.observed(ObservationKind::flow_control);
     const std::string_view name = row->name;
     if (name < "4.9.3") {
       expect_finish(action, Ending::client_error, -1, 1, row->choices.async_on_executor ? 1 : 0);
     } else if (name < "5.3.2") {
       EXPECT_EQ(action.kind, SendActionKind::select);
       send.selected(b0);
-      send.fail_and_select(What::flow_control, c0);
+      send.fail_and_select(ObservationKind::flow_control, c0);
       if (name < "5.2.0")
-        expect_finish(send.observed(What::flow_control), Ending::call_timeout, 0, 3);
+        expect_finish(send.observed(ObservationKind::flow_control), Ending::call_timeout, 0, 3);
       else
-        expect_finish(send.observed(What::flow_control), Ending::client_error, -1, 3);
+        expect_finish(send.observed(ObservationKind::flow_control), Ending::client_error, -1, 3);
     } else {
       expect_finish(action, Ending::client_error, -1, 1);
-      ASSERT_EQ(action.bookings.size, 2U);
-      expect_booking(action, 1, a, 0, true, true);
+      ASSERT_EQ(action.updates.size, 2U);
+      expect_update(action, 1, a, 0, true, true);
     }
   }
 }
@@ -260,40 +260,40 @@ TEST(SendAsync, ANamedQueueIsRetriedFrom410) {  // [SL-46] [SL-53]
   SendRequest request = request_to_queue(Mode::async, a1);
   SendDriver old("4.0.0");
   old.begin(request);
-  EXPECT_EQ(old.observed(What::handed_off).bookings.size, 0U);
-  const Action lost = old.observed(What::silent);
+  EXPECT_EQ(old.observed(ObservationKind::handed_off).updates.size, 0U);
+  const Action lost = old.observed(ObservationKind::silent);
   expect_finish(lost, Ending::unchecked, 0, 1, 0);
   EXPECT_EQ(lost.end.fault, FaultKind::null);
 
   for (const SendRow* row : rows_between("4.1.0", "5.4.0")) {
     SendDriver send(row->choices);
     expect_attempt(send.begin(request), a1, 3000, 1);
-    send.observed(What::handed_off);
-    const Action again = send.observed(What::send_failed);
-    ASSERT_EQ(again.bookings.size, 1U);
+    send.observed(ObservationKind::handed_off);
+    const Action again = send.observed(ObservationKind::send_failed);
+    ASSERT_EQ(again.updates.size, 1U);
     EXPECT_TRUE(again.select.named);
     EXPECT_TRUE(again.select.queue == a1);
     send.selected(again.select.queue);
-    const Action end = send.observed(What::answer, 0);
+    const Action end = send.observed(ObservationKind::answer, 0);
     expect_finish(end, Ending::answered, 0, 2);
-    ASSERT_EQ(end.bookings.size, 1U);
+    ASSERT_EQ(end.updates.size, 1U);
   }
   SendDriver refused("4.1.0");
   refused.begin(request);
-  const Action thrown = refused.observed(What::connect_refused);
+  const Action thrown = refused.observed(ObservationKind::connect_refused);
   expect_finish(thrown, Ending::remoting_error, kClientConnectFailed, 1, 0);
-  EXPECT_EQ(thrown.bookings.size, 0U);
+  EXPECT_EQ(thrown.updates.size, 0U);
 }
 
 TEST(SendAsync, OtherErrorsOfTheFirstAttemptAreFinal) {  // [SL-40]
   struct {
-    What what;
+    ObservationKind what;
     Ending ending;
     std::int32_t code;
-  } const table[] = {{What::no_address, Ending::client_error, kClientBrokerNotExist},
-                     {What::bad_argument, Ending::client_error, kClientBrokerNotExist},
-                     {What::interrupted, Ending::interrupted, 0},
-                     {What::cancelled, Ending::cancelled, 0}};
+  } const table[] = {{ObservationKind::no_address, Ending::client_error, kClientBrokerNotExist},
+                     {ObservationKind::bad_argument, Ending::client_error, kClientBrokerNotExist},
+                     {ObservationKind::interrupted, Ending::interrupted, 0},
+                     {ObservationKind::cancelled, Ending::cancelled, 0}};
   for (const SendRow* row : rows_between("4.0.0", "5.4.0")) {
     for (const auto& line : table) {
       SendDriver send(row->choices);
@@ -301,7 +301,7 @@ TEST(SendAsync, OtherErrorsOfTheFirstAttemptAreFinal) {  // [SL-40]
       expect_finish(send.observed(line.what), line.ending, line.code, 1, row->choices.async_on_executor ? 1 : 0);
       SendDriver later(row->choices);
       later.begin_and_select(request_with_route(Mode::async), a0);
-      later.fail_and_select(What::send_failed, b0);
+      later.fail_and_select(ObservationKind::send_failed, b0);
       const std::int32_t code = line.code == kClientBrokerNotExist ? -1 : 0;
       expect_finish(later.observed(line.what), line.ending, code, 2, 1);
     }
@@ -311,26 +311,26 @@ TEST(SendAsync, OtherErrorsOfTheFirstAttemptAreFinal) {  // [SL-40]
 TEST(SendAsync, GoAwayTwiceIsAFailedSend) {  // [SL-35]
   SendDriver send("5.3.2");
   send.begin_and_select(request_with_route(Mode::async), a0);
-  EXPECT_EQ(send.observed(What::broker_error, kGoAway).kind, SendActionKind::attempt);
-  EXPECT_EQ(send.observed(What::broker_error, kGoAway).kind, SendActionKind::select);
+  EXPECT_EQ(send.observed(ObservationKind::broker_error, kGoAway).kind, SendActionKind::attempt);
+  EXPECT_EQ(send.observed(ObservationKind::broker_error, kGoAway).kind, SendActionKind::select);
   SendDriver old("5.2.0");
   old.begin_and_select(request_with_route(Mode::async), a0);
-  old.observed(What::broker_error, kGoAway);
-  expect_finish(old.observed(What::broker_error, kGoAway), Ending::broker_error, kGoAway, 2);
+  old.observed(ObservationKind::broker_error, kGoAway);
+  expect_finish(old.observed(ObservationKind::broker_error, kGoAway), Ending::broker_error, kGoAway, 2);
 }
 
 TEST(SendAsync, LatencyCountsFromTheHandOverUpTo514) {  // [SL-52]
   for (const SendRow* row : rows_between("4.0.0", "5.4.0")) {
-    for (const What what : {What::answer, What::broker_error, What::send_failed}) {
+    for (const ObservationKind what : {ObservationKind::answer, ObservationKind::broker_error, ObservationKind::send_failed}) {
       SendDriver send(row->choices);
       send.now = 1000;
       send.begin_and_select(request_with_route(Mode::async), a0);
       send.now = 1100;
-      expect_booking(send.observed(What::handed_off), 0, a, 100, false, true);
+      expect_update(send.observed(ObservationKind::handed_off), 0, a, 100, false, true);
       send.now = 1150;
       const Action action = send.observed(what);
-      ASSERT_EQ(action.bookings.size, 1U);
-      EXPECT_EQ(action.bookings.data[0].latency, std::string_view(row->name) < "5.2.0" ? 50 : 150);
+      ASSERT_EQ(action.updates.size, 1U);
+      EXPECT_EQ(action.updates.data[0].latency, std::string_view(row->name) < "5.2.0" ? 50 : 150);
     }
   }
 }

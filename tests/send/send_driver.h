@@ -1,4 +1,4 @@
-// Short functions for the events and actions of the send loop, for tests of the Java revisions.
+// Short functions for the events and actions of the send loop, for tests of the Java releases.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -64,10 +64,10 @@ class SendDriver {
 
   Action begin(const SendRequest& request) { return take(send_begin(request)); }
   Action looked_up(bool queues) { return take(send_looked_up(queues)); }
-  Action lookup_failed(LookupFailure failure) { return take(send_lookup_failed(failure)); }
-  Action lookup_fault(FaultKind fault) { return take(send_lookup_fault(fault)); }
+  Action route_query_failed(RouteQueryFailure failure) { return take(send_route_query_failed(failure)); }
+  Action route_query_fault(FaultKind fault) { return take(send_route_query_fault(fault)); }
   Action selected(Queue queue) { return take(send_selected(queue, 0)); }
-  Action observed(What what, std::int32_t code = 0) { return take(send_observed(what, code)); }
+  Action observed(ObservationKind what, std::int32_t code = 0) { return take(send_observed(what, code)); }
   Action timer() { return take(send_timer()); }
 
   /// Begins a send and selects `queue` for its first attempt.
@@ -76,7 +76,7 @@ class SendDriver {
     return selected(queue);
   }
   /// Fails the attempt in flight and selects `next` for the next attempt.
-  Action fail_and_select(What what, Queue next) {
+  Action fail_and_select(ObservationKind what, Queue next) {
     EXPECT_EQ(observed(what).kind, SendActionKind::select);
     return selected(next);
   }
@@ -111,12 +111,12 @@ inline void expect_finish(const Action& action, Ending ending, std::int32_t code
   EXPECT_EQ(action.callbacks, callbacks);
 }
 
-inline void expect_booking(const Action& action, std::uint32_t i, BrokerId broker, Millis latency, bool isolation, bool reachable) {
-  ASSERT_LT(i, action.bookings.size);
-  EXPECT_EQ(action.bookings.data[i].broker, broker);
-  EXPECT_EQ(action.bookings.data[i].latency, latency);
-  EXPECT_EQ(action.bookings.data[i].isolation, isolation);
-  EXPECT_EQ(action.bookings.data[i].reachable, reachable);
+inline void expect_update(const Action& action, std::uint32_t i, BrokerId broker, Millis latency, bool isolation, bool reachable) {
+  ASSERT_LT(i, action.updates.size);
+  EXPECT_EQ(action.updates.data[i].broker, broker);
+  EXPECT_EQ(action.updates.data[i].latency, latency);
+  EXPECT_EQ(action.updates.data[i].isolation, isolation);
+  EXPECT_EQ(action.updates.data[i].reachable, reachable);
 }
 
 }  // namespace test

@@ -1,17 +1,17 @@
-// Runs every sequence of three observations in every revision, mode and time step, and checks the limits that always hold.
+// Runs every sequence of three observations in every rule, mode and time step, and checks the limits that always hold.
 #include "core/strict/send.h"
 #include "send_driver.h"
 
 namespace sidestep::core::test {
 namespace {
 
-constexpr int kObservationKinds = static_cast<int>(What::handed_off) + 1;
+constexpr int kObservationKinds = static_cast<int>(ObservationKind::handed_off) + 1;
 
 class JavaRun {
  public:
   JavaRun(const SendChoices& choices, const SendRequest& request) : send_(choices) { go_on(send_.begin(request)); }
   bool is_done() const { return send_.is_done(); }
-  void observe(Millis later, What what, std::int32_t code) {
+  void observe(Millis later, ObservationKind what, std::int32_t code) {
     send_.now += later;
     go_on(send_.observed(what, code));
   }
@@ -20,7 +20,7 @@ class JavaRun {
   /// Checks the action, and answers selections.
   void go_on(const Action& action) {
     ASSERT_NE(action.kind, SendActionKind::ignore);
-    for (std::uint32_t i = 0; i < action.bookings.size; ++i) ASSERT_NE(action.bookings.data[i].broker, kNoBroker);
+    for (std::uint32_t i = 0; i < action.updates.size; ++i) ASSERT_NE(action.updates.data[i].broker, kNoBroker);
     ASSERT_TRUE(action.kind != SendActionKind::attempt || action.attempt.number == send_.java.attempts);
     ASSERT_EQ(action.kind == SendActionKind::finish, is_done());
     if (action.kind == SendActionKind::select)
@@ -35,15 +35,15 @@ class StrictRun {
  public:
   explicit StrictRun(const SendRequest& request) { go_on(send_begin(request)); }
   bool is_done() const { return state_.phase == SendPhase::done; }
-  void observe(Millis later, What what, std::int32_t code) {
+  void observe(Millis later, ObservationKind what, std::int32_t code) {
     now_ += later;
-    const bool is_repeated = what == What::broker_error && code == kGoAway && attempts_[state_.attempts - 1].repeats == 0;
+    const bool is_repeated = what == ObservationKind::broker_error && code == kGoAway && attempts_[state_.attempts - 1].repeats == 0;
     if (!may_have_arrived(what) || is_repeated) --counted_;
     go_on(send_observed(what, code));
   }
 
  private:
-  /// Checks the action. Answers selections and look-ups, and waits for the end of pauses. Each second selection repeats the last broker.
+  /// Checks the action. Answers selections and route queries, and waits for the end of pauses. Each second selection repeats the last broker.
   void go_on(const SendEvent& event) {
     FaultTable table{items_};
     const SendAction action = StrictSend{state_, attempts_, table, now_}.step(event);
@@ -57,7 +57,7 @@ class StrictRun {
     if (action.kind == SendActionKind::attempt) {
       ASSERT_GE(remaining, 10);                                            // [ST-18]
       ASSERT_LE(++counted_, state_.request.mode == Mode::oneway ? 1 : 3);  // [ST-19]
-    } else if (action.kind == SendActionKind::lookup) {
+    } else if (action.kind == SendActionKind::route_query) {
       go_on(send_looked_up(true));
     } else if (state_.phase == SendPhase::pausing) {
       now_ += action.limit;
@@ -78,7 +78,7 @@ void explore(const Run& from, Millis time_step, int depth) {
   if (depth == 0 || from.is_done()) return;
   for (int what = 0; what < kObservationKinds && !testing::Test::HasFatalFailure(); ++what) {
     Run run = from;
-    run.observe(time_step, static_cast<What>(what), depth % 2 == 0 ? kServiceNotAvailable : kGoAway);
+    run.observe(time_step, static_cast<ObservationKind>(what), depth % 2 == 0 ? kServiceNotAvailable : kGoAway);
     explore(run, time_step, depth - 1);
   }
 }

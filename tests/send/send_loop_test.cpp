@@ -1,4 +1,4 @@
-// Java revisions: the rounds of the loop, in the order of spec/releases/send-loop.md.
+// Java releases: the rounds of the loop, in the order of spec/releases/send-loop.md.
 #include "send_driver.h"
 
 namespace sidestep::core::test {
@@ -8,12 +8,12 @@ TEST(SendRounds, ThereAreOnePlusRetries) {  // [SL-20] [SL-28]
   for (const SendRow* row : rows_between("4.0.0", "5.4.0")) {
     SendDriver send(row->choices);
     send.begin_and_select(request_with_route(), a0);
-    const Action second = send.observed(What::connect_refused);
+    const Action second = send.observed(ObservationKind::connect_refused);
     EXPECT_EQ(second.select.last, a);
     EXPECT_TRUE(second.select.reset);
     expect_attempt(send.selected(b0), b0, 3000, 2);
-    send.fail_and_select(What::connect_refused, c0);
-    expect_finish(send.observed(What::connect_refused), Ending::client_error, kClientConnectFailed, 3);
+    send.fail_and_select(ObservationKind::connect_refused, c0);
+    expect_finish(send.observed(ObservationKind::connect_refused), Ending::client_error, kClientConnectFailed, 3);
   }
 }
 
@@ -26,7 +26,7 @@ TEST(SendRounds, NegativeRetriesEndWithAnError) {  // [SL-20]
     expect_finish(SendDriver(row->choices).begin(request), Ending::unchecked, 0, 0);
     request.cached = Cached::nothing;
     SendDriver send(row->choices);
-    EXPECT_EQ(send.begin(request).kind, SendActionKind::lookup);
+    EXPECT_EQ(send.begin(request).kind, SendActionKind::route_query);
     expect_finish(send.looked_up(true), Ending::unchecked, 0, 0);
     request = request_with_route(Mode::oneway);
     request.retries = -2;
@@ -38,11 +38,11 @@ TEST(SendBudget, CountsForEachAttemptUpTo420AndInTotalLater) {  // [SL-21] [SL-2
   SendDriver old("4.1.0");
   old.now = 100;
   old.begin({});
-  old.now = 2000;  // a slow look-up does not shorten the attempt
+  old.now = 2000;  // a slow route query does not shorten the attempt
   old.looked_up(true);
   expect_attempt(old.selected(a0), a0, 3000, 1);
   old.now = 3000;
-  EXPECT_EQ(old.observed(What::handed_off).kind, SendActionKind::wait);
+  EXPECT_EQ(old.observed(ObservationKind::handed_off).kind, SendActionKind::wait);
   old.now = 5999;
   EXPECT_EQ(old.timer().kind, SendActionKind::wait);
   old.now = 6000;
@@ -56,7 +56,7 @@ TEST(SendBudget, CountsForEachAttemptUpTo420AndInTotalLater) {  // [SL-21] [SL-2
   total.looked_up(true);
   expect_attempt(total.selected(a0), a0, 2000, 1);
   total.now = 3000;
-  total.observed(What::handed_off);
+  total.observed(ObservationKind::handed_off);
   total.now = 3100;
   EXPECT_EQ(total.timer().kind, SendActionKind::select);
 }
@@ -66,13 +66,13 @@ TEST(SendBudget, EndsTheLoopAsCallTimeoutOnceUsedUp) {  // [SL-22]
     SendDriver send(row->choices);
     send.begin_and_select(request_with_route(), a0);
     send.now = 3001;
-    EXPECT_EQ(send.observed(What::connect_timed_out).kind, SendActionKind::select);
+    EXPECT_EQ(send.observed(ObservationKind::connect_timed_out).kind, SendActionKind::select);
     expect_finish(send.selected(b0), Ending::call_timeout, 0, 1);
   }
   SendDriver old("4.1.0");
   old.begin_and_select(request_with_route(), a0);
   old.now = 3001;
-  expect_attempt(old.fail_and_select(What::connect_timed_out, b0), b0, 3000, 2);
+  expect_attempt(old.fail_and_select(ObservationKind::connect_timed_out, b0), b0, 3000, 2);
 }
 
 TEST(SendBudget, CapLimitsEveryAttemptButTheLastFrom533) {  // [SL-23]
@@ -81,9 +81,9 @@ TEST(SendBudget, CapLimitsEveryAttemptButTheLastFrom533) {  // [SL-23]
   for (const SendRow* row : rows_between("5.3.3", "5.4.0")) {
     SendDriver send(row->choices);
     expect_attempt(send.begin_and_select(request, a0), a0, 1000, 1);
-    expect_attempt(send.fail_and_select(What::send_failed, b0), b0, 1000, 2);
+    expect_attempt(send.fail_and_select(ObservationKind::send_failed, b0), b0, 1000, 2);
     send.now = 500;
-    expect_attempt(send.fail_and_select(What::send_failed, c0), c0, 2500, 3);
+    expect_attempt(send.fail_and_select(ObservationKind::send_failed, c0), c0, 2500, 3);
     SendRequest large = request;
     large.cap = 3001;
     expect_attempt(SendDriver(row->choices).begin_and_select(large, a0), a0, 3000, 1);
@@ -108,7 +108,7 @@ TEST(SendBudget, WithoutTimeAnAttemptFailsUnsentFrom514) {  // [SL-24]
     const Action second = send.selected(b0);
     EXPECT_EQ(second.kind, SendActionKind::select);
     EXPECT_EQ(second.select.last, b);
-    expect_booking(second, 0, b, 0, true, true);
+    expect_update(second, 0, b, 0, true, true);
     expect_finish(send.selected(c0), Ending::client_error, kClientTimeout, 1);
   }
   SendRequest request = request_to_queue(Mode::sync, a0);
@@ -124,13 +124,13 @@ TEST(SendBudget, DoesNotEndAOnewaySendThatConnects) {  // [SL-25]
 }
 
 TEST(SendFailures, AClosedConnectionFailsAtOnceFrom512) {  // [SL-26]
-  for (const What what : {What::closed_fresh, What::closed_reused}) {
+  for (const ObservationKind what : {ObservationKind::closed_fresh, ObservationKind::closed_reused}) {
     for (const SendRow* row : rows_between("4.0.0", "4.9.3")) {
       SendDriver send(row->choices);
       send.begin_and_select(request_with_route(), a0);
       const Action action = send.observed(what);
       EXPECT_EQ(action.kind, SendActionKind::wait);
-      EXPECT_EQ(action.bookings.size, 0U);
+      EXPECT_EQ(action.updates.size, 0U);
     }
     for (const SendRow* row : rows_between("5.1.2", "5.4.0")) {
       SendDriver send(row->choices);
@@ -157,27 +157,27 @@ TEST(SendFailures, OnlySomeCodesAreRetried) {  // [SL-30] [SL-31]
     }
     SendDriver send(row->choices);
     send.begin_and_select(request_with_route(), a0);
-    EXPECT_EQ(send.observed(What::broker_error, kServiceNotAvailable).kind, SendActionKind::select);
+    EXPECT_EQ(send.observed(ObservationKind::broker_error, kServiceNotAvailable).kind, SendActionKind::select);
     send.selected(b0);
-    expect_finish(send.observed(What::broker_error, kMessageIllegal), Ending::broker_error, kMessageIllegal, 2);
+    expect_finish(send.observed(ObservationKind::broker_error, kMessageIllegal), Ending::broker_error, kMessageIllegal, 2);
   }
 }
 
 TEST(SendFailures, TheLastErrorDecidesTheCode) {  // [SL-32]
   struct {
-    What what;
+    ObservationKind what;
     std::int32_t code, end;
   } const table[] = {
-      {What::broker_error, kServiceNotAvailable, kServiceNotAvailable},
-      {What::connect_refused, 0, kClientConnectFailed},
-      {What::connect_timed_out, 0, kClientConnectFailed},
-      {What::name_not_resolved, 0, kClientConnectFailed},
-      {What::silent, 0, kClientTimeout},
-      {What::no_time, 0, kClientTimeout},
-      {What::no_address, 0, kClientBrokerNotExist},
-      {What::bad_argument, 0, kClientBrokerNotExist},
-      {What::send_failed, 0, -1},
-      {What::flow_control, 0, -1},
+      {ObservationKind::broker_error, kServiceNotAvailable, kServiceNotAvailable},
+      {ObservationKind::connect_refused, 0, kClientConnectFailed},
+      {ObservationKind::connect_timed_out, 0, kClientConnectFailed},
+      {ObservationKind::name_not_resolved, 0, kClientConnectFailed},
+      {ObservationKind::silent, 0, kClientTimeout},
+      {ObservationKind::no_time, 0, kClientTimeout},
+      {ObservationKind::no_address, 0, kClientBrokerNotExist},
+      {ObservationKind::bad_argument, 0, kClientBrokerNotExist},
+      {ObservationKind::send_failed, 0, -1},
+      {ObservationKind::flow_control, 0, -1},
   };
   for (const SendRow* row : rows_between("4.0.0", "5.4.0")) {
     for (const auto& line : table) {
@@ -203,11 +203,11 @@ TEST(SendFailures, AnUndecodableAnswerIsANullError) {  // [SL-29]
         send.begin(request);
       else
         send.begin_and_select(request, a0);
-      const Action end = send.observed(What::undecodable);
+      const Action end = send.observed(ObservationKind::undecodable);
       expect_finish(end, Ending::unchecked, 0, 1);
       EXPECT_TRUE(end.end.has_fault);
       EXPECT_EQ(end.end.fault, FaultKind::null);
-      EXPECT_EQ(end.bookings.size, 0U);
+      EXPECT_EQ(end.updates.size, 0U);
     }
   }
 }
@@ -216,14 +216,14 @@ TEST(SendFailures, AnInterruptionOrACancellationEndsTheSend) {
   for (const SendRow* row : rows_between("4.0.0", "5.4.0")) {
     SendDriver send(row->choices);
     send.begin_and_select(request_with_route(), a0);
-    const Action interrupted = send.observed(What::interrupted);
+    const Action interrupted = send.observed(ObservationKind::interrupted);
     expect_finish(interrupted, Ending::interrupted, 0, 1);
-    expect_booking(interrupted, 0, a, 0, false, true);
+    expect_update(interrupted, 0, a, 0, false, true);
     SendDriver other(row->choices);
     other.begin_and_select(request_with_route(), a0);
-    const Action cancelled = other.observed(What::cancelled);
+    const Action cancelled = other.observed(ObservationKind::cancelled);
     expect_finish(cancelled, Ending::cancelled, 0, 1);
-    EXPECT_EQ(cancelled.bookings.size, 0U);
+    EXPECT_EQ(cancelled.updates.size, 0U);
   }
 }
 
@@ -231,7 +231,7 @@ TEST(SendGoAway, IsACodeLikeAnyOtherUpTo514) {  // [SL-33]
   for (const SendRow* row : rows_between("4.0.0", "5.1.4")) {
     SendDriver send(row->choices);
     send.begin_and_select(request_with_route(), a0);
-    expect_finish(send.observed(What::broker_error, kGoAway), Ending::broker_error, kGoAway, 1);
+    expect_finish(send.observed(ObservationKind::broker_error, kGoAway), Ending::broker_error, kGoAway, 1);
   }
 }
 
@@ -240,24 +240,24 @@ TEST(SendGoAway, LeadsToATransparentResendFrom520) {  // [SL-34] [SL-35]
     SendDriver send(row->choices);
     send.begin_and_select(request_with_route(), a0);
     send.now = 100;
-    const Action resend = send.observed(What::broker_error, kGoAway);
+    const Action resend = send.observed(ObservationKind::broker_error, kGoAway);
     expect_attempt(resend, a0, 2900, 2);
-    EXPECT_EQ(resend.bookings.size, 0U);
-    const Action second = send.observed(What::broker_error, kGoAway);
-    ASSERT_EQ(second.bookings.size, 1U);
-    EXPECT_EQ(second.bookings.data[0].reachable, row->choices.go_away == GoAway::send_error);
+    EXPECT_EQ(resend.updates.size, 0U);
+    const Action second = send.observed(ObservationKind::broker_error, kGoAway);
+    ASSERT_EQ(second.updates.size, 1U);
+    EXPECT_EQ(second.updates.data[0].reachable, row->choices.go_away == GoAway::send_error);
     if (!row->choices.retry_go_away) {
       expect_finish(second, Ending::broker_error, kGoAway, 2);
       continue;
     }
     EXPECT_EQ(second.kind, SendActionKind::select);
     send.selected(a0);
-    send.observed(What::broker_error, kGoAway);
-    EXPECT_EQ(send.observed(What::broker_error, kGoAway).kind, SendActionKind::select);
+    send.observed(ObservationKind::broker_error, kGoAway);
+    EXPECT_EQ(send.observed(ObservationKind::broker_error, kGoAway).kind, SendActionKind::select);
     send.selected(a0);
-    send.observed(What::broker_error, kGoAway);
+    send.observed(ObservationKind::broker_error, kGoAway);
     const std::int32_t code = row->choices.go_away == GoAway::send_error ? -1 : kGoAway;
-    expect_finish(send.observed(What::broker_error, kGoAway), Ending::client_error, code, 6);
+    expect_finish(send.observed(ObservationKind::broker_error, kGoAway), Ending::client_error, code, 6);
   }
 }
 
@@ -268,7 +268,7 @@ TEST(SendNotOk, IsTheResultDespiteLaterErrors) {  // [SL-36]
         [&] {
           SendDriver send(row->choices);
           send.begin_and_select(request, a0);
-          return send.observed(What::answer, kFlushDiskTimeout);
+          return send.observed(ObservationKind::answer, kFlushDiskTimeout);
         }(),
         Ending::answered, kFlushDiskTimeout, 1);
     request.retry_not_ok = true;
@@ -276,25 +276,25 @@ TEST(SendNotOk, IsTheResultDespiteLaterErrors) {  // [SL-36]
         [&] {
           SendDriver send(row->choices);
           send.begin_and_select(request, a0);
-          return send.observed(What::answer, 0);
+          return send.observed(ObservationKind::answer, 0);
         }(),
         Ending::answered, 0, 1);
     SendDriver send(row->choices);
     send.begin_and_select(request, a0);
-    EXPECT_EQ(send.observed(What::answer, kFlushDiskTimeout).kind, SendActionKind::select);
+    EXPECT_EQ(send.observed(ObservationKind::answer, kFlushDiskTimeout).kind, SendActionKind::select);
     send.selected(b0);
-    EXPECT_EQ(send.observed(What::answer, kFlushSlaveTimeout).kind, SendActionKind::select);
+    EXPECT_EQ(send.observed(ObservationKind::answer, kFlushSlaveTimeout).kind, SendActionKind::select);
     send.selected(c0);
     SendDriver refused = send;
-    expect_finish(send.observed(What::broker_error, kMessageIllegal), Ending::answered, kFlushSlaveTimeout, 3);
-    expect_finish(refused.observed(What::connect_refused), Ending::answered, kFlushSlaveTimeout, 3);
+    expect_finish(send.observed(ObservationKind::broker_error, kMessageIllegal), Ending::answered, kFlushSlaveTimeout, 3);
+    expect_finish(refused.observed(ObservationKind::connect_refused), Ending::answered, kFlushSlaveTimeout, 3);
   }
   SendRequest request = request_with_route();
   request.retry_not_ok = true;
   SendDriver late("5.4.0");
   late.begin_and_select(request, a0);
   late.now = 3001;
-  late.observed(What::answer, kFlushDiskTimeout);
+  late.observed(ObservationKind::answer, kFlushDiskTimeout);
   expect_finish(late.selected(b0), Ending::answered, kFlushDiskTimeout, 1);
 }
 

@@ -40,12 +40,12 @@ TEST(SendReports, Report_760_TheTimeoutIsThatOfTheWholeSend) {
     SendRequest request = request_with_route();
     request.timeout = 1000;
     send.begin_and_select(request, a0);
-    send.observed(What::handed_off);
+    send.observed(ObservationKind::handed_off);
     while (!send.is_done() && send.now < 5000) {
       ++send.now;
       Action action = send.timer();
       while (action.kind == SendActionKind::select) action = send.selected(b0);
-      if (action.kind == SendActionKind::attempt) send.observed(What::handed_off);
+      if (action.kind == SendActionKind::attempt) send.observed(ObservationKind::handed_off);
     }
     return send.now;
   };
@@ -59,7 +59,7 @@ TEST(SendReports, Report_5838_ABusyBrokerLeadsToARetry) {
   const auto after = [](std::string_view name, std::int32_t code) {
     SendDriver send(name);
     send.begin_and_select(request_with_route(), a0);
-    return send.observed(What::broker_error, code).kind;
+    return send.observed(ObservationKind::broker_error, code).kind;
   };
   EXPECT_EQ(after("5.2.0", kSystemBusy), SendActionKind::finish);
   for (const char* name : {"5.3.0", "5.4.0"}) {
@@ -73,13 +73,13 @@ TEST(SendReports, Report_5838_ABusyBrokerLeadsToARetry) {
 TEST(SendReports, Report_3556_AnAsyncSendToADeadBrokerIsRetried) {
   SendDriver old("4.7.0");
   old.begin_and_select(request_with_route(Mode::async), a0);
-  expect_finish(old.observed(What::connect_refused), Ending::client_error, kClientConnectFailed, 1);
+  expect_finish(old.observed(ObservationKind::connect_refused), Ending::client_error, kClientConnectFailed, 1);
   for (const char* name : {"4.9.3", "5.4.0"}) {
-    for (const What what : {What::connect_refused, What::send_failed}) {
+    for (const ObservationKind what : {ObservationKind::connect_refused, ObservationKind::send_failed}) {
       SendDriver send(name);
       send.begin_and_select(request_with_route(Mode::async), a0);
       send.fail_and_select(what, b0);
-      expect_finish(send.observed(What::answer), Ending::answered, 0, 2);
+      expect_finish(send.observed(ObservationKind::answer), Ending::answered, 0, 2);
     }
   }
 }
@@ -90,7 +90,7 @@ TEST(SendReports, Report_1781_AnAsyncRetryGetsTime) {
     SendDriver send(name);
     send.begin_and_select(request_with_route(Mode::async), a0);
     send.now = 100;
-    return send.fail_and_select(What::send_failed, b0).attempt.limit;
+    return send.fail_and_select(ObservationKind::send_failed, b0).attempt.limit;
   };
   EXPECT_EQ(limit("4.6.0"), 0);
   EXPECT_EQ(limit("4.7.0"), 2900);
@@ -118,7 +118,7 @@ Begin message(Mode mode) {
   return e;
 }
 
-Observe observed(What what, std::int32_t code = 0) {
+Observe observed(ObservationKind what, std::int32_t code = 0) {
   Observe e;
   e.what = what;
   e.code = code;
@@ -129,7 +129,7 @@ SetRoute unknown_topic() {
   SetRoute e;
   e.topic = "T";
   e.for_send = true;
-  e.failure = LookupFailure::unknown_topic;
+  e.failure = RouteQueryFailure::unknown_topic;
   return e;
 }
 
@@ -137,13 +137,13 @@ SetRoute unknown_topic() {
 TEST(SendReports, Report_1497_AnAsyncRetryGetsAQueueOfItsOwnBroker) {
   for (const char* name : {"5.2.0", "5.5.0"}) {
     for (std::int32_t cursor = 0; cursor < 10; ++cursor) {
-      Executor run(*find_revision(name), {});
+      Executor run(*find_rule(name), {});
       run.step(route_of({{"a", 8}, {"b", 2}}));
       run.step(SetCursor{"T", 0, cursor});
       const Outcome first = run.step(message(Mode::async));
       if (std::get<Attempt>(first).queue.broker != "a") continue;
-      run.step(observed(What::handed_off));
-      const Outcome second = run.step(observed(What::send_failed));
+      run.step(observed(ObservationKind::handed_off));
+      const Outcome second = run.step(observed(ObservationKind::send_failed));
       const QueueName queue = std::get<Attempt>(second).queue;
       EXPECT_LT(queue.id, 2) << name << " " << cursor;
       EXPECT_EQ(queue.broker, "b") << name << " " << cursor;
@@ -151,12 +151,12 @@ TEST(SendReports, Report_1497_AnAsyncRetryGetsAQueueOfItsOwnBroker) {
   }
 }
 
-// If the template topic has no route either, the send ends without another look-up. [SL-18]
+// If the template topic has no route either, the send ends without another route query. [SL-18]
 TEST(SendReports, Report_3179_WithoutATemplateThereIsNoRoute) {
   for (const char* name : {"4.2.0", "4.7.1", "5.5.0"}) {
-    Executor absent(*find_revision(name), {});
-    EXPECT_EQ(absent.step(message(Mode::sync)), Outcome(Lookup{"T"}));
-    EXPECT_EQ(absent.step(unknown_topic()), Outcome(Lookup{"TBW102", true}));
+    Executor absent(*find_rule(name), {});
+    EXPECT_EQ(absent.step(message(Mode::sync)), Outcome(RouteQuery{"T"}));
+    EXPECT_EQ(absent.step(unknown_topic()), Outcome(RouteQuery{"TBW102", true}));
     const auto end = std::get<Finished>(absent.step(unknown_topic()));
     EXPECT_EQ(end.ending, Ending::client_error) << name;
     EXPECT_EQ(end.code, kClientNoRoute) << name;
@@ -170,7 +170,7 @@ TEST(SendReports, Report_Rust6455_ASendMakesOnePlusRetriesAttempts) {
     SendDriver send(name);
     Action action = send.begin_and_select(request_with_route(mode), a0);
     while (action.kind != SendActionKind::finish) {
-      action = send.observed(What::send_failed);
+      action = send.observed(ObservationKind::send_failed);
       if (action.kind == SendActionKind::select) action = send.selected(b0);
     }
     EXPECT_EQ(action.callbacks, 1);
@@ -190,32 +190,32 @@ TEST(SendReports, Report_4337_AStatusOtherThanOkIsRetriedIfConfigured) {
     request.retries = 1;
     SendDriver off(name);
     off.begin_and_select(request, a0);
-    expect_finish(off.observed(What::answer, kFlushDiskTimeout), Ending::answered, kFlushDiskTimeout, 1);
+    expect_finish(off.observed(ObservationKind::answer, kFlushDiskTimeout), Ending::answered, kFlushDiskTimeout, 1);
     request.retry_not_ok = true;
     SendDriver on(name);
     on.begin_and_select(request, a0);
-    EXPECT_EQ(on.observed(What::answer, kFlushDiskTimeout).kind, SendActionKind::select);
+    EXPECT_EQ(on.observed(ObservationKind::answer, kFlushDiskTimeout).kind, SendActionKind::select);
     on.selected(b0);
-    expect_finish(on.observed(What::answer, kFlushDiskTimeout), Ending::answered, kFlushDiskTimeout, 2);
+    expect_finish(on.observed(ObservationKind::answer, kFlushDiskTimeout), Ending::answered, kFlushDiskTimeout, 2);
   }
 }
 
 // The send ends with the wrong code after its last attempt. [SL-32]
 TEST(SendReports, Report_1362_TheLastErrorDecidesTheCode) {
   struct {
-    What what;
+    ObservationKind what;
     std::int32_t code, end;
-  } const table[] = {{What::connect_refused, 0, kClientConnectFailed},
-                     {What::silent, 0, kClientTimeout},
-                     {What::broker_error, kServiceNotAvailable, kServiceNotAvailable},
-                     {What::no_address, 0, kClientBrokerNotExist}};
+  } const table[] = {{ObservationKind::connect_refused, 0, kClientConnectFailed},
+                     {ObservationKind::silent, 0, kClientTimeout},
+                     {ObservationKind::broker_error, kServiceNotAvailable, kServiceNotAvailable},
+                     {ObservationKind::no_address, 0, kClientBrokerNotExist}};
   for (const char* name : {"5.1.2", "5.4.0"}) {
     for (const auto& line : table) {
       SendDriver send(name);
       SendRequest request = request_with_route();
       request.retries = 1;
       send.begin_and_select(request, a0);
-      send.fail_and_select(What::send_failed, b0);
+      send.fail_and_select(ObservationKind::send_failed, b0);
       send.now = 2995;
       const Action end = send.observed(line.what, line.code);
       EXPECT_EQ(end.end.code, line.end);
@@ -229,9 +229,9 @@ TEST(SendReports, Report_ClientGo_AMissingAddressLeadsToARetry) {
   for (const char* name : {"4.0.0", "5.4.0"}) {
     SendDriver send(name);
     send.begin_and_select(request_with_route(), a0);
-    EXPECT_EQ(send.observed(What::no_address).kind, SendActionKind::select);
+    EXPECT_EQ(send.observed(ObservationKind::no_address).kind, SendActionKind::select);
     send.selected(b0);
-    expect_finish(send.observed(What::answer), Ending::answered, 0, 2);
+    expect_finish(send.observed(ObservationKind::answer), Ending::answered, 0, 2);
   }
 }
 
@@ -245,7 +245,7 @@ TEST(SendReports, Report_ClientGo701_TheTimeoutOfTheCallCounts) {
     send.begin_and_select(request, a0);
     send.now = 5000;
     EXPECT_EQ(send.timer().kind, SendActionKind::wait);
-    expect_finish(send.observed(What::answer), Ending::answered, 0, 1);
+    expect_finish(send.observed(ObservationKind::answer), Ending::answered, 0, 1);
     request = request_with_route();
     request.timeout = 500;
     request.retries = 0;
@@ -271,22 +271,22 @@ TEST(SendReports, Report_4839_TheTimeBeforeTheFirstAttemptCounts) {
 TEST(SendReports, Report_3929_AClosedConnectionLeadsToARetryAtOnce) {
   SendDriver old("4.9.3");
   old.begin_and_select(request_with_route(), a0);
-  EXPECT_EQ(old.observed(What::closed_fresh).kind, SendActionKind::wait);
+  EXPECT_EQ(old.observed(ObservationKind::closed_fresh).kind, SendActionKind::wait);
   for (const char* name : {"5.1.2", "5.4.0"}) {
     SendDriver send(name);
     send.begin_and_select(request_with_route(), a0);
-    send.fail_and_select(What::closed_fresh, b0);
-    expect_finish(send.observed(What::answer), Ending::answered, 0, 2);
+    send.fail_and_select(ObservationKind::closed_fresh, b0);
+    expect_finish(send.observed(ObservationKind::answer), Ending::answered, 0, 2);
   }
 }
 
-// The action that asks for the next selection has the booking of the failure. [SL-2]
-TEST(SendReports, AFailureIsBookedBeforeTheNextSelection) {
+// The action that asks for the next selection has the update of the failure. [SL-2]
+TEST(SendReports, AFailureIsRecordedBeforeTheNextSelection) {
   SendDriver send("5.1.4");
   send.begin_and_select(request_with_route(), a0);
-  const Action action = send.observed(What::connect_refused);
+  const Action action = send.observed(ObservationKind::connect_refused);
   EXPECT_EQ(action.kind, SendActionKind::select);
-  expect_booking(action, 0, a, 0, true, true);
+  expect_update(action, 0, a, 0, true, true);
 }
 
 }  // namespace

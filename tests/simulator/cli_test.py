@@ -54,8 +54,8 @@ class Simulate(unittest.TestCase):
         self.assertNotEqual(run(mine, "--seed", "7"), run(mine, "--seed", "8"))
 
     def test_takes_clients_from_a_file(self):
-        clients = self.file("clients.json", [{"name": "short", "revision": "5.5.0", "settings": {"ladder": {"latency": [500], "isolation": [1000]}}},
-                                             {"name": "tolerant", "revision": "strict", "settings": {"tolerance": 200}}])
+        clients = self.file("clients.json", [{"name": "short", "rule": "5.5.0", "settings": {"latency_table": {"latency": [500], "isolation": [1000]}}},
+                                             {"name": "tolerant", "rule": "strict", "settings": {"tolerance": 200}}])
         code, out, _ = run(self.file("mine.json", SHORT), "--clients", clients)
         self.assertEqual(code, 0)
         self.assertRegex(out, r"\nshort .*\ntolerant ")
@@ -79,16 +79,16 @@ class Simulate(unittest.TestCase):
 
     def test_names_what_is_wrong(self):
         wrong = self.file("wrong.json", {**SHORT, "laod": 50})
-        ladder = self.file("ladder.json", [{"name": "x", "revision": "5.5.0", "settings": {"ladder": {"latency": [5], "isolation": []}}}])
-        rival = self.file("rival.json", [{"name": "x", "revision": "kafka", "settings": {"detector": True}}])
-        detector = self.file("detector.json", [{"name": "x", "revision": "strict", "settings": {"detector": True}}])
-        zero = self.file("zero.json", [{"name": "x", "revision": "strict", "settings": {"tolerance": 0}}])
-        java = self.file("java.json", [{"name": "x", "revision": "5.5.0", "settings": {"tolerance": 9}}])
+        latency_table = self.file("latency_table.json", [{"name": "x", "rule": "5.5.0", "settings": {"latency_table": {"latency": [5], "isolation": []}}}])
+        rival = self.file("rival.json", [{"name": "x", "rule": "kafka", "settings": {"detector": True}}])
+        detector = self.file("detector.json", [{"name": "x", "rule": "strict", "settings": {"detector": True}}])
+        zero = self.file("zero.json", [{"name": "x", "rule": "strict", "settings": {"tolerance": 0}}])
+        java = self.file("java.json", [{"name": "x", "rule": "5.5.0", "settings": {"tolerance": 9}}])
         mine = self.file("mine.json", SHORT)
         for arguments, complaint in [((wrong,), "wrong.json: laod: unknown member"),
                                      (("no-such",), "no-such: neither a file nor a scenario; see: sidestep simulate --list"),
-                                     ((mine, "--client", "5.5"), "5.5: no such revision; see: sidestep profiles"),
-                                     ((mine, "--clients", ladder), "ladder.json: [0].settings.ladder: "),
+                                     ((mine, "--client", "5.5"), "5.5: no such rule; see: sidestep rules"),
+                                     ((mine, "--clients", latency_table), "latency_table.json: [0].settings.latency_table: "),
                                      ((mine, "--clients", rival), "rival.json: [0].settings: a rival has no settings"),
                                      ((mine, "--clients", detector), "[0].settings: strict has only the setting tolerance"),
                                      ((mine, "--clients", zero), "[0].settings.tolerance: must be from 1 to 1000000 ms"),

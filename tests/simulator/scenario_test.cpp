@@ -122,10 +122,10 @@ TEST(ClientConfig, JavaClosesAfterATimeoutFromRelease491) {
   for (const char* name : {"4.0.0", "4.9.0", "strict", "kafka"}) EXPECT_FALSE(client_named(name).closes_on_timeout()) << name;
 }
 
-TEST(ClientConfig, IsNamedAfterItsRevision) {
+TEST(ClientConfig, IsNamedAfterItsRule) {
   EXPECT_TRUE(client_named("5.5.0").settings.latency_switch);
   EXPECT_FALSE(client_named("5.5.0-off").settings.latency_switch);
-  EXPECT_EQ(client_named("strict-off").revision, "round-robin");
+  EXPECT_EQ(client_named("strict-off").rule, "round-robin");
   EXPECT_THROW(client_named("5.5"), conform::FormError);
   EXPECT_THROW(client_named("kafka-off"), conform::FormError);
 }

@@ -42,7 +42,7 @@ TEST(Simulation, DoesNotDependOnTheNumberOfThreads) {
 TEST(Simulation, EachMessageHasOneOutcomeWhateverHappens) {
   Scenario scenario = scenario_with(every_trouble());
   std::vector<std::string> clients = rival_names();
-  for (const core::Revision& revision : core::revisions()) clients.emplace_back(revision.name);
+  for (const core::Rule& rule : core::rules()) clients.emplace_back(rule.name);
   const std::vector<Topic> of_each_mode{
       {}, {.brokers = {"a", "b"}, .mode = core::Mode::async}, {.brokers = {"b", "c"}, .mode = core::Mode::oneway}};
   for (const std::vector<Topic>& topics : {scenario.topics, of_each_mode}) {

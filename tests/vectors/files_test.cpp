@@ -1,4 +1,4 @@
-// The generator writes its files only if core and model agree on every case, and each revision of a case has a requirement.
+// The generator writes its files only if core and model agree on every case, and each rule of a case has a requirement.
 #include "scripts/vectors/files.h"
 
 #include <gtest/gtest.h>
@@ -13,20 +13,20 @@ namespace {
 
 namespace fs = std::filesystem;
 
-std::vector<core::Outcome> run(const core::Revision& revision, const Case& c) { return core::run(revision, c.settings, c.events); }
+std::vector<core::Outcome> run(const core::Rule& rule, const Case& c) { return core::run(rule, c.settings, c.events); }
 
 /// The core, with one outcome of 4.8.0 changed.
-std::vector<core::Outcome> run_with_changed_outcome(const core::Revision& revision, const Case& c) {
-  std::vector<core::Outcome> outcomes = run(revision, c);
-  if (revision.name == "4.8.0") outcomes.back() = core::None{};
+std::vector<core::Outcome> run_with_changed_outcome(const core::Rule& rule, const Case& c) {
+  std::vector<core::Outcome> outcomes = run(rule, c);
+  if (rule.name == "4.8.0") outcomes.back() = core::None{};
   return outcomes;
 }
 
 Ranges ranges() {
   Ranges all;
-  for (const core::Revision& revision : core::revisions()) {
-    all["SE-1"].insert(revision.name);
-    all[revision.name == "strict" ? "SE-3" : "SE-2"].insert(revision.name);
+  for (const core::Rule& rule : core::rules()) {
+    all["SE-1"].insert(rule.name);
+    all[rule.name == "strict" ? "SE-3" : "SE-2"].insert(rule.name);
   }
   return all;
 }
@@ -62,17 +62,17 @@ class Files : public testing::Test {
       fs::path(testing::TempDir()) / ("sidestep_files_" + std::string(testing::UnitTest::GetInstance()->current_test_info()->name()));
 };
 
-TEST(Complete, GroupsRevisionsWithEqualOutcomesAndRequirements) {
+TEST(Complete, GroupsRulesWithEqualOutcomesAndRequirements) {
   Draft d = one_selection({"SE-1", "SE-2", "SE-3"});
   EXPECT_TRUE(complete(d, ranges(), {run, run}).empty());
-  std::size_t revisions = 0;
+  std::size_t rules = 0;
   for (const conform::Expectation& e : d.c.expect) {
-    const bool strict = e.revisions.front() == "strict";
+    const bool strict = e.rules.front() == "strict";
     EXPECT_EQ(e.requirements, (std::vector<std::string>{"SE-1", strict ? "SE-3" : "SE-2"}));
-    revisions += e.revisions.size();
+    rules += e.rules.size();
   }
-  EXPECT_EQ(revisions, core::revisions().size());
-  EXPECT_EQ(d.c.expect.back().revisions, std::vector<std::string>{"strict"});
+  EXPECT_EQ(rules, core::rules().size());
+  EXPECT_EQ(d.c.expect.back().rules, std::vector<std::string>{"strict"});
 }
 
 TEST(Complete, ReportsADifferenceBetweenCoreAndModel) {
@@ -90,16 +90,16 @@ TEST(Complete, ReportsADifferenceFromOutcomesDerivedByHand) {
   EXPECT_EQ(errors_of(d)[0].rfind("selection/one, strict: core and the outcomes derived by hand differ: event 2", 0), 0U);
 }
 
-TEST(Complete, ReportsARevisionWithoutARequirement) {
+TEST(Complete, ReportsARuleWithoutARequirement) {
   EXPECT_EQ(errors_of(one_selection({"SE-2"})),
-            std::vector<std::string>{"selection/one, strict: none of the requirements of the case holds for this revision"});
+            std::vector<std::string>{"selection/one, strict: none of the requirements of the case holds for this rule"});
 }
 
 TEST(Complete, ReportsAnUnknownOrUnusedRequirement) {
   EXPECT_EQ(errors_of(one_selection({"SE-1", "XX-99"})), std::vector<std::string>{"selection/one: XX-99 is not a requirement"});
   Draft d = one_selection({"SE-1", "SE-3"});
-  d.revisions = For::java;
-  EXPECT_EQ(errors_of(d), std::vector<std::string>{"selection/one: SE-3 holds for none of the revisions of the case"});
+  d.rules = For::java;
+  EXPECT_EQ(errors_of(d), std::vector<std::string>{"selection/one: SE-3 holds for none of the rules of the case"});
 }
 
 TEST_F(Files, AreNotWrittenIfCoreAndModelDisagree) {
@@ -127,7 +127,7 @@ TEST_F(Files, GiveStrictACaseOfItsOwnForItsOwnEvents) {
   EXPECT_EQ(cases[1].id, "selection/one/strict");
   EXPECT_EQ(cases[1].events, d.strict_events);
   ASSERT_EQ(cases[1].expect.size(), 1U);
-  EXPECT_EQ(cases[1].expect[0].revisions, std::vector<std::string>{"strict"});
+  EXPECT_EQ(cases[1].expect[0].rules, std::vector<std::string>{"strict"});
   EXPECT_EQ(cases[1].expect[0].outcomes, std::vector<core::Outcome>{core::None{}});
 }
 

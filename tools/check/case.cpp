@@ -225,7 +225,7 @@ std::vector<Case> read_cases(const std::vector<conform::TextFile>& files) {
   for (const conform::TextFile& file : files) {
     try {
       const json::value document = support::parse_document(file.text);
-      if (!document.is_array()) reject("", "must be an array of cases. For the cases of `sidestep diff`, add --profile");
+      if (!document.is_array()) reject("", "must be an array of cases. For the cases of `sidestep diff`, add --rule");
       for (Case& c : Form<std::vector<Case>>::read(document, "")) {
         require_names({c.id}, "id");
         if (std::ranges::count(cases, c.id, &Case::id) > 0) reject(c.id, "another case has this id");

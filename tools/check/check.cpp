@@ -59,10 +59,10 @@ Check::Check(CheckOptions options) : options_(std::move(options)) {
   const std::string hint = last.answers > 0
                                ? ""
                                : "\nIt must read lines `TOPIC BODY [KEY]`, answer `ok BODY` or `error BODY TEXT`, and flush its "
-                                 "output. If it is an adapter, add --profile.";
+                                 "output. If it is an adapter, add --rule.";
   throw ProgramError(printable("with healthy servers, the program " +
                                (last.is_ok ? "says ok, but no broker has the message" : record.fault) + "\n" + describe(record, last) +
-                               (record.look_ups.empty() ? "\nIt looked up no route at NAMESRV_ADDR." : "") + hint +
+                               (record.route_queries.empty() ? "\nIt looked up no route at NAMESRV_ADDR." : "") + hint +
                                (record.log.empty() ? "" : "\nIts last lines:\n" + support::last_lines(record.log, 20))));
 }
 

@@ -69,7 +69,7 @@ struct Record {
   bool is_grpc = false;
   std::vector<Sent> sends;  ///< body_of() their index is their body
   std::vector<StateChange> changes;
-  std::vector<Millis> look_ups;
+  std::vector<Millis> route_queries;
   std::map<std::size_t, std::set<QueueName>> usable;  ///< for each step that sends: the writable queues of the healthy brokers
   std::vector<Span> held_up;                          ///< the program or the servers waited for a processor
   std::string fault;                                  ///< completes "the program …" if the play ended early

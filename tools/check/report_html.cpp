@@ -18,7 +18,7 @@ class TimeLine {
     svg_.append_attribute("role") = "img";
     svg_.append_attribute("aria-label") = "time line";
     for (int lane = 0; lane < kSendLane; ++lane) draw_server(lane);
-    for (const Millis at : record.look_ups) mark(0, {at, at}, "good", "a look-up of a route");
+    for (const Millis at : record.route_queries) mark(0, {at, at}, "good", "a route query");
     label(0, kSendLane, "sends");
     for (const bool is_failure : {false, true})  // failures are drawn on top
       for (const Sent& send : record.sends) draw_send(send, is_failure);

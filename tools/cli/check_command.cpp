@@ -22,11 +22,11 @@ namespace sidestep::cli {
 namespace {
 
 constexpr const char* kCheckFooter =
-    R"(Without --profile, COMMAND is any client in a loop. It takes the name server's address from NAMESRV_ADDR, reads lines
+    R"(Without --rule, COMMAND is any client in a loop. It takes the name server's address from NAMESRV_ADDR, reads lines
 `TOPIC BODY [KEY]`, sends each, and prints `ok BODY` or `error BODY TEXT`. The check plays the cluster, for about two minutes.
   sidestep check --html report.html -- python3 my_program.py
-With --profile, --group or --vectors, COMMAND is the adapter of a port, and each of its choices is compared with the test vectors.
-  sidestep check --profile strict -- python3 my_adapter.py
+With --rule, --group or --vectors, COMMAND is the adapter of a port, and each of its choices is compared with the test vectors.
+  sidestep check --rule strict -- python3 my_adapter.py
 Exit code: 0 no failure; 1 a case failed, or was skipped without --allow-skips; 2 the check could not run, executed no case,
 or could not judge on a busy machine.)";
 
@@ -119,7 +119,7 @@ std::vector<check::Case> delivery_cases(const CheckArguments& arguments) {
 
 int run_delivery(const CheckArguments& arguments, const CLI::App& command) {
   if (command.count("--start-timeout") + command.count("--line-limit") > 0)
-    throw FormError("--start-timeout and --line-limit need --profile");
+    throw FormError("--start-timeout and --line-limit need --rule");
   const conform::AdapterOptions& process = arguments.options.adapter;
   const std::vector<check::Case> cases = delivery_cases(arguments);
   check::Report report{support::join(process.command, " "), false, {}, arguments.options.known_failures, ""};
@@ -150,14 +150,14 @@ int run_check(CheckArguments& arguments, const CLI::App& command) {
   check_targets(targets(arguments));
   options.known_failures = read_known_failures(arguments.known_failures);
   if (!arguments.out.empty()) conform::check_writable_folder(arguments.out);
-  if (command.count("--profile") + command.count("--group") + command.count("--vectors") == 0) return run_delivery(arguments, command);
-  if (std::ranges::count(options.profiles, "delivery") > 0)
-    throw FormError("--profile: leave it out to check the delivery; see: sidestep check --help");
+  if (command.count("--rule") + command.count("--group") + command.count("--vectors") == 0) return run_delivery(arguments, command);
+  if (std::ranges::count(options.rules, "delivery") > 0)
+    throw FormError("--rule: leave it out to check the delivery; see: sidestep check --help");
   Progress progress;
-  options.progress = [&](const std::string& profile, std::size_t done, std::size_t all) { progress.at("profile " + profile, done, all); };
+  options.progress = [&](const std::string& rule, std::size_t done, std::size_t all) { progress.at("rule " + rule, done, all); };
   const std::vector<conform::Case> cases = arguments.saved.empty() ? arguments.vectors.load() : conform::load_saved(arguments.saved);
   const conform::Report report = conform::check_adapter(cases, options);
-  if (report.cases.empty()) throw conform::FormError("no case has an expectation for this profile; see: sidestep vectors list");
+  if (report.cases.empty()) throw conform::FormError("no case has an expectation for this rule; see: sidestep vectors list");
   std::cout << conform::report_text(report);
   const int code = print_conclusion(report, arguments.allow_skips);
   std::cout.flush();
@@ -171,13 +171,13 @@ void add_check(CLI::App& app, int& exit_code) {
   CLI::App* command = app.add_subcommand("check", "Check how a client copes with sick brokers, or whether a port conforms");
   const auto arguments = std::make_shared<CheckArguments>();
   command->footer(kCheckFooter);
-  CLI::Option* profile = add_repeated(*command, "--profile", arguments->options.profiles, "strict, or a revision (see: sidestep profiles)")
+  CLI::Option* rule = add_repeated(*command, "--rule", arguments->options.rules, "strict, or a rule (see: sidestep rules)")
                              ->check(not_empty())
                              ->type_name("NAME");
   CLI::Option* group = command->add_option("--group", arguments->options.group, "only the test vectors of this group")
                            ->check(CLI::IsMember(std::vector<std::string>(conform::kGroups.begin(), conform::kGroups.end())));
   CLI::Option* vectors = arguments->vectors.add_to(*command);
-  const auto for_delivery = [&](CLI::Option* option) { return option->excludes(profile, group, vectors); };
+  const auto for_delivery = [&](CLI::Option* option) { return option->excludes(rule, group, vectors); };
   command->add_option("--junit", arguments->junit, "write a JUnit report")->check(not_empty())->type_name("FILE");
   command->add_option("--html", arguments->html, "write an HTML report")->check(not_empty())->type_name("FILE");
   command->add_option("--markdown", arguments->markdown, "write a summary for a pull request")->check(not_empty())->type_name("FILE");
@@ -209,7 +209,7 @@ void add_check(CLI::App& app, int& exit_code) {
       ->capture_default_str();
   arguments->adapter.add_to(*command);
   command->get_option("COMMAND")->description("your program or adapter and its arguments, after --");
-  command->get_option("--timeout")->description("time limit for each answer: 10 with --profile, else 60")->default_str("");
+  command->get_option("--timeout")->description("time limit for each answer: 10 with --rule, else 60")->default_str("");
   command->callback([arguments, command, &exit_code] { exit_code = run_check(*arguments, *command); });
 }
 

@@ -39,9 +39,9 @@ template <class Choices, class RowOf>
 TextTable rows_of(const std::vector<Column<Choices>>& columns, RowOf row_of) {
   TextTable text{{"row"}};
   for (const auto& c : columns) text.front().emplace_back(c.head);
-  for (const Revision& revision : revisions()) {
-    const auto* row = row_of(revision);
-    const std::string name(row == nullptr ? revision.name : row->name);
+  for (const Rule& rule : rules()) {
+    const auto* row = row_of(rule);
+    const std::string name(row == nullptr ? rule.name : row->name);
     if (text.back().front() == name) continue;
     text.push_back({name});
     for (const auto& c : columns) text.back().push_back(row == nullptr ? "-" : c.show(row->choices));
@@ -52,12 +52,12 @@ TextTable rows_of(const std::vector<Column<Choices>>& columns, RowOf row_of) {
 }  // namespace
 
 TextTable release_table() {
-  TextTable text{{"profile", "selection", "send loop", "validation"}};
+  TextTable text{{"rule", "selection", "send loop", "validation"}};
   const auto name = [](std::string_view row, bool confirmed) { return std::string(row) + (confirmed ? "" : " (read, not run)"); };
-  for (const Revision& revision : revisions())
-    text.push_back({std::string(revision.name), std::string(revision.selection_name()),
-                    name(revision.send_name(), revision.strict() || revision.send->confirmed),
-                    name(revision.validation->name, revision.validation->confirmed)});
+  for (const Rule& rule : rules())
+    text.push_back({std::string(rule.name), std::string(rule.selection_name()),
+                    name(rule.send_name(), rule.strict() || rule.send->confirmed),
+                    name(rule.validation->name, rule.validation->confirmed)});
   return text;
 }
 
@@ -67,13 +67,13 @@ TextTable selection_table() {
                      column("last", &C::last), column("fallback", &C::fallback), column("pick_shuffles", &C::pick_shuffles),
                      column("pick_reachable", &C::pick_reachable), column("writable_only", &C::writable_only),
                      column("static_topics", &C::static_topics), column("installs_first", &C::installs_first), column("update", &C::update),
-                     column("availability", &C::availability), column("short_ladder", &C::short_ladder), column("detector", &C::detector)},
-                    [](const Revision& r) { return r.selection; });
+                     column("availability", &C::availability), column("short_latency_table", &C::short_latency_table), column("detector", &C::detector)},
+                    [](const Rule& r) { return r.selection; });
 }
 
 TextTable send_table() {
   using C = SendChoices;
-  return rows_of<C>({column("budget", &C::budget), column("lookup_error", &C::lookup_error), column("auto_create_key", &C::auto_create_key),
+  return rows_of<C>({column("budget", &C::budget), column("route_query_error", &C::route_query_error), column("auto_create_key", &C::auto_create_key),
                      column("async_on_executor", &C::async_on_executor), column("retry_without_info", &C::retry_without_info),
                      column("dispatch", &C::dispatch), column("own_limit", &C::own_limit), column("retry_time", &C::retry_time),
                      column("retry_busy", &C::retry_busy), column("retry_go_away", &C::retry_go_away), column("go_away", &C::go_away),
@@ -81,14 +81,14 @@ TextTable send_table() {
                      column("closed_fails", &C::closed_fails), column("client_error_isolates", &C::client_error_isolates),
                      column("reachable_flag", &C::reachable_flag), column("detector_flag", &C::detector_flag),
                      column("late_latency", &C::late_latency), column("double_callback", &C::double_callback)},
-                    [](const Revision& r) { return r.send; });
+                    [](const Rule& r) { return r.send; });
 }
 
 TextTable validation_table() {
   using C = ValidationChoices;
   return rows_of<C>({column("topic_length", &C::topic_length), column("length_first", &C::length_first), column("conflict", &C::conflict),
                      column("forbidden", &C::forbidden)},
-                    [](const Revision& r) { return r.validation; });
+                    [](const Rule& r) { return r.validation; });
 }
 
 }  // namespace sidestep::cli

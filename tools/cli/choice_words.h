@@ -1,4 +1,4 @@
-// The words for a row's choices in `sidestep profiles`. Their meaning: core/releases/choices.h, send_choices.h, validation_choices.h.
+// The words for a row's choices in `sidestep rules`. Their meaning: core/releases/choices.h, send_choices.h, validation_choices.h.
 #pragma once
 
 #include <string_view>
@@ -10,11 +10,11 @@ namespace sidestep::cli {
 constexpr std::string_view word(core::CounterKind choice) {
   using enum core::CounterKind;
   switch (choice) {
-    case t1: return "t1";
-    case t2: return "t2";
-    case t3: return "t3";
-    case t4: return "t4";
-    case t5: return "t5";
+    case abs_or_zero: return "t1";
+    case abs_stored: return "t2";
+    case abs_returned: return "t3";
+    case masked: return "t4";
+    case masked_any_start: return "t5";
   }
   return "?";
 }
@@ -76,8 +76,8 @@ constexpr std::string_view word(core::Budget choice) {
   }
   return "?";
 }
-constexpr std::string_view word(core::LookupError choice) {
-  using enum core::LookupError;
+constexpr std::string_view word(core::RouteQueryError choice) {
+  using enum core::RouteQueryError;
   switch (choice) {
     case swallowed: return "swallowed";
     case unchecked: return "unchecked";
@@ -134,9 +134,9 @@ constexpr std::string_view word(core::ForbiddenTopics choice) {
   switch (choice) {
     case none: return "none";
     case schedule: return "schedule";
-    case six: return "six";
-    case eight: return "eight";
-    case nine: return "nine";
+    case system: return "six";
+    case system_and_rocksdb: return "eight";
+    case all: return "nine";
   }
   return "?";
 }

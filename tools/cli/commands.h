@@ -15,7 +15,7 @@ void add_check(CLI::App& app, int& exit_code);
 void add_diff(CLI::App& app, int& exit_code);
 void add_explain(CLI::App& app, int& exit_code);
 void add_replay(CLI::App& app, int& exit_code);
-void add_profiles(CLI::App& app, int& exit_code);
+void add_rules(CLI::App& app, int& exit_code);
 void add_vectors(CLI::App& app, int& exit_code);
 void add_send(CLI::App& app, int& exit_code);
 void add_demo(CLI::App& app, int& exit_code);

@@ -85,7 +85,7 @@ int run_demo(producer::Settings settings) {
   servers.with([](test_cluster::Cluster& s) { s.publish("Demo", 2); });
   settings.name_servers = servers.name_servers();
   // The isolations of a Java release are shorter than usual here, so that the traffic returns within the demo.
-  if (settings.rule != "strict") settings.ladder = core::Ladder{{100}, {2000}};
+  if (settings.rule != "strict") settings.latency_table = core::LatencyTable{{100}, {2000}};
   CountsBySecond seconds;
   std::vector<std::vector<std::string>> rows{{"from", "what happens", "a", "b", "c", "failed", "slowest"}};
   {

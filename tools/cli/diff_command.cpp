@@ -25,9 +25,9 @@ constexpr std::size_t kMaxCases = 1'000'000'000'000;
 
 constexpr const char* kDiffFooter =
     R"(Exit code: 0 no difference; 1 a difference, the smallest case found is shown and written to a file; 2 the comparison could not run.
-Check the written cases again, on any port: sidestep check --profile NAME --cases DIR.
+Check the written cases again, on any port: sidestep check --rule NAME --cases DIR.
 The seed and the number determine a case. Repeat a run with --seed, resume it with --from.
-Example: sidestep diff --profile 5.2.0 --cases 20000 -- python3 my_adapter.py)";
+Example: sidestep diff --rule 5.2.0 --cases 20000 -- python3 my_adapter.py)";
 
 struct DiffArguments {
   AdapterCommand adapter;
@@ -53,7 +53,7 @@ void show_failure(const conform::ShrunkFailure& found) {
 int run_diff(DiffArguments& arguments) {
   conform::DifferOptions& options = arguments.options;
   options.adapter = arguments.adapter.options();
-  options.rules = &revision_named(arguments.against.empty() ? options.profile : arguments.against);
+  options.rules = &rule_named(arguments.against.empty() ? options.rule : arguments.against);
   options.without = {arguments.without.begin(), arguments.without.end()};
   if (arguments.seconds > 0) options.time = std::chrono::seconds(arguments.seconds);
   conform::check_writable_folder(arguments.out);
@@ -62,7 +62,7 @@ int run_diff(DiffArguments& arguments) {
     progress.print([&] { return "case " + std::to_string(options.from + done) + " of seed " + std::to_string(options.seed); });
   };
   const conform::DifferResult result = conform::differ(options);
-  std::cout << result.hello.name << " " << result.hello.version << ", profile " << result.hello.profile << ", against "
+  std::cout << result.hello.name << " " << result.hello.version << ", rule " << result.hello.rule << ", against "
             << options.rules->name << "\n"
             << support::counted(result.compared, "case") << ", " << support::counted(result.events, "event") << " compared; seed "
             << options.seed << ", resume with --from " << result.next << "\n";
@@ -87,11 +87,11 @@ void add_diff(CLI::App& app, int& exit_code) {
   const auto arguments = std::make_shared<DiffArguments>();
   conform::DifferOptions& options = arguments->options;
   command->footer(kDiffFooter);
-  command->add_option("--profile", options.profile, "a revision (see: sidestep profiles) or strict")
+  command->add_option("--rule", options.rule, "a rule (see: sidestep rules) or strict")
       ->required()
       ->check(not_empty())
       ->type_name("NAME");
-  command->add_option("--against", arguments->against, "compare with this revision instead, to see that the run finds differences")
+  command->add_option("--against", arguments->against, "compare with this rule instead, to see that the run finds differences")
       ->type_name("NAME");
   command->add_option("--cases", options.cases, "number of cases")
       ->check(within<std::size_t>(1, kMaxCases, "a number of cases from 1 to " + std::to_string(kMaxCases)))

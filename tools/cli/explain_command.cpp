@@ -16,7 +16,7 @@ namespace {
 
 struct ExplainArguments {
   std::string subject;
-  std::vector<std::string> revisions;
+  std::vector<std::string> rules;
   VectorSource source;
 };
 
@@ -39,21 +39,21 @@ std::vector<conform::Case> cases_of(const ExplainArguments& arguments) {
   return all;
 }
 
-/// The revisions in `names`. Without names one revision of each expectation, and without expectations strict.
-std::vector<const core::Revision*> revisions_for(const conform::Case& c, std::vector<std::string> names) {
+/// The rules in `names`. Without names one rule of each expectation, and without expectations strict.
+std::vector<const core::Rule*> rules_for(const conform::Case& c, std::vector<std::string> names) {
   if (names.empty())
     for (const conform::Expectation& expectation : c.expect)
-      if (!expectation.revisions.empty()) names.push_back(expectation.revisions.front());
+      if (!expectation.rules.empty()) names.push_back(expectation.rules.front());
   if (names.empty()) names.emplace_back("strict");
-  std::vector<const core::Revision*> revisions;
-  for (const std::string& name : names) revisions.push_back(&revision_named(name));
-  return revisions;
+  std::vector<const core::Rule*> rules;
+  for (const std::string& name : names) rules.push_back(&rule_named(name));
+  return rules;
 }
 
 void run_explain(const ExplainArguments& arguments) {
   bool first = true;
   for (const conform::Case& c : cases_of(arguments)) {
-    std::cout << (first ? "" : "\n") << conform::explain(c, revisions_for(c, arguments.revisions));
+    std::cout << (first ? "" : "\n") << conform::explain(c, rules_for(c, arguments.rules));
     first = false;
   }
 }
@@ -62,13 +62,13 @@ void run_explain(const ExplainArguments& arguments) {
 
 void add_explain(CLI::App& app, int& exit_code) {
   CLI::App* command =
-      app.add_subcommand("explain", "Explain a case step by step: what each probe saw, which requirement decided, where revisions differ");
+      app.add_subcommand("explain", "Explain a case step by step: what each probe saw, which requirement decided, where rules differ");
   const auto arguments = std::make_shared<ExplainArguments>();
   command->add_option("CASE", arguments->subject, "the id of a case (see: sidestep vectors list), or a vector file")
       ->required()
       ->type_name("");
-  add_repeated(*command, "--revision", arguments->revisions,
-               "explain the case for this revision; default: one revision of each expectation")
+  add_repeated(*command, "--rule", arguments->rules,
+               "explain the case for this rule; default: one rule of each expectation")
       ->type_name("NAME");
   arguments->source.add_to(*command);
   command->callback([arguments, &exit_code] {

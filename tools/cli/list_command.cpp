@@ -1,4 +1,4 @@
-// sidestep profiles: lists the revisions and their differences.
+// sidestep rules: lists the rules and their differences.
 #include <CLI/CLI.hpp>
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
@@ -19,7 +19,7 @@ void show(const std::string& title, const TextTable& text) {
 }
 
 void show_tables() {
-  show("Profiles: a release is one row of each table", release_table());
+  show("Rules: a release is one row of each table", release_table());
   show("Rows of selection and fault table, by the first release that shows them", selection_table());
   show("Rows of the send loop (strict has a loop of its own)", send_table());
   show("Rows of validation", validation_table());
@@ -37,14 +37,14 @@ boost::json::array objects(const TextTable& text) {
 }
 
 boost::json::array releases() {
-  TextTable text{{"profile", "selection", "send_loop", "validation"}};
-  for (const core::Revision& r : core::revisions())
+  TextTable text{{"rule", "selection", "send_loop", "validation"}};
+  for (const core::Rule& r : core::rules())
     text.push_back({std::string(r.name), std::string(r.selection_name()), std::string(r.send_name()), std::string(r.validation->name)});
   return objects(text);
 }
 
 void show_json() {
-  std::cout << boost::json::serialize(boost::json::object{{"profiles", releases()},
+  std::cout << boost::json::serialize(boost::json::object{{"rules", releases()},
                                                           {"selection", objects(selection_table())},
                                                           {"send_loop", objects(send_table())},
                                                           {"validation", objects(validation_table())}})
@@ -53,8 +53,8 @@ void show_json() {
 
 }  // namespace
 
-void add_profiles(CLI::App& app, int& exit_code) {
-  CLI::App* command = app.add_subcommand("profiles", "List the revisions and their choices");
+void add_rules(CLI::App& app, int& exit_code) {
+  CLI::App* command = app.add_subcommand("rules", "List the rules and their choices");
   const auto json = std::make_shared<bool>(false);
   command->add_flag("--json", *json, "print the tables as one JSON object, for programs");
   command->callback([json, &exit_code] {

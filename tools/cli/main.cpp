@@ -35,7 +35,7 @@ int run(int argc, char** argv) {
   app.require_subcommand(0, 1);  // a missing subcommand is reported below, after an unknown word
   int exit_code = kExitSuccess;
   for (const auto add :
-       {add_check, add_diff, add_explain, add_replay, add_profiles, add_vectors, add_send, add_demo, add_serve, add_simulate})
+       {add_check, add_diff, add_explain, add_replay, add_rules, add_vectors, add_send, add_demo, add_serve, add_simulate})
     add(app, exit_code);
   try {
     refuse_unknown_options(&app, {argv + 1, argv + argc});

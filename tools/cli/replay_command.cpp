@@ -35,8 +35,8 @@ conform::Hello exposes_all() {
 
 std::string as_json(const core::Outcome& outcome) { return boost::json::serialize(conform::to_json(outcome)); }
 
-void show_difference(const conform::Case& c, const std::string& revision, const conform::Difference& difference) {
-  std::cout << c.id << ", " << revision << ", at event " << difference.event + 1 << " (" << conform::describe(c.events[difference.event])
+void show_difference(const conform::Case& c, const std::string& rule, const conform::Difference& difference) {
+  std::cout << c.id << ", " << rule << ", at event " << difference.event + 1 << " (" << conform::describe(c.events[difference.event])
             << ")" << (difference.member.empty() ? "" : ", in " + difference.member) << ":\n  expected  " << as_json(difference.expected)
             << "\n  core      " << as_json(difference.got) << "\n";
 }
@@ -47,13 +47,13 @@ ReplayCounts replay_vectors(const std::vector<std::string>& paths) {
   ReplayCounts counts;
   for (const conform::Case& c : conform::load_vectors(paths)) {
     for (const conform::Expectation& expectation : c.expect) {
-      for (const std::string& revision : expectation.revisions) {
-        const std::vector<core::Outcome> got = core::run(*core::find_revision(revision), c.settings, c.events);
+      for (const std::string& rule : expectation.rules) {
+        const std::vector<core::Outcome> got = core::run(*core::find_rule(rule), c.settings, c.events);
         const auto difference = conform::first_difference(expectation.outcomes, got, hello);
         ++counts.compared;
         if (!difference) continue;
         ++counts.differences;
-        show_difference(c, revision, *difference);
+        show_difference(c, rule, *difference);
       }
     }
   }
@@ -62,28 +62,28 @@ ReplayCounts replay_vectors(const std::vector<std::string>& paths) {
 
 /// Compares the core with every step of a trace. Prints only the first difference: later ones may be its consequences.
 /// The properties are checked on the recorded outcomes. The Java releases lack most properties, so there a broken one is no failure.
-/// `other`: the revision that executes the trace; nullptr: the one that wrote it.
-ReplayCounts replay_trace(const std::string& file, const core::Revision* other) {
+/// `other`: the rule that executes the trace; nullptr: the one that wrote it.
+ReplayCounts replay_trace(const std::string& file, const core::Rule* other) {
   conform::TraceReader trace(file);
-  const core::Revision& revision = other ? *other : trace.revision();
-  core::Executor executor(revision, trace.settings());
-  conform::PropertyCheck properties(trace.revision(), trace.settings());
+  const core::Rule& rule = other ? *other : trace.rule();
+  core::Executor executor(rule, trace.settings());
+  conform::PropertyCheck properties(trace.rule(), trace.settings());
   ReplayCounts counts;
   Progress progress;
   while (const auto step = trace.next()) {
     std::vector<std::string> isolated;
-    const bool knows_state = counts.differences == 0 && &revision == &trace.revision();  // or else the producer isolates other brokers
+    const bool knows_state = counts.differences == 0 && &rule == &trace.rule();  // or else the producer isolates other brokers
     const core::Outcome got = executor.step(step->event, knows_state ? &isolated : nullptr);
     properties.step(step->event, step->outcome, isolated);
     if (++counts.compared % 65536 == 0) progress.print([&] { return std::to_string(counts.compared) + " events"; });
     if (got == step->outcome) continue;
     if (++counts.differences > 1) continue;
-    std::cout << file << ", " << revision.name << ", at event " << counts.compared << " (" << conform::describe(step->event)
+    std::cout << file << ", " << rule.name << ", at event " << counts.compared << " (" << conform::describe(step->event)
               << "):\n  trace  " << as_json(step->outcome) << "\n  core   " << as_json(got) << "\n";
   }
   if (!properties.first_broken().empty()) {
-    counts.breaks_strict = trace.revision().strict();
-    std::cout << file << (counts.breaks_strict ? "" : ", which follows Java " + std::string(trace.revision().name) + " with its weaknesses")
+    counts.breaks_strict = trace.rule().strict();
+    std::cout << file << (counts.breaks_strict ? "" : ", which follows Java " + std::string(trace.rule().name) + " with its weaknesses")
               << ": " << properties.first_broken() << "\n";
   }
   counts.complete = trace.is_complete();
@@ -92,11 +92,11 @@ ReplayCounts replay_trace(const std::string& file, const core::Revision* other) 
 
 struct ReplayArguments {
   std::vector<std::string> paths;
-  std::optional<std::string> revision;
+  std::optional<std::string> rule;
 };
 
 int run_replay(const ReplayArguments& arguments) {
-  const core::Revision* revision = arguments.revision ? &revision_named(*arguments.revision) : nullptr;
+  const core::Rule* rule = arguments.rule ? &rule_named(*arguments.rule) : nullptr;
   std::vector<std::string> vectors;
   ReplayCounts events, expectations;
   for (const std::string& path : arguments.paths) {
@@ -104,7 +104,7 @@ int run_replay(const ReplayArguments& arguments) {
       vectors.push_back(path);
       continue;
     }
-    const ReplayCounts counts = replay_trace(path, revision);
+    const ReplayCounts counts = replay_trace(path, rule);
     events.compared += counts.compared;
     events.differences += counts.differences;
     events.breaks_strict = events.breaks_strict || counts.breaks_strict;
@@ -119,7 +119,7 @@ int run_replay(const ReplayArguments& arguments) {
   if (events.compared + expectations.compared == 0)
     throw conform::FormError(vectors.empty()
                                ? "the trace has no events, so nothing was compared"
-                               : "the cases have no expectations, so nothing was compared; see: sidestep explain FILE --revision NAME");
+                               : "the cases have no expectations, so nothing was compared; see: sidestep explain FILE --rule NAME");
   return events.differences + expectations.differences == 0 && !events.breaks_strict ? kExitSuccess : kExitFailure;
 }
 
@@ -129,7 +129,7 @@ void add_replay(CLI::App& app, int& exit_code) {
   CLI::App* command = app.add_subcommand("replay", "Run vector files or traces on the core and show where its outcomes differ");
   const auto arguments = std::make_shared<ReplayArguments>();
   command->add_option("FILE", arguments->paths, "vector files, folders of them, or traces of sidestep send")->required()->type_name("");
-  command->add_option("--revision", arguments->revision, "execute a trace with this revision instead of its own")->type_name("NAME");
+  command->add_option("--rule", arguments->rule, "execute a trace with this rule instead of its own")->type_name("NAME");
   command->footer(
       "For a trace, it also names the first property that is broken.\nExit code: 0 no difference; 1 a difference, or a broken property in "
       "a trace of strict; 2 the replay could not run.");

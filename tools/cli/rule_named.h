@@ -1,4 +1,4 @@
-// Finds the revision that an option names.
+// Finds the rule that an option names.
 #pragma once
 
 #include <string>
@@ -8,10 +8,10 @@
 
 namespace sidestep::cli {
 
-/// Throws conform::FormError if there is no such revision.
-inline const core::Revision& revision_named(const std::string& name) {
-  if (const core::Revision* revision = core::find_revision(name)) return *revision;
-  throw conform::FormError(name + ": no such revision; see: sidestep profiles");
+/// Throws conform::FormError if there is no such rule.
+inline const core::Rule& rule_named(const std::string& name) {
+  if (const core::Rule* rule = core::find_rule(name)) return *rule;
+  throw conform::FormError(name + ": no such rule; see: sidestep rules");
 }
 
 }  // namespace sidestep::cli

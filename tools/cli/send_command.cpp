@@ -32,7 +32,7 @@ constexpr std::size_t kMaxBodySize = 67108864;  ///< larger than any server take
 struct SendArguments {
   producer::Settings settings;
   AccessArguments access;
-  core::Ladder ladder;
+  core::LatencyTable latency_table;
   producer::Message message;
   std::size_t count = 1;
   double rate = 0;
@@ -84,10 +84,10 @@ void send_async(producer::Producer& producer, const SendArguments& arguments, Se
 
 int run_send(SendArguments& arguments) {
   arguments.access.apply(arguments.settings);
-  if (!arguments.ladder.latency.empty()) {
+  if (!arguments.latency_table.latency.empty()) {
     if (arguments.settings.rule == "strict" || !arguments.settings.latency_switch)
       throw std::runtime_error("--latency-max: the tables need a Java release with the latency switch on; add, for example, --rule 5.5.0");
-    arguments.settings.ladder = arguments.ladder;
+    arguments.settings.latency_table = arguments.latency_table;
   }
   arguments.settings.wait_for_room = true;
   producer::check(arguments.settings);  // before the trace file is created
@@ -156,8 +156,8 @@ void add_send(CLI::App& app, int& exit_code) {
   const auto add_table = [command](const char* name, std::vector<std::int64_t>& table, const char* description) {
     return command->add_option(name, table, description)->delimiter(',')->type_name("MS,MS");
   };
-  const auto latency = add_table("--latency-max", arguments->ladder.latency, "Java's table latencyMax: ascending latencies");
-  const auto isolation = add_table("--not-available-duration", arguments->ladder.isolation,
+  const auto latency = add_table("--latency-max", arguments->latency_table.latency, "Java's table latencyMax: ascending latencies");
+  const auto isolation = add_table("--not-available-duration", arguments->latency_table.isolation,
                                    "Java's table notAvailableDuration: the isolation for each latency");
   latency->needs(isolation);
   isolation->needs(latency);

@@ -11,11 +11,11 @@ namespace sidestep::cli {
 
 namespace {
 
-bool is_success(const producer::AttemptRecord& attempt) { return attempt.what == core::What::answer || attempt.what == core::What::handed_off; }
+bool is_success(const producer::AttemptRecord& attempt) { return attempt.what == core::ObservationKind::answer || attempt.what == core::ObservationKind::handed_off; }
 
 std::string describe_attempt(const producer::AttemptRecord& attempt) {
   const std::string word(conform::word(attempt.what));
-  return attempt.what == core::What::broker_error ? word + " " + std::to_string(attempt.code) : word;
+  return attempt.what == core::ObservationKind::broker_error ? word + " " + std::to_string(attempt.code) : word;
 }
 
 std::string kind_of(const producer::SendError& error) {

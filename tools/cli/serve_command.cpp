@@ -34,7 +34,7 @@ struct ServeArguments {
 /// Accepts a topic that passes validation.
 CLI::Validator topic() {
   return {[](std::string& text) {
-            const core::Verdict verdict = core::check_topic(text.data(), text.size(), core::find_revision("strict")->validation->choices);
+            const core::Verdict verdict = core::check_topic(text.data(), text.size(), core::find_rule("strict")->validation->choices);
             return verdict.ok ? std::string() : "'" + text + "' is not a valid topic: " + std::string(conform::word(verdict.kind));
           },
           "", "topic"};

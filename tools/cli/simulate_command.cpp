@@ -33,7 +33,7 @@ constexpr const char* kSimulateFooter =
 after the last change until 99 % of each second's messages are stored within 100 ms. Twice: messages that are stored more than once.
 Queues: the fullest queue minus the emptiest one, in % of the average.
 
-A client is a revision (see: sidestep profiles). 5.5.0-off is the revision without isolation: sendLatencyFaultEnable=false, which is the
+A client is a rule (see: sidestep rules). 5.5.0-off is the rule without isolation: sendLatencyFaultEnable=false, which is the
 default of every Java release. The clients round-robin, kafka, envoy and peak-ewma are rivals: our simple versions of published algorithms,
 in the send loop of strict. strict-off is another name for round-robin. The rival oracle knows the true state of every broker.
 

@@ -21,7 +21,7 @@ core::Snapshot exposed_state(core::Snapshot state, const Hello& hello) {
 
 void hide_limit(core::Outcome& outcome) {
   if (auto* attempt = std::get_if<core::Attempt>(&outcome)) attempt->limit = 0;
-  if (auto* lookup = std::get_if<core::Lookup>(&outcome)) lookup->limit = 0;
+  if (auto* route_query = std::get_if<core::RouteQuery>(&outcome)) route_query->limit = 0;
   if (auto* waiting = std::get_if<core::Waiting>(&outcome)) waiting->limit = 0;
 }
 

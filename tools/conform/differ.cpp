@@ -12,7 +12,7 @@
 namespace sidestep::conform {
 namespace {
 
-std::vector<core::Outcome> core_outcomes(const core::Revision& rules, const Case& c) { return core::run(rules, c.settings, c.events); }
+std::vector<core::Outcome> core_outcomes(const core::Rule& rules, const Case& c) { return core::run(rules, c.settings, c.events); }
 
 /// The Java client's updateFaultItem needs both flags.
 bool lacks_flags(const core::Event& event) {
@@ -21,7 +21,7 @@ bool lacks_flags(const core::Event& event) {
 }
 
 /// Adds the core's outcomes as the expectation, so that the case is judged like a vector.
-Case with_expectation(const core::Revision& rules, Case c) {
+Case with_expectation(const core::Rule& rules, Case c) {
   c.expect = {Expectation{{std::string(rules.name)}, core_outcomes(rules, c)}};
   return c;
 }
@@ -60,7 +60,7 @@ AdapterOptions without_failure_limit(AdapterOptions options) {
 
 class DifferRun {
  public:
-  explicit DifferRun(const DifferOptions& options) : options_(options), adapter_(without_failure_limit(options.adapter), options.profile) {
+  explicit DifferRun(const DifferOptions& options) : options_(options), adapter_(without_failure_limit(options.adapter), options.rule) {
     result_.hello = adapter_.hello();
     result_.next = options.from;
     for (const std::string_view event : kEventWords) {
@@ -70,7 +70,7 @@ class DifferRun {
       else
         result_.omitted_events.push_back(std::string(event) + " (" + reason + ")");
     }
-    generator_.revision = options.rules;
+    generator_.rule = options.rules;
     generator_.length = options.length;
     generator_.latency_switch = fixed_switch(result_.hello);
     if (options.time) deadline_ = std::chrono::steady_clock::now() + *options.time;
@@ -142,7 +142,7 @@ class DifferRun {
 
   void describe_case(ShrunkFailure& found) const {
     Case& c = found.minimal;
-    c.why = result_.hello.name + " " + result_.hello.version + " (profile " + result_.hello.profile + ") differs from " +
+    c.why = result_.hello.name + " " + result_.hello.version + " (rule " + result_.hello.rule + ") differs from " +
             std::string(options_.rules->name) + "; case " + std::to_string(found.case_number) + " of seed " + std::to_string(options_.seed);
     if (found.difference) c.why += ": got " + describe(found.difference->got) + " at event " + std::to_string(found.difference->event + 1);
     c = with_expectation(*options_.rules, std::move(c));

@@ -18,8 +18,8 @@ namespace sidestep::conform {
 
 struct DifferOptions {
   AdapterOptions adapter;
-  std::string profile;                    ///< requested from the adapter
-  const core::Revision* rules = nullptr;  ///< the revision that the core executes
+  std::string rule;                    ///< requested from the adapter
+  const core::Rule* rules = nullptr;  ///< the rule that the core executes
   std::uint64_t seed = 1, from = 0;       ///< the first case is number `from`
   std::uint64_t cases = 1000;
   std::size_t length = 30;                   ///< events per case

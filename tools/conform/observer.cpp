@@ -8,9 +8,9 @@ namespace sidestep::conform {
 namespace {
 
 using core::Millis;
-using core::What;
+using core::ObservationKind;
 
-bool aborts_send(What what) { return what == What::cancelled || what == What::interrupted; }
+bool aborts_send(ObservationKind what) { return what == ObservationKind::cancelled || what == ObservationKind::interrupted; }
 
 void note_start(BrokerNotes& broker, Millis time, std::int64_t selections) {
   broker.tried_at = std::max(broker.tried_at, time);
@@ -27,17 +27,17 @@ struct BrokerNews {
 BrokerNews news_of(const AttemptNotes& attempt, AttemptEnd end, Millis wait) {
   const auto result = [](BrokerResult::Kind kind) { return BrokerNews{BrokerNews::result, {kind}}; };
   switch (end.what) {
-    case What::answer:
+    case ObservationKind::answer:
       return end.code == 0 ? BrokerNews{BrokerNews::result, {BrokerResult::stored, attempt.held_up ? 0 : wait, wait}}
                            : result(BrokerResult::unsafe);
-    case What::broker_error:
+    case ObservationKind::broker_error:
       if (end.code == 1) return attempt.returns ? BrokerNews{} : result(BrokerResult::rejected);  // the same message again says nothing
       if (end.code == 2) return result(BrokerResult::busy);
       return end.code == 14 ? result(BrokerResult::failed) : BrokerNews{BrokerNews::declined};
-    case What::send_failed:
-    case What::undecodable:
-    case What::closed_fresh: return result(BrokerResult::failed);
-    case What::silent: return {attempt.held_up ? BrokerNews::nothing : BrokerNews::unanswered};
+    case ObservationKind::send_failed:
+    case ObservationKind::undecodable:
+    case ObservationKind::closed_fresh: return result(BrokerResult::failed);
+    case ObservationKind::silent: return {attempt.held_up ? BrokerNews::nothing : BrokerNews::unanswered};
     default: return no_connection(end.what) ? result(BrokerResult::failed) : BrokerNews{};
   }
 }
@@ -86,7 +86,7 @@ bool waits_for(SendNotes& send, const core::Event& event, bool is_ignored) {
 std::optional<Millis> timer_limit(const core::Outcome& action, bool strict) {
   if (const auto* attempt = std::get_if<core::Attempt>(&action)) return attempt->limit;
   if (const auto* waiting = std::get_if<core::Waiting>(&action); waiting && strict) return waiting->limit;
-  if (const auto* lookup = std::get_if<core::Lookup>(&action); lookup && strict) return lookup->limit;
+  if (const auto* route_query = std::get_if<core::RouteQuery>(&action); route_query && strict) return route_query->limit;
   return std::nullopt;
 }
 
@@ -112,7 +112,7 @@ std::optional<SendMoment> Observer::note_event(const core::Event& event, const c
     return std::nullopt;
   }
   SendNotes& send = sends_[*slot];
-  const bool strict = revision_.strict();
+  const bool strict = rule_.strict();
   SendMoment moment{now_, tolerance_, selections_, send, outcome, isolated, strict};
   moment.is_begin = std::holds_alternative<core::Begin>(event);
   moment.fits = strict ? waits_for(send, event, fault != nullptr) : fault == nullptr && (send.is_open || moment.is_begin);
@@ -149,9 +149,9 @@ void Observer::note_action(const SendMoment& moment) {
                              .time_at_start = send.time_left(now_),
                              .is_resend = moment.resent.has_value(),
                              .returns = moment.resent ? moment.resent->returns : was_tried});
-  } else if (moment.does<core::Lookup>()) {
+  } else if (moment.does<core::RouteQuery>()) {
     send.looks_up_until = send.timer_due;
-    send.ends_before_look_up = send.ends.size();
+    send.ends_before_route_query = send.ends.size();
   } else if (moment.does<core::Waiting>()) {
     send.had_tried_all = send.had_tried_all || !send.has_untried_broker();
   } else if (moment.does<core::Finished>()) {
@@ -172,7 +172,7 @@ void Observer::note_outside_sends(const core::Event& event, const core::Outcome&
   if (const auto* seen = std::get_if<core::Observe>(&event)) {
     AttemptNotes attempt{.target = &broker(*seen->broker), .since = seen->sent};
     note_start(*attempt.target, seen->sent, selections_);
-    if (seen->what != What::handed_off) end_attempt({}, attempt, {aborts_send(seen->what) ? What::silent : seen->what, seen->code});
+    if (seen->what != ObservationKind::handed_off) end_attempt({}, attempt, {aborts_send(seen->what) ? ObservationKind::silent : seen->what, seen->code});
   }
 }
 
@@ -182,7 +182,7 @@ bool Observer::note_route(const core::SetRoute& event) {
   TopicNotes& topic = topics_[event.topic];
   if (!event.default_queue_nums && topic.route == event.route) return true;
   core::RouteData route = event.default_queue_nums ? core::from_template(*event.route, *event.default_queue_nums) : *event.route;
-  core::Refresh refresh = core::refresh({{}, nullptr}, route, event.default_queue_nums.has_value(), revision_);
+  core::Refresh refresh = core::refresh({{}, nullptr}, route, event.default_queue_nums.has_value(), rule_);
   if (refresh.fault || !refresh.info) return false;
   const std::optional<core::RouteData> old_route = std::exchange(topic.route, std::move(route));
   if (old_route && refresh.removes_lost_brokers) forget_lost_brokers(*old_route);
@@ -217,12 +217,12 @@ void Observer::note_begin(SendNotes& send, const core::Begin& event) {
 void Observer::note_observation(SendMoment& moment, const core::Observe& event) {
   SendNotes& send = moment.send;
   moment.aborts = aborts_send(event.what);
-  AttemptNotes* const attempt = open_attempt_of(send, revision_.strict() ? event.attempt : 0);
+  AttemptNotes* const attempt = open_attempt_of(send, rule_.strict() ? event.attempt : 0);
   if (moment.aborts || attempt == nullptr) return;
-  moment.is_hand_over = event.what == What::handed_off;
+  moment.is_hand_over = event.what == ObservationKind::handed_off;
   if (!moment.is_hand_over) {
     end_attempt(send, *attempt, send.ends.emplace_back(AttemptEnd{event.what, event.code}));
-    if (event.what == What::broker_error && event.code == 1500 && !attempt->is_resend) moment.resent = *attempt;
+    if (event.what == ObservationKind::broker_error && event.code == 1500 && !attempt->is_resend) moment.resent = *attempt;
     return;
   }
   attempt->since = now_;
@@ -245,7 +245,7 @@ void Observer::end_attempt(const SendNotes& send, AttemptNotes& attempt, Attempt
 
 void Observer::give_up_attempts(SendNotes& send) const {
   for (AttemptNotes& attempt : send.attempts) {
-    if (attempt.is_open) end_attempt(send, attempt, {What::silent});
+    if (attempt.is_open) end_attempt(send, attempt, {ObservationKind::silent});
   }
 }
 

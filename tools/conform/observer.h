@@ -19,8 +19,8 @@ inline core::Millis passed_since(core::Millis since, core::Millis now) { return 
 /// Longer waits all count alike.
 inline constexpr core::Millis kLongestWait = 1000000;
 
-inline bool no_connection(core::What what) {
-  return what == core::What::connect_refused || what == core::What::connect_timed_out || what == core::What::name_not_resolved;
+inline bool no_connection(core::ObservationKind what) {
+  return what == core::ObservationKind::connect_refused || what == core::ObservationKind::connect_timed_out || what == core::ObservationKind::name_not_resolved;
 }
 
 /// What the end of an attempt has shown of a broker.
@@ -65,7 +65,7 @@ struct AttemptNotes {
 };
 
 struct AttemptEnd {
-  core::What what = core::What::answer;
+  core::ObservationKind what = core::ObservationKind::answer;
   std::int32_t code = 0;
 };
 
@@ -96,12 +96,12 @@ struct SendNotes {
   TopicNotes* topic = nullptr;
   core::Millis began = 0;
   core::Millis timer_due = 0;
-  core::Millis looks_up_until = core::kNever;  ///< kNever: no look-up is without an answer
+  core::Millis looks_up_until = core::kNever;  ///< kNever: no route query is without an answer
   std::vector<AttemptNotes> attempts{};
   std::vector<AttemptEnd> ends{};       ///< in the order in which they came
-  std::size_t ends_before_look_up = 0;  ///< how many of them came before the latest look-up
+  std::size_t ends_before_route_query = 0;  ///< how many of them came before the latest route query
   bool is_open = false;
-  bool had_queues = false;     ///< at its start, or after a look-up
+  bool had_queues = false;     ///< at its start, or after a route query
   bool had_tried_all = false;  ///< it has waited when the list had no untried broker
 
   bool is_oneway() const { return request.mode == core::Mode::oneway; }
@@ -139,7 +139,7 @@ struct SendMoment {
 
 class Observer {
  public:
-  Observer(const core::Revision& revision, const core::Settings& settings) : revision_(revision), tolerance_(settings.tolerance) {}
+  Observer(const core::Rule& rule, const core::Settings& settings) : rule_(rule), tolerance_(settings.tolerance) {}
   Observer(const Observer&) = delete;  // the notes point to each other
 
   /// Notes an event. If it is an event of a send, this returns the moment, and the caller then calls note_action().
@@ -157,7 +157,7 @@ class Observer {
   BrokerNotes& broker(const std::string& name);
   BrokerNotes& target_of(const SendMoment& moment, const core::QueueName& queue);
 
-  const core::Revision& revision_;
+  const core::Rule& rule_;
   core::Millis tolerance_, now_ = 0;
   std::int64_t selections_ = 0;
   std::map<std::string, BrokerNotes> brokers_;

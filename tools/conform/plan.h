@@ -29,14 +29,14 @@ struct PlannedCase {
 using Plan = std::variant<PlannedCase, Skip, NotApplicable>;
 
 /// `hello` must outlive the plan.
-Plan plan(const Case& c, std::string_view revision, const Hello& hello);
+Plan plan(const Case& c, std::string_view rule, const Hello& hello);
 
-/// What a case expects from a revision. nullptr: nothing.
-const Expectation* expectation_of(const Case& c, std::string_view revision);
+/// What a case expects from a rule. nullptr: nothing.
+const Expectation* expectation_of(const Case& c, std::string_view rule);
 /// The outcomes of that expectation. nullptr: there is none.
-const std::vector<core::Outcome>* expected_of(const Case& c, std::string_view revision);
-/// The requirements that a case checks on a revision: those of the expectation, or, if it lists none, those of the case.
-const std::vector<std::string>& requirements_of(const Case& c, std::string_view revision);
+const std::vector<core::Outcome>* expected_of(const Case& c, std::string_view rule);
+/// The requirements that a case checks on a rule: those of the expectation, or, if it lists none, those of the case.
+const std::vector<std::string>& requirements_of(const Case& c, std::string_view rule);
 
 /// Whether the event was impossible at this point.
 bool ill_formed(const core::Outcome& outcome);
@@ -47,13 +47,13 @@ struct ReducedCase {
   std::vector<core::Outcome> expected;
 };
 /// Leaves out what the adapter does not have. `expected`: the outcomes of the whole case. Explained in plan_reduce.cpp.
-std::variant<ReducedCase, Skip, NotApplicable> reduce_case(const Case& c, const core::Revision& revision,
+std::variant<ReducedCase, Skip, NotApplicable> reduce_case(const Case& c, const core::Rule& rule,
                                                            const std::vector<core::Outcome>& expected, const Hello& hello);
 
 /// The only position of the latency switch that the client has. nullopt: it has the switch, or follows `strict`, which has none.
 std::optional<bool> fixed_switch(const Hello& hello);
 
 /// The plan for an adapter whose cursors may start anywhere. Explained in plan_random.cpp.
-Plan plan_any_start(const Case& c, const core::Revision& revision, const Hello& hello);
+Plan plan_any_start(const Case& c, const core::Rule& rule, const Hello& hello);
 
 }  // namespace sidestep::conform

@@ -16,15 +16,15 @@ bool sets_cursor_start(const core::Event& event) {
   return std::holds_alternative<core::SetCursor>(event) || std::holds_alternative<core::SupplyEntropy>(event);
 }
 
-bool observes(const core::Event& event, core::What what) {
+bool observes(const core::Event& event, core::ObservationKind what) {
   const auto* observe = std::get_if<core::Observe>(&event);
   return observe != nullptr && observe->what == what;
 }
 
 /// The public interface of many clients does not show these events, so `strict` does not demand them [ST-22].
 bool is_optional(const core::Event& event, const Hello& hello) {
-  return hello.profile == "strict" && hello.events.contains("observe") &&
-         (observes(event, core::What::handed_off) || observes(event, core::What::closed_fresh));
+  return hello.rule == "strict" && hello.events.contains("observe") &&
+         (observes(event, core::ObservationKind::handed_off) || observes(event, core::ObservationKind::closed_fresh));
 }
 
 /// Why the adapter can't execute an event with this outcome. Empty: it can.
@@ -44,7 +44,7 @@ std::string why_unsupported(const core::Event& event, const core::Outcome& outco
 /// An observation without the two flags follows the send loop's table of observations.
 bool needs_the_send_loop(const core::Event& event, const Hello& hello) {
   const auto* observe = std::get_if<core::Observe>(&event);
-  return observe != nullptr && observe->broker && !observe->isolation && hello.profile != "strict" && !hello.events.contains("begin");
+  return observe != nullptr && observe->broker && !observe->isolation && hello.rule != "strict" && !hello.events.contains("begin");
 }
 
 /// Leaves out a part of an event that the adapter does not have. Returns the reason, or an empty text if nothing was
@@ -88,7 +88,7 @@ struct LimitWatch {
   /// In `strict` the attempt stays open after its limit, but every later event may depend on the limit [ST-23, ST-26, ST-30].
   bool reached_in_strict(std::int64_t now, const core::Event& event, const core::Outcome& outcome) {
     if (open && end_of_limit <= now && end_of_limit < end) return true;
-    if (std::holds_alternative<core::Observe>(event) && !observes(event, core::What::handed_off)) open = false;
+    if (std::holds_alternative<core::Observe>(event) && !observes(event, core::ObservationKind::handed_off)) open = false;
     if (const auto* waiting = std::get_if<core::Waiting>(&outcome)) end_of_limit = now + waiting->limit;
     if (const auto* attempt = std::get_if<core::Attempt>(&outcome)) {
       open = true;
@@ -97,7 +97,7 @@ struct LimitWatch {
     return false;
   }
 
-  /// In a Java revision a timer ends the attempt.
+  /// In a Java release a timer ends the attempt.
   bool reached_in_java(std::int64_t now, const core::Event& event, const core::Outcome& outcome) {
     if (std::holds_alternative<core::Waiting>(outcome)) return false;
     const bool was_open = std::exchange(open, std::holds_alternative<core::Attempt>(outcome));
@@ -106,10 +106,10 @@ struct LimitWatch {
 };
 
 /// Whether an attempt reaches its own limit before the timeout of its send.
-bool needs_attempt_limits(const core::Revision& revision, const Case& c) {
+bool needs_attempt_limits(const core::Rule& rule, const Case& c) {
   std::map<std::int32_t, LimitWatch> sends;
   std::int64_t now = 0;
-  core::Executor executor(revision, c.settings);
+  core::Executor executor(rule, c.settings);
   for (const core::Event& event : c.events) {
     const core::Outcome outcome = executor.step(event);
     if (ill_formed(outcome)) continue;
@@ -118,14 +118,14 @@ bool needs_attempt_limits(const core::Revision& revision, const Case& c) {
     if (!slot) continue;
     LimitWatch& send = sends[*slot];
     if (const auto* begin = std::get_if<core::Begin>(&event)) send = LimitWatch{now + begin->timeout};
-    if (revision.strict() ? send.reached_in_strict(now, event, outcome) : send.reached_in_java(now, event, outcome)) return true;
+    if (rule.strict() ? send.reached_in_strict(now, event, outcome) : send.reached_in_java(now, event, outcome)) return true;
   }
   return false;
 }
 
 /// Whether several threads use cursors of one topic.
-bool needs_thread_cursors(const core::Revision& revision, const Case& c) {
-  core::Executor executor(revision, c.settings);
+bool needs_thread_cursors(const core::Rule& rule, const Case& c) {
+  core::Executor executor(rule, c.settings);
   return std::ranges::any_of(c.events, [&](const core::Event& event) {
     executor.step(event);
     const core::Outcome state = executor.step(core::Inspect{});
@@ -137,7 +137,7 @@ bool needs_thread_cursors(const core::Revision& revision, const Case& c) {
 /// Whether an event can be left out: its outcome says nothing, only shows the state, or only confirms a hand-over.
 bool can_be_omitted(const core::Event& event, const core::Outcome& outcome) {
   return std::holds_alternative<core::Done>(outcome) || std::holds_alternative<core::Snapshot>(outcome) ||
-         (observes(event, core::What::handed_off) && std::holds_alternative<core::Waiting>(outcome));
+         (observes(event, core::ObservationKind::handed_off) && std::holds_alternative<core::Waiting>(outcome));
 }
 
 /// Whether `strict` and the Java client make the same queue list of a route. They differ about bad data [RT-7, QL-15], and Java
@@ -148,8 +148,8 @@ bool is_regular(core::SetRoute route) {
       if (entry.second.scope != mapping->begin()->second.scope) return false;
   route.for_send = false;
   const std::vector<core::Event> events{std::move(route)};
-  const std::vector<core::Outcome> strict = core::run(*core::find_revision("strict"), {}, events);
-  return std::holds_alternative<core::Published>(strict.front()) && strict == core::run(*core::find_revision("5.5.0"), {}, events);
+  const std::vector<core::Outcome> strict = core::run(*core::find_rule("strict"), {}, events);
+  return std::holds_alternative<core::Published>(strict.front()) && strict == core::run(*core::find_rule("5.5.0"), {}, events);
 }
 
 /// The part of an event that a port leaves to the client around it. Empty: there is none.
@@ -166,12 +166,12 @@ std::string part_left_to_client(const core::Event& event, const core::Outcome& o
 }  // namespace
 
 std::optional<bool> fixed_switch(const Hello& hello) {
-  if (hello.profile == "strict") return std::nullopt;
+  if (hello.rule == "strict") return std::nullopt;
   if (hello.lacks.contains("isolation")) return false;
   return hello.lacks.contains("switch") ? std::optional(true) : std::nullopt;
 }
 
-std::variant<ReducedCase, Skip, NotApplicable> reduce_case(const Case& c, const core::Revision& revision,
+std::variant<ReducedCase, Skip, NotApplicable> reduce_case(const Case& c, const core::Rule& rule,
                                                            const std::vector<core::Outcome>& expected, const Hello& hello) {
   if (std::ranges::any_of(c.events, [&](const core::Event& event) { return needs_the_send_loop(event, hello); }))
     return Skip{"does not execute begin, which decides how an observation counts"};
@@ -194,10 +194,10 @@ std::variant<ReducedCase, Skip, NotApplicable> reduce_case(const Case& c, const 
     note(remove_unsupported_part(reduced.sent.events.back(), hello));
     reduced.expected.push_back(expected[i]);
   }
-  if (hello.lacks.contains("limit") && needs_attempt_limits(revision, c)) return Skip{"has no limit for each attempt"};
-  if (hello.lacks.contains("thread_cursor") && needs_thread_cursors(revision, c)) return Skip{"has no cursor for each thread"};
+  if (hello.lacks.contains("limit") && needs_attempt_limits(rule, c)) return Skip{"has no limit for each attempt"};
+  if (hello.lacks.contains("thread_cursor") && needs_thread_cursors(rule, c)) return Skip{"has no cursor for each thread"};
   if (reason.empty() && reduced.sent.events.size() == c.events.size()) return reduced;
-  const std::vector<core::Outcome> remaining = core::run(revision, reduced.sent.settings, reduced.sent.events);
+  const std::vector<core::Outcome> remaining = core::run(rule, reduced.sent.settings, reduced.sent.events);
   if (!first_difference(reduced.expected, remaining, hello)) return reduced;
   if (reason.empty() || (hello.lacks.contains("isolation") && c.settings.latency_switch)) return NotApplicable{};
   return Skip{std::move(reason)};

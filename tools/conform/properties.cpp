@@ -10,7 +10,7 @@ namespace {
 
 using core::Ending;
 using core::Millis;
-using core::What;
+using core::ObservationKind;
 
 // The times between attempts that 2 and 3 promise.
 constexpr Millis kShortRest = 500, kLongRest = 2000, kLongestRest = 30000;
@@ -143,27 +143,27 @@ Millis cap_of_send(const SendNotes& s) {
 /// The attempts that may have reached a broker.
 std::int64_t reached_attempts(const SendNotes& s) {
   const auto never_left = [](AttemptEnd end) {
-    return no_connection(end.what) || end.what == What::no_address || end.what == What::no_time;
+    return no_connection(end.what) || end.what == ObservationKind::no_address || end.what == ObservationKind::no_time;
   };
   return std::ranges::count(s.attempts, false, &AttemptNotes::is_resend) - std::ranges::count_if(s.ends, never_left);
 }
 
 /// The latest store status that a broker gave.
 std::optional<std::int32_t> store_status(const SendNotes& s) {
-  const auto answer = std::find_if(s.ends.rbegin(), s.ends.rend(), [](AttemptEnd end) { return end.what == What::answer; });
+  const auto answer = std::find_if(s.ends.rbegin(), s.ends.rend(), [](AttemptEnd end) { return end.what == ObservationKind::answer; });
   return answer == s.ends.rend() ? std::nullopt : std::optional(answer->code);
 }
 
 bool is_final_error(AttemptEnd end) {
   constexpr std::array kRetried{1, 2, 14, 16, 17, 29, 204, 205, 215, 1500};
-  return end.what == What::bad_argument || end.what == What::flow_control ||
-         (end.what == What::broker_error && std::ranges::count(kRetried, end.code) == 0);
+  return end.what == ObservationKind::bad_argument || end.what == ObservationKind::flow_control ||
+         (end.what == ObservationKind::broker_error && std::ranges::count(kRetried, end.code) == 0);
 }
 
-/// An error code, or a missing address, since the latest look-up.
+/// An error code, or a missing address, since the latest route query.
 bool doubts_route(const SendNotes& s) {
-  return std::any_of(s.ends.begin() + static_cast<std::ptrdiff_t>(s.ends_before_look_up), s.ends.end(),
-                     [](AttemptEnd end) { return end.what == What::broker_error || end.what == What::no_address; });
+  return std::any_of(s.ends.begin() + static_cast<std::ptrdiff_t>(s.ends_before_route_query), s.ends.end(),
+                     [](AttemptEnd end) { return end.what == ObservationKind::broker_error || end.what == ObservationKind::no_address; });
 }
 
 /// The rule must find a queue for this send. Whether its message is valid is the business of spec/validation.md.
@@ -292,7 +292,7 @@ Finding delivery(const SendMoment& m) {
   if (!m.fits) return {};
   const SendNotes& s = m.send;
   const auto* end = m.does<core::Finished>();
-  if (m.is_begin && is_valid_send(m) && !s.had_queues && s.request.timeout >= 10 && !m.does<core::Lookup>())
+  if (m.is_begin && is_valid_send(m) && !s.had_queues && s.request.timeout >= 10 && !m.does<core::RouteQuery>())
     return broken_by("the send has no queues, and does not look up the route");
   const bool fails = end && end->ending != Ending::answered && end->ending != Ending::handed_over && !m.aborts;
   if (fails && std::ranges::any_of(s.attempts, &AttemptNotes::is_open) && s.time_left(m.now) > 0)
@@ -306,7 +306,7 @@ Finding delivery(const SendMoment& m) {
   }
   if (m.is_strict && m.chooses() && m.limit > cap_of_send(s))  // in a Java release, the limit is no timer
     return broken_by("the attempt gets more time than its cap, although others are untried");
-  if (m.does<core::Lookup>() && (!doubts_route(s) || 2 * m.limit.value_or(0) > s.time_left(m.now)))
+  if (m.does<core::RouteQuery>() && (!doubts_route(s) || 2 * m.limit.value_or(0) > s.time_left(m.now)))
     return broken_by("the send waits for a route without a reason, or for more than half of its time");
   if (m.does<core::Waiting>()) {
     if (!has_reason_to_wait(m, others_are_new(m) ? 3 * std::min(cap_of_send(s), s.time_left(m.now)) : core::kTimeEnd))
@@ -337,7 +337,7 @@ Finding one_honest_result(const SendMoment& m) {
   const bool is_ignored = m.does<core::Fault>() != nullptr;
   if (!m.fits) return is_ignored ? Finding{} : broken_by("the send acts on an event that it does not wait for");
   if (const auto* end = m.does<core::Finished>()) return is_honest(m, *end);
-  if (!m.does<core::Waiting>() && !m.does<core::Lookup>() && !m.does<core::Attempt>()) return broken_by("the send ignores its event");
+  if (!m.does<core::Waiting>() && !m.does<core::RouteQuery>() && !m.does<core::Attempt>()) return broken_by("the send ignores its event");
   const Millis left = m.send.time_left(m.now);
   if (m.limit ? *m.limit <= 0 || *m.limit > left : m.is_timer && left <= 0)
     return broken_by("the send goes on" + (m.limit ? " for " + in_ms(*m.limit) : "") + " with " + in_ms(left) + " left");
@@ -356,9 +356,9 @@ Finding chosen_queue_exists(const SendMoment& m) {
   return broken_by("the topic's list has no queue " + describe(queue));
 }
 
-Finding names_and_dates_do_not_matter(const core::Revision& revision, const core::Settings& settings,
+Finding names_and_dates_do_not_matter(const core::Rule& rule, const core::Settings& settings,
                                       const std::vector<core::Event>& events) {
-  core::Executor one(revision, settings), other(revision, settings);
+  core::Executor one(rule, settings), other(rule, settings);
   other.step(core::SetClock{kLaterDate});
   bool retries = false;
   for (std::size_t i = 0; i < events.size(); ++i) {

@@ -44,7 +44,7 @@ Finding one_honest_result(const SendMoment& m);
 Finding chosen_queue_exists(const SendMoment& m);
 /// 9. A second run, at a later date and with other broker names in the same order, has the same actions.
 /// The events are those of sends, the clock, cursors, removals, and routes with plain queue data.
-Finding names_and_dates_do_not_matter(const core::Revision& revision, const core::Settings& settings,
+Finding names_and_dates_do_not_matter(const core::Rule& rule, const core::Settings& settings,
                                       const std::vector<core::Event>& events);
 
 }  // namespace properties
@@ -69,7 +69,7 @@ inline constexpr std::array<Property, 9> kProperties{{{1, "isolated_broker_is_ne
 /// Checks kProperties on the history of one producer.
 class PropertyCheck {
  public:
-  PropertyCheck(const core::Revision& revision, const core::Settings& settings) : observer_(revision, settings) {}
+  PropertyCheck(const core::Rule& rule, const core::Settings& settings) : observer_(rule, settings) {}
 
   /// `isolated`: what core::Executor::step() gives for this event. Without it, property 1 is not checked.
   void step(const core::Event& event, const core::Outcome& outcome, const std::vector<std::string>& isolated);

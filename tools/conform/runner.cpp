@@ -12,11 +12,11 @@
 namespace sidestep::conform {
 namespace {
 
-/// Checks one profile: plans every case, runs the adapter, judges the outcomes.
-class ProfileRun {
+/// Checks one rule: plans every case, runs the adapter, judges the outcomes.
+class RuleRun {
  public:
-  ProfileRun(const std::vector<Case>& cases, const CheckOptions& options, Adapter& adapter, Report& report)
-      : options_(options), adapter_(adapter), report_(report), profile_(adapter.hello().profile), hello_(adapter.hello()) {
+  RuleRun(const std::vector<Case>& cases, const CheckOptions& options, Adapter& adapter, Report& report)
+      : options_(options), adapter_(adapter), report_(report), rule_(adapter.hello().rule), hello_(adapter.hello()) {
     for (const Case& c : cases)
       if (options.group.empty() || c.group == options.group) plan_case(c);
   }
@@ -24,17 +24,17 @@ class ProfileRun {
   void run() {
     for (std::size_t i = 0; i < planned_cases_.size(); ++i) {
       judge(report_.cases[report_indices_[i]], planned_cases_[i], adapter_.run(planned_cases_[i].sent));
-      if (options_.progress) options_.progress(profile_, i + 1, planned_cases_.size());
+      if (options_.progress) options_.progress(rule_, i + 1, planned_cases_.size());
     }
   }
 
  private:
   void plan_case(const Case& c) {
-    Plan planned = plan(c, profile_, hello_);
+    Plan planned = plan(c, rule_, hello_);
     if (std::holds_alternative<NotApplicable>(planned)) return;
     CaseReport entry;
     entry.original = &c;
-    entry.profile = profile_;
+    entry.rule = rule_;
     if (auto* skip = std::get_if<Skip>(&planned)) {
       entry.status = CaseStatus::skipped;
       entry.reason = skip->reason;
@@ -58,34 +58,34 @@ class ProfileRun {
     entry.events = planned_case.sent.events.size();
     if (difference) {
       entry.impact = impact_of(*difference);
-      entry.diagrams = diagrams_of(planned_case.sent, profile_, result.outcomes, *difference);
+      entry.diagrams = diagrams_of(planned_case.sent, rule_, result.outcomes, *difference);
       entry.similar_releases = find_similar_releases(planned_case.sent, result.outcomes, difference->event + 1, hello_);
     }
-    entry.description = describe_failure({*entry.original, profile_, planned_case.sent.events, result, difference});
+    entry.description = describe_failure({*entry.original, rule_, planned_case.sent.events, result, difference});
   }
 
   const CheckOptions& options_;
   Adapter& adapter_;
   Report& report_;
-  std::string profile_;
+  std::string rule_;
   Hello hello_;  ///< referred to by the questions
   std::vector<PlannedCase> planned_cases_;
   std::vector<std::size_t> report_indices_;  ///< indices into report_.cases
 };
 
-void check_profile(const std::string& profile, const std::vector<Case>& cases, const CheckOptions& options, Report& report) {
-  Adapter adapter(options.adapter, profile);
+void check_rule(const std::string& rule, const std::vector<Case>& cases, const CheckOptions& options, Report& report) {
+  Adapter adapter(options.adapter, rule);
   report.adapters.push_back(adapter.hello());
-  const std::string& named = adapter.hello().profile;
-  if (core::find_revision(named) == nullptr)
-    throw AdapterError("the adapter names profile " + printable(named) + ", which is not a revision; see: sidestep profiles");
-  ProfileRun run(cases, options, adapter, report);
+  const std::string& named = adapter.hello().rule;
+  if (core::find_rule(named) == nullptr)
+    throw AdapterError("the adapter names rule " + printable(named) + ", which is not a rule; see: sidestep rules");
+  RuleRun run(cases, options, adapter, report);
   run.run();
   adapter.finish();
   std::ranges::copy(adapter.incidents(), std::back_inserter(report.incidents));
 }
 
-/// Known failures that passed with every profile, or that no vector has.
+/// Known failures that passed with every rule, or that no vector has.
 std::vector<std::string> stale_entries(const std::vector<Case>& cases, const Report& report, const std::set<std::string>& known) {
   std::vector<std::string> stale;
   for (const std::string& id : known) {
@@ -120,11 +120,11 @@ std::size_t Report::missing() const {
 
 Report check_adapter(const std::vector<Case>& cases, const CheckOptions& options) {
   Report report;
-  std::vector<std::string> profiles;
-  for (const std::string& profile : options.profiles)
-    if (std::ranges::find(profiles, profile) == profiles.end()) profiles.push_back(profile);
-  if (profiles.empty()) profiles.emplace_back();
-  for (const std::string& profile : profiles) check_profile(profile, cases, options, report);
+  std::vector<std::string> rules;
+  for (const std::string& rule : options.rules)
+    if (std::ranges::find(rules, rule) == rules.end()) rules.push_back(rule);
+  if (rules.empty()) rules.emplace_back();
+  for (const std::string& rule : rules) check_rule(rule, cases, options, report);
   report.stale = stale_entries(cases, report, options.known_failures);
   return report;
 }

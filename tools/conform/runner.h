@@ -22,10 +22,10 @@ enum class CaseStatus {
   not_run,  ///< the adapter failed too often, so the run gave up
 };
 
-/// The result of one case with one profile.
+/// The result of one case with one rule.
 struct CaseReport {
   const Case* original = nullptr;
-  std::string profile;
+  std::string rule;
   CaseStatus status = CaseStatus::passed;
   CaseResult::Kind kind = CaseResult::Kind::outcomes;
   std::string reason;                    ///< why the case was skipped or not run, or how the adapter failed
@@ -39,8 +39,8 @@ struct CaseReport {
 };
 
 struct Report {
-  std::vector<Hello> adapters;         ///< one for each profile
-  std::vector<CaseReport> cases;       ///< ordered by profile, then as in the vectors
+  std::vector<Hello> adapters;         ///< one for each rule
+  std::vector<CaseReport> cases;       ///< ordered by rule, then as in the vectors
   std::vector<std::string> incidents;  ///< failures that no case caused
   std::vector<std::string> stale;      ///< known failures that pass, or that no vector has
 
@@ -55,14 +55,14 @@ struct Report {
 
 struct CheckOptions {
   AdapterOptions adapter;
-  std::vector<std::string> profiles;     ///< empty: the adapter's choice
+  std::vector<std::string> rules;     ///< empty: the adapter's choice
   std::string group;                     ///< empty: every group
   std::set<std::string> known_failures;  ///< ids
-  /// Called after each batch with the profile, the number of finished cases, and the number of all cases.
+  /// Called after each batch with the rule, the number of finished cases, and the number of all cases.
   std::function<void(const std::string&, std::size_t, std::size_t)> progress;
 };
 
-/// Throws AdapterError if the adapter can't be used for one of the profiles.
+/// Throws AdapterError if the adapter can't be used for one of the rules.
 Report check_adapter(const std::vector<Case>& cases, const CheckOptions& options);
 
 }  // namespace sidestep::conform

@@ -20,11 +20,11 @@ std::string save_case(const Case& c, const std::string& folder) {
 std::vector<Case> load_saved(const std::vector<std::string>& paths) {
   std::vector<Case> cases = load_vectors(paths);
   for (Case& c : cases) {
-    for (const core::Revision& revision : core::revisions()) {
-      if (expectation_of(c, revision.name) != nullptr) continue;
-      std::vector<core::Outcome> outcomes = core::run(revision, c.settings, c.events);
-      // An event that suits one revision may be impossible in another, where a send has ended earlier.
-      if (std::ranges::none_of(outcomes, ill_formed)) c.expect.push_back({{std::string(revision.name)}, std::move(outcomes)});
+    for (const core::Rule& rule : core::rules()) {
+      if (expectation_of(c, rule.name) != nullptr) continue;
+      std::vector<core::Outcome> outcomes = core::run(rule, c.settings, c.events);
+      // An event that suits one rule may be impossible in another, where a send has ended earlier.
+      if (std::ranges::none_of(outcomes, ill_formed)) c.expect.push_back({{std::string(rule.name)}, std::move(outcomes)});
     }
   }
   return cases;

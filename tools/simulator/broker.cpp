@@ -37,7 +37,7 @@ Time SimulatedBroker::service_time(Time now) const {
 
 BrokerReply SimulatedBroker::send(Time now, std::int32_t address, const BrokerRequest& request) {
   const Time arrived = now + network_delay();
-  if (!registered(arrived) || address != this->address(arrived)) return {arrived + network_delay(), core::What::connect_refused};
+  if (!registered(arrived) || address != this->address(arrived)) return {arrived + network_delay(), core::ObservationKind::connect_refused};
   BrokerReply reply = process(arrived, request);
   if (has(TroubleKind::mute, arrived)) reply.at = kNever;
   return deliver(arrived, reply);
@@ -45,7 +45,7 @@ BrokerReply SimulatedBroker::send(Time now, std::int32_t address, const BrokerRe
 
 BrokerReply SimulatedBroker::heartbeat(Time now, std::int32_t address) const {
   const Time arrived = now + network_delay();
-  if (!registered(arrived) || address != this->address(arrived)) return {arrived + network_delay(), core::What::connect_refused};
+  if (!registered(arrived) || address != this->address(arrived)) return {arrived + network_delay(), core::ObservationKind::connect_refused};
   return deliver(arrived, {resumes_at(arrived)});
 }
 
@@ -65,9 +65,9 @@ BrokerReply SimulatedBroker::process(Time arrived, const BrokerRequest& request)
   if (has(TroubleKind::grey, arrived)) return {};
   const Time read = resumes_at(arrived);
   if (read == kNever) return {};
-  const auto busy = [&] { return BrokerReply{resumes_at(read + max_wait()), core::What::broker_error, core::kSystemBusy}; };
+  const auto busy = [&] { return BrokerReply{resumes_at(read + max_wait()), core::ObservationKind::broker_error, core::kSystemBusy}; };
   if (has(TroubleKind::busy, read)) return busy();
-  if (const std::int32_t code = error_code(read, request)) return {read, core::What::broker_error, code};
+  if (const std::int32_t code = error_code(read, request)) return {read, core::ObservationKind::broker_error, code};
   const Time start = resumes_at(std::max(idle_at_, read));
   if (start - read <= max_wait()) return store(start);
   if (start != kNever) idle_at_ += service_time(read) * scenario_->busy_cost / 100;
@@ -96,7 +96,7 @@ BrokerReply SimulatedBroker::store(Time start) {
 
 BrokerReply SimulatedBroker::deliver(Time arrived, BrokerReply reply) const {
   const Time crash = std::min(troubles_.next_start(TroubleKind::down, arrived), troubles_.next_start(TroubleKind::new_master, arrived));
-  if (crash < reply.at) return {crash + network_delay(), core::What::closed_reused, 0, reply.stored_at <= crash ? reply.stored_at : kNever};
+  if (crash < reply.at) return {crash + network_delay(), core::ObservationKind::closed_reused, 0, reply.stored_at <= crash ? reply.stored_at : kNever};
   if (reply.at != kNever) reply.at += network_delay();
   return reply;
 }

@@ -21,7 +21,7 @@ struct BrokerRequest {
 /// What a producer sees of a request, and when. `at` is kNever if no answer comes.
 struct BrokerReply {
   Time at = kNever;
-  core::What what = core::What::answer;
+  core::ObservationKind what = core::ObservationKind::answer;
   std::int32_t code = 0;
   Time stored_at = kNever;  ///< when the broker stores the message, whatever the producer sees
 };

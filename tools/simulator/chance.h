@@ -9,7 +9,7 @@
 namespace sidestep::simulator {
 
 /// The uses of random numbers. Each has its own stream, so that every client gets the same load.
-enum class RandomStream : std::uint8_t { messages, start_times, draws, broker };
+enum class RandomStream : std::uint8_t { messages, start_times, rule, broker };
 /// The stream's number within a seed. `of`: the number of the producer or broker that uses the stream.
 constexpr std::uint64_t stream_of(RandomStream stream, std::int64_t of) {
   return static_cast<std::uint64_t>(of) * 4 + static_cast<std::uint64_t>(stream);

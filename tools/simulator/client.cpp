@@ -16,23 +16,23 @@ constexpr std::string_view kOff = "-off";
 
 bool is_rival(const std::string& name) { return std::ranges::count(rival_names(), name) > 0; }
 
-std::string known_names() { return "see: sidestep profiles. The rivals are " + support::join(rival_names(), ", "); }
+std::string known_names() { return "see: sidestep rules. The rivals are " + support::join(rival_names(), ", "); }
 
-void check_settings(const core::Revision& revision, const core::Settings& settings, const std::string& path) {
+void check_settings(const core::Rule& rule, const core::Settings& settings, const std::string& path) {
   core::Settings of_java = settings;
   of_java.tolerance = core::kDefaultTolerance;
-  if (revision.strict() && of_java != core::Settings{}) reject(path, "strict has only the setting tolerance");
-  if (!revision.strict() && of_java != settings) reject(path + ".tolerance", "is a setting of strict only");
-  if (!std::holds_alternative<core::Fault>(core::Executor(revision, settings).step(core::Inspect{}))) return;
-  if (revision.strict()) reject(path + ".tolerance", "must be from 1 to 1000000 ms");
-  reject(path + ".ladder", "needs as many isolations as latencies, all from 0 on, the latencies ascending");
+  if (rule.strict() && of_java != core::Settings{}) reject(path, "strict has only the setting tolerance");
+  if (!rule.strict() && of_java != settings) reject(path + ".tolerance", "is a setting of strict only");
+  if (!std::holds_alternative<core::Fault>(core::Executor(rule, settings).step(core::Inspect{}))) return;
+  if (rule.strict()) reject(path + ".tolerance", "must be from 1 to 1000000 ms");
+  reject(path + ".latency_table", "needs as many isolations as latencies, all from 0 on, the latencies ascending");
 }
 
 void check_client(const ClientConfig& client, const std::string& path) {
   if (client.rules() != nullptr) {
     check_settings(*client.rules(), client.settings, path + ".settings");
-  } else if (!is_rival(client.revision)) {
-    reject(path + ".revision", "\"" + client.revision + "\" is no revision; " + known_names());
+  } else if (!is_rival(client.rule)) {
+    reject(path + ".rule", "\"" + client.rule + "\" is no rule; " + known_names());
   } else if (client.settings != core::Settings{}) {
     reject(path + ".settings", "a rival has no settings");
   }
@@ -49,16 +49,16 @@ std::vector<ClientConfig> read_clients(std::string_view text) {
 }  // namespace
 
 /// Java closes from 4.9.1 on. That release has no row of its own, so 4.9.2 is the first one here.
-bool ClientConfig::closes_on_timeout() const { return close_on_timeout.value_or(java() && rules() >= core::find_revision("4.9.2")); }
+bool ClientConfig::closes_on_timeout() const { return close_on_timeout.value_or(java() && rules() >= core::find_rule("4.9.2")); }
 
 ClientConfig client_named(const std::string& name) {
   ClientConfig client;
   client.name = name;
   const bool off = name.ends_with(kOff);
-  client.revision = off ? name.substr(0, name.size() - kOff.size()) : name;
-  if (client.rules() == nullptr && !is_rival(name)) throw conform::FormError(name + ": no such revision; " + known_names());
+  client.rule = off ? name.substr(0, name.size() - kOff.size()) : name;
+  if (client.rules() == nullptr && !is_rival(name)) throw conform::FormError(name + ": no such rule; " + known_names());
   if (off && client.java()) client.settings.latency_switch = false;
-  if (off && !client.java()) client.revision = "round-robin";  // strict has no switch
+  if (off && !client.java()) client.rule = "round-robin";  // strict has no switch
   return client;
 }
 

@@ -61,7 +61,7 @@ void SimulatedProducer::run_task(Time now, const Task& task) {
     }
     case TaskKind::answer: return sends_.answered(now, task);
     case TaskKind::timer: return sends_.timer(now, task);
-    case TaskKind::look_up: return routes_.poll(now, task.subject, task.generation);
+    case TaskKind::query_route: return routes_.poll(now, task.subject, task.generation);
     case TaskKind::detect:
     default: return detect(now);
   }
@@ -106,7 +106,7 @@ void SimulatedProducer::detect(Time now) {
     const SimulatedBroker& broker = context_->cluster.broker(b);
     const BrokerReply reply = broker.heartbeat(now, *routes_.address(b));
     round.resolved.push_back(broker.name());
-    if (reply.what == core::What::answer && reply.at - now <= kDetectTimeout) round.alive.push_back(broker.name());
+    if (reply.what == core::ObservationKind::answer && reply.at - now <= kDetectTimeout) round.alive.push_back(broker.name());
   }
   rule_->step(now, round);
 }

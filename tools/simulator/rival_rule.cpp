@@ -8,8 +8,8 @@ namespace sidestep::simulator {
 
 RivalRule::RivalRule(const SimulationContext& context, std::uint32_t producer)
     : context_(&context),
-      random_(context.seed, stream_of(RandomStream::draws, producer)),
-      rival_(make_rival(context.client.revision, {context.scenario, context.cluster, random_})),
+      random_(context.seed, stream_of(RandomStream::rule, producer)),
+      rival_(make_rival(context.client.rule, {context.scenario, context.cluster, random_})),
       items_(static_cast<std::size_t>(context.cluster.size())) {}
 
 core::Outcome RivalRule::step(Time now, const core::Event& event) {
@@ -36,7 +36,7 @@ RivalRule::Route& RivalRule::route_of(const std::string& topic) {
 }
 
 core::Outcome RivalRule::set_route(Time now, const core::SetRoute& event) {
-  if (!event.route) return drive(now, send_of(event.slot), core::send_lookup_failed(*event.failure));
+  if (!event.route) return drive(now, send_of(event.slot), core::send_route_query_failed(*event.failure));
   std::vector<Queues>& brokers = route_of(event.topic).brokers;
   for (Queues& queues : brokers) queues.count = 0;
   for (const core::QueueData& data : *event.route->queue_datas)
@@ -67,7 +67,7 @@ core::Outcome RivalRule::drive(Time now, Send& send, const core::SendEvent& even
   core::SendAction action = step_loop(now, send, event);
   if (action.kind == core::SendActionKind::select) action = select_and_step(now, send);
   if (action.kind == core::SendActionKind::wait) return core::Waiting{action.limit, action.refresh};
-  if (action.kind == core::SendActionKind::lookup) return core::Lookup{send.topic, action.from_template, action.limit};
+  if (action.kind == core::SendActionKind::route_query) return core::RouteQuery{send.topic, action.from_template, action.limit};
   if (action.kind == core::SendActionKind::attempt) {
     const core::Queue queue = send.attempts.back().queue;
     const std::string& broker = context_->cluster.broker(static_cast<std::int32_t>(queue.broker)).name();
@@ -86,7 +86,7 @@ core::SendAction RivalRule::step_loop(Time now, Send& send, const core::SendEven
   send.attempts.resize(static_cast<std::size_t>(send.state.attempts));
   for (std::size_t i = 0; i < send.awaited_since.size(); ++i) {
     if (send.attempts[i].open || send.awaited_since[i] == kNever) continue;
-    const bool stored = event.what == core::What::answer && static_cast<std::size_t>(event.attempt) == i + 1;
+    const bool stored = event.what == core::ObservationKind::answer && static_cast<std::size_t>(event.attempt) == i + 1;
     rival_->attempt_ended(now, static_cast<std::int32_t>(send.attempts[i].queue.broker), stored, now - send.awaited_since[i]);
     send.awaited_since[i] = kNever;
   }

@@ -7,7 +7,7 @@ namespace sidestep::simulator {
 
 namespace {
 
-constexpr Time kMinLookupInterval = kSecond;
+constexpr Time kMinRouteQueryInterval = kSecond;
 
 }  // namespace
 
@@ -17,17 +17,17 @@ SimulatedRoutes::SimulatedRoutes(SimulationContext& context, SimulatedRule& rule
       rule_(&rule),
       producer_(producer),
       addresses_(static_cast<std::size_t>(context.cluster.size())),
-      lookups_(context.scenario.topics.size()) {}
+      route_queries_(context.scenario.topics.size()) {}
 
 void SimulatedRoutes::start(Time first_poll) {
-  for (std::int32_t topic = 0; topic < std::ssize(lookups_); ++topic) {
-    poll(0, topic, lookups(topic).generation);
+  for (std::int32_t topic = 0; topic < std::ssize(route_queries_); ++topic) {
+    poll(0, topic, route_queries(topic).generation);
     schedule(first_poll, topic);
   }
 }
 
-std::optional<core::RouteData> SimulatedRoutes::look_up(Time now, std::int32_t topic) {
-  lookups(topic).asked_at = now;
+std::optional<core::RouteData> SimulatedRoutes::query_route(Time now, std::int32_t topic) {
+  route_queries(topic).asked_at = now;
   schedule(now + kPollInterval, topic);
   std::optional<core::RouteData> route = cluster_->route(now, topic);
   if (!route) return route;
@@ -40,19 +40,19 @@ std::optional<core::RouteData> SimulatedRoutes::look_up(Time now, std::int32_t t
 }
 
 void SimulatedRoutes::poll(Time now, std::int32_t topic, std::uint32_t generation) {
-  if (generation != lookups(topic).generation) return;
+  if (generation != route_queries(topic).generation) return;
   core::SetRoute event;
   event.topic = topic_name(topic);
-  event.route = look_up(now, topic);
+  event.route = query_route(now, topic);
   if (event.route) rule_->step(now, std::move(event));
 }
 
 void SimulatedRoutes::refresh(Time now, std::int32_t topic) {
-  schedule(std::max(now, lookups(topic).asked_at + kMinLookupInterval), topic);
+  schedule(std::max(now, route_queries(topic).asked_at + kMinRouteQueryInterval), topic);
 }
 
 void SimulatedRoutes::schedule(Time at, std::int32_t topic) {
-  tasks_->add(at, {.kind = TaskKind::look_up, .producer = producer_, .subject = topic, .generation = ++lookups(topic).generation});
+  tasks_->add(at, {.kind = TaskKind::query_route, .producer = producer_, .subject = topic, .generation = ++route_queries(topic).generation});
 }
 
 }  // namespace sidestep::simulator

@@ -21,22 +21,22 @@ class SimulatedRoutes {
   /// The producer knows the routes from the start, and asks again at `first_poll`.
   void start(Time first_poll);
   /// Asks the name server now, and again after kPollInterval. If no broker has the topic, the known addresses stay.
-  std::optional<core::RouteData> look_up(Time now, std::int32_t topic);
-  /// Makes a look-up that was scheduled. Ignores it if another one was scheduled since then.
+  std::optional<core::RouteData> query_route(Time now, std::int32_t topic);
+  /// Makes a route query that was scheduled. Ignores it if another one was scheduled since then.
   void poll(Time now, std::int32_t topic, std::uint32_t generation);
-  /// Schedules an early look-up, at least a second after the previous one.
+  /// Schedules an early route query, at least a second after the previous one.
   void refresh(Time now, std::int32_t topic);
 
   /// The address under which the producer knows the broker; nullopt: none.
   std::optional<std::int32_t> address(std::int32_t broker) const { return addresses_[static_cast<std::size_t>(broker)]; }
 
  private:
-  struct Lookups {
+  struct RouteQueries {
     Time asked_at = 0;
-    std::uint32_t generation = 0;  ///< of the look-up that was scheduled last
+    std::uint32_t generation = 0;  ///< of the route query that was scheduled last
   };
 
-  Lookups& lookups(std::int32_t topic) { return lookups_[static_cast<std::size_t>(topic)]; }
+  RouteQueries& route_queries(std::int32_t topic) { return route_queries_[static_cast<std::size_t>(topic)]; }
   void schedule(Time at, std::int32_t topic);
 
   TaskQueue* tasks_;
@@ -44,7 +44,7 @@ class SimulatedRoutes {
   SimulatedRule* rule_;
   std::uint32_t producer_;
   std::vector<std::optional<std::int32_t>> addresses_;
-  std::vector<Lookups> lookups_;  ///< by topic
+  std::vector<RouteQueries> route_queries_;  ///< by topic
 };
 
 }  // namespace sidestep::simulator

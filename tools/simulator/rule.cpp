@@ -11,22 +11,22 @@ namespace sidestep::simulator {
 
 namespace {
 
-constexpr std::size_t kDraws = 4;  ///< more than one event takes
+constexpr std::size_t kRandomNumbers = 4;  ///< more than one event takes
 
 /// The core's executor, with virtual time and seeded random numbers.
 class CoreRule final : public SimulatedRule {
  public:
   CoreRule(const SimulationContext& context, std::uint32_t producer)
-      : executor_(*context.client.rules(), context.client.settings), random_(context.seed, stream_of(RandomStream::draws, producer)) {
+      : executor_(*context.client.rules(), context.client.settings), random_(context.seed, stream_of(RandomStream::rule, producer)) {
     for (std::int32_t b = 0; b < context.cluster.size(); ++b) brokers_.push_back(context.cluster.broker(b).name());
   }
 
-  /// Sets the clock and supplies draws first, as the networked producer does.
+  /// Sets the clock and supplies random numbers first, as the networked producer does.
   core::Outcome step(Time now, const core::Event& event) override {
     const std::int64_t clock = now / kMillisecond;
     if (clock != clock_) executor_.step(core::SetClock{clock});
     clock_ = clock;
-    if (executor_.draws() < kDraws) supply_entropy();
+    if (executor_.random_numbers() < kRandomNumbers) supply_entropy();
     return executor_.step(event);
   }
 
@@ -34,7 +34,7 @@ class CoreRule final : public SimulatedRule {
   /// Releases up to 4.9.3 shuffle their fault items, too.
   void supply_entropy() {
     core::SupplyEntropy entropy;
-    for (std::size_t i = 0; i < 8 * kDraws; ++i) entropy.draws.push_back(static_cast<std::int32_t>(random_.below(std::size_t{1} << 32U)));
+    for (std::size_t i = 0; i < 8 * kRandomNumbers; ++i) entropy.random_numbers.push_back(static_cast<std::int32_t>(random_.below(std::size_t{1} << 32U)));
     random_.shuffle(brokers_);
     entropy.shuffle = brokers_;
     executor_.step(entropy);

@@ -88,7 +88,7 @@ struct Members<simulator::ClientConfig> {
   template <class V>
   static void list(V& v) {
     v.required("name", &simulator::ClientConfig::name);
-    v.required("revision", &simulator::ClientConfig::revision);
+    v.required("rule", &simulator::ClientConfig::rule);
     v.optional("settings", &simulator::ClientConfig::settings);
     v.optional("timeout", &simulator::ClientConfig::timeout);
     v.optional("retries", &simulator::ClientConfig::retries);

@@ -92,7 +92,7 @@ void SimulatedSends::close_connection(Time now, std::int32_t broker) {
     at(slot).connection.reset();
     ++at(slot).answers;
     ++at(slot).timers;
-    add_answer(slot, 0, {now, core::What::send_failed});
+    add_answer(slot, 0, {now, core::ObservationKind::send_failed});
   }
 }
 
@@ -103,8 +103,8 @@ void SimulatedSends::advance(Time now, std::int32_t slot, core::Outcome outcome)
       auto ended = attempt(now, slot, *next);
       if (!ended) return;
       outcome = std::move(*ended);
-    } else if (const auto* lookup = std::get_if<core::Lookup>(&outcome)) {
-      outcome = look_up(now, slot, *lookup);
+    } else if (const auto* route_query = std::get_if<core::RouteQuery>(&outcome)) {
+      outcome = query_route(now, slot, *route_query);
     } else if (const auto* end = std::get_if<core::Finished>(&outcome)) {
       return finish(now, slot, *end);
     } else if (const auto* waiting = std::get_if<core::Waiting>(&outcome)) {
@@ -122,11 +122,11 @@ std::optional<core::Outcome> SimulatedSends::attempt(Time now, std::int32_t slot
   if (send.message.refusal == 0) context_->statistics.attempt(now, broker);
   if (attempt.refresh) routes_->refresh(now, send.message.topic);
   const std::optional<std::int32_t> address = routes_->address(broker);
-  if (!address) return observe(now, slot, attempt.attempt, core::What::no_address);
+  if (!address) return observe(now, slot, attempt.attempt, core::ObservationKind::no_address);
   const BrokerReply reply = transmit(now, send, broker, *address, attempt.queue.id);
   const bool oneway = send.mode == core::Mode::oneway;
-  if (reply.what != core::What::connect_refused && (java_ || oneway)) {  // [ST-22] otherwise a hand-over at the start changes nothing
-    core::Outcome handed_off = observe(now, slot, attempt.attempt, core::What::handed_off);
+  if (reply.what != core::ObservationKind::connect_refused && (java_ || oneway)) {  // [ST-22] otherwise a hand-over at the start changes nothing
+    core::Outcome handed_off = observe(now, slot, attempt.attempt, core::ObservationKind::handed_off);
     if (oneway) return handed_off;
     send.connection = broker;
   }
@@ -147,14 +147,14 @@ BrokerReply SimulatedSends::transmit(Time now, Send& send, std::int32_t broker, 
 }
 
 /// The name server answers at once. It has no route that could stand in for the topic's.
-core::Outcome SimulatedSends::look_up(Time now, std::int32_t slot, const core::Lookup& lookup) {
+core::Outcome SimulatedSends::query_route(Time now, std::int32_t slot, const core::RouteQuery& route_query) {
   const std::int32_t topic = at(slot).message.topic;
   core::SetRoute event;
   event.topic = topic_name(topic);
   event.slot = slot;
   event.for_send = true;
-  if (!lookup.from_template) event.route = routes_->look_up(now, topic);
-  if (!event.route) event.failure = core::LookupFailure::unknown_topic;
+  if (!route_query.from_template) event.route = routes_->query_route(now, topic);
+  if (!event.route) event.failure = core::RouteQueryFailure::unknown_topic;
   return rule_->step(now, std::move(event));
 }
 
@@ -172,7 +172,7 @@ void SimulatedSends::finish(Time now, std::int32_t slot, const core::Finished& e
     context_->tasks.add(next, {.kind = TaskKind::message, .producer = producer_});
 }
 
-core::Outcome SimulatedSends::observe(Time now, std::int32_t slot, std::int32_t attempt, core::What what, std::int32_t code) {
+core::Outcome SimulatedSends::observe(Time now, std::int32_t slot, std::int32_t attempt, core::ObservationKind what, std::int32_t code) {
   auto& event = std::get<core::Observe>(observe_);
   event.slot = slot;
   event.attempt = attempt;

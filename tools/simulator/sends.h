@@ -52,9 +52,9 @@ class SimulatedSends {
   BrokerReply transmit(Time now, Send& send, std::int32_t broker, std::int32_t address, std::int32_t queue);
   /// The sends that wait on the connection fail at once. The broker still processes their requests.
   void close_connection(Time now, std::int32_t broker);
-  core::Outcome look_up(Time now, std::int32_t slot, const core::Lookup& lookup);
+  core::Outcome query_route(Time now, std::int32_t slot, const core::RouteQuery& route_query);
   void finish(Time now, std::int32_t slot, const core::Finished& end);
-  core::Outcome observe(Time now, std::int32_t slot, std::int32_t attempt, core::What what, std::int32_t code = 0);
+  core::Outcome observe(Time now, std::int32_t slot, std::int32_t attempt, core::ObservationKind what, std::int32_t code = 0);
   void add_answer(std::int32_t slot, std::int32_t attempt, const BrokerReply& reply);
   void set_timer(Time due, std::int32_t slot);
 

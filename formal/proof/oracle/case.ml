@@ -1,4 +1,4 @@
-(* One case: its clock, draws, topics, fault table and sends, and a function for each event. The extracted rule makes every decision. This
+(* One case: its clock, random numbers, topics, fault table and sends, and a function for each event. The extracted rule makes every decision. This
    file has the names, the JSON and the world that the rule reads. *)
 open Rule
 open Members
@@ -15,10 +15,10 @@ type send = {
   mutable keeps : int option }                       (* the publish info of its first selection *)
 
 type t = {
-  profile : string;
+  rule : string;
   release : release;
-  ladder : ladder;
-  sound : bool;                                      (* the ladder makes sense [FT-18] *)
+  latency_table : latency_table;
+  sound : bool;                                      (* the latency table makes sense [FT-18] *)
   mutable switch_on : bool;
   detector : bool;
   mutable clock : Rule.z;
@@ -47,14 +47,14 @@ let makes_sense latency isolation =
   let rec ascending = function a :: (b :: _ as rest) -> Z.leb a b && ascending rest | _ -> true in
   List.length latency = List.length isolation && ascending latency && List.for_all span (latency @ isolation)
 
-let create profile release settings =
-  let usual = ladder_of release.row in
-  let ladder, sound = match obj settings "ladder" with
+let create rule release settings =
+  let usual = latency_table_of release.row in
+  let latency_table, sound = match obj settings "latency_table" with
     | None -> usual, true
     | Some l ->
         let latency = required "latency" (longs l "latency") and isolation = required "isolation" (longs l "isolation") in
         if makes_sense latency isolation then { usual with steps = List.combine latency isolation }, true (* [FT-4] *) else usual, false in
-  { profile; release; ladder; sound; switch_on = default true (flag settings "latency_switch"); detector = default false (flag settings "detector");
+  { rule; release; latency_table; sound; switch_on = default true (flag settings "latency_switch"); detector = default false (flag settings "detector");
     clock = Z0; shuffle = []; keys = 0; topics = Hashtbl.create 8; numbers = Hashtbl.create 8; names = Hashtbl.create 8;
     arrival = Hashtbl.create 8; arrivals = 0; most = 0; slots = [0]; sends = Hashtbl.create 4;
     world = { table = (fun _ -> fresh); infos = (fun _ -> nothing_listed); pick_slots = (fun _ -> None); entropy = [] } }
@@ -135,7 +135,7 @@ let pick_order t =
   List.map (broker t) (front @ List.filter (fun n -> not (List.mem n front)) names)
 let update t b latency (isolation, reachable) =
   if t.switch_on then
-    put t b (update_java (choices t) t.ladder (t.world.table b) { u_now = t.clock; u_latency = latency; u_isolation = isolation; u_reachable = reachable })
+    put t b (update_java (choices t) t.latency_table (t.world.table b) { u_now = t.clock; u_latency = latency; u_isolation = isolation; u_reachable = reachable })
 
 (* ---- Events ---- *)
 
@@ -150,8 +150,8 @@ let clock t event = t.clock <- moment event "now"; `Assoc []
 let turn_switch t event = t.switch_on <- required "on" (flag event "on"); `Assoc []
 
 let entropy t event =
-  let draws = default [] (ints event "draws") in
-  t.world <- { t.world with entropy = t.world.entropy @ List.map z draws };
+  let random_numbers = default [] (ints event "random_numbers") in
+  t.world <- { t.world with entropy = t.world.entropy @ List.map z random_numbers };
   Option.iter (fun s -> t.shuffle <- s) (texts event "shuffle");
   `Assoc []
 
@@ -185,10 +185,10 @@ let observe_broker t event b =
   let sent = moment event "sent" in
   let b = broker t b in
   let o_what = what event and o_code = z (default 0 (int event "code")) and o_explicit = default false (flag event "explicit_queue") in
-  let booking = book_java t.release.send_row Sync o_explicit t.detector o_what o_code in
+  let update = update_flags t.release.send_row Sync o_explicit t.detector o_what o_code in
   let given = flag event "isolation" in
-  if booking <> None || given <> None then begin
-    let isolation, reachable = Option.value booking ~default:(false, true) in
+  if update <> None || given <> None then begin
+    let isolation, reachable = Option.value update ~default:(false, true) in
     update t b (Z.sub t.clock sent) (Option.value given ~default:isolation, Option.value (flag event "reachable") ~default:reachable)
   end;
   `Assoc []
@@ -212,8 +212,8 @@ let detect t event =
   `Assoc ["probed", shown !probed; "removed", shown !removed]
 
 let pick_broker t =
-  let (picked, cursor), draws = pick (choices t) t.world.table (pick_order t) t.clock (t.world.pick_slots Z0) t.world.entropy in
-  t.world <- { t.world with pick_slots = at_key t.world.pick_slots Z0 cursor; entropy = draws };
+  let (picked, cursor), random_numbers = pick (choices t) t.world.table (pick_order t) t.clock (t.world.pick_slots Z0) t.world.entropy in
+  t.world <- { t.world with pick_slots = at_key t.world.pick_slots Z0 cursor; entropy = random_numbers };
   match picked with
   | Picked b -> `Assoc ["broker", `String (name t b)]
   | PickedNone -> `Assoc ["none", `Bool true]
@@ -233,6 +233,6 @@ let state t =
   let picks = match t.world.pick_slots Z0 with Some v -> ["pick", Number.json v] | None -> [] in
   `Assoc (["topics", `Assoc (Hashtbl.fold shown t.topics []); "items", `Assoc (List.map item (present t))] @ picks)
 
-let validate t event = match Validation.check (Validation.row_of t.profile) event with
+let validate t event = match Validation.check (Validation.row_of t.rule) event with
   | None -> `Assoc []
   | Some (kind, code) -> raise (Route.fault kind ~code)

@@ -5,16 +5,16 @@ let events = ["clock", Case.clock; "entropy", Case.entropy; "cursor", Case.curso
   "observe", Sends.observe; "remove", Case.remove; "pick", (fun t _ -> Case.pick_broker t); "detect", Case.detect; "validate", Case.validate;
   "begin", Sends.begin_; "timer", Sends.timer; "state", (fun t _ -> Case.state t)]
 
-let profile = ref (fst (List.hd (List.rev Rule.java_releases)))
+let rule = ref (fst (List.hd (List.rev Rule.java_releases)))
 
 let hello request : json =
   if int request "protocol" <> Some 1 then bad "hello.protocol" "only protocol 1 is spoken";
   Option.iter (fun p ->
-    if not (List.mem_assoc p Rule.java_releases) then bad "hello.profile" (p ^ " is not served");
-    profile := p) (text request "profile");
+    if not (List.mem_assoc p Rule.java_releases) then bad "hello.rule" (p ^ " is not served");
+    rule := p) (text request "rule");
   let strings l : json = `List (List.map (fun s -> `String s) l) in
   `Assoc ["hello", `Assoc ["protocol", `Int 1; "name", `String "sidestep oracle, extracted from the proofs"; "version", `String "0.1.0";
-    "profile", `String !profile; "clock", `String "set"; "cursor", `String "set"; "events", strings (List.map fst events);
+    "rule", `String !rule; "clock", `String "set"; "cursor", `String "set"; "events", strings (List.map fst events);
     "exposes", strings ["queues"; "cursor"; "items"; "pick"]; "selection", `String "queue"]]
 
 let error why : json = `Assoc ["error", `String why]
@@ -23,11 +23,11 @@ let outcome case event : json =
   let name = required "do" (text event "do") in
   match List.assoc_opt name events with
   | None -> bad "do" ("there is no event '" ^ name ^ "'")
-  | Some execute -> (try if not case.Case.sound then raise (Case.bad_event "ladder"); execute case event with Route.Fault members -> `Assoc members)
+  | Some execute -> (try if not case.Case.sound then raise (Case.bad_event "latency_table"); execute case event with Route.Fault members -> `Assoc members)
 
 let result (case : json) : json =
   try
-    let t = Case.create !profile (List.assoc !profile Rule.java_releases) (default (`Assoc []) (obj case "settings")) in
+    let t = Case.create !rule (List.assoc !rule Rule.java_releases) (default (`Assoc []) (obj case "settings")) in
     `Assoc ["outcomes", `List (List.map (outcome t) (required "events" (objects case "events")))]
   with Malformed why -> error why | Stack_overflow -> error "the stack is exhausted" | Not_found -> error "not found"
 

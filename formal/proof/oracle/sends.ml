@@ -24,9 +24,9 @@ let finished send ending code attempts callbacks route_fault null_fault : json =
 let shown t send = function
   | Ignore | Rule.Select _ -> raise (bad_event "slot")
   | Wait -> `Assoc ["wait", `Bool true]
-  | LookUp template ->
+  | RouteQuery template ->
       let name = if not template then send.of_topic else if t.release.send_row.auto_create_key then "AUTO_CREATE_TOPIC_KEY" else "TBW102" in
-      `Assoc ["lookup", `Assoc ["topic", `String name; "template", `Bool template]]
+      `Assoc ["route_query", `Assoc ["topic", `String name; "template", `Bool template]]
   | Attempt (q, limit, number) ->
       send.went_to <- name t (fst q) :: send.went_to;
       `Assoc ["send", `Assoc ["queue", queue_json t q; "limit", Number.json limit; "attempt", Number.json number]]
@@ -35,9 +35,9 @@ let shown t send = function
 let key_of_topic t name = match Hashtbl.find_opt t.topics name with Some topic -> topic.key | None -> 0
 
 let rec drive t send event =
-  let (machine, bookings), action = java_step t.release.send_row t.clock send.machine event in
+  let (machine, updates), action = java_step t.release.send_row t.clock send.machine event in
   send.machine <- machine;
-  List.iter (fun (((b, latency), isolation), reachable) -> update t b latency (isolation, reachable)) bookings;
+  List.iter (fun (((b, latency), isolation), reachable) -> update t b latency (isolation, reachable)) updates;
   match action with
   | Rule.Select (_, _, Some q) -> drive t send (Selected (Some q))
   | Rule.Select (last, reset, None) ->
@@ -65,7 +65,7 @@ let begin_ t event =
   let cap = span event "cap" (-1) in
   let retries = default 2 (int event "retries") in
   if retries > 1000 then raise (bad_event "retries");
-  let refusal = Validation.check (Validation.row_of t.profile) event in
+  let refusal = Validation.check (Validation.row_of t.rule) event in
   let name = default "" (text event "topic") in
   let cached = match Hashtbl.find_opt t.topics name with
     | Some topic when topic.published -> if (info_of t topic.key).listed = [] then EmptyList else SomeQueues
@@ -104,12 +104,12 @@ let route t event =
     if (data = None) = (failure = None) then raise (bad_event "route");
     send.route_fault <- None;
     let result = match kind, data with
-      | Some kind, _ -> LookupFailed kind
+      | Some kind, _ -> RouteQueryFailed kind
       | None, Some data ->
           (try
             ignore (refresh t name data nums);
             if (info_of t (key_of_topic t name)).listed = [] then GotNothing else GotQueues
-          with Route.Fault members -> send.route_fault <- Some members; LookupFault)
-      | None, None -> LookupFault in
+          with Route.Fault members -> send.route_fault <- Some members; RouteQueryFault)
+      | None, None -> RouteQueryFault in
     drive t send (LookedUp result)
   end

@@ -2,8 +2,8 @@
 open Members
 
 type row = { longest : int; length_first : bool; conflict : string; forbidden : int }
-let row_of profile =
-  let v = Scanf.sscanf profile "%d.%d.%d" (fun a b c -> (a, b, c)) in
+let row_of rule =
+  let v = Scanf.sscanf rule "%d.%d.%d" (fun a b c -> (a, b, c)) in
   { longest = if v >= (4, 6, 1) then 127 else 255; length_first = v >= (4, 9, 3);
     conflict = if v >= (4, 7, 1) then "" else if v = (4, 3, 0) then "AUTO_CREATE_TOPIC_KEY" else "TBW102";
     forbidden = if v >= (5, 4, 0) then 8 else if v >= (4, 9, 4) then 6 else if v >= (4, 7, 1) then 1 else 0 }

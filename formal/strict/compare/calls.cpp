@@ -14,7 +14,7 @@ int main(int count, char** arguments) {
     return 2;
   }
   std::ios::sync_with_stdio(false);
-  const core::Revision& strict = *core::find_revision("strict");
+  const core::Rule& strict = *core::find_rule("strict");
   for (const conform::Case& c : conform::load_vectors({arguments[1]})) core::run(strict, c.settings, c.events);
   const conform::GenerateOptions options{&strict, {conform::kEventWords.begin(), conform::kEventWords.end()}, 60};
   for (std::uint64_t k = 0; k < std::stoull(arguments[2]); ++k)

@@ -29,7 +29,7 @@ constexpr unsigned kPatience = 120;          ///< seconds of processor time, in 
 
 constexpr std::size_t kStories = 2000;  ///< as many as ./dev test gives to each property
 
-/// A story, or the expectation of a case for one revision.
+/// A story, or the expectation of a case for one rule.
 struct Step {
   std::string id;
   std::vector<std::string> requirements;
@@ -54,9 +54,9 @@ std::vector<Step> steps_of(const std::vector<conform::Case>& cases) {
   for (const bool strict : {true, false}) {
     for (const conform::Case& c : cases) {
       for (const conform::Expectation& e : c.expect) {
-        const core::Revision& revision = *core::find_revision(e.revisions.back());
-        const auto passes = [&] { return core::run(revision, c.settings, c.events) == e.outcomes; };
-        if (revision.strict() == strict) steps.push_back({c.id, e.requirements.empty() ? c.requirements : e.requirements, passes});
+        const core::Rule& rule = *core::find_rule(e.rules.back());
+        const auto passes = [&] { return core::run(rule, c.settings, c.events) == e.outcomes; };
+        if (rule.strict() == strict) steps.push_back({c.id, e.requirements.empty() ? c.requirements : e.requirements, passes});
       }
     }
   }
@@ -67,7 +67,7 @@ std::vector<Step> story_steps() {
   std::vector<Step> steps;
   for (std::size_t k = 0; k < kStories; ++k) {
     const auto passes = [story = proptests::fixed_story(k).value()] {
-      const core::Revision& strict = *core::find_revision("strict");
+      const core::Rule& strict = *core::find_rule("strict");
       proptests::CheckedCore checked(strict, proptests::settings_of(story, strict));
       proptests::play(story, strict, std::ref(checked));
       return checked.check().first_broken().empty();

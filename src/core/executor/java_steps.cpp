@@ -22,7 +22,7 @@ struct PickInputs {
 /// Whether a selection may fall back to pick. If all brokers of the list are available, a first selection takes the first queue that it
 /// sees.
 bool may_pick(World& world, const ActivePublishInfo& from, BrokerId last) {
-  const SelectionChoices& choices = world.revision->selection->choices;
+  const SelectionChoices& choices = world.rule->selection->choices;
   if (choices.fallback == Fallback::tiers || !world.settings.latency_switch) return false;
   const auto is_available = [&](const Queue& queue) {
     return available(world.java_items.at(queue.broker), world.now, choices.availability);
@@ -31,7 +31,7 @@ bool may_pick(World& world, const ActivePublishInfo& from, BrokerId last) {
 }
 
 PickInputs pick_inputs(const World& world, const PublishInfo& info) {
-  const SelectionChoices& choices = world.revision->selection->choices;
+  const SelectionChoices& choices = world.rule->selection->choices;
   PickInputs inputs{world.pick_order(choices.pick_shuffles), {}};
   inputs.write_nums.reserve(world.names.size());
   for (BrokerId b = 0; b < world.names.size(); ++b) {
@@ -44,7 +44,7 @@ PickInputs pick_inputs(const World& world, const PublishInfo& info) {
 std::vector<std::string> unavailable_brokers(World& world) {
   std::vector<std::string> names;
   for (const BrokerId broker : world.java_items.by_name(world.names)) {
-    if (!available(world.java_items.at(broker), world.now, world.revision->selection->choices.availability))
+    if (!available(world.java_items.at(broker), world.now, world.rule->selection->choices.availability))
       names.push_back(world.names.name(broker));
   }
   return names;
@@ -54,18 +54,18 @@ Fault fault_of(JavaFault fault) { return {fault == JavaFault::arithmetic ? Fault
 
 }  // namespace
 
-JavaLadder ladder_java(const SelectionChoices& choices, const Settings& settings) {
-  const JavaLadder& standard = choices.short_ladder ? kJavaShortLadder : kJavaLongLadder;
-  const LadderSteps steps = ladder_steps(settings, {standard.latency, standard.isolation, standard.size});
+JavaLatencyTable latency_table_java(const SelectionChoices& choices, const Settings& settings) {
+  const JavaLatencyTable& standard = choices.short_latency_table ? kJavaShortLatencyTable : kJavaLongLatencyTable;
+  const LatencySteps steps = latency_table_steps(settings, {standard.latency, standard.isolation, standard.size});
   return {steps.latency, steps.isolation, steps.size, standard.error_latency};
 }
 
-void apply_booking(World& world, const Booking& booking) {
+void apply_update(World& world, const Update& update) {
   if (!world.settings.latency_switch) return;  // [FT-5]
-  const SelectionChoices& choices = world.revision->selection->choices;
-  const JavaUpdate update{world.now, booking.latency, booking.isolation, booking.reachable};
-  world.java_items.put(booking.broker,
-                       update_java(world.java_items.at(booking.broker), update, ladder_java(choices, world.settings), choices.update));
+  const SelectionChoices& choices = world.rule->selection->choices;
+  const JavaUpdate arguments{world.now, update.latency, update.isolation, update.reachable};
+  world.java_items.put(update.broker,
+                       update_java(world.java_items.at(update.broker), arguments, latency_table_java(choices, world.settings), choices.update));
 }
 
 JavaSelectionResult select_in_java(World& world, ActivePublishInfo& from, std::int32_t slot, BrokerId last, bool reset,
@@ -82,13 +82,13 @@ JavaSelectionResult select_in_java(World& world, ActivePublishInfo& from, std::i
       .now = world.now,
       .cursor = counter_of(from.cursors, slot),
       .pick_cursor = counter_of(world.pick_cursors, slot),
-      .draws = world.entropy.view(),
+      .random_numbers = world.entropy.view(),
       .last = last,
       .reset = reset,
       .latency_switch = world.settings.latency_switch,
   };
   NotesTrace trace{&notes};
-  const JavaSelectionResult selection = select_java(view, request, world.revision->selection->choices, trace);
+  const JavaSelectionResult selection = select_java(view, request, world.rule->selection->choices, trace);
   from.cursors[slot] = selection.cursor;  // [SE-2]
   if (selection.pick_cursor.set) world.pick_cursors[slot] = selection.pick_cursor;
   world.entropy.take(selection.drawn);
@@ -105,17 +105,17 @@ Outcome select_queue_java(World& world, const Select& event, std::vector<ProbeNo
 }
 
 Outcome observe_broker_java(World& world, const Observe& event) {
-  const JavaBooking booking =
-      book_java(event.what, Mode::sync, event.code, world.revision->send->choices, world.settings.detector, event.explicit_queue);
-  if (!booking.books && !event.isolation) return Done{};
-  apply_booking(world, {world.names.id(*event.broker), world.now - event.sent, event.isolation.value_or(booking.isolation),
-                        event.reachable.value_or(booking.reachable)});
+  const UpdateFlags update =
+      update_flags(event.what, Mode::sync, event.code, world.rule->send->choices, world.settings.detector, event.explicit_queue);
+  if (!update.records && !event.isolation) return Done{};
+  apply_update(world, {world.names.id(*event.broker), world.now - event.sent, event.isolation.value_or(update.isolation),
+                        event.reachable.value_or(update.reachable)});
   return Done{};
 }
 
 Outcome detect_round_java(World& world, const Detect& event) {
   Detected detected;
-  if (!world.revision->selection->choices.detector || !world.settings.detector) return detected;  // [DT-1]
+  if (!world.rule->selection->choices.detector || !world.settings.detector) return detected;  // [DT-1]
   const std::set<std::string_view> resolved(event.resolved.begin(), event.resolved.end());
   const std::set<std::string_view> alive(event.alive.begin(), event.alive.end());
   for (const BrokerId broker : world.java_items.by_name(world.names)) {
@@ -129,7 +129,7 @@ Outcome detect_round_java(World& world, const Detect& event) {
 }
 
 Outcome pick_broker_java(World& world) {
-  const SelectionChoices& choices = world.revision->selection->choices;
+  const SelectionChoices& choices = world.rule->selection->choices;
   const std::vector<BrokerId> order = world.pick_order(choices.pick_shuffles);
   const TableOrder view{order.data(), static_cast<std::uint32_t>(order.size())};
   Counter& cursor = world.pick_cursors[0];
@@ -142,7 +142,7 @@ Outcome pick_broker_java(World& world) {
 }
 
 void show_fault_items_java(World& world, Snapshot& snapshot) {
-  const Availability availability = world.revision->selection->choices.availability;
+  const Availability availability = world.rule->selection->choices.availability;
   for (const BrokerId broker : world.java_items.by_name(world.names)) {
     const JavaFaultItem& item = world.java_items.at(broker);
     snapshot.items[world.names.name(broker)] = {.until = item.isolated_until,

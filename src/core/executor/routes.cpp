@@ -54,7 +54,7 @@ RouteData from_template(RouteData route, std::int32_t default_queue_nums) {
 }
 
 bool route_is_unchanged(const World& world, const SetRoute& event) {
-  if (!ignores_equal_routes(*world.revision) || event.default_queue_nums) return false;
+  if (!ignores_equal_routes(*world.rule) || event.default_queue_nums) return false;
   const auto found = world.topics.find(event.topic);
   return found != world.topics.end() && found->second.route == event.route;
 }
@@ -68,7 +68,7 @@ Outcome set_route(World& world, const SetRoute& event) {
   const TopicEntry unknown;  // not a global, which could be destroyed before a global producer
   const TopicEntry& before = found == world.topics.end() ? unknown : found->second;
   const KnownRoute known{before.active->info, before.route ? &*before.route : nullptr};
-  Refresh refresh = core::refresh(known, route, is_template, *world.revision);
+  Refresh refresh = core::refresh(known, route, is_template, *world.rule);
   if (refresh.info) install(world, world.topics[event.topic], std::move(*refresh.info), refresh.keeps_cursors);
   if (refresh.fault) return *refresh.fault;
   TopicEntry& topic = world.topics[event.topic];

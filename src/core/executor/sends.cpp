@@ -73,7 +73,7 @@ Outcome drive(World& world, SendInProgress& send, SendState& state, const SendEv
     send.queues.push_back(send.named ? *send.named : send.queues[static_cast<std::size_t>(send.attempts.back().repeats - 1)]);
   switch (action.kind) {
     case SendActionKind::wait: return Waiting{action.limit, action.refresh};
-    case SendActionKind::lookup: return Lookup{action.from_template ? kTemplateTopic : send.topic, action.from_template, action.limit};
+    case SendActionKind::route_query: return RouteQuery{action.from_template ? kTemplateTopic : send.topic, action.from_template, action.limit};
     case SendActionKind::attempt:
       send.brokers.push_back(world.names.name(send.attempts.back().queue.broker));
       return Attempt{send.queues.back(), action.limit, state.attempts, action.refresh, send.brokers.back()};
@@ -82,7 +82,7 @@ Outcome drive(World& world, SendInProgress& send, SendState& state, const SendEv
   }
   Finished end = finished(send, action.end, state.request);
   end.refresh = action.refresh;
-  end.lookup = send.lookup_failure;  // [ST-17]
+  end.route_query = send.route_query_failure;  // [ST-17]
   return end;
 }
 
@@ -97,20 +97,20 @@ Queue select_for(World& world, SendInProgress& send, const JavaSelect& select, s
 
 /// Steps the send until its next action needs the caller.
 Outcome drive(World& world, SendInProgress& send, JavaSendState& state, const SendEvent& event, std::vector<ProbeNote>& notes) {
-  const SendChoices& choices = world.revision->send->choices;
+  const SendChoices& choices = world.rule->send->choices;
   JavaSendAction action;
   for (SendEvent next = event;; next = send_selected(select_for(world, send, action.select, notes), 0)) {
     const JavaSendStep step = JavaSend{state, choices, world.now, {}}.step(next);
     state = step.state;
     action = step.action;
-    for (std::uint32_t i = 0; i < action.bookings.size; ++i) apply_booking(world, action.bookings.data[i]);  // [SL-2]
+    for (std::uint32_t i = 0; i < action.updates.size; ++i) apply_update(world, action.updates.data[i]);  // [SL-2]
     if (action.kind != SendActionKind::select) break;
   }
   switch (action.kind) {
     case SendActionKind::wait: return Waiting{.left = action.left};
-    case SendActionKind::lookup:
-      if (!action.from_template) return Lookup{send.topic, false};
-      return Lookup{choices.auto_create_key ? kAutoCreateTopicKey : kTemplateTopic, true};
+    case SendActionKind::route_query:
+      if (!action.from_template) return RouteQuery{send.topic, false};
+      return RouteQuery{choices.auto_create_key ? kAutoCreateTopicKey : kTemplateTopic, true};
     case SendActionKind::attempt: {
       send.brokers.push_back(world.names.name(action.attempt.queue.broker));
       const QueueName queue{send.brokers.back(), action.attempt.queue.id};
@@ -145,7 +145,7 @@ SendRequest request_of(World& world, const Begin& event) {
   SendRequest request;
   request.mode = event.mode;
   request.service = event.service;
-  request.verdict = validate(facts_of(event.message), world.revision->validation->choices);
+  request.verdict = validate(facts_of(event.message), world.rule->validation->choices);
   request.timeout = event.timeout;
   request.retries = event.retries;
   request.retry_not_ok = event.retry_not_ok;
@@ -164,7 +164,7 @@ Outcome begin_send(World& world, SendsBySlot& sends, const Begin& event, std::ve
   if (!is_valid_duration(event.cap)) return bad_event("cap");
   if (event.retries > kMaxRetries) return bad_event("retries");
   SendInProgress& send = sends[event.slot] = {};
-  send.state = new_send(*world.revision, world.settings);
+  send.state = new_send(*world.rule, world.settings);
   send.topic = event.message.topic.value_or("");
   send.named = event.queue;
   send.counter_slot = event.counter_slot.value_or(event.slot);
@@ -178,12 +178,12 @@ Outcome resume_with_route(World& world, SendsBySlot& sends, const SetRoute& even
   if (event.topic != send.topic) return bad_event("topic");
   if (event.route.has_value() == event.failure.has_value()) return bad_event("route");
   send.route_fault.reset();
-  if (send.brokers.empty()) send.lookup_failure = event.failure;  // [ST-17]
-  if (event.failure) return drive(world, send, send_lookup_failed(*event.failure), notes);
+  if (send.brokers.empty()) send.route_query_failure = event.failure;  // [ST-17]
+  if (event.failure) return drive(world, send, send_route_query_failed(*event.failure), notes);
   const Outcome route_outcome = route_is_unchanged(world, event) ? Done{} : set_route(world, event);
   if (const Fault* fault = std::get_if<Fault>(&route_outcome)) {
     send.route_fault = *fault;
-    return drive(world, send, send_lookup_fault(fault->kind), notes);
+    return drive(world, send, send_route_query_fault(fault->kind), notes);
   }
   const bool queues = !world.topics[send.topic].active->list.empty();
   return drive(world, send, send_looked_up(queues), notes);

@@ -1,4 +1,4 @@
-// Carries out the actions of the send loop. Selections are made at once. A look-up, an attempt, a wait and the end are returned as
+// Carries out the actions of the send loop. Selections are made at once. A route query, an attempt, a wait and the end are returned as
 // outcomes. Not part of the public interface.
 #pragma once
 
@@ -17,15 +17,15 @@ namespace sidestep::core {
 struct SendInProgress {
   AnySendState state;
   std::string topic;
-  std::int32_t counter_slot = 0;                ///< Java revisions: the caller slot whose counters the send uses
+  std::int32_t counter_slot = 0;                ///< Java releases: the caller slot whose counters the send uses
   bool open = false;                            ///< the send has begun, and has not ended
-  std::shared_ptr<ActivePublishInfo> info;      ///< Java revisions: the publish info of the first selection [SL-19]
+  std::shared_ptr<ActivePublishInfo> info;      ///< Java releases: the publish info of the first selection [SL-19]
   std::vector<AttemptState> attempts;           ///< `strict`
   std::vector<QueueName> queues;                ///< `strict`: the queue of each attempt, as users see it
   std::optional<QueueName> named;               ///< the queue that the user named
   std::vector<std::string> brokers;             ///< the broker of each attempt, in order
-  std::optional<Fault> route_fault;             ///< the fault of the last look-up, with its part
-  std::optional<LookupFailure> lookup_failure;  ///< why the last look-up before the first attempt failed [ST-17]
+  std::optional<Fault> route_fault;             ///< the fault of the last route query, with its part
+  std::optional<RouteQueryFailure> route_query_failure;  ///< why the last route query before the first attempt failed [ST-17]
 };
 
 /// The send of each caller slot. A send that has ended stays until the next one begins.

@@ -27,14 +27,14 @@ Outcome set_clock(World& world, const SetClock& event) {
 }
 
 Outcome supply_entropy(World& world, const SupplyEntropy& event) {
-  world.entropy.supply(event.draws);
+  world.entropy.supply(event.random_numbers);
   if (event.shuffle) world.shuffle = *event.shuffle;
   return Done{};
 }
 
 Outcome set_cursor(World& world, const SetCursor& event) {
   if (event.slot < 0) return bad_event("slot");
-  const std::int32_t slot = cursor_slot(event.slot, *world.revision);
+  const std::int32_t slot = cursor_slot(event.slot, *world.rule);
   Counter& counter = event.topic ? world.topics[*event.topic].active->cursors[slot] : world.pick_cursors[slot];
   counter = Counter{event.value, true};
   return Done{};
@@ -56,14 +56,14 @@ MessageFacts facts_of(const Validate& message) {
 }
 
 Outcome validate_message(const World& world, const Validate& event) {
-  const Verdict verdict = validate(facts_of(event), world.revision->validation->choices);
+  const Verdict verdict = validate(facts_of(event), world.rule->validation->choices);
   if (verdict.ok) return Done{};
   return Fault{verdict.kind, "", verdict.code};
 }
 
-LadderSteps ladder_steps(const Settings& settings, LadderSteps standard) {
-  if (!settings.ladder) return standard;
-  const Ladder& configured = *settings.ladder;
+LatencySteps latency_table_steps(const Settings& settings, LatencySteps standard) {
+  if (!settings.latency_table) return standard;
+  const LatencyTable& configured = *settings.latency_table;
   return {configured.latency.data(), configured.isolation.data(), static_cast<std::uint32_t>(configured.latency.size())};
 }
 

@@ -1,4 +1,4 @@
-// One function for each event that all revisions execute alike. The events of sends are in sends.h, and those about the fault table and
+// One function for each event that all rules execute alike. The events of sends are in sends.h, and those about the fault table and
 // selections in choose.h. Not part of the public interface.
 #pragma once
 
@@ -34,14 +34,14 @@ Fault bad_event(std::string part);
 
 constexpr bool is_valid_time(std::int64_t t) { return t >= 0 && t < kTimeEnd; }
 
-/// The two tables of a ladder, in ms.
-struct LadderSteps {
+/// The two tables of a latency table, in ms.
+struct LatencySteps {
   const Millis* latency = nullptr;
   const Millis* isolation = nullptr;
   std::uint32_t size = 0;
 };
-/// The steps of the configured ladder, or else `standard`. The result may point into `settings`.
-LadderSteps ladder_steps(const Settings& settings, LadderSteps standard);
+/// The steps of the configured latency table, or else `standard`. The result may point into `settings`.
+LatencySteps latency_table_steps(const Settings& settings, LatencySteps standard);
 
 /// The counter of a caller slot. It is not set if the slot has none yet.
 Counter counter_of(const std::map<std::int32_t, Counter>& counters, std::int32_t slot);

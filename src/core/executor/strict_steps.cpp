@@ -87,7 +87,7 @@ Outcome select_queue_strict(World& world, const Select& event, std::vector<Probe
 Outcome observe_broker_strict(World& world, const Observe& event) {
   FaultItem& item = world.strict_item(world.names.id(*event.broker));
   item = record_attempt(item, {event.sent, world.selections});
-  if (event.what != What::handed_off)
+  if (event.what != ObservationKind::handed_off)
     item = record_result(item, result_of(event.what, event.code), elapsed(event.sent, world.now), world.now);
   return Done{};
 }

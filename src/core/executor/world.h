@@ -29,12 +29,12 @@ struct ActivePublishInfo {
 
 /// What a producer knows about a topic. A topic without a route has an empty queue list [RT-1].
 struct TopicEntry {
-  std::shared_ptr<ActivePublishInfo> active = std::make_shared<ActivePublishInfo>();  ///< shared with sends of Java revisions [SL-19]
+  std::shared_ptr<ActivePublishInfo> active = std::make_shared<ActivePublishInfo>();  ///< shared with sends of Java releases [SL-19]
   bool published = false;          ///< whether a route was ever installed, even by a refresh that then failed
   std::optional<RouteData> route;  ///< the newest route data that a refresh accepted
 };
 
-/// The fault table of the Java revisions. It also keeps the order in which Java's hash table would have the items.
+/// The fault table of the Java releases. It also keeps the order in which Java's hash table would have the items.
 /// Java: LatencyFaultTolerance, and the faultItemTable of LatencyFaultToleranceImpl.
 class FaultItemTable {
  public:
@@ -60,17 +60,17 @@ class FaultItemTable {
 /// The supplied random numbers, first in, first out.
 class Entropy {
  public:
-  void supply(const std::vector<std::int32_t>& draws) { draws_.insert(draws_.end(), draws.begin(), draws.end()); }
-  Draws view() const { return {draws_.data(), static_cast<std::uint32_t>(draws_.size())}; }
-  void take(std::uint32_t n) { draws_.erase(draws_.begin(), draws_.begin() + std::min<std::ptrdiff_t>(n, std::ssize(draws_))); }
+  void supply(const std::vector<std::int32_t>& random_numbers) { random_numbers_.insert(random_numbers_.end(), random_numbers.begin(), random_numbers.end()); }
+  RandomNumbers view() const { return {random_numbers_.data(), static_cast<std::uint32_t>(random_numbers_.size())}; }
+  void take(std::uint32_t n) { random_numbers_.erase(random_numbers_.begin(), random_numbers_.begin() + std::min<std::ptrdiff_t>(n, std::ssize(random_numbers_))); }
 
  private:
-  std::vector<std::int32_t> draws_;
+  std::vector<std::int32_t> random_numbers_;
 };
 
 /// The state of one producer, except its sends.
 struct World {
-  const Revision* revision = nullptr;
+  const Rule* rule = nullptr;
   Settings settings;
   Millis now = 0;
   BrokerNames names;
@@ -83,7 +83,7 @@ struct World {
   std::int64_t selections = 0;          ///< [ST-15]
   std::vector<Mark> marks;              ///< by broker: a buffer for the marks during a selection; otherwise all are empty
 
-  // Java revisions
+  // Java releases
   FaultItemTable java_items;
   std::vector<std::string> shuffle;
   std::map<std::int32_t, Counter> pick_cursors;  ///< the counters of pick, by caller slot

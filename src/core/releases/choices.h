@@ -6,7 +6,7 @@
 namespace sidestep::core {
 
 /// How an index counter starts and steps (IX-1 .. IX-6).
-enum class CounterKind : std::uint8_t { t1, t2, t3, t4, t5 };
+enum class CounterKind : std::uint8_t { abs_or_zero, abs_stored, abs_returned, masked, masked_any_start };
 
 /// How an index becomes a position (IX-7).
 enum class PositionKind : std::uint8_t {
@@ -38,7 +38,7 @@ enum class Availability : std::uint8_t { time, time_and_reachable };
 
 /// The choices of a Java release in selection and fault table. The defaults are those of the newest release.
 struct SelectionChoices {
-  CounterKind counter = CounterKind::t5;
+  CounterKind counter = CounterKind::masked_any_start;
   PositionKind position = PositionKind::remainder;
   Probe off_probe = Probe::counter;
   LastBroker last = LastBroker::avoided;
@@ -50,7 +50,7 @@ struct SelectionChoices {
   bool installs_first = false;  ///< a refresh without queue data installs the new publish info and fails afterwards (RT-13)
   UpdateKind update = UpdateKind::extend;
   Availability availability = Availability::time;
-  bool short_ladder = true;  ///< the ladder of FT-3, not that of FT-2
+  bool short_latency_table = true;  ///< the latency table of FT-3, not that of FT-2
   bool detector = true;      ///< there is a detector (DT-1)
 };
 

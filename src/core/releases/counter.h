@@ -18,38 +18,38 @@ constexpr std::int32_t wrap_abs(std::int32_t value) {
 }
 
 /// The value at which a counter starts.
-constexpr std::int32_t first_value(CounterKind kind, std::int32_t draw) {
-  if (kind == CounterKind::t5) return draw;  // [IX-6]
-  const std::int32_t value = wrap_abs(draw);
-  return kind == CounterKind::t1 && value < 0 ? 0 : value;  // [IX-2] [IX-3]
+constexpr std::int32_t first_value(CounterKind kind, std::int32_t random_number) {
+  if (kind == CounterKind::masked_any_start) return random_number;  // [IX-6]
+  const std::int32_t value = wrap_abs(random_number);
+  return kind == CounterKind::abs_or_zero && value < 0 ? 0 : value;  // [IX-2] [IX-3]
 }
 
 struct CounterStep {
   Counter counter;          ///< after the step
   std::int32_t index = 0;   ///< the index that the step returns
-  std::uint32_t drawn = 0;  ///< the number of draws used: 0 or 1
+  std::uint32_t drawn = 0;  ///< the number of random numbers used: 0 or 1
 };
 
-/// Steps a counter. `draw` is used only if the counter was never used.
-constexpr CounterStep next_index(Counter counter, CounterKind kind, std::int32_t draw) {
+/// Steps a counter. `random_number` is used only if the counter was never used.
+constexpr CounterStep next_index(Counter counter, CounterKind kind, std::int32_t random_number) {
   CounterStep step;
   step.drawn = counter.set ? 0 : 1;
-  std::int32_t value = wrap_add(counter.set ? counter.value : first_value(kind, draw), 1);
+  std::int32_t value = wrap_add(counter.set ? counter.value : first_value(kind, random_number), 1);
   switch (kind) {
-    case CounterKind::t1:  // [IX-2]
+    case CounterKind::abs_or_zero:  // [IX-2]
       value = wrap_abs(value);
       value = value < 0 ? 0 : value;
       step.index = value;
       break;
-    case CounterKind::t2:  // [IX-3]
+    case CounterKind::abs_stored:  // [IX-3]
       value = wrap_abs(value);
       step.index = value;
       break;
-    case CounterKind::t3:  // [IX-4]
+    case CounterKind::abs_returned:  // [IX-4]
       step.index = wrap_abs(value);
       break;
-    case CounterKind::t4:  // [IX-5]
-    case CounterKind::t5:  // [IX-6]
+    case CounterKind::masked:  // [IX-5]
+    case CounterKind::masked_any_start:  // [IX-6]
     default: step.index = value & kIntMax; break;
   }
   step.counter = Counter{value, true};
@@ -57,7 +57,7 @@ constexpr CounterStep next_index(Counter counter, CounterKind kind, std::int32_t
 }
 
 /// [IX-8] A counter after a reset: its value is 0 .. 2^31-2.
-constexpr Counter reset_counter(std::int32_t draw) { return Counter{(draw & kIntMax) % kIntMax, true}; }
+constexpr Counter reset_counter(std::int32_t random_number) { return Counter{(random_number & kIntMax) % kIntMax, true}; }
 
 /// [IX-7] The position that an index means in a list of n >= 1 queues. A negative result is an index fault.
 constexpr std::int32_t position_of(std::int32_t index, std::int32_t n, PositionKind kind) {

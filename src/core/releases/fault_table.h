@@ -31,14 +31,14 @@ constexpr bool available(const JavaFaultItem& item, Millis now, Availability ava
 struct JavaUpdate {
   Millis now = 0;
   Millis latency = 0;
-  bool isolation = false;  ///< the ladder is used with the latency of an error
+  bool isolation = false;  ///< the latency table is used with the latency of an error
   bool reachable = true;
 };
 
 /// Returns the fault item after an update. The caller must not call this while the latency switch is off [FT-5].
 /// Java: MQFaultStrategy.updateFaultItem and LatencyFaultTolerance.updateFaultItem.
-constexpr JavaFaultItem update_java(JavaFaultItem item, JavaUpdate update, JavaLadder ladder, UpdateKind kind) {
-  const Millis isolation = duration(ladder, update.isolation ? ladder.error_latency : update.latency);  // [FT-4]
+constexpr JavaFaultItem update_java(JavaFaultItem item, JavaUpdate update, JavaLatencyTable latency_table, UpdateKind kind) {
+  const Millis isolation = duration(latency_table, update.isolation ? latency_table.error_latency : update.latency);  // [FT-4]
   item.present = true;
   item.latency = update.latency;
   if (kind == UpdateKind::overwrite) {  // [FT-6]: a quick success ends an isolation

@@ -10,7 +10,7 @@ struct PickResult {
   BrokerId broker = kNoBroker;  ///< kNoBroker: pick chose none
   JavaFault fault = JavaFault::none;
   Counter counter;          ///< the new counter of pick
-  std::uint32_t drawn = 0;  ///< the number of draws used
+  std::uint32_t drawn = 0;  ///< the number of random numbers used
 };
 
 /// [FT-21] Whether item `a` sorts before item `b`.
@@ -39,7 +39,7 @@ constexpr BrokerId broker_at_rank(JavaFaultTable table, TableOrder order, std::u
 }
 
 /// Picks a broker. `counter` is the counter of pick that belongs to the caller slot. Java: LatencyFaultTolerance.pickOneAtLeast.
-constexpr PickResult pick(JavaFaultTable table, TableOrder order, Counter counter, Draws draws, Millis now,
+constexpr PickResult pick(JavaFaultTable table, TableOrder order, Counter counter, RandomNumbers random_numbers, Millis now,
                           const SelectionChoices& choices) {
   PickResult result;
   result.counter = counter;
@@ -56,7 +56,7 @@ constexpr PickResult pick(JavaFaultTable table, TableOrder order, Counter counte
   const std::int32_t half = static_cast<std::int32_t>(order.size / 2);
   std::int32_t rank = 0;
   if (half > 0) {  // [FT-23]
-    const CounterStep step = next_index(counter, choices.counter, draws.at(0));
+    const CounterStep step = next_index(counter, choices.counter, random_numbers.at(0));
     result.counter = step.counter;
     result.drawn = step.drawn;
     rank = step.index % half;

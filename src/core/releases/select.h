@@ -17,7 +17,7 @@ struct JavaSelection {
   constexpr std::int32_t size() const { return static_cast<std::int32_t>(view.list.size); }
 
   constexpr std::int32_t next() {
-    const CounterStep step = next_index(result.cursor, choices.counter, request.draws.at(result.drawn));
+    const CounterStep step = next_index(result.cursor, choices.counter, request.random_numbers.at(result.drawn));
     result.cursor = step.counter;
     result.drawn += step.drawn;
     return step.index;
@@ -115,8 +115,8 @@ constexpr void redirect(JavaSelection<Trace>& selection, BrokerId broker, std::i
 /// [SE-11] Picks a broker from the fault table, which holds the brokers of all topics. Returns true if this gives a queue.
 template <class Trace>
 constexpr bool select_picked(JavaSelection<Trace>& selection) {
-  const Draws rest{selection.request.draws.size > selection.result.drawn ? selection.request.draws.data + selection.result.drawn : nullptr,
-                   selection.request.draws.size > selection.result.drawn ? selection.request.draws.size - selection.result.drawn : 0};
+  const RandomNumbers rest{selection.request.random_numbers.size > selection.result.drawn ? selection.request.random_numbers.data + selection.result.drawn : nullptr,
+                   selection.request.random_numbers.size > selection.result.drawn ? selection.request.random_numbers.size - selection.result.drawn : 0};
   const PickResult picked =
       pick(selection.view.table, selection.view.order, selection.request.pick_cursor, rest, selection.request.now, selection.choices);
   selection.result.pick_cursor = picked.counter;
@@ -193,7 +193,7 @@ constexpr void select_tiers(JavaSelection<Trace>& selection) {
   }
   if (selection.request.reset) {  // [SE-20]
     selection.trace.rule(JavaReason::reset);
-    selection.result.cursor = reset_counter(selection.request.draws.at(selection.result.drawn));
+    selection.result.cursor = reset_counter(selection.request.random_numbers.at(selection.result.drawn));
     ++selection.result.drawn;
   }
   if (select_filtered(selection, QueueFilter::available)) return;

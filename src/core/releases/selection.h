@@ -34,7 +34,7 @@ struct JavaSelectionRequest {
   Millis now = 0;
   Counter cursor;       ///< the counter of the caller slot
   Counter pick_cursor;  ///< its counter of pick
-  Draws draws;
+  RandomNumbers random_numbers;
   BrokerId last = kNoBroker;  ///< the last broker
   bool reset = false;         ///< reset the counter first
   bool latency_switch = true;
@@ -50,7 +50,7 @@ struct JavaSelectionResult {
   std::uint32_t position = kNoPosition;     ///< the position of `queue` in the list; kNoPosition: it is not in the list
   Counter cursor;                           ///< the new counter
   Counter pick_cursor;                      ///< the new counter of pick
-  std::uint32_t drawn = 0;                  ///< the number of draws used
+  std::uint32_t drawn = 0;                  ///< the number of random numbers used
   std::uint32_t overwritten = kNoPosition;  ///< `queue` overwrites the list entry at this position
   BrokerId evicted = kNoBroker;             ///< the fault item of this broker is removed
 };

@@ -8,7 +8,7 @@ namespace sidestep::core::selection_row {
 // Each later row starts from an earlier one and sets what differs.
 constexpr SelectionChoices r4_0_0() {
   SelectionChoices choices;
-  choices.counter = CounterKind::t1;
+  choices.counter = CounterKind::abs_or_zero;
   choices.position = PositionKind::abs_clamped;
   choices.off_probe = Probe::local;
   choices.last = LastBroker::required;
@@ -20,20 +20,20 @@ constexpr SelectionChoices r4_0_0() {
   choices.installs_first = true;
   choices.update = UpdateKind::overwrite;
   choices.availability = Availability::time;
-  choices.short_ladder = false;
+  choices.short_latency_table = false;
   choices.detector = false;
   return choices;
 }
 constexpr SelectionChoices r4_8_0() {
   SelectionChoices choices = r4_0_0();
-  choices.counter = CounterKind::t2;
+  choices.counter = CounterKind::abs_stored;
   choices.off_probe = Probe::counter;
   choices.last = LastBroker::ignored;
   return choices;
 }
 constexpr SelectionChoices r4_9_0() {
   SelectionChoices choices = r4_8_0();
-  choices.counter = CounterKind::t3;
+  choices.counter = CounterKind::abs_returned;
   return choices;
 }
 constexpr SelectionChoices r4_9_3() {
@@ -43,7 +43,7 @@ constexpr SelectionChoices r4_9_3() {
 }
 constexpr SelectionChoices r4_9_4() {
   SelectionChoices choices = r4_9_3();
-  choices.counter = CounterKind::t4;
+  choices.counter = CounterKind::masked;
   choices.pick_shuffles = false;
   return choices;
 }
@@ -55,7 +55,7 @@ constexpr SelectionChoices r4_9_8() {
 }
 constexpr SelectionChoices r5_0_0() {
   SelectionChoices choices = r4_9_4();
-  choices.counter = CounterKind::t5;
+  choices.counter = CounterKind::masked_any_start;
   choices.static_topics = true;
   return choices;
 }
@@ -76,7 +76,7 @@ constexpr SelectionChoices r5_1_4() {
   choices.pick_reachable = true;
   choices.update = UpdateKind::extend;
   choices.availability = Availability::time_and_reachable;
-  choices.short_ladder = true;
+  choices.short_latency_table = true;
   choices.detector = true;
   return choices;
 }

@@ -8,7 +8,7 @@
 namespace sidestep::core {
 
 inline constexpr Millis kTimeoutScanDelay = 1000;       ///< [SL-27] how late the timeout of an async request is noticed, in ms
-inline constexpr Millis kPreviousBrokerLatency = 3000;  ///< [SL-42] the latency that is booked for the previous broker, in ms
+inline constexpr Millis kPreviousBrokerLatency = 3000;  ///< [SL-42] the latency that is recorded for the previous broker, in ms
 
 /// [SL-30] [SL-31] Whether a sync send tries again after the error code.
 constexpr bool java_retries(std::int32_t code, const SendChoices& choices) {
@@ -26,21 +26,21 @@ constexpr bool java_retries(std::int32_t code, const SendChoices& choices) {
 }
 
 /// [SL-32] The code of the client error for a failed attempt.
-constexpr std::int32_t java_error_code(What what) {
+constexpr std::int32_t java_error_code(ObservationKind what) {
   switch (what) {
-    case What::connect_refused:
-    case What::connect_timed_out:
-    case What::name_not_resolved: return kClientConnectFailed;
-    case What::silent:
-    case What::no_time: return kClientTimeout;
-    case What::no_address:
-    case What::bad_argument: return kClientBrokerNotExist;
+    case ObservationKind::connect_refused:
+    case ObservationKind::connect_timed_out:
+    case ObservationKind::name_not_resolved: return kClientConnectFailed;
+    case ObservationKind::silent:
+    case ObservationKind::no_time: return kClientTimeout;
+    case ObservationKind::no_address:
+    case ObservationKind::bad_argument: return kClientBrokerNotExist;
     default: return -1;
   }
 }
 
-constexpr bool is_connect_failure(What what) {
-  return what == What::connect_refused || what == What::connect_timed_out || what == What::name_not_resolved;
+constexpr bool is_connect_failure(ObservationKind what) {
+  return what == ObservationKind::connect_refused || what == ObservationKind::connect_timed_out || what == ObservationKind::name_not_resolved;
 }
 
 /// [SL-1] One step of a send. Fill in state, choices and time, then call step() once.
@@ -74,38 +74,38 @@ struct JavaSend {
   constexpr void begin(const SendRequest& request);
   constexpr void looked_up(const SendEvent& event);
   constexpr void selected(const SendEvent& event);
-  constexpr void observed(What what, std::int32_t code);
+  constexpr void observed(ObservationKind what, std::int32_t code);
   constexpr void timer();
 
   // ---- Sync and oneway sends, and the first hand-over of an async send: send_call.h ----
 
   constexpr void enter_loop();
-  constexpr void observed_in_call(What what, std::int32_t code) noexcept;
+  constexpr void observed_in_call(ObservationKind what, std::int32_t code) noexcept;
   constexpr void next_round();
   /// [SL-32] [SL-36] Ends the send with the latest store status other than OK, or else with the last error.
   constexpr void end_loop();
   /// [SL-12] Ends a send to a named queue with the unwrapped error.
-  constexpr void end_with_raw_error(What what, std::int32_t code);
+  constexpr void end_with_raw_error(ObservationKind what, std::int32_t code);
   constexpr void handed_off();
 
   // ---- Async sends from the hand-over to the callback: send_async.h ----
 
-  constexpr void observed_async(What what, std::int32_t code);
+  constexpr void observed_async(ObservationKind what, std::int32_t code);
   constexpr void answered_async(std::int32_t code);
-  constexpr void fail_without_retry(What what, std::int32_t code, Ending ending, std::int32_t end_code);
+  constexpr void fail_without_retry(ObservationKind what, std::int32_t code, Ending ending, std::int32_t end_code);
   /// The attempt failed after the hand-over.
-  constexpr void failed_async(What what);
+  constexpr void failed_async(ObservationKind what);
   /// The hand-over failed.
-  constexpr void dispatch_failed(What what);
+  constexpr void dispatch_failed(ObservationKind what);
   constexpr void retry_or_end(Ending ending, std::int32_t code) noexcept;
 
   // ---- Actions ----
 
   constexpr void wait() { action.kind = SendActionKind::wait; }
 
-  constexpr void look_up(bool from_template) {
+  constexpr void query_route(bool from_template) {
     state.phase = from_template ? JavaSendPhase::looking_up_template : JavaSendPhase::looking_up;
-    action.kind = SendActionKind::lookup;
+    action.kind = SendActionKind::route_query;
     action.from_template = from_template;
   }
 
@@ -127,8 +127,8 @@ struct JavaSend {
     state.limit = limit;
     state.handed = false;
     state.resent = false;
-    if (state.request.mode == Mode::sync && choices.zero_limit_fails && limit <= 0) return observed_in_call(What::no_time, 0);  // [SL-24]
-    if (state.in_callback && limit < 0) return observed_async(What::no_time, 0);                                                // [SL-44]
+    if (state.request.mode == Mode::sync && choices.zero_limit_fails && limit <= 0) return observed_in_call(ObservationKind::no_time, 0);  // [SL-24]
+    if (state.in_callback && limit < 0) return observed_async(ObservationKind::no_time, 0);                                                // [SL-44]
     hand_over(limit);
   }
 
@@ -144,17 +144,17 @@ struct JavaSend {
     hand_over(state.limit - (now - state.attempt_started));
   }
 
-  constexpr void book(What what, std::int32_t code, Millis latency) {
-    const JavaBooking booking = book_java(what, state.request.mode, code, choices, state.detector, state.request.explicit_queue);
-    if (!booking.books) return;
-    action.bookings.add({state.queue.broker, latency, booking.isolation, booking.reachable});
+  constexpr void record(ObservationKind what, std::int32_t code, Millis latency) {
+    const UpdateFlags update = update_flags(what, state.request.mode, code, choices, state.detector, state.request.explicit_queue);
+    if (!update.records) return;
+    action.updates.add({state.queue.broker, latency, update.isolation, update.reachable});
   }
 
-  /// Books the first hand-over of an async send, if that is still to be done [SL-41].
-  constexpr void book_hand_over() {
-    if (state.unbooked_broker == kNoBroker) return;
-    action.bookings.add({state.unbooked_broker, now - state.unbooked_since, false, true});
-    state.unbooked_broker = kNoBroker;
+  /// Records the first hand-over of an async send, if that is still to be done [SL-41].
+  constexpr void record_hand_over() {
+    if (state.unrecorded_broker == kNoBroker) return;
+    action.updates.add({state.unrecorded_broker, now - state.unrecorded_since, false, true});
+    state.unrecorded_broker = kNoBroker;
   }
 
   constexpr void end(Ending ending, std::int32_t code) {

@@ -23,21 +23,21 @@ constexpr void JavaSend::begin(const SendRequest& request) {
   if (request.explicit_queue && late) return end(Ending::call_timeout, 0);   // [SL-48]
   if (request.explicit_queue) return start(request.queue, request.timeout);  // [SL-12]
   if (request.cached == Cached::queues) return enter_loop();                 // [SL-13]
-  look_up(false);
+  query_route(false);
 }
 
 constexpr void JavaSend::looked_up(const SendEvent& event) {
   const bool first = state.phase == JavaSendPhase::looking_up;
-  if (event.lookup == LookupResult::queues) return enter_loop();
-  if (event.lookup == LookupResult::empty) return end(Ending::client_error, kClientNoRoute);  // [SL-17]
-  const bool unknown = event.lookup == LookupResult::failed && event.failure == LookupFailure::unknown_topic;
-  if (!unknown && choices.lookup_error == LookupError::unchecked) {  // [SL-15]
+  if (event.route_query == RouteQueryResult::queues) return enter_loop();
+  if (event.route_query == RouteQueryResult::empty) return end(Ending::client_error, kClientNoRoute);  // [SL-17]
+  const bool unknown = event.route_query == RouteQueryResult::failed && event.failure == RouteQueryFailure::unknown_topic;
+  if (!unknown && choices.route_query_error == RouteQueryError::unchecked) {  // [SL-15]
     end(Ending::unchecked, 0);
-    if (event.lookup == LookupResult::fault) set_fault(event.fault);
+    if (event.route_query == RouteQueryResult::fault) set_fault(event.fault);
     return;
   }
-  if (first && state.request.cached == Cached::nothing) return look_up(true);  // [SL-16]
-  const bool no_server = event.lookup == LookupResult::failed && event.failure == LookupFailure::no_name_server;
+  if (first && state.request.cached == Cached::nothing) return query_route(true);  // [SL-16]
+  const bool no_server = event.route_query == RouteQueryResult::failed && event.failure == RouteQueryFailure::no_name_server;
   end(Ending::client_error, no_server ? kClientNoNameServer : kClientNoRoute);  // [SL-14] [SL-18]
 }
 
@@ -56,19 +56,19 @@ constexpr void JavaSend::selected(const SendEvent& event) {
   const bool last_round = state.tries + 1 >= state.total;
   if (choices.per_request_cap && state.request.cap > -1 && !last_round && limit > state.request.cap) limit = state.request.cap;  // [SL-23]
   if (state.request.mode == Mode::async) {
-    state.unbooked_broker = event.queue.broker;
-    state.unbooked_since = now;
+    state.unrecorded_broker = event.queue.broker;
+    state.unrecorded_since = now;
   }
   start(event.queue, limit);
 }
 
-constexpr void JavaSend::observed(What what, std::int32_t code) {
-  const bool closed = what == What::closed_fresh || what == What::closed_reused;
+constexpr void JavaSend::observed(ObservationKind what, std::int32_t code) {
+  const bool closed = what == ObservationKind::closed_fresh || what == ObservationKind::closed_reused;
   if (closed && !choices.closed_fails) return wait();  // [SL-26]
-  if (what == What::handed_off) return handed_off();
-  if (what == What::broker_error && code == kGoAway && choices.go_away != GoAway::error) {  // [SL-33]
+  if (what == ObservationKind::handed_off) return handed_off();
+  if (what == ObservationKind::broker_error && code == kGoAway && choices.go_away != GoAway::error) {  // [SL-33]
     if (!state.resent) return resend();                                                     // [SL-34]
-    if (choices.go_away == GoAway::send_error) what = What::send_failed;                    // [SL-35]
+    if (choices.go_away == GoAway::send_error) what = ObservationKind::send_failed;                    // [SL-35]
   }
   if (state.request.mode == Mode::async) return observed_async(what, code);
   observed_in_call(what, code);
@@ -79,7 +79,7 @@ constexpr void JavaSend::timer() {
   const Millis delay = state.request.mode == Mode::async ? kTimeoutScanDelay : 0;  // [SL-27]
   action.left = state.limit + delay - (now - since);
   if (state.request.mode == Mode::oneway || action.left > 0) return wait();
-  observed(What::silent, 0);  // [SL-25]
+  observed(ObservationKind::silent, 0);  // [SL-25]
 }
 
 constexpr void JavaSend::enter_loop() {
@@ -88,26 +88,26 @@ constexpr void JavaSend::enter_loop() {
   select();
 }
 
-constexpr void JavaSend::observed_in_call(What what, std::int32_t code) noexcept {
+constexpr void JavaSend::observed_in_call(ObservationKind what, std::int32_t code) noexcept {
   const bool oneway = state.request.mode == Mode::oneway;
-  const bool fails_after_hand_over = is_connect_failure(what) || what == What::flow_control;
+  const bool fails_after_hand_over = is_connect_failure(what) || what == ObservationKind::flow_control;
   if (oneway && choices.dispatch == Dispatch::deferred && fails_after_hand_over) return handed_off();  // [SL-43]
-  if (what == What::undecodable) return end_with(FaultKind::null);                                     // [SL-29]
+  if (what == ObservationKind::undecodable) return end_with(FaultKind::null);                                     // [SL-29]
   if (state.request.explicit_queue) return end_with_raw_error(what, code);                             // [SL-53]
-  book(what, code, now - state.attempt_started);
+  record(what, code, now - state.attempt_started);
   switch (what) {
-    case What::answer:
+    case ObservationKind::answer:
       if (code == kSuccess || !state.request.retry_not_ok) return end(Ending::answered, code);
       state.kept = true;  // [SL-36]
       state.kept_code = code;
       return next_round();
-    case What::broker_error:
+    case ObservationKind::broker_error:
       state.error_code = code;
       if (java_retries(code, choices)) return next_round();
       state.error = Ending::broker_error;
       return end_loop();
-    case What::interrupted: return end(Ending::interrupted, 0);
-    case What::cancelled: return end(Ending::cancelled, 0);
+    case ObservationKind::interrupted: return end(Ending::interrupted, 0);
+    case ObservationKind::cancelled: return end(Ending::cancelled, 0);
     default: state.error_code = java_error_code(what); return next_round();
   }
 }
@@ -123,15 +123,15 @@ constexpr void JavaSend::end_loop() {
   end(state.error, state.error_code);
 }
 
-constexpr void JavaSend::end_with_raw_error(What what, std::int32_t code) {
+constexpr void JavaSend::end_with_raw_error(ObservationKind what, std::int32_t code) {
   switch (what) {
-    case What::answer: return end(Ending::answered, code);
-    case What::broker_error: return end(Ending::broker_error, code);
-    case What::interrupted: return end(Ending::interrupted, 0);
-    case What::cancelled: return end(Ending::cancelled, 0);
-    case What::flow_control: return end(Ending::call_timeout, 0);
-    case What::no_address:
-    case What::bad_argument: return end(Ending::client_error, -1);
+    case ObservationKind::answer: return end(Ending::answered, code);
+    case ObservationKind::broker_error: return end(Ending::broker_error, code);
+    case ObservationKind::interrupted: return end(Ending::interrupted, 0);
+    case ObservationKind::cancelled: return end(Ending::cancelled, 0);
+    case ObservationKind::flow_control: return end(Ending::call_timeout, 0);
+    case ObservationKind::no_address:
+    case ObservationKind::bad_argument: return end(Ending::client_error, -1);
     default: return end(Ending::remoting_error, java_error_code(what));
   }
 }
@@ -141,10 +141,10 @@ constexpr void JavaSend::handed_off() {
   state.handed = true;
   if (state.request.mode == Mode::sync) return wait();
   if (state.request.mode == Mode::oneway) {
-    book(What::handed_off, 0, now - state.attempt_started);
+    record(ObservationKind::handed_off, 0, now - state.attempt_started);
     return end(Ending::handed_over, 0);
   }
-  book_hand_over();
+  record_hand_over();
   state.in_callback = true;
   wait();
 }

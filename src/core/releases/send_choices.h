@@ -8,8 +8,8 @@ namespace sidestep::core {
 /// Whether the timeout limits each attempt or the whole send (SL-21).
 enum class Budget : std::uint8_t { per_attempt, total };
 
-/// Whether a look-up that fails for another reason than an unknown topic counts as one, or makes send() throw (SL-14, SL-15).
-enum class LookupError : std::uint8_t { swallowed, unchecked };
+/// Whether a route query that fails for another reason than an unknown topic counts as one, or makes send() throw (SL-14, SL-15).
+enum class RouteQueryError : std::uint8_t { swallowed, unchecked };
 
 /// What happens if an async request can't be handed over, because there is no connection or no time left (SL-40 .. SL-44).
 enum class Dispatch : std::uint8_t {
@@ -34,7 +34,7 @@ enum class GoAway : std::uint8_t {
 /// The choices of a Java release in the send loop. The defaults are those of the newest release.
 struct SendChoices {
   Budget budget = Budget::total;
-  LookupError lookup_error = LookupError::unchecked;
+  RouteQueryError route_query_error = RouteQueryError::unchecked;
   bool auto_create_key = false;    ///< the template topic is AUTO_CREATE_TOPIC_KEY, not TBW102 (SL-16)
   bool async_on_executor = true;   ///< the first errors of an async send reach its callback; false: send() throws them (SL-40)
   bool retry_without_info = true;  ///< an async send to a named queue can be retried; false: the retry is a null error (SL-46)
@@ -48,7 +48,7 @@ struct SendChoices {
   bool zero_limit_fails = true;        ///< a sync attempt with no time left fails before it is sent (SL-24)
   bool closed_fails = true;            ///< a closed connection fails its requests at once; false: at their timeout (SL-26)
   bool client_error_isolates = false;  ///< no address and a bad argument isolate the broker (SL-50)
-  bool reachable_flag = true;          ///< a booking says whether the broker is reachable (SL-50)
+  bool reachable_flag = true;          ///< a update says whether the broker is reachable (SL-50)
   bool detector_flag = true;           ///< with the detector on, a failure makes the broker unreachable (SL-50)
   bool late_latency = false;           ///< the latency of an async send counts from the hand-over, not from the attempt's start (SL-52)
   bool double_callback = false;        ///< an async retry without time fails twice and calls the callback twice (SL-44)

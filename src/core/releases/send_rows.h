@@ -1,6 +1,6 @@
 // The choices of the Java releases in the send loop, oldest first. Spec: spec/releases/send-loop.md.
 //
-// Each later row starts from an earlier one and sets what differs. revision.cpp makes a table of them.
+// Each later row starts from an earlier one and sets what differs. rule.cpp makes a table of them.
 #pragma once
 
 #include "send_choices.h"
@@ -10,7 +10,7 @@ namespace sidestep::core::send_row {
 constexpr SendChoices r4_0_0() {
   SendChoices choices;
   choices.budget = Budget::per_attempt;
-  choices.lookup_error = LookupError::swallowed;
+  choices.route_query_error = RouteQueryError::swallowed;
   choices.async_on_executor = false;
   choices.retry_without_info = false;
   choices.dispatch = Dispatch::throws;
@@ -47,7 +47,7 @@ constexpr SendChoices r4_3_1() {
 }
 constexpr SendChoices r4_6_0() {
   SendChoices choices = r4_3_1();
-  choices.lookup_error = LookupError::unchecked;
+  choices.route_query_error = RouteQueryError::unchecked;
   return choices;
 }
 constexpr SendChoices r4_7_0() {

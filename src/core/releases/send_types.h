@@ -42,8 +42,8 @@ struct JavaSendState {
   std::int64_t tries = 0;                ///< the number of rounds that are over, or of failures of an async send
   BrokerId previous = kNoBroker;         ///< the broker of the attempt before the latest one
   bool in_callback = false;              ///< async: the first hand-over has ended, so that errors reach the callback
-  BrokerId unbooked_broker = kNoBroker;  ///< async: the broker of the first hand-over, until that is booked
-  Millis unbooked_since = 0;             ///< when that hand-over started
+  BrokerId unrecorded_broker = kNoBroker;  ///< async: the broker of the first hand-over, until that is recorded
+  Millis unrecorded_since = 0;             ///< when that hand-over started
   std::int32_t callbacks = 0;            ///< how often the callback was called before the end
 };
 
@@ -51,17 +51,17 @@ struct JavaSendState {
 constexpr bool waits_for_route(const JavaSendState& state) { return belongs(state.phase, SendEventKind::looked_up); }
 
 /// An update of the fault table: one call of updateFaultItem in Java. The latency is in ms.
-struct Booking {
+struct Update {
   BrokerId broker = kNoBroker;
   Millis latency = 0;
   bool isolation = false;
   bool reachable = true;
 };
 
-struct Bookings {
-  Booking data[3];
+struct Updates {
+  Update data[3];
   std::uint32_t size = 0;
-  constexpr void add(const Booking& booking) { data[size++] = booking; }
+  constexpr void add(const Update& update) { data[size++] = update; }
 };
 
 /// How the queue of an attempt is selected.
@@ -79,11 +79,11 @@ struct SendAttempt {
   std::int32_t number = 0;  ///< the first attempt has number 1
 };
 
-/// [SL-2] What the caller does next: it carries out the bookings in their order, and then `kind`.
+/// [SL-2] What the caller does next: it carries out the updates in their order, and then `kind`.
 struct JavaSendAction {
   SendActionKind kind = SendActionKind::ignore;
-  Bookings bookings;
-  bool from_template = false;  ///< lookup: look up the template topic instead of the topic
+  Updates updates;
+  bool from_template = false;  ///< route query: look up the template topic instead of the topic
   JavaSelect select;           ///< select
   SendAttempt attempt;         ///< attempt
   Millis left = 0;             ///< wait, after a timer: the ms until the attempt times out

@@ -1,4 +1,4 @@
-// How the Java releases book an observation of a send. Spec: spec/releases/send-loop.md (SL-50 .. SL-53).
+// How the Java releases record an observation of a send. Spec: spec/releases/send-loop.md (SL-50 .. SL-53).
 #pragma once
 
 #include "../strict/codes.h"
@@ -8,60 +8,60 @@
 namespace sidestep::core {
 
 /// The arguments of an update for an observation.
-struct JavaBooking {
-  bool books = false;  ///< false: nothing is booked
+struct UpdateFlags {
+  bool records = false;  ///< false: nothing is recorded
   bool isolation = false;
   bool reachable = true;
 };
 
 /// [SL-50] Sync and oneway sends, and the first hand-over of an async send.
-constexpr JavaBooking book_java_loop(What what, Mode mode, const SendChoices& choices, bool detector) {
+constexpr UpdateFlags update_flags_in_loop(ObservationKind what, Mode mode, const SendChoices& choices, bool detector) {
   switch (what) {
-    case What::answer:
-    case What::interrupted: return {true, false, true};
-    case What::handed_off: return {mode != Mode::sync, false, true};
-    case What::no_address:
-    case What::bad_argument: return {true, choices.client_error_isolates, true};
-    case What::broker_error: return {true, true, false};
-    case What::undecodable:  // [SL-29]
-    case What::cancelled: return {};
+    case ObservationKind::answer:
+    case ObservationKind::interrupted: return {true, false, true};
+    case ObservationKind::handed_off: return {mode != Mode::sync, false, true};
+    case ObservationKind::no_address:
+    case ObservationKind::bad_argument: return {true, choices.client_error_isolates, true};
+    case ObservationKind::broker_error: return {true, true, false};
+    case ObservationKind::undecodable:  // [SL-29]
+    case ObservationKind::cancelled: return {};
     default: return {true, true, !(choices.detector_flag && detector)};
   }
 }
 
 /// [SL-51] Async sends after the hand-over, and a hand-over that fails.
-constexpr JavaBooking book_java_async(What what, const SendChoices& choices, bool detector) {
-  const JavaBooking thrown{true, true, false};
+constexpr UpdateFlags update_flags_async(ObservationKind what, const SendChoices& choices, bool detector) {
+  const UpdateFlags thrown{true, true, false};
   switch (what) {
-    case What::connect_refused:
-    case What::connect_timed_out:
-    case What::name_not_resolved:
-    case What::no_time:
+    case ObservationKind::connect_refused:
+    case ObservationKind::connect_timed_out:
+    case ObservationKind::name_not_resolved:
+    case ObservationKind::no_time:
       if (choices.dispatch == Dispatch::caught) return thrown;
       return {true, true, true};
-    case What::flow_control:
+    case ObservationKind::flow_control:
       if (choices.own_limit == OwnLimit::dispatch) return thrown;
       return {true, true, true};
-    case What::broker_error:
-    case What::send_failed:
-    case What::undecodable:
-    case What::closed_fresh:
-    case What::closed_reused:
-    case What::silent: return {true, true, true};
-    default: return book_java_loop(what, Mode::async, choices, detector);
+    case ObservationKind::broker_error:
+    case ObservationKind::send_failed:
+    case ObservationKind::undecodable:
+    case ObservationKind::closed_fresh:
+    case ObservationKind::closed_reused:
+    case ObservationKind::silent: return {true, true, true};
+    default: return update_flags_in_loop(what, Mode::async, choices, detector);
   }
 }
 
-/// How an observation is booked. `explicit_queue`: the user named the queue. The caller adds the latency.
-constexpr JavaBooking book_java(What what, Mode mode, std::int32_t code, const SendChoices& choices, bool detector,
+/// How an observation is recorded. `explicit_queue`: the user named the queue. The caller adds the latency.
+constexpr UpdateFlags update_flags(ObservationKind what, Mode mode, std::int32_t code, const SendChoices& choices, bool detector,
                                 bool explicit_queue = false) {
-  if (what == What::broker_error && code == kGoAway && choices.go_away == GoAway::send_error) what = What::send_failed;  // [SL-35]
-  const bool closed = what == What::closed_fresh || what == What::closed_reused;
+  if (what == ObservationKind::broker_error && code == kGoAway && choices.go_away == GoAway::send_error) what = ObservationKind::send_failed;  // [SL-35]
+  const bool closed = what == ObservationKind::closed_fresh || what == ObservationKind::closed_reused;
   if (closed && !choices.closed_fails) return {};        // [SL-26]: the client does not notice
   if (explicit_queue && mode != Mode::async) return {};  // [SL-53]
-  JavaBooking booking = mode == Mode::async ? book_java_async(what, choices, detector) : book_java_loop(what, mode, choices, detector);
-  if (!choices.reachable_flag) booking.reachable = true;
-  return booking;
+  UpdateFlags update = mode == Mode::async ? update_flags_async(what, choices, detector) : update_flags_in_loop(what, mode, choices, detector);
+  if (!choices.reachable_flag) update.reachable = true;
+  return update;
 }
 
 }  // namespace sidestep::core

@@ -1,4 +1,4 @@
-// The choices of all revisions in validation, oldest first and `strict` last. Spec: spec/validation.md.
+// The choices of all rules in validation, oldest first and `strict` last. Spec: spec/validation.md.
 #pragma once
 
 #include "../strict/validation_choices.h"
@@ -13,9 +13,9 @@ inline constexpr ValidationRow kValidationRows[] = {
     {"4.6.1", true, {127, false, TemplateConflict::tbw102, ForbiddenTopics::none}},
     {"4.7.1", true, {127, false, TemplateConflict::none, ForbiddenTopics::schedule}},
     {"4.9.3", true, {127, true, TemplateConflict::none, ForbiddenTopics::schedule}},
-    {"4.9.4", true, {127, true, TemplateConflict::none, ForbiddenTopics::six}},
-    {"5.4.0", true, {127, true, TemplateConflict::none, ForbiddenTopics::eight}},
-    {"strict", true, {127, true, TemplateConflict::tbw102, ForbiddenTopics::nine}},
+    {"4.9.4", true, {127, true, TemplateConflict::none, ForbiddenTopics::system}},
+    {"5.4.0", true, {127, true, TemplateConflict::none, ForbiddenTopics::system_and_rocksdb}},
+    {"strict", true, {127, true, TemplateConflict::tbw102, ForbiddenTopics::all}},
 };
 
 }  // namespace sidestep::core

@@ -14,7 +14,7 @@ inline constexpr std::int32_t kWritable = 2;  ///< [QL-10] the bit of `perm` for
 struct RouteError {
   FaultKind kind = FaultKind::null;  ///< the error that Java throws (null, index or number), or too_many_queues
   std::string path;
-  std::string java_part{};  ///< the part that Java revisions report: `path` for too_many_queues, else empty
+  std::string java_part{};  ///< the part that Java releases report: `path` for too_many_queues, else empty
 };
 
 using QueueListResult = std::variant<PublishInfo, RouteError>;

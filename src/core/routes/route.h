@@ -16,12 +16,12 @@ inline constexpr std::size_t kMaxQueues = 65536;
 struct PublishInfo {
   std::vector<QueueName> queues;  ///< the queue list, in its order
   bool order = false;             ///< the list comes from an order configuration
-  /// Java revisions: the queue data, in which the fallback looks up write queue numbers [SE-21]. They are sorted by broker name if the list
+  /// Java releases: the queue data, in which the fallback looks up write queue numbers [SE-21]. They are sorted by broker name if the list
   /// was made from them. nullopt: the route has none, or there is no route yet.
   std::optional<std::vector<QueueData>> queue_datas;
   std::vector<std::string> owners{};   ///< `strict`, static topics: the broker that has each queue [QL-16]; else empty
   std::vector<std::string> skipped{};  ///< `strict`: the bad entries of the order configuration that were left out [QL-15]
-  /// Java revisions: like `owners`, but only for the address of a request. Java: topicEndPointsTable.
+  /// Java releases: like `owners`, but only for the address of a request. Java: topicEndPointsTable.
   std::vector<std::string> endpoints{};
 };
 

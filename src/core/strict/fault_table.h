@@ -36,22 +36,22 @@ inline constexpr Millis kTimePerSelection = 1000;  ///< [ST-10]
 inline constexpr Millis kNoThreshold = kTimeEnd;   ///< [ST-7] no broker is a standard
 
 /// [ST-2] `code`: the store status or the error code.
-constexpr AttemptResult result_of(What what, std::int32_t code) {
+constexpr AttemptResult result_of(ObservationKind what, std::int32_t code) {
   switch (what) {
-    case What::answer: return code == kSuccess ? AttemptResult::stored : AttemptResult::unsafe;
-    case What::broker_error:
+    case ObservationKind::answer: return code == kSuccess ? AttemptResult::stored : AttemptResult::unsafe;
+    case ObservationKind::broker_error:
       if (code == kSystemError) return AttemptResult::rejected;
       if (code == kSystemBusy) return AttemptResult::busy;
       return code == kServiceNotAvailable ? AttemptResult::failed : AttemptResult::declined;
-    case What::connect_refused: return AttemptResult::refused;
-    case What::connect_timed_out:
-    case What::name_not_resolved:
-    case What::send_failed: return AttemptResult::unreached;
-    case What::undecodable:
-    case What::closed_fresh: return AttemptResult::failed;
-    case What::silent:
-    case What::interrupted:
-    case What::cancelled: return AttemptResult::unanswered;
+    case ObservationKind::connect_refused: return AttemptResult::refused;
+    case ObservationKind::connect_timed_out:
+    case ObservationKind::name_not_resolved:
+    case ObservationKind::send_failed: return AttemptResult::unreached;
+    case ObservationKind::undecodable:
+    case ObservationKind::closed_fresh: return AttemptResult::failed;
+    case ObservationKind::silent:
+    case ObservationKind::interrupted:
+    case ObservationKind::cancelled: return AttemptResult::unanswered;
     default: return AttemptResult::neutral;
   }
 }

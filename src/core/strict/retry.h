@@ -27,12 +27,12 @@ constexpr bool is_retried(std::int32_t code, bool explicit_queue) {
   return may_mean_stale_route(code) || code == kFlowControl || code == kGoAway || (refuses_message(code) && !explicit_queue);
 }
 
-constexpr bool connect_failed(What what) {
-  return what == What::connect_refused || what == What::connect_timed_out || what == What::name_not_resolved;
+constexpr bool connect_failed(ObservationKind what) {
+  return what == ObservationKind::connect_refused || what == ObservationKind::connect_timed_out || what == ObservationKind::name_not_resolved;
 }
 
 /// [ST-19] Whether the broker may have received the message, so that the attempt counts.
-constexpr bool may_have_arrived(What what) { return !connect_failed(what) && what != What::no_address && what != What::no_time; }
+constexpr bool may_have_arrived(ObservationKind what) { return !connect_failed(what) && what != ObservationKind::no_address && what != ObservationKind::no_time; }
 
 /// [ST-19] How many attempts of a send may reach a broker, at least 1.
 constexpr std::int64_t strict_attempts(Mode mode, std::int32_t retries) {

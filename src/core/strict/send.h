@@ -36,7 +36,7 @@ struct SendState {
   std::int32_t attempts = 0;            ///< the number of attempts made
   std::int32_t open = 0;                ///< how many of them are open
   std::int32_t failed_last = -1;        ///< the number of the attempt that failed last; -1: none
-  What failure = What::answer;          ///< how it failed
+  ObservationKind failure = ObservationKind::answer;          ///< how it failed
   std::int32_t paused_after = 0;        ///< the number of attempts made before the latest pause
   Millis next_pause = kFirstPause;      ///< [ST-32]
   bool stale = false;                   ///< [ST-31] the route may be out of date
@@ -58,9 +58,9 @@ constexpr bool waits_for_route(const SendState& state) { return is_looking_up(st
 /// What the caller does next. After `select`, the caller moves the cursor if the next action is `attempt` [ST-15].
 struct SendAction {
   SendActionKind kind = SendActionKind::ignore;
-  Millis limit = 0;            ///< [ST-26] wait, lookup, attempt: the send needs a timer event after so many ms
+  Millis limit = 0;            ///< [ST-26] wait, route query, attempt: the send needs a timer event after so many ms
   bool refresh = false;        ///< [ST-30] wait, attempt, finish: ask for an early refresh of the route, and do not wait for it
-  bool from_template = false;  ///< lookup: look up the template topic instead of the topic
+  bool from_template = false;  ///< route query: look up the template topic instead of the topic
   SendEnd end;                 ///< finish
 };
 
@@ -110,12 +110,12 @@ struct StrictSend {
     state.cap = strict_cap(request.mode, request.retries, request.cap, request.timeout);
     if (request.service != ServiceState::running) return finish(Ending::not_running, 0);  // [ST-16]
     if (!request.verdict.ok) return finish_with_fault(Ending::invalid, request.verdict.code, request.verdict.kind);
-    return request.explicit_queue || request.cached == Cached::queues ? next() : look_up(SendPhase::looking_up);  // [ST-17]
+    return request.explicit_queue || request.cached == Cached::queues ? next() : query_route(SendPhase::looking_up);  // [ST-17]
   }
 
   constexpr SendAction looked_up(const SendEvent& event) {
-    if (event.lookup != LookupResult::queues && is_looking_up(state)) return found_no_queue(event);
-    if (event.lookup == LookupResult::queues) {
+    if (event.route_query != RouteQueryResult::queues && is_looking_up(state)) return found_no_queue(event);
+    if (event.route_query == RouteQueryResult::queues) {
       for (std::int32_t i = 0; i < state.attempts; ++i) attempts[i].refused = false;  // [ST-29]
     }
     state.phase = SendPhase::sending;
@@ -124,11 +124,11 @@ struct StrictSend {
 
   /// [ST-17]
   constexpr SendAction found_no_queue(const SendEvent& event) {
-    if (event.lookup == LookupResult::fault) return finish_with_fault(Ending::client_error, kClientNoRoute, event.fault);
-    const bool failed = event.lookup == LookupResult::failed;
-    if (failed && event.failure == LookupFailure::unknown_topic && state.phase == SendPhase::looking_up)
-      return look_up(SendPhase::looking_up_template);
-    return finish(Ending::client_error, failed && event.failure == LookupFailure::no_name_server ? kClientNoNameServer : kClientNoRoute);
+    if (event.route_query == RouteQueryResult::fault) return finish_with_fault(Ending::client_error, kClientNoRoute, event.fault);
+    const bool failed = event.route_query == RouteQueryResult::failed;
+    if (failed && event.failure == RouteQueryFailure::unknown_topic && state.phase == SendPhase::looking_up)
+      return query_route(SendPhase::looking_up_template);
+    return finish(Ending::client_error, failed && event.failure == RouteQueryFailure::no_name_server ? kClientNoNameServer : kClientNoRoute);
   }
 
   /// Makes an attempt at `queue`, unless the send must wait. `tried`: the number of its last attempt at this broker; 0: none.
@@ -139,7 +139,7 @@ struct StrictSend {
     const bool failed_last = tried == state.failed_last;
     const bool is_last_chance = state.attempts_left == 1 && state.error == Ending::broker_error && state.error_code != kSystemBusy;
     if (state.stale && (failed_last || is_last_chance)) return refresh();  // [ST-31]
-    const bool needs_pause = failed_last ? state.failure != What::closed_reused : !may_have_arrived(state.failure);
+    const bool needs_pause = failed_last ? state.failure != ObservationKind::closed_reused : !may_have_arrived(state.failure);
     if (needs_pause && tried > state.paused_after) return pause();  // [ST-32]
     if (!state.request.explicit_queue) ++table.selections;          // [ST-15]
     return start({.queue = queue, .returns = tried > 0});
@@ -151,14 +151,14 @@ struct StrictSend {
   }
 
   constexpr SendAction observed(const SendEvent& event) {
-    if (ends_send(event.what)) return fail_with(event.what == What::cancelled ? Ending::cancelled : Ending::interrupted, 0);  // [ST-34]
+    if (ends_send(event.what)) return fail_with(event.what == ObservationKind::cancelled ? Ending::cancelled : Ending::interrupted, 0);  // [ST-34]
     const std::int32_t number = open_attempt(event.attempt);
-    if (event.what == What::handed_off) return handed_over(number - 1);
+    if (event.what == ObservationKind::handed_off) return handed_over(number - 1);
     const AttemptState attempt = attempts[number - 1];
     close(number - 1, result_of(event.what, event.code));
-    if (event.what == What::answer && (event.code == kSuccess || !state.request.retry_not_ok))
+    if (event.what == ObservationKind::answer && (event.code == kSuccess || !state.request.retry_not_ok))
       return finish(Ending::answered, event.code);  // [ST-27]
-    const bool go_away = event.what == What::broker_error && event.code == kGoAway;
+    const bool go_away = event.what == ObservationKind::broker_error && event.code == kGoAway;
     if (go_away && attempt.repeats == 0 && !state.is_final && remaining() >= kLeastTime) {  // [ST-33]
       ++state.attempts_left;
       return start({.queue = attempt.queue, .repeats = number, .returns = attempt.returns});
@@ -181,26 +181,26 @@ struct StrictSend {
   }
 
   /// [ST-35] Notes the error of a failed attempt, and what it says about the route.
-  constexpr void note_failure(std::int32_t index, What what, std::int32_t code) {
-    if (what == What::answer) {
+  constexpr void note_failure(std::int32_t index, ObservationKind what, std::int32_t code) {
+    if (what == ObservationKind::answer) {
       state.unsafe_status = code;  // [ST-27]
-    } else if (what == What::broker_error) {
+    } else if (what == ObservationKind::broker_error) {
       note_error(Ending::broker_error, code, !is_retried(code, state.request.explicit_queue));
       attempts[index].refused = refuses_message(code);  // [ST-29]
       if (may_mean_stale_route(code)) note_stale_route(mostly_has_other_causes(code));
-    } else if (what == What::no_address) {
+    } else if (what == ObservationKind::no_address) {
       note_error(Ending::client_error, kClientBrokerNotExist, false);
       attempts[index].refused = true;
       note_stale_route(false);
     } else if (connect_failed(what)) {
       note_error(Ending::client_error, kClientConnectFailed, false);
       state.refresh_now = true;  // [ST-30]
-    } else if (what == What::bad_argument || what == What::flow_control) {
+    } else if (what == ObservationKind::bad_argument || what == ObservationKind::flow_control) {
       note_error(Ending::client_error, kClientBrokerNotExist, true);
-    } else if (what == What::no_time) {
+    } else if (what == ObservationKind::no_time) {
       note_error(Ending::call_timeout, 0, false);
     } else {
-      note_error(Ending::client_error, what == What::silent ? kClientTimeout : -1, false);
+      note_error(Ending::client_error, what == ObservationKind::silent ? kClientTimeout : -1, false);
     }
   }
 
@@ -225,7 +225,7 @@ struct StrictSend {
 
   /// Chooses the action by the steps at the end of the specification.
   constexpr SendAction next() {
-    if (is_looking_up(state)) return remaining() < kLeastTime ? fail() : wait(time_to_look_up());
+    if (is_looking_up(state)) return remaining() < kLeastTime ? fail() : wait(time_to_query_route());
     const Millis until_overdue = state.open > 0 ? newest_open().limit - wait_of(newest_open()) : 0;
     if (state.open > 0 && until_overdue <= 0 && !state.was_overdue) {  // [ST-30]
       state.was_overdue = true;
@@ -241,10 +241,10 @@ struct StrictSend {
     return {.kind = SendActionKind::select, .end = {}};
   }
 
-  constexpr SendAction look_up(SendPhase phase) {
+  constexpr SendAction query_route(SendPhase phase) {
     if (remaining() < kLeastTime) return fail();  // [ST-18]
     state.phase = phase;
-    return ask_for_route(time_to_look_up());
+    return ask_for_route(time_to_query_route());
   }
 
   /// [ST-31]
@@ -304,7 +304,7 @@ struct StrictSend {
   }
 
   constexpr SendAction ask_for_route(Millis limit) {
-    SendAction action = act(SendActionKind::lookup, limit);
+    SendAction action = act(SendActionKind::route_query, limit);
     action.from_template = state.phase == SendPhase::looking_up_template;
     return action;
   }
@@ -365,11 +365,11 @@ struct StrictSend {
     return attempts[newest];
   }
 
-  static constexpr bool ends_send(What what) { return what == What::cancelled || what == What::interrupted; }
+  static constexpr bool ends_send(ObservationKind what) { return what == ObservationKind::cancelled || what == ObservationKind::interrupted; }
   constexpr Millis wait_of(const AttemptState& attempt) const { return elapsed(attempt.since, now); }
   constexpr Millis remaining() const { return state.request.timeout - elapsed(state.started, now); }
   /// [ST-18] The time until less than kLeastTime is left.
-  constexpr Millis time_to_look_up() const { return remaining() - kLeastTime + 1; }
+  constexpr Millis time_to_query_route() const { return remaining() - kLeastTime + 1; }
 };
 
 }  // namespace sidestep::core

@@ -27,20 +27,20 @@ struct SendRequest {
 
 enum class SendEventKind : std::uint8_t { begin, looked_up, selected, observed, timer };
 
-enum class LookupResult : std::uint8_t { queues, empty, failed, fault };
+enum class RouteQueryResult : std::uint8_t { queues, empty, failed, fault };
 enum class SelectResult : std::uint8_t { queue, none };
 
 /// An event. The comment of a member names the events that use the member. The functions below build events.
 struct SendEvent {
   SendEventKind kind = SendEventKind::timer;
   SendRequest request;                                   ///< begin
-  LookupResult lookup = LookupResult::queues;            ///< looked_up
-  LookupFailure failure = LookupFailure::unknown_topic;  ///< looked_up with LookupResult::failed
+  RouteQueryResult route_query = RouteQueryResult::queues;            ///< looked_up
+  RouteQueryFailure failure = RouteQueryFailure::unknown_topic;  ///< looked_up with RouteQueryResult::failed
   SelectResult selection = SelectResult::queue;          ///< selected
   Queue queue;                                           ///< selected with SelectResult::queue
   std::int32_t tried = 0;                                ///< the same: the number of the last attempt at its broker; 0: none
-  FaultKind fault = FaultKind::null;                     ///< looked_up with LookupResult::fault
-  What what = What::answer;                              ///< observed
+  FaultKind fault = FaultKind::null;                     ///< looked_up with RouteQueryResult::fault
+  ObservationKind what = ObservationKind::answer;                              ///< observed
   std::int32_t code = 0;                                 ///< observed
   std::int32_t attempt = 0;                              ///< observed: the number of the attempt; 0: the last one that is open
 };
@@ -51,25 +51,25 @@ constexpr SendEvent send_begin(SendRequest request) {
   e.request = request;
   return e;
 }
-/// The look-up brought a route. `queues`: its queue list is not empty.
+/// The route query brought a route. `queues`: its queue list is not empty.
 constexpr SendEvent send_looked_up(bool queues) {
   SendEvent e;
   e.kind = SendEventKind::looked_up;
-  e.lookup = queues ? LookupResult::queues : LookupResult::empty;
+  e.route_query = queues ? RouteQueryResult::queues : RouteQueryResult::empty;
   return e;
 }
-constexpr SendEvent send_lookup_failed(LookupFailure failure) {
+constexpr SendEvent send_route_query_failed(RouteQueryFailure failure) {
   SendEvent e;
   e.kind = SendEventKind::looked_up;
-  e.lookup = LookupResult::failed;
+  e.route_query = RouteQueryResult::failed;
   e.failure = failure;
   return e;
 }
-/// The look-up brought bad route data.
-constexpr SendEvent send_lookup_fault(FaultKind fault) {
+/// The route query brought bad route data.
+constexpr SendEvent send_route_query_fault(FaultKind fault) {
   SendEvent e;
   e.kind = SendEventKind::looked_up;
-  e.lookup = LookupResult::fault;
+  e.route_query = RouteQueryResult::fault;
   e.fault = fault;
   return e;
 }
@@ -86,7 +86,7 @@ constexpr SendEvent send_none_selected() {
   e.selection = SelectResult::none;
   return e;
 }
-constexpr SendEvent send_observed(What what, std::int32_t code, std::int32_t attempt = 0) {
+constexpr SendEvent send_observed(ObservationKind what, std::int32_t code, std::int32_t attempt = 0) {
   SendEvent e;
   e.kind = SendEventKind::observed;
   e.what = what;
@@ -99,7 +99,7 @@ constexpr SendEvent send_timer() { return {}; }
 enum class SendActionKind : std::uint8_t {
   ignore,   ///< the event did not fit the phase, and nothing changed
   wait,     ///< wait for the next event
-  lookup,   ///< look up the route; the event `looked_up` brings the result
+  route_query,   ///< look up the route; the event `looked_up` brings the result
   select,   ///< select a queue; the event `selected` brings the result, at once
   attempt,  ///< send the message to a queue; the event `observed` brings the result
   finish,   ///< the send is over

@@ -1,4 +1,4 @@
-// The words that the rule and its events share: modes, look-ups and observations. Spec: spec/vocabulary.md.
+// The words that the rule and its events share: modes, route queries and observations. Spec: spec/vocabulary.md.
 #pragma once
 
 #include "../endings.h"
@@ -6,14 +6,14 @@
 
 namespace sidestep::core {
 
-/// Why a look-up found no route.
-enum class LookupFailure : std::uint8_t { unknown_topic, no_name_server, connect_failed, timed_out, bad_answer };
+/// Why a route query found no route.
+enum class RouteQueryFailure : std::uint8_t { unknown_topic, no_name_server, connect_failed, timed_out, bad_answer };
 
 enum class Mode : std::uint8_t { sync, async, oneway };
 enum class ServiceState : std::uint8_t { not_started, running, shut_down };
 
 /// What the producer saw of an attempt. The table of ST-2 says what follows from it.
-enum class What : std::uint8_t {
+enum class ObservationKind : std::uint8_t {
   answer,        ///< an answer with a store status; its `code` is 0 (OK), 10, 11 or 12
   broker_error,  ///< an answer with an error code
   connect_refused,

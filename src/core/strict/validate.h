@@ -1,6 +1,6 @@
 // Validation: the checks of a message before it is sent. Spec: spec/validation.md (VA).
 //
-// Some limits differ between revisions; ValidationChoices holds them.
+// Some limits differ between rules; ValidationChoices holds them.
 #pragma once
 
 #include "codes.h"
@@ -129,9 +129,9 @@ inline constexpr const char* kForbiddenTopics[] = {
 constexpr std::size_t forbidden_count(ForbiddenTopics set) {
   switch (set) {
     case ForbiddenTopics::schedule: return 1;
-    case ForbiddenTopics::six: return 6;
-    case ForbiddenTopics::eight: return 8;
-    case ForbiddenTopics::nine: return 9;
+    case ForbiddenTopics::system: return 6;
+    case ForbiddenTopics::system_and_rocksdb: return 8;
+    case ForbiddenTopics::all: return 9;
     default: return 0;
   }
 }

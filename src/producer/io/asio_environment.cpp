@@ -130,7 +130,7 @@ void AsioEnvironment::run_blocking(std::function<std::function<void()>()> work) 
 
 Millis AsioEnvironment::now() const { return since_epoch<std::chrono::steady_clock>(); }
 Millis AsioEnvironment::wall_clock() const { return since_epoch<std::chrono::system_clock>(); }
-std::int32_t AsioEnvironment::draw() { return static_cast<std::int32_t>(random_()); }
+std::int32_t AsioEnvironment::random_number() { return static_cast<std::int32_t>(random_()); }
 void AsioEnvironment::post(std::function<void()> work) { asio::post(strand_, std::move(work)); }
 
 bool AsioEnvironment::running_in_this_thread() const { return strand_.get_inner_executor().running_in_this_thread(); }

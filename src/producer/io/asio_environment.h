@@ -25,7 +25,7 @@ class AsioEnvironment final : public Environment {
 
   Millis now() const override;
   Millis wall_clock() const override;
-  std::int32_t draw() override;
+  std::int32_t random_number() override;
   void post(std::function<void()> work) override;
   void run_blocking(std::function<std::function<void()>()> work) override;
   bool running_in_this_thread() const override;

@@ -90,7 +90,7 @@ class Environment {
   /// The time of day in ms since 1970. Messages contain this time.
   virtual Millis wall_clock() const = 0;
   /// A random int32, uniformly distributed.
-  virtual std::int32_t draw() = 0;
+  virtual std::int32_t random_number() = 0;
   /// Runs `work` soon. May be called from any thread.
   virtual void post(std::function<void()> work) = 0;
   /// Runs the user's code, which may block, on another thread. Then posts the function that it returned. May be called from any thread.

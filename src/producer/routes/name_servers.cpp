@@ -51,7 +51,7 @@ namespace {
 constexpr Millis kQuickTryDivisor = 10;  ///< a quick try gets the time limit divided by this [PR-12]
 
 std::size_t random_index(std::size_t size, Environment& environment) {
-  return size == 0 ? 0 : static_cast<std::uint32_t>(environment.draw()) % size;
+  return size == 0 ? 0 : static_cast<std::uint32_t>(environment.random_number()) % size;
 }
 
 NameServerError name_server_error(IoError error) {

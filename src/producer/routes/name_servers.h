@@ -21,7 +21,7 @@ enum class NameServerError : std::uint8_t {
   bad_answer,  ///< the connection was closed, or the answer was invalid
 };
 
-/// The name servers, for error messages. Valid until the list changes or a look-up ends.
+/// The name servers, for error messages. Valid until the list changes or a route query ends.
 struct NameServerStatus {
   std::span<const Address> list;
   std::string_view errors;  ///< see NameServers::errors()

@@ -15,7 +15,7 @@ namespace sidestep::producer {
 
 namespace {
 
-constexpr int kMissesUntilDeleted = 3;  ///< a topic counts as deleted after so many failed look-ups in a row
+constexpr int kMissesUntilDeleted = 3;  ///< a topic counts as deleted after so many failed route queries in a row
 
 /// Whether the route offers a queue on a broker with a master. Ordered and static topics also list the queues of absent brokers.
 bool is_usable(const core::RouteData& route) {
@@ -50,7 +50,7 @@ NameServers::Classifier make_classifier(bool has_queues, const Signer& signer) {
     if (answer.code == protocol::to_int(protocol::ResponseCode::topic_not_exist)) return {RouteAnswer::topic_not_found, ""};
     const auto route = protocol::read_route_answer(answer);
     if (!route) {
-      const std::optional<std::string> cause = signer.explain(route.error().text);  // a proxy checks the keys of look-ups [PR-67]
+      const std::optional<std::string> cause = signer.explain(route.error().text);  // a proxy checks the keys of route queries [PR-67]
       return {RouteAnswer::invalid, (cause ? *cause + "; " : "") + protocol::describe(route.error())};
     }
     if (is_usable(*route)) return {RouteAnswer::good, ""};
@@ -58,13 +58,13 @@ NameServers::Classifier make_classifier(bool has_queues, const Signer& signer) {
   };
 }
 
-core::LookupFailure failure_of(NameServerError reason) {
+core::RouteQueryFailure failure_of(NameServerError reason) {
   switch (reason) {
-    case NameServerError::no_name_server: return core::LookupFailure::no_name_server;
-    case NameServerError::connect_failed: return core::LookupFailure::connect_failed;
-    case NameServerError::timed_out: return core::LookupFailure::timed_out;
+    case NameServerError::no_name_server: return core::RouteQueryFailure::no_name_server;
+    case NameServerError::connect_failed: return core::RouteQueryFailure::connect_failed;
+    case NameServerError::timed_out: return core::RouteQueryFailure::timed_out;
     case NameServerError::bad_answer:
-    default: return core::LookupFailure::bad_answer;
+    default: return core::RouteQueryFailure::bad_answer;
   }
 }
 
@@ -73,24 +73,24 @@ RouteResult to_route_result(const NameServerResult& answer) {
   auto route = protocol::read_route_answer(std::get<protocol::Command>(answer));
   if (route) return std::move(*route);
   const bool unknown = route.error().code == protocol::to_int(protocol::ResponseCode::topic_not_exist);
-  return unknown ? core::LookupFailure::unknown_topic : core::LookupFailure::bad_answer;
+  return unknown ? core::RouteQueryFailure::unknown_topic : core::RouteQueryFailure::bad_answer;
 }
 
 }  // namespace
 
-Routes::Routes(Environment& environment, Rule& rule, Brokers& brokers, NameServers& name_servers, const Signer& signer, Intervals intervals)
+Routes::Routes(Environment& environment, RuleRunner& rule, Brokers& brokers, NameServers& name_servers, const Signer& signer, Intervals intervals)
     : environment_(&environment), rule_(&rule), brokers_(&brokers), name_servers_(&name_servers), signer_(&signer), intervals_(intervals) {}
 
-void Routes::look_up(const std::string& topic, RouteCallback done) {
+void Routes::query_route(const std::string& topic, RouteCallback done) {
   TopicState& entry = topics_[topic];
   entry.waiting.push_back(std::move(done));
   if (!entry.in_flight) start_for_sends(topic, entry);
 }
 
-void Routes::look_up_again(const std::string& topic, RouteCallback done) {
+void Routes::query_again(const std::string& topic, RouteCallback done) {
   TopicState& entry = topics_[topic];
   entry.is_doubted = true;
-  if (!entry.in_flight) return look_up(topic, std::move(done));
+  if (!entry.in_flight) return query_route(topic, std::move(done));
   entry.waiting_for_next.push_back(std::move(done));
 }
 
@@ -106,12 +106,12 @@ void Routes::queues(const std::string& topic, const Template& fallback, std::fun
 }
 
 void Routes::find_queues(const std::string& topic, const Template& fallback, std::function<void(const QueuesResult&)> done) {
-  look_up(topic, [this, topic, fallback, done = std::move(done)](const RouteResult& found) {
-    const auto* failure = std::get_if<core::LookupFailure>(&found);
+  query_route(topic, [this, topic, fallback, done = std::move(done)](const RouteResult& found) {
+    const auto* failure = std::get_if<core::RouteQueryFailure>(&found);
     if (!failure) return done(queue_lists_[topic]);
-    if (*failure != core::LookupFailure::unknown_topic) return done(*failure);
+    if (*failure != core::RouteQueryFailure::unknown_topic) return done(*failure);
     use_template(topic, fallback, [this, topic, fallback, done](const RouteResult& template_route) {
-      if (const auto* none = std::get_if<core::LookupFailure>(&template_route)) return done(*none);
+      if (const auto* none = std::get_if<core::RouteQueryFailure>(&template_route)) return done(*none);
       poll_with_template(topic, fallback);
       done(queue_lists_[topic]);
     });
@@ -166,7 +166,7 @@ void Routes::stop() {
 }
 
 Millis Routes::delay_until_next(const TopicState& entry, Millis min_interval) const {
-  return entry.last_look_up ? std::max<Millis>(0, *entry.last_look_up + min_interval - environment_->now()) : 0;
+  return entry.last_route_query ? std::max<Millis>(0, *entry.last_route_query + min_interval - environment_->now()) : 0;
 }
 
 void Routes::start_for_sends(const std::string& topic, TopicState& entry) {
@@ -180,7 +180,7 @@ void Routes::schedule_next(const std::string& topic, TopicState& entry) {
     start_for_sends(topic, entry);
   else if (entry.polled)
     schedule(topic, entry, intervals_.poll);
-  else if (entry.is_unknown && !stopped_)  // [PR-66] the entry remembers the time of the look-up
+  else if (entry.is_unknown && !stopped_)  // [PR-66] the entry remembers the time of the route query
     entry.next = environment_->after(intervals_.min_unknown, [this, topic] { topics_.erase(topic); });
   else
     topics_.erase(topic);
@@ -189,7 +189,7 @@ void Routes::schedule_next(const std::string& topic, TopicState& entry) {
 void Routes::ask(const std::string& topic, TopicState& entry) {
   if (stopped_) return;
   entry.in_flight = true;
-  entry.last_look_up = environment_->now();
+  entry.last_route_query = environment_->now();
   entry.next.reset();
   const bool was_doubted = std::exchange(entry.is_doubted, false);
   if (was_doubted && entry.was_in_vain) name_servers_->move_on();  // [PR-65]
@@ -205,9 +205,9 @@ void Routes::on_answer(const std::string& topic, const NameServerResult& answer,
   const std::size_t before = std::exchange(entry.fingerprint, command ? std::hash<std::string>()(command->body) : 0);
   entry.was_in_vain = was_doubted && command && entry.fingerprint == before;
   const bool is_applied = apply(topic, entry, found);
-  const auto* failure = std::get_if<core::LookupFailure>(&found);
+  const auto* failure = std::get_if<core::RouteQueryFailure>(&found);
   if (log_) log_("looked up topic " + topic + ": " + (failure ? error_of(*failure, name_server_status()).text : "found"));
-  entry.is_unknown = failure && *failure == core::LookupFailure::unknown_topic;
+  entry.is_unknown = failure && *failure == core::RouteQueryFailure::unknown_topic;
   if (entry.fallback && entry.is_unknown)
     use_template(topic, *entry.fallback, [this, topic](const RouteResult& template_route) { on_template_result(topic, template_route); });
   if (entry.polled && !entry.fallback && !entry.is_template) count_miss(entry, found);
@@ -215,7 +215,7 @@ void Routes::on_answer(const std::string& topic, const NameServerResult& answer,
   const auto waiting = std::exchange(entry.waiting, std::exchange(entry.waiting_for_next, {}));
   const bool is_template = entry.is_template;
   schedule_next(topic, entry);
-  if (!failure && !is_applied && has_queues(topic)) found = core::LookupFailure::bad_answer;  // or each send would check it again [PR-49]
+  if (!failure && !is_applied && has_queues(topic)) found = core::RouteQueryFailure::bad_answer;  // or each send would check it again [PR-49]
   for (const auto& done : waiting) done(found);
   if (is_template) drop_template(topic);  // the send that needed the template may have ended in the meantime
 }
@@ -240,8 +240,8 @@ bool Routes::apply(const std::string& topic, TopicState& entry, const RouteResul
 }
 
 void Routes::count_miss(TopicState& entry, const RouteResult& found) const {
-  const auto* failure = std::get_if<core::LookupFailure>(&found);
-  const bool all_agree = failure && *failure == core::LookupFailure::unknown_topic && name_servers_->errors().empty();
+  const auto* failure = std::get_if<core::RouteQueryFailure>(&found);
+  const bool all_agree = failure && *failure == core::RouteQueryFailure::unknown_topic && name_servers_->errors().empty();
   if (!failure) {
     entry.misses = 0;
   } else if (all_agree && entry.misses++ == 0) {

@@ -16,8 +16,8 @@
 
 namespace sidestep::producer {
 
-/// The result of a look-up.
-using RouteResult = std::variant<core::RouteData, core::LookupFailure>;
+/// The result of a route query.
+using RouteResult = std::variant<core::RouteData, core::RouteQueryFailure>;
 
 /// [PR-49] A queue list that many sends and their selectors can hold without copying it.
 struct SharedQueues {
@@ -25,7 +25,7 @@ struct SharedQueues {
 };
 
 /// The message queues of a topic, or why there are none. A fault means that the rule refused the route data.
-using QueuesResult = std::variant<SharedQueues, core::LookupFailure, core::Fault>;
+using QueuesResult = std::variant<SharedQueues, core::RouteQueryFailure, core::Fault>;
 
 /// The template topic: its route replaces the route of an unknown topic, with at most `queue_nums` message queues on each broker.
 struct Template {
@@ -35,27 +35,27 @@ struct Template {
 
 class Routes {
  public:
-  /// All callers that wait for a look-up get the same result. Each may borrow the route data, and must put them back [PR-49].
+  /// All callers that wait for a route query get the same result. Each may borrow the route data, and must put them back [PR-49].
   using RouteCallback = std::function<void(RouteResult&)>;
 
   struct Intervals {
-    Millis poll = 30000;         ///< ms between two look-ups of a known topic [PR-15]
-    Millis min_between = 1000;   ///< the shortest time between two look-ups of one topic, in ms …
-    Millis min_for_sends = 100;  ///< … and the same if a send waits for the look-up [PR-27] …
+    Millis poll = 30000;         ///< ms between two route queries of a known topic [PR-15]
+    Millis min_between = 1000;   ///< the shortest time between two route queries of one topic, in ms …
+    Millis min_for_sends = 100;  ///< … and the same if a send waits for the route query [PR-27] …
     Millis min_unknown = 250;    ///< … and if the topic is unknown [PR-66]
   };
 
-  Routes(Environment& environment, Rule& rule, Brokers& brokers, NameServers& name_servers, const Signer& signer, Intervals intervals);
+  Routes(Environment& environment, RuleRunner& rule, Brokers& brokers, NameServers& name_servers, const Signer& signer, Intervals intervals);
 
   void set_log(Log log) { log_ = std::move(log); }
-  /// Looks up a topic's route for a send. Calls `done` once, never from within this function. A topic has at most one look-up in progress,
+  /// Looks up a topic's route for a send. Calls `done` once, never from within this function. A topic has at most one route query in progress,
   /// and all callers share its result [PR-14]. The rule gets a found route before `done` is called. From then on, the topic is polled.
-  void look_up(const std::string& topic, RouteCallback done);
-  /// Does the same for a send whose route may be out of date. A look-up that is already in progress may bring the outdated route, so the
-  /// send waits for the next look-up [PR-27].
-  void look_up_again(const std::string& topic, RouteCallback done);
+  void query_route(const std::string& topic, RouteCallback done);
+  /// Does the same for a send whose route may be out of date. A route query that is already in progress may bring the outdated route, so the
+  /// send waits for the next route query [PR-27].
+  void query_again(const std::string& topic, RouteCallback done);
   /// Looks up the template topic. Its route is not given to the rule, and the template topic itself is not polled.
-  void look_up_template(const std::string& topic, RouteCallback done);
+  void query_template(const std::string& topic, RouteCallback done);
   /// Passes a topic's message queues to `done`, for a user who chooses one. Known queues are passed at once. Otherwise the topic is looked
   /// up, and the template replaces an unknown topic [PR-25]. The callers get their results in the order of their calls [PR-43].
   void queues(const std::string& topic, const Template& fallback, std::function<void(const QueuesResult&)> done);
@@ -67,13 +67,13 @@ class Routes {
   void poll_with_template(const std::string& topic, const Template& fallback);
   /// The template whose route the topic uses, if it uses one.
   std::optional<Template> template_of(const std::string& topic) const;
-  /// Requests an early look-up of a topic. No send waits for the result.
+  /// Requests an early route query of a topic. No send waits for the result.
   void refresh(const std::string& topic);
-  /// [PR-12] A send with a timeout of so many ms begins, and may need a look-up.
+  /// [PR-12] A send with a timeout of so many ms begins, and may need a route query.
   void expect_send(const std::string& topic, Millis timeout) {
     if (!has_queues(topic)) name_servers_->shorten_timeouts(timeout);
   }
-  /// The name servers, and what was wrong with them during the last look-up.
+  /// The name servers, and what was wrong with them during the last route query.
   NameServerStatus name_server_status() const { return {name_servers_->list(), name_servers_->errors()}; }
   /// The entries of the topic's order configuration that the rule left out because they are invalid, or an empty text [QL-15].
   std::string skipped_entries(const std::string& topic) const;
@@ -82,29 +82,29 @@ class Routes {
 
  private:
   struct TopicState {
-    std::vector<RouteCallback> waiting;           ///< for the look-up in progress, or for the next one
-    std::vector<RouteCallback> waiting_for_next;  ///< for the look-up after the one in progress
+    std::vector<RouteCallback> waiting;           ///< for the route query in progress, or for the next one
+    std::vector<RouteCallback> waiting_for_next;  ///< for the route query after the one in progress
     bool in_flight = false;
     bool polled = false;
-    bool is_unknown = false;               ///< the latest look-up did not find the topic
-    bool is_doubted = false;               ///< a send has asked for a fresh route since the latest look-up began
-    bool was_in_vain = false;              ///< the latest look-up was for such a send, and brought the same route again
+    bool is_unknown = false;               ///< the latest route query did not find the topic
+    bool is_doubted = false;               ///< a send has asked for a fresh route since the latest route query began
+    bool was_in_vain = false;              ///< the latest route query was for such a send, and brought the same route again
     std::size_t fingerprint = 0;           ///< of the latest answer
     bool is_template = false;              ///< this is a template topic
     std::optional<Template> fallback;      ///< the template whose route this topic uses
-    std::optional<Millis> last_look_up{};  ///< when the latest look-up began
-    int misses = 0;                        ///< number of look-ups in a row that did not find the topic …
+    std::optional<Millis> last_route_query{};  ///< when the latest route query began
+    int misses = 0;                        ///< number of route queries in a row that did not find the topic …
     Millis first_miss = 0;                 ///< … and the time of the first one
-    std::unique_ptr<Timer> next;           ///< for the next look-up
+    std::unique_ptr<Timer> next;           ///< for the next route query
   };
 
   void find_queues(const std::string& topic, const Template& fallback, std::function<void(const QueuesResult&)> done);
   void ask(const std::string& topic, TopicState& entry);
-  /// Begins a look-up for the sends that wait, as soon as the minimum interval allows.
+  /// Begins a route query for the sends that wait, as soon as the minimum interval allows.
   void start_for_sends(const std::string& topic, TopicState& entry);
-  /// Decides after a look-up when the next one begins. Forgets the topic if there will be none.
+  /// Decides after a route query when the next one begins. Forgets the topic if there will be none.
   void schedule_next(const std::string& topic, TopicState& entry);
-  /// How long the topic's next look-up has to wait, if two look-ups are at least `min_interval` ms apart.
+  /// How long the topic's next route query has to wait, if two route queries are at least `min_interval` ms apart.
   Millis delay_until_next(const TopicState& entry, Millis min_interval) const;
   /// Gives a route to the rule. Returns false if the rule refuses the route and keeps the previous one.
   bool publish(const core::SetRoute& event);
@@ -114,7 +114,7 @@ class Routes {
   void on_template_result(const std::string& topic, const RouteResult& found);
   /// Returns whether a route was found and accepted.
   bool apply(const std::string& topic, TopicState& entry, const RouteResult& found);
-  /// Whether a known topic was deleted. One look-up is not enough to know, because a name server that was just started knows no topics yet.
+  /// Whether a known topic was deleted. One route query is not enough to know, because a name server that was just started knows no topics yet.
   /// [PR-18]
   bool is_deleted(const TopicState& entry) const;
   void count_miss(TopicState& entry, const RouteResult& found) const;
@@ -125,7 +125,7 @@ class Routes {
   void schedule(const std::string& topic, TopicState& entry, Millis delay);
 
   Environment* environment_;
-  Rule* rule_;
+  RuleRunner* rule_;
   Brokers* brokers_;
   NameServers* name_servers_;
   const Signer* signer_;

@@ -6,13 +6,13 @@
 
 namespace sidestep::producer {
 
-void Routes::look_up_template(const std::string& topic, RouteCallback done) {
+void Routes::query_template(const std::string& topic, RouteCallback done) {
   topics_[topic].is_template = true;
-  look_up(topic, std::move(done));
+  query_route(topic, std::move(done));
 }
 
 void Routes::use_template(const std::string& topic, const Template& fallback, std::function<void(const RouteResult&)> done) {
-  look_up_template(fallback.topic, [this, topic, fallback, done = std::move(done)](const RouteResult& found) {
+  query_template(fallback.topic, [this, topic, fallback, done = std::move(done)](const RouteResult& found) {
     core::SetRoute event;
     event.topic = topic;
     event.default_queue_nums = fallback.queue_nums;
@@ -27,7 +27,7 @@ std::optional<Template> Routes::template_of(const std::string& topic) const {
   return found == topics_.end() ? std::nullopt : found->second.fallback;
 }
 
-/// Handles the look-up of a template after a poll did not find the topic itself.
+/// Handles the route query of a template after a poll did not find the topic itself.
 void Routes::on_template_result(const std::string& topic, const RouteResult& found) {
   const auto known = topics_.find(topic);
   if (known == topics_.end() || !known->second.fallback) return;  // the topic has its own route by now

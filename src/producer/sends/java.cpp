@@ -6,30 +6,30 @@
 
 namespace sidestep::producer {
 
-/// [PR-58] The release decides when an attempt times out. It has no limit for a look-up or a oneway attempt.
+/// [PR-58] The release decides when an attempt times out. It has no limit for a route query or a oneway attempt.
 void Sends::java_timer(Send& send) {
-  if (send.is_looking_up) return give_up_java_look_up(send, core::Ending::call_timeout);
+  if (send.is_looking_up) return give_up_java_route_query(send, core::Ending::call_timeout);
   const OpenAttempt& attempt = send.open.front();
   core::Outcome outcome = rule_.step(core::Timer{send.slot});
   if (const auto* waiting = std::get_if<core::Waiting>(&outcome)) {
     if (waiting->left > 0) return arm(send, rule_.now() + waiting->left);
     core::Observe stuck;
     stuck.slot = send.slot;
-    stuck.what = attempt.connection ? core::What::silent : core::What::connect_timed_out;
+    stuck.what = attempt.connection ? core::ObservationKind::silent : core::ObservationKind::connect_timed_out;
     outcome = rule_.step(stuck);
   }
-  end_attempt(attempt, core::What::silent);
+  end_attempt(attempt, core::ObservationKind::silent);
   perform(send, outcome);
 }
 
-/// [PR-58] Only the result of the look-up ends the release's wait, and frees the slot. Old releases then ask for the template topic.
-void Sends::give_up_java_look_up(Send& send, core::Ending ending) {
+/// [PR-58] Only the result of the route query ends the release's wait, and frees the slot. Old releases then ask for the template topic.
+void Sends::give_up_java_route_query(Send& send, core::Ending ending) {
   core::SetRoute failed;
   failed.topic = send.topic();
   failed.slot = send.slot;
   failed.for_send = true;
-  failed.failure = core::LookupFailure::timed_out;
-  if (std::holds_alternative<core::Lookup>(rule_.step(failed))) rule_.step(failed);
+  failed.failure = core::RouteQueryFailure::timed_out;
+  if (std::holds_alternative<core::RouteQuery>(rule_.step(failed))) rule_.step(failed);
   core::Finished finished;
   finished.ending = ending;
   finish(send, finished);
@@ -45,18 +45,18 @@ core::Finished Sends::real_ending(const Send& send, core::Finished finished) {
     return finished;
   };
   const std::vector<AttemptRecord>& attempts = send.result.attempts;
-  const auto stored = std::ranges::find(attempts.rbegin(), attempts.rend(), core::What::answer, &AttemptRecord::what);
+  const auto stored = std::ranges::find(attempts.rbegin(), attempts.rend(), core::ObservationKind::answer, &AttemptRecord::what);
   if (stored != attempts.rend()) return ends_as(Ending::answered, stored->code);
   if (finished.ending == Ending::invalid || finished.ending == Ending::not_running || finished.ending == Ending::cancelled) return finished;
   if (attempts.empty()) {
-    finished.lookup = send.lookup_failure;
-    const bool no_route = finished.lookup || finished.fault || finished.code == core::kClientNoRoute;
+    finished.route_query = send.route_query_failure;
+    const bool no_route = finished.route_query || finished.fault || finished.code == core::kClientNoRoute;
     return no_route ? ends_as(Ending::client_error, core::kClientNoRoute) : ends_as(Ending::call_timeout, 0);
   }
   finished.fault.reset();
   const AttemptRecord& last = attempts.back();
   if (finished.ending == Ending::handed_over && last.sent) return finished;
-  if (last.what == core::What::broker_error) return ends_as(Ending::broker_error, last.code);
+  if (last.what == core::ObservationKind::broker_error) return ends_as(Ending::broker_error, last.code);
   return ends_as(Ending::client_error, core::java_error_code(last.what));
 }
 

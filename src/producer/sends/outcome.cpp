@@ -9,24 +9,24 @@ namespace sidestep::producer {
 
 namespace {
 
-SendErrorKind kind_of(core::LookupFailure why) {
+SendErrorKind kind_of(core::RouteQueryFailure why) {
   switch (why) {
-    case core::LookupFailure::no_name_server:
-    case core::LookupFailure::connect_failed:
-    case core::LookupFailure::timed_out:
-    case core::LookupFailure::bad_answer: return SendErrorKind::no_name_server;
-    case core::LookupFailure::unknown_topic:
+    case core::RouteQueryFailure::no_name_server:
+    case core::RouteQueryFailure::connect_failed:
+    case core::RouteQueryFailure::timed_out:
+    case core::RouteQueryFailure::bad_answer: return SendErrorKind::no_name_server;
+    case core::RouteQueryFailure::unknown_topic:
     default: return SendErrorKind::no_route;
   }
 }
 
-const char* cause(core::LookupFailure why) {
+const char* cause(core::RouteQueryFailure why) {
   switch (why) {
-    case core::LookupFailure::no_name_server: return "no name server is set";
-    case core::LookupFailure::connect_failed: return "could not connect to any name server";
-    case core::LookupFailure::timed_out: return "no name server answered in time";
-    case core::LookupFailure::bad_answer: return "no name server gave a usable answer";
-    case core::LookupFailure::unknown_topic:
+    case core::RouteQueryFailure::no_name_server: return "no name server is set";
+    case core::RouteQueryFailure::connect_failed: return "could not connect to any name server";
+    case core::RouteQueryFailure::timed_out: return "no name server answered in time";
+    case core::RouteQueryFailure::bad_answer: return "no name server gave a usable answer";
+    case core::RouteQueryFailure::unknown_topic:
     default: return "no name server knows the topic or the template topic; create the topic, or start its brokers";
   }
 }
@@ -66,10 +66,10 @@ SendError error_of_attempt(Send& send, const core::Finished& finished) {
   std::ranges::stable_sort(send.remarks, {}, [](const auto& remark) { return remark.first; });
   for (const auto& [index, remark] : send.remarks) {
     const AttemptRecord& attempt = send.result.attempts[index];
-    if ((attempt.what == core::What::broker_error) != is_brokers) continue;
+    if ((attempt.what == core::ObservationKind::broker_error) != is_brokers) continue;
     if ((is_brokers ? attempt.code : core::java_error_code(attempt.what)) != finished.code) continue;
     error.text = remark;
-    if (attempt.what == core::What::bad_argument)
+    if (attempt.what == core::ObservationKind::bad_argument)
       error.kind = attempt.connected ? SendErrorKind::invalid_message : SendErrorKind::connect_failed;
   }
   return error;
@@ -107,7 +107,7 @@ SendError error_of_ending(Send& send, const core::Finished& finished, const Name
   switch (finished.ending) {
     case core::Ending::client_error:
       if (finished.fault) return error_of_route(*finished.fault);
-      if (finished.lookup) return error_of(*finished.lookup, asked);
+      if (finished.route_query) return error_of(*finished.route_query, asked);
       return finished.code == core::kClientNoRoute ? nothing_to_write_to() : error_of_attempt(send, finished);
     case core::Ending::broker_error: return error_of_attempt(send, finished);
     case core::Ending::call_timeout: return out_of_time(asked);
@@ -126,13 +126,13 @@ SendError error_of_ending(Send& send, const core::Finished& finished, const Name
 /// A broker that was connected may have received the whole request, even if the producer does not know it.
 bool may_have_stored(const AttemptRecord& attempt) {
   switch (attempt.what) {
-    case core::What::silent:
-    case core::What::send_failed:
-    case core::What::undecodable:
-    case core::What::closed_fresh:
-    case core::What::closed_reused:
-    case core::What::interrupted:
-    case core::What::cancelled: return attempt.connected.has_value();
+    case core::ObservationKind::silent:
+    case core::ObservationKind::send_failed:
+    case core::ObservationKind::undecodable:
+    case core::ObservationKind::closed_fresh:
+    case core::ObservationKind::closed_reused:
+    case core::ObservationKind::interrupted:
+    case core::ObservationKind::cancelled: return attempt.connected.has_value();
     default: return false;
   }
 }
@@ -167,36 +167,36 @@ SendError cancelled(bool by_caller, bool may_be_stored) {
   return {SendErrorKind::cancelled, 0, "", cause + (may_be_stored ? "; the message may be stored" : "; the message was not sent")};
 }
 
-SendError error_of(core::LookupFailure why, const NameServerStatus& asked) {
-  return {kind_of(why), 0, why == core::LookupFailure::unknown_topic ? "topic" : "name_servers",
+SendError error_of(core::RouteQueryFailure why, const NameServerStatus& asked) {
+  return {kind_of(why), 0, why == core::RouteQueryFailure::unknown_topic ? "topic" : "name_servers",
           cause(why) + asked_of(asked) + (asked.errors.empty() ? "" : " (" + std::string(asked.errors) + ")")};
 }
 
 std::optional<SendError> no_queues(const QueuesResult* found, const NameServerStatus& asked) {
   if (found == nullptr) return out_of_time(asked);
-  if (const auto* failure = std::get_if<core::LookupFailure>(found)) return error_of(*failure, asked);
+  if (const auto* failure = std::get_if<core::RouteQueryFailure>(found)) return error_of(*failure, asked);
   if (const auto* fault = std::get_if<core::Fault>(found)) return error_of_route(*fault);
   if (std::get<SharedQueues>(*found).list->empty()) return nothing_to_write_to();
   return std::nullopt;
 }
 
-core::What seen(IoError connecting) {
+core::ObservationKind seen(IoError connecting) {
   switch (connecting) {
-    case IoError::timed_out: return core::What::connect_timed_out;
-    case IoError::not_resolved: return core::What::name_not_resolved;
-    case IoError::closed: return core::What::cancelled;     // the producer itself stopped connecting
-    case IoError::failed: return core::What::bad_argument;  // the broker was not contacted: this machine has no socket or port left
+    case IoError::timed_out: return core::ObservationKind::connect_timed_out;
+    case IoError::not_resolved: return core::ObservationKind::name_not_resolved;
+    case IoError::closed: return core::ObservationKind::cancelled;     // the producer itself stopped connecting
+    case IoError::failed: return core::ObservationKind::bad_argument;  // the broker was not contacted: this machine has no socket or port left
     case IoError::refused:
-    default: return core::What::connect_refused;
+    default: return core::ObservationKind::connect_refused;
   }
 }
 
-core::What seen(RequestError why, bool fresh) {
+core::ObservationKind seen(RequestError why, bool fresh) {
   switch (why) {
-    case RequestError::send_failed: return core::What::send_failed;
-    case RequestError::undecodable: return core::What::undecodable;
+    case RequestError::send_failed: return core::ObservationKind::send_failed;
+    case RequestError::undecodable: return core::ObservationKind::undecodable;
     case RequestError::closed:
-    default: return fresh ? core::What::closed_fresh : core::What::closed_reused;
+    default: return fresh ? core::ObservationKind::closed_fresh : core::ObservationKind::closed_reused;
   }
 }
 

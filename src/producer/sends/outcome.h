@@ -12,15 +12,15 @@
 namespace sidestep::producer {
 
 /// Translates a failed connect for the rule.
-core::What seen(IoError connecting);
+core::ObservationKind seen(IoError connecting);
 /// Translates a failed request for the rule. `fresh`: the connection was opened for this request.
-core::What seen(RequestError why, bool fresh);
+core::ObservationKind seen(RequestError why, bool fresh);
 
 /// The user's error if the send was ended early: by its caller or by a shutdown.
 SendError cancelled(bool by_caller, bool may_be_stored);
-/// The user's error if a look-up failed.
-SendError error_of(core::LookupFailure why, const NameServerStatus& asked);
-/// The user's error if there is no message queue to choose from; nullopt if there is one. `found` is nullptr if the look-up took too long.
+/// The user's error if a route query failed.
+SendError error_of(core::RouteQueryFailure why, const NameServerStatus& asked);
+/// The user's error if there is no message queue to choose from; nullopt if there is one. `found` is nullptr if the route query took too long.
 std::optional<SendError> no_queues(const QueuesResult* found, const NameServerStatus& asked);
 
 /// The user's error for an invalid part of a message or its options. The text begins with the part.

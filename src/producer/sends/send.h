@@ -113,10 +113,10 @@ struct Send : Call, std::enable_shared_from_this<Send>, boost::intrusive::list_b
   Millis lined_up_at = 0;
   std::size_t ahead = 0;       ///< the sends that waited in the line at that time
   Millis forecast = 0;         ///< how long the last send of the line would wait, as it seemed when this one began
-  std::uint32_t look_ups = 0;  ///< how many it has begun
+  std::uint32_t route_queries = 0;  ///< how many it has begun
   bool is_looking_up = false;
-  std::optional<core::LookupFailure> lookup_failure;  ///< why the latest look-up failed
-  Millis look_up_began = 0, look_up_limit = 0;
+  std::optional<core::RouteQueryFailure> route_query_failure;  ///< why the latest route query failed
+  Millis route_query_began = 0, route_query_limit = 0;
   std::list<OpenAttempt> open;
   std::vector<std::pair<std::size_t, std::string>> remarks;  ///< describe the errors, each with the index of its attempt
   std::vector<SharedSend> parts;                             ///< of an automatic batch, which has no caller of its own

@@ -15,11 +15,11 @@ namespace {
 
 using DeadlineHook = boost::intrusive::set_base_hook<>;
 
-/// Wraps a callback, which is ignored once the look-up has ended.
+/// Wraps a callback, which is ignored once the route query has ended.
 template <class F>
-auto during_look_up(Send& send, F act) {
-  return [weak = send.weak_from_this(), number = send.look_ups, act = std::move(act)](auto& found) {
-    if (const SharedSend held = weak.lock(); held && held->is_looking_up && held->look_ups == number) act(*held, found);
+auto during_route_query(Send& send, F act) {
+  return [weak = send.weak_from_this(), number = send.route_queries, act = std::move(act)](auto& found) {
+    if (const SharedSend held = weak.lock(); held && held->is_looking_up && held->route_queries == number) act(*held, found);
   };
 }
 
@@ -76,7 +76,7 @@ void Sends::start(Send& send) {
   const bool needs_route =
       send.options.selector || (queue ? !brokers_.master(queue->broker) : routes_.is_awaited(send.topic()));  // [PR-49]
   if (!needs_route) return line_up(send);
-  is_valid(send) ? find_queue(send) : begin(send);  // [PR-21] the rule refuses an invalid message without a look-up
+  is_valid(send) ? find_queue(send) : begin(send);  // [PR-21] the rule refuses an invalid message without a route query
 }
 
 void Sends::checked(Send& send, const std::optional<SendError>& error) {
@@ -89,14 +89,14 @@ void Sends::checked(Send& send, const std::optional<SendError>& error) {
 /// Looks up the topic's route first: for a selector, or to find the broker of the queue that the user named.
 void Sends::find_queue(Send& send) {
   send.stage = Stage::routing;
-  begin_look_up(send, send.deadline());
+  begin_route_query(send, send.deadline());
   routes_.queues(send.topic(), {core::kTemplateTopic, settings_.default_queue_nums},
-                 during_look_up(send, [this](Send& waiting, const QueuesResult& found) { on_queues(waiting, &found); }));
+                 during_route_query(send, [this](Send& waiting, const QueuesResult& found) { on_queues(waiting, &found); }));
 }
 
 /// [PR-43] The user's selector may take long, so it runs on another thread. by_key() is quick, and must keep the order of the sends.
 void Sends::on_queues(Send& send, const QueuesResult* found) {
-  end_look_up(send);
+  end_route_query(send);
   const Selector& selector = send.options.selector;
   const auto* queues = found != nullptr ? std::get_if<SharedQueues>(found) : nullptr;
   if (!selector && queues) return line_up(send);  // a queue that the user named need not be in the list [ST-17]
@@ -148,9 +148,9 @@ void Sends::begin(Send& send, Line* line) {
 }
 
 void Sends::perform(Send& send, const core::Outcome& outcome) {
-  if (send.is_looking_up && rule_.now() >= send.look_up_limit) end_look_up(send);
+  if (send.is_looking_up && rule_.now() >= send.route_query_limit) end_route_query(send);
   if (const auto* next = std::get_if<core::Attempt>(&outcome)) return start_attempt(send, *next);
-  if (const auto* lookup = std::get_if<core::Lookup>(&outcome)) return look_up(send, *lookup);
+  if (const auto* route_query = std::get_if<core::RouteQuery>(&outcome)) return query_route(send, *route_query);
   if (const auto* finished = std::get_if<core::Finished>(&outcome))
     return rule_.is_java() ? finish(send, real_ending(send, *finished)) : finish(send, *finished);
   if (const auto* waiting = std::get_if<core::Waiting>(&outcome)) {
@@ -164,25 +164,25 @@ void Sends::perform(Send& send, const core::Outcome& outcome) {
   finish(send, refused);
 }
 
-void Sends::look_up(Send& send, const core::Lookup& lookup) {
-  begin_look_up(send, rule_.is_java() ? send.deadline() : rule_.now() + lookup.limit);  // [PR-58]
+void Sends::query_route(Send& send, const core::RouteQuery& route_query) {
+  begin_route_query(send, rule_.is_java() ? send.deadline() : rule_.now() + route_query.limit);  // [PR-58]
   if (!send.result.attempts.empty()) {                                                  // [ST-31] [PR-17]
-    return routes_.look_up_again(send.topic(), during_look_up(send, [this](Send& waiting, RouteResult& found) {
-                                   const auto* failure = std::get_if<core::LookupFailure>(&found);
+    return routes_.query_again(send.topic(), during_route_query(send, [this](Send& waiting, RouteResult& found) {
+                                   const auto* failure = std::get_if<core::RouteQueryFailure>(&found);
                                    const std::optional<Template> from = routes_.template_of(waiting.topic());
-                                   if (!from || !failure || *failure != core::LookupFailure::unknown_topic)
+                                   if (!from || !failure || *failure != core::RouteQueryFailure::unknown_topic)
                                      return take_route(waiting, found, false);
                                    const auto take_template = [this](Send& same, RouteResult& route) { take_route(same, route, true); };
-                                   routes_.look_up_template(from->topic, during_look_up(waiting, take_template));
+                                   routes_.query_template(from->topic, during_route_query(waiting, take_template));
                                  }));
   }
-  auto take = during_look_up(send, [this, lookup](Send& waiting, RouteResult& found) {
-    if (lookup.from_template && std::holds_alternative<core::RouteData>(found))
-      routes_.poll_with_template(waiting.topic(), {lookup.topic, settings_.default_queue_nums});
-    take_route(waiting, found, lookup.from_template);
+  auto take = during_route_query(send, [this, route_query](Send& waiting, RouteResult& found) {
+    if (route_query.from_template && std::holds_alternative<core::RouteData>(found))
+      routes_.poll_with_template(waiting.topic(), {route_query.topic, settings_.default_queue_nums});
+    take_route(waiting, found, route_query.from_template);
   });
-  if (lookup.from_template) return routes_.look_up_template(lookup.topic, std::move(take));
-  routes_.look_up(lookup.topic, std::move(take));
+  if (route_query.from_template) return routes_.query_template(route_query.topic, std::move(take));
+  routes_.query_route(route_query.topic, std::move(take));
 }
 
 /// [PR-49] The event only borrows the route data. A copy for each waiting send could take longer than the sends may.
@@ -192,27 +192,27 @@ void Sends::take_route(Send& send, RouteResult& found, bool stands_in) {
   looked_up.topic = send.topic();
   looked_up.slot = send.slot;
   looked_up.for_send = true;
-  if (const auto* failure = std::get_if<core::LookupFailure>(&found)) looked_up.failure = *failure;
-  send.lookup_failure = looked_up.failure;
+  if (const auto* failure = std::get_if<core::RouteQueryFailure>(&found)) looked_up.failure = *failure;
+  send.route_query_failure = looked_up.failure;
   if (auto* route = std::get_if<core::RouteData>(&found)) looked_up.route = std::move(*route);
   if (looked_up.route && stands_in) looked_up.default_queue_nums = settings_.default_queue_nums;
   const core::Outcome outcome = rule_.step(event);
   if (looked_up.route) found = std::move(*looked_up.route);
-  end_look_up(send);
+  end_route_query(send);
   perform(send, outcome);
 }
 
-void Sends::begin_look_up(Send& send, Millis limit) {
-  end_look_up(send);
-  ++send.look_ups;
+void Sends::begin_route_query(Send& send, Millis limit) {
+  end_route_query(send);
+  ++send.route_queries;
   send.is_looking_up = true;
-  send.look_up_began = environment_.now();
-  send.look_up_limit = limit;
+  send.route_query_began = environment_.now();
+  send.route_query_limit = limit;
   arm(send, limit);
 }
 
-void Sends::end_look_up(Send& send) {
-  if (send.is_looking_up) send.result.time.looking_up += environment_.now() - send.look_up_began;
+void Sends::end_route_query(Send& send) {
+  if (send.is_looking_up) send.result.time.looking_up += environment_.now() - send.route_query_began;
   send.is_looking_up = false;
 }
 
@@ -223,7 +223,7 @@ void Sends::start_attempt(Send& send, const core::Attempt& next) {
   send.result.attempts.push_back({.queue = next.queue, .started = attempt.since - send.began});
   if (next.refresh) routes_.refresh(send.topic());
   arm(send, attempt.since + next.limit);
-  if (!attempt.address) return fail_soon(attempt, core::What::no_address, brokers_.address_error(broker));
+  if (!attempt.address) return fail_soon(attempt, core::ObservationKind::no_address, brokers_.address_error(broker));
   if (auto connection = connections_.find(*attempt.address)) return send_request(attempt, {std::move(connection), false});
   connections_.get(*attempt.address, during(attempt, [this](OpenAttempt& open, const ConnectionOrError& result) {
     if (const auto* error = std::get_if<IoError>(&result)) return fail(open, seen(*error), text(*error));
@@ -241,18 +241,18 @@ void Sends::send_request(OpenAttempt& attempt, OpenConnection opened) {
   attempt.opaque = connections_.next_opaque();  // [PR-9]
   if (!attempt.connection->is_open()) return fail_soon(attempt, seen(RequestError::closed, opened.fresh), text(IoError::closed));
   auto head = preparer_.head(send, attempt.broker, record.queue.id, attempt.opaque);
-  if (!head) return fail_soon(attempt, core::What::bad_argument, protocol::describe(head.error()));
+  if (!head) return fail_soon(attempt, core::ObservationKind::bad_argument, protocol::describe(head.error()));
   const bool oneway = send.mode == core::Mode::oneway;
   RequestCallbacks callbacks{.written = [this, &attempt] { handed_over(attempt); },
                              .done = [this, &attempt](const ResponseOrError& reply) { answered(attempt, reply); }};
-  if (!oneway && !rule_.is_java()) callbacks.leaving = [this, &attempt] { observe(attempt, core::What::handed_off); };  // [PR-28]
+  if (!oneway && !rule_.is_java()) callbacks.leaving = [this, &attempt] { observe(attempt, core::ObservationKind::handed_off); };  // [PR-28]
   attempt.connection->send({std::move(head), attempt.opaque, oneway}, Bytes(send.shared_from_this(), &send.body), std::move(callbacks));
   if (oneway) checks_.note_oneway(attempt.connection);
 }
 
 void Sends::handed_over(OpenAttempt& attempt) {
   attempt.send.result.attempts[attempt.index].sent = environment_.now() - attempt.send.began;
-  observe(attempt, core::What::handed_off);
+  observe(attempt, core::ObservationKind::handed_off);
 }
 
 void Sends::answered(OpenAttempt& attempt, const ResponseOrError& reply) {
@@ -263,9 +263,9 @@ void Sends::answered(OpenAttempt& attempt, const ResponseOrError& reply) {
   auto answer = protocol::read_send_answer(command, std::move(attempt.connection->answer_fields()));
   if (!answer) {
     const protocol::Error& error = answer.error();
-    if (!error.code) return fail(attempt, core::What::undecodable, protocol::describe(error));
+    if (!error.code) return fail(attempt, core::ObservationKind::undecodable, protocol::describe(error));
     attempt.send.remarks.emplace_back(attempt.index, signer_.explain(error.text).value_or(explain_proxy(error.text)));
-    return observe(attempt, core::What::broker_error, command.code);
+    return observe(attempt, core::ObservationKind::broker_error, command.code);
   }
   SendResult& result = attempt.send.result;  // the message is stored, so the send will succeed [ST-27] [PR-59]
   result.queue = {result.attempts[attempt.index].queue.broker, answer->queue_id};
@@ -274,19 +274,19 @@ void Sends::answered(OpenAttempt& attempt, const ResponseOrError& reply) {
   result.transaction_id = std::move(answer->transaction_id);
   result.region = std::move(answer->region);
   result.recall_handle = std::move(answer->recall_handle);
-  observe(attempt, core::What::answer, command.code);
+  observe(attempt, core::ObservationKind::answer, command.code);
 }
 
-void Sends::fail(OpenAttempt& attempt, core::What what, const std::string& remark) {
+void Sends::fail(OpenAttempt& attempt, core::ObservationKind what, const std::string& remark) {
   attempt.send.remarks.emplace_back(attempt.index, attempt.describe(remark));
   observe(attempt, what);
 }
 
-void Sends::fail_soon(OpenAttempt& attempt, core::What what, const std::string& remark) {
+void Sends::fail_soon(OpenAttempt& attempt, core::ObservationKind what, const std::string& remark) {
   environment_.post(during(attempt, [this, what, remark](OpenAttempt& open) { fail(open, what, remark); }));
 }
 
-void Sends::observe(OpenAttempt& attempt, core::What what, std::int32_t code) {
+void Sends::observe(OpenAttempt& attempt, core::ObservationKind what, std::int32_t code) {
   Send& send = attempt.send;
   core::Observe event;
   event.slot = send.slot;
@@ -294,14 +294,14 @@ void Sends::observe(OpenAttempt& attempt, core::What what, std::int32_t code) {
   event.code = code;
   if (!rule_.is_java()) event.attempt = static_cast<std::int32_t>(attempt.index) + 1;
   const core::Outcome outcome = rule_.step(std::move(event));
-  if (what == core::What::handed_off && send.mode != core::Mode::oneway)
+  if (what == core::ObservationKind::handed_off && send.mode != core::Mode::oneway)
     attempt.since = rule_.now();
   else if (!rule_.is_java() || !std::holds_alternative<core::Waiting>(outcome))  // old releases miss a close [SL-26]
     end_attempt(attempt, what, code);
   perform(send, outcome);
 }
 
-void Sends::end_attempt(const OpenAttempt& attempt, core::What what, std::int32_t code) {
+void Sends::end_attempt(const OpenAttempt& attempt, core::ObservationKind what, std::int32_t code) {
   Send& send = attempt.send;
   AttemptRecord& record = send.result.attempts[attempt.index];
   record.ended = rule_.now() - send.began;
@@ -309,11 +309,11 @@ void Sends::end_attempt(const OpenAttempt& attempt, core::What what, std::int32_
   record.code = code;
   send.result.time.connecting += record.connected.value_or(record.ended) - record.started;
   if (record.sent) send.result.time.in_flight += record.ended - *record.sent;
-  if (what == core::What::silent) {
+  if (what == core::ObservationKind::silent) {
     const std::string wait = std::to_string(record.ended - record.started) + " ms";
     send.remarks.emplace_back(attempt.index, attempt.describe((record.connected ? "no answer within " : "no connection within ") + wait));
   }
-  if (what != core::What::answer && !brokers_.has(attempt.broker)) rule_.note_stray(attempt.broker);
+  if (what != core::ObservationKind::answer && !brokers_.has(attempt.broker)) rule_.note_stray(attempt.broker);
   if (attempt.connection) attempt.connection->cancel(attempt.opaque);  // otherwise the request might still be sent
   send.open.erase(std::ranges::find(send.open, attempt.index, &OpenAttempt::index));
 }
@@ -323,7 +323,7 @@ void Sends::end_attempt(const OpenAttempt& attempt, core::What what, std::int32_
 void Sends::finish(Send& send, const core::Finished& finished) {
   const bool is_cut_short = finished.ending == core::Ending::answered || finished.ending == core::Ending::cancelled;
   while (!send.open.empty())
-    end_attempt(send.open.back(), is_cut_short && !send.open.back().is_overdue(rule_.now()) ? core::What::cancelled : core::What::silent);
+    end_attempt(send.open.back(), is_cut_short && !send.open.back().is_overdue(rule_.now()) ? core::ObservationKind::cancelled : core::ObservationKind::silent);
   if (finished.refresh) routes_.refresh(send.topic());
   settle(send, finished, routes_);
   free_slots_.push_back(send.slot);
@@ -350,10 +350,10 @@ void Sends::stop(Send& send) {
   if (send.stage == Stage::admitted || send.stage == Stage::lost || send.stage == Stage::ended) return;
   if (send.stage == Stage::batched) return end_part_early(send, cancelled(true, true));
   if (send.stage != Stage::sending) return give_up(send, cancelled(send.is_cancelled, false));
-  if (rule_.is_java() && send.is_looking_up) return give_up_java_look_up(send, core::Ending::cancelled);
+  if (rule_.is_java() && send.is_looking_up) return give_up_java_route_query(send, core::Ending::cancelled);
   core::Observe event;
   event.slot = send.slot;
-  event.what = core::What::cancelled;
+  event.what = core::ObservationKind::cancelled;
   perform(send, rule_.step(event));
 }
 
@@ -364,7 +364,7 @@ void Sends::give_up(Send& send, SendError error) {
 
 void Sends::end(Send& send, Millis now) {
   disarm(send);
-  end_look_up(send);
+  end_route_query(send);
   send.result.time.total = now - send.began;
   leave_line(send, send.result.ok() && send.mode != core::Mode::oneway, now);
   send.parts.empty() ? gate_.end(send) : end_parts(send, now);

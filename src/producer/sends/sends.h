@@ -33,7 +33,7 @@ struct SendTools {
   const Settings& settings_;
   Gate& gate_;
   Preparer& preparer_;
-  Rule& rule_;
+  RuleRunner& rule_;
   Routes& routes_;
   const Brokers& brokers_;
   Connections& connections_;
@@ -71,22 +71,22 @@ class Sends : SendTools {
   bool is_valid(const Send& send) { return std::holds_alternative<core::Done>(rule_.step(send.facts)); }
 
   void perform(Send& send, const core::Outcome& outcome);
-  void look_up(Send& send, const core::Lookup& lookup);
-  /// Gives the result of a look-up to the rule. `stands_in`: it is the route of the template topic.
+  void query_route(Send& send, const core::RouteQuery& route_query);
+  /// Gives the result of a route query to the rule. `stands_in`: it is the route of the template topic.
   void take_route(Send& send, RouteResult& found, bool stands_in);
-  void begin_look_up(Send& send, Millis limit);
-  void end_look_up(Send& send);
+  void begin_route_query(Send& send, Millis limit);
+  void end_route_query(Send& send);
   void start_attempt(Send& send, const core::Attempt& next);
   void send_request(OpenAttempt& attempt, OpenConnection opened);
   void handed_over(OpenAttempt& attempt);
   void answered(OpenAttempt& attempt, const ResponseOrError& reply);
-  void fail(OpenAttempt& attempt, core::What what, const std::string& remark);
+  void fail(OpenAttempt& attempt, core::ObservationKind what, const std::string& remark);
   /// Does the same, but not at once: if many attempts fail before they begin, the calls would nest too deeply.
-  void fail_soon(OpenAttempt& attempt, core::What what, const std::string& remark);
+  void fail_soon(OpenAttempt& attempt, core::ObservationKind what, const std::string& remark);
   /// Reports to the rule what happened to the attempt.
-  void observe(OpenAttempt& attempt, core::What what, std::int32_t code = 0);
+  void observe(OpenAttempt& attempt, core::ObservationKind what, std::int32_t code = 0);
   /// Completes the attempt's record, drops its request, and destroys it.
-  void end_attempt(const OpenAttempt& attempt, core::What what, std::int32_t code = 0);
+  void end_attempt(const OpenAttempt& attempt, core::ObservationKind what, std::int32_t code = 0);
   void finish(Send& send, const core::Finished& finished);
   void stop(Send& send);
   /// Ends a send that the rule does not have.
@@ -120,7 +120,7 @@ class Sends : SendTools {
   // For Java releases: java.cpp
   void java_timer(Send& send);
   /// Ends a send that waits for a route.
-  void give_up_java_look_up(Send& send, core::Ending ending);
+  void give_up_java_route_query(Send& send, core::Ending ending);
   /// The ending in the terms of `strict`, which say what has really happened.
   static core::Finished real_ending(const Send& send, core::Finished finished);
 

@@ -29,8 +29,8 @@ def result(run, hello, case):
             return {"error": complaint}
     if START is None:
         return run(case)
-    draws = {"do": "entropy", "draws": [START] * 1000}
-    answer = run({**case, "events": [draws, *case["events"]]})
+    random_numbers = {"do": "entropy", "random_numbers": [START] * 1000}
+    answer = run({**case, "events": [random_numbers, *case["events"]]})
     return {"outcomes": answer["outcomes"][1:]}
 
 

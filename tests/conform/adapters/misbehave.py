@@ -12,7 +12,7 @@ import time
 
 WAY = sys.argv[1] if len(sys.argv) > 1 else "good"
 TRIGGER = {"do": "clock", "now": 666}
-HELLO = {"protocol": 1, "name": "misbehave", "version": WAY, "profile": "5.2.0", "clock": "set", "cursor": "set",
+HELLO = {"protocol": 1, "name": "misbehave", "version": WAY, "rule": "5.2.0", "clock": "set", "cursor": "set",
          "events": ["clock", "remove", "state"], "exposes": [], "selection": "queue"}
 
 
@@ -37,8 +37,8 @@ def hello():
         sys.stderr.write("".join("%d.\n" % line for line in range(100)))
         sys.exit(3)
     if WAY == "refuses":
-        return answer({"error": "profile not served"})
-    changes = {"other_profile": {"profile": "4.0.0"}, "unknown_profile": {"profile": "9.9.9"}, "wrong_protocol": {"protocol": 2}, "unknown_event": {"events": ["fly"]},
+        return answer({"error": "rule not served"})
+    changes = {"other_rule": {"rule": "4.0.0"}, "unknown_rule": {"rule": "9.9.9"}, "wrong_protocol": {"protocol": 2}, "unknown_event": {"events": ["fly"]},
                "unknown_member": {"colour": "red"}, "long_name": {"name": "x" * 201}, "long_version": {"version": "x" * 500000}}
     answer({"hello": {**HELLO, **changes.get(WAY, {})}})
     if WAY == "talks_on":

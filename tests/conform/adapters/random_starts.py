@@ -14,7 +14,7 @@ STARTS = random.Random(1)
 
 
 def result(run, _, case):
-    events = [{"do": "entropy", "draws": [STARTS.randrange(-2**31, 2**31) for _ in range(4 * len(case["events"]))]}]
+    events = [{"do": "entropy", "random_numbers": [STARTS.randrange(-2**31, 2**31) for _ in range(4 * len(case["events"]))]}]
     answered_by, selections = [], []  # positions in `events`
     for event in case["events"]:
         selects = event["do"] == "select"

@@ -59,13 +59,13 @@ static_assert(std::is_same_v<decltype(sidestep::producer::completion::executor_o
 }  // namespace
 
 int main() {
-  core::Executor executor(*core::find_revision("strict"), {});
+  core::Executor executor(*core::find_rule("strict"), {});
   core::SetRoute route{.topic = own_topic()};
   route.route = two_brokers();
   executor.step(core::SetClock{.now = 1000});
   executor.step(route);
   core::Observe refused{.broker = "a", .sent = 900};
-  refused.what = core::What::connect_refused;
+  refused.what = core::ObservationKind::connect_refused;
   executor.step(refused);
 
   const core::Outcome outcome = executor.step(core::Select{.topic = own_topic()});

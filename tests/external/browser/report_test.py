@@ -136,7 +136,7 @@ class Report(unittest.TestCase):
 
     def test_choices_of_the_rule(self):
         """A port that never uses a broker again after an error."""
-        steps = self.expect_good(self.report("--profile", "strict", "--", sys.executable, "-B", "tests/broken_ports/excluded_for_ever.py"))["steps"]
+        steps = self.expect_good(self.report("--rule", "strict", "--", sys.executable, "-B", "tests/broken_ports/excluded_for_ever.py"))["steps"]
         brokers = [broker for step in steps for broker in step["brokers"]]
         self.assertIn("is isolated", [broker["state"] for broker in brokers])
         marks = {mark for broker in brokers for queue in broker["queues"] for mark in queue["marks"]}

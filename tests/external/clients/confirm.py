@@ -30,7 +30,7 @@ FAULTS = re.compile("fails each|MiB")  # a crash and a hang are one kind: a Java
 UNNOTICED = "while the name server still lists the killed broker"
 
 SERVERS = (f"A name server and three brokers {real_cluster.VERSION}. Each broker runs inside a proxy in local mode, and a fourth proxy answers "
-           "the route look-ups of gRPC clients. The brokers flush synchronously, and the proxies keep a route for 1 s.")
+           "the route queries of gRPC clients. The brokers flush synchronously, and the proxies keep a route for 1 s.")
 MEANS = {
     "killed": "kill -9; if that shows nothing, also with a firewall that hides the kill from the name server, as after a crash of the machine",
     "healthy": "restart",
@@ -60,7 +60,7 @@ def means(step):
 
 
 HOW = {case: "; ".join(dict.fromkeys(MEANS[word] for step in changes(case) for word in means(step))) or "no trouble" for case in CASES}
-HOW["name-server-down"] = "kill -9, also for the proxy that answers route look-ups"
+HOW["name-server-down"] = "kill -9, also for the proxy that answers route queries"
 HOW["rolling-restart"] = "kill -9 and restart; a firewall hides the kills from the name server"
 
 

@@ -57,8 +57,8 @@ std::set<QueueName> Cluster::usable(const std::string& topic) const {
   return queues;
 }
 
-const std::vector<RouteEntry>* Cluster::look_up(const std::string& topic) {
-  record_.look_ups.push_back(record_.now());
+const std::vector<RouteEntry>* Cluster::query_route(const std::string& topic) {
+  record_.route_queries.push_back(record_.now());
   const auto found = routes_.find(topic);
   if (found == routes_.end() || found->second.empty()) return nullptr;
   offered_[topic].merge(writable(topic));

@@ -30,8 +30,8 @@ class Cluster {
   void note_violation(const std::string& server, const std::string& what) {
     record_.note("sidestep: " + server + " closes a connection: " + what + "\n");
   }
-  /// Answers a client's look-up. Null: there is no such topic.
-  const std::vector<RouteEntry>* look_up(const std::string& topic);
+  /// Answers a client's route query. Null: there is no such topic.
+  const std::vector<RouteEntry>* query_route(const std::string& topic);
   /// `bodies` has one element, or those of a batch.
   Reply receive(const std::string& topic, const QueueName& queue, const std::vector<std::string>& bodies);
 

@@ -56,7 +56,7 @@ std::string status(StatusCode code, const std::string& words = "OK") { return fi
 std::string route_response(Cluster& cluster, const std::string& request) {
   constexpr std::int64_t kIpv4 = 1, kRead = 2, kReadWrite = 4, kNormal = 1, kFifo = 2;
   const std::string resource = field_at(request, {1}), topic = field_at(resource, {2});
-  const std::vector<RouteEntry>* entries = cluster.look_up(topic);
+  const std::vector<RouteEntry>* entries = cluster.query_route(topic);
   if (entries == nullptr) return status(kTopicNotFound, "No topic route info of " + topic);
   std::string response = status(kOk);
   for (const RouteEntry& entry : *entries) {

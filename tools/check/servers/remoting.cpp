@@ -39,7 +39,7 @@ class Remoting final : public Protocol {
 
  private:
   std::optional<core::RouteData> route_of(const std::string& topic) {
-    const std::vector<RouteEntry>* entries = site_.cluster.look_up(topic);
+    const std::vector<RouteEntry>* entries = site_.cluster.query_route(topic);
     if (entries == nullptr) return std::nullopt;
     core::RouteData route = test_cluster::make_route({}, 0);
     for (const RouteEntry& entry : *entries) {

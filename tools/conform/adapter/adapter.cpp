@@ -68,7 +68,7 @@ const json::value& only_result(const json::value& answer) {
 
 CaseResult read_answer(const std::string& line, std::size_t events) { return result_from_json(only_result(parse_line(line)), events); }
 
-Adapter::Adapter(AdapterOptions options, std::string profile) : options_(std::move(options)), profile_(std::move(profile)) {
+Adapter::Adapter(AdapterOptions options, std::string rule) : options_(std::move(options)), rule_(std::move(rule)) {
   try {
     start();
   } catch (const support::StartError& error) {
@@ -79,7 +79,7 @@ Adapter::Adapter(AdapterOptions options, std::string profile) : options_(std::mo
 void Adapter::start() {
   process_ = std::make_unique<support::Process>(options_.command, options_.limits);
   json::object hello{{"protocol", 1}};
-  if (!profile_.empty()) hello["profile"] = profile_;
+  if (!rule_.empty()) hello["rule"] = rule_;
   const support::ProcessReply reply = process_->exchange(json::serialize(json::object{{"hello", std::move(hello)}}), options_.start_timeout);
   const std::string hint = reply.kind == support::ProcessReply::Kind::silent ? "; it must flush its output after each line" : "";
   if (reply.kind != support::ProcessReply::Kind::line) throw AdapterError(with_stderr("no answer to hello: the adapter " + reply.text + hint));
@@ -88,8 +88,8 @@ void Adapter::start() {
   } catch (const FormError& error) {
     throw AdapterError(with_stderr(std::string("no good answer to hello: ") + error.what()));
   }
-  if (!profile_.empty() && hello_.profile != profile_)
-    throw AdapterError("asked for profile " + profile_ + ", the adapter answers with profile " + printable(hello_.profile));
+  if (!rule_.empty() && hello_.rule != rule_)
+    throw AdapterError("asked for rule " + rule_ + ", the adapter answers with rule " + printable(hello_.rule));
 }
 
 /// Starts a new process after a failure. False: the adapter is given up.

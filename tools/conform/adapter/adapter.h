@@ -18,7 +18,7 @@ namespace sidestep::conform {
 /// What an adapter declares about itself.
 struct Hello {
   enum class Cursor { set, random };
-  std::string name, version, profile;
+  std::string name, version, rule;
   std::optional<std::int64_t> edition;  ///< of `strict`
   Cursor cursor = Cursor::set;
   std::set<std::string, std::less<>> events;   ///< words of the events that it executes
@@ -58,15 +58,15 @@ CaseResult read_answer(const std::string& line, std::size_t events);
 /// Precedes the last lines of stderr in messages about an adapter.
 inline constexpr std::string_view kStderrHeading = "\nlast lines of stderr:\n";
 
-/// The adapter did not start, did not answer hello, or has another profile.
+/// The adapter did not start, did not answer hello, or has another rule.
 struct AdapterError : std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
 class Adapter {
  public:
-  /// Starts the adapter and sends hello. Without `profile` the adapter chooses one. Throws AdapterError.
-  Adapter(AdapterOptions options, std::string profile);
+  /// Starts the adapter and sends hello. Without `rule` the adapter chooses one. Throws AdapterError.
+  Adapter(AdapterOptions options, std::string rule);
 
   const Hello& hello() const { return hello_; }
 
@@ -87,7 +87,7 @@ class Adapter {
   std::string with_stderr(const std::string& message) const;
 
   AdapterOptions options_;
-  std::string profile_;
+  std::string rule_;
   Hello hello_;
   std::unique_ptr<support::Process> process_;  ///< nullptr after a failure
   std::vector<std::string> incidents_;

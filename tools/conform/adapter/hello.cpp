@@ -38,9 +38,9 @@ WordSet read_lacks(Fields& fields, const Hello& hello) {
   WordSet lacks;
   if (fields.find("lacks") != nullptr)
     lacks =
-        words_of(fields, "lacks", [](std::string_view text) { return one_of(kFeatures)(text) || from_word<core::What>(text).has_value(); });
-  if (hello.profile == "strict" && lacks.contains("isolation"))
-    reject("hello.lacks", "strict isolates brokers; a client that does not isolate any follows a Java revision");
+        words_of(fields, "lacks", [](std::string_view text) { return one_of(kFeatures)(text) || from_word<core::ObservationKind>(text).has_value(); });
+  if (hello.rule == "strict" && lacks.contains("isolation"))
+    reject("hello.lacks", "strict isolates brokers; a client that does not isolate any follows a Java release");
   if (const json::value* clock = fields.find("clock")) {
     const auto text = Form<std::string>::read(*clock, "hello.clock");
     if (text != "set" && text != "none") reject("hello.clock", "must be \"set\" or \"none\"");
@@ -76,7 +76,7 @@ Hello hello_from_json(const json::value& value) {
   Hello hello;
   hello.name = short_text(fields, "name");
   hello.version = short_text(fields, "version");
-  hello.profile = short_text(fields, "profile");
+  hello.rule = short_text(fields, "rule");
   if (const json::value* edition = fields.find("edition")) hello.edition = Form<std::int64_t>::read(*edition, "hello.edition");
   hello.lacks = read_lacks(fields, hello);
   hello.cursor = member<Hello::Cursor>(fields, "cursor");

@@ -21,7 +21,7 @@ template <>
 struct Members<conform::Expectation> {
   template <class V>
   static void list(V& v) {
-    v.required("for", &conform::Expectation::revisions);
+    v.required("for", &conform::Expectation::rules);
     v.optional("requirements", &conform::Expectation::requirements);
     v.required("outcomes", &conform::Expectation::outcomes);
   }

@@ -17,7 +17,7 @@ template <>
 struct Members<core::SupplyEntropy> {
   template <class V>
   static void list(V& v) {
-    v.optional("draws", &core::SupplyEntropy::draws);
+    v.optional("random_numbers", &core::SupplyEntropy::random_numbers);
     v.optional("shuffle", &core::SupplyEntropy::shuffle);
   }
 };
@@ -146,11 +146,11 @@ struct Members<core::Inspect> {
 };
 
 template <>
-struct Members<core::Ladder> {
+struct Members<core::LatencyTable> {
   template <class V>
   static void list(V& v) {
-    v.required("latency", &core::Ladder::latency);
-    v.required("isolation", &core::Ladder::isolation);
+    v.required("latency", &core::LatencyTable::latency);
+    v.required("isolation", &core::LatencyTable::isolation);
   }
 };
 template <>
@@ -159,7 +159,7 @@ struct Members<core::Settings> {
   static void list(V& v) {
     v.optional("latency_switch", &core::Settings::latency_switch);
     v.optional("detector", &core::Settings::detector);
-    v.optional("ladder", &core::Settings::ladder);
+    v.optional("latency_table", &core::Settings::latency_table);
     v.optional("tolerance", &core::Settings::tolerance);
   }
 };

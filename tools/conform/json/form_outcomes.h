@@ -52,12 +52,12 @@ struct Members<core::Detected> {
   }
 };
 template <>
-struct Members<core::Lookup> {
+struct Members<core::RouteQuery> {
   template <class V>
   static void list(V& v) {
-    v.required("topic", &core::Lookup::topic);
-    v.required("template", &core::Lookup::from_template);
-    v.optional("limit", &core::Lookup::limit);
+    v.required("topic", &core::RouteQuery::topic);
+    v.required("template", &core::RouteQuery::from_template);
+    v.optional("limit", &core::RouteQuery::limit);
   }
 };
 /// The members beside the flag "wait".
@@ -98,7 +98,7 @@ struct Members<core::Finished> {
     v.required("callbacks", &core::Finished::callbacks);
     v.required("brokers", &core::Finished::brokers);
     v.optional("fault", &core::Finished::fault);
-    v.optional("lookup", &core::Finished::lookup);
+    v.optional("route_query", &core::Finished::route_query);
     v.optional("refresh", &core::Finished::refresh);
   }
 };
@@ -140,7 +140,7 @@ namespace sidestep::conform {
 template <class T>
 inline constexpr std::string_view kWrapperName = "";
 template <>
-inline constexpr std::string_view kWrapperName<core::Lookup> = "lookup";
+inline constexpr std::string_view kWrapperName<core::RouteQuery> = "route_query";
 template <>
 inline constexpr std::string_view kWrapperName<core::Attempt> = "send";
 template <>

@@ -11,7 +11,7 @@
 namespace sidestep::conform {
 namespace {
 
-/// Checks that each expectation has an outcome for each event, cites only requirements of its case, and is the only one for its revisions.
+/// Checks that each expectation has an outcome for each event, cites only requirements of its case, and is the only one for its rules.
 void check_expectations(const Case& c, const std::string& path) {
   std::set<std::string> seen;
   for (std::size_t i = 0; i < c.expect.size(); ++i) {
@@ -19,12 +19,12 @@ void check_expectations(const Case& c, const std::string& path) {
     if (c.expect[i].outcomes.size() != c.events.size())
       reject(where + ".outcomes",
              "has " + std::to_string(c.expect[i].outcomes.size()) + " outcomes for " + std::to_string(c.events.size()) + " events");
-    if (c.expect[i].revisions.empty()) reject(where + ".for", "is empty");
+    if (c.expect[i].rules.empty()) reject(where + ".for", "is empty");
     for (const std::string& id : c.expect[i].requirements)
       if (std::ranges::find(c.requirements, id) == c.requirements.end())
         reject(where + ".requirements", id + " is not a requirement of the case");
-    for (const std::string& revision : c.expect[i].revisions)
-      if (!seen.insert(revision).second) reject(where + ".for", "revision " + revision + " already has an expectation");
+    for (const std::string& rule : c.expect[i].rules)
+      if (!seen.insert(rule).second) reject(where + ".for", "rule " + rule + " already has an expectation");
   }
 }
 

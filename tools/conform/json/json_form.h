@@ -16,11 +16,11 @@ namespace sidestep::conform {
 
 using sidestep::FormError;
 
-/// The outcomes that are expected from the named revisions.
+/// The outcomes that are expected from the named rules.
 struct Expectation {
-  std::vector<std::string> revisions;
+  std::vector<std::string> rules;
   std::vector<core::Outcome> outcomes;      ///< one for each event
-  std::vector<std::string> requirements{};  ///< the requirements of the case that apply to these revisions
+  std::vector<std::string> requirements{};  ///< the requirements of the case that apply to these rules
   bool operator==(const Expectation&) const = default;
 };
 

@@ -34,10 +34,10 @@ json::value parse_trace_line(const std::string& line, const std::string& where) 
 
 }  // namespace
 
-TraceWriter::TraceWriter(const std::string& file, const std::string& revision, const core::Settings& settings)
+TraceWriter::TraceWriter(const std::string& file, const std::string& rule, const core::Settings& settings)
     : file_(create_private_file(file)), out_(file) {
   if (!out_) throw FormError(file + ": can't be written");
-  out_ << json::serialize(json::object{{"trace", kTraceVersion}, {"revision", revision}, {"settings", to_json(settings)}}) << '\n';
+  out_ << json::serialize(json::object{{"trace", kTraceVersion}, {"rule", rule}, {"settings", to_json(settings)}}) << '\n';
 }
 
 void TraceWriter::add(const core::Event& event, const core::Outcome& outcome) {
@@ -67,10 +67,10 @@ TraceReader::TraceReader(const std::string& file) : file_(file), in_(file) {
   const json::value& version = fields.require("trace");
   if (version != kTraceVersion)
     throw FormError(file_ + ":1: trace: version " + json::serialize(version) + " is not " + std::to_string(kTraceVersion));
-  const json::value* named = fields.find("revision");
-  const std::string revision = named ? Form<std::string>::read(*named, fields.path_of("revision")) : "strict";
-  revision_ = core::find_revision(revision);
-  if (revision_ == nullptr) reject(fields.path_of("revision"), "no such revision; see: sidestep profiles");
+  const json::value* named = fields.find("rule");
+  const std::string rule = named ? Form<std::string>::read(*named, fields.path_of("rule")) : "strict";
+  rule_ = core::find_rule(rule);
+  if (rule_ == nullptr) reject(fields.path_of("rule"), "no such rule; see: sidestep rules");
   settings_ = Form<core::Settings>::read(fields.require("settings"), fields.path_of("settings"));
   fields.done();
 }

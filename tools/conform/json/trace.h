@@ -1,4 +1,4 @@
-// Traces: files with the events that a producer's rule executed. The first line is {"trace":1,"revision":"strict","settings":{…}}. Each
+// Traces: files with the events that a producer's rule executed. The first line is {"trace":1,"rule":"strict","settings":{…}}. Each
 // event has a line {"event":{…},"outcome":{…}}. The last line is {"end":N}, with the number of events. Spec: spec/adapter.md, "Traces".
 #pragma once
 
@@ -21,7 +21,7 @@ inline constexpr std::int64_t kTraceVersion = 1;
 class TraceWriter {
  public:
   /// Throws FormError if the file can't be written.
-  TraceWriter(const std::string& file, const std::string& revision, const core::Settings& settings);
+  TraceWriter(const std::string& file, const std::string& rule, const core::Settings& settings);
   void add(const core::Event& event, const core::Outcome& outcome);
   /// Writes the end mark. Throws FormError if the trace is incomplete.
   void close();
@@ -45,7 +45,7 @@ class TraceReader {
   /// Whether `file` is a regular file that begins like a trace.
   static bool is_trace(const std::string& file);
 
-  const core::Revision& revision() const { return *revision_; }
+  const core::Rule& rule() const { return *rule_; }
   const core::Settings& settings() const { return settings_; }
   /// The next step. nullopt: the end. Throws FormError with file, line and part, also for an incomplete line.
   std::optional<TraceStep> next();
@@ -61,7 +61,7 @@ class TraceReader {
   std::string line_;
   std::size_t number_ = 0;  ///< of the current line
   bool complete_ = false;
-  const core::Revision* revision_ = nullptr;
+  const core::Rule* rule_ = nullptr;
   core::Settings settings_;
 };
 

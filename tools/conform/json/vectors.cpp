@@ -15,11 +15,11 @@ namespace fs = std::filesystem;
 
 namespace {
 
-void check_revisions(const std::string& file, const Case& c) {
+void check_rules(const std::string& file, const Case& c) {
   for (const Expectation& expectation : c.expect)
-    for (const std::string& name : expectation.revisions)
-      if (core::find_revision(name) == nullptr)
-        throw FormError(printable(support::join({file, ": case ", c.id, " has an expectation for \"", name, "\", which is not a revision"}, "")));
+    for (const std::string& name : expectation.rules)
+      if (core::find_rule(name) == nullptr)
+        throw FormError(printable(support::join({file, ": case ", c.id, " has an expectation for \"", name, "\", which is not a rule"}, "")));
 }
 
 }  // namespace
@@ -41,7 +41,7 @@ std::vector<Case> read_vectors(const std::vector<TextFile>& files) {
   std::map<std::string, std::string> file_of;
   for (const TextFile& file : files) {
     for (Case& c : read_cases(file.name, file.text)) {
-      check_revisions(file.name, c);
+      check_rules(file.name, c);
       const auto [entry, fresh] = file_of.emplace(c.id, file.name);
       if (!fresh) throw FormError(printable(file.name + ": case " + c.id + " is also in " + entry->second));
       all.push_back(std::move(c));

@@ -19,12 +19,12 @@ template <class E>
 inline constexpr auto kWords = nullptr;
 
 template <>
-inline constexpr auto kWords<core::LookupFailure> = std::to_array<Word<core::LookupFailure>>({
-    {core::LookupFailure::unknown_topic, "unknown_topic"},
-    {core::LookupFailure::no_name_server, "no_name_server"},
-    {core::LookupFailure::connect_failed, "connect_failed"},
-    {core::LookupFailure::timed_out, "timed_out"},
-    {core::LookupFailure::bad_answer, "bad_answer"},
+inline constexpr auto kWords<core::RouteQueryFailure> = std::to_array<Word<core::RouteQueryFailure>>({
+    {core::RouteQueryFailure::unknown_topic, "unknown_topic"},
+    {core::RouteQueryFailure::no_name_server, "no_name_server"},
+    {core::RouteQueryFailure::connect_failed, "connect_failed"},
+    {core::RouteQueryFailure::timed_out, "timed_out"},
+    {core::RouteQueryFailure::bad_answer, "bad_answer"},
 });
 
 template <>
@@ -42,24 +42,24 @@ inline constexpr auto kWords<core::ServiceState> = std::to_array<Word<core::Serv
 });
 
 template <>
-inline constexpr auto kWords<core::What> = std::to_array<Word<core::What>>({
-    {core::What::answer, "answer"},
-    {core::What::broker_error, "broker_error"},
-    {core::What::connect_refused, "connect_refused"},
-    {core::What::connect_timed_out, "connect_timed_out"},
-    {core::What::name_not_resolved, "name_not_resolved"},
-    {core::What::send_failed, "send_failed"},
-    {core::What::undecodable, "undecodable"},
-    {core::What::closed_fresh, "closed_fresh"},
-    {core::What::closed_reused, "closed_reused"},
-    {core::What::silent, "silent"},
-    {core::What::no_address, "no_address"},
-    {core::What::no_time, "no_time"},
-    {core::What::bad_argument, "bad_argument"},
-    {core::What::flow_control, "flow_control"},
-    {core::What::interrupted, "interrupted"},
-    {core::What::cancelled, "cancelled"},
-    {core::What::handed_off, "handed_off"},
+inline constexpr auto kWords<core::ObservationKind> = std::to_array<Word<core::ObservationKind>>({
+    {core::ObservationKind::answer, "answer"},
+    {core::ObservationKind::broker_error, "broker_error"},
+    {core::ObservationKind::connect_refused, "connect_refused"},
+    {core::ObservationKind::connect_timed_out, "connect_timed_out"},
+    {core::ObservationKind::name_not_resolved, "name_not_resolved"},
+    {core::ObservationKind::send_failed, "send_failed"},
+    {core::ObservationKind::undecodable, "undecodable"},
+    {core::ObservationKind::closed_fresh, "closed_fresh"},
+    {core::ObservationKind::closed_reused, "closed_reused"},
+    {core::ObservationKind::silent, "silent"},
+    {core::ObservationKind::no_address, "no_address"},
+    {core::ObservationKind::no_time, "no_time"},
+    {core::ObservationKind::bad_argument, "bad_argument"},
+    {core::ObservationKind::flow_control, "flow_control"},
+    {core::ObservationKind::interrupted, "interrupted"},
+    {core::ObservationKind::cancelled, "cancelled"},
+    {core::ObservationKind::handed_off, "handed_off"},
 });
 
 template <>

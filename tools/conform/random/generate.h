@@ -14,22 +14,22 @@
 namespace sidestep::conform {
 
 struct GenerateOptions {
-  const core::Revision* revision = nullptr;   ///< executes the events, so that later events suit earlier outcomes
+  const core::Rule* rule = nullptr;   ///< executes the events, so that later events suit earlier outcomes
   std::set<std::string, std::less<>> events;  ///< words of the events that may occur
   std::size_t length = 30;                    ///< events per case
   std::optional<bool> latency_switch{};       ///< the only position that the client has
 };
 
-/// Case `k` of `seed`. No event is ill-formed (bad_event) for the revision.
+/// Case `k` of `seed`. No event is ill-formed (bad_event) for the rule.
 Case generate(const GenerateOptions& options, std::uint64_t seed, std::uint64_t k);
 
-core::Settings random_settings(support::Random& random, const core::Revision& revision);
+core::Settings random_settings(support::Random& random, const core::Rule& rule);
 
 /// The brokers and topics of one case.
 struct NamePool {
   std::vector<std::string> brokers;  ///< 1 to 5; in `strict` sometimes 10 to 16
   std::vector<std::string> topics;
-  bool static_topics = false;  ///< the revision knows queue mappings
+  bool static_topics = false;  ///< the rule knows queue mappings
   bool strict = false;
 };
 

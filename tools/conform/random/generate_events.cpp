@@ -11,7 +11,7 @@ namespace sidestep::conform {
 
 namespace {
 
-/// Limits of both ladders, of isolations and of timeouts, in ms.
+/// Limits of both latency tables, of isolations and of timeouts, in ms.
 const std::vector<std::int64_t> kDurations = {50,    100,   550,   1000,   1800,   2000,   3000, 5000, 6000, 10000,
                                               15000, 30000, 60000, 120000, 180000, 600000, 10,   200,  500,  7000};
 
@@ -23,20 +23,20 @@ NamePool random_name_pool(support::Random& random, const GenerateOptions& option
   NamePool names;
   names.brokers = random.percent(75) ? kPlain : kUnusual;
   names.brokers.resize(static_cast<std::size_t>(random.between(1, 5)));
-  names.strict = options.revision->strict();
+  names.strict = options.rule->strict();
   if (names.strict && random.percent(5)) {
     for (std::int64_t left = random.between(10, 16) - std::ssize(names.brokers); left > 0; --left)
       names.brokers.push_back("f" + std::to_string(left));
   }
   names.topics = {"T1", "T1", "T2"};
-  names.static_topics = names.strict || options.revision->selection->choices.static_topics;
+  names.static_topics = names.strict || options.rule->selection->choices.static_topics;
   return names;
 }
 
 }  // namespace
 
 EventSource::EventSource(support::Random& random, const GenerateOptions& options, const core::Settings& settings)
-    : random_(random), names_(random_name_pool(random, options)), options_(options), executor_(*options.revision, settings) {
+    : random_(random), names_(random_name_pool(random, options)), options_(options), executor_(*options.rule, settings) {
   static const std::vector<WeightedKind> kAll = {
       {"select", 34, &EventSource::select},     {"observe", 22, &EventSource::observe}, {"clock", 12, &EventSource::clock},
       {"cursor", 6, &EventSource::cursor},      {"route", 5, &EventSource::route},      {"entropy", 5, &EventSource::entropy},
@@ -106,7 +106,7 @@ core::Event EventSource::clock() {
 
 core::Event EventSource::entropy() {
   core::SupplyEntropy event;
-  for (std::size_t i = random_.below(5); i > 0; --i) event.draws.push_back(random_.int32_edge());
+  for (std::size_t i = random_.below(5); i > 0; --i) event.random_numbers.push_back(random_.int32_edge());
   if (random_.percent(35)) event.shuffle = random_.some(names_.brokers, 80);
   return event;
 }
@@ -129,7 +129,7 @@ core::Event EventSource::route() {
   event.topic = random_.of(names_.topics);
   const auto old = routes_.find(event.topic);
   if (random_.percent(4)) {
-    event.failure = random_.of(std::vector{core::LookupFailure::unknown_topic, core::LookupFailure::timed_out});
+    event.failure = random_.of(std::vector{core::RouteQueryFailure::unknown_topic, core::RouteQueryFailure::timed_out});
     return event;
   }
   const bool follows = old != routes_.end() && random_.percent(50);
@@ -167,7 +167,7 @@ core::Event EventSource::java_observation() {
   event.sent = std::clamp<std::int64_t>(now_ - latency, 0, kTimeLimit - 1);
   event.isolation = random_.percent(40);
   event.reachable = random_.percent(60);
-  event.what = *event.isolation ? core::What::connect_refused : core::What::answer;
+  event.what = *event.isolation ? core::ObservationKind::connect_refused : core::ObservationKind::answer;
   return event;
 }
 
@@ -209,7 +209,7 @@ void EventSource::track(const core::Event& event, const core::Outcome& outcome) 
   if (const auto* route = std::get_if<core::SetRoute>(&event); route != nullptr && route->for_send) slot = route->slot;
   if (const auto* observe = std::get_if<core::Observe>(&event); observe != nullptr && !observe->broker) slot = observe->slot;
   if (const auto* timer = std::get_if<core::Timer>(&event)) slot = timer->slot;
-  if (const auto* observe = std::get_if<core::Observe>(&event); slot && observe != nullptr && observe->what != core::What::handed_off) {
+  if (const auto* observe = std::get_if<core::Observe>(&event); slot && observe != nullptr && observe->what != core::ObservationKind::handed_off) {
     std::set<std::int32_t>& open = open_attempts_[*slot];
     if (!open.empty()) open.erase(observe->attempt != 0 ? observe->attempt : *open.rbegin());
   }
@@ -219,14 +219,14 @@ void EventSource::track(const core::Event& event, const core::Outcome& outcome) 
 void EventSource::track_action(std::int32_t slot, const core::Outcome& action) {
   const auto* waiting = std::get_if<core::Waiting>(&action);
   const auto* attempt = std::get_if<core::Attempt>(&action);
-  const auto* lookup = std::get_if<core::Lookup>(&action);
-  if (waiting == nullptr && attempt == nullptr && lookup == nullptr) {
+  const auto* route_query = std::get_if<core::RouteQuery>(&action);
+  if (waiting == nullptr && attempt == nullptr && route_query == nullptr) {
     sends_.erase(slot);
     ends_.erase(slot);
     open_attempts_.erase(slot);
     return;
   }
-  if (strict()) ends_[slot] = now_ + (waiting != nullptr ? waiting->limit : attempt != nullptr ? attempt->limit : lookup->limit);
+  if (strict()) ends_[slot] = now_ + (waiting != nullptr ? waiting->limit : attempt != nullptr ? attempt->limit : route_query->limit);
   if (strict() && attempt != nullptr) open_attempts_[slot].insert(attempt->attempt);
   if (strict() || waiting == nullptr) sends_.insert_or_assign(slot, action);
 }

@@ -54,9 +54,9 @@ class EventSource {
   std::string broker();
   std::int32_t slot() { return random_.percent(85) ? 0 : 1; }
 
-  bool strict() const { return options_.revision->strict(); }
+  bool strict() const { return options_.rule->strict(); }
   /// Only for Java releases.
-  const core::SelectionChoices& choices() const { return options_.revision->selection->choices; }
+  const core::SelectionChoices& choices() const { return options_.rule->selection->choices; }
   bool offered(std::string_view word) const { return options_.events.contains(word); }
   core::Snapshot state();
   void track(const core::Event& event, const core::Outcome& outcome);

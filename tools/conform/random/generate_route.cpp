@@ -158,7 +158,7 @@ const std::vector<std::string>& notable_topics() {
                                                    "AUTO_CREATE_TOPIC_KEY",  // template topics
                                                    "SCHEDULE_TOPIC_XXXX",
                                                    "RMQ_SYS_TRANS_HALF_TOPIC",
-                                                   "RMQ_SYS_TRANS_OP_HALF_TOPIC",  // forbidden by some revisions
+                                                   "RMQ_SYS_TRANS_OP_HALF_TOPIC",  // forbidden by some rules
                                                    "TRANS_CHECK_MAX_TIME_TOPIC",
                                                    "SELF_TEST_TOPIC",
                                                    "OFFSET_MOVED_EVENT",

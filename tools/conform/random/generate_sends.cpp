@@ -6,10 +6,10 @@
 namespace sidestep::conform {
 
 core::Observe EventSource::random_observation() {
-  static const std::vector<core::What> kRareResults = {
-      core::What::connect_timed_out, core::What::name_not_resolved, core::What::send_failed, core::What::undecodable,
-      core::What::closed_fresh,      core::What::closed_reused,     core::What::no_address,  core::What::no_time,
-      core::What::bad_argument,      core::What::flow_control,      core::What::interrupted, core::What::cancelled};
+  static const std::vector<core::ObservationKind> kRareResults = {
+      core::ObservationKind::connect_timed_out, core::ObservationKind::name_not_resolved, core::ObservationKind::send_failed, core::ObservationKind::undecodable,
+      core::ObservationKind::closed_fresh,      core::ObservationKind::closed_reused,     core::ObservationKind::no_address,  core::ObservationKind::no_time,
+      core::ObservationKind::bad_argument,      core::ObservationKind::flow_control,      core::ObservationKind::interrupted, core::ObservationKind::cancelled};
   static const std::vector<std::int32_t> kCodes = {core::kSystemError,
                                                    core::kSystemBusy,
                                                    core::kServiceNotAvailable,
@@ -28,20 +28,20 @@ core::Observe EventSource::random_observation() {
   core::Observe event;
   const std::size_t percentile = random_.below(100);
   if (percentile < 40)
-    event.what = core::What::answer;
+    event.what = core::ObservationKind::answer;
   else if (percentile < 60)
-    event.what = core::What::broker_error;
+    event.what = core::ObservationKind::broker_error;
   else if (percentile < 70)
-    event.what = core::What::connect_refused;
+    event.what = core::ObservationKind::connect_refused;
   else if (percentile < 78)
-    event.what = core::What::silent;
+    event.what = core::ObservationKind::silent;
   else if (percentile < 84)
-    event.what = core::What::handed_off;
+    event.what = core::ObservationKind::handed_off;
   else
     event.what = random_.of(kRareResults);
-  if (event.what == core::What::answer && random_.percent(30))
+  if (event.what == core::ObservationKind::answer && random_.percent(30))
     event.code = random_.of<std::int32_t>({core::kFlushDiskTimeout, core::kSlaveNotAvailable, core::kFlushSlaveTimeout});
-  if (event.what == core::What::broker_error) event.code = random_.of(kCodes);
+  if (event.what == core::ObservationKind::broker_error) event.code = random_.of(kCodes);
   return event;
 }
 
@@ -81,7 +81,7 @@ core::QueueName EventSource::named_queue() {
 core::Event EventSource::cancel_send(std::int32_t caller) {
   core::Observe event;
   event.slot = caller;
-  event.what = random_.of(std::vector{core::What::cancelled, core::What::interrupted});
+  event.what = random_.of(std::vector{core::ObservationKind::cancelled, core::ObservationKind::interrupted});
   return event;
 }
 
@@ -93,7 +93,7 @@ core::Event EventSource::expire_wait(std::int32_t caller) {
 }
 
 core::Event EventSource::send_event(std::int32_t caller) {
-  const bool in_look_up = std::holds_alternative<core::Lookup>(sends_.at(caller));
+  const bool in_route_query = std::holds_alternative<core::RouteQuery>(sends_.at(caller));
   const std::set<std::int32_t>& open = open_attempts_[caller];
   if (strict() && open.empty() && random_.percent(4)) return cancel_send(caller);
   if (strict() && !open.empty() && random_.percent(15)) {  // [ST-23] only a broker that is known to be quick gets a second attempt
@@ -102,8 +102,8 @@ core::Event EventSource::send_event(std::int32_t caller) {
     answer.sent = now_;
     return answer;
   }
-  if (strict() && random_.percent(in_look_up ? 30 : open.empty() ? 100 : 50)) return expire_wait(caller);
-  if (in_look_up && (open.empty() || random_.percent(60))) return send_route(caller);
+  if (strict() && random_.percent(in_route_query ? 30 : open.empty() ? 100 : 50)) return expire_wait(caller);
+  if (in_route_query && (open.empty() || random_.percent(60))) return send_route(caller);
   if (random_.percent(10) && offered("timer")) return core::Timer{caller};
   if (random_.percent(25) && offered("clock")) return clock();
   if (!random_.percent(25)) last_observation_ = random_observation();  // otherwise the same again: a broker in trouble repeats its answer
@@ -113,20 +113,20 @@ core::Event EventSource::send_event(std::int32_t caller) {
 }
 
 core::Event EventSource::send_route(std::int32_t caller) {
-  const auto& lookup = std::get<core::Lookup>(sends_.at(caller));
+  const auto& route_query = std::get<core::RouteQuery>(sends_.at(caller));
   core::SetRoute event;
   event.topic = send_topics_.at(caller);
   event.slot = caller;
   event.for_send = true;
   if (random_.percent(25))
     event.failure =
-        random_.of(std::vector{core::LookupFailure::unknown_topic, core::LookupFailure::no_name_server, core::LookupFailure::connect_failed,
-                               core::LookupFailure::timed_out, core::LookupFailure::bad_answer});
+        random_.of(std::vector{core::RouteQueryFailure::unknown_topic, core::RouteQueryFailure::no_name_server, core::RouteQueryFailure::connect_failed,
+                               core::RouteQueryFailure::timed_out, core::RouteQueryFailure::bad_answer});
   else if (const auto old = routes_.find(event.topic); strict() && old != routes_.end() && random_.percent(50))
     event.route = next_route(random_, old->second);
   else
     event.route = random_route(random_, names_);
-  if (lookup.from_template && event.route) event.default_queue_nums = 4;
+  if (route_query.from_template && event.route) event.default_queue_nums = 4;
   return event;
 }
 

@@ -17,8 +17,8 @@ std::string describe_message(const core::Validate& message) {
          (message.body_size ? std::to_string(*message.body_size) + " bytes" : std::string("null"));
 }
 
-std::string describe_result(core::What what, std::int32_t code) {
-  const bool coded = what == core::What::answer || what == core::What::broker_error;
+std::string describe_result(core::ObservationKind what, std::int32_t code) {
+  const bool coded = what == core::ObservationKind::answer || what == core::ObservationKind::broker_error;
   return std::string(word(what)) + (coded ? " " + std::to_string(code) : "");
 }
 
@@ -44,7 +44,7 @@ std::string describe_route(const core::RouteData& route) {
 struct EventDescriber {
   std::string operator()(const core::SetClock& event) const { return "the clock shows " + std::to_string(event.now) + " ms"; }
   std::string operator()(const core::SupplyEntropy& event) const {
-    std::string description = "next random draws: " + (event.draws.empty() ? "none" : support::join_numbers(event.draws));
+    std::string description = "next random numbers: " + (event.random_numbers.empty() ? "none" : support::join_numbers(event.random_numbers));
     if (event.shuffle) description += "; shuffles begin with: " + support::join(*event.shuffle, ", ");
     return description;
   }
@@ -54,7 +54,7 @@ struct EventDescriber {
   }
   std::string operator()(const core::SetRoute& event) const {
     std::string description =
-        std::string(event.for_send ? "the send's look-up of topic " : "route of topic ") + event.topic + of_slot(event.slot);
+        std::string(event.for_send ? "the send's route query of topic " : "route of topic ") + event.topic + of_slot(event.slot);
     if (event.failure) return description + " fails: " + std::string(word(*event.failure));
     if (event.default_queue_nums) description += " (the template's, at most " + std::to_string(*event.default_queue_nums) + " queues)";
     return description + (event.route ? ": " + describe_route(*event.route) : " has neither data nor a failure");
@@ -86,7 +86,7 @@ struct EventDescriber {
   }
   std::string operator()(const core::Observe& event) const {
     const std::string attempt = event.attempt == 0 ? "the attempt in flight" : "attempt " + std::to_string(event.attempt);
-    if (!event.broker && event.what == core::What::handed_off) return attempt + of_slot(event.slot) + " is handed to the socket";
+    if (!event.broker && event.what == core::ObservationKind::handed_off) return attempt + of_slot(event.slot) + " is handed to the socket";
     if (!event.broker) return attempt + of_slot(event.slot) + " ends: " + describe_result(event.what, event.code);
     std::string description =
         "observed of broker " + *event.broker + ": " + describe_result(event.what, event.code) + ", sent at " + std::to_string(event.sent);
@@ -113,12 +113,12 @@ std::string describe(const core::Event& event) { return std::visit(EventDescribe
 std::string describe(const core::Settings& settings) {
   std::string tolerance = "tolerance " + std::to_string(settings.tolerance) + " ms";
   const bool has_tolerance = settings.tolerance != core::kDefaultTolerance;
-  if (has_tolerance && settings.latency_switch && !settings.detector && !settings.ladder) return tolerance;  // a case of `strict`
+  if (has_tolerance && settings.latency_switch && !settings.detector && !settings.latency_table) return tolerance;  // a case of `strict`
   std::string description = settings.latency_switch ? "latency switch on" : "latency switch off";
   description += settings.detector ? ", detector on" : ", detector off";
-  if (settings.ladder)
+  if (settings.latency_table)
     description +=
-        ", latencies [" + support::join_numbers(settings.ladder->latency) + "], isolations [" + support::join_numbers(settings.ladder->isolation) + "]";
+        ", latencies [" + support::join_numbers(settings.latency_table->latency) + "], isolations [" + support::join_numbers(settings.latency_table->isolation) + "]";
   return has_tolerance ? description + ", " + tolerance : description;
 }
 

@@ -52,7 +52,7 @@ struct OutcomeDescriber {
     return "probed: " + (outcome.probed.empty() ? "none" : support::join(outcome.probed, ", ")) +
            "; removed: " + (outcome.removed.empty() ? "none" : support::join(outcome.removed, ", "));
   }
-  std::string operator()(const core::Lookup& outcome) const {
+  std::string operator()(const core::RouteQuery& outcome) const {
     return "the send asks for the route of topic " + outcome.topic + (outcome.from_template ? " (the template)" : "") +
            describe_limit(outcome.limit);
   }
@@ -66,7 +66,7 @@ struct OutcomeDescriber {
     if (!outcome.brokers.empty()) description += " to " + support::join(outcome.brokers, ", ");
     if (outcome.callbacks != 1) description += ", callbacks " + std::to_string(outcome.callbacks);
     if (outcome.fault) description += ", " + (*this)(*outcome.fault);
-    if (outcome.lookup) description += ", the look-up: " + std::string(word(*outcome.lookup));
+    if (outcome.route_query) description += ", the route query: " + std::string(word(*outcome.route_query));
     return description + describe_refresh(outcome.refresh);
   }
   std::string operator()(const core::Waiting& outcome) const {

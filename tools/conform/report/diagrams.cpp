@@ -34,9 +34,9 @@ void show_state(StepDiagram& diagram, const core::Snapshot& state, const std::st
 
 }  // namespace
 
-std::vector<StepDiagram> diagrams_of(const Case& sent, const std::string& profile, const std::vector<core::Outcome>& outcomes,
+std::vector<StepDiagram> diagrams_of(const Case& sent, const std::string& rule, const std::vector<core::Outcome>& outcomes,
                                      const Difference& difference) {
-  core::Executor executor(*core::find_revision(profile), sent.settings);
+  core::Executor executor(*core::find_rule(rule), sent.settings);
   std::vector<StepDiagram> diagrams;
   std::string topic;
   bool any_queue = false;

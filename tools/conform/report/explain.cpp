@@ -12,10 +12,10 @@
 namespace sidestep::conform {
 namespace {
 
-/// Executes a case for one revision and describes each step.
+/// Executes a case for one rule and describes each step.
 class Explainer {
  public:
-  Explainer(const core::Revision& revision, const core::Settings& settings) : name_(revision.name), executor_(revision, settings) {}
+  Explainer(const core::Rule& rule, const core::Settings& settings) : name_(rule.name), executor_(rule, settings) {}
 
   const std::string& name() const { return name_; }
 
@@ -66,29 +66,29 @@ class Explainer {
   std::map<std::int32_t, std::string> send_topics_;
 };
 
-/// The requirements of the case that apply to at least one of the revisions.
-std::vector<std::string> requirements_of_any(const Case& c, const std::vector<const core::Revision*>& revisions) {
+/// The requirements of the case that apply to at least one of the rules.
+std::vector<std::string> requirements_of_any(const Case& c, const std::vector<const core::Rule*>& rules) {
   std::vector<std::string> ids = c.requirements;
   std::erase_if(ids, [&](const std::string& id) {
-    return std::ranges::none_of(revisions, [&](const core::Revision* revision) {
-      const std::vector<std::string>& of_revision = requirements_of(c, revision->name);
-      return std::ranges::find(of_revision, id) != of_revision.end();
+    return std::ranges::none_of(rules, [&](const core::Rule* rule) {
+      const std::vector<std::string>& of_rule = requirements_of(c, rule->name);
+      return std::ranges::find(of_rule, id) != of_rule.end();
     });
   });
   return ids;
 }
 
-std::string heading(const Case& c, const std::vector<const core::Revision*>& revisions) {
+std::string heading(const Case& c, const std::vector<const core::Rule*>& rules) {
   std::string text = c.id + (c.group.empty() ? "" : "  (" + c.group + ")") + "\n";
   if (!c.why.empty()) text += c.why + "\n";
-  const std::vector<std::string> requirements = requirements_of_any(c, revisions);
+  const std::vector<std::string> requirements = requirements_of_any(c, rules);
   if (!requirements.empty()) text += "requirements: " + support::join(requirements, ", ") + "\n";
   if (!c.issue.empty()) text += "public report: " + c.issue + "\n";
-  if (c.settings == core::Settings{} && revisions.size() == 1 && revisions.front()->strict()) return text + "\n";
+  if (c.settings == core::Settings{} && rules.size() == 1 && rules.front()->strict()) return text + "\n";
   return text + "settings: " + describe(c.settings) + "\n\n";
 }
 
-/// Revisions that behave alike in a step, and the description of the step.
+/// Rules that behave alike in a step, and the description of the step.
 struct Behaviour {
   std::vector<std::string> names, lines;
 };
@@ -108,10 +108,10 @@ std::vector<Behaviour> step_all(std::deque<Explainer>& explainers, const core::E
 
 }  // namespace
 
-std::string explain(const Case& c, const std::vector<const core::Revision*>& revisions) {
+std::string explain(const Case& c, const std::vector<const core::Rule*>& rules) {
   std::deque<Explainer> explainers;
-  for (const core::Revision* revision : revisions) explainers.emplace_back(*revision, c.settings);
-  std::string text = heading(c, revisions);
+  for (const core::Rule* rule : rules) explainers.emplace_back(*rule, c.settings);
+  std::string text = heading(c, rules);
   std::size_t first_different_event = 0;
   for (std::size_t i = 0; i < c.events.size(); ++i) {
     text += std::to_string(i + 1) + ". " + describe(c.events[i]) + "\n";
@@ -122,7 +122,7 @@ std::string explain(const Case& c, const std::vector<const core::Revision*>& rev
       for (const std::string& line : behaviour.lines) text += std::string(behaviours.size() > 1 ? "     " : "   ") + line + "\n";
     }
   }
-  if (revisions.size() == 1) return text + "\nexplained for " + explainers.front().name() + "\n";
+  if (rules.size() == 1) return text + "\nexplained for " + explainers.front().name() + "\n";
   std::vector<std::string> names;
   names.reserve(explainers.size());
   for (const Explainer& explainer : explainers) names.push_back(explainer.name());

@@ -1,4 +1,4 @@
-// Explains a case step by step: each probe, the requirement that decides, and what changes. Shows where several revisions differ.
+// Explains a case step by step: each probe, the requirement that decides, and what changes. Shows where several rules differ.
 #pragma once
 
 #include <string>
@@ -9,7 +9,7 @@
 
 namespace sidestep::conform {
 
-/// Needs at least one revision.
-std::string explain(const Case& c, const std::vector<const core::Revision*>& revisions);
+/// Needs at least one rule.
+std::string explain(const Case& c, const std::vector<const core::Rule*>& rules);
 
 }  // namespace sidestep::conform

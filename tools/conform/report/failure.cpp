@@ -35,9 +35,9 @@ std::vector<std::string> difference_lines(const Difference& difference) {
 
 std::vector<std::string> describe_failure(const FailedCase& failure) {
   const Case& c = failure.original;
-  std::vector<std::string> lines{c.id + "  (" + c.group + ", profile " + failure.profile + ")"};
+  std::vector<std::string> lines{c.id + "  (" + c.group + ", rule " + failure.rule + ")"};
   if (!c.why.empty()) lines.push_back(c.why);
-  const std::vector<std::string>& requirements = requirements_of(c, failure.profile);
+  const std::vector<std::string>& requirements = requirements_of(c, failure.rule);
   if (!requirements.empty()) lines.push_back("requirements: " + support::join(requirements, ", "));
   if (!c.issue.empty()) lines.push_back("public report: " + c.issue);
   if (c.settings != core::Settings{}) lines.push_back(describe(c.settings));

@@ -12,7 +12,7 @@ namespace sidestep::conform {
 
 struct FailedCase {
   const Case& original;
-  const std::string& profile;
+  const std::string& rule;
   const std::vector<core::Event>& sent;
   const CaseResult& result;
   const std::optional<Difference>& difference;  ///< nullopt: the adapter gave no outcomes

@@ -26,7 +26,7 @@ std::vector<const CaseReport*> failed(const Report& report, bool with_outcomes) 
 FailureGroup take_worst(std::vector<const CaseReport*>& left) {
   std::map<std::string, FailureGroup> all;
   for (const CaseReport* c : left) {
-    std::vector<std::string> broken = requirements_of(*c->original, c->profile);
+    std::vector<std::string> broken = requirements_of(*c->original, c->rule);
     if (broken.empty()) broken.emplace_back();
     for (const std::string& requirement : broken) {
       FailureGroup& group = all[requirement];

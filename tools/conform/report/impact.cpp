@@ -15,7 +15,7 @@ const core::QueueName* queue_of(const core::Outcome& outcome) {
 
 /// Whether the message may still be stored after this outcome.
 bool send_continues(const core::Outcome& outcome) {
-  return queue_of(outcome) != nullptr || std::holds_alternative<core::Lookup>(outcome) || std::holds_alternative<core::Waiting>(outcome);
+  return queue_of(outcome) != nullptr || std::holds_alternative<core::RouteQuery>(outcome) || std::holds_alternative<core::Waiting>(outcome);
 }
 
 bool send_ends(const core::Outcome& outcome) {

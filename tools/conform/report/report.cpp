@@ -17,7 +17,7 @@ std::string unexposed_state(const Hello& hello) {
   std::string words;
   const auto add = [&words](const std::string& word) { words += (words.empty() ? "" : ", ") + word; };
   for (const char* part : {"queues", "cursor", "items", "pick"}) {
-    const bool has_none = std::string_view(part) == "pick" && hello.profile == "strict";
+    const bool has_none = std::string_view(part) == "pick" && hello.rule == "strict";
     if (!exposes_part(hello, part) && !has_none) add(part);
   }
   if (hello.broker_only) add("ids of queues");
@@ -28,13 +28,13 @@ std::vector<std::string> summary_lines(const Report& report) {
   std::vector<std::string> lines;
   for (const Hello& hello : report.adapters) {
     const std::string edition = ", edition " + std::to_string(core::kStrictEdition);
-    lines.push_back(hello.name + " " + hello.version + ", profile " + hello.profile + (hello.profile == "strict" ? edition : ""));
+    lines.push_back(hello.name + " " + hello.version + ", rule " + hello.rule + (hello.rule == "strict" ? edition : ""));
     if (hello.edition.value_or(core::kStrictEdition) != core::kStrictEdition)
       lines.push_back("The adapter has edition " + std::to_string(*hello.edition) + " of strict. CHANGELOG.md says what changed.");
     if (const std::string words = unexposed_state(hello); !words.empty())
       lines.push_back("Not exposed by the adapter, so not checked: " + words);
     for (const char* optional : {"handed_off", "closed_fresh"})
-      if (hello.profile == "strict" && hello.lacks.contains(optional))
+      if (hello.rule == "strict" && hello.lacks.contains(optional))
         lines.push_back(std::string("The adapter lacks ") + optional + ", which is optional. Cases that depend on it are not counted.");
   }
   return lines;
@@ -126,13 +126,13 @@ std::vector<std::string> adapter_errors(const Report& report) {
 }
 
 std::vector<std::vector<std::string>> count_rows(const Report& report) {
-  std::vector<std::vector<std::string>> rows{{"profile", "group", "executed", "passed", "failed", "skipped"}};
+  std::vector<std::vector<std::string>> rows{{"rule", "group", "executed", "passed", "failed", "skipped"}};
   const bool all_ran = report.count(CaseStatus::not_run) == 0;
   if (!all_ran) rows.front().emplace_back("not run");
   GroupCount total{"total", "", 0, 0, 0, 0, 0};
   const auto add = [&](const GroupCount& c) {
     rows.push_back(
-        {c.profile, c.group, std::to_string(c.executed), std::to_string(c.passed), std::to_string(c.failed), std::to_string(c.skipped)});
+        {c.rule, c.group, std::to_string(c.executed), std::to_string(c.passed), std::to_string(c.failed), std::to_string(c.skipped)});
     if (!all_ran) rows.back().push_back(std::to_string(c.not_run));
   };
   for (const GroupCount& c : count_groups(report)) {
@@ -148,9 +148,9 @@ std::vector<GroupCount> count_groups(const Report& report) {
   std::vector<GroupCount> counts;
   for (const Hello& hello : report.adapters) {
     for (const std::string_view group : kGroups) {
-      GroupCount count{hello.profile, std::string(group), 0, 0, 0, 0, 0};
+      GroupCount count{hello.rule, std::string(group), 0, 0, 0, 0, 0};
       for (const CaseReport& c : report.cases)
-        if (c.profile == hello.profile && c.original->group == group) add_to(count, c.status);
+        if (c.rule == hello.rule && c.original->group == group) add_to(count, c.status);
       if (count.executed + count.skipped + count.not_run > 0) counts.push_back(std::move(count));
     }
   }

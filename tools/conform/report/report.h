@@ -9,12 +9,12 @@
 
 namespace sidestep::conform {
 
-/// Counts the results of one group with one profile.
+/// Counts the results of one group with one rule.
 struct GroupCount {
-  std::string profile, group;
+  std::string rule, group;
   std::size_t executed = 0, passed = 0, failed = 0, skipped = 0, not_run = 0;
 };
-/// Ordered by profile, then as in kGroups. Groups without cases are left out.
+/// Ordered by rule, then as in kGroups. Groups without cases are left out.
 std::vector<GroupCount> count_groups(const Report& report);
 
 /// The number of skipped cases for each reason.

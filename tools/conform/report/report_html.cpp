@@ -10,10 +10,10 @@ namespace {
 void add_table(pugi::xml_node body, const Report& report) {
   pugi::xml_node table = body.append_child("table");
   pugi::xml_node head = table.append_child("tr");
-  for (const char* column : {"profile", "group", "executed", "passed", "failed", "skipped", "not run"}) add_text(head, "th", column);
+  for (const char* column : {"rule", "group", "executed", "passed", "failed", "skipped", "not run"}) add_text(head, "th", column);
   for (const GroupCount& count : count_groups(report)) {
     pugi::xml_node row = table.append_child("tr");
-    add_text(row, "td", count.profile);
+    add_text(row, "td", count.rule);
     add_text(row, "td", count.group);
     add_text(row, "td", std::to_string(count.executed));
     add_text(row, "td", std::to_string(count.passed), "good");
@@ -34,7 +34,7 @@ void add_cases(pugi::xml_node body, const std::vector<const CaseReport*>& cases)
   for (const CaseReport* c : cases) {
     pugi::xml_node details = body.append_child("details");
     if (c == cases.front()) details.append_attribute("open") = "open";
-    add_text(details, "summary", c->original->id + " (" + c->profile + ")" + (c->known ? ", known" : ""));
+    add_text(details, "summary", c->original->id + " (" + c->rule + ")" + (c->known ? ", known" : ""));
     if (!c->diagrams.empty()) add_diagrams(details, c->diagrams);
     add_text(details, "pre", support::join(c->description, "\n"));
   }

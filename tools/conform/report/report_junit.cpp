@@ -1,4 +1,4 @@
-// Writes the report as JUnit XML, with a suite for each profile and group.
+// Writes the report as JUnit XML, with a suite for each rule and group.
 #include <fstream>
 #include <map>
 #include <pugixml.hpp>
@@ -29,7 +29,7 @@ void add_failure(pugi::xml_node test, const CaseReport& c) {
 
 void add_case(pugi::xml_node suite, const CaseReport& c) {
   pugi::xml_node test = suite.append_child("testcase");
-  set(test, "classname", c.profile + "." + c.original->group);
+  set(test, "classname", c.rule + "." + c.original->group);
   set(test, "name", c.original->id);
   if (c.status == CaseStatus::skipped || c.status == CaseStatus::not_run) set(test.append_child("skipped"), "message", c.reason);
   if (c.status == CaseStatus::failed && c.known) set(test.append_child("skipped"), "message", "known failure");
@@ -63,16 +63,16 @@ void write_junit(const Report& report, const std::string& file) {
   std::size_t known = 0;
   for (const GroupCount& count : count_groups(report)) {
     pugi::xml_node suite = root.append_child("testsuite");
-    set(suite, "name", count.profile + "." + count.group);
-    suites[{count.profile, count.group}] = suite;
+    set(suite, "name", count.rule + "." + count.group);
+    suites[{count.rule, count.group}] = suite;
     std::size_t known_here = 0;
     for (const CaseReport& c : report.cases)
-      if (c.known && c.profile == count.profile && c.original->group == count.group) ++known_here;
+      if (c.known && c.rule == count.rule && c.original->group == count.group) ++known_here;
     set_counts(suite, count.executed + count.skipped + count.not_run, count.failed - known_here,
                count.skipped + count.not_run + known_here);
     known += known_here;
   }
-  for (const CaseReport& c : report.cases) add_case(suites[{c.profile, c.original->group}], c);
+  for (const CaseReport& c : report.cases) add_case(suites[{c.rule, c.original->group}], c);
   std::vector<std::string> not_run;
   if (const std::size_t n = report.count(CaseStatus::not_run); n > 0) {
     not_run = adapter_errors(report);

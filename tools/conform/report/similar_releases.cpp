@@ -10,9 +10,9 @@
 namespace sidestep::conform {
 namespace {
 
-bool gives_same_outcomes(const core::Revision& revision, Case c, const std::vector<core::Outcome>& got, const Hello& hello) {
-  c.expect = {Expectation{{std::string(revision.name)}, core::run(revision, c.settings, c.events)}};
-  const Plan planned = plan(c, revision.name, hello);
+bool gives_same_outcomes(const core::Rule& rule, Case c, const std::vector<core::Outcome>& got, const Hello& hello) {
+  c.expect = {Expectation{{std::string(rule.name)}, core::run(rule, c.settings, c.events)}};
+  const Plan planned = plan(c, rule.name, hello);
   const auto* planned_case = std::get_if<PlannedCase>(&planned);
   return planned_case != nullptr && planned_case->sent.events == c.events && !planned_case->judge(got);
 }
@@ -29,16 +29,16 @@ std::string find_similar_releases(Case sent, std::vector<core::Outcome> got, std
     if (!first.empty()) ranges.push_back(std::string(first) + (first == last ? "" : " to " + std::string(last)));
     first = {};
   };
-  for (const core::Revision& revision : core::revisions()) {
-    if (revision.strict()) continue;
-    const auto [row, fresh] = rows.try_emplace({revision.selection, revision.send, revision.validation}, false);
-    if (fresh) row->second = gives_same_outcomes(revision, sent, got, hello);
+  for (const core::Rule& rule : core::rules()) {
+    if (rule.strict()) continue;
+    const auto [row, fresh] = rows.try_emplace({rule.selection, rule.send, rule.validation}, false);
+    if (fresh) row->second = gives_same_outcomes(rule, sent, got, hello);
     if (!row->second) {
       close();
       continue;
     }
-    if (first.empty()) first = revision.name;
-    last = revision.name;
+    if (first.empty()) first = rule.name;
+    last = rule.name;
   }
   close();
   return ranges.empty() ? "" : "Java " + support::join(ranges, ", ");

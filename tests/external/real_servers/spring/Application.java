@@ -18,7 +18,7 @@ public class Application {
             try {
                 template.syncSend(topic, "warm-up", 30_000);
             } catch (MessagingException e) {
-                if (i >= 8) throw e;  // on a busy machine, the first look-ups of a new process time out
+                if (i >= 8) throw e;  // on a busy machine, the first route queries of a new process time out
             }
         }
         System.out.println("ready");

@@ -66,15 +66,15 @@ final class Call {
         } else if (action.kind == Action.Kind.ATTEMPT) {
             attempt(action.attempt, onCallersThread && (connected || oneway) && !Thread.currentThread().isInterrupted());
         } else if (action.kind != Action.Kind.WAIT) {
-            lookUp(action.kind);
+            queryRoute(action.kind);
         }
     }
 
-    /** A look-up that timed out may not have asked any name server, so it is repeated. The timer ends the wait. */
-    private void lookUp(Action.Kind kind) {
-        client.lookUp(topic, kind == Action.Kind.LOOK_UP_TEMPLATE).thenAccept(failure -> {
-            if (failure == Send.LookupFailure.TIMED_OUT && !outcome.isDone()) lookUp(kind);
-            else step(now -> send.lookup == kind ? send.lookedUp(failure, now) : null, false);
+    /** A route query that timed out may not have asked any name server, so it is repeated. The timer ends the wait. */
+    private void queryRoute(Action.Kind kind) {
+        client.queryRoute(topic, kind == Action.Kind.QUERY_TEMPLATE).thenAccept(failure -> {
+            if (failure == Send.RouteQueryFailure.TIMED_OUT && !outcome.isDone()) queryRoute(kind);
+            else step(now -> send.routeQuery == kind ? send.lookedUp(failure, now) : null, false);
         });
     }
 
@@ -122,13 +122,13 @@ final class Call {
         if (action.kind == Action.Kind.BROKER_ERROR) return lastError;
         if (action.kind == Action.Kind.INTERRUPTED) return new InterruptedException(what + "The thread was interrupted.");
         if (action.kind == Action.Kind.CALL_TIMEOUT) {
-            return new RemotingTooMuchRequestException(what + (send.lookup != null ? "No name server answered in time. Check the name servers."
+            return new RemotingTooMuchRequestException(what + (send.routeQuery != null ? "No name server answered in time. Check the name servers."
                     : "The timeout ended before a request was sent." + tried));
         }
         String why = action.code == 10002 ? "No answer came in time, but the message may be stored." + tried
                 : action.code == 10004 ? "The producer has no name server. Call setNamesrvAddr()."
                 : action.code != 10005 ? "The last error was " + lastError + "." + tried
-                : send.lookupFailure == Send.LookupFailure.CONNECT_FAILED ? "No name server gave a route. Check the name servers."
+                : send.routeQueryFailure == Send.RouteQueryFailure.CONNECT_FAILED ? "No name server gave a route. Check the name servers."
                 : "The topic is unknown, or has no writable queue. Create it, or check its permissions.";
         return new MQClientException(what + why, lastError).setResponseCode(action.code);
     }

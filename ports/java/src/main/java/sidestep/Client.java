@@ -41,7 +41,7 @@ import org.apache.rocketmq.remoting.exception.RemotingTimeoutException;
 import org.apache.rocketmq.remoting.exception.RemotingTooMuchRequestException;
 import org.apache.rocketmq.remoting.netty.NettyRemotingClient;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
-import sidestep.Send.LookupFailure;
+import sidestep.Send.RouteQueryFailure;
 
 /** Everything that the rule needs from the published client: requests, routes and threads. Idle threads end, so nothing needs a shutdown. */
 final class Client {
@@ -55,7 +55,7 @@ final class Client {
     private final ThreadLocal<Boolean> inAttempt = ThreadLocal.withInitial(() -> false);
     private final ScheduledThreadPoolExecutor timers = endingWhenIdle(new ScheduledThreadPoolExecutor(1, daemons("timer")));
     private final Map<String, Executor> threads = new ConcurrentHashMap<>();
-    private final Map<String, CompletableFuture<LookupFailure>> waitingLookups = new ConcurrentHashMap<>();
+    private final Map<String, CompletableFuture<RouteQueryFailure>> waitingRouteQueries = new ConcurrentHashMap<>();
     private final Map<String, Long> refreshedAt = new ConcurrentHashMap<>();
     private final Set<String> checking = ConcurrentHashMap.newKeySet();
 
@@ -232,33 +232,33 @@ final class Client {
     void refresh(String topic) {
         if (refreshedAt.getOrDefault(topic, -REFRESH_INTERVAL) + REFRESH_INTERVAL > now()) return;
         refreshedAt.put(topic, now());
-        lookUp(topic, false);
+        queryRoute(topic, false);
     }
 
-    /** Sends share a look-up that has not begun yet [PR-14, PR-27]. The result is null if a route came. */
-    CompletableFuture<LookupFailure> lookUp(String topic, boolean template) {
+    /** Sends share a route query that has not begun yet [PR-14, PR-27]. The result is null if a route came. */
+    CompletableFuture<RouteQueryFailure> queryRoute(String topic, boolean template) {
         String key = template + " " + topic;
-        CompletableFuture<LookupFailure> mine = new CompletableFuture<>(), shared = waitingLookups.putIfAbsent(key, mine);
+        CompletableFuture<RouteQueryFailure> mine = new CompletableFuture<>(), shared = waitingRouteQueries.putIfAbsent(key, mine);
         if (shared != null) return shared;
         thread("routes").execute(() -> {
-            waitingLookups.remove(key);
+            waitingRouteQueries.remove(key);
             mine.complete(askNameServer(topic, template));
         });
         return mine;
     }
 
-    private LookupFailure askNameServer(String topic, boolean template) {
+    private RouteQueryFailure askNameServer(String topic, boolean template) {
         List<String> nameServers = remoting().getNameServerAddressList();
-        if (nameServers == null || nameServers.isEmpty()) return LookupFailure.NO_NAME_SERVER;
+        if (nameServers == null || nameServers.isEmpty()) return RouteQueryFailure.NO_NAME_SERVER;
         impl.getTopicPublishInfoTable().putIfAbsent(topic, new TopicPublishInfo());  // from now on the client refreshes this topic
         long start = now();
         try {
             impl.getMqClientFactory().updateTopicRouteInfoFromNameServer(topic, template, template ? producer : null);
         } catch (RuntimeException e) {
-            return LookupFailure.CONNECT_FAILED;
+            return RouteQueryFailure.CONNECT_FAILED;
         }
         if (impl.getTopicPublishInfoTable().get(topic).isHaveTopicRouterInfo()) return null;
-        // The client also returns without a route, and without an error, if another look-up holds its lock for too long.
-        return now() - start < LOCK_TIMEOUT ? LookupFailure.UNKNOWN_TOPIC : LookupFailure.TIMED_OUT;
+        // The client also returns without a route, and without an error, if another route query holds its lock for too long.
+        return now() - start < LOCK_TIMEOUT ? RouteQueryFailure.UNKNOWN_TOPIC : RouteQueryFailure.TIMED_OUT;
     }
 }

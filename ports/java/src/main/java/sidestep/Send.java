@@ -12,7 +12,7 @@ import sidestep.FaultItem.Result;
 
 /** One send: each method takes an event and returns the next action. Callers hold the lock of the rule. Spec: spec/strict/send.md. */
 final class Send {
-    enum LookupFailure { UNKNOWN_TOPIC, NO_NAME_SERVER, CONNECT_FAILED, TIMED_OUT, BAD_ANSWER }
+    enum RouteQueryFailure { UNKNOWN_TOPIC, NO_NAME_SERVER, CONNECT_FAILED, TIMED_OUT, BAD_ANSWER }
 
     static final class Attempt {
         Topic.Place place;
@@ -29,9 +29,9 @@ final class Send {
     final long end;
     final List<Attempt> attempts = new ArrayList<>();
     final List<String> tried = new ArrayList<>();
-    /** The look-up that the send waits for, or null. */
-    Kind lookup;
-    LookupFailure lookupFailure;
+    /** The route query that the send waits for, or null. */
+    Kind routeQuery;
+    RouteQueryFailure routeQueryFailure;
     /** The attempt whose error a failed send ends with. */
     Attempt erredLast;
 
@@ -62,7 +62,7 @@ final class Send {
 
     Action begin(long time) {
         now = time;
-        return topic.turn.isEmpty() ? firstLookup(Kind.LOOK_UP) : next();  // [ST-17]
+        return topic.turn.isEmpty() ? firstRouteQuery(Kind.QUERY_ROUTE) : next();  // [ST-17]
     }
 
     Action timer(long time) {
@@ -71,15 +71,15 @@ final class Send {
     }
 
     /** The topic already has the new route. `failure` is null if a route came. */
-    Action lookedUp(LookupFailure failure, long time) {
+    Action lookedUp(RouteQueryFailure failure, long time) {
         advance(time);
-        boolean ownRoute = lookup == Kind.LOOK_UP;
-        lookup = null;
+        boolean ownRoute = routeQuery == Kind.QUERY_ROUTE;
+        routeQuery = null;
         resumeAt = 0;
-        lookupFailure = failure;
+        routeQueryFailure = failure;
         if (failure == null && !topic.turn.isEmpty()) refused.clear();  // [ST-29]
         if (!attempts.isEmpty() || failure == null && !topic.turn.isEmpty()) return next();  // [ST-17]
-        return ownRoute && failure == LookupFailure.UNKNOWN_TOPIC ? firstLookup(Kind.LOOK_UP_TEMPLATE) : noRoute();
+        return ownRoute && failure == RouteQueryFailure.UNKNOWN_TOPIC ? firstRouteQuery(Kind.QUERY_TEMPLATE) : noRoute();
     }
 
     /** The caller was interrupted, or has cancelled the send [ST-34]. */
@@ -157,8 +157,8 @@ final class Send {
         if (newest != null && wait >= newest.limit && !wasOverdue) refresh = wasOverdue = true;  // [ST-30]
         boolean canStart = left() >= MIN_TIME && free > 0 && !finalError;
         if (left() <= 0 || newest == null && !canStart) return fail();  // [ST-34]
-        if (now < resumeAt) return waitFor(attempts.isEmpty() ? timeToLookUp() : resumeAt - now);
-        lookup = null;
+        if (now < resumeAt) return waitFor(attempts.isEmpty() ? timeToQueryRoute() : resumeAt - now);
+        routeQuery = null;
         resumeAt = 0;
         if (newest != null && wait < newest.limit) return waitFor(newest.limit - wait);
         if (!canStart) return waitFor(left());
@@ -196,23 +196,23 @@ final class Send {
         return action;
     }
 
-    private Action firstLookup(Kind kind) {
-        return left() < MIN_TIME ? fail() : lookUp(kind, timeToLookUp());
+    private Action firstRouteQuery(Kind kind) {
+        return left() < MIN_TIME ? fail() : queryRoute(kind, timeToQueryRoute());
     }
 
     /** [ST-18] */
-    private long timeToLookUp() {
+    private long timeToQueryRoute() {
         return left() - MIN_TIME + 1;
     }
 
     /** [ST-31] */
     private Action freshRoute() {
         stale = refresh = refreshAtEnd = false;
-        return lookUp(Kind.LOOK_UP, left() / 2);
+        return queryRoute(Kind.QUERY_ROUTE, left() / 2);
     }
 
-    private Action lookUp(Kind kind, long limit) {
-        lookup = kind;
+    private Action queryRoute(Kind kind, long limit) {
+        routeQuery = kind;
         resumeAt = now + limit;
         return act(kind, limit);
     }
@@ -240,7 +240,7 @@ final class Send {
 
     /** [ST-17] */
     private Action noRoute() {
-        return finish(Kind.CLIENT_ERROR, lookupFailure == LookupFailure.NO_NAME_SERVER ? 10004 : 10005);
+        return finish(Kind.CLIENT_ERROR, routeQueryFailure == RouteQueryFailure.NO_NAME_SERVER ? 10004 : 10005);
     }
 
     /** [ST-35] */

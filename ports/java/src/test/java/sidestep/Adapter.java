@@ -16,7 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Lets `sidestep check --profile strict` and `sidestep diff` drive the rule of the library. Spec: spec/adapter.md. */
+/** Lets `sidestep check --rule strict` and `sidestep diff` drive the rule of the library. Spec: spec/adapter.md. */
 public final class Adapter {
     private static final Gson GSON = new GsonBuilder().serializeNulls().create();
 
@@ -31,8 +31,8 @@ public final class Adapter {
     }
 
     private static Object hello(JsonObject asked) {
-        if (asked.has("profile") && !asked.get("profile").getAsString().equals("strict")) return object("error", "only strict is supported");
-        return object("hello", object("protocol", 1, "name", "sidestep Java library", "version", "0.1.0", "profile", "strict",
+        if (asked.has("rule") && !asked.get("rule").getAsString().equals("strict")) return object("error", "only strict is supported");
+        return object("hello", object("protocol", 1, "name", "sidestep Java library", "version", "0.1.0", "rule", "strict",
                 "edition", Rule.EDITION, "cursor", "set", "selection", "queue", "exposes", Arrays.asList("queues", "cursor", "items"),
                 "events", "clock entropy cursor switch route select observe remove pick detect begin timer state".split(" "),
                 "lacks", Arrays.asList("route_conversion", "validation", "named_queue", "handed_off", "closed_fresh")));

@@ -23,10 +23,10 @@ final class FakeServer implements AutoCloseable {
     private static final int ROUTE = 105, SEND = 310, SEND_BATCH = 320, CHECK = 46, TOPIC_NOT_EXIST = 17;
 
     final Map<String, String> routes = new ConcurrentHashMap<>();
-    final Queue<RemotingCommand> messages = new ConcurrentLinkedQueue<>(), lookups = new ConcurrentLinkedQueue<>(), checks = new ConcurrentLinkedQueue<>();
+    final Queue<RemotingCommand> messages = new ConcurrentLinkedQueue<>(), routeQueries = new ConcurrentLinkedQueue<>(), checks = new ConcurrentLinkedQueue<>();
     /** The answer to each message. */
     volatile int code;
-    /** Look-ups get no answer until this future is complete. */
+    /** Route queries get no answer until this future is complete. */
     volatile CompletableFuture<Void> thaw = CompletableFuture.completedFuture(null);
 
     private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
@@ -71,7 +71,7 @@ final class FakeServer implements AutoCloseable {
     private RemotingCommand answer(RemotingCommand request) {
         RemotingCommand answer = RemotingCommand.createResponseCommand(0, "remark");
         if (request.getCode() == ROUTE) {
-            lookups.add(request);
+            routeQueries.add(request);
             thaw.join();
             String route = routes.get(request.getExtFields().get("topic"));
             if (route == null) answer.setCode(TOPIC_NOT_EXIST);

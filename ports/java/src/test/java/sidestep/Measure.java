@@ -37,7 +37,7 @@ public final class Measure {
             try {
                 producer.send(new Message(topic, new byte[100]), 30_000);
             } catch (Exception e) {
-                if (i >= 8) throw e;  // on a busy machine, the first look-ups of a new process time out
+                if (i >= 8) throw e;  // on a busy machine, the first route queries of a new process time out
             }
         }
     }

@@ -27,8 +27,8 @@ final class Play {
     private static final long TIME_LIMIT = 1L << 61;
     private static final Gson GSON = new Gson();
 
-    private final Deque<Integer> draws = new ArrayDeque<>();
-    private final Rule rule = new Rule(() -> draws.isEmpty() ? 0 : draws.remove());
+    private final Deque<Integer> randomNumbers = new ArrayDeque<>();
+    private final Rule rule = new Rule(() -> randomNumbers.isEmpty() ? 0 : randomNumbers.remove());
     private final Map<Long, Send> sends = new HashMap<>();
     private final Map<Long, String> topicOfSend = new HashMap<>();
     private final Map<String, Object> lastRoutes = new HashMap<>();
@@ -60,7 +60,7 @@ final class Play {
                 now = number("now", 0);
                 return object();
             case "entropy":
-                texts("draws").forEach(draw -> draws.add(Integer.valueOf(draw)));
+                texts("random_numbers").forEach(randomNumber -> randomNumbers.add(Integer.valueOf(randomNumber)));
                 return object();
             case "cursor":
                 if (has("topic")) rule.topic(text("topic")).cursor = (int) number("value", 0);
@@ -84,11 +84,11 @@ final class Play {
     private Object route() {
         Send send = sends.get(slot());
         boolean forSend = flag("for_send");
-        if (forSend && (send == null || send.lookup == null)) return bad("slot");
+        if (forSend && (send == null || send.routeQuery == null)) return bad("slot");
         if (forSend && !text("topic").equals(topicOfSend.get(slot()))) return bad("topic");
         if (has("route") == has("failure")) return bad("route");
         Object published = has("route") ? publish(text("topic")) : object();
-        return forSend ? shown(send.lookedUp(has("route") ? null : word(Send.LookupFailure.class, "failure"), now)) : published;
+        return forSend ? shown(send.lookedUp(has("route") ? null : word(Send.RouteQueryFailure.class, "failure"), now)) : published;
     }
 
     private Object publish(String name) {
@@ -173,7 +173,7 @@ final class Play {
             sends.remove(slot());
             members = object("ending", lower(action.kind), "code", action.code, "attempts", send.tried.size(), "callbacks", 1,
                     "brokers", send.tried, "refresh", action.refresh);
-            if (send.tried.isEmpty() && send.lookupFailure != null) members.put("lookup", lower(send.lookupFailure));
+            if (send.tried.isEmpty() && send.routeQueryFailure != null) members.put("route_query", lower(send.routeQueryFailure));
             return object("finish", members);
         }
         if (action.kind == Action.Kind.WAIT) return object("wait", true, "limit", action.limit, "refresh", action.refresh);
@@ -181,8 +181,8 @@ final class Play {
             members.putAll(object("queue", shown(action.attempt.place.queue), "attempt", send.tried.size()));
             return object("send", members);
         }
-        boolean template = action.kind == Action.Kind.LOOK_UP_TEMPLATE;
-        return object("lookup", object("topic", template ? "TBW102" : topicOfSend.get(slot()), "template", template, "limit", action.limit));
+        boolean template = action.kind == Action.Kind.QUERY_TEMPLATE;
+        return object("route_query", object("topic", template ? "TBW102" : topicOfSend.get(slot()), "template", template, "limit", action.limit));
     }
 
     private static Object shown(MessageQueue queue) {

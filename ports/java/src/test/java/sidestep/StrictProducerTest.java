@@ -43,7 +43,7 @@ import org.junit.After;
 import org.junit.Before;
 import org.junit.Test;
 
-/** Tests the producer with a published client, over sockets. `sidestep check --profile strict` tests the rule itself. */
+/** Tests the producer with a published client, over sockets. `sidestep check --rule strict` tests the rule itself. */
 public class StrictProducerTest {
     private final StrictProducer producer = new StrictProducer("test");
     private FakeServer nameServer, a, b;
@@ -133,14 +133,14 @@ public class StrictProducerTest {
     public void afterTheCapASendMovesOnAndAsksForTheRoute() throws Exception {
         producer.setTolerance(25);
         Thread.sleep(1000);  // the pause between two refreshes
-        nameServer.lookups.clear();
+        nameServer.routeQueries.clear();
         a.code = FakeServer.SILENT;
         while (a.messages.isEmpty()) {
             Outcome outcome = new Outcome();
             producer.send(message(), outcome, 600_000);
             assertEquals("b", broker(outcome.get(20, SECONDS)));
         }
-        await(() -> !nameServer.lookups.isEmpty());
+        await(() -> !nameServer.routeQueries.isEmpty());
     }
 
     @Test
@@ -297,12 +297,12 @@ public class StrictProducerTest {
     }
 
     @Test
-    public void aSendWaitsWhileAnotherLookUpHoldsTheLock() throws Exception {
+    public void aSendWaitsWhileAnotherRouteQueryHoldsTheLock() throws Exception {
         route("space%New", "b");
-        nameServer.lookups.clear();
+        nameServer.routeQueries.clear();
         nameServer.thaw = new CompletableFuture<>();
         new Thread(() -> producer.getDefaultMQProducerImpl().getMqClientFactory().updateTopicRouteInfoFromNameServer("Other")).start();
-        await(() -> !nameServer.lookups.isEmpty());
+        await(() -> !nameServer.routeQueries.isEmpty());
         Outcome outcome = new Outcome();
         producer.send(new Message("New", new byte[] {1}), outcome);
         Thread.sleep(4000);  // the client waits 3 s for its lock

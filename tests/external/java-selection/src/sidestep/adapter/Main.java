@@ -101,14 +101,14 @@ public final class Main {
         if (asked.integer("protocol") != 1) {
             throw asked.error("protocol", "only protocol 1 is supported");
         }
-        if (!asked.string("profile", version).equals(version)) {
-            throw asked.error("profile", "only " + version + " is supported");
+        if (!asked.string("rule", version).equals(version)) {
+            throw asked.error("rule", "only " + version + " is supported");
         }
         JsonObject hello = new JsonObject();
         hello.addProperty("protocol", 1);
         hello.addProperty("name", "Apache RocketMQ Java client");
         hello.addProperty("version", version);
-        hello.addProperty("profile", version);
+        hello.addProperty("rule", version);
         hello.addProperty("clock", "set");
         hello.addProperty("cursor", "set");
         JsonArray events = new JsonArray();

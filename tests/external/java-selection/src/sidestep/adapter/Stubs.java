@@ -14,7 +14,7 @@ import java.util.Random;
  */
 public final class Stubs {
     private static long now;
-    private static final ArrayDeque<Integer> draws = new ArrayDeque<>();
+    private static final ArrayDeque<Integer> randomNumbers = new ArrayDeque<>();
     private static List<String> shuffle = List.of();
     private static Object route;
     private static Throwable failure;
@@ -26,7 +26,7 @@ public final class Stubs {
 
     static void reset() {
         now = 0;
-        draws.clear();
+        randomNumbers.clear();
         shuffle = List.of();
         route = null;
         failure = null;
@@ -41,8 +41,8 @@ public final class Stubs {
         now = value;
     }
 
-    static void addDraw(int draw) {
-        draws.add(draw);
+    static void addRandomNumber(int randomNumber) {
+        randomNumbers.add(randomNumber);
     }
 
     static void setShuffle(List<String> brokers) {
@@ -68,8 +68,8 @@ public final class Stubs {
     }
 
     public static int nextInt(Random ignored) {
-        Integer draw = draws.poll();
-        return draw == null ? 0 : draw;
+        Integer randomNumber = randomNumbers.poll();
+        return randomNumber == null ? 0 : randomNumber;
     }
 
     public static int nextInt(Random ignored, int bound) {

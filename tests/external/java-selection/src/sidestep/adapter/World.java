@@ -16,7 +16,7 @@ final class World {
             Set.of("settings", "events", "id", "group", "why", "requirements", "issue", "expect");
     private static final Map<String, Set<String>> EVENTS = Map.ofEntries(
             Map.entry("clock", Set.of("do", "now")),
-            Map.entry("entropy", Set.of("do", "draws", "shuffle")),
+            Map.entry("entropy", Set.of("do", "random_numbers", "shuffle")),
             Map.entry("cursor", Set.of("do", "topic", "slot", "value")),
             Map.entry("switch", Set.of("do", "on")),
             Map.entry("route", Set.of("do", "topic", "slot", "for_send", "route", "failure", "default_queue_nums")),
@@ -56,10 +56,10 @@ final class World {
         from.only(CASE);
         Members settings = from.has("settings") ? from.members("settings") : Members.root(new JsonObject());
         begin(settings);
-        boolean valid = !settings.has("ladder") || setLadder(settings.members("ladder"));
+        boolean valid = !settings.has("latency_table") || setLatencyTable(settings.members("latency_table"));
         JsonArray results = new JsonArray();
         for (JsonElement event : from.array("events")) {
-            results.add(valid ? step(from.element(event, "events", results.size())) : Outcomes.badEvent("ladder"));
+            results.add(valid ? step(from.element(event, "events", results.size())) : Outcomes.badEvent("latency_table"));
         }
         return results;
     }
@@ -72,18 +72,18 @@ final class World {
         detector.use(strategy);
         tolerance = Reflect.get(client.toleranceOf, strategy);
         items = Client.map(Reflect.get(client.itemsOf, tolerance));
-        settings.only(Set.of("latency_switch", "detector", "ladder", "tolerance"));
+        settings.only(Set.of("latency_switch", "detector", "latency_table", "tolerance"));
         Reflect.call(client.setLatencySwitch, strategy, settings.flag("latency_switch", true));
         if (client.hasDetector()) {
             Reflect.call(client.setDetector, strategy, settings.flag("detector", false));
         }
     }
 
-    /** Returns false for an invalid ladder. The client accepts any two arrays, so the adapter checks them. [FT-18] */
-    private boolean setLadder(Members ladder) {
-        ladder.only(Set.of("latency", "isolation"));
-        long[] latencies = ladder.longs("latency");
-        long[] isolations = ladder.longs("isolation");
+    /** Returns false for an invalid latency table. The client accepts any two arrays, so the adapter checks them. [FT-18] */
+    private boolean setLatencyTable(Members latencyTable) {
+        latencyTable.only(Set.of("latency", "isolation"));
+        long[] latencies = latencyTable.longs("latency");
+        long[] isolations = latencyTable.longs("isolation");
         Reflect.call(client.setLatencies, strategy, latencies);
         Reflect.call(client.setIsolations, strategy, isolations);
         boolean ascending = Arrays.equals(latencies, Arrays.stream(latencies).sorted().toArray());
@@ -157,7 +157,7 @@ final class World {
     }
 
     private static JsonObject entropy(Members event) {
-        event.ints("draws").forEach(Stubs::addDraw);
+        event.ints("random_numbers").forEach(Stubs::addRandomNumber);
         if (event.has("shuffle")) {
             Stubs.setShuffle(event.strings("shuffle"));
         }

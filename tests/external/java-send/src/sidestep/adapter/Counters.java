@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * on threads that the caller cannot choose. Here all threads share one value, and the requests supply the random numbers.
  */
 final class Counters {
-    private final Queue<Integer> draws = new ArrayDeque<>();
+    private final Queue<Integer> randomNumbers = new ArrayDeque<>();
 
     /** A "thread-local" variable with one value for all threads. */
     private static final class Shared extends ThreadLocal<Integer> {
@@ -32,12 +32,12 @@ final class Counters {
 
         @Override
         public int nextInt() {
-            return draw();
+            return randomNumber();
         }
 
         @Override
         public int nextInt(int bound) {
-            return (draw() & Integer.MAX_VALUE) % bound;
+            return (randomNumber() & Integer.MAX_VALUE) % bound;
         }
     }
 
@@ -76,11 +76,11 @@ final class Counters {
         return (ThreadLocal<Integer>) Reflect.get(Reflect.field(counter.getClass(), "threadLocalIndex"), counter);
     }
 
-    synchronized void supply(int draw) {
-        draws.add(draw);
+    synchronized void supply(int randomNumber) {
+        randomNumbers.add(randomNumber);
     }
 
-    private synchronized int draw() {
-        return draws.isEmpty() ? 0 : draws.remove();
+    private synchronized int randomNumber() {
+        return randomNumbers.isEmpty() ? 0 : randomNumbers.remove();
     }
 }

@@ -83,7 +83,7 @@ final class Sender {
         Counters.local(Counters.counterOf(info)).set(value);
     }
 
-    void draw(int value) {
+    void randomNumber(int value) {
         counters.supply(value);
     }
 

@@ -51,8 +51,8 @@ public final class SenderMain {
             } else if (request.has("counter")) {
                 Members counter = request.members("counter");
                 sender.counter(counter.string("topic"), counter.int32("value"));
-            } else if (request.has("draw")) {
-                sender.draw(request.int32("draw"));
+            } else if (request.has("random_number")) {
+                sender.randomNumber(request.int32("random_number"));
             } else if (request.has("send")) {
                 return sender.send(request.members("send"));
             } else {

@@ -92,7 +92,7 @@ final class Cluster extends ExternalResource {
         return new MessageQueue(TOPIC, name, 0);
     }
 
-    /** Starts the name server and the producer. The producer has the route at once, so the look-up takes none of a send's time. */
+    /** Starts the name server and the producer. The producer has the route at once, so the route query takes none of a send's time. */
     void start() throws MQClientException {
         producer.setNamesrvAddr(serve(request -> {
             RemotingCommand response = RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null);
