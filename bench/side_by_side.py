@@ -17,7 +17,11 @@ def of_rule(runs):
     for run in runs:
         if run.get("aggregate_name", "mean") == "mean" and run["allocations"] != 0:
             sys.exit(f"{run['name']} allocated memory in its measured loop")
-    return {tuple(run["run_name"].split("/", 1)): run["real_time"] for run in runs if run.get("aggregate_name", "median") == "median"}
+    return {
+        tuple(run["run_name"].split("/", 1)): run["real_time"]
+        for run in runs
+        if run.get("aggregate_name", "median") == "median"
+    }
 
 
 def of_java(path):
@@ -25,14 +29,21 @@ def of_java(path):
     names = {"updateHealthy": "update, healthy", "updateUnreachable": "update, unreachable"}
     with open(path, encoding="utf-8") as stream:
         runs = json.load(stream)
-    return {run.get("params", {}).get("world") or names[run["benchmark"].rsplit(".", 1)[1]]: run["primaryMetric"]["score"]
-            for run in runs}
+    return {
+        run.get("params", {}).get("world")
+        or names[run["benchmark"].rsplit(".", 1)[1]]: run["primaryMetric"]["score"]
+        for run in runs
+    }
 
 
 def print_wire(runs):
     for run in runs:
         if run.get("aggregate_name", "median") == "median":
-            rate = f"{run['bytes_per_second'] / 1e9:9.2f} GB/s" if "bytes_per_second" in run else f"{run['real_time']:9.1f} ns"
+            rate = (
+                f"{run['bytes_per_second'] / 1e9:9.2f} GB/s"
+                if "bytes_per_second" in run
+                else f"{run['real_time']:9.1f} ns"
+            )
             print(f"{run['run_name']:50} {rate}")
 
 
@@ -48,15 +59,26 @@ def print_growth(ours):
     """Shows that a selection of `strict` costs the same with few and with many queues."""
     print(f"\n{'strict, 6 brokers, ns per selection':50} {'4 each':>9} {'1000 each':>9}")
     for health in "all healthy", "one isolated":
-        print(f"{health:50}", *(nanoseconds(ours.get(("strict", f"{health}, 6 x {each} queues"))) for each in (4, 1000)))
+        print(
+            f"{health:50}",
+            *(
+                nanoseconds(ours.get(("strict", f"{health}, 6 x {each} queues")))
+                for each in (4, 1000)
+            ),
+        )
 
 
 def print_version(ours, version, row, java):
     print(f"\nJava client {version} (row {row}), ns per call")
-    print(f"{'':50} {'Java':>9} {'row ' + row:>11} {'strict':>9} {'Java/row':>11} {'Java/strict':>11}")
+    print(
+        f"{'':50} {'Java':>9} {'row ' + row:>11} {'strict':>9} {'Java/row':>11} {'Java/strict':>11}"
+    )
     for world, ns in java.items():
         same, strict = ours.get((row, world)), ours.get(("strict", world))
-        print(f"{world:50} {nanoseconds(ns)} {nanoseconds(same):>11} {nanoseconds(strict)} {cell(same, ns)} {cell(strict, ns)}")
+        print(
+            f"{world:50} {nanoseconds(ns)} {nanoseconds(same):>11} {nanoseconds(strict)} "
+            f"{cell(same, ns)} {cell(strict, ns)}"
+        )
 
 
 def timed_client(text):
@@ -69,10 +91,19 @@ def timed_client(text):
 
 def arguments():
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("sidestep", metavar="SIDESTEP.json", help="the output file of sidestep_bench")
-    parser.add_argument("clients", metavar="VERSION=ROW=JMH.json", nargs="*", type=timed_client,
-                        help="a Java client: its release, the row of the rule that it follows, and the output file of bench/java/run.sh. "
-                             "Without clients only sidestep's figures are printed")
+    parser.add_argument(
+        "sidestep", metavar="SIDESTEP.json", help="the output file of sidestep_bench"
+    )
+    parser.add_argument(
+        "clients",
+        metavar="VERSION=ROW=JMH.json",
+        nargs="*",
+        type=timed_client,
+        help=(
+            "a Java client: its release, the row of the rule that it follows, and the output file"
+            " of bench/java/run.sh. Without clients only sidestep's figures are printed"
+        ),
+    )
     return parser.parse_args()
 
 

@@ -30,34 +30,42 @@ int send_in_bulk(Settings settings, const std::string& topic) {
   producer.start();
   std::atomic<int> failed = 0;
   for (int i = 0; i < 10000; ++i)
-    producer.async_send({.topic = topic, .body = "hello"}, {}, [&failed](const SendResult& result) { failed += result.ok() ? 0 : 1; });
+    producer.async_send({.topic = topic, .body = "hello"}, {},
+                        [&failed](const SendResult& result) { failed += result.ok() ? 0 : 1; });
   producer.shutdown();
   return failed;
 }
 
 void send_and_wait(Producer& producer, const std::string& topic) {
-  const SendResult result = producer.send({.topic = topic, .body = "hello", .tags = "new", .keys = {"order-7"}});
+  const SendResult result =
+      producer.send({.topic = topic, .body = "hello", .tags = "new", .keys = {"order-7"}});
   report(result);
 }
 
 void send_without_waiting(Producer& producer, const std::string& topic) {
-  producer.async_send({.topic = topic, .body = "hello"}, {}, [](SendResult result) { report(result); });
+  producer.async_send({.topic = topic, .body = "hello"}, {},
+                      [](SendResult result) { report(result); });
   producer.flush(10000);  // only if you need to know that all have ended
 }
 
 void send_in_order(Producer& producer, const std::string& topic) {
-  report(producer.send({.topic = topic, .body = "paid"}, {.selector = sidestep::producer::by_key("order-7")}));
-  report(producer.send({.topic = topic, .body = "shipped"}, {.selector = sidestep::producer::by_key("order-7")}));
+  report(producer.send({.topic = topic, .body = "paid"},
+                       {.selector = sidestep::producer::by_key("order-7")}));
+  report(producer.send({.topic = topic, .body = "shipped"},
+                       {.selector = sidestep::producer::by_key("order-7")}));
 }
 
 void send_to_a_queue(Producer& producer, const std::string& topic, const std::string& broker) {
   report(producer.send({.topic = topic, .body = "hello"}, {.queue = {{broker, 0}}}));
-  const auto last = [](std::span<const sidestep::core::QueueName> queues) { return queues.size() - 1; };
+  const auto last = [](std::span<const sidestep::core::QueueName> queues) {
+    return queues.size() - 1;
+  };
   report(producer.send({.topic = topic, .body = "hello"}, {.timeout = 5000, .selector = last}));
 }
 
 void send_several(Producer& producer, const std::string& topic) {
-  const std::vector<Message> messages{{.topic = topic, .body = "one"}, {.topic = topic, .body = "two"}};
+  const std::vector<Message> messages{{.topic = topic, .body = "one"},
+                                      {.topic = topic, .body = "two"}};
   report(producer.send_batch(messages));
 }
 
@@ -78,8 +86,9 @@ void secure(Settings& settings) {
 
 void use_java_rule(Settings& settings) {
   settings.rule = "4.9.8";
-  settings.latency_switch = true;                                            // sendLatencyFaultEnable
-  settings.latency_table = {.latency = {550, 3000}, .isolation = {30000, 180000}};  // latencyMax, notAvailableDuration
+  settings.latency_switch = true;  // sendLatencyFaultEnable
+  // latencyMax, notAvailableDuration
+  settings.latency_table = {.latency = {550, 3000}, .isolation = {30000, 180000}};
 }
 
 /// Returns whether the message is stored. Throws if only a person can help.
@@ -87,8 +96,9 @@ bool send_again_if_safe(Producer& producer, const Message& message) {
   for (int i = 0; i < 3; ++i) {
     const SendResult result = producer.send(message);
     if (result.ok()) return true;
-    if (result.error->kind == SendErrorKind::invalid_message) throw std::invalid_argument(result.error->text);
-    if (result.may_be_stored) return false;                // a second send might store the message twice
+    if (result.error->kind == SendErrorKind::invalid_message)
+      throw std::invalid_argument(result.error->text);
+    if (result.may_be_stored) return false;  // a second send might store the message twice
     std::this_thread::sleep_for(std::chrono::seconds(1));  // servers need time to restart
   }
   return false;
@@ -114,7 +124,9 @@ int main(int argc, char** argv) {
   send_several(producer, topic);
   send_later(producer, topic);
   send_without_an_answer(producer, topic);
-  std::cout << (send_again_if_safe(producer, {.topic = topic, .body = "hello"}) ? "stored" : "not stored") << "\n";
+  std::cout << (send_again_if_safe(producer, {.topic = topic, .body = "hello"}) ? "stored"
+                                                                                : "not stored")
+            << "\n";
   producer.shutdown();
   return send_in_bulk(settings, topic) == 0 ? 0 : 1;
 }

@@ -19,11 +19,14 @@ int main(int argc, char** argv) {
     return 2;
   }
   for (int i = 0; i < 10; ++i) {
-    const auto result = producer.send({.topic = argv[2], .body = "hello " + std::to_string(i), .tags = "greeting"});
+    const auto result =
+        producer.send({.topic = argv[2], .body = "hello " + std::to_string(i), .tags = "greeting"});
     if (result.error) {
-      std::cerr << sidestep::producer::text(result.error->kind) << ": " << result.error->text << "\n";
+      std::cerr << sidestep::producer::text(result.error->kind) << ": " << result.error->text
+                << "\n";
       return 1;
     }
-    std::cout << result.queue.broker << "/" << result.queue.id << " after " << result.attempts.size() << " attempt(s)\n";
+    std::cout << result.queue.broker << "/" << result.queue.id << " after "
+              << result.attempts.size() << " attempt(s)\n";
   }
 }

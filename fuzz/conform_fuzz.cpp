@@ -1,5 +1,6 @@
-// What the kit reads: vector files, traces and the answers of adapters. A bad text gives a FormError or a JsonError and nothing else. What
-// can be read stays the same when it is written and read again. The core executes any events of such a text.
+// What the kit reads: vector files, traces and the answers of adapters. A bad text gives a
+// FormError or a JsonError and nothing else. What can be read stays the same when it is written and
+// read again. The core executes any events of such a text.
 #include <sys/mman.h>
 #include <unistd.h>
 
@@ -15,21 +16,25 @@ using namespace sidestep::fuzz;
 
 namespace {
 
-/// Writes a value as text and parses the text. Fault 1: texts end at a NUL. Fault 2: large numbers lose digits, as in a float.
+/// Writes a value as text and parses the text. Fault 1: texts end at a NUL. Fault 2: large numbers
+/// lose digits, as in a float.
 boost::json::value through_text(boost::json::value value) {
   if (auto* object = value.if_object())
     for (auto& [key, member] : *object) member = through_text(std::move(member));
   if (auto* array = value.if_array())
     for (auto& element : *array) element = through_text(std::move(element));
-  if (auto* text = value.if_string(); planted == 1 && text != nullptr) text->resize(std::min(text->find('\0'), text->size()));
-  if (auto* number = value.if_int64(); planted == 2 && number != nullptr && *number < core::kTimeEnd)
+  if (auto* text = value.if_string(); planted == 1 && text != nullptr)
+    text->resize(std::min(text->find('\0'), text->size()));
+  if (auto* number = value.if_int64();
+      planted == 2 && number != nullptr && *number < core::kTimeEnd)
     *number = static_cast<std::int64_t>(static_cast<float>(*number));
   return parse_json(boost::json::serialize(value), DuplicateKeys::refused);
 }
 
 /// The case is executed as `strict`, and as the rule that its id names, or else as the oldest one.
 void check_case(const conform::Case& c) {
-  require(conform::case_from_json(through_text(conform::to_json(c, true)), "") == c, "a case changes when it is written and read");
+  require(conform::case_from_json(through_text(conform::to_json(c, true)), "") == c,
+          "a case changes when it is written and read");
   const core::Rule* const named = core::find_rule(c.id);
   core::run(named != nullptr ? *named : core::rules().front(), c.settings, c.events);
   core::Executor strict(core::rules().back(), c.settings);
@@ -37,24 +42,30 @@ void check_case(const conform::Case& c) {
     const core::Outcome outcome = strict.step(event);
     if (!std::holds_alternative<core::Chosen>(outcome)) continue;
     const std::uint32_t position = strict.notes().at(strict.notes().size() - 1).position;
-    const auto topic = std::get<core::Snapshot>(strict.step(core::Inspect{})).topics.at(std::get<core::Select>(event).topic);
-    require(topic.queues.at(position) == std::get<core::Chosen>(outcome).queue, "the explanation names another queue than the chosen one");
+    const auto topic = std::get<core::Snapshot>(strict.step(core::Inspect{}))
+                           .topics.at(std::get<core::Select>(event).topic);
+    require(topic.queues.at(position) == std::get<core::Chosen>(outcome).queue,
+            "the explanation names another queue than the chosen one");
   }
 }
 
 void check_outcome(const core::Outcome& outcome) {
-  require(conform::outcome_from_json(through_text(conform::to_json(outcome)), "") == outcome, "an outcome changes");
+  require(conform::outcome_from_json(through_text(conform::to_json(outcome)), "") == outcome,
+          "an outcome changes");
 }
 
 /// The kit reads traces only from files.
 void check_trace(std::string_view text) {
   static const int file = memfd_create("trace", 0);
   static const std::string name = "/proc/self/fd/" + std::to_string(file);
-  require(ftruncate(file, 0) == 0 && pwrite(file, text.data(), text.size(), 0) == static_cast<ssize_t>(text.size()),
+  require(ftruncate(file, 0) == 0 &&
+              pwrite(file, text.data(), text.size(), 0) == static_cast<ssize_t>(text.size()),
           "no memory for a file");
   conform::TraceReader reader(name);
   while (const auto step = reader.next()) {
-    require(conform::event_from_json(through_text(conform::to_json(step->event)), "") == step->event, "an event changes");
+    require(
+        conform::event_from_json(through_text(conform::to_json(step->event)), "") == step->event,
+        "an event changes");
     check_outcome(step->outcome);
   }
 }

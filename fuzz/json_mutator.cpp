@@ -1,4 +1,5 @@
-// Changes JSON text so that it stays JSON. Most of libFuzzer's own changes already end in the parser.
+// Changes JSON text so that it stays JSON. Most of libFuzzer's own changes already end in the
+// parser.
 #include <algorithm>
 #include <cstdint>
 #include <random>
@@ -9,7 +10,9 @@ extern "C" std::size_t LLVMFuzzerMutate(std::uint8_t* data, std::size_t size, st
 
 namespace {
 
-constexpr std::string_view kValues[] = {"null", "true", "false", "[]", "{}", "0.5", R"("")", R"("a")", R"("\u0000")", R"("\ud835\udcb3")"};
+constexpr std::string_view kValues[] = {
+    "null", "true",  "false",  "[]",          "{}",
+    "0.5",  R"("")", R"("a")", R"("\u0000")", R"("\ud835\udcb3")"};
 
 /// One of kValues or, as often, a number next to a power of two.
 std::string any_value(std::minstd_rand& random) {
@@ -22,7 +25,8 @@ std::string any_value(std::minstd_rand& random) {
 }  // namespace
 
 /// Every other change replaces the value of one member.
-extern "C" std::size_t LLVMFuzzerCustomMutator(std::uint8_t* data, std::size_t size, std::size_t most, unsigned seed) {
+extern "C" std::size_t LLVMFuzzerCustomMutator(std::uint8_t* data, std::size_t size,
+                                               std::size_t most, unsigned seed) {
   std::minstd_rand random(seed);
   std::string text(data, data + size);
   const std::size_t name_end = text.find("\":", random() % (size + 1));

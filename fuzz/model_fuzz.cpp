@@ -1,5 +1,5 @@
-// Core against model: both execute the same events, for any rule. Each outcome must be the same, and in the end the whole state.
-// In `strict` no event breaks a property either.
+// Core against model: both execute the same events, for any rule. Each outcome must be the same,
+// and in the end the whole state. In `strict` no event breaks a property either.
 #include <boost/json/serialize.hpp>
 #include <filesystem>
 
@@ -18,19 +18,23 @@ void skip_wrap(proptests::EdgeCaseEvents& core, const core::Select& select) {
   const auto topic = state.topics.find(select.topic);
   if (topic == state.topics.end()) return;
   const auto cursor = topic->second.cursors.find(select.slot);
-  if (cursor != topic->second.cursors.end() && cursor->second == INT32_MAX) core.step(core::SetCursor{select.topic, select.slot, -1});
+  if (cursor != topic->second.cursors.end() && cursor->second == INT32_MAX)
+    core.step(core::SetCursor{select.topic, select.slot, -1});
 }
 
-/// Executes an event on the core. Fault 1: the core forgets which broker has just failed, so that a retry may go back to it. Fault 3: a
-/// slow answer counts as if its request had just been sent.
-core::Outcome step_with_fault(proptests::EdgeCaseEvents& core, core::Event event, std::int64_t now) {
+/// Executes an event on the core. Fault 1: the core forgets which broker has just failed, so that a
+/// retry may go back to it. Fault 3: a slow answer counts as if its request had just been sent.
+core::Outcome step_with_fault(proptests::EdgeCaseEvents& core, core::Event event,
+                              std::int64_t now) {
   if (auto* select = std::get_if<core::Select>(&event)) {
     if (planted == 1) select->last.reset();
     if (planted == 1) select->tried.clear();
     if (planted == 2) skip_wrap(core, *select);
   }
   auto* seen = std::get_if<core::Observe>(&event);
-  if (planted == 3 && seen != nullptr && seen->broker && seen->what == core::ObservationKind::answer && seen->sent >= 0) seen->sent = now;
+  if (planted == 3 && seen != nullptr && seen->broker &&
+      seen->what == core::ObservationKind::answer && seen->sent >= 0)
+    seen->sent = now;
   return core.step(event);
 }
 
@@ -55,16 +59,21 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     last = input.bytes.ended();
     const core::Event event = last ? core::Inspect{} : input.next();
     if (const auto* clock = std::get_if<core::SetClock>(&event)) now = clock->now;
-    const core::Outcome of_core = planted == 0 ? input.core.step(event) : step_with_fault(input.core, event, now);
+    const core::Outcome of_core =
+        planted == 0 ? input.core.step(event) : step_with_fault(input.core, event, now);
     const core::Outcome of_model = model.step(event);
-    if (!last) checked(event);  // for a Java release this only shows that the check survives any trace
-    require(!input.rule.strict() || checked.check().first_broken().empty(), checked.check().first_broken().c_str());
+    // for a Java release this only shows that the check survives any trace
+    if (!last) checked(event);
+    require(!input.rule.strict() || checked.check().first_broken().empty(),
+            checked.check().first_broken().c_str());
     if (of_core == of_model) continue;
-    const std::string why = std::string(input.rule.name) + ": core " + boost::json::serialize(conform::to_json(of_core)) + ", model " +
+    const std::string why = std::string(input.rule.name) + ": core " +
+                            boost::json::serialize(conform::to_json(of_core)) + ", model " +
                             boost::json::serialize(conform::to_json(of_model));
     if (planted != 0) throw PropertyViolation(why);
     throw PropertyViolation(why + "\nsidestep replay " +
-                            proptests::write_vector(input.rule, case_of(data, size), why, std::filesystem::temp_directory_path()));
+                            proptests::write_vector(input.rule, case_of(data, size), why,
+                                                    std::filesystem::temp_directory_path()));
   }
   return 0;
 }

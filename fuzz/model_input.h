@@ -5,10 +5,10 @@
 #include <cstdint>
 #include <random>
 
-#include "support/random.h"
 #include "core/rule.h"
 #include "fuzz/harness.h"
 #include "proptests/edge_cases.h"
+#include "support/random.h"
 
 namespace sidestep::fuzz {
 
@@ -17,13 +17,17 @@ class ByteRandom final : public support::Random {
  public:
   explicit ByteRandom(const InputRecord& bytes) { read(bytes); }
   void read(const InputRecord& bytes) {
-    engine_.seed(static_cast<std::uint64_t>(bytes.kind) << 24 | static_cast<std::uint64_t>(bytes.target) << 16 | bytes.x * 256U | bytes.y);
+    engine_.seed(static_cast<std::uint64_t>(bytes.kind) << 24 |
+                 static_cast<std::uint64_t>(bytes.target) << 16 | bytes.x * 256U | bytes.y);
     engine_.discard(1);
   }
-  std::size_t below(std::size_t n) override { return static_cast<std::size_t>(engine_() >> 32) % n; }
+  std::size_t below(std::size_t n) override {
+    return static_cast<std::size_t>(engine_() >> 32) % n;
+  }
 
  private:
-  std::linear_congruential_engine<std::uint64_t, 6364136223846793005U, 1442695040888963407U, 0> engine_;
+  std::linear_congruential_engine<std::uint64_t, 6364136223846793005U, 1442695040888963407U, 0>
+      engine_;
 };
 
 /// `strict` or, as often, a Java release.

@@ -6,12 +6,14 @@ using namespace sidestep::fuzz;
 
 namespace {
 
-/// The event as the core gets it. Fault 1: a refused connection says nothing about the broker. Fault 2: a send has one retry too many.
-/// Fault 3: a topic that a broker does not have counts against the broker. Fault 4: a status other than OK counts as OK.
+/// The event as the core gets it. Fault 1: a refused connection says nothing about the broker.
+/// Fault 2: a send has one retry too many. Fault 3: a topic that a broker does not have counts
+/// against the broker. Fault 4: a status other than OK counts as OK.
 core::Event with_fault(core::Event event) {
   if (auto* begin = std::get_if<core::Begin>(&event); begin && planted == 2) ++begin->retries;
   auto* const seen = std::get_if<core::Observe>(&event);
-  if (seen && planted == 1 && seen->what == core::ObservationKind::connect_refused) seen->what = core::ObservationKind::no_time;
+  if (seen && planted == 1 && seen->what == core::ObservationKind::connect_refused)
+    seen->what = core::ObservationKind::no_time;
   if (seen && planted == 3 && seen->code == 17) seen->code = 14;
   if (seen && planted == 4 && seen->what == core::ObservationKind::answer) seen->code = 0;
   return event;
@@ -29,7 +31,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   const bool runs_twice = size > 0 && data[0] == 255;  // for the property that compares two runs
   std::vector<core::Event> events;
   const auto step = [&](const core::Event& event) {
-    core::Outcome outcome = planted == 0 ? core.step(event, &isolated) : core.step(with_fault(event), &isolated);
+    core::Outcome outcome =
+        planted == 0 ? core.step(event, &isolated) : core.step(with_fault(event), &isolated);
     properties.step(event, outcome, isolated);
     if (runs_twice) events.push_back(event);
     return outcome;
@@ -37,7 +40,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   proptests::play(story, strict, std::ref(step), kShortStory);
   if (!properties.first_broken().empty()) throw PropertyViolation(properties.first_broken());
   if (!runs_twice) return 0;
-  const conform::Finding finding = conform::properties::names_and_dates_do_not_matter(strict, settings, events);
+  const conform::Finding finding =
+      conform::properties::names_and_dates_do_not_matter(strict, settings, events);
   if (finding.kind == conform::Finding::broken) throw PropertyViolation(finding.why);
   return 0;
 }

@@ -1,10 +1,11 @@
-// Frames: the input is a stream of bytes from the network. The decoder must give the same commands however the stream is cut, every command
-// must survive writing and reading, and memory must stay in proportion to the input. wire_parts.cpp checks what the commands contain.
+// Frames: the input is a stream of bytes from the network. The decoder must give the same commands
+// however the stream is cut, every command must survive writing and reading, and memory must stay
+// in proportion to the input. wire_parts.cpp checks what the commands contain.
 #include <random>
 
 #include "fuzz/protocol_parts.h"
-#include "tests/protocol/largest_allocation.h"
 #include "protocol/decoder.h"
+#include "tests/protocol/largest_allocation.h"
 
 using namespace sidestep;
 using namespace sidestep::fuzz;
@@ -21,12 +22,13 @@ struct DecoderOutput {
 /// The length that a frame announces, if that is not too long.
 std::size_t announced_length(std::string_view stream, std::size_t frame) {
   std::size_t length = 0;
-  for (const char byte : stream.substr(frame, 4)) length = length << 8 | static_cast<unsigned char>(byte);
+  for (const char byte : stream.substr(frame, 4))
+    length = length << 8 | static_cast<unsigned char>(byte);
   return length < protocol::kFrameLimit ? length : 0;
 }
 
-/// Decodes a stream in pieces of at most `most` bytes. Fault 1: a byte is lost if a piece ends after the length. Fault 3: after 6 bytes,
-/// there is room for the whole frame that they announce.
+/// Decodes a stream in pieces of at most `most` bytes. Fault 1: a byte is lost if a piece ends
+/// after the length. Fault 3: after 6 bytes, there is room for the whole frame that they announce.
 DecoderOutput decode(std::string_view stream, std::size_t most) {
   static std::string announced;
   const std::string_view given = stream;
@@ -38,7 +40,8 @@ DecoderOutput decode(std::string_view stream, std::size_t most) {
     stream.remove_prefix(piece.size());
     if (planted == 1 && decoder.pending() == 4) piece.remove_prefix(1);
     decoder.feed(piece);
-    if (planted == 3 && decoder.pending() == 6) announced = std::string(announced_length(given, given.size() - stream.size() - 6), ' ');
+    if (planted == 3 && decoder.pending() == 6)
+      announced = std::string(announced_length(given, given.size() - stream.size() - 6), ' ');
     for (auto next = decoder.next();; next = decoder.next()) {
       if (!next) all.error = next.error();
       if (!next || !*next) break;
@@ -56,22 +59,26 @@ void check_written_again(const protocol::Command& command) {
   const protocol::Result<std::string> frame = protocol::encode(sent);
   require(frame.has_value(), "a decoded command can't be encoded");
   const DecoderOutput again = decode(*frame, frame->size());
-  require(again.commands.size() == 1 && again.commands[0] == command, "a command changes when it is written and read");
+  require(again.commands.size() == 1 && again.commands[0] == command,
+          "a command changes when it is written and read");
   protocol::Decoder decoder;
   protocol::AnswerFields fields;
   decoder.feed(*frame);
-  require(decoder.next(&fields) && fields == protocol::AnswerFields::of(command.ext), "the fields of an answer differ without a map");
+  require(decoder.next(&fields) && fields == protocol::AnswerFields::of(command.ext),
+          "the fields of an answer differ without a map");
 }
 
 }  // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   if (size < 3) return 0;
-  const std::string stream = stream_of({reinterpret_cast<const char*>(data) + 3, size - 3}, data[0], data[2]);
+  const std::string stream =
+      stream_of({reinterpret_cast<const char*>(data) + 3, size - 3}, data[0], data[2]);
   const protocol::test::LargestAllocation largest;
   const DecoderOutput whole = decode(stream, stream.size());
   require(whole == decode(stream, 1 + data[1] % 64U), "the commands depend on the pieces");
-  require(largest.bytes() <= 65536 + 64 * stream.size(), "an allocation is too large for the input");
+  require(largest.bytes() <= 65536 + 64 * stream.size(),
+          "an allocation is too large for the input");
   for (const protocol::Command& command : whole.commands) {
     check_written_again(command);
     check_parts(command);

@@ -20,11 +20,13 @@ namespace {
 constexpr std::size_t kInflateLimit = 100000;
 
 void check_error(const protocol::Error& error) {
-  require(protocol::word(error.kind) != "unknown" && !protocol::describe(error).empty(), "an error does not say what is wrong");
+  require(protocol::word(error.kind) != "unknown" && !protocol::describe(error).empty(),
+          "an error does not say what is wrong");
 }
 
 template <class T>
-void check_typed(const protocol::Command& command, protocol::Result<T> (*read)(const protocol::Command&)) {
+void check_typed(const protocol::Command& command,
+                 protocol::Result<T> (*read)(const protocol::Command&)) {
   const protocol::Result<T> value = read(command);
   if (!value) return check_error(value.error());
   const protocol::Result<T> again = read(protocol::to_command(*value));
@@ -45,16 +47,20 @@ void check_send_head(const protocol::Command& command) {
   const auto head = protocol::SendHead::prepare(same);
   require(head.has_value(), "the head of a request that was read can't be prepared");
   const auto quick =
-      head->encode({request->sys_flag, request->born, request->flag, request->properties}, same.opaque, request->body.size());
+      head->encode({request->sys_flag, request->born, request->flag, request->properties},
+                   same.opaque, request->body.size());
   const auto slow = protocol::encode_head(same, request->body.size());
-  require(quick.has_value() && slow.has_value() && *quick == *slow, "the quick way to encode a message gives other bytes");
+  require(quick.has_value() && slow.has_value() && *quick == *slow,
+          "the quick way to encode a message gives other bytes");
 }
 
-/// The core and the model must build the same queue list from a route, also from one with a bad order configuration.
+/// The core and the model must build the same queue list from a route, also from one with a bad
+/// order configuration.
 void check_route(const protocol::Command& command, const core::RouteData& route) {
   for (const auto keys : {protocol::IntegerKeys::quoted, protocol::IntegerKeys::bare}) {
     const auto again = protocol::read_route_answer(protocol::answer_to(command, route, keys));
-    require(again ? *again == route : again.error().kind == protocol::ErrorKind::missing, "a route changes when it is written and read");
+    require(again ? *again == route : again.error().kind == protocol::ErrorKind::missing,
+            "a route changes when it is written and read");
   }
   core::SetRoute event;
   event.topic = "T";
@@ -79,7 +85,8 @@ void check_properties(std::string_view text) {
   if (!properties) return check_error(properties.error());
   for (const auto end : {protocol::PropertiesEnd::separator, protocol::PropertiesEnd::bare}) {
     const auto again = protocol::write_properties(*properties, end);
-    require(again.has_value() && *protocol::read_properties(*again) == *properties, "properties change when they are written and read");
+    require(again.has_value() && *protocol::read_properties(*again) == *properties,
+            "properties change when they are written and read");
   }
 }
 
@@ -87,23 +94,33 @@ void check_compression(const std::string& body, std::int32_t flags) {
   for (const std::int32_t some : {protocol::kZlibBody, flags}) {
     const auto inflated = protocol::decompress(body, some, kInflateLimit);
     if (!inflated) check_error(inflated.error());
-    require(!inflated || inflated->size() <= kInflateLimit, "a decompressed body exceeds its limit");
+    require(!inflated || inflated->size() <= kInflateLimit,
+            "a decompressed body exceeds its limit");
   }
   const int level = static_cast<int>(body.size() % 11);
   const auto packed = protocol::compress(body, level);
-  require(packed.has_value() == (level >= 1 && level <= 9), "a level of compression is taken for another");
-  require(!packed || *protocol::decompress(*packed, protocol::kZlibBody, body.size()) == body, "a body changes when it is compressed");
+  require(packed.has_value() == (level >= 1 && level <= 9),
+          "a level of compression is taken for another");
+  require(!packed || *protocol::decompress(*packed, protocol::kZlibBody, body.size()) == body,
+          "a body changes when it is compressed");
 }
 
-/// What a client signs must not depend on the signature. A message id has two digits for each byte of its parts.
+/// What a client signs must not depend on the signature. A message id has two digits for each byte
+/// of its parts.
 void check_origin(const protocol::Command& command) {
   protocol::ExtFields unsigned_fields = command.ext;
-  if (const auto old = unsigned_fields.find(protocol::access::kSignature); old != unsigned_fields.end()) unsigned_fields.erase(old);
-  require(protocol::signed_bytes(command.ext, command.body) == protocol::signed_bytes(unsigned_fields, command.body), "a signature signs itself");
+  if (const auto old = unsigned_fields.find(protocol::access::kSignature);
+      old != unsigned_fields.end())
+    unsigned_fields.erase(old);
+  require(protocol::signed_bytes(command.ext, command.body) ==
+              protocol::signed_bytes(unsigned_fields, command.body),
+          "a signature signs itself");
   const std::string address = command.body.substr(0, 16);
-  const auto id = protocol::message_id({{address.begin(), address.end()}, command.opaque, 7}, command.code, 1);
+  const auto id =
+      protocol::message_id({{address.begin(), address.end()}, command.opaque, 7}, command.code, 1);
   const bool good = (address.size() == 4 || address.size() == 16) && command.code >= 0;
-  require(id ? good && id->size() == 24 + 2 * address.size() : !good, "a message id has a wrong length");
+  require(id ? good && id->size() == 24 + 2 * address.size() : !good,
+          "a message id has a wrong length");
 }
 
 }  // namespace
@@ -131,7 +148,8 @@ void check_parts(const protocol::Command& command) {
   if (const auto route = protocol::read_route(command.body)) check_route(command, *route);
   if (const auto messages = protocol::read_batch(command.body)) {
     const auto again = protocol::write_batch(*messages);
-    require(again.has_value() && *protocol::read_batch(*again) == *messages, "a batch changes when it is written and read");
+    require(again.has_value() && *protocol::read_batch(*again) == *messages,
+            "a batch changes when it is written and read");
   }
 }
 

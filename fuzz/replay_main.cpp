@@ -1,4 +1,5 @@
-// Runs a harness on files and folders without a fuzzer, so that every build can replay a corpus. Prints each input that breaks a property.
+// Runs a harness on files and folders without a fuzzer, so that every build can replay a corpus.
+// Prints each input that breaks a property.
 #include <algorithm>
 #include <cstdint>
 #include <cstdio>
@@ -28,9 +29,11 @@ std::vector<fs::path> files_of(const fs::path& path) {
 /// Whether the harness accepts the input.
 bool run(const fs::path& file) {
   std::ifstream in(file, std::ios::binary);
-  const std::vector<char> bytes((std::istreambuf_iterator<char>(in)), std::istreambuf_iterator<char>());
+  const std::vector<char> bytes((std::istreambuf_iterator<char>(in)),
+                                std::istreambuf_iterator<char>());
   if (!in) throw std::runtime_error("can't be read");
-  const auto data = std::make_unique<std::uint8_t[]>(bytes.size());  // no spare room, so that the sanitizer sees each read past the end
+  // no spare room, so that the sanitizer sees each read past the end
+  const auto data = std::make_unique<std::uint8_t[]>(bytes.size());
   std::copy(bytes.begin(), bytes.end(), data.get());
   try {
     LLVMFuzzerTestOneInput(data.get(), bytes.size());

@@ -10,14 +10,14 @@
 #include <vector>
 
 #include "core/strict/codes.h"
-#include "test_cluster/broker.h"
-#include "test_cluster/name_server.h"
 #include "fuzz/harness.h"
 #include "producer/producer.h"
-#include "tests/producer/shadow.h"
-#include "tests/producer/sim_environment.h"
 #include "protocol/batch.h"
 #include "protocol/compression.h"
+#include "test_cluster/broker.h"
+#include "test_cluster/name_server.h"
+#include "tests/producer/shadow.h"
+#include "tests/producer/sim_environment.h"
 
 namespace sidestep::fuzz {
 
@@ -39,10 +39,11 @@ struct Session {
   test_cluster::NameServer name_server{environment, {"names", 9876}};
   std::vector<std::unique_ptr<test_cluster::Broker>> brokers;
   std::vector<std::unique_ptr<TrackedSend>> sends;
-  std::string topic;                   ///< of the messages, as the servers call it
-  std::set<std::string> faulty;        ///< the brokers that gave a reason to avoid them
-  std::set<std::string> corrupting;    ///< the brokers that have damaged answers
-  bool routes_may_be_corrupt = false;  ///< a damaged route may give a healthy broker a wrong address
+  std::string topic;                 ///< of the messages, as the servers call it
+  std::set<std::string> faulty;      ///< the brokers that gave a reason to avoid them
+  std::set<std::string> corrupting;  ///< the brokers that have damaged answers
+  /// a damaged route may give a healthy broker a wrong address
+  bool routes_may_be_corrupt = false;
   test::ShadowExecutor shadow;
   std::unique_ptr<producer::Producer> producer;
 
@@ -50,18 +51,27 @@ struct Session {
   explicit Session(std::uint8_t options) {
     environment.set_latency(1);
     for (const char* name : {"a", "b", "c"})
-      brokers.push_back(std::make_unique<test_cluster::Broker>(environment, name, producer::Address{std::string("host-") + name, 10911}));
+      brokers.push_back(std::make_unique<test_cluster::Broker>(
+          environment, name, producer::Address{std::string("host-") + name, 10911}));
     producer::Settings settings;
     settings.name_servers = "names:9876";
     settings.origin = protocol::ClientOrigin{{10, 0, 0, 1}, 7, 42};
-    settings.watch = [this](const core::Event& event, const core::Outcome& outcome) { watch(event, outcome); };
-    settings.log = [](const std::string& line) { require(!line.empty(), "an empty line is logged"); };
+    settings.watch = [this](const core::Event& event, const core::Outcome& outcome) {
+      watch(event, outcome);
+    };
+    settings.log = [](const std::string& line) {
+      require(!line.empty(), "an empty line is logged");
+    };
     if ((options & 1U) != 0) settings.credentials = {"account", "secret", "token"};
-    if ((options & 2U) != 0) settings.broker_addresses = {{"host-a", "host-a"}, {"host-b:10911", "host-b:10911"}};
+    if ((options & 2U) != 0)
+      settings.broker_addresses = {{"host-a", "host-a"}, {"host-b:10911", "host-b:10911"}};
     if ((options & 4U) != 0) settings.attempt_cap = 100;
     if ((options & 8U) != 0) settings.retry_not_ok = true;
     if ((options & 12U) == 12U) settings.linger = 2;
-    if ((options & 16U) != 0) settings.validate = [](const producer::Message& m) { return m.flag == 0 ? std::nullopt : std::optional("flag"); };
+    if ((options & 16U) != 0)
+      settings.validate = [](const producer::Message& m) {
+        return m.flag == 0 ? std::nullopt : std::optional("flag");
+      };
     if ((options & 32U) != 0) settings.max_in_flight = 2;
     if ((options & 64U) != 0) settings.max_message_size = 100;
     if ((options & 128U) != 0) settings.name_space = "shop";
@@ -86,7 +96,8 @@ struct Session {
     name_server.set_route(name, test_cluster::make_route(places, 1 + which / 128));
   }
 
-  /// From now on a server replaces one byte of each answer. The input chooses the place and the value.
+  /// From now on a server replaces one byte of each answer. The input chooses the place and the
+  /// value.
   void damage(const InputRecord& record) {
     test_cluster::Reaction reaction;
     reaction.damage = [record](std::string& frame) {
@@ -102,8 +113,10 @@ struct Session {
     name_server.react(react);
   }
 
-  /// A message whose body begins with the number of the send. `extra` chooses what else it has; from 6 on, the producer must refuse it.
-  static producer::Message message(const std::string& number, const InputRecord& record, int extra) {
+  /// A message whose body begins with the number of the send. `extra` chooses what else it has;
+  /// from 6 on, the producer must refuse it.
+  static producer::Message message(const std::string& number, const InputRecord& record,
+                                   int extra) {
     producer::Message m{.topic = record.x % 16 == 3 ? "unknown" : "T", .body = number};
     switch (extra) {
       case 1: m.tags = "red", m.keys = {"k1", "k2"}, m.properties = {{"colour", "red"}}; break;
@@ -128,7 +141,8 @@ struct Session {
     return m;
   }
 
-  /// Fault 2: an answer that says that the message is stored counts although the broker refused it. Fault 3: a short timeout is ignored.
+  /// Fault 2: an answer that says that the message is stored counts although the broker refused it.
+  /// Fault 3: a short timeout is ignored.
   void send(const InputRecord& record) {
     TrackedSend& sent = *sends.emplace_back(std::make_unique<TrackedSend>());
     const int extra = record.kind / 8;
@@ -136,22 +150,27 @@ struct Session {
     sent.body = one.body;
     sent.oneway = record.x % 8 == 7;
     const producer::Millis timeout = record.y % 4 == 0 ? 600 : kLongestSend;
-    const auto done = [this, &sent, deadline = environment.now() + timeout](producer::SendResult result) {
+    const auto done = [this, &sent,
+                       deadline = environment.now() + timeout](producer::SendResult result) {
       sent.time_left = deadline - environment.now();
       ++sent.outcomes;
       sent.result = std::move(result);
       for (const producer::AttemptRecord& attempt : sent.result.attempts)
-        sent.met_corrupt_answer |= routes_may_be_corrupt ? !corrupting.empty() : corrupting.contains(attempt.queue.broker);
-      if (planted == 2 && sent.result.error && sent.result.error->code == core::kNoPermission) sent.result.error.reset();
+        sent.met_corrupt_answer |=
+            routes_may_be_corrupt ? !corrupting.empty() : corrupting.contains(attempt.queue.broker);
+      if (planted == 2 && sent.result.error && sent.result.error->code == core::kNoPermission)
+        sent.result.error.reset();
     };
     producer::SendOptions options;
     options.timeout = planted == 3 ? kLongestSend : timeout;
     if (record.x >= 224) options.queue = core::QueueName{brokers[record.y % kBrokers]->name(), 0};
     if (extra == 13) options.selector = producer::by_key("k");
-    if (extra == 25) options.selector = [](std::span<const core::QueueName> all) { return all.size(); };
+    if (extra == 25)
+      options.selector = [](std::span<const core::QueueName> all) { return all.size(); };
     if (sent.oneway) return producer->async_send_oneway(one, options, done);
     if (extra >= 14 && extra < 20) return producer->async_send_batch({one, one}, options, done);
-    producer->async_send(one, options, boost::asio::bind_cancellation_slot(sent.cancel.slot(), done));
+    producer->async_send(one, options,
+                         boost::asio::bind_cancellation_slot(sent.cancel.slot(), done));
   }
 
   /// Everything else that a user may ask of the producer.
@@ -161,13 +180,15 @@ struct Session {
       case 1:
       case 2:
       case 3:
-        if (!sends.empty()) sends[record.y % sends.size()]->cancel.emit(boost::asio::cancellation_type::terminal);
+        if (!sends.empty())
+          sends[record.y % sends.size()]->cancel.emit(boost::asio::cancellation_type::terminal);
         return;
       case 4: return producer->set_name_servers("other:9876;names:9876");
       case 5: return producer->async_shutdown(kLongestSend, [] {});
       default:
         producer->async_flush([this, begun = sends.size()] {
-          for (std::size_t i = 0; i < begun; ++i) require(sends[i]->outcomes == 1, "a flush ends before a send that began earlier");
+          for (std::size_t i = 0; i < begun; ++i)
+            require(sends[i]->outcomes == 1, "a flush ends before a send that began earlier");
         });
     }
   }
@@ -175,18 +196,21 @@ struct Session {
   /// Whether a broker has the message, alone or in a batch.
   bool is_stored(const std::string& body) const {
     const auto has = [&body](const protocol::SendRequest& request) {
-      if (!request.batch) return *protocol::decompress(request.body, request.sys_flag, 10000) == body;
+      if (!request.batch)
+        return *protocol::decompress(request.body, request.sys_flag, 10000) == body;
       const std::vector<protocol::BatchMessage> parts = *protocol::read_batch(request.body);
       return std::ranges::count(parts, body, &protocol::BatchMessage::body) > 0;
     };
-    return std::ranges::any_of(brokers, [&](const auto& broker) { return std::ranges::any_of(broker->stored(), has); });
+    return std::ranges::any_of(
+        brokers, [&](const auto& broker) { return std::ranges::any_of(broker->stored(), has); });
   }
 
  private:
   /// Fault 1: an error that concerns only one message counts against the broker.
   void watch(const core::Event& event, const core::Outcome& outcome) {
     const auto* seen = std::get_if<core::Observe>(&event);
-    if (planted != 1 || seen == nullptr || seen->code != core::kMessageIllegal) return shadow.step(event, outcome);
+    if (planted != 1 || seen == nullptr || seen->code != core::kMessageIllegal)
+      return shadow.step(event, outcome);
     core::Observe wrong = *seen;
     wrong.code = core::kServiceNotAvailable;
     shadow.step(wrong, outcome);

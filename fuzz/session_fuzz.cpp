@@ -1,5 +1,6 @@
-// A producer in virtual time, while its servers answer, refuse, fall silent, damage answers, and come back. Every send has one result in
-// time, the result matches what the brokers stored, and only a broker that gave a reason is avoided.
+// A producer in virtual time, while its servers answer, refuse, fall silent, damage answers, and
+// come back. Every send has one result in time, the result matches what the brokers stored, and
+// only a broker that gave a reason is avoided.
 #include "fuzz/session.h"
 
 using namespace sidestep;
@@ -9,18 +10,26 @@ namespace {
 
 constexpr producer::Millis kDurations[] = {0, 1, 100, 900, 3000, 10000, 29000, 60000};
 constexpr producer::Millis kDelays[] = {0, 0, 0, 1, 20, 300, 900, 4000};
-constexpr std::int32_t kCodes[] = {core::kSystemError,  core::kSystemBusy,    core::kMessageIllegal,   core::kServiceNotAvailable,
-                                   core::kNoPermission, core::kTopicNotExist, core::kNotInCurrentUnit, core::kGoAway};
+constexpr std::int32_t kCodes[] = {
+    core::kSystemError,  core::kSystemBusy,    core::kMessageIllegal,   core::kServiceNotAvailable,
+    core::kNoPermission, core::kTopicNotExist, core::kNotInCurrentUnit, core::kGoAway};
 
 void change_reaction(Session& session, const InputRecord& record) {
-  test_cluster::Reaction reaction{
-      static_cast<test_cluster::Reaction::Kind>(record.x % 6), kDelays[record.y % 8], kCodes[record.y / 8 % 8], "no", {}};
+  test_cluster::Reaction reaction{static_cast<test_cluster::Reaction::Kind>(record.x % 6),
+                                  kDelays[record.y % 8],
+                                  kCodes[record.y / 8 % 8],
+                                  "no",
+                                  {}};
   const std::size_t target = record.target % (Session::kBrokers + 1);
-  if (target == Session::kBrokers) return session.name_server.react([reaction](const protocol::Command&) { return reaction; });
-  const bool refuses = reaction.kind == test_cluster::Reaction::Kind::refuse, serves = reaction.kind == test_cluster::Reaction::Kind::serve;
-  const bool is_own_fault =
-      reaction.code == core::kSystemError || reaction.code == core::kSystemBusy || reaction.code == core::kServiceNotAvailable;
-  if (reaction.delay > 20 || (refuses && is_own_fault) || !(refuses || serves)) session.faulty.insert(session.brokers[target]->name());
+  if (target == Session::kBrokers)
+    return session.name_server.react([reaction](const protocol::Command&) { return reaction; });
+  const bool refuses = reaction.kind == test_cluster::Reaction::Kind::refuse,
+             serves = reaction.kind == test_cluster::Reaction::Kind::serve;
+  const bool is_own_fault = reaction.code == core::kSystemError ||
+                            reaction.code == core::kSystemBusy ||
+                            reaction.code == core::kServiceNotAvailable;
+  if (reaction.delay > 20 || (refuses && is_own_fault) || !(refuses || serves))
+    session.faulty.insert(session.brokers[target]->name());
   session.brokers[target]->react([reaction](const protocol::Command&) { return reaction; });
 }
 
@@ -39,7 +48,9 @@ void run(Session& session, const InputRecord& record) {
     case 0:
     case 1:
     case 2: return session.send(record);
-    case 3: return record.kind < 224 ? session.environment.run_for(kDurations[record.x % 8]) : session.command(record);
+    case 3:
+      return record.kind < 224 ? session.environment.run_for(kDurations[record.x % 8])
+                               : session.command(record);
     case 4: return change_reaction(session, record);
     case 5: return record.kind < 224 ? change_reaction(session, record) : session.damage(record);
     case 6: return crash(session, record);
@@ -50,19 +61,25 @@ void run(Session& session, const InputRecord& record) {
 void check_results(Session& session) {
   session.environment.run_for(Session::kLongestSend + 1);
   require(session.producer->pending() == 0, "a send does not end");
-  require(planted == 1 || session.shadow.same(), "the core's outcomes differ when it replays the trace");
+  require(planted == 1 || session.shadow.same(),
+          "the core's outcomes differ when it replays the trace");
   for (const std::string& name : session.shadow.avoided())
-    require(session.routes_may_be_corrupt || session.faulty.contains(name), "a broker is avoided without a reason");
+    require(session.routes_may_be_corrupt || session.faulty.contains(name),
+            "a broker is avoided without a reason");
   for (const auto& one : session.sends) {
     const TrackedSend& sent = *one;
     require(sent.outcomes == 1, "a send has no result, or more than one");
     require(sent.time_left >= 0, "a send ends after its timeout");
-    for (const producer::AttemptRecord& attempt : sent.result.attempts) require(*producer::text(attempt.what) != 0, "an attempt has no text");
-    if (const auto& error = sent.result.error) require(*producer::text(error->kind) != 0 && !error->text.empty(), "an error has no text");
+    for (const producer::AttemptRecord& attempt : sent.result.attempts)
+      require(*producer::text(attempt.what) != 0, "an attempt has no text");
+    if (const auto& error = sent.result.error)
+      require(*producer::text(error->kind) != 0 && !error->text.empty(), "an error has no text");
     if (sent.met_corrupt_answer) continue;
     const bool stored = session.is_stored(sent.body);
-    require(sent.oneway || !sent.result.ok() || stored, "a send reports that the message is stored, but no broker has it");
-    require(!sent.result.error || sent.result.may_be_stored || !stored, "a send reports that no broker has the message, but one has it");
+    require(sent.oneway || !sent.result.ok() || stored,
+            "a send reports that the message is stored, but no broker has it");
+    require(!sent.result.error || sent.result.may_be_stored || !stored,
+            "a send reports that no broker has the message, but one has it");
   }
 }
 
@@ -70,7 +87,8 @@ void check_results(Session& session) {
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   InputReader input(data, size);
-  Session session(size % 4 == 0 ? 0 : data[size - 1]);  // a byte after the last whole event has the settings
+  // a byte after the last whole event has the settings
+  Session session(size % 4 == 0 ? 0 : data[size - 1]);
   while (!input.ended()) run(session, input.next());
   check_results(session);
   return 0;

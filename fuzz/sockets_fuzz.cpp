@@ -1,13 +1,14 @@
-// A producer with its own threads and real sockets. Its servers refuse, close connections and answer too late. The result of each send
-// matches what the brokers stored, and the producer always ends.
+// A producer with its own threads and real sockets. Its servers refuse, close connections and
+// answer too late. The result of each send matches what the brokers stored, and the producer always
+// ends.
 #include <atomic>
 #include <deque>
 #include <string>
 
 #include "core/strict/codes.h"
-#include "test_cluster/cluster.h"
 #include "fuzz/harness.h"
 #include "producer/producer.h"
+#include "test_cluster/cluster.h"
 
 using namespace sidestep;
 using namespace sidestep::fuzz;
@@ -19,33 +20,47 @@ constexpr producer::Millis kTimeouts[] = {10, 20, 40, 300};
 
 /// A broker changes how it reacts, or stops.
 void change_reaction(test_cluster::Cluster& cluster, const InputRecord& record) {
-  const test_cluster::Reaction reaction{static_cast<test_cluster::Reaction::Kind>(record.x % 6), record.y % 8, core::kNoPermission, "no", {}};
+  const test_cluster::Reaction reaction{static_cast<test_cluster::Reaction::Kind>(record.x % 6),
+                                        record.y % 8,
+                                        core::kNoPermission,
+                                        "no",
+                                        {}};
   cluster.with([&](test_cluster::Cluster& c) {
     if (record.target % 4 == 3) return c.broker(record.target / 4 % kBrokers).stop();
-    c.broker(record.target % kBrokers).react([reaction](const protocol::Command&) { return reaction; });
+    c.broker(record.target % kBrokers).react([reaction](const protocol::Command&) {
+      return reaction;
+    });
   });
 }
 
-/// Waits for a send. Fault 1: an error with the code 16 counts as stored. Fault 2: the producer always says that no broker has a
-/// failed message.
-void send(test_cluster::Cluster& cluster, producer::Producer& producer, const InputRecord& record, const std::string& body) {
+/// Waits for a send. Fault 1: an error with the code 16 counts as stored. Fault 2: the producer
+/// always says that no broker has a failed message.
+void send(test_cluster::Cluster& cluster, producer::Producer& producer, const InputRecord& record,
+          const std::string& body) {
   const producer::Message message{.topic = record.x == 0 ? "unknown" : "T", .body = body};
   producer::SendResult result = producer.send(message, {.timeout = kTimeouts[record.y % 4]});
-  if (planted == 1 && result.error && result.error->code == core::kNoPermission) result.error.reset();
+  if (planted == 1 && result.error && result.error->code == core::kNoPermission)
+    result.error.reset();
   if (planted == 2) result.may_be_stored = false;
   bool stored = false;
   cluster.with([&](test_cluster::Cluster& c) {
     for (std::size_t b = 0; b < kBrokers; ++b)
-      for (const protocol::SendRequest& request : c.broker(b).stored()) stored |= request.body == body;
+      for (const protocol::SendRequest& request : c.broker(b).stored())
+        stored |= request.body == body;
   });
-  require(!result.ok() || stored, "a send reports that the message is stored, but no broker has it");
-  require(result.ok() || result.may_be_stored || !stored, "a send reports that no broker has the message, but one has it");
+  require(!result.ok() || stored,
+          "a send reports that the message is stored, but no broker has it");
+  require(result.ok() || result.may_be_stored || !stored,
+          "a send reports that no broker has the message, but one has it");
 }
 
 producer::Settings settings_of(const InputRecord& record, const std::string& name_servers) {
   producer::Settings settings;
-  settings.name_servers = record.kind % 2 == 0 ? name_servers : "localhost" + name_servers.substr(name_servers.find(':'));
-  if (record.target >= 240) settings.tls = producer::Tls{.verify = false};  // these servers do not encrypt
+  settings.name_servers = record.kind % 2 == 0
+                              ? name_servers
+                              : "localhost" + name_servers.substr(name_servers.find(':'));
+  // these servers do not encrypt
+  if (record.target >= 240) settings.tls = producer::Tls{.verify = false};
   settings.retries = record.y % 4;
   return settings;
 }

@@ -1,4 +1,5 @@
-// The inputs of the harness `properties`: the stories of the property tests, chosen by a fuzzer's bytes.
+// The inputs of the harness `properties`: the stories of the property tests, chosen by a fuzzer's
+// bytes.
 #pragma once
 
 #include "fuzz/harness.h"
@@ -15,7 +16,9 @@ inline proptests::Story story_of(InputReader bytes) {
   proptests::Story story{start.target, start.x, start.y, start.kind, {}};
   while (!bytes.ended()) {
     const InputRecord step = bytes.next();
-    story.steps.push_back({static_cast<proptests::StoryStep::Kind>(step.kind % proptests::StoryStep::kinds), step.target, step.x, step.y});
+    story.steps.push_back(
+        {static_cast<proptests::StoryStep::Kind>(step.kind % proptests::StoryStep::kinds),
+         step.target, step.x, step.y});
   }
   return story;
 }

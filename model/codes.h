@@ -1,4 +1,5 @@
-// Names for the codes in observations and results. The model has its own numbers, so that the tests notice a wrong number in the core.
+// Names for the codes in observations and results. The model has its own numbers, so that the tests
+// notice a wrong number in the core.
 #pragma once
 
 #include <cstdint>

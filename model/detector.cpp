@@ -6,7 +6,8 @@
 
 namespace sidestep::model {
 
-/// Checks every fault item that is due. A broker without an address loses its item; the others are probed.
+/// Checks every fault item that is due. A broker without an address loses its item; the others are
+/// probed.
 core::Detected detect(World& world, const core::Detect& round) {
   constexpr std::int64_t kInterval = 2000;  // [DT-4]
   core::Detected detected;

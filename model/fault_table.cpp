@@ -12,15 +12,22 @@ using core::FaultKind;
 using core::LatencyTable;
 using core::UpdateKind;
 
-const LatencyTable kLongLatencyTable{{50, 100, 550, 1000, 2000, 3000, 15000}, {0, 0, 30000, 60000, 120000, 180000, 600000}};  // [FT-2]
-const LatencyTable kShortLatencyTable{{50, 100, 550, 1800, 3000, 5000, 15000}, {0, 0, 2000, 5000, 6000, 10000, 30000}};       // [FT-3]
+// [FT-2]
+const LatencyTable kLongLatencyTable{{50, 100, 550, 1000, 2000, 3000, 15000},
+                                     {0, 0, 30000, 60000, 120000, 180000, 600000}};
+// [FT-3]
+const LatencyTable kShortLatencyTable{{50, 100, 550, 1800, 3000, 5000, 15000},
+                                      {0, 0, 2000, 5000, 6000, 10000, 30000}};
 
 /// The latency in ms that an error counts as, also with a configured latency table [FT-4].
-std::int64_t latency_of_error(const World& world) { return world.choices.short_latency_table ? 10000 : 30000; }
+std::int64_t latency_of_error(const World& world) {
+  return world.choices.short_latency_table ? 10000 : 30000;
+}
 
 /// The isolation in ms that a latency earns [FT-1].
 std::int64_t duration_for(const World& world, std::int64_t latency) {
-  const LatencyTable latency_table = world.settings.latency_table.value_or(world.choices.short_latency_table ? kShortLatencyTable : kLongLatencyTable);
+  const LatencyTable latency_table = world.settings.latency_table.value_or(
+      world.choices.short_latency_table ? kShortLatencyTable : kLongLatencyTable);
   std::int64_t duration = 0;
   for (std::size_t step = 0; step < latency_table.latency.size(); ++step) {
     if (latency >= latency_table.latency[step]) duration = latency_table.isolation[step];
@@ -28,7 +35,8 @@ std::int64_t duration_for(const World& world, std::int64_t latency) {
   return duration;
 }
 
-/// The number of buckets of Java's hash table, if `items` is the largest number of items that it ever had (FT-22).
+/// The number of buckets of Java's hash table, if `items` is the largest number of items that it
+/// ever had (FT-22).
 std::uint32_t buckets_for(std::size_t items) {
   std::uint32_t buckets = 32;
   while (4 * items >= 3 * static_cast<std::size_t>(buckets)) buckets *= 2;
@@ -45,7 +53,8 @@ std::uint32_t bucket_of(const std::string& broker, std::uint32_t buckets) {
 void shuffle(const World& world, std::vector<FaultItem>& items) {
   std::vector<FaultItem> shuffled;
   for (const std::string& name : world.shuffle) {
-    auto found = std::find_if(items.begin(), items.end(), [&](const FaultItem& item) { return item.broker == name; });
+    auto found = std::find_if(items.begin(), items.end(),
+                              [&](const FaultItem& item) { return item.broker == name; });
     if (found == items.end()) continue;
     shuffled.push_back(*found);
     items.erase(found);
@@ -85,7 +94,8 @@ void remove_item(World& world, const std::string& broker) {
 
 bool is_available(const World& world, const FaultItem& item) {
   const bool time_has_come = !item.until || *item.until <= world.now;
-  if (world.choices.availability == Availability::time_and_reachable) return item.reachable && time_has_come;
+  if (world.choices.availability == Availability::time_and_reachable)
+    return item.reachable && time_has_come;
   return time_has_come;
 }
 
@@ -99,7 +109,8 @@ bool is_reachable(World& world, const std::string& broker) {
   return item == nullptr || item->reachable;
 }
 
-void update_item(World& world, const std::string& broker, std::int64_t latency, bool isolation, bool reachable) {
+void update_item(World& world, const std::string& broker, std::int64_t latency, bool isolation,
+                 bool reachable) {
   if (!world.settings.latency_switch) {
     world.record_branch("update.switched_off");
     return;
@@ -108,7 +119,8 @@ void update_item(World& world, const std::string& broker, std::int64_t latency, 
   FaultItem& item = item_of(world, broker);
   item.latency = latency;
   if (world.choices.update == UpdateKind::overwrite) {
-    world.record_branch(item.until && *item.until > world.now + duration ? "update.shortens" : "update.overwrites");
+    world.record_branch(item.until && *item.until > world.now + duration ? "update.shortens"
+                                                                         : "update.overwrites");
     item.until = world.now + duration;
     return;
   }
@@ -122,8 +134,9 @@ void update_item(World& world, const std::string& broker, std::int64_t latency, 
 std::vector<FaultItem> items_in_table_order(const World& world) {
   std::vector<FaultItem> items = world.items;
   const std::uint32_t buckets = buckets_for(world.max_items);
-  std::stable_sort(items.begin(), items.end(),
-                   [&](const FaultItem& a, const FaultItem& b) { return bucket_of(a.broker, buckets) < bucket_of(b.broker, buckets); });
+  std::stable_sort(items.begin(), items.end(), [&](const FaultItem& a, const FaultItem& b) {
+    return bucket_of(a.broker, buckets) < bucket_of(b.broker, buckets);
+  });
   return items;
 }
 
@@ -140,7 +153,9 @@ std::optional<std::string> pick(World& world, std::int32_t slot) {
     world.record_branch("pick.unreachable");
     return std::nullopt;
   }
-  std::stable_sort(items.begin(), items.end(), [&](const FaultItem& a, const FaultItem& b) { return sorts_before(world, a, b); });
+  std::stable_sort(items.begin(), items.end(), [&](const FaultItem& a, const FaultItem& b) {
+    return sorts_before(world, a, b);
+  });
   const auto half = static_cast<std::int32_t>(items.size() / 2);
   if (half == 0) return items[0].broker;
   const std::int32_t chosen = next_index(world, world.pick_counters, slot) % half;

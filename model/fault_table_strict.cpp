@@ -23,11 +23,14 @@ std::int64_t silence(const World& world, const StrictItem& item) {
 }
 
 /// [ST-9]
-std::int64_t duration_of_isolation(const World& world, const std::string& broker, std::int64_t threshold) {
+std::int64_t duration_of_isolation(const World& world, const std::string& broker,
+                                   std::int64_t threshold) {
   const StrictItem item = strict_item(world, broker);
-  const std::int64_t cost = current_cost(world, broker) + (is_failing(world, broker) ? threshold : 0);
+  const std::int64_t cost =
+      current_cost(world, broker) + (is_failing(world, broker) ? threshold : 0);
   const bool only_refused = item.last == Result::refused && !item.silent_since;
-  return std::clamp<std::int64_t>(cost * (cost - threshold) / threshold, 0, only_refused ? kLongestAfterRefusal : kLongestIsolation);
+  return std::clamp<std::int64_t>(cost * (cost - threshold) / threshold, 0,
+                                  only_refused ? kLongestAfterRefusal : kLongestIsolation);
 }
 
 }  // namespace
@@ -72,7 +75,9 @@ void record_result(World& world, const std::string& broker, Result result, std::
   StrictItem& item = world.strict_items[broker];
   latency = std::min(latency, kLongestSpan);
   const std::int64_t ended_silence = silence(world, item);
-  if (result == Result::unanswered && ended_silence < latency) return world.record_branch("result.broken_silence");  // [ST-5]
+  // [ST-5]
+  if (result == Result::unanswered && ended_silence < latency)
+    return world.record_branch("result.broken_silence");
   item.silent_since.reset();
   if (result == Result::rejected && (item.last == Result::rejected || is_failing(world, broker))) {
     world.record_branch("result.rejected_again");
@@ -129,7 +134,8 @@ std::int64_t expected_cost(const World& world, const std::string& broker) {
 }
 
 /// [ST-7]
-std::optional<std::int64_t> threshold_of(const World& world, const std::vector<std::string>& brokers) {
+std::optional<std::int64_t> threshold_of(const World& world,
+                                         const std::vector<std::string>& brokers) {
   std::vector<std::int64_t> costs;
   for (const std::string& broker : brokers) {
     if (is_failing(world, broker) || strict_item(world, broker).declines) continue;
@@ -148,7 +154,10 @@ bool is_isolated(World& world, const std::string& broker, std::optional<std::int
   const std::int64_t duration = duration_of_isolation(world, broker, *threshold);
   const bool by_time = item.attempted_at && world.since(*item.attempted_at) < duration;
   const bool by_selections = world.selections - item.selections < duration / kDurationPerSelection;
-  if (duration > 0) world.record_branch(by_time ? "isolation.by_time" : by_selections ? "isolation.by_selections" : "isolation.over");
+  if (duration > 0)
+    world.record_branch(by_time         ? "isolation.by_time"
+                        : by_selections ? "isolation.by_selections"
+                                        : "isolation.over");
   return by_time || by_selections;
 }
 
@@ -163,7 +172,8 @@ std::map<std::string, core::ItemState> strict_item_states(World& world) {
     const std::vector<std::string> brokers = brokers_in(*topic.info);
     const std::optional<std::int64_t> threshold = threshold_of(world, brokers);
     for (auto& [broker, state] : states) {
-      if (contains(brokers, broker) && is_isolated(world, broker, threshold)) state.available = false;
+      if (contains(brokers, broker) && is_isolated(world, broker, threshold))
+        state.available = false;
     }
   }
   return states;

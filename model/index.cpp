@@ -1,4 +1,5 @@
-// Counters and positions (spec/releases/counter.md). Sums are int64, and `wrap` cuts them to the 32 bits of Java's int.
+// Counters and positions (spec/releases/counter.md). Sums are int64, and `wrap` cuts them to the 32
+// bits of Java's int.
 #include "model/world.h"
 
 namespace sidestep::model {
@@ -8,10 +9,14 @@ using core::CounterKind;
 using core::FaultKind;
 using core::PositionKind;
 
-std::int32_t wrap(std::int64_t value) { return static_cast<std::int32_t>(static_cast<std::uint32_t>(static_cast<std::uint64_t>(value))); }
+std::int32_t wrap(std::int64_t value) {
+  return static_cast<std::int32_t>(static_cast<std::uint32_t>(static_cast<std::uint64_t>(value)));
+}
 
 /// Java's Math.abs. The smallest int stays as it is.
-std::int32_t java_abs(std::int32_t value) { return wrap(value < 0 ? -static_cast<std::int64_t>(value) : value); }
+std::int32_t java_abs(std::int32_t value) {
+  return wrap(value < 0 ? -static_cast<std::int64_t>(value) : value);
+}
 
 std::int32_t plus_one(std::int32_t value) { return wrap(static_cast<std::int64_t>(value) + 1); }
 
@@ -65,9 +70,11 @@ std::int32_t World::random_number() {
   return first;
 }
 
-std::int32_t next_index(World& world, std::map<std::int32_t, std::int32_t>& counters, std::int32_t slot) {
+std::int32_t next_index(World& world, std::map<std::int32_t, std::int32_t>& counters,
+                        std::int32_t slot) {
   world.record_branch(counters.contains(slot) ? "counter.known" : "counter.first");
-  if (!counters.contains(slot)) counters[slot] = first_value(world.choices.counter, world.random_number());
+  if (!counters.contains(slot))
+    counters[slot] = first_value(world.choices.counter, world.random_number());
   if (counters[slot] == 2147483647) world.record_branch(wrap_branch_of(world.choices.counter));
   return step(world.choices.counter, counters[slot]);
 }
@@ -75,7 +82,8 @@ std::int32_t next_index(World& world, std::map<std::int32_t, std::int32_t>& coun
 void reset_index(World& world, PublishInfo& info, std::int32_t slot) {
   world.record_branch("counter.reset");
   const std::int64_t all_but_the_largest = 2147483647;
-  info.cursors[slot] = static_cast<std::int32_t>(masked(world.random_number()) % all_but_the_largest);
+  info.cursors[slot] =
+      static_cast<std::int32_t>(masked(world.random_number()) % all_but_the_largest);
 }
 
 std::size_t position_of(World& world, std::int32_t index, std::size_t size) {

@@ -24,7 +24,8 @@ std::u16string utf16(const std::string& text) {
     std::size_t length = length_of(lead);
     if (at + length > text.size()) length = 1;
     std::uint32_t point = length == 1 ? lead : lead & (0xFFU >> (length + 1));
-    for (std::size_t i = 1; i < length; ++i) point = (point << 6) | (static_cast<unsigned char>(text[at + i]) & 0x3FU);
+    for (std::size_t i = 1; i < length; ++i)
+      point = (point << 6) | (static_cast<unsigned char>(text[at + i]) & 0x3FU);
     at += length;
     if (point >= 0x10000) {
       units.push_back(static_cast<char16_t>(0xD800 + ((point - 0x10000) >> 10)));

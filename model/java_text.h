@@ -1,4 +1,5 @@
-// Java's operations on strings. Java strings are sequences of UTF-16 units, and this decides how names are sorted, hashed and counted.
+// Java's operations on strings. Java strings are sequences of UTF-16 units, and this decides how
+// names are sorted, hashed and counted.
 #pragma once
 
 #include <cstdint>

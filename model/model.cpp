@@ -28,14 +28,16 @@ Outcome perform(World& world, const SetClock& event) {
 }
 
 Outcome perform(World& world, const SupplyEntropy& event) {
-  world.random_numbers.insert(world.random_numbers.end(), event.random_numbers.begin(), event.random_numbers.end());
+  world.random_numbers.insert(world.random_numbers.end(), event.random_numbers.begin(),
+                              event.random_numbers.end());
   if (event.shuffle) world.shuffle = *event.shuffle;
   return Done{};
 }
 
 Outcome perform(World& world, const SetCursor& event) {
   if (event.topic) {
-    info_of(world, *event.topic).cursors[world.rule->strict() ? 0 : event.slot] = event.value;  // [ST-13]
+    // [ST-13]
+    info_of(world, *event.topic).cursors[world.rule->strict() ? 0 : event.slot] = event.value;
   } else if (!world.rule->strict()) {
     world.pick_counters[event.slot] = event.value;
   }
@@ -64,7 +66,8 @@ Outcome perform(World& world, const Begin& event) { return begin_send(world, eve
 
 Outcome perform(World& world, const Select& event) {
   PublishInfo& info = info_of(world, event.topic);
-  if (!world.rule->strict()) return Chosen{select(world, info, {event.slot, event.last, event.reset}).queue};
+  if (!world.rule->strict())
+    return Chosen{select(world, info, {event.slot, event.last, event.reset}).queue};
   const std::optional<StrictChoice> choice = select_strict(world, info, event.tried, event.refused);
   if (!choice) return None{};
   use_choice(world, info, *choice);
@@ -72,14 +75,16 @@ Outcome perform(World& world, const Select& event) {
 }
 
 Outcome perform(World& world, const Observe& event) {
-  if (!event.broker) return event.slot < 0 ? Outcome{bad_event("slot")} : observe_attempt(world, event);
+  if (!event.broker)
+    return event.slot < 0 ? Outcome{bad_event("slot")} : observe_attempt(world, event);
   if (!is_valid_time(event.sent)) return bad_event("sent");
   if (!world.rule->strict()) {
     record(world, event);
     return Done{};
   }
   record_start(world, *event.broker, event.sent);
-  if (event.what != ObservationKind::handed_off) record_result(world, *event.broker, result_of(event.what, event.code), world.since(event.sent));
+  if (event.what != ObservationKind::handed_off)
+    record_result(world, *event.broker, result_of(event.what, event.code), world.since(event.sent));
   return Done{};
 }
 
@@ -114,7 +119,8 @@ Outcome perform(World& world, const Inspect&) {
     snapshot.topics[name] = TopicState{topic.info->queues, topic.info->cursors};
   }
   if (world.rule->strict()) snapshot.items = strict_item_states(world);
-  for (const FaultItem& item : world.items) snapshot.items[item.broker] = item_state_of(world, item);
+  for (const FaultItem& item : world.items)
+    snapshot.items[item.broker] = item_state_of(world, item);
   if (world.pick_counters.contains(0)) snapshot.pick_cursor = world.pick_counters.at(0);
   return snapshot;
 }
@@ -125,7 +131,9 @@ bool is_well_formed(const std::optional<LatencyTable>& latency_table) {
   if (latency_table->latency.size() != latency_table->isolation.size()) return false;
   std::int64_t below = 0;
   for (std::size_t step = 0; step < latency_table->latency.size(); ++step) {
-    if (latency_table->latency[step] < below || !is_valid_time(latency_table->latency[step]) || !is_valid_time(latency_table->isolation[step])) return false;
+    if (latency_table->latency[step] < below || !is_valid_time(latency_table->latency[step]) ||
+        !is_valid_time(latency_table->isolation[step]))
+      return false;
     below = latency_table->latency[step];
   }
   return true;
@@ -157,7 +165,9 @@ Outcome Model::step(const Event& event) {
   const Settings& settings = state_->world.settings;
   const bool strict = state_->world.rule->strict();
   if (!strict && !is_well_formed(settings.latency_table)) return bad_event("latency_table");
-  if (strict && (settings.tolerance < 1 || settings.tolerance > 1000000)) return bad_event("tolerance");  // [ST-8]
+  // [ST-8]
+  if (strict && (settings.tolerance < 1 || settings.tolerance > 1000000))
+    return bad_event("tolerance");
   return std::visit(
       [&](const auto& alternative) -> Outcome {
         if (has_bad_slot(alternative)) return bad_event("slot");

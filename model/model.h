@@ -1,5 +1,6 @@
-// The executable model: a second implementation of the specification, as simple as possible and not fast. Tests compare the core with it.
-// It shares events and outcomes (core/event.h) and the rules (core/rule.h) with the core, and no other code.
+// The executable model: a second implementation of the specification, as simple as possible and not
+// fast. Tests compare the core with it. It shares events and outcomes (core/event.h) and the rules
+// (core/rule.h) with the core, and no other code.
 #pragma once
 
 #include <memory>
@@ -21,7 +22,8 @@ class Model {
   /// Executes one event. The outcome is the same as that of core::Executor.
   core::Outcome step(const core::Event& event);
 
-  /// The branches that the last step took, such as `walk.found`. Tests count them to show that they reach every branch.
+  /// The branches that the last step took, such as `walk.found`. Tests count them to show that they
+  /// reach every branch.
   const std::vector<std::string_view>& branches() const;
 
  private:

@@ -18,7 +18,8 @@ namespace {
 
 // ---- An order configuration: `b:n;b:n` ----
 
-/// Java's String.split. Empty pieces at the end are dropped; a text without the separator is one piece.
+/// Java's String.split. Empty pieces at the end are dropped; a text without the separator is one
+/// piece.
 std::vector<std::string> java_split(const std::string& text, char separator) {
   std::vector<std::string> pieces(1);
   for (char c : text) {
@@ -61,7 +62,8 @@ Entry read_entry(const std::string& text, const std::string& part) {
 std::optional<Entry> read_valid_entry(const std::string& text) {
   try {
     const Entry entry = read_entry(text, "");
-    const bool is_name = !entry.broker.empty() && entry.broker.find_first_of(" \t\r\n") == std::string::npos;
+    const bool is_name =
+        !entry.broker.empty() && entry.broker.find_first_of(" \t\r\n") == std::string::npos;
     return is_name ? std::optional(entry) : std::nullopt;
   } catch (const BadRoute&) {
     return std::nullopt;
@@ -74,7 +76,8 @@ std::vector<QueueName> from_order_conf(World& world, const std::string& conf) {
   const std::vector<std::string> entries = java_split(conf, ';');
   for (std::size_t i = 0; i < entries.size(); ++i) {
     const std::string part = "orderTopicConf[" + std::to_string(i) + "]";
-    const std::optional<Entry> entry = world.rule->strict() ? read_valid_entry(entries[i]) : read_entry(entries[i], part);
+    const std::optional<Entry> entry =
+        world.rule->strict() ? read_valid_entry(entries[i]) : read_entry(entries[i], part);
     if (!entry && !first_bad) first_bad = part;
     if (!entry) continue;
     add_queues(queues, entry->broker, entry->count, part);
@@ -86,7 +89,9 @@ std::vector<QueueName> from_order_conf(World& world, const std::string& conf) {
 
 // ---- Queue data ----
 
-bool name_less(const std::optional<std::string>& a, const std::optional<std::string>& b) { return a && b && java_less(*a, *b); }
+bool name_less(const std::optional<std::string>& a, const std::optional<std::string>& b) {
+  return a && b && java_less(*a, *b);
+}
 
 /// Queue data with their path in the route.
 struct QueueDataWithPath {
@@ -100,19 +105,24 @@ std::vector<QueueDataWithPath> sorted_by_broker(const std::vector<QueueData>& da
   sorted.reserve(datas.size());
   for (std::size_t i = 0; i < datas.size(); ++i) {
     const std::string part = "queueDatas[" + std::to_string(i) + "]";
-    if (!datas[i].broker_name && (strict || datas.size() > 1)) throw BadRoute{FaultKind::null, part + ".brokerName"};
+    if (!datas[i].broker_name && (strict || datas.size() > 1))
+      throw BadRoute{FaultKind::null, part + ".brokerName"};
     sorted.push_back({datas[i], part});
   }
-  std::stable_sort(sorted.begin(), sorted.end(), [](const QueueDataWithPath& a, const QueueDataWithPath& b) {
-    return name_less(a.data.broker_name, b.data.broker_name);
-  });
+  std::stable_sort(sorted.begin(), sorted.end(),
+                   [](const QueueDataWithPath& a, const QueueDataWithPath& b) {
+                     return name_less(a.data.broker_name, b.data.broker_name);
+                   });
   return sorted;
 }
 
 bool is_writable(const QueueData& data) { return (data.perm & 2) != 0; }
 
-/// `strict`: if any queue data are writable, all broker data must have a name and addresses, even if the list does not need them.
-bool needs_brokers(const std::vector<QueueData>& datas) { return std::any_of(datas.begin(), datas.end(), is_writable); }
+/// `strict`: if any queue data are writable, all broker data must have a name and addresses, even
+/// if the list does not need them.
+bool needs_brokers(const std::vector<QueueData>& datas) {
+  return std::any_of(datas.begin(), datas.end(), is_writable);
+}
 void require_complete_broker_datas(const std::optional<std::vector<BrokerData>>& brokers) {
   if (!brokers) throw BadRoute{FaultKind::null, "brokerDatas"};
   for (std::size_t i = 0; i < brokers->size(); ++i) {
@@ -123,7 +133,8 @@ void require_complete_broker_datas(const std::optional<std::vector<BrokerData>>&
 }
 
 /// Whether the first broker data with this name have a master.
-bool has_master(const std::optional<std::vector<BrokerData>>& brokers, const std::optional<std::string>& name) {
+bool has_master(const std::optional<std::vector<BrokerData>>& brokers,
+                const std::optional<std::string>& name) {
   if (!brokers) throw BadRoute{FaultKind::null, "brokerDatas"};
   for (std::size_t i = 0; i < brokers->size(); ++i) {
     const std::string part = "brokerDatas[" + std::to_string(i) + "]";
@@ -148,7 +159,8 @@ std::vector<QueueName> from_queue_datas(const std::vector<QueueDataWithPath>& so
 
 }  // namespace
 
-void add_queues(std::vector<QueueName>& queues, const std::string& broker, std::int32_t count, const std::string& part) {
+void add_queues(std::vector<QueueName>& queues, const std::string& broker, std::int32_t count,
+                const std::string& part) {
   constexpr std::ptrdiff_t kMaxQueues = 65536;
   if (count > kMaxQueues - std::ssize(queues)) throw BadRoute{FaultKind::too_many_queues, part};
   for (std::int32_t id = 0; id < count; ++id) queues.push_back({broker, id});
@@ -171,7 +183,8 @@ PublishInfo to_publish_info(World& world, const RouteData& route) {
     world.record_branch("route.queue_datas");
     if (!route.queue_datas) throw BadRoute{FaultKind::null, "queueDatas"};
     const std::vector<QueueDataWithPath> sorted = sorted_by_broker(*route.queue_datas, strict);
-    if (strict && needs_brokers(*route.queue_datas)) require_complete_broker_datas(route.broker_datas);
+    if (strict && needs_brokers(*route.queue_datas))
+      require_complete_broker_datas(route.broker_datas);
     info.queues = from_queue_datas(sorted, route.broker_datas);
     info.queue_datas->clear();
     for (const QueueDataWithPath& entry : sorted) info.queue_datas->push_back(entry.data);

@@ -14,19 +14,22 @@ using core::ObservationKind;
 namespace {
 
 bool is_code(ObservationKind what, std::int32_t code, std::initializer_list<std::int32_t> codes) {
-  return what == ObservationKind::broker_error && std::find(codes.begin(), codes.end(), code) != codes.end();
+  return what == ObservationKind::broker_error &&
+         std::find(codes.begin(), codes.end(), code) != codes.end();
 }
 
 }  // namespace
 
 /// [ST-19]
 std::int64_t attempts_allowed(const core::Begin& begin) {
-  return begin.mode == core::Mode::oneway || begin.retries < 0 ? 1 : 1 + std::int64_t{begin.retries};
+  return begin.mode == core::Mode::oneway || begin.retries < 0 ? 1
+                                                               : 1 + std::int64_t{begin.retries};
 }
 
 /// [ST-20]
 std::int64_t cap_of(const core::Begin& begin) {
-  return std::max<std::int64_t>(10, begin.cap > 0 ? begin.cap : begin.timeout / attempts_allowed(begin));
+  return std::max<std::int64_t>(
+      10, begin.cap > 0 ? begin.cap : begin.timeout / attempts_allowed(begin));
 }
 
 /// [ST-35]
@@ -51,8 +54,8 @@ bool is_final(ObservationKind what, std::int32_t code, bool named) {
   if (what != ObservationKind::broker_error) return false;
   if (named && (code == kNoBuyerId || code == kNotInCurrentUnit)) return true;
   return !is_code(what, code,
-                  {kSystemError, kSystemBusy, kServiceNotAvailable, kNoPermission, kTopicNotExist, kInvalidParameter, kNoBuyerId,
-                   kNotInCurrentUnit, kFlowControl, kGoAway});
+                  {kSystemError, kSystemBusy, kServiceNotAvailable, kNoPermission, kTopicNotExist,
+                   kInvalidParameter, kNoBuyerId, kNotInCurrentUnit, kFlowControl, kGoAway});
 }
 
 std::optional<Ending> ending_if_aborted(ObservationKind what) {
@@ -65,16 +68,22 @@ bool is_go_away(ObservationKind what, std::int32_t code) { return is_code(what, 
 
 /// [ST-29]
 bool refuses_message(ObservationKind what, std::int32_t code) {
-  return what == ObservationKind::no_address || is_code(what, code, {kNoPermission, kTopicNotExist, kNoBuyerId, kNotInCurrentUnit});
+  return what == ObservationKind::no_address ||
+         is_code(what, code, {kNoPermission, kTopicNotExist, kNoBuyerId, kNotInCurrentUnit});
 }
 
 /// [ST-31]
 bool suggests_stale_route(ObservationKind what, std::int32_t code) {
   return what == ObservationKind::no_address ||
-         is_code(what, code, {kSystemError, kSystemBusy, kServiceNotAvailable, kNoPermission, kTopicNotExist, kInvalidParameter});
+         is_code(what, code,
+                 {kSystemError, kSystemBusy, kServiceNotAvailable, kNoPermission, kTopicNotExist,
+                  kInvalidParameter});
 }
 
 /// [ST-19]
-bool reached_no_broker(ObservationKind what) { return is_connect_failure(what) || what == ObservationKind::no_address || what == ObservationKind::no_time; }
+bool reached_no_broker(ObservationKind what) {
+  return is_connect_failure(what) || what == ObservationKind::no_address ||
+         what == ObservationKind::no_time;
+}
 
 }  // namespace sidestep::model

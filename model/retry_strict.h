@@ -1,4 +1,5 @@
-// The limits of a send in `strict`, and what an observation of an attempt means for the send (spec/strict/send.md).
+// The limits of a send in `strict`, and what an observation of an attempt means for the send
+// (spec/strict/send.md).
 #pragma once
 
 #include <cstdint>
@@ -28,7 +29,8 @@ std::optional<core::Ending> ending_if_aborted(core::ObservationKind what);
 bool is_go_away(core::ObservationKind what, std::int32_t code);
 /// Whether the broker can't take this message.
 bool refuses_message(core::ObservationKind what, std::int32_t code);
-/// Whether the route may be out of date, because of the broker's answer or because the broker has no address.
+/// Whether the route may be out of date, because of the broker's answer or because the broker has
+/// no address.
 bool suggests_stale_route(core::ObservationKind what, std::int32_t code);
 /// Whether the attempt certainly reached no broker, so that it uses up no retry.
 bool reached_no_broker(core::ObservationKind what);

@@ -31,11 +31,13 @@ void sort_by_name(std::optional<std::vector<Data>>& datas) {
   for (const Data& data : *datas) {
     if (!data.broker_name) throw BadRoute{FaultKind::null, ""};
   }
-  std::stable_sort(datas->begin(), datas->end(), [](const Data& a, const Data& b) { return java_less(*a.broker_name, *b.broker_name); });
+  std::stable_sort(datas->begin(), datas->end(), [](const Data& a, const Data& b) {
+    return java_less(*a.broker_name, *b.broker_name);
+  });
 }
 
-/// The route as Java compares it: sorted by broker name, so that the order of the parts makes no difference. An absent part counts as
-/// empty.
+/// The route as Java compares it: sorted by broker name, so that the order of the parts makes no
+/// difference. An absent part counts as empty.
 RouteData normalised(RouteData route, const core::SelectionChoices& choices) {
   if (!choices.static_topics) route.topic_queue_mapping.reset();
   if (!route.queue_datas) route.queue_datas.emplace();
@@ -45,7 +47,8 @@ RouteData normalised(RouteData route, const core::SelectionChoices& choices) {
   return route;
 }
 
-/// Checks what Java stores of a route that is a change: the addresses, and the owners of static queues (RT-11).
+/// Checks what Java stores of a route that is a change: the addresses, and the owners of static
+/// queues (RT-11).
 void check_addresses(const RouteData& route, const core::SelectionChoices& choices) {
   if (!route.broker_datas) throw BadRoute{FaultKind::null, ""};
   for (const BrokerData& data : *route.broker_datas) {
@@ -60,10 +63,13 @@ Fault as_fault(const BadRoute& bad, bool strict) {
   return {bad.kind, "", std::nullopt};
 }
 
-core::Published published(const PublishInfo& info, bool changed) { return {info.queues, info.order, changed}; }
+core::Published published(const PublishInfo& info, bool changed) {
+  return {info.queues, info.order, changed};
+}
 
 /// Whether the route is a change for Java (RT-6).
-bool is_change(const TopicEntry& topic, const RouteData& route, const core::SelectionChoices& choices) {
+bool is_change(const TopicEntry& topic, const RouteData& route,
+               const core::SelectionChoices& choices) {
   if (!topic.route || normalised(*topic.route, choices) != normalised(route, choices)) return true;
   return topic.info->queues.empty();
 }
@@ -104,7 +110,8 @@ void remove_items_of_lost_brokers(World& world, const std::set<std::string>& bro
   for (const auto& [name, topic] : world.topics) brokers.merge(brokers_of(topic.route));
   for (const std::string& broker : brokers_before) {
     if (brokers.contains(broker)) continue;
-    world.record_branch(world.strict_items.contains(broker) ? "route.forgets_broker" : "route.loses_broker");
+    world.record_branch(world.strict_items.contains(broker) ? "route.forgets_broker"
+                                                            : "route.loses_broker");
     remove_item(world, broker);
   }
 }
@@ -114,7 +121,8 @@ core::Outcome strict_refresh(World& world, const std::string& topic, RouteData r
   PublishInfo info = to_publish_info(world, route);
   TopicEntry& known = world.topics[topic];
   const PublishInfo& old = *known.info;
-  const bool changed = !known.route || old.queues != info.queues || old.owners != info.owners || old.order != info.order;
+  const bool changed = !known.route || old.queues != info.queues || old.owners != info.owners ||
+                       old.order != info.order;
   world.record_branch(changed ? "route.changed" : "route.unchanged");
   info.cursors = old.cursors;
   const std::set<std::string> brokers_before = brokers_of(known.route);
@@ -127,11 +135,13 @@ core::Outcome strict_refresh(World& world, const std::string& topic, RouteData r
 
 }  // namespace
 
-core::Outcome apply_route(World& world, const std::string& topic, RouteData route, std::optional<std::int32_t> default_queue_nums) {
+core::Outcome apply_route(World& world, const std::string& topic, RouteData route,
+                          std::optional<std::int32_t> default_queue_nums) {
   if (default_queue_nums) world.record_branch("route.template");
   try {
     if (default_queue_nums) adapt_template_route(route, *default_queue_nums, world.rule->strict());
-    return world.rule->strict() ? strict_refresh(world, topic, std::move(route)) : java_refresh(world, topic, std::move(route));
+    return world.rule->strict() ? strict_refresh(world, topic, std::move(route))
+                                : java_refresh(world, topic, std::move(route));
   } catch (const BadRoute& bad) {
     return as_fault(bad, world.rule->strict());
   }

@@ -15,9 +15,13 @@ using core::QueueName;
 
 using Filter = std::function<bool(const QueueName&)>;
 
-bool not_last(const SelectionRequest& request, const QueueName& queue) { return !request.last || queue.broker != *request.last; }
+bool not_last(const SelectionRequest& request, const QueueName& queue) {
+  return !request.last || queue.broker != *request.last;
+}
 
-Selected entry(const PublishInfo& info, std::size_t position) { return {info.queues[position], position}; }
+Selected entry(const PublishInfo& info, std::size_t position) {
+  return {info.queues[position], position};
+}
 
 /// The list entry at the position that an index means.
 Selected entry_at(World& world, const PublishInfo& info, std::int32_t index) {
@@ -36,17 +40,20 @@ Selected plain(World& world, PublishInfo& info, const SelectionRequest& request)
   return entry_at(world, info, next_index(world, info.cursors, request.slot));
 }
 
-/// Up to 5.1.3, latency switch off: takes the first queue of another broker than the last one, or else the next queue in turn.
+/// Up to 5.1.3, latency switch off: takes the first queue of another broker than the last one, or
+/// else the next queue in turn.
 Selected walk_past_last(World& world, PublishInfo& info, const SelectionRequest& request) {
   if (!request.last) {
     world.record_branch("off.no_last");
     return plain(world, info, request);
   }
   std::int32_t local_index = 0;
-  if (world.choices.off_probe == Probe::local) local_index = next_index(world, info.cursors, request.slot);
+  if (world.choices.off_probe == Probe::local)
+    local_index = next_index(world, info.cursors, request.slot);
   for (std::size_t probe = 0; probe < info.queues.size(); ++probe) {
-    const std::int32_t index =
-        world.choices.off_probe == Probe::local ? post_increment(local_index) : next_index(world, info.cursors, request.slot);
+    const std::int32_t index = world.choices.off_probe == Probe::local
+                                   ? post_increment(local_index)
+                                   : next_index(world, info.cursors, request.slot);
     const Selected selected = entry_at(world, info, index);
     if (!not_last(request, selected.queue)) continue;
     world.record_branch("off.other_broker");
@@ -56,8 +63,10 @@ Selected walk_past_last(World& world, PublishInfo& info, const SelectionRequest&
   return plain(world, info, request);
 }
 
-/// Whether the search for an available broker may take this queue, as far as the last broker decides it (SE-8).
-bool last_broker_allows(const World& world, const SelectionRequest& request, const QueueName& queue) {
+/// Whether the search for an available broker may take this queue, as far as the last broker
+/// decides it (SE-8).
+bool last_broker_allows(const World& world, const SelectionRequest& request,
+                        const QueueName& queue) {
   switch (world.choices.last) {
     case LastBroker::required: return !request.last || queue.broker == *request.last;
     case LastBroker::ignored: return true;
@@ -66,8 +75,10 @@ bool last_broker_allows(const World& world, const SelectionRequest& request, con
   return true;
 }
 
-/// The write queue number of a picked broker; -1 if the broker has no queue data in this topic (SE-21).
-std::int32_t write_queue_nums(const World& world, const PublishInfo& info, const std::string& broker) {
+/// The write queue number of a picked broker; -1 if the broker has no queue data in this topic
+/// (SE-21).
+std::int32_t write_queue_nums(const World& world, const PublishInfo& info,
+                              const std::string& broker) {
   if (!info.queue_datas) throw JavaError{FaultKind::null};
   for (const core::QueueData& data : *info.queue_datas) {
     const bool writable = (data.perm & 2) != 0;
@@ -79,9 +90,11 @@ std::int32_t write_queue_nums(const World& world, const PublishInfo& info, const
   return -1;
 }
 
-/// The fallback if no broker of the list is available: picks a broker from the fault table and writes it into the next entry in turn.
-/// Returns nullopt if the picked broker has no queue in this topic.
-std::optional<Selected> select_picked(World& world, PublishInfo& info, const SelectionRequest& request) {
+/// The fallback if no broker of the list is available: picks a broker from the fault table and
+/// writes it into the next entry in turn. Returns nullopt if the picked broker has no queue in this
+/// topic.
+std::optional<Selected> select_picked(World& world, PublishInfo& info,
+                                      const SelectionRequest& request) {
   const std::optional<std::string> best = pick(world, request.slot);
   if (!best) {
     world.record_branch("walk.no_pick");
@@ -102,17 +115,21 @@ std::optional<Selected> select_picked(World& world, PublishInfo& info, const Sel
   return Selected{written, found.element};
 }
 
-/// Up to 5.1.3, latency switch on: the counter steps once, and the search counts on with a copy. After an error the selection is plain.
+/// Up to 5.1.3, latency switch on: the counter steps once, and the search counts on with a copy.
+/// After an error the selection is plain.
 Selected walk_available(World& world, PublishInfo& info, const SelectionRequest& request) {
   try {
     std::int32_t local_index = next_index(world, info.cursors, request.slot);
     for (std::size_t probe = 0; probe < info.queues.size(); ++probe) {
       const Selected selected = entry_at(world, info, post_increment(local_index));
-      if (!is_available(world, selected.queue.broker) || !last_broker_allows(world, request, selected.queue)) continue;
+      if (!is_available(world, selected.queue.broker) ||
+          !last_broker_allows(world, request, selected.queue))
+        continue;
       world.record_branch("walk.found");
       return selected;
     }
-    if (const std::optional<Selected> selected = select_picked(world, info, request)) return *selected;
+    if (const std::optional<Selected> selected = select_picked(world, info, request))
+      return *selected;
   } catch (const JavaError&) {
     world.record_branch("walk.caught");  // Java only logs the error.
   }
@@ -120,7 +137,8 @@ Selected walk_available(World& world, PublishInfo& info, const SelectionRequest&
 }
 
 /// From 5.1.4: returns the first queue that passes, or nullopt. Each probe steps the counter.
-std::optional<Selected> filtered(World& world, PublishInfo& info, const SelectionRequest& request, const Filter& passes) {
+std::optional<Selected> filtered(World& world, PublishInfo& info, const SelectionRequest& request,
+                                 const Filter& passes) {
   for (std::size_t probe = 0; probe < info.queues.size(); ++probe) {
     const Selected selected = plain(world, info, request);
     if (passes(selected.queue)) return selected;
@@ -130,8 +148,12 @@ std::optional<Selected> filtered(World& world, PublishInfo& info, const Selectio
 
 Selected by_tiers(World& world, PublishInfo& info, const SelectionRequest& request) {
   const auto other_broker = [&](const QueueName& queue) { return not_last(request, queue); };
-  const auto available = [&](const QueueName& queue) { return other_broker(queue) && is_available(world, queue.broker); };
-  const auto reachable = [&](const QueueName& queue) { return other_broker(queue) && is_reachable(world, queue.broker); };
+  const auto available = [&](const QueueName& queue) {
+    return other_broker(queue) && is_available(world, queue.broker);
+  };
+  const auto reachable = [&](const QueueName& queue) {
+    return other_broker(queue) && is_reachable(world, queue.broker);
+  };
   if (!world.settings.latency_switch) {
     const auto selected = filtered(world, info, request, other_broker);
     world.record_branch(selected ? "off.other_broker" : "off.plain");
@@ -154,7 +176,8 @@ Selected by_tiers(World& world, PublishInfo& info, const SelectionRequest& reque
 
 Selected select(World& world, PublishInfo& info, const SelectionRequest& request) {
   if (world.choices.fallback == Fallback::tiers) return by_tiers(world, info, request);
-  return world.settings.latency_switch ? walk_available(world, info, request) : walk_past_last(world, info, request);
+  return world.settings.latency_switch ? walk_available(world, info, request)
+                                       : walk_past_last(world, info, request);
 }
 
 }  // namespace sidestep::model

@@ -31,12 +31,15 @@ std::vector<Place> turn_of(const PublishInfo& info) {
   std::vector<Place> turn;
   for (std::size_t i = 0; i < brokers.size(); ++i) {
     std::vector<QueueName> queues = info.queues;
-    std::erase_if(queues, [&](const QueueName& queue) { return owner_of(info, queue) != brokers[i]; });
+    std::erase_if(queues,
+                  [&](const QueueName& queue) { return owner_of(info, queue) != brokers[i]; });
     const std::size_t seat = seat_of(i, brokers.size());
-    for (std::size_t k = 0; k < queues.size(); ++k) turn.push_back({queues[k], seat, k * brokers.size() + seat, queues.size()});
+    for (std::size_t k = 0; k < queues.size(); ++k)
+      turn.push_back({queues[k], seat, k * brokers.size() + seat, queues.size()});
   }
   std::sort(turn.begin(), turn.end(), [](const Place& a, const Place& b) {
-    return std::pair(a.numerator * b.denominator, a.seat) < std::pair(b.numerator * a.denominator, b.seat);
+    return std::pair(a.numerator * b.denominator, a.seat) <
+           std::pair(b.numerator * a.denominator, b.seat);
   });
   return turn;
 }
@@ -44,14 +47,18 @@ std::vector<Place> turn_of(const PublishInfo& info) {
 /// What a broker is by the criteria 2 and 3, the best first.
 enum class Standing { good, doubtful, isolated };
 
-/// The number of the send's last attempt at a broker (0: none), the broker's standing, and a cost. The smallest rank is the best.
+/// The number of the send's last attempt at a broker (0: none), the broker's standing, and a cost.
+/// The smallest rank is the best.
 using Rank = std::tuple<std::size_t, Standing, std::int64_t>;
 
 /// [ST-14]
-Rank rank_of(World& world, const std::string& broker, const std::vector<std::string>& tried, std::optional<std::int64_t> threshold) {
+Rank rank_of(World& world, const std::string& broker, const std::vector<std::string>& tried,
+             std::optional<std::int64_t> threshold) {
   const std::size_t attempt = last_attempt_at(tried, broker);
-  if (is_isolated(world, broker, threshold)) return {attempt, Standing::isolated, current_cost(world, broker)};
-  const bool works = strict_item(world, broker).last == Result::stored && (!threshold || expected_cost(world, broker) <= *threshold);
+  if (is_isolated(world, broker, threshold))
+    return {attempt, Standing::isolated, current_cost(world, broker)};
+  const bool works = strict_item(world, broker).last == Result::stored &&
+                     (!threshold || expected_cost(world, broker) <= *threshold);
   if (tried.empty() || works) return {attempt, Standing::good, 0};
   return {attempt, Standing::doubtful, expected_cost(world, broker)};
 }
@@ -81,11 +88,14 @@ std::size_t last_attempt_at(const std::vector<std::string>& tried, const std::st
   return static_cast<std::size_t>(tried.rend() - std::find(tried.rbegin(), tried.rend(), broker));
 }
 
-std::optional<StrictChoice> select_strict(World& world, PublishInfo& info, const std::vector<std::string>& tried,
+std::optional<StrictChoice> select_strict(World& world, PublishInfo& info,
+                                          const std::vector<std::string>& tried,
                                           const std::vector<std::string>& no_candidates) {
   const std::vector<Place> turn = turn_of(info);
   const auto length = std::ssize(turn);
-  if (length > 0 && !info.cursors.contains(0)) info.cursors[0] = static_cast<std::int32_t>(mod(world.random_number(), length));  // [ST-13]
+  // [ST-13]
+  if (length > 0 && !info.cursors.contains(0))
+    info.cursors[0] = static_cast<std::int32_t>(mod(world.random_number(), length));
   const std::optional<std::int64_t> threshold = threshold_of(world, brokers_in(info));
   if (length > 0 && !threshold) world.record_branch("takes.no_threshold");
 
@@ -100,11 +110,15 @@ std::optional<StrictChoice> select_strict(World& world, PublishInfo& info, const
     const Rank rank = rank_of(world, broker, tried, threshold);
     if (!best || rank < *best) {
       best = rank;
-      const bool retries_unanswered = !tried.empty() && strict_item(world, broker).last == Result::unanswered;
-      const std::int64_t next_place = mod(passed_alternative || retries_unanswered ? info.cursors[0] : place + 1, length);  // [ST-15]
+      const bool retries_unanswered =
+          !tried.empty() && strict_item(world, broker).last == Result::unanswered;
+      // [ST-15]
+      const std::int64_t next_place =
+          mod(passed_alternative || retries_unanswered ? info.cursors[0] : place + 1, length);
       choice = StrictChoice{queue, broker, static_cast<std::int32_t>(next_place)};
     }
-    if (!contains(tried, broker) && std::get<Standing>(rank) != Standing::isolated) passed_alternative = true;
+    if (!contains(tried, broker) && std::get<Standing>(rank) != Standing::isolated)
+      passed_alternative = true;
   }
   world.record_branch(best ? branch_of(*best) : "takes.none");
   return choice;

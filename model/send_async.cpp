@@ -1,4 +1,5 @@
-// Java's async sends after the first selection (spec/releases/send-loop.md, SL-37 to SL-46, SL-51 to SL-53).
+// Java's async sends after the first selection (spec/releases/send-loop.md, SL-37 to SL-46, SL-51
+// to SL-53).
 #include <algorithm>
 
 #include "model/codes.h"
@@ -11,10 +12,12 @@ using namespace core;
 
 namespace {
 
-/// Whether the observation means that the hand-over failed. If connecting is asynchronous, a hand-over can't fail.
+/// Whether the observation means that the hand-over failed. If connecting is asynchronous, a
+/// hand-over can't fail.
 bool is_hand_over_failure(const World& world, ObservationKind what) {
   if (choices_of(world).dispatch == Dispatch::deferred) return false;
-  if (what == ObservationKind::flow_control) return choices_of(world).own_limit == OwnLimit::dispatch;
+  if (what == ObservationKind::flow_control)
+    return choices_of(world).own_limit == OwnLimit::dispatch;
   return is_connect_failure(what) || what == ObservationKind::no_time;
 }
 
@@ -22,18 +25,23 @@ bool is_hand_over_failure(const World& world, ObservationKind what) {
 
 /// Records the hand-over of the first attempt, if that is still to be done.
 void record_hand_over(World& world, Send& send) {
-  if (send.unrecorded && !send.named()) update_item(world, send.unrecorded->queue.broker, world.now - send.unrecorded->started, false, true);
+  if (send.unrecorded && !send.named())
+    update_item(world, send.unrecorded->queue.broker, world.now - send.unrecorded->started, false,
+                true);
   send.unrecorded.reset();
   send.callbacks = std::max(send.callbacks, 0);
 }
 
-/// Records an answer or a failure after the hand-over. In 4.9.3 to 5.2.0 a failure that looks like a failed hand-over makes the broker
-/// unreachable even then.
+/// Records an answer or a failure after the hand-over. In 4.9.3 to 5.2.0 a failure that looks like
+/// a failed hand-over makes the broker unreachable even then.
 void record_in_callback(World& world, Send& send, ObservationKind what) {
   const bool failed = what != ObservationKind::answer;
-  const bool unreachable = choices_of(world).dispatch == Dispatch::caught && is_hand_over_failure(world, what);
+  const bool unreachable =
+      choices_of(world).dispatch == Dispatch::caught && is_hand_over_failure(world, what);
   const AttemptState& last_attempt = *send.last_attempt;
-  const std::int64_t since = choices_of(world).late_latency ? last_attempt.handed_off.value_or(last_attempt.started) : last_attempt.started;
+  const std::int64_t since = choices_of(world).late_latency
+                                 ? last_attempt.handed_off.value_or(last_attempt.started)
+                                 : last_attempt.started;
   update_item(world, last_attempt.queue.broker, world.now - since, failed, !unreachable);
 }
 
@@ -45,7 +53,8 @@ Outcome end(World& world, Send& send, Ending ending, std::int32_t code) {
   return finish(world, send, ending, code);
 }
 
-/// Ends the send before the hand-over, like a loop of one round (SL-40). A lack of time has the same result as flow control.
+/// Ends the send before the hand-over, like a loop of one round (SL-40). A lack of time has the
+/// same result as flow control.
 Outcome end_before_hand_over(World& world, Send& send, ObservationKind what) {
   if (what != ObservationKind::cancelled) record_in_loop(world, send, what);
   send.unrecorded.reset();
@@ -57,11 +66,13 @@ Outcome end_before_hand_over(World& world, Send& send, ObservationKind what) {
 
 /// Ends the send with the unwrapped error of a hand-over.
 Outcome end_with_raw_error(World& world, Send& send, ObservationKind what) {
-  if (is_connect_failure(what)) return end(world, send, Ending::remoting_error, kClientConnectFailed);
+  if (is_connect_failure(what))
+    return end(world, send, Ending::remoting_error, kClientConnectFailed);
   return end(world, send, Ending::call_timeout, 0);
 }
 
-/// Ends the send with an unchecked error in Java's callback code. The callback of the user is not called.
+/// Ends the send with an unchecked error in Java's callback code. The callback of the user is not
+/// called.
 Outcome end_without_callback(World& world, Send& send, FaultKind kind) {
   world.record_branch("send.unheard");
   --send.callbacks;
@@ -74,11 +85,15 @@ Outcome no_time_for_retry(World& world, Send& send);
 
 /// Starts the next attempt with a limit in ms.
 Outcome retry(World& world, Send& send, std::int64_t limit) {
-  if (send.named() && !choices_of(world).retry_without_info) return end_without_callback(world, send, FaultKind::null);
+  if (send.named() && !choices_of(world).retry_without_info)
+    return end_without_callback(world, send, FaultKind::null);
   send.retrying = true;
   send.previous = send.last_attempt->queue.broker;
   QueueName queue = send.last_attempt->queue;
-  if (!send.named()) queue = select(world, publish_info_of(world, send), SelectionRequest{send.counter_slot(), send.previous, false}).queue;
+  if (!send.named())
+    queue = select(world, publish_info_of(world, send),
+                   SelectionRequest{send.counter_slot(), send.previous, false})
+                .queue;
   if (limit >= 0) return start_attempt(world, send, queue, limit);
   send.last_attempt = AttemptState{queue, world.now, std::nullopt, limit, false};
   return no_time_for_retry(world, send);
@@ -93,7 +108,8 @@ std::int64_t time_for_retry(const World& world, const Send& send) {
 /// Counts a failure. Returns whether it may be retried.
 bool may_retry(const World& world, Send& send) {
   ++send.failures;
-  if (choices_of(world).retry_time == RetryTime::positive && time_for_retry(world, send) <= 0) return false;
+  if (choices_of(world).retry_time == RetryTime::positive && time_for_retry(world, send) <= 0)
+    return false;
   return send.failures <= send.begin.retries;
 }
 
@@ -106,8 +122,8 @@ Outcome handle_failure(World& world, Send& send, ObservationKind what) {
   return end(world, send, Ending::client_error, -1);
 }
 
-/// From 5.3.0: a retry with no time left ends the send. Up to 5.3.3 it fails again after the callback, and this failure may be retried
-/// (SL-44).
+/// From 5.3.0: a retry with no time left ends the send. Up to 5.3.3 it fails again after the
+/// callback, and this failure may be retried (SL-44).
 Outcome handle_no_time(World& world, Send& send) {
   record_in_callback(world, send, ObservationKind::no_time);
   ++send.failures;
@@ -120,12 +136,14 @@ Outcome handle_no_time(World& world, Send& send) {
 /// 4.9.3 to 5.2.0: a hand-over that fails isolates the broker and is retried (SL-41).
 Outcome caught_at_hand_over(World& world, Send& send, ObservationKind what) {
   world.record_branch("send.caught_at_hand_over");
-  update_item(world, send.last_attempt->queue.broker, world.now - send.last_attempt->started, true, false);
+  update_item(world, send.last_attempt->queue.broker, world.now - send.last_attempt->started, true,
+              false);
   if (may_retry(world, send)) return retry(world, send, time_for_retry(world, send));
   return end_with_raw_error(world, send, what);
 }
 
-/// Up to 4.9.2: a retry that can't connect isolates the previous broker, and the next retry gets the same time (SL-42).
+/// Up to 4.9.2: a retry that can't connect isolates the previous broker, and the next retry gets
+/// the same time (SL-42).
 Outcome thrown_by_retry(World& world, Send& send, ObservationKind what) {
   if (!is_connect_failure(what)) return end(world, send, Ending::call_timeout, 0);
   world.record_branch("send.charges_previous");
@@ -151,12 +169,14 @@ Outcome no_time_for_retry(World& world, Send& send) {
 
 Outcome async_observed(World& world, Send& send, ObservationKind what, std::int32_t code) {
   const bool handing_over = !send.retrying && !send.last_attempt->handed_off;
-  const bool aborted = is_client_error(what) || what == ObservationKind::interrupted || what == ObservationKind::cancelled;
+  const bool aborted = is_client_error(what) || what == ObservationKind::interrupted ||
+                       what == ObservationKind::cancelled;
   if (aborted && handing_over) return end_before_hand_over(world, send, what);
   if (what == ObservationKind::cancelled) return finish(world, send, Ending::cancelled, 0);
   if (what == ObservationKind::interrupted) return finish(world, send, Ending::interrupted, 0);
   if (is_client_error(what)) return finish(world, send, Ending::client_error, -1);
-  if (!send.last_attempt->handed_off && is_hand_over_failure(world, what)) return handle_hand_over_failure(world, send, what);
+  if (!send.last_attempt->handed_off && is_hand_over_failure(world, what))
+    return handle_hand_over_failure(world, send, what);
 
   // The message was handed over, even if no event said so.
   record_hand_over(world, send);
@@ -170,10 +190,12 @@ Outcome async_observed(World& world, Send& send, ObservationKind what, std::int3
   }
   if (what == ObservationKind::broker_error || what == ObservationKind::undecodable) {
     record_in_callback(world, send, what);
-    if (what == ObservationKind::broker_error) return finish(world, send, Ending::broker_error, code);
+    if (what == ObservationKind::broker_error)
+      return finish(world, send, Ending::broker_error, code);
     return finish(world, send, Ending::unchecked, 0, Fault{FaultKind::null, "", std::nullopt});
   }
-  if (what == ObservationKind::no_time && choices_of(world).dispatch == Dispatch::deferred) return handle_no_time(world, send);
+  if (what == ObservationKind::no_time && choices_of(world).dispatch == Dispatch::deferred)
+    return handle_no_time(world, send);
   if (what == ObservationKind::flow_control && choices_of(world).own_limit == OwnLimit::final) {
     record_in_callback(world, send, what);
     return finish(world, send, Ending::client_error, -1);

@@ -1,4 +1,5 @@
-// Sends: what all rules share (spec/releases/send-loop.md). Each caller slot has one send at a time.
+// Sends: what all rules share (spec/releases/send-loop.md). Each caller slot has one send at a
+// time.
 #include "model/send_loop.h"
 
 #include <utility>
@@ -31,14 +32,16 @@ Outcome begin_send(World& world, const Begin& begin) {
   send.begin = begin;
   send.started = world.now;
   if (send.async() && !world.rule->strict() && !world.rule->send->choices.async_on_executor)
-    send.callbacks = -1;  // until the hand-over, errors are thrown and no callback is called (SL-40)
+    send.callbacks =
+        -1;  // until the hand-over, errors are thrown and no callback is called (SL-40)
   if (java_throws_after_shutdown(world, send)) {
     send.callbacks = -1;
     return finish(world, send, Ending::client_error, -1);
   }
   if (java_times_out_at_once(world, send)) return finish(world, send, Ending::call_timeout, 0);
   if (begin.service != ServiceState::running) return finish(world, send, Ending::not_running, 0);
-  if (const std::optional<Fault> fault = validate(world, begin.message)) return finish(world, send, Ending::invalid, *fault->code, fault);
+  if (const std::optional<Fault> fault = validate(world, begin.message))
+    return finish(world, send, Ending::invalid, *fault->code, fault);
   return world.rule->strict() ? strict_begin(world, send) : java_begin(world, send);
 }
 
@@ -58,10 +61,12 @@ Outcome send_timer(World& world, const Timer& timer) {
 
 Outcome route_for_send(World& world, const SetRoute& answer) {
   Send* send = send_of(world, answer.slot);
-  if (send == nullptr || send->phase == SendPhase::answer || send->phase == SendPhase::pause) return no_send();
+  if (send == nullptr || send->phase == SendPhase::answer || send->phase == SendPhase::pause)
+    return no_send();
   if (answer.topic != *send->begin.message.topic) return bad_event("topic");
   if (answer.route.has_value() == answer.failure.has_value()) return bad_event("route");
-  return world.rule->strict() ? strict_looked_up(world, *send, answer) : java_looked_up(world, *send, answer);
+  return world.rule->strict() ? strict_looked_up(world, *send, answer)
+                              : java_looked_up(world, *send, answer);
 }
 
 std::string template_topic(const World& world) {
@@ -78,9 +83,17 @@ Outcome start_attempt(World& world, Send& send, const QueueName& queue, std::int
   return Attempt{queue, limit, send.attempts};
 }
 
-Outcome finish(World& world, Send& send, Ending ending, std::int32_t code, std::optional<Fault> fault) {
+Outcome finish(World& world, Send& send, Ending ending, std::int32_t code,
+               std::optional<Fault> fault) {
   const bool refresh = send.refresh || send.strict.refresh_at_end;
-  Finished finished{ending, code, send.attempts, send.callbacks + 1, send.brokers, std::move(fault), send.route_query_failure, refresh};
+  Finished finished{ending,
+                    code,
+                    send.attempts,
+                    send.callbacks + 1,
+                    send.brokers,
+                    std::move(fault),
+                    send.route_query_failure,
+                    refresh};
   world.sends.erase(send.begin.slot);
   return finished;
 }

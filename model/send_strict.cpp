@@ -1,4 +1,5 @@
-// The send of `strict` (spec/strict/send.md). retry_strict.cpp says what an observation means for the send.
+// The send of `strict` (spec/strict/send.md). retry_strict.cpp says what an observation means for
+// the send.
 #include <algorithm>
 #include <utility>
 
@@ -19,23 +20,29 @@ constexpr std::int64_t kLatestEvent = 100;  // [ST-26]
 // ---- Time and attempts ----
 
 /// The remaining time in ms [ST-18].
-std::int64_t left(const World& world, const Send& send) { return send.begin.timeout - world.since(send.started); }
+std::int64_t left(const World& world, const Send& send) {
+  return send.begin.timeout - world.since(send.started);
+}
 
 /// [ST-22]
-std::int64_t wait_of(const World& world, const StrictAttempt& attempt) { return world.since(attempt.waits_since); }
+std::int64_t wait_of(const World& world, const StrictAttempt& attempt) {
+  return world.since(attempt.waits_since);
+}
 
 /// The newest open attempt; nullptr if none is open [ST-22].
 const StrictAttempt* newest_open(const World& world, const Send& send) {
   const StrictAttempt* newest = nullptr;
   for (const StrictAttempt& attempt : send.strict.attempts) {
-    if (attempt.open && (newest == nullptr || wait_of(world, attempt) <= wait_of(world, *newest))) newest = &attempt;
+    if (attempt.open && (newest == nullptr || wait_of(world, attempt) <= wait_of(world, *newest)))
+      newest = &attempt;
   }
   return newest;
 }
 
 /// How many more attempts may reach a broker [ST-19].
 std::int64_t attempts_left(const Send& send) {
-  return attempts_allowed(send.begin) - std::ranges::count(send.strict.attempts, true, &StrictAttempt::counts);
+  return attempts_allowed(send.begin) -
+         std::ranges::count(send.strict.attempts, true, &StrictAttempt::counts);
 }
 
 bool can_start_attempt(const World& world, const Send& send) {
@@ -78,7 +85,8 @@ void close_attempt(World& world, Send& send, std::size_t number, Result result) 
 /// [ST-25]
 void give_up_open_attempts(World& world, Send& send) {
   for (std::size_t number = 1; number <= send.strict.attempts.size(); ++number) {
-    if (send.strict.attempts[number - 1].open) close_attempt(world, send, number, Result::unanswered);
+    if (send.strict.attempts[number - 1].open)
+      close_attempt(world, send, number, Result::unanswered);
   }
 }
 
@@ -87,7 +95,8 @@ Outcome fail(World& world, Send& send) {
   if (send.attempts == 0) return finish(world, send, Ending::call_timeout, 0);  // [ST-18]
   const bool unanswered = newest_open(world, send) != nullptr && !send.strict.error_is_final;
   if (unanswered) world.record_branch("send.ends_unanswered");
-  const LastError error = unanswered ? error_of(ObservationKind::silent, 0) : LastError{send.error, send.error_code};
+  const LastError error =
+      unanswered ? error_of(ObservationKind::silent, 0) : LastError{send.error, send.error_code};
   give_up_open_attempts(world, send);
   return finish_unless_stored(world, send, error.ending, error.code);
 }
@@ -97,28 +106,33 @@ Outcome wait_for(const World& world, Send& send, std::int64_t ms) {
 }
 
 Outcome attempt_at(World& world, Send& send, const QueueName& queue, const std::string& broker) {
-  const std::int64_t share = send.attempts == 0 ? left(world, send) : 3 * left(world, send) / 4;  // [ST-21]
+  // [ST-21]
+  const std::int64_t share = send.attempts == 0 ? left(world, send) : 3 * left(world, send) / 4;
   const std::int64_t limit = set_timer(world, send, std::min(cap_of(send.begin), share));
-  if (send.begin.mode != Mode::oneway) record_start(world, broker, world.now);                  // [ST-25]
-  const bool tried_before = send.named() ? send.attempts > 0 : contains(send.brokers, broker);  // [ST-24]
+  if (send.begin.mode != Mode::oneway) record_start(world, broker, world.now);  // [ST-25]
+  // [ST-24]
+  const bool tried_before = send.named() ? send.attempts > 0 : contains(send.brokers, broker);
   send.strict.attempts.push_back({queue, world.now, limit, tried_before});
   send.brokers.push_back(broker);
   return Attempt{queue, limit, ++send.attempts, std::exchange(send.refresh, false)};
 }
 
 /// [ST-18] How long a route query before the first attempt may still take, in ms.
-std::int64_t time_for_first_route(const World& world, const Send& send) { return left(world, send) - (kLeastTime - 1); }
+std::int64_t time_for_first_route(const World& world, const Send& send) {
+  return left(world, send) - (kLeastTime - 1);
+}
 
 /// [ST-17]
 Outcome query_first_route(World& world, Send& send, SendPhase phase) {
   if (left(world, send) < kLeastTime) return fail(world, send);
   send.phase = phase;
   const bool from_template = phase == SendPhase::template_route;
-  return RouteQuery{from_template ? template_topic(world) : *send.begin.message.topic, from_template,
-                set_timer(world, send, time_for_first_route(world, send))};
+  return RouteQuery{from_template ? template_topic(world) : *send.begin.message.topic,
+                    from_template, set_timer(world, send, time_for_first_route(world, send))};
 }
 
-/// Starts a pause, or the wait for a fresh route, of at most half of the remaining time. Returns its length in ms.
+/// Starts a pause, or the wait for a fresh route, of at most half of the remaining time. Returns
+/// its length in ms.
 std::int64_t start_delay(const World& world, Send& send, SendPhase phase, std::int64_t longest) {
   send.phase = phase;
   const std::int64_t length = std::min(longest, left(world, send) / 2);
@@ -131,7 +145,9 @@ Outcome query_fresh_route(World& world, Send& send, std::string_view branch) {
   world.record_branch(branch);
   send.strict.route_is_stale = false;
   send.refresh = send.strict.refresh_at_end = false;  // [ST-30]
-  return RouteQuery{*send.begin.message.topic, false, set_timer(world, send, start_delay(world, send, SendPhase::fresh_route, kEndOfTime))};
+  return RouteQuery{
+      *send.begin.message.topic, false,
+      set_timer(world, send, start_delay(world, send, SendPhase::fresh_route, kEndOfTime))};
 }
 
 /// [ST-32]
@@ -152,28 +168,33 @@ Outcome select_again_later(World& world, Send& send, std::string_view branch) {
 // ---- The steps after an event ----
 
 /// [ST-23] `wait`: that of the newest open attempt.
-bool is_much_faster(const World& world, const Send& send, const std::string& broker, std::int64_t wait) {
+bool is_much_faster(const World& world, const Send& send, const std::string& broker,
+                    std::int64_t wait) {
   const StrictItem item = strict_item(world, broker);
   if (item.last && wait > 2 * expected_cost(world, broker) + world.settings.tolerance) return true;
   const bool was_attempted = item.attempted_at && world.now - *item.attempted_at < wait;
-  const bool is_known = item.last == Result::stored || item.last == Result::unsafe || item.silent_since || was_attempted;
+  const bool is_known = item.last == Result::stored || item.last == Result::unsafe ||
+                        item.silent_since || was_attempted;
   const bool is_late = wait >= 3 * cap_of(send.begin) || wait >= 3 * left(world, send);
   return !is_known && is_late;
 }
 
-/// The route query [ST-31] or the pause [ST-32] that comes instead of an attempt at a broker, if any. `last_attempt`: the number of the send's
-/// last attempt at this broker; 0: none.
+/// The route query [ST-31] or the pause [ST-32] that comes instead of an attempt at a broker, if
+/// any. `last_attempt`: the number of the send's last attempt at this broker; 0: none.
 std::optional<Outcome> delay_before_attempt(World& world, Send& send, std::size_t last_attempt) {
   const StrictSendState& strict = send.strict;
   if (strict.failed_last == 0) return std::nullopt;
   const bool failed_last = last_attempt == strict.failed_last;
   const bool doubts_route = send.error == Ending::broker_error && send.error_code != kSystemBusy;
-  if (strict.route_is_stale && failed_last) return query_fresh_route(world, send, "send.looks_up_for_other");
+  if (strict.route_is_stale && failed_last)
+    return query_fresh_route(world, send, "send.looks_up_for_other");
   if (strict.route_is_stale && attempts_left(send) == 1 && doubts_route)
     return query_fresh_route(world, send, "send.looks_up_for_last_attempt");
   if (last_attempt <= strict.attempts_before_pause) return std::nullopt;
-  if (failed_last && strict.failure != ObservationKind::closed_reused) return pause(world, send, "send.pauses_for_last");
-  if (!failed_last && reached_no_broker(strict.failure)) return pause(world, send, "send.pauses_for_tried");
+  if (failed_last && strict.failure != ObservationKind::closed_reused)
+    return pause(world, send, "send.pauses_for_last");
+  if (!failed_last && reached_no_broker(strict.failure))
+    return pause(world, send, "send.pauses_for_tried");
   return std::nullopt;
 }
 
@@ -184,18 +205,24 @@ Outcome select_and_attempt(World& world, Send& send) {
   for (std::size_t i = 0; i < send.brokers.size(); ++i) {
     if (send.strict.attempts[i].open) no_candidates.push_back(send.brokers[i]);
   }
-  const std::optional<StrictChoice> choice = select_strict(world, info, send.brokers, no_candidates);
+  const std::optional<StrictChoice> choice =
+      select_strict(world, info, send.brokers, no_candidates);
   const StrictAttempt* open = newest_open(world, send);
   if (!choice) {
-    if (send.strict.route_is_stale) return query_fresh_route(world, send, "send.looks_up_for_candidate");
+    if (send.strict.route_is_stale)
+      return query_fresh_route(world, send, "send.looks_up_for_candidate");
     if (open != nullptr) return select_again_later(world, send, "send.waits_for_candidate");
     world.record_branch("send.no_candidate");
     return fail(world, send);
   }
   if (open != nullptr && !is_much_faster(world, send, choice->broker, wait_of(world, *open)))
     return select_again_later(world, send, "send.waits_for_faster");
-  if (const auto delay = delay_before_attempt(world, send, last_attempt_at(send.brokers, choice->broker))) return *delay;
-  if (open != nullptr) world.record_branch(strict_item(world, choice->broker).last ? "send.adds_at_faster" : "send.adds_at_unknown");
+  if (const auto delay =
+          delay_before_attempt(world, send, last_attempt_at(send.brokers, choice->broker)))
+    return *delay;
+  if (open != nullptr)
+    world.record_branch(strict_item(world, choice->broker).last ? "send.adds_at_faster"
+                                                                : "send.adds_at_unknown");
   use_choice(world, info, *choice);
   return attempt_at(world, send, choice->queue, choice->broker);
 }
@@ -207,21 +234,27 @@ Outcome continue_send(World& world, Send& send) {
   const bool is_overdue = open != nullptr && wait_of(world, *open) >= open->limit;
   if (is_overdue && !std::exchange(strict.was_overdue, true)) send.refresh = true;  // [ST-30]
 
-  if (left(world, send) <= 0 || (open == nullptr && !can_start_attempt(world, send))) return fail(world, send);  // [ST-34]
+  // [ST-34]
+  if (left(world, send) <= 0 || (open == nullptr && !can_start_attempt(world, send)))
+    return fail(world, send);
   if (send.phase == SendPhase::pause || send.phase == SendPhase::fresh_route) {
     if (open != nullptr) world.record_branch("send.delayed_while_open");
-    if (world.now < strict.delayed_until) return wait_for(world, send, strict.delayed_until - world.now);
+    if (world.now < strict.delayed_until)
+      return wait_for(world, send, strict.delayed_until - world.now);
     world.record_branch(send.phase == SendPhase::pause ? "send.ends_pause" : "send.late_route");
   }
   send.phase = SendPhase::answer;
-  if (open != nullptr && !is_overdue) return wait_for(world, send, open->limit - wait_of(world, *open));
+  if (open != nullptr && !is_overdue)
+    return wait_for(world, send, open->limit - wait_of(world, *open));
   if (!can_start_attempt(world, send)) {
     world.record_branch(strict.error_is_final ? "send.waits_after_final" : "send.waits_for_open");
     return wait_for(world, send, left(world, send));
   }
   if (!send.named()) return select_and_attempt(world, send);
-  if (const auto delay = delay_before_attempt(world, send, strict.attempts.size())) return *delay;  // [ST-24]
-  return attempt_at(world, send, *send.begin.queue, owner_of(world, *send.begin.message.topic, *send.begin.queue));
+  // [ST-24]
+  if (const auto delay = delay_before_attempt(world, send, strict.attempts.size())) return *delay;
+  return attempt_at(world, send, *send.begin.queue,
+                    owner_of(world, *send.begin.message.topic, *send.begin.queue));
 }
 
 // ---- Results ----
@@ -229,7 +262,9 @@ Outcome continue_send(World& world, Send& send) {
 /// The number of the open attempt that an observation is about; 0: there is none.
 std::size_t observed_attempt(const Send& send, const Observe& seen) {
   for (std::size_t number = send.strict.attempts.size(); number > 0; --number) {
-    if (send.strict.attempts[number - 1].open && (seen.attempt == 0 || std::cmp_equal(seen.attempt, number))) return number;
+    if (send.strict.attempts[number - 1].open &&
+        (seen.attempt == 0 || std::cmp_equal(seen.attempt, number)))
+      return number;
   }
   return 0;
 }
@@ -255,7 +290,8 @@ void remember_failure(Send& send, std::size_t number, ObservationKind what, std:
   if (is_connect_failure(what)) send.refresh = true;                                    // [ST-30]
   if (suggests_stale_route(what, code)) {
     strict.route_is_stale = true;  // [ST-31]
-    const bool can_wait = what == ObservationKind::broker_error && (code == kSystemError || code == kSystemBusy);
+    const bool can_wait =
+        what == ObservationKind::broker_error && (code == kSystemError || code == kSystemBusy);
     (can_wait ? strict.refresh_at_end : send.refresh) = true;  // [ST-30]
   }
   if (what == ObservationKind::answer) send.stored_status = code;        // [ST-27]
@@ -277,7 +313,9 @@ Outcome strict_begin(World& world, Send& send) {
 
 Outcome strict_looked_up(World& world, Send& send, const SetRoute& answer) {
   notice_hold_up(world, send);
-  const Outcome route_outcome = answer.route ? apply_route(world, answer.topic, *answer.route, answer.default_queue_nums) : Done{};
+  const Outcome route_outcome =
+      answer.route ? apply_route(world, answer.topic, *answer.route, answer.default_queue_nums)
+                   : Done{};
   const auto* published = std::get_if<Published>(&route_outcome);
   const bool has_queues = published != nullptr && !published->queues.empty();
   if (send.phase == SendPhase::fresh_route) {
@@ -290,9 +328,12 @@ Outcome strict_looked_up(World& world, Send& send, const SetRoute& answer) {
   if (has_queues) return continue_send(world, send);
   if (answer.failure == RouteQueryFailure::unknown_topic && send.phase == SendPhase::route)
     return query_first_route(world, send, SendPhase::template_route);
-  const std::int32_t code = answer.failure == RouteQueryFailure::no_name_server ? kClientNoNameServer : kClientNoRoute;
+  const std::int32_t code =
+      answer.failure == RouteQueryFailure::no_name_server ? kClientNoNameServer : kClientNoRoute;
   const auto* fault = std::get_if<Fault>(&route_outcome);
-  return finish(world, send, Ending::client_error, code, fault == nullptr ? std::nullopt : std::optional(*fault));  // [ST-17]
+  // [ST-17]
+  return finish(world, send, Ending::client_error, code,
+                fault == nullptr ? std::nullopt : std::optional(*fault));
 }
 
 Outcome strict_observed(World& world, Send& send, const Observe& seen) {
@@ -301,7 +342,9 @@ Outcome strict_observed(World& world, Send& send, const Observe& seen) {
   if (number == 0 && !aborted) return bad_event("slot");
   notice_hold_up(world, send);
   if (aborted) {  // [ST-34]
-    if (number == 0) world.record_branch(send.phase == SendPhase::pause ? "send.given_up_in_pause" : "send.given_up_otherwise");
+    if (number == 0)
+      world.record_branch(send.phase == SendPhase::pause ? "send.given_up_in_pause"
+                                                         : "send.given_up_otherwise");
     give_up_open_attempts(world, send);
     return finish_unless_stored(world, send, *aborted, 0);
   }
@@ -314,12 +357,14 @@ Outcome strict_observed(World& world, Send& send, const Observe& seen) {
     return continue_send(world, send);
   }
   close_attempt(world, send, number, result_of(seen.what, seen.code));
-  if (seen.what == ObservationKind::answer && (seen.code == kSuccess || !send.begin.retry_not_ok)) {  // [ST-27]
+  // [ST-27]
+  if (seen.what == ObservationKind::answer && (seen.code == kSuccess || !send.begin.retry_not_ok)) {
     if (number < send.strict.attempts.size()) world.record_branch("send.late_answer");
     give_up_open_attempts(world, send);
     return finish(world, send, Ending::answered, seen.code);
   }
-  const bool may_repeat = !send.strict.attempts[number - 1].is_repetition && !send.strict.error_is_final && left(world, send) >= kLeastTime;
+  const bool may_repeat = !send.strict.attempts[number - 1].is_repetition &&
+                          !send.strict.error_is_final && left(world, send) >= kLeastTime;
   if (is_go_away(seen.what, seen.code) && may_repeat) return repeat(world, send, number);
   remember_failure(send, number, seen.what, seen.code);
   return continue_send(world, send);
@@ -328,7 +373,8 @@ Outcome strict_observed(World& world, Send& send, const Observe& seen) {
 Outcome strict_timer(World& world, Send& send) {
   notice_hold_up(world, send);
   if (send.attempts > 0) return continue_send(world, send);
-  return left(world, send) < kLeastTime ? fail(world, send) : wait_for(world, send, time_for_first_route(world, send));
+  return left(world, send) < kLeastTime ? fail(world, send)
+                                        : wait_for(world, send, time_for_first_route(world, send));
 }
 
 }  // namespace sidestep::model

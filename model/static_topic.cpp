@@ -11,7 +11,9 @@ using core::QueueMapping;
 using core::QueueName;
 
 /// The name of the mock broker that has the queues of a scope.
-std::string mock_broker(const std::string& scope) { return scope == "__global__" ? "__syslo__global__" : "__syslo__" + scope; }
+std::string mock_broker(const std::string& scope) {
+  return scope == "__global__" ? "__syslo__global__" : "__syslo__" + scope;
+}
 
 /// One scope of a static topic.
 struct StaticTopicScope {
@@ -21,7 +23,8 @@ struct StaticTopicScope {
 };
 
 /// Groups the mappings by scope. Throws BadRoute if a part is missing.
-std::map<std::string, StaticTopicScope> read_scopes(const std::map<std::string, QueueMapping>& mappings, bool strict) {
+std::map<std::string, StaticTopicScope> read_scopes(
+    const std::map<std::string, QueueMapping>& mappings, bool strict) {
   std::map<std::string, StaticTopicScope> scopes;
   for (const auto& [broker, mapping] : mappings) {
     const std::string member = "topicQueueMappingByBroker." + broker;
@@ -36,7 +39,8 @@ std::map<std::string, StaticTopicScope> read_scopes(const std::map<std::string, 
     }
     for (const auto& [global_id, local_id] : *mapping.curr_id_map) {
       const auto known = scope.owners.find(global_id);
-      const bool newest = known == scope.owners.end() || mappings.at(known->second).epoch <= mapping.epoch;
+      const bool newest =
+          known == scope.owners.end() || mappings.at(known->second).epoch <= mapping.epoch;
       if (newest) scope.owners[global_id] = broker;
     }
   }
@@ -44,7 +48,8 @@ std::map<std::string, StaticTopicScope> read_scopes(const std::map<std::string, 
 }
 
 /// Throws BadRoute unless the owner of each id has a name.
-void require_owner_names(const std::map<std::string, QueueMapping>& mappings, const StaticTopicScope& scope) {
+void require_owner_names(const std::map<std::string, QueueMapping>& mappings,
+                         const StaticTopicScope& scope) {
   for (const auto& [id, owner] : scope.owners) {
     if (0 <= id && id < scope.total && !mappings.at(owner).bname)
       throw BadRoute{FaultKind::null, "topicQueueMappingByBroker." + owner + ".bname"};
@@ -54,7 +59,8 @@ void require_owner_names(const std::map<std::string, QueueMapping>& mappings, co
 }  // namespace
 
 void check_owners(const std::map<std::string, QueueMapping>& mappings) {
-  for (const auto& [name, scope] : read_scopes(mappings, false)) require_owner_names(mappings, scope);
+  for (const auto& [name, scope] : read_scopes(mappings, false))
+    require_owner_names(mappings, scope);
 }
 
 PublishInfo from_mappings(const std::map<std::string, QueueMapping>& mappings, bool strict) {
@@ -62,12 +68,16 @@ PublishInfo from_mappings(const std::map<std::string, QueueMapping>& mappings, b
   const auto scopes = read_scopes(mappings, strict);
   for (const auto& [name, scope] : scopes) require_owner_names(mappings, scope);
   for (const auto& [name, scope] : scopes) {
-    add_queues(info.queues, mock_broker(name), scope.total, "topicQueueMappingByBroker." + scope.largest + ".totalQueues");
+    add_queues(info.queues, mock_broker(name), scope.total,
+               "topicQueueMappingByBroker." + scope.largest + ".totalQueues");
     for (const auto& [id, broker] : scope.owners) {
-      if (strict && 0 <= id && id < scope.total) info.owners[{mock_broker(name), id}] = *mappings.at(broker).bname;  // [QL-16]
+      // [QL-16]
+      if (strict && 0 <= id && id < scope.total)
+        info.owners[{mock_broker(name), id}] = *mappings.at(broker).bname;
     }
   }
-  std::stable_sort(info.queues.begin(), info.queues.end(), [](const QueueName& a, const QueueName& b) { return a.id < b.id; });
+  std::stable_sort(info.queues.begin(), info.queues.end(),
+                   [](const QueueName& a, const QueueName& b) { return a.id < b.id; });
   return info;
 }
 

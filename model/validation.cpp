@@ -18,8 +18,9 @@ constexpr std::int32_t kNoCode = -1;
 /// Java's Character.isWhitespace.
 bool is_whitespace(char16_t unit) {
   const bool control = (unit >= 0x09 && unit <= 0x0D) || (unit >= 0x1C && unit <= 0x1F);
-  const bool space =
-      unit == 0x20 || unit == 0x1680 || (unit >= 0x2000 && unit <= 0x200A && unit != 0x2007) || unit == 0x205F || unit == 0x3000;
+  const bool space = unit == 0x20 || unit == 0x1680 ||
+                     (unit >= 0x2000 && unit <= 0x200A && unit != 0x2007) || unit == 0x205F ||
+                     unit == 0x3000;
   const bool separator = unit == 0x2028 || unit == 0x2029;
   return control || space || separator;
 }
@@ -72,7 +73,8 @@ bool is_forbidden(ForbiddenTopics which, const std::string& topic) {
   return std::find(kForbidden.begin(), end, topic) != end;
 }
 
-std::optional<FaultKind> topic_fault(const core::ValidationChoices& choices, const std::optional<std::string>& topic) {
+std::optional<FaultKind> topic_fault(const core::ValidationChoices& choices,
+                                     const std::optional<std::string>& topic) {
   if (!topic || is_blank(*topic)) return FaultKind::topic_blank;
   const bool too_long = static_cast<std::int64_t>(utf16(*topic).size()) > choices.topic_length;
   if (choices.length_first && too_long) return FaultKind::topic_too_long;
@@ -83,7 +85,8 @@ std::optional<FaultKind> topic_fault(const core::ValidationChoices& choices, con
   return std::nullopt;
 }
 
-std::optional<FaultKind> body_fault(const std::optional<std::int64_t>& size, std::int64_t max_size) {
+std::optional<FaultKind> body_fault(const std::optional<std::int64_t>& size,
+                                    std::int64_t max_size) {
   if (!size) return FaultKind::body_null;
   if (*size <= 0) return FaultKind::body_empty;
   if (*size > max_size) return FaultKind::body_too_large;
@@ -94,8 +97,10 @@ std::optional<FaultKind> body_fault(const std::optional<std::int64_t>& size, std
 
 std::optional<Fault> validate(const World& world, const core::Validate& message) {
   if (!message.message) return Fault{FaultKind::message_null, "", kMessageIllegal};
-  if (const auto kind = topic_fault(world.rule->validation->choices, message.topic)) return Fault{*kind, "", kNoCode};
-  if (const auto kind = body_fault(message.body_size, message.max_message_size)) return Fault{*kind, "", kMessageIllegal};
+  if (const auto kind = topic_fault(world.rule->validation->choices, message.topic))
+    return Fault{*kind, "", kNoCode};
+  if (const auto kind = body_fault(message.body_size, message.max_message_size))
+    return Fault{*kind, "", kMessageIllegal};
   return std::nullopt;
 }
 

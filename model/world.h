@@ -1,4 +1,5 @@
-// The state of the model, and the functions that change it, grouped by file. Brokers have names here, not numbers.
+// The state of the model, and the functions that change it, grouped by file. Brokers have names
+// here, not numbers.
 #pragma once
 
 #include <algorithm>
@@ -19,19 +20,23 @@
 
 namespace sidestep::model {
 
-/// An error that Java code throws. Either the selection catches it (SE-7), or it becomes the outcome.
+/// An error that Java code throws. Either the selection catches it (SE-7), or it becomes the
+/// outcome.
 struct JavaError {
   core::FaultKind kind;
 };
 
-/// The publish info of a topic. Some Java releases overwrite entries of `queues` (SE-12). In Java, a send keeps using the publish info of
-/// its first selection (SL-19).
+/// The publish info of a topic. Some Java releases overwrite entries of `queues` (SE-12). In Java,
+/// a send keeps using the publish info of its first selection (SL-19).
 struct PublishInfo {
   std::vector<core::QueueName> queues;
   bool order = false;
-  std::optional<std::vector<core::QueueData>> queue_datas;  ///< the queue data, in the order after the conversion; nullopt: none
-  std::map<std::int32_t, std::int32_t> cursors;             ///< by caller slot: the position, in Java the value of the counter
-  std::map<core::QueueName, std::string> owners;            ///< `strict`, static topics: the broker that has the queue [QL-16]
+  /// the queue data, in the order after the conversion; nullopt: none
+  std::optional<std::vector<core::QueueData>> queue_datas;
+  /// by caller slot: the position, in Java the value of the counter
+  std::map<std::int32_t, std::int32_t> cursors;
+  /// `strict`, static topics: the broker that has the queue [QL-16]
+  std::map<core::QueueName, std::string> owners;
 };
 
 struct TopicEntry {
@@ -50,7 +55,18 @@ struct FaultItem {
 };
 
 /// `strict`: the result of an attempt [ST-2].
-enum class Result { stored, unsafe, rejected, busy, refused, unreached, failed, unanswered, declined, neutral };
+enum class Result {
+  stored,
+  unsafe,
+  rejected,
+  busy,
+  refused,
+  unreached,
+  failed,
+  unanswered,
+  declined,
+  neutral
+};
 
 /// `strict`: the fault item of one broker [ST-1].
 struct StrictItem {
@@ -75,13 +91,13 @@ struct World {
   std::deque<std::int32_t> random_numbers;
   std::vector<std::string> shuffle;
   std::map<std::string, TopicEntry> topics;
-  std::vector<FaultItem> items;                        ///< Java: the fault table, oldest item first
-  std::size_t max_items = 0;                           ///< Java: the largest number of items so far
-  std::map<std::string, StrictItem> strict_items;      ///< `strict`: the fault table, by broker
-  std::int64_t selections = 0;                         ///< `strict`: how many selections were used [ST-15]
+  std::vector<FaultItem> items;                    ///< Java: the fault table, oldest item first
+  std::size_t max_items = 0;                       ///< Java: the largest number of items so far
+  std::map<std::string, StrictItem> strict_items;  ///< `strict`: the fault table, by broker
+  std::int64_t selections = 0;  ///< `strict`: how many selections were used [ST-15]
   std::map<std::int32_t, std::int32_t> pick_counters;  ///< by caller slot
-  std::map<std::int32_t, Send> sends;                  ///< by caller slot; a send that has ended is removed
-  std::vector<std::string_view> branches;              ///< the branches that the current step took
+  std::map<std::int32_t, Send> sends;      ///< by caller slot; a send that has ended is removed
+  std::vector<std::string_view> branches;  ///< the branches that the current step took
 
   /// The time in ms since a moment. It is 0 if the clock was set back meanwhile [ST-1].
   std::int64_t since(std::int64_t moment) const { return std::max<std::int64_t>(0, now - moment); }
@@ -93,18 +109,20 @@ struct World {
 
 // ---- index.cpp ----
 /// Steps the counter of a caller slot and returns its index.
-std::int32_t next_index(World& world, std::map<std::int32_t, std::int32_t>& counters, std::int32_t slot);
+std::int32_t next_index(World& world, std::map<std::int32_t, std::int32_t>& counters,
+                        std::int32_t slot);
 /// Gives the counter of a caller slot a new random value.
 void reset_index(World& world, PublishInfo& info, std::int32_t slot);
-/// The position that an index means in a list of `size` queues. Throws JavaError: arithmetic if the list is empty, index if the position is
-/// negative.
+/// The position that an index means in a list of `size` queues. Throws JavaError: arithmetic if the
+/// list is empty, index if the position is negative.
 std::size_t position_of(World& world, std::int32_t index, std::size_t size);
 /// The non-negative remainder.
 std::int64_t mod(std::int64_t value, std::int64_t size);
 
 // ---- route.cpp ----
 /// Installs a route. If the route data are bad, returns the fault.
-core::Outcome apply_route(World& world, const std::string& topic, core::RouteData route, std::optional<std::int32_t> default_queue_nums);
+core::Outcome apply_route(World& world, const std::string& topic, core::RouteData route,
+                          std::optional<std::int32_t> default_queue_nums);
 // ---- static_topic.cpp ----
 /// The broker that has a queue. A queue of a static topic names another broker [QL-16].
 std::string owner_of(const PublishInfo& info, const core::QueueName& queue);
@@ -117,10 +135,12 @@ bool is_available(const World& world, const FaultItem& item);
 bool is_available(World& world, const std::string& broker);
 bool is_reachable(World& world, const std::string& broker);
 /// Java's updateFaultItem. The latency is in ms. Does nothing while the latency switch is off.
-void update_item(World& world, const std::string& broker, std::int64_t latency, bool isolation, bool reachable);
+void update_item(World& world, const std::string& broker, std::int64_t latency, bool isolation,
+                 bool reachable);
 /// The fault items in the order of Java's hash table.
 std::vector<FaultItem> items_in_table_order(const World& world);
-/// Java's pickOneAtLeast. Returns nullopt if there is no broker to pick. Throws JavaError index if the index is negative.
+/// Java's pickOneAtLeast. Returns nullopt if there is no broker to pick. Throws JavaError index if
+/// the index is negative.
 std::optional<std::string> pick(World& world, std::int32_t slot);
 
 // ---- fault_table_strict.cpp ----
@@ -134,7 +154,8 @@ bool is_failing(const World& world, const std::string& broker);
 std::int64_t current_cost(const World& world, const std::string& broker);
 std::int64_t expected_cost(const World& world, const std::string& broker);
 /// The threshold of a topic with these brokers; nullopt if all of them are failing.
-std::optional<std::int64_t> threshold_of(const World& world, const std::vector<std::string>& brokers);
+std::optional<std::int64_t> threshold_of(const World& world,
+                                         const std::vector<std::string>& brokers);
 bool is_isolated(World& world, const std::string& broker, std::optional<std::int64_t> threshold);
 /// The fault items as a snapshot shows them.
 std::map<std::string, core::ItemState> strict_item_states(World& world);
@@ -152,7 +173,8 @@ struct SelectionRequest {
 /// The result of a selection.
 struct Selected {
   core::QueueName queue;
-  std::optional<std::size_t> element;  ///< the position of `queue` in the list; nullopt: it is not in the list
+  /// the position of `queue` in the list; nullopt: it is not in the list
+  std::optional<std::size_t> element;
 };
 /// Selects a queue as Java does. Throws JavaError.
 Selected select(World& world, PublishInfo& info, const SelectionRequest& request);
@@ -160,7 +182,8 @@ Selected select(World& world, PublishInfo& info, const SelectionRequest& request
 // ---- selection_strict.cpp ----
 /// The brokers of the list, in the order in which they first occur.
 std::vector<std::string> brokers_in(const PublishInfo& info);
-/// The number of the last attempt at the broker; 0: none. `tried`: the brokers of the attempts, in order.
+/// The number of the last attempt at the broker; 0: none. `tried`: the brokers of the attempts, in
+/// order.
 std::size_t last_attempt_at(const std::vector<std::string>& tried, const std::string& broker);
 struct StrictChoice {
   core::QueueName queue;
@@ -168,7 +191,8 @@ struct StrictChoice {
   std::int32_t next_place = 0;  ///< the place after the queue in the turn
 };
 /// Chooses a queue, but does not use it yet. Returns nullopt if there is no candidate.
-std::optional<StrictChoice> select_strict(World& world, PublishInfo& info, const std::vector<std::string>& tried,
+std::optional<StrictChoice> select_strict(World& world, PublishInfo& info,
+                                          const std::vector<std::string>& tried,
                                           const std::vector<std::string>& no_candidates);
 void use_choice(World& world, PublishInfo& info, const StrictChoice& choice);
 
@@ -179,6 +203,8 @@ std::optional<core::Fault> validate(const World& world, const core::Validate& me
 std::string template_topic(const World& world);
 
 /// The outcome of an event that is not possible; `part` is the member that is wrong.
-inline core::Fault bad_event(const std::string& part) { return {core::FaultKind::bad_event, part, std::nullopt}; }
+inline core::Fault bad_event(const std::string& part) {
+  return {core::FaultKind::bad_event, part, std::nullopt};
+}
 
 }  // namespace sidestep::model

@@ -1,4 +1,5 @@
-// Only traces have Begin::counter_slot, so random sequences leave it out. Core and model are compared on it here.
+// Only traces have Begin::counter_slot, so random sequences leave it out. Core and model are
+// compared on it here.
 #include <gtest/gtest.h>
 
 #include "proptests/differential.h"
@@ -8,7 +9,8 @@ namespace sidestep::proptests {
 TEST(CounterSlot, CoreAndModelAgreeOnSendsThatShareACounter) {
   core::SetRoute route;
   route.topic = "T";
-  route.route = {"a:2;b:2", std::vector<core::QueueData>{}, std::vector<core::BrokerData>{}, std::nullopt};
+  route.route = {"a:2;b:2", std::vector<core::QueueData>{}, std::vector<core::BrokerData>{},
+                 std::nullopt};
   for (const core::Rule& rule : core::rules()) {
     conform::Case c;
     c.events = {route};

@@ -1,5 +1,6 @@
-// Counts what the random cases reach: branches of the rule for each row of choices, kinds of events and outcomes. The property tests check
-// nothing about a branch that no case takes, so each listed branch must be reached.
+// Counts what the random cases reach: branches of the rule for each row of choices, kinds of events
+// and outcomes. The property tests check nothing about a branch that no case takes, so each listed
+// branch must be reached.
 #pragma once
 
 #include <cstdint>
@@ -17,7 +18,8 @@ namespace sidestep::proptests {
 class Coverage {
  public:
   /// Counts one event.
-  void count(const core::Rule& rule, const core::Settings& settings, const core::Event& event, const Differential& differential);
+  void count(const core::Rule& rule, const core::Settings& settings, const core::Event& event,
+             const Differential& differential);
   void add(const std::string& branch) { ++counts_[branch]; }
 
   /// Prints what was reached, by group, and every missing branch.

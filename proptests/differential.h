@@ -40,13 +40,17 @@ class Differential {
 };
 
 /// Runs a whole case and describes the first difference. nullopt: there is none.
-std::optional<std::string> first_difference(const core::Rule& rule, const conform::Case& c, const MakeSubject& make = core_subject,
-                                            const std::function<void(const core::Event&, const Differential&)>& on_event = {});
+std::optional<std::string> first_difference(
+    const core::Rule& rule, const conform::Case& c, const MakeSubject& make = core_subject,
+    const std::function<void(const core::Event&, const Differential&)>& on_event = {});
 
 /// A small case that still shows a difference.
-conform::Case shrink(const core::Rule& rule, const conform::Case& c, const MakeSubject& make = core_subject);
+conform::Case shrink(const core::Rule& rule, const conform::Case& c,
+                     const MakeSubject& make = core_subject);
 
-/// Writes the case as a vector file that expects the model's outcomes, for `sidestep replay`. Returns the file's path.
-std::string write_vector(const core::Rule& rule, conform::Case c, const std::string& why, const std::filesystem::path& folder);
+/// Writes the case as a vector file that expects the model's outcomes, for `sidestep replay`.
+/// Returns the file's path.
+std::string write_vector(const core::Rule& rule, conform::Case c, const std::string& why,
+                         const std::filesystem::path& folder);
 
 }  // namespace sidestep::proptests

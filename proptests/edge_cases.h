@@ -5,15 +5,16 @@
 
 #include "conform/json/json_form.h"
 #include "conform/random/generate_events.h"
-#include "support/random.h"
 #include "core/rule.h"
+#include "support/random.h"
 
 namespace sidestep::proptests {
 
 /// Settings as `sidestep diff` generates them, or unusual ones.
 core::Settings edge_case_settings(support::Random& random, const core::Rule& rule);
 
-/// Events as `sidestep diff` generates them, except that some carry values that no client sends. Some of them are ill-formed.
+/// Events as `sidestep diff` generates them, except that some carry values that no client sends.
+/// Some of them are ill-formed.
 class EdgeCaseEvents {
  public:
   EdgeCaseEvents(support::Random& random, const core::Rule& rule, const core::Settings& settings);

@@ -1,16 +1,18 @@
-// Finds out which properties each row of the Java releases has: sidestep_property_table [--check] ROOT
+// Finds out which properties each row of the Java releases has: sidestep_property_table [--check]
+// ROOT
 //
-// A property fails if it has a counterexample. The saved ones are replayed. For the other cells the program searches a fixed series of
-// stories, so no seed decides the table. It writes the counterexamples and the page. With --check it searches less and writes nothing.
+// A property fails if it has a counterexample. The saved ones are replayed. For the other cells the
+// program searches a fixed series of stories, so no seed decides the table. It writes the
+// counterexamples and the page. With --check it searches less and writes nothing.
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
 #include <iostream>
 #include <stdexcept>
 
-#include "support/json_document.h"
 #include "conform/plan.h"
 #include "proptests/stories.h"
+#include "support/json_document.h"
 
 namespace sidestep::proptests {
 namespace {
@@ -37,7 +39,8 @@ std::vector<TableRow> table_rows() {
   std::vector<TableRow> rows;
   for (const bool on : {true, false}) {
     for (const core::Rule& rule : core::rules().first(core::rules().size() - 1)) {
-      if (rows.empty() || rows.back().rule->selection != rule.selection || rows.back().rule->send != rule.send)
+      if (rows.empty() || rows.back().rule->selection != rule.selection ||
+          rows.back().rule->send != rule.send)
         rows.push_back({&rule, {}, on});
       rows.back().last = rule.name;
     }
@@ -55,7 +58,8 @@ class TableMaker {
   void fill(TableRow& row) {
     for (std::size_t column = 0; column < kColumns; ++column) {
       for (const conform::Case& c : saved_) {
-        if (row.cells[column] != conform::Finding::broken && shows(c, row, column)) enter(c, row, column);
+        if (row.cells[column] != conform::Finding::broken && shows(c, row, column))
+          enter(c, row, column);
       }
     }
     search(row);
@@ -64,7 +68,8 @@ class TableMaker {
   const std::vector<conform::Case>& cases() const { return cases_; }
 
  private:
-  /// A case counts for another release only if its outcomes are the same there. Or else its replies and timers would make no sense.
+  /// A case counts for another release only if its outcomes are the same there. Or else its replies
+  /// and timers would make no sense.
   static bool shows(const conform::Case& c, const TableRow& row, std::size_t column) {
     const std::string property = property_of_column(column);
     return c.id.starts_with(property + "/") && c.settings.latency_switch == row.latency_switch &&
@@ -93,13 +98,16 @@ class TableMaker {
         if (findings[column].kind != conform::Finding::broken)
           row.cells[column] = std::max(row.cells[column], findings[column].kind);
         else if (row.cells[column] != conform::Finding::broken && found[column].size() < 10)
-          found[column].push_back(shrunk_case(fixed_story(k), property_of_column(column), rule, row.latency_switch));
+          found[column].push_back(
+              shrunk_case(fixed_story(k), property_of_column(column), rule, row.latency_switch));
       }
     }
     for (std::size_t column = 0; column < kColumns; ++column) {
       if (found[column].empty()) continue;
-      conform::Case c = std::ranges::min(found[column], {}, [](const conform::Case& one) { return one.events.size(); });
-      c.id = property_of_column(column) + "/" + std::string(rule.name) + (row.latency_switch ? "-on" : "-off");
+      conform::Case c = std::ranges::min(
+          found[column], {}, [](const conform::Case& one) { return one.events.size(); });
+      c.id = property_of_column(column) + "/" + std::string(rule.name) +
+             (row.latency_switch ? "-on" : "-off");
       c.expect = {{{}, core::run(rule, c.settings, c.events)}};
       enter(saved_.emplace_back(c), row, column);
     }
@@ -110,9 +118,12 @@ class TableMaker {
     const core::Settings settings = settings_of(story, *row.rule, row.latency_switch);
     CheckedCore checked(*row.rule, settings);
     std::vector<core::Event> events;
-    play(story, *row.rule, [&](const core::Event& event) { return checked(events.emplace_back(event)); });
-    std::vector<conform::Finding> findings(checked.check().findings().begin(), checked.check().findings().end());
-    findings.push_back(conform::properties::names_and_dates_do_not_matter(*row.rule, settings, events));
+    play(story, *row.rule,
+         [&](const core::Event& event) { return checked(events.emplace_back(event)); });
+    std::vector<conform::Finding> findings(checked.check().findings().begin(),
+                                           checked.check().findings().end());
+    findings.push_back(
+        conform::properties::names_and_dates_do_not_matter(*row.rule, settings, events));
     return findings;
   }
 
@@ -137,16 +148,18 @@ To read a counterexample, type: `sidestep explain --vectors formal/counterexampl
 |---|---|---|---|---|---|---|---|---|---|---|---|
 )";
   for (auto row = rows.begin(); row != rows.end();) {
-    const auto next =
-        std::find_if(row, rows.end(), [&](const TableRow& r) { return r.cells != row->cells || r.latency_switch != row->latency_switch; });
+    const auto next = std::find_if(row, rows.end(), [&](const TableRow& r) {
+      return r.cells != row->cells || r.latency_switch != row->latency_switch;
+    });
     const std::string first(row->rule->name), last((next - 1)->last);
     page += "| " + first + (first == last ? "" : " to " + last) + " | " +
-            (row->rule->strict() ? ""
-             : row->latency_switch   ? "on"
-                                     : "off") +
+            (row->rule->strict()   ? ""
+             : row->latency_switch ? "on"
+                                   : "off") +
             " |";
     for (std::size_t column = 0; column < kColumns; ++column) {
-      const std::string link = "[fails](../" + std::string(kCasesFile) + "#L" + std::to_string(row->case_numbers[column] + 2) + ")";
+      const std::string link = "[fails](../" + std::string(kCasesFile) + "#L" +
+                               std::to_string(row->case_numbers[column] + 2) + ")";
       page += " " + std::array<std::string, 3>{"–", "holds", link}[row->cells[column]] + " |";
     }
     page += "\n";
@@ -156,18 +169,23 @@ To read a counterexample, type: `sidestep explain --vectors formal/counterexampl
 }
 
 void make_table(const std::filesystem::path& root, bool only_checks) {
-  const std::string cases_file = (root / kCasesFile).string(), page_file = (root / kPageFile).string();
-  const std::vector<conform::Case> saved = std::filesystem::exists(cases_file) ? conform::load_cases(cases_file) : std::vector<conform::Case>{};
+  const std::string cases_file = (root / kCasesFile).string(),
+                    page_file = (root / kPageFile).string();
+  const std::vector<conform::Case> saved = std::filesystem::exists(cases_file)
+                                               ? conform::load_cases(cases_file)
+                                               : std::vector<conform::Case>{};
   TableMaker maker(saved, only_checks ? kSearchedByCheck : kSearched);
   std::vector<TableRow> rows = table_rows();
   for (TableRow& row : rows) maker.fill(row);
   if (only_checks) {
     if (maker.cases() != saved || table_page(rows) != support::read_file(page_file))
-      throw std::runtime_error(page_file + " or its counterexamples are out of date; run: ./dev update");
+      throw std::runtime_error(page_file +
+                               " or its counterexamples are out of date; run: ./dev update");
     return;
   }
   conform::save_cases(cases_file, maker.cases());
-  if (!(std::ofstream(page_file) << table_page(rows) << std::flush)) throw std::runtime_error(page_file + " can't be written");
+  if (!(std::ofstream(page_file) << table_page(rows) << std::flush))
+    throw std::runtime_error(page_file + " can't be written");
 }
 
 }  // namespace
@@ -176,7 +194,8 @@ void make_table(const std::filesystem::path& root, bool only_checks) {
 int main(int argc, char** argv) {
   try {
     const bool only_checks = argc == 3 && std::string_view(argv[1]) == "--check";
-    if (argc != 2 && !only_checks) throw std::runtime_error("usage: sidestep_property_table [--check] ROOT");
+    if (argc != 2 && !only_checks)
+      throw std::runtime_error("usage: sidestep_property_table [--check] ROOT");
     sidestep::proptests::make_table(argv[argc - 1], only_checks);
     return 0;
   } catch (const std::exception& error) {

@@ -1,4 +1,5 @@
-// Random sequences seldom reach the end of a resend. So core and model are compared on each way in which it can end.
+// Random sequences seldom reach the end of a resend. So core and model are compared on each way in
+// which it can end.
 #include <gtest/gtest.h>
 
 #include "conform/json/words.h"
@@ -23,7 +24,8 @@ TEST(Resend, AfterGoAwayKeepsTheHandOverOfAnAsyncSend) {
   for (const core::Rule& rule : core::rules()) {
     for (const auto& [what, name] : conform::kWords<core::ObservationKind>) {
       conform::Case c;
-      c.events = {begin, observed(core::ObservationKind::handed_off, 0), observed(core::ObservationKind::broker_error, core::kGoAway), observed(what, 0)};
+      c.events = {begin, observed(core::ObservationKind::handed_off, 0),
+                  observed(core::ObservationKind::broker_error, core::kGoAway), observed(what, 0)};
       EXPECT_EQ(first_difference(rule, c), std::nullopt) << rule.name << ", " << name;
     }
   }

@@ -1,5 +1,6 @@
-// Core against model, as a state machine of RapidCheck: on any sequence of events both agree, for every rule. In `strict` no event
-// breaks a property either. Unlike stories, these sequences have every kind of event, odd routes, and ill-formed events.
+// Core against model, as a state machine of RapidCheck: on any sequence of events both agree, for
+// every rule. In `strict` no event breaks a property either. Unlike stories, these sequences have
+// every kind of event, odd routes, and ill-formed events.
 #include <gtest/gtest.h>
 #include <rapidcheck.h>
 #include <rapidcheck/state.h>
@@ -29,7 +30,9 @@ class RapidRandom final : public support::Random {
 /// The state from which the next event is generated: which sends are open, and what they wait for.
 struct Situation {
   Situation(const core::Rule& rule, std::uint64_t seed)
-      : random(rc::Random(seed)), settings(edge_case_settings(random, rule)), events(random, rule, settings) {}
+      : random(rc::Random(seed)),
+        settings(edge_case_settings(random, rule)),
+        events(random, rule, settings) {}
   RapidRandom random;
   core::Settings settings;
   EdgeCaseEvents events;
@@ -55,7 +58,8 @@ struct GiveEvent : rc::state::Command<MachineState, BothSides> {
     std::string wrong = sides.differential.step(event).value_or("");
     if (wrong.empty() && sides.rule.strict()) wrong = sides.checked.check().first_broken();
     if (!wrong.empty())
-      RC_FAIL(wrong + "\nsidestep replay " + write_vector(sides.rule, sides.so_far, wrong, std::filesystem::current_path()));
+      RC_FAIL(wrong + "\nsidestep replay " +
+              write_vector(sides.rule, sides.so_far, wrong, std::filesystem::current_path()));
   }
   void show(std::ostream& out) const override { out << conform::describe(event); }
   core::Event event;
@@ -83,15 +87,19 @@ TEST_P(CoreAndModel, Agree) {
   const core::Rule& rule = *core::find_rule(GetParam().name);
   EXPECT_TRUE(rc::check([&] {
     for (auto left = std::ranges::count(tested_rules(), &rule); left > 0; --left) {
-      const auto seed = *rc::gen::noShrink(rc::gen::resize(rc::kNominalSize, rc::gen::arbitrary<std::uint64_t>())).as("names and settings");
+      const auto seed =
+          *rc::gen::noShrink(rc::gen::resize(rc::kNominalSize, rc::gen::arbitrary<std::uint64_t>()))
+               .as("names and settings");
       const auto start = [&rule, seed] { return std::make_unique<Situation>(rule, seed); };
       BothSides sides(rule, start()->settings);
-      rc::state::runAll(*rc::gen::resize(90, rc::state::gen::commands(start, &next_event)), start, sides);
+      rc::state::runAll(*rc::gen::resize(90, rc::state::gen::commands(start, &next_event)), start,
+                        sides);
     }
   }));
 }
 
-INSTANTIATE_TEST_SUITE_P(Rules, CoreAndModel, testing::ValuesIn(core::rules().begin(), core::rules().end()),
+INSTANTIATE_TEST_SUITE_P(Rules, CoreAndModel,
+                         testing::ValuesIn(core::rules().begin(), core::rules().end()),
                          [](const auto& test) {
                            std::string name(test.param.name);
                            std::ranges::replace(name, '.', '_');
@@ -106,12 +114,15 @@ TEST(Sequences, ReachEveryBranch) {
     for (const core::Rule* rule : tested_rules()) {
       support::SeededRandom random(++seed, k);
       const conform::Case c = edge_case(random, *rule, 15 + k % 60);
-      const auto count = [&](const core::Event& event, const Differential& both) { coverage.count(*rule, c.settings, event, both); };
+      const auto count = [&](const core::Event& event, const Differential& both) {
+        coverage.count(*rule, c.settings, event, both);
+      };
       ASSERT_EQ(first_difference(*rule, c, core_subject, count), std::nullopt) << rule->name;
     }
   }
   coverage.print(std::cout);
-  EXPECT_TRUE(coverage.missing().empty()) << "the generated sequences miss the branches listed above";
+  EXPECT_TRUE(coverage.missing().empty())
+      << "the generated sequences miss the branches listed above";
 }
 
 }  // namespace

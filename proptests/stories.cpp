@@ -27,22 +27,28 @@ rc::Gen<Story> stories() {
                                                       {2, StoryStep::jump_clock},
                                                       {1, StoryStep::forget_broker}});
   const auto step = construct<StoryStep>(kind, choice, choice, choice);
-  return construct<Story>(choice, choice, choice, choice, scale(0.6, container<std::vector<StoryStep>>(step)));
+  return construct<Story>(choice, choice, choice, choice,
+                          scale(0.6, container<std::vector<StoryStep>>(step)));
 }
 
-void showValue(const Story& story, std::ostream& out) { out << "a story of " << support::counted(story.steps.size(), "step"); }
+void showValue(const Story& story, std::ostream& out) {
+  out << "a story of " << support::counted(story.steps.size(), "step");
+}
 
 rc::Shrinkable<Story> fixed_story(std::size_t k) {
   static const rc::Gen<Story> kStories = stories();
   return kStories(rc::Random(k), static_cast<int>(k % rc::kNominalSize));
 }
 
-conform::Case shrunk_case(const rc::Shrinkable<Story>& story, std::string_view property, const core::Rule& rule,
-                        bool latency_switch) {
+conform::Case shrunk_case(const rc::Shrinkable<Story>& story, std::string_view property,
+                          const core::Rule& rule, bool latency_switch) {
   const auto breaks = [&](const Story& s) {
-    return finding_of(property, rule, case_of(s, rule, latency_switch)).kind == conform::Finding::broken;
+    return finding_of(property, rule, case_of(s, rule, latency_switch)).kind ==
+           conform::Finding::broken;
   };
-  return cut_at_break(property, rule, case_of(rc::shrinkable::findLocalMin(story, breaks).first, rule, latency_switch));
+  return cut_at_break(
+      property, rule,
+      case_of(rc::shrinkable::findLocalMin(story, breaks).first, rule, latency_switch));
 }
 
 }  // namespace sidestep::proptests

@@ -19,30 +19,55 @@ namespace {
 using Reply = conform::AttemptEnd;
 constexpr Reply error_reply(std::int32_t code) { return {ObservationKind::broker_error, code}; }
 
-// clang-format off
-// A Java release gets only the first 12 replies, and the first 3 values of each setting. So its counterexamples are everyday stories.
-constexpr Reply kReplies[] = {
-    {ObservationKind::connect_refused}, error_reply(1), error_reply(2), error_reply(17), {ObservationKind::answer, 10}, error_reply(14), {ObservationKind::send_failed},
-    error_reply(13), {ObservationKind::closed_reused}, {ObservationKind::closed_fresh}, {ObservationKind::connect_timed_out}, error_reply(1500), {ObservationKind::silent},
-    {ObservationKind::name_not_resolved}, {ObservationKind::undecodable}, {ObservationKind::no_address}, error_reply(16), error_reply(29), error_reply(204), error_reply(205),
-    error_reply(215), {ObservationKind::no_time}, {ObservationKind::bad_argument}, {ObservationKind::flow_control}, {ObservationKind::interrupted}, {ObservationKind::cancelled},
-    {ObservationKind::answer, 0}, {ObservationKind::handed_off}};
+// A Java release gets only the first 12 replies, and the first 3 values of each setting. So its
+// counterexamples are everyday stories.
+constexpr Reply kReplies[] = {{ObservationKind::connect_refused},
+                              error_reply(1),
+                              error_reply(2),
+                              error_reply(17),
+                              {ObservationKind::answer, 10},
+                              error_reply(14),
+                              {ObservationKind::send_failed},
+                              error_reply(13),
+                              {ObservationKind::closed_reused},
+                              {ObservationKind::closed_fresh},
+                              {ObservationKind::connect_timed_out},
+                              error_reply(1500),
+                              {ObservationKind::silent},
+                              {ObservationKind::name_not_resolved},
+                              {ObservationKind::undecodable},
+                              {ObservationKind::no_address},
+                              error_reply(16),
+                              error_reply(29),
+                              error_reply(204),
+                              error_reply(205),
+                              error_reply(215),
+                              {ObservationKind::no_time},
+                              {ObservationKind::bad_argument},
+                              {ObservationKind::flow_control},
+                              {ObservationKind::interrupted},
+                              {ObservationKind::cancelled},
+                              {ObservationKind::answer, 0},
+                              {ObservationKind::handed_off}};
 // Many times lie at a limit of a property.
-constexpr Millis kDelays[] = {0, 1, 5, 20, 25, 26, 50, 100, 101, 300, 500, 600, 1000, 1500, 2500, 5000, 100000, 1200000};
+constexpr Millis kDelays[] = {0,   1,   5,   20,   25,   26,   50,   100,    101,
+                              300, 500, 600, 1000, 1500, 2500, 5000, 100000, 1200000};
 constexpr Millis kFirstDelays[] = {0, 1, 5, 0, 30, 100, 300, 1500};
 constexpr Millis kGaps[] = {0, 1, 10, 50, 100, 499, 500, 1000, 1999, 2000, 10000, 30000};
 constexpr std::size_t kTurn = 0;  ///< as many sends as the list has queues, and one more
 constexpr std::size_t kSendCounts[] = {1, 2, 3, kTurn, 4, 6, 10, 20, 35};
 constexpr std::size_t kBrokerCounts[] = {2, 3, 2, 3, 4, 3, 5, 4, 2, 3, 1, 8, 16};
 constexpr std::int32_t kFirstQueues[] = {1, 1, 2, 1, 2, 4, 3};
-constexpr std::int32_t kLaterQueues[] = {0, 1, 2, 0, 1, 3, 4, 0, 1, 2, 5, 7, 8, 16, 0, 1, 2, 3, 4, 64, 300, 1000};
+constexpr std::int32_t kLaterQueues[] = {0, 1, 2,  0, 1, 3, 4, 0, 1,  2,   5,
+                                         7, 8, 16, 0, 1, 2, 3, 4, 64, 300, 1000};
 constexpr Millis kTolerances[] = {25, 25, 25, 25, 1, 50, 200, 5000};
 constexpr Mode kModes[] = {Mode::sync, Mode::async, Mode::oneway};
 constexpr Millis kTimeouts[] = {3000, 1000, 10000, 300, 100, 30, 11, 10, 9, 0, 60000};
 constexpr std::int32_t kRetries[] = {2, 1, 0, 3, 5, -1, 16};
 constexpr Millis kCaps[] = {-1, 1000, 100, 2000, 5000, 10, 5, 0};
-constexpr RouteQueryFailure kRouteQueryFailures[] = {RouteQueryFailure::timed_out, RouteQueryFailure::unknown_topic, RouteQueryFailure::no_name_server};
-// clang-format on
+constexpr RouteQueryFailure kRouteQueryFailures[] = {RouteQueryFailure::timed_out,
+                                                     RouteQueryFailure::unknown_topic,
+                                                     RouteQueryFailure::no_name_server};
 constexpr std::int32_t kSlots = 4;
 constexpr std::size_t kMostBrokers = StoryLimits{}.brokers;
 
@@ -56,7 +81,8 @@ std::string broker_name(std::size_t number) { return {static_cast<char>('a' + nu
 
 /// Whether the attempt ends before its request has left.
 bool is_unsent(ObservationKind what) {
-  return conform::no_connection(what) || what == ObservationKind::send_failed || what == ObservationKind::no_address || what == ObservationKind::no_time ||
+  return conform::no_connection(what) || what == ObservationKind::send_failed ||
+         what == ObservationKind::no_address || what == ObservationKind::no_time ||
          what == ObservationKind::bad_argument || what == ObservationKind::flow_control;
 }
 
@@ -74,9 +100,11 @@ class Stage {
     }
     behaviour_.fill({{}, entry(kFirstDelays, story.delay)});
     request_.message.body_size = 1;
-    if (!strict_) request_.counter_slot = 0;           // all sends come from one thread, which is the best case for Java's shares
-    if (!strict_) timer_delay_ = story.tolerance % 2;  // Java has no tolerance. Its real timers are a little late, and that matters [SL-22]
-    give(route_of_topic(topics_[0]));                  // the second topic needs a route query
+    // all sends come from one thread, which is the best case for Java's shares
+    if (!strict_) request_.counter_slot = 0;
+    // Java has no tolerance. Its real timers are a little late, and that matters [SL-22]
+    if (!strict_) timer_delay_ = story.tolerance % 2;
+    give(route_of_topic(topics_[0]));  // the second topic needs a route query
   }
 
   void take(StoryStep step) {
@@ -84,21 +112,28 @@ class Stage {
     const std::size_t broker = step.who % brokers_;
     if (events_left_ == 0 || (!strict_ && step.kind >= StoryStep::reply_now)) return;
     switch (step.kind) {
-      case StoryStep::send: return send(entry(kSendCounts, step.what), entry(kGaps, step.when), step.who % 4 == 3);
+      case StoryStep::send:
+        return send(entry(kSendCounts, step.what), entry(kGaps, step.when), step.who % 4 == 3);
       case StoryStep::pass_time: return pass(entry(kGaps, step.when));
       case StoryStep::broker_works: behaviour_[broker] = works; return;
       case StoryStep::broker_fails: behaviour_[broker] = fails; return;
       case StoryStep::reply_once:
-        next_reply_[broker] = step.what % 2 == 0 ? works : Behaviour{reply_of(step.what / 2U), works.delay};
+        next_reply_[broker] =
+            step.what % 2 == 0 ? works : Behaviour{reply_of(step.what / 2U), works.delay};
         return;
       case StoryStep::all_work: return behaviour_.fill(works);
       case StoryStep::bad_message: return wait_for(begin(fails));
       case StoryStep::configure: return configure(step);
       case StoryStep::change_route: return change_route(step);
       case StoryStep::name_server: name_server_ = step; return;
-      case StoryStep::set_cursor: give(SetCursor{topic().name, 0, step.what * kChoices + step.when}); return;
-      case StoryStep::reply_now: return deliver({now_, step.who % 2, Due::reply, step.when % 4, fails.reply});
-      case StoryStep::jump_clock: return set_clock(std::max<Millis>(0, step.what % 4 == 3 ? now_ - works.delay : now_ + works.delay));
+      case StoryStep::set_cursor:
+        give(SetCursor{topic().name, 0, step.what * kChoices + step.when});
+        return;
+      case StoryStep::reply_now:
+        return deliver({now_, step.who % 2, Due::reply, step.when % 4, fails.reply});
+      case StoryStep::jump_clock:
+        return set_clock(
+            std::max<Millis>(0, step.what % 4 == 3 ? now_ - works.delay : now_ + works.delay));
       default: give(Remove{broker_name(broker)});
     }
   }
@@ -127,7 +162,9 @@ class Stage {
     Reply seen{};
   };
 
-  Reply reply_of(std::size_t choice) const { return entry(kReplies, strict_ ? choice : choice % 12); }
+  Reply reply_of(std::size_t choice) const {
+    return entry(kReplies, strict_ ? choice : choice % 12);
+  }
   Topic& topic() { return topics_[uses_second_topic_ ? 1 : 0]; }
   OpenSend& send_in(std::int32_t slot) { return sends_[static_cast<std::size_t>(slot)]; }
 
@@ -154,7 +191,9 @@ class Stage {
       data.read_queue_nums = data.write_queue_nums = topic.queues[number_of(*data.broker_name)];
     return event;
   }
-  static std::size_t number_of(const std::string& broker) { return static_cast<std::size_t>(broker.at(0) - 'a'); }
+  static std::size_t number_of(const std::string& broker) {
+    return static_cast<std::size_t>(broker.at(0) - 'a');
+  }
 
   void change_route(StoryStep step) {
     const std::size_t broker = step.who % std::min(brokers_ + 1, limits_.brokers);
@@ -163,7 +202,8 @@ class Stage {
     const std::int32_t slot = during_send ? begin(Behaviour{reply_of(step.when / 4U), 1}) : 0;
     std::int32_t& queues = topic().queues[broker];
     queues = std::min(entry(kLaterQueues, step.what), limits_.queues - topic().size() + queues);
-    if (step.when % 4 != 3) give(route_of_topic(topic()));  // or else the producer learns it from its next route query
+    // or else the producer learns it from its next route query
+    if (step.when % 4 != 3) give(route_of_topic(topic()));
     if (during_send) wait_for(slot);
   }
 
@@ -176,7 +216,11 @@ class Stage {
       case 3: request_.cap = entry(kCaps, value); break;
       case 4: request_.retry_not_ok = !request_.retry_not_ok; break;
       case 5: uses_second_topic_ = !uses_second_topic_; break;
-      case 6: request_.queue = value % 3 == 1 ? std::optional(QueueName{broker_name(step.when % brokers_), 0}) : std::nullopt; break;
+      case 6:
+        request_.queue = value % 3 == 1
+                             ? std::optional(QueueName{broker_name(step.when % brokers_), 0})
+                             : std::nullopt;
+        break;
       default:
         request_.service = value == 7 ? ServiceState::shut_down : ServiceState::running;
         request_.message.body_size = value == 8 ? 0 : 1;
@@ -219,8 +263,9 @@ class Stage {
 
   /// A reply at the very limit is in time for `strict`, and too late for Java.
   bool deliver_next(Millis until) {
-    const auto next =
-        std::ranges::min_element(agenda_, {}, [&](const Due& due) { return 2 * due.at + ((due.kind == Due::timer) == strict_); });
+    const auto next = std::ranges::min_element(agenda_, {}, [&](const Due& due) {
+      return 2 * due.at + ((due.kind == Due::timer) == strict_);
+    });
     if (next == agenda_.end() || next->at > until || events_left_ == 0) return false;
     const Due due = *next;
     agenda_.erase(next);
@@ -232,7 +277,9 @@ class Stage {
   void deliver(const Due& due) {
     if (due.kind == Due::timer) return react(due.slot, give(Timer{due.slot}));
     if (due.kind == Due::reply)
-      return react(due.slot, give(Observe{{}, due.slot, 0, due.seen.what, due.seen.code, due.attempt, false, {}, {}}));
+      return react(
+          due.slot,
+          give(Observe{{}, due.slot, 0, due.seen.what, due.seen.code, due.attempt, false, {}, {}}));
     SetRoute event = route_of_topic(*send_in(due.slot).topic);
     event.slot = due.slot;
     event.for_send = true;
@@ -244,7 +291,9 @@ class Stage {
   }
 
   void cancel(std::int32_t slot, std::optional<Due::Kind> kind = std::nullopt) {
-    std::erase_if(agenda_, [&](const Due& due) { return due.slot == slot && due.kind == kind.value_or(due.kind); });
+    std::erase_if(agenda_, [&](const Due& due) {
+      return due.slot == slot && due.kind == kind.value_or(due.kind);
+    });
   }
 
   void set_timer(std::int32_t slot, Millis limit) {
@@ -273,9 +322,12 @@ class Stage {
     const OpenSend& open = send_in(slot);
     const std::size_t broker = number_of(attempt.queue.broker);
     const Behaviour does =
-        open.everywhere ? *open.everywhere : std::exchange(next_reply_[broker], std::nullopt).value_or(behaviour_[broker]);
+        open.everywhere
+            ? *open.everywhere
+            : std::exchange(next_reply_[broker], std::nullopt).value_or(behaviour_[broker]);
     const std::int32_t number = strict_ ? attempt.attempt : 0;
-    if (open.mode != Mode::sync && !is_unsent(does.reply.what)) agenda_.push_back({now_, slot, Due::reply, number, {ObservationKind::handed_off}});
+    if (open.mode != Mode::sync && !is_unsent(does.reply.what))
+      agenda_.push_back({now_, slot, Due::reply, number, {ObservationKind::handed_off}});
     agenda_.push_back({now_ + does.delay, slot, Due::reply, number, does.reply});
   }
 
@@ -324,9 +376,12 @@ conform::Case case_of(const Story& story, const Rule& rule, bool latency_switch)
 }
 
 conform::Finding finding_of(std::string_view property, const Rule& rule, const conform::Case& c) {
-  if (property == kNamesAndDates) return conform::properties::names_and_dates_do_not_matter(rule, c.settings, c.events);
-  const auto* const found = std::ranges::find(conform::kProperties, property, &conform::Property::name);
-  if (found == conform::kProperties.end()) throw std::invalid_argument("there is no property " + std::string(property));
+  if (property == kNamesAndDates)
+    return conform::properties::names_and_dates_do_not_matter(rule, c.settings, c.events);
+  const auto* const found =
+      std::ranges::find(conform::kProperties, property, &conform::Property::name);
+  if (found == conform::kProperties.end())
+    throw std::invalid_argument("there is no property " + std::string(property));
   CheckedCore core(rule, c.settings);
   for (const Event& event : c.events) core(event);
   return core.check().findings()[static_cast<std::size_t>(found - conform::kProperties.begin())];
@@ -355,8 +410,10 @@ std::string in_words(const Rule& rule, const conform::Case& c) {
       now = clock->now;
       continue;
     }
-    const bool says_more = !std::holds_alternative<Done>(outcome) && !std::holds_alternative<Published>(outcome);
-    words += std::to_string(now) + " ms: " + conform::describe(event) + (says_more ? "\n    " + conform::describe(outcome) : "") + "\n";
+    const bool says_more =
+        !std::holds_alternative<Done>(outcome) && !std::holds_alternative<Published>(outcome);
+    words += std::to_string(now) + " ms: " + conform::describe(event) +
+             (says_more ? "\n    " + conform::describe(outcome) : "") + "\n";
   }
   return words + "In the end " + c.why + ".\n";
 }

@@ -1,5 +1,6 @@
-// Stories: what happens to a producer and its brokers, as a list of steps. Every list is a story, so RapidCheck can generate and shrink
-// stories, and a fuzzer can read them from bytes. play() turns a story into events.
+// Stories: what happens to a producer and its brokers, as a list of steps. Every list is a story,
+// so RapidCheck can generate and shrink stories, and a fuzzer can read them from bytes. play()
+// turns a story into events.
 #pragma once
 
 #include <cstdint>
@@ -14,7 +15,8 @@
 
 namespace sidestep::proptests {
 
-/// `who`, `what` and `when` choose from the tables in story.cpp. In each table the first entry is the simplest.
+/// `who`, `what` and `when` choose from the tables in story.cpp. In each table the first entry is
+/// the simplest.
 struct StoryStep {
   enum Kind : std::uint8_t {
     send,          ///< some sends, with a gap between them
@@ -58,13 +60,16 @@ struct StoryLimits {
   std::int32_t queues = 1000;  ///< in one list; at least 4 for each broker
 };
 
-/// Gives the events of the story to the subject, and reacts to its outcomes as brokers and timers would.
-void play(const Story& story, const core::Rule& rule, const Subject& subject, StoryLimits limits = {});
+/// Gives the events of the story to the subject, and reacts to its outcomes as brokers and timers
+/// would.
+void play(const Story& story, const core::Rule& rule, const Subject& subject,
+          StoryLimits limits = {});
 
 /// The core, with the properties checked after each event.
 class CheckedCore {
  public:
-  CheckedCore(const core::Rule& rule, const core::Settings& settings) : core_(rule, settings), check_(rule, settings) {}
+  CheckedCore(const core::Rule& rule, const core::Settings& settings)
+      : core_(rule, settings), check_(rule, settings) {}
   core::Outcome operator()(const core::Event& event);
   const conform::PropertyCheck& check() const { return check_; }
 
@@ -81,9 +86,11 @@ conform::Case case_of(const Story& story, const core::Rule& rule, bool latency_s
 inline constexpr std::string_view kNamesAndDates = "names_and_dates_do_not_matter";
 
 /// What the property with this name says about the core in this case.
-conform::Finding finding_of(std::string_view property, const core::Rule& rule, const conform::Case& c);
+conform::Finding finding_of(std::string_view property, const core::Rule& rule,
+                            const conform::Case& c);
 
-/// The case up to the event that breaks the property, without the events that the core ignores. Its `why` says what happened.
+/// The case up to the event that breaks the property, without the events that the core ignores. Its
+/// `why` says what happened.
 conform::Case cut_at_break(std::string_view property, const core::Rule& rule, conform::Case c);
 
 /// The case in words: one line for each event and its outcome, with the time.

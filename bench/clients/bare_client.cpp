@@ -1,5 +1,5 @@
-// The limit for every client: one thread writes the same frames again and again, and counts the answers. It has no message ids, no
-// retries, no timeouts and no callbacks.
+// The limit for every client: one thread writes the same frames again and again, and counts the
+// answers. It has no message ids, no retries, no timeouts and no callbacks.
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/write.hpp>
@@ -46,7 +46,9 @@ class BareLink {
   }
 
  private:
-  std::size_t first_size() const { return 4 + boost::endian::load_big_u32(reinterpret_cast<const unsigned char*>(unread_.data())); }
+  std::size_t first_size() const {
+    return 4 + boost::endian::load_big_u32(reinterpret_cast<const unsigned char*>(unread_.data()));
+  }
 
   asio::ip::tcp::socket socket_;
   std::vector<char> buffer_ = std::vector<char>(262144);
@@ -62,22 +64,31 @@ class BareClient {
     decoder.feed(names.read());
     const auto answer = decoder.next();
     const auto route = protocol::read_route_answer(answer ? answer->value() : protocol::Command{});
-    if (!route) throw std::runtime_error("the topic has no route: " + protocol::describe(route.error()));
+    if (!route)
+      throw std::runtime_error("the topic has no route: " + protocol::describe(route.error()));
     const std::string properties = "UNIQ_KEY\x01" + std::string(32, 'A') + "\x02WAIT\x01true\x02";
-    protocol::SendRequest request{.group = "bench", .topic = section.topic, .default_topic = "TBW102", .properties = properties};
+    protocol::SendRequest request{.group = "bench",
+                                  .topic = section.topic,
+                                  .default_topic = "TBW102",
+                                  .properties = properties};
     request.body.assign(section.body, 'x');
     if (section.kind == "batches") {
-      per_frame_ = std::max<std::size_t>(kBatchBytes / (protocol::kBatchOverhead + section.body + properties.size()), 1);
-      request.body = *protocol::write_batch(std::vector(per_frame_, protocol::BatchMessage{0, request.body, properties}));
+      per_frame_ = std::max<std::size_t>(
+          kBatchBytes / (protocol::kBatchOverhead + section.body + properties.size()), 1);
+      request.body = *protocol::write_batch(
+          std::vector(per_frame_, protocol::BatchMessage{0, request.body, properties}));
       request.properties = "WAIT\x01true\x02";
       request.batch = true;
     }
     frame_ = *protocol::encode(protocol::to_command(request));
-    for (const core::BrokerData& broker : route->broker_datas.value()) brokers_.push_back({{context_, broker.broker_addrs->at(0).value()}});
-    share_ = std::max<std::size_t>(static_cast<std::size_t>(section.window) / per_frame_ / brokers_.size(), 1);
+    for (const core::BrokerData& broker : route->broker_datas.value())
+      brokers_.push_back({{context_, broker.broker_addrs->at(0).value()}});
+    share_ = std::max<std::size_t>(
+        static_cast<std::size_t>(section.window) / per_frame_ / brokers_.size(), 1);
   }
 
-  /// Each broker gets its share of the window in one write, and the next share when it has answered half of that.
+  /// Each broker gets its share of the window in one write, and the next share when it has answered
+  /// half of that.
   void send_async(std::size_t count) {
     std::string frames;
     for (std::size_t left = (count + per_frame_ - 1) / per_frame_; left > 0;) {
@@ -109,7 +120,9 @@ class BareClient {
   Broker& next_broker() { return brokers_[turn_++ % brokers_.size()]; }
   void await(Broker& broker, std::size_t most_open) {
     for (; broker.open > most_open; --broker.open)
-      failed_ += broker.link.read().substr(protocol::kFramePrefix).starts_with(R"({"code":0,)") ? 0 : per_frame_;
+      failed_ += broker.link.read().substr(protocol::kFramePrefix).starts_with(R"({"code":0,)")
+                     ? 0
+                     : per_frame_;
   }
 
   asio::io_context context_;
@@ -121,4 +134,6 @@ class BareClient {
 }  // namespace
 }  // namespace sidestep::bench
 
-int main(int argc, char** argv) { return sidestep::bench::run_client<sidestep::bench::BareClient>(argc, argv); }
+int main(int argc, char** argv) {
+  return sidestep::bench::run_client<sidestep::bench::BareClient>(argc, argv);
+}

@@ -22,7 +22,9 @@ struct Section {
 
 /// User and system time of this process.
 inline double cpu_seconds() {
-  const auto seconds = [](const timeval& time) { return static_cast<double>(time.tv_sec) + static_cast<double>(time.tv_usec) / 1e6; };
+  const auto seconds = [](const timeval& time) {
+    return static_cast<double>(time.tv_sec) + static_cast<double>(time.tv_usec) / 1e6;
+  };
   rusage usage{};
   getrusage(RUSAGE_SELF, &usage);
   return seconds(usage.ru_utime) + seconds(usage.ru_stime);
@@ -37,7 +39,8 @@ inline std::int64_t peak_kib() {
   return 0;
 }
 
-/// `Client` has send_async(count), which waits for all results, send_sync(), and take_failed(), which counts from its last call on.
+/// `Client` has send_async(count), which waits for all results, send_sync(), and take_failed(),
+/// which counts from its last call on.
 template <class Client>
 void measure(const Section& section) {
   using Clock = std::chrono::steady_clock;
@@ -60,9 +63,12 @@ void measure(const Section& section) {
   const double used = cpu_seconds() - cpu;
   const double elapsed = std::chrono::duration<double>(Clock::now() - begin).count();
   std::ranges::sort(micros);
-  const auto percentile = [&micros](std::size_t percent) { return micros.empty() ? 0 : micros[(micros.size() * percent + 99) / 100 - 1]; };
-  std::cout << "{\"sent\": " << section.count << ", \"failed\": " << client.take_failed() << ", \"seconds\": " << elapsed
-            << ", \"cpu_seconds\": " << used << ", \"p50_us\": " << percentile(50) << ", \"p99_us\": " << percentile(99)
+  const auto percentile = [&micros](std::size_t percent) {
+    return micros.empty() ? 0 : micros[(micros.size() * percent + 99) / 100 - 1];
+  };
+  std::cout << "{\"sent\": " << section.count << ", \"failed\": " << client.take_failed()
+            << ", \"seconds\": " << elapsed << ", \"cpu_seconds\": " << used
+            << ", \"p50_us\": " << percentile(50) << ", \"p99_us\": " << percentile(99)
             << ", \"peak_kib\": " << peak_kib() << "}\n";
 }
 
@@ -72,13 +78,23 @@ int run_client(int argc, char** argv) {
   Section section;
   app.add_option("NAME_SERVER", section.name_servers, "host:port")->required();
   app.add_option("TOPIC", section.topic)->required();
-  app.add_option("KIND", section.kind, "async, batches (async with automatic batches), or sync (one message after the other)")
+  app.add_option(
+         "KIND", section.kind,
+         "async, batches (async with automatic batches), or sync (one message after the other)")
       ->required()
       ->check(CLI::IsMember({"async", "batches", "sync"}));
-  app.add_option("BODY", section.body, "size of each body in bytes")->required()->check(CLI::PositiveNumber);
-  app.add_option("WARM_UP", section.warm_up, "number of messages to send before the measurement")->required()->check(CLI::PositiveNumber);
-  app.add_option("COUNT", section.count, "number of messages to measure")->required()->check(CLI::PositiveNumber);
-  app.add_option("WINDOW", section.window, "largest number of async sends in flight")->required()->check(CLI::PositiveNumber);
+  app.add_option("BODY", section.body, "size of each body in bytes")
+      ->required()
+      ->check(CLI::PositiveNumber);
+  app.add_option("WARM_UP", section.warm_up, "number of messages to send before the measurement")
+      ->required()
+      ->check(CLI::PositiveNumber);
+  app.add_option("COUNT", section.count, "number of messages to measure")
+      ->required()
+      ->check(CLI::PositiveNumber);
+  app.add_option("WINDOW", section.window, "largest number of async sends in flight")
+      ->required()
+      ->check(CLI::PositiveNumber);
   CLI11_PARSE(app, argc, argv);
   try {
     measure<Client>(section);

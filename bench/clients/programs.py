@@ -30,7 +30,12 @@ def say(text):
 
 def all_of(sidestep_client, bare_client):
     """The clients that are available. Raises Failed if one does not compile."""
-    found = [Program("sidestep", "", [os.path.abspath(sidestep_client)]), java(), go(), Program("bare", "", [os.path.abspath(bare_client)])]
+    found = [
+        Program("sidestep", "", [os.path.abspath(sidestep_client)]),
+        java(),
+        go(),
+        Program("bare", "", [os.path.abspath(bare_client)]),
+    ]
     return [program for program in found if program]
 
 
@@ -39,23 +44,58 @@ def java():
     jars, classes = os.path.join(folder, "lib"), os.path.join(folder, "classes")
     os.makedirs(folder, exist_ok=True)
     try:
-        release.fetch(os.path.join(HERE, "java", "pom.xml"), f"-Dclient.version={JAVA_CLIENT}", jars, f"the Java client {JAVA_CLIENT}")
+        release.fetch(
+            os.path.join(HERE, "java", "pom.xml"),
+            f"-Dclient.version={JAVA_CLIENT}",
+            jars,
+            f"the Java client {JAVA_CLIENT}",
+        )
     except processes.Failed as error:
         return say(f"leaving out the Java client: {error}")
-    release.run(["javac", "--release", "17", "-nowarn", "-d", classes, "-cp", f"{jars}/*", *glob.glob(os.path.join(HERE, "java", "*.java"))],
-                120, "javac failed")
+    release.run(
+        [
+            "javac",
+            "--release",
+            "17",
+            "-nowarn",
+            "-d",
+            classes,
+            "-cp",
+            f"{jars}/*",
+            *glob.glob(os.path.join(HERE, "java", "*.java")),
+        ],
+        120,
+        "javac failed",
+    )
     # The client writes its logs to the user's home folder.
-    return Program("Java", JAVA_CLIENT, ["java", f"-Duser.home={folder}/home", "-cp", f"{classes}:{jars}/*", "Client"],
-                   first_line(["java", "--version"]))
+    return Program(
+        "Java",
+        JAVA_CLIENT,
+        ["java", f"-Duser.home={folder}/home", "-cp", f"{classes}:{jars}/*", "Client"],
+        first_line(["java", "--version"]),
+    )
 
 
 def go():
     source, program = os.path.join(HERE, "go"), os.path.join(BUILD, "go", "client")
     if not shutil.which("go"):
         return say("leaving out the Go client: go is not installed")
-    if subprocess.run(["go", "mod", "download"], cwd=source, stdin=subprocess.DEVNULL, check=False).returncode != 0:
+    if (
+        subprocess.run(
+            ["go", "mod", "download"], cwd=source, stdin=subprocess.DEVNULL, check=False
+        ).returncode
+        != 0
+    ):
         return say("leaving out the Go client: its modules could not be fetched")
-    if subprocess.run(["go", "build", "-mod=readonly", "-o", program, "."], cwd=source, stdin=subprocess.DEVNULL, check=False).returncode != 0:
+    if (
+        subprocess.run(
+            ["go", "build", "-mod=readonly", "-o", program, "."],
+            cwd=source,
+            stdin=subprocess.DEVNULL,
+            check=False,
+        ).returncode
+        != 0
+    ):
         raise processes.Failed("the Go client does not compile")
     with open(os.path.join(source, "go.mod"), encoding="utf-8") as stream:
         version = re.search(r"rocketmq-client-go/v2 v(\S+)", stream.read()).group(1)
@@ -63,4 +103,6 @@ def go():
 
 
 def first_line(command):
-    return subprocess.run(command, capture_output=True, text=True, check=True).stdout.splitlines()[0]
+    return subprocess.run(command, capture_output=True, text=True, check=True).stdout.splitlines()[
+        0
+    ]

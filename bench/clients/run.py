@@ -1,4 +1,5 @@
-"""Compares what a send costs with sidestep and with published clients, on embedded and on published servers. Prints a report in Markdown."""
+"""Compares what a send costs with sidestep and with published clients, on embedded and on published
+servers. Prints a report in Markdown."""
 import argparse
 import contextlib
 import json
@@ -27,18 +28,28 @@ TOPIC = "bench_clients"
 TRACED = 100000  # messages in the trace that is replayed
 WINDOW = {"async": 256, "batches": 2048, "sync": 1}  # sends in flight
 LIMIT = 240  # s for one section of one client
-EMBEDDED = [Section("async", 128, 100_000, 100_000), Section("async", 4096, 60_000, 60_000), Section("batches", 128, 500_000, 1_000_000),
-            Section("sync", 128, 10_000, 10_000)]
-REAL = [Section("async", 128, 50_000, 50_000), Section("async", 4096, 20_000, 30_000), Section("batches", 128, 200_000, 300_000),
-        Section("sync", 128, 10_000, 10_000)]
+EMBEDDED = [
+    Section("async", 128, 100_000, 100_000),
+    Section("async", 4096, 60_000, 60_000),
+    Section("batches", 128, 500_000, 1_000_000),
+    Section("sync", 128, 10_000, 10_000),
+]
+REAL = [
+    Section("async", 128, 50_000, 50_000),
+    Section("async", 4096, 20_000, 30_000),
+    Section("batches", 128, 200_000, 300_000),
+    Section("sync", 128, 10_000, 10_000),
+]
 
 HEAD = """# What a send costs
 
-`./dev bench --write` creates this page; [speed.md](speed.md) describes the method. All figures are medians of {rounds} rounds of one run.
+`./dev bench --write` creates this page; [speed.md](speed.md) describes the method. All figures \
+are medians of {rounds} rounds of one run.
 
 Machine: {machine}, load {load:.1f} at the start. Software: {environments}.
 
-**batches** are async sends with `linger` for sidestep, and with `setAutoBatch(true)` for Java. **bare** only writes prepared frames: it is the limit, not a rival."""
+**batches** are async sends with `linger` for sidestep, and with `setAutoBatch(true)` for Java. \
+**bare** only writes prepared frames: it is the limit, not a rival."""
 TARGETS = """## Targets
 
 For the embedded servers. A ratio is sidestep's figure divided by that of the other client."""
@@ -49,7 +60,19 @@ def embedded(sidestep, folder):
     """Runs `sidestep serve`; yields the address of its name server."""
     path = os.path.join(folder, "serve")
     with open(path, "w", encoding="utf-8") as output:
-        process = processes.start([os.path.abspath(sidestep), "serve", "--topic", TOPIC, "--brokers", "2", "--queues", "4"], output)
+        process = processes.start(
+            [
+                os.path.abspath(sidestep),
+                "serve",
+                "--topic",
+                TOPIC,
+                "--brokers",
+                "2",
+                "--queues",
+                "4",
+            ],
+            output,
+        )
     try:
         while not (address := processes.tail(path)).endswith("\n"):
             if process.poll() is not None:
@@ -62,10 +85,13 @@ def embedded(sidestep, folder):
 
 @contextlib.contextmanager
 def real(folder):
-    """Runs a published name server and two published brokers; yields the address of the name server."""
+    """Runs a published name server and two published brokers; yields the address of the name
+    server."""
     release = releases.Release(SERVERS)
     release.prepare()
-    with cluster.Servers(release, folder) as servers, administration.Admin(release, folder, servers.name_server.address) as admin:
+    with cluster.Servers(release, folder) as servers, administration.Admin(
+        release, folder, servers.name_server.address
+    ) as admin:
         admin.wait_registered(servers.brokers)
         admin.topic(servers.brokers, TOPIC)
         yield servers.name_server.address
@@ -74,8 +100,19 @@ def real(folder):
 def measure(program, address, section, folder):
     """Runs one section with one client. Returns what the client printed, or None if it failed."""
     path = os.path.join(folder, program.name)
-    command = [*program.command, address, TOPIC, section.kind, str(section.body), str(section.warm_up), str(section.count), str(WINDOW[section.kind])]
-    with open(path, "w", encoding="utf-8") as output, open(path + ".errors", "w", encoding="utf-8") as errors:
+    command = [
+        *program.command,
+        address,
+        TOPIC,
+        section.kind,
+        str(section.body),
+        str(section.warm_up),
+        str(section.count),
+        str(WINDOW[section.kind]),
+    ]
+    with open(path, "w", encoding="utf-8") as output, open(
+        path + ".errors", "w", encoding="utf-8"
+    ) as errors:
         process = processes.start(command, output, stderr=errors, cwd=folder)
         try:
             code = process.wait(LIMIT)
@@ -83,7 +120,10 @@ def measure(program, address, section, folder):
             processes.end(process)
             code = f"a timeout after {LIMIT} s"
     measured = json.loads(processes.tail(path, 1)) if code == 0 else None
-    say(f"{section}: {program.name}: {table.brief(section, measured) if measured else f'ended with {code}'}")
+    say(
+        f"{section}: {program.name}:"
+        f" {table.brief(section, measured) if measured else f'ended with {code}'}"
+    )
     if not measured or measured["failed"]:
         say(processes.tail(path + ".errors", 5).strip())
     return measured
@@ -93,10 +133,12 @@ def measure_all(clients, address, sections, rounds, folder):
     """{(section, client): Figures}. Each round starts with a different client."""
     measured = {(str(section), client.name): [] for section in sections for client in clients}
     for i in range(rounds):
-        turns = clients[i % len(clients):] + clients[:i % len(clients)]
+        turns = clients[i % len(clients) :] + clients[: i % len(clients)]
         for section in sections:
             for client in (client for client in turns if section.kind not in client.lacks):
-                measured[str(section), client.name].append(measure(client, address, section, folder))
+                measured[str(section), client.name].append(
+                    measure(client, address, section, folder)
+                )
     return {key: table.Figures(rounds) for key, rounds in measured.items()}
 
 
@@ -105,17 +147,38 @@ def decoder_rates(path):
     if not path:
         return {}
     name = "wire/decode, 4 KiB, "
-    return {run["run_name"].removeprefix(name): run["bytes_per_second"] for run in side_by_side.read_sidestep(path)[1]
-            if run["run_name"].startswith(name) and run.get("aggregate_name", "median") == "median"}
+    return {
+        run["run_name"].removeprefix(name): run["bytes_per_second"]
+        for run in side_by_side.read_sidestep(path)[1]
+        if run["run_name"].startswith(name) and run.get("aggregate_name", "median") == "median"
+    }
 
 
 def replay_rate(sidestep, address, folder):
-    """Events per second of `sidestep replay`, including its start, for a trace of TRACED async sends."""
+    """Events per second of `sidestep replay`, including its start, for a trace of TRACED async
+    sends."""
     path = os.path.join(folder, "trace")
-    sent = ["send", "--name-server", address, "--topic", TOPIC, "--count", str(TRACED), "--async", "--trace", path]
+    sent = [
+        "send",
+        "--name-server",
+        address,
+        "--topic",
+        TOPIC,
+        "--count",
+        str(TRACED),
+        "--async",
+        "--trace",
+        path,
+    ]
     for command in (sent, ["replay", path]):
         begin = time.monotonic()
-        done = subprocess.run([os.path.abspath(sidestep), *command], capture_output=True, text=True, timeout=300, check=False)
+        done = subprocess.run(
+            [os.path.abspath(sidestep), *command],
+            capture_output=True,
+            text=True,
+            timeout=300,
+            check=False,
+        )
         if done.returncode:
             raise processes.Failed(f"sidestep {command[0]}: {done.stderr or done.stdout}")
     seconds = time.monotonic() - begin
@@ -133,9 +196,19 @@ def machine():
 
 def report(clients, args, folder):
     versions = {client.name: client.version for client in clients}
-    parts = [HEAD.format(machine=machine(), environments="; ".join(client.environment for client in clients if client.environment),
-                         rounds=args.rounds, load=os.getloadavg()[0])]
-    parts += [f"Not measured, because it could not be fetched: the {client} client." for client in table.CLIENTS if client not in versions]
+    parts = [
+        HEAD.format(
+            machine=machine(),
+            environments="; ".join(client.environment for client in clients if client.environment),
+            rounds=args.rounds,
+            load=os.getloadavg()[0],
+        )
+    ]
+    parts += [
+        f"Not measured, because it could not be fetched: the {client} client."
+        for client in table.CLIENTS
+        if client not in versions
+    ]
     with embedded(args.sidestep, folder) as address:
         figures = measure_all(clients, address, EMBEDDED, args.rounds, folder)
         replayed = replay_rate(args.sidestep, address, folder)
@@ -151,10 +224,25 @@ def arguments():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("client", metavar="CLIENT", help="path of sidestep_bench_client")
     parser.add_argument("bare", metavar="BARE", help="path of sidestep_bench_bare")
-    parser.add_argument("sidestep", metavar="SIDESTEP", help="path of sidestep, which runs the embedded servers")
-    parser.add_argument("--rounds", type=int, default=3, choices=range(1, 100), metavar="N", help="number of rounds; default: %(default)s")
-    parser.add_argument("--wire", metavar="SIDESTEP.json", help="output file of sidestep_bench, for the speed of the decoder")
-    parser.add_argument("--write", action="store_true", help="also write the report to docs/speed-results.md")
+    parser.add_argument(
+        "sidestep", metavar="SIDESTEP", help="path of sidestep, which runs the embedded servers"
+    )
+    parser.add_argument(
+        "--rounds",
+        type=int,
+        default=3,
+        choices=range(1, 100),
+        metavar="N",
+        help="number of rounds; default: %(default)s",
+    )
+    parser.add_argument(
+        "--wire",
+        metavar="SIDESTEP.json",
+        help="output file of sidestep_bench, for the speed of the decoder",
+    )
+    parser.add_argument(
+        "--write", action="store_true", help="also write the report to docs/speed-results.md"
+    )
     return parser.parse_args()
 
 
@@ -172,7 +260,9 @@ def main():
         shutil.rmtree(folder, ignore_errors=True)
     print(text)
     if args.write:
-        with open(os.path.join(programs.HERE, "../../docs/speed-results.md"), "w", encoding="utf-8") as stream:
+        with open(
+            os.path.join(programs.HERE, "../../docs/speed-results.md"), "w", encoding="utf-8"
+        ) as stream:
             stream.write(text)
 
 

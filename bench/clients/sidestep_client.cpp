@@ -42,7 +42,8 @@ class BenchClient {
   producer::Message message() const { return {.topic = section_.topic, .body = body_}; }
 
   void note(const producer::SendResult& result) {
-    if (!result.ok() && failed_++ == 0) std::cerr << producer::text(result.error->kind) << ": " << result.error->text << "\n";
+    if (!result.ok() && failed_++ == 0)
+      std::cerr << producer::text(result.error->kind) << ": " << result.error->text << "\n";
   }
 
   const Section& section_;
@@ -55,4 +56,6 @@ class BenchClient {
 }  // namespace
 }  // namespace sidestep::bench
 
-int main(int argc, char** argv) { return sidestep::bench::run_client<sidestep::bench::BenchClient>(argc, argv); }
+int main(int argc, char** argv) {
+  return sidestep::bench::run_client<sidestep::bench::BenchClient>(argc, argv);
+}

@@ -14,27 +14,38 @@ ROWS = {"async": (RATE, CPU, PEAK), "batches": (RATE, CPU, PEAK), "sync": (P50, 
 
 
 class Section:
-    """One measurement: a client sends `warm_up` messages, then `count` measured ones. `kind` is async, batches or sync, `body` a size in bytes."""
+    """One measurement: a client sends `warm_up` messages, then `count` measured ones. `kind` is
+    async, batches or sync, `body` a size in bytes."""
 
     def __init__(self, kind, body, warm_up, count):
         self.kind, self.body, self.warm_up, self.count = kind, body, warm_up, count
 
     def __str__(self):
-        return f"{self.kind}, {self.body // 1024} KiB" if self.body >= 1024 else f"{self.kind}, {self.body} B"
+        return (
+            f"{self.kind}, {self.body // 1024} KiB"
+            if self.body >= 1024
+            else f"{self.kind}, {self.body} B"
+        )
 
 
 def of_round(measured):
     """The figures of one round. Failed sends do not count as messages."""
     stored = measured["sent"] - measured["failed"]
-    return {"rate": stored / measured["seconds"], "cpu_us": measured["cpu_seconds"] * 1e6 / stored if stored else float("inf"),
-            "p50_us": measured["p50_us"], "p99_us": measured["p99_us"], "peak_mib": measured["peak_kib"] / 1024}
+    return {
+        "rate": stored / measured["seconds"],
+        "cpu_us": measured["cpu_seconds"] * 1e6 / stored if stored else float("inf"),
+        "p50_us": measured["p50_us"],
+        "p99_us": measured["p99_us"],
+        "peak_mib": measured["peak_kib"] / 1024,
+    }
 
 
 def brief(section, measured):
     """The figures of one round in one line."""
     figures = of_round(measured)
-    return ", ".join(f"{label} {form.format(figures[name])}" for label, name, form in ROWS[section.kind]) + \
-        (f", {measured['failed']} failed" if measured["failed"] else "")
+    return ", ".join(
+        f"{label} {form.format(figures[name])}" for label, name, form in ROWS[section.kind]
+    ) + (f", {measured['failed']} failed" if measured["failed"] else "")
 
 
 class Figures:
@@ -48,15 +59,27 @@ class Figures:
         self.is_good = bool(self.rounds) and not self.failed and not self.lost
 
     def median(self, name):
-        return statistics.median(of_round(measured)[name] for measured in self.rounds) if self.rounds else None
+        return (
+            statistics.median(of_round(measured)[name] for measured in self.rounds)
+            if self.rounds
+            else None
+        )
 
     def text(self, name, form):
-        return form.format(self.median(name)) + ("" if self.is_good else " (!)") if self.rounds else "-"
+        return (
+            form.format(self.median(name)) + ("" if self.is_good else " (!)")
+            if self.rounds
+            else "-"
+        )
 
     def complaint(self):
         """Why these figures cannot be compared; empty if they can."""
         failed = f"{self.failed} of {self.sent} sends failed" if self.failed else ""
-        lost = f"{self.lost} of {self.lost + len(self.rounds)} rounds ended with an error" if self.lost else ""
+        lost = (
+            f"{self.lost} of {self.lost + len(self.rounds)} rounds ended with an error"
+            if self.lost
+            else ""
+        )
         return " and ".join(filter(None, (failed, lost)))
 
 
@@ -76,33 +99,74 @@ def row(cells):
 
 
 def of_servers(sections, figures, versions):
-    """The table for one kind of servers. `figures`: {(section, client): Figures}; `versions`: {client: version} of the measured clients."""
+    """The table for one kind of servers. `figures`: {(section, client): Figures}; `versions`:
+    {client: version} of the measured clients."""
     clients = [client for client in CLIENTS if client in versions]
     others = [client for client in clients if client in (JAVA, GO)]
-    lines = [row(["", *(f"{client} {versions[client]}".strip() for client in clients), *(f"{OURS} / {client}" for client in others)]),
-             row(["---", *["---:"] * (len(clients) + len(others))])]
+    lines = [
+        row(
+            [
+                "",
+                *(f"{client} {versions[client]}".strip() for client in clients),
+                *(f"{OURS} / {client}" for client in others),
+            ]
+        ),
+        row(["---", *["---:"] * (len(clients) + len(others))]),
+    ]
     for section in sections:
         of = {client: figures[str(section), client] for client in clients}
         for label, name, form in ROWS[section.kind]:
             ratios = [written(ratio(of[OURS], of[client], name)) for client in others]
-            lines.append(row([f"{section}: {label}", *(of[client].text(name, form) for client in clients), *ratios]))
-    flagged = [f"(!) {client}, {section}: {figures[str(section), client].complaint()}."
-               for section in sections for client in clients if figures[str(section), client].complaint()]
+            lines.append(
+                row(
+                    [
+                        f"{section}: {label}",
+                        *(of[client].text(name, form) for client in clients),
+                        *ratios,
+                    ]
+                )
+            )
+    flagged = [
+        f"(!) {client}, {section}: {figures[str(section), client].complaint()}."
+        for section in sections
+        for client in clients
+        if figures[str(section), client].complaint()
+    ]
     return "\n".join(lines + [""] * bool(flagged) + flagged)
 
 
 def targets(sections, figures, decoder, replayed):
-    """The table of targets, with the result of this run. `decoder`: {form of the header: bytes per second}; `replayed`: events per second."""
+    """The table of targets, with the result of this run. `decoder`: {form of the header: bytes per
+    second}; `replayed`: events per second."""
     lines = [("target", "this run"), ("---", "---:")]
     for section in sections:
         of = {client: figures.get((str(section), client), Figures([])) for client in CLIENTS}
         if section.kind == "sync":
-            lines.append((f"{section}: p50, sidestep / Java: below 1", written(ratio(of[OURS], of[JAVA], "p50_us"))))
+            lines.append(
+                (
+                    f"{section}: p50, sidestep / Java: below 1",
+                    written(ratio(of[OURS], of[JAVA], "p50_us")),
+                )
+            )
         else:
-            lines.append((f"{section}: messages per second, sidestep / Java: at least 2", written(ratio(of[OURS], of[JAVA], "rate"))))
-        ratios = [value for client in (JAVA, GO) if (value := ratio(of[OURS], of[client], "cpu_us"))]
-        lines.append((f"{section}: CPU per message, sidestep / the better of Java and Go: below 1", written(max(ratios, default=None))))
+            lines.append(
+                (
+                    f"{section}: messages per second, sidestep / Java: at least 2",
+                    written(ratio(of[OURS], of[JAVA], "rate")),
+                )
+            )
+        ratios = [
+            value for client in (JAVA, GO) if (value := ratio(of[OURS], of[client], "cpu_us"))
+        ]
+        lines.append(
+            (
+                f"{section}: CPU per message, sidestep / the better of Java and Go: below 1",
+                written(max(ratios, default=None)),
+            )
+        )
     for form, rate in decoder.items():
-        lines.append((f"decoding requests with 4 KiB, {form} header, GB/s: at least 1", f"{rate / 1e9:.2f}"))
+        lines.append(
+            (f"decoding requests with 4 KiB, {form} header, GB/s: at least 1", f"{rate / 1e9:.2f}")
+        )
     lines.append(("replaying a trace, events per second: at least 100,000", f"{replayed:,.0f}"))
     return "\n".join(map(row, lines))

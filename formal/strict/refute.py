@@ -2,8 +2,10 @@
 
 usage: refute.py FOLDER
 
-For each wrong rule, Coq proves that a theorem of Theorems.v is false, with the counterexample that the property tests have found.
-So no repair of the proofs could let this rule pass. The translator must refuse each piece of C++ that it would get wrong.
+For each wrong rule, Coq proves that a theorem of Theorems.v is false, with the counterexample that
+the property tests have found.
+So no repair of the proofs could let this rule pass. The translator must refuse each piece of C++
+that it would get wrong.
 """
 import json
 import pathlib
@@ -17,16 +19,32 @@ HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
 DEFINITIONS = ["Machine", "Source", "Producer", "Observer", "Properties", "History"]
 UNKNOWN_CPP = [
-    ("send.h", "const AttemptState attempt = attempts[number - 1];", "const AttemptState& attempt = attempts[number - 1];"),
+    (
+        "send.h",
+        "const AttemptState attempt = attempts[number - 1];",
+        "const AttemptState& attempt = attempts[number - 1];",
+    ),
     ("send.h", "attempts[state.attempts] = attempt;", "attempts[state.attempts++] = attempt;"),
     ("send.h", "std::int32_t found = 0;", "std::int32_t found = 0; state.open = 0;"),
-    ("send.h", "return start({.queue = queue, .returns = tried > 0});", "return selected(queue, 0);"),
+    (
+        "send.h",
+        "return start({.queue = queue, .returns = tried > 0});",
+        "return selected(queue, 0);",
+    ),
     ("send.h", "++state.open;", "decltype(state) same = state; ++same.open;"),
     ("send.h", "++state.open;", "switch (state.phase) default: ++state.open;"),
     ("send.h", "++state.open;", "\n#ifndef NDEBUG\n++state.open;\n#endif"),
-    ("send.h", "if (ends_send(event.what)) return", "if ((++state.open, *this).ends_send(event.what)) return"),
+    (
+        "send.h",
+        "if (ends_send(event.what)) return",
+        "if ((++state.open, *this).ends_send(event.what)) return",
+    ),
     ("select.h", "bool found = false;", "thread_local bool found = false;"),
-    ("select.h", "struct Choice {", "namespace old { struct Mark { bool excluded = true; }; }\nstruct Choice {"),
+    (
+        "select.h",
+        "struct Choice {",
+        "namespace old { struct Mark { bool excluded = true; }; }\nstruct Choice {",
+    ),
     ("select.h", "found = true;", "found = true; ++seat;"),
     ("select.h", "excluded) continue;", "excluded) break;"),
     ("select.h", "bool found = false;", "bool found;"),
@@ -39,9 +57,14 @@ def translate(folder, file, old, new):
     shutil.copytree(ROOT / "src/core", folder / "core")
     path = folder / "core/strict" / file
     if path.read_text().count(old) != 1:
-        sys.exit(f"refute.py: src/core/strict/{file} must have this text once, to plant a fault there: {old}")
+        sys.exit(
+            f"refute.py: src/core/strict/{file} must have this text once, to plant a fault there:"
+            f" {old}"
+        )
     path.write_text(path.read_text().replace(old, new))
-    return subprocess.run([sys.executable, "-B", HERE / "translate.py", folder], capture_output=True, text=True)
+    return subprocess.run(
+        [sys.executable, "-B", HERE / "translate.py", folder], capture_output=True, text=True
+    )
 
 
 def array(elements):
@@ -50,18 +73,36 @@ def array(elements):
 
 def turn_of(route):
     """[ST-11] [ST-12] The brokers of a route are numbered by their seats."""
-    sizes = [data["writeQueueNums"] for data in sorted(route["queueDatas"], key=lambda data: data["brokerName"])]
+    sizes = [
+        data["writeQueueNums"]
+        for data in sorted(route["queueDatas"], key=lambda data: data["brokerName"])
+    ]
     n = len(sizes)
     if n > 3:
         sizes = [sizes[seat // 2 + seat % 2 * ((n + 1) // 2)] for seat in range(n)]
-    entries = [key[1:] for key in sorted((Fraction(k * n + seat, size), seat, k) for seat, size in enumerate(sizes) for k in range(size))]
-    places = [array([str(entries.index((seat, k))) for k in range(size)]) for seat, size in enumerate(sizes)]
+    entries = [
+        key[1:]
+        for key in sorted(
+            (Fraction(k * n + seat, size), seat, k)
+            for seat, size in enumerate(sizes)
+            for k in range(size)
+        )
+    ]
+    places = [
+        array([str(entries.index((seat, k))) for k in range(size)])
+        for seat, size in enumerate(sizes)
+    ]
     brokers = [f"TurnBroker.make {seat} {size} {places[seat]}" for seat, size in enumerate(sizes)]
-    return f"(Turn.make {array([f'TurnEntry.make {seat} {k} 0' for seat, k in entries])} {len(entries)} {array(brokers)} {n})"
+    return (
+        "(Turn.make"
+        f" {array([f'TurnEntry.make {seat} {k} 0' for seat, k in entries])} {len(entries)} "
+        f"{array(brokers)} {n})"
+    )
 
 
 def history_of(case):
-    """The case as a history in Coq. It must have one topic, whose route comes first and never changes."""
+    """The case as a history in Coq. It must have one topic, whose route comes first and never
+    changes."""
     route, time, sends = case["events"][0]["route"], 0, {}
     happenings = [f"Route 0 {turn_of(route)} 0"]
     for number, event in enumerate(case["events"][1:]):
@@ -70,31 +111,59 @@ def history_of(case):
             time = event["now"]
             continue
         if kind == "begin":
-            sends[slot], request = number, "SendRequest.set_cached SendRequest.default Cached.queues"
+            sends[slot], request = (
+                number,
+                "SendRequest.set_cached SendRequest.default Cached.queues",
+            )
             for name in sorted(event.keys() & {"timeout", "retries", "retry_not_ok", "cap"}):
                 request = f"SendRequest.set_{name} ({request}) ({json.dumps(event[name])})"
             call = f"send_begin ({request})"
         elif kind == "observe":
-            call = f"send_observed ObservationKind.{event['what']} {event.get('code', 0)} {event.get('attempt', 0)}"
+            call = (
+                "send_observed"
+                f" ObservationKind.{event['what']} {event.get('code', 0)} {event.get('attempt', 0)}"
+            )
         elif kind == "timer" or event.get("for_send") and event.get("route") == route:
             call = "send_timer" if kind == "timer" else "send_looked_up true"
         else:
-            sys.exit(f"refute.py: {case['id']} has an event that this script can't turn into Coq: {event}")
+            sys.exit(
+                f"refute.py: {case['id']} has an event that this script can't turn into Coq:"
+                f" {event}"
+            )
         happenings.append(f"Event {sends[slot]} 0 {time} (value ({call}))")
-    return f"Build_history {len(route['queueDatas'])} {case['settings'].get('tolerance', 25)} [{'; '.join(happenings)}]"
+    return (
+        "Build_history"
+        f" {len(route['queueDatas'])} {case['settings'].get('tolerance', 25)} ["
+        f"{'; '.join(happenings)}]"
+    )
 
 
 def refute(folder, rule, case):
     translation = translate(folder, rule["file"], rule["old"], rule["new"])
     if translation.returncode != 0:
         sys.exit(f"refute.py: {rule['name']}: {translation.stderr}")
-    texts = [translation.stdout if name == "Source" else (HERE / f"{name}.v").read_text() for name in DEFINITIONS[1:]]
-    (folder / "Refuted.v").write_text("From Strict Require Import Machine.\n" + re.sub(r"From Strict .*", "", "\n".join(texts)) + f"""
+    texts = [
+        translation.stdout if name == "Source" else (HERE / f"{name}.v").read_text()
+        for name in DEFINITIONS[1:]
+    ]
+    (folder / "Refuted.v").write_text(
+        "From Strict Require Import Machine.\n"
+        + re.sub(r"From Strict .*", "", "\n".join(texts))
+        + f"""
         Theorem refuted : ~ always {rule['property']}.
-        Proof. intros Holds. specialize (Holds ({history_of(case)}) ltac:(now cbv)). vm_compute in Holds. discriminate. Qed.""")
-    if subprocess.run(["coqc", "-q", "-w", "-all", "-Q", ".", "Strict", "Refuted.v"], cwd=folder).returncode != 0:
-        sys.exit(f"refute.py: in Coq, the counterexample of {rule['name']} does not break {rule['property']}. "
-                 "Compare Properties.v with properties.cpp")
+        Proof. intros Holds. specialize (Holds ({history_of(case)}) ltac:(now cbv)).
+          vm_compute in Holds. discriminate. Qed."""
+    )
+    if (
+        subprocess.run(
+            ["coqc", "-q", "-w", "-all", "-Q", ".", "Strict", "Refuted.v"], cwd=folder
+        ).returncode
+        != 0
+    ):
+        sys.exit(
+            f"refute.py: in Coq, the counterexample of {rule['name']} does not break"
+            f" {rule['property']}. Compare Properties.v with properties.cpp"
+        )
 
 
 def main(folder):
@@ -105,10 +174,17 @@ def main(folder):
     print(f"the translator refuses {len(UNKNOWN_CPP)} kinds of C++ that it does not know")
     shutil.copy(HERE / "Machine.v", folder)
     subprocess.run(["coqc", "-q", "-Q", ".", "Strict", "Machine.v"], cwd=folder, check=True)
-    cases = {case["id"]: case for case in json.loads((ROOT / "formal/counterexamples/properties/wrong-rules.json").read_text())["cases"]}
+    cases = {
+        case["id"]: case
+        for case in json.loads(
+            (ROOT / "formal/counterexamples/properties/wrong-rules.json").read_text()
+        )["cases"]
+    }
     for rule in json.loads((ROOT / "scripts/mutants/wrong_rules.json").read_text()):
         refute(folder, rule, cases[rule["name"]])
-        print(f"the wrong rule {rule['name']} makes the theorem {rule['property']} false", flush=True)
+        print(
+            f"the wrong rule {rule['name']} makes the theorem {rule['property']} false", flush=True
+        )
 
 
 if __name__ == "__main__":

@@ -6,9 +6,10 @@ It knows only this C++, and refuses everything else:
 - bool, int32_t, uint32_t, int64_t, enums, and plain structs of these and of pointers to arrays
 - comparisons, + - * / %, && || !, ?:, and casts between the integers
 - if, switch without break, return, continue, and loops of the form `for (T i = from; i < to; ++i)`
-- functions that change only their own variables, and methods that also change their object. No recursion
-An assignment, or a call that changes the object, must be a whole statement, initializer or returned value. So the order of evaluation
-never matters. A reference is translated as a copy, so it is refused wherever its object could change meanwhile.
+- functions that change only their own variables, and methods that also change their object. No
+  recursion An assignment, or a call that changes the object, must be a whole statement, initializer
+  or returned value. So the order of evaluation never matters. A reference is translated as a copy,
+  so it is refused wherever its object could change meanwhile.
 """
 import json
 import pathlib
@@ -17,9 +18,15 @@ import subprocess
 import sys
 
 # What the caller of the rule uses, apart from validate().
-WANTED = ("seat_of comes_before place_of select_strict mark_after waits_for_route send_begin send_looked_up "
-          "send_selected send_none_selected send_observed send_timer step").split()
-RANGES = {"int": ("is_i32", -2**31, 2**31), "unsigned int": ("is_u32", 0, 2**32), "long": ("is_i64", -2**63, 2**63)}
+WANTED = (
+    "seat_of comes_before place_of select_strict mark_after waits_for_route send_begin"
+    " send_looked_up send_selected send_none_selected send_observed send_timer step"
+).split()
+RANGES = {
+    "int": ("is_i32", -(2**31), 2**31),
+    "unsigned int": ("is_u32", 0, 2**32),
+    "long": ("is_i64", -(2**63), 2**63),
+}
 COMPARISONS = {"==": "=?", "<": "<?", "<=": "<=?", ">": ">?", ">=": ">=?"}
 WRAPPERS = {"ParenExpr", "ExprWithCleanups", "MaterializeTemporaryExpr", "ConstantExpr"}
 CASTS = {"ImplicitCastExpr", "CXXStaticCastExpr", "CXXFunctionalCastExpr"}
@@ -32,12 +39,19 @@ calls = []  # the functions that are being translated, the innermost last
 
 
 def refuse(node, why):
-    sys.exit(f"translate.py: {calls[-1] if calls else 'the rule'}: {node.get('name', node.get('opcode', node.get('kind')))} {why}. "
-             "Write it in the C++ that is listed at the top of formal/strict/translate.py")
+    sys.exit(
+        f"translate.py: {calls[-1] if calls else 'the rule'}:"
+        f" {node.get('name', node.get('opcode', node.get('kind')))} {why}. Write it in the C++ that"
+        " is listed at the top of formal/strict/translate.py"
+    )
 
 
 def children(node, kind=""):
-    return [c for c in node.get("inner", []) if not c.get("kind", "").endswith("Comment") and c.get("kind", "").endswith(kind)]
+    return [
+        c
+        for c in node.get("inner", [])
+        if not c.get("kind", "").endswith("Comment") and c.get("kind", "").endswith(kind)
+    ]
 
 
 def descendants(node):
@@ -48,7 +62,9 @@ def descendants(node):
 
 def index(node, owner=None):
     declarations[node["id"]], owners[node["id"]] = node, owner
-    is_type = node["kind"] in ("TypeAliasDecl", "TypedefDecl", "EnumDecl") or node.get("completeDefinition")
+    is_type = node["kind"] in ("TypeAliasDecl", "TypedefDecl", "EnumDecl") or node.get(
+        "completeDefinition"
+    )
     if is_type and node["name"] in {**aliases, **enums, **structs}:
         refuse(node, "is the name of two types")
     if node["kind"] in ("TypeAliasDecl", "TypedefDecl"):
@@ -68,13 +84,22 @@ def index(node, owner=None):
 def bare(node):
     """The expression without the nodes that change nothing."""
     while True:
-        is_copy = node["kind"] == "CXXConstructExpr" and len(children(node)) == 1 and coq_type(type_of(node), node)
-        if not (is_copy or node["kind"] in WRAPPERS or node.get("castKind") in ("NoOp", "LValueToRValue", "FunctionToPointerDecay")):
+        is_copy = (
+            node["kind"] == "CXXConstructExpr"
+            and len(children(node)) == 1
+            and coq_type(type_of(node), node)
+        )
+        if not (
+            is_copy
+            or node["kind"] in WRAPPERS
+            or node.get("castKind") in ("NoOp", "LValueToRValue", "FunctionToPointerDecay")
+        ):
             return node
         node = children(node)[0]
 
 
 # ---- Types ----
+
 
 def plain(name):
     name = re.sub(r"\bconst\b|sidestep::core::|&", "", name).strip()
@@ -98,7 +123,11 @@ def field_name(field):
 
 
 def points_elsewhere(name):
-    return name.endswith("*") or name in structs and any(is_reference(f) or points_elsewhere(type_of(f)) for f in fields_of(name))
+    return (
+        name.endswith("*")
+        or name in structs
+        and any(is_reference(f) or points_elsewhere(type_of(f)) for f in fields_of(name))
+    )
 
 
 def coq_type(name, node):
@@ -119,30 +148,61 @@ def coq_type(name, node):
 def enum_lines(enum):
     if any(children(constant) for constant in children(enum)):
         refuse(enum, "gives its constants values")
-    return [f"Notation {constant['name']} := {number} (only parsing)." for number, constant in enumerate(children(enum))]
+    return [
+        f"Notation {constant['name']} := {number} (only parsing)."
+        for number, constant in enumerate(children(enum))
+    ]
 
 
 def struct_lines(name):
     struct, fields = structs[name], fields_of(name)
-    special = [m for m in children(struct) if m["kind"] in ("CXXConstructorDecl", "CXXDestructorDecl") and not m.get("isImplicit")]
-    if special or struct["tagUsed"] != "struct" or "bases" in struct or any(f.get("isBitfield") or f.get("mutable") for f in fields):
+    special = [
+        m
+        for m in children(struct)
+        if m["kind"] in ("CXXConstructorDecl", "CXXDestructorDecl") and not m.get("isImplicit")
+    ]
+    if (
+        special
+        or struct["tagUsed"] != "struct"
+        or "bases" in struct
+        or any(f.get("isBitfield") or f.get("mutable") for f in fields)
+    ):
         refuse(struct, "is no plain struct")
     names = [field_name(field) for field in fields]
-    lines = ["Record t := make { " + "; ".join(f"{n} : {coq_type(type_of(f), f)}" for n, f in zip(names, fields)) + " }."]
-    lines += [f"Definition set_{n} r x := make " + " ".join("x" if other == n else f"({other} r)" for other in names) + "." for n in names]
-    lines += [f"#[global] Arguments set_{n} r x /." for n in names]  # lets the proofs compute with them
-    return lines if points_elsewhere(name) else lines + ["Definition default := make " + " ".join(map(default_of, fields)) + "."]
+    lines = [
+        "Record t := make { "
+        + "; ".join(f"{n} : {coq_type(type_of(f), f)}" for n, f in zip(names, fields))
+        + " }."
+    ]
+    lines += [
+        f"Definition set_{n} r x := make "
+        + " ".join("x" if other == n else f"({other} r)" for other in names)
+        + "."
+        for n in names
+    ]
+    # lets the proofs compute with them
+    lines += [f"#[global] Arguments set_{n} r x /." for n in names]
+    return (
+        lines
+        if points_elsewhere(name)
+        else lines + ["Definition default := make " + " ".join(map(default_of, fields)) + "."]
+    )
 
 
 def default_of(field):
     if not children(field):
-        return f"{type_of(field)}.default" if type_of(field) in structs else refuse(field, "has no initial value")
+        return (
+            f"{type_of(field)}.default"
+            if type_of(field) in structs
+            else refuse(field, "has no initial value")
+        )
     needs = []
     value = Function().value(children(field)[0], needs)
     return refuse(field, "has an initial value that is no constant") if needs else value
 
 
 # ---- Expressions ----
+
 
 def constant(node):
     """The number of a constant expression, or None."""
@@ -151,7 +211,11 @@ def constant(node):
         return int(node["value"])
     if node["kind"] == "DeclRefExpr":
         variable = declarations.get(node["referencedDecl"]["id"], {})
-        return constant(children(variable)[0]) if variable.get("kind") == "VarDecl" and variable.get("constexpr") else None
+        return (
+            constant(children(variable)[0])
+            if variable.get("kind") == "VarDecl" and variable.get("constexpr")
+            else None
+        )
     operands = [constant(child) for child in children(node)]
     if not operands or None in operands or type_of(node) not in RANGES:
         return None
@@ -169,7 +233,9 @@ def constant(node):
 
 def callee_of(call):
     target = bare(children(call)[0])
-    callee = declarations.get(target.get("referencedMemberDecl") or target.get("referencedDecl", {}).get("id"))
+    callee = declarations.get(
+        target.get("referencedMemberDecl") or target.get("referencedDecl", {}).get("id")
+    )
     return callee or refuse(target.get("referencedDecl", call), "is no function of the rule")
 
 
@@ -186,7 +252,11 @@ def assignment_parts(node):
     """The operands of `=`, `++` or `--`; None for another node."""
     if node.get("opcode") in ("=", "++", "--"):
         return children(node)
-    is_copy = node.get("kind") == "CXXOperatorCallExpr" and callee_of(node)["name"] == "operator=" and callee_of(node).get("isImplicit")
+    is_copy = (
+        node.get("kind") == "CXXOperatorCallExpr"
+        and callee_of(node)["name"] == "operator="
+        and callee_of(node).get("isImplicit")
+    )
     return children(node)[1:] if is_copy else None
 
 
@@ -195,16 +265,27 @@ def root_of(node):
     node = bare(node)
     if node["kind"] in ("MemberExpr", "ArraySubscriptExpr"):
         return root_of(children(node)[0])
-    return "this" if node["kind"] == "CXXThisExpr" else node["referencedDecl"]["name"] + "'" if node["kind"] == "DeclRefExpr" else None
+    return (
+        "this"
+        if node["kind"] == "CXXThisExpr"
+        else node["referencedDecl"]["name"] + "'" if node["kind"] == "DeclRefExpr" else None
+    )
 
 
 def assigned_in(node):
-    return {"this" if is_changing_call(n) else root_of(assignment_parts(n)[0]) for n in descendants(node)
-            if is_changing_call(n) or assignment_parts(n)}
+    return {
+        "this" if is_changing_call(n) else root_of(assignment_parts(n)[0])
+        for n in descendants(node)
+        if is_changing_call(n) or assignment_parts(n)
+    }
 
 
 def together(variables):
-    return "tt" if not variables else variables[0] if len(variables) == 1 else f"({', '.join(variables)})"
+    return (
+        "tt"
+        if not variables
+        else variables[0] if len(variables) == 1 else f"({', '.join(variables)})"
+    )
 
 
 def needing(needs, rest):
@@ -212,7 +293,8 @@ def needing(needs, rest):
 
 
 class Function:
-    """Translates one body. An expression gives a term, and adds to `needs` what must hold so that C++ computes this term."""
+    """Translates one body. An expression gives a term, and adds to `needs` what must hold so that
+    C++ computes this term."""
 
     def __init__(self, changes_this=False):
         self.changes_this = changes_this
@@ -233,8 +315,14 @@ class Function:
             if is_global or root_of(node) not in self.scope:
                 refuse(node.get("referencedDecl", node), "is no constant number")
             return root_of(node)
-        if kind == "MemberExpr" and declarations[node["referencedMemberDecl"]]["kind"] == "FieldDecl":
-            return f"({owners[node['referencedMemberDecl']]}.{field_name(node)} {self.object(node, needs)})"
+        if (
+            kind == "MemberExpr"
+            and declarations[node["referencedMemberDecl"]]["kind"] == "FieldDecl"
+        ):
+            return (
+                f"({owners[node['referencedMemberDecl']]}.{field_name(node)} "
+                f"{self.object(node, needs)})"
+            )
         if kind == "ArraySubscriptExpr" and type_of(parts[0]).endswith("*"):
             array, position = self.value(parts[0], needs), self.value(parts[1], needs)
             needs.append(f"is_index {array} {position}")
@@ -250,7 +338,10 @@ class Function:
             return f"(value ({call}))"
         if kind == "ConditionalOperator":
             test = self.value(parts[0], needs)
-            return f"(if {test} then {self.only_if(test, 'true', parts[1], needs)} else {self.only_if(test, 'false', parts[2], needs)})"
+            return (
+                f"(if {test} then {self.only_if(test, 'true', parts[1], needs)} else"
+                f" {self.only_if(test, 'false', parts[2], needs)})"
+            )
         if (kind, operator) == ("UnaryOperator", "!"):
             return f"(negb {self.value(parts[0], needs)})"
         if kind == "BinaryOperator":
@@ -259,7 +350,11 @@ class Function:
 
     def object(self, member, needs):
         base = bare(children(member)[0])
-        return refuse(member, "follows ->") if member["isArrow"] and base["kind"] != "CXXThisExpr" else self.value(base, needs)
+        return (
+            refuse(member, "follows ->")
+            if member["isArrow"] and base["kind"] != "CXXThisExpr"
+            else self.value(base, needs)
+        )
 
     def only_if(self, test, outcome, node, needs):
         inner = []
@@ -277,18 +372,24 @@ class Function:
         operator, (first, second) = node["opcode"], children(node)
         x = self.value(first, needs)
         if operator in ("&&", "||"):
-            return f"({x} {operator} {self.only_if(x, 'true' if operator == '&&' else 'false', second, needs)})"
+            return (
+                f"({x} {operator} "
+                f"{self.only_if(x, 'true' if operator == '&&' else 'false', second, needs)})"
+            )
         if coq_type(type_of(first), node) != "Z":
             refuse(node, f"has an operand of the type {type_of(first)}")
         y = self.value(second, needs)
         if operator in COMPARISONS or operator == "!=":
-            return f"(negb ({x} =? {y}))" if operator == "!=" else f"({x} {COMPARISONS[operator]} {y})"
+            return (
+                f"(negb ({x} =? {y}))" if operator == "!=" else f"({x} {COMPARISONS[operator]} {y})"
+            )
         if operator in ("+", "-", "*"):
             return self.in_range(node, f"({x} {operator} {y})", needs)
         if operator in ("/", "%"):
             needs.append(f"{y} <> 0")
             if type_of(node) != "unsigned int":
-                needs.append(f"({y} = -1 -> {x} <> {RANGES[type_of(node)][1]})")  # the only quotient that overflows
+                # the only quotient that overflows
+                needs.append(f"({y} = -1 -> {x} <> {RANGES[type_of(node)][1]})")
             return f"(Z.{'quot' if operator == '/' else 'rem'} {x} {y})"
         return refuse(node, "is not known, or changes something within an expression")
 
@@ -297,9 +398,18 @@ class Function:
         coq_type(name, node)
         if name not in structs:
             return self.value(parts[0], needs) if parts else refuse(node, "is empty")
-        if points_elsewhere(name) or node["kind"] == "CXXConstructExpr" and parts or parts and len(parts) != len(fields_of(name)):
+        if (
+            points_elsewhere(name)
+            or node["kind"] == "CXXConstructExpr"
+            and parts
+            or parts
+            and len(parts) != len(fields_of(name))
+        ):
             refuse(node, f"builds a {name} in an unknown way")
-        values = [default_of(f) if p["kind"] == "CXXDefaultInitExpr" else self.value(p, needs) for f, p in zip(fields_of(name), parts)]
+        values = [
+            default_of(f) if p["kind"] == "CXXDefaultInitExpr" else self.value(p, needs)
+            for f, p in zip(fields_of(name), parts)
+        ]
         return f"({name}.make {' '.join(values)})" if parts else f"{name}.default"
 
     def call(self, node, needs):
@@ -310,19 +420,39 @@ class Function:
         elif bare(target)["kind"] != "DeclRefExpr":
             refuse(callee, "is static, but is called on an object")
         if changes_object(callee):
-            referred = [a for a, parameter in zip(arguments, children(callee, "ParmVarDecl")) if is_reference(parameter)]
-            if values[0] != "this" or any(root_of(argument) in ("this", None) for argument in referred):
+            referred = [
+                a
+                for a, parameter in zip(arguments, children(callee, "ParmVarDecl"))
+                if is_reference(parameter)
+            ]
+            if values[0] != "this" or any(
+                root_of(argument) in ("this", None) for argument in referred
+            ):
                 refuse(callee, "changes another object, or gets a reference into its own")
         return " ".join([translate(callee)] + values)
 
     # ---- Statements ----
 
     def declare(self, variable, initializer=None):
-        name, is_constant = variable.get("name", "") + "'", variable["type"]["qualType"].startswith("const ")
-        if name in self.scope or variable.get("storageClass") or variable.get("tls") or variable["kind"] not in ("VarDecl", "ParmVarDecl"):
+        name, is_constant = variable.get("name", "") + "'", variable["type"]["qualType"].startswith(
+            "const "
+        )
+        if (
+            name in self.scope
+            or variable.get("storageClass")
+            or variable.get("tls")
+            or variable["kind"] not in ("VarDecl", "ParmVarDecl")
+        ):
             refuse(variable, "hides another name, or is no plain variable")
-        may_go_stale = initializer and (self.changes_this or self.scope.get(root_of(initializer), True))
-        if is_reference(variable) and (not is_constant or may_go_stale) or self.changes_this and points_elsewhere(type_of(variable)):
+        may_go_stale = initializer and (
+            self.changes_this or self.scope.get(root_of(initializer), True)
+        )
+        if (
+            is_reference(variable)
+            and (not is_constant or may_go_stale)
+            or self.changes_this
+            and points_elsewhere(type_of(variable))
+        ):
             refuse(variable, "refers to something that may change")
         self.scope[name] = not is_constant
         return name, coq_type(type_of(variable), variable)
@@ -337,33 +467,62 @@ class Function:
             refuse(target, "is changed through a pointer")
         if target["kind"] == "MemberExpr":
             owner = owners[target["referencedMemberDecl"]]
-            return self.store(whole, f"({owner}.set_{field_name(target)} {self.value(whole, needs)} {value})", needs)
-        return self.store(whole, f"(put {self.value(whole, needs)} {self.value(children(target)[1], needs)} {value})", needs)
+            return self.store(
+                whole,
+                f"({owner}.set_{field_name(target)} {self.value(whole, needs)} {value})",
+                needs,
+            )
+        return self.store(
+            whole,
+            f"(put {self.value(whole, needs)} {self.value(children(target)[1], needs)} {value})",
+            needs,
+        )
 
     def effect(self, node, rest):
         needs = []
         if is_changing_call(node):
-            return needing(needs, f"do {'this' if type_of(node) == 'void' else '(_, this)'} <- {self.call(node, needs)};\n{rest()}")
+            return needing(
+                needs,
+                (
+                    f"do {'this' if type_of(node) == 'void' else '(_, this)'} <-"
+                    f" {self.call(node, needs)};\n{rest()}"
+                ),
+            )
         target, *source = assignment_parts(node) or refuse(node, "is no known statement")
         if not self.scope.get(root_of(target)) or type_of(target).endswith("*"):
             refuse(node, "changes a pointer, or something that is not its own")
         old = self.value(target, needs)
-        new = self.value(source[0], needs) if source else self.in_range(node, f"({old} {node['opcode'][0]} 1)", needs)
-        return needing(needs, f"do {root_of(target)} <- ret {self.store(target, new, needs)};\n{rest()}")
+        new = (
+            self.value(source[0], needs)
+            if source
+            else self.in_range(node, f"({old} {node['opcode'][0]} 1)", needs)
+        )
+        return needing(
+            needs, f"do {root_of(target)} <- ret {self.store(target, new, needs)};\n{rest()}"
+        )
 
     def result(self, node):
         node, needs = bare(node), []
         if is_changing_call(node):
             call = self.call(node, needs)
-            return refuse(node, "returns nothing") if type_of(node) == "void" else needing(needs, call)
+            return (
+                refuse(node, "returns nothing") if type_of(node) == "void" else needing(needs, call)
+            )
         if node["kind"] == "ConditionalOperator":
             test, one, other = children(node)
-            return needing(needs, f"if {self.value(test, needs)} then\n({self.result(one)})\nelse\n({self.result(other)})")
+            return needing(
+                needs,
+                (
+                    f"if {self.value(test, needs)} then\n({self.result(one)})\nelse\n("
+                    f"{self.result(other)})"
+                ),
+            )
         value = self.value(node, needs)
         return needing(needs, f"ret ({value}, this)" if self.changes_this else f"ret {value}")
 
     def block(self, statements, after, next_turn):
-        """`after` gives the text for what follows the statements, and `next_turn` that for `continue`."""
+        """`after` gives the text for what follows the statements, and `next_turn` that for
+        `continue`."""
         if not statements:
             return after()
         node, scope, needs = statements[0], dict(self.scope), []
@@ -388,16 +547,34 @@ class Function:
         if kind == "DeclStmt" and len(parts) == 1 and children(parts[0]):
             initializer = bare(children(parts[0])[0])
             is_call = is_changing_call(initializer)
-            value = self.call(initializer, needs) if is_call else f"ret {self.value(initializer, needs)}"
+            value = (
+                self.call(initializer, needs)
+                if is_call
+                else f"ret {self.value(initializer, needs)}"
+            )
             name, _ = self.declare(parts[0], initializer)
             scope = self.scope
-            return needing(needs, f"do {f'({name}, this)' if is_call else name} <- {value};\n{rest()}")
+            return needing(
+                needs, f"do {f'({name}, this)' if is_call else name} <- {value};\n{rest()}"
+            )
         if kind == "IfStmt":
             test = self.value(parts[0], needs)
             if any(n.get("kind") in ("ReturnStmt", "ContinueStmt") for n in descendants(node)):
-                return needing(needs, f"if {test} then\n({inner(parts[1:2], rest)})\nelse\n({inner(parts[2:], rest)})")
-            one, other = (inner(branch, lambda: f"ret {together(changed)}") for branch in (parts[1:2], parts[2:]))
-            return needing(needs, f"do {together(changed)} <- (if {test} then\n({one})\nelse\n({other}));\n{rest()}")
+                return needing(
+                    needs,
+                    (
+                        f"if {test} then\n({inner(parts[1:2], rest)})\nelse\n("
+                        f"{inner(parts[2:], rest)})"
+                    ),
+                )
+            one, other = (
+                inner(branch, lambda: f"ret {together(changed)}")
+                for branch in (parts[1:2], parts[2:])
+            )
+            return needing(
+                needs,
+                f"do {together(changed)} <- (if {test} then\n({one})\nelse\n({other}));\n{rest()}",
+            )
         if kind == "SwitchStmt" and parts[1]["kind"] == "CompoundStmt":
             value, body, labels = self.value(parts[0], needs), [], {}
             for statement in children(parts[1]):
@@ -405,8 +582,11 @@ class Function:
                     *label, statement = children(statement)
                     labels[" ".join(self.value(part, needs) for part in label)] = len(body)
                 body.append(statement)
-            otherwise = inner(body[labels.pop("", len(body)):], rest)
-            arms = [f"if {value} =? {label} then\n({inner(body[start:], rest)})\nelse " for label, start in labels.items()]
+            otherwise = inner(body[labels.pop("", len(body)) :], rest)
+            arms = [
+                f"if {value} =? {label} then\n({inner(body[start:], rest)})\nelse "
+                for label, start in labels.items()
+            ]
             return needing(needs, "".join(arms) + f"\n({otherwise})")
         if kind == "ForStmt":
             counter, first, bound = self.loop_head(node)
@@ -419,19 +599,34 @@ class Function:
 
             body = inner(parts[4:], end_of_turn, end_of_turn)
             scope, state = outside, together(changed)
-            return needing(needs, f"do {state} <- (let bound := {end} in for_loop {start} bound (fun {counter} state =>\n"
-                                  f"let '{state} := state in\n{body}) {state});\n{rest()}")
+            return needing(
+                needs,
+                (
+                    f"do {state} <- (let bound := {end} in for_loop {start} bound (fun"
+                    f" {counter} state =>\nlet '{state} := state in\n{body}) {state});\n{rest()}"
+                ),
+            )
         return self.effect(bare(node), rest)
 
     def loop_head(self, node):
         """The counter, its first value and its bound."""
         init, variable, test, step, body = children(node)
-        if init.get("kind") == "DeclStmt" and len(children(init)) == 1 and not variable and test.get("opcode") in ("<", ">"):
+        if (
+            init.get("kind") == "DeclStmt"
+            and len(children(init)) == 1
+            and not variable
+            and test.get("opcode") in ("<", ">")
+        ):
             declared = children(init)[0]
-            low, bound = children(test)[::1 if test["opcode"] == "<" else -1]
+            low, bound = children(test)[:: 1 if test["opcode"] == "<" else -1]
             counted = {bare(n).get("referencedDecl", {}).get("id") for n in (low, *children(step))}
             returns = any(n.get("kind") == "ReturnStmt" for n in descendants(body))
-            if step.get("opcode") == "++" and counted == {declared["id"]} and children(declared) and not (is_reference(declared) or returns):
+            if (
+                step.get("opcode") == "++"
+                and counted == {declared["id"]}
+                and children(declared)
+                and not (is_reference(declared) or returns)
+            ):
                 outside = dict(self.scope)
                 counter, _ = self.declare(declared)
                 self.scope = outside
@@ -443,7 +638,11 @@ def translate(declaration):
     """Writes the function, if it is new, and returns its name."""
     owner = owners[declaration["id"]]
     name = f"{owner}_{declaration['name']}" if owner else declaration["name"]
-    if name in calls or written.get(name, declaration) is not declaration or not children(declaration, "CompoundStmt"):
+    if (
+        name in calls
+        or written.get(name, declaration) is not declaration
+        or not children(declaration, "CompoundStmt")
+    ):
         refuse(declaration, "is recursive or overloaded, or has no body")
     if name in written:
         return name
@@ -456,9 +655,14 @@ def translate(declaration):
     result = declaration["type"]["qualType"].split("(")[0].strip()
     if "&" in result or result == "void" and not function.changes_this:
         refuse(declaration, "returns a reference, or has no effect")
-    results = ([] if result == "void" else [coq_type(plain(result), declaration)]) + [f"{owner}.t"] * function.changes_this
-    body = function.block(children(declaration, "CompoundStmt"),
-                          lambda: "ret this" if result == "void" else refuse(declaration, "may end without a result"), None)
+    results = ([] if result == "void" else [coq_type(plain(result), declaration)]) + [
+        f"{owner}.t"
+    ] * function.changes_this
+    body = function.block(
+        children(declaration, "CompoundStmt"),
+        lambda: "ret this" if result == "void" else refuse(declaration, "may end without a result"),
+        None,
+    )
     head = "".join(f"({parameter} : {its_type}) " for parameter, its_type in parameters)
     output.append(f"Definition {name} {head}: checked ({' * '.join(results)}) :=\n{body}.")
     written[calls.pop()] = declaration
@@ -466,18 +670,48 @@ def translate(declaration):
 
 
 def main(source_folder):
-    for header in [*pathlib.Path(source_folder).glob("core/strict/*.h"), pathlib.Path(source_folder, "core/endings.h")]:
+    for header in [
+        *pathlib.Path(source_folder).glob("core/strict/*.h"),
+        pathlib.Path(source_folder, "core/endings.h"),
+    ]:
         if re.search(r"^\s*(#|%:)(?!include |pragma once)", header.read_text(), re.M):
-            refuse({"name": header.name}, "uses the preprocessor, so another compiler may see other code")
-    tree = subprocess.run(["clang++-16", "-std=c++20", "-I", source_folder, "-fsyntax-only", "-Xclang", "-ast-dump=json", "-Xclang",
-                           "-ast-dump-filter=sidestep", "-xc++", "-"],
-                          input='#include "core/strict/send.h"', text=True, stdout=subprocess.PIPE, check=True).stdout
+            refuse(
+                {"name": header.name},
+                "uses the preprocessor, so another compiler may see other code",
+            )
+    tree = subprocess.run(
+        [
+            "clang++-16",
+            "-std=c++20",
+            "-I",
+            source_folder,
+            "-fsyntax-only",
+            "-Xclang",
+            "-ast-dump=json",
+            "-Xclang",
+            "-ast-dump-filter=sidestep",
+            "-xc++",
+            "-",
+        ],
+        input='#include "core/strict/send.h"',
+        text=True,
+        stdout=subprocess.PIPE,
+        check=True,
+    ).stdout
     for namespace in re.findall(r"^\{$.*?^\}$", tree, re.M | re.S):
         index(json.loads(namespace))
     for name in WANTED:
-        found = [d for d in declarations.values() if d.get("name") == name and d["kind"] in ("FunctionDecl", "CXXMethodDecl")]
-        translate(found[0] if len(found) == 1 else refuse({"name": name}, "is missing or overloaded"))
-    print("(* Written by translate.py. *)\nFrom Strict Require Import Machine.\n", *output, sep="\n\n")
+        found = [
+            d
+            for d in declarations.values()
+            if d.get("name") == name and d["kind"] in ("FunctionDecl", "CXXMethodDecl")
+        ]
+        translate(
+            found[0] if len(found) == 1 else refuse({"name": name}, "is missing or overloaded")
+        )
+    print(
+        "(* Written by translate.py. *)\nFrom Strict Require Import Machine.\n", *output, sep="\n\n"
+    )
 
 
 if __name__ == "__main__":

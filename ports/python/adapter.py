@@ -1,13 +1,15 @@
-"""The adapter protocol: reads one JSON request per line from stdin, writes one JSON answer per line to stdout. Spec: spec/adapter.md.
+"""The adapter protocol: reads one JSON request per line from stdin, writes one JSON answer per line
+to stdout. Spec: spec/adapter.md.
 
-Copy this file to write an adapter in another language: it contains the protocol and nothing of the rule. It calls the port through
-the class Port, which has these members:
+Copy this file to write an adapter in another language: it contains the protocol and nothing of the
+rule. It calls the port through the class Port, which has these members:
     NAME, VERSION, EXPOSES     copied into the answer to hello
     EDITION                    the edition of `strict` that the port follows
     EVENTS                     the names of the supported events; each has a method of the same name
     Port(settings)             starts a case from an empty state
     check_settings()           raises Fault if the settings of the case are invalid
-    clock(event) -> dict, …    execute one event and return its outcome; raise Fault if the outcome is an error
+    clock(event) -> dict, …    execute one event and return its outcome; raise Fault if the outcome
+                               is an error
 """
 import json
 import sys
@@ -25,8 +27,20 @@ def hello(request):
     rule = request.text("rule", "strict")
     if rule != "strict":
         raise Malformed("hello.rule: %s is not supported, only strict" % rule)
-    return {"hello": {"protocol": PROTOCOL, "name": Port.NAME, "version": Port.VERSION, "rule": rule, "edition": Port.EDITION,
-                      "clock": "set", "cursor": "set", "events": Port.EVENTS, "exposes": Port.EXPOSES, "selection": "queue"}}
+    return {
+        "hello": {
+            "protocol": PROTOCOL,
+            "name": Port.NAME,
+            "version": Port.VERSION,
+            "rule": rule,
+            "edition": Port.EDITION,
+            "clock": "set",
+            "cursor": "set",
+            "events": Port.EVENTS,
+            "exposes": Port.EXPOSES,
+            "selection": "queue",
+        }
+    }
 
 
 def outcome(port, event):

@@ -1,4 +1,5 @@
-"""The fault table: what an attempt costs at each broker, and which brokers are isolated. Spec: spec/strict/fault-table.md.
+"""The fault table: what an attempt costs at each broker, and which brokers are isolated. Spec:
+spec/strict/fault-table.md.
 
 All times are in ms.
 """
@@ -6,25 +7,42 @@ from dataclasses import dataclass
 from typing import Optional
 
 TOLERANCE = 25  # [ST-8]
-LONGEST = 1000000  # the most that a latency or a silence counts as, and the largest tolerance [ST-1] [ST-8]
+# the most that a latency or a silence counts as, and the largest tolerance [ST-1] [ST-8]
+LONGEST = 1000000
 PENALTY = 500  # [ST-4]
 BUSY_LATELY = 10000  # [ST-7]
 LONGEST_ISOLATION, LONGEST_AFTER_REFUSAL = 30000, 2000  # [ST-9]
 TIME_PER_SELECTION = 1000  # [ST-10]
 
 STORED, UNSAFE, REJECTED, BUSY, REFUSED, UNREACHED, FAILED, UNANSWERED, DECLINED, NEUTRAL = (
-    "stored", "unsafe", "rejected", "busy", "refused", "unreached", "failed", "unanswered", "declined", "neutral")
+    "stored",
+    "unsafe",
+    "rejected",
+    "busy",
+    "refused",
+    "unreached",
+    "failed",
+    "unanswered",
+    "declined",
+    "neutral",
+)
 RESULT_OF_CODE = {1: REJECTED, 2: BUSY, 14: FAILED}
-RESULT_OF_WHAT = {"connect_refused": REFUSED,
-                  **dict.fromkeys(["connect_timed_out", "name_not_resolved", "send_failed"], UNREACHED),
-                  **dict.fromkeys(["undecodable", "closed_fresh"], FAILED),
-                  **dict.fromkeys(["silent", "interrupted", "cancelled"], UNANSWERED)}
+RESULT_OF_WHAT = {
+    "connect_refused": REFUSED,
+    **dict.fromkeys(["connect_timed_out", "name_not_resolved", "send_failed"], UNREACHED),
+    **dict.fromkeys(["undecodable", "closed_fresh"], FAILED),
+    **dict.fromkeys(["silent", "interrupted", "cancelled"], UNANSWERED),
+}
 
 
 def result_of(what, code):  # [ST-2]
     if what == "answer":
         return STORED if code == 0 else UNSAFE
-    return RESULT_OF_CODE.get(code, DECLINED) if what == "broker_error" else RESULT_OF_WHAT.get(what, NEUTRAL)
+    return (
+        RESULT_OF_CODE.get(code, DECLINED)
+        if what == "broker_error"
+        else RESULT_OF_WHAT.get(what, NEUTRAL)
+    )
 
 
 def elapsed(since, now):
@@ -35,11 +53,11 @@ def elapsed(since, now):
 @dataclass
 class FaultItem:  # [ST-1]
     last: Optional[str] = None  # the latest result
-    declines: bool = False      # it has declined a message, and has stored none since
-    latest: int = 0             # what the latest attempt cost
-    cost: int = 0               # what counts against the broker
+    declines: bool = False  # it has declined a message, and has stored none since
+    latest: int = 0  # what the latest attempt cost
+    cost: int = 0  # what counts against the broker
     attempted_at: Optional[int] = None
-    selections: int = 0         # the producer's count at the latest attempt
+    selections: int = 0  # the producer's count at the latest attempt
     silent_since: Optional[int] = None
     busy_at: Optional[int] = None
 
@@ -81,13 +99,19 @@ class FaultItem:  # [ST-1]
             self.busy_at = now
 
     def record_hand_over(self, now):  # [ST-25]
-        recent = self.attempted_at is not None and elapsed(self.attempted_at, now) < LONGEST_ISOLATION
+        recent = (
+            self.attempted_at is not None and elapsed(self.attempted_at, now) < LONGEST_ISOLATION
+        )
         if self.last in (REFUSED, UNREACHED) and not recent:
             self.last, self.latest, self.cost = None, 0, 0
 
     def isolation(self, threshold, now):  # [ST-9]
         cost = self.current_cost(now) + (threshold if self.failing() else 0)
-        longest = LONGEST_AFTER_REFUSAL if self.last == REFUSED and self.silent_since is None else LONGEST_ISOLATION
+        longest = (
+            LONGEST_AFTER_REFUSAL
+            if self.last == REFUSED and self.silent_since is None
+            else LONGEST_ISOLATION
+        )
         return min(max(0, cost * (cost - threshold) // threshold), longest)
 
 
@@ -117,12 +141,18 @@ class FaultTable:
         return 2 * cost + self.tolerance
 
     def threshold(self, brokers, now):
-        """The highest acceptable cost among these brokers. None: none of them is a standard. [ST-7]"""
+        """The highest acceptable cost among these brokers. None: none of them is a standard.
+        [ST-7]"""
+
         def standard(item):
             busy = item.busy_at is not None and elapsed(item.busy_at, now) < BUSY_LATELY
             return max(item.expected_cost(now), PENALTY if busy else 0)
 
-        costs = [standard(item) for item in map(self.item, brokers) if not item.failing() and not item.declines]
+        costs = [
+            standard(item)
+            for item in map(self.item, brokers)
+            if not item.failing() and not item.declines
+        ]
         return self.acceptable(min(costs)) if costs else None
 
     def isolated(self, broker, threshold, now):  # [ST-10]

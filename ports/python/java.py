@@ -12,7 +12,8 @@ def length(text):
 
 
 def split(text, separator):
-    """String.split: drops empty parts at the end. A text without the separator is one part, even if empty."""
+    """String.split: drops empty parts at the end. A text without the separator is one part, even if
+    empty."""
     if separator not in text:
         return [text]
     parts = text.split(separator)
@@ -22,7 +23,8 @@ def split(text, separator):
 
 
 def parse_int(text):
-    """Integer.parseInt for ASCII digits (Java accepts the digits of every script). Raises ValueError."""
+    """Integer.parseInt for ASCII digits (Java accepts the digits of every script). Raises
+    ValueError."""
     digits = text[1:] if text[:1] in ("+", "-") else text
     if not digits.isascii() or not digits.isdigit() or len(digits.lstrip("0")) > 10:
         raise ValueError(text)

@@ -1,6 +1,7 @@
 """Reads members of a JSON object and checks their types and ranges. Spec: spec/adapter.md.
 
-A missing member or a wrong type raises Malformed, whose message has the path of the member, for example `events[3].now`.
+A missing member or a wrong type raises Malformed, whose message has the path of the member, for
+example `events[3].now`.
 A member that is null counts as absent.
 """
 import json
@@ -16,7 +17,8 @@ class Malformed(Exception):
 
 
 class Fault(Exception):
-    """An error that the rule defines, so that it is the outcome of an event. `part` names the bad input; `code` is set by validation."""
+    """An error that the rule defines, so that it is the outcome of an event. `part` names the bad
+    input; `code` is set by validation."""
 
     def __init__(self, kind, part=None, code=None):
         super().__init__(kind)
@@ -81,7 +83,10 @@ class Members:
     def word(self, name, words, default=REQUIRED):
         value = self.text(name, default)
         if value not in words:
-            raise Malformed("%s: '%s' must be one of %s" % (self.where(name), value, ", ".join(filter(None, words))))
+            raise Malformed(
+                "%s: '%s' must be one of %s"
+                % (self.where(name), value, ", ".join(filter(None, words)))
+            )
         return value
 
     def list(self, name, default=REQUIRED):
@@ -97,7 +102,9 @@ class Members:
         values = self.list(name, default)
         if values is default:
             return default
-        elements = Members({"%s[%d]" % (name, i): value for i, value in enumerate(values)}, self.path)
+        elements = Members(
+            {"%s[%d]" % (name, i): value for i, value in enumerate(values)}, self.path
+        )
         return [getattr(elements, reader)(key, REQUIRED, *arguments) for key in elements.values]
 
     def object(self, name, default=REQUIRED):
@@ -108,7 +115,9 @@ class Members:
         values = self.list(name, default)
         if values is default:
             return default
-        elements = Members({"%s[%d]" % (name, i): value for i, value in enumerate(values)}, self.path)
+        elements = Members(
+            {"%s[%d]" % (name, i): value for i, value in enumerate(values)}, self.path
+        )
         return [elements.object(key) for key in elements.values]
 
     def queue(self, name):
@@ -116,6 +125,11 @@ class Members:
         if name not in self:
             return None
         value = self.list(name)
-        if len(value) != 2 or not isinstance(value[0], str) or type(value[1]) is not int or not INT32[0] <= value[1] <= INT32[1]:
-            raise Malformed("%s: must be a queue, [\"broker\", id]" % self.where(name))
+        if (
+            len(value) != 2
+            or not isinstance(value[0], str)
+            or type(value[1]) is not int
+            or not INT32[0] <= value[1] <= INT32[1]
+        ):
+            raise Malformed('%s: must be a queue, ["broker", id]' % self.where(name))
         return (value[0], value[1])

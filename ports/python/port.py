@@ -11,9 +11,25 @@ from route import PublishInfo, publish_info
 from send import Send
 
 FAILURES = ("unknown_topic", "no_name_server", "connect_failed", "timed_out", "bad_answer")
-WHAT = ("answer", "broker_error", "connect_refused", "connect_timed_out", "name_not_resolved", "send_failed", "undecodable",
-        "closed_fresh", "closed_reused", "silent", "no_address", "no_time", "bad_argument", "flow_control", "interrupted",
-        "cancelled", "handed_off")
+WHAT = (
+    "answer",
+    "broker_error",
+    "connect_refused",
+    "connect_timed_out",
+    "name_not_resolved",
+    "send_failed",
+    "undecodable",
+    "closed_fresh",
+    "closed_reused",
+    "silent",
+    "no_address",
+    "no_time",
+    "bad_argument",
+    "flow_control",
+    "interrupted",
+    "cancelled",
+    "handed_off",
+)
 
 
 def slot_of(event):
@@ -38,16 +54,30 @@ class Port:
     NAME, VERSION = "sidestep python port", "0.1.0"
     EDITION = 5
     EXPOSES = ["queues", "cursor", "items"]
-    EVENTS = ["clock", "entropy", "cursor", "switch", "route", "select", "observe", "remove", "pick", "detect", "validate", "begin", "timer",
-              "state"]
+    EVENTS = [
+        "clock",
+        "entropy",
+        "cursor",
+        "switch",
+        "route",
+        "select",
+        "observe",
+        "remove",
+        "pick",
+        "detect",
+        "validate",
+        "begin",
+        "timer",
+        "state",
+    ]
 
     def __init__(self, settings):
         self.now = 0
-        self.random_numbers = []   # the random numbers that the case supplies
+        self.random_numbers = []  # the random numbers that the case supplies
         self.table = FaultTable(settings.long("tolerance", TOLERANCE))
         self.topics = {}  # topic -> PublishInfo
         self.routes = {}  # topic -> RouteData
-        self.sends = {}   # slot -> the send in flight
+        self.sends = {}  # slot -> the send in flight
 
     def check_settings(self):
         if not 1 <= self.table.tolerance <= LONGEST:  # [ST-8]
@@ -68,7 +98,8 @@ class Port:
         return {}
 
     def cursor(self, event):
-        """All slots share the cursor of a topic. [ST-13] Without a topic the event means the cursor of `pick`, which `strict` lacks."""
+        """All slots share the cursor of a topic. [ST-13] Without a topic the event means the cursor
+        of `pick`, which `strict` lacks."""
         topic, _, value = event.text("topic", None), slot_of(event), event.integer("value")
         if topic is not None:
             self.info(topic).cursor = value
@@ -97,7 +128,8 @@ class Port:
         return outcome if send is None else send.route_ended(failure, None)
 
     def refresh(self, topic, data, default_queue_nums):
-        """Replaces the route of a topic. Raises Fault if the route data is bad, and changes nothing then."""
+        """Replaces the route of a topic. Raises Fault if the route data is bad, and changes nothing
+        then."""
         if default_queue_nums is not None:
             data = route_data.from_template(data, default_queue_nums)
         info = publish_info(data)
@@ -105,9 +137,14 @@ class Port:
         before = self.routes.get(topic)
         changed = before is None or info != self.topics[topic]
         self.routes[topic], self.topics[topic] = data, info
-        for broker in brokers_of(before).difference(*map(brokers_of, self.routes.values())):  # [ST-6]
+        # [ST-6]
+        for broker in brokers_of(before).difference(*map(brokers_of, self.routes.values())):
             self.table.remove(broker)
-        return {"queues": [list(queue) for queue in info.queues], "order": info.order, "changed": changed}
+        return {
+            "queues": [list(queue) for queue in info.queues],
+            "order": info.order,
+            "changed": changed,
+        }
 
     # ---- sends ----
 
@@ -147,11 +184,17 @@ class Port:
         topic, _ = event.text("topic"), slot_of(event)
         info = self.info(topic)
         choice = self.choose(info, event.texts("tried", []), event.texts("refused", []))
-        return {"none": True} if choice is None else {"queue": list(selection.use(info, self.table, choice))}
+        return (
+            {"none": True}
+            if choice is None
+            else {"queue": list(selection.use(info, self.table, choice))}
+        )
 
     def choose(self, info, tried, excluded):
         if info.cursor is None and info.queues:  # [ST-13]
-            info.cursor = (self.random_numbers.pop(0) if self.random_numbers else 0) % len(info.queues)
+            info.cursor = (self.random_numbers.pop(0) if self.random_numbers else 0) % len(
+                info.queues
+            )
         return selection.select(info, self.table, self.now, tried, excluded)
 
     def pick(self, event):
@@ -169,11 +212,24 @@ class Port:
     def state(self, event):
         topics, isolated = {}, set()
         for topic, info in self.topics.items():
-            topics[topic] = {"queues": [list(queue) for queue in info.queues], "cursors": {} if info.cursor is None else {"0": info.cursor}}
+            topics[topic] = {
+                "queues": [list(queue) for queue in info.queues],
+                "cursors": {} if info.cursor is None else {"0": info.cursor},
+            }
             brokers = set(info.owners)
             threshold = self.table.threshold(brokers, self.now)
-            isolated.update(broker for broker in brokers if self.table.isolated(broker, threshold, self.now))
-        items = {broker: {"until": None, "latency": item.current_cost(self.now), "next_check": 0, "reachable": not item.failing(),
-                          "available": broker not in isolated}
-                 for broker, item in self.table.items.items() if item.last is not None or item.silent_since is not None}
+            isolated.update(
+                broker for broker in brokers if self.table.isolated(broker, threshold, self.now)
+            )
+        items = {
+            broker: {
+                "until": None,
+                "latency": item.current_cost(self.now),
+                "next_check": 0,
+                "reachable": not item.failing(),
+                "available": broker not in isolated,
+            }
+            for broker, item in self.table.items.items()
+            if item.last is not None or item.silent_since is not None
+        }
         return {"topics": topics, "items": items}

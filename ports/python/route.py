@@ -1,4 +1,5 @@
-"""Turns route data into publish info: the list of message queues that a producer chooses from. Spec: spec/route.md (QL)."""
+"""Turns route data into publish info: the list of message queues that a producer chooses from.
+Spec: spec/route.md (QL)."""
 from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Optional
@@ -15,10 +16,12 @@ GLOBAL_SCOPE = "__global__"
 @dataclass
 class PublishInfo:
     """The message queues of a topic, and the cursor that all sends of the topic share. [ST-13]"""
+
     queues: list = field(default_factory=list)
     owners: list = field(default_factory=list)  # the broker that has each queue
     order: bool = False
-    cursor: Optional[int] = None  # the place in the turn where the next selection starts; None: at random
+    # the place in the turn where the next selection starts; None: at random
+    cursor: Optional[int] = None
 
     @cached_property
     def turn(self):
@@ -52,7 +55,8 @@ def publish_info(route):
 
 
 def ordered_queues(conf):
-    """The queues of an order configuration, `broker:count;broker:count`, in its order. Permissions and masters are ignored."""
+    """The queues of an order configuration, `broker:count;broker:count`, in its order. Permissions
+    and masters are ignored."""
     queues, bad = QueueList(), []
     for i, entry in enumerate(java.split(conf, ";")):
         part = "orderTopicConf[%d]" % i
@@ -79,7 +83,8 @@ def order_entry(entry, part):
 
 
 def static_queues(mapping):
-    """The queues of a static topic: per scope one mock broker with the queues 0 to total - 1. Sorted by queue id, then by scope."""
+    """The queues of a static topic: per scope one mock broker with the queues 0 to total - 1.
+    Sorted by queue id, then by scope."""
     queues, owners = QueueList(), {}
     for scope, (total, widest, owner) in static_scopes(mapping).items():
         mock = STATIC_BROKER_PREFIX + (scope[2:] if scope == GLOBAL_SCOPE else scope)
@@ -90,10 +95,16 @@ def static_queues(mapping):
 
 
 def static_scopes(mapping):
-    """{scope: (largest number of queues, the broker whose mapping has it, {queue id: the mapping that owns it})}, sorted by scope."""
+    """{scope: (largest number of queues, the broker whose mapping has it, {queue id: the mapping
+    that owns it})}, sorted by scope."""
     scopes = {}
     for broker, part in sorted(mapping.items()):
-        check_present("topicQueueMappingByBroker.%s." % broker, scope=part.scope, currIdMap=part.curr_id_map, bname=part.bname)
+        check_present(
+            "topicQueueMappingByBroker.%s." % broker,
+            scope=part.scope,
+            currIdMap=part.curr_id_map,
+            bname=part.bname,
+        )
         scopes.setdefault(part.scope, []).append((broker, part))
     return {scope: read_scope(parts) for scope, parts in sorted(scopes.items())}
 
@@ -114,26 +125,34 @@ def writable_queues(route):
     """The queues of each broker that is writable and has a master, sorted by broker name."""
     check_names(route)
     queues = QueueList()
-    for i, data in sorted(enumerate(route.queue_datas), key=lambda pair: java.utf16(pair[1].broker_name)):
+    for i, data in sorted(
+        enumerate(route.queue_datas), key=lambda pair: java.utf16(pair[1].broker_name)
+    ):
         if data.writable and has_master(route.broker_datas, data.broker_name):
             queues.add(data.broker_name, data.write_queue_nums, "queueDatas[%d].writeQueueNums" % i)
     return PublishInfo(queues, queues.brokers())
 
 
 def has_master(broker_datas, name):
-    """Whether the first broker data with this name has a master. A master without an address counts."""
-    return next((0 in data.broker_addrs for data in broker_datas if data.broker_name == name), False)
+    """Whether the first broker data with this name has a master. A master without an address
+    counts."""
+    return next(
+        (0 in data.broker_addrs for data in broker_datas if data.broker_name == name), False
+    )
 
 
 def check_names(route):
-    """The broker data may be bad if no queue is writable, because the queue list does not need it then."""
+    """The broker data may be bad if no queue is writable, because the queue list does not need it
+    then."""
     check_present("", queueDatas=route.queue_datas)
     for i, data in enumerate(route.queue_datas):
         check_present("queueDatas[%d]." % i, brokerName=data.broker_name)
     if any(data.writable for data in route.queue_datas):
         check_present("", brokerDatas=route.broker_datas)
         for i, data in enumerate(route.broker_datas):
-            check_present("brokerDatas[%d]." % i, brokerName=data.broker_name, brokerAddrs=data.broker_addrs)
+            check_present(
+                "brokerDatas[%d]." % i, brokerName=data.broker_name, brokerAddrs=data.broker_addrs
+            )
 
 
 def check_present(path, **members):

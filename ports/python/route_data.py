@@ -1,4 +1,5 @@
-"""Route data: the answer of a name server for a topic, read from JSON. An absent member is None. Spec: spec/route.md (RT)."""
+"""Route data: the answer of a name server for a topic, read from JSON. An absent member is None.
+Spec: spec/route.md (RT)."""
 from dataclasses import dataclass, replace
 from typing import Optional
 
@@ -76,15 +77,27 @@ def _queue_mapping(members):
     ids = members.object("currIdMap", None)
     if ids is not None:
         ids = {number: ids.integer(key) for number, key in _numbered(ids, INT32).items()}
-    return QueueMapping(members.text("bname", None), members.text("scope", None), members.long("epoch"),
-                        members.integer("totalQueues"), ids)
+    return QueueMapping(
+        members.text("bname", None),
+        members.text("scope", None),
+        members.long("epoch"),
+        members.integer("totalQueues"),
+        ids,
+    )
 
 
 def read(members):
     queue_datas = members.objects("queueDatas", None)
     if queue_datas is not None:
-        queue_datas = [QueueData(m.text("brokerName", None), m.integer("readQueueNums"), m.integer("writeQueueNums"), m.integer("perm"))
-                       for m in queue_datas]
+        queue_datas = [
+            QueueData(
+                m.text("brokerName", None),
+                m.integer("readQueueNums"),
+                m.integer("writeQueueNums"),
+                m.integer("perm"),
+            )
+            for m in queue_datas
+        ]
     broker_datas = members.objects("brokerDatas", None)
     if broker_datas is not None:
         broker_datas = [_broker_data(m) for m in broker_datas]

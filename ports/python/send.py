@@ -1,7 +1,8 @@
 """One send. Spec: spec/strict/send.md.
 
-A send does no I/O. Each event (begin, route_ended, observed, timer) returns the next action as a dict: look up a route ("route_query"), send a
-request ("send"), wait ("wait"), or end the send ("finish"). Read `next_step` first.
+A send does no I/O. Each event (begin, route_ended, observed, timer) returns the next action as a
+dict: look up a route ("route_query"), send a request ("send"), wait ("wait"), or end the send
+("finish"). Read `next_step` first.
 """
 from dataclasses import dataclass
 
@@ -15,7 +16,8 @@ MOST_RETRIES = 1000
 LEAST_TIME = 10  # ms; with less time left nothing starts [ST-18]
 HELD_UP = 100  # ms [ST-26]
 FIRST_PAUSE, LONGEST_PAUSE = 100, 1000  # ms [ST-32]
-ROUTE, TEMPLATE, FRESH_ROUTE, PAUSE = "route", "template", "fresh route", "pause"  # values of Send.waiting_for
+# values of Send.waiting_for
+ROUTE, TEMPLATE, FRESH_ROUTE, PAUSE = "route", "template", "fresh route", "pause"
 
 # Error codes of brokers.
 GO_AWAY = 1500  # the broker asks for a new connection [ST-33]
@@ -23,15 +25,24 @@ ELSEWHERE_CODES = {204, 205}  # only another broker can take this message
 REFUSING_CODES = {16, 17} | ELSEWHERE_CODES  # [ST-29]
 ROUTE_CODES = {14, 16, 17, 29}  # the route is probably out of date [ST-30]
 SYSTEM_BUSY = 2
-SYSTEM_CODES = {1, SYSTEM_BUSY}  # the route may be out of date, but these codes mostly have other causes
+# the route may be out of date, but these codes mostly have other causes
+SYSTEM_CODES = {1, SYSTEM_BUSY}
 RETRIED_CODES = ELSEWHERE_CODES | ROUTE_CODES | SYSTEM_CODES | {215, GO_AWAY}  # [ST-28]
 
 # Errors of the client itself. [ST-35]
-OTHER, CONNECT, TIMED_OUT, CLIENT, NO_NAME_SERVER, NO_ROUTE = (("client_error", code) for code in (-1, 10001, 10002, 10003, 10004, 10005))
+OTHER, CONNECT, TIMED_OUT, CLIENT, NO_NAME_SERVER, NO_ROUTE = (
+    ("client_error", code) for code in (-1, 10001, 10002, 10003, 10004, 10005)
+)
 CALL_TIMEOUT = ("call_timeout", 0)
 CONNECT_FAILURES = {"connect_refused", "connect_timed_out", "name_not_resolved"}
-ERRORS = {**dict.fromkeys(CONNECT_FAILURES, CONNECT), "silent": TIMED_OUT, "no_time": CALL_TIMEOUT,
-          "no_address": CLIENT, "bad_argument": CLIENT, "flow_control": CLIENT}
+ERRORS = {
+    **dict.fromkeys(CONNECT_FAILURES, CONNECT),
+    "silent": TIMED_OUT,
+    "no_time": CALL_TIMEOUT,
+    "no_address": CLIENT,
+    "bad_argument": CLIENT,
+    "flow_control": CLIENT,
+}
 REACHED_NO_BROKER = CONNECT_FAILURES | {"no_address", "no_time"}  # [ST-19]
 
 
@@ -46,13 +57,13 @@ def duration(event, name, default):
 class Attempt:
     number: int
     queue: tuple
-    broker: str       # the queue of a static topic names another broker
-    since: int        # the start, or the latest hand-over [ST-22]
+    broker: str  # the queue of a static topic names another broker
+    since: int  # the start, or the latest hand-over [ST-22]
     limit: int
-    returns: bool     # the send had tried this broker before [ST-25]
+    returns: bool  # the send had tried this broker before [ST-25]
     repetition: bool  # [ST-33]
     held_up: bool = False  # [ST-26]
-    what: str = ""    # how the attempt ended
+    what: str = ""  # how the attempt ended
 
 
 class Send:
@@ -67,25 +78,30 @@ class Send:
             raise Fault("bad_event", "retries")
         self.retry_not_ok = event.flag("retry_not_ok", False)
         self.named_queue = event.queue("queue")
-        self.attempts_left = 1 if self.oneway or retries < 0 else 1 + retries  # that may reach a broker [ST-19]
-        self.cap = max(LEAST_TIME, cap if cap > 0 else self.timeout // self.attempts_left)  # [ST-20]
+        # that may reach a broker [ST-19]
+        self.attempts_left = 1 if self.oneway or retries < 0 else 1 + retries
+        # [ST-20]
+        self.cap = max(LEAST_TIME, cap if cap > 0 else self.timeout // self.attempts_left)
         self.began = self.timer_due = port.now
 
-        self.tried = []           # the broker of each attempt
-        self.open = []            # the open attempts, the oldest first
-        self.failed = None        # the attempt that failed last
-        self.refused = set()      # [ST-29]
+        self.tried = []  # the broker of each attempt
+        self.open = []  # the open attempts, the oldest first
+        self.failed = None  # the attempt that failed last
+        self.refused = set()  # [ST-29]
         self.error = CALL_TIMEOUT  # how the send ends if no attempt succeeds
-        self.final = False        # no attempt starts after this error [ST-28]
-        self.status = None        # the latest store status other than OK: the message is stored [ST-27]
+        self.final = False  # no attempt starts after this error [ST-28]
+        # the latest store status other than OK: the message is stored [ST-27]
+        self.status = None
 
         self.waiting_for = self.waiting_until = None  # a route query or a pause
         self.route_query_failure = None
         self.next_pause = FIRST_PAUSE
-        self.rested = 0           # how many attempts were made before the latest pause
-        self.stale = False        # [ST-31]
-        self.refresh = self.refresh_at_finish = False  # which action asks for an early refresh of the route [ST-30]
-        self.overdue = False      # an attempt has waited for its limit, and the send has asked for a refresh
+        self.rested = 0  # how many attempts were made before the latest pause
+        self.stale = False  # [ST-31]
+        # which action asks for an early refresh of the route [ST-30]
+        self.refresh = self.refresh_at_finish = False
+        # an attempt has waited for its limit, and the send has asked for a refresh
+        self.overdue = False
 
     # ---- events ----
 
@@ -95,7 +111,12 @@ class Send:
         fault = validation.check(self.message)
         if fault is not None:
             return self.finish("invalid", fault.code, fault)
-        return self.next_step() if self.named_queue is not None or self.info().queues else self.first_route_query(ROUTE)  # [ST-17]
+        # [ST-17]
+        return (
+            self.next_step()
+            if self.named_queue is not None or self.info().queues
+            else self.first_route_query(ROUTE)
+        )
 
     def check_route_query(self, topic):
         """Raises Fault unless this send waits for the route of this topic."""
@@ -105,7 +126,8 @@ class Send:
             raise Fault("bad_event", "topic")
 
     def route_ended(self, failure, fault):
-        """The route query ended with a failure, with the fault of bad route data, or with a route that the topic has taken."""
+        """The route query ended with a failure, with the fault of bad route data, or with a route
+        that the topic has taken."""
         self.check_delay()
         looked_up, self.waiting_for = self.waiting_for, None
         has_queues = failure is None and fault is None and self.info().queues
@@ -122,14 +144,20 @@ class Send:
     def timer(self):
         self.check_delay()
         if self.waiting_for in (ROUTE, TEMPLATE):
-            return self.fail(CALL_TIMEOUT) if self.remaining() < LEAST_TIME else self.wait(self.time_for_route())
+            return (
+                self.fail(CALL_TIMEOUT)
+                if self.remaining() < LEAST_TIME
+                else self.wait(self.time_for_route())
+            )
         return self.next_step()
 
     def observed(self, what, code, number):
         if what in ("interrupted", "cancelled"):  # [ST-34]
             self.check_delay()
             return self.fail((what, 0))
-        attempt = next((attempt for attempt in reversed(self.open) if number in (0, attempt.number)), None)
+        attempt = next(
+            (attempt for attempt in reversed(self.open) if number in (0, attempt.number)), None
+        )
         if attempt is None:
             raise Fault("bad_event", "slot")
         self.check_delay()
@@ -143,8 +171,14 @@ class Send:
         self.close(attempt, result_of(what, code))
         if what == "answer" and (code == 0 or not self.retry_not_ok):  # [ST-27]
             return self.finish("answered", code)
-        if (what, code) == ("broker_error", GO_AWAY) and not attempt.repetition and not self.final and self.remaining() >= LEAST_TIME:
-            return self.start(attempt.queue, attempt.broker, attempt.returns, repetition=True)  # [ST-33]
+        if (
+            (what, code) == ("broker_error", GO_AWAY)
+            and not attempt.repetition
+            and not self.final
+            and self.remaining() >= LEAST_TIME
+        ):
+            # [ST-33]
+            return self.start(attempt.queue, attempt.broker, attempt.returns, repetition=True)
         self.note_failure(attempt, what, code)
         return self.next_step()
 
@@ -159,13 +193,16 @@ class Send:
     def close(self, attempt, result):
         """Records the result of an attempt in the fault table. [ST-25]"""
         self.open.remove(attempt)
-        if (result == REJECTED and attempt.returns) or (result == UNANSWERED and attempt.held_up):  # [ST-26]
+        # [ST-26]
+        if (result == REJECTED and attempt.returns) or (result == UNANSWERED and attempt.held_up):
             result = NEUTRAL
         if self.oneway:
             if result == NEUTRAL:
                 return
             self.port.table.start(attempt.broker, attempt.since)
-        self.port.table.record(attempt.broker, result, 0 if attempt.held_up else self.waited(attempt), self.port.now)
+        self.port.table.record(
+            attempt.broker, result, 0 if attempt.held_up else self.waited(attempt), self.port.now
+        )
 
     def note_failure(self, attempt, what, code):
         self.failed, attempt.what = attempt, what
@@ -178,16 +215,22 @@ class Send:
             code = None
         if code in REFUSING_CODES or what == "no_address":  # [ST-29]
             self.refused.add(attempt.broker)
-        self.refresh |= code in ROUTE_CODES or what == "no_address" or what in CONNECT_FAILURES  # [ST-30]
+        # [ST-30]
+        self.refresh |= code in ROUTE_CODES or what == "no_address" or what in CONNECT_FAILURES
         self.refresh_at_finish |= code in SYSTEM_CODES
         self.stale |= code in ROUTE_CODES | SYSTEM_CODES or what == "no_address"  # [ST-31]
         if self.final:
             return
         if code is None:  # [ST-28]
-            self.error, self.final = ERRORS.get(what, OTHER), what in ("bad_argument", "flow_control")
+            self.error, self.final = ERRORS.get(what, OTHER), what in (
+                "bad_argument",
+                "flow_control",
+            )
         else:
             self.error = ("broker_error", code)
-            self.final = code not in RETRIED_CODES or (code in ELSEWHERE_CODES and self.named_queue is not None)
+            self.final = code not in RETRIED_CODES or (
+                code in ELSEWHERE_CODES and self.named_queue is not None
+            )
 
     # ---- the next step ----
 
@@ -230,23 +273,39 @@ class Send:
         if self.named_queue is not None:  # [ST-24]
             choice, broker, last_attempt = None, info.owner(self.named_queue), len(self.tried)
         else:
-            choice = self.port.choose(info, self.tried, self.refused | {attempt.broker for attempt in self.open})
+            choice = self.port.choose(
+                info, self.tried, self.refused | {attempt.broker for attempt in self.open}
+            )
             if choice is None:
                 if self.stale:
                     return self.query_fresh_route()
                 return self.fail(self.error) if newest is None else self.select_later()
             broker = info.broker_at(choice.place)
-            last_attempt = max((number for number, name in enumerate(self.tried, 1) if name == broker), default=0)
+            last_attempt = max(
+                (number for number, name in enumerate(self.tried, 1) if name == broker), default=0
+            )
         if newest is not None and not self.much_faster(broker, self.waited(newest)):
             return self.select_later()
         failed_last = self.failed is not None and self.failed.number == last_attempt
-        last_chance = self.attempts_left == 1 and self.error[0] == "broker_error" and self.error[1] != SYSTEM_BUSY
+        last_chance = (
+            self.attempts_left == 1
+            and self.error[0] == "broker_error"
+            and self.error[1] != SYSTEM_BUSY
+        )
         if self.stale and (failed_last or last_chance):  # [ST-31]
             return self.query_fresh_route()
-        if last_attempt > self.rested and (self.failed.what != "closed_reused" if failed_last else self.failed.what in REACHED_NO_BROKER):
+        if last_attempt > self.rested and (
+            self.failed.what != "closed_reused"
+            if failed_last
+            else self.failed.what in REACHED_NO_BROKER
+        ):
             return self.pause()  # [ST-32]
         self.attempts_left -= 1
-        return self.start(self.named_queue or selection.use(info, self.port.table, choice), broker, returns=last_attempt > 0)
+        return self.start(
+            self.named_queue or selection.use(info, self.port.table, choice),
+            broker,
+            returns=last_attempt > 0,
+        )
 
     def much_faster(self, broker, waited):  # [ST-23]
         item = self.port.table.item(broker)
@@ -254,20 +313,37 @@ class Send:
         known = item.has_stored() or item.silent_since is not None or attempted
         if not known and waited >= 3 * min(self.cap, self.remaining()):
             return True
-        return item.last is not None and waited > self.port.table.acceptable(item.expected_cost(self.port.now))
+        return item.last is not None and waited > self.port.table.acceptable(
+            item.expected_cost(self.port.now)
+        )
 
     # ---- actions ----
 
     def start(self, queue, broker, returns, repetition=False):
-        limit = min(self.cap, self.remaining() * 3 // 4 if self.tried else self.remaining())  # [ST-21]
+        # [ST-21]
+        limit = min(self.cap, self.remaining() * 3 // 4 if self.tried else self.remaining())
         self.tried.append(broker)
-        self.open.append(Attempt(len(self.tried), queue, broker, self.port.now, limit, returns, repetition))
+        self.open.append(
+            Attempt(len(self.tried), queue, broker, self.port.now, limit, returns, repetition)
+        )
         if not self.oneway:  # [ST-25]
             self.port.table.start(broker, self.port.now)
-        return {"send": {"queue": list(queue), **self.set_timer(limit), "attempt": len(self.tried), **self.take_refresh()}}
+        return {
+            "send": {
+                "queue": list(queue),
+                **self.set_timer(limit),
+                "attempt": len(self.tried),
+                **self.take_refresh(),
+            }
+        }
 
     def first_route_query(self, which):
-        return self.fail(CALL_TIMEOUT) if self.remaining() < LEAST_TIME else self.query_route(which, self.time_for_route())  # [ST-18]
+        # [ST-18]
+        return (
+            self.fail(CALL_TIMEOUT)
+            if self.remaining() < LEAST_TIME
+            else self.query_route(which, self.time_for_route())
+        )
 
     def query_fresh_route(self):  # [ST-31]
         self.stale = self.refresh = self.refresh_at_finish = False
@@ -276,7 +352,9 @@ class Send:
     def query_route(self, which, limit):
         self.waiting_for, self.waiting_until = which, self.port.now + limit
         topic = validation.TEMPLATE_TOPIC if which == TEMPLATE else self.message.topic
-        return {"route_query": {"topic": topic, "template": which == TEMPLATE, **self.set_timer(limit)}}
+        return {
+            "route_query": {"topic": topic, "template": which == TEMPLATE, **self.set_timer(limit)}
+        }
 
     def pause(self):  # [ST-32]
         limit = min(self.next_pause, self.remaining() // 2)
@@ -299,14 +377,21 @@ class Send:
         return {"refresh": True} if due else {}
 
     def fail(self, error):
-        """A store status other than OK counts more than any error, because the message is stored. [ST-27]"""
+        """A store status other than OK counts more than any error, because the message is stored.
+        [ST-27]"""
         return self.finish(*error) if self.status is None else self.finish("answered", self.status)
 
     def finish(self, ending, code, fault=None):
         self.port.sends.pop(self.slot)
         while self.open:
             self.close(self.open[0], UNANSWERED)  # [ST-25]
-        finish = {"ending": ending, "code": code, "attempts": len(self.tried), "callbacks": 1, "brokers": self.tried}
+        finish = {
+            "ending": ending,
+            "code": code,
+            "attempts": len(self.tried),
+            "callbacks": 1,
+            "brokers": self.tried,
+        }
         if fault is not None:
             finish["fault"] = fault.outcome()
         if self.route_query_failure is not None:  # [ST-17]

@@ -7,16 +7,28 @@ from members import Fault
 TOPIC_LENGTH = 127  # UTF-16 code units
 TOPIC_CHARACTERS = re.compile(r"[%|a-zA-Z0-9_-]+")
 BLANK = set("\t\n\x0b\x0c\r\x1c\x1d\x1e\x1f \u1680\u2028\u2029\u205f\u3000") | {
-    chr(c) for c in range(0x2000, 0x200B) if c != 0x2007}
-FORBIDDEN = frozenset([
-    "SCHEDULE_TOPIC_XXXX", "RMQ_SYS_TRANS_HALF_TOPIC", "RMQ_SYS_TRANS_OP_HALF_TOPIC", "TRANS_CHECK_MAX_TIME_TOPIC",
-    "SELF_TEST_TOPIC", "OFFSET_MOVED_EVENT", "RMQ_SYS_ROCKSDB_TRANS_HALF_TOPIC", "RMQ_SYS_ROCKSDB_TRANS_OP_HALF_TOPIC", "RMQ_SYS_TRACE_TOPIC"])
+    chr(c) for c in range(0x2000, 0x200B) if c != 0x2007
+}
+FORBIDDEN = frozenset(
+    [
+        "SCHEDULE_TOPIC_XXXX",
+        "RMQ_SYS_TRANS_HALF_TOPIC",
+        "RMQ_SYS_TRANS_OP_HALF_TOPIC",
+        "TRANS_CHECK_MAX_TIME_TOPIC",
+        "SELF_TEST_TOPIC",
+        "OFFSET_MOVED_EVENT",
+        "RMQ_SYS_ROCKSDB_TRANS_HALF_TOPIC",
+        "RMQ_SYS_ROCKSDB_TRANS_OP_HALF_TOPIC",
+        "RMQ_SYS_TRACE_TOPIC",
+    ]
+)
 TEMPLATE_TOPIC = "TBW102"
 CLIENT_ERROR, MESSAGE_ILLEGAL = -1, 13
 
 
 class Message:
-    """The parts of a message that are checked. `body` is the size in bytes; `present` is False for a null message."""
+    """The parts of a message that are checked. `body` is the size in bytes; `present` is False for
+    a null message."""
 
     def __init__(self, event):
         self.present = event.flag("message", True)

@@ -33,7 +33,8 @@ core::QueueName queue_at(const Outcomes& outcomes, std::size_t i) {
 std::vector<core::QueueName> queues_of(const Outcomes& outcomes) {
   std::vector<core::QueueName> queues;
   for (std::size_t i = 0; i < outcomes.size(); ++i)
-    if (core::QueueName queue = queue_at(outcomes, i); !queue.broker.empty()) queues.push_back(std::move(queue));
+    if (core::QueueName queue = queue_at(outcomes, i); !queue.broker.empty())
+      queues.push_back(std::move(queue));
   return queues;
 }
 
@@ -53,7 +54,9 @@ bool isolated(const std::string& broker, const Outcomes& outcomes) {
   return item != state.items.end() && !item->second.available;
 }
 
-const core::Finished* last_finish(const Outcomes& outcomes) { return last_of<core::Finished>(outcomes); }
+const core::Finished* last_finish(const Outcomes& outcomes) {
+  return last_of<core::Finished>(outcomes);
+}
 
 Shows goes_to(const std::string& broker, std::size_t i) {
   return [=](const Outcomes& outcomes) { return queue_at(outcomes, i).broker == broker; };

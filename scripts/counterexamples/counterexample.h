@@ -1,6 +1,8 @@
-// A case made for a known defect: its events, and how its outcomes tell the defect from correct behaviour.
+// A case made for a known defect: its events, and how its outcomes tell the defect from correct
+// behaviour.
 //
-// The generator refuses a case unless the defect shows in exactly the rules that formal/counterexamples/defects.tsv lists.
+// The generator refuses a case unless the defect shows in exactly the rules that
+// formal/counterexamples/defects.tsv lists.
 #pragma once
 
 #include <cstddef>

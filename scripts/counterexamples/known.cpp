@@ -8,14 +8,15 @@
 #include <set>
 #include <sstream>
 
-#include "support/json_document.h"
 #include "core/rule.h"
+#include "support/json_document.h"
 
 namespace sidestep::vectors {
 
 namespace {
 
-constexpr std::string_view kHead = "what happens\treleases\tlatency switch\treports\tcase\tseen on the jar";
+constexpr std::string_view kHead =
+    "what happens\treleases\tlatency switch\treports\tcase\tseen on the jar";
 constexpr std::string_view kRun = "run", kRead = "read";  ///< other words are scenarios
 constexpr std::string_view kReports = "apache/rocketmq#";
 constexpr std::string_view kBegin = "<!-- table -->\n", kEnd = "<!-- end of table -->\n";
@@ -44,28 +45,38 @@ class DefectListReader {
       return;
     }
     const std::vector<std::string> c = columns(line);
-    if (c.size() != 6 || std::ranges::any_of(c, &std::string::empty)) complain("needs six columns; write - for an unknown value");
-    Known known{c[0], c[1], read_range(file_, number_, c[1]), c[2], c[3], c[4], kind_of(c[4]), c[5]};
-    if (c[2] != "on" && c[2] != "off" && c[2] != "any") complain("latency switch: " + c[2] + " is neither on, off nor any");
-    if (c[3] != "-" && !c[3].starts_with(kReports)) complain("reports must begin with " + std::string(kReports));
-    if (known.kind != EvidenceKind::sockets && !names_.insert(known.name).second) complain("duplicate case " + known.name);
+    if (c.size() != 6 || std::ranges::any_of(c, &std::string::empty))
+      complain("needs six columns; write - for an unknown value");
+    Known known{c[0],          c[1], read_range(file_, number_, c[1]), c[2], c[3], c[4],
+                kind_of(c[4]), c[5]};
+    if (c[2] != "on" && c[2] != "off" && c[2] != "any")
+      complain("latency switch: " + c[2] + " is neither on, off nor any");
+    if (c[3] != "-" && !c[3].starts_with(kReports))
+      complain("reports must begin with " + std::string(kReports));
+    if (known.kind != EvidenceKind::sockets && !names_.insert(known.name).second)
+      complain("duplicate case " + known.name);
     if ((known.kind == EvidenceKind::race) != (known.on_jar == "-"))
       complain("a race needs - in the column \"seen on the jar\", other lines a value");
-    if (known.kind == EvidenceKind::sockets && known.on_jar == kRun) complain("./dev run needs a case");
+    if (known.kind == EvidenceKind::sockets && known.on_jar == kRun)
+      complain("./dev run needs a case");
     all.push_back(std::move(known));
   }
 
   std::vector<Known> all;
 
  private:
-  [[noreturn]] void complain(const std::string& what) const { throw RangeError(file_ + ":" + std::to_string(number_) + ": " + what); }
+  [[noreturn]] void complain(const std::string& what) const {
+    throw RangeError(file_ + ":" + std::to_string(number_) + ": " + what);
+  }
 
   std::string file_;
   std::set<std::string> names_;
   int number_ = 0;
 };
 
-bool is_scenario(const std::string& on_jar) { return on_jar != "-" && on_jar != kRun && on_jar != kRead; }
+bool is_scenario(const std::string& on_jar) {
+  return on_jar != "-" && on_jar != kRun && on_jar != kRead;
+}
 
 /// Links to the reports: `apache/rocketmq#1576 #2046`.
 std::string links_of(const std::string& reports) {
@@ -73,11 +84,13 @@ std::string links_of(const std::string& reports) {
   std::string links;
   std::istringstream in(reports.substr(kReports.size() - 1));
   for (std::string report; in >> report;)
-    links += (links.empty() ? "[" : ", [") + report + "](https://github.com/apache/rocketmq/issues/" + report.substr(1) + ")";
+    links += (links.empty() ? "[" : ", [") + report +
+             "](https://github.com/apache/rocketmq/issues/" + report.substr(1) + ")";
   return links;
 }
 
-/// What shows the defect: the case for `sidestep explain`, the interleaving, or the scenario of the conversations.
+/// What shows the defect: the case for `sidestep explain`, the interleaving, or the scenario of the
+/// conversations.
 std::string place_of(const Known& known) {
   switch (known.kind) {
     case EvidenceKind::vector: return "`" + known.name + "`";
@@ -139,10 +152,12 @@ std::vector<Known> read_known(const std::filesystem::path& file) {
 std::string misplaced(const Known& known, const std::string& group) {
   const bool executed = group != "send_loop";
   if (known.kind != EvidenceKind::vector || executed == (known.on_jar == kRun)) return "";
-  return known.name + (executed ? ": ./dev run executes this case; write \"run\"" : ": ./dev run executes no case of the send loop");
+  return known.name + (executed ? ": ./dev run executes this case; write \"run\""
+                                : ": ./dev run executes no case of the send loop");
 }
 
-std::vector<std::string> unplayed(const std::vector<Known>& known, const std::filesystem::path& scenarios,
+std::vector<std::string> unplayed(const std::vector<Known>& known,
+                                  const std::filesystem::path& scenarios,
                                   const std::filesystem::path& results) {
   const std::set<std::string> ids = ids_of(scenarios);
   const std::map<std::string, std::set<std::string>> equal = equal_in(results);
@@ -154,7 +169,8 @@ std::vector<std::string> unplayed(const std::vector<Known>& known, const std::fi
     if (!ids.contains(k.on_jar))
       complaints.push_back("unknown scenario: " + k.on_jar);
     else if (found == equal.end() || std::ranges::none_of(found->second, shows))
-      complaints.push_back("scenario " + k.on_jar + ": no release that has the defect agrees with the core");
+      complaints.push_back("scenario " + k.on_jar +
+                           ": no release that has the defect agrees with the core");
   }
   return complaints;
 }
@@ -165,10 +181,13 @@ std::string table_of(const std::vector<Known>& known) {
   for (const Known& k : known) {
     std::ostringstream& table = k.shown_by.contains(newest) ? current : fixed;
     table << "| " << k.what << " | " << (k.range == "Java releases" ? "all" : k.range) << " | "
-          << (k.latency_switch == "any" ? "" : k.latency_switch) << " | " << links_of(k.reports) << " | " << place_of(k) << " |\n";
+          << (k.latency_switch == "any" ? "" : k.latency_switch) << " | " << links_of(k.reports)
+          << " | " << place_of(k) << " |\n";
   }
-  const std::string head = "\n\n| what happens | releases | switch | reports | case |\n|---|---|---|---|---|\n";
-  return "## Bugs in " + std::string(newest) + head + current.str() + "\n## Gone in " + std::string(newest) + head + fixed.str();
+  const std::string head =
+      "\n\n| what happens | releases | switch | reports | case |\n|---|---|---|---|---|\n";
+  return "## Bugs in " + std::string(newest) + head + current.str() + "\n## Gone in " +
+         std::string(newest) + head + fixed.str();
 }
 
 std::string with_table(const std::string& page, const std::string& table) {

@@ -1,4 +1,5 @@
-"""Every broker address in a file of test cases is in 127.0.0.0/8: a real client connects to the addresses that it gets.
+"""Every broker address in a file of test cases is in 127.0.0.0/8: a real client connects to the
+addresses that it gets.
 
 tests/conform/generate_test.cpp checks the same of random cases.
 """
@@ -14,8 +15,16 @@ LOCAL = re.compile(r"127(\.\d{1,3}){3}:\d+")
 def check(root):
     complaints, seen = [], 0
     for file in (f for f in tree.files(root) if f.endswith(".json")):
-        found = [value for members in ADDRESSES.findall(tree.text(root, file) or "") for value in VALUE.findall(members)]
+        found = [
+            value
+            for members in ADDRESSES.findall(tree.text(root, file) or "")
+            for value in VALUE.findall(members)
+        ]
         seen += len(found)
-        complaints += [f"{file}: the broker address {address} is not in 127.0.0.0/8" for address in sorted(set(found)) if not LOCAL.fullmatch(address)]
+        complaints += [
+            f"{file}: the broker address {address} is not in 127.0.0.0/8"
+            for address in sorted(set(found))
+            if not LOCAL.fullmatch(address)
+        ]
     print(f"{seen} broker addresses")
     return complaints

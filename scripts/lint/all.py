@@ -9,4 +9,8 @@ import tree
 
 if __name__ == "__main__":
     checks = (addresses, arrows, chinese, citations, house, protocol)
-    tree.main("house rules", lambda root: [complaint for one in checks for complaint in one.check(root)], __doc__)
+    tree.main(
+        "house rules",
+        lambda root: [complaint for one in checks for complaint in one.check(root)],
+        __doc__,
+    )

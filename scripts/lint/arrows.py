@@ -10,28 +10,67 @@ import tree
 
 INCLUDE = re.compile(r'^\s*#\s*include\s+(?:"([^"]+)"|<([^>]+)>)', re.MULTILINE)
 
-# The headers of src/core that need no standard library. They include <cstdint>, <cstddef> and each other.
+# The headers of src/core that need no standard library. They include <cstdint>, <cstddef> and each
+# other.
 INNERMOST = re.compile(r"src/core/(?:endings|strict/\w+|releases/\w+)\.h")
 INNERMOST_STANDARD = {"cstdint", "cstddef"}
 
-# What the Java releases share with the rule. So the rest of the rule can change without a change in src/core/releases.
-JAVA_MAY_READ = re.compile(r"src/core/strict/(?:types|terms|codes|send_events|validate|validation_choices)\.h")
+# What the Java releases share with the rule. So the rest of the rule can change without a change in
+# src/core/releases.
+JAVA_MAY_READ = re.compile(
+    r"src/core/strict/(?:types|terms|codes|send_events|validate|validation_choices)\.h"
+)
 
 # What the model may read of the core: the vocabulary and the rows, never the rule.
-MODEL_MAY_READ = re.compile(r"src/core/(?:event|declarations|endings|rule|strict/types|strict/terms|\w+/(?:\w+_)?choices)\.h")
+MODEL_MAY_READ = re.compile(
+    r"src/core/(?:event|declarations|endings|rule|strict/types|strict/terms|\w+/"
+    r"(?:\w+_)?choices)\.h"
+)
 
-# Folder -> (folders of ours, libraries) that it may include, the C++ standard library aside. No entry: anything.
+# Folder -> (folders of ours, libraries) that it may include, the C++ standard library aside. No
+# entry: anything.
 LIBRARY = ("src/core", "src/protocol", "src/producer")
 ALLOWED = {
     "src/core": (LIBRARY[:1], ()),
     "src/protocol": (LIBRARY[:2], ("boost/", "zlib.h")),
-    "src/producer": (LIBRARY, ("boost/", "ifaddrs.h", "linux/sockios.h", "netinet/in.h", "openssl/", "pthread.h", "sys/ioctl.h", "unistd.h")),
-    "tools/support": ((*LIBRARY[:2], "tools/support"), ("boost/", "fcntl.h", "pugixml.hpp", "sys/", "unistd.h")),
+    "src/producer": (
+        LIBRARY,
+        (
+            "boost/",
+            "ifaddrs.h",
+            "linux/sockios.h",
+            "netinet/in.h",
+            "openssl/",
+            "pthread.h",
+            "sys/ioctl.h",
+            "unistd.h",
+        ),
+    ),
+    "tools/support": (
+        (*LIBRARY[:2], "tools/support"),
+        ("boost/", "fcntl.h", "pugixml.hpp", "sys/", "unistd.h"),
+    ),
     "tools/test_cluster": ((*LIBRARY, "tools/test_cluster"), ("boost/",)),
-    "tools/conform": ((*LIBRARY[:2], "tools/support", "tools/conform"), ("boost/", "pugixml.hpp", "unistd.h")),
-    "tools/check": ((*LIBRARY, "tools/support", "tools/conform", "tools/test_cluster", "tools/check"),
-                    ("boost/", "linux/filter.h", "nghttp2/", "openssl/", "protozero/", "pugixml.hpp", "sys/resource.h")),
-    "tools/simulator": ((*LIBRARY[:2], "tools/support", "tools/conform", "tools/simulator"), ("boost/json/",)),
+    "tools/conform": (
+        (*LIBRARY[:2], "tools/support", "tools/conform"),
+        ("boost/", "fcntl.h", "pugixml.hpp", "unistd.h"),
+    ),
+    "tools/check": (
+        (*LIBRARY, "tools/support", "tools/conform", "tools/test_cluster", "tools/check"),
+        (
+            "boost/",
+            "linux/filter.h",
+            "nghttp2/",
+            "openssl/",
+            "protozero/",
+            "pugixml.hpp",
+            "sys/resource.h",
+        ),
+    ),
+    "tools/simulator": (
+        (*LIBRARY[:2], "tools/support", "tools/conform", "tools/simulator"),
+        ("boost/json/",),
+    ),
     "tools/cli": ((*LIBRARY, "tools"), ("boost/", "CLI/")),
     "model": (("model", "src/core"), ()),
 }
@@ -57,7 +96,9 @@ def rule_of(file):
 def check_system(file, name):
     rule = rule_of(file)
     if INNERMOST.fullmatch(file):
-        return [] if name in INNERMOST_STANDARD else [f"{file}: an innermost header includes <{name}>"]
+        return (
+            [] if name in INNERMOST_STANDARD else [f"{file}: an innermost header includes <{name}>"]
+        )
     if rule is None or is_standard(name) or name.startswith(rule[1]):
         return []
     return [f"{file}: may not include <{name}>"]
@@ -68,25 +109,42 @@ def check_own(root, file, name):
     if target is None:
         return [f'{file}: includes "{name}", which is not in the project']
     rule = rule_of(file)
-    if file.startswith("src/core/strict/") and not target.startswith(("src/core/strict/", "src/core/endings.h")):
+    if file.startswith("src/core/strict/") and not target.startswith(
+        ("src/core/strict/", "src/core/endings.h")
+    ):
         return [f"{file}: the rule may not include {target}"]
     is_read_by_java = file.startswith("src/core/releases/") or JAVA_MAY_READ.fullmatch(file)
-    if is_read_by_java and target.startswith("src/core/strict/") and not JAVA_MAY_READ.fullmatch(target):
-        return [f"{file}: the Java releases may not depend on {target}; give src/core/releases a type of its own"]
+    if (
+        is_read_by_java
+        and target.startswith("src/core/strict/")
+        and not JAVA_MAY_READ.fullmatch(target)
+    ):
+        return [
+            f"{file}: the Java releases may not depend on {target}; give src/core/releases a type"
+            " of its own"
+        ]
     if INNERMOST.fullmatch(file) and not INNERMOST.fullmatch(target):
         return [f"{file}: an innermost header includes {target}"]
     if rule is not None and not target.startswith(tuple(f + "/" for f in rule[0])):
         return [f"{file}: may not include {target}"]
-    if file.startswith("model/") and target.startswith("src/") and not MODEL_MAY_READ.fullmatch(target):
+    if (
+        file.startswith("model/")
+        and target.startswith("src/")
+        and not MODEL_MAY_READ.fullmatch(target)
+    ):
         return [f"{file}: the model may not read {target}"]
     return []
 
 
 def check_vocabulary(root, file):
     """What the model reads must not lead to the rule by a detour."""
-    return [f"{file}: the model reads it, so it may not include {target}"
-            for name, _ in INCLUDE.findall(tree.text(root, file)) if name
-            for target in [locate(root, file, name)] if target and not MODEL_MAY_READ.fullmatch(target)]
+    return [
+        f"{file}: the model reads it, so it may not include {target}"
+        for name, _ in INCLUDE.findall(tree.text(root, file))
+        if name
+        for target in [locate(root, file, name)]
+        if target and not MODEL_MAY_READ.fullmatch(target)
+    ]
 
 
 def check(root):

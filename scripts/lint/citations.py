@@ -1,7 +1,9 @@
-"""Every requirement of spec/ is cited where it is implemented and where it is tested, and every citation means a requirement.
+"""Every requirement of spec/ is cited where it is implemented and where it is tested, and every
+citation means a requirement.
 
-A requirement is a line `- **SE-7** MUST …`. It is cited as `[SE-7]`, alone or in a list `[SE-7, SE-8]`; a case of a vector file
-cites by its member `requirements`. Any other mention of an id must mean a requirement too.
+A requirement is a line `- **SE-7** MUST …`. It is cited as `[SE-7]`, alone or in a list `[SE-7,
+SE-8]`; a case of a vector file cites by its member `requirements`. Any other mention of an id must
+mean a requirement too.
 """
 import json
 import re
@@ -12,7 +14,18 @@ PREFIXES = "ST|RT|QL|IX|SE|FT|DT|SL|VA|PR|DL"
 ID = re.compile(rf"\b(?:{PREFIXES})-\d+\b")
 REQUIREMENT = re.compile(rf"^- \*\*((?:{PREFIXES})-\d+)\*\*", re.MULTILINE)
 CITATION = re.compile(rf"\[((?:{PREFIXES})-\d+(?:, (?:{PREFIXES})-\d+)*)\]")
-CODE = ("src/", "model/", "proptests/", "fuzz/", "tests/", "bench/", "formal/proof/", "formal/strict/", "tools/", "scripts/")
+CODE = (
+    "src/",
+    "model/",
+    "proptests/",
+    "fuzz/",
+    "tests/",
+    "bench/",
+    "formal/proof/",
+    "formal/strict/",
+    "tools/",
+    "scripts/",
+)
 TEXT = (".cpp", ".h", ".py", ".md", ".v", ".ml", ".txt", ".json", ".java")
 
 
@@ -33,7 +46,8 @@ def cited(content):
 
 
 def home_of(name):
-    """Where a requirement is implemented: the producer's in the producer, those of the check in the check, the rule's in the core."""
+    """Where a requirement is implemented: the producer's in the producer, those of the check in the
+    check, the rule's in the core."""
     return {"PR": "src/producer/", "DL": "tools/check/"}.get(name[:2], "src/core/")
 
 
@@ -52,7 +66,11 @@ def check(root):
         if not is_checked(file):
             continue
         content = tree.text(root, file)
-        if file.startswith("spec/vectors/") and file.endswith(".json") and not file.endswith("/schema.json"):
+        if (
+            file.startswith("spec/vectors/")
+            and file.endswith(".json")
+            and not file.endswith("/schema.json")
+        ):
             mentions = cited_by_vectors(content)
             in_tests |= mentions
         else:
@@ -60,7 +78,16 @@ def check(root):
         in_code |= {name for name in cited(content) if file.startswith(home_of(name))}
         if file.startswith(("tests/", "proptests/")):
             in_tests |= cited(content)
-        complaints += [f"{file}: mentions {name}, which no file of spec/ defines" for name in sorted(mentions - known.keys())]
-    complaints += [f"{known[name]}: {name} is not cited in {home_of(name)}" for name in sorted(known.keys() - in_code)]
-    complaints += [f"{known[name]}: {name} is not cited by a test or a vector" for name in sorted(known.keys() - in_tests)]
+        complaints += [
+            f"{file}: mentions {name}, which no file of spec/ defines"
+            for name in sorted(mentions - known.keys())
+        ]
+    complaints += [
+        f"{known[name]}: {name} is not cited in {home_of(name)}"
+        for name in sorted(known.keys() - in_code)
+    ]
+    complaints += [
+        f"{known[name]}: {name} is not cited by a test or a vector"
+        for name in sorted(known.keys() - in_tests)
+    ]
     return complaints

@@ -11,10 +11,16 @@ import tree
 BUILT = ("src/", "model/", "tests/", "proptests/", "fuzz/", "bench/", "tools/", "scripts/")
 
 FOREIGN = {
-    "a path of a particular machine": re.compile(r"(?<![\w./$}~-])/(?:work|root|home|Users|mnt|media)/"),
+    "a path of a particular machine": re.compile(
+        r"(?<![\w./$}~-])/(?:work|root|home|Users|mnt|media)/"
+    ),
     "a host that serves packages": re.compile(
-        r"https?://[^/\s]*(?:maven|pypi|npm|crates|golang|registry|mirror|artifactory|nexus)[^/\s]*(?!\S*(?:/POM/|/xsd/))"
-        r"|\b(?:repo\d?|registry|proxy|mirrors?|deb|index|packages)\.[a-z0-9-]+\.(?:org|com|io|net)\b"),
+        r"https?://[^/\s]*"
+        r"(?:maven|pypi|npm|crates|golang|registry|mirror|artifactory|nexus)[^/\s]*(?!\S*"
+        r"(?:/POM/|/xsd/))"
+        r"|\b(?:repo\d?|registry|proxy|mirrors?|deb|index|packages)\.[a-z0-9-]+\."
+        r"(?:org|com|io|net)\b"
+    ),
 }
 UPWARDS = re.compile(r"(?:\.\./)+[\w./-]*\w\.md\b")
 POM_NAMES = re.compile(r"https?://maven\.apache\.org/(?:POM|xsd)\S*")
@@ -22,15 +28,23 @@ POM_NAMES = re.compile(r"https?://maven\.apache\.org/(?:POM|xsd)\S*")
 
 def check_foreign(file, content):
     content = POM_NAMES.sub("", content)
-    complaints = [f"{file}:{number}: {what}: {line.strip()[:80]}"
-                  for number, line in enumerate(content.splitlines(), 1)
-                  for what, pattern in FOREIGN.items() if pattern.search(line)]
-    outside = [path for path in UPWARDS.findall(content) if os.path.normpath(os.path.join(os.path.dirname(file), path)).startswith("..")]
+    complaints = [
+        f"{file}:{number}: {what}: {line.strip()[:80]}"
+        for number, line in enumerate(content.splitlines(), 1)
+        for what, pattern in FOREIGN.items()
+        if pattern.search(line)
+    ]
+    outside = [
+        path
+        for path in UPWARDS.findall(content)
+        if os.path.normpath(os.path.join(os.path.dirname(file), path)).startswith("..")
+    ]
     return complaints + [f"{file}: a path outside the repository: {path}" for path in outside]
 
 
 def lists_above(root, file):
-    """The CMakeLists.txt of the file's folder and of every folder above it, with the file's name as seen from there."""
+    """The CMakeLists.txt of the file's folder and of every folder above it, with the file's name as
+    seen from there."""
     folder = os.path.dirname(file)
     while True:
         path = os.path.join(root, folder, "CMakeLists.txt")
@@ -54,7 +68,10 @@ def is_listed(root, file):
 def check_orphans(root, sources):
     included = set()
     for file in sources:
-        included |= {os.path.basename(name) for name in re.findall(r'#\s*include\s+["<]([^">]+)[">]', tree.text(root, file))}
+        included |= {
+            os.path.basename(name)
+            for name in re.findall(r'#\s*include\s+["<]([^">]+)[">]', tree.text(root, file))
+        }
     complaints = []
     for file in (f for f in sources if f.startswith(BUILT)):
         if file.endswith(".cpp") and not is_listed(root, file):

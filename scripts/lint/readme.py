@@ -1,11 +1,14 @@
 """Runs the commands of a page and compares their output with the page.
 
-Fenced `sh` blocks run one after the other with bash, in ROOT, with FOLDER first on PATH. `sh fails` must end with an exit code other than 0. `sh slow`
-is not run here: .ci/run has a stage for each of its commands.
+Fenced `sh` blocks run one after the other with bash, in ROOT, with FOLDER first on PATH. `sh fails`
+must end with an exit code other than 0. `sh slow` is not run here: .ci/run has a stage for each of
+its commands.
 
-A fenced `text` block is the output of the `sh` block before it, or a part of the output. Runs of blanks count as one, empty lines do not count. In a
-line `…` stands for any characters but blanks; a line `…` alone stands for any lines. A fenced `cpp FILE` block is that file, as in the other LANGUAGES; `cpp FILE part` is some of its
-lines, which may be indented there. Every block has a mark, so that none is overlooked; `plain` marks what is neither code nor output.
+A fenced `text` block is the output of the `sh` block before it, or a part of the output. Runs of
+blanks count as one, empty lines do not count. In a line `…` stands for any characters but blanks; a
+line `…` alone stands for any lines. A fenced `cpp FILE` block is that file, as in the other
+LANGUAGES; `cpp FILE part` is some of its lines, which may be indented there. Every block has a
+mark, so that none is overlooked; `plain` marks what is neither code nor output.
 """
 import argparse
 import os
@@ -28,16 +31,34 @@ def first_missing(shown, output):
     """The first line of a text block that the output lacks at that place, or None."""
     wanted = [line for line in shown.splitlines() if line.strip()]
     printed = "".join(line.strip() + "\n" for line in output.splitlines() if line.strip())
-    return next((wanted[n] for n in range(len(wanted))
-                 if not re.search("^" + "".join(map(pattern_of, wanted[:n + 1])), printed, re.MULTILINE)), None)
+    return next(
+        (
+            wanted[n]
+            for n in range(len(wanted))
+            if not re.search("^" + "".join(map(pattern_of, wanted[: n + 1])), printed, re.MULTILINE)
+        ),
+        None,
+    )
 
 
 def run(root, path, commands, fails):
     """(output, complaints)"""
     environment = dict(os.environ, PATH=path + os.pathsep + os.environ["PATH"])
-    done = subprocess.run(["bash", "-euo", "pipefail", "-c", commands], cwd=root, env=environment, stdin=subprocess.DEVNULL,
-                          stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
-    return done.stdout, [f"exit code {done.returncode}:\n{commands}{done.stdout}"] if (done.returncode != 0) != fails else []
+    done = subprocess.run(
+        ["bash", "-euo", "pipefail", "-c", commands],
+        cwd=root,
+        env=environment,
+        stdin=subprocess.DEVNULL,
+        stdout=subprocess.PIPE,
+        stderr=subprocess.STDOUT,
+        text=True,
+        check=False,
+    )
+    return done.stdout, (
+        [f"exit code {done.returncode}:\n{commands}{done.stdout}"]
+        if (done.returncode != 0) != fails
+        else []
+    )
 
 
 def not_indented(text):
@@ -65,18 +86,33 @@ def check(root, path, page):
                 complaints += wrong
         elif kind == "text" and commands:
             missing = first_missing(content, output) if output is not None else None
-            complaints += [f"does not print '{missing}' there:\n{commands}{output}"] if missing else []
+            complaints += (
+                [f"does not print '{missing}' there:\n{commands}{output}"] if missing else []
+            )
         elif kind in LANGUAGES and not is_file(root, marks, content):
-            complaints.append(f"a block of {kind} that is not the file {' '.join(marks)}: {content.strip()[:60]}")
+            complaints.append(
+                f"a block of {kind} that is not the file {' '.join(marks)}: {content.strip()[:60]}"
+            )
         elif kind in ("", "text"):
-            complaints.append(f"a block {'without a mark' if kind == '' else 'of output without a command before it'}: {content.strip()[:60]}")
+            complaints.append(
+                "a block"
+                f" {'without a mark' if kind == '' else 'of output without a command before it'}:"
+                f" {content.strip()[:60]}"
+            )
     return complaints
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser = argparse.ArgumentParser(
+        description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
+    )
     parser.add_argument("root", metavar="ROOT")
-    parser.add_argument("--bin", metavar="FOLDER", default="", help="the folder of the programs that the commands name")
+    parser.add_argument(
+        "--bin",
+        metavar="FOLDER",
+        default="",
+        help="the folder of the programs that the commands name",
+    )
     parser.add_argument("--page", metavar="FILE", default="README.md", help="default: README.md")
     args = parser.parse_args()
     with open(os.path.join(args.root, args.page), encoding="utf-8") as stream:

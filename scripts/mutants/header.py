@@ -1,4 +1,5 @@
-"""The text of a header of the rule: finds the text of nodes that clang names, and inserts code around it."""
+"""The text of a header of the rule: finds the text of nodes that clang names, and inserts code
+around it."""
 import collections
 
 
@@ -24,15 +25,25 @@ class Header:
         return " ".join(self.text[slice(*span)].split())
 
     def mutant(self, at, change):
-        """Lists a mutant and returns its number. `place` is the function, struct or variable that has it."""
+        """Lists a mutant and returns its number. `place` is the function, struct or variable that
+        has it."""
         self.known[self.place, change] += 1
         count = self.known[self.place, change]
-        self.mutants.append((self.next, self.name, self.line(at), self.place, change if count == 1 else f"{change} (occurrence {count})"))
+        self.mutants.append(
+            (
+                self.next,
+                self.name,
+                self.line(at),
+                self.place,
+                change if count == 1 else f"{change} (occurrence {count})",
+            )
+        )
         self.next += 1
         return self.next - 1
 
     def wrap(self, span, before, after):
-        """Puts `before` and `after` around a text. A longer text is wrapped outside of a shorter one, and an earlier call outside of a later one."""
+        """Puts `before` and `after` around a text. A longer text is wrapped outside of a shorter
+        one, and an earlier call outside of a later one."""
         length, order = span[1] - span[0], len(self.changes)
         self.changes.append((span[0], 1, -length, order, 0, before))
         self.changes.append((span[1], 0, length, -order, 0, after))

@@ -1,15 +1,17 @@
-// The properties alone must catch each rule of wrong_rules.json, without model and vectors: sidestep_wrong_rules [--check] ROOT
+// The properties alone must catch each rule of wrong_rules.json, without model and vectors:
+// sidestep_wrong_rules [--check] ROOT
 //
-// The program searches a fixed series of stories, and replays the saved counterexample of each wrong rule. Where that one no longer
-// works, it saves a new, shrunk one. With --check it fails instead.
+// The program searches a fixed series of stories, and replays the saved counterexample of each
+// wrong rule. Where that one no longer works, it saves a new, shrunk one. With --check it fails
+// instead.
 #include <algorithm>
 #include <iostream>
 #include <stdexcept>
 
-#include "support/json_document.h"
-#include "support/delete_parts.h"
 #include "proptests/stories.h"
 #include "scripts/mutants/score/switches.h"
+#include "support/delete_parts.h"
+#include "support/json_document.h"
 
 namespace {
 
@@ -28,24 +30,28 @@ bool breaks(const std::string& property, const conform::Case& c) {
 /// The number of the first story that breaks the property.
 std::size_t first_story_against(const std::string& name, const std::string& property) {
   for (std::size_t k = 0; k < kMostStories; ++k) {
-    if (breaks(property, proptests::case_of(proptests::fixed_story(k).value(), strict_rule()))) return k;
+    if (breaks(property, proptests::case_of(proptests::fixed_story(k).value(), strict_rule())))
+      return k;
   }
   throw std::runtime_error("no story shows that the wrong rule " + name + " breaks " + property);
 }
 
 /// The proofs use these cases, too. So this also deletes single events.
 conform::Case smallest_case(std::size_t story, const std::string& property) {
-  conform::Case c = proptests::shrunk_case(proptests::fixed_story(story), property, strict_rule(), true);
+  conform::Case c =
+      proptests::shrunk_case(proptests::fixed_story(story), property, strict_rule(), true);
   const auto still_break = [&](const std::vector<std::vector<core::Event>>& rests) {
     std::vector<bool> broken;
     conform::Case shorter = c;
-    for (auto rest = rests.begin(); rest != rests.end() && (broken.empty() || !broken.back()); ++rest) {
+    for (auto rest = rests.begin(); rest != rests.end() && (broken.empty() || !broken.back());
+         ++rest) {
       shorter.events = *rest;
       broken.push_back(breaks(property, shorter));
     }
     return broken;
   };
-  while (support::delete_parts(c.events, still_break, std::chrono::steady_clock::time_point::max())) {
+  while (
+      support::delete_parts(c.events, still_break, std::chrono::steady_clock::time_point::max())) {
   }
   return proptests::cut_at_break(property, strict_rule(), c);
 }
@@ -62,7 +68,8 @@ void catch_wrong_rules(const std::string& root, bool only_checks) {
   const std::string file = root + "/formal/counterexamples/properties/wrong-rules.json";
   const std::vector<conform::Case> saved = conform::load_cases(file);
   std::vector<conform::Case> cases;
-  const boost::json::value rules = support::parse_document(support::read_file(root + "/scripts/mutants/wrong_rules.json"));
+  const boost::json::value rules =
+      support::parse_document(support::read_file(root + "/scripts/mutants/wrong_rules.json"));
   for (const boost::json::value& rule : rules.as_array()) {
     ++planted_rule;
     const std::string name(rule.at("name").as_string()), property(rule.at("property").as_string());
@@ -70,10 +77,12 @@ void catch_wrong_rules(const std::string& root, bool only_checks) {
     std::cout << name << " breaks " << property << " in story " << story + 1 << std::endl;
     const auto known = std::ranges::find(saved, name, &conform::Case::id);
     const bool is_saved = known != saved.end() && tells_apart(*known, property);
-    if (!is_saved && only_checks) throw std::runtime_error("no saved case shows that " + name + " is wrong; run: ./dev update");
+    if (!is_saved && only_checks)
+      throw std::runtime_error("no saved case shows that " + name + " is wrong; run: ./dev update");
     cases.emplace_back(is_saved ? *known : smallest_case(story, property)).id = name;
     if (!tells_apart(cases.back(), property))
-      throw std::runtime_error("the right rule breaks " + property + ", too; run: ./dev test proptests");
+      throw std::runtime_error("the right rule breaks " + property +
+                               ", too; run: ./dev test proptests");
   }
   if (!only_checks) conform::save_cases(file, cases);
 }
@@ -85,7 +94,8 @@ bool mutants::is_on(int mutant) { return mutant == planted_rule; }
 int main(int argc, char** argv) {
   try {
     const bool only_checks = argc == 3 && std::string_view(argv[1]) == "--check";
-    if (argc != 2 && !only_checks) throw std::runtime_error("usage: sidestep_wrong_rules [--check] ROOT");
+    if (argc != 2 && !only_checks)
+      throw std::runtime_error("usage: sidestep_wrong_rules [--check] ROOT");
     catch_wrong_rules(argv[argc - 1], only_checks);
     return 0;
   } catch (const std::exception& error) {

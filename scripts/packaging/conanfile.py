@@ -1,4 +1,5 @@
-"""The library as a Conan package: conan create scripts/packaging --build missing. It was built with Debian's libraries, not with those of ConanCenter."""
+"""The library as a Conan package: conan create scripts/packaging --build missing. It was built with
+Debian's libraries, not with those of ConanCenter."""
 import os
 import re
 
@@ -21,7 +22,10 @@ class Sidestep(ConanFile):
         return os.path.dirname(os.path.dirname(self.recipe_folder))
 
     def set_version(self):
-        self.version = re.search(r"project\(sidestep VERSION (\S+)", load(self, os.path.join(self._root(), "CMakeLists.txt")))[1]
+        self.version = re.search(
+            r"project\(sidestep VERSION (\S+)",
+            load(self, os.path.join(self._root(), "CMakeLists.txt")),
+        )[1]
 
     def export_sources(self):
         for pattern in ("CMakeLists.txt", "LICENSE", "scripts/cmake/*", "src/*", "spec/vectors/*"):
@@ -38,12 +42,15 @@ class Sidestep(ConanFile):
 
     def build(self):
         cmake = CMake(self)
-        cmake.configure(variables={"SIDESTEP_TOOLS": "OFF", "SIDESTEP_TLS": "ON" if self.options.tls else "OFF"})
+        cmake.configure(
+            variables={"SIDESTEP_TOOLS": "OFF", "SIDESTEP_TLS": "ON" if self.options.tls else "OFF"}
+        )
         cmake.build()
 
     def package(self):
         CMake(self).install()
 
     def package_info(self):
-        self.cpp_info.set_property("cmake_find_mode", "none")  # the package has its own sidestepConfig.cmake
+        # the package has its own sidestepConfig.cmake
+        self.cpp_info.set_property("cmake_find_mode", "none")
         self.cpp_info.builddirs = ["lib/cmake/sidestep"]

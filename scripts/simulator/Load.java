@@ -16,10 +16,12 @@ import org.apache.rocketmq.client.producer.SendResult;
 import org.apache.rocketmq.common.message.Message;
 
 /**
- * Published Java producers under load, for calibrate.py. They send to the topic Load, at random moments.
+ * Published Java producers under load, for calibrate.py. They send to the topic Load, at random
+ * moments.
  *
- * <p>The first line of stdin is "RATE SWITCH_AT END": messages a second of each producer, and two moments in ms. Each further line is a producer:
- * "NAME_SERVER MODE SWITCH CAP". After an empty line the program prints "ready", and the next line starts the load. At the end the program prints
+ * <p>The first line of stdin is "RATE SWITCH_AT END": messages a second of each producer, and two
+ * moments in ms. Each further line is a producer: "NAME_SERVER MODE SWITCH CAP". After an empty
+ * line the program prints "ready", and the next line starts the load. At the end the program prints
  * a line for each send: "NAME_SERVER BEGAN TOOK STORED", with times in ms.
  */
 public final class Load {
@@ -33,8 +35,11 @@ public final class Load {
     private final String nameServer;
     private final boolean async;
     private final boolean latencySwitch;
-    /** As in the simulator: at least ten threads, and the thread that was idle longest sends next. */
-    private final ThreadPoolExecutor threads = new ThreadPoolExecutor(THREADS, 1000, 1, TimeUnit.HOURS, new SynchronousQueue<>(true));
+    /**
+     * As in the simulator: at least ten threads, and the thread that was idle longest sends next.
+     */
+    private final ThreadPoolExecutor threads =
+            new ThreadPoolExecutor(THREADS, 1000, 1, TimeUnit.HOURS, new SynchronousQueue<>(true));
 
     private Load(int number, String[] words) throws Exception {
         nameServer = words[0];
@@ -59,12 +64,20 @@ public final class Load {
     private void send() {
         long began = now();
         SendCallback callback = new SendCallback() {
-            @Override public void onSuccess(SendResult result) { ended(began, true); }
-            @Override public void onException(Throwable error) { ended(began, false); }
+            @Override
+            public void onSuccess(SendResult result) {
+                ended(began, true);
+            }
+            @Override
+            public void onException(Throwable error) {
+                ended(began, false);
+            }
         };
         try {
-            if (async) producer.send(message(), callback);
-            else callback.onSuccess(producer.send(message()));
+            if (async)
+                producer.send(message(), callback);
+            else
+                callback.onSuccess(producer.send(message()));
         } catch (Exception error) {
             callback.onException(error);
         }
@@ -91,11 +104,15 @@ public final class Load {
         RESULTS.clear();
     }
 
-    /** The switches stay off until `switchAt`, because the delays of a cold JVM would isolate healthy brokers. */
+    /**
+     * The switches stay off until `switchAt`, because the delays of a cold JVM would isolate
+     * healthy brokers.
+     */
     private static void run(List<Load> all, double rate, long switchAt, long end) {
         Random random = new Random(1);
         start = System.nanoTime();
-        for (double due = 0; due < end; due -= Math.log(1 - random.nextDouble()) * 1000 / (rate * all.size())) {
+        for (double due = 0; due < end;
+                due -= Math.log(1 - random.nextDouble()) * 1000 / (rate * all.size())) {
             LockSupport.parkNanos(start + (long) (due * 1e6) - System.nanoTime());
             Load one = all.get(random.nextInt(all.size()));
             one.producer.setSendLatencyFaultEnable(one.latencySwitch && due >= switchAt);
@@ -108,14 +125,16 @@ public final class Load {
             BufferedReader in = new BufferedReader(new InputStreamReader(System.in));
             String[] head = in.readLine().split(" ");
             List<Load> all = new ArrayList<>();
-            for (String line = in.readLine(); !line.isEmpty(); line = in.readLine()) all.add(new Load(all.size(), line.split(" ")));
+            for (String line = in.readLine(); !line.isEmpty(); line = in.readLine())
+                all.add(new Load(all.size(), line.split(" ")));
             warmUp(all);
             System.out.println("ready");
             in.readLine();
             run(all, Double.parseDouble(head[0]), Long.parseLong(head[1]), Long.parseLong(head[2]));
             awaitSends();
             System.out.println(String.join("\n", RESULTS));
-            Runtime.getRuntime().halt(0); // a shutdown would wait for the brokers that are in trouble
+            Runtime.getRuntime().halt(
+                    0); // a shutdown would wait for the brokers that are in trouble
         } catch (Exception error) {
             error.printStackTrace();
             Runtime.getRuntime().halt(1);

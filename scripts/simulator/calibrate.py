@@ -1,9 +1,11 @@
-"""Plays scenarios over sockets, with published Java clients and with our producer, and prints the figures beside those of the simulator.
+"""Plays scenarios over sockets, with published Java clients and with our producer, and prints the
+figures beside those of the simulator.
 
     calibrate.py SIDESTEP [CASE…] [--write]
 
-The exit code is 1 if our producer fails more messages than the best Java setting, by over 0.3 points. All cases take 4 minutes. They run on this
-machine in real time, so a busy machine causes failures of its own. `./dev slow calibrate` fetches the Java clients first.
+The exit code is 1 if our producer fails more messages than the best Java setting, by over 0.3
+points. All cases take 4 minutes. They run on this machine in real time, so a busy machine causes
+failures of its own. `./dev slow calibrate` fetches the Java clients first.
 """
 import argparse
 import collections
@@ -18,55 +20,118 @@ import time
 
 import results
 
-FROM, END, IGNORED = 5000, 25000, 3000  # ms: as in the simulator, the figures count from the trouble on, and not in the last seconds
-CLUSTER = {"about": "", "brokers": 3, "rate": 200, "busy_after": 200, "producers": 4, "load": 4, "end": END}
+# ms: as in the simulator, the figures count from the trouble on, and not in the last seconds
+FROM, END, IGNORED = 5000, 25000, 3000
+CLUSTER = {
+    "about": "",
+    "brokers": 3,
+    "rate": 200,
+    "busy_after": 200,
+    "producers": 4,
+    "load": 4,
+    "end": END,
+}
 CASES = {
-    "pause": {"rate": 20, "load": 60, "troubles": [{"kind": "pause", "brokers": ["a"], "from": FROM, "to": FROM + 1000}]},
+    "pause": {
+        "rate": 20,
+        "load": 60,
+        "troubles": [{"kind": "pause", "brokers": ["a"], "from": FROM, "to": FROM + 1000}],
+    },
     "grey": {"troubles": [{"kind": "grey", "brokers": ["a"], "from": FROM}]},
     "slow": {"troubles": [{"kind": "slow", "brokers": ["a"], "from": FROM, "delay": 700}]},
-    "all slow": {"load": 2, "troubles": [{"kind": "slow", "brokers": ["a", "b", "c"], "from": FROM, "delay": 1100}]},
-    "long pause": {"rate": 12, "load": 80, "busy_after": 2000, "troubles": [{"kind": "pause", "brokers": ["a"], "from": FROM, "to": FROM + 5000}]},
+    "all slow": {
+        "load": 2,
+        "troubles": [{"kind": "slow", "brokers": ["a", "b", "c"], "from": FROM, "delay": 1100}],
+    },
+    "long pause": {
+        "rate": 12,
+        "load": 80,
+        "busy_after": 2000,
+        "troubles": [{"kind": "pause", "brokers": ["a"], "from": FROM, "to": FROM + 5000}],
+    },
 }
-ROUTE = {"queueDatas": [{"brokerName": name, "readQueueNums": 4, "writeQueueNums": 4, "perm": 6} for name in "abc"],
-         "brokerDatas": [{"brokerName": name, "brokerAddrs": {"0": "127.0.0.1:1"}} for name in "abc"]}  # the servers replace the addresses
+ROUTE = {
+    "queueDatas": [
+        {"brokerName": name, "readQueueNums": 4, "writeQueueNums": 4, "perm": 6} for name in "abc"
+    ],
+    # the servers replace the addresses
+    "brokerDatas": [{"brokerName": name, "brokerAddrs": {"0": "127.0.0.1:1"}} for name in "abc"],
+}
 TOPIC, TIMEOUT = "Load", 3000
 MOST_MESSAGES = 450  # a second, of all clients together. They keep one core busy
 SEEDS = range(1, 6)  # of the simulator; a cell shows the median
 
-Figures = collections.namedtuple("Figures", "failed mean")  # % and ms; in the mean a failed send counts as its timeout
+# % and ms; in the mean a failed send counts as its timeout
+Figures = collections.namedtuple("Figures", "failed mean")
 Send = collections.namedtuple("Send", "began took stored")
 
 
 class Client(collections.namedtuple("Client", "mode rule switch cap", defaults=(True, -1))):
     def __str__(self):
-        return self.rule if self == OURS else f"{self.rule}, {'on' if self.switch else 'off'}{', capped' if self.cap > 0 else ''}"
+        return (
+            self.rule
+            if self == OURS
+            else (
+                f"{self.rule}, {'on' if self.switch else 'off'}{', capped' if self.cap > 0 else ''}"
+            )
+        )
 
 
-JVMS = (("4.9.8", -1), ("5.3.2", -1), ("5.5.0", -1), ("5.5.0", 1000))  # the release and the cap of each
-JAVA = [Client(mode, release, switch, cap) for mode in ("sync", "async") for release, cap in JVMS for switch in (False, True)]
+# the release and the cap of each
+JVMS = (("4.9.8", -1), ("5.3.2", -1), ("5.5.0", -1), ("5.5.0", 1000))
+JAVA = [
+    Client(mode, release, switch, cap)
+    for mode in ("sync", "async")
+    for release, cap in JVMS
+    for switch in (False, True)
+]
 OURS = Client("async", "strict")  # a sync send of our producer only waits for an async one
 
 
 # ---- simulated ----
 
+
 def simulated(sidestep, folder, scenario, client):
     paths = [os.path.join(folder, name) for name in ("scenario.json", "clients.json")]
-    form = {"name": "client", "rule": client.rule, "settings": {"latency_switch": client.switch}, "cap": client.cap}
+    form = {
+        "name": "client",
+        "rule": client.rule,
+        "settings": {"latency_switch": client.switch},
+        "cap": client.cap,
+    }
     for path, content in zip(paths, (scenario | {"mode": client.mode}, [form])):
         with open(path, "w", encoding="utf-8") as stream:
             json.dump(content, stream)
-    runs = [results.simulate(sidestep, paths[0], "--clients", paths[1], "--seed", seed)["scenario", "client"] for seed in SEEDS]
-    return Figures(statistics.median(run.failed for run in runs), statistics.median(run.mean for run in runs))
+    runs = [
+        results.simulate(sidestep, paths[0], "--clients", paths[1], "--seed", seed)[
+            "scenario", "client"
+        ]
+        for seed in SEEDS
+    ]
+    return Figures(
+        statistics.median(run.failed for run in runs), statistics.median(run.mean for run in runs)
+    )
 
 
 # ---- real ----
+
 
 class Cluster:
     """The servers of one client."""
 
     def __init__(self, sidestep, scenario, stack):
-        command = [sidestep, "serve", "--control", "--rate", str(scenario["rate"]), "--busy-after", str(scenario["busy_after"])]
-        self.servers = stack.enter_context(subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True))
+        command = [
+            sidestep,
+            "serve",
+            "--control",
+            "--rate",
+            str(scenario["rate"]),
+            "--busy-after",
+            str(scenario["busy_after"]),
+        ]
+        self.servers = stack.enter_context(
+            subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+        )
         self.address = self.servers.stdout.readline().strip()
         self.tell({"do": "route", "topic": TOPIC, "route": ROUTE})
 
@@ -77,7 +142,11 @@ class Cluster:
 
 
 def start(stack, command, stderr=None):
-    process = stack.enter_context(subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=stderr, text=True))
+    process = stack.enter_context(
+        subprocess.Popen(
+            command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=stderr, text=True
+        )
+    )
     stack.callback(process.kill)
     return process
 
@@ -90,20 +159,51 @@ def rate_of(scenario):
 def start_java(stack, release, cap, scenario, clusters):
     """Load.java describes its input and its output."""
     java = start(stack, [os.path.join(results.ROOT, "scripts/simulator/java_load.sh"), release])
-    producers = [f"{clusters[client].address} {client.mode} {client.switch} {cap}" for client in clusters
-                 if (client.rule, client.cap) == (release, cap)]
-    print(f"{rate_of(scenario)} {FROM - 1000} {END}", *producers * scenario["producers"], "", sep="\n", file=java.stdin, flush=True)
+    producers = [
+        f"{clusters[client].address} {client.mode} {client.switch} {cap}"
+        for client in clusters
+        if (client.rule, client.cap) == (release, cap)
+    ]
+    print(
+        f"{rate_of(scenario)} {FROM - 1000} {END}",
+        *producers * scenario["producers"],
+        "",
+        sep="\n",
+        file=java.stdin,
+        flush=True,
+    )
     return java
 
 
 def start_ours(stack, sidestep, scenario, cluster, trace):
     rate = rate_of(scenario)
-    return start(stack, [sidestep, "send", "--name-server", cluster.address, "--topic", TOPIC, "--async", "--rate", str(rate),
-                         "--count", str(int(rate * END / 1000)), "--trace", trace], stderr=subprocess.DEVNULL)
+    return start(
+        stack,
+        [
+            sidestep,
+            "send",
+            "--name-server",
+            cluster.address,
+            "--topic",
+            TOPIC,
+            "--async",
+            "--rate",
+            str(rate),
+            "--count",
+            str(int(rate * END / 1000)),
+            "--trace",
+            trace,
+        ],
+        stderr=subprocess.DEVNULL,
+    )
 
 
 def cause_trouble(trouble, clusters, began):
-    down = {"do": "down", "how": "paused" if trouble["kind"] == "pause" else trouble["kind"], "delay": trouble.get("delay")}
+    down = {
+        "do": "down",
+        "how": "paused" if trouble["kind"] == "pause" else trouble["kind"],
+        "delay": trouble.get("delay"),
+    }
     for moment, event in (("from", down), ("to", {"do": "up"})):
         if moment in trouble:
             time.sleep(max(0, began + trouble[moment] / 1000 - time.monotonic()))
@@ -130,15 +230,24 @@ def figures_of(sends, scenario, client):
     counted = [send for send in sends if FROM <= send.began < END - IGNORED]
     expected = rate_of(scenario) * scenario["producers"] * (END - IGNORED - FROM) / 1000
     if abs(len(counted) - expected) > expected / 5:
-        sys.exit(f"{client} ({client.mode}) made {len(counted)} sends instead of about {expected:.0f}. Try again when this machine is idle")
-    return Figures(100 * statistics.mean(not send.stored for send in counted),
-                   statistics.mean(send.took if send.stored else TIMEOUT for send in counted))
+        sys.exit(
+            f"{client} ({client.mode}) made {len(counted)} sends instead of about {expected:.0f}."
+            " Try again when this machine is idle"
+        )
+    return Figures(
+        100 * statistics.mean(not send.stored for send in counted),
+        statistics.mean(send.took if send.stored else TIMEOUT for send in counted),
+    )
 
 
 def play(sidestep, folder, scenario, clients):
     """Plays a scenario with these clients at the same time, each in a cluster of its own."""
     sends = collections.defaultdict(list)  # by name server
-    traces = [os.path.join(folder, f"{number}.jsonl") for number in range(scenario["producers"]) if OURS in clients]
+    traces = [
+        os.path.join(folder, f"{number}.jsonl")
+        for number in range(scenario["producers"])
+        if OURS in clients
+    ]
     with contextlib.ExitStack() as stack:
         clusters = {client: Cluster(sidestep, scenario, stack) for client in clients}
         jvms = [start_java(stack, release, cap, scenario, clusters) for release, cap in JVMS]
@@ -155,33 +264,53 @@ def play(sidestep, folder, scenario, clients):
         for producer, trace in zip(ours, traces):
             producer.communicate()
             sends[clusters[OURS].address] += sends_of_trace(trace, began)
-    return {client: figures_of(sends[cluster.address], scenario, client) for client, cluster in clusters.items()}
+    return {
+        client: figures_of(sends[cluster.address], scenario, client)
+        for client, cluster in clusters.items()
+    }
 
 
 def real(sidestep, folder, scenario):
     clients = [*JAVA, OURS]
     if len(clients) * scenario["producers"] * rate_of(scenario) <= MOST_MESSAGES:
         return play(sidestep, folder, scenario, clients)
-    sync, others = (play(sidestep, folder, scenario, [client for client in clients if client.mode == mode]) for mode in ("sync", "async"))
+    sync, others = (
+        play(sidestep, folder, scenario, [client for client in clients if client.mode == mode])
+        for mode in ("sync", "async")
+    )
     return sync | others
 
 
 # ---- side by side ----
+
 
 def differ(a, b, least):
     return max(a, b) > 2 * min(a, b) and abs(a - b) > least
 
 
 def cell(measured, predicted):
-    mark = " **≠**" if differ(measured.failed, predicted.failed, 1) or differ(measured.mean, predicted.mean, 50) else ""
-    return f"{measured.failed:.1f} ({predicted.failed:.1f}) · {measured.mean:.0f} ({predicted.mean:.0f}){mark}"
+    mark = (
+        " **≠**"
+        if differ(measured.failed, predicted.failed, 1) or differ(measured.mean, predicted.mean, 50)
+        else ""
+    )
+    return (
+        f"{measured.failed:.1f} ({predicted.failed:.1f}) ·"
+        f" {measured.mean:.0f} ({predicted.mean:.0f}){mark}"
+    )
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser = argparse.ArgumentParser(
+        description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
+    )
     parser.add_argument("sidestep", metavar="SIDESTEP")
-    parser.add_argument("cases", metavar="CASE", nargs="*", help=f"{', '.join(CASES)}; default: all")
-    parser.add_argument("--write", action="store_true", help="write the table into docs/simulator.md")
+    parser.add_argument(
+        "cases", metavar="CASE", nargs="*", help=f"{', '.join(CASES)}; default: all"
+    )
+    parser.add_argument(
+        "--write", action="store_true", help="write the table into docs/simulator.md"
+    )
     args = parser.parse_args()
     if set(args.cases) - set(CASES) or (args.cases and args.write):
         parser.error(f"name some of the cases {', '.join(CASES)}, or use --write for all of them")
@@ -192,10 +321,17 @@ def main():
         with tempfile.TemporaryDirectory() as folder:
             measured = real(args.sidestep, folder, scenario)
             for client, figures in measured.items():
-                cells[client].append(cell(figures, simulated(args.sidestep, folder, scenario, client)))
+                cells[client].append(
+                    cell(figures, simulated(args.sidestep, folder, scenario, client))
+                )
         ours, best = measured[OURS].failed, min(measured[client].failed for client in JAVA)
-        held[f"{case}: our producer fails {ours:.2f} %, and the best Java setting {best:.2f} %"] = ours <= best + results.NOISE
-    table = results.markdown(("client", "sends", *(args.cases or CASES)), [(str(client), client.mode, *row) for client, row in cells.items()])
+        held[f"{case}: our producer fails {ours:.2f} %, and the best Java setting {best:.2f} %"] = (
+            ours <= best + results.NOISE
+        )
+    table = results.markdown(
+        ("client", "sends", *(args.cases or CASES)),
+        [(str(client), client.mode, *row) for client, row in cells.items()],
+    )
     print(f"% of the messages that failed · mean time in ms. In brackets: simulated.\n\n{table}")
     if args.write:
         results.write("./dev slow calibrate --write", [table])

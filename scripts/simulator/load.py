@@ -1,8 +1,11 @@
-"""Checks the limits that `strict` must keep under load, and facts about other clients, with the simulator.
+"""Checks the limits that `strict` must keep under load, and facts about other clients, with the
+simulator.
 
     load.py SIDESTEP                    the named scenarios; the exit code is 1 if a limit is missed
-    load.py SIDESTEP --random FOLDER    also 900 random scenarios. FOLDER gets their results; results that it has already are used again
-    load.py … --write                   also updates the tables of docs/simulator.md: with --random that of the random scenarios, else the others
+    load.py SIDESTEP --random FOLDER    also 900 random scenarios. FOLDER gets their results;
+                                        results that it has already are used again load.py … --write
+                                        also updates the tables of docs/simulator.md: with --random
+                                        that of the random scenarios, else the others
 """
 import argparse
 import json
@@ -16,58 +19,129 @@ SEEDS, EACH = (101, 102, 103), 300  # never tune the rule with these seeds
 JAVA, RIVALS = "5.5.0-off", ("round-robin", "kafka", "envoy", "peak-ewma")
 COMPARED = ("strict", JAVA, *RIVALS, "oracle")
 NOTHING_FAILS = ("healthy-16-queues", "all-slow", "storm", "storm-one", "zone-busy-4of9")
-HARD_CASES = (*NOTHING_FAILS, "zone-slow", "slow-500", "threads-zone", "rare-grey", "rare-zone", "overload-costly")
+HARD_CASES = (
+    *NOTHING_FAILS,
+    "zone-slow",
+    "slow-500",
+    "threads-zone",
+    "rare-grey",
+    "rare-zone",
+    "overload-costly",
+)
 
 
 # ---- named scenarios ----
+
 
 def limits_of_named(sidestep):
     of = simulate(sidestep, *NOTHING_FAILS, "zone-slow", "slow-500", *named("strict"))
     of |= simulate(sidestep, "threads-zone", *named("strict", "oracle"))
     of |= simulate(sidestep, "far-no-permission", *named("strict", "round-robin"))
     return {
-        **{f"{name}: strict fails at most {NOISE} %": of[name, "strict"].failed <= NOISE for name in NOTHING_FAILS},
+        **{
+            f"{name}: strict fails at most {NOISE} %": of[name, "strict"].failed <= NOISE
+            for name in NOTHING_FAILS
+        },
         "all-slow: strict stores at most 1 % twice": of["all-slow", "strict"].twice <= 1,
-        **{f"{name}: the p90 of strict is below 20 ms": of[name, "strict"].p90 < 20 for name in ("zone-slow", "slow-500")},
-        "threads-zone: strict keeps half of the oracle's throughput": 2 * of["threads-zone", "strict"].per_second >= of["threads-zone", "oracle"].per_second,
-        "far-no-permission: strict fails no more than round robin":
-            of["far-no-permission", "strict"].failed <= of["far-no-permission", "round-robin"].failed + NOISE,
+        **{
+            f"{name}: the p90 of strict is below 20 ms": of[name, "strict"].p90 < 20
+            for name in ("zone-slow", "slow-500")
+        },
+        "threads-zone: strict keeps half of the oracle's throughput": (
+            2 * of["threads-zone", "strict"].per_second >= of["threads-zone", "oracle"].per_second
+        ),
+        "far-no-permission: strict fails no more than round robin": (
+            of["far-no-permission", "strict"].failed
+            <= of["far-no-permission", "round-robin"].failed + NOISE
+        ),
     }
 
 
 def facts(sidestep):
     clients = named("strict", "strict-off", "4.9.8", "5.5.0", JAVA)
-    of = simulate(sidestep, "calm", "pause", "grey", *clients) | simulate(sidestep, "slow", "--load", 30, *clients)
+    of = simulate(sidestep, "calm", "pause", "grey", *clients) | simulate(
+        sidestep, "slow", "--load", 30, *clients
+    )
     return {
-        "nothing fails without trouble": all(result.failed == 0 for result in of.values() if result.scenario == "calm"),
-        "without trouble strict fills the queues as evenly as round robin": of["calm", "strict"].queues_differ <= of["calm", "strict-off"].queues_differ + 1,
+        "nothing fails without trouble": all(
+            result.failed == 0 for result in of.values() if result.scenario == "calm"
+        ),
+        "without trouble strict fills the queues as evenly as round robin": (
+            of["calm", "strict"].queues_differ <= of["calm", "strict-off"].queues_differ + 1
+        ),
         "strict recovers from a pause at once": of["pause", "strict"].recovery in (0, 1, 2),
-        "strict fails no more than without isolation": all(of[s, "strict"].failed < of[s, "strict-off"].failed + NOISE for s in ("pause", "grey")),
+        "strict fails no more than without isolation": all(
+            of[s, "strict"].failed < of[s, "strict-off"].failed + NOISE for s in ("pause", "grey")
+        ),
         "no send of strict fails beside a grey broker": of["grey", "strict"].failed < NOISE,
-        "without isolation nothing fails in a pause": of["pause", "strict-off"].failed == of["pause", JAVA].failed == 0,
-        "without isolation a cluster recovers from a pause at once": of["pause", JAVA].recovery in (0, 1, 2),
-        "with isolation the clients of 5.5.0 keep it from recovering": of["pause", "5.5.0"].recovery is None,
+        "without isolation nothing fails in a pause": (
+            of["pause", "strict-off"].failed == of["pause", JAVA].failed == 0
+        ),
+        "without isolation a cluster recovers from a pause at once": of["pause", JAVA].recovery in (
+            0,
+            1,
+            2,
+        ),
+        "with isolation the clients of 5.5.0 keep it from recovering": (
+            of["pause", "5.5.0"].recovery is None
+        ),
         "a grey broker costs 4.9.8 little with isolation": of["grey", "4.9.8"].failed < 5,
-        "isolation avoids a slow broker if the others have room": max(of["slow", "strict"].p90, of["slow", "5.5.0"].p90) < 100 < 700 < of["slow", JAVA].p90,
+        "isolation avoids a slow broker if the others have room": (
+            max(of["slow", "strict"].p90, of["slow", "5.5.0"].p90)
+            < 100
+            < 700
+            < of["slow", JAVA].p90
+        ),
     }
 
 
 def java_table(sidestep):
     scenarios, rows = ("pause", "crash", "slow", "busy"), {}
     for load in (30, 60):
-        for run in simulate(sidestep, *scenarios, "--brokers", 6, "--load", load, "--clients", os.path.join(ROOT, "examples/clients.json")).values():
+        for run in simulate(
+            sidestep,
+            *scenarios,
+            "--brokers",
+            6,
+            "--load",
+            load,
+            "--clients",
+            os.path.join(ROOT, "examples/clients.json"),
+        ).values():
             cells = rows.setdefault(run.client, {}).setdefault(load, [])
-            cells.append(f"{run.failed:.1f} · {run.p90} · {'never' if run.recovery is None else run.recovery}")
-    return markdown(("client", "load", *scenarios), [(client, f"{load} %", *row) for client, loads in rows.items() for load, row in loads.items()])
+            cells.append(
+                f"{run.failed:.1f} · {run.p90} ·"
+                f" {'never' if run.recovery is None else run.recovery}"
+            )
+    return markdown(
+        ("client", "load", *scenarios),
+        [
+            (client, f"{load} %", *row)
+            for client, loads in rows.items()
+            for load, row in loads.items()
+        ],
+    )
 
 
 def hard_cases_table(sidestep):
     of = simulate(sidestep, *HARD_CASES, *named(*COMPARED))
-    return markdown(("scenario", *COMPARED),
-                    [(f"`{name}`", *(f"{of[name, client].failed:.1f} · {of[name, client].mean:.0f}" for client in COMPARED)) for name in HARD_CASES])
+    return markdown(
+        ("scenario", *COMPARED),
+        [
+            (
+                f"`{name}`",
+                *(
+                    f"{of[name, client].failed:.1f} · {of[name, client].mean:.0f}"
+                    for client in COMPARED
+                ),
+            )
+            for name in HARD_CASES
+        ],
+    )
 
 
 # ---- random scenarios: the figures of `sidestep simulate --random`, over several seeds ----
+
 
 class Played:
     """A random scenario, and the result of each client."""
@@ -80,7 +154,11 @@ class Played:
 
     def times_slower(self, client):
         mine, oracle = self.of[client], self.of["oracle"]
-        return max(1, oracle.per_second) / max(1, mine.per_second) if self.threads else mine.mean / oracle.mean
+        return (
+            max(1, oracle.per_second) / max(1, mine.per_second)
+            if self.threads
+            else mine.mean / oracle.mean
+        )
 
     def loss(self, client):
         return self.of[client].failed - self.of[JAVA].failed
@@ -91,13 +169,22 @@ class Standing:
         self.time = statistics.geometric_mean(one.times_slower(client) for one in played)
         self.failed = statistics.mean(one.of[client].failed for one in played)
         self.twice = statistics.mean(one.of[client].twice for one in played)
-        self.losses = sorted((one for one in played if one.loss(client) > NOISE), key=lambda one: -one.loss(client))
-        self.queues_differ = statistics.median_high(one.of[client].queues_differ for one in played if one.is_calm)
+        self.losses = sorted(
+            (one for one in played if one.loss(client) > NOISE), key=lambda one: -one.loss(client)
+        )
+        self.queues_differ = statistics.median_high(
+            one.of[client].queues_differ for one in played if one.is_calm
+        )
 
 
 def play_random(sidestep, folder):
     for seed in SEEDS:
-        path, arguments = os.path.join(folder, f"load-{seed}.csv"), ("--random", EACH, "--seed", seed)
+        path, arguments = os.path.join(folder, f"load-{seed}.csv"), (
+            "--random",
+            EACH,
+            "--seed",
+            seed,
+        )
         if not os.path.exists(path):
             output(sidestep, *arguments, *named(*COMPARED), "--csv", path)
         results = read(path)
@@ -108,26 +195,69 @@ def play_random(sidestep, folder):
 def limits_of_random(of):
     strict = of["strict"]
     return {
-        f"strict takes at most 1.45 times the oracle's time: {strict.time:.3f}": strict.time <= 1.45,
-        "no rival is more than 3 % quicker": all(of[rival].time >= 0.97 * strict.time for rival in RIVALS),
-        "strict fails at most 0.4 points more than the oracle": strict.failed <= of["oracle"].failed + 0.4,
-        "strict fails fewer messages than each rival": all(strict.failed < of[rival].failed for rival in RIVALS),
-        f"strict fails more than {JAVA} in at most 4 % of the scenarios": len(strict.losses) <= 0.04 * EACH * len(SEEDS),
-        "without trouble the queues differ at most a point more than with round robin": strict.queues_differ <= of["round-robin"].queues_differ + 1,
+        f"strict takes at most 1.45 times the oracle's time: {strict.time:.3f}": (
+            strict.time <= 1.45
+        ),
+        "no rival is more than 3 % quicker": all(
+            of[rival].time >= 0.97 * strict.time for rival in RIVALS
+        ),
+        "strict fails at most 0.4 points more than the oracle": (
+            strict.failed <= of["oracle"].failed + 0.4
+        ),
+        "strict fails fewer messages than each rival": all(
+            strict.failed < of[rival].failed for rival in RIVALS
+        ),
+        f"strict fails more than {JAVA} in at most 4 % of the scenarios": len(
+            strict.losses
+        ) <= 0.04 * EACH * len(SEEDS),
+        "without trouble the queues differ at most a point more than with round robin": (
+            strict.queues_differ <= of["round-robin"].queues_differ + 1
+        ),
     }
 
 
 def random_tables(of):
-    standings = [(f"`{client}`", f"{one.time:.2f}", f"{one.failed:.2f}", f"{one.twice:.2f}", str(len(one.losses)), f"{one.queues_differ:.1f}")
-                 for client, one in of.items()]
-    losses = [(str(one.seed), f"`{one.name}`", "threads" if one.threads else f"{one.load} %", one.scenario["about"],
-               *(f"{one.of[client].failed:.1f}" for client in ("strict", JAVA, "oracle"))) for one in of["strict"].losses]
-    return [markdown(("client", "time × oracle", "failed %", "stored twice %", f"fails more than {JAVA}", "queues differ %"), standings),
-            markdown(("seed", "scenario", "load", "what happens", "strict", JAVA, "oracle"), losses)]
+    standings = [
+        (
+            f"`{client}`",
+            f"{one.time:.2f}",
+            f"{one.failed:.2f}",
+            f"{one.twice:.2f}",
+            str(len(one.losses)),
+            f"{one.queues_differ:.1f}",
+        )
+        for client, one in of.items()
+    ]
+    losses = [
+        (
+            str(one.seed),
+            f"`{one.name}`",
+            "threads" if one.threads else f"{one.load} %",
+            one.scenario["about"],
+            *(f"{one.of[client].failed:.1f}" for client in ("strict", JAVA, "oracle")),
+        )
+        for one in of["strict"].losses
+    ]
+    return [
+        markdown(
+            (
+                "client",
+                "time × oracle",
+                "failed %",
+                "stored twice %",
+                f"fails more than {JAVA}",
+                "queues differ %",
+            ),
+            standings,
+        ),
+        markdown(("seed", "scenario", "load", "what happens", "strict", JAVA, "oracle"), losses),
+    ]
 
 
 def main():
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser = argparse.ArgumentParser(
+        description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
+    )
     parser.add_argument("sidestep", metavar="SIDESTEP")
     parser.add_argument("--random", metavar="FOLDER")
     parser.add_argument("--write", action="store_true")

@@ -15,7 +15,10 @@ class Result:
 
     def __init__(self, line):
         self.scenario, self.client = line["scenario"], line["client"]
-        self.failed, self.twice = (100 * int(line[column]) / max(1, int(line["messages"])) for column in ("failed", "stored_twice"))
+        self.failed, self.twice = (
+            100 * int(line[column]) / max(1, int(line["messages"]))
+            for column in ("failed", "stored_twice")
+        )
         self.p90 = int(line["p90_ms"])  # failed messages count as done
         self.mean = float(line["mean_ms"])  # failed messages count as their timeout
         self.per_second = float(line["per_second"])
@@ -26,12 +29,17 @@ class Result:
 def read(path):
     """The results of a CSV file, by scenario and client."""
     with open(path, encoding="utf-8") as stream:
-        return {(result.scenario, result.client): result for result in map(Result, csv.DictReader(stream))}
+        return {
+            (result.scenario, result.client): result
+            for result in map(Result, csv.DictReader(stream))
+        }
 
 
 def output(sidestep, *arguments):
     """What `sidestep simulate` prints."""
-    return subprocess.run([sidestep, "simulate", *map(str, arguments)], stdout=subprocess.PIPE, text=True, check=True).stdout
+    return subprocess.run(
+        [sidestep, "simulate", *map(str, arguments)], stdout=subprocess.PIPE, text=True, check=True
+    ).stdout
 
 
 def simulate(sidestep, *arguments):

@@ -1,4 +1,5 @@
-"""Draws docs/rivals.svg from the table of the random scenarios in docs/simulator.md. Needs gnuplot."""
+"""Draws docs/rivals.svg from the table of the random scenarios in docs/simulator.md. Needs
+gnuplot."""
 import os
 import re
 import tempfile
@@ -9,7 +10,9 @@ from results import PAGE, ROOT
 
 def main():
     with open(PAGE, encoding="utf-8") as stream:
-        table = re.search(r"^\| client \| time × oracle .*\n.*\n((?:\|.*\n)+)", stream.read(), re.MULTILINE)[1]
+        table = re.search(
+            r"^\| client \| time × oracle .*\n.*\n((?:\|.*\n)+)", stream.read(), re.MULTILINE
+        )[1]
     rows = [line.strip("| ").replace("`", "").split(" | ") for line in table.splitlines()]
     with tempfile.NamedTemporaryFile("w", encoding="utf-8") as data:
         data.writelines("\t".join((title_of(client), *figures)) + "\n" for client, *figures in rows)

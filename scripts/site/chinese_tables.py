@@ -1,11 +1,29 @@
-"""Translates the generated tables that Chinese pages include: the scorecard, and the measurements of the Java library. The figures stay as they are."""
+"""Translates the generated tables that Chinese pages include: the scorecard, and the measurements
+of the Java library. The figures stay as they are."""
 import re
 
 CELLS = {
-    "client": "客户端", "language": "语言", "broken": "有缺陷", "weak": "较弱", "no trouble": "无故障", "a broker is killed": "一个 Broker 宕机",
-    "two are killed": "两个宕机", "a broker hangs": "Broker 无响应", "brokers are slow": "Broker 变慢", "a broker refuses messages": "Broker 拒收消息",
-    "no send can succeed": "发送 必然失败", "a broker is reachable again": "Broker 恢复", "routes": "路由", "keys": "顺序消息", "not run": "未运行",
-    "mode": "发送方式", "producer": "生产者", "sends": "发送次数", "failed": "失败", "messages a second": "每秒消息数", "change": "变化",
+    "client": "客户端",
+    "language": "语言",
+    "broken": "有缺陷",
+    "weak": "较弱",
+    "no trouble": "无故障",
+    "a broker is killed": "一个 Broker 宕机",
+    "two are killed": "两个宕机",
+    "a broker hangs": "Broker 无响应",
+    "brokers are slow": "Broker 变慢",
+    "a broker refuses messages": "Broker 拒收消息",
+    "no send can succeed": "发送 必然失败",
+    "a broker is reachable again": "Broker 恢复",
+    "routes": "路由",
+    "keys": "顺序消息",
+    "not run": "未运行",
+    "mode": "发送方式",
+    "producer": "生产者",
+    "sends": "发送次数",
+    "failed": "失败",
+    "messages a second": "每秒消息数",
+    "change": "变化",
 }
 PHRASES = {
     r"(\d+) of (\d+) ": r"\1/\2 ",
@@ -48,9 +66,14 @@ def translate_cell(cell, warn):
     for english, chinese in PHRASES.items():
         cell = re.sub(english, chinese, cell)
     if ENGLISH.search(cell):
-        warn(f"A Chinese table has English words: '{cell}'. Add them to scripts/site/chinese_tables.py")
+        warn(
+            f"A Chinese table has English words: '{cell}'. Add them to"
+            " scripts/site/chinese_tables.py"
+        )
     return cell
 
 
 def translate(table, warn):
-    return "".join(f"| {' | '.join(translate_cell(cell.strip(), warn) for cell in line.strip('|').split('|'))} |\n" for line in table.splitlines())
+    rows = (line.strip("|").split("|") for line in table.splitlines())
+    translated = ([translate_cell(cell.strip(), warn) for cell in row] for row in rows)
+    return "".join(f"| {' | '.join(row)} |\n" for row in translated)

@@ -2,7 +2,8 @@
 
 - Each Markdown file and picture of the project has the same path in the site.
 - A link to any other file leads to the repository. A link to a missing file fails the build.
-- A line `[TEXT](PAGE) <!-- table: HEAD -->` is a link on GitHub. The site shows the table of PAGE whose first cell is HEAD instead.
+- A line `[TEXT](PAGE) <!-- table: HEAD -->` is a link on GitHub. The site shows the table of PAGE
+  whose first cell is HEAD instead.
 """
 import logging
 import os
@@ -19,7 +20,10 @@ import chinese_tables
 import tree
 
 LOG = logging.getLogger("mkdocs.hooks")
-ASSETS = {"assets/site.css": "scripts/site/site.css", "assets/mermaid.js": "build/site/package/dist/mermaid.min.js"}
+ASSETS = {
+    "assets/site.css": "scripts/site/site.css",
+    "assets/mermaid.js": "build/site/package/dist/mermaid.min.js",
+}
 FENCE = re.compile(r"^( *```[^\n]*\n.*?^ *```)$", re.MULTILINE | re.DOTALL)
 LINK = re.compile(r"(?<=\]\()(?!\w+:|#)([^)#\s]+)(#[^)\s]*)?(?=\))")
 ITEM = re.compile(r" *(?:[-*]|\d+\.) ")
@@ -31,9 +35,16 @@ def on_files(files, config):
         target = "index.html" if path == "README.md" else re.sub(r"\.md$", ".html", path)
         return File(path, ROOT, config.site_dir, use_directory_urls=False, dest_uri=target)
 
-    return Files([*(file for file in files if file.src_dir != config.docs_dir),
-                  *(served(path) for path in tree.files(ROOT) if path.endswith((".md", ".svg"))),
-                  *(File.generated(config, path, abs_src_path=os.path.join(ROOT, source)) for path, source in ASSETS.items())])
+    return Files(
+        [
+            *(file for file in files if file.src_dir != config.docs_dir),
+            *(served(path) for path in tree.files(ROOT) if path.endswith((".md", ".svg"))),
+            *(
+                File.generated(config, path, abs_src_path=os.path.join(ROOT, source))
+                for path, source in ASSETS.items()
+            ),
+        ]
+    )
 
 
 def resolve(page, link):
@@ -60,11 +71,14 @@ def site_link(page, found, files, repository):
 
 
 def python_markdown(text):
-    """Unlike GitHub, Python-Markdown needs an empty line around a table and before a list, and four blanks before a nested item."""
+    """Unlike GitHub, Python-Markdown needs an empty line around a table and before a list, and four
+    blanks before a nested item."""
     lines, in_list = [""], False
     for line in text.split("\n"):
         is_item = bool(ITEM.match(line))
-        if lines[-1] and (line.startswith("|") != lines[-1].startswith("|") or is_item and not in_list):
+        if lines[-1] and (
+            line.startswith("|") != lines[-1].startswith("|") or is_item and not in_list
+        ):
             lines.append("")
         in_list = is_item or in_list and bool(line)
         lines.append(re.sub(r"^ {2,3}(?=\S)", "    ", line) if is_item or not lines[-1] else line)
@@ -73,16 +87,28 @@ def python_markdown(text):
 
 def on_page_markdown(markdown, page, config, files):
     path = page.file.src_uri
-    parts = FENCE.split(chinese.INCLUDE.sub(lambda found: included_table(path, *found.groups()), markdown))
-    parts[0::2] = [python_markdown(LINK.sub(lambda found: site_link(path, found, files, config.extra["repository"]), prose)) for prose in parts[0::2]]
-    parts[1::2] = [re.sub(r"^( *```\w*)[^\n]*", r"\1", block) for block in parts[1::2]]  # without the marks for scripts/lint/readme.py
+    parts = FENCE.split(
+        chinese.INCLUDE.sub(lambda found: included_table(path, *found.groups()), markdown)
+    )
+    parts[0::2] = [
+        python_markdown(
+            LINK.sub(lambda found: site_link(path, found, files, config.extra["repository"]), prose)
+        )
+        for prose in parts[0::2]
+    ]
+    # without the marks for scripts/lint/readme.py
+    parts[1::2] = [re.sub(r"^( *```\w*)[^\n]*", r"\1", block) for block in parts[1::2]]
     return "".join(parts)
 
 
 def on_post_page(output, page, config):
     if page.file.src_uri.endswith(chinese.SUFFIX):
         output = output.replace('<html lang="en"', '<html lang="zh-CN"', 1)
-    if 'class="mermaid"' in output:  # The theme would fetch Mermaid from another host. It is large, so only pages with diagrams load it.
-        script = posixpath.relpath("assets/mermaid.js", posixpath.dirname(page.file.dest_uri) or ".")
+    # The theme would fetch Mermaid from another host. It is large, so only pages with diagrams load
+    # it.
+    if 'class="mermaid"' in output:
+        script = posixpath.relpath(
+            "assets/mermaid.js", posixpath.dirname(page.file.dest_uri) or "."
+        )
         output = output.replace("</head>", f'<script src="{script}"></script></head>', 1)
     return output

@@ -4,7 +4,8 @@ namespace sidestep::vectors {
 
 std::vector<RouteBroker> brokers(std::size_t n, std::int32_t queues) {
   std::vector<RouteBroker> all;
-  for (std::size_t i = 0; i < n; ++i) all.push_back({std::string(1, static_cast<char>('a' + i)), queues});
+  for (std::size_t i = 0; i < n; ++i)
+    all.push_back({std::string(1, static_cast<char>('a' + i)), queues});
   return all;
 }
 
@@ -34,7 +35,9 @@ Event route(core::RouteData data, const std::string& topic) {
   e.route = std::move(data);
   return e;
 }
-Event route(const std::vector<RouteBroker>& brokers, const std::string& topic) { return route(route_of(brokers), topic); }
+Event route(const std::vector<RouteBroker>& brokers, const std::string& topic) {
+  return route(route_of(brokers), topic);
+}
 Event template_route(core::RouteData data, std::int32_t n) {
   core::SetRoute e;
   e.topic = "T";
@@ -43,9 +46,13 @@ Event template_route(core::RouteData data, std::int32_t n) {
   return e;
 }
 Event clock(Millis now) { return core::SetClock{now}; }
-Event cursor(std::int32_t value, const std::string& topic, std::int32_t slot) { return core::SetCursor{topic, slot, value}; }
+Event cursor(std::int32_t value, const std::string& topic, std::int32_t slot) {
+  return core::SetCursor{topic, slot, value};
+}
 Event pick_cursor(std::int32_t value) { return core::SetCursor{std::nullopt, 0, value}; }
-Event entropy(std::vector<std::int32_t> random_numbers) { return core::SupplyEntropy{std::move(random_numbers), std::nullopt}; }
+Event entropy(std::vector<std::int32_t> random_numbers) {
+  return core::SupplyEntropy{std::move(random_numbers), std::nullopt};
+}
 Event shuffle(std::vector<std::string> order) { return core::SupplyEntropy{{}, std::move(order)}; }
 
 Event select(const std::string& topic) {
@@ -72,7 +79,8 @@ Event select_refused(std::vector<std::string> refused, std::vector<std::string> 
 
 namespace {
 
-Event observation(const std::string& broker, Millis sent, core::ObservationKind what, std::int32_t code, bool isolation, bool reachable) {
+Event observation(const std::string& broker, Millis sent, core::ObservationKind what,
+                  std::int32_t code, bool isolation, bool reachable) {
   core::Observe e;
   e.broker = broker;
   e.sent = sent;
@@ -85,12 +93,17 @@ Event observation(const std::string& broker, Millis sent, core::ObservationKind 
 
 }  // namespace
 
-Event answered(const std::string& broker, Millis sent) { return observation(broker, sent, core::ObservationKind::answer, 0, false, true); }
-Event failed(const std::string& broker, Millis sent, bool reachable) {
-  return reachable ? observation(broker, sent, core::ObservationKind::broker_error, core::kServiceNotAvailable, true, true)
-                   : observation(broker, sent, core::ObservationKind::connect_refused, 0, true, false);
+Event answered(const std::string& broker, Millis sent) {
+  return observation(broker, sent, core::ObservationKind::answer, 0, false, true);
 }
-Event observed(const std::string& broker, Millis sent, core::ObservationKind what, std::int32_t code) {
+Event failed(const std::string& broker, Millis sent, bool reachable) {
+  return reachable
+             ? observation(broker, sent, core::ObservationKind::broker_error,
+                           core::kServiceNotAvailable, true, true)
+             : observation(broker, sent, core::ObservationKind::connect_refused, 0, true, false);
+}
+Event observed(const std::string& broker, Millis sent, core::ObservationKind what,
+               std::int32_t code) {
   const bool fine = what == core::ObservationKind::answer;
   return observation(broker, sent, what, code, !fine, fine);
 }
@@ -102,10 +115,12 @@ Event pick() { return core::Pick{}; }
 Event detect(std::vector<std::string> resolved, std::vector<std::string> alive) {
   return core::Detect{std::move(resolved), std::move(alive)};
 }
-void append(std::vector<Event>& events, const std::vector<Event>& more) { events.insert(events.end(), more.begin(), more.end()); }
+void append(std::vector<Event>& events, const std::vector<Event>& more) {
+  events.insert(events.end(), more.begin(), more.end());
+}
 
-Draft draft(std::string id, std::string group, std::string why, std::vector<std::string> requirements, std::vector<Event> events,
-            For rules) {
+Draft draft(std::string id, std::string group, std::string why,
+            std::vector<std::string> requirements, std::vector<Event> events, For rules) {
   Draft d;
   d.c.id = group + "/" + std::move(id);
   d.c.group = std::move(group);
@@ -116,8 +131,8 @@ Draft draft(std::string id, std::string group, std::string why, std::vector<std:
   return d;
 }
 
-Draft route_case(const std::string& id, const std::string& why, std::vector<std::string> requirements, core::RouteData data,
-                 For rules) {
+Draft route_case(const std::string& id, const std::string& why,
+                 std::vector<std::string> requirements, core::RouteData data, For rules) {
   return draft(id, "route", why, std::move(requirements), {route(std::move(data)), state()}, rules);
 }
 Draft switched_off(Draft d) {
@@ -142,7 +157,8 @@ Draft with_answers_for_strict(Draft d) {
   d.strict_events = d.c.events;
   for (Event& event : d.strict_events) {
     const auto* seen = std::get_if<core::Observe>(&event);
-    if (seen != nullptr && seen->broker && event == failed(*seen->broker, seen->sent, true)) event = answered(*seen->broker, seen->sent);
+    if (seen != nullptr && seen->broker && event == failed(*seen->broker, seen->sent, true))
+      event = answered(*seen->broker, seen->sent);
   }
   return d;
 }

@@ -47,14 +47,17 @@ Event entropy(std::vector<std::int32_t> random_numbers);
 Event shuffle(std::vector<std::string> order);
 Event select(const std::string& topic = "T");
 /// The selection for a retry: `last` and a reset for Java, the tried brokers for strict.
-Event retry(const std::string& last, std::vector<std::string> tried = {}, const std::string& topic = "T");
+Event retry(const std::string& last, std::vector<std::string> tried = {},
+            const std::string& topic = "T");
 /// A selection after some brokers have refused the message.
 Event select_refused(std::vector<std::string> refused, std::vector<std::string> tried = {});
 /// An answer with status OK to a request sent at `sent`. Java records: no isolation, reachable.
 Event answered(const std::string& broker, Millis sent);
-/// A failure that isolates the broker. strict sees a refused connection or, if `reachable`, the error code 14.
+/// A failure that isolates the broker. strict sees a refused connection or, if `reachable`, the
+/// error code 14.
 Event failed(const std::string& broker, Millis sent, bool reachable = false);
-Event observed(const std::string& broker, Millis sent, core::ObservationKind what, std::int32_t code = 0);
+Event observed(const std::string& broker, Millis sent, core::ObservationKind what,
+               std::int32_t code = 0);
 Event state();
 Event remove(const std::string& broker);
 /// Turns the latency switch.
@@ -73,8 +76,8 @@ struct Slip {
   std::vector<core::Outcome> wrong;  ///< outcomes that show the bug
 };
 
-/// Why a client with the reported bug fails the case: two rules with different outcomes, or slips and the reason why no Java release
-/// has the bug.
+/// Why a client with the reported bug fails the case: two rules with different outcomes, or slips
+/// and the reason why no Java release has the bug.
 struct Evidence {
   std::string shows;  ///< a Java release with the bug
   std::string fixed;  ///< a rule without the bug
@@ -84,15 +87,17 @@ struct Evidence {
 
 /// A known defect that the case shows. The case needs no other evidence.
 struct Defect {
-  std::set<std::string_view> shown_by;                           ///< the rules that should have the defect
-  std::function<bool(const std::vector<core::Outcome>&)> shows;  ///< whether these outcomes show the defect
+  std::set<std::string_view> shown_by;  ///< the rules that should have the defect
+  /// whether these outcomes show the defect
+  std::function<bool(const std::vector<core::Outcome>&)> shows;
 };
 
 /// A case without its expectations.
 struct Draft {
   Case c;
   For rules = For::all;
-  /// If not empty, strict gets these events instead, in a case of its own. Its id ends with "/strict".
+  /// If not empty, strict gets these events instead, in a case of its own. Its id ends with
+  /// "/strict".
   std::vector<Event> strict_events;
   /// Outcomes of strict that were derived by hand, by the number of the event.
   std::map<std::size_t, core::Outcome> by_hand;
@@ -101,19 +106,21 @@ struct Draft {
   std::optional<Defect> defect{};
 };
 
-/// What is missing in the evidence of a completed draft. A case that a client with the reported bug would pass proves nothing.
+/// What is missing in the evidence of a completed draft. A case that a client with the reported bug
+/// would pass proves nothing.
 std::vector<std::string> lacks(const Draft& d);
 
-Draft draft(std::string id, std::string group, std::string why, std::vector<std::string> requirements, std::vector<Event> events,
-            For rules = For::all);
+Draft draft(std::string id, std::string group, std::string why,
+            std::vector<std::string> requirements, std::vector<Event> events, For rules = For::all);
 /// A case that takes this route and looks at the state.
-Draft route_case(const std::string& id, const std::string& why, std::vector<std::string> requirements, core::RouteData data,
-                 For rules = For::all);
+Draft route_case(const std::string& id, const std::string& why,
+                 std::vector<std::string> requirements, core::RouteData data, For rules = For::all);
 Draft switched_off(Draft d);
 Draft with_detector(Draft d);
 Draft with_latency_table(Draft d, core::LatencyTable latency_table);
 Draft with_tolerance(Draft d, Millis tolerance);
-/// Gives strict an answer in place of each failed() that is `reachable`. In strict, the code 14 is as bad as a refused connection.
+/// Gives strict an answer in place of each failed() that is `reachable`. In strict, the code 14 is
+/// as bad as a refused connection.
 Draft with_answers_for_strict(Draft d);
 std::vector<Draft> only_for_java(std::vector<Draft> all);
 
@@ -127,7 +134,8 @@ std::vector<Draft> strict_fault_table_cases();
 std::vector<Draft> strict_selection_cases();
 std::vector<Draft> report_cases();
 
-// Mistakes of ports that none of the cases above finds. Each function adds to the file of its group.
+// Mistakes of ports that none of the cases above finds. Each function adds to the file of its
+// group.
 std::vector<Draft> route_edge_cases();
 std::vector<Draft> refresh_edge_cases();
 std::vector<Draft> selection_edge_cases();

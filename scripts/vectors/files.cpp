@@ -17,12 +17,16 @@ bool applies(const Draft& d, const core::Rule& rule) {
   return (d.rules == For::strict) == (rule.name == "strict");
 }
 
-std::string text(const core::Outcome& outcome) { return boost::json::serialize(conform::to_json(outcome)); }
+std::string text(const core::Outcome& outcome) {
+  return boost::json::serialize(conform::to_json(outcome));
+}
 
 /// The first difference between two lists of outcomes. Empty: none.
-std::string difference(const std::vector<core::Outcome>& left, const std::vector<core::Outcome>& right) {
+std::string difference(const std::vector<core::Outcome>& left,
+                       const std::vector<core::Outcome>& right) {
   for (std::size_t i = 0; i < std::min(left.size(), right.size()); ++i) {
-    if (left[i] != right[i]) return "event " + std::to_string(i) + ": " + text(left[i]) + " against " + text(right[i]);
+    if (left[i] != right[i])
+      return "event " + std::to_string(i) + ": " + text(left[i]) + " against " + text(right[i]);
   }
   return left.size() == right.size() ? "" : "one has more outcomes than the other";
 }
@@ -43,7 +47,9 @@ std::vector<std::string> holding(const Case& c, const core::Rule& rule, const Ra
 }
 
 bool is_held(const Case& c, const std::string& id) {
-  return std::ranges::any_of(c.expect, [&](const conform::Expectation& e) { return std::ranges::count(e.requirements, id) > 0; });
+  return std::ranges::any_of(c.expect, [&](const conform::Expectation& e) {
+    return std::ranges::count(e.requirements, id) > 0;
+  });
 }
 
 /// Complaints about ids that are no requirement, or that hold for none of the rules of the case.
@@ -69,7 +75,8 @@ void put(Case& c, const core::Rule& rule, const conform::Expectation& expectatio
 
 /// The case with the expectations of strict alone, or with those of the Java releases alone.
 Case part_of(Case c, bool strict) {
-  for (conform::Expectation& e : c.expect) std::erase_if(e.rules, [&](const std::string& name) { return (name == "strict") != strict; });
+  for (conform::Expectation& e : c.expect)
+    std::erase_if(e.rules, [&](const std::string& name) { return (name == "strict") != strict; });
   std::erase_if(c.expect, [](const conform::Expectation& e) { return e.rules.empty(); });
   std::erase_if(c.requirements, [&](const std::string& id) { return !is_held(c, id); });
   return c;
@@ -93,7 +100,8 @@ std::string document(const std::vector<Case>& cases) {
   std::ostringstream out;
   out << "{\"version\":1,\"edition\":" << core::kStrictEdition << ",\"cases\":[\n";
   for (std::size_t i = 0; i < cases.size(); ++i) {
-    out << boost::json::serialize(conform::to_json(cases[i], true)) << (i + 1 < cases.size() ? ",\n" : "\n");
+    out << boost::json::serialize(conform::to_json(cases[i], true))
+        << (i + 1 < cases.size() ? ",\n" : "\n");
   }
   out << "]}\n";
   return out.str();
@@ -119,9 +127,13 @@ std::vector<std::string> complete(Draft& d, const Ranges& ranges, const CaseRunn
     const conform::Expectation expectation{{}, runs.core(rule, played), holding(d.c, rule, ranges)};
     const std::string in_model = difference(expectation.outcomes, runs.model(rule, played));
     if (!in_model.empty()) complain("core and model differ: " + in_model);
-    const std::string by_hand = rule.strict() ? difference(expectation.outcomes, with_those_by_hand(expectation.outcomes, d)) : "";
+    const std::string by_hand =
+        rule.strict()
+            ? difference(expectation.outcomes, with_those_by_hand(expectation.outcomes, d))
+            : "";
     if (!by_hand.empty()) complain("core and the outcomes derived by hand differ: " + by_hand);
-    if (expectation.requirements.empty()) complain("none of the requirements of the case holds for this rule");
+    if (expectation.requirements.empty())
+      complain("none of the requirements of the case holds for this rule");
     put(d.c, rule, expectation);
   }
   std::ranges::copy(idle(d.c, ranges), std::back_inserter(complaints));
@@ -129,11 +141,13 @@ std::vector<std::string> complete(Draft& d, const Ranges& ranges, const CaseRunn
   return complaints;
 }
 
-std::vector<std::string> write_files(const std::filesystem::path& folder, std::vector<File> files, const Ranges& ranges,
-                                     const CaseRunners& runs, bool check_only) {
+std::vector<std::string> write_files(const std::filesystem::path& folder, std::vector<File> files,
+                                     const Ranges& ranges, const CaseRunners& runs,
+                                     bool check_only) {
   std::vector<std::string> complaints;
   for (File& file : files)
-    for (Draft& d : file.drafts) std::ranges::copy(complete(d, ranges, runs), std::back_inserter(complaints));
+    for (Draft& d : file.drafts)
+      std::ranges::copy(complete(d, ranges, runs), std::back_inserter(complaints));
   if (!complaints.empty()) return complaints;
   for (const File& file : files) {
     const std::filesystem::path path = folder / (file.name + ".json");

@@ -17,7 +17,9 @@ inline int run_program(int argc, char** argv, const std::string& about, WriteAll
   CLI::App app{about};
   std::string folder;
   bool check_only = false;
-  app.add_option("folder", folder, "the folder of the files")->required()->check(CLI::ExistingDirectory);
+  app.add_option("folder", folder, "the folder of the files")
+      ->required()
+      ->check(CLI::ExistingDirectory);
   app.add_flag("--check", check_only, "write nothing; exit with 1 if a file is out of date");
   CLI11_PARSE(app, argc, argv);
   try {

@@ -27,7 +27,8 @@ ReleaseNumber version_of(std::string_view release) {
   return version_of(match, 1);
 }
 
-/// The rules for which `holds` is true. The releases are ordered by their numbers, as in core::rules().
+/// The rules for which `holds` is true. The releases are ordered by their numbers, as in
+/// core::rules().
 template <class Holds>
 Range rules_where(Holds holds) {
   Range range;
@@ -43,19 +44,23 @@ Range java() {
   return rules_where([](std::string_view name) { return name != kStrict; });
 }
 Range releases_between(const ReleaseNumber& first, const ReleaseNumber& last) {
-  return rules_where([&](std::string_view name) { return name != kStrict && first <= version_of(name) && version_of(name) <= last; });
+  return rules_where([&](std::string_view name) {
+    return name != kStrict && first <= version_of(name) && version_of(name) <= last;
+  });
 }
 
 /// Reads one page line by line.
 class SpecPageReader {
  public:
-  SpecPageReader(std::string name, Ranges& ranges, int number = 0) : name_(std::move(name)), ranges_(ranges), number_(number) {}
+  SpecPageReader(std::string name, Ranges& ranges, int number = 0)
+      : name_(std::move(name)), ranges_(ranges), number_(number) {}
 
   void read(const std::string& line) {
     ++number_;
     if (line.starts_with("#"))
       section_ = section_of(line);
-    else if (static const std::regex kIsRequirement(R"(- \*\*[A-Z]{2}-\d+\*\*.*)"); std::regex_match(line, kIsRequirement))
+    else if (static const std::regex kIsRequirement(R"(- \*\*[A-Z]{2}-\d+\*\*.*)");
+             std::regex_match(line, kIsRequirement))
       requirement(line);
   }
 
@@ -63,13 +68,15 @@ class SpecPageReader {
   Range range_of(const std::string& text) const {
     static const std::regex kAnd(" and ");
     Range range;
-    for (std::sregex_token_iterator scope(text.begin(), text.end(), kAnd, -1), end; scope != end; ++scope) {
+    for (std::sregex_token_iterator scope(text.begin(), text.end(), kAnd, -1), end; scope != end;
+         ++scope) {
       Range more = scope_of(*scope);
       std::erase_if(more, [&](std::string_view name) { return !section_.contains(name); });
       if (more.empty()) complain("\"" + scope->str() + "\" includes no rule of this section");
       const std::size_t before = range.size() + more.size();
       range.merge(more);
-      if (range.size() != before) complain("\"" + scope->str() + "\" overlaps an earlier part of the range");
+      if (range.size() != before)
+        complain("\"" + scope->str() + "\" overlaps an earlier part of the range");
     }
     return range;
   }
@@ -82,9 +89,13 @@ class SpecPageReader {
   Range section_of(const std::string& heading) const {
     static const std::regex kOfSome(R"(## (strict|Java releases)(: .+)?)");
     std::smatch match;
-    if (std::regex_match(heading, match, kOfSome)) return match[1] == std::string(kStrict) ? Range{kStrict} : java();
-    if (heading.find(kStrict) != std::string::npos || heading.find("Java releases") != std::string::npos)
-      complain("a heading that limits the rules begins with \"## strict\" or \"## Java releases\"; more words follow after \": \"");
+    if (std::regex_match(heading, match, kOfSome))
+      return match[1] == std::string(kStrict) ? Range{kStrict} : java();
+    if (heading.find(kStrict) != std::string::npos ||
+        heading.find("Java releases") != std::string::npos)
+      complain(
+          "a heading that limits the rules begins with \"## strict\" or \"## Java releases\"; more "
+          "words follow after \": \"");
     return everything();
   }
 
@@ -92,18 +103,22 @@ class SpecPageReader {
     static const std::regex kLine(R"(- \*\*([A-Z]{2}-\d+)\*\* (?:MUST|SHOULD)(?:, ([^:]+))?: .+)");
     std::smatch match;
     if (!std::regex_match(line, match, kLine))
-      complain("a requirement looks like \"- **ID** MUST: …\" or \"- **ID** MUST, RANGE: …\" (or SHOULD)");
+      complain(
+          "a requirement looks like \"- **ID** MUST: …\" or \"- **ID** MUST, RANGE: …\" (or "
+          "SHOULD)");
     const Range range = match[2].matched ? range_of(match[2]) : section_;
     if (!ranges_.emplace(match[1], range).second) complain(match[1].str() + " is already defined");
   }
 
   Range scope_of(const std::string& text) const {
-    static const std::regex kScope(R"((?:(up to|from) )?(\d+)\.(\d+)\.(\d+)(?: to (\d+)\.(\d+)\.(\d+))?)");
+    static const std::regex kScope(
+        R"((?:(up to|from) )?(\d+)\.(\d+)\.(\d+)(?: to (\d+)\.(\d+)\.(\d+))?)");
     if (text == "`strict`") return {kStrict};
     if (text == "Java releases") return java();
     std::smatch match;
     if (!std::regex_match(text, match, kScope) || (match[1].matched && match[5].matched))
-      complain("\"" + text + "\" is no range; use `strict`, Java releases, up to V, from V, V to V, or V");
+      complain("\"" + text +
+               "\" is no range; use `strict`, Java releases, up to V, from V, V to V, or V");
     const ReleaseNumber version = version_of(match, 2);
     if (match[1] == "up to") return releases_between({}, version);
     known(version, text);
@@ -114,7 +129,8 @@ class SpecPageReader {
   /// A range must begin with a rule, because each rule is the first release with its behaviour.
   void known(const ReleaseNumber& first, const std::string& text) const {
     if (releases_between(first, first).empty())
-      complain("\"" + text + "\" begins with a release that is no rule (sidestep rules lists them)");
+      complain("\"" + text +
+               "\" begins with a release that is no rule (sidestep rules lists them)");
   }
 
   std::string name_;

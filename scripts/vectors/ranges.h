@@ -1,4 +1,5 @@
-// Reads from spec/*.md for which rules each requirement holds. The grammar: spec/releases/rows.md, "The range of a requirement".
+// Reads from spec/*.md for which rules each requirement holds. The grammar: spec/releases/rows.md,
+// "The range of a requirement".
 #pragma once
 
 #include <filesystem>
@@ -24,9 +25,11 @@ using Ranges = std::map<std::string, Range, std::less<>>;
 
 /// Adds the requirements of one page. Throws RangeError.
 void read_page(const std::string& name, std::istream& page, Ranges& ranges);
-/// The rules of a range such as `up to 4.7.1`. Throws RangeError, which names line `line` of `name`.
+/// The rules of a range such as `up to 4.7.1`. Throws RangeError, which names line `line` of
+/// `name`.
 Range read_range(const std::string& name, int line, const std::string& text);
-/// The requirements of all pages in a folder. Throws RangeError, also if a page can't be read or if no page has a requirement.
+/// The requirements of all pages in a folder. Throws RangeError, also if a page can't be read or if
+/// no page has a requirement.
 Ranges read_ranges(const std::filesystem::path& folder);
 
 }  // namespace sidestep::vectors

@@ -1,10 +1,11 @@
 // Helpers for cases made from public bug reports.
 //
-// The outcomes of strict in these files are derived by hand from the text of each report. The generator writes no vector if core or model
-// show something else, or if a client with the reported bug would pass it.
+// The outcomes of strict in these files are derived by hand from the text of each report. The
+// generator writes no vector if core or model show something else, or if a client with the reported
+// bug would pass it.
 //
-// A broker has two queues or more wherever it matters which broker is chosen: cursor 0 means the first queue in strict and the second in
-// Java, and both must belong to a.
+// A broker has two queues or more wherever it matters which broker is chosen: cursor 0 means the
+// first queue in strict and the second in Java, and both must belong to a.
 #pragma once
 
 #include "steps.h"
@@ -23,8 +24,9 @@ Evidence shown(const std::string& shows, const std::string& fixed, std::vector<S
 /// No Java release has the bug.
 Evidence not_in_java(const std::string& why, std::vector<Slip> slips);
 
-Draft report(const std::string& id, const std::string& issue, const std::string& group, const std::string& why,
-             std::vector<std::string> requirements, const Steps& story, Evidence evidence);
+Draft report(const std::string& id, const std::string& issue, const std::string& group,
+             const std::string& why, std::vector<std::string> requirements, const Steps& story,
+             Evidence evidence);
 /// The story of the report is only that of strict. The Java releases get these events instead.
 Draft with_java_events(Draft d, std::vector<Event> events);
 

@@ -14,7 +14,9 @@ inline CaseRunners core_and_model() {
     for (const Event& event : c.events) outcomes.push_back(model.step(event));
     return outcomes;
   };
-  return {[](const core::Rule& rule, const Case& c) { return core::run(rule, c.settings, c.events); }, by_model};
+  return {
+      [](const core::Rule& rule, const Case& c) { return core::run(rule, c.settings, c.events); },
+      by_model};
 }
 
 }  // namespace sidestep::vectors

@@ -45,7 +45,8 @@ core::Begin to_queue(Mode mode, const std::string& broker, std::int32_t id) {
   e.queue = core::QueueName{broker, id};
   return e;
 }
-Event found(const std::vector<RouteBroker>& brokers, std::optional<std::int32_t> default_queue_nums) {
+Event found(const std::vector<RouteBroker>& brokers,
+            std::optional<std::int32_t> default_queue_nums) {
   core::SetRoute e = for_send();
   e.route = route_of(brokers);
   e.default_queue_nums = default_queue_nums;
@@ -72,10 +73,12 @@ std::string word(ObservationKind what) { return word_of(what); }
 std::string word(core::RouteQueryFailure failure) { return word_of(failure); }
 std::string word(Mode mode) { return word_of(mode); }
 
-std::vector<Event> three_brokers() { return {clock(10000), route({{"a", 1}, {"b", 1}, {"c", 1}}), cursor(0)}; }
+std::vector<Event> three_brokers() {
+  return {clock(10000), route({{"a", 1}, {"b", 1}, {"c", 1}}), cursor(0)};
+}
 
-Draft story(const std::string& id, const std::string& why, std::vector<std::string> requirements, const std::vector<Event>& events,
-            For rules) {
+Draft story(const std::string& id, const std::string& why, std::vector<std::string> requirements,
+            const std::vector<Event>& events, For rules) {
   std::vector<Event> all = three_brokers();
   all.insert(all.end(), events.begin(), events.end());
   all.push_back(state());

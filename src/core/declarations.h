@@ -1,4 +1,5 @@
-// The part of event.h that users of the producer need. It compiles quickly, because it only declares the events and outcomes.
+// The part of event.h that users of the producer need. It compiles quickly, because it only
+// declares the events and outcomes.
 #pragma once
 
 #include <compare>
@@ -28,10 +29,12 @@ struct LatencyTable {
 struct Settings;
 
 using Event =
-    std::variant<struct SetClock, struct SupplyEntropy, struct SetCursor, struct TurnSwitch, struct SetRoute, struct Validate, struct Begin,
-                 struct Select, struct Observe, struct Timer, struct Detect, struct Remove, struct Pick, struct Inspect>;
+    std::variant<struct SetClock, struct SupplyEntropy, struct SetCursor, struct TurnSwitch,
+                 struct SetRoute, struct Validate, struct Begin, struct Select, struct Observe,
+                 struct Timer, struct Detect, struct Remove, struct Pick, struct Inspect>;
 
-using Outcome = std::variant<struct Done, struct Published, struct Chosen, struct None, struct Picked, struct Detected, struct RouteQuery,
-                             struct Attempt, struct Finished, struct Waiting, struct Snapshot, struct Fault>;
+using Outcome = std::variant<struct Done, struct Published, struct Chosen, struct None,
+                             struct Picked, struct Detected, struct RouteQuery, struct Attempt,
+                             struct Finished, struct Waiting, struct Snapshot, struct Fault>;
 
 }  // namespace sidestep::core

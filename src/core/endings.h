@@ -1,4 +1,5 @@
-// How a send ends, and the kinds of faults: the words in the outcomes of all rules. Spec: spec/adapter.md.
+// How a send ends, and the kinds of faults: the words in the outcomes of all rules. Spec:
+// spec/adapter.md.
 #pragma once
 
 #include <cstdint>
@@ -7,9 +8,11 @@ namespace sidestep::core {
 
 /// How a send ended.
 enum class Ending : std::uint8_t {
-  answered,        ///< the broker stored the message; `code` is the store status
-  handed_over,     ///< a oneway message was handed to the socket
-  client_error,    ///< `code` 10001: connect, 10002: timeout, 10003: client, 10004: no name server, 10005: no route, -1: other
+  answered,     ///< the broker stored the message; `code` is the store status
+  handed_over,  ///< a oneway message was handed to the socket
+  /// `code` 10001: connect, 10002: timeout, 10003: client, 10004: no name server, 10005: no route,
+  /// -1: other
+  client_error,
   broker_error,    ///< `code` is the error code of the broker
   remoting_error,  ///< Java releases: send() throws a transport error as it came
   call_timeout,    ///< the time of the whole send was used up

@@ -11,7 +11,8 @@
 
 namespace sidestep::core {
 
-/// A row of the table for selection and fault table, named after the first release that behaves like this.
+/// A row of the table for selection and fault table, named after the first release that behaves
+/// like this.
 struct SelectionRow {
   std::string_view name;
   SelectionChoices choices;
@@ -20,14 +21,17 @@ struct SelectionRow {
 /// A release of the Java client, or `strict`, the rule as it should be.
 struct Rule {
   std::string_view name;
-  const SelectionRow* selection = nullptr;  ///< nullptr for `strict`: the rule itself has no choices
-  const SendRow* send = nullptr;            ///< nullptr for `strict`
+  /// nullptr for `strict`: the rule itself has no choices
+  const SelectionRow* selection = nullptr;
+  const SendRow* send = nullptr;  ///< nullptr for `strict`
   const ValidationRow* validation = nullptr;
 
   constexpr bool strict() const { return selection == nullptr; }
   /// The names of the rows; for `strict` both are "strict".
   constexpr std::string_view selection_name() const { return strict() ? name : selection->name; }
-  constexpr std::string_view send_name() const { return strict() ? name : std::string_view(send->name); }
+  constexpr std::string_view send_name() const {
+    return strict() ? name : std::string_view(send->name);
+  }
 };
 
 /// The edition of `strict`. CHANGELOG.md says what changed between editions.

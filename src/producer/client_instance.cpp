@@ -4,38 +4,46 @@
 #include <utility>
 
 #include "core/strict/retry.h"
-#include "protocol/json/printable.h"
 #include "producer/sends/name_space.h"
+#include "protocol/json/printable.h"
 
 namespace sidestep::producer {
 
 namespace {
 
 constexpr Millis kFirstHeartbeatDelay = 1000;
-constexpr Millis kIsolatedInterval = 1000;    ///< between two updates of Counters::isolated
-constexpr Millis kIdleCheckInterval = 30000;  ///< the longest time between two searches for idle connections [PR-11]
-constexpr Millis kUnregisterTimeout = 500;    ///< how long a shutdown waits for the brokers' answers [PR-24]
+constexpr Millis kIsolatedInterval = 1000;  ///< between two updates of Counters::isolated
+/// the longest time between two searches for idle connections [PR-11]
+constexpr Millis kIdleCheckInterval = 30000;
+/// how long a shutdown waits for the brokers' answers [PR-24]
+constexpr Millis kUnregisterTimeout = 500;
 
 /// A probe waits as long for its answer as an attempt of a send.
 Millis probe_timeout(const Settings& settings) {
-  return core::strict_cap(core::Mode::sync, settings.retries, settings.attempt_cap, settings.timeout);
+  return core::strict_cap(core::Mode::sync, settings.retries, settings.attempt_cap,
+                          settings.timeout);
 }
 
 std::string client_id(const Settings& settings, const protocol::ClientOrigin& origin) {
   std::string id;
-  for (const std::uint8_t byte : origin.address) id += (id.empty() ? "" : ".") + std::to_string(byte);
+  for (const std::uint8_t byte : origin.address)
+    id += (id.empty() ? "" : ".") + std::to_string(byte);
   return id + "@" + settings.instance + "@" + std::to_string(origin.pid);
 }
 
 Settings normalized(Settings settings) {
   settings.group = in_namespace(settings.name_space, settings.group);
-  if (settings.log) settings.log = [log = std::move(settings.log)](const std::string& line) { log(in_brief(line)); };
+  if (settings.log)
+    settings.log = [log = std::move(settings.log)](const std::string& line) {
+      log(in_brief(line));
+    };
   return settings;
 }
 
 }  // namespace
 
-ClientInstance::ClientInstance(Environment& environment, Gate& gate, Settings settings, protocol::ClientOrigin origin)
+ClientInstance::ClientInstance(Environment& environment, Gate& gate, Settings settings,
+                               protocol::ClientOrigin origin)
     : environment_(&environment),
       settings_(normalized(std::move(settings))),
       gate_(&gate),
@@ -46,12 +54,16 @@ ClientInstance::ClientInstance(Environment& environment, Gate& gate, Settings se
       preparer_(settings_, signer_, std::move(origin)),
       connections_(environment, {.connect = settings_.connect_timeout}, &signer_),
       checks_(environment, connections_, signer_, {client_id_, {settings_.group}}),
-      name_servers_(environment, connections_, {}, settings_.name_server_timeout, settings_.timeout),
+      name_servers_(environment, connections_, {}, settings_.name_server_timeout,
+                    settings_.timeout),
       routes_(environment, rule_, brokers_, name_servers_, signer_, {.poll = settings_.poll}),
-      sends_({environment, settings_, gate, preparer_, rule_, routes_, brokers_, connections_, checks_, signer_}),
-      detector_(environment, rule_, brokers_, connections_, settings_.detect, probe_timeout(settings_), {client_id_, {settings_.group}}) {}
+      sends_({environment, settings_, gate, preparer_, rule_, routes_, brokers_, connections_,
+              checks_, signer_}),
+      detector_(environment, rule_, brokers_, connections_, settings_.detect,
+                probe_timeout(settings_), {client_id_, {settings_.group}}) {}
 
-void ClientInstance::start(std::vector<Address> name_servers, std::shared_ptr<const TlsContext> tls) {
+void ClientInstance::start(std::vector<Address> name_servers,
+                           std::shared_ptr<const TlsContext> tls) {
   if (name_servers != name_servers_.list()) name_servers_.replace(std::move(name_servers));
   if (std::exchange(is_started_, true)) return;
   connections_.encrypt(std::move(tls));
@@ -83,8 +95,9 @@ void ClientInstance::shut_down(std::function<void()> done) {
 
 void ClientInstance::update_isolated() {
   isolated_timer_ = environment_->after(kIsolatedInterval, [this] { update_isolated(); });
-  const std::set<std::string> before =
-      std::exchange(isolated_, rule_.isolated([this](const std::string& broker) { return brokers_.has(broker); }));
+  const std::set<std::string> before = std::exchange(
+      isolated_,
+      rule_.isolated([this](const std::string& broker) { return brokers_.has(broker); }));
   gate_->set_isolated(isolated_);
   if (!settings_.log) return;
   for (const std::string& broker : isolated_) {
@@ -100,7 +113,8 @@ void ClientInstance::run_periodic_tasks() {
   close_unused_connections();
   if (environment_->now() >= next_heartbeat_) send_heartbeats();
   periodic_timer_ =
-      environment_->after(std::min(kIdleCheckInterval, next_heartbeat_ - environment_->now()), [this] { run_periodic_tasks(); });
+      environment_->after(std::min(kIdleCheckInterval, next_heartbeat_ - environment_->now()),
+                          [this] { run_periodic_tasks(); });
 }
 
 void ClientInstance::close_unused_connections() {
@@ -133,16 +147,20 @@ void ClientInstance::unregister(const std::function<void()>& done) {
     for (const auto& end : std::exchange(*waiting, {})) end();
   };
   shutdown_callbacks_ = callbacks;
-  const auto count_answer = [remaining, finish, weak = shutdown_callbacks_](const ResponseOrError&) {
+  const auto count_answer = [remaining, finish,
+                             weak = shutdown_callbacks_](const ResponseOrError&) {
     if (--*remaining > 0) return;
-    if (const auto waiting = weak.lock()) finish(waiting);  // otherwise this object may not exist any more
+    // otherwise this object may not exist any more
+    if (const auto waiting = weak.lock()) finish(waiting);
   };
-  protocol::Command request = protocol::to_command(protocol::UnregisterRequest{client_id_, settings_.group});
+  protocol::Command request =
+      protocol::to_command(protocol::UnregisterRequest{client_id_, settings_.group});
   for (const auto& connection : brokers) {
     request.opaque = connections_.next_opaque();
     connection->send(request, nullptr, {.done = count_answer});
   }
-  unregister_timer_ = environment_->after(*remaining == 0 ? 0 : kUnregisterTimeout, [finish, callbacks] { finish(callbacks); });
+  unregister_timer_ = environment_->after(*remaining == 0 ? 0 : kUnregisterTimeout,
+                                          [finish, callbacks] { finish(callbacks); });
 }
 
 }  // namespace sidestep::producer

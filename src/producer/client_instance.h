@@ -1,4 +1,5 @@
-// The part of a producer that runs on the environment's thread. It owns connections, routes and sends. Private to producer.h.
+// The part of a producer that runs on the environment's thread. It owns connections, routes and
+// sends. Private to producer.h.
 #pragma once
 
 #include <functional>
@@ -17,11 +18,13 @@ namespace sidestep::producer {
 class ClientInstance {
  public:
   /// `environment` and `gate` must outlive this object.
-  ClientInstance(Environment& environment, Gate& gate, Settings settings, protocol::ClientOrigin origin);
+  ClientInstance(Environment& environment, Gate& gate, Settings settings,
+                 protocol::ClientOrigin origin);
   ClientInstance(const ClientInstance&) = delete;
   ClientInstance& operator=(const ClientInstance&) = delete;
 
-  /// Starts the timers. Connections are encrypted unless `tls` is null. Later calls only replace the list of name servers.
+  /// Starts the timers. Connections are encrypted unless `tls` is null. Later calls only replace
+  /// the list of name servers.
   void start(std::vector<Address> name_servers, std::shared_ptr<const TlsContext> tls);
   bool is_started() const { return is_started_; }
   /// Ends every send, unregisters from the brokers, closes all connections, then calls `done`.
@@ -32,11 +35,13 @@ class ClientInstance {
   std::size_t open_requests() const { return connections_.pending() + detector_.in_flight(); }
 
  private:
-  using ShutdownCallbacks = std::vector<std::function<void()>>;  ///< callbacks for the end of a shutdown
+  /// callbacks for the end of a shutdown
+  using ShutdownCallbacks = std::vector<std::function<void()>>;
 
   void update_isolated();
   void run_periodic_tasks();
-  /// [PR-52] Closes the connections to servers that neither a route nor the list of name servers names any more.
+  /// [PR-52] Closes the connections to servers that neither a route nor the list of name servers
+  /// names any more.
   void close_unused_connections();
   void send_heartbeats();
   void unregister(const std::function<void()>& done);
@@ -64,7 +69,9 @@ class ClientInstance {
   Millis next_heartbeat_ = 0;
   std::unique_ptr<Timer> unregister_timer_;
   std::weak_ptr<ShutdownCallbacks>
-      shutdown_callbacks_;  ///< for the shutdown in progress; owned by its timer, because the callbacks may own this object
+      /// for the shutdown in progress; owned by its timer, because the callbacks may own this
+      /// object
+      shutdown_callbacks_;
 };
 
 }  // namespace sidestep::producer

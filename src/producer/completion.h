@@ -1,6 +1,7 @@
 // Calls a completion handler of Boost.Asio on its executor. Private to producer.h.
 //
-// Asio's dispatch.hpp and executor_work_guard.hpp do the same. But they include Asio's scheduler, which takes long to compile.
+// Asio's dispatch.hpp and executor_work_guard.hpp do the same. But they include Asio's scheduler,
+// which takes long to compile.
 #pragma once
 
 #include <boost/asio/execution/blocking.hpp>
@@ -18,12 +19,14 @@
 
 namespace boost::asio {
 template <class Handler, class Default>
-struct associated_executor;  // defined only if the user includes its header, as most headers of Asio do
+struct associated_executor;  // defined only if the user includes its header, as most headers of
+                             // Asio do
 }
 
 namespace sidestep::producer::completion {
 
-/// Whether this thread refuses a send inside async_send(). Asio promises that a handler with an executor never runs there. [PR-20]
+/// Whether this thread refuses a send inside async_send(). Asio promises that a handler with an
+/// executor never runs there. [PR-20]
 bool is_refusing();
 
 /// The executor of a handler that has none. It calls the function at once.
@@ -35,7 +38,8 @@ struct InlineExecutor {
 template <class Handler>
 concept HasExecutor = requires { typename Handler::executor_type; };
 
-/// Finds a handler's executor in a file that has not included associated_executor.hpp. The rules are those of Asio.
+/// Finds a handler's executor in a file that has not included associated_executor.hpp. The rules
+/// are those of Asio.
 template <class Handler, class Default>
 struct Associated {
   using type = Default;
@@ -48,7 +52,8 @@ struct Associated<Handler, Default> {
 };
 #if BOOST_VERSION >= 107700
 template <class Handler, class Default>
-  requires(!HasExecutor<Handler> && requires { typename boost::asio::associator<Associated, Handler, Default>::type; })
+  requires(!HasExecutor<Handler> &&
+           requires { typename boost::asio::associator<Associated, Handler, Default>::type; })
 struct Associated<Handler, Default> : boost::asio::associator<Associated, Handler, Default> {};
 #endif
 
@@ -56,10 +61,12 @@ template <class Handler>
 auto executor_of(const Handler& handler) {
   using AsioAssociated = boost::asio::associated_executor<Handler, InlineExecutor>;
   constexpr bool is_defined = requires { typename AsioAssociated::type; };
-  return std::conditional_t<is_defined, AsioAssociated, Associated<Handler, InlineExecutor>>::get(handler, InlineExecutor{});
+  return std::conditional_t<is_defined, AsioAssociated, Associated<Handler, InlineExecutor>>::get(
+      handler, InlineExecutor{});
 }
 
-/// Keeps an executor running, and runs functions on it. This form is for executors of the Networking TS, such as io_context::strand.
+/// Keeps an executor running, and runs functions on it. This form is for executors of the
+/// Networking TS, such as io_context::strand.
 template <class Executor>
 class Work {
  public:
@@ -82,7 +89,9 @@ class Work<Executor> {
  public:
   explicit Work(const Executor& executor) : tracked_(boost::asio::prefer(executor, Tracked{})) {}
   void run(auto function) {
-    if (is_refusing()) return run_on(boost::asio::prefer(tracked_, boost::asio::execution::blocking_t::never_t{}), std::move(function));
+    if (is_refusing())
+      return run_on(boost::asio::prefer(tracked_, boost::asio::execution::blocking_t::never_t{}),
+                    std::move(function));
     run_on(tracked_, std::move(function));
   }
 
@@ -102,7 +111,8 @@ class Work<Executor> {
 /// A completion handler that waits for its call.
 template <class Handler>
 struct PendingHandler {
-  explicit PendingHandler(Handler callback) : handler(std::move(callback)), work(completion::executor_of(handler)) {}
+  explicit PendingHandler(Handler callback)
+      : handler(std::move(callback)), work(completion::executor_of(handler)) {}
   Handler handler;
   Work<decltype(completion::executor_of(handler))> work;
 };
@@ -110,20 +120,27 @@ struct PendingHandler {
 template <class Handler, class... Result>
 void invoke(Handler& handler, Result&&... result) {
 #if BOOST_VERSION >= 107700
-  if (auto slot = boost::asio::get_associated_cancellation_slot(handler); slot.is_connected()) slot.clear();
+  if (auto slot = boost::asio::get_associated_cancellation_slot(handler); slot.is_connected())
+    slot.clear();
 #endif
   std::move(handler)(std::forward<Result>(result)...);
 }
 
-/// Wraps a completion handler in a function that can be copied. The handler runs on its associated executor, or directly if it has none.
+/// Wraps a completion handler in a function that can be copied. The handler runs on its associated
+/// executor, or directly if it has none.
 template <class Signature, class Handler>
 std::function<Signature> once(Handler handler) {
-  if constexpr (std::is_same_v<decltype(completion::executor_of(handler)), InlineExecutor> && std::is_copy_constructible_v<Handler>) {
-    return [handler = std::move(handler)](auto&&... result) mutable { completion::invoke(handler, std::move(result)...); };
+  if constexpr (std::is_same_v<decltype(completion::executor_of(handler)), InlineExecutor> &&
+                std::is_copy_constructible_v<Handler>) {
+    return [handler = std::move(handler)](auto&&... result) mutable {
+      completion::invoke(handler, std::move(result)...);
+    };
   } else {
-    return [pending = std::make_shared<PendingHandler<Handler>>(std::move(handler))](auto&&... result) {
-      pending->work.run(
-          [pending, ... values = std::move(result)]() mutable { completion::invoke(pending->handler, std::move(values)...); });
+    return [pending =
+                std::make_shared<PendingHandler<Handler>>(std::move(handler))](auto&&... result) {
+      pending->work.run([pending, ... values = std::move(result)]() mutable {
+        completion::invoke(pending->handler, std::move(values)...);
+      });
     };
   }
 }

@@ -14,15 +14,19 @@ namespace sidestep::producer {
 /// What a producer has done since it was created.
 struct Counters {
   /// The upper bounds of the latency histogram, in ms.
-  static constexpr std::array<Millis, 12> kBounds{1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000};
+  static constexpr std::array<Millis, 12> kBounds{1,   2,   5,   10,   20,   50,
+                                                  100, 200, 500, 1000, 2000, 5000};
 
-  std::uint64_t sent = 0;                            ///< sends without an error
-  std::map<SendErrorKind, std::uint64_t> failed{};   ///< sends with an error, by its kind
-  std::uint64_t attempts = 0;                        ///< of all sends, retries included; with `linger`, sends share requests
-  std::size_t in_flight = 0;                         ///< sends without an outcome
-  std::array<std::uint64_t, kBounds.size()> took{};  ///< sends without an error that took at most kBounds[i] ms
-  Millis total_time = 0;                             ///< of all sends without an error, in ms
-  std::set<std::string> isolated{};                  ///< brokers that get no messages for now, updated once a second
+  std::uint64_t sent = 0;                           ///< sends without an error
+  std::map<SendErrorKind, std::uint64_t> failed{};  ///< sends with an error, by its kind
+  /// of all sends, retries included; with `linger`, sends share requests
+  std::uint64_t attempts = 0;
+  std::size_t in_flight = 0;  ///< sends without an outcome
+  /// sends without an error that took at most kBounds[i] ms
+  std::array<std::uint64_t, kBounds.size()> took{};
+  Millis total_time = 0;  ///< of all sends without an error, in ms
+  /// brokers that get no messages for now, updated once a second
+  std::set<std::string> isolated{};
 };
 
 }  // namespace sidestep::producer

@@ -15,7 +15,8 @@ struct Detector::Probe {
   std::int32_t opaque = 0;
 };
 
-Detector::Detector(Environment& environment, RuleRunner& rule, const Brokers& brokers, Connections& connections, Millis interval, Millis timeout,
+Detector::Detector(Environment& environment, RuleRunner& rule, const Brokers& brokers,
+                   Connections& connections, Millis interval, Millis timeout,
                    protocol::Heartbeat heartbeat)
     : environment_(&environment),
       rule_(&rule),
@@ -55,23 +56,26 @@ void Detector::probe(const std::string& broker) {
   const auto probe = probes_[broker] = std::make_shared<Probe>();
   probe->grace = LateTimerGrace(environment_->now() + timeout_);
   set_timer(broker, *probe, timeout_);
-  connections_->get(*brokers_->master(broker), [this, broker, weak = std::weak_ptr(probe)](const ConnectionOrError& result) {
-    const auto pending = weak.lock();
-    if (!pending) return;
-    if (std::holds_alternative<IoError>(result)) return finish(broker, false);
-    send_probe(broker, pending, std::get<OpenConnection>(result));
-  });
+  connections_->get(*brokers_->master(broker),
+                    [this, broker, weak = std::weak_ptr(probe)](const ConnectionOrError& result) {
+                      const auto pending = weak.lock();
+                      if (!pending) return;
+                      if (std::holds_alternative<IoError>(result)) return finish(broker, false);
+                      send_probe(broker, pending, std::get<OpenConnection>(result));
+                    });
 }
 
 void Detector::set_timer(const std::string& broker, Probe& probe, Millis delay) {
   probe.timer = environment_->after(delay, [this, broker, &probe] {
-    if (probe.grace.should_keep_reading(probe.connection.get(), environment_->now())) return set_timer(broker, probe, 0);
+    if (probe.grace.should_keep_reading(probe.connection.get(), environment_->now()))
+      return set_timer(broker, probe, 0);
     if (probe.connection) probe.connection->report_timeout(probe.queued_at);
     finish(broker, false);
   });
 }
 
-void Detector::send_probe(const std::string& broker, const std::shared_ptr<Probe>& probe, const OpenConnection& opened) {
+void Detector::send_probe(const std::string& broker, const std::shared_ptr<Probe>& probe,
+                          const OpenConnection& opened) {
   probe->connection = opened.connection;
   probe->queued_at = environment_->now();
   probe->opaque = connections_->next_opaque();
@@ -83,7 +87,8 @@ void Detector::send_probe(const std::string& broker, const std::shared_ptr<Probe
     const auto pending = weak.lock();
     if (!pending) return;
     const auto* answer = std::get_if<protocol::Command>(&reply);
-    if (answer && answer->code == protocol::to_int(protocol::ResponseCode::go_away)) pending->connection->retire();
+    if (answer && answer->code == protocol::to_int(protocol::ResponseCode::go_away))
+      pending->connection->retire();
     finish(broker, answer && answer->code == protocol::to_int(protocol::ResponseCode::success));
   };
   opened.connection->send(command, body, std::move(request));

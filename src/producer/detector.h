@@ -1,4 +1,5 @@
-// The detector of a Java release: probes the unreachable brokers, and reports the results to the rule.
+// The detector of a Java release: probes the unreachable brokers, and reports the results to the
+// rule.
 #pragma once
 
 #include <map>
@@ -15,9 +16,11 @@ namespace sidestep::producer {
 
 class Detector {
  public:
-  /// The referenced objects must outlive the detector. `interval`: ms between two rounds; `timeout`: how long a probe waits for its answer,
-  /// in ms; `heartbeat`: the request that a probe sends.
-  Detector(Environment& environment, RuleRunner& rule, const Brokers& brokers, Connections& connections, Millis interval, Millis timeout,
+  /// The referenced objects must outlive the detector. `interval`: ms between two rounds;
+  /// `timeout`: how long a probe waits for its answer, in ms; `heartbeat`: the request that a probe
+  /// sends.
+  Detector(Environment& environment, RuleRunner& rule, const Brokers& brokers,
+           Connections& connections, Millis interval, Millis timeout,
            protocol::Heartbeat heartbeat);
 
   void start();
@@ -27,12 +30,14 @@ class Detector {
  private:
   struct Probe;
 
-  /// [PR-60] A Java release takes the answers as a part of its round. So the probes come first, and the last one ends the round.
+  /// [PR-60] A Java release takes the answers as a part of its round. So the probes come first, and
+  /// the last one ends the round.
   void begin_round();
   void end_round();
   void probe(const std::string& broker);
   void set_timer(const std::string& broker, Probe& probe, Millis delay);
-  void send_probe(const std::string& broker, const std::shared_ptr<Probe>& probe, const OpenConnection& opened);
+  void send_probe(const std::string& broker, const std::shared_ptr<Probe>& probe,
+                  const OpenConnection& opened);
   void finish(const std::string& broker, bool is_alive);
 
   Environment* environment_;

@@ -1,7 +1,8 @@
 // What a user may write in braces in a call of async_send().
 //
-// In `co_await producer.async_send({.topic = "T"}, {}, use_awaitable)`, GCC 12 copies the members of the braced temporaries bit by bit, and
-// destroys both copies. So the members of these types are numbers and references, for which this has no effect.
+// In `co_await producer.async_send({.topic = "T"}, {}, use_awaitable)`, GCC 12 copies the members
+// of the braced temporaries bit by bit, and destroys both copies. So the members of these types are
+// numbers and references, for which this has no effect.
 #pragma once
 
 #include <concepts>
@@ -44,7 +45,8 @@ class QueueRef {
   QueueRef() = default;
   QueueRef(std::string_view broker, std::int32_t id) : broker_(broker), id_(id), is_set_(true) {}
   QueueRef(const core::QueueName& queue) : QueueRef(queue.broker, queue.id) {}
-  QueueRef(core::QueueName&&) = delete;  ///< GCC 12 would destroy the broker's name twice; write `{"broker-a", 0}`
+  /// GCC 12 would destroy the broker's name twice; write `{"broker-a", 0}`
+  QueueRef(core::QueueName&&) = delete;
 
   std::optional<core::QueueName> copy() const;
 

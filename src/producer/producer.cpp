@@ -8,9 +8,11 @@ namespace sidestep::producer {
 
 namespace {
 
-/// What the caller of a blocking send waits for. If the context is destroyed, so are the promises, which ends the wait.
+/// What the caller of a blocking send waits for. If the context is destroyed, so are the promises,
+/// which ends the wait.
 struct BlockingSend {
-  std::optional<std::promise<UserWork>> selector;  ///< set while the caller waits for its turn to run the selector [PR-43]
+  /// set while the caller waits for its turn to run the selector [PR-43]
+  std::optional<std::promise<UserWork>> selector;
   std::promise<SendResult> outcome;
 
   void wake(UserWork work) {
@@ -24,14 +26,16 @@ Producer::Producer(Settings settings) {
   auto thread = std::make_shared<Impl::OwnThread>();
   auto environment = std::make_unique<AsioEnvironment>(thread->context);
   Environment& environment_ref = *environment;
-  impl_ = std::make_shared<Impl>(std::move(thread), std::move(environment), environment_ref, std::move(settings));
+  impl_ = std::make_shared<Impl>(std::move(thread), std::move(environment), environment_ref,
+                                 std::move(settings));
   impl_->start_thread();
 }
 
 Producer::Producer(boost::asio::io_context& context, Settings settings) {
   auto environment = std::make_unique<AsioEnvironment>(context);
   Environment& environment_ref = *environment;
-  impl_ = std::make_shared<Impl>(nullptr, std::move(environment), environment_ref, std::move(settings));
+  impl_ =
+      std::make_shared<Impl>(nullptr, std::move(environment), environment_ref, std::move(settings));
 }
 
 Producer::Producer(Environment& environment, Settings settings)
@@ -39,7 +43,8 @@ Producer::Producer(Environment& environment, Settings settings)
 
 Producer::~Producer() {
   if (impl_->is_in_child()) {
-    impl_->leak();  // [PR-42] its destructor could wait for a lock that another thread held during the fork
+    // [PR-42] its destructor could wait for a lock that another thread held during the fork
+    impl_->leak();
     return;
   }
   try {
@@ -57,26 +62,31 @@ Producer::~Producer() {
 
 void Producer::start() {
   if (impl_->is_in_child()) throw std::logic_error(kForkedMessage);
-  if (impl_->was_shut_down()) throw std::logic_error("this producer was shut down; create a new one");
+  if (impl_->was_shut_down())
+    throw std::logic_error("this producer was shut down; create a new one");
   impl_->start();
 }
 
 void Producer::shutdown(Millis limit) {
   if (impl_->running_in_this_thread())
-    throw std::logic_error("shutdown() would block forever on the producer's own thread; use async_shutdown()");
+    throw std::logic_error(
+        "shutdown() would block forever on the producer's own thread; use async_shutdown()");
   if (impl_->has_ended()) return;  // the user's context may have stopped
   auto ended = std::make_shared<std::promise<void>>();
   std::future<void> end = ended->get_future();
   begin_shutdown(limit, [held = std::move(ended)] { held->set_value(); });
-  end.wait();  // also returns if the context is destroyed, because the promise is destroyed with it
+  // also returns if the context is destroyed, because the promise is destroyed with it
+  end.wait();
 }
 
 bool Producer::flush(Millis limit) {
-  if (impl_->running_in_this_thread()) throw std::logic_error("flush() would block the producer's own thread; use async_flush()");
+  if (impl_->running_in_this_thread())
+    throw std::logic_error("flush() would block the producer's own thread; use async_flush()");
   auto ended = std::make_shared<std::promise<void>>();
   std::future<void> end = ended->get_future();
   impl_->flush(false, [held = std::move(ended)] { held->set_value(); });
-  return end.wait_for(std::chrono::milliseconds(std::clamp<Millis>(limit, 0, kLongest))) == std::future_status::ready;
+  return end.wait_for(std::chrono::milliseconds(std::clamp<Millis>(limit, 0, kLongest))) ==
+         std::future_status::ready;
 }
 
 void Producer::set_name_servers(const std::string& list) {
@@ -108,15 +118,23 @@ Call Producer::make_call(Message message, core::Mode mode, SendOptions options) 
 SharedSend Producer::make_send(Call&& call) { return std::make_shared<Send>(std::move(call)); }
 
 std::function<void()> Producer::make_canceller(const SharedSend& send) {
-  return [impl = std::weak_ptr(impl_), weak = std::weak_ptr(send)] { Impl::continue_send(impl, weak, &Sends::cancel); };
+  return [impl = std::weak_ptr(impl_), weak = std::weak_ptr(send)] {
+    Impl::continue_send(impl, weak, &Sends::cancel);
+  };
 }
 
-void Producer::begin(SharedSend send, SendCallback done) { impl_->begin(std::move(send), false, std::move(done)); }
+void Producer::begin(SharedSend send, SendCallback done) {
+  impl_->begin(std::move(send), false, std::move(done));
+}
 void Producer::begin_flush(std::function<void()> done) { impl_->flush(true, std::move(done)); }
-void Producer::begin_shutdown(Millis limit, std::function<void()> done) { impl_->begin_shutdown(limit, std::move(done)); }
+void Producer::begin_shutdown(Millis limit, std::function<void()> done) {
+  impl_->begin_shutdown(limit, std::move(done));
+}
 
 SendResult Producer::wait_for(Call call) {
-  if (impl_->running_in_this_thread()) throw std::logic_error("send() would block forever on the producer's own thread; use async_send()");
+  if (impl_->running_in_this_thread())
+    throw std::logic_error(
+        "send() would block forever on the producer's own thread; use async_send()");
   auto blocking = std::make_shared<BlockingSend>();
   std::future<SendResult> outcome = blocking->outcome.get_future();
   std::future<UserWork> selector_work;
@@ -131,12 +149,14 @@ SendResult Producer::wait_for(Call call) {
     held->wake(nullptr);
   });
   try {
-    if (const UserWork select = selector_work.valid() ? selector_work.get() : nullptr) Impl::resume(impl, select());
+    if (const UserWork select = selector_work.valid() ? selector_work.get() : nullptr)
+      Impl::resume(impl, select());
     return outcome.get();
   } catch (const std::future_error&) {
     SendResult lost;
     lost.may_be_stored = true;
-    lost.error = SendError{SendErrorKind::cancelled, 0, "", "the io_context of the producer was destroyed"};
+    lost.error =
+        SendError{SendErrorKind::cancelled, 0, "", "the io_context of the producer was destroyed"};
     return lost;
   }
 }

@@ -1,15 +1,18 @@
-// A RocketMQ producer: a small networked client that follows the rule `strict`, or on request that of a Java release.
+// A RocketMQ producer: a small networked client that follows the rule `strict`, or on request that
+// of a Java release.
 //
 //   sidestep::producer::Producer producer({.name_servers = "127.0.0.1:9876"});
 //   producer.start();
 //   const auto result = producer.send({.topic = "T", .body = "hello"});
 //
-// All member functions may be called from any thread. Every send has exactly one outcome, also during a shutdown. There are two exceptions.
-// If your io_context is destroyed first, the callbacks of pending async sends are destroyed without being called. If the destructor runs
-// out of memory, they may not be called either [PR-53].
+// All member functions may be called from any thread. Every send has exactly one outcome, also
+// during a shutdown. There are two exceptions. If your io_context is destroyed first, the callbacks
+// of pending async sends are destroyed without being called. If the destructor runs out of memory,
+// they may not be called either [PR-53].
 //
-// A producer does not work in a child process after fork(): every send ends at once with `forked`, on the calling thread. The destructor
-// returns at once, too, and leaves memory and sockets as they are. Create producers after the fork.
+// A producer does not work in a child process after fork(): every send ends at once with `forked`,
+// on the calling thread. The destructor returns at once, too, and leaves memory and sockets as they
+// are. Create producers after the fork.
 #pragma once
 
 #include <boost/asio/async_result.hpp>
@@ -39,71 +42,88 @@ class Producer {
  public:
   /// Runs on its own thread.
   explicit Producer(Settings settings);
-  /// Runs on the threads that run `context`, which must outlive the producer and all calls of it. Before a shutdown, send() and
-  /// shutdown() block until some thread runs the context.
+  /// Runs on the threads that run `context`, which must outlive the producer and all calls of it.
+  /// Before a shutdown, send() and shutdown() block until some thread runs the context.
   Producer(boost::asio::io_context& context, Settings settings);
   /// Runs in `environment`, which must outlive the producer. Tests pass a simulated one.
   Producer(Environment& environment, Settings settings);
-  /// Shuts the producer down if you have not, and waits for pending sends like shutdown(). If the producer does not have its own thread,
-  /// the destructor does not wait: then `context` or `environment` must exist until the shutdown has ended.
+  /// Shuts the producer down if you have not, and waits for pending sends like shutdown(). If the
+  /// producer does not have its own thread, the destructor does not wait: then `context` or
+  /// `environment` must exist until the shutdown has ended.
   ~Producer();
   Producer(const Producer&) = delete;
   Producer& operator=(const Producer&) = delete;
 
-  /// Checks the settings; throws SettingsError. The first send opens the first connection. A second start() has no effect; after a shutdown
-  /// start() throws std::logic_error.
+  /// Checks the settings; throws SettingsError. The first send opens the first connection. A second
+  /// start() has no effect; after a shutdown start() throws std::logic_error.
   void start();
-  /// Waits until every pending send has ended, unregisters from the brokers, and closes the connections. Later sends end with `shut_down`.
-  /// Sends that have not ended after `limit` ms end with `cancelled`; SendResult::may_be_stored tells what became of the message.
+  /// Waits until every pending send has ended, unregisters from the brokers, and closes the
+  /// connections. Later sends end with `shut_down`. Sends that have not ended after `limit` ms end
+  /// with `cancelled`; SendResult::may_be_stored tells what became of the message.
   void shutdown(Millis limit = kLongest);
-  /// Waits until every send that has begun by now has ended, but at most `limit` ms. Returns whether they all have.
+  /// Waits until every send that has begun by now has ended, but at most `limit` ms. Returns
+  /// whether they all have.
   bool flush(Millis limit);
   /// Replaces the list of name servers, before or after start(). Throws SettingsError.
   void set_name_servers(const std::string& list);
 
-  /// Sends a message and waits for the outcome. On a thread that runs the producer, this would block forever: there it throws
-  /// std::logic_error.
+  /// Sends a message and waits for the outcome. On a thread that runs the producer, this would
+  /// block forever: there it throws std::logic_error.
   SendResult send(Message message, SendOptions options = {});
   /// Sends several messages of one topic in one request.
   SendResult send_batch(std::vector<Message> messages, SendOptions options = {});
-  /// Sends a message without asking the broker for an answer. Waits until the request was handed to the socket.
+  /// Sends a message without asking the broker for an answer. Waits until the request was handed to
+  /// the socket.
   SendResult send_oneway(Message message, SendOptions options = {});
 
-  /// `token` is a Boost.Asio completion token for void(SendResult): a function, use_future, use_awaitable. A function is called on the
-  /// producer's thread, so it must not block. It must not throw either: an exception ends the process.
+  /// `token` is a Boost.Asio completion token for void(SendResult): a function, use_future,
+  /// use_awaitable. A function is called on the producer's thread, so it must not block. It must
+  /// not throw either: an exception ends the process.
   ///
-  /// A send without room ends with `too_much_in_flight`, and its function runs on your thread, inside async_send() [PR-20]. With
-  /// Settings::wait_for_room, async_send() first waits for room [PR-62].
+  /// A send without room ends with `too_much_in_flight`, and its function runs on your thread,
+  /// inside async_send() [PR-20]. With Settings::wait_for_room, async_send() first waits for room
+  /// [PR-62].
   ///
-  /// Asio's cancellation ends the send with `cancelled`: `co_await (producer.async_send(…) || timer.async_wait(…))`. It needs Boost 1.77.
+  /// Asio's cancellation ends the send with `cancelled`: `co_await (producer.async_send(…) ||
+  /// timer.async_wait(…))`. It needs Boost 1.77.
   ///
-  /// In a co_await, write `{.topic = "T"}` or the name of a variable, not `Message{.topic = "T"}`, which GCC 12 destroys twice.
+  /// In a co_await, write `{.topic = "T"}` or the name of a variable, not `Message{.topic = "T"}`,
+  /// which GCC 12 destroys twice.
   template <class Token>
   auto async_send(MessageRef message, OptionsRef options, Token&& token) {
-    return initiate(make_call(message.copy(), core::Mode::async, options.copy()), std::forward<Token>(token));
+    return initiate(make_call(message.copy(), core::Mode::async, options.copy()),
+                    std::forward<Token>(token));
   }
   template <IsMessage M, class Token>
   auto async_send(M&& message, OptionsRef options, Token&& token) {
-    return initiate(make_call(std::forward<M>(message), core::Mode::async, options.copy()), std::forward<Token>(token));
+    return initiate(make_call(std::forward<M>(message), core::Mode::async, options.copy()),
+                    std::forward<Token>(token));
   }
   template <class Token>
   auto async_send_batch(std::vector<Message> messages, OptionsRef options, Token&& token) {
-    return initiate({std::move(messages), true, core::Mode::async, options.copy()}, std::forward<Token>(token));
+    return initiate({std::move(messages), true, core::Mode::async, options.copy()},
+                    std::forward<Token>(token));
   }
   /// Completes when the request was handed to the socket.
   template <class Token>
   auto async_send_oneway(MessageRef message, OptionsRef options, Token&& token) {
-    return initiate(make_call(message.copy(), core::Mode::oneway, options.copy()), std::forward<Token>(token));
+    return initiate(make_call(message.copy(), core::Mode::oneway, options.copy()),
+                    std::forward<Token>(token));
   }
   template <IsMessage M, class Token>
   auto async_send_oneway(M&& message, OptionsRef options, Token&& token) {
-    return initiate(make_call(std::forward<M>(message), core::Mode::oneway, options.copy()), std::forward<Token>(token));
+    return initiate(make_call(std::forward<M>(message), core::Mode::oneway, options.copy()),
+                    std::forward<Token>(token));
   }
-  /// These do the same as shutdown() and flush(), without blocking. `token` is a completion token for void().
+  /// These do the same as shutdown() and flush(), without blocking. `token` is a completion token
+  /// for void().
   template <class Token>
   auto async_shutdown(Millis limit, Token&& token) {
     return boost::asio::async_initiate<Token, void()>(
-        [this, limit](auto handler) { begin_shutdown(limit, completion::once<void()>(std::move(handler))); }, token);
+        [this, limit](auto handler) {
+          begin_shutdown(limit, completion::once<void()>(std::move(handler)));
+        },
+        token);
   }
   template <class Token>
   auto async_shutdown(Token&& token) {
@@ -111,8 +131,8 @@ class Producer {
   }
   template <class Token>
   auto async_flush(Token&& token) {
-    return boost::asio::async_initiate<Token, void()>([this](auto handler) { begin_flush(completion::once<void()>(std::move(handler))); },
-                                                      token);
+    return boost::asio::async_initiate<Token, void()>(
+        [this](auto handler) { begin_flush(completion::once<void()>(std::move(handler))); }, token);
   }
 
   /// Numbers for metrics. examples/prometheus.h writes them for Prometheus.
@@ -129,8 +149,10 @@ class Producer {
         [this](auto handler, Call pending_call) {
           std::shared_ptr<Send> send = make_send(std::move(pending_call));
 #if BOOST_VERSION >= 107700
-          if (auto slot = boost::asio::get_associated_cancellation_slot(handler); slot.is_connected())
-            slot.assign([cancel = make_canceller(send)](boost::asio::cancellation_type) { cancel(); });
+          if (auto slot = boost::asio::get_associated_cancellation_slot(handler);
+              slot.is_connected())
+            slot.assign(
+                [cancel = make_canceller(send)](boost::asio::cancellation_type) { cancel(); });
 #endif
           begin(std::move(send), completion::once<void(SendResult&&)>(std::move(handler)));
         },

@@ -13,18 +13,24 @@ namespace sidestep::producer {
 using core::Millis;
 
 /// How safely the message is stored; the numbers are the broker's codes.
-enum class SendStatus : std::int32_t { ok = 0, flush_disk_timeout = 10, slave_not_available = 11, flush_slave_timeout = 12 };
+enum class SendStatus : std::int32_t {
+  ok = 0,
+  flush_disk_timeout = 10,
+  slave_not_available = 11,
+  flush_slave_timeout = 12
+};
 
 enum class SendErrorKind : std::uint8_t {
   not_started,
   shut_down,
-  invalid_message,     ///< the message or an option is invalid: the text begins with `part`
-  refused_by_hook,     ///< Settings::validate refused the message
-  too_much_in_flight,  ///< the producer had no room for the send, and has not sent it: see Settings::wait_for_room
-  no_name_server,      ///< no name server is set, or none gave a usable answer
-  no_route,            ///< the topic is unknown, or has no writable message queue
-  bad_route,           ///< the name server's route data is invalid: see `part`
-  broker_error,        ///< the broker answered with an error: see `code`
+  invalid_message,  ///< the message or an option is invalid: the text begins with `part`
+  refused_by_hook,  ///< Settings::validate refused the message
+  /// the producer had no room for the send, and has not sent it: see Settings::wait_for_room
+  too_much_in_flight,
+  no_name_server,  ///< no name server is set, or none gave a usable answer
+  no_route,        ///< the topic is unknown, or has no writable message queue
+  bad_route,       ///< the name server's route data is invalid: see `part`
+  broker_error,    ///< the broker answered with an error: see `code`
   connect_failed,
   no_answer,        ///< no broker answered within the timeout
   connection_lost,  ///< the connection was closed, or the answer was invalid
@@ -53,24 +59,31 @@ struct AttemptRecord {
   core::QueueName queue;
   Millis started = 0;
   std::optional<Millis> connected{};  ///< absent if there was no connection
-  std::optional<Millis> sent{};       ///< when the request was handed to the socket; absent if it never was
+  /// when the request was handed to the socket; absent if it never was
+  std::optional<Millis> sent{};
   Millis ended = 0;
-  core::ObservationKind what = core::ObservationKind::silent;  ///< how it ended; if the send ended first, `silent`, or `cancelled` before its limit
-  std::int32_t code = 0;                 ///< the broker's response code
+  /// how it ended; if the send ended first, `silent`, or `cancelled` before its limit
+  core::ObservationKind what = core::ObservationKind::silent;
+  std::int32_t code = 0;  ///< the broker's response code
 };
 
-/// Where the time of a send went, in ms. Attempts may overlap, and the time of each one counts. Pauses between attempts have no member.
+/// Where the time of a send went, in ms. Attempts may overlap, and the time of each one counts.
+/// Pauses between attempts have no member.
 struct TimeSpent {
   Millis total = 0;
-  Millis looking_up = 0;  ///< waiting for the topic's route, before the first attempt or between two
+  /// waiting for the topic's route, before the first attempt or between two
+  Millis looking_up = 0;
   Millis connecting = 0;
   Millis in_flight = 0;  ///< from handing the request to the socket until the attempt ended
 };
 
-/// Without an `error`, the broker has stored the message. For a oneway send, the request was only handed to the socket.
+/// Without an `error`, the broker has stored the message. For a oneway send, the request was only
+/// handed to the socket.
 struct SendResult {
   std::optional<SendError> error{};
-  bool may_be_stored = false;  ///< with an error: an attempt reached a broker and got no valid answer, so the message may be stored [PR-31]
+  /// with an error: an attempt reached a broker and got no valid answer, so the message may be
+  /// stored [PR-31]
+  bool may_be_stored = false;
   SendStatus status = SendStatus::ok;
   std::string message_id{};         ///< the unique id that the producer generated
   std::string offset_message_id{};  ///< the id that the broker generated; empty for a oneway send
@@ -78,7 +91,8 @@ struct SendResult {
   std::int64_t queue_offset = 0;
   std::string transaction_id{};
   std::string region{};
-  std::string recall_handle{};  ///< with timed delivery: a broker from 5.3 on takes the message back if it gets this handle
+  /// with timed delivery: a broker from 5.3 on takes the message back if it gets this handle
+  std::string recall_handle{};
   std::vector<AttemptRecord> attempts{};
   TimeSpent time{};
   bool ok() const { return !error; }

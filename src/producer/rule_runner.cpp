@@ -23,8 +23,12 @@ RuleRunner::RuleRunner(Environment& environment, const Settings& settings)
       rule_(rule_of(settings)),
       executor_(*rule_, rule_settings(settings)),
       watch_(settings.watch),
-      // A Java release draws for each retry, too. If the time is used up, all retries happen within one event.
-      random_numbers_per_event_(kRandomNumbersForCursors + static_cast<std::size_t>(is_java() ? std::clamp(settings.retries, 0, core::kMaxRetries) : 0)) {}
+      // A Java release draws for each retry, too. If the time is used up, all retries happen within
+      // one event.
+      random_numbers_per_event_(
+          kRandomNumbersForCursors +
+          static_cast<std::size_t>(is_java() ? std::clamp(settings.retries, 0, core::kMaxRetries)
+                                             : 0)) {}
 
 void RuleRunner::set_clock() {
   const Millis now = environment_->now();
@@ -36,13 +40,15 @@ core::Outcome RuleRunner::step(const core::Event& event) {
   set_clock();
   if (executor_.random_numbers() < random_numbers_per_event_) {
     core::SupplyEntropy entropy;
-    for (std::size_t i = 0; i < 8 * random_numbers_per_event_; ++i) entropy.random_numbers.push_back(environment_->random_number());
+    for (std::size_t i = 0; i < 8 * random_numbers_per_event_; ++i)
+      entropy.random_numbers.push_back(environment_->random_number());
     perform(entropy);
   }
   return perform(event);
 }
 
-std::set<std::string> RuleRunner::isolated(const std::function<bool(const std::string&)>& has_route) {
+std::set<std::string> RuleRunner::isolated(
+    const std::function<bool(const std::string&)>& has_route) {
   std::set<std::string> brokers;
   for (const auto& [name, item] : inspect().items) {
     if (!has_route(name)) note_stray(name);

@@ -1,5 +1,5 @@
-// Runs the rule for a producer: the core's executor, supplied with the time and with random numbers. The executor alone owns the fault
-// table, the publish info and the cursors.
+// Runs the rule for a producer: the core's executor, supplied with the time and with random
+// numbers. The executor alone owns the fault table, the publish info and the cursors.
 #pragma once
 
 #include <functional>
@@ -23,12 +23,15 @@ class RuleRunner {
   /// The time of the latest event. The limits in its outcome count from then.
   Millis now() const { return clock_; }
 
-  /// Executes an event. Before that, separate events set the clock and supply random numbers, if needed.
+  /// Executes an event. Before that, separate events set the clock and supply random numbers, if
+  /// needed.
   core::Outcome step(const core::Event& event);
-  /// The brokers that have a route, but get no messages for now. `strict` removes the fault items of the brokers without a route: an
-  /// open attempt may have created them after the last route that named the broker [PR-52].
+  /// The brokers that have a route, but get no messages for now. `strict` removes the fault items
+  /// of the brokers without a route: an open attempt may have created them after the last route
+  /// that named the broker [PR-52].
   std::set<std::string> isolated(const std::function<bool(const std::string&)>& has_route);
-  /// [PR-52] An attempt went to a broker without a route. isolated() removes its fault item, even if the item holds no result.
+  /// [PR-52] An attempt went to a broker without a route. isolated() removes its fault item, even
+  /// if the item holds no result.
   void note_stray(const std::string& broker) {
     if (!is_java()) strays_.insert(broker);
   }

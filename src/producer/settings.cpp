@@ -12,16 +12,19 @@ namespace {
 
 constexpr std::size_t kMaxNameLength = 255;
 constexpr std::int64_t kMaxBodySize = 16777216;  ///< the size of the largest frame
-constexpr std::int64_t kMaxBatchSize = 1048576;  ///< a broker adds bytes to each message, and refuses a batch that then exceeds 4 MiB
-constexpr Millis kLongestLinger = 500;           ///< messages that linger take room from the others [PR-61]
+/// a broker adds bytes to each message, and refuses a batch that then exceeds 4 MiB
+constexpr std::int64_t kMaxBatchSize = 1048576;
+constexpr Millis kLongestLinger = 500;  ///< messages that linger take room from the others [PR-61]
 
 void check_range(const char* name, std::int64_t value, std::int64_t min, std::int64_t max) {
   if (value < min || value > max)
-    throw SettingsError(name, "must be from " + std::to_string(min) + " to " + std::to_string(max) + ", not " + std::to_string(value));
+    throw SettingsError(name, "must be from " + std::to_string(min) + " to " + std::to_string(max) +
+                                  ", not " + std::to_string(value));
 }
 
 void check_name(const char* name, const std::string& text) {
-  if (text.size() > kMaxNameLength) throw SettingsError(name, "must have at most " + std::to_string(kMaxNameLength) + " bytes");
+  if (text.size() > kMaxNameLength)
+    throw SettingsError(name, "must have at most " + std::to_string(kMaxNameLength) + " bytes");
   if (!protocol::is_utf8(text)) throw SettingsError(name, "must be valid UTF-8");
 }
 
@@ -37,10 +40,13 @@ void check_mapping(const std::string& from, const std::string& to) {
 }
 
 void check_credentials(const Credentials& credentials) {
-  if (credentials.access_key.empty()) throw SettingsError("credentials.access_key", "must not be empty");
-  if (credentials.secret_key.empty()) throw SettingsError("credentials.secret_key", "must not be empty");
+  if (credentials.access_key.empty())
+    throw SettingsError("credentials.access_key", "must not be empty");
+  if (credentials.secret_key.empty())
+    throw SettingsError("credentials.secret_key", "must not be empty");
   check_name("credentials.access_key", credentials.access_key);
-  if (!protocol::is_utf8(credentials.security_token)) throw SettingsError("credentials.security_token", "must be valid UTF-8");
+  if (!protocol::is_utf8(credentials.security_token))
+    throw SettingsError("credentials.security_token", "must be valid UTF-8");
   hmac_sha1(credentials.secret_key, "");  // throws if this build cannot sign
 }
 
@@ -48,19 +54,28 @@ void check_rule(const Settings& settings) {
   const core::Rule* rule = core::find_rule(settings.rule);
   if (rule == nullptr) {
     std::string names;
-    for (const core::Rule& known : core::rules()) names += (names.empty() ? "" : ", ") + std::string(known.name);
+    for (const core::Rule& known : core::rules())
+      names += (names.empty() ? "" : ", ") + std::string(known.name);
     throw SettingsError("rule", "'" + settings.rule + "' is unknown; use one of " + names);
   }
   if (settings.detector && (rule->strict() || !rule->selection->choices.detector))
-    throw SettingsError("detector", settings.rule + " has no detector; turn it off, or use a release from 5.1.4 on");
+    throw SettingsError(
+        "detector",
+        settings.rule + " has no detector; turn it off, or use a release from 5.1.4 on");
   if (settings.latency_table && rule->strict())
-    throw SettingsError("latency_table", "strict has no latency table; set tolerance instead, or set rule to a Java release, such as 5.5.0");
+    throw SettingsError("latency_table",
+                        "strict has no latency table; set tolerance instead, or set rule to a Java "
+                        "release, such as 5.5.0");
   if (settings.tolerance && !rule->strict())
-    throw SettingsError("tolerance", settings.rule + " has no tolerance; set its latency table instead, or set rule to strict");
+    throw SettingsError(
+        "tolerance",
+        settings.rule + " has no tolerance; set its latency table instead, or set rule to strict");
   if (settings.tolerance) check_range("tolerance", *settings.tolerance, 1, core::kMaxCost);
   core::Executor executor(*rule, rule_settings(settings));
   if (std::holds_alternative<core::Fault>(executor.step(core::Inspect{})))
-    throw SettingsError("latency_table", "needs as many isolations as latencies; no value may be negative, and the latencies must not descend");
+    throw SettingsError("latency_table",
+                        "needs as many isolations as latencies; no value may be negative, and the "
+                        "latencies must not descend");
 }
 
 }  // namespace
@@ -74,7 +89,8 @@ core::Settings rule_settings(const Settings& settings) {
 
 bool map_broker_address(Settings& settings, const std::string& mapping) {
   const std::size_t equals = mapping.find('=');
-  if (equals != std::string::npos) settings.broker_addresses[mapping.substr(0, equals)] = mapping.substr(equals + 1);
+  if (equals != std::string::npos)
+    settings.broker_addresses[mapping.substr(0, equals)] = mapping.substr(equals + 1);
   return equals != std::string::npos;
 }
 
@@ -100,7 +116,8 @@ std::vector<Address> check(const Settings& settings) {
   check_range("default_queue_nums", settings.default_queue_nums, 1, 65536);
   if (settings.max_in_flight == 0) throw SettingsError("max_in_flight", "must be at least 1");
   if (settings.window == 0) throw SettingsError("window", "must be at least 1");
-  if (settings.max_bytes_in_flight == 0) throw SettingsError("max_bytes_in_flight", "must be at least 1");
+  if (settings.max_bytes_in_flight == 0)
+    throw SettingsError("max_bytes_in_flight", "must be at least 1");
   check_range("linger", settings.linger, 0, kLongestLinger);
   check_range("batch_size", static_cast<std::int64_t>(settings.batch_size), 1, kMaxBatchSize);
   check_range("poll", settings.poll, 1, kLongest);

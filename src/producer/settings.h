@@ -22,10 +22,12 @@ namespace sidestep::producer {
 
 using core::Millis;
 
-/// Called with every event and its outcome, in order. The core can replay such a trace. Include <sidestep/core/event.h> to use it.
+/// Called with every event and its outcome, in order. The core can replay such a trace. Include
+/// <sidestep/core/event.h> to use it.
 using Watch = std::function<void(const core::Event&, const core::Outcome&)>;
 
-inline constexpr std::int64_t kLongest = std::int64_t{1} << 40;  ///< the largest value for any time span, in ms
+/// the largest value for any time span, in ms
+inline constexpr std::int64_t kLongest = std::int64_t{1} << 40;
 
 /// A setting is invalid.
 struct SettingsError : std::invalid_argument {
@@ -45,17 +47,22 @@ struct Settings {
   Millis timeout = 3000;     ///< for a whole send, from the call on; at least 10
   std::int32_t retries = 2;  ///< for a sync send; attempts that reach no broker do not count
   std::int32_t async_retries = 2;
-  bool retry_not_ok = false;  ///< also retry if the broker stored the message, but not as safely as wanted
-  Millis attempt_cap = -1;    ///< wait after which a much faster broker gets the message, too; -1: the timeout / the attempts
+  /// also retry if the broker stored the message, but not as safely as wanted
+  bool retry_not_ok = false;
+  /// wait after which a much faster broker gets the message, too; -1: the timeout / the attempts
+  Millis attempt_cap = -1;
 
-  /// "strict", or a release of the Java client, such as "4.9.8". A release also decides about retries and time limits [PR-56], so a send
-  /// may take longer than `timeout` [PR-58].
+  /// "strict", or a release of the Java client, such as "4.9.8". A release also decides about
+  /// retries and time limits [PR-56], so a send may take longer than `timeout` [PR-58].
   std::string rule = "strict";
-  /// `strict`: a broker is isolated if it costs more than twice the best broker plus this time; absent: 25 [ST-8].
+  /// `strict`: a broker is isolated if it costs more than twice the best broker plus this time;
+  /// absent: 25 [ST-8].
   std::optional<Millis> tolerance{};
-  bool latency_switch = false;  ///< Java releases: sendLatencyFaultEnable. `strict` always isolates brokers
-  bool detector = false;        ///< Java releases from 5.1.4 on: startDetectorEnable
-  /// Java releases: latencyMax and notAvailableDuration, which map latencies to isolation times; absent: those of the release.
+  /// Java releases: sendLatencyFaultEnable. `strict` always isolates brokers
+  bool latency_switch = false;
+  bool detector = false;  ///< Java releases from 5.1.4 on: startDetectorEnable
+  /// Java releases: latencyMax and notAvailableDuration, which map latencies to isolation times;
+  /// absent: those of the release.
   std::optional<core::LatencyTable> latency_table{};
 
   std::int64_t max_message_size = 4194304;
@@ -63,35 +70,45 @@ struct Settings {
   int compression_level = 5;
   std::int32_t default_queue_nums = 4;  ///< number of message queues if a broker creates the topic
 
-  std::size_t max_in_flight = 65536;            ///< limit for async sends that have not ended; slow brokers lower it [PR-61]
-  std::size_t max_bytes_in_flight = 268435456;  ///< limit for the total size of their bodies, tags, keys and properties
-  std::size_t window = 1024;                    ///< async sends to one topic that are sent before an answer comes; the others wait [PR-55]
-  /// An async send without room blocks its caller, for at most two thirds of its timeout. It never blocks the producer's thread [PR-62].
+  /// limit for async sends that have not ended; slow brokers lower it [PR-61]
+  std::size_t max_in_flight = 65536;
+  /// limit for the total size of their bodies, tags, keys and properties
+  std::size_t max_bytes_in_flight = 268435456;
+  /// async sends to one topic that are sent before an answer comes; the others wait [PR-55]
+  std::size_t window = 1024;
+  /// An async send without room blocks its caller, for at most two thirds of its timeout. It never
+  /// blocks the producer's thread [PR-62].
   bool wait_for_room = false;
 
-  Millis linger = 0;               ///< from 0 to 500: async messages wait so long for others, and go as one batch; 0: no batches [PR-63]
-  std::size_t batch_size = 65536;  ///< from 1 to 1048576: the largest such batch; a full batch does not wait
+  /// from 0 to 500: async messages wait so long for others, and go as one batch; 0: no batches
+  /// [PR-63]
+  Millis linger = 0;
+  /// from 1 to 1048576: the largest such batch; a full batch does not wait
+  std::size_t batch_size = 65536;
 
   Millis poll = 30000;       ///< time between two route queries of a topic's route
   Millis heartbeat = 30000;  ///< time between two heartbeats to the brokers
   Millis detect = 1000;      ///< Java releases: time between two rounds of the detector
   Millis connect_timeout = 3000;
-  Millis name_server_timeout = 3000;  ///< for one route query; the name servers that are asked in turn share this time
+  /// for one route query; the name servers that are asked in turn share this time
+  Millis name_server_timeout = 3000;
 
   std::optional<Credentials> credentials{};  ///< for servers with access control
   std::optional<Tls> tls{};                  ///< absent: connections are not encrypted
 
-  /// Where to find brokers behind a NAT. Maps an address in a route, `host:port` or only its host, to the one to connect to.
+  /// Where to find brokers behind a NAT. Maps an address in a route, `host:port` or only its host,
+  /// to the one to connect to.
   std::map<std::string, std::string> broker_addresses{};
 
   /// Identifies this process in message ids. If absent, the producer determines the values.
   std::optional<protocol::ClientOrigin> origin{};
 
-  /// Your own check of each message before a send. Return what is wrong, or nullopt. An exception also refuses the message. The check runs
-  /// on the caller's thread, or on a helper thread if the caller's thread also runs the producer. Several threads may call the check at the
-  /// same time.
+  /// Your own check of each message before a send. Return what is wrong, or nullopt. An exception
+  /// also refuses the message. The check runs on the caller's thread, or on a helper thread if the
+  /// caller's thread also runs the producer. Several threads may call the check at the same time.
   std::function<std::optional<std::string>(const Message&)> validate{};
-  /// Gets a line for each connection, route query and isolation. Called on the producer's thread, so it must be quick.
+  /// Gets a line for each connection, route query and isolation. Called on the producer's thread,
+  /// so it must be quick.
   Log log{};
   /// Called for every event of the rule, on the producer's thread.
   Watch watch{};

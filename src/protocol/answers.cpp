@@ -6,7 +6,10 @@ namespace sidestep::protocol {
 namespace {
 
 Error refusal(const Command& answer) {
-  return {.kind = ErrorKind::refused, .part = "code", .text = answer.remark.value_or(""), .code = answer.code};
+  return {.kind = ErrorKind::refused,
+          .part = "code",
+          .text = answer.remark.value_or(""),
+          .code = answer.code};
 }
 
 ResponseCode store_status(const Command& answer) {
@@ -28,8 +31,10 @@ std::string& required(std::optional<std::string>& field, std::string_view name) 
 SendAnswer send_answer(const Command& answer, AnswerFields& fields) {
   return {.status = store_status(answer),
           .message_id = std::move(required(fields.message_id, "msgId")),
-          .queue_id = ExtReader::to_number<std::int32_t>(required(fields.queue_id, "queueId"), "queueId"),
-          .queue_offset = ExtReader::to_number<std::int64_t>(required(fields.queue_offset, "queueOffset"), "queueOffset"),
+          .queue_id =
+              ExtReader::to_number<std::int32_t>(required(fields.queue_id, "queueId"), "queueId"),
+          .queue_offset = ExtReader::to_number<std::int64_t>(
+              required(fields.queue_offset, "queueOffset"), "queueOffset"),
           .transaction_id = std::move(fields.transaction_id).value_or(std::string()),
           .region = std::move(fields.region).value_or(std::string()),
           .recall_handle = std::move(fields.recall_handle).value_or(std::string()),
@@ -62,7 +67,9 @@ AnswerFields AnswerFields::of(const ExtFields& ext) {
   return fields;
 }
 
-Result<SendAnswer> read_send_answer(const Command& answer) { return read_send_answer(answer, AnswerFields::of(answer.ext)); }
+Result<SendAnswer> read_send_answer(const Command& answer) {
+  return read_send_answer(answer, AnswerFields::of(answer.ext));
+}
 
 Result<SendAnswer> read_send_answer(const Command& answer, AnswerFields&& fields) {
   return attempt([&] { return send_answer(answer, fields); });
@@ -72,7 +79,9 @@ Result<core::RouteData> read_route_answer(const Command& answer) {
   if (std::optional<Error> error = error_of(answer)) return std::move(*error);
   Result<core::RouteData> route = read_route(answer.body);
   if (route && is_empty(*route))
-    return Error{.kind = ErrorKind::missing, .part = "brokerDatas", .text = "the route has neither queues nor brokers"};
+    return Error{.kind = ErrorKind::missing,
+                 .part = "brokerDatas",
+                 .text = "the route has neither queues nor brokers"};
   return route;
 }
 
@@ -82,7 +91,10 @@ std::optional<Error> error_of(const Command& answer) {
 }
 
 Command answer_to(const Command& request, ResponseCode code, std::string remark) {
-  Command answer{.form = request.form, .code = static_cast<std::int32_t>(code), .opaque = request.opaque, .response = true};
+  Command answer{.form = request.form,
+                 .code = static_cast<std::int32_t>(code),
+                 .opaque = request.opaque,
+                 .response = true};
   if (!remark.empty()) answer.remark = std::move(remark);
   return answer;
 }

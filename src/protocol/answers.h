@@ -1,7 +1,9 @@
-// The answers to a producer's requests: typed values, and conversions from and to commands. Clients use the readers, servers the writers.
+// The answers to a producer's requests: typed values, and conversions from and to commands. Clients
+// use the readers, servers the writers.
 //
-// If the answer is an error, the readers fail with `refused` and the server's code and remark. If a field is missing or invalid, they fail
-// with `missing`, `wrong_type` or `out_of_range`, and name the field.
+// If the answer is an error, the readers fail with `refused` and the server's code and remark. If a
+// field is missing or invalid, they fail with `missing`, `wrong_type` or `out_of_range`, and name
+// the field.
 #pragma once
 
 #include <cstdint>
@@ -18,25 +20,30 @@ namespace sidestep::protocol {
 
 /// The broker stored the message. `status` shows how safely.
 struct SendAnswer {
-  ResponseCode status = ResponseCode::success;  ///< or flush_disk_timeout, slave_not_available, flush_slave_timeout
-  std::string message_id;                       ///< the broker's id; for a batch one id per message, separated by commas
+  /// or flush_disk_timeout, slave_not_available, flush_slave_timeout
+  ResponseCode status = ResponseCode::success;
+  std::string message_id;  ///< the broker's id; for a batch one id per message, separated by commas
   std::int32_t queue_id = 0;
   std::int64_t queue_offset = 0;
-  std::string transaction_id{};  ///< since 5.x the client's message id; empty in answers of older brokers
+  /// since 5.x the client's message id; empty in answers of older brokers
+  std::string transaction_id{};
   std::string region{};
-  std::string recall_handle{};  ///< identifies a message with timed delivery that may still be recalled; since 5.3
-  bool trace_on = true;         ///< as in Java, only the text "false" means false
+  /// identifies a message with timed delivery that may still be recalled; since 5.3
+  std::string recall_handle{};
+  bool trace_on = true;  ///< as in Java, only the text "false" means false
   bool operator==(const SendAnswer&) const = default;
 };
 Result<SendAnswer> read_send_answer(const Command& answer);
 /// The same for an answer whose fields the decoder has put into `fields`.
 Result<SendAnswer> read_send_answer(const Command& answer, AnswerFields&& fields);
 
-/// Reads a topic's route. Errors: `refused` with code 17 if the name server does not know the topic; `not_json` if the answer has no body;
-/// `missing` if the route has neither queues nor brokers. (No existing topic has such a route.)
+/// Reads a topic's route. Errors: `refused` with code 17 if the name server does not know the
+/// topic; `not_json` if the answer has no body; `missing` if the route has neither queues nor
+/// brokers. (No existing topic has such a route.)
 Result<core::RouteData> read_route_answer(const Command& answer);
 
-/// The error of an answer that carries no data: the answers to a heartbeat, to unregistering and to a topic update. Nullopt on success.
+/// The error of an answer that carries no data: the answers to a heartbeat, to unregistering and to
+/// a topic update. Nullopt on success.
 std::optional<Error> error_of(const Command& answer);
 
 /// Answers `request`: with the same header form and request id, without body and fields.

@@ -7,26 +7,33 @@
 namespace sidestep::protocol {
 namespace {
 
-std::string part_of(std::size_t number, const char* member) { return "messages[" + std::to_string(number) + "]." + member; }
+std::string part_of(std::size_t number, const char* member) {
+  return "messages[" + std::to_string(number) + "]." + member;
+}
 
 void require_size(std::size_t size, std::size_t max_size, const std::string& part) {
   if (size > max_size)
-    fail(ErrorKind::out_of_range, part, "has " + std::to_string(size) + " bytes, but at most " + std::to_string(max_size) + " are allowed");
+    fail(ErrorKind::out_of_range, part,
+         "has " + std::to_string(size) + " bytes, but at most " + std::to_string(max_size) +
+             " are allowed");
 }
 
 void write_message(std::string& out, const BatchMessage& message, std::size_t number) {
-  require_size(message.properties.size(), std::numeric_limits<std::int16_t>::max(), part_of(number, "properties"));
+  require_size(message.properties.size(), std::numeric_limits<std::int16_t>::max(),
+               part_of(number, "properties"));
   const std::size_t total = kBatchOverhead + message.body.size() + message.properties.size();
   require_size(total, std::numeric_limits<std::int32_t>::max(), part_of(number, "body"));
   append_to_batch(out, message.flag, message.body, message.properties);
 }
 
-/// Errors name only the member. Building the whole path for each field would cost more than reading the message.
+/// Errors name only the member. Building the whole path for each field would cost more than reading
+/// the message.
 BatchMessage read_message(ByteReader& reader) {
   const auto total = reader.integer<std::int32_t>("size");
   if (total < static_cast<std::int32_t>(kBatchOverhead))
     fail(ErrorKind::out_of_range, "size",
-         std::to_string(total) + " is less than the " + std::to_string(kBatchOverhead) + " bytes of the fixed fields");
+         std::to_string(total) + " is less than the " + std::to_string(kBatchOverhead) +
+             " bytes of the fixed fields");
   ByteReader message(reader.take(static_cast<std::size_t>(total) - sizeof(std::int32_t), "size"));
   message.take(2 * sizeof(std::int32_t), "size");  // magic and checksum, which brokers ignore
   BatchMessage read{.flag = message.integer<std::int32_t>("flag"), .body = {}};
@@ -38,8 +45,10 @@ BatchMessage read_message(ByteReader& reader) {
 
 }  // namespace
 
-void append_to_batch(std::string& batch, std::int32_t flag, std::string_view body, std::string_view properties) {
-  append_big_endian(batch, static_cast<std::int32_t>(kBatchOverhead + body.size() + properties.size()));
+void append_to_batch(std::string& batch, std::int32_t flag, std::string_view body,
+                     std::string_view properties) {
+  append_big_endian(batch,
+                    static_cast<std::int32_t>(kBatchOverhead + body.size() + properties.size()));
   append_big_endian(batch, std::int64_t{0});  // magic and checksum
   append_big_endian(batch, flag);
   append_big_endian(batch, static_cast<std::int32_t>(body.size()));
@@ -51,7 +60,8 @@ void append_to_batch(std::string& batch, std::int32_t flag, std::string_view bod
 Result<std::string> write_batch(const std::vector<BatchMessage>& messages) {
   return attempt([&] {
     std::string out;
-    for (std::size_t number = 0; number < messages.size(); ++number) write_message(out, messages[number], number);
+    for (std::size_t number = 0; number < messages.size(); ++number)
+      write_message(out, messages[number], number);
     return out;
   });
 }

@@ -17,13 +17,16 @@ struct BatchMessage {
   bool operator==(const BatchMessage&) const = default;
 };
 
-/// Errors: `out_of_range` if a part is too long. The error names the part: `messages[2].properties`.
+/// Errors: `out_of_range` if a part is too long. The error names the part:
+/// `messages[2].properties`.
 Result<std::string> write_batch(const std::vector<BatchMessage>& messages);
 
 /// The bytes that a message takes in a batch, apart from its body and its properties.
 inline constexpr std::size_t kBatchOverhead = 22;
-/// Appends one message to a batch, without checks: the properties must have at most 32767 bytes, and the message less than 2 GiB.
-void append_to_batch(std::string& batch, std::int32_t flag, std::string_view body, std::string_view properties);
+/// Appends one message to a batch, without checks: the properties must have at most 32767 bytes,
+/// and the message less than 2 GiB.
+void append_to_batch(std::string& batch, std::int32_t flag, std::string_view body,
+                     std::string_view properties);
 
 /// Errors: `cut`, `surplus` and `out_of_range`. The error names the part: `messages[2].body`.
 Result<std::vector<BatchMessage>> read_batch(std::string_view body);

@@ -17,7 +17,8 @@ ExtFields read_ext(std::string_view bytes) {
   ExtFields ext;
   ByteReader reader(bytes);
   while (!reader.empty()) {
-    std::string name = text(reader.length_prefixed<std::int16_t>("header.extFields"), "header.extFields");
+    std::string name =
+        text(reader.length_prefixed<std::int16_t>("header.extFields"), "header.extFields");
     const std::string part = "header.extFields." + name;
     std::string value = text(reader.length_prefixed<std::int32_t>(part), part);
     ext.insert_or_assign(std::move(name), std::move(value));
@@ -26,15 +27,18 @@ ExtFields read_ext(std::string_view bytes) {
 }
 
 std::int16_t narrow(std::int64_t value, const char* part) {
-  if (value < std::numeric_limits<std::int16_t>::min() || value > std::numeric_limits<std::int16_t>::max())
-    fail(ErrorKind::out_of_range, part, std::to_string(value) + " does not fit into the 16 bits of a binary header");
+  if (value < std::numeric_limits<std::int16_t>::min() ||
+      value > std::numeric_limits<std::int16_t>::max())
+    fail(ErrorKind::out_of_range, part,
+         std::to_string(value) + " does not fit into the 16 bits of a binary header");
   return static_cast<std::int16_t>(value);
 }
 
 std::string write_ext(const ExtFields& ext) {
   std::string out;
   for (const auto& [name, value] : ext) {
-    append_big_endian(out, narrow(static_cast<std::int64_t>(name.size()), "header.extFields, length of a field's name"));
+    append_big_endian(out, narrow(static_cast<std::int64_t>(name.size()),
+                                  "header.extFields, length of a field's name"));
     out += name;
     append_big_endian(out, static_cast<std::int32_t>(value.size()));
     out += value;
@@ -66,7 +70,8 @@ std::string write_binary_header(const Command& command) {
   append_big_endian(out, narrow(command.version, "header.version"));
   append_big_endian(out, command.opaque);
   append_big_endian(out, flag_of(command));
-  const std::string_view remark = command.remark ? std::string_view(*command.remark) : std::string_view();
+  const std::string_view remark =
+      command.remark ? std::string_view(*command.remark) : std::string_view();
   append_big_endian(out, static_cast<std::int32_t>(remark.size()));
   out += remark;
   const std::string ext = write_ext(command.ext);

@@ -1,4 +1,5 @@
-// Request and response codes that a producer may send or receive, with the names that RocketMQ's servers and documentation use.
+// Request and response codes that a producer may send or receive, with the names that RocketMQ's
+// servers and documentation use.
 #pragma once
 
 #include <cstddef>

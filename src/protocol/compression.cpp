@@ -22,12 +22,14 @@ std::string deflated(std::string_view body, int level) {
     fail(ErrorKind::out_of_range, "level", std::to_string(level) + " is not from 1 to 9");
   uLongf size = compressBound(body.size());
   std::string out(size, '\0');
-  if (compress2(bytes_of(out.data()), &size, bytes_of(body.data()), body.size(), level) != Z_OK) throw std::bad_alloc();
+  if (compress2(bytes_of(out.data()), &size, bytes_of(body.data()), body.size(), level) != Z_OK)
+    throw std::bad_alloc();
   out.resize(size);
   return out;
 }
 
-/// The buffer grows with the output, up to `limit`. So a small body that would expand enormously costs little memory.
+/// The buffer grows with the output, up to `limit`. So a small body that would expand enormously
+/// costs little memory.
 std::string inflated(std::string_view body, std::size_t limit) {
   z_stream stream{};
   if (inflateInit(&stream) != Z_OK) throw std::bad_alloc();
@@ -40,12 +42,17 @@ std::string inflated(std::string_view body, std::size_t limit) {
     stream.next_out = bytes_of(out.data()) + stream.total_out;
     stream.avail_out = static_cast<uInt>(out.size() - stream.total_out);
     status = inflate(&stream, Z_NO_FLUSH);
-    if (stream.total_out > limit) fail(ErrorKind::out_of_range, "body", "decompresses to more than " + std::to_string(limit) + " bytes");
-    if (status == Z_BUF_ERROR) fail(ErrorKind::cut, "body", "ends in the middle of its compressed data");
+    if (stream.total_out > limit)
+      fail(ErrorKind::out_of_range, "body",
+           "decompresses to more than " + std::to_string(limit) + " bytes");
+    if (status == Z_BUF_ERROR)
+      fail(ErrorKind::cut, "body", "ends in the middle of its compressed data");
     if (status == Z_MEM_ERROR) throw std::bad_alloc();
-    if (status != Z_OK && status != Z_STREAM_END) fail(ErrorKind::illegal, "body", "is not zlib data");
+    if (status != Z_OK && status != Z_STREAM_END)
+      fail(ErrorKind::illegal, "body", "is not zlib data");
   }
-  if (stream.avail_in > 0) fail(ErrorKind::surplus, "body", "has unexpected bytes after its compressed data");
+  if (stream.avail_in > 0)
+    fail(ErrorKind::surplus, "body", "has unexpected bytes after its compressed data");
   out.resize(stream.total_out);
   return out;
 }
@@ -54,7 +61,8 @@ std::string original_body(std::string_view body, std::int32_t flags, std::size_t
   if ((flags & sys_flag::kCompressed) == 0) return std::string(body);
   const std::int32_t type = flags & sys_flag::kCompressionMask;
   if (type != sys_flag::kZlib && type != 0)
-    fail(ErrorKind::illegal, "sys flag", "compression type " + std::to_string(type >> 8) + " is not supported; only 3 (zlib) is");
+    fail(ErrorKind::illegal, "sys flag",
+         "compression type " + std::to_string(type >> 8) + " is not supported; only 3 (zlib) is");
   return inflated(body, limit);
 }
 

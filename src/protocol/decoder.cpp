@@ -11,7 +11,7 @@
 namespace sidestep::protocol {
 namespace {
 
-constexpr std::size_t kFieldSize = 4;            // bytes of the frame's length, and of the field after it
+constexpr std::size_t kFieldSize = 4;  // bytes of the frame's length, and of the field after it
 constexpr std::size_t kMaxIdleBuffer = 1048576;  // a larger buffer is freed once it is empty
 
 /// The four bytes after a frame's length: the header's type and length.
@@ -21,19 +21,24 @@ struct HeaderInfo {
 };
 
 void check_length(std::uint32_t length, std::size_t limit) {
-  if (length < kFieldSize) fail(ErrorKind::frame_too_short, "length", "length " + std::to_string(length) + " leaves no room for a header");
+  if (length < kFieldSize)
+    fail(ErrorKind::frame_too_short, "length",
+         "length " + std::to_string(length) + " leaves no room for a header");
   if (length > limit - kFieldSize)
     fail(ErrorKind::frame_too_long, "length",
-         "length " + std::to_string(length) + " is above the limit " + std::to_string(limit - kFieldSize));
+         "length " + std::to_string(length) + " is above the limit " +
+             std::to_string(limit - kFieldSize));
 }
 
 HeaderInfo read_header_info(std::uint32_t field, std::uint32_t length) {
   const std::uint32_t type = field >> 24, header = field & 0xFFFFFF;
   if (header > length - kFieldSize)
     fail(ErrorKind::header_too_long, "header length",
-         "header length " + std::to_string(header) + " reaches beyond its frame of length " + std::to_string(length));
+         "header length " + std::to_string(header) + " reaches beyond its frame of length " +
+             std::to_string(length));
   if (type > static_cast<std::uint32_t>(HeaderForm::binary))
-    fail(ErrorKind::serialize_type, "serialize type", "type " + std::to_string(type) + " is neither 0 (JSON) nor 1 (binary)");
+    fail(ErrorKind::serialize_type, "serialize type",
+         "type " + std::to_string(type) + " is neither 0 (JSON) nor 1 (binary)");
   if (header == 0) fail(ErrorKind::cut, "header", "is empty");
   return {header, static_cast<HeaderForm>(type)};
 }
@@ -75,11 +80,14 @@ std::optional<Command> Decoder::take(AnswerFields* fields) {
   const auto length = load_big_endian<std::uint32_t>(bytes.data());
   check_length(length, limit_);
   if (bytes.size() < 2 * kFieldSize) return std::nullopt;
-  const HeaderInfo info = read_header_info(load_big_endian<std::uint32_t>(bytes.data() + kFieldSize), length);
+  const HeaderInfo info =
+      read_header_info(load_big_endian<std::uint32_t>(bytes.data() + kFieldSize), length);
   if (bytes.size() < kFieldSize + length) return std::nullopt;
   const std::string_view header = bytes.substr(2 * kFieldSize, info.size);
-  Command command = info.form == HeaderForm::json ? read_json_header(header, fields) : read_binary_header(header);
-  if (fields != nullptr && info.form == HeaderForm::binary) *fields = AnswerFields::of(std::exchange(command.ext, {}));
+  Command command =
+      info.form == HeaderForm::json ? read_json_header(header, fields) : read_binary_header(header);
+  if (fields != nullptr && info.form == HeaderForm::binary)
+    *fields = AnswerFields::of(std::exchange(command.ext, {}));
   command.body = bytes.substr(2 * kFieldSize + info.size, length - kFieldSize - info.size);
   consume(kFieldSize + length);
   return command;

@@ -25,7 +25,8 @@ std::string_view word(ErrorKind kind) {
 
 std::string describe(const Error& error) {
   if (!error.code) return error.part + ": " + error.text;
-  const std::string code = "code " + std::to_string(*error.code) + " " + std::string(name_of(static_cast<ResponseCode>(*error.code)));
+  const std::string code = "code " + std::to_string(*error.code) + " " +
+                           std::string(name_of(static_cast<ResponseCode>(*error.code)));
   return error.text.empty() ? code : code + ": " + error.text;
 }
 

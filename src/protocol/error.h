@@ -1,4 +1,5 @@
-// Errors for bytes and values that this library rejects. docs/wire-format.md describes the wire format behind them.
+// Errors for bytes and values that this library rejects. docs/wire-format.md describes the wire
+// format behind them.
 #pragma once
 
 #include <cstdint>
@@ -31,8 +32,8 @@ std::string_view word(ErrorKind kind);
 
 struct Error {
   ErrorKind kind = ErrorKind::not_json;
-  std::string part;                    ///< path of the invalid part: `header.opaque`, `brokerDatas[1].brokerAddrs.0`
-  std::string text;                    ///< what is wrong with the part; for `refused` the server's remark
+  std::string part;  ///< path of the invalid part: `header.opaque`, `brokerDatas[1].brokerAddrs.0`
+  std::string text;  ///< what is wrong with the part; for `refused` the server's remark
   std::optional<std::int32_t> code{};  ///< for `refused` the server's response code
   bool operator==(const Error&) const = default;
 };
@@ -40,7 +41,8 @@ struct Error {
 /// One line for the user: part and text; for `refused` the code, its name and the server's remark.
 std::string describe(const Error& error);
 
-/// A value, or the reason why there is none. Works like std::expected of C++23: read the value only if there is one.
+/// A value, or the reason why there is none. Works like std::expected of C++23: read the value only
+/// if there is one.
 template <class T>
 class [[nodiscard]] Result {
  public:

@@ -24,7 +24,9 @@ class ExtReader {
     if (const auto found = ext_.find(name); found != ext_.end()) return found->second;
     fail_missing(name);
   }
-  [[noreturn]] static void fail_missing(std::string_view name) { fail(ErrorKind::missing, part(name), "is missing"); }
+  [[noreturn]] static void fail_missing(std::string_view name) {
+    fail(ErrorKind::missing, part(name), "is missing");
+  }
   template <class Integer>
   Integer integer(std::string_view name) const {
     return to_number<Integer>(text(name), name);
@@ -32,7 +34,8 @@ class ExtReader {
   template <class Integer>
   static Integer to_number(const std::string& digits, std::string_view name) {
     if (const auto value = to_integer<Integer>(digits)) return *value;
-    if (to_integer<std::int64_t>(digits)) fail(ErrorKind::out_of_range, part(name), digits + " is out of range");
+    if (to_integer<std::int64_t>(digits))
+      fail(ErrorKind::out_of_range, part(name), digits + " is out of range");
     fail(ErrorKind::wrong_type, part(name), "must be an integer");
   }
   template <class Integer>

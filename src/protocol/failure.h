@@ -1,5 +1,5 @@
-// Inside this library, invalid values throw ErrorException. The public functions catch it in attempt() and return the error. Private to
-// this library.
+// Inside this library, invalid values throw ErrorException. The public functions catch it in
+// attempt() and return the error. Private to this library.
 #pragma once
 
 #include <exception>

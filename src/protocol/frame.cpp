@@ -19,19 +19,24 @@ void check_texts(const Command& command) {
 
 std::string head(const Command& command, std::size_t body_size, std::size_t limit) {
   check_texts(command);
-  std::string head = command.form == HeaderForm::json ? write_json_header(command) : write_binary_header(command);
+  std::string head =
+      command.form == HeaderForm::json ? write_json_header(command) : write_binary_header(command);
   write_frame_prefix(head.insert(0, kFramePrefix, '\0'), command.form, body_size, limit);
   return head;
 }
 
 }  // namespace
 
-void write_frame_prefix(std::string& head, HeaderForm form, std::size_t body_size, std::size_t limit) {
+void write_frame_prefix(std::string& head, HeaderForm form, std::size_t body_size,
+                        std::size_t limit) {
   const std::size_t header = head.size() - kFramePrefix, frame = head.size() + body_size;
   if (header > kHeaderLimit || frame > limit)
-    fail(ErrorKind::frame_too_long, "length", "a frame of " + std::to_string(frame) + " bytes is above the limit " + std::to_string(limit));
+    fail(ErrorKind::frame_too_long, "length",
+         "a frame of " + std::to_string(frame) + " bytes is above the limit " +
+             std::to_string(limit));
   store_big_endian(&head[0], static_cast<std::uint32_t>(frame - 4));
-  store_big_endian(&head[4], (static_cast<std::uint32_t>(form) << 24) | static_cast<std::uint32_t>(header));
+  store_big_endian(&head[4],
+                   (static_cast<std::uint32_t>(form) << 24) | static_cast<std::uint32_t>(header));
 }
 
 Result<std::string> encode_head(const Command& command, std::size_t body_size, std::size_t limit) {

@@ -1,4 +1,5 @@
-// Reads and writes both forms of a header. Errors are thrown as ErrorException. Private to this library.
+// Reads and writes both forms of a header. Errors are thrown as ErrorException. Private to this
+// library.
 #pragma once
 
 #include <cstddef>
@@ -10,7 +11,8 @@
 
 namespace sidestep::protocol {
 
-/// Reads a header into a command without a body. Fails if a text is not valid UTF-8. `fields`: see Decoder::next().
+/// Reads a header into a command without a body. Fails if a text is not valid UTF-8. `fields`: see
+/// Decoder::next().
 Command read_json_header(std::string_view bytes, AnswerFields* fields);
 Command read_binary_header(std::string_view bytes);
 
@@ -24,6 +26,7 @@ void put_text(std::string& out, std::string_view text);
 /// The bytes of a frame before its header: its length, and the header's form and length.
 inline constexpr std::size_t kFramePrefix = 8;
 /// Fills in the first bytes of `head`, which goes on with the header. Fails with `frame_too_long`.
-void write_frame_prefix(std::string& head, HeaderForm form, std::size_t body_size, std::size_t limit);
+void write_frame_prefix(std::string& head, HeaderForm form, std::size_t body_size,
+                        std::size_t limit);
 
 }  // namespace sidestep::protocol

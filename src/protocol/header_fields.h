@@ -30,7 +30,9 @@ constexpr std::string_view name_of(Language language) {
 
 inline constexpr std::uint8_t kLastLanguage = static_cast<std::uint8_t>(Language::node_js);
 
-constexpr Language language_of(std::uint8_t number) { return number <= kLastLanguage ? static_cast<Language>(number) : Language::other; }
+constexpr Language language_of(std::uint8_t number) {
+  return number <= kLastLanguage ? static_cast<Language>(number) : Language::other;
+}
 
 constexpr Language language_of(std::string_view name) {
   for (std::uint8_t number = 0; number <= kLastLanguage; ++number) {

@@ -35,7 +35,8 @@ struct Members<protocol::HeartbeatData> {
   static void list(V& v) {
     v.required("clientID", [](auto& data) -> auto& { return data.request.client_id; });
     v.optional("producerDataSet", &protocol::HeartbeatData::producers);
-    v.optional("heartbeatFingerprint", [](auto& data) -> auto& { return data.request.fingerprint; });
+    v.optional("heartbeatFingerprint",
+               [](auto& data) -> auto& { return data.request.fingerprint; });
     v.optional("withoutSub", [](auto& data) -> auto& { return data.request.without_sub; });
   }
 };
@@ -46,8 +47,11 @@ namespace sidestep::protocol {
 
 Command to_command(const Heartbeat& request) {
   json::array groups;
-  for (const std::string& group : request.producer_groups) groups.push_back(json::object{{"groupName", group}});
-  json::object body{{"clientID", request.client_id}, {"consumerDataSet", json::array{}}, {"producerDataSet", std::move(groups)}};
+  for (const std::string& group : request.producer_groups)
+    groups.push_back(json::object{{"groupName", group}});
+  json::object body{{"clientID", request.client_id},
+                    {"consumerDataSet", json::array{}},
+                    {"producerDataSet", std::move(groups)}};
   if (request.fingerprint) body["heartbeatFingerprint"] = *request.fingerprint;
   if (request.without_sub) body["withoutSub"] = *request.without_sub;
   Command command{.code = static_cast<std::int32_t>(RequestCode::heart_beat)};
@@ -58,7 +62,8 @@ Command to_command(const Heartbeat& request) {
 Result<Heartbeat> read_heartbeat(const Command& command) {
   return catch_json_errors([&] {
     auto data = read_json_body<HeartbeatData>(command.body);
-    for (ProducerData& producer : data.producers) data.request.producer_groups.push_back(std::move(producer.group_name));
+    for (ProducerData& producer : data.producers)
+      data.request.producer_groups.push_back(std::move(producer.group_name));
     return std::move(data.request);
   });
 }

@@ -1,4 +1,5 @@
-// Servers write a map with integer keys as `{0:"a"}`, which is not valid JSON. Private to this library.
+// Servers write a map with integer keys as `{0:"a"}`, which is not valid JSON. Private to this
+// library.
 #pragma once
 
 #include <string>
@@ -6,7 +7,8 @@
 
 namespace sidestep::protocol {
 
-/// Puts quotes around every member name that is a bare integer. Strings in the text stay unchanged, and invalid JSON stays invalid.
+/// Puts quotes around every member name that is a bare integer. Strings in the text stay unchanged,
+/// and invalid JSON stays invalid.
 std::string quote_integer_keys(std::string_view text);
 
 }  // namespace sidestep::protocol

@@ -3,15 +3,16 @@
 
 #include <string_view>
 
-#include "protocol/json/form.h"
 #include "protocol/error.h"
+#include "protocol/json/form.h"
 
 namespace sidestep::protocol {
 
 /// Throws JsonError and ValueError.
 template <class T>
 T read_json_body(std::string_view body, std::size_t name_limit = ReadOptions{}.name_limit) {
-  return Form<T>::read(parse_json(body, DuplicateKeys::last_counts), "", {.lenient = true, .name_limit = name_limit});
+  return Form<T>::read(parse_json(body, DuplicateKeys::last_counts), "",
+                       {.lenient = true, .name_limit = name_limit});
 }
 
 constexpr ErrorKind error_kind_of(ValueError::Kind kind) {

@@ -1,4 +1,5 @@
-// Reads a JSON header without building a tree of values. Unknown fields are skipped, so large ones cost no memory.
+// Reads a JSON header without building a tree of values. Unknown fields are skipped, so large ones
+// cost no memory.
 #include <algorithm>
 #include <array>
 #include <boost/json/basic_parser_impl.hpp>
@@ -6,10 +7,10 @@
 #include <limits>
 #include <utility>
 
-#include "protocol/json/parse.h"
 #include "protocol/failure.h"
 #include "protocol/header.h"
 #include "protocol/header_fields.h"
+#include "protocol/json/parse.h"
 
 namespace sidestep::protocol {
 namespace {
@@ -40,13 +41,15 @@ constexpr auto kIsPlain = [] {
   return plain;
 }();
 
-/// Receives the parser's events and fills a command. Throws ErrorException if a known field has the wrong type.
+/// Receives the parser's events and fills a command. Throws ErrorException if a known field has the
+/// wrong type.
 class HeaderHandler {
  public:
-  static constexpr std::size_t max_object_size = std::size_t(-1), max_array_size = std::size_t(-1), max_key_size = std::size_t(-1),
-                               max_string_size = std::size_t(-1);
+  static constexpr std::size_t max_object_size = std::size_t(-1), max_array_size = std::size_t(-1),
+                               max_key_size = std::size_t(-1), max_string_size = std::size_t(-1);
 
-  HeaderHandler(std::string_view bytes, Command& command, AnswerFields* fields) : bytes_(bytes), command_(command), fields_(fields) {}
+  HeaderHandler(std::string_view bytes, Command& command, AnswerFields* fields)
+      : bytes_(bytes), command_(command), fields_(fields) {}
 
   bool on_document_begin(error_code&) { return true; }
   bool on_document_end(error_code&) { return true; }
@@ -74,14 +77,17 @@ class HeaderHandler {
   bool on_key_part(json::string_view part, std::size_t, error_code&) { return collect(part); }
   bool on_key(json::string_view part, std::size_t, error_code&) {
     name_ = complete_text(part);
-    const bool lasts = std::less_equal()(bytes_.data(), name_.data()) && std::less()(name_.data(), bytes_.data() + bytes_.size());
+    const bool lasts = std::less_equal()(bytes_.data(), name_.data()) &&
+                       std::less()(name_.data(), bytes_.data() + bytes_.size());
     if (!lasts) name_ = escaped_name_.assign(name_);
     if (depth_ == 1) member_ = member_of(name_);
     text_.clear();
     return true;
   }
   bool on_string_part(json::string_view part, std::size_t, error_code&) { return collect(part); }
-  bool on_string(json::string_view part, std::size_t, error_code&) { return value(ValueType::string, part); }
+  bool on_string(json::string_view part, std::size_t, error_code&) {
+    return value(ValueType::string, part);
+  }
   bool on_number_part(json::string_view part, error_code&) { return collect(part); }
   bool on_int64(std::int64_t number, json::string_view part, error_code&) {
     number_ = number;
@@ -89,7 +95,9 @@ class HeaderHandler {
   }
   bool on_uint64(std::uint64_t, json::string_view part, error_code&) { return large_number(part); }
   bool on_double(double, json::string_view part, error_code&) { return large_number(part); }
-  bool on_bool(bool flag, error_code&) { return value(ValueType::boolean, flag ? "true" : "false"); }
+  bool on_bool(bool flag, error_code&) {
+    return value(ValueType::boolean, flag ? "true" : "false");
+  }
   bool on_null(error_code&) { return value(ValueType::null, ""); }
   bool on_comment_part(json::string_view, error_code&) { return true; }
   bool on_comment(json::string_view, error_code&) { return true; }
@@ -99,14 +107,18 @@ class HeaderHandler {
     if (depth_ == 0) return "header";
     return (in_ext_ ? "header.extFields." : "header.") + std::string(name_);
   }
-  [[noreturn]] void fail_wrong_type(const char* expected) const { fail(ErrorKind::wrong_type, path(), std::string("must be ") + expected); }
+  [[noreturn]] void fail_wrong_type(const char* expected) const {
+    fail(ErrorKind::wrong_type, path(), std::string("must be ") + expected);
+  }
 
   bool collect(json::string_view part) {
     text_ += view(part);
     return true;
   }
   /// The text that ends with `last`. Most texts come in one part, and need no copy.
-  std::string_view complete_text(json::string_view last) { return text_.empty() ? view(last) : std::string_view(text_ += view(last)); }
+  std::string_view complete_text(json::string_view last) {
+    return text_.empty() ? view(last) : std::string_view(text_ += view(last));
+  }
   /// Rejects an object or an array as the value of a known field.
   void reject_container() const {
     if (in_ext_) fail_wrong_type("a string, a number or a boolean");
@@ -127,7 +139,8 @@ class HeaderHandler {
     return true;
   }
   void field(bool is_set, std::string_view text) {
-    if (fields_ == nullptr && is_set) command_.ext.insert_or_assign(command_.ext.end(), std::string(name_), text);
+    if (fields_ == nullptr && is_set)
+      command_.ext.insert_or_assign(command_.ext.end(), std::string(name_), text);
     if (fields_ == nullptr && !is_set) command_.ext.erase(std::string(name_));
     std::optional<std::string>* const known = fields_ != nullptr ? fields_->find(name_) : nullptr;
     if (known != nullptr) is_set ? void(known->emplace(text)) : known->reset();
@@ -149,7 +162,8 @@ class HeaderHandler {
   }
   std::int32_t integer(ValueType type, std::string_view text) const {
     if (type != ValueType::number) fail_wrong_type("an integer");
-    if (!number_ || *number_ < std::numeric_limits<std::int32_t>::min() || *number_ > std::numeric_limits<std::int32_t>::max())
+    if (!number_ || *number_ < std::numeric_limits<std::int32_t>::min() ||
+        *number_ > std::numeric_limits<std::int32_t>::max())
       fail(ErrorKind::out_of_range, path(), std::string(text) + " does not fit into 32 bits");
     return static_cast<std::int32_t>(*number_);
   }
@@ -168,12 +182,14 @@ class HeaderHandler {
 
 }  // namespace
 
-/// The properties of each message have the separators \x01 and \x02. Other characters that need an escape are rare.
+/// The properties of each message have the separators \x01 and \x02. Other characters that need an
+/// escape are rare.
 void put_text(std::string& out, std::string_view text) {
   const auto is_plain = [](char c) { return kIsPlain[static_cast<unsigned char>(c)]; };
   out += '"';
   while (true) {
-    const auto plain = static_cast<std::size_t>(std::find_if_not(text.begin(), text.end(), is_plain) - text.begin());
+    const auto plain = static_cast<std::size_t>(
+        std::find_if_not(text.begin(), text.end(), is_plain) - text.begin());
     out += text.substr(0, plain);
     if (plain == text.size()) break;
     if (text[plain] > 2 || text[plain] == 0) {
@@ -192,8 +208,11 @@ Command read_json_header(std::string_view bytes, AnswerFields* fields) {
   json::basic_parser<HeaderHandler> parser{json::parse_options{}, bytes, command, fields};
   error_code error;
   const std::size_t used = parser.write_some(false, bytes.data(), bytes.size(), error);
-  if (!error && bytes.find_first_not_of(" \t\r\n", used) != std::string_view::npos) error = json::error::extra_data;
-  if (error) fail(ErrorKind::not_json, "header", "is not valid JSON: " + error.message() + " at byte " + std::to_string(used));
+  if (!error && bytes.find_first_not_of(" \t\r\n", used) != std::string_view::npos)
+    error = json::error::extra_data;
+  if (error)
+    fail(ErrorKind::not_json, "header",
+         "is not valid JSON: " + error.message() + " at byte " + std::to_string(used));
   return command;
 }
 
@@ -210,7 +229,9 @@ std::string write_json_header(const Command& command) {
   out.append(",\"language\":\"").append(name_of(command.language));
   out.append("\",\"opaque\":").append(std::to_string(command.opaque));
   if (command.remark) put_text(out.append(",\"remark\":"), *command.remark);
-  out.append(",\"serializeTypeCurrentRPC\":\"JSON\",\"version\":").append(std::to_string(command.version)).append("}");
+  out.append(",\"serializeTypeCurrentRPC\":\"JSON\",\"version\":")
+      .append(std::to_string(command.version))
+      .append("}");
   return out;
 }
 

@@ -18,7 +18,8 @@ std::uint32_t since_month_began(std::int64_t now) {
 
 std::string id(const ClientOrigin& origin, std::int64_t now, std::uint16_t counter) {
   const std::size_t size = origin.address.size();
-  if (size != 4 && size != 16) fail(ErrorKind::out_of_range, "address", "has " + std::to_string(size) + " bytes, not 4 or 16");
+  if (size != 4 && size != 16)
+    fail(ErrorKind::out_of_range, "address", "has " + std::to_string(size) + " bytes, not 4 or 16");
   if (now < 0) fail(ErrorKind::out_of_range, "now", std::to_string(now) + " is before 1970");
   std::string bytes(origin.address.begin(), origin.address.end());
   append_big_endian(bytes, static_cast<std::uint16_t>(origin.pid));
@@ -32,7 +33,8 @@ std::string id(const ClientOrigin& origin, std::int64_t now, std::uint16_t count
 
 }  // namespace
 
-Result<std::string> message_id(const ClientOrigin& origin, std::int64_t now, std::uint16_t counter) {
+Result<std::string> message_id(const ClientOrigin& origin, std::int64_t now,
+                               std::uint16_t counter) {
   return attempt([&] { return id(origin, now, counter); });
 }
 

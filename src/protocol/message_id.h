@@ -1,4 +1,5 @@
-// The message id that a client generates (property UNIQ_KEY). Servers and tools read from this id who sent the message, and when.
+// The message id that a client generates (property UNIQ_KEY). Servers and tools read from this id
+// who sent the message, and when.
 #pragma once
 
 #include <cstdint>
@@ -13,12 +14,15 @@ namespace sidestep::protocol {
 struct ClientOrigin {
   std::vector<std::uint8_t> address;  ///< the host's address: 4 bytes, or 16 for IPv6
   std::int64_t pid = 0;               ///< process id; the message id has its low 16 bits
-  std::uint32_t instance = 0;         ///< a random number for each producer, also after a restart with the same pid
+  /// a random number for each producer, also after a restart with the same pid
+  std::uint32_t instance = 0;
 };
 
-/// Builds a message id in upper-case hex: address, pid, instance, milliseconds since the month began (UTC), counter. The id has 32 digits,
-/// or 56 with an IPv6 address. `now` is the time of day in ms since 1970. `counter` counts messages and may wrap around: an id repeats only
-/// after 65536 messages within one millisecond. Errors: `out_of_range` for an address of another length or a negative `now`.
+/// Builds a message id in upper-case hex: address, pid, instance, milliseconds since the month
+/// began (UTC), counter. The id has 32 digits, or 56 with an IPv6 address. `now` is the time of day
+/// in ms since 1970. `counter` counts messages and may wrap around: an id repeats only after 65536
+/// messages within one millisecond. Errors: `out_of_range` for an address of another length or a
+/// negative `now`.
 Result<std::string> message_id(const ClientOrigin& origin, std::int64_t now, std::uint16_t counter);
 
 }  // namespace sidestep::protocol

@@ -11,7 +11,8 @@ constexpr char kNameEnd = '\x01', kValueEnd = '\x02';
 template <class Part>
 void check(std::string_view text, Part part) {
   if (text.empty()) fail(ErrorKind::illegal, part(), "is empty");
-  if (text.find(kNameEnd) != std::string_view::npos || text.find(kValueEnd) != std::string_view::npos)
+  if (text.find(kNameEnd) != std::string_view::npos ||
+      text.find(kValueEnd) != std::string_view::npos)
     fail(ErrorKind::illegal, part(), "contains a separator: \\x01 or \\x02");
 }
 
@@ -31,11 +32,14 @@ std::string write_pairs(const Properties& properties, PropertiesEnd end) {
 
 void read_entry(Properties& properties, std::string_view entry, const std::string& part) {
   const std::size_t end = entry.find(kNameEnd);
-  if (end == std::string_view::npos) fail(ErrorKind::illegal, part, "has no \\x01 between name and value");
+  if (end == std::string_view::npos)
+    fail(ErrorKind::illegal, part, "has no \\x01 between name and value");
   if (end == 0) fail(ErrorKind::illegal, part, "has an empty name");
   const std::string_view value = entry.substr(end + 1);
-  if (value.find(kNameEnd) != std::string_view::npos) fail(ErrorKind::illegal, part, "has a second \\x01");
-  if (!value.empty()) properties.insert_or_assign(std::string(entry.substr(0, end)), std::string(value));
+  if (value.find(kNameEnd) != std::string_view::npos)
+    fail(ErrorKind::illegal, part, "has a second \\x01");
+  if (!value.empty())
+    properties.insert_or_assign(std::string(entry.substr(0, end)), std::string(value));
 }
 
 Properties read(std::string_view text) {

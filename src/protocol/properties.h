@@ -15,27 +15,36 @@ using Properties = std::map<std::string, std::string, std::less<>>;
 
 /// Properties with a meaning for brokers and consumers.
 namespace property {
-inline constexpr std::string_view kKeys = "KEYS";               ///< search keys, separated by spaces
-inline constexpr std::string_view kTags = "TAGS";               ///< one word
-inline constexpr std::string_view kWait = "WAIT";               ///< "true": the broker answers after flushing and replicating as configured
-inline constexpr std::string_view kDelay = "DELAY";             ///< delay level, from 1 on
-inline constexpr std::string_view kDelayMs = "TIMER_DELAY_MS";  ///< ms until consumers get the message; from 5.0 on
-inline constexpr std::string_view kDeliverAt = "TIMER_DELIVER_MS";  ///< the same as a time of day, in ms since 1970
-inline constexpr std::string_view kShardingKey = "__SHARDINGKEY";   ///< messages with the same key keep their order
-inline constexpr std::string_view kUniqueKey = "UNIQ_KEY";          ///< the client's message id, see message_id.h
+inline constexpr std::string_view kKeys = "KEYS";  ///< search keys, separated by spaces
+inline constexpr std::string_view kTags = "TAGS";  ///< one word
+/// "true": the broker answers after flushing and replicating as configured
+inline constexpr std::string_view kWait = "WAIT";
+inline constexpr std::string_view kDelay = "DELAY";  ///< delay level, from 1 on
+/// ms until consumers get the message; from 5.0 on
+inline constexpr std::string_view kDelayMs = "TIMER_DELAY_MS";
+/// the same as a time of day, in ms since 1970
+inline constexpr std::string_view kDeliverAt = "TIMER_DELIVER_MS";
+/// messages with the same key keep their order
+inline constexpr std::string_view kShardingKey = "__SHARDINGKEY";
+/// the client's message id, see message_id.h
+inline constexpr std::string_view kUniqueKey = "UNIQ_KEY";
 }  // namespace property
 
-/// Whether there is a \x02 after the last value: 5.x writes it, 4.9.7 does not. Both releases read both endings.
+/// Whether there is a \x02 after the last value: 5.x writes it, 4.9.7 does not. Both releases read
+/// both endings.
 enum class PropertiesEnd : std::uint8_t { separator, bare };
 
-/// Errors: `illegal`, naming the property, if a name or value contains \x01 or \x02 or is empty. Servers drop empty ones.
-Result<std::string> write_properties(const Properties& properties, PropertiesEnd end = PropertiesEnd::separator);
+/// Errors: `illegal`, naming the property, if a name or value contains \x01 or \x02 or is empty.
+/// Servers drop empty ones.
+Result<std::string> write_properties(const Properties& properties,
+                                     PropertiesEnd end = PropertiesEnd::separator);
 
 /// Appends one property, without the checks of write_properties().
 void append_property(std::string& text, std::string_view name, std::string_view value);
 
-/// Accepts both endings. Like servers, this function ignores entries with an empty value; if a name occurs twice, the last value counts.
-/// Errors: `illegal` if an entry has no \x01, more than one, or an empty name. The error names the entry's index from 0: `properties[2]`.
+/// Accepts both endings. Like servers, this function ignores entries with an empty value; if a name
+/// occurs twice, the last value counts. Errors: `illegal` if an entry has no \x01, more than one,
+/// or an empty name. The error names the entry's index from 0: `properties[2]`.
 Result<Properties> read_properties(std::string_view text);
 
 }  // namespace sidestep::protocol

@@ -15,7 +15,9 @@ std::string boolean(bool value) { return value ? "true" : "false"; }
 
 Command command_of(RequestCode code) { return {.code = static_cast<std::int32_t>(code)}; }
 
-RequestCode code_of(const SendRequest& request) { return request.batch ? RequestCode::send_batch_message : RequestCode::send_message_v2; }
+RequestCode code_of(const SendRequest& request) {
+  return request.batch ? RequestCode::send_batch_message : RequestCode::send_message_v2;
+}
 
 /// Writes a number of at most 20 characters, and a text after it. Returns the end.
 char* put_number(char* at, std::int64_t number, std::string_view after) {
@@ -24,8 +26,8 @@ char* put_number(char* at, std::int64_t number, std::string_view after) {
 
 /// The names of a send request's fields.
 struct SendNames {
-  std::string_view group, topic, default_topic, default_queue_nums, queue_id, sys_flag, born, flag, properties, reconsume_times, unit_mode,
-      batch, broker_name;
+  std::string_view group, topic, default_topic, default_queue_nums, queue_id, sys_flag, born, flag,
+      properties, reconsume_times, unit_mode, batch, broker_name;
 };
 constexpr SendNames kShortNames{.group = "a",
                                 .topic = "b",
@@ -56,9 +58,11 @@ constexpr SendNames kLongNames{.group = "producerGroup",
                                .broker_name = "bname"};
 
 SendRequest send_request(const Command& command) {
-  const SendNames& names = RequestCode{command.code} == RequestCode::send_message ? kLongNames : kShortNames;
+  const SendNames& names =
+      RequestCode{command.code} == RequestCode::send_message ? kLongNames : kShortNames;
   const ExtReader ext(command.ext);
-  SendRequest request{.group = ext.optional_text(names.group).value_or(""), .topic = ext.text(names.topic)};
+  SendRequest request{.group = ext.optional_text(names.group).value_or(""),
+                      .topic = ext.text(names.topic)};
   request.default_topic = ext.optional_text(names.default_topic).value_or("");
   request.default_queue_nums = ext.integer<std::int32_t>(names.default_queue_nums, 0);
   request.queue_id = ext.integer<std::int32_t>(names.queue_id);
@@ -106,7 +110,8 @@ Command to_command(SendRequest request) {
   return command;
 }
 
-/// Quotes inside a JSON string are escaped. So a search for the name of a member finds no text of the user.
+/// Quotes inside a JSON string are escaped. So a search for the name of a member finds no text of
+/// the user.
 Result<SendHead> SendHead::prepare(const Command& request) {
   const Result<std::string> frame = encode_head(request, 0);
   if (!frame) return frame.error();
@@ -119,17 +124,21 @@ Result<SendHead> SendHead::prepare(const Command& request) {
   return head;
 }
 
-Result<std::string> SendHead::encode(const SendFields& own, std::int32_t opaque, std::size_t body_size) const {
+Result<std::string> SendHead::encode(const SendFields& own, std::int32_t opaque,
+                                     std::size_t body_size) const {
   return attempt([&] {
     require_utf8(own.properties, "header.extFields.i");
     char numbers[96];
-    const char* end =
-        put_number(put_number(put_number(numbers, own.sys_flag, R"(","g":")"), own.born, R"(","h":")"), own.flag, R"(","i":)");
+    const char* end = put_number(
+        put_number(put_number(numbers, own.sys_flag, R"(","g":")"), own.born, R"(","h":")"),
+        own.flag, R"(","i":)");
     std::string head;
-    head.reserve(start_.size() + sizeof numbers + own.properties.size() + middle_.size() + end_.size());
+    head.reserve(start_.size() + sizeof numbers + own.properties.size() + middle_.size() +
+                 end_.size());
     put_text(head.append(start_).append(std::string_view(numbers, end)), own.properties);
     end = put_number(numbers, opaque, {});
-    write_frame_prefix(head.append(middle_).append(std::string_view(numbers, end)).append(end_), HeaderForm::json, body_size, kFrameLimit);
+    write_frame_prefix(head.append(middle_).append(std::string_view(numbers, end)).append(end_),
+                       HeaderForm::json, body_size, kFrameLimit);
     return head;
   });
 }
@@ -148,7 +157,8 @@ Command to_command(const RouteRequest& request) {
 Result<RouteRequest> read_route_request(const Command& command) {
   return attempt([&] {
     const ExtReader ext(command.ext);
-    return RouteRequest{.topic = ext.text("topic"), .standard_json = ext.boolean("acceptStandardJsonOnly")};
+    return RouteRequest{.topic = ext.text("topic"),
+                        .standard_json = ext.boolean("acceptStandardJsonOnly")};
   });
 }
 
@@ -162,7 +172,8 @@ Command to_command(const UnregisterRequest& request) {
 Result<UnregisterRequest> read_unregister_request(const Command& command) {
   return attempt([&] {
     const ExtReader ext(command.ext);
-    return UnregisterRequest{.client_id = ext.optional_text("clientID").value_or(""), .producer_group = ext.optional_text("producerGroup")};
+    return UnregisterRequest{.client_id = ext.optional_text("clientID").value_or(""),
+                             .producer_group = ext.optional_text("producerGroup")};
   });
 }
 

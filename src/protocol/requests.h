@@ -1,7 +1,9 @@
-// A producer's requests: typed values, and conversions from and to commands. docs/wire-format.md lists the names of the extension fields.
+// A producer's requests: typed values, and conversions from and to commands. docs/wire-format.md
+// lists the names of the extension fields.
 //
-// to_command() leaves the header's own fields to the sender: form, language, version, opaque, oneway. Servers use the readers, which accept
-// the same requests as RocketMQ's servers. They fail with `missing`, `wrong_type` or `out_of_range`, and name the field: `extFields.e`.
+// to_command() leaves the header's own fields to the sender: form, language, version, opaque,
+// oneway. Servers use the readers, which accept the same requests as RocketMQ's servers. They fail
+// with `missing`, `wrong_type` or `out_of_range`, and name the field: `extFields.e`.
 #pragma once
 
 #include <cstdint>
@@ -18,7 +20,8 @@ namespace sidestep::protocol {
 struct SendRequest {
   std::string group;  ///< the producer's group
   std::string topic;
-  std::string default_topic{};          ///< the template topic: a broker copies its settings if it creates the topic
+  /// the template topic: a broker copies its settings if it creates the topic
+  std::string default_topic{};
   std::int32_t default_queue_nums = 4;  ///< how many queues such a new topic gets
   std::int32_t queue_id = 0;
   std::int32_t sys_flag = 0;  ///< see compression.h
@@ -43,28 +46,33 @@ struct SendFields {
   std::string properties{};
 };
 
-/// What the JSON frames of all send requests to one queue have in common. Much faster than encode_head(), with the same result.
+/// What the JSON frames of all send requests to one queue have in common. Much faster than
+/// encode_head(), with the same result.
 class SendHead {
  public:
-  /// `request` must come from to_command(SendRequest), and have the JSON form. Errors: as encode_head().
+  /// `request` must come from to_command(SendRequest), and have the JSON form. Errors: as
+  /// encode_head().
   static Result<SendHead> prepare(const Command& request);
   /// Encodes the part of a frame before a body of `body_size` bytes. Errors: as encode_head().
-  Result<std::string> encode(const SendFields& own, std::int32_t opaque, std::size_t body_size) const;
+  Result<std::string> encode(const SendFields& own, std::int32_t opaque,
+                             std::size_t body_size) const;
 
  private:
-  std::string start_, middle_, end_;  ///< before the own fields, between them and the request id, after the request id
+  /// before the own fields, between them and the request id, after the request id
+  std::string start_, middle_, end_;
 };
 
 struct RouteRequest {
   std::string topic;
-  bool standard_json = true;  ///< ask for quoted broker ids, whatever the header's version; false leaves the field out
+  /// ask for quoted broker ids, whatever the header's version; false leaves the field out
+  bool standard_json = true;
   bool operator==(const RouteRequest&) const = default;
 };
 Command to_command(const RouteRequest& request);
 Result<RouteRequest> read_route_request(const Command& command);
 
-/// The body is JSON; errors name its members: `producerDataSet[0].groupName`. The list of consumers is written empty, and ignored when
-/// read.
+/// The body is JSON; errors name its members: `producerDataSet[0].groupName`. The list of consumers
+/// is written empty, and ignored when read.
 struct Heartbeat {
   std::string client_id;
   std::vector<std::string> producer_groups;

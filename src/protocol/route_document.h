@@ -1,4 +1,5 @@
-// Converts the body of a route answer to the core's route data, and back. docs/wire-format.md describes the format.
+// Converts the body of a route answer to the core's route data, and back. docs/wire-format.md
+// describes the format.
 #pragma once
 
 #include <cstddef>
@@ -11,18 +12,22 @@
 
 namespace sidestep::protocol {
 
-/// How broker ids are written: as quoted strings, which is valid JSON, or bare, as servers write them to old clients.
+/// How broker ids are written: as quoted strings, which is valid JSON, or bare, as servers write
+/// them to old clients.
 enum class IntegerKeys : std::uint8_t { quoted, bare };
 
-/// [PR-51] The largest document that read_route() accepts, in bytes. It has room for more than 10,000 brokers. Reading a document takes
-/// many times its size in memory, so a larger one could harm the client.
+/// [PR-51] The largest document that read_route() accepts, in bytes. It has room for more than
+/// 10,000 brokers. Reading a document takes many times its size in memory, so a larger one could
+/// harm the client.
 inline constexpr std::size_t kRouteLimit = 4194304;
-/// [PR-51] The longest name of a broker, in bytes. Each message queue of a topic repeats the name of its broker.
+/// [PR-51] The longest name of a broker, in bytes. Each message queue of a topic repeats the name
+/// of its broker.
 inline constexpr std::size_t kNameLimit = 255;
 
-/// Accepts quoted and bare broker ids, ignores unknown members, and treats null as absent. The core decides later whether the route data
-/// gives publish info. Errors: `not_json` (also for an empty or incomplete document), `missing`, `wrong_type`, `illegal`, `out_of_range`
-/// (also for a document or a name above its limit). Each error names the place: `queueDatas[0].perm`.
+/// Accepts quoted and bare broker ids, ignores unknown members, and treats null as absent. The core
+/// decides later whether the route data gives publish info. Errors: `not_json` (also for an empty
+/// or incomplete document), `missing`, `wrong_type`, `illegal`, `out_of_range` (also for a document
+/// or a name above its limit). Each error names the place: `queueDatas[0].perm`.
 Result<core::RouteData> read_route(std::string_view document);
 
 std::string write_route(const core::RouteData& route, IntegerKeys keys = IntegerKeys::quoted);

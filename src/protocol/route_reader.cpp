@@ -1,8 +1,8 @@
 #include <algorithm>
 #include <new>
 
-#include "protocol/json/route_members.h"
 #include "protocol/integer_keys.h"
+#include "protocol/json/route_members.h"
 #include "protocol/json_body.h"
 #include "protocol/route_document.h"
 
@@ -13,7 +13,8 @@ namespace {
 void check_order_conf(std::string_view rest) {
   for (std::size_t i = 0; !rest.empty(); ++i) {
     const std::string_view entry = rest.substr(0, rest.find(';'));
-    check_size(entry.substr(0, entry.find(':')), kNameLimit, "orderTopicConf[" + std::to_string(i) + "]");
+    check_size(entry.substr(0, entry.find(':')), kNameLimit,
+               "orderTopicConf[" + std::to_string(i) + "]");
     rest.remove_prefix(std::min(entry.size() + 1, rest.size()));
   }
 }
@@ -29,7 +30,9 @@ Result<core::RouteData> read_route(std::string_view document) {
       return route;
     });
   } catch (const std::bad_alloc&) {
-    return Error{.kind = ErrorKind::out_of_range, .part = "document", .text = "needs more memory than there is"};
+    return Error{.kind = ErrorKind::out_of_range,
+                 .part = "document",
+                 .text = "needs more memory than there is"};
   }
 }
 

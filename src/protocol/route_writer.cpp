@@ -13,7 +13,9 @@ namespace json = boost::json;
 /// An object's members: each has a name, and its value as JSON text.
 using MemberTexts = std::vector<std::pair<std::string, std::string>>;
 
-std::string in_quotes(std::string_view text) { return json::serialize(json::string(text.data(), text.size())); }
+std::string in_quotes(std::string_view text) {
+  return json::serialize(json::string(text.data(), text.size()));
+}
 
 std::string object(const MemberTexts& members, IntegerKeys keys = IntegerKeys::quoted) {
   std::string all;
@@ -42,11 +44,13 @@ std::string write(const core::BrokerData& data, IntegerKeys keys) {
   MemberTexts members;
   if (data.broker_addrs) {
     MemberTexts addresses;
-    for (const auto& [id, address] : *data.broker_addrs) addresses.emplace_back(std::to_string(id), address ? in_quotes(*address) : "null");
+    for (const auto& [id, address] : *data.broker_addrs)
+      addresses.emplace_back(std::to_string(id), address ? in_quotes(*address) : "null");
     members.emplace_back("brokerAddrs", object(addresses, keys));
   }
   add(members, "brokerName", data.broker_name);
-  members.emplace_back("cluster", in_quotes("DefaultCluster"));  // the Rust client rejects a route without this member and the next one
+  // the Rust client rejects a route without this member and the next one
+  members.emplace_back("cluster", in_quotes("DefaultCluster"));
   members.emplace_back("enableActingMaster", "false");
   return object(members);
 }
@@ -59,7 +63,8 @@ std::string write(const core::QueueMapping& mapping, IntegerKeys keys) {
   members.emplace_back("totalQueues", std::to_string(mapping.total_queues));
   if (mapping.curr_id_map) {
     MemberTexts ids;
-    for (const auto& [global, local] : *mapping.curr_id_map) ids.emplace_back(std::to_string(global), std::to_string(local));
+    for (const auto& [global, local] : *mapping.curr_id_map)
+      ids.emplace_back(std::to_string(global), std::to_string(local));
     members.emplace_back("currIdMap", object(ids, keys));
   }
   return object(members);
@@ -80,14 +85,19 @@ std::string array(const std::vector<Element>& elements, Write write_one) {
 std::string write_route(const core::RouteData& route, IntegerKeys keys) {
   MemberTexts members;
   if (route.broker_datas)
-    members.emplace_back("brokerDatas", array(*route.broker_datas, [keys](const core::BrokerData& data) { return write(data, keys); }));
+    members.emplace_back("brokerDatas",
+                         array(*route.broker_datas,
+                               [keys](const core::BrokerData& data) { return write(data, keys); }));
   members.emplace_back("filterServerTable", "{}");
   add(members, "orderTopicConf", route.order_topic_conf);
   if (route.queue_datas)
-    members.emplace_back("queueDatas", array(*route.queue_datas, [](const core::QueueData& data) { return write(data); }));
+    members.emplace_back("queueDatas", array(*route.queue_datas, [](const core::QueueData& data) {
+                           return write(data);
+                         }));
   if (route.topic_queue_mapping) {
     MemberTexts mappings;
-    for (const auto& [broker, mapping] : *route.topic_queue_mapping) mappings.emplace_back(broker, write(mapping, keys));
+    for (const auto& [broker, mapping] : *route.topic_queue_mapping)
+      mappings.emplace_back(broker, write(mapping, keys));
     members.emplace_back("topicQueueMappingByBroker", object(mappings));
   }
   return object(members);

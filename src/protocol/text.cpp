@@ -8,7 +8,8 @@ namespace sidestep::protocol {
 
 bool is_utf8(std::string_view text) {
   unsigned char bits = 0;
-  for (const char c : text) bits |= static_cast<unsigned char>(c);  // without a branch, the compiler checks many bytes at once
+  // without a branch, the compiler checks many bytes at once
+  for (const char c : text) bits |= static_cast<unsigned char>(c);
   if (bits < 0x80) return true;
   namespace utf = boost::locale::utf;
   for (const char *at = text.data(), *end = at + text.size(); at != end;) {

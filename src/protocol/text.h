@@ -11,7 +11,8 @@
 
 namespace sidestep::protocol {
 
-/// Fails with `not_utf8` if `text` is not valid UTF-8. The error names `part`, followed by `member`.
+/// Fails with `not_utf8` if `text` is not valid UTF-8. The error names `part`, followed by
+/// `member`.
 void require_utf8(std::string_view text, std::string_view part, std::string_view member = {});
 
 /// Reads a decimal integer. Apart from a leading minus sign, only digits are allowed.

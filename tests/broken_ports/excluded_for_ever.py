@@ -1,7 +1,7 @@
 """Planted bug: a failing broker stays isolated after the duration of its isolation.
 
-apache/rocketmq #7812 (5.1.4). With the detector off, only a send to the broker could mark it reachable again, but the broker gets no
-sends any more. One failure excludes it permanently.
+apache/rocketmq #7812 (5.1.4). With the detector off, only a send to the broker could mark it
+reachable again, but the broker gets no sends any more. One failure excludes it permanently.
 """
 import good_port  # noqa: F401
 from adapter import main
@@ -11,7 +11,9 @@ correct = FaultTable.isolated
 
 
 def isolated(table, broker, threshold, now):
-    return correct(table, broker, threshold, now) or (threshold is not None and table.item(broker).failing())
+    return correct(table, broker, threshold, now) or (
+        threshold is not None and table.item(broker).failing()
+    )
 
 
 FaultTable.isolated = isolated

@@ -1,6 +1,8 @@
-"""Planted bug: if all brokers are failing, the selection writes the least bad broker into the shared queue list.
+"""Planted bug: if all brokers are failing, the selection writes the least bad broker into the
+shared queue list.
 
-apache/rocketmq #7779: clients 4.0.0 to 4.9.7 and 5.0.0 to 5.1.3. Until the route changes, the list has duplicates and lacks other queues.
+apache/rocketmq #7779: clients 4.0.0 to 4.9.7 and 5.0.0 to 5.1.3. Until the route changes, the list
+has duplicates and lacks other queues.
 """
 import good_port  # noqa: F401
 from adapter import main

@@ -1,4 +1,5 @@
-"""Planted bug: a broker is isolated only after an attempt has ended, so a broker that hangs gets its share until the first timeout.
+"""Planted bug: a broker is isolated only after an attempt has ended, so a broker that hangs gets
+its share until the first timeout.
 
 All Java releases update the fault table only with the result of an attempt.
 """
@@ -9,7 +10,9 @@ from adapter import main
 from fault_table import FaultItem
 
 correct = FaultItem.isolation
-FaultItem.isolation = lambda item, threshold, now: correct(dataclasses.replace(item, silent_since=None), threshold, now)
+FaultItem.isolation = lambda item, threshold, now: correct(
+    dataclasses.replace(item, silent_since=None), threshold, now
+)
 
 if __name__ == "__main__":
     main()

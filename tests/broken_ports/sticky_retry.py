@@ -1,4 +1,5 @@
-"""Planted bug: a retry always goes to the broker that has just failed, because the comparison with the last broker is inverted.
+"""Planted bug: a retry always goes to the broker that has just failed, because the comparison with
+the last broker is inverted.
 
 apache/rocketmq #1576 (also #2046, #2358): clients 4.0.0 to 4.7.1 with the latency switch on.
 """

@@ -1,7 +1,8 @@
-"""Planted bug: the counter uses abs() to remove the sign, but abs() of the smallest int32 is still negative.
+"""Planted bug: the counter uses abs() to remove the sign, but abs() of the smallest int32 is still
+negative.
 
-apache/rocketmq #2783 (4.8.0; #4349 is related). After 2^31 - 1 the counter alternates between the smallest and the largest int32, so the
-thread uses only two places of the turn from then on.
+apache/rocketmq #2783 (4.8.0; #4349 is related). After 2^31 - 1 the counter alternates between the
+smallest and the largest int32, so the thread uses only two places of the turn from then on.
 """
 import good_port  # noqa: F401
 import selection

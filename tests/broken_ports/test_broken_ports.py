@@ -1,4 +1,5 @@
-"""The test vectors catch each planted bug: of the cases in expected.json, each port fails exactly its own."""
+"""The test vectors catch each planted bug: of the cases in expected.json, each port fails exactly
+its own."""
 import json
 import pathlib
 import sys
@@ -16,9 +17,13 @@ class BrokenPorts(unittest.TestCase):
         listed = [name for bug in bugs for name in bug["shown_by"]]
         for bug in bugs:
             with self.subTest(bug["file"]):
-                results = check.judge(ROOT / "spec/vectors", "strict", [sys.executable, "-B", HERE / bug["file"]])
+                results = check.judge(
+                    ROOT / "spec/vectors", "strict", [sys.executable, "-B", HERE / bug["file"]]
+                )
                 self.assertTrue(bug["shown_by"])
-                self.assertEqual([name for name in listed if results[name] != "passed"], bug["shown_by"])
+                self.assertEqual(
+                    [name for name in listed if results[name] != "passed"], bug["shown_by"]
+                )
 
 
 if __name__ == "__main__":

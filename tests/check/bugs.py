@@ -25,21 +25,27 @@ def at_remainder(queues, value):
 
 # ---- The turns of the queues ----
 
+
 class NeverAvoidsABroker(Client):
     """Many other bugs build on this one, because an isolation would hide them."""
-    def isolate(self, broker, seconds): pass
+
+    def isolate(self, broker, seconds):
+        pass
 
 
 class OnlyTheFirstQueueOfEachBroker(Client):
-    def update(self, old, new): return sorted(queue for queue in new if queue.id == 0)
+    def update(self, old, new):
+        return sorted(queue for queue in new if queue.id == 0)
 
 
 class AlwaysTheFirstQueue(Client):
-    def scan(self, send, cost): return min(send.queues, key=cost)
+    def scan(self, send, cost):
+        return min(send.queues, key=cost)
 
 
 class RoomForTwentyFourQueues(Client):
-    def update(self, old, new): return sorted(new)[:24]
+    def update(self, old, new):
+        return sorted(new)[:24]
 
 
 class OneCursorForAllTopics(Client):
@@ -50,7 +56,8 @@ class OneCursorForAllTopics(Client):
 
 
 class CounterSticks(Client):
-    def first_cursor(self): return 2**31 - 20
+    def first_cursor(self):
+        return 2**31 - 20
 
     def scan(self, send, cost):
         self.cursors[send.topic] = min(self.cursors[send.topic], 2**31 - 1)
@@ -58,7 +65,8 @@ class CounterSticks(Client):
 
 
 class NegativePositionAfterTheOverflow(Client):
-    def first_cursor(self): return 2**31 - 20
+    def first_cursor(self):
+        return 2**31 - 20
 
     def choose(self, send):
         self.cursors[send.topic] += 1
@@ -73,10 +81,12 @@ class NextQueueReplacesAnIsolatedBroker(Client):
 
 
 class EveryProcessStartsAtTheFirstQueue(Client):
-    def first_cursor(self): return 0
+    def first_cursor(self):
+        return 0
 
 
 # ---- Retries ----
+
 
 class NeverRetries(Client):
     ATTEMPTS = 1
@@ -95,51 +105,70 @@ class RetryKeepsTheQueueId(NeverAvoidsABroker):
         queue = super().choose(send)
         return queue._replace(id=(send.made or [queue])[0].id)
 
-    def scan(self, send, cost): return min(send.queues, key=cost) if send.made else super().scan(send, cost)
+    def scan(self, send, cost):
+        return min(send.queues, key=cost) if send.made else super().scan(send, cost)
 
 
 class RetryTakesTheNextQueue(Client):
-    def choose(self, send): return self.scan(send, lambda queue: 0)
+    def choose(self, send):
+        return self.scan(send, lambda queue: 0)
 
 
 class ThirdAttemptReturnsToTheFirstBroker(NeverAvoidsABroker):
-    def choose(self, send): return send.made[0] if len(send.made) == 2 else super().choose(send)
+    def choose(self, send):
+        return send.made[0] if len(send.made) == 2 else super().choose(send)
 
 
 class AvoidsQueuesInsteadOfBrokers(Client):
-    def choose(self, send): return self.scan(send, lambda queue: queue in send.made)
+    def choose(self, send):
+        return self.scan(send, lambda queue: queue in send.made)
 
 
 class RetryPrefersTheFailedBroker(Client):
-    def choose(self, send): return self.scan(send, lambda queue: bool(send.made) and queue.broker != send.made[-1].broker)
+    def choose(self, send):
+        return self.scan(
+            send, lambda queue: bool(send.made) and queue.broker != send.made[-1].broker
+        )
 
 
 class NoRetryWithOneBroker(Client):
-    def retries(self, send, error): return len({queue.broker for queue in send.queues}) > 1 and super().retries(send, error)
+    def retries(self, send, error):
+        return len({queue.broker for queue in send.queues}) > 1 and super().retries(send, error)
 
 
 class NoRetryAfterBusy(Client):
-    def retries(self, send, error): return getattr(error, "code", None) != BUSY and super().retries(send, error)
+    def retries(self, send, error):
+        return getattr(error, "code", None) != BUSY and super().retries(send, error)
 
 
 class RetriesOnlyRefusedConnections(Client):
-    def retries(self, send, error): return isinstance(error, ConnectionRefusedError) and super().retries(send, error)
+    def retries(self, send, error):
+        return isinstance(error, ConnectionRefusedError) and super().retries(send, error)
 
 
 class SilentBrokerUsesUpTheTime(Client):
-    def retries(self, send, error): return not isinstance(error, TimeoutError) and super().retries(send, error)
+    def retries(self, send, error):
+        return not isinstance(error, TimeoutError) and super().retries(send, error)
 
 
 class IsolatedBrokersAreNoLastResort(Client):
-    def isolate(self, broker, seconds): super().isolate(broker, 30)
+    def isolate(self, broker, seconds):
+        super().isolate(broker, 30)
 
-    def choose(self, send): return send.made[-1] if send.made and all(map(self.is_isolated, send.queues)) else super().choose(send)
+    def choose(self, send):
+        return (
+            send.made[-1]
+            if send.made and all(map(self.is_isolated, send.queues))
+            else super().choose(send)
+        )
 
 
 # ---- Slow brokers, and brokers that return ----
 
+
 class NeverAvoidsASlowBroker(Client):
-    def note_slowness(self, broker): pass
+    def note_slowness(self, broker):
+        pass
 
 
 class ImpatientWithSlowBrokers(Client):
@@ -155,19 +184,23 @@ class CopiesWhenAllAreSlow(Client):
 
 
 class KeepsADroppedConnection(Client):
-    def discard(self, address, connection): self.idle[address].append(connection)
+    def discard(self, address, connection):
+        self.idle[address].append(connection)
 
 
 class IsolatesForEver(Client):
-    def isolate(self, broker, seconds): super().isolate(broker, math.inf)
+    def isolate(self, broker, seconds):
+        super().isolate(broker, math.inf)
 
 
 class IsolatesTooLong(Client):
-    def isolate(self, broker, seconds): super().isolate(broker, 50)
+    def isolate(self, broker, seconds):
+        super().isolate(broker, 50)
 
 
 class StaysOnADeadBroker(IsolatesForEver):
-    def choose(self, send): return send.queues[0] if all(map(self.is_isolated, send.queues)) else super().choose(send)
+    def choose(self, send):
+        return send.queues[0] if all(map(self.is_isolated, send.queues)) else super().choose(send)
 
 
 class GivesUpWhenAllBrokersAreIsolated(IsolatesForEver):
@@ -179,36 +212,48 @@ class GivesUpWhenAllBrokersAreIsolated(IsolatesForEver):
 
 # ---- Routes ----
 
+
 class ListIsNeverReplaced(Client):
     ROUTE_AGE = math.inf
 
 
 class RemovedQueuesStay(Client):
-    def update(self, old, new): return sorted({*old, *new})
+    def update(self, old, new):
+        return sorted({*old, *new})
 
 
 class OnlyNewBrokersCountAsAChange(Client):
-    def update(self, old, new): return old if {queue.broker for queue in old} == {queue.broker for queue in new} else sorted(new)
+    def update(self, old, new):
+        return (
+            old
+            if {queue.broker for queue in old} == {queue.broker for queue in new}
+            else sorted(new)
+        )
 
 
 class RemembersThatATopicHadNoQueue(Client):
-    def queues(self, topic): return [] if topic in self.routes and not self.routes[topic][1] else super().queues(topic)
+    def queues(self, topic):
+        return [] if topic in self.routes and not self.routes[topic][1] else super().queues(topic)
 
 
 class ForgetsTheRouteWithoutNameServer(Client):
-    def without_name_server(self, old): return []
+    def without_name_server(self, old):
+        return []
 
 
 class SendsToAReadOnlyBroker(Client):
-    def is_writable(self, data): return True
+    def is_writable(self, data):
+        return True
 
 
 class SendsToASlave(NeverAvoidsABroker):
-    def master(self, addresses): return min(addresses.values())
+    def master(self, addresses):
+        return min(addresses.values())
 
 
 class EmptyListDividesByZero(Client):
-    def require_queues(self, send): self.cursors[send.topic] %= len(send.queues)
+    def require_queues(self, send):
+        self.cursors[send.topic] %= len(send.queues)
 
 
 class EmptyListHangs(Client):
@@ -225,34 +270,43 @@ class EmptyListEndsTheProcess(Client):
 
 # ---- Keys ----
 
+
 class KeyIsIgnored(Client):
-    def choose_by_key(self, send): return self.choose(send)
+    def choose_by_key(self, send):
+        return self.choose(send)
 
 
 class KeyIsHashedWithASeedOfTheProcess(Client):
-    def choose_by_key(self, send): return send.queues[hash((send.key, os.getpid())) % len(send.queues)]
+    def choose_by_key(self, send):
+        return send.queues[hash((send.key, os.getpid())) % len(send.queues)]
 
 
 class NegativeHashOfAKey(Client):
-    def choose_by_key(self, send): return at_remainder(send.queues, java_hash(send.key))
+    def choose_by_key(self, send):
+        return at_remainder(send.queues, java_hash(send.key))
 
 
 class AbsoluteValueOfTheSmallestHash(Client):
-    def choose_by_key(self, send): return at_remainder(send.queues, as_int32(abs(java_hash(send.key))))
+    def choose_by_key(self, send):
+        return at_remainder(send.queues, as_int32(abs(java_hash(send.key))))
 
 
 class OrderOfTheRouteDecidesAboutAKey(Client):
-    def update(self, old, new): return new
+    def update(self, old, new):
+        return new
 
 
 # ---- Results ----
 
+
 class ErrorIsReportedAsStored(Client):
-    def give_up(self, error): pass
+    def give_up(self, error):
+        pass
 
 
 class ErrorHasNoText(Client):
-    def give_up(self, error): raise Failed("")
+    def give_up(self, error):
+        raise Failed("")
 
 
 class StoredIsReportedAsError(Client):
@@ -270,18 +324,22 @@ class StoresTwice(Client):
 
 # ---- Accidents with one message after the warm-up ----
 
+
 class Accident(Client):
     BODY = "msg-14"
 
-    def send(self, send): return self.accident(send) if send.body == self.BODY else super().send(send)
+    def send(self, send):
+        return self.accident(send) if send.body == self.BODY else super().send(send)
 
-    def accident(self, send): super().send(send)
+    def accident(self, send):
+        super().send(send)
 
 
 class OkWithoutStoring(Accident):
     BODY = "msg-250"  # long after the start, which may have waited for a processor
 
-    def accident(self, send): pass
+    def accident(self, send):
+        pass
 
 
 class TwoResults(Accident):
@@ -293,11 +351,13 @@ class TwoResults(Accident):
 
 
 class Crashes(Accident):
-    def accident(self, send): os.kill(os.getpid(), signal.SIGKILL)
+    def accident(self, send):
+        os.kill(os.getpid(), signal.SIGKILL)
 
 
 class Hangs(Accident):
-    def accident(self, send): signal.pause()
+    def accident(self, send):
+        signal.pause()
 
 
 class ClosesStdout(Accident):

@@ -1,4 +1,5 @@
-"""`sidestep check` accepts good clients, catches each planted bug in the right case, and blames no client for the machine.
+"""`sidestep check` accepts good clients, catches each planted bug in the right case, and blames no
+client for the machine.
 
     delivery_test.py SIDESTEP PRODUCER [-k PATTERN]
 
@@ -28,15 +29,28 @@ TOO_BUSY = "the machine was too busy to judge"
 START, SEND = {"do": "start"}, {"do": "send", "count": 6, "expect": ["stored"]}
 REST = {"do": "wait", "ms": 2000}  # the start of a process may have waited for a processor
 
-# switch, case, requirement, grade, a part of the figures, options. The bugs that take longest come first.
+# switch, case, requirement, grade, a part of the figures, options. The bugs that take longest come
+# first.
 BUGS = [
     # [DL-5, DL-6, DL-7, DL-17, DL-18]
     ("isolates-for-ever", "recovers", "DL-5", "broken", "broker a gets nothing in 65 s"),
     ("isolates-too-long", "recovers", "DL-5", "weak", "broker a gets a message after"),
     ("stays-on-a-dead-broker", "all-down-one-back", "DL-6", "broken", "broker b gets nothing"),
-    ("gives-up-when-all-brokers-are-isolated", "all-down-one-back", "DL-6", "broken", "broker b gets nothing"),
+    (
+        "gives-up-when-all-brokers-are-isolated",
+        "all-down-one-back",
+        "DL-6",
+        "broken",
+        "broker b gets nothing",
+    ),
     ("list-is-never-replaced", "new-broker", "DL-7", "broken", "broker c gets nothing"),
-    ("only-new-brokers-count-as-a-change", "more-queues", "DL-7", "broken", "a new queue gets nothing"),
+    (
+        "only-new-brokers-count-as-a-change",
+        "more-queues",
+        "DL-7",
+        "broken",
+        "a new queue gets nothing",
+    ),
     ("remembers-that-a-topic-had-no-queue", "new-topic", "DL-7", "broken", "broker a gets nothing"),
     ("removed-queues-stay", "new-broker", "DL-7", "broken", "8 of 24 sends use the old route"),
     ("keeps-a-dropped-connection", "dropped-connection", "DL-17", "weak", "broker a gets nothing"),
@@ -69,33 +83,115 @@ BUGS = [
     ("negative-position-after-the-overflow", "healthy", "DL-1", "broken", "of 288 sends fail"),
     ("room-for-twenty-four-queues", "many-queues", "DL-1", "broken", "24 of 40 queues are used"),
     ("retry-keeps-the-queue-id", "fair-shares", "DL-1", "broken", "a queue that no route offers"),
-    ("sends-to-a-read-only-broker", "read-only", "DL-1", "broken", "12 of 36 sends go to a queue that no route offers"),
-    ("sends-to-a-slave", "master-missing", "DL-1", "broken", "sends go to a queue that no route offers"),
-    ("next-queue-replaces-an-isolated-broker", "fair-shares", "DL-12", "weak", "8 of 8 queues are used"),
-    ("every-process-starts-at-the-first-queue", "first-queue", "DL-10", "weak", "4 new processes start at 1 queue"),
+    (
+        "sends-to-a-read-only-broker",
+        "read-only",
+        "DL-1",
+        "broken",
+        "12 of 36 sends go to a queue that no route offers",
+    ),
+    (
+        "sends-to-a-slave",
+        "master-missing",
+        "DL-1",
+        "broken",
+        "sends go to a queue that no route offers",
+    ),
+    (
+        "next-queue-replaces-an-isolated-broker",
+        "fair-shares",
+        "DL-12",
+        "weak",
+        "8 of 8 queues are used",
+    ),
+    (
+        "every-process-starts-at-the-first-queue",
+        "first-queue",
+        "DL-10",
+        "weak",
+        "4 new processes start at 1 queue",
+    ),
     # [DL-9]
     ("key-is-ignored", "keys", "DL-9", "broken", "leave their key's queue"),
-    ("key-is-hashed-with-a-seed-of-the-process", "keys", "DL-9", "broken", "leave their key's queue"),
+    (
+        "key-is-hashed-with-a-seed-of-the-process",
+        "keys",
+        "DL-9",
+        "broken",
+        "leave their key's queue",
+    ),
     ("negative-hash-of-a-key", "keys", "DL-9", "broken", "of 16 sends fail"),
     ("absolute-value-of-the-smallest-hash", "keys", "DL-9", "broken", "4 of 16 sends fail"),
-    ("order-of-the-route-decides-about-a-key", "keys-route-order", "DL-9", "weak", "8 of 8 messages leave their key's queue"),
+    (
+        "order-of-the-route-decides-about-a-key",
+        "keys-route-order",
+        "DL-9",
+        "weak",
+        "8 of 8 messages leave their key's queue",
+    ),
     # [DL-8, DL-11, DL-15]
     ("empty-list-divides-by-zero", "no-queue", "DL-8", "broken", "4 of 4 errors are unclear"),
     ("error-has-no-text", "all-frozen", "DL-8", "weak", "1 of 1 errors are unclear"),
-    ("error-is-reported-as-stored", "all-unavailable", "DL-11", "broken", "4 of 4 sends say ok, but are not stored"),
-    ("stored-is-reported-as-error", "answer-lost", "DL-11", "broken", "1 of 1 sends fail, but were confirmed"),
-    ("ok-without-storing", "healthy", "DL-11", "broken", "1 of 288 sends say ok, but are not stored"),
+    (
+        "error-is-reported-as-stored",
+        "all-unavailable",
+        "DL-11",
+        "broken",
+        "4 of 4 sends say ok, but are not stored",
+    ),
+    (
+        "stored-is-reported-as-error",
+        "answer-lost",
+        "DL-11",
+        "broken",
+        "1 of 1 sends fail, but were confirmed",
+    ),
+    (
+        "ok-without-storing",
+        "healthy",
+        "DL-11",
+        "broken",
+        "1 of 288 sends say ok, but are not stored",
+    ),
     ("two-results", "healthy", "DL-11", "broken", "1 of 288 sends have several results"),
-    ("retry-storm", "all-unavailable", "DL-15", "broken", "4 of 4 sends make more than 15 attempts"),
+    (
+        "retry-storm",
+        "all-unavailable",
+        "DL-15",
+        "broken",
+        "4 of 4 sends make more than 15 attempts",
+    ),
     # [DL-16]
-    ("never-retries always-the-first-queue never-avoids-a-broker", "down-at-start", "DL-16", "broken", "fails each of its first 6 sends"),
-    ("empty-list-hangs", "no-queue", "DL-16", "broken", "gives no answer within 15.0 s", "--timeout", "15"),
+    (
+        "never-retries always-the-first-queue never-avoids-a-broker",
+        "down-at-start",
+        "DL-16",
+        "broken",
+        "fails each of its first 6 sends",
+    ),
+    (
+        "empty-list-hangs",
+        "no-queue",
+        "DL-16",
+        "broken",
+        "gives no answer within 15.0 s",
+        "--timeout",
+        "15",
+    ),
     ("hangs async", "burst", "DL-16", "broken", "gives no answer within 15.0 s", "--timeout", "15"),
     ("empty-list-ends-the-process", "no-queue", "DL-16", "broken", "exited with 1"),
     ("crashes", "burst", "DL-16", "broken", "ended by signal 9"),
     ("closes-stdout", "burst", "DL-16", "broken", "closed its stdout"),
     ("floods", "burst", "DL-16", "broken", "wrote more than 16 MiB"),
-    ("fills-the-memory", "burst", "DL-16", "broken", "used more than 80 MiB", "--memory-limit", "80"),
+    (
+        "fills-the-memory",
+        "burst",
+        "DL-16",
+        "broken",
+        "used more than 80 MiB",
+        "--memory-limit",
+        "80",
+    ),
 ]
 
 
@@ -121,15 +217,40 @@ class Checking(Scratch):
         return self.path(name)
 
     def own_case(self, *steps, **members):
-        return ["--cases", self.write("own.json", json.dumps([{"id": "own", "title": "own", "requirement": "DL-4", "steps": steps, **members}]))]
+        return [
+            "--cases",
+            self.write(
+                "own.json",
+                json.dumps(
+                    [
+                        {
+                            "id": "own",
+                            "title": "own",
+                            "requirement": "DL-4",
+                            "steps": steps,
+                            **members,
+                        }
+                    ]
+                ),
+            ),
+        ]
 
     def start(self, *arguments):
-        """Checks start one after the other, else they would keep each other from judging. Each of their processes inherits SCRATCH."""
+        """Checks start one after the other, else they would keep each other from judging. Each of
+        their processes inherits SCRATCH."""
         with STARTING:
-            process = self.enterContext(subprocess.Popen([SIDESTEP, "check", "--junit", self.path("junit.xml"), *arguments], text=True,
-                                                         stdout=subprocess.PIPE, stderr=subprocess.PIPE, env=os.environ | {"SCRATCH": self.folder}))
+            process = self.enterContext(
+                subprocess.Popen(
+                    [SIDESTEP, "check", "--junit", self.path("junit.xml"), *arguments],
+                    text=True,
+                    stdout=subprocess.PIPE,
+                    stderr=subprocess.PIPE,
+                    env=os.environ | {"SCRATCH": self.folder},
+                )
+            )
             self.addCleanup(process.kill)
-            select.select([process.stderr], [], [], 60)  # the first line says that the program works
+            # the first line says that the program works
+            select.select([process.stderr], [], [], 60)
         return process
 
     def processes(self):
@@ -150,8 +271,10 @@ class Checking(Scratch):
         return process.returncode
 
     def verdicts(self):
-        return {case.get("name"): {one.get("name"): one.get("value") for one in case.iter("property")}
-                for case in xml.parse(self.path("junit.xml")).iter("testcase")}
+        return {
+            case.get("name"): {one.get("name"): one.get("value") for one in case.iter("property")}
+            for case in xml.parse(self.path("junit.xml")).iter("testcase")
+        }
 
     def check(self, code, *arguments):
         """Runs the check until the machine lets it judge, and returns the verdicts."""
@@ -164,8 +287,11 @@ class Checking(Scratch):
 
     def expect_good(self, *arguments, protocol="remoting", not_judged=()):
         verdicts = self.check(0, *arguments)
-        self.assertEqual({name: (one["grade"], one["protocol"]) for name, one in verdicts.items()},
-                         {name: ("not judged" if name in not_judged else "good", protocol) for name in verdicts}, self.out)
+        self.assertEqual(
+            {name: (one["grade"], one["protocol"]) for name, one in verdicts.items()},
+            {name: ("not judged" if name in not_judged else "good", protocol) for name in verdicts},
+            self.out,
+        )
         return verdicts
 
     def expect_caught(self, program, case, requirement, grade, figures, *options):
@@ -181,22 +307,53 @@ class Checking(Scratch):
 
 class Bugs(Checking):
     def test_grpc_retry_takes_the_next_queue(self):
-        self.expect_caught(grpc_client("retry-takes-the-next-queue"), "one-killed", "DL-4", "broken", "of 24 sends fail")
+        self.expect_caught(
+            grpc_client("retry-takes-the-next-queue"),
+            "one-killed",
+            "DL-4",
+            "broken",
+            "of 24 sends fail",
+        )
 
     def test_grpc_always_one_broker(self):
-        self.expect_caught(grpc_client("always-the-first-queue"), "healthy", "DL-1", "broken", "1 of 3 brokers are used")
+        self.expect_caught(
+            grpc_client("always-the-first-queue"),
+            "healthy",
+            "DL-1",
+            "broken",
+            "1 of 3 brokers are used",
+        )
 
     def test_grpc_with_tls_no_retry_after_busy(self):
-        self.expect_caught(grpc_client("tls", "no-retry-after-busy"), "one-busy", "DL-3", "weak", "of 24 sends fail")
+        self.expect_caught(
+            grpc_client("tls", "no-retry-after-busy"),
+            "one-busy",
+            "DL-3",
+            "weak",
+            "of 24 sends fail",
+        )
 
 
 for number, (switches, *row) in enumerate(BUGS):
-    setattr(Bugs, f"test_{number:02}_{switches}_in_{row[0]}".replace("-", "_").replace(" ", "_"),
-            lambda self, switches=switches, row=row: self.expect_caught(client(*switches.split()), *row))
+    setattr(
+        Bugs,
+        f"test_{number:02}_{switches}_in_{row[0]}".replace("-", "_").replace(" ", "_"),
+        lambda self, switches=switches, row=row: self.expect_caught(
+            client(*switches.split()), *row
+        ),
+    )
 
 
 class AllGood(Checking):
-    TROUBLES = only("one-killed", "one-frozen", "one-busy", "one-resets", "dropped-connection", "no-queue", "keys")
+    TROUBLES = only(
+        "one-killed",
+        "one-frozen",
+        "one-busy",
+        "one-resets",
+        "dropped-connection",
+        "no-queue",
+        "keys",
+    )
 
     def expect_good_in_every_case(self, *arguments, **more):
         self.assertEqual(list(self.expect_good(*arguments, **more)), [case["id"] for case in CASES])
@@ -214,7 +371,11 @@ class AllGood(Checking):
         self.expect_good_in_every_case(*client("random-queues", "async", "logs-on-stdout"))
 
     def test_grpc(self):
-        self.expect_good_in_every_case(*grpc_client(), protocol="gRPC", not_judged=[case["id"] for case in CASES if "about_queues" in case])
+        self.expect_good_in_every_case(
+            *grpc_client(),
+            protocol="gRPC",
+            not_judged=[case["id"] for case in CASES if "about_queues" in case],
+        )
 
     def test_grpc_with_tls(self):
         self.expect_good(*self.TROUBLES, *grpc_client("tls"), protocol="gRPC")
@@ -236,52 +397,117 @@ class AllGood(Checking):
 class NoFalseAlarms(Checking):
     def test_a_failure_that_does_not_repeat_is_only_mentioned(self):
         for _ in range(4):  # on a busy machine the first play may not count
-            figures = self.expect_good(*self.own_case(START, REST, SEND), *client("fails-in-the-first-play"))["own"]["figures"]
+            figures = self.expect_good(
+                *self.own_case(START, REST, SEND), *client("fails-in-the-first-play")
+            )["own"]["figures"]
             os.rmdir(self.path("has-failed"))
             if "once" in figures:
                 break
         self.assertIn("once, and not again: 1 of 6 sends fail", figures)
 
     def test_the_warm_up_is_not_judged(self):
-        self.expect_good(*self.own_case(START | {"warm_up": 251}, SEND), *client("ok-without-storing"))
+        self.expect_good(
+            *self.own_case(START | {"warm_up": 251}, SEND), *client("ok-without-storing")
+        )
 
     def test_a_program_that_waits_for_a_processor_is_not_judged(self):
-        self.assertEqual(self.once(*self.own_case(START, SEND | {"expect": ["quick"]}), *client("is-starved")), 2, self.out + self.err)
+        self.assertEqual(
+            self.once(*self.own_case(START, SEND | {"expect": ["quick"]}), *client("is-starved")),
+            2,
+            self.out + self.err,
+        )
         self.assertEqual(self.verdicts()["own"]["figures"], TOO_BUSY)
 
     def test_servers_that_stand_still_do_not_count_against_the_program(self):
-        self.assertEqual(self.once("--allow-skips", *self.own_case(START, SEND), *client("stops-the-check")), 0, self.out + self.err)
+        self.assertEqual(
+            self.once("--allow-skips", *self.own_case(START, SEND), *client("stops-the-check")),
+            0,
+            self.out + self.err,
+        )
         self.assertEqual(self.verdicts()["own"]["figures"], TOO_BUSY)
 
 
 class Command(Checking):
     def test_each_report_explains_the_failure(self):
-        self.check(1, *only("one-killed", "keys"), "--markdown", self.path("md"), "--html", self.path("html"), *client("retry-takes-the-next-queue"))
+        self.check(
+            1,
+            *only("one-killed", "keys"),
+            "--markdown",
+            self.path("md"),
+            "--html",
+            self.path("html"),
+            *client("retry-takes-the-next-queue"),
+        )
         suite = xml.parse(self.path("junit.xml")).find("testsuite")
-        self.assertEqual([suite.get(name) for name in ("tests", "failures", "skipped")], ["2", "1", "0"])
-        for report in self.out, suite.findtext("testcase[@name='one-killed']/failure"), content(self.path("md")), content(self.path("html")):
-            for words in "Broker a is killed", "of 24 sends fail", "Connection refused", "Required by DL-4: no send fails", "retry at another broker":
+        self.assertEqual(
+            [suite.get(name) for name in ("tests", "failures", "skipped")], ["2", "1", "0"]
+        )
+        for report in (
+            self.out,
+            suite.findtext("testcase[@name='one-killed']/failure"),
+            content(self.path("md")),
+            content(self.path("html")),
+        ):
+            for words in (
+                "Broker a is killed",
+                "of 24 sends fail",
+                "Connection refused",
+                "Required by DL-4: no send fails",
+                "retry at another broker",
+            ):
                 self.assertIn(words, report)
         for report in self.out, content(self.path("md")), content(self.path("html")):
             self.assertIn("1 good, 0 weak, 1 broken", report)
         self.assertIn("2 of 2: ", self.err)
 
     def test_texts_of_the_program_do_not_damage_a_report(self):
-        self.check(1, "--only", "one-killed", "--markdown", self.path("md"), "--html", self.path("html"), *client("hostile-texts", "never-retries"))
-        for report in self.out, content(self.path("md")), content(self.path("html")), content(self.path("junit.xml")):
+        self.check(
+            1,
+            "--only",
+            "one-killed",
+            "--markdown",
+            self.path("md"),
+            "--html",
+            self.path("html"),
+            *client("hostile-texts", "never-retries"),
+        )
+        for report in (
+            self.out,
+            content(self.path("md")),
+            content(self.path("html")),
+            content(self.path("junit.xml")),
+        ):
             self.assertRegex(report, "log: .*hacked")
             self.assertNotRegex(report, "[\0-\x08\x0b-\x1f\ufffe]")
         self.assertNotRegex(content(self.path("html")), "<script|<img")
-        self.assertNotIn("<", "".join(row for row in content(self.path("md")).splitlines() if row.startswith("|")))
+        self.assertNotIn(
+            "<",
+            "".join(row for row in content(self.path("md")).splitlines() if row.startswith("|")),
+        )
 
     def test_a_crash_costs_only_its_own_case(self):
-        verdicts = self.check(1, *only("no-queue", "one-killed"), *client("empty-list-ends-the-process"))
-        self.assertEqual({name: one["grade"] for name, one in verdicts.items()}, {"no-queue": "broken", "one-killed": "good"})
+        verdicts = self.check(
+            1, *only("no-queue", "one-killed"), *client("empty-list-ends-the-process")
+        )
+        self.assertEqual(
+            {name: one["grade"] for name, one in verdicts.items()},
+            {"no-queue": "broken", "one-killed": "good"},
+        )
         self.assertIn("log: no queue", self.out)
 
     def test_a_crash_before_the_first_send(self):
-        case = self.own_case({"do": "state", "servers": ["name-server"], "state": "killed"}, START | {"warm_up": 0}, {"do": "wait", "ms": 60000}, SEND)
-        self.assertEqual(self.check(1, *case, "--html", self.path("html"), *client("needs-a-route-to-start"))["own"]["requirement"], "DL-16")
+        case = self.own_case(
+            {"do": "state", "servers": ["name-server"], "state": "killed"},
+            START | {"warm_up": 0},
+            {"do": "wait", "ms": 60000},
+            SEND,
+        )
+        self.assertEqual(
+            self.check(1, *case, "--html", self.path("html"), *client("needs-a-route-to-start"))[
+                "own"
+            ]["requirement"],
+            "DL-16",
+        )
 
     def test_known_failures(self):
         known = ["--known-failures", self.write("known", "# a comment\n\n  one-busy  # why\n")]
@@ -294,23 +520,50 @@ class Command(Checking):
             self.assertIn("one-busy is good now; remove it", report)
 
     def test_a_saved_failure_fails_until_the_bug_is_fixed(self):
-        self.check(1, *only("one-busy", "keys"), "--out", self.path("saved"), *client("no-retry-after-busy"))
+        self.check(
+            1,
+            *only("one-busy", "keys"),
+            "--out",
+            self.path("saved"),
+            *client("no-retry-after-busy"),
+        )
         self.assertEqual(os.listdir(self.path("saved")), ["one-busy.json"])
-        self.assertEqual(self.check(1, "--cases", self.path("saved"), *client("no-retry-after-busy"))["one-busy"]["requirement"], "DL-3")
-        self.assertEqual(list(self.expect_good("--cases", self.path("saved"), *client())), ["one-busy"])
+        self.assertEqual(
+            self.check(1, "--cases", self.path("saved"), *client("no-retry-after-busy"))[
+                "one-busy"
+            ]["requirement"],
+            "DL-3",
+        )
+        self.assertEqual(
+            list(self.expect_good("--cases", self.path("saved"), *client())), ["one-busy"]
+        )
 
-    BUSY_IS_FINAL = client("no-retry-after-busy", "every-process-starts-at-the-first-queue", "never-avoids-a-broker")  # leaves nothing to chance
+    # leaves nothing to chance
+    BUSY_IS_FINAL = client(
+        "no-retry-after-busy", "every-process-starts-at-the-first-queue", "never-avoids-a-broker"
+    )
 
     def random_cases(self, *known):
         """Four sequences, without the troubles that take long."""
-        return ["--random", "1", "--jobs", "4", "--known-failures", self.write("known", "\n".join(["one-frozen", "one-grey", "one-slow", *known]))]
+        return [
+            "--random",
+            "1",
+            "--jobs",
+            "4",
+            "--known-failures",
+            self.write("known", "\n".join(["one-frozen", "one-grey", "one-slow", *known])),
+        ]
 
     def test_random_cases_find_a_bug_and_shrink_it(self):
-        [verdict] = self.check(1, *self.random_cases(), "--out", self.path("saved"), *self.BUSY_IS_FINAL).values()
+        [verdict] = self.check(
+            1, *self.random_cases(), "--out", self.path("saved"), *self.BUSY_IS_FINAL
+        ).values()
         self.assertIn("it also fails with", self.err)
         self.assertEqual(verdict["requirement"], "DL-4")
         [[case]] = [json.loads(content(file)) for file in glob.glob(self.path("saved/*"))]
-        self.assertEqual([step["state"] for step in case["steps"] if step["do"] == "state"], ["busy", "healthy"])
+        self.assertEqual(
+            [step["state"] for step in case["steps"] if step["do"] == "state"], ["busy", "healthy"]
+        )
 
     def test_random_cases_leave_out_a_known_failure(self):
         self.expect_good(*self.random_cases("one-busy"), *self.BUSY_IS_FINAL)
@@ -320,40 +573,83 @@ class Command(Checking):
         self.assertIn("random-7-7 is ", self.err)
 
     def test_wrong_options(self):
-        for words, *options in [("there is no case nothing. The cases are: healthy", "--only", "nothing"),
-                                ("--known-failures: there is no case typo", "--known-failures", self.write("known", "typo")),
-                                ("--jobs", "--jobs", "0"), ("--random", "--random", "0"), ("--seed requires --random", "--seed", "1"),
-                                ("excludes", "--random", "1", "--only", "keys"), ("excludes", "--only", "keys", "--rule", "strict"),
-                                ("leave it out", "--rule", "delivery"), ("need --rule", "--line-limit", "1"),
-                                ("name the same file", "--html", self.path("junit.xml")), ("gone", "--cases", self.path("gone")),
-                                ("known", "--out", self.path("known/saved"))]:
+        for words, *options in [
+            ("there is no case nothing. The cases are: healthy", "--only", "nothing"),
+            (
+                "--known-failures: there is no case typo",
+                "--known-failures",
+                self.write("known", "typo"),
+            ),
+            ("--jobs", "--jobs", "0"),
+            ("--random", "--random", "0"),
+            ("--seed requires --random", "--seed", "1"),
+            ("excludes", "--random", "1", "--only", "keys"),
+            ("excludes", "--only", "keys", "--rule", "strict"),
+            ("leave it out", "--rule", "delivery"),
+            ("need --rule", "--line-limit", "1"),
+            ("name the same file", "--html", self.path("junit.xml")),
+            ("gone", "--cases", self.path("gone")),
+            ("known", "--out", self.path("known/saved")),
+        ]:
             with self.subTest(options):
                 self.expect_refused(words, *options, *client())
 
     def test_invalid_case_files(self):
         state = {"do": "state", "servers": ["a"], "state": "killed"}
-        for words, *steps in [("needs a step start, and later a step send", SEND, START), ("needs a step start", START),
-                              ("must be start, state, route, wait or send", {"do": "dance"}), ("colour", START | {"colour": 1}),
-                              ("count: must be from 1 to 10000", SEND | {"count": 0}), ("grade: must be weak or broken", SEND | {"grade": "good"}),
-                              ("only one of at_once, seconds and until", SEND | {"at_once": True, "seconds": 1}),
-                              ("topics: needs 1 to 40 letters", SEND | {"topics": ["two words"]}), ("topics: must not be empty", SEND | {"topics": []}),
-                              ('"d" is not one of the brokers', state | {"servers": ["d"]}), ("once: needs a state", state | {"once": True}),
-                              ("has a twice", {"do": "route", "brokers": [{"broker": "a"}] * 2})]:
+        for words, *steps in [
+            ("needs a step start, and later a step send", SEND, START),
+            ("needs a step start", START),
+            ("must be start, state, route, wait or send", {"do": "dance"}),
+            ("colour", START | {"colour": 1}),
+            ("count: must be from 1 to 10000", SEND | {"count": 0}),
+            ("grade: must be weak or broken", SEND | {"grade": "good"}),
+            ("only one of at_once, seconds and until", SEND | {"at_once": True, "seconds": 1}),
+            ("topics: needs 1 to 40 letters", SEND | {"topics": ["two words"]}),
+            ("topics: must not be empty", SEND | {"topics": []}),
+            ('"d" is not one of the brokers', state | {"servers": ["d"]}),
+            ("once: needs a state", state | {"once": True}),
+            ("has a twice", {"do": "route", "brokers": [{"broker": "a"}] * 2}),
+        ]:
             with self.subTest(words):
                 self.expect_refused(words, *self.own_case(*steps), *client())
                 self.assertIn("own.json: ", self.err)
-        self.expect_refused("id: needs 1 to 40 letters", *self.own_case(START, SEND, id="../outside"), *client())
-        self.expect_refused("none is not in spec/check.md", *self.own_case(START, SEND, requirement="none"), *client())
-        for words, text in ("add --rule", "{}"), ("have no case", "[]"), ("own.json", "[{"), ("another case has this id", json.dumps(CASES[:1] * 2)):
+        self.expect_refused(
+            "id: needs 1 to 40 letters", *self.own_case(START, SEND, id="../outside"), *client()
+        )
+        self.expect_refused(
+            "none is not in spec/check.md",
+            *self.own_case(START, SEND, requirement="none"),
+            *client(),
+        )
+        for words, text in (
+            ("add --rule", "{}"),
+            ("have no case", "[]"),
+            ("own.json", "[{"),
+            ("another case has this id", json.dumps(CASES[:1] * 2)),
+        ):
             self.expect_refused(words, "--cases", self.write("own.json", text), *client())
 
     def test_a_program_that_never_works(self):
         self.expect_refused("no-such-program: command not found", "--", "no-such-program")
-        self.expect_refused("a module is missing", "--", "sh", "-c", "echo a module is missing >&2; exit 3")
+        self.expect_refused(
+            "a module is missing", "--", "sh", "-c", "echo a module is missing >&2; exit 3"
+        )
         self.assertIn("exited with 3", self.err)
         self.expect_refused("flush its output", "--timeout", "1", "--", "sleep", "100")
-        self.expect_refused("says ok, but no broker has the message", "--", "sh", "-c", "while read t b; do echo ok $b; done")
-        self.expect_refused("wrong address", "--", "sh", "-c", "while read t b; do echo error $b wrong address; done")
+        self.expect_refused(
+            "says ok, but no broker has the message",
+            "--",
+            "sh",
+            "-c",
+            "while read t b; do echo ok $b; done",
+        )
+        self.expect_refused(
+            "wrong address",
+            "--",
+            "sh",
+            "-c",
+            "while read t b; do echo error $b wrong address; done",
+        )
         self.assertIn("It looked up no route at NAMESRV_ADDR", self.err)
 
     def test_children_end_with_their_case(self):
@@ -361,14 +657,21 @@ class Command(Checking):
 
     def test_no_process_outlives_an_interrupted_check(self):
         for number in signal.SIGINT, signal.SIGTERM, signal.SIGKILL:
-            process = self.start(*self.own_case(START, SEND | {"seconds": 100}), *client("leaves-children"))
+            process = self.start(
+                *self.own_case(START, SEND | {"seconds": 100}), *client("leaves-children")
+            )
             while process.poll() is None and not os.path.exists(self.path("is-running")):
                 time.sleep(0.2)
             os.remove(self.path("is-running"))
-            self.assertGreaterEqual(len(self.processes()), 4, "the check, the program and two children")
+            self.assertGreaterEqual(
+                len(self.processes()), 4, "the check, the program and two children"
+            )
             process.send_signal(number)
             self.assertIn(process.wait(30), (-number, 128 + number))
-            self.assertTrue(eventually(lambda: not self.processes()), f"a process is left behind after {number.name}")
+            self.assertTrue(
+                eventually(lambda: not self.processes()),
+                f"a process is left behind after {number.name}",
+            )
 
 
 class AllAtOnce(unittest.TextTestRunner):
@@ -380,6 +683,7 @@ class AllAtOnce(unittest.TextTestRunner):
                 for one in tests:
                     threads.submit(one, result)
                     time.sleep(0.3)  # keeps their order
+
         return super().run(run_all)
 
 

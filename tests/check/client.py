@@ -1,6 +1,7 @@
 """A small producer as a program for `sidestep check`: client.py [SWITCH…]
 
-Without a switch it is good in every case. Each subclass is a switch: BinaryHeader is `binary-header`.
+Without a switch it is good in every case. Each subclass is a switch: BinaryHeader is
+`binary-header`.
 The switches in this file are harmless. Those in bugs.py plant a bug.
 """
 import collections
@@ -148,10 +149,22 @@ class Client:
         return old
 
     def query_route(self, topic):
-        route = json.loads(self.request(os.environ["NAMESRV_ADDR"], GET_ROUTE, {"topic": topic, "acceptStandardJsonOnly": "true"}))
-        addresses = {data["brokerName"]: self.master(data["brokerAddrs"]) for data in route["brokerDatas"]}
-        return [Queue(data["brokerName"], number, addresses[data["brokerName"]]) for data in route["queueDatas"]
-                if self.is_writable(data) and addresses[data["brokerName"]] for number in range(data["writeQueueNums"])]
+        route = json.loads(
+            self.request(
+                os.environ["NAMESRV_ADDR"],
+                GET_ROUTE,
+                {"topic": topic, "acceptStandardJsonOnly": "true"},
+            )
+        )
+        addresses = {
+            data["brokerName"]: self.master(data["brokerAddrs"]) for data in route["brokerDatas"]
+        }
+        return [
+            Queue(data["brokerName"], number, addresses[data["brokerName"]])
+            for data in route["queueDatas"]
+            if self.is_writable(data) and addresses[data["brokerName"]]
+            for number in range(data["writeQueueNums"])
+        ]
 
     def master(self, addresses):
         return addresses.get("0")
@@ -162,27 +175,50 @@ class Client:
     # The wire. A connection carries one request at a time.
 
     def store(self, send, queue):
-        self.request(queue.address, SEND, {"a": "group", "b": send.topic, "e": str(queue.id)}, send.body.encode())
+        self.request(
+            queue.address,
+            SEND,
+            {"a": "group", "b": send.topic, "e": str(queue.id)},
+            send.body.encode(),
+        )
 
     def request(self, address, code, fields, body=b""):
         connection = self.connection(address)
         try:
             form, header = self.header(code, fields)
-            connection.sendall(struct.pack(">II", 4 + len(header) + len(body), form << 24 | len(header)) + header + body)
+            connection.sendall(
+                struct.pack(">II", 4 + len(header) + len(body), form << 24 | len(header))
+                + header
+                + body
+            )
             with connection.makefile("rb") as stream:
                 size, mark = struct.unpack(">II", stream.read(8))
                 frame = stream.read(size - 4)
         except (OSError, struct.error) as error:
             self.discard(address, connection)
-            raise error if isinstance(error, OSError) else Failed(f"{address} closed the connection")
+            raise (
+                error if isinstance(error, OSError) else Failed(f"{address} closed the connection")
+            )
         self.idle[address].append(connection)
         code = int.from_bytes(frame[:2], "big") if mark >> 24 else json.loads(frame[:mark])["code"]
         if code != SUCCESS:
             raise Failed(f"{address} answers with the code {code}", code)
-        return frame[mark & 0xFFFFFF:]
+        return frame[mark & 0xFFFFFF :]
 
     def header(self, code, fields):
-        return 0, json.dumps({"code": code, "language": "PYTHON", "version": 0, "opaque": 1, "flag": 0, "extFields": fields}).encode()
+        return (
+            0,
+            json.dumps(
+                {
+                    "code": code,
+                    "language": "PYTHON",
+                    "version": 0,
+                    "opaque": 1,
+                    "flag": 0,
+                    "extFields": fields,
+                }
+            ).encode(),
+        )
 
     def connection(self, address):
         try:
@@ -202,9 +238,13 @@ class Client:
 
 # ---- Harmless switches ----
 
+
 class BinaryHeader(Client):
     def header(self, code, fields):
-        pairs = b"".join(struct.pack(">H", len(k)) + k.encode() + struct.pack(">I", len(v)) + v.encode() for k, v in fields.items())
+        pairs = b"".join(
+            struct.pack(">H", len(k)) + k.encode() + struct.pack(">I", len(v)) + v.encode()
+            for k, v in fields.items()
+        )
         return 1, struct.pack(">HBHIIII", code, 3, 0, 1, 0, 0, len(pairs)) + pairs
 
 
@@ -216,6 +256,7 @@ class VipPort(Client):
 class Tls(Client):
     def __init__(self):
         import ssl  # takes time, so only here
+
         super().__init__()
         self.tls = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         self.tls.check_hostname, self.tls.verify_mode = False, ssl.CERT_NONE
@@ -235,13 +276,17 @@ class Async(Client):
         def later(answer=super().answer):
             answer(send)
             self.room.release()
+
         self.room.acquire()
         threading.Timer(random.random() / 200, later).start()
 
 
 class LogsOnStdout(Client):
     def store(self, send, queue):
-        self.say(f"ok, {send.body} goes to {queue}\nerror count: 0\r\n\nok msg-99999999999999999999\nDEBUG error {send.body} café")
+        self.say(
+            f"ok, {send.body} goes to {queue}\nerror count: 0\r\n\nok"
+            f" msg-99999999999999999999\nDEBUG error {send.body} café"
+        )
         os.write(2, f"error {send.body} is only an answer on stdout\n".encode())
         super().store(send, queue)
 
@@ -258,6 +303,7 @@ class NoKeys(Client):
 
 def main(*bases):
     import bugs  # registers its switches
+
     if unknown := set(sys.argv[1:]) - set(SWITCHES):
         sys.exit(f"there is no switch {unknown.pop()}. The switches are: {', '.join(SWITCHES)}")
     type("Program", (*bases, *(SWITCHES[name] for name in sys.argv[1:]), Client), {})().run()

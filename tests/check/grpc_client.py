@@ -1,4 +1,5 @@
-"""client.py with gRPC instead of remoting: grpc_client.py [SWITCH…]. It needs Debian's package python3-h2.
+"""client.py with gRPC instead of remoting: grpc_client.py [SWITCH…]. It needs Debian's package
+python3-h2.
 
 The numbers of fields are those of the package apache.rocketmq.v2.
 """
@@ -15,15 +16,27 @@ from client import BUSY, Client, Failed, Queue, Tls, main
 class Grpc(Client):
     def query_route(self, topic):
         queues = []
-        for queue in self.call(os.environ["NAMESRV_ADDR"], "QueryRoute", field(1, field(2, topic.encode())))[2]:
+        for queue in self.call(
+            os.environ["NAMESRV_ADDR"], "QueryRoute", field(1, field(2, topic.encode()))
+        )[2]:
             queue = fields_of(queue)
             broker, address = fields_of(queue[4][0]), fields_of(queue[4][0], 3, 2)
             if queue[3] == [4] and broker[2] in ([], [0]):  # for reading and writing, at a master
-                queues.append(Queue(broker[1][0].decode(), sum(queue[2]), f"{address[1][0].decode()}:{address[2][0]}"))
+                queues.append(
+                    Queue(
+                        broker[1][0].decode(),
+                        sum(queue[2]),
+                        f"{address[1][0].decode()}:{address[2][0]}",
+                    )
+                )
         return queues
 
     def store(self, send, queue):
-        self.call(queue.address, "SendMessage", field(1, field(1, field(2, send.topic.encode())) + field(4, send.body.encode())))
+        self.call(
+            queue.address,
+            "SendMessage",
+            field(1, field(1, field(2, send.topic.encode())) + field(4, send.body.encode())),
+        )
 
     def connect(self, host, port):
         if not isinstance(self, Tls):
@@ -38,8 +51,16 @@ class Grpc(Client):
         with self.connection(address) as connection:
             http = h2.connection.H2Connection()
             http.initiate_connection()
-            http.send_headers(1, [(":method", "POST"), (":scheme", "http"), (":authority", address),
-                                  (":path", f"/apache.rocketmq.v2.MessagingService/{method}"), ("content-type", "application/grpc")])
+            http.send_headers(
+                1,
+                [
+                    (":method", "POST"),
+                    (":scheme", "http"),
+                    (":authority", address),
+                    (":path", f"/apache.rocketmq.v2.MessagingService/{method}"),
+                    ("content-type", "application/grpc"),
+                ],
+            )
             http.send_data(1, struct.pack(">BI", 0, len(message)) + message, end_stream=True)
             events = []
             while not any(isinstance(event, h2.events.StreamEnded) for event in events):
@@ -47,7 +68,9 @@ class Grpc(Client):
                 if not (received := connection.recv(65536)):
                     raise Failed(f"{address} closed the connection")
                 events += http.receive_data(received)
-        response = b"".join(event.data for event in events if isinstance(event, h2.events.DataReceived))[5:]
+        response = b"".join(
+            event.data for event in events if isinstance(event, h2.events.DataReceived)
+        )[5:]
         [code] = fields_of(response, 1)[1]
         if code != 20000:
             raise Failed(f"{address} answers with the code {code}", BUSY if code == 42900 else code)
@@ -61,9 +84,11 @@ def field(number, content):
 
 def fields_of(message, *path):
     """number -> values, for a message of protobuf or a message in it."""
+
     def number():
         byte = next(rest)
         return byte if byte < 128 else byte - 128 + 128 * number()
+
     rest, found = iter(message), collections.defaultdict(list)
     for tag in rest:
         found[tag >> 3].append(bytes(next(rest) for _ in range(number())) if tag & 7 else number())

@@ -1,4 +1,5 @@
-// Our producer as a program for `sidestep check`. With the argument --async, it does not wait for one send before it begins the next.
+// Our producer as a program for `sidestep check`. With the argument --async, it does not wait for
+// one send before it begins the next.
 #include <cstdlib>
 #include <iostream>
 #include <sstream>
@@ -14,7 +15,9 @@ int main(int argc, char**) {
     std::istringstream(line) >> topic >> body >> key;
     const SendOptions options{.selector = key.empty() ? Selector() : by_key(key)};
     const auto print = [body](const SendResult& result) {
-      std::cout << (result.error ? "error " + body + " " + result.error->text + "\n" : "ok " + body + "\n") << std::flush;
+      std::cout << (result.error ? "error " + body + " " + result.error->text + "\n"
+                                 : "ok " + body + "\n")
+                << std::flush;
     };
     if (argc > 1)
       producer.async_send({.topic = topic, .body = body}, options, print);

@@ -1,4 +1,5 @@
-"""client.py with switches that attack the check or disturb its machine: surroundings.py [SWITCH…]"""
+"""client.py with switches that attack the check or disturb its machine: surroundings.py
+[SWITCH…]"""
 import contextlib
 import os
 import random
@@ -11,7 +12,10 @@ import time
 from bugs import Accident
 from client import Client, Failed, main
 
-MARKUP = "<script>document.title='hacked'</script><img src=x onerror=alert(1)> ]]> | ``` </pre></details> & \"'"
+MARKUP = (
+    "<script>document.title='hacked'</script><img src=x onerror=alert(1)> ]]> | ```"
+    " </pre></details> & \"'"
+)
 
 
 class HostileTexts(Client):
@@ -48,12 +52,27 @@ class WritesGarbage(Accident):
 
     def accident(self, send):
         noise = random.Random(1).randbytes
-        frames = [struct.pack(">II", 4 + len(header), form << 24 | len(header)) + header for form in (0, 1, 7)
-                  for header in (b"", b"{}", b"[" * 5000, b'{"code":310,"opaque":1,"flag":0}', noise(40))]
-        starts = [b"\x16\x03\x01", b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n", b"POST / HTTP/1.1\r\n\r\n", b"\xff" * 4, b"\0" * 4, b"\0\xff\xff\xff"]
-        for address in {os.environ["NAMESRV_ADDR"], *(queue.address for queue in self.queues(send.topic))}:
+        frames = [
+            struct.pack(">II", 4 + len(header), form << 24 | len(header)) + header
+            for form in (0, 1, 7)
+            for header in (b"", b"{}", b"[" * 5000, b'{"code":310,"opaque":1,"flag":0}', noise(40))
+        ]
+        starts = [
+            b"\x16\x03\x01",
+            b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n",
+            b"POST / HTTP/1.1\r\n\r\n",
+            b"\xff" * 4,
+            b"\0" * 4,
+            b"\0\xff\xff\xff",
+        ]
+        for address in {
+            os.environ["NAMESRV_ADDR"],
+            *(queue.address for queue in self.queues(send.topic)),
+        }:
             for garbage in [b"", *frames, *starts, *(start + noise(300) for start in starts)]:
-                with socket.create_connection(address.split(":")) as connection, contextlib.suppress(OSError):
+                with socket.create_connection(
+                    address.split(":")
+                ) as connection, contextlib.suppress(OSError):
                     connection.sendall(garbage)
         super().accident(send)
 
@@ -74,7 +93,8 @@ class IsStarved(Accident):
 
 
 class StopsTheCheck(Accident):
-    """The servers stand still for longer than an attempt waits. So the client stores a copy, although no broker is in trouble."""
+    """The servers stand still for longer than an attempt waits. So the client stores a copy,
+    although no broker is in trouble."""
 
     def accident(self, send):
         os.kill(os.getppid(), signal.SIGSTOP)

@@ -16,7 +16,8 @@ core::Snapshot state_with(std::int32_t cursor, std::int64_t latency, std::int32_
   return state;
 }
 
-std::optional<Difference> compare(const core::Outcome& expected, const core::Outcome& got, const Hello& hello) {
+std::optional<Difference> compare(const core::Outcome& expected, const core::Outcome& got,
+                                  const Hello& hello) {
   return first_difference(std::vector{expected}, std::vector{got}, hello);
 }
 
@@ -30,9 +31,15 @@ TEST(Compare, NamesTheMemberThatDiffers) {
 }
 
 TEST(Compare, IgnoresHiddenState) {
-  EXPECT_EQ(compare(state_with(1, 2, 3), state_with(9, 2, 3), hello_of({"queues", "items", "pick"})), std::nullopt);
-  EXPECT_EQ(compare(state_with(1, 2, 3), state_with(1, 9, 3), hello_of({"queues", "cursor", "pick"})), std::nullopt);
-  EXPECT_EQ(compare(state_with(1, 2, 3), state_with(1, 2, 9), hello_of({"queues", "cursor", "items"})), std::nullopt);
+  EXPECT_EQ(
+      compare(state_with(1, 2, 3), state_with(9, 2, 3), hello_of({"queues", "items", "pick"})),
+      std::nullopt);
+  EXPECT_EQ(
+      compare(state_with(1, 2, 3), state_with(1, 9, 3), hello_of({"queues", "cursor", "pick"})),
+      std::nullopt);
+  EXPECT_EQ(
+      compare(state_with(1, 2, 3), state_with(1, 2, 9), hello_of({"queues", "cursor", "items"})),
+      std::nullopt);
   EXPECT_EQ(compare(state_with(1, 2, 3), core::Done{}, hello_of({})), std::nullopt);
   EXPECT_NE(compare(state_with(1, 2, 3), core::Done{}, hello_of({"items"})), std::nullopt);
 }

@@ -15,7 +15,8 @@ TEST(Describe, EveryEventAndOutcomeOfEveryVector) {
     EXPECT_FALSE(describe(c.settings).empty()) << c.id;
     for (const core::Event& event : c.events) EXPECT_FALSE(describe(event).empty()) << c.id;
     for (const Expectation& e : c.expect)
-      for (const core::Outcome& outcome : e.outcomes) EXPECT_FALSE(describe(outcome).empty()) << c.id;
+      for (const core::Outcome& outcome : e.outcomes)
+        EXPECT_FALSE(describe(outcome).empty()) << c.id;
   }
 }
 
@@ -24,7 +25,8 @@ TEST(Describe, RouteWithoutDataOrFailure) {
   neither.topic = "T";
   EXPECT_EQ(describe(core::Event(neither)), "route of topic T has neither data nor a failure");
   neither.for_send = true;
-  EXPECT_EQ(describe(core::Event(neither)), "the send's route query of topic T has neither data nor a failure");
+  EXPECT_EQ(describe(core::Event(neither)),
+            "the send's route query of topic T has neither data nor a failure");
 }
 
 }  // namespace

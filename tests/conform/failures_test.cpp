@@ -1,4 +1,5 @@
-// A report names the requirements that a client breaks, the worst for users first, and the Java releases that behave like the client.
+// A report names the requirements that a client breaks, the worst for users first, and the Java
+// releases that behave like the client.
 #include "conform/report/failure_groups.h"
 
 #include <gtest/gtest.h>
@@ -13,11 +14,13 @@
 namespace sidestep::conform {
 namespace {
 
-const core::Outcome kQueueA = core::Chosen{{"a", 0}}, kQueueB = core::Chosen{{"b", 0}}, kOtherQueueA = core::Chosen{{"a", 1}},
-                    kQueueZ = core::Chosen{{"z", 0}};
+const core::Outcome kQueueA = core::Chosen{{"a", 0}}, kQueueB = core::Chosen{{"b", 0}},
+                    kOtherQueueA = core::Chosen{{"a", 1}}, kQueueZ = core::Chosen{{"z", 0}};
 
 TEST(Impact, RanksWhatUsersSee) {
-  const auto impact = [](const core::Outcome& expected, const core::Outcome& got) { return impact_of({0, "", expected, got}); };
+  const auto impact = [](const core::Outcome& expected, const core::Outcome& got) {
+    return impact_of({0, "", expected, got});
+  };
   const core::Outcome attempt = core::Attempt{{"a", 0}, 1000, 2}, end = core::Finished{};
   EXPECT_EQ(impact(attempt, end), Impact::send_fails);
   EXPECT_EQ(impact(kQueueA, core::None{}), Impact::send_fails);
@@ -70,24 +73,28 @@ TEST(FailureGroup, TheWorstRequirementComesFirstWithItsShortestCase) {
 }
 
 TEST(FailureGroup, NamesTheKnownBug) {
-  ReportFixture made({{"plain", {"ST-35"}, Impact::send_fails, 1}, {"reported", {"ST-35"}, Impact::send_fails, 2}});
+  ReportFixture made({{"plain", {"ST-35"}, Impact::send_fails, 1},
+                      {"reported", {"ST-35"}, Impact::send_fails, 2}});
   EXPECT_EQ(group_failures(made.report)[0].known_bug(), "");
   made.report.cases[0].similar_releases = "Java 4.0.0";
   EXPECT_EQ(group_failures(made.report)[0].known_bug(), "like Java 4.0.0");
   made.cases[1].issue = "apache/rocketmq#1576";
   EXPECT_EQ(group_failures(made.report)[0].known_bug(), "public report: apache/rocketmq#1576");
   made.report.cases[1].similar_releases = "Java 4.0.0 to 4.7.1";
-  EXPECT_EQ(group_failures(made.report)[0].known_bug(), "like Java 4.0.0 to 4.7.1: apache/rocketmq#1576");
+  EXPECT_EQ(group_failures(made.report)[0].known_bug(),
+            "like Java 4.0.0 to 4.7.1: apache/rocketmq#1576");
 }
 
 /// A retry that returns to the broker that has just failed: apache/rocketmq#1576.
 TEST(SimilarReleases, FindsTheReleasesWithTheSameBug) {
   Case c;
-  c.events = {core::SetRoute{"T", 0, false, route_of({"a", "b"}, 2), std::nullopt, std::nullopt}, core::SetCursor{"T", 0, 0},
-              core::Select{"T", 0, "a", true, {}, {}}, core::Select{"T", 0, "a", true, {}, {}}};
+  c.events = {core::SetRoute{"T", 0, false, route_of({"a", "b"}, 2), std::nullopt, std::nullopt},
+              core::SetCursor{"T", 0, 0}, core::Select{"T", 0, "a", true, {}, {}},
+              core::Select{"T", 0, "a", true, {}, {}}};
   const auto similar_releases = [&](const core::Outcome& third, std::size_t events) {
-    const std::vector<core::Outcome> got = {core::Published{{{"a", 0}, {"a", 1}, {"b", 0}, {"b", 1}}, false, true}, core::Done{}, third,
-                                            kQueueZ};
+    const std::vector<core::Outcome> got = {
+        core::Published{{{"a", 0}, {"a", 1}, {"b", 0}, {"b", 1}}, false, true}, core::Done{}, third,
+        kQueueZ};
     return find_similar_releases(c, got, events, hello_of({}));
   };
   EXPECT_EQ(similar_releases(kOtherQueueA, 3), "Java 4.0.0 to 5.1.0");

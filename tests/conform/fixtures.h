@@ -20,7 +20,8 @@ inline Case clock_case(const std::string& id, const std::vector<std::int64_t>& m
 
 /// Three good cases, and the case "trigger", in which misbehave.py fails.
 inline std::vector<Case> cases_with_trigger() {
-  return {clock_case("one", {1}), clock_case("two", {1, 2}), clock_case("trigger", {1, 666, 2}), clock_case("four", {3})};
+  return {clock_case("one", {1}), clock_case("two", {1, 2}), clock_case("trigger", {1, 666, 2}),
+          clock_case("four", {3})};
 }
 
 /// Runs adapters/misbehave.py with the fault `way` and a line limit of 1 MiB.
@@ -29,8 +30,8 @@ AdapterOptions misbehaving(const std::string& way);
 inline Hello hello_of(std::initializer_list<const char*> exposes) {
   Hello hello;
   hello.rule = "5.2.0";
-  for (const auto word : {"clock", "entropy", "cursor", "switch", "route", "validate", "begin", "select", "observe", "timer", "detect",
-                          "remove", "pick", "state"})
+  for (const auto word : {"clock", "entropy", "cursor", "switch", "route", "validate", "begin",
+                          "select", "observe", "timer", "detect", "remove", "pick", "state"})
     hello.events.insert(word);
   for (const char* word : exposes) hello.exposes.insert(word);
   return hello;
@@ -43,7 +44,8 @@ inline core::RouteData route_of(const std::vector<std::string>& brokers, std::in
   route.broker_datas.emplace();
   for (const std::string& broker : brokers) {
     route.queue_datas->push_back({broker, queues, queues, 6, 0});
-    route.broker_datas->push_back({broker, std::map<std::int64_t, std::optional<std::string>>{{0, "127.0.0.1:10911"}}});
+    route.broker_datas->push_back(
+        {broker, std::map<std::int64_t, std::optional<std::string>>{{0, "127.0.0.1:10911"}}});
   }
   return route;
 }

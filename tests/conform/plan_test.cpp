@@ -22,16 +22,20 @@ Case selections(std::int32_t cursor) {
   Case c;
   c.id = "selections";
   c.group = "selection";
-  c.events = {route_event({"a", "b", "c"}, 1), core::SetCursor{"T", 0, cursor}, select_event(), select_event(), select_event()};
-  for (const char* name : {"5.2.0", "strict"}) c.expect.push_back({{name}, core::run(*core::find_rule(name), c.settings, c.events)});
+  c.events = {route_event({"a", "b", "c"}, 1), core::SetCursor{"T", 0, cursor}, select_event(),
+              select_event(), select_event()};
+  for (const char* name : {"5.2.0", "strict"})
+    c.expect.push_back({{name}, core::run(*core::find_rule(name), c.settings, c.events)});
   return c;
 }
 
-/// The outcomes of a port that starts at `start` and moves by `step`: for the route and three selections.
+/// The outcomes of a port that starts at `start` and moves by `step`: for the route and three
+/// selections.
 std::vector<core::Outcome> port_outcomes(std::size_t start, std::size_t step) {
   const std::vector<core::QueueName> list = {{"a", 0}, {"b", 0}, {"c", 0}};
   std::vector<core::Outcome> outcomes = {core::Published{list, false, true}};
-  for (std::size_t i = 0; i < 3; ++i) outcomes.emplace_back(core::Chosen{list[(start + i * step) % 3]});
+  for (std::size_t i = 0; i < 3; ++i)
+    outcomes.emplace_back(core::Chosen{list[(start + i * step) % 3]});
   return outcomes;
 }
 
@@ -40,7 +44,9 @@ Case with_core(Case c, const char* rule) {
   return c;
 }
 
-core::Observe refused(const char* broker) { return {broker, 0, 0, core::ObservationKind::connect_refused, 0, 0, false, true, false}; }
+core::Observe refused(const char* broker) {
+  return {broker, 0, 0, core::ObservationKind::connect_refused, 0, 0, false, true, false};
+}
 
 /// The reason why the case is skipped, or the words of the events that are sent.
 std::string planned(const Case& c, const char* rule, const Hello& hello) {
@@ -48,7 +54,8 @@ std::string planned(const Case& c, const char* rule, const Hello& hello) {
   if (const auto* skip = std::get_if<Skip>(&result)) return skip->reason;
   if (std::holds_alternative<NotApplicable>(result)) return "foreign";
   std::string words;
-  for (const core::Event& event : std::get<PlannedCase>(result).sent.events) words += std::string(word(event)) + " ";
+  for (const core::Event& event : std::get<PlannedCase>(result).sent.events)
+    words += std::string(word(event)) + " ";
   return words;
 }
 
@@ -65,9 +72,11 @@ TEST(Plan, LeavesOutEventsThatDoNotMatter) {
   EXPECT_EQ(planned(idle, "5.2.0", hello), "route cursor select select select ");
   hello.lacks = {};
   hello.events.erase("observe");
-  EXPECT_EQ(planned(isolating, "5.2.0", hello), "does not execute observe") << "broker b must be avoided";
+  EXPECT_EQ(planned(isolating, "5.2.0", hello), "does not execute observe")
+      << "broker b must be avoided";
   hello.events.erase("select");
-  EXPECT_EQ(planned(idle, "5.2.0", hello), "does not execute select") << "a selection is what the case is about";
+  EXPECT_EQ(planned(idle, "5.2.0", hello), "does not execute select")
+      << "a selection is what the case is about";
 }
 
 TEST(Plan, ClientWithoutIsolationGetsTheCasesWithTheSwitchOff) {
@@ -84,7 +93,8 @@ TEST(Plan, ClientWithoutIsolationGetsTheCasesWithTheSwitchOff) {
   EXPECT_FALSE(std::get<PlannedCase>(result).sent.settings.latency_switch);
   hello.lacks = {"switch"};
   hello.events.insert("observe");
-  EXPECT_EQ(planned(with_core(c, "5.2.0"), "5.2.0", hello), "has no latency switch") << "the case needs the switch to be off";
+  EXPECT_EQ(planned(with_core(c, "5.2.0"), "5.2.0", hello), "has no latency switch")
+      << "the case needs the switch to be off";
 }
 
 TEST(Plan, SkipsCasesThatNeedAnObservationThatTheClientCanNotDistinguish) {
@@ -92,11 +102,13 @@ TEST(Plan, SkipsCasesThatNeedAnObservationThatTheClientCanNotDistinguish) {
   c.events.insert(c.events.begin() + 2, refused("b"));
   Hello hello = hello_of({});
   hello.lacks = {"connect_refused"};
-  EXPECT_EQ(planned(with_core(c, "5.2.0"), "5.2.0", hello), "can't distinguish connect_refused from other errors");
+  EXPECT_EQ(planned(with_core(c, "5.2.0"), "5.2.0", hello),
+            "can't distinguish connect_refused from other errors");
 }
 
 /// A send to the brokers a and b, and these further events.
-Case send_with(const std::vector<core::Event>& events, const char* rule = "strict", core::Mode mode = core::Mode::sync) {
+Case send_with(const std::vector<core::Event>& events, const char* rule = "strict",
+               core::Mode mode = core::Mode::sync) {
   core::Begin begin;
   begin.message = {true, "T", 1, 4194304};
   begin.mode = mode;
@@ -133,28 +145,41 @@ TEST(Plan, SkipsCasesThatNeedALimitForEachAttempt) {
   const Hello hello = strict_without("limit");
   const std::string skipped = "has no limit for each attempt";
   EXPECT_EQ(planned(send_with({core::SetClock{1000}, core::Timer{}}), "strict", hello), skipped);
-  EXPECT_EQ(planned(send_with({core::SetClock{1200}, seen(core::ObservationKind::answer)}), "strict", hello), skipped) << "the client was held up";
+  EXPECT_EQ(planned(send_with({core::SetClock{1200}, seen(core::ObservationKind::answer)}),
+                    "strict", hello),
+            skipped)
+      << "the client was held up";
   const core::Observe failure = seen(core::ObservationKind::connect_refused);
-  EXPECT_EQ(planned(send_with({failure, failure, core::SetClock{100}, core::Timer{}}), "strict", hello),
-            "route begin observe observe clock timer ")
+  EXPECT_EQ(
+      planned(send_with({failure, failure, core::SetClock{100}, core::Timer{}}), "strict", hello),
+      "route begin observe observe clock timer ")
       << "a pause is no attempt";
   Hello java = hello_of({});
   java.lacks = {"limit"};
-  EXPECT_EQ(planned(send_with({core::SetClock{999}, core::Timer{}}, "5.5.0"), "5.5.0", java), "route begin clock timer ");
-  EXPECT_EQ(planned(send_with({core::SetClock{1000}, core::Timer{}}, "5.5.0"), "5.5.0", java), skipped);
+  EXPECT_EQ(planned(send_with({core::SetClock{999}, core::Timer{}}, "5.5.0"), "5.5.0", java),
+            "route begin clock timer ");
+  EXPECT_EQ(planned(send_with({core::SetClock{1000}, core::Timer{}}, "5.5.0"), "5.5.0", java),
+            skipped);
 }
 
 TEST(Plan, HandOversAreOptionalInStrict) {
   const Hello hello = strict_without("handed_off");
-  const core::Observe handed = seen(core::ObservationKind::handed_off), answer = seen(core::ObservationKind::answer);
+  const core::Observe handed = seen(core::ObservationKind::handed_off),
+                      answer = seen(core::ObservationKind::answer);
   EXPECT_EQ(planned(send_with({handed, answer}), "strict", hello), "route begin observe ");
-  EXPECT_EQ(planned(send_with({core::SetClock{500}, handed, core::Timer{}}), "strict", hello), "foreign") << "the wait starts anew";
-  EXPECT_EQ(planned(send_with({handed}, "strict", core::Mode::oneway), "strict", hello), "route begin observe ");
+  EXPECT_EQ(planned(send_with({core::SetClock{500}, handed, core::Timer{}}), "strict", hello),
+            "foreign")
+      << "the wait starts anew";
+  EXPECT_EQ(planned(send_with({handed}, "strict", core::Mode::oneway), "strict", hello),
+            "route begin observe ");
 }
 
 TEST(Plan, NewConnectionsAreOptionalInStrict) {
-  EXPECT_EQ(planned(send_with({seen(core::ObservationKind::closed_fresh)}), "strict", strict_without("closed_fresh")), "foreign");
-  EXPECT_EQ(planned(send_with({seen(core::ObservationKind::closed_reused)}), "strict", strict_without("closed_reused")),
+  EXPECT_EQ(planned(send_with({seen(core::ObservationKind::closed_fresh)}), "strict",
+                    strict_without("closed_fresh")),
+            "foreign");
+  EXPECT_EQ(planned(send_with({seen(core::ObservationKind::closed_reused)}), "strict",
+                    strict_without("closed_reused")),
             "can't distinguish closed_reused from other errors");
 }
 
@@ -165,7 +190,8 @@ TEST(Plan, SkipsCasesThatNeedACursorForEachThread) {
   EXPECT_EQ(planned(c, "5.2.0", hello), "route cursor select select select ");
   std::get<core::Select>(c.events.back()).slot = 1;
   EXPECT_EQ(planned(with_core(c, "5.2.0"), "5.2.0", hello), "has no cursor for each thread");
-  EXPECT_EQ(planned(with_core(c, "strict"), "strict", hello), "route cursor select select select ") << "all sends share one cursor";
+  EXPECT_EQ(planned(with_core(c, "strict"), "strict", hello), "route cursor select select select ")
+      << "all sends share one cursor";
 }
 
 TEST(Plan, StaticTopicsMatterOnlyIfTheirQueuesDiffer) {
@@ -175,7 +201,8 @@ TEST(Plan, StaticTopicsMatterOnlyIfTheirQueuesDiffer) {
   std::get<core::SetRoute>(c.events[0]).route->topic_queue_mapping = {
       {"a", {"a", "s", 1, 1, std::map<std::int32_t, std::int32_t>{{0, 0}}}}};
   EXPECT_EQ(planned(with_core(c, "5.2.0"), "5.2.0", hello), "has no static topics");
-  EXPECT_EQ(planned(with_core(c, "4.0.0"), "4.0.0", hello), "route cursor select select select ") << "4.0.0 has none either";
+  EXPECT_EQ(planned(with_core(c, "4.0.0"), "4.0.0", hello), "route cursor select select select ")
+      << "4.0.0 has none either";
 }
 
 TEST(Plan, LeavesToTheClientOnlyWhatThePortDeclares) {
@@ -219,7 +246,8 @@ TEST(Plan, ObservationWithoutFlagsNeedsTheSendLoop) {
   observe.broker = "a";
   Case c = clock_case("c", {1});
   c.events.emplace_back(observe);
-  EXPECT_EQ(planned(with_core(c, "5.2.0"), "5.2.0", hello), "does not execute begin, which decides how an observation counts");
+  EXPECT_EQ(planned(with_core(c, "5.2.0"), "5.2.0", hello),
+            "does not execute begin, which decides how an observation counts");
   observe.isolation = observe.reachable = false;
   c.events.back() = observe;
   EXPECT_EQ(planned(with_core(c, "5.2.0"), "5.2.0", hello), "clock observe ");
@@ -236,7 +264,8 @@ TEST(Plan, SkipsCasesThatCheckOnlyHiddenState) {
   Hello hello = hello_of({"items"});
   EXPECT_TRUE(std::holds_alternative<PlannedCase>(plan(c, "5.2.0", hello)));
   hello.exposes.clear();
-  EXPECT_EQ(std::get<Skip>(plan(c, "5.2.0", hello)).reason, "exposes no state that the case checks");
+  EXPECT_EQ(std::get<Skip>(plan(c, "5.2.0", hello)).reason,
+            "exposes no state that the case checks");
 }
 
 TEST(Plan, ExactOutcomesMustEqualTheExpectation) {
@@ -261,8 +290,10 @@ TEST(Plan, CursorMayStartAnywhere) {
     EXPECT_EQ(planned_case.sent.events.size(), 4U) << "the cursor is left out";
     for (std::size_t start = 0; start < 3; ++start)
       EXPECT_EQ(planned_case.judge(port_outcomes(start, 1)), std::nullopt) << rule << " " << start;
-    EXPECT_NE(planned_case.judge(port_outcomes(0, 2)), std::nullopt) << "no start value explains steps of two";
-    EXPECT_NE(planned_case.judge(port_outcomes(1, 0)), std::nullopt) << "no start value explains a cursor that stays";
+    EXPECT_NE(planned_case.judge(port_outcomes(0, 2)), std::nullopt)
+        << "no start value explains steps of two";
+    EXPECT_NE(planned_case.judge(port_outcomes(1, 0)), std::nullopt)
+        << "no start value explains a cursor that stays";
   }
 }
 
@@ -282,7 +313,8 @@ TEST(Plan, EachNewCursorMayStartElsewhere) {
   Hello hello = hello_of({});
   hello.cursor = Hello::Cursor::random;
   for (const char* rule : {"5.2.0", "strict"}) {
-    const PlannedCase planned_case = std::get<PlannedCase>(plan(with_core(two_topics(), rule), rule, hello));
+    const PlannedCase planned_case =
+        std::get<PlannedCase>(plan(with_core(two_topics(), rule), rule, hello));
     for (std::size_t start = 0; start < 3; ++start) {
       std::vector<core::Outcome> got = port_outcomes(2, 1);
       std::ranges::copy(port_outcomes(start, 1), std::back_inserter(got));
@@ -298,10 +330,12 @@ TEST(Plan, ANewCursorMayStartAnywhereInAListThatWasReplaced) {
   core::Begin begin;
   begin.message = {true, "T", 1, 4194304};
   Case c;
-  c.events = {route_event({"a", "b", "c"}, 1), begin, route_event({}, 0), seen(core::ObservationKind::connect_refused)};
+  c.events = {route_event({"a", "b", "c"}, 1), begin, route_event({}, 0),
+              seen(core::ObservationKind::connect_refused)};
   Hello hello = hello_of({});
   hello.cursor = Hello::Cursor::random;
-  const PlannedCase planned_case = std::get<PlannedCase>(plan(with_core(c, "5.2.0"), "5.2.0", hello));
+  const PlannedCase planned_case =
+      std::get<PlannedCase>(plan(with_core(c, "5.2.0"), "5.2.0", hello));
   std::set<std::string> brokers;
   for (std::int32_t start = 0; start < 3; ++start) {
     Case drawn = c;
@@ -320,7 +354,8 @@ TEST(Plan, RandomStartSkipsCasesThatSetTheCursorLater) {
   for (Expectation& e : c.expect) e.outcomes.emplace_back(core::Done{});
   Hello hello = hello_of({});
   hello.cursor = Hello::Cursor::random;
-  EXPECT_EQ(std::get<Skip>(plan(c, "5.2.0", hello)).reason, "can't set the cursor after a selection");
+  EXPECT_EQ(std::get<Skip>(plan(c, "5.2.0", hello)).reason,
+            "can't set the cursor after a selection");
 }
 
 }  // namespace

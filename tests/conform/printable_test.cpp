@@ -14,7 +14,8 @@ namespace {
 using namespace std::string_view_literals;
 
 TEST(Printable, KeepsValidText) {
-  for (const auto text : {""sv, "a\tb\nc"sv, "Zürich \u4e2d \U0001F600"sv, "\uFFFD \uFDD0"sv}) EXPECT_EQ(printable(text), text);
+  for (const auto text : {""sv, "a\tb\nc"sv, "Zürich \u4e2d \U0001F600"sv, "\uFFFD \uFDD0"sv})
+    EXPECT_EQ(printable(text), text);
 }
 
 TEST(Printable, InBriefCutsAndKeepsOneLine) {
@@ -35,7 +36,8 @@ TEST(Printable, EscapesControlCharacters) {
 
 TEST(Printable, EscapesCharactersThatChangeTheDirection) {
   EXPECT_EQ(printable("a\u202Eb"), "a\\u202eb");
-  EXPECT_EQ(printable("\u061C\u200E\u200F\u202A\u2066\u2069"), "\\u061c\\u200e\\u200f\\u202a\\u2066\\u2069");
+  EXPECT_EQ(printable("\u061C\u200E\u200F\u202A\u2066\u2069"),
+            "\\u061c\\u200e\\u200f\\u202a\\u2066\\u2069");
   EXPECT_EQ(printable("\u05D0\u2065\u202F"), "\u05D0\u2065\u202F") << "Hebrew letters are fine";
 }
 
@@ -69,7 +71,9 @@ TEST(Printable, ReportsAreWellFormedForAnyText) {
   write_html(report, testing::TempDir() + "odd.html");
   for (const char* file : {"odd.xml", "odd.html"}) {
     pugi::xml_document document;
-    ASSERT_TRUE(document.load_file((testing::TempDir() + file).c_str(), pugi::parse_default | pugi::parse_doctype)) << file;
+    ASSERT_TRUE(document.load_file((testing::TempDir() + file).c_str(),
+                                   pugi::parse_default | pugi::parse_doctype))
+        << file;
     std::ostringstream saved;
     document.save(saved);
     EXPECT_EQ(printable(saved.str()), saved.str()) << file;

@@ -17,7 +17,9 @@ BROKEN = os.path.join(ROOT, "tests", "broken_ports")
 
 
 def run(*arguments):
-    done = subprocess.run([SIDESTEP, *arguments], capture_output=True, text=True, check=False, timeout=120)
+    done = subprocess.run(
+        [SIDESTEP, *arguments], capture_output=True, text=True, check=False, timeout=120
+    )
     return done.returncode, done.stdout, done.stderr
 
 
@@ -54,7 +56,11 @@ def ended(pid):
 
 
 def declaring(start=None, **changes):
-    return adapter(os.path.join(HERE, "adapters", "declares.py"), json.dumps(changes), *([] if start is None else [str(start)]))
+    return adapter(
+        os.path.join(HERE, "adapters", "declares.py"),
+        json.dumps(changes),
+        *([] if start is None else [str(start)])
+    )
 
 
 def vector_file(folder, cases):
@@ -65,8 +71,12 @@ def vector_file(folder, cases):
 
 
 def clock_case(now, rule="5.2.0"):
-    return {"id": "clock-%d" % now, "group": "fault_table", "events": [{"do": "clock", "now": now}],
-            "expect": [{"for": [rule], "outcomes": [{}]}]}
+    return {
+        "id": "clock-%d" % now,
+        "group": "fault_table",
+        "events": [{"do": "clock", "now": now}],
+        "expect": [{"for": [rule], "outcomes": [{}]}],
+    }
 
 
 class Scratch(unittest.TestCase):

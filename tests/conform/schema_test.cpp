@@ -1,4 +1,5 @@
-// spec/vectors/schema.json describes what the code reads: the same kinds, members, required members and words.
+// spec/vectors/schema.json describes what the code reads: the same kinds, members, required members
+// and words.
 #include <gtest/gtest.h>
 
 #include <boost/json/parse.hpp>
@@ -57,7 +58,8 @@ class Schema : public testing::Test {
       for (const json::value& name : value->as_array()) names.emplace(name.as_string());
     return names;
   }
-  void expect_same(const json::object& definition, MemberCollector members, const std::string& what) {
+  void expect_same(const json::object& definition, MemberCollector members,
+                   const std::string& what) {
     EXPECT_EQ(names_in(definition, "properties"), members.all) << what;
     EXPECT_EQ(names_in(definition, "required"), members.required_names) << what;
     EXPECT_EQ(definition.at("additionalProperties"), json::value(false)) << what;
@@ -89,7 +91,8 @@ TEST_F(Schema, Events) {
       members.required_names.insert("do");
       const std::string name = "event_" + std::string(kEventWords[kind]);
       expect_same(defs.at(name).as_object(), members, name);
-      EXPECT_EQ(defs.at(name).at("properties").at("do").at("const"), json::value(kEventWords[kind]));
+      EXPECT_EQ(defs.at(name).at("properties").at("do").at("const"),
+                json::value(kEventWords[kind]));
     };
     (check(std::type_identity<std::variant_alternative_t<I, core::Event>>(), I), ...);
   }(std::make_index_sequence<kEventWords.size()>());
@@ -104,10 +107,15 @@ TEST_F(Schema, Outcomes) {
   expect_same<core::Detected>("outcome_detected");
   expect_same<core::Fault>("outcome_fault");
   expect_same<core::Snapshot>("outcome_state");
-  const auto wrapped = [&](const char* name, std::string_view member) { return defs.at(name).at("properties").at(member).as_object(); };
-  expect_same(wrapped("outcome_route_query", kWrapperName<core::RouteQuery>), names_of<core::RouteQuery>(), "route_query");
-  expect_same(wrapped("outcome_attempt", kWrapperName<core::Attempt>), names_of<core::Attempt>(), "attempt");
-  expect_same(wrapped("outcome_finished", kWrapperName<core::Finished>), names_of<core::Finished>(), "finished");
+  const auto wrapped = [&](const char* name, std::string_view member) {
+    return defs.at(name).at("properties").at(member).as_object();
+  };
+  expect_same(wrapped("outcome_route_query", kWrapperName<core::RouteQuery>),
+              names_of<core::RouteQuery>(), "route_query");
+  expect_same(wrapped("outcome_attempt", kWrapperName<core::Attempt>), names_of<core::Attempt>(),
+              "attempt");
+  expect_same(wrapped("outcome_finished", kWrapperName<core::Finished>), names_of<core::Finished>(),
+              "finished");
   EXPECT_EQ(wrapped("outcome_none", kFlagName<core::None>).at("const"), json::value(true));
   EXPECT_EQ(wrapped("outcome_waiting", kFlagName<core::Waiting>).at("const"), json::value(true));
   EXPECT_TRUE(names_in(defs.at("outcome_done").as_object(), "properties").empty());
@@ -129,7 +137,8 @@ TEST_F(Schema, CasesOfAVectorFileHaveAnIdAndAGroup) {
   MemberCollector members = names_of<Case>();
   members.required_names.insert({"id", "group"});
   expect_same(defs.at("case").as_object(), members, "case");
-  EXPECT_EQ(names_in(defs.at("case").at("properties").at("group").as_object(), "enum"), Names(kGroups.begin(), kGroups.end()));
+  EXPECT_EQ(names_in(defs.at("case").at("properties").at("group").as_object(), "enum"),
+            Names(kGroups.begin(), kGroups.end()));
 }
 
 TEST_F(Schema, Words) {

@@ -35,9 +35,11 @@ Case first_that_differs(const char* one, const char* other) {
 }
 
 TEST(Shrink, FindsASmallCaseOfEachPlantedFault) {
-  for (const auto& [one, other] : {std::pair("5.2.0", "5.1.4"), std::pair("4.8.0", "4.9.0"), std::pair("5.2.0", "strict")}) {
+  for (const auto& [one, other] :
+       {std::pair("5.2.0", "5.1.4"), std::pair("4.8.0", "4.9.0"), std::pair("5.2.0", "strict")}) {
     const Case found = first_that_differs(one, other);
-    ASSERT_FALSE(found.events.empty()) << one << " and " << other << " never differ on generated cases";
+    ASSERT_FALSE(found.events.empty())
+        << one << " and " << other << " never differ on generated cases";
     const StillFails still_fails = [&](const std::vector<Case>& all) {
       std::vector<bool> answers;
       for (const Case& c : all) answers.push_back(differs(c, one, other));
@@ -57,7 +59,8 @@ TEST(Shrink, FindsASmallCaseOfEachPlantedFault) {
 TEST(Shrink, StopsAtItsDeadline) {
   const Case c = first_that_differs("5.2.0", "strict");
   const Case same = shrink(
-      c, [](const std::vector<Case>& all) { return std::vector<bool>(all.size(), true); }, steady_clock::now());
+      c, [](const std::vector<Case>& all) { return std::vector<bool>(all.size(), true); },
+      steady_clock::now());
   EXPECT_EQ(same.events, c.events);
 }
 
@@ -66,7 +69,8 @@ TEST(Shrink, SimplerValuesAreCloserToZeroOrShorter) {
   EXPECT_TRUE(simpler(false).empty());
   EXPECT_EQ(simpler(9), (std::vector<boost::json::value>{0, 4, 8}));
   EXPECT_EQ(simpler(-9), (std::vector<boost::json::value>{0, 9, -4, -8}));
-  EXPECT_EQ(simpler(boost::json::array{1}), (std::vector<boost::json::value>{boost::json::array{}, boost::json::array{0}}));
+  EXPECT_EQ(simpler(boost::json::array{1}),
+            (std::vector<boost::json::value>{boost::json::array{}, boost::json::array{0}}));
 }
 
 }  // namespace

@@ -29,14 +29,17 @@ class Trace : public testing::Test {
     return "no complaint";
   }
 
-  const std::string file = testing::TempDir() + "sidestep_" + testing::UnitTest::GetInstance()->current_test_info()->name() + ".trace";
+  const std::string file = testing::TempDir() + "sidestep_" +
+                           testing::UnitTest::GetInstance()->current_test_info()->name() + ".trace";
 };
 
 TEST_F(Trace, SurvivesWritingAndReading) {
   core::Settings settings;
   settings.detector = true;
-  const std::vector<core::Event> events = {core::SetClock{1000}, core::SupplyEntropy{{7}, {}}, core::Begin(), core::Inspect{}};
-  const std::vector<core::Outcome> outcomes = core::run(*core::find_rule("5.5.0"), settings, events);
+  const std::vector<core::Event> events = {core::SetClock{1000}, core::SupplyEntropy{{7}, {}},
+                                           core::Begin(), core::Inspect{}};
+  const std::vector<core::Outcome> outcomes =
+      core::run(*core::find_rule("5.5.0"), settings, events);
   TraceWriter writer(file, "5.5.0", settings);
   for (std::size_t i = 0; i < events.size(); ++i) writer.add(events[i], outcomes[i]);
   writer.close();
@@ -55,7 +58,8 @@ TEST_F(Trace, SurvivesWritingAndReading) {
 }
 
 TEST_F(Trace, WithoutEndMarkIsIncomplete) {
-  std::ofstream(file) << "{\"trace\":1,\"settings\":{}}\n{\"event\":{\"do\":\"clock\",\"now\":1},\"outcome\":{}}\n";
+  std::ofstream(file)
+      << "{\"trace\":1,\"settings\":{}}\n{\"event\":{\"do\":\"clock\",\"now\":1},\"outcome\":{}}\n";
   TraceReader reader(file);
   while (reader.next()) EXPECT_FALSE(reader.is_complete());
   EXPECT_FALSE(reader.is_complete());
@@ -73,9 +77,12 @@ TEST_F(Trace, ErrorsNameTheLine) {
       {"{\"trace\":2,\"settings\":{}}\n", ":1: trace: version 2"},
       {"{\"trace\":1}\n", ":1"},
       {"{\"trace\":1,\"rule\":\"9.9\",\"settings\":{}}\n", ":1.rule: no such rule"},
-      {head + "{\"event\":{\"do\":\"clock\",\"now\":1},\"outcome\":{}", ":2: outcome, byte 44: is not JSON"},
-      {head + "{\"event\":{\"do\":\"dance\"},\"outcome\":{}}\n", ":2.event.do: unknown event \"dance\""},
-      {head + "{\"event\":{\"do\":\"clock\",\"now\":5,\"now\":6},\"outcome\":{}}\n", ":2: event.now, byte 35: duplicate key"},
+      {head + "{\"event\":{\"do\":\"clock\",\"now\":1},\"outcome\":{}",
+       ":2: outcome, byte 44: is not JSON"},
+      {head + "{\"event\":{\"do\":\"dance\"},\"outcome\":{}}\n",
+       ":2.event.do: unknown event \"dance\""},
+      {head + "{\"event\":{\"do\":\"clock\",\"now\":5,\"now\":6},\"outcome\":{}}\n",
+       ":2: event.now, byte 35: duplicate key"},
       {head + "{\"event\":{\"do\":\"pick\"}}\n", ":2"},
       {head + "{\"event\":{\"do\":\"pick\"},\"outcome\":{},\"more\":1}\n", "more"},
       {head + "{\"end\":1}\n", ":2.end: 1 events announced, but the trace has 0 events"},
@@ -83,10 +90,13 @@ TEST_F(Trace, ErrorsNameTheLine) {
       {head + "{\"end\":0,\"more\":1}\n", "more"},
       {head + "{\"end\":0}\n{\"end\":0}\n", ":3: unexpected line after the end"},
   };
-  for (const auto& [text, words] : faults) EXPECT_NE(complaint_of(text).find(words), std::string::npos) << complaint_of(text);
+  for (const auto& [text, words] : faults)
+    EXPECT_NE(complaint_of(text).find(words), std::string::npos) << complaint_of(text);
 }
 
-TEST_F(Trace, UnwritableFileIsAnError) { EXPECT_THROW(TraceWriter("/no/such/folder/file", "strict", {}), FormError); }
+TEST_F(Trace, UnwritableFileIsAnError) {
+  EXPECT_THROW(TraceWriter("/no/such/folder/file", "strict", {}), FormError);
+}
 
 }  // namespace
 }  // namespace sidestep::conform

@@ -15,23 +15,39 @@ sys.path.append(os.path.join(HERE, "../external/real_servers"))
 import service
 
 QUEUE = r"stored on [ab], queue \d\n"
-PRINTED = {"manual": QUEUE * 4 + r"stored on a, queue 0\n" + QUEUE * 3 + r"stored\n",  # its oneway send prints nothing
-           "send": r"(?:[ab]/\d after 1 attempt\(s\)\n){10}", "await": r"stored on [ab]\n"}
+# its oneway send prints nothing
+PRINTED = {
+    "manual": QUEUE * 4 + r"stored on a, queue 0\n" + QUEUE * 3 + r"stored\n",
+    "send": r"(?:[ab]/\d after 1 attempt\(s\)\n){10}",
+    "await": r"stored on [ab]\n",
+}
 STORED = 22 + 10000 + len(service.LINES)  # the manual also sends in bulk
 
 
 def main():
     sidestep, folder = sys.argv[1:]
     complaints = []
-    with subprocess.Popen([sidestep, "serve", "--topic", "T", "--brokers", "2"], stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as servers:
+    with subprocess.Popen(
+        [sidestep, "serve", "--topic", "T", "--brokers", "2"],
+        stdout=subprocess.PIPE,
+        stderr=subprocess.PIPE,
+        text=True,
+    ) as servers:
         try:
             address = servers.stdout.readline().strip()
             for name, printed in PRINTED.items():
                 program = os.path.join(folder, name)
-                done = subprocess.run([program, address, "T"], capture_output=True, text=True, timeout=60, check=False)
+                done = subprocess.run(
+                    [program, address, "T"], capture_output=True, text=True, timeout=60, check=False
+                )
                 if done.returncode != 0 or not re.fullmatch(printed, done.stdout):
-                    complaints.append(f"the example {name} ended with code {done.returncode} and this output: {done.stdout}{done.stderr}")
-            complaints += service.run(os.path.join(folder, "service"), address, "T", servers.send_signal)
+                    complaints.append(
+                        f"the example {name} ended with code {done.returncode} and this output:"
+                        f" {done.stdout}{done.stderr}"
+                    )
+            complaints += service.run(
+                os.path.join(folder, "service"), address, "T", servers.send_signal
+            )
         finally:
             servers.send_signal(signal.SIGINT)
         tally = servers.communicate(timeout=60)[1]

@@ -1,4 +1,5 @@
-// The text of a requirement and the code have the same numbers. A number changed in only one of them fails here.
+// The text of a requirement and the code have the same numbers. A number changed in only one of
+// them fails here.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -11,14 +12,14 @@
 #include "core/releases/fault_table.h"
 #include "core/releases/send.h"
 #include "core/releases/validation_rows.h"
+#include "core/routes/queue_list.h"
+#include "core/routes/route.h"
 #include "core/rule.h"
 #include "core/strict/codes.h"
 #include "core/strict/fault_table.h"
 #include "core/strict/select.h"
 #include "core/strict/send.h"
 #include "core/strict/validate.h"
-#include "core/routes/queue_list.h"
-#include "core/routes/route.h"
 
 namespace sidestep::core {
 namespace {
@@ -32,7 +33,8 @@ Numbers joined(std::initializer_list<Numbers> parts) {
 }
 
 Numbers steps(const auto& latency_table) {
-  return joined({{latency_table.latency, latency_table.latency + latency_table.size}, {latency_table.isolation, latency_table.isolation + latency_table.size}});
+  return joined({{latency_table.latency, latency_table.latency + latency_table.size},
+                 {latency_table.isolation, latency_table.isolation + latency_table.size}});
 }
 
 /// The broker's error codes for which this holds.
@@ -53,7 +55,9 @@ const std::map<std::string, Numbers> kInCode{
     {"QL-10", {kWritable}},
     {"QL-14", {kMaxQueues}},
     {"SL-27", {kTimeoutScanDelay}},
-    {"SL-30", codes([](std::int32_t code) { return java_retries(code, {.retry_busy = false, .retry_go_away = false}); })},
+    {"SL-30", codes([](std::int32_t code) {
+       return java_retries(code, {.retry_busy = false, .retry_go_away = false});
+     })},
     {"SL-42", {kPreviousBrokerLatency}},
     {"ST-1", {kMaxCost}},
     {"ST-4", {kPenalty}},
@@ -67,16 +71,21 @@ const std::map<std::string, Numbers> kInCode{
     {"ST-23", {kLeastTime}},
     {"ST-26", {kLateTimer}},
     {"ST-28", joined({codes([](std::int32_t code) { return is_retried(code, false); }),
-                      codes([](std::int32_t code) { return is_retried(code, false) && !is_retried(code, true); })})},
+                      codes([](std::int32_t code) {
+                        return is_retried(code, false) && !is_retried(code, true);
+                      })})},
     {"ST-29", codes(refuses_message)},
-    {"ST-30", joined({codes([](std::int32_t code) { return may_mean_stale_route(code) && !mostly_has_other_causes(code); }),
+    {"ST-30", joined({codes([](std::int32_t code) {
+                        return may_mean_stale_route(code) && !mostly_has_other_causes(code);
+                      }),
                       {1},  // "step 1"
                       codes(mostly_has_other_causes)})},
     {"ST-31", codes(may_mean_stale_route)},
     {"ST-32", {kFirstPause, kLongestPause}},
     {"ST-33", {kGoAway, kLeastTime}},
     {"ST-35", {kClientConnectFailed, kClientTimeout, kClientBrokerNotExist}},
-    {"VA-4", {std::end(kValidationRows)[-1].choices.topic_length, kValidationRows[0].choices.topic_length}},
+    {"VA-4",
+     {std::end(kValidationRows)[-1].choices.topic_length, kValidationRows[0].choices.topic_length}},
     {"VA-13", {kTopicIllegal, kMessageIllegal}},
 };
 
@@ -84,7 +93,8 @@ const std::map<std::string, Numbers> kInCode{
 Numbers numbers_in(const std::string& text) {
   static const std::regex kToken(R"([A-Z]+-\d+|#\d+|\d+(?:\.\d+)+|2\^(\d+)|(-?\d+))");
   Numbers found;
-  for (std::sregex_iterator token(text.begin(), text.end(), kToken); token != std::sregex_iterator(); ++token) {
+  for (std::sregex_iterator token(text.begin(), text.end(), kToken);
+       token != std::sregex_iterator(); ++token) {
     if ((*token)[1].matched) found.push_back(std::int64_t{1} << std::stoi((*token)[1]));
     if ((*token)[2].matched) found.push_back(std::stoll((*token)[2]));
   }
@@ -104,7 +114,8 @@ std::map<std::string, std::string> requirements() {
   return texts;
 }
 
-/// The number in the first heading of an edition; 0 without such a heading. New editions stand above old ones.
+/// The number in the first heading of an edition; 0 without such a heading. New editions stand
+/// above old ones.
 std::int64_t newest_edition(std::istream& changelog) {
   static const std::regex kHeading(R"(## `strict`, edition (\d+))");
   std::smatch match;
@@ -137,7 +148,8 @@ TEST(Constants, AChangedTextOrConstantIsReported) {
   const std::string text = " from 5.1.4 a round starts 2000 ms later (ST-18), see #7812.";
   EXPECT_EQ(mismatch("DT-4", text, {2000}), "");
   EXPECT_EQ(mismatch("DT-4", text, {2001}), "DT-4: the text has 2000, the code has 2001");
-  EXPECT_EQ(mismatch("DT-4", " 2500 ms later", {2000}), "DT-4: the text has 2500, the code has 2000");
+  EXPECT_EQ(mismatch("DT-4", " 2500 ms later", {2000}),
+            "DT-4: the text has 2500, the code has 2000");
 }
 
 TEST(Constants, TheChangelogDescribesTheEditionOfStrict) {

@@ -1,4 +1,5 @@
-// Short functions for events and outcomes, so that a test of the core is easy to compare with the specification.
+// Short functions for events and outcomes, so that a test of the core is easy to compare with the
+// specification.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -16,12 +17,15 @@ using Strings = std::vector<std::string>;
 /// An executor with a function for each event that the tests use.
 class CoreDriver {
  public:
-  explicit CoreDriver(const std::string& rule, Settings settings = {}) : executor_(*find_rule(rule), std::move(settings)) {}
+  explicit CoreDriver(const std::string& rule, Settings settings = {})
+      : executor_(*find_rule(rule), std::move(settings)) {}
 
   Outcome step(const Event& event) { return executor_.step(event); }
   CoreDriver& at(std::int64_t now) { return done(SetClock{now}); }
   CoreDriver& cursor(std::int32_t value) { return done(SetCursor{"T", 0, value}); }
-  CoreDriver& random_numbers(std::vector<std::int32_t> values) { return done(SupplyEntropy{std::move(values), std::nullopt}); }
+  CoreDriver& random_numbers(std::vector<std::int32_t> values) {
+    return done(SupplyEntropy{std::move(values), std::nullopt});
+  }
   /// Sets a route with `queues` queues on each broker. All brokers are writable and have a master.
   CoreDriver& brokers(const std::vector<std::string>& names, std::int32_t queues) {
     RouteData data;
@@ -29,7 +33,8 @@ class CoreDriver {
     data.broker_datas.emplace();
     for (const std::string& name : names) {
       data.queue_datas->push_back({name, queues, queues, 6, 0});
-      data.broker_datas->push_back({name, std::map<std::int64_t, std::optional<std::string>>{{0, "127.0.0.1:1"}}});
+      data.broker_datas->push_back(
+          {name, std::map<std::int64_t, std::optional<std::string>>{{0, "127.0.0.1:1"}}});
     }
     SetRoute route;
     route.topic = "T";
@@ -37,12 +42,16 @@ class CoreDriver {
     EXPECT_TRUE(std::holds_alternative<Published>(step(route)));
     return *this;
   }
-  /// An update in Java. In `strict`, the observation that corresponds to it: an answer, error 14 or a refused connection.
-  CoreDriver& update(const std::string& broker, std::int64_t sent, bool isolation, bool reachable = true) {
+  /// An update in Java. In `strict`, the observation that corresponds to it: an answer, error 14 or
+  /// a refused connection.
+  CoreDriver& update(const std::string& broker, std::int64_t sent, bool isolation,
+                     bool reachable = true) {
     Observe e;
     e.broker = broker;
     e.sent = sent;
-    e.what = !isolation ? ObservationKind::answer : reachable ? ObservationKind::broker_error : ObservationKind::connect_refused;
+    e.what = !isolation  ? ObservationKind::answer
+             : reachable ? ObservationKind::broker_error
+                         : ObservationKind::connect_refused;
     e.code = isolation ? kServiceNotAvailable : 0;
     e.isolation = isolation;
     e.reachable = reachable;
@@ -50,8 +59,8 @@ class CoreDriver {
   }
 
   /// Selects and returns the outcome as text: "a0", "none", "arithmetic" or "index".
-  std::string select(const std::optional<std::string>& last = std::nullopt, bool reset = false, std::vector<std::string> tried = {},
-                     std::vector<std::string> refused = {}) {
+  std::string select(const std::optional<std::string>& last = std::nullopt, bool reset = false,
+                     std::vector<std::string> tried = {}, std::vector<std::string> refused = {}) {
     Select e;
     e.topic = "T";
     e.last = last;
@@ -67,7 +76,8 @@ class CoreDriver {
   std::string list() {
     std::string all;
     const Snapshot now = state();
-    for (const QueueName& q : now.topics.at("T").queues) all += (all.empty() ? "" : " ") + q.broker + std::to_string(q.id);
+    for (const QueueName& q : now.topics.at("T").queues)
+      all += (all.empty() ? "" : " ") + q.broker + std::to_string(q.id);
     return all;
   }
 
@@ -77,12 +87,15 @@ class CoreDriver {
     return *this;
   }
   static std::string text(const Outcome& outcome) {
-    if (const auto* chosen = std::get_if<Chosen>(&outcome)) return chosen->queue.broker + std::to_string(chosen->queue.id);
+    if (const auto* chosen = std::get_if<Chosen>(&outcome))
+      return chosen->queue.broker + std::to_string(chosen->queue.id);
     if (const auto* picked = std::get_if<Picked>(&outcome)) return picked->broker;
     if (std::holds_alternative<None>(outcome)) return "none";
     const auto* fault = std::get_if<Fault>(&outcome);
     if (fault == nullptr) return "?";
-    return fault->kind == FaultKind::arithmetic ? "arithmetic" : fault->kind == FaultKind::index ? "index" : "?";
+    return fault->kind == FaultKind::arithmetic ? "arithmetic"
+           : fault->kind == FaultKind::index    ? "index"
+                                                : "?";
   }
 
   Executor executor_;

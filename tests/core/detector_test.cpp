@@ -7,7 +7,8 @@ namespace {
 
 using test::CoreDriver;
 
-Detected run_round(CoreDriver& run, std::vector<std::string> resolved, std::vector<std::string> alive = {}) {
+Detected run_round(CoreDriver& run, std::vector<std::string> resolved,
+                   std::vector<std::string> alive = {}) {
   return std::get<Detected>(run.step(Detect{std::move(resolved), std::move(alive)}));
 }
 
@@ -18,7 +19,8 @@ Settings switched_on() {
 }
 
 TEST(Detector, OnlyRulesWithADetectorProbe) {  // [DT-1]
-  for (const auto& [rule, probes] : {std::pair("5.1.3", 0U), std::pair("5.1.4", 1U), std::pair("5.5.0", 1U), std::pair("strict", 0U)}) {
+  for (const auto& [rule, probes] : {std::pair("5.1.3", 0U), std::pair("5.1.4", 1U),
+                                     std::pair("5.5.0", 1U), std::pair("strict", 0U)}) {
     CoreDriver run(rule, switched_on());
     run.at(1000).update("a", 990, true, false);
     EXPECT_EQ(run_round(run, {"a"}).probed.size(), probes) << rule;

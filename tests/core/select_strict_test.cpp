@@ -1,4 +1,5 @@
-// What single vectors can't show of the selection of `strict`: all small turns, and shares. Spec: spec/strict/selection.md.
+// What single vectors can't show of the selection of `strict`: all small turns, and shares. Spec:
+// spec/strict/selection.md.
 #include "core/strict/select.h"
 
 #include "core/executor/turn_table.h"
@@ -11,11 +12,13 @@ namespace {
 using test::CoreDriver;
 using test::Strings;
 
-/// A list of up to five brokers. Each digit of `code`, in base 6, is the number of queues of one broker.
+/// A list of up to five brokers. Each digit of `code`, in base 6, is the number of queues of one
+/// broker.
 std::vector<Queue> list_of(unsigned code) {
   std::vector<Queue> list;
   for (BrokerId broker = 0; code > 0; ++broker, code /= 6) {
-    for (std::int32_t id = 0; id < static_cast<std::int32_t>(code % 6); ++id) list.push_back({broker, id});
+    for (std::int32_t id = 0; id < static_cast<std::int32_t>(code % 6); ++id)
+      list.push_back({broker, id});
   }
   return list;
 }
@@ -29,7 +32,8 @@ TEST(SelectStrict, FindsTheSameQueueOfABrokerAsASearch) {  // [ST-12] [ST-14]
       for (std::uint32_t seat = 0; seat < turn.seats; ++seat) {
         std::uint32_t steps = 0;
         while (turn.entries[(cursor + steps) % turn.size].seat != seat) ++steps;
-        ASSERT_EQ(distance_to(turn, cursor, turn.brokers[seat]), steps) << code << " " << cursor << " " << seat;
+        ASSERT_EQ(distance_to(turn, cursor, turn.brokers[seat]), steps)
+            << code << " " << cursor << " " << seat;
       }
     }
   }
@@ -42,20 +46,24 @@ TEST(SelectStrict, IsAConstantExpression) {  // [SE-1]
     const TurnBroker brokers[] = {{0, 1, &places[0]}, {1, 1, &places[1]}};
     const FaultItem items[] = {record_result({}, AttemptResult::refused, 0, 0), {}};
     const Mark marks[2];
-    return select_strict({{entries, 2, brokers, 2}, items, marks, false, {}, kDefaultTolerance}, 0).place;
+    return select_strict({{entries, 2, brokers, 2}, items, marks, false, {}, kDefaultTolerance}, 0)
+        .place;
   }();
   static_assert(place == 1);
 }
 
-// apache/rocketmq-client-go producer/selector.go: new producers must not all start at the same queue.
+// apache/rocketmq-client-go producer/selector.go: new producers must not all start at the same
+// queue.
 TEST(SelectStrict, Report_ClientGoSelector_FreshProducersSpread) {  // [ST-13]
   std::map<std::string, int> counts;
-  for (std::int32_t random_number = -4000; random_number < 4000; ++random_number) ++counts[CoreDriver("strict").brokers({"a", "b"}, 4).random_numbers({random_number}).select()];
+  for (std::int32_t random_number = -4000; random_number < 4000; ++random_number)
+    ++counts[CoreDriver("strict").brokers({"a", "b"}, 4).random_numbers({random_number}).select()];
   EXPECT_EQ(counts.size(), 8U);
   for (const auto& [queue, n] : counts) EXPECT_EQ(n, 1000) << queue;
 }
 
-// Retries use all queues of the other broker equally, because the cursor moves to the queue after the chosen one.
+// Retries use all queues of the other broker equally, because the cursor moves to the queue after
+// the chosen one.
 TEST(SelectStrict, RetriesFavourNoQueue) {  // [ST-15]
   std::map<std::string, int> counts;
   CoreDriver run("strict");
@@ -64,14 +72,16 @@ TEST(SelectStrict, RetriesFavourNoQueue) {  // [ST-15]
   EXPECT_EQ(counts, (std::map<std::string, int>{{"b0", 200}, {"b1", 200}, {"b2", 200}}));
 }
 
-/// Sends one message to brokers that all answer after `delay`, and returns the number of attempts. Each attempt stores a copy.
+/// Sends one message to brokers that all answer after `delay`, and returns the number of attempts.
+/// Each attempt stores a copy.
 std::int32_t copies_of_a_send(CoreDriver& run, Millis& now, Millis delay) {
   const Millis confirmed_at = now + delay;
   Begin begin;
   begin.message.topic = "T";
   begin.message.body_size = 1;
   for (Outcome next = run.at(now).step(begin);; next = run.at(now).step(Timer{})) {
-    now += std::holds_alternative<Attempt>(next) ? std::get<Attempt>(next).limit : std::get<Waiting>(next).limit;
+    now += std::holds_alternative<Attempt>(next) ? std::get<Attempt>(next).limit
+                                                 : std::get<Waiting>(next).limit;
     if (now >= confirmed_at) break;
   }
   now = confirmed_at;
@@ -80,12 +90,15 @@ std::int32_t copies_of_a_send(CoreDriver& run, Millis& now, Millis delay) {
   return std::get<Finished>(run.at(now).step(confirmation)).attempts;
 }
 
-// A second attempt is given up early, so its broker still seems fast. Only a first attempt shows that the broker is slow, too.
+// A second attempt is given up early, so its broker still seems fast. Only a first attempt shows
+// that the broker is slow, too.
 TEST(SelectStrict, CopiesEndAfterAllBrokersHaveTurnedSlow) {  // [ST-15] [ST-23]
-  for (const Strings& names : {Strings{"a", "b"}, Strings{"a", "b", "c"}, Strings{"a", "b", "c", "d", "e"}}) {
+  for (const Strings& names :
+       {Strings{"a", "b"}, Strings{"a", "b", "c"}, Strings{"a", "b", "c", "d", "e"}}) {
     for (const Millis delay : {1050, 1500, 2900}) {
       for (std::int32_t cursor = 0; cursor < std::ssize(names); ++cursor) {
-        SCOPED_TRACE(testing::Message() << names.size() << " brokers, " << delay << " ms, cursor " << cursor);
+        SCOPED_TRACE(testing::Message()
+                     << names.size() << " brokers, " << delay << " ms, cursor " << cursor);
         CoreDriver run("strict");
         run.brokers(names, 4).cursor(cursor);
         Millis now = 100000;

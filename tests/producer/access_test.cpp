@@ -1,24 +1,25 @@
-// Requests for servers with access control: how they are signed, and what a refusal says. The signatures were computed once by
-// AclClientRPCHook of the published Java client 4.9.7.
+// Requests for servers with access control: how they are signed, and what a refusal says. The
+// signatures were computed once by AclClientRPCHook of the published Java client 4.9.7.
 #include <gtest/gtest.h>
 
 #include <map>
 
 #include "producer/secure/openssl.h"
 #include "producer/secure/signer.h"
-#include "tests/producer/sim_cluster.h"
 #include "protocol/frame.h"
 #include "protocol/signature.h"
+#include "tests/producer/sim_cluster.h"
 
 namespace sidestep::test {
 namespace {
 
-using test_cluster::Reaction;
 using producer::Credentials;
+using test_cluster::Reaction;
 
 const Credentials kAccount{.access_key = "producer-1", .secret_key = "s3cret-key"};
 
-std::string signature_of(protocol::Command request, std::string_view body, const Credentials& account = kAccount) {
+std::string signature_of(protocol::Command request, std::string_view body,
+                         const Credentials& account = kAccount) {
   producer::Signer(account).sign(request, body);
   EXPECT_EQ(request.ext.at("AccessKey"), account.access_key);
   return request.ext.at("Signature");
@@ -40,8 +41,12 @@ TEST(Access, SignaturesAreThoseOfTheJavaClient) {
   EXPECT_EQ(signature_of(protocol::to_command(java_send()), body), "rc59BjfM5jEAHLnJfE3yYL9f+p8=");
   Credentials temporary = kAccount;
   temporary.security_token = "token-7";
-  EXPECT_EQ(signature_of(protocol::to_command(java_send()), body, temporary), "ZoLMXWUXFMAfTVKyQZZjd5BJhMc=");
-  EXPECT_EQ(signature_of(protocol::to_command(protocol::UnregisterRequest{"10.0.0.1@DEFAULT@7", "orders"}), ""), "Ic6YcnhZMUu7L+IagXgvEejdee8=");
+  EXPECT_EQ(signature_of(protocol::to_command(java_send()), body, temporary),
+            "ZoLMXWUXFMAfTVKyQZZjd5BJhMc=");
+  EXPECT_EQ(
+      signature_of(
+          protocol::to_command(protocol::UnregisterRequest{"10.0.0.1@DEFAULT@7", "orders"}), ""),
+      "Ic6YcnhZMUu7L+IagXgvEejdee8=");
   EXPECT_EQ(signature_of({.code = kHeartbeat}, "{}"), "YaHekemal/fSZciKsXp0WNQnAE4=");
 }
 
@@ -63,11 +68,15 @@ struct SignatureChecker {
     const auto signature = request.ext.find("Signature");
     EXPECT_NE(signature, request.ext.end()) << "unsigned request " << request.code;
     if (signature == request.ext.end()) return {.kind = Reaction::Kind::refuse};
-    EXPECT_EQ(signature->second, producer::hmac_sha1(kAccount.secret_key, protocol::signed_bytes(request.ext, request.body))) << request.code;
+    EXPECT_EQ(
+        signature->second,
+        producer::hmac_sha1(kAccount.secret_key, protocol::signed_bytes(request.ext, request.body)))
+        << request.code;
     ++(*counts)[request.code];
     return {};
   }
-  std::shared_ptr<std::map<std::int32_t, int>> counts = std::make_shared<std::map<std::int32_t, int>>();
+  std::shared_ptr<std::map<std::int32_t, int>> counts =
+      std::make_shared<std::map<std::int32_t, int>>();
 };
 
 // [PR-32]
@@ -78,12 +87,15 @@ TEST(Access, EveryRequestIsSigned) {
   sim.broker(0).react(checker);
   sim.start({.credentials = kAccount});
   ASSERT_TRUE(sim.send({.topic = "T", .body = std::string(10000, 'x')}).ok()) << "compressed";
-  sim.producer->async_send_oneway({.topic = "T", .body = "x"}, {}, [](const producer::SendResult&) {});
-  sim.producer->async_send_batch({{.topic = "T", .body = "x"}, {.topic = "T", .body = "y"}}, {}, [](const producer::SendResult&) {});
+  sim.producer->async_send_oneway({.topic = "T", .body = "x"}, {},
+                                  [](const producer::SendResult&) {});
+  sim.producer->async_send_batch({{.topic = "T", .body = "x"}, {.topic = "T", .body = "y"}}, {},
+                                 [](const producer::SendResult&) {});
   sim.environment.run_for(2000);
   sim.producer->async_shutdown([] {});
   sim.environment.run_for(2000);
-  for (const std::int32_t code : {kGetRouteInfo, kSendMessage, kSendBatchMessage, kUnregisterClient, kHeartbeat})
+  for (const std::int32_t code :
+       {kGetRouteInfo, kSendMessage, kSendBatchMessage, kUnregisterClient, kHeartbeat})
     EXPECT_GT((*checker.counts)[code], 0) << code;
   EXPECT_EQ((*checker.counts)[kSendMessage], 2);
 }
@@ -91,21 +103,35 @@ TEST(Access, EveryRequestIsSigned) {
 std::string error_text_for(const std::string& remark, std::optional<Credentials> credentials) {
   SimCluster sim(1, 1);
   sim.start({.credentials = std::move(credentials)});
-  sim.broker(0).react(
-      [remark](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .code = kSystemError, .remark = remark}; });
+  sim.broker(0).react([remark](const protocol::Command&) {
+    return Reaction{.kind = Reaction::Kind::refuse, .code = kSystemError, .remark = remark};
+  });
   return sim.send().error->text;
 }
 
 // [PR-32] The remarks are those of brokers 4.9.7 and 5.4.0.
 TEST(Access, ARefusalNamesTheCause) {
-  const std::string none = "the broker has access control, and this producer sends no access key; set Settings::credentials";
-  EXPECT_EQ(error_text_for("org.apache.rocketmq.acl.common.AclException: No accessKey is configured, org.apache", std::nullopt), none);
+  const std::string none =
+      "the broker has access control, and this producer sends no access key; set "
+      "Settings::credentials";
+  EXPECT_EQ(
+      error_text_for(
+          "org.apache.rocketmq.acl.common.AclException: No accessKey is configured, org.apache",
+          std::nullopt),
+      none);
   EXPECT_EQ(error_text_for("username cannot be null.", std::nullopt), none);
   const std::string unknown = "the broker does not know the access key 'producer-1'";
-  EXPECT_EQ(error_text_for("org.apache.rocketmq.acl.common.AclException: No acl config for producer-1, org.apache", kAccount), unknown);
+  EXPECT_EQ(
+      error_text_for(
+          "org.apache.rocketmq.acl.common.AclException: No acl config for producer-1, org.apache",
+          kAccount),
+      unknown);
   EXPECT_EQ(error_text_for("User:producer-1 is not found.", kAccount), unknown);
-  const std::string wrong = "the signature does not match the access key 'producer-1'; check the secret key";
-  EXPECT_EQ(error_text_for("org.apache.rocketmq.acl.common.AclException: Check signature failed for accessKey=producer-1, org", kAccount),
+  const std::string wrong =
+      "the signature does not match the access key 'producer-1'; check the secret key";
+  EXPECT_EQ(error_text_for("org.apache.rocketmq.acl.common.AclException: Check signature failed "
+                           "for accessKey=producer-1, org",
+                           kAccount),
             wrong);
   EXPECT_EQ(error_text_for("check signature failed.", kAccount), wrong);
   EXPECT_EQ(error_text_for("no space left", kAccount), "no space left");
@@ -114,7 +140,8 @@ TEST(Access, ARefusalNamesTheCause) {
 
 template <class T>
 concept Printable = requires(std::ostream& out, const T& value) { out << value; };
-static_assert(Printable<std::string> && !Printable<Credentials> && !Printable<producer::Settings> && !Printable<producer::Tls>,
+static_assert(Printable<std::string> && !Printable<Credentials> && !Printable<producer::Settings> &&
+                  !Printable<producer::Tls>,
               "these have secrets, which might get into a log");
 
 std::string credentials_error(const Credentials& credentials) {
@@ -128,9 +155,12 @@ std::string credentials_error(const Credentials& credentials) {
 
 TEST(Access, IncompleteCredentialsAreRejectedWithoutShowingThem) {
   EXPECT_EQ(credentials_error(kAccount), "valid");
-  EXPECT_EQ(credentials_error({.access_key = "", .secret_key = "hidden"}), "credentials.access_key: must not be empty");
-  EXPECT_EQ(credentials_error({.access_key = "me", .secret_key = ""}), "credentials.secret_key: must not be empty");
-  EXPECT_EQ(credentials_error({.access_key = "me", .secret_key = "hidden", .security_token = "hidden\xff"}),
+  EXPECT_EQ(credentials_error({.access_key = "", .secret_key = "hidden"}),
+            "credentials.access_key: must not be empty");
+  EXPECT_EQ(credentials_error({.access_key = "me", .secret_key = ""}),
+            "credentials.secret_key: must not be empty");
+  EXPECT_EQ(credentials_error(
+                {.access_key = "me", .secret_key = "hidden", .security_token = "hidden\xff"}),
             "credentials.security_token: must be valid UTF-8");
 }
 
@@ -140,7 +170,9 @@ TEST(Access, AServerThatQuotesTheTokenDoesNotRevealIt) {
   EXPECT_EQ(error_text_for("token hidden-2 has expired", account), "token *** has expired");
   SimCluster sim(1, 1);
   sim.start({.credentials = account});
-  sim.name_server.react([](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .remark = "bad token hidden-2"}; });
+  sim.name_server.react([](const protocol::Command&) {
+    return Reaction{.kind = Reaction::Kind::refuse, .remark = "bad token hidden-2"};
+  });
   const std::string text = sim.send().error->text;
   EXPECT_NE(text.find("bad token ***"), std::string::npos) << text;
 }
@@ -148,9 +180,12 @@ TEST(Access, AServerThatQuotesTheTokenDoesNotRevealIt) {
 TEST(Access, TheLogShowsNoSecret) {
   std::string logged;
   SimCluster sim(1, 1);
-  sim.start({.credentials = Credentials{"me", "hidden-1", "hidden-2"}, .log = [&logged](const std::string& line) { logged += line; }});
+  sim.start({.credentials = Credentials{"me", "hidden-1", "hidden-2"},
+             .log = [&logged](const std::string& line) { logged += line; }});
   EXPECT_TRUE(sim.send().ok());
-  const auto refuse = [](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .remark = "check signature failed."}; };
+  const auto refuse = [](const protocol::Command&) {
+    return Reaction{.kind = Reaction::Kind::refuse, .remark = "check signature failed."};
+  };
   sim.name_server.react(refuse);
   sim.broker(0).react(refuse);
   EXPECT_FALSE(sim.send().ok());

@@ -1,4 +1,5 @@
-// Reads lists of name servers as users write them. Tests named Report_… reproduce public bug reports: spec/reports.md.
+// Reads lists of name servers as users write them. Tests named Report_… reproduce public bug
+// reports: spec/reports.md.
 #include <gtest/gtest.h>
 
 #include "producer/settings.h"
@@ -25,13 +26,15 @@ TEST(NameServerList, AcceptsSemicolonsCommasSpacesAndEmptyEntries) {
 }
 
 TEST(NameServerList, AcceptsIpv6WithAndWithoutBrackets) {
-  EXPECT_EQ(producer::parse_addresses("[::1]:9876;2001:db8::7:1234"), (std::vector<Address>{{"::1", 9876}, {"2001:db8::7", 1234}}));
+  EXPECT_EQ(producer::parse_addresses("[::1]:9876;2001:db8::7:1234"),
+            (std::vector<Address>{{"::1", 9876}, {"2001:db8::7", 1234}}));
   EXPECT_EQ(producer::text(Address{"::1", 9876}), "[::1]:9876");
 }
 
 TEST(NameServerList, ErrorsNameTheInvalidAddress) {
-  for (const std::string bad : {"a", "a:", "a:0", "a:65536", "a:-1", "a:1x", ":9876", "[::1]", "a b:1", "[]:1", "10.0.0.1:9876:9876",
-                                "ns:1:2", "fe80::1", "[ns:1]:2"}) {
+  for (const std::string bad :
+       {"a", "a:", "a:0", "a:65536", "a:-1", "a:1x", ":9876", "[::1]", "a b:1", "[]:1",
+        "10.0.0.1:9876:9876", "ns:1:2", "fe80::1", "[ns:1]:2"}) {
     EXPECT_NE(list_error("good:1;" + bad + ",other:2").find("'" + bad + "'"), std::string::npos)
         << bad << ": " << list_error("good:1;" + bad);
   }

@@ -32,9 +32,12 @@ struct SlowBrokers {
     return [this](SendResult result) { results.push_back(std::move(result)); };
   }
   void send(int count, const producer::SendOptions& options = {}) {
-    for (int i = 0; i < count; ++i) sim.producer->async_send({.topic = "T", .body = std::to_string(i)}, options, collect());
+    for (int i = 0; i < count; ++i)
+      sim.producer->async_send({.topic = "T", .body = std::to_string(i)}, options, collect());
   }
-  std::size_t successes() const { return static_cast<std::size_t>(std::ranges::count_if(results, &SendResult::ok)); }
+  std::size_t successes() const {
+    return static_cast<std::size_t>(std::ranges::count_if(results, &SendResult::ok));
+  }
   std::size_t stored() { return sim.broker(0).count() + sim.broker(1).count(); }
 };
 
@@ -102,13 +105,16 @@ TEST(Backlog, OtherTopicsBlockingSendsAndInvalidMessagesDoNotWait) {
 }
 
 TEST(Backlog, AOnewaySendMakesNoRoom) {
-  for (const producer::SendOptions& options : {producer::SendOptions{}, producer::SendOptions{.queue = {{"a", 0}}}}) {
+  for (const producer::SendOptions& options :
+       {producer::SendOptions{}, producer::SendOptions{.queue = {{"a", 0}}}}) {
     SlowBrokers fixture({.window = 10});
     fixture.send(9, options);
-    fixture.sim.producer->async_send_oneway({.topic = "T", .body = "x"}, options, fixture.collect());
+    fixture.sim.producer->async_send_oneway({.topic = "T", .body = "x"}, options,
+                                            fixture.collect());
     fixture.send(100, options);
     fixture.sim.environment.run_for(0);
-    EXPECT_EQ(fixture.sim.broker(0).requests() + fixture.sim.broker(1).requests(), 11U + 1U) << "a heartbeat follows the oneway send";
+    EXPECT_EQ(fixture.sim.broker(0).requests() + fixture.sim.broker(1).requests(), 11U + 1U)
+        << "a heartbeat follows the oneway send";
   }
 }
 
@@ -116,7 +122,8 @@ TEST(Backlog, KeepsTheOrderOfAKey) {
   SlowBrokers fixture({.window = 3});
   fixture.send(50, {.selector = producer::by_key("k")});
   fixture.sim.environment.run_for(10);
-  const SendResult last = fixture.sim.send_sync({.topic = "T", .body = "50"}, {.selector = producer::by_key("k")});
+  const SendResult last =
+      fixture.sim.send_sync({.topic = "T", .body = "50"}, {.selector = producer::by_key("k")});
   EXPECT_EQ(last.time.total, 41) << "the wait counts";
   const auto& stored = fixture.sim.broker(last.queue.broker == "a" ? 0 : 1).stored();
   ASSERT_EQ(stored.size(), 51U);
@@ -127,7 +134,9 @@ TEST(Backlog, ACancelledSendIsNotSent) {
   boost::asio::cancellation_signal signal;
   SlowBrokers fixture({.window = 1});
   fixture.send(3);
-  fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {}, boost::asio::bind_cancellation_slot(signal.slot(), fixture.collect()));
+  fixture.sim.producer->async_send(
+      {.topic = "T", .body = "x"}, {},
+      boost::asio::bind_cancellation_slot(signal.slot(), fixture.collect()));
   fixture.sim.environment.run_for(0);
   signal.emit(boost::asio::cancellation_type::terminal);
   fixture.sim.environment.run_for(0);
@@ -135,7 +144,8 @@ TEST(Backlog, ACancelledSendIsNotSent) {
   fixture.sim.producer->async_shutdown(0, [] {});
   fixture.sim.environment.run_for(1000);
   ASSERT_EQ(fixture.results.size(), 4U);
-  for (const SendResult& result : fixture.results) EXPECT_EQ(result.error.value().kind, SendErrorKind::cancelled);
+  for (const SendResult& result : fixture.results)
+    EXPECT_EQ(result.error.value().kind, SendErrorKind::cancelled);
   EXPECT_EQ(std::ranges::count_if(fixture.results, &SendResult::may_be_stored), 1);
   EXPECT_EQ(fixture.stored(), 1U);
 }

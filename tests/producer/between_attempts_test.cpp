@@ -8,9 +8,9 @@ namespace sidestep::test {
 namespace {
 
 using core::ObservationKind;
-using test_cluster::Reaction;
 using producer::SendErrorKind;
 using producer::SendResult;
+using test_cluster::Reaction;
 
 Reaction busy() { return {.kind = Reaction::Kind::refuse, .code = kSystemBusy}; }
 
@@ -25,7 +25,8 @@ struct SingleBroker {
   }
   /// The broker is busy when the next `n` messages come.
   void answer_busy(int n) {
-    sim.broker(0).react([left = n](const protocol::Command&) mutable { return left-- > 0 ? busy() : Reaction{}; });
+    sim.broker(0).react(
+        [left = n](const protocol::Command&) mutable { return left-- > 0 ? busy() : Reaction{}; });
   }
 };
 
@@ -38,7 +39,8 @@ TEST(BetweenAttempts, TheTimesOfASendAddUp) {
   ASSERT_TRUE(result.ok());
   ASSERT_EQ(result.attempts.size(), 2U);
   EXPECT_EQ(result.attempts[0].ended, 10);
-  EXPECT_EQ(result.attempts[1].started, 10 + 10 + core::kFirstPause) << "an attempt, a route query and a pause";
+  EXPECT_EQ(result.attempts[1].started, 10 + 10 + core::kFirstPause)
+      << "an attempt, a route query and a pause";
   EXPECT_EQ(result.time.looking_up, 10);
   EXPECT_EQ(result.time.in_flight, 20);
   EXPECT_EQ(result.time.total, 30 + core::kFirstPause);
@@ -51,7 +53,8 @@ TEST(BetweenAttempts, AShutdownEndsASendThatPausesOrWaitsForARoute) {
     fixture.answer_busy(100);
     if (!pauses) fixture.sim.name_server.freeze(true);
     std::vector<SendResult> results;
-    fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {}, [&results](SendResult r) { results.push_back(std::move(r)); });
+    fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {},
+                                     [&results](SendResult r) { results.push_back(std::move(r)); });
     fixture.sim.environment.run_for(50);
     ASSERT_TRUE(results.empty());
     fixture.sim.producer->async_shutdown(0, [] {});
@@ -77,7 +80,9 @@ TEST(BetweenAttempts, AnOpenAttemptEndsASendThatPausesOrWaitsForARoute) {
     sim.warm_up();
     sim.broker(0).react([](const protocol::Command&) { return Reaction{.delay = 1050}; });
     const std::int32_t code = pauses ? kFlowControl : kSystemError;
-    sim.broker(1).react([code](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .code = code}; });
+    sim.broker(1).react([code](const protocol::Command&) {
+      return Reaction{.kind = Reaction::Kind::refuse, .code = code};
+    });
     sim.name_server.freeze(true);
     const SendResult result = sim.send();
     ASSERT_TRUE(result.ok()) << result.error->text;
@@ -94,8 +99,12 @@ TEST(BetweenAttempts, TheTextOfAnErrorIsThatOfItsAttempt) {
   sim.environment.set_random_numbers({0});
   sim.start();
   sim.warm_up();
-  sim.broker(0).react([](const protocol::Command&) { return Reaction{Reaction::Kind::refuse, 1200, kMessageIllegal, "final"}; });
-  sim.broker(1).react([](const protocol::Command&) { return Reaction{Reaction::Kind::refuse, 500, kSystemBusy, "later"}; });
+  sim.broker(0).react([](const protocol::Command&) {
+    return Reaction{Reaction::Kind::refuse, 1200, kMessageIllegal, "final"};
+  });
+  sim.broker(1).react([](const protocol::Command&) {
+    return Reaction{Reaction::Kind::refuse, 500, kSystemBusy, "later"};
+  });
   const SendResult result = sim.send();
   EXPECT_EQ(result.time.total, 1500);
   EXPECT_EQ(result.error.value().code, kMessageIllegal);
@@ -109,8 +118,11 @@ TEST(BetweenAttempts, ARouteQueryThatBeganEarlierIsNotFresh) {
   sim.start();
   ASSERT_TRUE(sim.send().ok());
   sim.environment.set_latency(10);
-  const Millis poll = sim.environment.now() + 30000;  // the name server answers it at poll + 10 with the old route
-  sim.environment.at(poll + 11, [&] { sim.name_server.set_route("T", test_cluster::make_route({{"a", master.address()}}, 1)); });
+  // the name server answers it at poll + 10 with the old route
+  const Millis poll = sim.environment.now() + 30000;
+  sim.environment.at(poll + 11, [&] {
+    sim.name_server.set_route("T", test_cluster::make_route({{"a", master.address()}}, 1));
+  });
   sim.broker(0).react([](const protocol::Command&) { return busy(); });
   sim.environment.run_until(poll - 5);
   const SendResult result = sim.send();
@@ -126,7 +138,8 @@ TEST(BetweenAttempts, ManySendsCauseAtMostTenRouteQueriesASecond) {
   const std::size_t before = fixture.sim.name_server.requests();
   std::size_t ended = 0;
   for (int i = 0; i < 1000; ++i) {
-    fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {}, [&ended](const SendResult&) { ++ended; });
+    fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {},
+                                     [&ended](const SendResult&) { ++ended; });
     fixture.sim.environment.run_for(1);
   }
   EXPECT_LE(fixture.sim.name_server.requests(), before + 11) << "at 0, 100, 200, … 1000 ms";
@@ -139,7 +152,8 @@ TEST(BetweenAttempts, ManySendsCauseAtMostTenRouteQueriesASecond) {
 TEST(BetweenAttempts, ASlowNameServerLeavesTimeForFurtherAttempts) {
   SingleBroker fixture;
   fixture.answer_busy(1);
-  fixture.sim.name_server.react([](const protocol::Command&) { return Reaction{.delay = 1550}; });  // the send pauses by then
+  // the send pauses by then
+  fixture.sim.name_server.react([](const protocol::Command&) { return Reaction{.delay = 1550}; });
   const SendResult result = fixture.sim.send();
   ASSERT_TRUE(result.ok());
   EXPECT_EQ(result.time.looking_up, 1500) << "half of the timeout";

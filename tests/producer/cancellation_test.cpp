@@ -19,8 +19,11 @@ struct TwoSends {
 
   /// Starts two sends, and cancels one of them after 10 ms.
   void run(producer::OptionsRef options) {
-    const auto store_in = [](std::optional<SendResult>& into) { return [&into](SendResult result) { into = std::move(result); }; };
-    sim.producer->async_send({.topic = "T", .body = "x"}, options, boost::asio::bind_cancellation_slot(signal.slot(), store_in(ended)));
+    const auto store_in = [](std::optional<SendResult>& into) {
+      return [&into](SendResult result) { into = std::move(result); };
+    };
+    sim.producer->async_send({.topic = "T", .body = "x"}, options,
+                             boost::asio::bind_cancellation_slot(signal.slot(), store_in(ended)));
     sim.producer->async_send({.topic = "T", .body = "x"}, options, store_in(other));
     sim.environment.run_for(10);
     EXPECT_FALSE(ended);
@@ -55,12 +58,16 @@ TEST(Cancellation, EndsASendThatWaitsForItsSelector) {
 TEST(Cancellation, NoFunctionOfTheUserBeginsAfterItsSendHasEnded) {
   int calls = 0;
   SimCluster checking, selecting;
-  checking.start({.validate = [&calls](const producer::Message&) { return ++calls, std::nullopt; }});
+  checking.start(
+      {.validate = [&calls](const producer::Message&) { return ++calls, std::nullopt; }});
   selecting.start();
-  const producer::Selector selector = [&calls](std::span<const core::QueueName>) { return ++calls, std::size_t{0}; };
+  const producer::Selector selector = [&calls](std::span<const core::QueueName>) {
+    return ++calls, std::size_t{0};
+  };
   for (SimCluster* sim : {&checking, &selecting}) {
     sim->environment.delay_helpers(5000);
-    EXPECT_EQ(sim->send({.topic = "T", .body = "x"}, {.selector = selector}).error.value().kind, SendErrorKind::timed_out);
+    EXPECT_EQ(sim->send({.topic = "T", .body = "x"}, {.selector = selector}).error.value().kind,
+              SendErrorKind::timed_out);
     sim->environment.run_for(5000);
   }
   EXPECT_EQ(calls, 0);

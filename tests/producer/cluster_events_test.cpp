@@ -1,4 +1,5 @@
-// Everyday events in a cluster, such as a restart. They must not cost a message, and the producer must not make them worse.
+// Everyday events in a cluster, such as a restart. They must not cost a message, and the producer
+// must not make them worse.
 #include <gtest/gtest.h>
 
 #include <map>
@@ -9,8 +10,8 @@ namespace sidestep::test {
 namespace {
 
 using core::QueueName;
-using test_cluster::Reaction;
 using producer::SendResult;
+using test_cluster::Reaction;
 
 /// Refuses the first `n` messages with `code`. Serves all other requests.
 test_cluster::React refuses(std::int32_t code, int n = 1000) {
@@ -24,14 +25,16 @@ test_cluster::React refuses(std::int32_t code, int n = 1000) {
 int burst(SimCluster& sim, int n, const producer::SendOptions& options = {}) {
   auto stored = std::make_shared<int>(0);
   for (int i = 0; i < n; ++i)
-    sim.producer->async_send({.topic = "T", .body = "x"}, options, [stored](const SendResult& r) { *stored += r.ok() ? 1 : 0; });
+    sim.producer->async_send({.topic = "T", .body = "x"}, options,
+                             [stored](const SendResult& r) { *stored += r.ok() ? 1 : 0; });
   sim.environment.run_for(5000);
   return *stored;
 }
 
 SendResult send_oneway(SimCluster& sim) {
   SendResult result;
-  sim.producer->async_send_oneway({.topic = "T", .body = "x"}, {}, [&result](SendResult r) { result = std::move(r); });
+  sim.producer->async_send_oneway({.topic = "T", .body = "x"}, {},
+                                  [&result](SendResult r) { result = std::move(r); });
   sim.environment.run_for(100);
   return result;
 }
@@ -65,9 +68,11 @@ TEST(ClusterEvents, ATopicMayLoseQueues) {
         broker->react([code](const protocol::Command& request) {
           const auto message = protocol::read_send_request(request);
           const bool is_gone = message && message->queue_id >= 2;
-          return Reaction{.kind = is_gone ? Reaction::Kind::refuse : Reaction::Kind::serve, .code = code};
+          return Reaction{.kind = is_gone ? Reaction::Kind::refuse : Reaction::Kind::serve,
+                          .code = code};
         });
-      for (int i = 0; i < 40; ++i) EXPECT_TRUE(sim.send().ok()) << code << ", " << brokers << " brokers, message " << i;
+      for (int i = 0; i < 40; ++i)
+        EXPECT_TRUE(sim.send().ok()) << code << ", " << brokers << " brokers, message " << i;
       sim.publish("T", 8);
       sim.environment.run_for(31000);
       sim.publish("T", 2);
@@ -81,7 +86,8 @@ TEST(ClusterEvents, TheOnlyBrokerMayRestart) {
   WatchedCluster fixture({}, 1, 1);
   ASSERT_TRUE(fixture.send().ok());
   fixture.broker(0).stop();
-  fixture.sim.environment.at(fixture.sim.environment.now() + 1000, [&fixture] { fixture.broker(0).start(); });
+  fixture.sim.environment.at(fixture.sim.environment.now() + 1000,
+                             [&fixture] { fixture.broker(0).start(); });
   const SendResult result = fixture.send();
   ASSERT_TRUE(result.ok());
   EXPECT_GE(result.time.total, 1000);
@@ -94,7 +100,8 @@ TEST(ClusterEvents, BrokersThatAnswerAfterTheCapStillStoreTheMessage) {
   SimCluster sim(3, 1);
   sim.start();
   sim.warm_up();
-  for (const auto& broker : sim.brokers) broker->react([](const protocol::Command&) { return Reaction{.delay = 1200}; });
+  for (const auto& broker : sim.brokers)
+    broker->react([](const protocol::Command&) { return Reaction{.delay = 1200}; });
   const SendResult result = sim.send();
   ASSERT_TRUE(result.ok()) << result.error->text;
   EXPECT_EQ(result.time.total, 1200);
@@ -113,7 +120,9 @@ TEST(ClusterEvents, ALateErrorDoesNotEndTheSend) {
     sim.environment.set_random_numbers({0});
     sim.start();
     sim.warm_up();
-    sim.broker(0).react([kind](const protocol::Command&) { return Reaction{.kind = kind, .delay = 1200, .code = kMessageIllegal}; });
+    sim.broker(0).react([kind](const protocol::Command&) {
+      return Reaction{.kind = kind, .delay = 1200, .code = kMessageIllegal};
+    });
     sim.broker(1).react([](const protocol::Command&) { return Reaction{.delay = 500}; });
     const SendResult result = sim.send();
     ASSERT_TRUE(result.ok()) << result.error->text;
@@ -129,7 +138,9 @@ TEST(ClusterEvents, ALateStatusDoesNotEndASendThatWantsABetterOne) {
     sim.environment.set_random_numbers({0});
     sim.start({.retry_not_ok = retry_not_ok});
     sim.warm_up();
-    sim.broker(0).react([](const protocol::Command&) { return Reaction{.delay = 1200, .status = protocol::ResponseCode::flush_disk_timeout}; });
+    sim.broker(0).react([](const protocol::Command&) {
+      return Reaction{.delay = 1200, .status = protocol::ResponseCode::flush_disk_timeout};
+    });
     sim.broker(1).react([](const protocol::Command&) { return Reaction{.delay = 500}; });
     const SendResult result = sim.send();
     ASSERT_TRUE(result.ok());
@@ -145,7 +156,8 @@ TEST(ClusterEvents, AFailedSendSaysWhetherTheMessageMayBeStored) {
   sim.start({.retries = 1, .async_retries = 1});
   for (const auto& broker : sim.brokers) broker->react(refuses(kSystemError));
   EXPECT_FALSE(sim.send().may_be_stored);
-  sim.broker(0).react([](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::silence}; });
+  sim.broker(0).react(
+      [](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::silence}; });
   const SendResult silent = sim.send();
   ASSERT_FALSE(silent.ok());
   EXPECT_TRUE(silent.may_be_stored);
@@ -180,7 +192,8 @@ TEST(ClusterEvents, ABrokerThatAsksForANewConnectionGetsTheMessageAgain) {
   for (const bool sync : {false, true}) {
     sim.broker(1).react(refuses(kGoAway, 1));
     const producer::SendOptions named{.queue = QueueName{"b", 1}};
-    const SendResult result = sync ? sim.send_sync({.topic = "T", .body = "x"}, named) : sim.send({.topic = "T", .body = "x"}, named);
+    const SendResult result = sync ? sim.send_sync({.topic = "T", .body = "x"}, named)
+                                   : sim.send({.topic = "T", .body = "x"}, named);
     ASSERT_TRUE(result.ok()) << sync;
     EXPECT_EQ(result.queue, (QueueName{"b", 1}));
     EXPECT_EQ(result.attempts.size(), 2U);
@@ -210,7 +223,9 @@ TEST(ClusterEvents, ABadEntryOfAnOrderConfigurationCostsOnlyItsOwnBroker) {
   EXPECT_EQ(shares, (std::map<std::string, int>{{"a", 3}, {"c", 3}}));
   for (const auto& broker : sim.brokers) broker->react(refuses(kMessageIllegal));
   const std::string text = sim.send().error->text;
-  EXPECT_EQ(text, "refused on purpose; the topic's order configuration has invalid entries, which get no messages: orderTopicConf[1]");
+  EXPECT_EQ(text,
+            "refused on purpose; the topic's order configuration has invalid entries, which get no "
+            "messages: orderTopicConf[1]");
 }
 
 /// A static topic: broker a owns the queues 0 and 1, broker b the queues 2 and 3.
@@ -224,7 +239,9 @@ core::RouteData static_route(const SimCluster& sim) {
 
 // [QL-16]
 TEST(ClusterEvents, AStaticTopicsMessageGoesToTheOwnerOfItsQueue) {
-  const auto owner = [](const QueueName& queue) { return queue.id < 2 ? std::size_t{0} : std::size_t{1}; };
+  const auto owner = [](const QueueName& queue) {
+    return queue.id < 2 ? std::size_t{0} : std::size_t{1};
+  };
   SimCluster sim;
   sim.name_server.set_route("T", static_route(sim));
   sim.start();
@@ -251,7 +268,9 @@ TEST(ClusterEvents, ANamedQueueOfAKnownStaticTopicNeedsNoRouteQuery) {
   sim.start();
   ASSERT_TRUE(sim.send().ok());
   const std::size_t before = sim.name_server.requests(), stored = sim.broker(1).stored().size();
-  for (int i = 0; i < 3; ++i) ASSERT_TRUE(sim.send({.topic = "T", .body = "x"}, {.queue = QueueName{"__syslo__global__", 3}}).ok());
+  for (int i = 0; i < 3; ++i)
+    ASSERT_TRUE(
+        sim.send({.topic = "T", .body = "x"}, {.queue = QueueName{"__syslo__global__", 3}}).ok());
   EXPECT_EQ(sim.name_server.requests(), before);
   EXPECT_EQ(sim.broker(1).stored().size(), stored + 3);
 }
@@ -259,12 +278,14 @@ TEST(ClusterEvents, ANamedQueueOfAKnownStaticTopicNeedsNoRouteQuery) {
 // [ST-13]
 TEST(ClusterEvents, ABurstUsesAllQueuesEvenly) {
   SimCluster sim(2, 4);
-  sim.environment.set_random_numbers({});  // all random numbers are 0, so separate cursors would all begin at the same queue
+  // all random numbers are 0, so separate cursors would all begin at the same queue
+  sim.environment.set_random_numbers({});
   sim.start();
   EXPECT_EQ(burst(sim, 80), 80);
   std::map<QueueName, int> shares;
   for (const auto& broker : sim.brokers)
-    for (const protocol::SendRequest& request : broker->stored()) ++shares[{broker->name(), request.queue_id}];
+    for (const protocol::SendRequest& request : broker->stored())
+      ++shares[{broker->name(), request.queue_id}];
   EXPECT_EQ(shares.size(), 8U);
   for (const auto& [queue, count] : shares) EXPECT_EQ(count, 10) << queue.broker << "/" << queue.id;
 }

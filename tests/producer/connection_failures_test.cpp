@@ -1,4 +1,5 @@
-// How failing connections affect sends, and which brokers are avoided. Tests named Report_… reproduce public bug reports: spec/reports.md.
+// How failing connections affect sends, and which brokers are avoided. Tests named Report_…
+// reproduce public bug reports: spec/reports.md.
 #include <gtest/gtest.h>
 
 #include <set>
@@ -9,9 +10,9 @@ namespace sidestep::test {
 namespace {
 
 using core::ObservationKind;
-using test_cluster::Reaction;
 using producer::SendErrorKind;
 using producer::SendResult;
+using test_cluster::Reaction;
 
 TEST(ConnectionFailures, FirstSendOpensTheConnections) {
   WatchedCluster fixture;
@@ -24,8 +25,11 @@ TEST(ConnectionFailures, FirstSendOpensTheConnections) {
 
 TEST(ConnectionFailures, Report_3929_RetriesAtOnceIfTheConnectionCloses) {
   WatchedCluster fixture;
-  fixture.broker(0).react([](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::close, .delay = 20}; });
-  fixture.broker(1).react([](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::serve}; });
+  fixture.broker(0).react([](const protocol::Command&) {
+    return Reaction{.kind = Reaction::Kind::close, .delay = 20};
+  });
+  fixture.broker(1).react(
+      [](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::serve}; });
   int retried = 0;
   for (int i = 0; i < 2; ++i) {
     const SendResult result = fixture.send();
@@ -34,7 +38,8 @@ TEST(ConnectionFailures, Report_3929_RetriesAtOnceIfTheConnectionCloses) {
     retried += result.attempts.size() == 2 ? 1 : 0;
   }
   EXPECT_EQ(retried, 1);
-  EXPECT_EQ(fixture.shadow.avoided(), std::set<std::string>{"a"}) << "a fresh connection was closed, so the broker is at fault";
+  EXPECT_EQ(fixture.shadow.avoided(), std::set<std::string>{"a"})
+      << "a fresh connection was closed, so the broker is at fault";
 }
 
 TEST(ConnectionFailures, Report_10289_DoesNotBlameABrokerThatClosesAnIdleConnection) {
@@ -48,16 +53,20 @@ TEST(ConnectionFailures, Report_10289_DoesNotBlameABrokerThatClosesAnIdleConnect
   for (int i = 0; i < 4; ++i) {
     const SendResult result = fixture.send();
     EXPECT_TRUE(result.ok());
-    EXPECT_EQ(result.attempts.size(), 1U) << "the producer has noticed the closed connection, and opens a new one";
+    EXPECT_EQ(result.attempts.size(), 1U)
+        << "the producer has noticed the closed connection, and opens a new one";
   }
-  // If the broker closes the used connection during a send, the attempt fails, but that still says nothing about the broker.
-  fixture.broker(0).react(
-      [n = 0](const protocol::Command&) mutable { return Reaction{.kind = n++ == 0 ? Reaction::Kind::close : Reaction::Kind::serve}; });
+  // If the broker closes the used connection during a send, the attempt fails, but that still says
+  // nothing about the broker.
+  fixture.broker(0).react([n = 0](const protocol::Command&) mutable {
+    return Reaction{.kind = n++ == 0 ? Reaction::Kind::close : Reaction::Kind::serve};
+  });
   int lost = 0;
   for (int i = 0; i < 4; ++i) {
     const SendResult result = fixture.send();
     EXPECT_TRUE(result.ok());
-    for (const auto& attempt : result.attempts) lost += attempt.what == ObservationKind::closed_reused ? 1 : 0;
+    for (const auto& attempt : result.attempts)
+      lost += attempt.what == ObservationKind::closed_reused ? 1 : 0;
   }
   EXPECT_EQ(lost, 1);
   EXPECT_TRUE(fixture.shadow.avoided().empty());
@@ -83,7 +92,8 @@ TEST(ConnectionFailures, ReconnectsToABrokerThatAskedItToGoAway) {
   ASSERT_TRUE(outcomes[1]);
   EXPECT_TRUE(outcomes[1]->ok());
   EXPECT_EQ(outcomes[1]->attempts.size(), 2U);
-  EXPECT_TRUE(fixture.sim.send({.topic = "T", .body = "x"}, {.queue = core::QueueName{"a", 0}}).ok());
+  EXPECT_TRUE(
+      fixture.sim.send({.topic = "T", .body = "x"}, {.queue = core::QueueName{"a", 0}}).ok());
   EXPECT_EQ(fixture.connects.size(), before + 1);
   fixture.sim.environment.run_for(100);
   ASSERT_TRUE(outcomes[0]);
@@ -97,7 +107,8 @@ TEST(ConnectionFailures, Report_85_ALateAnswerCountsForItsOwnAttempt) {
   for (std::size_t i = 0; i < 2; ++i) {
     fixture.broker(i).react([&ids](const protocol::Command& request) {
       if (test_cluster::is_send(request)) ids.push_back(request.opaque);
-      return Reaction{.delay = ids.size() == 1 ? 1500 : 700};  // the first answer arrives during the second attempt
+      // the first answer arrives during the second attempt
+      return Reaction{.delay = ids.size() == 1 ? 1500 : 700};
     });
   }
   const SendResult result = fixture.send();
@@ -111,10 +122,12 @@ TEST(ConnectionFailures, Report_85_ALateAnswerCountsForItsOwnAttempt) {
 TEST(ConnectionFailures, Report_6784_ErrorNamesTheOtherProtocol) {
   SimEnvironment environment;
   std::vector<std::unique_ptr<producer::Stream>> streams;
-  const auto listener = environment.listen({"web", 80}, [&](std::unique_ptr<producer::Stream> stream) {
-    stream->write({std::make_shared<const std::string>("HTTP/1.1 400 Bad Request\r\n\r\n")}, [](auto) {});
-    streams.push_back(std::move(stream));
-  });
+  const auto listener =
+      environment.listen({"web", 80}, [&](std::unique_ptr<producer::Stream> stream) {
+        stream->write({std::make_shared<const std::string>("HTTP/1.1 400 Bad Request\r\n\r\n")},
+                      [](auto) {});
+        streams.push_back(std::move(stream));
+      });
   test_cluster::NameServer names(environment, {"names", 9876});
   names.set_route("T", test_cluster::make_route({{"a", {"web", 80}}}, 1));
   producer::Settings settings;
@@ -123,12 +136,14 @@ TEST(ConnectionFailures, Report_6784_ErrorNamesTheOtherProtocol) {
   producer::Producer producer(environment, settings);
   producer.start();
   std::optional<SendResult> outcome;
-  producer.async_send({.topic = "T", .body = "x"}, {}, [&outcome](SendResult r) { outcome = std::move(r); });
+  producer.async_send({.topic = "T", .body = "x"}, {},
+                      [&outcome](SendResult r) { outcome = std::move(r); });
   environment.run_for(5000);
   ASSERT_TRUE(outcome && outcome->error);
   EXPECT_EQ(outcome->error->kind, SendErrorKind::connection_lost);
   EXPECT_NE(outcome->error->text.find("HTTP"), std::string::npos) << outcome->error->text;
-  EXPECT_NE(outcome->error->text.find("broker a at web:80"), std::string::npos) << outcome->error->text;
+  EXPECT_NE(outcome->error->text.find("broker a at web:80"), std::string::npos)
+      << outcome->error->text;
   producer.async_shutdown([] {});
   environment.run_for(1000);
 }
@@ -140,7 +155,8 @@ TEST(ConnectionFailures, Report_2240_ErrorNamesTheBrokerAndItsAddress) {
   ASSERT_FALSE(refused.ok());
   EXPECT_EQ(refused.error->kind, SendErrorKind::connect_failed);
   const std::string last = refused.attempts.back().queue.broker;
-  EXPECT_EQ(refused.error->text, "connection refused: broker " + last + " at host-" + last + ":10911");
+  EXPECT_EQ(refused.error->text,
+            "connection refused: broker " + last + " at host-" + last + ":10911");
   for (std::size_t i = 0; i < 2; ++i) {
     fixture.broker(i).start();
     fixture.broker(i).freeze(true);
@@ -148,8 +164,9 @@ TEST(ConnectionFailures, Report_2240_ErrorNamesTheBrokerAndItsAddress) {
   const SendResult silent = fixture.send();
   EXPECT_EQ(silent.error->kind, SendErrorKind::no_answer);
   const producer::AttemptRecord& newest = silent.attempts.back();
-  EXPECT_EQ(silent.error->text, "no answer within " + std::to_string(3000 - newest.started) + " ms: broker " + newest.queue.broker +
-                                    " at host-" + newest.queue.broker + ":10911");
+  EXPECT_EQ(silent.error->text, "no answer within " + std::to_string(3000 - newest.started) +
+                                    " ms: broker " + newest.queue.broker + " at host-" +
+                                    newest.queue.broker + ":10911");
 }
 
 // [PR-24]
@@ -159,14 +176,16 @@ TEST(ConnectionFailures, SendsHeartbeatsToBrokersInRoutesAndUnregistersAtTheEnd)
   fixture.sim.environment.run_for(61500);
   EXPECT_EQ(fixture.broker(0).heartbeats(), 3U);
   EXPECT_EQ(fixture.broker(1).heartbeats(), 3U);
-  fixture.sim.name_server.set_route("T", test_cluster::make_route({{"a", fixture.broker(0).address()}}, 1));
+  fixture.sim.name_server.set_route(
+      "T", test_cluster::make_route({{"a", fixture.broker(0).address()}}, 1));
   fixture.sim.environment.run_for(240000);
   EXPECT_GE(fixture.broker(0).heartbeats(), 10U);
   EXPECT_LE(fixture.broker(1).heartbeats(), 4U) << "no route names this broker any more";
   fixture.sim.producer->async_shutdown([] {});
   fixture.sim.environment.run_for(1000);
   EXPECT_EQ(fixture.broker(0).unregistrations(), 1U);
-  EXPECT_EQ(fixture.broker(1).unregistrations(), 0U) << "its idle connection was closed long before";
+  EXPECT_EQ(fixture.broker(1).unregistrations(), 0U)
+      << "its idle connection was closed long before";
 }
 
 }  // namespace

@@ -1,24 +1,26 @@
-// The producer's connections: opened on first use, shared, and closed when idle. Tests named Report_… reproduce public bug reports:
-// spec/reports.md.
+// The producer's connections: opened on first use, shared, and closed when idle. Tests named
+// Report_… reproduce public bug reports: spec/reports.md.
 #include <gtest/gtest.h>
 
 #include <set>
 
 #include "producer/io/connections.h"
-#include "tests/producer/sim_cluster.h"
 #include "protocol/frame.h"
+#include "tests/producer/sim_cluster.h"
 
 namespace sidestep::test {
 namespace {
 
-using test_cluster::Reaction;
 using producer::ConnectionOrError;
 using producer::Connections;
 using producer::OpenConnection;
 using producer::RequestError;
 using producer::ResponseOrError;
+using test_cluster::Reaction;
 
-protocol::Command heartbeat() { return protocol::to_command(protocol::Heartbeat{"client", {"group"}}); }
+protocol::Command heartbeat() {
+  return protocol::to_command(protocol::Heartbeat{"client", {"group"}});
+}
 
 /// Connections to a single broker, without a producer.
 struct ConnectionsFixture {
@@ -41,12 +43,15 @@ struct ConnectionsFixture {
       command.opaque = connections.next_opaque();
       command.oneway = oneway;
       std::get<OpenConnection>(result).connection->send(
-          command, nullptr, {[this] { ++written; }, [this](ResponseOrError reply) { replies.push_back(std::move(reply)); }});
+          command, nullptr,
+          {[this] { ++written; },
+           [this](ResponseOrError reply) { replies.push_back(std::move(reply)); }});
     });
     sim.environment.run_for(0);
   }
   bool failed_with(std::size_t i, RequestError error) const {
-    return i < replies.size() && std::holds_alternative<RequestError>(replies[i]) && std::get<RequestError>(replies[i]) == error;
+    return i < replies.size() && std::holds_alternative<RequestError>(replies[i]) &&
+           std::get<RequestError>(replies[i]) == error;
   }
 };
 
@@ -88,7 +93,8 @@ TEST(Connections, ReportsAFailedConnectToAllCallers) {
 
 TEST(Connections, Report_5866_ForgetsFailedAndClosedConnections) {
   ConnectionsFixture fixture;
-  for (std::uint16_t port = 1; port <= 10000; ++port) fixture.connections.get({"nowhere", port}, [](const ConnectionOrError&) {});
+  for (std::uint16_t port = 1; port <= 10000; ++port)
+    fixture.connections.get({"nowhere", port}, [](const ConnectionOrError&) {});
   EXPECT_EQ(fixture.connections.pending(), 10000U);
   fixture.sim.environment.run_for(10);
   EXPECT_EQ(fixture.connections.pending(), 0U);
@@ -119,12 +125,15 @@ TEST(Connections, KeepsAConnectionWithAPendingRequest) {
 TEST(Connections, Report_7111_LeavesNoRequestPending) {
   ConnectionsFixture fixture;
   for (int i = 0; i < 2000; ++i) {
-    fixture.faults = i % 5 == 1 ? SimEnvironment::FaultInjector([](IoStep step, std::size_t, const Address&) {
-      return step == IoStep::write ? IoFault{IoFault::Kind::failed} : IoFault{};
-    })
-                                : SimEnvironment::FaultInjector{};
+    fixture.faults =
+        i % 5 == 1 ? SimEnvironment::FaultInjector([](IoStep step, std::size_t, const Address&) {
+          return step == IoStep::write ? IoFault{IoFault::Kind::failed} : IoFault{};
+        })
+                   : SimEnvironment::FaultInjector{};
     fixture.sim.broker(0).react([i](const protocol::Command&) {
-      const auto kind = i % 5 == 2 ? Reaction::Kind::close : i % 5 == 3 ? Reaction::Kind::garbage : Reaction::Kind::serve;
+      const auto kind = i % 5 == 2   ? Reaction::Kind::close
+                        : i % 5 == 3 ? Reaction::Kind::garbage
+                                     : Reaction::Kind::serve;
       return Reaction{.kind = kind};
     });
     fixture.request(i % 5 == 4);
@@ -140,10 +149,13 @@ TEST(Connections, Report_7111_LeavesNoRequestPending) {
 TEST(Connections, ReportsAOnewayRequestThatCouldNotBeWritten) {
   for (const auto kind : {IoFault::Kind::failed, IoFault::Kind::closed, IoFault::Kind::half}) {
     ConnectionsFixture fixture;
-    fixture.faults = [kind](IoStep step, std::size_t, const Address&) { return step == IoStep::write ? IoFault{kind} : IoFault{}; };
+    fixture.faults = [kind](IoStep step, std::size_t, const Address&) {
+      return step == IoStep::write ? IoFault{kind} : IoFault{};
+    };
     fixture.request(true);
     EXPECT_EQ(fixture.written, 0);
-    EXPECT_TRUE(fixture.failed_with(0, kind == IoFault::Kind::failed ? RequestError::send_failed : RequestError::closed));
+    EXPECT_TRUE(fixture.failed_with(
+        0, kind == IoFault::Kind::failed ? RequestError::send_failed : RequestError::closed));
   }
 }
 
@@ -169,11 +181,14 @@ TEST(Connections, ReportsAFailedWriteOnlyForItsOwnRequest) {
 
 TEST(Connections, Report_85_DropsALateAnswer) {
   ConnectionsFixture fixture;
-  fixture.sim.broker(0).react([](const protocol::Command& request) { return Reaction{.delay = request.opaque == 1 ? 500 : 0}; });
+  fixture.sim.broker(0).react([](const protocol::Command& request) {
+    return Reaction{.delay = request.opaque == 1 ? 500 : 0};
+  });
   fixture.request();
   fixture.sim.environment.run_for(100);
-  fixture.connections.get(fixture.sim.broker(0).address(),
-                          [](const ConnectionOrError& result) { std::get<OpenConnection>(result).connection->cancel(1); });
+  fixture.connections.get(fixture.sim.broker(0).address(), [](const ConnectionOrError& result) {
+    std::get<OpenConnection>(result).connection->cancel(1);
+  });
   EXPECT_EQ(fixture.connections.pending(), 0U);
   fixture.request();
   fixture.sim.environment.run_for(1000);
@@ -181,14 +196,16 @@ TEST(Connections, Report_85_DropsALateAnswer) {
   EXPECT_EQ(std::get<protocol::Command>(fixture.replies[0]).opaque, 2);
 }
 
-/// A server that sends requests to its client. `connection` is the server's end of the connection, `connections` has the client's end.
+/// A server that sends requests to its client. `connection` is the server's end of the connection,
+/// `connections` has the client's end.
 struct RequestingServer {
   explicit RequestingServer(SimEnvironment& environment)
       : listener(environment.listen({"broker", 1},
                                     [this, &environment](std::unique_ptr<producer::Stream> stream) {
-                                      connection =
-                                          std::make_shared<producer::Connection>(environment, Address{}, std::move(stream),
-                                                                            producer::Connection::Callbacks{[](auto&) {}, [](auto&, auto&) {}});
+                                      connection = std::make_shared<producer::Connection>(
+                                          environment, Address{}, std::move(stream),
+                                          producer::Connection::Callbacks{[](auto&) {},
+                                                                          [](auto&, auto&) {}});
                                       connection->start();
                                     })),
         connections(environment, {}) {
@@ -207,8 +224,13 @@ TEST(Connections, AnswersRequestsOfTheServer) {
   RequestingServer server(environment);
   std::vector<ResponseOrError> replies;
   for (const bool oneway : {false, true}) {
-    protocol::Command request{.code = protocol::to_int(protocol::RequestCode::check_transaction_state), .opaque = oneway ? 2 : 1, .oneway = oneway};
-    server.connection->send(request, nullptr, {{}, [&](ResponseOrError reply) { replies.push_back(std::move(reply)); }});
+    protocol::Command request{
+        .code = protocol::to_int(protocol::RequestCode::check_transaction_state),
+        .opaque = oneway ? 2 : 1,
+        .oneway = oneway};
+    server.connection->send(request, nullptr, {{}, [&](ResponseOrError reply) {
+                                                 replies.push_back(std::move(reply));
+                                               }});
     environment.run_for(10);
   }
   ASSERT_EQ(replies.size(), 1U);
@@ -231,9 +253,12 @@ TEST(Connections, DoesNotSendARequestCancelledInTheQueue) {
       command.opaque = fixture.connections.next_opaque();
       cancelled.push_back(command.opaque);
       std::get<OpenConnection>(result).connection->send(
-          command, nullptr, {{}, [](const ResponseOrError&) { ADD_FAILURE() << "the callback of a cancelled request was called"; }});
+          command, nullptr, {{}, [](const ResponseOrError&) {
+                               ADD_FAILURE() << "the callback of a cancelled request was called";
+                             }});
     }
-    for (const std::int32_t opaque : cancelled) std::get<OpenConnection>(result).connection->cancel(opaque);
+    for (const std::int32_t opaque : cancelled)
+      std::get<OpenConnection>(result).connection->cancel(opaque);
   });
   fixture.sim.environment.run_for(5000);
   EXPECT_EQ(fixture.sim.broker(0).requests(), before + 1);
@@ -270,17 +295,22 @@ TEST(Connections, AnswersTheServerEvenBehindManyOwnRequests) {
   std::size_t lost = 0;  // outlives the connection, whose end still counts here
   SimEnvironment environment;
   RequestingServer server(environment);
-  environment.inject(
-      [](IoStep step, std::size_t, const Address&) { return step == IoStep::write ? IoFault{IoFault::Kind::silence} : IoFault{}; });
+  environment.inject([](IoStep step, std::size_t, const Address&) {
+    return step == IoStep::write ? IoFault{IoFault::Kind::silence} : IoFault{};
+  });
   server.connections.get({"broker", 1}, [&](const ConnectionOrError& result) {
     for (int i = 0; i < 20000; ++i) {
       protocol::Command command = heartbeat();
       command.opaque = server.connections.next_opaque();
-      std::get<OpenConnection>(result).connection->send(command, nullptr, {{}, [&lost](const ResponseOrError&) { ++lost; }});
+      std::get<OpenConnection>(result).connection->send(
+          command, nullptr, {{}, [&lost](const ResponseOrError&) { ++lost; }});
     }
   });
   environment.post([&] {
-    server.connection->send(protocol::Command{.code = protocol::to_int(protocol::RequestCode::check_transaction_state), .opaque = 1}, nullptr, {});
+    server.connection->send(
+        protocol::Command{.code = protocol::to_int(protocol::RequestCode::check_transaction_state),
+                          .opaque = 1},
+        nullptr, {});
   });
   environment.run_for(0);
   environment.run_for(10);
@@ -296,14 +326,16 @@ TEST(Connections, DoesNotConfuseItsAnswersWithRequestsOfTheSameId) {
   });
   protocol::Command command = heartbeat();
   command.opaque = server.connections.next_opaque();
-  server.connection->send(protocol::Command{.code = protocol::to_int(protocol::RequestCode::check_transaction_state), .opaque = command.opaque},
-                          nullptr, {});
+  server.connection->send(
+      protocol::Command{.code = protocol::to_int(protocol::RequestCode::check_transaction_state),
+                        .opaque = command.opaque},
+      nullptr, {});
   environment.run_for(10);  // the client is writing its answer now
   Millis written = 0;
   const Millis began = environment.now();
   server.connections.get({"broker", 1}, [&](const ConnectionOrError& result) {
-    std::get<OpenConnection>(result).connection->send(command, nullptr,
-                                                      {[&] { written = environment.now(); }, [](const ResponseOrError&) {}});
+    std::get<OpenConnection>(result).connection->send(
+        command, nullptr, {[&] { written = environment.now(); }, [](const ResponseOrError&) {}});
   });
   environment.run_for(5000);
   EXPECT_GT(written, began + 1500) << "only after the second write";
@@ -317,7 +349,9 @@ TEST(Connections, ReportsTheHandOverBeforeAnEarlyAnswer) {
     protocol::Command command = heartbeat();
     command.opaque = fixture.connections.next_opaque();
     std::get<OpenConnection>(result).connection->send(
-        command, nullptr, {[&order] { order += "handed "; }, [&order](const ResponseOrError&) { order += "answered "; }});
+        command, nullptr,
+        {[&order] { order += "handed "; },
+         [&order](const ResponseOrError&) { order += "answered "; }});
   });
   fixture.sim.environment.run_for(20);
   EXPECT_EQ(order, "handed answered ");
@@ -327,22 +361,27 @@ TEST(Connections, ReportsTheHandOverBeforeAnEarlyAnswer) {
 
 TEST(Connections, DisconnectsAServerThatNeverReadsTheAnswers) {
   SimEnvironment environment;
-  environment.inject(
-      [](IoStep step, std::size_t, const Address&) { return step == IoStep::write ? IoFault{IoFault::Kind::silence} : IoFault{}; });
+  environment.inject([](IoStep step, std::size_t, const Address&) {
+    return step == IoStep::write ? IoFault{IoFault::Kind::silence} : IoFault{};
+  });
   RequestingServer server(environment);
-  const protocol::Command request{.code = protocol::to_int(protocol::RequestCode::check_transaction_state), .opaque = 1};
+  const protocol::Command request{
+      .code = protocol::to_int(protocol::RequestCode::check_transaction_state), .opaque = 1};
   for (int i = 0; i < 1000; ++i) server.connection->send(request, nullptr, {});
   environment.run_for(10);
   EXPECT_EQ(server.connections.open_addresses().size(), 1U);
-  for (int i = 0; i < 20000 && server.connection->is_open(); ++i) server.connection->send(request, nullptr, {});
+  for (int i = 0; i < 20000 && server.connection->is_open(); ++i)
+    server.connection->send(request, nullptr, {});
   environment.run_for(10);
   EXPECT_EQ(server.connections.open_addresses().size(), 0U);
 }
 
 TEST(Connections, TestServerClosesIfItsAnswerIsTooLarge) {
   ConnectionsFixture fixture;
-  fixture.sim.broker(0).react(
-      [](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .remark = std::string(protocol::kFrameLimit, 'x')}; });
+  fixture.sim.broker(0).react([](const protocol::Command&) {
+    return Reaction{.kind = Reaction::Kind::refuse,
+                    .remark = std::string(protocol::kFrameLimit, 'x')};
+  });
   fixture.request();
   EXPECT_TRUE(fixture.failed_with(0, RequestError::closed));
 }

@@ -1,4 +1,5 @@
-// The producer replaces and closes connections that went silent, and connections whose server asked the client to go away.
+// The producer replaces and closes connections that went silent, and connections whose server asked
+// the client to go away.
 #include <gtest/gtest.h>
 
 #include "tests/producer/watched_cluster.h"
@@ -7,13 +8,18 @@ namespace sidestep::test {
 namespace {
 
 using core::ObservationKind;
-using test_cluster::Reaction;
 using producer::SendErrorKind;
+using test_cluster::Reaction;
 
-/// Makes the next connection to `peer` silent: no data arrives on it, and no end of the connection either.
-SimEnvironment::FaultInjector silence_next_connection(const WatchedCluster& fixture, const Address& peer) {
-  return [&fixture, peer, first = fixture.connects_to(peer) + 1](IoStep step, std::size_t, const Address& to) {
-    return step == IoStep::read && to == peer && fixture.connects_to(peer) <= first ? IoFault{IoFault::Kind::silence} : IoFault{};
+/// Makes the next connection to `peer` silent: no data arrives on it, and no end of the connection
+/// either.
+SimEnvironment::FaultInjector silence_next_connection(const WatchedCluster& fixture,
+                                                      const Address& peer) {
+  return [&fixture, peer, first = fixture.connects_to(peer) + 1](IoStep step, std::size_t,
+                                                                 const Address& to) {
+    return step == IoStep::read && to == peer && fixture.connects_to(peer) <= first
+               ? IoFault{IoFault::Kind::silence}
+               : IoFault{};
   };
 }
 
@@ -23,14 +29,16 @@ TEST(DeadConnection, ToTheOnlyBrokerCostsOneAttempt) {
   fixture.sim.warm_up();
   fixture.sim.environment.run_for(200);
   fixture.faults = [first = true](IoStep step, std::size_t, const Address&) mutable {
-    return step == IoStep::write && std::exchange(first, false) ? IoFault{IoFault::Kind::silence} : IoFault{};
+    return step == IoStep::write && std::exchange(first, false) ? IoFault{IoFault::Kind::silence}
+                                                                : IoFault{};
   };
   const producer::SendResult result = fixture.send();
   ASSERT_TRUE(result.ok());
   ASSERT_EQ(result.attempts.size(), 2U);
   EXPECT_EQ(result.attempts[0].what, ObservationKind::closed_reused);
   EXPECT_EQ(result.time.total, 1200) << "the limit of the attempt, and two steps of the check";
-  EXPECT_EQ(fixture.connects_to(fixture.broker(0).address()), 3) << "the dead connection, that of the check, and a new one";
+  EXPECT_EQ(fixture.connects_to(fixture.broker(0).address()), 3)
+      << "the dead connection, that of the check, and a new one";
   fixture.sim.environment.run_for(10);
   EXPECT_EQ(fixture.broker(0).connections(), 1U);
 }
@@ -55,13 +63,15 @@ TEST(DeadConnection, IsNotAssumedWhileTheBrokerIsPaused) {
     const Millis end = fixture.sim.environment.now() + pause;
     fixture.sim.environment.at(end, [&fixture] { fixture.broker(0).freeze(false); });
     std::size_t sends = 1;
-    for (; fixture.sim.environment.now() < end; ++sends) EXPECT_EQ(fixture.send().attempts.size(), 1U);
+    for (; fixture.sim.environment.now() < end; ++sends)
+      EXPECT_EQ(fixture.send().attempts.size(), 1U);
     fixture.sim.environment.run_for(1000);
     const auto connects = fixture.connects_to(fixture.broker(0).address());
     EXPECT_EQ(fixture.broker(0).count(), sends);
     EXPECT_EQ(fixture.broker(0).connections(), 1U);
     EXPECT_TRUE(fixture.send().ok());
-    EXPECT_EQ(fixture.connects_to(fixture.broker(0).address()), connects) << "the first connection is still in use";
+    EXPECT_EQ(fixture.connects_to(fixture.broker(0).address()), connects)
+        << "the first connection is still in use";
   }
 }
 
@@ -73,8 +83,9 @@ TEST(DeadConnection, ToTheOnlyNameServerCostsOneRouteQuery) {
   EXPECT_TRUE(fixture.send().ok());
 }
 
-/// Broker a is stopped until a Java release finds it unreachable, then it starts again. The broker reacts with `reaction` to all requests
-/// on the next connection, and serves later connections normally.
+/// Broker a is stopped until a Java release finds it unreachable, then it starts again. The broker
+/// reacts with `reaction` to all requests on the next connection, and serves later connections
+/// normally.
 struct BadConnection {
   std::size_t bad_requests = 0;
   WatchedCluster fixture{{.rule = "5.5.0", .latency_switch = true, .detector = true}};
@@ -87,11 +98,12 @@ struct BadConnection {
     EXPECT_FALSE(fixture.shadow.state().items.at("a").reachable);
     fixture.broker(0).start();
     const Address to = fixture.broker(0).address();
-    fixture.broker(0).react([this, to, reaction, last = fixture.connects_to(to) + 1](const protocol::Command&) {
-      if (fixture.connects_to(to) > last) return Reaction{};
-      ++bad_requests;
-      return reaction;
-    });
+    fixture.broker(0).react(
+        [this, to, reaction, last = fixture.connects_to(to) + 1](const protocol::Command&) {
+          if (fixture.connects_to(to) > last) return Reaction{};
+          ++bad_requests;
+          return reaction;
+        });
   }
 };
 
@@ -117,7 +129,9 @@ TEST(DeadConnection, IsNotAssumedWhileOtherRequestsAreAnswered) {
     const bool first = !request.oneway && n++ == 0;
     return Reaction{.kind = first ? Reaction::Kind::silence : Reaction::Kind::serve, .delay = 500};
   });
-  for (int i = 0; i < 2; ++i) fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {}, [](const producer::SendResult&) {});
+  for (int i = 0; i < 2; ++i)
+    fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {},
+                                     [](const producer::SendResult&) {});
   fixture.sim.environment.run_for(5000);
   EXPECT_EQ(fixture.connects_to(fixture.broker(0).address()), 1);
 }
@@ -126,7 +140,8 @@ TEST(DeadConnection, IsNotAssumedAfterAShortTimeout) {
   WatchedCluster fixture({.attempt_cap = 1000}, 1, 1);
   ASSERT_TRUE(fixture.send().ok());
   fixture.sim.environment.set_latency(20);
-  for (int i = 0; i < 3; ++i) EXPECT_FALSE(fixture.sim.send({.topic = "T", .body = "x"}, {.timeout = 30}).ok());
+  for (int i = 0; i < 3; ++i)
+    EXPECT_FALSE(fixture.sim.send({.topic = "T", .body = "x"}, {.timeout = 30}).ok());
   EXPECT_TRUE(fixture.sim.send({.topic = "T", .body = "x"}, {.timeout = 45}).ok());
   EXPECT_EQ(fixture.connects_to(fixture.broker(0).address()), 1);
 }
@@ -134,13 +149,16 @@ TEST(DeadConnection, IsNotAssumedAfterAShortTimeout) {
 // [PR-8]
 TEST(GoAway, LeavesNoOldConnectionsOpen) {
   WatchedCluster fixture({}, 1, 1);
-  fixture.broker(0).react([](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .code = kGoAway}; });
+  fixture.broker(0).react([](const protocol::Command&) {
+    return Reaction{.kind = Reaction::Kind::refuse, .code = kGoAway};
+  });
   std::size_t max_connections = 0;
   for (int i = 0; i < 1000; ++i) {
     EXPECT_EQ(fixture.send().error->code, kGoAway);
     max_connections = std::max(max_connections, fixture.broker(0).connections());
   }
-  EXPECT_EQ(fixture.connects_to(fixture.broker(0).address()), 6000) << "three attempts, each over two connections";
+  EXPECT_EQ(fixture.connects_to(fixture.broker(0).address()), 6000)
+      << "three attempts, each over two connections";
   EXPECT_LE(max_connections, 2U);
   fixture.sim.environment.run_for(10);
   EXPECT_EQ(fixture.broker(0).connections(), 0U);
@@ -153,12 +171,14 @@ TEST(DeadConnection, AClientThatLeavesManyBytesUnreadIsDisconnected) {
   large.broker_datas->push_back({"b", {{{0, std::string(1000000, 'h')}}}});
   sim.name_server.set_route("T", large);
   std::string requests;
-  for (int i = 0; i < 60; ++i) requests += *protocol::encode(protocol::to_command(protocol::RouteRequest{"T"}));
+  for (int i = 0; i < 60; ++i)
+    requests += *protocol::encode(protocol::to_command(protocol::RouteRequest{"T"}));
   std::unique_ptr<producer::Stream> stream;
-  const auto connecting = sim.environment.connect(sim.name_server.address(), nullptr, 1000, [&](auto result) {
-    stream = std::get<std::unique_ptr<producer::Stream>>(std::move(result));
-    stream->write({std::make_shared<const std::string>(requests)}, [](auto) {});
-  });
+  const auto connecting =
+      sim.environment.connect(sim.name_server.address(), nullptr, 1000, [&](auto result) {
+        stream = std::get<std::unique_ptr<producer::Stream>>(std::move(result));
+        stream->write({std::make_shared<const std::string>(requests)}, [](auto) {});
+      });
   sim.environment.run_for(100);
   EXPECT_NE(stream, nullptr);
   EXPECT_EQ(sim.name_server.connections(), 0U) << "60 answers have 60 MB";
@@ -168,13 +188,18 @@ TEST(DeadConnection, AClientThatLeavesManyBytesUnreadIsDisconnected) {
 // [PR-7]
 TEST(DeadConnection, ThatBringsBytesButNoAnswerIsReplaced) {
   WatchedCluster fixture({}, 1, 1);
-  // The first answer announces a megabyte. All later answers on that connection become a part of it.
+  // The first answer announces a megabyte. All later answers on that connection become a part of
+  // it.
   fixture.broker(0).react([first = true](const protocol::Command&) mutable {
-    return std::exchange(first, false) ? Reaction{.damage = [](std::string& frame) { frame[1] = 0x10; }} : Reaction{};
+    return std::exchange(first, false)
+               ? Reaction{.damage = [](std::string& frame) { frame[1] = 0x10; }}
+               : Reaction{};
   });
   const auto stored = std::make_shared<int>(0);
   for (int i = 0; i < 100; ++i) {
-    fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {}, [stored](const producer::SendResult& r) { *stored += r.ok() ? 1 : 0; });
+    fixture.sim.producer->async_send(
+        {.topic = "T", .body = "x"}, {},
+        [stored](const producer::SendResult& r) { *stored += r.ok() ? 1 : 0; });
     fixture.sim.environment.run_for(50);
   }
   EXPECT_GE(*stored, 75) << "the limit of an attempt, and two steps of the check";
@@ -185,9 +210,13 @@ TEST(DeadConnection, IsFoundByHeartbeatsAndSoonerByOnewaySends) {
   for (const bool sends : {false, true}) {
     WatchedCluster fixture({}, 1, 1);
     fixture.faults = silence_next_connection(fixture, fixture.broker(0).address());
-    const auto send = [&] { fixture.sim.producer->async_send_oneway({.topic = "T", .body = "x"}, {}, [](const producer::SendResult&) {}); };
+    const auto send = [&] {
+      fixture.sim.producer->async_send_oneway({.topic = "T", .body = "x"}, {},
+                                              [](const producer::SendResult&) {});
+    };
     fixture.sim.environment.run_for(2000);
-    fixture.broker(0).freeze(!sends);  // the check after the first oneway send finds a paused broker
+    // the check after the first oneway send finds a paused broker
+    fixture.broker(0).freeze(!sends);
     send();
     fixture.sim.environment.run_for(sends ? 1200 : 5000);
     fixture.broker(0).freeze(false);
@@ -201,7 +230,9 @@ TEST(DeadConnection, IsFoundByHeartbeatsAndSoonerByOnewaySends) {
 TEST(GoAway, EachRequestHasAVersionThatBrokersSendItTo) {
   SimCluster sim(1, 1);
   std::set<std::pair<std::int32_t, bool>> seen;  // code, and whether the version is above 5.3.1
-  sim.broker(0).react([&seen](const protocol::Command& request) { return seen.emplace(request.code, request.version > 475), Reaction{}; });
+  sim.broker(0).react([&seen](const protocol::Command& request) {
+    return seen.emplace(request.code, request.version > 475), Reaction{};
+  });
   sim.start();
   sim.warm_up();
   sim.environment.run_for(2000);

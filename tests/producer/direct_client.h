@@ -1,4 +1,5 @@
-// The part of a producer that runs on its thread, for tests that need sync sends without a thread, or that count pending requests.
+// The part of a producer that runs on its thread, for tests that need sync sends without a thread,
+// or that count pending requests.
 #pragma once
 
 #include "producer/client_instance.h"
@@ -7,7 +8,8 @@ namespace sidestep::test {
 
 class DirectClient {
  public:
-  DirectClient(producer::Environment& environment, const producer::Settings& settings, std::vector<producer::Address> name_servers)
+  DirectClient(producer::Environment& environment, const producer::Settings& settings,
+               std::vector<producer::Address> name_servers)
       : environment_(&environment),
         timeout_(settings.timeout),
         gate_(settings),
@@ -22,13 +24,16 @@ class DirectClient {
     send->began = environment_->now();
     send->timeout = send->options.timeout.value_or(timeout_);
     gate_.admit(send);
-    for (const producer::SharedSend& taken : gate_.take(producer::Gate::kAll).sends) instance_.sends().start(*taken);
+    for (const producer::SharedSend& taken : gate_.take(producer::Gate::kAll).sends)
+      instance_.sends().start(*taken);
     return send;
   }
   void cancel(const std::weak_ptr<producer::Send>& send) {
     if (const auto pending = send.lock()) instance_.sends().cancel(*pending);
   }
-  void set_name_servers(std::vector<producer::Address> list) { instance_.start(std::move(list), nullptr); }
+  void set_name_servers(std::vector<producer::Address> list) {
+    instance_.start(std::move(list), nullptr);
+  }
   void shut_down() {
     instance_.shut_down([] {});
   }

@@ -1,7 +1,8 @@
-// Runs a conversation between producer and servers again and again. Each time, another step fails, in each way that it can fail. After
-// every run, find_violations() checks:
+// Runs a conversation between producer and servers again and again. Each time, another step fails,
+// in each way that it can fail. After every run, find_violations() checks:
 // - each send had exactly one outcome, within its time limit, and nothing stays pending;
-// - only a broker that failed is avoided, and only for a failure that says something about the broker;
+// - only a broker that failed is avoided, and only for a failure that says something about the
+//   broker;
 // - later, every broker is used again.
 #include <gtest/gtest.h>
 
@@ -63,9 +64,12 @@ std::string fault_text(std::size_t at, const IoFault& fault) {
 
 class EveryStep : public testing::TestWithParam<const Script*> {};
 
-INSTANTIATE_TEST_SUITE_P(Of, EveryStep, testing::Values(&plain(), &varied(), &eventful()), [](const auto& script) {
-  return std::string(script.param == &plain() ? "plain" : script.param == &varied() ? "varied" : "eventful");
-});
+INSTANTIATE_TEST_SUITE_P(Of, EveryStep, testing::Values(&plain(), &varied(), &eventful()),
+                         [](const auto& script) {
+                           return std::string(script.param == &plain()    ? "plain"
+                                              : script.param == &varied() ? "varied"
+                                                                          : "eventful");
+                         });
 
 TEST_P(EveryStep, WithoutFaultsStoresEverythingAndAvoidsNoBroker) {
   const RunResult report = run_with_faults(*GetParam(), {});
@@ -91,7 +95,9 @@ TEST_P(EveryStep, MayFailAlone) {
       for (const SendResult& result : report.results) stored += result.ok() ? 1 : 0;
     }
   }
-  for (const IoStep step : {IoStep::resolve, IoStep::connect, IoStep::read, IoStep::write, IoStep::timer}) EXPECT_GT(seen[step], 0);
+  for (const IoStep step :
+       {IoStep::resolve, IoStep::connect, IoStep::read, IoStep::write, IoStep::timer})
+    EXPECT_GT(seen[step], 0);
   EXPECT_GT(stored * 100, ended * 90) << "a single fault rarely costs a message";
 }
 
@@ -102,7 +108,8 @@ TEST_P(EveryStep, MayFailTogetherWithOthers) {
     FaultsByStep faults;
     std::string description;
     for (std::size_t n = 2 + random() % 6; n > 0; --n) {
-      const std::vector<IoFault> ways = faults_of(IoStep::read);  // a step ignores faults that it cannot have
+      // a step ignores faults that it cannot have
+      const std::vector<IoFault> ways = faults_of(IoStep::read);
       const std::size_t at = random() % steps;
       faults[at] = ways[random() % ways.size()];
       description += fault_text(at, faults[at]) + "; ";
@@ -114,7 +121,8 @@ TEST_P(EveryStep, MayFailTogetherWithOthers) {
 TEST(EveryStepsChecks, FindASendThatNeverEnds) {
   // Without timers, a send whose request is never answered does not end.
   FaultsByStep silent;
-  for (std::size_t at = 0; at < run_with_faults(plain(), {}).steps; ++at) silent[at] = {IoFault::Kind::silence, 0};
+  for (std::size_t at = 0; at < run_with_faults(plain(), {}).steps; ++at)
+    silent[at] = {IoFault::Kind::silence, 0};
   const Violations found = find_violations(run_with_faults(plain(), silent, false));
   ASSERT_GE(found.size(), 2U);
   EXPECT_EQ(found.at(0), "a send did not end by itself");
@@ -126,7 +134,8 @@ TEST(EveryStepsChecks, FindABrokerThatIsAvoidedWithoutAFault) {
   scenario.fail_at({}, true);
   scenario.sim().broker(0).freeze(true);  // the checks do not know that this broker fails
   EXPECT_EQ(find_violations(scenario.run(plain())),
-            (Violations{"broker a is avoided without a reason", "the later sends do not use both brokers"}));
+            (Violations{"broker a is avoided without a reason",
+                        "the later sends do not use both brokers"}));
 }
 
 }  // namespace

@@ -6,21 +6,23 @@ namespace sidestep::test {
 
 namespace {
 
-Call call(producer::Message message, core::Mode mode = core::Mode::async, producer::SendOptions options = {}) {
+Call call(producer::Message message, core::Mode mode = core::Mode::async,
+          producer::SendOptions options = {}) {
   return {{std::move(message)}, false, mode, std::move(options)};
 }
 
 constexpr Millis kLongestSend = 3000;
 
-/// Whether the fault says something about the broker, so that the broker may be avoided. `used`: the connection is older than all pending
-/// sends, so the broker may close it because it was idle.
+/// Whether the fault says something about the broker, so that the broker may be avoided. `used`:
+/// the connection is older than all pending sends, so the broker may close it because it was idle.
 bool is_brokers_fault(IoStep step, const IoFault& fault, bool used) {
   using Kind = IoFault::Kind;
   switch (fault.kind) {
     case Kind::late: return fault.delay > core::kDefaultTolerance;
     case Kind::closed:
     case Kind::half: return !used;
-    case Kind::failed: return step == IoStep::write || (step == IoStep::read && !used);  // for connect: this machine has no socket left
+    // for connect: this machine has no socket left
+    case Kind::failed: return step == IoStep::write || (step == IoStep::read && !used);
     default: return true;
   }
 }
@@ -35,7 +37,8 @@ std::set<std::string> brokers_used(const std::vector<SendResult>& results) {
 
 const Script& plain() {
   static const Script script = [] {
-    const Call async = call({.topic = "T", .body = "hello"}), oneway = call({.topic = "T", .body = "oneway"}, core::Mode::oneway);
+    const Call async = call({.topic = "T", .body = "hello"}),
+               oneway = call({.topic = "T", .body = "oneway"}, core::Mode::oneway);
     return Script{{async, async, oneway, async, async, oneway}};
   }();
   return script;
@@ -62,7 +65,9 @@ const Script& varied() {
 void ask_to_go_away(test_cluster::Server& server) {
   server.react([asked = false](const protocol::Command&) mutable {
     const auto code = kGoAway;
-    return std::exchange(asked, true) ? test_cluster::Reaction{} : test_cluster::Reaction{.kind = test_cluster::Reaction::Kind::refuse, .code = code};
+    return std::exchange(asked, true)
+               ? test_cluster::Reaction{}
+               : test_cluster::Reaction{.kind = test_cluster::Reaction::Kind::refuse, .code = code};
   });
 }
 
@@ -85,33 +90,39 @@ const Script& eventful() {
 FaultyRun::FaultyRun() : sim_(2, 1), second_(sim_.environment, {"names-2", 9876}) {
   for (test_cluster::NameServer* server : {&sim_.name_server, &second_})
     for (const char* topic : {"T", "TBW102"})
-      server->set_route(topic, test_cluster::make_route({{"a", sim_.broker(0).address()}, {"b", sim_.broker(1).address()}}, 1));
+      server->set_route(topic,
+                        test_cluster::make_route(
+                            {{"a", sim_.broker(0).address()}, {"b", sim_.broker(1).address()}}, 1));
   sim_.environment.set_latency(1);
 }
 
 void FaultyRun::fail_at(const FaultsByStep& faults, bool timers) {
-  sim_.environment.inject([this, faults, timers](IoStep step, std::size_t number, const Address& peer) {
-    if (step == IoStep::timer && !timers) return IoFault{IoFault::Kind::late, 1000000};
-    const Millis now = sim_.environment.now();
-    ConnectionState& connection = connections_[peer];
-    if (step == IoStep::connect) connection = {now};
-    if (step == IoStep::read) ++connection.reads;
-    const bool used = connection.reads > 1 && now - connection.opened > kLongestSend;
-    const auto found = faults.find(number);
-    if (found == faults.end()) return IoFault{};
-    report_.step = step;
-    report_.failed_at = now;
-    if (step == IoStep::timer) report_.lateness += found->second.delay;
-    for (const auto& broker : sim_.brokers)
-      if (broker->address() == peer && is_brokers_fault(step, found->second, used)) report_.faulty.insert(broker->name());
-    return found->second;
-  });
+  sim_.environment.inject(
+      [this, faults, timers](IoStep step, std::size_t number, const Address& peer) {
+        if (step == IoStep::timer && !timers) return IoFault{IoFault::Kind::late, 1000000};
+        const Millis now = sim_.environment.now();
+        ConnectionState& connection = connections_[peer];
+        if (step == IoStep::connect) connection = {now};
+        if (step == IoStep::read) ++connection.reads;
+        const bool used = connection.reads > 1 && now - connection.opened > kLongestSend;
+        const auto found = faults.find(number);
+        if (found == faults.end()) return IoFault{};
+        report_.step = step;
+        report_.failed_at = now;
+        if (step == IoStep::timer) report_.lateness += found->second.delay;
+        for (const auto& broker : sim_.brokers)
+          if (broker->address() == peer && is_brokers_fault(step, found->second, used))
+            report_.faulty.insert(broker->name());
+        return found->second;
+      });
 }
 
 RunResult FaultyRun::run(const Script& script) {
   SimEnvironment& environment = sim_.environment;
   producer::Settings settings;
-  settings.watch = [this](const core::Event& event, const core::Outcome& outcome) { shadow_.step(event, outcome); };
+  settings.watch = [this](const core::Event& event, const core::Outcome& outcome) {
+    shadow_.step(event, outcome);
+  };
   DirectClient client(environment, settings, {sim_.name_server.address(), second_.address()});
   report_.sends = script.calls.size();
   report_.expected_to_end = report_.sends - (script.shutdown_during_send ? 1 : 0);
@@ -138,8 +149,9 @@ RunResult FaultyRun::run(const Script& script) {
   return report_;
 }
 
-/// The first four sends may still meet the fault, for example in a read that began long ago. An isolation lasts for up to 30 selections
-/// [ST-10]. So the fault of an isolated broker may be met even later, and isolate it once more.
+/// The first four sends may still meet the fault, for example in a read that began long ago. An
+/// isolation lasts for up to 30 selections [ST-10]. So the fault of an isolated broker may be met
+/// even later, and isolate it once more.
 void FaultyRun::send_afterwards(DirectClient& client) {
   report_.recovered = sim_.environment.now();
   const auto send = [this, &client](const producer::SendCallback& done) {
@@ -171,12 +183,14 @@ Violations find_violations(const RunResult& report) {
   check(report.pending_before_shutdown == 0, "requests stay pending after all sends");
   check(report.pending_after_shutdown == 0, "requests stay pending after the shutdown");
   check(report.replays, "the core's outcomes differ when it replays the trace");
-  for (const SendResult& result : report.results) check(result.time.total <= 3000 + report.lateness, "a send took too long");
+  for (const SendResult& result : report.results)
+    check(result.time.total <= 3000 + report.lateness, "a send took too long");
   for (const std::string& broker : report.avoided)
     check(report.faulty.contains(broker), "broker " + broker + " is avoided without a reason");
   if (!report.recovered || report.failed_at >= *report.recovered) return all;
   check(std::ranges::all_of(report.afterwards, &SendResult::ok), "a later send fails");
-  check(brokers_used(report.afterwards) == std::set<std::string>{"a", "b"}, "the later sends do not use both brokers");
+  check(brokers_used(report.afterwards) == std::set<std::string>{"a", "b"},
+        "the later sends do not use both brokers");
   return all;
 }
 

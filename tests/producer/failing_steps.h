@@ -1,4 +1,5 @@
-// Runs a conversation between a producer and simulated servers in which chosen steps fail, and records the results.
+// Runs a conversation between a producer and simulated servers in which chosen steps fail, and
+// records the results.
 #pragma once
 
 #include <functional>
@@ -22,10 +23,11 @@ using Violations = std::vector<std::string>;
 struct RunResult {
   std::size_t sends = 0;
   std::size_t steps = 0;
-  IoStep step = IoStep::timer;         ///< the last step that failed …
-  Millis failed_at = 0;                ///< … and when it failed
-  std::set<std::string> faulty;        ///< brokers with a failure that says something about the broker
-  std::optional<Millis> recovered;     ///< from this time on sends should succeed; absent if the producer was shut down
+  IoStep step = IoStep::timer;   ///< the last step that failed …
+  Millis failed_at = 0;          ///< … and when it failed
+  std::set<std::string> faulty;  ///< brokers with a failure that says something about the broker
+  /// from this time on sends should succeed; absent if the producer was shut down
+  std::optional<Millis> recovered;
   std::vector<SendResult> afterwards;  ///< the results of the sends long after `recovered`
   std::size_t outcomes = 0;
   std::size_t ended_before_shutdown = 0;    ///< sends that ended before the shutdown
@@ -44,19 +46,21 @@ using FaultsByStep = std::map<std::size_t, IoFault>;
 /// The sends of a conversation.
 struct Script {
   std::vector<Call> calls;
-  std::size_t quick = 2;              ///< the pause after the first `quick` sends is 10 ms, later 4 s
+  std::size_t quick = 2;  ///< the pause after the first `quick` sends is 10 ms, later 4 s
   bool shutdown_during_send = false;  ///< the producer shuts down during the last send
   /// Called before send number `i`, to change the servers or the settings.
   std::function<void(SimCluster& sim, DirectClient& client, std::size_t i)> before_send{};
-  std::set<std::string> failing_brokers{};  ///< brokers that may be avoided because of `before_send`
+  /// brokers that may be avoided because of `before_send`
+  std::set<std::string> failing_brokers{};
 };
 
 /// Two async sends and a oneway send, twice.
 const Script& plain();
-/// The other kinds of sends: to a new topic, as a batch, to a named queue, with a selector. The producer shuts down during the last send.
+/// The other kinds of sends: to a new topic, as a batch, to a named queue, with a selector. The
+/// producer shuts down during the last send.
 const Script& varied();
-/// One broker stops and starts again. The other broker and a name server ask their clients to go away. The
-/// list of name servers is replaced.
+/// One broker stops and starts again. The other broker and a name server ask their clients to go
+/// away. The list of name servers is replaced.
 const Script& eventful();
 
 /// Two name servers, two brokers, and routes for a topic and the template.

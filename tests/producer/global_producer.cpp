@@ -1,15 +1,19 @@
-// Returns from main() while a global producer still has to sign, encrypt and send a message. Arguments: name server, CA file.
+// Returns from main() while a global producer still has to sign, encrypt and send a message.
+// Arguments: name server, CA file.
 #include <thread>
 
 #include "producer/producer.h"
 
-namespace producer = sidestep::producer;
-
-std::optional<producer::Producer> producer;
+std::optional<sidestep::producer::Producer> producer;
 
 int main(int, char** argv) {
-  producer.emplace(producer::Settings{.name_servers = argv[1], .timeout = 20000, .credentials = {{"me", "key"}}, .tls = {{.ca_file = argv[2]}}});
+  producer.emplace(sidestep::producer::Settings{.name_servers = argv[1],
+                                                .timeout = 20000,
+                                                .credentials = {{"me", "key"}},
+                                                .tls = {{.ca_file = argv[2]}}});
   producer->start();
-  producer->async_flush([] { std::this_thread::sleep_for(std::chrono::milliseconds(100)); });  // the send begins after main()
-  producer->async_send({.topic = "T", .body = "x"}, {}, [](const producer::SendResult&) {});
+  // the send begins after main()
+  producer->async_flush([] { std::this_thread::sleep_for(std::chrono::milliseconds(100)); });
+  producer->async_send({.topic = "T", .body = "x"}, {},
+                       [](const sidestep::producer::SendResult&) {});
 }

@@ -7,9 +7,9 @@
 #include <future>
 #include <thread>
 
-#include "test_cluster/cluster.h"
 #include "producer/io/asio_environment.h"
 #include "producer/producer.h"
+#include "test_cluster/cluster.h"
 
 namespace sidestep::test {
 namespace {
@@ -63,15 +63,18 @@ TEST(Hooks, ASlowSelectorDelaysOnlyItsOwnMessage) {
     fixture.slow.block();
     return std::size_t{0};
   };
-  fixture.expect_no_delay(fixture.producer->async_send({.topic = "T", .body = "first"}, {.timeout = kLongTimeout, .selector = selector},
-                                                       boost::asio::use_future));
+  fixture.expect_no_delay(fixture.producer->async_send(
+      {.topic = "T", .body = "first"}, {.timeout = kLongTimeout, .selector = selector},
+      boost::asio::use_future));
 }
 
 // [PR-43]
 TEST(Hooks, ASlowCheckDelaysOnlyItsOwnMessage) {
   SlowHookFixture fixture;
   const producer::Message first{.topic = "T", .body = "first", .tags = "checked slowly"};
-  fixture.expect_no_delay(std::async(std::launch::async, [&] { return fixture.producer->send(first, {.timeout = kLongTimeout}); }));
+  fixture.expect_no_delay(std::async(std::launch::async, [&] {
+    return fixture.producer->send(first, {.timeout = kLongTimeout});
+  }));
 }
 
 // [PR-43]
@@ -81,7 +84,9 @@ TEST(Hooks, ASlowCheckOfAMessageSentByACallbackDelaysOnlyThatMessage) {
   std::promise<SendResult> outcome;
   std::promise<void> begun;
   fixture.producer->async_send({.topic = "T", .body = "x"}, {}, [&](const SendResult&) {
-    fixture.producer->async_send(first, {.timeout = kLongTimeout}, [&outcome](SendResult result) { outcome.set_value(std::move(result)); });
+    fixture.producer->async_send(first, {.timeout = kLongTimeout}, [&outcome](SendResult result) {
+      outcome.set_value(std::move(result));
+    });
     begun.set_value();
   });
   begun.get_future().wait();
@@ -108,8 +113,9 @@ struct HangingHookFixture {
   /// Sends from a callback, so that the check hangs on a helper thread.
   std::future<SendResult> send(producer::Millis timeout, boost::asio::cancellation_slot slot = {}) {
     const auto begin = [&] {
-      return producer->async_send({.topic = "T", .body = "x", .tags = "hangs"}, {.timeout = timeout},
-                                  boost::asio::bind_cancellation_slot(slot, boost::asio::use_future));
+      return producer->async_send(
+          {.topic = "T", .body = "x", .tags = "hangs"}, {.timeout = timeout},
+          boost::asio::bind_cancellation_slot(slot, boost::asio::use_future));
     };
     return producer->async_flush(boost::asio::use_future(begin)).get();
   }
@@ -128,7 +134,8 @@ TEST(Hooks, ASendEndsAtItsTimeoutEvenIfItsCheckHangs) {
   EXPECT_GE(result.time.total, 50);
   EXPECT_FALSE(result.may_be_stored);
   EXPECT_TRUE(fixture.producer->send({.topic = "T", .body = "x"}).ok());
-  fixture.servers.with([](test_cluster::Cluster& cluster) { EXPECT_EQ(cluster.broker(0).count(), 1U); });
+  fixture.servers.with(
+      [](test_cluster::Cluster& cluster) { EXPECT_EQ(cluster.broker(0).count(), 1U); });
 }
 
 // [PR-43]
@@ -136,8 +143,9 @@ TEST(Hooks, AnAsyncSendEndsAtItsTimeoutEvenIfItsCheckHangs) {
   HangingHookFixture fixture;
   std::promise<SendResult> outcome;
   std::thread caller([&] {
-    fixture.producer->async_send({.topic = "T", .body = "x", .tags = "hangs"}, {.timeout = 50},
-                                 [&outcome](SendResult result) { outcome.set_value(std::move(result)); });
+    fixture.producer->async_send(
+        {.topic = "T", .body = "x", .tags = "hangs"}, {.timeout = 50},
+        [&outcome](SendResult result) { outcome.set_value(std::move(result)); });
   });
   EXPECT_EQ(outcome.get_future().get().error->kind, producer::SendErrorKind::timed_out);
   fixture.end.set_value();
@@ -151,7 +159,8 @@ TEST(Hooks, AShutdownDoesNotWaitForAHangingCheck) {
   auto first = fixture.send(kLongTimeout);
   fixture.producer->shutdown(50);
   const auto kind = first.get().error->kind;
-  EXPECT_TRUE(kind == producer::SendErrorKind::cancelled || kind == producer::SendErrorKind::shut_down);
+  EXPECT_TRUE(kind == producer::SendErrorKind::cancelled ||
+              kind == producer::SendErrorKind::shut_down);
 }
 
 TEST(Hooks, TheEnvironmentLeavesAHangingFunctionBehind) {
@@ -162,7 +171,9 @@ TEST(Hooks, TheEnvironmentLeavesAHangingFunctionBehind) {
   environment->run_blocking([&]() -> std::function<void()> {
     begun.set_value();
     end.get_future().wait();
-    return [&was_called, on_destroy = std::shared_ptr<void>(nullptr, [&ended](void*) { ended.set_value(); })] { was_called = true; };
+    return [&was_called, on_destroy = std::shared_ptr<void>(nullptr, [&ended](void*) {
+                           ended.set_value();
+                         })] { was_called = true; };
   });
   begun.get_future().wait();
   environment.reset();
@@ -176,10 +187,13 @@ TEST(Hooks, TheEnvironmentLeavesAHangingFunctionBehind) {
 TEST(Hooks, AShutdownWaitsForASendThatIsBeingChecked) {
   SlowHookFixture fixture;
   const producer::Message checked{.topic = "T", .body = "first", .tags = "checked slowly"};
-  auto first = std::async(std::launch::async, [&] { return fixture.producer->send(checked, {.timeout = kLongTimeout}); });
+  auto first = std::async(std::launch::async, [&] {
+    return fixture.producer->send(checked, {.timeout = kLongTimeout});
+  });
   while (!fixture.slow.has_begun) std::this_thread::yield();
   fixture.producer->async_shutdown([] {});
-  EXPECT_EQ(fixture.producer->send({.topic = "T", .body = "late"}).error.value().kind, producer::SendErrorKind::shut_down);
+  EXPECT_EQ(fixture.producer->send({.topic = "T", .body = "late"}).error.value().kind,
+            producer::SendErrorKind::shut_down);
   fixture.slow.second_was_sent.set_value();
   EXPECT_TRUE(first.get().ok());
 }
@@ -189,8 +203,9 @@ TEST(Hooks, ASendCanBeCancelledWhileItsCheckHangs) {
   boost::asio::cancellation_signal signal;
   HangingHookFixture fixture;
   auto outcome = fixture.send(10000, signal.slot());
-  fixture.producer->async_send({.topic = "T", .body = "x"}, {},
-                               [&signal](const SendResult&) { signal.emit(boost::asio::cancellation_type::terminal); });
+  fixture.producer->async_send({.topic = "T", .body = "x"}, {}, [&signal](const SendResult&) {
+    signal.emit(boost::asio::cancellation_type::terminal);
+  });
   EXPECT_EQ(outcome.get().error.value().kind, producer::SendErrorKind::cancelled);
 }
 
@@ -200,11 +215,15 @@ TEST(Hooks, ABlockingSendRunsThemOnTheCallersThread) {
   const auto record_thread = [&threads] { threads.push_back(std::this_thread::get_id()); };
   SlowHookFixture fixture;
   producer::Producer producer(
-      {.name_servers = fixture.servers.name_servers(), .validate = [&](const producer::Message&) { return record_thread(), std::nullopt; }});
+      {.name_servers = fixture.servers.name_servers(),
+       .validate = [&](const producer::Message&) { return record_thread(), std::nullopt; }});
   producer.start();
-  const producer::Selector selector = [&](std::span<const core::QueueName>) { return record_thread(), std::size_t{0}; };
+  const producer::Selector selector = [&](std::span<const core::QueueName>) {
+    return record_thread(), std::size_t{0};
+  };
   EXPECT_TRUE(producer.send({.topic = "T", .body = "x"}, {.selector = selector}).ok());
-  EXPECT_FALSE(producer.send({.topic = "unknown", .body = "x"}, {.selector = selector}).ok()) << "ends without a call of the selector";
+  EXPECT_FALSE(producer.send({.topic = "unknown", .body = "x"}, {.selector = selector}).ok())
+      << "ends without a call of the selector";
   EXPECT_EQ(threads, std::vector(3, std::this_thread::get_id()));
 }
 
@@ -220,7 +239,8 @@ TEST(Hooks, ABlockingSendThatTimesOutReturnsAfterItsSelector) {
     runs = false;
     return std::size_t{0};
   };
-  const SendResult result = fixture.producer->send({.topic = "T", .body = "x"}, {.timeout = 200, .selector = too_slow});
+  const SendResult result =
+      fixture.producer->send({.topic = "T", .body = "x"}, {.timeout = 200, .selector = too_slow});
   EXPECT_FALSE(runs);
   EXPECT_EQ(result.error.value().kind, producer::SendErrorKind::timed_out);
   EXPECT_FALSE(result.may_be_stored);

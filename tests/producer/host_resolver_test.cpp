@@ -15,7 +15,8 @@ namespace {
 using producer::HostResolver;
 using producer::ResolveResult;
 
-/// A simulated resolver that finds every name but "unknown". Names that begin with "slow" block until unblock().
+/// A simulated resolver that finds every name but "unknown". Names that begin with "slow" block
+/// until unblock().
 struct FakeDns {
   HostResolver::ResolveFunction function() {
     return [state = state](const std::string& host) -> ResolveResult {
@@ -23,7 +24,8 @@ struct FakeDns {
       if (host.starts_with("slow")) state->unblocked.wait();
       if (host == "unknown") return producer::IoError::not_resolved;
       if (host.starts_with("two"))
-        return std::vector{boost::asio::ip::make_address("127.0.0.1"), boost::asio::ip::make_address("127.0.0.2")};
+        return std::vector{boost::asio::ip::make_address("127.0.0.1"),
+                           boost::asio::ip::make_address("127.0.0.2")};
       return std::vector{boost::asio::ip::make_address("127.0.0.1")};
     };
   }
@@ -50,13 +52,17 @@ struct HostResolverTest : testing::Test {
     }
   }
   void resolve(const std::string& host) {
-    resolver->resolve(host, [this, host](const ResolveResult& found) { results.push_back(host + ": " + text(found)); });
+    resolver->resolve(host, [this, host](const ResolveResult& found) {
+      results.push_back(host + ": " + text(found));
+    });
   }
 
   FakeDns dns;
   boost::asio::io_context context;
-  boost::asio::executor_work_guard<boost::asio::io_context::executor_type> work{context.get_executor()};
-  std::unique_ptr<HostResolver> resolver = std::make_unique<HostResolver>(boost::asio::make_strand(context), dns.function());
+  boost::asio::executor_work_guard<boost::asio::io_context::executor_type> work{
+      context.get_executor()};
+  std::unique_ptr<HostResolver> resolver =
+      std::make_unique<HostResolver>(boost::asio::make_strand(context), dns.function());
   std::vector<std::string> results;
 };
 
@@ -102,19 +108,23 @@ TEST_F(HostResolverTest, CallersShareALookUpInProgress) {
 // [PR-50]
 TEST_F(HostResolverTest, EachAddressOfAHostHasItsTurn) {
   int queries = 0;
-  resolver = std::make_unique<HostResolver>(boost::asio::make_strand(context), [&queries](const std::string&) -> ResolveResult {
-    std::vector<boost::asio::ip::address> all;
-    for (int i = 0; i < 3; ++i) all.push_back(boost::asio::ip::make_address("127.0.0." + std::to_string(1 + (i + queries) % 3)));
-    ++queries;  // the system's order changes each time
-    return all;
-  });
+  resolver = std::make_unique<HostResolver>(
+      boost::asio::make_strand(context), [&queries](const std::string&) -> ResolveResult {
+        std::vector<boost::asio::ip::address> all;
+        for (int i = 0; i < 3; ++i)
+          all.push_back(
+              boost::asio::ip::make_address("127.0.0." + std::to_string(1 + (i + queries) % 3)));
+        ++queries;  // the system's order changes each time
+        return all;
+      });
   for (std::size_t i = 1; i <= 4; ++i) {
     resolve("several");
     run_until_results(i);
     EXPECT_EQ(resolver->address_count("several"), 3U);
     resolver->rotate("several");
   }
-  EXPECT_EQ(results, (std::vector<std::string>{"several: 127.0.0.1", "several: 127.0.0.2", "several: 127.0.0.3", "several: 127.0.0.1"}));
+  EXPECT_EQ(results, (std::vector<std::string>{"several: 127.0.0.1", "several: 127.0.0.2",
+                                               "several: 127.0.0.3", "several: 127.0.0.1"}));
 }
 
 TEST_F(HostResolverTest, DestructorWaitsForNoLookUp) {

@@ -1,4 +1,5 @@
-// Two name servers that know different topics: brokers register at each server, and may not reach both. [PR-12] [PR-16] [PR-18]
+// Two name servers that know different topics: brokers register at each server, and may not reach
+// both. [PR-12] [PR-16] [PR-18]
 #include <gtest/gtest.h>
 #include <malloc.h>
 
@@ -7,9 +8,9 @@
 namespace sidestep::test {
 namespace {
 
-using test_cluster::Reaction;
 using producer::SendErrorKind;
 using producer::SendResult;
+using test_cluster::Reaction;
 
 /// Two name servers that know the topic. The producer begins with `names`.
 struct TwoNameServers {
@@ -37,7 +38,8 @@ TEST(NameServers, Report_ClientGo173_AsksTheNextServerForAnUnknownTopic) {
   EXPECT_TRUE(fixture.sim.send().ok());
   EXPECT_EQ(fixture.sim.name_server.requests(), 1U);
   fixture.sim.environment.run_for(300000);
-  EXPECT_EQ(fixture.sim.name_server.requests(), 1U) << "the producer stays with the server that knows the topic";
+  EXPECT_EQ(fixture.sim.name_server.requests(), 1U)
+      << "the producer stays with the server that knows the topic";
 }
 
 TEST(NameServers, KeepsTheRouteIfOneServerLosesTheTopic) {
@@ -52,7 +54,8 @@ TEST(NameServers, KeepsTheRouteIfOneServerLosesTheTopic) {
 TEST(NameServers, AsksAllAddressesOfAHost) {
   for (const bool is_dead : {false, true}) {
     SimCluster sim{1, 1};
-    test_cluster::NameServer second{sim.environment, {"names-2", 9876}}, third{sim.environment, {"names-3", 9876}};
+    test_cluster::NameServer second{sim.environment, {"names-2", 9876}},
+        third{sim.environment, {"names-3", 9876}};
     third.set_route("T", test_cluster::make_route({{"a", sim.broker(0).address()}}, 1));
     sim.environment.set_host("all-names", {"names", "names-2", "names-3"});
     sim.name_server.remove_route("T");
@@ -81,7 +84,9 @@ TEST(NameServers, AsksTheOthersIfNoBrokerOfAnOrderedTopicHasAMaster) {
   for (const bool has_other_broker : {false, true}) {
     TwoNameServers fixture;
     ASSERT_TRUE(fixture.sim.send().ok());
-    core::RouteData partial = has_other_broker ? test_cluster::make_route({{"b", {"elsewhere", 1}}}, 1) : fixture.without_master();
+    core::RouteData partial = has_other_broker
+                                  ? test_cluster::make_route({{"b", {"elsewhere", 1}}}, 1)
+                                  : fixture.without_master();
     partial.order_topic_conf = "a:1";
     fixture.sim.name_server.set_route("T", partial);
     fixture.sim.environment.run_for(60000);
@@ -132,7 +137,8 @@ TEST(NameServers, TheTemplateDoesNotReplaceATopicThatOneServerKnows) {
   fixture.sim.publish("TBW102", 1);
   fixture.sim.name_server.remove_route("T");
   fixture.second.set_route("T", fixture.without_master());
-  EXPECT_FALSE(fixture.sim.send({.topic = "T", .body = "x"}, {.selector = producer::by_key("k")}).ok());
+  EXPECT_FALSE(
+      fixture.sim.send({.topic = "T", .body = "x"}, {.selector = producer::by_key("k")}).ok());
 }
 
 TEST(NameServers, ForgetsATopicOnlyIfNoServerKnowsIt) {
@@ -156,7 +162,8 @@ TEST(NameServers, ErrorForAnUnknownTopicNamesServersThatDidNotAnswer) {
   ASSERT_FALSE(result.ok());
   EXPECT_EQ(result.error->kind, SendErrorKind::no_route);
   EXPECT_EQ(result.error->text,
-            "no name server knows the topic or the template topic; create the topic, or start its brokers; name servers: names:9876, "
+            "no name server knows the topic or the template topic; create the topic, or start its "
+            "brokers; name servers: names:9876, "
             "names-2:9876 "
             "(names-2:9876: connection refused)");
 }
@@ -167,13 +174,15 @@ TEST(NameServers, ANewTopicWaitsOnlyOnceForASilentServer) {
   fixture.second.freeze(true);
   const SendResult result = fixture.sim.send({.topic = "new", .body = "x"});
   ASSERT_TRUE(result.ok());
-  EXPECT_EQ(result.time.looking_up, 300) << "a tenth of 3000 ms for the topic, no wait for the template";
+  EXPECT_EQ(result.time.looking_up, 300)
+      << "a tenth of 3000 ms for the topic, no wait for the template";
 }
 
 TEST(NameServers, IgnoresARouteWithoutQueuesAndBrokers) {
   TwoNameServers fixture;
   ASSERT_TRUE(fixture.sim.send().ok());
-  for (test_cluster::NameServer* server : {&fixture.sim.name_server, &fixture.second}) server->set_route("T", test_cluster::make_route({}, 1));
+  for (test_cluster::NameServer* server : {&fixture.sim.name_server, &fixture.second})
+    server->set_route("T", test_cluster::make_route({}, 1));
   fixture.sim.environment.run_for(300000);
   EXPECT_TRUE(fixture.sim.send().ok()) << "the old route stays";
 }
@@ -182,13 +191,16 @@ TEST(NameServers, IgnoresARouteWithoutQueuesAndBrokers) {
 TEST(NameServers, ARouteAboveTheLimitIsRefused) {
   TwoNameServers fixture;
   core::RouteData large = test_cluster::make_route({{"a", fixture.sim.broker(0).address()}}, 1);
-  for (int i = 0; i < 20; ++i) large.broker_datas->push_back({"b", {{{0, std::string(300000, 'h')}}}});
+  for (int i = 0; i < 20; ++i)
+    large.broker_datas->push_back({"b", {{{0, std::string(300000, 'h')}}}});
   fixture.sim.name_server.set_route("T", large);
   EXPECT_TRUE(fixture.sim.send().ok()) << "the other server has a usable route";
-  for (test_cluster::NameServer* server : {&fixture.sim.name_server, &fixture.second}) server->set_route("U", large);
+  for (test_cluster::NameServer* server : {&fixture.sim.name_server, &fixture.second})
+    server->set_route("U", large);
   const SendResult result = fixture.sim.send({.topic = "U", .body = "x"});
   ASSERT_FALSE(result.ok());
-  EXPECT_NE(result.error->text.find("more than the limit of 4194304"), std::string::npos) << result.error->text;
+  EXPECT_NE(result.error->text.find("more than the limit of 4194304"), std::string::npos)
+      << result.error->text;
 }
 
 /// The memory in use, in bytes; 0 if a sanitizer replaces malloc().
@@ -214,7 +226,8 @@ TEST(NameServers, BrokersThatLeaveTheRouteLeakNoMemory) {
   const std::size_t before = memory();
   for (int round = 100; round < 400; ++round) {
     invent(round);
-    ASSERT_LT(memory(), before + 1000000) << "up to 30,000 names, of which 100 are up to date";  // kept names make each round slower
+    // kept names make each round slower
+    ASSERT_LT(memory(), before + 1000000) << "up to 30,000 names, of which 100 are up to date";
   }
 }
 
@@ -222,12 +235,14 @@ TEST(NameServers, BrokersThatLeaveTheRouteLeakNoMemory) {
 TEST(NameServers, ABrokerWithoutARouteIsForgottenEvenIfItAnswersLate) {
   WatchedCluster fixture({.timeout = 30000, .poll = 1000});
   fixture.sim.warm_up();
-  for (std::size_t i = 0; i < 2; ++i) fixture.broker(i).react([](const protocol::Command&) { return Reaction{.delay = 5000}; });
+  for (std::size_t i = 0; i < 2; ++i)
+    fixture.broker(i).react([](const protocol::Command&) { return Reaction{.delay = 5000}; });
   const std::string slow = fixture.send().queue.broker;
   ASSERT_TRUE(fixture.shadow.state().items.contains(slow));
   const std::size_t before = fixture.broker(0).requests();
   std::optional<SendResult> late;
-  fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {}, [&late](SendResult result) { late = std::move(result); });
+  fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {},
+                                   [&late](SendResult result) { late = std::move(result); });
   fixture.sim.environment.run_for(100);
   const std::size_t asked = fixture.broker(0).requests() > before ? 0 : 1;
   fixture.sim.name_server.set_route("T", fixture.sim.route_on({1 - asked}));
@@ -246,8 +261,9 @@ TEST(NameServers, ReconnectsIfAUsedConnectionCloses) {
   ASSERT_TRUE(sim.send().ok());
   sim.publish("U", 1);
   int asked = 0;
-  sim.name_server.react(
-      [&asked](const protocol::Command&) { return Reaction{.kind = asked++ == 0 ? Reaction::Kind::close : Reaction::Kind::serve}; });
+  sim.name_server.react([&asked](const protocol::Command&) {
+    return Reaction{.kind = asked++ == 0 ? Reaction::Kind::close : Reaction::Kind::serve};
+  });
   EXPECT_TRUE(sim.send({.topic = "U", .body = "x"}).ok());
   EXPECT_EQ(asked, 2);
 }
@@ -286,7 +302,9 @@ TEST(NameServers, ConcurrentRouteQueriesEachAskAllAddressesOfAHost) {
   sim.start({.name_servers = "all-names:9876"});
   int stored = 0;
   for (const char* topic : {"T", "U", "T", "U"})
-    sim.producer->async_send({.topic = topic, .body = "x"}, {}, [&stored](const SendResult& result) { stored += result.ok() ? 1 : 0; });
+    sim.producer->async_send(
+        {.topic = topic, .body = "x"}, {},
+        [&stored](const SendResult& result) { stored += result.ok() ? 1 : 0; });
   sim.environment.run_for(4000);
   EXPECT_EQ(stored, 4);
   EXPECT_EQ(empty.requests(), 2U);
@@ -299,14 +317,17 @@ TEST(NameServers, IfTheFreshRouteFailsTooTheNextServerIsAsked) {
   EXPECT_TRUE(fixture.sim.send().ok());
   const std::size_t asked = fixture.sim.name_server.requests();
   fixture.sim.environment.run_for(100000);
-  EXPECT_EQ(fixture.sim.name_server.requests(), asked) << "the producer stays with the server whose route works";
+  EXPECT_EQ(fixture.sim.name_server.requests(), asked)
+      << "the producer stays with the server whose route works";
 }
 
 // [PR-66]
 TEST(NameServers, AnUnknownTopicIsLookedUpFourTimesASecond) {
   TwoNameServers fixture;
   int unknown = 0;
-  const auto count = [&unknown](const SendResult& result) { unknown += result.error.value().kind == SendErrorKind::no_route ? 1 : 0; };
+  const auto count = [&unknown](const SendResult& result) {
+    unknown += result.error.value().kind == SendErrorKind::no_route ? 1 : 0;
+  };
   for (int i = 0; i < 1000; ++i) {
     fixture.sim.producer->async_send({.topic = "Typo", .body = "x"}, {}, count);
     fixture.sim.environment.run_for(2);

@@ -1,4 +1,5 @@
-// The producer with the rule of a Java release. The expected choices and isolations follow from the specification of that release.
+// The producer with the rule of a Java release. The expected choices and isolations follow from the
+// specification of that release.
 #include <gtest/gtest.h>
 
 #include <limits>
@@ -9,15 +10,16 @@
 namespace sidestep::test {
 namespace {
 
-using test_cluster::Reaction;
 using producer::SendErrorKind;
 using producer::SendResult;
+using test_cluster::Reaction;
 
 constexpr const char* kOldAndNewRelease[] = {"4.2.0", "5.5.0"};
 
 /// A new counter starts at `random_number`, so that the first send goes to position 1 by default.
 struct JavaCluster : WatchedCluster {
-  explicit JavaCluster(const producer::Settings& settings, std::int32_t queues = 1, std::size_t brokers = 3, std::int32_t random_number = 0)
+  explicit JavaCluster(const producer::Settings& settings, std::int32_t queues = 1,
+                       std::size_t brokers = 3, std::int32_t random_number = 0)
       : WatchedCluster(settings, queues, brokers) {
     sim.environment.run_for(1);  // start() has drawn its random numbers by now
     sim.environment.set_random_numbers({random_number});
@@ -25,7 +27,9 @@ struct JavaCluster : WatchedCluster {
   ~JavaCluster() { EXPECT_TRUE(shadow.same()) << "the trace does not replay"; }
 
   void react(std::size_t i, const Reaction& reaction) {
-    broker(i).react([reaction](const protocol::Command& request) { return test_cluster::is_send(request) ? reaction : Reaction{}; });
+    broker(i).react([reaction](const protocol::Command& request) {
+      return test_cluster::is_send(request) ? reaction : Reaction{};
+    });
   }
   /// Makes blocking sends, and returns the brokers of their attempts: "b c, a".
   std::string sends(int count) {
@@ -35,12 +39,15 @@ struct JavaCluster : WatchedCluster {
   }
   SendResult oneway() {
     std::optional<SendResult> outcome;
-    sim.producer->async_send_oneway({.topic = "T", .body = "x"}, {}, [&outcome](SendResult result) { outcome = std::move(result); });
+    sim.producer->async_send_oneway({.topic = "T", .body = "x"}, {},
+                                    [&outcome](SendResult result) { outcome = std::move(result); });
     sim.environment.run_for(60000);
     return outcome.value();
   }
   /// The rest of a broker's isolation, in ms.
-  Millis isolation(const std::string& name) { return shadow.state().items.at(name).until.value() - sim.environment.now(); }
+  Millis isolation(const std::string& name) {
+    return shadow.state().items.at(name).until.value() - sim.environment.now();
+  }
 };
 
 // [PR-56]
@@ -61,14 +68,16 @@ TEST(JavaRule, WithTheSwitchOnASlowBrokerIsIsolatedAsTheReleaseSays) {
     EXPECT_EQ(java.sends(1), "b");
     EXPECT_EQ(java.isolation("b"), isolation) << release;
     java.sim.environment.run_for(isolation - 1);
-    EXPECT_EQ(java.sends(5), meanwhile) << "up to 5.1.3, the next broker also gets the turns of the isolated one";
+    EXPECT_EQ(java.sends(5), meanwhile)
+        << "up to 5.1.3, the next broker also gets the turns of the isolated one";
     java.sim.environment.run_for(1);
     EXPECT_NE(java.sends(3).find('b'), std::string::npos) << release;
   }
 }
 
 TEST(JavaRule, WithTheSwitchOnAnOldReleaseRetriesTheDeadBroker) {  // [SE-8] [SE-11]
-  for (const auto& [release, brokers, isolation] : {std::tuple("4.2.0", "b b b", 600000), std::tuple("5.5.0", "b c", 10000)}) {
+  for (const auto& [release, brokers, isolation] :
+       {std::tuple("4.2.0", "b b b", 600000), std::tuple("5.5.0", "b c", 10000)}) {
     JavaCluster java({.rule = release, .latency_switch = true});
     java.broker(1).stop();
     EXPECT_EQ(java.sends(1), brokers);
@@ -80,7 +89,9 @@ TEST(JavaRule, WithTheSwitchOnAnOldReleaseRetriesTheDeadBroker) {  // [SE-8] [SE
 
 TEST(JavaRule, UsesTheTablesOfTheUser) {  // [FT-4]
   for (const auto& [release, after_error] : {std::pair("4.2.0", 900), std::pair("5.5.0", 700)}) {
-    JavaCluster java({.rule = release, .latency_switch = true, .latency_table = core::LatencyTable{{20, 20000}, {700, 900}}});
+    JavaCluster java({.rule = release,
+                      .latency_switch = true,
+                      .latency_table = core::LatencyTable{{20, 20000}, {700, 900}}});
     java.react(1, {.delay = 20});
     java.react(2, {.kind = Reaction::Kind::refuse, .code = kMessageIllegal});
     EXPECT_EQ(java.sends(2), "b, c");
@@ -101,7 +112,8 @@ TEST(JavaRule, KeepsTheFaultItemOfABrokerWithoutARoute) {
 }
 
 TEST(JavaRule, SendsANegativeQueueIdAsJavaDoes) {  // [SE-13]
-  JavaCluster java({.rule = "4.8.0", .latency_switch = true}, 3, 1, std::numeric_limits<std::int32_t>::max() - 1);
+  JavaCluster java({.rule = "4.8.0", .latency_switch = true}, 3, 1,
+                   std::numeric_limits<std::int32_t>::max() - 1);
   java.react(0, {.delay = 600});
   ASSERT_TRUE(java.send().ok());
   ASSERT_TRUE(java.send().ok());
@@ -111,10 +123,12 @@ TEST(JavaRule, SendsANegativeQueueIdAsJavaDoes) {  // [SE-13]
 TEST(JavaRule, AStaticTopicsMessageGoesToTheOwnerButTheMockBrokerIsRecorded) {
   JavaCluster java({.rule = "5.5.0", .latency_switch = true});
   core::RouteData route = java.sim.route_on({0, 1});
-  route.topic_queue_mapping = {{"a", {"a", "__global__", 1, 2, {{{0, 0}}}}}, {"b", {"b", "__global__", 1, 2, {{{1, 0}}}}}};
+  route.topic_queue_mapping = {{"a", {"a", "__global__", 1, 2, {{{0, 0}}}}},
+                               {"b", {"b", "__global__", 1, 2, {{{1, 0}}}}}};
   java.sim.name_server.set_route("T", route);
   ASSERT_TRUE(java.send().ok());
-  ASSERT_TRUE(java.sim.send({.topic = "T", .body = "x"}, {.queue = {{"__syslo__global__", 0}}}).ok());
+  ASSERT_TRUE(
+      java.sim.send({.topic = "T", .body = "x"}, {.queue = {{"__syslo__global__", 0}}}).ok());
   EXPECT_EQ(java.broker(1).stored().at(0).queue_id, 1);
   EXPECT_EQ(java.broker(0).stored().at(0).queue_id, 0);
   EXPECT_EQ(java.shadow.state().items.begin()->first, "__syslo__global__");
@@ -126,7 +140,9 @@ TEST(JavaRule, ABurstTakesTurnsLikeTheSendsOfOneThread) {
     JavaCluster java({.rule = release}, 4);
     std::map<core::QueueName, int> shares;
     for (int i = 0; i < 120; ++i)
-      java.sim.producer->async_send({.topic = "T", .body = "x"}, {}, [&shares](const SendResult& result) { ++shares[result.queue]; });
+      java.sim.producer->async_send(
+          {.topic = "T", .body = "x"}, {},
+          [&shares](const SendResult& result) { ++shares[result.queue]; });
     java.sim.environment.run_for(10000);
     EXPECT_EQ(shares.size(), 12U) << release;
     for (const auto& [queue, count] : shares) EXPECT_EQ(count, 10) << release;
@@ -139,7 +155,8 @@ TEST(JavaRule, AnAttemptHasTheTimeThatTheReleaseGivesIt) {  // [SL-21] [SL-23] [
     JavaCluster java(settings);
     java.react(1, {.kind = Reaction::Kind::silence});
     const SendResult result = blocking ? java.sim.send_sync() : java.send();
-    EXPECT_LT(java.sim.environment.steps(), 100U) << "the producer does not poll for the end of the attempt";
+    EXPECT_LT(java.sim.environment.steps(), 100U)
+        << "the producer does not poll for the end of the attempt";
     return brokers_tried(result) + " in " + std::to_string(result.time.total);
   };
   EXPECT_EQ(silence({.rule = "4.2.0"}, true), "b c in 3000");
@@ -181,7 +198,8 @@ TEST(JavaRule, AShutdownCancelsASendThatWaitsForARoute) {
   JavaCluster java({.rule = "5.5.0"});
   java.sim.name_server.freeze(true);
   std::optional<SendResult> outcome;
-  java.sim.producer->async_send({.topic = "T", .body = "x"}, {}, [&outcome](SendResult result) { outcome = std::move(result); });
+  java.sim.producer->async_send({.topic = "T", .body = "x"}, {},
+                                [&outcome](SendResult result) { outcome = std::move(result); });
   java.sim.producer->async_shutdown(10, [] {});
   java.sim.environment.run_for(10000);
   EXPECT_EQ(outcome.value().error.value().kind, SendErrorKind::cancelled);
@@ -203,14 +221,17 @@ TEST(JavaRule, AOnewaySendEndsAtTheTimeout) {
 TEST(JavaRule, TheErrorNamesTheRealCause) {
   for (const char* release : kOldAndNewRelease) {
     JavaCluster java({.rule = release}, 1, 1);
-    const auto error = [&java](const char* topic = "T") { return java.sim.send_sync({.topic = topic, .body = "x"}).error.value(); };
+    const auto error = [&java](const char* topic = "T") {
+      return java.sim.send_sync({.topic = topic, .body = "x"}).error.value();
+    };
     java.react(0, {.kind = Reaction::Kind::refuse, .code = kServiceNotAvailable});
     EXPECT_EQ(error().code, kServiceNotAvailable) << release;
     java.react(0, {.kind = Reaction::Kind::garbage});
     EXPECT_EQ(error().kind, SendErrorKind::connection_lost) << release;
     java.broker(0).stop();
     EXPECT_EQ(error().kind, SendErrorKind::connect_failed) << release;
-    EXPECT_EQ(java.oneway().error.value().kind, SendErrorKind::connect_failed) << release;  // [SL-43]
+    // [SL-43]
+    EXPECT_EQ(java.oneway().error.value().kind, SendErrorKind::connect_failed) << release;
     EXPECT_EQ(error("unknown").kind, SendErrorKind::no_route) << release;
     EXPECT_EQ(error("a b").kind, SendErrorKind::invalid_message) << release;
     java.sim.name_server.stop();

@@ -1,4 +1,5 @@
-// Every Java release as the producer's rule, while servers and network fail at random. [PR-56] [PR-58] [PR-59]
+// Every Java release as the producer's rule, while servers and network fail at random. [PR-56]
+// [PR-58] [PR-59]
 #include <gtest/gtest.h>
 
 #include <map>
@@ -16,12 +17,16 @@ using test_cluster::Reaction;
 class TroubledRun {
  public:
   TroubledRun(producer::Settings settings, unsigned seed) : random_(seed), shadow_(settings) {
-    settings.watch = [this](const core::Event& event, const core::Outcome& outcome) { shadow_.step(event, outcome); };
+    settings.watch = [this](const core::Event& event, const core::Outcome& outcome) {
+      shadow_.step(event, outcome);
+    };
     sim_.publish("TBW102", 2);
     sim_.environment.set_latency(1);
-    sim_.environment.inject([this](IoStep step, std::size_t, const Address&) { return fault_of(step); });
+    sim_.environment.inject(
+        [this](IoStep step, std::size_t, const Address&) { return fault_of(step); });
     sim_.name_server.react([this](const protocol::Command&) { return reaction(); });
-    for (const auto& broker : sim_.brokers) broker->react([this](const protocol::Command&) { return reaction(); });
+    for (const auto& broker : sim_.brokers)
+      broker->react([this](const protocol::Command&) { return reaction(); });
     client_.emplace(sim_.environment, settings, std::vector{sim_.name_server.address()});
   }
 
@@ -60,14 +65,18 @@ class TroubledRun {
   Reaction reaction() {
     using Kind = Reaction::Kind;
     if (random_() % 3 != 0) return {};
-    return {.kind = one_of({Kind::serve, Kind::refuse, Kind::refuse, Kind::silence, Kind::close, Kind::garbage, Kind::half}),
+    return {.kind = one_of({Kind::serve, Kind::refuse, Kind::refuse, Kind::silence, Kind::close,
+                            Kind::garbage, Kind::half}),
             .delay = one_of<Millis>({0, 0, 600, 3500}),
-            .code = one_of({kSystemBusy, kServiceNotAvailable, kTopicNotExist, kMessageIllegal, kGoAway})};
+            .code = one_of(
+                {kSystemBusy, kServiceNotAvailable, kTopicNotExist, kMessageIllegal, kGoAway})};
   }
   IoFault fault_of(IoStep step) {
     using Kind = IoFault::Kind;
-    if (step == IoStep::connect && random_() % 4 == 0) return {one_of({Kind::refused, Kind::failed, Kind::silence})};
-    if (step == IoStep::write && random_() % 20 == 0) return {one_of({Kind::closed, Kind::failed, Kind::half, Kind::silence})};
+    if (step == IoStep::connect && random_() % 4 == 0)
+      return {one_of({Kind::refused, Kind::failed, Kind::silence})};
+    if (step == IoStep::write && random_() % 20 == 0)
+      return {one_of({Kind::closed, Kind::failed, Kind::half, Kind::silence})};
     return {};
   }
 
@@ -75,25 +84,31 @@ class TroubledRun {
     Send& send = sends_[body];
     send.mode = one_of({core::Mode::sync, core::Mode::async, core::Mode::oneway});
     send.timeout = one_of<Millis>({0, 300, 3000, 3000, 3000});
-    producer::Call call{.messages = {{.topic = one_of({"T", "T", "T", "new"}), .body = body}}, .mode = send.mode};
+    producer::Call call{.messages = {{.topic = one_of({"T", "T", "T", "new"}), .body = body}},
+                        .mode = send.mode};
     call.options.timeout = send.timeout;
     if (random_() % 5 == 0) call.options.queue = core::QueueName{one_of({"a", "nobody"}), 0};
-    return client_->send(std::move(call), [&send](producer::SendResult result) { send.results.push_back(std::move(result)); });
+    return client_->send(std::move(call), [&send](producer::SendResult result) {
+      send.results.push_back(std::move(result));
+    });
   }
 
   void check(const std::string& body, const Send& send, const producer::SendResult& result) const {
     SCOPED_TRACE("send " + body + ": " + (result.error ? result.error->text : "ok"));
-    const bool stored = std::ranges::any_of(
-        sim_.brokers, [&body](const auto& broker) { return std::ranges::count(broker->stored(), body, &protocol::SendRequest::body) > 0; });
+    const bool stored = std::ranges::any_of(sim_.brokers, [&body](const auto& broker) {
+      return std::ranges::count(broker->stored(), body, &protocol::SendRequest::body) > 0;
+    });
     const Millis connect = std::max(send.timeout, sim_.environment.latency());
     EXPECT_LE(result.time.total, send.timeout + 3 * (connect + send.timeout + 1000));
     if (result.ok()) {
-      EXPECT_TRUE(send.mode == core::Mode::oneway ? result.attempts.back().sent.has_value() : stored);
+      EXPECT_TRUE(send.mode == core::Mode::oneway ? result.attempts.back().sent.has_value()
+                                                  : stored);
       return;
     }
     EXPECT_TRUE(result.may_be_stored || !stored);
     EXPECT_NE(result.error->text, "");
-    EXPECT_NE(result.error->kind, producer::SendErrorKind::invalid_message) << "the rule has refused an event";
+    EXPECT_NE(result.error->kind, producer::SendErrorKind::invalid_message)
+        << "the rule has refused an event";
   }
 
   std::mt19937 random_;
@@ -111,7 +126,10 @@ TEST(JavaTroubles, EachSendOfEachReleaseEndsOnceInTimeAndHonestly) {
     for (const bool on : {false, true}) {
       SCOPED_TRACE(std::string(rule.name) + (on ? ", switch on" : ", switch off"));
       const bool detector = on && rule.selection->choices.detector;
-      succeeded += TroubledRun({.rule = std::string(rule.name), .latency_switch = on, .detector = detector}, ++seed).check_sends(80);
+      succeeded +=
+          TroubledRun({.rule = std::string(rule.name), .latency_switch = on, .detector = detector},
+                      ++seed)
+              .check_sends(80);
     }
     EXPECT_GT(succeeded, 16) << rule.name;
     EXPECT_LT(succeeded, 144) << rule.name;

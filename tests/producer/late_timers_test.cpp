@@ -1,4 +1,5 @@
-// If the producer's thread was blocked, its timers run late, and before it reads the answers that have arrived in the meantime. [PR-26]
+// If the producer's thread was blocked, its timers run late, and before it reads the answers that
+// have arrived in the meantime. [PR-26]
 #include <gtest/gtest.h>
 
 #include "producer/io/late_timer_grace.h"
@@ -9,7 +10,8 @@ namespace {
 
 using producer::SendResult;
 
-/// The limit of an attempt is 1000 ms, and its timer runs 100 ms late. The first broker answers after `delay` ms.
+/// The limit of an attempt is 1000 ms, and its timer runs 100 ms late. The first broker answers
+/// after `delay` ms.
 SendResult send_with_late_timer(Millis delay) {
   SimCluster sim;
   sim.environment.set_random_numbers({0});
@@ -17,7 +19,8 @@ SendResult send_with_late_timer(Millis delay) {
   sim.warm_up();
   sim.environment.run_for(1500);  // all sends share one timer, which the first sends have set
   sim.environment.delay_timers([](Millis span) { return span == 1000 ? 100 : 0; });
-  sim.broker(0).react([delay](const protocol::Command&) { return test_cluster::Reaction{.delay = delay}; });
+  sim.broker(0).react(
+      [delay](const protocol::Command&) { return test_cluster::Reaction{.delay = delay}; });
   return sim.send();
 }
 
@@ -38,10 +41,12 @@ TEST(Deadline, ALateTimerStillAcceptsAnAnswerThatHasArrived) {
 TEST(Deadline, ARequestThatWasWrittenAtTheLimitMayBeStored) {
   SimCluster sim(1, 1);
   sim.environment.inject([](IoStep step, std::size_t, const Address& peer) {
-    return step == IoStep::connect && peer.host == "host-a" ? IoFault{IoFault::Kind::late, 1005} : IoFault{};
+    return step == IoStep::connect && peer.host == "host-a" ? IoFault{IoFault::Kind::late, 1005}
+                                                            : IoFault{};
   });
   sim.environment.delay_timers([](Millis delay) { return delay > 900 ? 100 : 0; });
-  sim.broker(0).react([](const protocol::Command&) { return test_cluster::Reaction{.delay = 500}; });
+  sim.broker(0).react(
+      [](const protocol::Command&) { return test_cluster::Reaction{.delay = 500}; });
   sim.start({.timeout = 1000, .retries = 0, .async_retries = 0});
   const SendResult result = sim.send();
   sim.environment.run_for(1000);
@@ -55,7 +60,8 @@ TEST(Deadline, ASilentHostIsIsolatedEvenWithSlightlyLateTimers) {
   for (const Millis late : {0, 25, 100}) {
     WatchedCluster fixture;
     fixture.faults = [](IoStep step, std::size_t, const Address& peer) {
-      return step == IoStep::connect && peer.host == "host-a" ? IoFault{IoFault::Kind::silence} : IoFault{};
+      return step == IoStep::connect && peer.host == "host-a" ? IoFault{IoFault::Kind::silence}
+                                                              : IoFault{};
     };
     fixture.sim.environment.delay_timers([late](Millis delay) { return delay >= 100 ? late : 0; });
     int lost = 0;
@@ -74,19 +80,23 @@ TEST(Deadline, ConstantDataDelaysALateTimerByAtMost200Ms) {
   producer::LateTimerGrace grace(1000);
   std::uint64_t reads = 1;
   EXPECT_FALSE(grace.should_keep_reading(++reads, 1019)) << "the timer is not late";
-  for (Millis now = 1020; now < 1220; ++now) EXPECT_TRUE(grace.should_keep_reading(++reads, now)) << now;
+  for (Millis now = 1020; now < 1220; ++now)
+    EXPECT_TRUE(grace.should_keep_reading(++reads, now)) << now;
   EXPECT_FALSE(grace.should_keep_reading(++reads, 1220));
 }
 
-/// Whether a probe finds a restarted broker if reading the answer takes `read` ms. The probe's timer of 700 ms runs 100 ms late.
+/// Whether a probe finds a restarted broker if reading the answer takes `read` ms. The probe's
+/// timer of 700 ms runs 100 ms late.
 bool is_found_by_a_probe(Millis read) {
-  WatchedCluster fixture({.attempt_cap = 700, .rule = "5.5.0", .latency_switch = true, .detector = true});
+  WatchedCluster fixture(
+      {.attempt_cap = 700, .rule = "5.5.0", .latency_switch = true, .detector = true});
   fixture.broker(0).stop();
   for (int i = 0; i < 2; ++i) EXPECT_TRUE(fixture.sim.send_sync().ok());
   fixture.broker(0).start();
   fixture.sim.environment.delay_timers([](Millis delay) { return delay == 700 ? 100 : 0; });
   fixture.faults = [read](IoStep step, std::size_t, const Address& peer) {
-    return step == IoStep::read && peer.host == "host-a" ? IoFault{IoFault::Kind::late, read} : IoFault{};
+    return step == IoStep::read && peer.host == "host-a" ? IoFault{IoFault::Kind::late, read}
+                                                         : IoFault{};
   };
   fixture.sim.environment.run_for(15000);
   return fixture.shadow.state().items.at("a").reachable;

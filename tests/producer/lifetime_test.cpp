@@ -1,4 +1,5 @@
-// A producer may be destroyed at any time: its sends end, and it leaks no memory. AddressSanitizer finds the leaks.
+// A producer may be destroyed at any time: its sends end, and it leaks no memory. AddressSanitizer
+// finds the leaks.
 #include <gtest/gtest.h>
 
 #include <boost/asio/bind_executor.hpp>
@@ -23,7 +24,8 @@ TEST(Lifetime, DestroyedDuringAShutdown) {
   ASSERT_TRUE(sim.send().ok());
   bool ended = false;
   sim.producer->async_shutdown([&ended] { ended = true; });
-  sim.environment.run_for(7);  // the brokers have received the unregister request, but their answers have not arrived yet
+  // the brokers have received the unregister request, but their answers have not arrived yet
+  sim.environment.run_for(7);
   sim.producer.reset();
   EXPECT_FALSE(ended);
   sim.environment.run_for(1000);
@@ -38,7 +40,8 @@ TEST(Lifetime, Report_7111_AnAttemptThatTimedOutLeavesNothingPending) {
   DirectClient client(sim.environment, {}, {sim.name_server.address()});
   for (std::size_t i = 0; i < 2; ++i) sim.broker(i).freeze(true);
   for (const core::Mode mode : {core::Mode::sync, core::Mode::async, core::Mode::oneway})
-    client.send({{{.topic = "T", .body = "x"}}, false, mode}, [&ended](const SendResult&) { ++ended; });
+    client.send({{{.topic = "T", .body = "x"}}, false, mode},
+                [&ended](const SendResult&) { ++ended; });
   sim.environment.run_for(500);
   EXPECT_EQ(ended, 1);
   EXPECT_EQ(client.pending(), 4U) << "two sends, each with one request";
@@ -55,9 +58,10 @@ TEST(Lifetime, DestroyedWithPendingSends) {
   for (std::size_t i = 0; i < 2; ++i) sim.broker(i).freeze(true);
   int unanswered = 0;
   for (int i = 0; i < 3; ++i) {
-    sim.producer->async_send({.topic = "T", .body = "x"}, {}, [&unanswered](const SendResult& result) {
-      unanswered += result.error && result.error->kind == SendErrorKind::no_answer ? 1 : 0;
-    });
+    sim.producer->async_send(
+        {.topic = "T", .body = "x"}, {}, [&unanswered](const SendResult& result) {
+          unanswered += result.error && result.error->kind == SendErrorKind::no_answer ? 1 : 0;
+        });
   }
   sim.environment.run_for(10);
   sim.producer.reset();
@@ -96,7 +100,9 @@ TEST(Lifetime, DestroyedByItsOwnCallbackOnItsOwnThread) {
   std::size_t unregistrations = 0;
   for (int i = 0; i < 500 && unregistrations == 0; ++i) {
     std::this_thread::sleep_for(std::chrono::milliseconds(10));
-    servers.with([&unregistrations](test_cluster::Cluster& cluster) { unregistrations = cluster.broker(0).unregistrations(); });
+    servers.with([&unregistrations](test_cluster::Cluster& cluster) {
+      unregistrations = cluster.broker(0).unregistrations();
+    });
   }
   EXPECT_EQ(unregistrations, 1U);
 }
@@ -128,7 +134,8 @@ TEST(Lifetime, TheExecutorOfACallbackRunsUntilTheCall) {
   producer.start();
   boost::asio::io_context user_context;
   bool called = false;
-  producer.async_send({.topic = "T", .body = "x"}, {}, boost::asio::bind_executor(user_context, [&called](const SendResult& result) {
+  producer.async_send({.topic = "T", .body = "x"}, {},
+                      boost::asio::bind_executor(user_context, [&called](const SendResult& result) {
                         EXPECT_TRUE(result.ok());
                         called = true;
                       }));
@@ -152,7 +159,8 @@ struct ManualContext {
 TEST(Lifetime, DestroyedTogetherWithItsContext) {
   ManualContext fixture;
   bool called = false;
-  fixture.producer->async_send({.topic = "T", .body = "x"}, {}, [&called](const SendResult&) { called = true; });
+  fixture.producer->async_send({.topic = "T", .body = "x"}, {},
+                               [&called](const SendResult&) { called = true; });
   fixture.context->poll_one();
   fixture.producer.reset();
   fixture.context->poll_one();
@@ -162,9 +170,11 @@ TEST(Lifetime, DestroyedTogetherWithItsContext) {
 
 TEST(Lifetime, ABlockedSendEndsIfItsContextIsDestroyed) {
   ManualContext fixture;
-  auto waiting = std::async(std::launch::async, [&fixture] { return fixture.producer->send({.topic = "T", .body = "x"}); });
+  auto waiting = std::async(std::launch::async, [&fixture] {
+    return fixture.producer->send({.topic = "T", .body = "x"});
+  });
   for (std::size_t run = 0; run < 2;) run += fixture.context->poll_one();  // start() and send()
-  std::this_thread::sleep_for(std::chrono::milliseconds(50));              // by now, send() is blocked
+  std::this_thread::sleep_for(std::chrono::milliseconds(50));  // by now, send() is blocked
   fixture.producer.reset();
   fixture.context.reset();
   EXPECT_EQ(waiting.get().error->kind, producer::SendErrorKind::cancelled);

@@ -1,5 +1,5 @@
-// The limits of a send: its timeout, the number of sends in flight, valid settings. Also how long a broker is avoided. Tests named Report_…
-// reproduce public bug reports: spec/reports.md.
+// The limits of a send: its timeout, the number of sends in flight, valid settings. Also how long a
+// broker is avoided. Tests named Report_… reproduce public bug reports: spec/reports.md.
 #include <gtest/gtest.h>
 
 #include <limits>
@@ -9,9 +9,9 @@
 namespace sidestep::test {
 namespace {
 
-using test_cluster::Reaction;
 using producer::SendErrorKind;
 using producer::SendResult;
+using test_cluster::Reaction;
 
 // ---- Time ----
 
@@ -32,9 +32,12 @@ TEST(Deadline, CoversRouteQueryConnectingAndAllAttempts) {
   ASSERT_EQ(brokers_tried(result), "a b c");
   EXPECT_EQ(result.time.total, 3000);
   EXPECT_EQ(result.time.looking_up, 700);
-  EXPECT_EQ(result.attempts[0].what, core::ObservationKind::silent) << "connecting took the attempt's whole time";
-  EXPECT_EQ(result.attempts[1].connected, 2500 + 400) << "an unknown broker is tried after three times the remaining time [ST-23]";
-  EXPECT_EQ(result.attempts[2].started, 2500 + 375) << "three quarters of the remaining time [ST-21]";
+  EXPECT_EQ(result.attempts[0].what, core::ObservationKind::silent)
+      << "connecting took the attempt's whole time";
+  EXPECT_EQ(result.attempts[1].connected, 2500 + 400)
+      << "an unknown broker is tried after three times the remaining time [ST-23]";
+  EXPECT_EQ(result.attempts[2].started, 2500 + 375)
+      << "three quarters of the remaining time [ST-21]";
   EXPECT_EQ(result.time.connecting, 2300 + 400);
   EXPECT_EQ(result.time.in_flight, 100 + 125);
 }
@@ -49,8 +52,11 @@ TEST(Deadline, Report_4839_TimeOnABusyThreadCounts) {
   EXPECT_EQ(late.error->kind, SendErrorKind::timed_out);
   EXPECT_EQ(late.time.total, 4000);
   EXPECT_EQ(late.attempts.size(), 0U);
-  EXPECT_EQ(sim.send({.topic = "T", .body = "x"}, {.selector = producer::by_key("k")}).error->kind, SendErrorKind::timed_out);
-  EXPECT_EQ(sim.broker(0).requests() + sim.broker(1).requests() - sim.broker(0).heartbeats() - sim.broker(1).heartbeats(), before);
+  EXPECT_EQ(sim.send({.topic = "T", .body = "x"}, {.selector = producer::by_key("k")}).error->kind,
+            SendErrorKind::timed_out);
+  EXPECT_EQ(sim.broker(0).requests() + sim.broker(1).requests() - sim.broker(0).heartbeats() -
+                sim.broker(1).heartbeats(),
+            before);
   sim.environment.delay_posts(1000);
   for (std::size_t i = 0; i < 2; ++i) sim.broker(i).freeze(true);
   EXPECT_EQ(sim.send().time.total, 3000) << "the timeout counts from the call on";
@@ -72,7 +78,8 @@ TEST(Deadline, AFastBrokerIsNotIsolatedIfLittleTimeIsLeft) {
 TEST(Deadline, ABrokerIsNotIsolatedIfLittleTimeIsLeftToConnect) {
   WatchedCluster fixture({.attempt_cap = 1000});
   fixture.faults = [](IoStep step, std::size_t, const Address& to) {
-    return step == IoStep::connect && to.host != "names" ? IoFault{IoFault::Kind::late, 40} : IoFault{};
+    return step == IoStep::connect && to.host != "names" ? IoFault{IoFault::Kind::late, 40}
+                                                         : IoFault{};
   };
   const SendResult result = fixture.sim.send({.topic = "T", .body = "x"}, {.timeout = 30});
   EXPECT_EQ(result.error->kind, SendErrorKind::no_answer);
@@ -94,7 +101,8 @@ TEST(Deadline, Report_ClientGo701_TheTimeoutOfTheCallReplacesTheSetting) {
   producer::Settings settings;
   settings.async_retries = 0;
   sim.start(settings);
-  for (std::size_t i = 0; i < 2; ++i) sim.broker(i).react([](const protocol::Command&) { return Reaction{.delay = 5000}; });
+  for (std::size_t i = 0; i < 2; ++i)
+    sim.broker(i).react([](const protocol::Command&) { return Reaction{.delay = 5000}; });
   const SendResult slow = sim.send({.topic = "T", .body = "x"}, {.timeout = 10000});
   EXPECT_TRUE(slow.ok());
   EXPECT_EQ(slow.time.total, 5000);
@@ -120,9 +128,10 @@ TEST(Deadline, Report_ClientCpp52_HoldsOnASlowNetwork) {
 int refused(SimCluster& sim, int n, std::size_t size) {
   auto count = std::make_shared<int>(0);
   for (int i = 0; i < n; ++i)
-    sim.producer->async_send({.topic = "T", .body = std::string(size, 'x')}, {}, [count](const SendResult& r) {
-      *count += r.error && r.error->kind == SendErrorKind::too_much_in_flight ? 1 : 0;
-    });
+    sim.producer->async_send(
+        {.topic = "T", .body = std::string(size, 'x')}, {}, [count](const SendResult& r) {
+          *count += r.error && r.error->kind == SendErrorKind::too_much_in_flight ? 1 : 0;
+        });
   sim.environment.run_for(5000);
   return *count;
 }
@@ -145,7 +154,8 @@ TEST(InFlight, RefusedSendsDoNotCount) {
   sim.start(settings);
   std::vector<SendResult> results;
   const auto send = [&] {
-    sim.producer->async_send({.topic = "T", .body = "x"}, {}, [&results](SendResult r) { results.push_back(std::move(r)); });
+    sim.producer->async_send({.topic = "T", .body = "x"}, {},
+                             [&results](SendResult r) { results.push_back(std::move(r)); });
   };
   send();
   const std::size_t posts = sim.environment.posts();
@@ -179,12 +189,15 @@ TEST(InFlight, IsLimitedByBytes) {
   settings.max_bytes_in_flight = 1000;
   sim.start(settings);
   EXPECT_EQ(refused(sim, 12, 100), 2);
-  const producer::SendError too_large = sim.send({.topic = "T", .body = std::string(1001, 'x')}).error.value();
+  const producer::SendError too_large =
+      sim.send({.topic = "T", .body = std::string(1001, 'x')}).error.value();
   EXPECT_EQ(too_large.kind, SendErrorKind::invalid_message) << "waiting would not help";
   EXPECT_EQ(too_large.text, "body: is larger than Settings::max_bytes_in_flight, 1000 bytes");
   EXPECT_EQ(refused(sim, 10, 100), 0);
-  const producer::Message rich{.topic = "T", .body = "x", .properties = {{"p", std::string(999, 'x')}}};
-  EXPECT_EQ(sim.send(rich).error.value().kind, SendErrorKind::invalid_message) << "properties count, too";
+  const producer::Message rich{
+      .topic = "T", .body = "x", .properties = {{"p", std::string(999, 'x')}}};
+  EXPECT_EQ(sim.send(rich).error.value().kind, SendErrorKind::invalid_message)
+      << "properties count, too";
 }
 
 // ---- Isolation ----
@@ -207,7 +220,8 @@ TEST(Isolation, AFrozenBrokerGetsOneMessageAtATimeUntilItAnswers) {
   EXPECT_EQ(hit, 4) << "a wait of 1 s isolates for 1000 * 950 / 50 ms";
   sim.broker(0).freeze(false);
   const Millis thawed = sim.environment.now();
-  while (sim.send().queue.broker != "a" && sim.environment.now() < thawed + 60000) sim.environment.run_for(100);
+  while (sim.send().queue.broker != "a" && sim.environment.now() < thawed + 60000)
+    sim.environment.run_for(100);
   EXPECT_LE(sim.environment.now() - thawed, 19100);
 }
 
@@ -225,13 +239,15 @@ TEST(Isolation, TwentyDeadBrokersDelayNoSend) {
   }
   sim.broker(7).start();
   const Millis back = sim.environment.now();
-  while (sim.send().queue.broker != "h" && sim.environment.now() < back + 60000) sim.environment.run_for(100);
+  while (sim.send().queue.broker != "h" && sim.environment.now() < back + 60000)
+    sim.environment.run_for(100);
   EXPECT_LE(sim.environment.now() - back, 2500) << "a refused connection isolates for 2 s";
 }
 
 // [PR-60]
 TEST(Detector, Report_8804_TwentyDeadBrokersDelayNeitherSendsNorOtherProbes) {
-  WatchedCluster fixture({.retries = 30, .rule = "5.5.0", .latency_switch = true, .detector = true}, 1, 21);
+  WatchedCluster fixture({.retries = 30, .rule = "5.5.0", .latency_switch = true, .detector = true},
+                         1, 21);
   for (std::size_t i = 1; i < 21; ++i) fixture.broker(i).stop();
   for (int i = 0; i < 200; ++i) ASSERT_TRUE(fixture.sim.send_sync().ok());
   ASSERT_FALSE(fixture.shadow.state().items.at("u").reachable);
@@ -278,8 +294,14 @@ TEST(Settings, ErrorsNameTheInvalidSetting) {
   EXPECT_EQ(part([](producer::Settings& s) { s.detect = 0; }), "detect");
   EXPECT_EQ(part([](producer::Settings& s) { s.connect_timeout = 0; }), "connect_timeout");
   EXPECT_EQ(part([](producer::Settings& s) { s.name_server_timeout = 0; }), "name_server_timeout");
-  EXPECT_EQ(part([](producer::Settings& s) { s.rule = "5.5.0", s.latency_table = core::LatencyTable{{50, 40}, {1, 2}}; }), "latency_table");
-  EXPECT_EQ(part([](producer::Settings& s) { s.latency_table = core::LatencyTable{{50}, {1}}; }), "latency_table");
+  EXPECT_EQ(part([](producer::Settings& s) {
+              s.rule = "5.5.0", s.latency_table = core::LatencyTable{{50, 40}, {1, 2}};
+            }),
+            "latency_table");
+  EXPECT_EQ(part([](producer::Settings& s) {
+              s.latency_table = core::LatencyTable{{50}, {1}};
+            }),
+            "latency_table");
   EXPECT_EQ(part([](producer::Settings& s) { s.tolerance = 0; }), "tolerance");
   EXPECT_EQ(part([](producer::Settings& s) { s.tolerance = 1000001; }), "tolerance");
   EXPECT_EQ(part([](producer::Settings& s) { s.tolerance = 1000000; }), "none");
@@ -298,10 +320,14 @@ TEST(Settings, ErrorsNameTheInvalidSetting) {
 TEST(Settings, RejectsASendTimeoutAboveTheLongestTimeSpan) {
   SimCluster sim;
   sim.start();
-  const auto error = sim.send({.topic = "T", .body = "x"}, {.timeout = producer::kLongest + 1, .selector = producer::by_key("k")}).error;
+  const auto error = sim.send({.topic = "T", .body = "x"}, {.timeout = producer::kLongest + 1,
+                                                            .selector = producer::by_key("k")})
+                         .error;
   EXPECT_EQ(error->kind, SendErrorKind::invalid_message);
   EXPECT_EQ(error->part, "timeout");
-  EXPECT_TRUE(sim.send({.topic = "T", .body = "x"}, {.timeout = producer::kLongest, .selector = producer::by_key("k")}).ok());
+  EXPECT_TRUE(sim.send({.topic = "T", .body = "x"},
+                       {.timeout = producer::kLongest, .selector = producer::by_key("k")})
+                  .ok());
 }
 
 // [PR-11] [PR-24]
@@ -315,19 +341,22 @@ TEST(Settings, IdleConnectionsCloseEvenWithRareHeartbeats) {
   EXPECT_EQ(sim.broker(0).connections(), 0U) << "brokers would close the connection after 120 s";
   ASSERT_TRUE(sim.send().ok());
   sim.environment.run_for(600000);
-  EXPECT_EQ(sim.broker(0).heartbeats(), 1U) << "after 1 s; later there was no connection when a heartbeat was due";
+  EXPECT_EQ(sim.broker(0).heartbeats(), 1U)
+      << "after 1 s; later there was no connection when a heartbeat was due";
 }
 
 TEST(Settings, RejectsAnExtremeSendTimeout) {
   SimCluster sim;
   sim.start();
   sim.environment.delay_posts(1);
-  for (const std::int64_t timeout : {std::int64_t{1} << 61, std::numeric_limits<std::int64_t>::min()}) {
+  for (const std::int64_t timeout :
+       {std::int64_t{1} << 61, std::numeric_limits<std::int64_t>::min()}) {
     const SendResult result = sim.send({.topic = "T", .body = "x"}, {.timeout = timeout});
     EXPECT_EQ(result.error->kind, SendErrorKind::invalid_message);
     EXPECT_EQ(result.error->part, "timeout");
   }
-  EXPECT_EQ(sim.send({.topic = "T", .body = "x"}, {.timeout = -5}).error->kind, SendErrorKind::timed_out);
+  EXPECT_EQ(sim.send({.topic = "T", .body = "x"}, {.timeout = -5}).error->kind,
+            SendErrorKind::timed_out);
 }
 
 TEST(Settings, NameServersMayBeSetBeforeStart) {
@@ -343,7 +372,8 @@ TEST(Settings, Report_8366_ASecondStartHasNoEffectAndIsRefusedAfterAShutdown) {
   sim.start();
   sim.producer->set_name_servers("nowhere:1");
   sim.producer->start();
-  EXPECT_EQ(sim.send().error->kind, SendErrorKind::no_name_server) << "the second start() keeps the new list";
+  EXPECT_EQ(sim.send().error->kind, SendErrorKind::no_name_server)
+      << "the second start() keeps the new list";
   sim.producer->async_shutdown([] {});
   sim.environment.run_for(1000);
   EXPECT_THROW(sim.producer->start(), std::logic_error);

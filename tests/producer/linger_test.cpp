@@ -5,8 +5,8 @@
 #include <boost/asio/cancellation_signal.hpp>
 #include <map>
 
-#include "tests/producer/sim_cluster.h"
 #include "protocol/batch.h"
+#include "tests/producer/sim_cluster.h"
 
 namespace sidestep::test {
 namespace {
@@ -24,13 +24,18 @@ struct Lingering {
     EXPECT_TRUE(sim.send_sync().ok());
   }
   auto keep(const std::string& body) {
-    return [this, body](SendResult result) { EXPECT_TRUE(results.emplace(body, std::move(result)).second) << "a second result"; };
+    return [this, body](SendResult result) {
+      EXPECT_TRUE(results.emplace(body, std::move(result)).second) << "a second result";
+    };
   }
   void send(const producer::Message& message, const producer::SendOptions& options = {}) {
     sim.producer->async_send(message, options, keep(message.body));
   }
-  void send(const char* body, const producer::SendOptions& options = {}) { send({.topic = "T", .body = body}, options); }
-  /// The bodies that the broker has stored after the first one, with batches in brackets: "[1 2] 3".
+  void send(const char* body, const producer::SendOptions& options = {}) {
+    send({.topic = "T", .body = body}, options);
+  }
+  /// The bodies that the broker has stored after the first one, with batches in brackets: "[1 2]
+  /// 3".
   std::string requests() {
     std::string text;
     for (const protocol::SendRequest& request : std::span(sim.broker(0).stored()).subspan(1)) {
@@ -38,7 +43,8 @@ struct Lingering {
       if (request.batch) {
         bodies.clear();
         const std::vector<protocol::BatchMessage> parts = *protocol::read_batch(request.body);
-        for (const protocol::BatchMessage& part : parts) bodies += (bodies.empty() ? "[" : " ") + part.body;
+        for (const protocol::BatchMessage& part : parts)
+          bodies += (bodies.empty() ? "[" : " ") + part.body;
         bodies += "]";
       }
       text += (text.empty() ? "" : " ") + bodies;
@@ -49,23 +55,35 @@ struct Lingering {
 
 TEST(Linger, EachMessageOfABatchKeepsItsContentAndGetsItsOwnResult) {
   Lingering fixture;
-  fixture.send({.topic = "T", .body = "1", .tags = "red", .keys = {"k"}, .flag = 7, .properties = {{"colour", "blue"}}});
+  fixture.send({.topic = "T",
+                .body = "1",
+                .tags = "red",
+                .keys = {"k"},
+                .flag = 7,
+                .properties = {{"colour", "blue"}}});
   fixture.sim.environment.run_for(15);
   fixture.send("2");
   fixture.sim.environment.run_for(4);
   EXPECT_EQ(fixture.requests(), "");
   fixture.sim.environment.run_for(1);
   ASSERT_EQ(fixture.requests(), "[1 2]");
-  const std::vector<protocol::BatchMessage> parts = *protocol::read_batch(fixture.sim.broker(0).stored().back().body);
+  const std::vector<protocol::BatchMessage> parts =
+      *protocol::read_batch(fixture.sim.broker(0).stored().back().body);
   const SendResult &first = fixture.results.at("1"), &second = fixture.results.at("2");
   EXPECT_EQ(parts[0].flag, 7);
   EXPECT_EQ(*protocol::read_properties(parts[0].properties),
-            (protocol::Properties{{"TAGS", "red"}, {"KEYS", "k"}, {"colour", "blue"}, {"UNIQ_KEY", first.message_id}, {"WAIT", "true"}}));
+            (protocol::Properties{{"TAGS", "red"},
+                                  {"KEYS", "k"},
+                                  {"colour", "blue"},
+                                  {"UNIQ_KEY", first.message_id},
+                                  {"WAIT", "true"}}));
   EXPECT_EQ(protocol::read_properties(parts[1].properties)->at("UNIQ_KEY"), second.message_id);
   EXPECT_NE(first.message_id, second.message_id);
-  EXPECT_EQ(std::tuple(first.offset_message_id, first.queue_offset, first.time.total, first.attempts.at(0).started),
+  EXPECT_EQ(std::tuple(first.offset_message_id, first.queue_offset, first.time.total,
+                       first.attempts.at(0).started),
             std::tuple("a-1", 1, 20, 20));
-  EXPECT_EQ(std::tuple(second.offset_message_id, second.queue_offset, second.time.total, second.attempts.at(0).started),
+  EXPECT_EQ(std::tuple(second.offset_message_id, second.queue_offset, second.time.total,
+                       second.attempts.at(0).started),
             std::tuple("a-2", 2, 5, 5));
   EXPECT_EQ(fixture.sim.producer->counters().sent, 3U);
 }
@@ -91,19 +109,24 @@ TEST(Linger, WhatABatchCannotHoldGoesAloneAndAtOnce) {
   fixture.send(std::string(5000, 'z').c_str());
   fixture.send("");
   fixture.send({.topic = "T", .body = "bad", .tags = "*"});
-  fixture.sim.producer->async_send_oneway({.topic = "T", .body = "oneway"}, {}, fixture.keep("oneway"));
+  fixture.sim.producer->async_send_oneway({.topic = "T", .body = "oneway"}, {},
+                                          fixture.keep("oneway"));
   fixture.send("2");
   fixture.send({.topic = "T", .body = "unsafe", .wait_stored = false});
   for (const char* body : {"r1", "r2"}) fixture.send({.topic = "%RETRY%g", .body = body});
   fixture.sim.environment.run_for(20);
-  EXPECT_EQ(fixture.requests(), "level delay at " + large + " compressed oneway [1 2] r1 r2 unsafe");
-  for (const auto& [body, result] : fixture.results) EXPECT_EQ(result.ok(), !body.empty() && body != "bad") << body;
+  EXPECT_EQ(fixture.requests(),
+            "level delay at " + large + " compressed oneway [1 2] r1 r2 unsafe");
+  for (const auto& [body, result] : fixture.results)
+    EXPECT_EQ(result.ok(), !body.empty() && body != "bad") << body;
 }
 
 TEST(Linger, AKeyKeepsItsOrderAcrossLoneMessagesAndRetries) {
   Lingering fixture({.linger = 20, .batch_size = 200});
   fixture.sim.environment.set_latency(1);
-  fixture.sim.broker(0).react([count = 0](const protocol::Command&) mutable { return ++count == 1 ? test_cluster::busy() : test_cluster::Reaction{}; });
+  fixture.sim.broker(0).react([count = 0](const protocol::Command&) mutable {
+    return ++count == 1 ? test_cluster::busy() : test_cluster::Reaction{};
+  });
   const producer::SendOptions keyed{.selector = producer::by_key("k")};
   for (const char* body : {"1", "2", "3"}) fixture.send(body, keyed);
   fixture.send({.topic = "T", .body = "4", .delay = 1}, keyed);
@@ -119,13 +142,15 @@ TEST(Linger, ARequestNamesAKeyOnlyIfAllItsMessagesHaveIt) {
   Lingering fixture;
   const auto key_of_request = [&fixture] {
     fixture.sim.environment.run_for(20);
-    return (*protocol::read_properties(fixture.sim.broker(0).stored().back().properties))["__SHARDINGKEY"];
+    return (*protocol::read_properties(
+        fixture.sim.broker(0).stored().back().properties))["__SHARDINGKEY"];
   };
   for (const char* body : {"1", "2"}) fixture.send(body, {.selector = producer::by_key("k")});
   EXPECT_EQ(key_of_request(), "k");
   for (const char* body : {"3", "4"}) fixture.send(body, {.selector = producer::by_key(body)});
   EXPECT_EQ(key_of_request(), "");
-  fixture.sim.producer->async_send_batch({{.topic = "T", .body = "5"}}, {.selector = producer::by_key("m")}, fixture.keep("5"));
+  fixture.sim.producer->async_send_batch({{.topic = "T", .body = "5"}},
+                                         {.selector = producer::by_key("m")}, fixture.keep("5"));
   EXPECT_EQ(key_of_request(), "m");
   EXPECT_EQ(fixture.requests(), "[1 2] [3 4] [5]");
 }
@@ -157,7 +182,8 @@ TEST(Linger, EachMessageKeepsItsOwnTimeout) {
   EXPECT_EQ(early.error.value().kind, SendErrorKind::no_answer);
   EXPECT_TRUE(early.may_be_stored);
   EXPECT_EQ(early.time.total, 300);
-  EXPECT_EQ(early.attempts.at(0).started, 100) << "a message lingers for at most a third of its timeout";
+  EXPECT_EQ(early.attempts.at(0).started, 100)
+      << "a message lingers for at most a third of its timeout";
   EXPECT_TRUE(fixture.results.at("long").ok());
   EXPECT_EQ(fixture.results.at("long").time.total, 1100);
 }
@@ -168,15 +194,18 @@ TEST(Linger, OneShortTimeoutMakesNoCopyOfTheBatch) {
   for (int i = 0; i < 2; ++i) ASSERT_TRUE(sim.send_sync().ok());
   for (std::size_t i = 0; i < 2; ++i) sim.broker(i).slow_down(100);
   for (const producer::Millis timeout : {3000, 60})
-    sim.producer->async_send({.topic = "T", .body = "x"}, {.timeout = timeout}, [](const SendResult&) {});
+    sim.producer->async_send({.topic = "T", .body = "x"}, {.timeout = timeout},
+                             [](const SendResult&) {});
   sim.environment.run_for(3000);
   EXPECT_EQ(sim.broker(0).stored().size() + sim.broker(1).stored().size(), 2U + 1U);
 }
 
 TEST(Linger, TheErrorOfABatchIsThatOfEachMessage) {
   Lingering fixture;
-  fixture.sim.broker(0).react(
-      [](const protocol::Command&) { return test_cluster::Reaction{.kind = test_cluster::Reaction::Kind::refuse, .code = kMessageIllegal}; });
+  fixture.sim.broker(0).react([](const protocol::Command&) {
+    return test_cluster::Reaction{.kind = test_cluster::Reaction::Kind::refuse,
+                                  .code = kMessageIllegal};
+  });
   for (const char* body : {"1", "2"}) fixture.send(body);
   fixture.sim.environment.run_for(3000);
   for (const char* body : {"1", "2"}) {
@@ -190,8 +219,12 @@ TEST(Linger, ACancelledMessageLeavesTheOthersAlone) {
   boost::asio::cancellation_signal before, during;
   Lingering fixture;
   fixture.sim.broker(0).slow_down(100);
-  fixture.sim.producer->async_send({.topic = "T", .body = "1"}, {}, boost::asio::bind_cancellation_slot(before.slot(), fixture.keep("1")));
-  fixture.sim.producer->async_send({.topic = "T", .body = "2"}, {}, boost::asio::bind_cancellation_slot(during.slot(), fixture.keep("2")));
+  fixture.sim.producer->async_send(
+      {.topic = "T", .body = "1"}, {},
+      boost::asio::bind_cancellation_slot(before.slot(), fixture.keep("1")));
+  fixture.sim.producer->async_send(
+      {.topic = "T", .body = "2"}, {},
+      boost::asio::bind_cancellation_slot(during.slot(), fixture.keep("2")));
   fixture.send("3");
   fixture.sim.environment.run_for(10);
   before.emit(boost::asio::cancellation_type::terminal);
@@ -205,7 +238,8 @@ TEST(Linger, ACancelledMessageLeavesTheOthersAlone) {
   for (const char* body : {"4", "5"}) fixture.send(body);
   fixture.sim.producer->async_shutdown(10, [] {});
   fixture.sim.environment.run_for(10);
-  for (const char* body : {"1", "2", "4", "5"}) EXPECT_EQ(fixture.results.at(body).error.value().kind, SendErrorKind::cancelled) << body;
+  for (const char* body : {"1", "2", "4", "5"})
+    EXPECT_EQ(fixture.results.at(body).error.value().kind, SendErrorKind::cancelled) << body;
 }
 
 }  // namespace

@@ -1,4 +1,5 @@
-// How much memory sends need, and what happens if there is none. Replaces operator new of the whole program.
+// How much memory sends need, and what happens if there is none. Replaces operator new of the whole
+// program.
 #include <gtest/gtest.h>
 #include <malloc.h>
 
@@ -6,21 +7,22 @@
 #include <cstdlib>
 #include <new>
 
-#include "test_cluster/cluster.h"
 #include "producer/io/host_resolver.h"
+#include "test_cluster/cluster.h"
 #include "tests/producer/sim_cluster.h"
 
 namespace {
 
 thread_local std::size_t allocated = 0;  ///< in bytes
-thread_local int fails_in = 0;           ///< 1: the next allocation of this thread fails; 0: none does
+thread_local int fails_in = 0;  ///< 1: the next allocation of this thread fails; 0: none does
 std::atomic<bool> is_exhausted = false;  ///< all allocations of all threads fail
 
 }  // namespace
 
 [[gnu::noinline]] void* operator new(std::size_t bytes) {
   allocated += bytes;
-  void* const memory = is_exhausted || (fails_in > 0 && --fails_in == 0) ? nullptr : std::malloc(bytes);
+  void* const memory =
+      is_exhausted || (fails_in > 0 && --fails_in == 0) ? nullptr : std::malloc(bytes);
   return memory != nullptr ? memory : throw std::bad_alloc();
 }
 [[gnu::noinline]] void operator delete(void* memory) noexcept { std::free(memory); }
@@ -34,25 +36,31 @@ using producer::SendResult;
 constexpr std::int32_t kQueues = 20000;
 constexpr std::size_t kListBytes = kQueues * sizeof(core::QueueName);  ///< bytes
 
-/// Begins 200 sends at once, and expects that all succeed. Returns the bytes that were allocated meanwhile.
+/// Begins 200 sends at once, and expects that all succeed. Returns the bytes that were allocated
+/// meanwhile.
 std::size_t cost_of_burst(SimCluster& sim, const producer::SendOptions& options) {
   const std::size_t before = allocated;
   for (int i = 0; i < 200; ++i)
-    sim.producer->async_send({.topic = "T", .body = "x"}, options, [](const SendResult& result) { EXPECT_TRUE(result.ok()); });
+    sim.producer->async_send({.topic = "T", .body = "x"}, options,
+                             [](const SendResult& result) { EXPECT_TRUE(result.ok()); });
   sim.environment.run_for(4000);
   return allocated - before;
 }
 
 /// The broker is busy for the first attempts of a burst, so that all sends wait for a fresh route.
 void refuse_a_burst(test_cluster::Broker& broker) {
-  broker.react([requests = 0](const protocol::Command&) mutable { return ++requests <= 200 ? test_cluster::busy() : test_cluster::Reaction{}; });
+  broker.react([requests = 0](const protocol::Command&) mutable {
+    return ++requests <= 200 ? test_cluster::busy() : test_cluster::Reaction{};
+  });
 }
 
 // [PR-49]
 TEST(Memory, SelectorsShareOneQueueList) {
   SimCluster sim{1, kQueues};
   sim.start();
-  EXPECT_LT(cost_of_burst(sim, {.selector = [](std::span<const core::QueueName>) { return std::size_t{0}; }}), 100 * kListBytes);
+  EXPECT_LT(cost_of_burst(
+                sim, {.selector = [](std::span<const core::QueueName>) { return std::size_t{0}; }}),
+            100 * kListBytes);
 }
 
 // [PR-49]
@@ -69,7 +77,9 @@ TEST(Memory, SendsThatWaitForAFreshRouteShareOneQueueList) {
 TEST(Memory, SendsThatWaitForAFreshRouteDoNotCopyIt) {
   SimCluster sim{1, 1};
   core::RouteData route = sim.route_on({0});
-  for (int i = 0; i < 2000; ++i) route.broker_datas->push_back({.broker_name = std::to_string(i), .broker_addrs = {{{1, "slave:1"}}}});
+  for (int i = 0; i < 2000; ++i)
+    route.broker_datas->push_back(
+        {.broker_name = std::to_string(i), .broker_addrs = {{{1, "slave:1"}}}});
   sim.name_server.set_route("T", route);
   sim.environment.set_latency(10);
   sim.start();
@@ -98,7 +108,9 @@ TEST(Memory, TheNamesOfBrokersThatNeverExistedAreFreed) {
   sim.start();
   auto used_after_sends = [&sim, number = 0]() mutable {
     for (int i = 0; i < 1000; ++i)
-      EXPECT_FALSE(sim.send({.topic = "T", .body = "x"}, {.queue = {{std::to_string(++number) + std::string(200, 'n'), 0}}}).ok());
+      EXPECT_FALSE(sim.send({.topic = "T", .body = "x"},
+                            {.queue = {{std::to_string(++number) + std::string(200, 'n'), 0}}})
+                       .ok());
     sim.environment.run_for(60000);
     return mallinfo2().uordblks;
   };
@@ -116,7 +128,8 @@ struct RunningProducer {
   explicit RunningProducer(int failing = 0) {
     servers.with([](test_cluster::Cluster& cluster) { cluster.publish("T", 1); });
     producer.start();
-    producer.async_send({.topic = "T", .body = "x"}, {}, [failing](const SendResult&) { fails_in = failing; });
+    producer.async_send({.topic = "T", .body = "x"}, {},
+                        [failing](const SendResult&) { fails_in = failing; });
     while (producer.pending() > 0) std::this_thread::yield();
   }
   ~RunningProducer() { producer.shutdown(0); }
@@ -159,8 +172,10 @@ TEST(Memory, ASendEndsWhicheverAllocationOfTheProducerFails) {
 
 // [PR-53]
 TEST(Memory, TheDestructorReturnsWithoutMemory) {
-  std::optional<producer::Producer> producer(std::in_place,
-                                        producer::Settings{.name_servers = "127.0.0.1:1", .rule = "5.5.0", .detector = true, .detect = 10});
+  std::optional<producer::Producer> producer(
+      std::in_place,
+      producer::Settings{
+          .name_servers = "127.0.0.1:1", .rule = "5.5.0", .detector = true, .detect = 10});
   producer->start();
   is_exhausted = true;
   producer.reset();  // the detector's timer makes the producer's thread run out of memory, too
@@ -172,7 +187,9 @@ TEST(Memory, ADestructorWithoutMemoryStillWaitsForASelector) {
   test_cluster::Cluster servers{1};
   servers.with([](test_cluster::Cluster& cluster) { cluster.publish("T", 1); });
   boost::asio::io_context context;
-  std::optional<producer::Producer> producer(std::in_place, context, producer::Settings{.name_servers = servers.name_servers(), .timeout = 20000});
+  std::optional<producer::Producer> producer(
+      std::in_place, context,
+      producer::Settings{.name_servers = servers.name_servers(), .timeout = 20000});
   producer->start();
   const auto steps = std::make_shared<std::atomic<int>>(0);
   const auto slow = [steps](std::span<const core::QueueName>) {
@@ -193,11 +210,13 @@ TEST(Memory, ADestructorWithoutMemoryStillWaitsForASelector) {
 TEST(Memory, ARouteQueryOfAHostEndsIfItsThreadHasNoMemory) {
   boost::asio::io_context context;
   const auto guard = boost::asio::make_work_guard(context);
-  producer::HostResolver resolver(boost::asio::make_strand(context), [](const std::string&) -> producer::ResolveResult {
-    fails_in = 1;
-    return producer::IoError::not_resolved;
-  });
-  resolver.resolve("a-name-whose-copy-needs-memory", [&context](const producer::ResolveResult&) { context.stop(); });
+  producer::HostResolver resolver(boost::asio::make_strand(context),
+                                  [](const std::string&) -> producer::ResolveResult {
+                                    fails_in = 1;
+                                    return producer::IoError::not_resolved;
+                                  });
+  resolver.resolve("a-name-whose-copy-needs-memory",
+                   [&context](const producer::ResolveResult&) { context.stop(); });
   context.run_for(std::chrono::seconds(20));
   EXPECT_TRUE(context.stopped());
 }

@@ -9,9 +9,9 @@
 namespace sidestep::test {
 namespace {
 
-using test_cluster::Reaction;
 using producer::Counters;
 using producer::SendErrorKind;
+using test_cluster::Reaction;
 
 TEST(MetricsAndLog, CountersAddUp) {
   SimCluster sim;
@@ -20,14 +20,17 @@ TEST(MetricsAndLog, CountersAddUp) {
   Millis total = 0;
   for (int i = 0; i < 3; ++i) total += sim.send().time.total;
   for (std::size_t i = 0; i < 2; ++i)
-    sim.broker(i).react([](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .code = kServiceNotAvailable}; });
+    sim.broker(i).react([](const protocol::Command&) {
+      return Reaction{.kind = Reaction::Kind::refuse, .code = kServiceNotAvailable};
+    });
   EXPECT_FALSE(sim.send().ok());
   EXPECT_FALSE(sim.send({.topic = "", .body = "x"}).ok());
   sim.producer->async_send({.topic = "T", .body = "x"}, {}, [](const producer::SendResult&) {});
   const Counters counters = sim.producer->counters();
   EXPECT_EQ(counters.sent, 3U);
   EXPECT_EQ(counters.failed,
-            (std::map<SendErrorKind, std::uint64_t>{{SendErrorKind::broker_error, 1}, {SendErrorKind::invalid_message, 1}}));
+            (std::map<SendErrorKind, std::uint64_t>{{SendErrorKind::broker_error, 1},
+                                                    {SendErrorKind::invalid_message, 1}}));
   EXPECT_EQ(counters.attempts, 3U + 3U);
   EXPECT_EQ(counters.in_flight, 1U);
   EXPECT_EQ(counters.took.front(), 0U) << "no send took 1 ms or less";
@@ -50,8 +53,10 @@ TEST(MetricsAndLog, TheLogHasConnectionsRouteQueriesAndIsolations) {
   sim.broker(0).start();
   sim.environment.run_for(60000);
   EXPECT_TRUE(sim.producer->counters().isolated.empty());
-  for (const char* expected : {"connected: names:9876", "looked up topic T: found", "connected: host-a:10911", "disconnected: host-a:10911",
-                               "connection refused: host-a:10911", "isolated: broker a", "no longer isolated: broker a"})
+  for (const char* expected :
+       {"connected: names:9876", "looked up topic T: found", "connected: host-a:10911",
+        "disconnected: host-a:10911", "connection refused: host-a:10911", "isolated: broker a",
+        "no longer isolated: broker a"})
     EXPECT_EQ(std::ranges::count(lines, expected) > 0, true) << expected;
   sim.producer.reset();
   sim.environment.run_for(1000);
@@ -63,7 +68,8 @@ TEST(MetricsAndLog, TheLogSaysWhyASilentConnectionWasClosed) {
   sim.start({.log = [&lines](const std::string& line) { lines.push_back(line); }});
   EXPECT_TRUE(sim.send().ok());
   sim.environment.inject([first = true](IoStep step, std::size_t, const Address&) mutable {
-    return step == IoStep::write && std::exchange(first, false) ? IoFault{IoFault::Kind::silence} : IoFault{};
+    return step == IoStep::write && std::exchange(first, false) ? IoFault{IoFault::Kind::silence}
+                                                                : IoFault{};
   });
   EXPECT_TRUE(sim.send().ok());
   sim.environment.run_for(100);
@@ -73,10 +79,14 @@ TEST(MetricsAndLog, TheLogSaysWhyASilentConnectionWasClosed) {
 TEST(MetricsAndLog, TextsOfServersAreShortened) {
   std::size_t longest = 0;
   SimCluster sim;
-  sim.start({.log = [&longest](const std::string& line) { longest = std::max(longest, line.size()); }});
-  for (test_cluster::Server* server : std::initializer_list<test_cluster::Server*>{&sim.name_server, &sim.broker(0), &sim.broker(1)}) {
+  sim.start(
+      {.log = [&longest](const std::string& line) { longest = std::max(longest, line.size()); }});
+  for (test_cluster::Server* server : std::initializer_list<test_cluster::Server*>{
+           &sim.name_server, &sim.broker(0), &sim.broker(1)}) {
     const bool names = server == &sim.name_server;
-    server->react([](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .remark = std::string(100000, 'x')}; });
+    server->react([](const protocol::Command&) {
+      return Reaction{.kind = Reaction::Kind::refuse, .remark = std::string(100000, 'x')};
+    });
     const producer::SendResult result = sim.send({.topic = names ? "U" : "T", .body = "x"});
     ASSERT_EQ(result.ok(), server == &sim.broker(0)) << "the other broker takes the message";
     EXPECT_LE(result.error ? result.error->text.size() : 0, 4003U);
@@ -92,28 +102,36 @@ TEST(MetricsAndLog, TextsOfServersCannotForgeALine) {
   SimCluster sim;
   sim.start({.log = [&logged](const std::string& line) { logged += line; }});
   EXPECT_TRUE(sim.send().ok());
-  const auto forge = [](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .remark = "a\n\x1b\u202E\u202Cz"}; };
+  const auto forge = [](const protocol::Command&) {
+    return Reaction{.kind = Reaction::Kind::refuse, .remark = "a\n\x1b\u202E\u202Cz"};
+  };
   sim.name_server.react(forge);
   for (const auto& broker : sim.brokers) broker->react(forge);
   const std::string error = sim.send().error.value().text;
   sim.environment.run_for(30000);
-  for (const std::string& text : {error, logged}) EXPECT_NE(text.find("a\\x0a\\x1b\\u202e\\u202cz"), std::string::npos) << text;
+  for (const std::string& text : {error, logged})
+    EXPECT_NE(text.find("a\\x0a\\x1b\\u202e\\u202cz"), std::string::npos) << text;
 }
 
 TEST(MetricsAndLog, ErrorsAboutOurLimitsNameTheLimit) {
   SimCluster sim(1, 70000);
   sim.start({.max_message_size = 10, .max_in_flight = 1});
-  const auto error = [&sim](const std::string& body) { return sim.send({.topic = "T", .body = body}).error.value(); };
+  const auto error = [&sim](const std::string& body) {
+    return sim.send({.topic = "T", .body = body}).error.value();
+  };
   EXPECT_EQ(error("x").part, "queueDatas[0].writeQueueNums");
-  EXPECT_EQ(error("x").text, "the topic has more message queues than this producer takes: the limit is 65536");
-  EXPECT_EQ(error(std::string(11, 'x')).text, "body: is larger than Settings::max_message_size, 10 bytes");
+  EXPECT_EQ(error("x").text,
+            "the topic has more message queues than this producer takes: the limit is 65536");
+  EXPECT_EQ(error(std::string(11, 'x')).text,
+            "body: is larger than Settings::max_message_size, 10 bytes");
   sim.producer->async_send({.topic = "T", .body = "x"}, {}, [](const producer::SendResult&) {});
   EXPECT_NE(error("x").text.find("max_in_flight (1)"), std::string::npos);
 }
 
 TEST(MetricsAndLog, EachWayToEndAnAttemptHasAText) {
   std::set<std::string> texts;
-  for (int i = 0; i <= static_cast<int>(core::ObservationKind::handed_off); ++i) texts.insert(producer::text(static_cast<core::ObservationKind>(i)));
+  for (int i = 0; i <= static_cast<int>(core::ObservationKind::handed_off); ++i)
+    texts.insert(producer::text(static_cast<core::ObservationKind>(i)));
   EXPECT_EQ(texts.size(), 15U) << "two pairs share a text";
   EXPECT_FALSE(texts.contains(""));
 }
@@ -121,7 +139,9 @@ TEST(MetricsAndLog, EachWayToEndAnAttemptHasAText) {
 TEST(MetricsAndLog, TheNameOfABrokerCannotAddAMetric) {
   producer::Counters counters;
   counters.isolated = {"a\"} 1\nforged\\"};
-  EXPECT_NE(prometheus(counters).find(R"(rocketmq_isolated{broker="a\"} 1 forged\\"} 1)"), std::string::npos) << prometheus(counters);
+  EXPECT_NE(prometheus(counters).find(R"(rocketmq_isolated{broker="a\"} 1 forged\\"} 1)"),
+            std::string::npos)
+      << prometheus(counters);
 }
 
 }  // namespace

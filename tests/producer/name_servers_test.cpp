@@ -1,4 +1,5 @@
-// Which name servers are asked, and what happens if one fails. Tests named Report_… reproduce public bug reports: spec/reports.md.
+// Which name servers are asked, and what happens if one fails. Tests named Report_… reproduce
+// public bug reports: spec/reports.md.
 #include <gtest/gtest.h>
 
 #include <map>
@@ -8,21 +9,23 @@
 namespace sidestep::test {
 namespace {
 
-using test_cluster::Reaction;
 using producer::SendErrorKind;
 using producer::SendResult;
+using test_cluster::Reaction;
 
 // ---- Which server is asked ----
 
 /// Three name servers that know the topic, and one broker.
 struct ThreeNameServers {
-  std::map<std::string, int> connects;  // outlives the cluster, which may still connect at its end
+  // outlives the cluster, which may still connect at its end
+  std::map<std::string, int> connects;
   SimCluster sim{1, 1};
   std::vector<std::unique_ptr<test_cluster::NameServer>> servers;
 
   explicit ThreeNameServers(std::int32_t random_number = 0, producer::Settings settings = {}) {
     for (const char* name : {"n0", "n1", "n2"}) {
-      servers.push_back(std::make_unique<test_cluster::NameServer>(sim.environment, Address{name, 9876}));
+      servers.push_back(
+          std::make_unique<test_cluster::NameServer>(sim.environment, Address{name, 9876}));
       servers.back()->set_route("T", test_cluster::make_route({{"a", sim.broker(0).address()}}, 1));
     }
     sim.environment.inject([this](IoStep step, std::size_t, const Address& peer) {
@@ -34,7 +37,9 @@ struct ThreeNameServers {
     settings.poll = 1000;
     sim.start(settings);
   }
-  std::vector<std::size_t> requests() const { return {servers[0]->requests(), servers[1]->requests(), servers[2]->requests()}; }
+  std::vector<std::size_t> requests() const {
+    return {servers[0]->requests(), servers[1]->requests(), servers[2]->requests()};
+  }
 };
 
 using RequestCounts = std::vector<std::size_t>;
@@ -75,7 +80,8 @@ TEST(NameServers, ASilentServerLeavesTimeForTheNext) {
     if (frozen) fixture.servers[0]->freeze(true);
     if (!frozen)
       fixture.sim.environment.inject([](IoStep step, std::size_t, const Address& peer) {
-        return step == IoStep::connect && peer.host == "n0" ? IoFault{IoFault::Kind::silence} : IoFault{};
+        return step == IoStep::connect && peer.host == "n0" ? IoFault{IoFault::Kind::silence}
+                                                            : IoFault{};
       });
     const SendResult result = fixture.sim.send();
     ASSERT_TRUE(result.ok());
@@ -97,7 +103,8 @@ TEST(NameServers, ASilentServerCostsLittleOfTheTimeoutOfACall) {
   for (const bool joins_a_route_query : {false, true}) {
     ThreeNameServers fixture(0);
     fixture.servers[0]->freeze(true);
-    if (joins_a_route_query) fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {}, [](const SendResult&) {});
+    if (joins_a_route_query)
+      fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {}, [](const SendResult&) {});
     fixture.sim.environment.run_for(10);
     const SendResult result = fixture.sim.send({.topic = "T", .body = "x"}, {.timeout = 200});
     ASSERT_TRUE(result.ok());
@@ -145,8 +152,9 @@ TEST(NameServers, AfterShortenedTimeoutsASilentServerStillCostsLittle) {
 }
 
 TEST(NameServers, AsksTheNextServerAfterAnInvalidAnswer) {
-  for (const Reaction& bad : {Reaction{.kind = Reaction::Kind::refuse}, Reaction{.kind = Reaction::Kind::close},
-                              Reaction{.kind = Reaction::Kind::garbage}, Reaction{.kind = Reaction::Kind::half}}) {
+  for (const Reaction& bad :
+       {Reaction{.kind = Reaction::Kind::refuse}, Reaction{.kind = Reaction::Kind::close},
+        Reaction{.kind = Reaction::Kind::garbage}, Reaction{.kind = Reaction::Kind::half}}) {
     ThreeNameServers fixture(2);
     fixture.servers[2]->react([bad](const protocol::Command&) { return bad; });
     ASSERT_TRUE(fixture.sim.send().ok());
@@ -198,7 +206,8 @@ TEST(NameServers, Report_ClientGo445_TheListMayShrinkDuringARouteQuery) {
   std::optional<SendResult> outcome;
   ThreeNameServers fixture(2);
   fixture.servers[2]->freeze(true);
-  fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {}, [&outcome](SendResult r) { outcome = std::move(r); });
+  fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {},
+                                   [&outcome](SendResult r) { outcome = std::move(r); });
   fixture.sim.environment.run_for(100);
   ASSERT_FALSE(outcome);
   fixture.sim.producer->set_name_servers("n1:9876");
@@ -230,49 +239,61 @@ TEST(NameServers, Report_278_ErrorsNameTheCauseAndTheServers) {
   const SendResult unknown = sim.send();
   EXPECT_EQ(unknown.error->kind, SendErrorKind::no_route);
   EXPECT_EQ(unknown.error->text,
-            "no name server knows the topic or the template topic; create the topic, or start its brokers; name servers: names:9876");
-  sim.name_server.react([](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::refuse}; });
+            "no name server knows the topic or the template topic; create the topic, or start its "
+            "brokers; name servers: names:9876");
+  sim.name_server.react(
+      [](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::refuse}; });
   const SendResult refused = sim.send();
   EXPECT_EQ(refused.error->kind, SendErrorKind::no_name_server);
   EXPECT_EQ(refused.error->text,
-            "no name server gave a usable answer; name servers: names:9876 (names:9876: code 1 SYSTEM_ERROR: refused on purpose)");
+            "no name server gave a usable answer; name servers: names:9876 (names:9876: code 1 "
+            "SYSTEM_ERROR: refused on purpose)");
   sim.name_server.stop();
   const SendResult dead = sim.send();
   EXPECT_EQ(dead.error->kind, SendErrorKind::no_name_server);
-  EXPECT_EQ(dead.error->text, "could not connect to any name server; name servers: names:9876 (names:9876: connection refused)");
+  EXPECT_EQ(dead.error->text,
+            "could not connect to any name server; name servers: names:9876 (names:9876: "
+            "connection refused)");
   EXPECT_EQ(dead.attempts.size(), 0U);
 }
 
 TEST(NameServers, Report_278_ErrorsNameTheCauseForEachServer) {
   ThreeNameServers fixture(0);
-  fixture.servers[0]->react([](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::refuse}; });
+  fixture.servers[0]->react(
+      [](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::refuse}; });
   fixture.servers[2]->freeze(true);
   fixture.sim.environment.inject([](IoStep step, std::size_t, const Address& peer) {
-    return step == IoStep::resolve && peer.host == "n1" ? IoFault{IoFault::Kind::not_resolved} : IoFault{};
+    return step == IoStep::resolve && peer.host == "n1" ? IoFault{IoFault::Kind::not_resolved}
+                                                        : IoFault{};
   });
   const SendResult result = fixture.sim.send({.topic = "T", .body = "x"}, {.timeout = 5000});
   ASSERT_FALSE(result.ok());
-  EXPECT_EQ(
-      result.error->text,
-      "no name server gave a usable answer; name servers: n0:9876, n1:9876, n2:9876 (n0:9876: code 1 SYSTEM_ERROR: refused on purpose; "
-      "n1:9876: host not found; n2:9876: no answer within 3000 ms)");
+  EXPECT_EQ(result.error->text,
+            "no name server gave a usable answer; name servers: n0:9876, n1:9876, n2:9876 "
+            "(n0:9876: code 1 SYSTEM_ERROR: refused on purpose; "
+            "n1:9876: host not found; n2:9876: no answer within 3000 ms)");
 }
 
 TEST(NameServers, ErrorsExplainAnInvalidAnswer) {
   SimCluster sim;
   sim.start();
-  sim.name_server.react([](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::garbage}; });
+  sim.name_server.react(
+      [](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::garbage}; });
   EXPECT_NE(sim.send().error->text.find("(names:9876: the answer is invalid ("), std::string::npos);
-  sim.name_server.react([](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::close}; });
-  EXPECT_NE(sim.send().error->text.find("(names:9876: connection closed without an answer; if the server wants TLS, set Settings::tls)"),
+  sim.name_server.react(
+      [](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::close}; });
+  EXPECT_NE(sim.send().error->text.find("(names:9876: connection closed without an answer; if the "
+                                        "server wants TLS, set Settings::tls)"),
             std::string::npos);
 }
 
 TEST(NameServers, ReconnectsToAServerThatAskedItToGoAway) {
-  int asked = 0, connects = 0;  // they outlive the cluster, whose end still calls the functions below
+  // they outlive the cluster, whose end still calls the functions below
+  int asked = 0, connects = 0;
   SimCluster sim;
-  sim.name_server.react(
-      [&asked](const protocol::Command&) { return asked++ == 0 ? Reaction{.kind = Reaction::Kind::refuse, .code = kGoAway} : Reaction{}; });
+  sim.name_server.react([&asked](const protocol::Command&) {
+    return asked++ == 0 ? Reaction{.kind = Reaction::Kind::refuse, .code = kGoAway} : Reaction{};
+  });
   sim.environment.inject([&connects](IoStep step, std::size_t, const Address& peer) {
     connects += step == IoStep::connect && peer.host == "names" ? 1 : 0;
     return IoFault{};
@@ -287,7 +308,8 @@ TEST(NameServers, ALateTimerStillAcceptsAnAnswerThatHasArrived) {
   SimCluster sim;
   sim.environment.delay_timers([](Millis delay) { return delay == 1500 ? 100 : 0; });
   sim.environment.inject([](IoStep step, std::size_t, const Address& peer) {
-    return step == IoStep::read && peer.host == "names" ? IoFault{IoFault::Kind::late, 1600} : IoFault{};
+    return step == IoStep::read && peer.host == "names" ? IoFault{IoFault::Kind::late, 1600}
+                                                        : IoFault{};
   });
   sim.start({.name_server_timeout = 1500});
   const SendResult result = sim.send();
@@ -299,7 +321,8 @@ TEST(NameServers, AShutdownEndsARouteQueryWithoutAskingFurtherServers) {
   ThreeNameServers fixture;
   for (const auto& server : fixture.servers) server->freeze(true);
   int outcomes = 0;
-  fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {}, [&](const SendResult&) { ++outcomes; });
+  fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {},
+                                   [&](const SendResult&) { ++outcomes; });
   fixture.sim.environment.run_for(10);
   fixture.sim.producer->async_shutdown(0, [] {});
   fixture.sim.environment.run_for(10000);
@@ -314,21 +337,27 @@ TEST(NameServers, Report_7509_ASilentServerEndsTheSendWithATimeout) {
   const SendResult result = sim.send({.topic = "T", .body = "x"}, {.timeout = 500});
   ASSERT_FALSE(result.ok());
   EXPECT_EQ(result.error->kind, SendErrorKind::timed_out);
-  EXPECT_EQ(result.error->text, "the send timed out before its first attempt; name servers: names:9876");
+  EXPECT_EQ(result.error->text,
+            "the send timed out before its first attempt; name servers: names:9876");
   EXPECT_EQ(result.attempts.size(), 0U);
   EXPECT_LE(result.time.total, 500);
 }
 
 TEST(NameServers, Report_1247_ProducersOfTwoClustersShareNothing) {
   SimEnvironment environment;
-  test_cluster::NameServer names_1(environment, {"names-1", 1}), names_2(environment, {"names-2", 1});
-  test_cluster::Broker broker_1(environment, "a", {"host-1", 1}), broker_2(environment, "a", {"host-2", 1});
+  test_cluster::NameServer names_1(environment, {"names-1", 1}),
+      names_2(environment, {"names-2", 1});
+  test_cluster::Broker broker_1(environment, "a", {"host-1", 1}),
+      broker_2(environment, "a", {"host-2", 1});
   names_1.set_route("T", test_cluster::make_route({{"a", broker_1.address()}}, 1));
   names_2.set_route("T", test_cluster::make_route({{"a", broker_2.address()}}, 1));
-  producer::Producer one(environment, {.name_servers = "names-1:1"}), two(environment, {.name_servers = "names-2:1"});
+  producer::Producer one(environment, {.name_servers = "names-1:1"}),
+      two(environment, {.name_servers = "names-2:1"});
   for (producer::Producer* producer : {&one, &two}) {
     producer->start();
-    for (int i = 0; i < 3; ++i) producer->async_send({.topic = "T", .body = "x"}, {}, [](const SendResult& r) { EXPECT_TRUE(r.ok()); });
+    for (int i = 0; i < 3; ++i)
+      producer->async_send({.topic = "T", .body = "x"}, {},
+                           [](const SendResult& r) { EXPECT_TRUE(r.ok()); });
   }
   environment.run_for(100);
   EXPECT_EQ(broker_1.count(), 3U);

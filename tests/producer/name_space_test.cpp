@@ -11,7 +11,8 @@ namespace {
 // [PR-34]
 TEST(SharedCluster, BrokersAreFoundAtTheMappedAddress) {
   SimCluster sim(2, 1);
-  const core::RouteData route = test_cluster::make_route({{"a", {"10.0.0.1", 1}}, {"b", {"10.0.0.2", 10911}}}, 1);
+  const core::RouteData route =
+      test_cluster::make_route({{"a", {"10.0.0.1", 1}}, {"b", {"10.0.0.2", 10911}}}, 1);
   sim.name_server.set_route("T", route);
   sim.start({.broker_addresses = {{"10.0.0.1:1", "host-a:10911"}, {"10.0.0.2", "host-b"}}});
   for (int i = 0; i < 2; ++i) {
@@ -36,26 +37,28 @@ std::string check_mapping(const std::string& from, const std::string& to) {
 TEST(SharedCluster, BothSidesOfAMappingHaveAPortOrNeither) {
   EXPECT_EQ(check_mapping("10.0.0.1:1", "b:2"), "valid");
   EXPECT_EQ(check_mapping("10.0.0.1", "b"), "valid");
-  EXPECT_EQ(check_mapping("10.0.0.1:1", "b"), "broker_addresses: '10.0.0.1:1' to 'b': expected host:port, but the port is missing");
+  EXPECT_EQ(check_mapping("10.0.0.1:1", "b"),
+            "broker_addresses: '10.0.0.1:1' to 'b': expected host:port, but the port is missing");
   EXPECT_NE(check_mapping("10.0.0.1", "b:2"), "valid");
   EXPECT_NE(check_mapping("", "b"), "valid");
 }
 
 // [PR-35] The names are those of NamespaceUtil in the published Java client 4.9.7.
 TEST(SharedCluster, NamesInANamespaceAreThoseOfTheJavaClient) {
-  const std::pair<const char*, const char*> names[] = {{"T", "ns%T"},
-                                                       {"other%T", "ns%other%T"},
-                                                       {"ns%T", "ns%T"},
-                                                       {"%RETRY%g", "%RETRY%ns%g"},
-                                                       {"%RETRY%ns%g", "%RETRY%ns%g"},
-                                                       {"%DLQ%g", "%DLQ%ns%g"},
-                                                       {"TBW102", "TBW102"},
-                                                       {"SCHEDULE_TOPIC_XXXX", "SCHEDULE_TOPIC_XXXX"},
-                                                       {"RMQ_SYS_TRACE_TOPIC", "RMQ_SYS_TRACE_TOPIC"},
-                                                       {"rmq_sys_x", "rmq_sys_x"},
-                                                       {"BenchmarkTest", "BenchmarkTest"},
-                                                       {"CID_RMQ_SYS_x", "CID_RMQ_SYS_x"},
-                                                       {"DEFAULT_PRODUCER", "ns%DEFAULT_PRODUCER"}};
+  const std::pair<const char*, const char*> names[] = {
+      {"T", "ns%T"},
+      {"other%T", "ns%other%T"},
+      {"ns%T", "ns%T"},
+      {"%RETRY%g", "%RETRY%ns%g"},
+      {"%RETRY%ns%g", "%RETRY%ns%g"},
+      {"%DLQ%g", "%DLQ%ns%g"},
+      {"TBW102", "TBW102"},
+      {"SCHEDULE_TOPIC_XXXX", "SCHEDULE_TOPIC_XXXX"},
+      {"RMQ_SYS_TRACE_TOPIC", "RMQ_SYS_TRACE_TOPIC"},
+      {"rmq_sys_x", "rmq_sys_x"},
+      {"BenchmarkTest", "BenchmarkTest"},
+      {"CID_RMQ_SYS_x", "CID_RMQ_SYS_x"},
+      {"DEFAULT_PRODUCER", "ns%DEFAULT_PRODUCER"}};
   for (const auto& [name, known] : names) EXPECT_EQ(producer::in_namespace("ns", name), known);
   EXPECT_EQ(producer::in_namespace("", "T"), "T");
 }
@@ -67,7 +70,8 @@ TEST(SharedCluster, AProducerStaysInItsNamespace) {
   sim.start({.group = "g", .name_space = "ns"});
   std::string groups;
   sim.broker(0).react([&groups](const protocol::Command& request) {
-    if (request.code == kHeartbeat) groups = protocol::read_heartbeat(request)->producer_groups.at(0);
+    if (request.code == kHeartbeat)
+      groups = protocol::read_heartbeat(request)->producer_groups.at(0);
     return test_cluster::Reaction{};
   });
   ASSERT_TRUE(sim.send().ok());

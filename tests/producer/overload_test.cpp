@@ -29,9 +29,10 @@ struct Flood {
   void send(std::size_t count, const producer::SendOptions& options = {}, std::size_t size = 1) {
     for (std::size_t i = 0; i < count; ++i) {
       const auto is_in_call = std::make_shared<bool>(true);
-      sim.producer->async_send({.topic = topic, .body = std::string(size, 'x')}, options, [this, is_in_call](const SendResult& result) {
-        ++(result.ok() ? stored : *is_in_call ? refused : failed);
-      });
+      sim.producer->async_send({.topic = topic, .body = std::string(size, 'x')}, options,
+                               [this, is_in_call](const SendResult& result) {
+                                 ++(result.ok() ? stored : *is_in_call ? refused : failed);
+                               });
       *is_in_call = false;
     }
   }
@@ -44,7 +45,8 @@ TEST(Overload, EachAdmittedSendOfAFloodIsStored) {
       flood.send(5000);
       flood.sim.environment.run_for(100);
     }
-    EXPECT_GT(flood.stored, 2U * 5 * static_cast<std::size_t>(rate) * 9 / 10) << "the brokers stay busy";
+    EXPECT_GT(flood.stored, 2U * 5 * static_cast<std::size_t>(rate) * 9 / 10)
+        << "the brokers stay busy";
     flood.sim.environment.run_for(5000);
     EXPECT_EQ(flood.failed, 0U) << rate;
     EXPECT_EQ(flood.refused + flood.stored, 250000U);
@@ -77,7 +79,9 @@ TEST(Overload, KeysWhoseMessagesGoAloneAdmitOnlyWhatTheirQueuesStore) {
     for (const auto& broker : flood.sim.brokers) broker->slow_down(5);
     std::size_t count = 0;
     const auto offer = [&] {  // one key has a sixth of the messages
-      for (int i = 0; i < 3; ++i, ++count) flood.send(1, {.selector = producer::by_key(std::to_string(count % 6 ? count % keys : 0))}, 200);
+      for (int i = 0; i < 3; ++i, ++count)
+        flood.send(1, {.selector = producer::by_key(std::to_string(count % 6 ? count % keys : 0))},
+                   200);
     };
     EXPECT_GE(flood_for_ten_seconds(flood, offer), keys == 1 ? 1900U : 5000U);
     EXPECT_EQ(flood.failed, 0U) << keys;
@@ -147,10 +151,12 @@ TEST(Overload, ATopicThatWaitsBehindAnotherOneKeepsItsLimit) {
 
 TEST(Overload, AnswersAreReadWhileTheSendsOfABurstAreTaken) {
   std::size_t begun = 0, before_first_answer = 0;
-  Flood flood(0, {.window = 4000, .watch = [&](const core::Event& event, const core::Outcome& outcome) {
-                    begun += std::holds_alternative<core::Begin>(event) ? 1U : 0U;
-                    if (std::holds_alternative<core::Finished>(outcome) && before_first_answer == 0) before_first_answer = begun;
-                  }});
+  Flood flood(
+      0, {.window = 4000, .watch = [&](const core::Event& event, const core::Outcome& outcome) {
+            begun += std::holds_alternative<core::Begin>(event) ? 1U : 0U;
+            if (std::holds_alternative<core::Finished>(outcome) && before_first_answer == 0)
+              before_first_answer = begun;
+          }});
   flood.sim.warm_up();
   begun = before_first_answer = 0;
   flood.send(4000);
@@ -165,7 +171,8 @@ TEST(Overload, ACallbackThatSendsAgainAfterARefusalDoesNotRecurse) {
   Flood flood(0, {.max_in_flight = 1});
   again = [&](const SendResult& result) {
     deepest = std::max(deepest, ++depth);
-    if (!result.ok() && ++refusals < 1000) flood.sim.producer->async_send({.topic = "T", .body = "x"}, {}, again);
+    if (!result.ok() && ++refusals < 1000)
+      flood.sim.producer->async_send({.topic = "T", .body = "x"}, {}, again);
     --depth;
   };
   flood.sim.environment.set_latency(1);
@@ -182,9 +189,11 @@ TEST(Overload, SendsFromTheCallbacksOfRefusalsDoNotPileUp) {
   flood.send(1);
   const auto again = [&](const SendResult&) {
     most = std::max(most, ++open);
-    flood.sim.producer->async_send({.topic = "T", .body = "x"}, {}, [&open](const SendResult&) { --open; });
+    flood.sim.producer->async_send({.topic = "T", .body = "x"}, {},
+                                   [&open](const SendResult&) { --open; });
   };
-  for (int i = 0; i < 20000; ++i) flood.sim.producer->async_send({.topic = "T", .body = "x"}, {}, again);
+  for (int i = 0; i < 20000; ++i)
+    flood.sim.producer->async_send({.topic = "T", .body = "x"}, {}, again);
   flood.sim.environment.run_for(100);
   EXPECT_EQ(most, 16384U + 1);
   EXPECT_EQ(open, 0U);
@@ -209,8 +218,11 @@ TEST(Overload, ARefusalReachesAHandlerWithAnExecutorOnlyAfterTheCall) {
   boost::asio::io_context context;
   std::string order;
   context.get_executor().execute([&] {
-    const auto note = [&order](const SendResult& result) { order += producer::text(result.error.value().kind); };
-    flood.sim.producer->async_send({.topic = "T", .body = "x"}, {}, boost::asio::bind_executor(context, note));
+    const auto note = [&order](const SendResult& result) {
+      order += producer::text(result.error.value().kind);
+    };
+    flood.sim.producer->async_send({.topic = "T", .body = "x"}, {},
+                                   boost::asio::bind_executor(context, note));
     order += "returned, ";
   });
   context.run();

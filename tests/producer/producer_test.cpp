@@ -1,22 +1,25 @@
 // Sends messages to the embedded servers, in simulated time.
 #include <gtest/gtest.h>
 
-#include "tests/producer/sim_cluster.h"
 #include "protocol/batch.h"
+#include "tests/producer/sim_cluster.h"
 
 namespace sidestep::test {
 namespace {
 
-using test_cluster::Reaction;
 using producer::SendErrorKind;
 using producer::SendResult;
+using test_cluster::Reaction;
 
-Reaction refuse(std::int32_t code) { return {Reaction::Kind::refuse, 0, code, "refused on purpose"}; }
+Reaction refuse(std::int32_t code) {
+  return {Reaction::Kind::refuse, 0, code, "refused on purpose"};
+}
 
 TEST(Producer, StoresAMessageAndReportsItsQueue) {
   SimCluster sim;
   sim.start();
-  const SendResult result = sim.send({.topic = "T", .body = "hello", .tags = "red", .keys = {"k1", "k2"}});
+  const SendResult result =
+      sim.send({.topic = "T", .body = "hello", .tags = "red", .keys = {"k1", "k2"}});
   ASSERT_TRUE(result.ok());
   EXPECT_EQ(result.status, producer::SendStatus::ok);
   EXPECT_EQ(result.attempts.size(), 1U);
@@ -36,19 +39,24 @@ TEST(Producer, GivesEachMessageOfABatchItsOwnId) {
   SimCluster sim;
   sim.start();
   std::optional<SendResult> result;
-  const std::vector<producer::Message> batch{{.topic = "T", .body = "one"}, {.topic = "T", .body = "two"}};
-  sim.producer->async_send_batch(batch, {}, [&result](SendResult ended) { result = std::move(ended); });
+  const std::vector<producer::Message> batch{{.topic = "T", .body = "one"},
+                                             {.topic = "T", .body = "two"}};
+  sim.producer->async_send_batch(batch, {},
+                                 [&result](SendResult ended) { result = std::move(ended); });
   sim.environment.run_for(1000);
   ASSERT_TRUE(result && result->ok());
-  const protocol::SendRequest& stored = sim.broker(result->queue.broker == "a" ? 0 : 1).stored().at(0);
+  const protocol::SendRequest& stored =
+      sim.broker(result->queue.broker == "a" ? 0 : 1).stored().at(0);
   const auto messages = protocol::read_batch(stored.body);
   ASSERT_TRUE(messages && messages->size() == 2);
   std::string ids;
   for (const protocol::BatchMessage& message : *messages)
     ids += (ids.empty() ? "" : ",") + protocol::read_properties(message.properties)->at("UNIQ_KEY");
   EXPECT_EQ(ids, result->message_id);
-  // Brokers copy the request's properties to each message, so the request must not have a message id.
-  EXPECT_EQ(*protocol::read_properties(stored.properties), (protocol::Properties{{"WAIT", "true"}}));
+  // Brokers copy the request's properties to each message, so the request must not have a message
+  // id.
+  EXPECT_EQ(*protocol::read_properties(stored.properties),
+            (protocol::Properties{{"WAIT", "true"}}));
 }
 
 TEST(Producer, UsesTheQueuesInTurn) {
@@ -67,7 +75,8 @@ TEST(Producer, UsesTheQueuesInTurn) {
 TEST(Producer, RetriesOnAnotherBrokerWhenBusy) {
   SimCluster sim;
   sim.start();
-  for (std::size_t i = 0; i < 2; ++i) sim.broker(i).react([](const protocol::Command&) { return refuse(kSystemBusy); });
+  for (std::size_t i = 0; i < 2; ++i)
+    sim.broker(i).react([](const protocol::Command&) { return refuse(kSystemBusy); });
   const SendResult result = sim.send();
   ASSERT_FALSE(result.ok());
   EXPECT_EQ(result.error->kind, SendErrorKind::broker_error);
@@ -119,7 +128,8 @@ TEST(Producer, ShutdownEndsEvenIfTheProducerIsDestroyed) {
   SimCluster sim;
   sim.start();
   ASSERT_TRUE(sim.send().ok());
-  for (std::size_t i = 0; i < 2; ++i) sim.broker(i).freeze(true);  // the brokers do not answer the unregister request
+  // the brokers do not answer the unregister request
+  for (std::size_t i = 0; i < 2; ++i) sim.broker(i).freeze(true);
   int ends = 0;
   sim.producer->async_shutdown([&ends] { ++ends; });
   sim.environment.run_for(10);
@@ -140,7 +150,8 @@ TEST(Producer, SmallMessagesShareAWrite) {
     writes += step == IoStep::write ? 1 : 0;
     return IoFault{};
   });
-  for (int i = 0; i < 100; ++i) sim.producer->async_send({.topic = "T", .body = "x"}, {}, [](const producer::SendResult&) {});
+  for (int i = 0; i < 100; ++i)
+    sim.producer->async_send({.topic = "T", .body = "x"}, {}, [](const producer::SendResult&) {});
   sim.environment.run_for(10);
   EXPECT_EQ(sim.broker(0).count(), 101U);
   EXPECT_LE(writes, 3);
@@ -155,7 +166,8 @@ TEST(Producer, SendsAndTheirHandOversShareOneTimer) {
   sim.environment.run_for(1500);
   sim.environment.delay_written(5);
   sim.broker(0).react([](const protocol::Command&) { return Reaction{.delay = 10}; });
-  sim.environment.delay_timers([&timers](Millis delay) { return timers += delay > 900 ? 1 : 0, Millis{0}; });
+  sim.environment.delay_timers(
+      [&timers](Millis delay) { return timers += delay > 900 ? 1 : 0, Millis{0}; });
   for (int i = 0; i < 20; ++i) EXPECT_EQ(sim.send().attempts.at(0).sent, 5);
   EXPECT_EQ(timers, 1);
 }
@@ -165,11 +177,14 @@ TEST(Producer, LargeAndSmallBodiesKeepTheirPlaceInAWrite) {
   sim.start({.compress_above = 100000});
   ASSERT_TRUE(sim.send().ok());
   std::vector<std::string> bodies;
-  for (const std::size_t size : {1U, 8193U, 20000U, 8192U, 2U, 9000U}) bodies.emplace_back(size, static_cast<char>('a' + bodies.size()));
-  for (const std::string& body : bodies) sim.producer->async_send({.topic = "T", .body = body}, {}, [](const producer::SendResult&) {});
+  for (const std::size_t size : {1U, 8193U, 20000U, 8192U, 2U, 9000U})
+    bodies.emplace_back(size, static_cast<char>('a' + bodies.size()));
+  for (const std::string& body : bodies)
+    sim.producer->async_send({.topic = "T", .body = body}, {}, [](const producer::SendResult&) {});
   sim.environment.run_for(10);
   ASSERT_EQ(sim.broker(0).stored().size(), bodies.size() + 1);
-  for (std::size_t i = 0; i < bodies.size(); ++i) EXPECT_EQ(sim.broker(0).stored()[i + 1].body, bodies[i]) << i;
+  for (std::size_t i = 0; i < bodies.size(); ++i)
+    EXPECT_EQ(sim.broker(0).stored()[i + 1].body, bodies[i]) << i;
   EXPECT_GT(sim.environment.max_pieces(), 1U) << "large bodies are not copied";
 }
 

@@ -1,5 +1,6 @@
-// Tests the Boost.Asio environment on real sockets: how hosts are found, and that a destroyed stream or connect calls no callback. Run this
-// under AddressSanitizer, too, which finds a use after the destruction.
+// Tests the Boost.Asio environment on real sockets: how hosts are found, and that a destroyed
+// stream or connect calls no callback. Run this under AddressSanitizer, too, which finds a use
+// after the destruction.
 #include <gtest/gtest.h>
 #include <sys/resource.h>
 
@@ -11,14 +12,15 @@
 #include <new>
 #include <thread>
 
-#include "test_cluster/cluster.h"
 #include "producer/io/asio_environment.h"
 #include "producer/io/host_resolver.h"
+#include "test_cluster/cluster.h"
 
 namespace sidestep::test {
 namespace {
 
-constexpr const char* kNoResources = "this process has run out of file descriptors, ports, threads or memory; check its limits";
+constexpr const char* kNoResources =
+    "this process has run out of file descriptors, ports, threads or memory; check its limits";
 
 using boost::asio::ip::tcp;
 using producer::Address;
@@ -83,7 +85,9 @@ TEST(RealSockets, AStreamMayBeDestroyedDuringAWrite) {
   bool called = false;
   const auto destroy_during_write = [&] {
     EXPECT_TRUE(peer.accepted());
-    for (int i = 0; i < 50; ++i) {  // meanwhile the other thread finishes the next step of the write, whose handler waits for this function
+    // meanwhile the other thread finishes the next step of the write, whose handler waits for this
+    // function
+    for (int i = 0; i < 50; ++i) {
       peer.read_available();
       std::this_thread::sleep_for(1ms);
     }
@@ -91,7 +95,8 @@ TEST(RealSockets, AStreamMayBeDestroyedDuringAWrite) {
   };
   const auto pending = environment.connect(peer.address(), nullptr, 5000, [&](auto result) {
     stream = std::get<std::unique_ptr<producer::Stream>>(std::move(result));
-    const std::vector<producer::Bytes> more_than_sockets_hold(64, std::make_shared<std::string>(1 << 20, 'x'));
+    const std::vector<producer::Bytes> more_than_sockets_hold(
+        64, std::make_shared<std::string>(1 << 20, 'x'));
     stream->write(more_than_sockets_hold, [&](auto) { called = true; });
     later = environment.after(100, destroy_during_write);
   });
@@ -119,16 +124,18 @@ TEST(RealSockets, ConnectingMayBeCancelledBetweenTwoSteps) {
 }
 
 /// The same, but `system` resolves the names.
-std::string connect_result(const Address& to, producer::Millis limit, producer::HostResolver::ResolveFunction system) {
+std::string connect_result(const Address& to, producer::Millis limit,
+                           producer::HostResolver::ResolveFunction system) {
   boost::asio::io_context context;
   const auto strand = boost::asio::make_strand(context);
   producer::HostResolver resolver(strand, std::move(system));
   std::string ended;
-  const auto pending = producer::asio_connect(strand, resolver, to, nullptr, limit, [&](auto result) {
-    const auto* error = std::get_if<producer::IoError>(&result);
-    ended = error ? producer::text(*error) : "connected";
-    context.stop();
-  });
+  const auto pending =
+      producer::asio_connect(strand, resolver, to, nullptr, limit, [&](auto result) {
+        const auto* error = std::get_if<producer::IoError>(&result);
+        ended = error ? producer::text(*error) : "connected";
+        context.stop();
+      });
   const auto work = boost::asio::make_work_guard(context);
   context.run_for(10s);
   return ended;
@@ -136,11 +143,13 @@ std::string connect_result(const Address& to, producer::Millis limit, producer::
 
 /// The same, for a host with these addresses and a limit of one second.
 std::string connect_result(const std::vector<std::string>& addresses, std::uint16_t port) {
-  return connect_result({"host", port}, 1000, [addresses](const std::string&) -> producer::ResolveResult {
-    std::vector<boost::asio::ip::address> all;
-    for (const std::string& address : addresses) all.push_back(boost::asio::ip::make_address(address));
-    return all;
-  });
+  return connect_result({"host", port}, 1000,
+                        [addresses](const std::string&) -> producer::ResolveResult {
+                          std::vector<boost::asio::ip::address> all;
+                          for (const std::string& address : addresses)
+                            all.push_back(boost::asio::ip::make_address(address));
+                          return all;
+                        });
 }
 
 // [PR-4]
@@ -153,22 +162,26 @@ TEST(RealSockets, TheAddressesOfAHostShareTheTimeLimit) {
   full.listen(0);
   tcp::socket first(context);
   first.connect(full.local_endpoint());
-  EXPECT_EQ(connect_result(std::vector<std::string>{"127.0.0.2"}, open.address().port), "connecting timed out");
+  EXPECT_EQ(connect_result(std::vector<std::string>{"127.0.0.2"}, open.address().port),
+            "connecting timed out");
   EXPECT_EQ(connect_result({"127.0.0.2", "127.0.0.1"}, open.address().port), "connected");
-  EXPECT_EQ(connect_result({"127.0.0.3", "127.0.0.1"}, open.address().port), "connected") << "the first address refuses";
+  EXPECT_EQ(connect_result({"127.0.0.3", "127.0.0.1"}, open.address().port), "connected")
+      << "the first address refuses";
   EXPECT_EQ(connect_result({"127.0.0.3", "127.0.0.2"}, open.address().port), "connection refused")
       << "a refusal outweighs the silence of the second address";
 }
 
 // [PR-5]
 TEST(RealSockets, ReportsARefusalEvenIfThisMachineHasNoIpv6) {
-  EXPECT_EQ(connect_result({"127.0.0.1", "::1"}, 1), "connection refused");  // many machines have no IPv6
+  // many machines have no IPv6
+  EXPECT_EQ(connect_result({"127.0.0.1", "::1"}, 1), "connection refused");
   EXPECT_EQ(connect_result({"::1", "127.0.0.1"}, 1), "connection refused");
 }
 
 // [PR-5]
 TEST(RealSockets, ReportsAnUnreachableHostAsRefused) {
-  EXPECT_EQ(connect_result(std::vector<std::string>{"::1"}, 1), "connection refused") << "with and without IPv6 on this machine";
+  EXPECT_EQ(connect_result(std::vector<std::string>{"::1"}, 1), "connection refused")
+      << "with and without IPv6 on this machine";
 }
 
 // [PR-4]
@@ -186,7 +199,10 @@ TEST(RealSockets, ASlowNameTimesOutLikeASlowConnect) {
 
 // [PR-5]
 TEST(RealSockets, RunningOutOfMemoryIsNotTheHostsFault) {
-  EXPECT_EQ(connect_result({"host", 1}, 5000, [](const std::string&) -> producer::ResolveResult { throw std::bad_alloc(); }), kNoResources);
+  EXPECT_EQ(
+      connect_result({"host", 1}, 5000,
+                     [](const std::string&) -> producer::ResolveResult { throw std::bad_alloc(); }),
+      kNoResources);
 }
 
 // [PR-5]
@@ -206,8 +222,9 @@ TEST(RealSockets, RunningOutOfFileDescriptorsIsNotTheHostsFault) {
     rlimit none = before;
     none.rlim_cur = 0;
     ASSERT_EQ(setrlimit(RLIMIT_NOFILE, &none), 0);
-    const auto pending =
-        environment.connect({host, 1}, nullptr, 5000, [&](auto result) { ended = producer::text(std::get<producer::IoError>(result)); });
+    const auto pending = environment.connect({host, 1}, nullptr, 5000, [&](auto result) {
+      ended = producer::text(std::get<producer::IoError>(result));
+    });
     context.run();
     ASSERT_EQ(setrlimit(RLIMIT_NOFILE, &before), 0);
     EXPECT_EQ(ended, kNoResources) << host;
@@ -221,10 +238,13 @@ TEST(RealSockets, TestServersCloseSilentConnections) {
   std::unique_ptr<producer::Stream> stream;
   std::array<char, 1> buffer{};
   std::optional<producer::IoError> ended;
-  const auto pending = environment.connect(producer::parse_address(servers.name_servers()), nullptr, 5000, [&](auto result) {
-    stream = std::get<std::unique_ptr<producer::Stream>>(std::move(result));
-    stream->read(buffer, [&ended](std::optional<producer::IoError> error, std::size_t) { ended = error; });
-  });
+  const auto pending = environment.connect(
+      producer::parse_address(servers.name_servers()), nullptr, 5000, [&](auto result) {
+        stream = std::get<std::unique_ptr<producer::Stream>>(std::move(result));
+        stream->read(buffer, [&ended](std::optional<producer::IoError> error, std::size_t) {
+          ended = error;
+        });
+      });
   context.run_for(60s);
   EXPECT_EQ(ended, producer::IoError::closed);
 }

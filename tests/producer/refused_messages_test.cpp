@@ -1,4 +1,5 @@
-// Messages that brokers would store but never deliver, or that harm a broker, are refused. Delays and keys have members of their own.
+// Messages that brokers would store but never deliver, or that harm a broker, are refused. Delays
+// and keys have members of their own.
 #include <gtest/gtest.h>
 
 #include "tests/producer/sim_cluster.h"
@@ -19,14 +20,17 @@ struct StartedProducer {
   }
   SendError batch_error(std::vector<Message> messages) {
     SendError error;
-    sim.producer->async_send_batch(std::move(messages), {}, [&error](const SendResult& r) { error = r.error.value_or(SendError{}); });
+    sim.producer->async_send_batch(std::move(messages), {}, [&error](const SendResult& r) {
+      error = r.error.value_or(SendError{});
+    });
     sim.environment.run_for(1000);
     return error;
   }
   /// The properties of the only stored message.
   protocol::Properties stored() {
     for (const auto& broker : sim.brokers) {
-      if (!broker->stored().empty()) return *protocol::read_properties(broker->stored().back().properties);
+      if (!broker->stored().empty())
+        return *protocol::read_properties(broker->stored().back().properties);
     }
     return {};
   }
@@ -35,10 +39,13 @@ struct StartedProducer {
 // [PR-44]
 TEST(Refused, PropertiesThatRocketMqItselfUses) {
   StartedProducer fixture;
-  for (const std::string name : {"TRAN_MSG", "REAL_TOPIC", "PGROUP", "INNER_NUM", "UNIQ_KEY", "1ST_POP_TIME", "__RMQ.TRANSIENT.X"}) {
+  for (const std::string name : {"TRAN_MSG", "REAL_TOPIC", "PGROUP", "INNER_NUM", "UNIQ_KEY",
+                                 "1ST_POP_TIME", "__RMQ.TRANSIENT.X"}) {
     const SendError error = fixture.error({.topic = "T", .body = "x", .properties = {{name, "1"}}});
     EXPECT_EQ(error.part, "properties." + name);
-    EXPECT_EQ(error.text, error.part + ": reserved for RocketMQ itself; if you copy a message, leave this property out");
+    EXPECT_EQ(error.text,
+              error.part +
+                  ": reserved for RocketMQ itself; if you copy a message, leave this property out");
   }
   EXPECT_EQ(fixture.error({.topic = "T", .body = "x", .properties = {{"DELAY", "1"}}}).text,
             "properties.DELAY: reserved: set Message::delay_level instead");
@@ -48,9 +55,12 @@ TEST(Refused, PropertiesThatRocketMqItselfUses) {
 
 // [PR-44]
 TEST(Refused, OnlyOneDelayCanBeSet) {
-  EXPECT_EQ(StartedProducer().error({.topic = "T", .body = "x", .delay_level = 1, .delay = 1}).part, "delay");
-  EXPECT_EQ(StartedProducer().error({.topic = "T", .body = "x", .delay = 1, .deliver_at = 1}).part, "delay");
-  EXPECT_EQ(StartedProducer().error({.topic = "T", .body = "x", .deliver_at = -1}).part, "deliver_at");
+  EXPECT_EQ(StartedProducer().error({.topic = "T", .body = "x", .delay_level = 1, .delay = 1}).part,
+            "delay");
+  EXPECT_EQ(StartedProducer().error({.topic = "T", .body = "x", .delay = 1, .deliver_at = 1}).part,
+            "delay");
+  EXPECT_EQ(StartedProducer().error({.topic = "T", .body = "x", .deliver_at = -1}).part,
+            "deliver_at");
   StartedProducer in_a_while, at_a_time;
   const SendResult result = in_a_while.sim.send({.topic = "T", .body = "x", .delay = 5000});
   EXPECT_EQ(in_a_while.stored().at("TIMER_DELAY_MS"), "5000");
@@ -63,17 +73,24 @@ TEST(Refused, OnlyOneDelayCanBeSet) {
 TEST(Refused, ASecondShardingKey) {
   StartedProducer fixture;
   const protocol::Properties own = {{"__SHARDINGKEY", "other"}};
-  EXPECT_EQ(fixture.error({.topic = "T", .body = "x", .properties = own}, {.selector = producer::by_key("k")}).part, "properties.__SHARDINGKEY");
-  EXPECT_TRUE(fixture.sim.send({.topic = "T", .body = "x"}, {.selector = producer::by_key("k")}).ok());
+  EXPECT_EQ(fixture
+                .error({.topic = "T", .body = "x", .properties = own},
+                       {.selector = producer::by_key("k")})
+                .part,
+            "properties.__SHARDINGKEY");
+  EXPECT_TRUE(
+      fixture.sim.send({.topic = "T", .body = "x"}, {.selector = producer::by_key("k")}).ok());
   EXPECT_EQ(fixture.stored().at("__SHARDINGKEY"), "k");
 }
 
 // [PR-45]
 TEST(Refused, MessagesToTheTimerOfTheBroker) {
   StartedProducer fixture;
-  for (const char* topic : {"rmq_sys_wheel_timer", "rmq_sys_TRACE_DATA"}) fixture.sim.publish(topic, 1);
+  for (const char* topic : {"rmq_sys_wheel_timer", "rmq_sys_TRACE_DATA"})
+    fixture.sim.publish(topic, 1);
   EXPECT_EQ(fixture.error({.topic = "rmq_sys_wheel_timer", .body = "x"}).part, "topic");
-  EXPECT_EQ(fixture.batch_error({{.topic = "rmq_sys_wheel_timer", .body = "x"}}).part, "messages[0].topic");
+  EXPECT_EQ(fixture.batch_error({{.topic = "rmq_sys_wheel_timer", .body = "x"}}).part,
+            "messages[0].topic");
   EXPECT_TRUE(fixture.sim.send({.topic = "rmq_sys_TRACE_DATA", .body = "x"}).ok());
 }
 
@@ -82,10 +99,16 @@ TEST(Refused, MoreThan32767BytesOfProperties) {
   StartedProducer fixture;
   ASSERT_TRUE(fixture.sim.send({.topic = "T", .body = "x", .properties = {{"p", "v"}}}).ok());
   const std::size_t rest = protocol::write_properties(fixture.stored())->size() - 1;
-  EXPECT_TRUE(fixture.sim.send({.topic = "T", .body = "x", .properties = {{"p", std::string(32767 - rest, 'v')}}}).ok());
-  const SendError error = fixture.error({.topic = "T", .body = "x", .properties = {{"p", std::string(32768 - rest, 'v')}}});
+  EXPECT_TRUE(
+      fixture.sim
+          .send({.topic = "T", .body = "x", .properties = {{"p", std::string(32767 - rest, 'v')}}})
+          .ok());
+  const SendError error = fixture.error(
+      {.topic = "T", .body = "x", .properties = {{"p", std::string(32768 - rest, 'v')}}});
   EXPECT_EQ(error.part, "properties");
-  EXPECT_EQ(error.text, "properties: take 32768 bytes with names, keys and tags, but brokers accept at most 32767");
+  EXPECT_EQ(
+      error.text,
+      "properties: take 32768 bytes with names, keys and tags, but brokers accept at most 32767");
 }
 
 // [PR-46]
@@ -95,21 +118,27 @@ TEST(Refused, WhatNoSubscriptionMatchesAndNoBatchMayContain) {
     EXPECT_EQ(fixture.error({.topic = "T", .body = "x", .tags = tags}).part, "tags") << tags;
   EXPECT_TRUE(fixture.sim.send({.topic = "T", .body = "x", .tags = "a|b"}).ok());
   EXPECT_EQ(fixture.batch_error({{.topic = "%RETRY%g", .body = "x"}}).part, "messages[0].topic");
-  EXPECT_EQ(fixture.batch_error({{.topic = "T", .body = "x", .delay = 1}}).part, "messages[0].delay");
-  EXPECT_EQ(fixture.batch_error({{.topic = "T", .body = "x", .deliver_at = 1}}).part, "messages[0].deliver_at");
+  EXPECT_EQ(fixture.batch_error({{.topic = "T", .body = "x", .delay = 1}}).part,
+            "messages[0].delay");
+  EXPECT_EQ(fixture.batch_error({{.topic = "T", .body = "x", .deliver_at = 1}}).part,
+            "messages[0].deliver_at");
 }
 
 // [PR-67]
 TEST(Refused, ByAProxyWithTheRemedy) {
   StartedProducer fixture;
   const auto text_after = [&fixture](const std::string& remark) {
-    const test_cluster::Reaction refusal{.kind = test_cluster::Reaction::Kind::refuse, .code = kMessageIllegal, .remark = remark};
-    for (const auto& broker : fixture.sim.brokers) broker->react([refusal](const protocol::Command&) { return refusal; });
+    const test_cluster::Reaction refusal{
+        .kind = test_cluster::Reaction::Kind::refuse, .code = kMessageIllegal, .remark = remark};
+    for (const auto& broker : fixture.sim.brokers)
+      broker->react([refusal](const protocol::Command&) { return refusal; });
     return fixture.error({.topic = "T", .body = "x"}).text;
   };
   const std::string start = "TopicMessageType validate failed, the expected type is ";
-  EXPECT_NE(text_after(start + "NORMAL, but actual type is FIFO").find("send without by_key()"), std::string::npos);
-  EXPECT_NE(text_after(start + "FIFO, but actual type is NORMAL").find("send with by_key()"), std::string::npos);
+  EXPECT_NE(text_after(start + "NORMAL, but actual type is FIFO").find("send without by_key()"),
+            std::string::npos);
+  EXPECT_NE(text_after(start + "FIFO, but actual type is NORMAL").find("send with by_key()"),
+            std::string::npos);
 }
 
 }  // namespace

@@ -9,10 +9,10 @@
 namespace sidestep::test {
 namespace {
 
-using test_cluster::Reaction;
 using producer::SendErrorKind;
 using producer::SendResult;
 using producer::SendStatus;
+using test_cluster::Reaction;
 
 Reaction refusal(std::int32_t code) { return {.kind = Reaction::Kind::refuse, .code = code}; }
 
@@ -22,7 +22,8 @@ struct UniformBrokers {
   std::vector<std::int32_t> queue_ids;
   SimCluster sim;
 
-  explicit UniformBrokers(const producer::Settings& settings = {}, std::size_t brokers = 3) : sim(brokers, 1) {
+  explicit UniformBrokers(const producer::Settings& settings = {}, std::size_t brokers = 3)
+      : sim(brokers, 1) {
     sim.start(settings);
     sim.environment.run_for(1);  // start() has drawn its random numbers by now
   }
@@ -41,8 +42,8 @@ struct UniformBrokers {
 };
 
 TEST(Retries, Report_5838_RetriesOnlyIfAnotherBrokerMayHelp) {
-  // The number of attempts until another broker stores the message; 1: the send ends with the error. After GO_AWAY the broker is asked
-  // twice.
+  // The number of attempts until another broker stores the message; 1: the send ends with the
+  // error. After GO_AWAY the broker is asked twice.
   const std::map<std::int32_t, std::size_t> expected = {{kSystemError, 2},
                                                         {kSystemBusy, 2},
                                                         {kServiceNotAvailable, 2},
@@ -85,7 +86,8 @@ TEST(Retries, Report_3556_RetriesAnAsyncSendToADeadBroker) {
     if (dead) fixture.sim.broker(0).stop();
     if (!dead)
       fixture.sim.environment.inject([](IoStep step, std::size_t, const Address& peer) {
-        return step == IoStep::write && peer.host == "host-a" ? IoFault{IoFault::Kind::failed} : IoFault{};
+        return step == IoStep::write && peer.host == "host-a" ? IoFault{IoFault::Kind::failed}
+                                                              : IoFault{};
       });
     const SendResult result = fixture.sim.send();
     ASSERT_TRUE(result.ok());
@@ -109,7 +111,8 @@ TEST(Retries, Report_1781_ARetryMayUseAllRemainingTime) {
 TEST(Retries, Report_1497_ARetryNamesAQueueOfTheNewBroker) {
   UniformBrokers fixture({}, 2);
   fixture.sim.name_server.set_route("T", [&] {
-    core::RouteData route = test_cluster::make_route({{"a", fixture.sim.broker(0).address()}, {"b", fixture.sim.broker(1).address()}}, 2);
+    core::RouteData route = test_cluster::make_route(
+        {{"a", fixture.sim.broker(0).address()}, {"b", fixture.sim.broker(1).address()}}, 2);
     route.queue_datas->at(0).write_queue_nums = route.queue_datas->at(0).read_queue_nums = 8;
     return route;
   }());
@@ -133,8 +136,9 @@ TEST(Retries, Report_Rust6455_SendsAsManyRequestsAsTheModeAllows) {
   EXPECT_EQ(fixture.sim.send_sync().attempts.size(), 2U);
   EXPECT_EQ(fixture.requests, 6);
   int outcomes = 0;
-  fixture.sim.producer->async_send_oneway({.topic = "T", .body = "x"}, {},
-                                          [&outcomes](const SendResult& r) { outcomes += r.ok() ? 1 : 0; });
+  fixture.sim.producer->async_send_oneway(
+      {.topic = "T", .body = "x"}, {},
+      [&outcomes](const SendResult& r) { outcomes += r.ok() ? 1 : 0; });
   fixture.sim.environment.run_for(5000);
   EXPECT_EQ(outcomes, 1);
   EXPECT_EQ(fixture.requests, 7);
@@ -169,10 +173,11 @@ TEST(Retries, Report_4337_ALaterErrorDoesNotHideAStoredMessage) {
 }
 
 TEST(Retries, Report_1362_ReportsTheLastError) {
-  const std::vector<std::pair<Reaction, SendErrorKind>> causes = {{refusal(kServiceNotAvailable), SendErrorKind::broker_error},
-                                                                  {{.kind = Reaction::Kind::silence}, SendErrorKind::no_answer},
-                                                                  {{.kind = Reaction::Kind::close}, SendErrorKind::connection_lost},
-                                                                  {{.kind = Reaction::Kind::garbage}, SendErrorKind::connection_lost}};
+  const std::vector<std::pair<Reaction, SendErrorKind>> causes = {
+      {refusal(kServiceNotAvailable), SendErrorKind::broker_error},
+      {{.kind = Reaction::Kind::silence}, SendErrorKind::no_answer},
+      {{.kind = Reaction::Kind::close}, SendErrorKind::connection_lost},
+      {{.kind = Reaction::Kind::garbage}, SendErrorKind::connection_lost}};
   for (const auto& [reaction, kind] : causes) {
     producer::Settings settings;
     settings.async_retries = 1;
@@ -182,8 +187,10 @@ TEST(Retries, Report_1362_ReportsTheLastError) {
     fixture.react(1, reaction);
     const SendResult result = fixture.sim.send();
     EXPECT_EQ(result.error->kind, kind);
-    EXPECT_EQ(fixture.requests, reaction.kind == Reaction::Kind::silence ? 1 : 2) << "a broker with an open attempt is no candidate";
-    EXPECT_TRUE(brokers_tried(result).starts_with("a b a")) << "attempts that reach no broker do not count";
+    EXPECT_EQ(fixture.requests, reaction.kind == Reaction::Kind::silence ? 1 : 2)
+        << "a broker with an open attempt is no candidate";
+    EXPECT_TRUE(brokers_tried(result).starts_with("a b a"))
+        << "attempts that reach no broker do not count";
   }
 }
 
@@ -193,7 +200,8 @@ TEST(Retries, Report_ClientGo_GoesOnIfABrokerHasNoAddress) {
   core::RouteData other = test_cluster::make_route({{"a", fixture.sim.broker(0).address()}}, 1);
   other.broker_datas->at(0).broker_addrs = {{1, "host-a:10911"}};
   fixture.sim.name_server.set_route("U", other);
-  fixture.sim.send({.topic = "U", .body = "x"});  // the route of U says that broker a no longer has an address
+  // the route of U says that broker a no longer has an address
+  fixture.sim.send({.topic = "U", .body = "x"});
   int missed = 0;
   for (int i = 0; i < 4; ++i) {
     const SendResult result = fixture.sim.send();
@@ -210,15 +218,18 @@ TEST(Retries, Report_ClientGo_GoesOnIfABrokerHasNoAddress) {
 TEST(Retries, RunningOutOfSocketsIsolatesNoBroker) {
   ShadowExecutor shadow;
   producer::Settings settings;
-  settings.watch = [&shadow](const core::Event& event, const core::Outcome& outcome) { shadow.step(event, outcome); };
+  settings.watch = [&shadow](const core::Event& event, const core::Outcome& outcome) {
+    shadow.step(event, outcome);
+  };
   SimCluster sim;
   sim.start(settings);
   ASSERT_TRUE(sim.send().ok());
   for (std::size_t i = 0; i < 2; ++i) sim.broker(i).stop();
   for (std::size_t i = 0; i < 2; ++i) sim.broker(i).start();
   sim.environment.run_for(10);
-  sim.environment.inject(
-      [](IoStep step, std::size_t, const Address&) { return step == IoStep::connect ? IoFault{IoFault::Kind::failed} : IoFault{}; });
+  sim.environment.inject([](IoStep step, std::size_t, const Address&) {
+    return step == IoStep::connect ? IoFault{IoFault::Kind::failed} : IoFault{};
+  });
   EXPECT_EQ(sim.send().error->kind, SendErrorKind::connect_failed);
   EXPECT_TRUE(shadow.avoided().empty());
 }

@@ -1,4 +1,5 @@
-// Brokers and topics that come and go. Tests named Report_… reproduce public bug reports: spec/reports.md.
+// Brokers and topics that come and go. Tests named Report_… reproduce public bug reports:
+// spec/reports.md.
 #include <gtest/gtest.h>
 
 #include <map>
@@ -8,13 +9,14 @@
 namespace sidestep::test {
 namespace {
 
-using test_cluster::Reaction;
 using producer::SendErrorKind;
 using producer::SendResult;
+using test_cluster::Reaction;
 
 const std::string kTemplate = core::kTemplateTopic;
 
-/// Three brokers. The first two have the topic `T`; if `templated`, they have the template topic instead.
+/// Three brokers. The first two have the topic `T`; if `templated`, they have the template topic
+/// instead.
 struct ChangingRoutes {
   SimCluster sim{3, 1};
   std::map<std::string, int> stored;
@@ -65,7 +67,8 @@ TEST(RouteUpdates, Report_ClientGo730_ARefusedConnectCausesAnEarlyRouteQuery) {
   EXPECT_GT(sim.name_server.requests(), before);
   const std::size_t early = sim.name_server.requests();
   const Millis began = sim.environment.now();
-  for (int i = 0; i < 20; ++i) EXPECT_FALSE(sim.send({.topic = "T", .body = "x"}, {.timeout = 100}).ok());
+  for (int i = 0; i < 20; ++i)
+    EXPECT_FALSE(sim.send({.topic = "T", .body = "x"}, {.timeout = 100}).ok());
   EXPECT_LE(sim.environment.now() - began, 2000);
   EXPECT_LE(sim.name_server.requests(), early + 2) << "not one route query for each send";
 }
@@ -74,7 +77,8 @@ TEST(RouteUpdates, Report_ClientGo730_ARefusedConnectCausesAnEarlyRouteQuery) {
 TEST(RouteUpdates, ASilentConnectCausesAnEarlyRouteQuery) {
   SimCluster sim;
   sim.environment.inject([](IoStep step, std::size_t, const Address& to) {
-    return step == IoStep::connect && to.host == "host-a" ? IoFault{IoFault::Kind::silence} : IoFault{};
+    return step == IoStep::connect && to.host == "host-a" ? IoFault{IoFault::Kind::silence}
+                                                          : IoFault{};
   });
   sim.environment.set_random_numbers({0});
   sim.start();
@@ -124,13 +128,16 @@ TEST(RouteUpdates, Report_6657_AnUnknownTopicErrorMakesTheSendFollowTheTemplate)
   EXPECT_EQ(fixture.send(2), 0);
   fixture.set_route(kTemplate, {2});
   for (const std::size_t i : {0U, 1U})
-    fixture.sim.broker(i).react([](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .code = kTopicNotExist}; });
+    fixture.sim.broker(i).react([](const protocol::Command&) {
+      return Reaction{.kind = Reaction::Kind::refuse, .code = kTopicNotExist};
+    });
   EXPECT_EQ(fixture.send(4), 0);
   EXPECT_EQ(fixture.stored, (Shares{{"c", 4}}));
 }
 
 TEST(RouteUpdates, Report_2423_UsesAsManyQueuesAsTemplateAndProducerAllow) {
-  for (const auto& [of_template, of_producer, expected] : {std::tuple{32, 4, 4}, std::tuple{8, 16, 8}}) {
+  for (const auto& [of_template, of_producer, expected] :
+       {std::tuple{32, 4, 4}, std::tuple{8, 16, 8}}) {
     SimCluster sim(1, 1);
     sim.name_server.remove_route("T");
     sim.publish(kTemplate, of_template);
@@ -152,7 +159,8 @@ TEST(RouteUpdates, Report_3179_WithoutATemplateAnUnknownTopicIsNotPolled) {
   sim.environment.run_for(300000);
   EXPECT_EQ(sim.name_server.requests(), 2U);
   sim.publish("U", 1);
-  EXPECT_TRUE(sim.send({.topic = "U", .body = "x"}).ok()) << "the next send looks the topic up again";
+  EXPECT_TRUE(sim.send({.topic = "U", .body = "x"}).ok())
+      << "the next send looks the topic up again";
 }
 
 TEST(RouteUpdates, Report_8025_ReportsTheBrokersErrorForADeletedTopic) {
@@ -160,7 +168,9 @@ TEST(RouteUpdates, Report_8025_ReportsTheBrokersErrorForADeletedTopic) {
   EXPECT_EQ(fixture.send(2), 0);
   fixture.sim.name_server.remove_route("T");
   for (const std::size_t i : {0U, 1U})
-    fixture.sim.broker(i).react([](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .code = kTopicNotExist}; });
+    fixture.sim.broker(i).react([](const protocol::Command&) {
+      return Reaction{.kind = Reaction::Kind::refuse, .code = kTopicNotExist};
+    });
   const SendResult result = fixture.sim.send();
   EXPECT_EQ(result.error->kind, SendErrorKind::broker_error);
   EXPECT_EQ(result.error->code, kTopicNotExist);
@@ -191,9 +201,11 @@ TEST(RouteUpdates, Report_8025_ForgetsATopicThatStaysDeleted) {
   fixture.sim.environment.run_for(31000);
   const std::size_t early = fixture.sim.broker(0).heartbeats();
   fixture.sim.environment.run_for(31000);
-  EXPECT_GT(fixture.sim.broker(0).heartbeats(), early) << "too early: a name server that was just started knows no topics either";
+  EXPECT_GT(fixture.sim.broker(0).heartbeats(), early)
+      << "too early: a name server that was just started knows no topics either";
   fixture.sim.environment.run_for(60000);
-  const std::size_t asked = fixture.sim.name_server.requests(), heartbeats = fixture.sim.broker(0).heartbeats();
+  const std::size_t asked = fixture.sim.name_server.requests(),
+                    heartbeats = fixture.sim.broker(0).heartbeats();
   fixture.sim.environment.run_for(300000);
   EXPECT_EQ(fixture.sim.name_server.requests(), asked);
   EXPECT_EQ(fixture.sim.broker(0).heartbeats(), heartbeats);
@@ -208,7 +220,9 @@ TEST(RouteUpdates, KeepsRoutesWhenANameServerRestarts) {
   EXPECT_EQ(fixture.send(2), 0);
   fixture.sim.name_server.remove_route("T");
   for (const std::size_t i : {0U, 1U})
-    fixture.sim.broker(i).react([](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .code = kTopicNotExist}; });
+    fixture.sim.broker(i).react([](const protocol::Command&) {
+      return Reaction{.kind = Reaction::Kind::refuse, .code = kTopicNotExist};
+    });
   EXPECT_EQ(fixture.send(8, 1100), 8) << "each send causes an early route query";
   for (const std::size_t i : {0U, 1U}) fixture.sim.broker(i).react({});
   EXPECT_EQ(fixture.send(2), 0);
@@ -220,13 +234,15 @@ TEST(RouteUpdates, Report_6657_ForgetsATopicWhoseTemplateWasDeleted) {
   EXPECT_TRUE(fixture.sim.send({.topic = "new", .body = "x"}).ok());
   fixture.sim.name_server.remove_route(kTemplate);
   fixture.sim.environment.run_for(60000);
-  EXPECT_TRUE(fixture.sim.send({.topic = "new", .body = "x"}).ok()) << "two route queries are not enough";
+  EXPECT_TRUE(fixture.sim.send({.topic = "new", .body = "x"}).ok())
+      << "two route queries are not enough";
   fixture.sim.environment.run_for(60000);
   const SendResult result = fixture.sim.send({.topic = "new", .body = "x"});
   ASSERT_FALSE(result.ok());
   EXPECT_EQ(result.error->kind, SendErrorKind::no_route);
   EXPECT_EQ(result.attempts.size(), 0U);
-  const std::size_t heartbeats = fixture.sim.broker(0).heartbeats() + fixture.sim.broker(1).heartbeats();
+  const std::size_t heartbeats =
+      fixture.sim.broker(0).heartbeats() + fixture.sim.broker(1).heartbeats();
   const std::size_t asked = fixture.sim.name_server.requests();
   fixture.sim.environment.run_for(300000);
   EXPECT_EQ(fixture.sim.broker(0).heartbeats() + fixture.sim.broker(1).heartbeats(), heartbeats);
@@ -237,14 +253,17 @@ TEST(RouteUpdates, Report_6657_ForgetsATopicWhoseTemplateWasDeleted) {
 TEST(RouteUpdates, ForgetsTheBrokersOfATemplateThatCameTooLate) {
   ChangingRoutes fixture(true);
   fixture.set_route("U", {0, 1});
-  EXPECT_TRUE(fixture.sim.send({.topic = "U", .body = "x"}).ok());  // opens a connection to each broker
+  // opens a connection to each broker
+  EXPECT_TRUE(fixture.sim.send({.topic = "U", .body = "x"}).ok());
   EXPECT_TRUE(fixture.sim.send({.topic = "U", .body = "x"}).ok());
   fixture.set_route("U", {2});
   fixture.sim.environment.run_for(31000);
   fixture.sim.name_server.react([](const protocol::Command&) { return Reaction{.delay = 300}; });
-  EXPECT_FALSE(fixture.sim.send({.topic = "new", .body = "x"}, {.timeout = 500}).ok()) << "the template's route comes too late";
+  EXPECT_FALSE(fixture.sim.send({.topic = "new", .body = "x"}, {.timeout = 500}).ok())
+      << "the template's route comes too late";
   fixture.sim.environment.run_for(1000);
-  const std::size_t heartbeats = fixture.sim.broker(0).heartbeats() + fixture.sim.broker(1).heartbeats();
+  const std::size_t heartbeats =
+      fixture.sim.broker(0).heartbeats() + fixture.sim.broker(1).heartbeats();
   fixture.sim.environment.run_for(60000);
   EXPECT_EQ(fixture.sim.broker(0).heartbeats() + fixture.sim.broker(1).heartbeats(), heartbeats);
 }
@@ -257,7 +276,8 @@ TEST(RouteUpdates, ForgetsTheBrokersOfATemplateThatNoTopicUses) {
   fixture.set_route("T", {2});
   fixture.sim.environment.run_for(31000);
   EXPECT_TRUE(fixture.sim.send({.topic = "new", .body = "x"}).ok());
-  const std::size_t heartbeats = fixture.sim.broker(0).heartbeats() + fixture.sim.broker(1).heartbeats();
+  const std::size_t heartbeats =
+      fixture.sim.broker(0).heartbeats() + fixture.sim.broker(1).heartbeats();
   fixture.sim.environment.run_for(300000);
   EXPECT_EQ(fixture.sim.broker(0).heartbeats() + fixture.sim.broker(1).heartbeats(), heartbeats);
 }
@@ -266,7 +286,8 @@ TEST(RouteUpdates, TheNextAttemptUsesARouteThatChangedDuringTheSend) {
   std::optional<SendResult> outcome;
   ChangingRoutes fixture;
   for (const std::size_t i : {0U, 1U}) fixture.sim.broker(i).freeze(true);
-  fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {.timeout = 60000}, [&outcome](SendResult r) { outcome = std::move(r); });
+  fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {.timeout = 60000},
+                                   [&outcome](SendResult r) { outcome = std::move(r); });
   fixture.sim.environment.run_for(10000);
   fixture.set_route("T", {2});
   fixture.sim.environment.run_for(40000);

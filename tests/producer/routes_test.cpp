@@ -1,4 +1,5 @@
-// Looks up routes and keeps them up to date. Tests named Report_… reproduce public bug reports: spec/reports.md.
+// Looks up routes and keeps them up to date. Tests named Report_… reproduce public bug reports:
+// spec/reports.md.
 #include <gtest/gtest.h>
 
 #include <set>
@@ -8,12 +9,14 @@
 namespace sidestep::test {
 namespace {
 
-using test_cluster::Reaction;
 using producer::SendErrorKind;
 using producer::SendResult;
+using test_cluster::Reaction;
 
 /// The topic that a route request names.
-std::string topic_of(const protocol::Command& request) { return protocol::read_route_request(request)->topic; }
+std::string topic_of(const protocol::Command& request) {
+  return protocol::read_route_request(request)->topic;
+}
 
 /// Sends `sends` messages, and returns the brokers that stored them.
 std::set<std::string> brokers_of(SimCluster& sim, int sends, const std::string& topic = "T") {
@@ -33,7 +36,8 @@ TEST(Routes, SimultaneousSendsShareOneRouteQuery) {
   sim.start();
   int stored = 0;
   for (int i = 0; i < 20; ++i)
-    sim.producer->async_send({.topic = "T", .body = "x"}, {}, [&stored](const SendResult& r) { stored += r.ok() ? 1 : 0; });
+    sim.producer->async_send({.topic = "T", .body = "x"}, {},
+                             [&stored](const SendResult& r) { stored += r.ok() ? 1 : 0; });
   for (int i = 0; i < 5; ++i)
     sim.producer->async_send({.topic = "T", .body = "x"}, {.selector = producer::by_key("k")},
                              [&stored](const SendResult& r) { stored += r.ok() ? 1 : 0; });
@@ -58,10 +62,13 @@ TEST(Routes, PollsAKnownTopicEveryThirtySeconds) {
 // [PR-15]
 TEST(Routes, RefreshesEarlyAtMostOnceASecond) {
   SimCluster sim;
-  sim.broker(0).react([](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::refuse, .code = kNoPermission}; });
+  sim.broker(0).react([](const protocol::Command&) {
+    return Reaction{.kind = Reaction::Kind::refuse, .code = kNoPermission};
+  });
   sim.start();
   for (int i = 0; i < 100; ++i) {
-    EXPECT_TRUE(sim.send().ok()) << "broker b stores the message, so no send waits for a route query";
+    EXPECT_TRUE(sim.send().ok())
+        << "broker b stores the message, so no send waits for a route query";
     sim.environment.run_for(100);
   }
   EXPECT_GE(sim.name_server.requests(), 10U);
@@ -73,9 +80,11 @@ TEST(Routes, Report_ClientCpp222_KeepsAGoodRouteAfterAnyInvalidAnswer) {
   sim.start();
   ASSERT_TRUE(sim.send().ok());
   using Kind = Reaction::Kind;
-  for (const Reaction& bad : {Reaction{.kind = Kind::refuse, .code = kTopicNotExist}, Reaction{.kind = Kind::refuse, .code = kSystemError},
-                              Reaction{.kind = Kind::refuse, .code = kSuccess}, Reaction{.kind = Kind::silence},
-                              Reaction{.kind = Kind::close}, Reaction{.kind = Kind::garbage}, Reaction{.kind = Kind::half}}) {
+  for (const Reaction& bad : {Reaction{.kind = Kind::refuse, .code = kTopicNotExist},
+                              Reaction{.kind = Kind::refuse, .code = kSystemError},
+                              Reaction{.kind = Kind::refuse, .code = kSuccess},
+                              Reaction{.kind = Kind::silence}, Reaction{.kind = Kind::close},
+                              Reaction{.kind = Kind::garbage}, Reaction{.kind = Kind::half}}) {
     sim.name_server.react([bad](const protocol::Command&) { return bad; });
     const std::size_t before = sim.name_server.requests();
     sim.environment.run_for(70000);
@@ -114,7 +123,8 @@ TEST(Routes, AFailingRouteQueryDoesNotDelayOtherTopics) {
   std::size_t polls = 0;
   sim.name_server.react([&polls](const protocol::Command& request) {
     polls += topic_of(request) == "T" ? 1 : 0;
-    return Reaction{.kind = topic_of(request) == "U" && polls > 0 ? Reaction::Kind::silence : Reaction::Kind::serve};
+    return Reaction{.kind = topic_of(request) == "U" && polls > 0 ? Reaction::Kind::silence
+                                                                  : Reaction::Kind::serve};
   });
   sim.start();
   ASSERT_TRUE(sim.send({.topic = "U", .body = "x"}).ok());
@@ -177,9 +187,12 @@ TEST(Routes, TreatsAnInvalidAddressAsMissing) {
   sim.name_server.set_route("T", route);
   sim.start();
   EXPECT_EQ(brokers_of(sim, 6), std::set<std::string>{"b"});
-  const SendResult named = sim.send({.topic = "T", .body = "x"}, {.queue = core::QueueName{"a", 0}});
+  const SendResult named =
+      sim.send({.topic = "T", .body = "x"}, {.queue = core::QueueName{"a", 0}});
   EXPECT_EQ(named.error->kind, producer::SendErrorKind::no_address);
-  EXPECT_EQ(named.error->text, "the route has an invalid master address, 'no port': expected host:port, but the port is missing: broker a");
+  EXPECT_EQ(named.error->text,
+            "the route has an invalid master address, 'no port': expected host:port, but the port "
+            "is missing: broker a");
 }
 
 // [PR-49]
@@ -196,7 +209,9 @@ TEST(Routes, AllSendsThatWaitForATopicShareOneQueueList) {
     sim.start(settings);
     int stored = 0;
     for (int i = 0; i < 1000; ++i)
-      sim.producer->async_send({.topic = topic, .body = "x"}, {}, [&stored](const SendResult& result) { stored += result.ok() ? 1 : 0; });
+      sim.producer->async_send(
+          {.topic = topic, .body = "x"}, {},
+          [&stored](const SendResult& result) { stored += result.ok() ? 1 : 0; });
     sim.environment.run_for(1000);
     EXPECT_EQ(stored, 1000) << topic;
     EXPECT_LE(routes, 5) << topic;
@@ -214,7 +229,8 @@ TEST(Routes, SendsWithAKeyKeepTheirOrderWhileTheTemplateIsLookedUp) {
   std::string sent, stored;
   for (char body = 'a'; body <= 'z'; ++body) {
     sent += body;
-    sim.producer->async_send({.topic = "new", .body = {body}}, {.selector = producer::by_key("k")}, [](const SendResult&) {});
+    sim.producer->async_send({.topic = "new", .body = {body}}, {.selector = producer::by_key("k")},
+                             [](const SendResult&) {});
     sim.environment.run_for(7);
   }
   sim.environment.run_for(1000);

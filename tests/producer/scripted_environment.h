@@ -1,4 +1,5 @@
-// An environment in which nothing happens by itself. The test ends each connect, write and read, and runs the timers.
+// An environment in which nothing happens by itself. The test ends each connect, write and read,
+// and runs the timers.
 #pragma once
 
 #include <algorithm>
@@ -26,11 +27,13 @@ struct ScriptedPeer {
       peer->writer = nullptr;
       peer->reader = nullptr;
     }
-    void read(std::span<char> buffer, std::function<void(std::optional<producer::IoError>, std::size_t)> done) override {
+    void read(std::span<char> buffer,
+              std::function<void(std::optional<producer::IoError>, std::size_t)> done) override {
       peer->into = buffer;
       peer->reader = std::move(done);
     }
-    void write(std::vector<producer::Bytes> pieces, std::function<void(std::optional<producer::IoError>)> done) override {
+    void write(std::vector<producer::Bytes> pieces,
+               std::function<void(std::optional<producer::IoError>)> done) override {
       for (const producer::Bytes& piece : pieces) peer->received.feed(*piece);
       peer->writer = std::move(done);
     }
@@ -40,7 +43,8 @@ struct ScriptedPeer {
   };
 
   void accept() {
-    if (const auto done = std::exchange(connecting, {}).lock()) (*done)(std::make_unique<ClientEnd>(*this));
+    if (const auto done = std::exchange(connecting, {}).lock())
+      (*done)(std::make_unique<ClientEnd>(*this));
   }
   void refuse(producer::IoError error) {
     if (const auto done = std::exchange(connecting, {}).lock()) (*done)(error);
@@ -63,10 +67,12 @@ struct ScriptedPeer {
 class ScriptedEnvironment final : public producer::Environment {
  public:
   producer::Millis clock = 0;
-  std::deque<std::int32_t> random_numbers;               ///< after the last one, each random number is 0
-  std::map<std::uint16_t, ScriptedPeer> peers;  ///< by port; only the first connect to a port can end
+  std::deque<std::int32_t> random_numbers;  ///< after the last one, each random number is 0
+  /// by port; only the first connect to a port can end
+  std::map<std::uint16_t, ScriptedPeer> peers;
 
-  /// Runs the posted work and the timers that are due, until `done` returns true. Leaves out the timers with a delay above `longest`.
+  /// Runs the posted work and the timers that are due, until `done` returns true. Leaves out the
+  /// timers with a delay above `longest`.
   void run(producer::Millis longest, const std::function<bool()>& done) {
     const auto is_due = [&](const Work& work) { return work.at <= clock && work.delay <= longest; };
     while (!done()) {
@@ -87,22 +93,29 @@ class ScriptedEnvironment final : public producer::Environment {
     return next;
   }
   void post(std::function<void()> work) override { posted_.push_back(after(0, std::move(work))); }
-  std::unique_ptr<producer::Timer> after(producer::Millis delay, std::function<void()> work) override {
+  std::unique_ptr<producer::Timer> after(producer::Millis delay,
+                                         std::function<void()> work) override {
     auto timer = std::make_unique<Owner<producer::Timer, std::function<void()>>>(std::move(work));
     work_.push_back({clock + delay, delay, timer->callback});
     return timer;
   }
-  std::unique_ptr<producer::Connecting> connect(const producer::Address& to, std::shared_ptr<const producer::TlsContext>, producer::Millis,
-                                           producer::Connected done) override {
-    auto connecting = std::make_unique<Owner<producer::Connecting, producer::Connected>>(std::move(done));
+  std::unique_ptr<producer::Connecting> connect(const producer::Address& to,
+                                                std::shared_ptr<const producer::TlsContext>,
+                                                producer::Millis,
+                                                producer::Connected done) override {
+    auto connecting =
+        std::make_unique<Owner<producer::Connecting, producer::Connected>>(std::move(done));
     if (!peers.contains(to.port)) peers[to.port].connecting = connecting->callback;
     return connecting;
   }
   bool running_in_this_thread() const override { return true; }
   std::size_t address_count(const std::string&) const override { return 1; }
   void rotate_addresses(const std::string&) override {}
-  void run_blocking(std::function<std::function<void()>()>) override { throw std::logic_error("a script has no helper threads"); }
-  std::unique_ptr<producer::Listener> listen(const producer::Address&, std::function<void(std::unique_ptr<producer::Stream>)>) override {
+  void run_blocking(std::function<std::function<void()>()>) override {
+    throw std::logic_error("a script has no helper threads");
+  }
+  std::unique_ptr<producer::Listener> listen(
+      const producer::Address&, std::function<void(std::unique_ptr<producer::Stream>)>) override {
     throw std::logic_error("a script has no listeners");
   }
 

@@ -1,20 +1,21 @@
-// Batches, compression, selectors, and the contents of a message. Tests named Report_… reproduce public bug reports: spec/reports.md.
+// Batches, compression, selectors, and the contents of a message. Tests named Report_… reproduce
+// public bug reports: spec/reports.md.
 #include <gtest/gtest.h>
 
 #include <random>
 #include <set>
 
-#include "tests/producer/sim_cluster.h"
 #include "protocol/batch.h"
 #include "protocol/compression.h"
+#include "tests/producer/sim_cluster.h"
 
 namespace sidestep::test {
 namespace {
 
 using core::QueueName;
-using test_cluster::Reaction;
 using producer::SendErrorKind;
 using producer::SendResult;
+using test_cluster::Reaction;
 
 /// Records all send requests, in order.
 struct RecordingBrokers {
@@ -22,7 +23,9 @@ struct RecordingBrokers {
   std::vector<Reaction> reactions;  ///< to the first requests; later ones are served
   SimCluster sim;
 
-  explicit RecordingBrokers(std::size_t brokers = 2, std::int32_t queues = 2, const producer::Settings& settings = {}) : sim(brokers, queues) {
+  explicit RecordingBrokers(std::size_t brokers = 2, std::int32_t queues = 2,
+                            const producer::Settings& settings = {})
+      : sim(brokers, queues) {
     for (const auto& broker : sim.brokers) {
       broker->react([this](const protocol::Command& command) {
         const auto request = protocol::read_send_request(command);
@@ -35,7 +38,9 @@ struct RecordingBrokers {
   }
 };
 
-protocol::Properties properties_of(const protocol::SendRequest& request) { return *protocol::read_properties(request.properties); }
+protocol::Properties properties_of(const protocol::SendRequest& request) {
+  return *protocol::read_properties(request.properties);
+}
 
 std::string random_body(std::size_t size) {
   std::mt19937 random(5);
@@ -46,7 +51,8 @@ std::string random_body(std::size_t size) {
 
 SendResult send_batch(SimCluster& sim, std::vector<producer::Message> messages) {
   std::optional<SendResult> outcome;
-  sim.producer->async_send_batch(std::move(messages), {}, [&outcome](SendResult r) { outcome = std::move(r); });
+  sim.producer->async_send_batch(std::move(messages), {},
+                                 [&outcome](SendResult r) { outcome = std::move(r); });
   sim.environment.run_for(5000);
   return *outcome;
 }
@@ -56,9 +62,9 @@ TEST(SendKinds, Report_ClientCpp186_MarksABatchAndDoesNotCompressIt) {
   settings.compress_above = 10;
   RecordingBrokers fixture(2, 2, settings);
   const std::string large(1000, 'x');
-  const SendResult result =
-      send_batch(fixture.sim,
-                 {{.topic = "T", .body = large, .tags = "one"}, {.topic = "T", .body = large}, {.topic = "T", .body = "3", .keys = {"k"}}});
+  const SendResult result = send_batch(fixture.sim, {{.topic = "T", .body = large, .tags = "one"},
+                                                     {.topic = "T", .body = large},
+                                                     {.topic = "T", .body = "3", .keys = {"k"}}});
   ASSERT_TRUE(result.ok());
   ASSERT_EQ(fixture.requests.size(), 1U);
   EXPECT_TRUE(fixture.requests[0].batch);
@@ -69,17 +75,25 @@ TEST(SendKinds, Report_ClientCpp186_MarksABatchAndDoesNotCompressIt) {
   EXPECT_EQ(messages->at(0).body, large);
   EXPECT_EQ(messages->at(2).body, "3");
   std::string ids;
-  for (const auto& message : *messages) ids += (ids.empty() ? "" : ",") + protocol::read_properties(message.properties)->at("UNIQ_KEY");
+  for (const auto& message : *messages)
+    ids += (ids.empty() ? "" : ",") + protocol::read_properties(message.properties)->at("UNIQ_KEY");
   EXPECT_EQ(result.message_id, ids);
 }
 
 TEST(SendKinds, ErrorsNameTheInvalidPartOfABatch) {
   RecordingBrokers fixture;
   EXPECT_EQ(send_batch(fixture.sim, {}).error->part, "messages");
-  EXPECT_EQ(send_batch(fixture.sim, {{.topic = "T", .body = "1"}, {.topic = "T", .body = ""}}).error->part, "messages[1].body");
-  EXPECT_EQ(send_batch(fixture.sim, {{.topic = "T", .body = "1"}, {.topic = "U", .body = "2"}}).error->part, "messages[1].topic");
-  EXPECT_EQ(send_batch(fixture.sim, {{.topic = "T", .body = "1", .delay_level = 3}}).error->part, "messages[0].delay_level");
-  EXPECT_EQ(send_batch(fixture.sim, {{.topic = "T", .body = "1"}, {.topic = "T", .body = "2", .wait_stored = false}}).error->part,
+  EXPECT_EQ(send_batch(fixture.sim, {{.topic = "T", .body = "1"}, {.topic = "T", .body = ""}})
+                .error->part,
+            "messages[1].body");
+  EXPECT_EQ(send_batch(fixture.sim, {{.topic = "T", .body = "1"}, {.topic = "U", .body = "2"}})
+                .error->part,
+            "messages[1].topic");
+  EXPECT_EQ(send_batch(fixture.sim, {{.topic = "T", .body = "1", .delay_level = 3}}).error->part,
+            "messages[0].delay_level");
+  EXPECT_EQ(send_batch(fixture.sim, {{.topic = "T", .body = "1"},
+                                     {.topic = "T", .body = "2", .wait_stored = false}})
+                .error->part,
             "messages[1].wait_stored");
   EXPECT_TRUE(fixture.requests.empty());
 }
@@ -87,8 +101,10 @@ TEST(SendKinds, ErrorsNameTheInvalidPartOfABatch) {
 // [PR-22]
 TEST(SendKinds, Report_Externals66_CompressesABodyOnceForAllAttempts) {
   RecordingBrokers fixture;
-  fixture.reactions = {{.kind = Reaction::Kind::refuse, .code = kServiceNotAvailable}, {.kind = Reaction::Kind::close}};
-  const std::string body = random_body(1 << 20) + std::string(1 << 10, 'x');  // larger than the threshold even when compressed
+  fixture.reactions = {{.kind = Reaction::Kind::refuse, .code = kServiceNotAvailable},
+                       {.kind = Reaction::Kind::close}};
+  // larger than the threshold even when compressed
+  const std::string body = random_body(1 << 20) + std::string(1 << 10, 'x');
   const producer::Message message{.topic = "T", .body = body};
   const SendResult result = fixture.sim.send(message);
   ASSERT_TRUE(result.ok());
@@ -98,14 +114,17 @@ TEST(SendKinds, Report_Externals66_CompressesABodyOnceForAllAttempts) {
     EXPECT_EQ(request.body, fixture.requests[0].body);
     EXPECT_EQ(properties_of(request).at("UNIQ_KEY"), result.message_id);
   }
-  EXPECT_EQ(*protocol::decompress(fixture.requests[0].body, fixture.requests[0].sys_flag, body.size()), body);
+  EXPECT_EQ(
+      *protocol::decompress(fixture.requests[0].body, fixture.requests[0].sys_flag, body.size()),
+      body);
   EXPECT_EQ(message.body, body) << "the user's message is unchanged";
 }
 
 // [PR-22]
 TEST(SendKinds, SendsABodyUnchangedIfCompressingDoesNotHelp) {
   RecordingBrokers fixture;
-  const std::string largest = random_body(static_cast<std::size_t>(producer::Settings().max_message_size));
+  const std::string largest =
+      random_body(static_cast<std::size_t>(producer::Settings().max_message_size));
   ASSERT_TRUE(fixture.sim.send({.topic = "T", .body = largest}).ok());
   EXPECT_EQ(fixture.requests[0].sys_flag, 0);
   EXPECT_EQ(fixture.requests[0].body, largest) << "brokers accept no larger body";
@@ -121,19 +140,31 @@ TEST(SendKinds, CompressesOnlyBodiesAboveTheThreshold) {
 
 TEST(SendKinds, SendsAllMembersAndPropertiesOfAMessage) {
   RecordingBrokers fixture;
-  producer::Message message{.topic = "T", .body = "x", .tags = "red", .keys = {"k1", "k2"}, .delay_level = 3, .wait_stored = false, .flag = 7};
+  producer::Message message{.topic = "T",
+                            .body = "x",
+                            .tags = "red",
+                            .keys = {"k1", "k2"},
+                            .delay_level = 3,
+                            .wait_stored = false,
+                            .flag = 7};
   message.properties = {{"colour", "blue"}};
   const SendResult result = fixture.sim.send(message);
   ASSERT_TRUE(result.ok());
-  const protocol::Properties expected = {{"KEYS", "k1 k2"}, {"TAGS", "red"}, {"DELAY", "3"}, {"WAIT", "false"}, {"UNIQ_KEY", result.message_id},
-                                     {"colour", "blue"}};
+  const protocol::Properties expected = {{"KEYS", "k1 k2"},
+                                         {"TAGS", "red"},
+                                         {"DELAY", "3"},
+                                         {"WAIT", "false"},
+                                         {"UNIQ_KEY", result.message_id},
+                                         {"colour", "blue"}};
   EXPECT_EQ(properties_of(fixture.requests[0]), expected);
   EXPECT_EQ(fixture.requests[0].flag, 7);
 }
 
 TEST(SendKinds, ErrorsNameTheInvalidPartOfAMessage) {
   RecordingBrokers fixture;
-  const auto part = [&fixture](producer::Message message) { return fixture.sim.send(std::move(message)).error.value_or(producer::SendError{}).part; };
+  const auto part = [&fixture](producer::Message message) {
+    return fixture.sim.send(std::move(message)).error.value_or(producer::SendError{}).part;
+  };
   EXPECT_EQ(part({.topic = "", .body = "x"}), "topic");
   EXPECT_EQ(part({.topic = std::string(128, 'x'), .body = "x"}), "topic");
   EXPECT_EQ(part({.topic = "T", .body = ""}), "body");
@@ -172,14 +203,17 @@ TEST(SendKinds, GivesEachMessageItsOwnId) {
 
 TEST(SendKinds, SendsOnlyToTheNamedQueue) {
   RecordingBrokers fixture;
-  EXPECT_EQ(fixture.sim.send({.topic = "T", .body = "x"}, {.queue = QueueName{"b", 1}}).queue, (QueueName{"b", 1}));
+  EXPECT_EQ(fixture.sim.send({.topic = "T", .body = "x"}, {.queue = QueueName{"b", 1}}).queue,
+            (QueueName{"b", 1}));
   const Reaction refusal{.kind = Reaction::Kind::refuse, .code = kServiceNotAvailable};
   fixture.reactions = {{}, refusal, refusal, refusal};
-  const SendResult refused = fixture.sim.send({.topic = "T", .body = "x"}, {.queue = QueueName{"b", 1}});
+  const SendResult refused =
+      fixture.sim.send({.topic = "T", .body = "x"}, {.queue = QueueName{"b", 1}});
   ASSERT_TRUE(refused.error);
   EXPECT_EQ(refused.error->code, kServiceNotAvailable);
   EXPECT_EQ(brokers_tried(refused), "b b b");
-  const SendResult lost = fixture.sim.send({.topic = "T", .body = "x"}, {.queue = QueueName{"z", 0}});
+  const SendResult lost =
+      fixture.sim.send({.topic = "T", .body = "x"}, {.queue = QueueName{"z", 0}});
   EXPECT_EQ(lost.error->kind, SendErrorKind::no_address);
   EXPECT_EQ(lost.error->text, "no route has an address for the master: broker z");
   EXPECT_EQ(fixture.requests.size(), 4U);
@@ -190,11 +224,14 @@ TEST(SendKinds, Report_1999_AKeySelectsTheSameQueueWhateverTheRoutesOrder) {
   for (const bool reversed : {false, true}) {
     RecordingBrokers fixture(3, 2);
     std::vector<std::pair<std::string, Address>> addresses;
-    for (const auto& broker : fixture.sim.brokers) addresses.emplace_back(broker->name(), broker->address());
+    for (const auto& broker : fixture.sim.brokers)
+      addresses.emplace_back(broker->name(), broker->address());
     if (reversed) std::reverse(addresses.begin(), addresses.end());
     fixture.sim.name_server.set_route("T", test_cluster::make_route(addresses, 2));
     std::set<QueueName>& queues = chosen.emplace_back();
-    for (int i = 0; i < 5; ++i) queues.insert(fixture.sim.send({.topic = "T", .body = "x"}, {.selector = producer::by_key("7")}).queue);
+    for (int i = 0; i < 5; ++i)
+      queues.insert(
+          fixture.sim.send({.topic = "T", .body = "x"}, {.selector = producer::by_key("7")}).queue);
     EXPECT_EQ(queues.size(), 1U);
   }
   EXPECT_EQ(chosen[0], chosen[1]);
@@ -203,20 +240,29 @@ TEST(SendKinds, Report_1999_AKeySelectsTheSameQueueWhateverTheRoutesOrder) {
 TEST(SendKinds, Report_3559_ReportsASelectorThatThrowsOrChoosesNoQueue) {
   RecordingBrokers fixture;
   const auto error = [&fixture](producer::Selector selector, const std::string& topic = "T") {
-    return fixture.sim.send({.topic = topic, .body = "x"}, {.selector = std::move(selector)}).error.value_or(producer::SendError{});
+    return fixture.sim.send({.topic = topic, .body = "x"}, {.selector = std::move(selector)})
+        .error.value_or(producer::SendError{});
   };
   const auto none = error([](std::span<const QueueName> queues) { return queues.size(); });
   EXPECT_EQ(none.kind, SendErrorKind::invalid_message);
   EXPECT_EQ(none.part, "selector");
-  const auto thrown = error([](std::span<const QueueName>) -> std::size_t { throw std::runtime_error("no luck"); });
+  const auto thrown =
+      error([](std::span<const QueueName>) -> std::size_t { throw std::runtime_error("no luck"); });
   EXPECT_EQ(thrown.kind, SendErrorKind::invalid_message);
   EXPECT_EQ(thrown.text, "selector: threw: no luck");
-  const auto both = fixture.sim.send({.topic = "T", .body = "x"}, {.queue = QueueName{"a", 0}, .selector = producer::by_key("k")}).error;
+  const auto both = fixture.sim
+                        .send({.topic = "T", .body = "x"},
+                              {.queue = QueueName{"a", 0}, .selector = producer::by_key("k")})
+                        .error;
   ASSERT_TRUE(both);
   EXPECT_EQ(both->part, "selector");
   int asked = 0;
   fixture.sim.publish("U", 0);
-  const auto empty = error([&asked](std::span<const QueueName>) -> std::size_t { return static_cast<std::size_t>(asked++); }, "U");
+  const auto empty = error(
+      [&asked](std::span<const QueueName>) -> std::size_t {
+        return static_cast<std::size_t>(asked++);
+      },
+      "U");
   EXPECT_EQ(empty.kind, SendErrorKind::no_route);
   EXPECT_EQ(asked, 0) << "a selector never gets an empty list";
   EXPECT_TRUE(fixture.requests.empty());
@@ -230,7 +276,8 @@ TEST(SendKinds, ReportsTheSameErrorsWithAndWithoutASelector) {
     options.timeout = 700;
     if (selects) options.selector = producer::by_key("k");
     const auto error = [&](const std::string& topic) {
-      return fixture.sim.send({.topic = topic, .body = "x"}, options).error.value_or(producer::SendError{});
+      return fixture.sim.send({.topic = topic, .body = "x"}, options)
+          .error.value_or(producer::SendError{});
     };
     core::RouteData bad = test_cluster::make_route({{"a", fixture.sim.broker(0).address()}}, 1);
     bad.queue_datas->front().broker_name.reset();
@@ -255,7 +302,8 @@ TEST(SendKinds, ANamedQueueNeedNotBeInTheRoute) {
   fixture.sim.publish("closed", 0);
   producer::SendOptions options;
   options.queue = QueueName{"a", 0};
-  for (int i = 0; i < 2; ++i) EXPECT_TRUE(fixture.sim.send({.topic = "closed", .body = "x"}, options).ok()) << i;
+  for (int i = 0; i < 2; ++i)
+    EXPECT_TRUE(fixture.sim.send({.topic = "closed", .body = "x"}, options).ok()) << i;
 }
 
 TEST(SendKinds, ASendThatEndsDuringTheRouteQueryReportsItsIdAndTimes) {
@@ -263,8 +311,9 @@ TEST(SendKinds, ASendThatEndsDuringTheRouteQueryReportsItsIdAndTimes) {
     RecordingBrokers fixture;
     fixture.sim.name_server.freeze(true);
     std::optional<SendResult> outcome;
-    fixture.sim.producer->async_send({.topic = "U", .body = "x"}, {.timeout = 700, .selector = producer::by_key("k")},
-                                     [&outcome](SendResult result) { outcome = std::move(result); });
+    fixture.sim.producer->async_send(
+        {.topic = "U", .body = "x"}, {.timeout = 700, .selector = producer::by_key("k")},
+        [&outcome](SendResult result) { outcome = std::move(result); });
     fixture.sim.environment.run_for(400);
     if (shuts_down) fixture.sim.producer->async_shutdown(0, [] {});
     fixture.sim.environment.run_for(1000);
@@ -277,8 +326,10 @@ TEST(SendKinds, ASendThatEndsDuringTheRouteQueryReportsItsIdAndTimes) {
 
 TEST(SendKinds, TimesOfAttemptsCountFromTheCall) {
   RecordingBrokers fixture;
-  fixture.sim.name_server.react([](const protocol::Command&) { return test_cluster::Reaction{.delay = 300}; });
-  const SendResult result = fixture.sim.send({.topic = "T", .body = "x"}, {.selector = producer::by_key("k")});
+  fixture.sim.name_server.react(
+      [](const protocol::Command&) { return test_cluster::Reaction{.delay = 300}; });
+  const SendResult result =
+      fixture.sim.send({.topic = "T", .body = "x"}, {.selector = producer::by_key("k")});
   ASSERT_TRUE(result.ok());
   EXPECT_EQ(result.time.looking_up, 300);
   EXPECT_EQ(result.attempts.at(0).started, 300);
@@ -289,7 +340,9 @@ TEST(SendKinds, TimesOfAttemptsCountFromTheCall) {
 TEST(SendKinds, AnInvalidMessageCausesNoRouteQuery) {
   RecordingBrokers fixture;
   producer::SendOptions chosen, named;
-  chosen.selector = [](std::span<const QueueName>) -> std::size_t { throw std::logic_error("asked"); };
+  chosen.selector = [](std::span<const QueueName>) -> std::size_t {
+    throw std::logic_error("asked");
+  };
   named.queue = QueueName{"not-known-yet", 0};
   for (const producer::SendOptions& options : {chosen, named}) {
     const SendResult result = fixture.sim.send({.topic = "no topic", .body = "x"}, options);
@@ -323,11 +376,13 @@ TEST(SendKinds, TheUsersValidationComesFirstAndMayThrow) {
   const SendResult bad = fixture.sim.send({.topic = "T", .body = "bad"});
   EXPECT_EQ(bad.error->kind, SendErrorKind::refused_by_hook);
   EXPECT_EQ(bad.error->text, "no bad ones");
-  EXPECT_EQ(fixture.sim.send({.topic = "T", .body = "odd"}).error->kind, SendErrorKind::refused_by_hook);
+  EXPECT_EQ(fixture.sim.send({.topic = "T", .body = "odd"}).error->kind,
+            SendErrorKind::refused_by_hook);
   const SendResult thrown = fixture.sim.send({.topic = "T", .body = "throw"});
   EXPECT_EQ(thrown.error->kind, SendErrorKind::refused_by_hook);
   EXPECT_EQ(thrown.error->text, "Settings::validate threw: out of order");
-  EXPECT_EQ(send_batch(fixture.sim, {{.topic = "T", .body = "1"}, {.topic = "T", .body = "bad"}}).error->kind,
+  EXPECT_EQ(send_batch(fixture.sim, {{.topic = "T", .body = "1"}, {.topic = "T", .body = "bad"}})
+                .error->kind,
             SendErrorKind::refused_by_hook);
   EXPECT_EQ(fixture.requests.size(), 1U);
 }

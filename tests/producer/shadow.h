@@ -1,4 +1,5 @@
-// Replays the events of a producer's rule in a second executor. Shows whether the outcomes are equal, and the state of the rule.
+// Replays the events of a producer's rule in a second executor. Shows whether the outcomes are
+// equal, and the state of the rule.
 #pragma once
 
 #include <set>
@@ -12,12 +13,15 @@ namespace sidestep::test {
 class ShadowExecutor {
  public:
   ShadowExecutor() : ShadowExecutor(producer::Settings{}) {}
-  explicit ShadowExecutor(const producer::Settings& settings) : executor_(*core::find_rule(settings.rule), producer::rule_settings(settings)) {}
+  explicit ShadowExecutor(const producer::Settings& settings)
+      : executor_(*core::find_rule(settings.rule), producer::rule_settings(settings)) {}
 
   void step(const core::Event& event, const core::Outcome& outcome) {
     same_ = executor_.step(event) == outcome && same_;
     const auto* seen = std::get_if<core::Observe>(&event);
-    if (seen ? seen->what == core::ObservationKind::handed_off : !std::holds_alternative<core::Timer>(event)) return;
+    if (seen ? seen->what == core::ObservationKind::handed_off
+             : !std::holds_alternative<core::Timer>(event))
+      return;
     for (const auto& [name, item] : state().items) {
       if (!item.reachable || !item.available) avoided_.insert(name);
     }

@@ -19,7 +19,8 @@ struct SlowNetwork {
     sim.start();
   }
   void send(const std::string& topic = "T") {
-    sim.producer->async_send({.topic = topic, .body = "x"}, {}, [this](SendResult result) { results.push_back(std::move(result)); });
+    sim.producer->async_send({.topic = topic, .body = "x"}, {},
+                             [this](SendResult result) { results.push_back(std::move(result)); });
   }
 };
 
@@ -63,7 +64,8 @@ TEST(Shutdown, SaysWhetherTheMessagesOfCancelledSendsMayBeStored) {
     EXPECT_EQ(fixture.results[i].error->kind, SendErrorKind::cancelled);
     EXPECT_EQ(fixture.results[i].may_be_stored, !is_unsent);
     EXPECT_EQ(fixture.results[i].error->text,
-              is_unsent ? "the producer was shut down; the message was not sent" : "the producer was shut down; the message may be stored");
+              is_unsent ? "the producer was shut down; the message was not sent"
+                        : "the producer was shut down; the message may be stored");
   }
   EXPECT_NE(fixture.results[1].may_be_stored, fixture.results[2].may_be_stored);
 }

@@ -6,10 +6,12 @@
 
 namespace sidestep::test {
 
-SimCluster::SimCluster(std::size_t count, std::int32_t queues) : name_server(environment, {"names", 9876}) {
+SimCluster::SimCluster(std::size_t count, std::int32_t queues)
+    : name_server(environment, {"names", 9876}) {
   for (std::size_t i = 0; i < count; ++i) {
     const std::string name(1, static_cast<char>('a' + i));
-    brokers.push_back(std::make_unique<test_cluster::Broker>(environment, name, Address{"host-" + name, 10911}));
+    brokers.push_back(
+        std::make_unique<test_cluster::Broker>(environment, name, Address{"host-" + name, 10911}));
   }
   publish("T", queues);
 }
@@ -27,7 +29,8 @@ void SimCluster::publish(const std::string& topic, std::int32_t queues) {
 
 core::RouteData SimCluster::route_on(const std::vector<std::size_t>& chosen) const {
   std::vector<std::pair<std::string, Address>> addresses;
-  for (const std::size_t i : chosen) addresses.emplace_back(brokers.at(i)->name(), brokers.at(i)->address());
+  for (const std::size_t i : chosen)
+    addresses.emplace_back(brokers.at(i)->name(), brokers.at(i)->address());
   return test_cluster::make_route(addresses, 1);
 }
 
@@ -45,21 +48,27 @@ producer::Producer& SimCluster::start(producer::Settings settings) {
 
 producer::SendResult SimCluster::send(producer::Message message, producer::SendOptions options) {
   std::optional<producer::SendResult> outcome;
-  producer->async_send(std::move(message), std::move(options), [&outcome](producer::SendResult result) {
-    EXPECT_FALSE(outcome) << "the send has a second outcome";
-    outcome = std::move(result);
-  });
-  EXPECT_TRUE(environment.run_until(environment.now() + 60000, [&] { return outcome.has_value(); })) << "the send does not end";
+  producer->async_send(std::move(message), std::move(options),
+                       [&outcome](producer::SendResult result) {
+                         EXPECT_FALSE(outcome) << "the send has a second outcome";
+                         outcome = std::move(result);
+                       });
+  EXPECT_TRUE(environment.run_until(environment.now() + 60000, [&] { return outcome.has_value(); }))
+      << "the send does not end";
   return outcome.value_or(producer::SendResult{});
 }
 
-producer::SendResult SimCluster::send_sync(producer::Message message, producer::SendOptions options) {
+producer::SendResult SimCluster::send_sync(producer::Message message,
+                                           producer::SendOptions options) {
   producer::SendResult result;
-  environment.run_for(0);  // a send posts nothing while the turn of an earlier send is still to come
+  // a send posts nothing while the turn of an earlier send is still to come
+  environment.run_for(0);
   const std::size_t posts = environment.posts();
   std::thread caller([&] { result = producer->send(std::move(message), std::move(options)); });
   while (environment.posts() == posts) std::this_thread::yield();
-  EXPECT_TRUE(environment.run_until(environment.now() + 60000, [&] { return producer->pending() == 0; })) << "the send does not end";
+  EXPECT_TRUE(environment.run_until(environment.now() + 60000, [&] {
+    return producer->pending() == 0;
+  })) << "the send does not end";
   caller.join();
   return result;
 }
@@ -70,7 +79,8 @@ void SimCluster::warm_up() {
 
 std::string brokers_tried(const producer::SendResult& result) {
   std::string text;
-  for (const producer::AttemptRecord& attempt : result.attempts) text += (text.empty() ? "" : " ") + attempt.queue.broker;
+  for (const producer::AttemptRecord& attempt : result.attempts)
+    text += (text.empty() ? "" : " ") + attempt.queue.broker;
   return text;
 }
 

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
+#include "producer/producer.h"
 #include "test_cluster/broker.h"
 #include "test_cluster/name_server.h"
-#include "producer/producer.h"
 #include "tests/producer/codes.h"
 #include "tests/producer/sim_environment.h"
 
@@ -25,10 +25,13 @@ struct SimCluster {
   producer::Producer& create(producer::Settings settings = {});
   /// Creates and starts a producer.
   producer::Producer& start(producer::Settings settings = {});
-  /// Sends a message with async_send(), and runs the simulation until the send ends. The test fails if that takes more than a minute.
-  producer::SendResult send(producer::Message message = {.topic = "T", .body = "hello"}, producer::SendOptions options = {});
+  /// Sends a message with async_send(), and runs the simulation until the send ends. The test fails
+  /// if that takes more than a minute.
+  producer::SendResult send(producer::Message message = {.topic = "T", .body = "hello"},
+                            producer::SendOptions options = {});
   /// Sends a message with the blocking send(), on a separate thread.
-  producer::SendResult send_sync(producer::Message message = {.topic = "T", .body = "hello"}, producer::SendOptions options = {});
+  producer::SendResult send_sync(producer::Message message = {.topic = "T", .body = "hello"},
+                                 producer::SendOptions options = {});
   /// Sends one message to each broker, so that each has a connection and a result [ST-23].
   void warm_up();
   /// Sets the route of a topic: `queues` message queues on every broker.

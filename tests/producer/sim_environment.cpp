@@ -9,9 +9,10 @@ namespace {
 class SimTimer final : public producer::Timer {
  public:
   SimTimer(SimEnvironment& environment, Millis delay, std::function<void()> work) {
-    environment.at(environment.now() + delay, [weak = std::weak_ptr(alive_), work = std::move(work)] {
-      if (!weak.expired()) work();
-    });
+    environment.at(environment.now() + delay,
+                   [weak = std::weak_ptr(alive_), work = std::move(work)] {
+                     if (!weak.expired()) work();
+                   });
   }
 
  private:
@@ -20,13 +21,15 @@ class SimTimer final : public producer::Timer {
 
 class SimConnecting final : public producer::Connecting {
  public:
-  explicit SimConnecting(producer::Connected callback) : done(std::make_shared<producer::Connected>(std::move(callback))) {}
+  explicit SimConnecting(producer::Connected callback)
+      : done(std::make_shared<producer::Connected>(std::move(callback))) {}
   std::shared_ptr<producer::Connected> done;
 };
 
 class SimListener final : public producer::Listener {
  public:
-  SimListener(SimEnvironment& environment, Address at) : environment_(&environment), at_(std::move(at)) {}
+  SimListener(SimEnvironment& environment, Address at)
+      : environment_(&environment), at_(std::move(at)) {}
   ~SimListener() override { environment_->unlisten(at_); }
   Address address() const override { return at_; }
 
@@ -38,7 +41,8 @@ class SimListener final : public producer::Listener {
 }  // namespace
 
 SimEnvironment::SimEnvironment() = default;
-/// The remaining events may own streams and timers. Their destructors call at(), which must not add events any more.
+/// The remaining events may own streams and timers. Their destructors call at(), which must not add
+/// events any more.
 SimEnvironment::~SimEnvironment() {
   closing_ = true;
   due_.clear();
@@ -66,27 +70,33 @@ std::unique_ptr<producer::Timer> SimEnvironment::after(Millis delay, std::functi
   return std::make_unique<SimTimer>(*this, delay + late, std::move(work));
 }
 
-std::unique_ptr<producer::Connecting> SimEnvironment::connect(const Address& to, std::shared_ptr<const producer::TlsContext> tls, Millis limit,
-                                                         producer::Connected done) {
+std::unique_ptr<producer::Connecting> SimEnvironment::connect(
+    const Address& to, std::shared_ptr<const producer::TlsContext> tls, Millis limit,
+    producer::Connected done) {
   const IoFault name = fault_of(IoStep::resolve, to);
   const bool is_known = name.kind != IoFault::Kind::not_resolved;
   const IoFault fault = is_known ? fault_of(IoStep::connect, to) : IoFault{name.kind};
   auto connecting = std::make_unique<SimConnecting>(std::move(done));
   const Millis duration = latency_ + name.delay + fault.delay;
-  const bool times_out = name.kind == IoFault::Kind::silence || fault.kind == IoFault::Kind::silence || duration > limit;
-  at(now_ + (times_out ? limit : duration),
-     [this, to, weak = std::weak_ptr(connecting->done), times_out, fault, encrypted = tls != nullptr] {
-       const auto end = weak.lock();
-       if (end && times_out) return (*end)(IoError::timed_out);
-       if (end && encrypted) return (*end)(IoError::no_tls);  // the simulated servers have no TLS
-       if (end) complete_connect(to, *end, fault.kind);
-     });
+  const bool times_out = name.kind == IoFault::Kind::silence ||
+                         fault.kind == IoFault::Kind::silence || duration > limit;
+  at(now_ + (times_out ? limit : duration), [this, to, weak = std::weak_ptr(connecting->done),
+                                             times_out, fault, encrypted = tls != nullptr] {
+    const auto end = weak.lock();
+    if (end && times_out) return (*end)(IoError::timed_out);
+    if (end && encrypted) return (*end)(IoError::no_tls);  // the simulated servers have no TLS
+    if (end) complete_connect(to, *end, fault.kind);
+  });
   return connecting;
 }
 
-void SimEnvironment::complete_connect(const Address& named, const producer::Connected& done, IoFault::Kind fault) {
+void SimEnvironment::complete_connect(const Address& named, const producer::Connected& done,
+                                      IoFault::Kind fault) {
   const auto hosts = hosts_.find(named.host);
-  const Address to = hosts == hosts_.end() ? named : Address{hosts->second[rotations_[named.host] % hosts->second.size()], named.port};
+  const Address to =
+      hosts == hosts_.end()
+          ? named
+          : Address{hosts->second[rotations_[named.host] % hosts->second.size()], named.port};
   if (fault == IoFault::Kind::not_resolved) return done(IoError::not_resolved);
   if (fault == IoFault::Kind::failed) return done(IoError::failed);
   const auto found = listeners_.find(to);
@@ -97,9 +107,11 @@ void SimEnvironment::complete_connect(const Address& named, const producer::Conn
   done(std::move(client));
 }
 
-std::unique_ptr<producer::Listener> SimEnvironment::listen(const Address& at, std::function<void(std::unique_ptr<producer::Stream>)> accepted) {
+std::unique_ptr<producer::Listener> SimEnvironment::listen(
+    const Address& at, std::function<void(std::unique_ptr<producer::Stream>)> accepted) {
   const Address bound{at.host, at.port == 0 ? next_port_++ : at.port};
-  listeners_[bound] = std::make_shared<std::function<void(std::unique_ptr<producer::Stream>)>>(std::move(accepted));
+  listeners_[bound] =
+      std::make_shared<std::function<void(std::unique_ptr<producer::Stream>)>>(std::move(accepted));
   return std::make_unique<SimListener>(*this, bound);
 }
 

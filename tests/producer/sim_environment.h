@@ -1,4 +1,5 @@
-// Simulates time and a network inside the test. Nothing really waits, all events have a fixed order, and every step can be made to fail.
+// Simulates time and a network inside the test. Nothing really waits, all events have a fixed
+// order, and every step can be made to fail.
 #pragma once
 
 #include <atomic>
@@ -29,10 +30,10 @@ struct IoFault {
     not_resolved,  ///< resolve: the name is unknown
     closed,        ///< read, write: the connection is closed
     failed,        ///< read, write: another error; connect: this machine lacks a resource
-    half,          ///< read, write: only half of the bytes get through, then the connection is closed
-    garbage,       ///< read: the bytes are replaced by others
-    silence,       ///< the step never ends; resolving and connecting end at their common limit
-    late,          ///< the step takes `delay` ms longer
+    half,     ///< read, write: only half of the bytes get through, then the connection is closed
+    garbage,  ///< read: the bytes are replaced by others
+    silence,  ///< the step never ends; resolving and connecting end at their common limit
+    late,     ///< the step takes `delay` ms longer
   };
   Kind kind = Kind::none;
   Millis delay = 0;
@@ -53,36 +54,47 @@ class SimEnvironment final : public producer::Environment {
   }
   bool running_in_this_thread() const override { return helper_delay_ > 0; }
   std::unique_ptr<producer::Timer> after(Millis delay, std::function<void()> work) override;
-  std::unique_ptr<producer::Connecting> connect(const Address& to, std::shared_ptr<const producer::TlsContext> tls, Millis limit,
-                                           producer::Connected done) override;
-  std::size_t address_count(const std::string& host) const override { return rotations_.contains(host) ? hosts_.at(host).size() : 1; }
+  std::unique_ptr<producer::Connecting> connect(const Address& to,
+                                                std::shared_ptr<const producer::TlsContext> tls,
+                                                Millis limit, producer::Connected done) override;
+  std::size_t address_count(const std::string& host) const override {
+    return rotations_.contains(host) ? hosts_.at(host).size() : 1;
+  }
   void rotate_addresses(const std::string& host) override { ++rotations_[host]; }
   /// Lets a host name stand for several hosts.
-  void set_host(const std::string& name, std::vector<std::string> hosts) { hosts_[name] = std::move(hosts); }
-  std::unique_ptr<producer::Listener> listen(const Address& at, std::function<void(std::unique_ptr<producer::Stream>)> accepted) override;
+  void set_host(const std::string& name, std::vector<std::string> hosts) {
+    hosts_[name] = std::move(hosts);
+  }
+  std::unique_ptr<producer::Listener> listen(
+      const Address& at, std::function<void(std::unique_ptr<producer::Stream>)> accepted) override;
 
   /// Runs all events up to `moment`, in order. Then the clock shows `moment`.
   void run_until(Millis moment);
   void run_for(Millis span) { run_until(now_ + span); }
   /// Moves the clock, and runs nothing meanwhile, as in a suspended process.
   void pause(Millis span) { now_ += span; }
-  /// Runs events until `done` returns true, at most up to `moment`. Returns the last result of `done`.
+  /// Runs events until `done` returns true, at most up to `moment`. Returns the last result of
+  /// `done`.
   bool run_until(Millis moment, const std::function<bool()>& done);
 
-  /// Called before each step of a client, with the step's kind, its number from 0 on, and the peer (empty for a timer).
+  /// Called before each step of a client, with the step's kind, its number from 0 on, and the peer
+  /// (empty for a timer).
   using FaultInjector = std::function<IoFault(IoStep, std::size_t, const Address&)>;
   void inject(FaultInjector faults) { faults_ = std::move(faults); }
   std::size_t steps() const { return steps_; }
-  /// `lateness` gets the delay of each timer, and returns how many ms later than that the timer runs.
+  /// `lateness` gets the delay of each timer, and returns how many ms later than that the timer
+  /// runs.
   void delay_timers(std::function<Millis(Millis)> lateness) { lateness_ = std::move(lateness); }
   /// Sets the next random numbers. After them, all random numbers are 0.
-  void set_random_numbers(std::vector<std::int32_t> random_numbers) { random_numbers_ = std::move(random_numbers); }
+  void set_random_numbers(std::vector<std::int32_t> random_numbers) {
+    random_numbers_ = std::move(random_numbers);
+  }
   /// Simulates a busy thread: posted work waits for `delay` ms.
   void delay_posts(Millis delay) { post_delay_ = delay; }
   /// The next post() calls `fault` first, which may throw.
   void before_next_post(std::function<void()> fault) { before_post_ = std::move(fault); }
-  /// Simulates busy helper threads: the user's functions wait for `delay` ms. The test counts as the producer's thread, so checks wait,
-  /// too.
+  /// Simulates busy helper threads: the user's functions wait for `delay` ms. The test counts as
+  /// the producer's thread, so checks wait, too.
   void delay_helpers(Millis delay) { helper_delay_ = delay; }
   /// The number of posts so far. May be read while another thread posts.
   std::size_t posts() const { return posts_; }
@@ -95,7 +107,8 @@ class SimEnvironment final : public producer::Environment {
   /// Bytes and connects take `latency` ms.
   void set_latency(Millis latency) { latency_ = latency; }
   Millis latency() const { return latency_; }
-  /// A client's connection sends `rate` bytes per ms. Its writes end at once, and their bytes wait in the send queue. 0: no limit.
+  /// A client's connection sends `rate` bytes per ms. Its writes end at once, and their bytes wait
+  /// in the send queue. 0: no limit.
   void set_link_rate(Millis rate) { link_rate_ = rate; }
   Millis link_rate() const { return link_rate_; }
 
@@ -111,7 +124,8 @@ class SimEnvironment final : public producer::Environment {
   Millis now_ = 1000;
   std::uint64_t order_ = 0;
   std::map<std::pair<Millis, std::uint64_t>, std::function<void()>> due_;
-  std::map<Address, std::shared_ptr<std::function<void(std::unique_ptr<producer::Stream>)>>> listeners_;
+  std::map<Address, std::shared_ptr<std::function<void(std::unique_ptr<producer::Stream>)>>>
+      listeners_;
   std::uint16_t next_port_ = 40000;
   std::uint32_t random_ = 1;
   Millis latency_ = 0;
@@ -128,7 +142,8 @@ class SimEnvironment final : public producer::Environment {
   std::size_t steps_ = 0;
   bool closing_ = false;
   std::map<std::string, std::vector<std::string>> hosts_;
-  std::map<std::string, std::size_t> rotations_;  ///< only the names that were resolved at least once
+  /// only the names that were resolved at least once
+  std::map<std::string, std::size_t> rotations_;
 };
 
 }  // namespace sidestep::test

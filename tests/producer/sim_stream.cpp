@@ -7,10 +7,12 @@ namespace sidestep::test {
 
 namespace {
 
-/// One end of a connection. Pending events hold only weak pointers to this state, so they have no effect once the stream is destroyed.
+/// One end of a connection. Pending events hold only weak pointers to this state, so they have no
+/// effect once the stream is destroyed.
 struct Endpoint {
   std::string inbox;
-  bool peer_closed = false;  ///< the other side closed the connection; the rest of the inbox can still be read
+  /// the other side closed the connection; the rest of the inbox can still be read
+  bool peer_closed = false;
   bool stuck = false;
   std::span<char> into;
   std::function<void(std::optional<IoError>, std::size_t)> reader;
@@ -23,7 +25,8 @@ struct Endpoint {
 using WeakEndpoint = std::weak_ptr<Endpoint>;
 
 void apply_fault(Endpoint& end) {
-  if (end.fault.kind == IoFault::Kind::garbage) std::fill(end.inbox.begin(), end.inbox.end(), '\xff');
+  if (end.fault.kind == IoFault::Kind::garbage)
+    std::fill(end.inbox.begin(), end.inbox.end(), '\xff');
   if (end.fault.kind != IoFault::Kind::half) return;
   end.inbox.resize(end.inbox.size() / 2);
   end.peer_closed = true;
@@ -38,7 +41,8 @@ void serve(SimEnvironment& environment, const WeakEndpoint& weak) {
     return;
   }
   if (end->fault.kind == IoFault::Kind::late) {
-    environment.at(environment.now() + std::exchange(end->fault, {}).delay, [&environment, weak] { serve(environment, weak); });
+    environment.at(environment.now() + std::exchange(end->fault, {}).delay,
+                   [&environment, weak] { serve(environment, weak); });
     return;
   }
   if (end->fault.kind == IoFault::Kind::closed) return end->end_read(IoError::closed, 0);
@@ -57,17 +61,20 @@ class SimStream final : public producer::Stream {
   SimStream(SimEnvironment& environment, std::optional<Address> connected_to)
       : environment_(&environment), connected_to_(std::move(connected_to)) {}
   ~SimStream() override {
-    environment_->at(environment_->now() + environment_->latency(), [environment = environment_, peer = peer_] {
-      if (const auto end = peer.lock()) end->peer_closed = true;
-      serve(*environment, peer);
-    });
+    environment_->at(environment_->now() + environment_->latency(),
+                     [environment = environment_, peer = peer_] {
+                       if (const auto end = peer.lock()) end->peer_closed = true;
+                       serve(*environment, peer);
+                     });
   }
 
-  void read(std::span<char> into, std::function<void(std::optional<IoError>, std::size_t)> done) override {
+  void read(std::span<char> into,
+            std::function<void(std::optional<IoError>, std::size_t)> done) override {
     end_->into = into;
     end_->reader = std::move(done);
     end_->fault = fault_of(IoStep::read);
-    environment_->post([environment = environment_, weak = WeakEndpoint(end_)] { serve(*environment, weak); });
+    environment_->post(
+        [environment = environment_, weak = WeakEndpoint(end_)] { serve(*environment, weak); });
   }
 
   void write(std::vector<Bytes> pieces, std::function<void(std::optional<IoError>)> done) override {
@@ -80,9 +87,11 @@ class SimStream final : public producer::Stream {
     }
     environment_->record_write(pieces.size());
     sent_at_ = std::max(sent_at_, environment_->now());
-    if (connected_to_ && environment_->link_rate() > 0) sent_at_ += std::ssize(bytes) / environment_->link_rate();
+    if (connected_to_ && environment_->link_rate() > 0)
+      sent_at_ += std::ssize(bytes) / environment_->link_rate();
     std::optional<IoError> error;
-    if (fault.kind == IoFault::Kind::closed || fault.kind == IoFault::Kind::half) error = IoError::closed;
+    if (fault.kind == IoFault::Kind::closed || fault.kind == IoFault::Kind::half)
+      error = IoError::closed;
     if (fault.kind == IoFault::Kind::failed) error = IoError::failed;
     if (error) bytes.resize(fault.kind == IoFault::Kind::half ? bytes.size() / 2 : 0);
     const Millis moment = sent_at_ + environment_->latency() + fault.delay;
@@ -91,13 +100,16 @@ class SimStream final : public producer::Stream {
       serve(*environment, peer);
     });
     const Millis report_delay = connected_to_ ? environment_->written_delay() : 0;
-    environment_->at(environment_->now() + fault.delay + report_delay, [weak = WeakEndpoint(end_), done = std::move(done), error] {
-      if (!weak.expired()) done(error);
-    });
+    environment_->at(environment_->now() + fault.delay + report_delay,
+                     [weak = WeakEndpoint(end_), done = std::move(done), error] {
+                       if (!weak.expired()) done(error);
+                     });
   }
 
   producer::SendQueue send_queue() const override {
-    const std::size_t unsent = stuck_ + static_cast<std::size_t>(core::elapsed(environment_->now(), sent_at_) * environment_->link_rate());
+    const std::size_t unsent =
+        stuck_ + static_cast<std::size_t>(core::elapsed(environment_->now(), sent_at_) *
+                                          environment_->link_rate());
     return {unsent, unsent};
   }
 
@@ -107,7 +119,9 @@ class SimStream final : public producer::Stream {
   }
 
  private:
-  IoFault fault_of(IoStep step) { return connected_to_ ? environment_->fault_of(step, *connected_to_) : IoFault{}; }
+  IoFault fault_of(IoStep step) {
+    return connected_to_ ? environment_->fault_of(step, *connected_to_) : IoFault{};
+  }
 
   SimEnvironment* environment_;
   std::optional<Address> connected_to_;  ///< set only at the client's end
@@ -119,7 +133,8 @@ class SimStream final : public producer::Stream {
 
 }  // namespace
 
-std::pair<std::unique_ptr<producer::Stream>, std::unique_ptr<producer::Stream>> sim_pipe(SimEnvironment& environment, const Address& peer) {
+std::pair<std::unique_ptr<producer::Stream>, std::unique_ptr<producer::Stream>> sim_pipe(
+    SimEnvironment& environment, const Address& peer) {
   auto client = std::make_unique<SimStream>(environment, peer);
   auto server = std::make_unique<SimStream>(environment, std::nullopt);
   SimStream::join(*client, *server);

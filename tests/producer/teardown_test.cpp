@@ -9,9 +9,9 @@
 #include <new>
 #include <thread>
 
-#include "test_cluster/cluster.h"
 #include "producer/io/asio_environment.h"
 #include "producer/producer.h"
+#include "test_cluster/cluster.h"
 
 namespace sidestep::test {
 namespace {
@@ -82,7 +82,8 @@ TEST(Teardown, AFlushWaitsAtMostAsLongAsItsLimit) {
   EXPECT_FALSE(producer.flush(50));
 }
 
-/// Runs `test` in a child process. Returns its result, or false if the child takes longer than 10 s.
+/// Runs `test` in a child process. Returns its result, or false if the child takes longer than 10
+/// s.
 bool in_child(const std::function<bool()>& test) {
   const pid_t child = fork();
   if (child == 0) {
@@ -106,11 +107,13 @@ TEST(Teardown, InAChildProcessSendsFailAndTheDestructorReturns) {
   EXPECT_TRUE(in_child([&producer, &state] {
     const auto owners = state.use_count();
     int refused = producer->send({.topic = "T", .body = "x"}).ok() ? 0 : 1;
-    producer->async_send({.topic = "T", .body = "x"}, {}, [&refused](const SendResult& result) { refused += result.ok() ? 0 : 1; });
+    producer->async_send({.topic = "T", .body = "x"}, {},
+                         [&refused](const SendResult& result) { refused += result.ok() ? 0 : 1; });
     const bool has_no_counts = producer->counters().sent == 0;
     producer->shutdown();
     producer.reset();
-    const bool destroys_nothing = state.use_count() == owners;  // the parent's thread may have been in the middle of a change
+    // the parent's thread may have been in the middle of a change
+    const bool destroys_nothing = state.use_count() == owners;
     return refused == 2 && has_no_counts && destroys_nothing;
   }));
   EXPECT_TRUE(producer->send({.topic = "T", .body = "x"}).ok()) << "the parent's producer goes on";
@@ -129,11 +132,14 @@ TEST(Teardown, ALackOfMemoryEndsTheSendsAndNotTheProcess) {
     producer::Producer producer(settings);
     producer.start();
     std::atomic<int> outcomes = 0;
-    for (int i = 0; i < 3; ++i) producer.async_send({.topic = "T", .body = "x"}, {}, [&outcomes](const SendResult&) { ++outcomes; });
+    for (int i = 0; i < 3; ++i)
+      producer.async_send({.topic = "T", .body = "x"}, {},
+                          [&outcomes](const SendResult&) { ++outcomes; });
     ASSERT_TRUE(producer.flush(60000)) << "at event " << at;
     EXPECT_EQ(outcomes, 3);
     producer.send({.topic = "T", .body = "x"});  // may be the one that is lost
-    EXPECT_TRUE(producer.send({.topic = "T", .body = "x"}).ok() || events <= at + 1) << "at event " << at;
+    EXPECT_TRUE(producer.send({.topic = "T", .body = "x"}).ok() || events <= at + 1)
+        << "at event " << at;
     lost += producer.counters().failed[SendErrorKind::out_of_memory];
   }
   EXPECT_GT(lost, 0U);

@@ -1,4 +1,5 @@
-// The test servers under load: a broker that stores a limited number of messages a second, and one that pauses.
+// The test servers under load: a broker that stores a limited number of messages a second, and one
+// that pauses.
 #include <gtest/gtest.h>
 
 #include <optional>
@@ -11,7 +12,8 @@ namespace {
 
 using producer::SendResult;
 
-/// A broker that stores 10 messages a second, and a producer that makes one attempt for each message.
+/// A broker that stores 10 messages a second, and a producer that makes one attempt for each
+/// message.
 struct RateLimitedBroker {
   SimCluster sim{1, 1};
   std::vector<std::optional<SendResult>> results;
@@ -27,7 +29,8 @@ struct RateLimitedBroker {
     const std::size_t before = results.size();
     results.resize(before + messages);
     for (std::size_t i = before; i < results.size(); ++i)
-      sim.producer->async_send({.topic = "T", .body = "x"}, {}, [this, i](SendResult result) { results[i] = std::move(result); });
+      sim.producer->async_send({.topic = "T", .body = "x"}, {},
+                               [this, i](SendResult result) { results[i] = std::move(result); });
   }
 };
 
@@ -55,7 +58,8 @@ TEST(EmbeddedBroker, AnswersNothingWhileItIsFrozen) {
   EXPECT_FALSE(fixture.results[0] || fixture.results[1]);
   fixture.sim.broker(0).freeze(false);
   fixture.sim.environment.run_for(99);
-  EXPECT_TRUE(fixture.results[0] && fixture.results[0]->ok()) << "the broker had read this message before";
+  EXPECT_TRUE(fixture.results[0] && fixture.results[0]->ok())
+      << "the broker had read this message before";
   EXPECT_FALSE(fixture.results[1]) << "the broker reads this message now";
   fixture.sim.environment.run_for(1);
   EXPECT_TRUE(fixture.results[1] && fixture.results[1]->ok());

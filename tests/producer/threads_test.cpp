@@ -1,4 +1,5 @@
-// Many threads use the producer on real sockets. Each send must have exactly one outcome. Run this under ThreadSanitizer, too.
+// Many threads use the producer on real sockets. Each send must have exactly one outcome. Run this
+// under ThreadSanitizer, too.
 #include <gtest/gtest.h>
 
 #include <atomic>
@@ -14,8 +15,8 @@
 #include <thread>
 #include <vector>
 
-#include "test_cluster/cluster.h"
 #include "producer/producer.h"
+#include "test_cluster/cluster.h"
 
 #if BOOST_VERSION >= 107700
 #include <boost/asio/experimental/awaitable_operators.hpp>
@@ -44,7 +45,8 @@ producer::Settings settings_for(const TwoBrokers& servers) {
 }
 
 struct SendCounts {
-  std::atomic<int> started{0}, ended{0}, stored{0}, failed{0};  ///< a oneway message is never reported as stored
+  /// a oneway message is never reported as stored
+  std::atomic<int> started{0}, ended{0}, stored{0}, failed{0};
   void end(const SendResult& result) {
     ++ended;
     ++(result.ok() ? stored : failed);
@@ -52,25 +54,30 @@ struct SendCounts {
     if (result.ok()) ids.insert(result.offset_message_id);
   }
   std::mutex mutex;
-  std::set<std::string> ids;  ///< the ids that brokers gave to stored messages: broker name and number
+  /// the ids that brokers gave to stored messages: broker name and number
+  std::set<std::string> ids;
 };
 
 /// How many of the ids are from this broker.
 std::size_t count_ids_from(const test_cluster::Broker& broker, const std::set<std::string>& ids) {
   std::size_t found = 0;
-  for (std::size_t i = 0; i < broker.count(); ++i) found += ids.count(broker.name() + "-" + std::to_string(i));
+  for (std::size_t i = 0; i < broker.count(); ++i)
+    found += ids.count(broker.name() + "-" + std::to_string(i));
   return found;
 }
 
-void send_many(producer::Producer& producer, SendCounts& counts, const std::atomic<bool>& stop, int seed) {
+void send_many(producer::Producer& producer, SendCounts& counts, const std::atomic<bool>& stop,
+               int seed) {
   for (int i = seed; !stop; ++i) {
     ++counts.started;
     if (i % 3 == 0) {
       counts.end(producer.send({.topic = "T", .body = "sync"}));
     } else if (i % 3 == 1) {
-      producer.async_send({.topic = "T", .body = "async"}, {}, [&counts](const SendResult& result) { counts.end(result); });
+      producer.async_send({.topic = "T", .body = "async"}, {},
+                          [&counts](const SendResult& result) { counts.end(result); });
     } else {
-      producer.async_send_oneway({.topic = "T", .body = "oneway"}, {}, boost::asio::use_future).get();
+      producer.async_send_oneway({.topic = "T", .body = "oneway"}, {}, boost::asio::use_future)
+          .get();
       ++counts.ended;
     }
     if (i % 16 == 0) std::this_thread::sleep_for(1ms);
@@ -85,13 +92,16 @@ TEST(Threads, Report_4154_6290_ClientGo815_EightThreadsSendWhileBrokersAndRoutes
     producer::Producer producer(settings_for(servers));
     producer.start();
     std::vector<std::thread> threads;
-    for (int t = 0; t < 8; ++t) threads.emplace_back([&, t] { send_many(producer, counts, stop, t); });
+    for (int t = 0; t < 8; ++t)
+      threads.emplace_back([&, t] { send_many(producer, counts, stop, t); });
     for (int round = 0; round < 6; ++round) {
       servers.with([&](test_cluster::Cluster& cluster) { cluster.publish("T", 2 + round % 3); });
-      servers.with([&](test_cluster::Cluster& cluster) { cluster.broker(round % 2 == 0 ? 0 : 1).stop(); });
+      servers.with(
+          [&](test_cluster::Cluster& cluster) { cluster.broker(round % 2 == 0 ? 0 : 1).stop(); });
       producer.set_name_servers(servers.name_servers() + ";127.0.0.1:1");
       std::this_thread::sleep_for(60ms);
-      servers.with([&](test_cluster::Cluster& cluster) { cluster.broker(round % 2 == 0 ? 0 : 1).start(); });
+      servers.with(
+          [&](test_cluster::Cluster& cluster) { cluster.broker(round % 2 == 0 ? 0 : 1).start(); });
       std::this_thread::sleep_for(40ms);
     }
     producer.shutdown();  // while all eight threads are still sending
@@ -104,9 +114,11 @@ TEST(Threads, Report_4154_6290_ClientGo815_EightThreadsSendWhileBrokersAndRoutes
   EXPECT_GT(counts.stored, 100);
   std::size_t found = 0;
   servers.with([&](test_cluster::Cluster& cluster) {
-    found = count_ids_from(cluster.broker(0), counts.ids) + count_ids_from(cluster.broker(1), counts.ids);
+    found = count_ids_from(cluster.broker(0), counts.ids) +
+            count_ids_from(cluster.broker(1), counts.ids);
   });
-  EXPECT_EQ(found, static_cast<std::size_t>(counts.stored)) << "each message that was reported as stored is stored exactly once";
+  EXPECT_EQ(found, static_cast<std::size_t>(counts.stored))
+      << "each message that was reported as stored is stored exactly once";
 }
 
 TEST(Threads, CompletionTokensWorkOnTheUsersContext) {
@@ -119,13 +131,15 @@ TEST(Threads, CompletionTokensWorkOnTheUsersContext) {
       context,
       [&]() -> boost::asio::awaitable<void> {
         for (int i = 0; i < 3; ++i) {
-          const SendResult result = co_await producer.async_send({.topic = "T", .body = "awaited"}, {}, boost::asio::use_awaitable);
+          const SendResult result = co_await producer.async_send({.topic = "T", .body = "awaited"},
+                                                                 {}, boost::asio::use_awaitable);
           EXPECT_TRUE(result.ok());
           ++done;
         }
-        const SendResult keyed =
-            co_await producer.async_send({.topic = "T", .body = "awaited", .tags = "a-tag-that-needs-the-heap"},
-                                         {.selector = producer::by_key("a key that needs the heap")}, boost::asio::use_awaitable);
+        const SendResult keyed = co_await producer.async_send(
+            {.topic = "T", .body = "awaited", .tags = "a-tag-that-needs-the-heap"},
+            {.selector = producer::by_key("a key that needs the heap")},
+            boost::asio::use_awaitable);
         EXPECT_TRUE(keyed.ok());
         co_await producer.async_shutdown(boost::asio::use_awaitable);
       },
@@ -148,7 +162,9 @@ TEST(Threads, ATimerCancelsAnAwaitedSend) {
   producer.start();
   const auto give_up = [&]() -> boost::asio::awaitable<void> {
     boost::asio::steady_timer timer(context, 50ms);
-    const auto first = co_await (producer.async_send({.topic = "T", .body = "x"}, {}, use_awaitable) || timer.async_wait(use_awaitable));
+    const auto first =
+        co_await (producer.async_send({.topic = "T", .body = "x"}, {}, use_awaitable) ||
+                  timer.async_wait(use_awaitable));
     EXPECT_EQ(first.index(), 1U);
     co_await producer.async_shutdown(use_awaitable);
   };
@@ -198,7 +214,8 @@ TEST(Threads, AProducerDestroyedByItsCallbackLeaksNothing) {
   producer::Settings settings = settings_for(servers);
   auto token = std::make_shared<int>();
   const std::weak_ptr<int> alive = token;
-  settings.watch = [token = std::exchange(token, nullptr)](const core::Event&, const core::Outcome&) {};
+  settings.watch = [token = std::exchange(token, nullptr)](const core::Event&,
+                                                           const core::Outcome&) {};
   auto producer = std::make_unique<producer::Producer>(std::exchange(settings, {}));
   producer->start();
   std::promise<void> destroyed;

@@ -1,4 +1,5 @@
-// Encrypted connections on real sockets: which servers the producer trusts, and what it says about the others.
+// Encrypted connections on real sockets: which servers the producer trusts, and what it says about
+// the others.
 #include <gtest/gtest.h>
 
 #include <boost/asio/executor_work_guard.hpp>
@@ -9,10 +10,10 @@
 #include <filesystem>
 #include <thread>
 
-#include "test_cluster/broker.h"
-#include "test_cluster/name_server.h"
 #include "producer/io/asio_environment.h"
 #include "producer/producer.h"
+#include "test_cluster/broker.h"
+#include "test_cluster/name_server.h"
 #include "tests/producer/tls_proxy.h"
 
 namespace sidestep::test {
@@ -28,7 +29,9 @@ class Certificates {
   Certificates(const Certificates&) = delete;
   Certificates& operator=(const Certificates&) = delete;
 
-  const std::string folder = (std::filesystem::path(testing::TempDir()) / ("certificates-" + std::to_string(getpid()))).string();
+  const std::string folder =
+      (std::filesystem::path(testing::TempDir()) / ("certificates-" + std::to_string(getpid())))
+          .string();
 };
 
 const std::string& certificates() {
@@ -52,7 +55,8 @@ struct TlsCluster {
   TlsCluster& operator=(const TlsCluster&) = delete;
 
   boost::asio::io_context context;
-  boost::asio::executor_work_guard<boost::asio::io_context::executor_type> guard{context.get_executor()};
+  boost::asio::executor_work_guard<boost::asio::io_context::executor_type> guard{
+      context.get_executor()};
   producer::AsioEnvironment environment{context};
   test_cluster::NameServer names{environment, {"127.0.0.1", 0}};
   test_cluster::Broker broker{environment, "a", {"127.0.0.1", 0}};
@@ -61,8 +65,10 @@ struct TlsCluster {
 };
 
 /// Sends a message and returns "stored", or the error's text.
-std::string send_result(const producer::Address& name_server, std::optional<Tls> tls, std::string body = "hello") {
-  producer::Producer producer({.name_servers = producer::text(name_server), .timeout = 10000, .tls = std::move(tls)});
+std::string send_result(const producer::Address& name_server, std::optional<Tls> tls,
+                        std::string body = "hello") {
+  producer::Producer producer(
+      {.name_servers = producer::text(name_server), .timeout = 10000, .tls = std::move(tls)});
   producer.start();
   const producer::SendResult result = producer.send({.topic = "T", .body = std::move(body)});
   return result.ok() ? "stored" : result.error->text;
@@ -77,24 +83,29 @@ TEST(Tls, SendsToServersThatItTrusts) {
   TlsCluster servers;
   EXPECT_EQ(send_result(servers.names_proxy.address(), trusting_test_ca()), "stored");
   std::string large(3000000, 'x');  // does not become smaller when compressed
-  for (std::size_t i = 0; i < large.size(); ++i) large[i] = static_cast<char>((i * i * 2654435761U) >> 13);
+  for (std::size_t i = 0; i < large.size(); ++i)
+    large[i] = static_cast<char>((i * i * 2654435761U) >> 13);
   EXPECT_EQ(send_result(servers.names_proxy.address(), trusting_test_ca(), large), "stored");
   const producer::Address by_name{"localhost", servers.names_proxy.address().port};
-  EXPECT_CONTAINS(send_result(by_name, trusting_test_ca()), "the server's certificate is for another host");
+  EXPECT_CONTAINS(send_result(by_name, trusting_test_ca()),
+                  "the server's certificate is for another host");
   Tls named = trusting_test_ca();
   named.server_name = "server";
   EXPECT_EQ(send_result(by_name, named), "stored");
-  EXPECT_CONTAINS(send_result(servers.names_proxy.address(), Tls{}), "no trusted authority has signed the server's certificate");
+  EXPECT_CONTAINS(send_result(servers.names_proxy.address(), Tls{}),
+                  "no trusted authority has signed the server's certificate");
   EXPECT_EQ(send_result(servers.names_proxy.address(), Tls{.verify = false}), "stored");
 }
 
 // [PR-33]
 TEST(Tls, AnUnusualNameDoesNotTurnTheCheckOff) {
   TlsCluster servers;
-  for (const std::string& name : {std::string("fe80::1%1"), std::string("a\0b", 3), std::string(1, '\0')}) {
+  for (const std::string& name :
+       {std::string("fe80::1%1"), std::string("a\0b", 3), std::string(1, '\0')}) {
     Tls named = trusting_test_ca();
     named.server_name = name;
-    EXPECT_CONTAINS(send_result(servers.names_proxy.address(), named), "the server's certificate is for another host");
+    EXPECT_CONTAINS(send_result(servers.names_proxy.address(), named),
+                    "the server's certificate is for another host");
   }
 }
 
@@ -115,28 +126,38 @@ TEST(Tls, TrustsTheAuthoritiesOfTheSystem) {
 // [PR-23]
 TEST(Tls, AGlobalProducerSendsItsMessagesAtTheEndOfTheProgram) {
   TlsCluster servers;
-  EXPECT_EQ(std::system((GLOBAL_PRODUCER " " + producer::text(servers.names_proxy.address()) + " " + trusting_test_ca().ca_file).c_str()), 0);
-  EXPECT_EQ(boost::asio::post(servers.context, boost::asio::use_future([&servers] { return servers.broker.count(); })).get(), 1U);
+  EXPECT_EQ(std::system((GLOBAL_PRODUCER " " + producer::text(servers.names_proxy.address()) + " " +
+                         trusting_test_ca().ca_file)
+                            .c_str()),
+            0);
+  EXPECT_EQ(boost::asio::post(servers.context, boost::asio::use_future(
+                                                   [&servers] { return servers.broker.count(); }))
+                .get(),
+            1U);
 }
 
 // [PR-33]
 TEST(Tls, AnExpiredCertificateIsRejected) {
   TlsCluster servers("expired");
-  EXPECT_CONTAINS(send_result(servers.names_proxy.address(), trusting_test_ca()), "the server's certificate has expired");
+  EXPECT_CONTAINS(send_result(servers.names_proxy.address(), trusting_test_ca()),
+                  "the server's certificate has expired");
   EXPECT_EQ(send_result(servers.names_proxy.address(), Tls{.verify = false}), "stored");
 }
 
 // [PR-33]
 TEST(Tls, TheErrorSaysWhichSideHasNoTls) {
   TlsCluster servers;
-  EXPECT_CONTAINS(send_result(servers.names_proxy.address(), std::nullopt), "if the server wants TLS, set Settings::tls");
-  EXPECT_CONTAINS(send_result(servers.names.address(), trusting_test_ca()), "if the server does not use TLS, unset Settings::tls");
+  EXPECT_CONTAINS(send_result(servers.names_proxy.address(), std::nullopt),
+                  "if the server wants TLS, set Settings::tls");
+  EXPECT_CONTAINS(send_result(servers.names.address(), trusting_test_ca()),
+                  "if the server does not use TLS, unset Settings::tls");
 }
 
 // [PR-33]
 TEST(Tls, ShowsItsOwnCertificateIfAServerWantsOne) {
   TlsCluster servers("server", true);
-  EXPECT_CONTAINS(send_result(servers.names_proxy.address(), trusting_test_ca()), "the server wants a client certificate that it trusts");
+  EXPECT_CONTAINS(send_result(servers.names_proxy.address(), trusting_test_ca()),
+                  "the server wants a client certificate that it trusts");
   Tls own = trusting_test_ca();
   own.certificate_file = certificates() + "/client.pem";
   own.key_file = certificates() + "/client.key";
@@ -150,7 +171,9 @@ TEST(Tls, AServerThatDoesNotAnswerTheHandshakeTimesOut) {
   boost::asio::io_context context;
   TlsProxy::tcp::acceptor silent(context, {boost::asio::ip::make_address("127.0.0.1"), 0});
   producer::Producer producer(
-      {.name_servers = "127.0.0.1:" + std::to_string(silent.local_endpoint().port()), .connect_timeout = 200, .tls = Tls{.verify = false}});
+      {.name_servers = "127.0.0.1:" + std::to_string(silent.local_endpoint().port()),
+       .connect_timeout = 200,
+       .tls = Tls{.verify = false}});
   producer.start();
   EXPECT_CONTAINS(producer.send({.topic = "T", .body = "x"}).error->text, "connecting timed out");
 }
@@ -167,11 +190,16 @@ std::string load_result(const Tls& tls) {
 TEST(Tls, FilesThatCannotBeLoadedAreRejected) {
   const std::string folder = certificates();
   EXPECT_EQ(load_result(trusting_test_ca()), "valid");
-  EXPECT_CONTAINS(load_result({.ca_file = "/no/such/file"}), "tls.ca_file: '/no/such/file' could not be loaded as a PEM file");
-  EXPECT_CONTAINS(load_result({.certificate_file = folder + "/client.pem"}), "tls.key_file: set both");
-  EXPECT_CONTAINS(load_result({.certificate_file = folder + "/client.pem", .key_file = folder + "/server.key"}), "tls.key_file: ");
-  const std::string locked =
-      load_result({.certificate_file = folder + "/client.pem", .key_file = folder + "/locked.key", .key_password = "hidden"});
+  EXPECT_CONTAINS(load_result({.ca_file = "/no/such/file"}),
+                  "tls.ca_file: '/no/such/file' could not be loaded as a PEM file");
+  EXPECT_CONTAINS(load_result({.certificate_file = folder + "/client.pem"}),
+                  "tls.key_file: set both");
+  EXPECT_CONTAINS(
+      load_result({.certificate_file = folder + "/client.pem", .key_file = folder + "/server.key"}),
+      "tls.key_file: ");
+  const std::string locked = load_result({.certificate_file = folder + "/client.pem",
+                                          .key_file = folder + "/locked.key",
+                                          .key_password = "hidden"});
   EXPECT_CONTAINS(locked, "tls.key_file: ");
   EXPECT_EQ(locked.find("hidden"), std::string::npos);
 }

@@ -1,4 +1,5 @@
-// Trouble that users of RocketMQ have reported: slow, refusing and silent brokers, a slow link, a pause of the client.
+// Trouble that users of RocketMQ have reported: slow, refusing and silent brokers, a slow link, a
+// pause of the client.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -8,28 +9,35 @@
 namespace sidestep::test {
 namespace {
 
-using test_cluster::Reaction;
 using producer::SendResult;
+using test_cluster::Reaction;
 using Results = std::vector<SendResult>;
 
 /// The broker reacts like this to messages, and serves other requests at once.
 void on_messages(test_cluster::Broker& broker, const Reaction& reaction) {
-  broker.react([reaction](const protocol::Command& request) { return test_cluster::is_send(request) ? reaction : Reaction{}; });
+  broker.react([reaction](const protocol::Command& request) {
+    return test_cluster::is_send(request) ? reaction : Reaction{};
+  });
 }
 
 /// Starts an async send every `gap` ms. Returns the results in the order of the sends.
-Results send_at_intervals(SimCluster& sim, std::size_t count, Millis gap, const producer::SendOptions& options = {},
+Results send_at_intervals(SimCluster& sim, std::size_t count, Millis gap,
+                          const producer::SendOptions& options = {},
                           const std::string& body = "x") {
   Results results(count);
   for (SendResult& result : results) {
-    sim.producer->async_send({.topic = "T", .body = body}, options, [&result](SendResult ended) { result = std::move(ended); });
+    sim.producer->async_send({.topic = "T", .body = body}, options,
+                             [&result](SendResult ended) { result = std::move(ended); });
     sim.environment.run_for(gap);
   }
-  EXPECT_TRUE(sim.environment.run_until(sim.environment.now() + 60000, [&sim] { return sim.producer->pending() == 0; }));
+  EXPECT_TRUE(sim.environment.run_until(sim.environment.now() + 60000,
+                                        [&sim] { return sim.producer->pending() == 0; }));
   return results;
 }
 
-auto failures(const Results& results) { return std::ssize(results) - std::ranges::count_if(results, &SendResult::ok); }
+auto failures(const Results& results) {
+  return std::ssize(results) - std::ranges::count_if(results, &SendResult::ok);
+}
 
 /// The messages that the brokers have, once all requests have arrived.
 std::size_t copies(SimCluster& sim) {
@@ -41,7 +49,8 @@ std::size_t copies(SimCluster& sim) {
 
 // [ST-23] [PR-7]
 TEST(Troubles, ASlowClusterStoresEachMessageOnce) {
-  for (const auto& [brokers, delay, timeout] : {std::tuple(3U, 1200, 3000), {3U, 2200, 3000}, {1U, 1200, 3000}, {3U, 40, 100}}) {
+  for (const auto& [brokers, delay, timeout] :
+       {std::tuple(3U, 1200, 3000), {3U, 2200, 3000}, {1U, 1200, 3000}, {3U, 40, 100}}) {
     WatchedCluster fixture({.timeout = timeout}, 4, brokers);
     for (const auto& broker : fixture.sim.brokers) on_messages(*broker, {.delay = delay});
     EXPECT_EQ(failures(send_at_intervals(fixture.sim, 20, 500)), 0) << delay;
@@ -54,7 +63,8 @@ TEST(Troubles, ASlowClusterStoresEachMessageOnce) {
 TEST(Troubles, ASlowClusterUnderLoadFailsNoSend) {
   SimCluster sim(3, 4);
   for (const auto& broker : sim.brokers) {
-    broker->react([&sim, idle_at = Millis{0}](const protocol::Command& request) mutable {  // stores 50 messages a second
+    // stores 50 messages a second
+    broker->react([&sim, idle_at = Millis{0}](const protocol::Command& request) mutable {
       if (!test_cluster::is_send(request)) return Reaction{};
       if (idle_at - sim.environment.now() > 200) return test_cluster::busy();
       idle_at = std::max(idle_at, sim.environment.now()) + 20;
@@ -73,10 +83,12 @@ TEST(Troubles, NoSecondCopyStartsWhileBytesLeaveOverASlowLink) {
     sim.start({.compress_above = 100000});
     sim.warm_up();
     sim.environment.set_link_rate(20);
-    const Results results = send_at_intervals(sim, at_once, 0, {}, std::string(at_once == 1 ? 30000 : 24000, 'x'));
+    const Results results =
+        send_at_intervals(sim, at_once, 0, {}, std::string(at_once == 1 ? 30000 : 24000, 'x'));
     EXPECT_EQ(failures(results), 0);
     EXPECT_GE(results.back().time.total, 1500);
-    EXPECT_EQ(results.back().attempts.size(), 1U) << "also if the request waits for the bytes of an earlier one";
+    EXPECT_EQ(results.back().attempts.size(), 1U)
+        << "also if the request waits for the bytes of an earlier one";
     EXPECT_EQ(copies(sim), 2 + at_once);
   }
 }
@@ -86,7 +98,8 @@ TEST(Troubles, ARequestWhoseBytesAreStuckIsSentToAnotherBroker) {
   WatchedCluster fixture;
   fixture.sim.warm_up();
   fixture.faults = [first = true](IoStep step, std::size_t, const Address&) mutable {
-    return step == IoStep::write && std::exchange(first, false) ? IoFault{IoFault::Kind::silence} : IoFault{};
+    return step == IoStep::write && std::exchange(first, false) ? IoFault{IoFault::Kind::silence}
+                                                                : IoFault{};
   };
   const SendResult result = fixture.send();
   EXPECT_TRUE(result.ok());
@@ -97,7 +110,8 @@ TEST(Troubles, ARequestWhoseBytesAreStuckIsSentToAnotherBroker) {
 TEST(Troubles, BrokersThatRefuseEverythingAreIsolated) {
   for (const std::int32_t code : {kServiceNotAvailable, kSystemError}) {
     SimCluster sim(6, 4);
-    for (std::size_t i = 0; i < 3; ++i) on_messages(sim.broker(i), {.kind = Reaction::Kind::refuse, .code = code});
+    for (std::size_t i = 0; i < 3; ++i)
+      on_messages(sim.broker(i), {.kind = Reaction::Kind::refuse, .code = code});
     sim.start();
     EXPECT_EQ(failures(send_at_intervals(sim, 600, 20)), 0) << code;
     EXPECT_EQ(sim.producer->counters().isolated, (std::set<std::string>{"a", "b", "c"})) << code;
@@ -109,7 +123,8 @@ TEST(Troubles, BrokersThatRefuseEverythingAreIsolated) {
 TEST(Troubles, OneBadMessageIsolatesNobody) {
   WatchedCluster fixture;
   fixture.sim.warm_up();
-  for (const auto& broker : fixture.sim.brokers) on_messages(*broker, {.kind = Reaction::Kind::refuse, .code = kSystemError});
+  for (const auto& broker : fixture.sim.brokers)
+    on_messages(*broker, {.kind = Reaction::Kind::refuse, .code = kSystemError});
   EXPECT_EQ(fixture.send().attempts.size(), 3U);
   EXPECT_TRUE(fixture.shadow.avoided().empty());
 }
@@ -121,18 +136,22 @@ TEST(Troubles, ABrokerWithAReplicaIsPreferred) {
     on_messages(sim.broker(0), {.status = protocol::ResponseCode::slave_not_available});
     sim.start({.retry_not_ok = retry_not_ok});
     EXPECT_EQ(failures(send_at_intervals(sim, 200, 10)), 0);
-    EXPECT_EQ(sim.broker(0).count(), 2U) << "the second unsafe answer isolates the broker for 4.5 s";
+    EXPECT_EQ(sim.broker(0).count(), 2U)
+        << "the second unsafe answer isolates the broker for 4.5 s";
   }
 }
 
 // [ST-30]
 TEST(Troubles, SilenceAsksForTheNewMaster) {
-  for (const producer::SendOptions& options : {producer::SendOptions{}, producer::SendOptions{.selector = producer::by_key("k")}}) {
+  for (const producer::SendOptions& options :
+       {producer::SendOptions{}, producer::SendOptions{.selector = producer::by_key("k")}}) {
     SimCluster sim(1, 4);
     test_cluster::Broker master(sim.environment, "a", {"other-host", 10911});
     const Millis began = sim.environment.now();
     sim.environment.at(began + 2000, [&] { sim.broker(0).freeze(true); });
-    sim.environment.at(began + 3900, [&] { sim.name_server.set_route("T", test_cluster::make_route({{"a", master.address()}}, 4)); });
+    sim.environment.at(began + 3900, [&] {
+      sim.name_server.set_route("T", test_cluster::make_route({{"a", master.address()}}, 4));
+    });
     sim.start();
     const Results results = send_at_intervals(sim, 30, 500, options);
     EXPECT_EQ(failures({results.begin() + 10, results.end()}), 0) << "from 5 s on";
@@ -144,7 +163,8 @@ TEST(Troubles, TheFirstSendLeavesAZoneThatIsLost) {
   for (std::int32_t cursor = 0; cursor < 24; ++cursor) {
     SimCluster sim(6, 4);
     sim.environment.inject([](IoStep step, std::size_t, const Address& peer) {
-      return step == IoStep::connect && peer.host <= "host-c" ? IoFault{IoFault::Kind::silence} : IoFault{};
+      return step == IoStep::connect && peer.host <= "host-c" ? IoFault{IoFault::Kind::silence}
+                                                              : IoFault{};
     });
     sim.start();
     sim.environment.set_random_numbers({cursor});
@@ -159,12 +179,16 @@ TEST(Troubles, APauseOfTheClientIsNotHeldAgainstABroker) {
     fixture.sim.environment.set_latency(1);
     fixture.sim.warm_up();
     for (int i = 0; i < 2; ++i)
-      fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {.queue = {"a", 0}}, [](const SendResult&) {});
+      fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {.queue = {"a", 0}},
+                                       [](const SendResult&) {});
     fixture.sim.environment.run_for(1);
     fixture.sim.environment.pause(pause);
     fixture.sim.environment.run_for(10);
     const Results results = send_at_intervals(fixture.sim, 10, 100);
-    EXPECT_EQ(std::ranges::count_if(results, [](const SendResult& result) { return result.queue.broker == "a"; }), 5) << pause;
+    EXPECT_EQ(std::ranges::count_if(
+                  results, [](const SendResult& result) { return result.queue.broker == "a"; }),
+              5)
+        << pause;
     EXPECT_EQ(copies(fixture.sim), 14U);
   }
 }
@@ -173,7 +197,8 @@ TEST(Troubles, APauseOfTheClientIsNotHeldAgainstABroker) {
 TEST(Troubles, OnewaySendsAreNoSilence) {
   WatchedCluster fixture;
   for (int i = 0; i < 20; ++i) {
-    fixture.sim.producer->async_send_oneway({.topic = "T", .body = "x"}, {}, [](const SendResult&) {});
+    fixture.sim.producer->async_send_oneway({.topic = "T", .body = "x"}, {},
+                                            [](const SendResult&) {});
     fixture.sim.environment.run_for(500);
   }
   EXPECT_TRUE(fixture.shadow.state().items.empty());

@@ -1,4 +1,5 @@
-// Plays a case of the vectors on the producer's sends, routes and connections. A scripted network causes each event of a send.
+// Plays a case of the vectors on the producer's sends, routes and connections. A scripted network
+// causes each event of a send.
 #pragma once
 
 #include <string>
@@ -13,7 +14,9 @@ struct Unplayable {
   std::string reason;
 };
 
-/// Describes all differences from `expected`, which has an outcome for each event. Empty if there are none. Throws Unplayable.
-std::vector<std::string> play(const conform::Case& test_case, const std::vector<core::Outcome>& expected);
+/// Describes all differences from `expected`, which has an outcome for each event. Empty if there
+/// are none. Throws Unplayable.
+std::vector<std::string> play(const conform::Case& test_case,
+                              const std::vector<core::Outcome>& expected);
 
 }  // namespace sidestep::test

@@ -1,5 +1,6 @@
-// Plays the vectors of the send loop on the producer. Its rule must have the same outcomes, the brokers must receive the requests, and each
-// send must have one result. Cases that a real producer can't play are counted by reason.
+// Plays the vectors of the send loop on the producer. Its rule must have the same outcomes, the
+// brokers must receive the requests, and each send must have one result. Cases that a real producer
+// can't play are counted by reason.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -24,7 +25,8 @@ std::vector<core::Outcome> expected_of_strict(const conform::Case& test_case) {
 std::vector<conform::Case> cases() {
   std::vector<conform::Case> found = conform::load_vectors({SPEC_VECTORS});
   std::erase_if(found, [](const conform::Case& test_case) {
-    const bool sends = std::ranges::any_of(test_case.events, [](const auto& e) { return std::holds_alternative<core::Begin>(e); });
+    const bool sends = std::ranges::any_of(
+        test_case.events, [](const auto& e) { return std::holds_alternative<core::Begin>(e); });
     return !sends || expected_of_strict(test_case).empty();
   });
   return found;
@@ -59,7 +61,8 @@ TEST(Vectors, HoldForTheRealProducer) {
       ++counts["not played: " + unplayable.reason];
     }
   }
-  for (const auto& [what, count] : counts) std::cout << "    {\"" << what << "\", " << count << "},\n";
+  for (const auto& [what, count] : counts)
+    std::cout << "    {\"" << what << "\", " << count << "},\n";
   EXPECT_EQ(counts, kPinned) << "after a change of the vectors, copy the lines above to kPinned";
 }
 

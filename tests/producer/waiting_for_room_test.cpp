@@ -7,8 +7,8 @@
 #include <future>
 #include <thread>
 
-#include "test_cluster/cluster.h"
 #include "producer/producer.h"
+#include "test_cluster/cluster.h"
 
 namespace sidestep::test {
 namespace {
@@ -19,16 +19,23 @@ using producer::SendResult;
 /// A producer whose only place is taken by a send to a frozen broker.
 struct FullProducer {
   test_cluster::Cluster servers{1};
-  producer::Producer producer{{.name_servers = servers.name_servers(), .timeout = 600000, .max_in_flight = 1, .wait_for_room = true}};
+  producer::Producer producer{{.name_servers = servers.name_servers(),
+                               .timeout = 600000,
+                               .max_in_flight = 1,
+                               .wait_for_room = true}};
 
   FullProducer() {
-    servers.with([](test_cluster::Cluster& cluster) { cluster.publish("T", 1), cluster.broker(0).freeze(true); });
+    servers.with([](test_cluster::Cluster& cluster) {
+      cluster.publish("T", 1), cluster.broker(0).freeze(true);
+    });
     producer.start();
     producer.async_send({.topic = "T", .body = "first"}, {}, [](const SendResult&) {});
   }
   ~FullProducer() { producer.shutdown(0); }
   SendResult send(producer::Millis timeout = 600000) {
-    return producer.async_send({.topic = "T", .body = "second"}, {.timeout = timeout}, boost::asio::use_future).get();
+    return producer
+        .async_send({.topic = "T", .body = "second"}, {.timeout = timeout}, boost::asio::use_future)
+        .get();
   }
 };
 
@@ -37,12 +44,17 @@ TEST(WaitingForRoom, EachSendOfSeveralThreadsIsStoredWithinTheLimit) {
     std::atomic<std::size_t> stored = 0, too_many = 0;
     test_cluster::Cluster servers(2);
     servers.with([](test_cluster::Cluster& cluster) { cluster.publish("T", 2); });
-    producer::Producer producer(
-        {.name_servers = servers.name_servers(), .timeout = 600000, .max_in_flight = 50, .wait_for_room = true, .linger = linger});
+    producer::Producer producer({.name_servers = servers.name_servers(),
+                                 .timeout = 600000,
+                                 .max_in_flight = 50,
+                                 .wait_for_room = true,
+                                 .linger = linger});
     producer.start();
     const auto send_many = [&] {
       for (int i = 0; i < 2000; ++i) {
-        producer.async_send({.topic = "T", .body = "x"}, {}, [&stored](const SendResult& result) { stored += result.ok() ? 1U : 0U; });
+        producer.async_send({.topic = "T", .body = "x"}, {}, [&stored](const SendResult& result) {
+          stored += result.ok() ? 1U : 0U;
+        });
         too_many += producer.pending() > 50 ? 1U : 0U;
       }
     };
@@ -53,7 +65,9 @@ TEST(WaitingForRoom, EachSendOfSeveralThreadsIsStoredWithinTheLimit) {
     producer.shutdown();
     EXPECT_EQ(stored, 8000U);
     EXPECT_EQ(too_many, 0U);
-    servers.with([](test_cluster::Cluster& cluster) { EXPECT_EQ(cluster.broker(0).count() + cluster.broker(1).count(), 8000U); });
+    servers.with([](test_cluster::Cluster& cluster) {
+      EXPECT_EQ(cluster.broker(0).count() + cluster.broker(1).count(), 8000U);
+    });
   }
 }
 
@@ -63,27 +77,34 @@ struct WaitingProducer {
   std::optional<producer::Producer> producer;
   std::vector<std::string> topics{"T"};
 
-  WaitingProducer(producer::Settings settings, const std::function<void(test_cluster::Broker&)>& set_up) {
-    servers.with([&](test_cluster::Cluster& cluster) { cluster.publish("T", 1), set_up(cluster.broker(0)), set_up(cluster.broker(1)); });
+  WaitingProducer(producer::Settings settings,
+                  const std::function<void(test_cluster::Broker&)>& set_up) {
+    servers.with([&](test_cluster::Cluster& cluster) {
+      cluster.publish("T", 1), set_up(cluster.broker(0)), set_up(cluster.broker(1));
+    });
     settings.name_servers = servers.name_servers();
     settings.wait_for_room = true;
     producer.emplace(std::move(settings)).start();
   }
   ~WaitingProducer() { producer->shutdown(0); }
   /// Sends in a plain loop, and returns how many messages were stored.
-  std::size_t send(std::size_t count, const producer::SendOptions& options = {}, std::size_t size = 1) {
+  std::size_t send(std::size_t count, const producer::SendOptions& options = {},
+                   std::size_t size = 1) {
     std::vector<std::future<SendResult>> results;
     while (results.size() < count) {
       const std::string& topic = topics[results.size() % topics.size()];
-      results.push_back(producer->async_send({.topic = topic, .body = std::string(size, 'x')}, options, boost::asio::use_future));
+      results.push_back(producer->async_send({.topic = topic, .body = std::string(size, 'x')},
+                                             options, boost::asio::use_future));
     }
-    return static_cast<std::size_t>(std::ranges::count_if(results, [](auto& result) { return result.get().ok(); }));
+    return static_cast<std::size_t>(
+        std::ranges::count_if(results, [](auto& result) { return result.get().ok(); }));
   }
 };
 
 // [PR-61]
 TEST(WaitingForRoom, ASmallWindowToSlowBrokersLosesNoSend) {
-  WaitingProducer waiting({.window = 16}, [](test_cluster::Broker& broker) { broker.limit(100, 1000000); });
+  WaitingProducer waiting({.window = 16},
+                          [](test_cluster::Broker& broker) { broker.limit(100, 1000000); });
   EXPECT_EQ(waiting.send(600), 600U);
 }
 
@@ -91,17 +112,20 @@ TEST(WaitingForRoom, ManyTopicsOnSlowBrokersLoseNoSend) {
   WaitingProducer waiting({}, [](test_cluster::Broker& broker) { broker.limit(100, 1000000); });
   for (int i = 0; i < 30; ++i) {
     waiting.topics.push_back("T" + std::to_string(i));
-    waiting.servers.with([&](test_cluster::Cluster& cluster) { cluster.publish(waiting.topics.back(), 1); });
+    waiting.servers.with(
+        [&](test_cluster::Cluster& cluster) { cluster.publish(waiting.topics.back(), 1); });
   }
   EXPECT_EQ(waiting.send(1000), 1000U);
 }
 
 TEST(WaitingForRoom, TheStartAllowsTwoRequests) {
-  for (const auto& [linger, size, count] : {std::tuple(5, 100U, 1000U), std::tuple(0, 600000U, 2U)}) {
+  for (const auto& [linger, size, count] :
+       {std::tuple(5, 100U, 1000U), std::tuple(0, 600000U, 2U)}) {
     WaitingProducer waiting({.timeout = 30000, .compress_above = 1000000, .linger = linger},
                             [](test_cluster::Broker& broker) { broker.freeze(true); });
     for (std::size_t i = 1; i <= count; ++i) {
-      waiting.producer->async_send({.topic = "T", .body = std::string(size, 'x')}, {}, [](const SendResult&) {});
+      waiting.producer->async_send({.topic = "T", .body = std::string(size, 'x')}, {},
+                                   [](const SendResult&) {});
       ASSERT_EQ(waiting.producer->pending(), i) << "the only request could go to a frozen broker";
     }
   }
@@ -109,7 +133,8 @@ TEST(WaitingForRoom, TheStartAllowsTwoRequests) {
 
 TEST(WaitingForRoom, DistantBrokersGetAFullWindow) {
   std::size_t most = 0;
-  WaitingProducer waiting({.timeout = 30000, .window = 512}, [](test_cluster::Broker& broker) { broker.slow_down(100); });
+  WaitingProducer waiting({.timeout = 30000, .window = 512},
+                          [](test_cluster::Broker& broker) { broker.slow_down(100); });
   for (int i = 0; i < 2000; ++i) {
     waiting.producer->async_send({.topic = "T", .body = "x"}, {}, [](const SendResult&) {});
     most = std::max(most, waiting.producer->pending());
@@ -118,7 +143,8 @@ TEST(WaitingForRoom, DistantBrokersGetAFullWindow) {
 }
 
 TEST(WaitingForRoom, AKeyWhoseMessagesGoAloneLosesNoSend) {
-  WaitingProducer waiting({.linger = 5}, [](test_cluster::Broker& broker) { broker.slow_down(50); });
+  WaitingProducer waiting({.linger = 5},
+                          [](test_cluster::Broker& broker) { broker.slow_down(50); });
   EXPECT_EQ(waiting.send(60, {.selector = producer::by_key("k")}, 5000), 60U);
 }
 
@@ -126,7 +152,8 @@ TEST(WaitingForRoom, CallbacksThatSendAgainLeaveRoomForTheCaller) {
   for (const std::size_t limit : {65536U, 1500U}) {
     std::function<void(const SendResult&)> again;
     std::promise<void> begun;
-    WaitingProducer waiting({.timeout = 15000, .max_in_flight = limit}, [](test_cluster::Broker& broker) { broker.slow_down(100); });
+    WaitingProducer waiting({.timeout = 15000, .max_in_flight = limit},
+                            [](test_cluster::Broker& broker) { broker.slow_down(100); });
     again = [&](const SendResult& result) {
       if (result.ok()) waiting.producer->async_send({.topic = "T", .body = "x"}, {}, again);
     };
@@ -143,12 +170,18 @@ TEST(WaitingForRoom, ASilentBrokerOfANamedQueueDelaysOnlyItsOwnCallers) {
   WaitingProducer waiting({.timeout = 600000}, [](test_cluster::Broker&) {});
   const core::QueueName silent = waiting.producer->send({.topic = "T", .body = "x"}).queue;
   const core::QueueName healthy = waiting.producer->send({.topic = "T", .body = "x"}).queue;
-  waiting.servers.with([&](test_cluster::Cluster& cluster) { cluster.broker(cluster.broker(0).name() == silent.broker ? 0 : 1).freeze(true); });
+  waiting.servers.with([&](test_cluster::Cluster& cluster) {
+    cluster.broker(cluster.broker(0).name() == silent.broker ? 0 : 1).freeze(true);
+  });
   const std::jthread other([&] { waiting.send(1100, {.queue = silent}); });
   while (waiting.producer->pending() < 32) std::this_thread::yield();
-  waiting.producer->async_send({.topic = "T", .body = "x"}, {.queue = healthy}, [&](const SendResult&) {  // fills the limit for all flows
-    for (int i = 0; i < 1024; ++i) waiting.producer->async_send({.topic = "T", .body = "x"}, {.queue = silent}, [](const SendResult&) {});
-  });
+  // fills the limit for all flows
+  waiting.producer->async_send(
+      {.topic = "T", .body = "x"}, {.queue = healthy}, [&](const SendResult&) {
+        for (int i = 0; i < 1024; ++i)
+          waiting.producer->async_send({.topic = "T", .body = "x"}, {.queue = silent},
+                                       [](const SendResult&) {});
+      });
   while (waiting.producer->pending() < 32 + 1024) std::this_thread::yield();
   EXPECT_EQ(waiting.send(2, {.timeout = 6000, .queue = healthy}), 2U);
   waiting.producer->shutdown(0);
@@ -175,8 +208,10 @@ TEST(WaitingForRoom, NeverBlocksTheProducersThread) {
   FullProducer full;
   full.producer.async_flush([&] {
     full.servers.with([](test_cluster::Cluster& cluster) { cluster.broker(0).freeze(true); });
-    full.producer.async_send({.topic = "T", .body = "takes the place"}, {}, [](const SendResult&) {});
-    full.producer.async_send({.topic = "T", .body = "x"}, {}, [&second](SendResult result) { second.set_value(std::move(result)); });
+    full.producer.async_send({.topic = "T", .body = "takes the place"}, {},
+                             [](const SendResult&) {});
+    full.producer.async_send({.topic = "T", .body = "x"}, {},
+                             [&second](SendResult result) { second.set_value(std::move(result)); });
   });
   full.servers.with([](test_cluster::Cluster& cluster) { cluster.broker(0).freeze(false); });
   EXPECT_EQ(second.get_future().get().error.value().kind, SendErrorKind::too_much_in_flight);

@@ -17,9 +17,12 @@ struct WatchedCluster {
   std::vector<Address> connects;
   SimCluster sim;  ///< the last member: while it is destroyed, it still uses the others
 
-  explicit WatchedCluster(producer::Settings settings = {}, std::int32_t queues = 1, std::size_t brokers = 2)
+  explicit WatchedCluster(producer::Settings settings = {}, std::int32_t queues = 1,
+                          std::size_t brokers = 2)
       : shadow(settings), sim(brokers, queues) {
-    settings.watch = [this](const core::Event& event, const core::Outcome& outcome) { shadow.step(event, outcome); };
+    settings.watch = [this](const core::Event& event, const core::Outcome& outcome) {
+      shadow.step(event, outcome);
+    };
     sim.environment.inject([this](IoStep step, std::size_t number, const Address& peer) {
       if (step == IoStep::connect) connects.push_back(peer);
       return faults ? faults(step, number, peer) : IoFault{};

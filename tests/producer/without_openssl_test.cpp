@@ -18,9 +18,12 @@ std::string start_result(producer::Settings settings) {
 }
 
 TEST(WithoutOpenssl, TlsAndCredentialsAreRejected) {
-  const std::string missing = ": this build of sidestep has no OpenSSL; install OpenSSL and build again with -DSIDESTEP_TLS=ON";
+  const std::string missing =
+      ": this build of sidestep has no OpenSSL; install OpenSSL and build again with "
+      "-DSIDESTEP_TLS=ON";
   EXPECT_EQ(start_result({.tls = producer::Tls{}}), "tls" + missing);
-  EXPECT_EQ(start_result({.credentials = producer::Credentials{"me", "secret"}}), "credentials" + missing);
+  EXPECT_EQ(start_result({.credentials = producer::Credentials{"me", "secret"}}),
+            "credentials" + missing);
   EXPECT_EQ(start_result({}), "started");
 }
 

@@ -5,23 +5,26 @@
 
 #include <set>
 
-#include "recorded.h"
 #include "protocol/decoder.h"
 #include "protocol/frame.h"
+#include "recorded.h"
 
 namespace sidestep::protocol {
 namespace {
 
 using test::recorded;
 
-Command answer_of(const char* servers, const char* id) { return test::decoded(recorded(servers, id, false).bytes); }
+Command answer_of(const char* servers, const char* id) {
+  return test::decoded(recorded(servers, id, false).bytes);
+}
 
 TEST(Answers, ReadsTheAnswerToASend) {
-  EXPECT_EQ(*read_send_answer(answer_of("5.4.0", "java/json/send-async")), (SendAnswer{.message_id = "7F000001000051AF0000000000000309",
-                                                                                       .queue_id = 3,
-                                                                                       .queue_offset = 1,
-                                                                                       .transaction_id = "C00002026BE930946E09982422560003",
-                                                                                       .region = "DefaultRegion"}));
+  EXPECT_EQ(*read_send_answer(answer_of("5.4.0", "java/json/send-async")),
+            (SendAnswer{.message_id = "7F000001000051AF0000000000000309",
+                        .queue_id = 3,
+                        .queue_offset = 1,
+                        .transaction_id = "C00002026BE930946E09982422560003",
+                        .region = "DefaultRegion"}));
   EXPECT_EQ(read_send_answer(answer_of("4.9.7", "java/binary/send-async"))->transaction_id, "");
 }
 
@@ -31,7 +34,8 @@ TEST(Answers, ReadsEveryRecordedAnswerToASend) {
     if (frame.request || frame.id.find("/send-") == std::string::npos) continue;
     const Command answer = test::decoded(frame.bytes);
     const Result<SendAnswer> result = read_send_answer(answer);
-    EXPECT_EQ(result.has_value(), answer.code == to_int(ResponseCode::success)) << testing::PrintToString(frame);
+    EXPECT_EQ(result.has_value(), answer.code == to_int(ResponseCode::success))
+        << testing::PrintToString(frame);
     EXPECT_TRUE(result || result.error().code == answer.code) << testing::PrintToString(frame);
     (result ? read : refused) += 1;
   }
@@ -40,7 +44,8 @@ TEST(Answers, ReadsEveryRecordedAnswerToASend) {
 }
 
 TEST(Answers, AcceptsTheFourStoreStatusesAndNoOtherCode) {
-  Command answer = answer_to({.opaque = 5}, SendAnswer{.message_id = "m", .queue_id = 1, .queue_offset = 2});
+  Command answer =
+      answer_to({.opaque = 5}, SendAnswer{.message_id = "m", .queue_id = 1, .queue_offset = 2});
   for (const std::int32_t status : {0, 10, 11, 12}) {
     answer.code = status;
     EXPECT_EQ(read_send_answer(answer)->status, static_cast<ResponseCode>(status));
@@ -52,8 +57,11 @@ TEST(Answers, AcceptsTheFourStoreStatusesAndNoOtherCode) {
 }
 
 TEST(Answers, ErrorsShowTheServersCodeItsNameAndItsRemark) {
-  const auto text = [](const char* servers, const char* id) { return describe(read_send_answer(answer_of(servers, id)).error()); };
-  EXPECT_EQ(text("4.9.7", "broker/send-longtopic"), "code 1 SYSTEM_ERROR: The specified topic is longer than topic max length.");
+  const auto text = [](const char* servers, const char* id) {
+    return describe(read_send_answer(answer_of(servers, id)).error());
+  };
+  EXPECT_EQ(text("4.9.7", "broker/send-longtopic"),
+            "code 1 SYSTEM_ERROR: The specified topic is longer than topic max length.");
   EXPECT_EQ(text("5.4.0", "broker/send-longtopic").substr(0, 26), "code 29 INVALID_PARAMETER:");
   EXPECT_EQ(text("5.4.0", "broker/send-systopic").substr(0, 22), "code 16 NO_PERMISSION:");
   EXPECT_EQ(text("5.4.0", "broker/send-too-big").substr(0, 24), "code 13 MESSAGE_ILLEGAL:");
@@ -70,28 +78,37 @@ TEST(Answers, ErrorsNameTheMissingOrInvalidField) {
   EXPECT_EQ(part({{"msgId", "m"}}), "missing extFields.queueId");
   EXPECT_EQ(part({{"msgId", "m"}, {"queueId", "x"}}), "wrong_type extFields.queueId");
   EXPECT_EQ(part({{"msgId", "m"}, {"queueId", "4294967296"}}), "out_of_range extFields.queueId");
-  EXPECT_EQ(part({{"msgId", "m"}, {"queueId", "1"}, {"queueOffset", "99999999999999999999"}}), "wrong_type extFields.queueOffset");
+  EXPECT_EQ(part({{"msgId", "m"}, {"queueId", "1"}, {"queueOffset", "99999999999999999999"}}),
+            "wrong_type extFields.queueOffset");
 }
 
 TEST(Answers, Report_ClientCpp222_DistinguishesARouteAnUnknownTopicAndAMissingBody) {
   EXPECT_EQ(read_route_answer(answer_of("4.9.7", "java/json/route-T4"))->queue_datas->size(), 2U);
   for (const char* servers : {"4.9.7", "5.4.0"}) {
-    for (const char* probe : {"java/json/route-TBW102", "java/binary/route-notexist", "name-server/route-notopic",
-                              "name-server/route-emptytopic", "name-server/route-noext"})
-      EXPECT_EQ(read_route_answer(answer_of(servers, probe)).error().code, to_int(ResponseCode::topic_not_exist)) << servers << probe;
+    for (const char* probe :
+         {"java/json/route-TBW102", "java/binary/route-notexist", "name-server/route-notopic",
+          "name-server/route-emptytopic", "name-server/route-noext"})
+      EXPECT_EQ(read_route_answer(answer_of(servers, probe)).error().code,
+                to_int(ResponseCode::topic_not_exist))
+          << servers << probe;
   }
   EXPECT_EQ(read_route_answer({}).error().kind, ErrorKind::not_json);
   EXPECT_EQ(read_route_answer({}).error().code, std::nullopt);
   EXPECT_EQ(read_route_answer({.code = 1, .body = "{}"}).error().code, 1);
-  EXPECT_EQ(read_route_answer({.body = R"({"queueDatas":[],"brokerDatas":[]})"}).error().kind, ErrorKind::missing);
-  EXPECT_TRUE(read_route_answer({.body = R"({"queueDatas":[],"brokerDatas":[{"brokerName":"a","brokerAddrs":{"0":"h:1"}}]})"}));
+  EXPECT_EQ(read_route_answer({.body = R"({"queueDatas":[],"brokerDatas":[]})"}).error().kind,
+            ErrorKind::missing);
+  EXPECT_TRUE(read_route_answer(
+      {.body =
+           R"({"queueDatas":[],"brokerDatas":[{"brokerName":"a","brokerAddrs":{"0":"h:1"}}]})"}));
 }
 
 TEST(Answers, ChecksAnswersWithoutData) {
   EXPECT_EQ(error_of(answer_of("5.4.0", "java/json/heartbeat-producer")), std::nullopt);
   EXPECT_EQ(error_of(answer_of("4.9.7", "java/binary/unregister-producer")), std::nullopt);
-  EXPECT_EQ(error_of(answer_of("4.9.7", "broker/heartbeat-bad"))->code, to_int(ResponseCode::system_error));
-  EXPECT_EQ(error_of(answer_of("5.4.0", "broker/unknown-code"))->code, to_int(ResponseCode::request_code_not_supported));
+  EXPECT_EQ(error_of(answer_of("4.9.7", "broker/heartbeat-bad"))->code,
+            to_int(ResponseCode::system_error));
+  EXPECT_EQ(error_of(answer_of("5.4.0", "broker/unknown-code"))->code,
+            to_int(ResponseCode::request_code_not_supported));
 }
 
 TEST(Answers, ClientsReadBackWhatServersWrite) {
@@ -113,7 +130,8 @@ TEST(Answers, ClientsReadBackWhatServersWrite) {
   route.order_topic_conf = "a:1";
   for (const IntegerKeys keys : {IntegerKeys::quoted, IntegerKeys::bare})
     EXPECT_EQ(*read_route_answer(answer_to(request, route, keys)), route);
-  EXPECT_EQ(error_of(answer_to(request, ResponseCode::go_away, "gone")), (Error{ErrorKind::refused, "code", "gone", 1500}));
+  EXPECT_EQ(error_of(answer_to(request, ResponseCode::go_away, "gone")),
+            (Error{ErrorKind::refused, "code", "gone", 1500}));
 }
 
 /// People search logs for these names, so no two codes may share one.
@@ -137,7 +155,12 @@ TEST(Codes, EveryCodeHasItsOwnName) {
 }
 
 TEST(Answers, TheDecoderReadsTheFieldsOfASendAnswerWithoutAMap) {
-  const SendAnswer stored{.message_id = "id", .queue_id = 3, .queue_offset = 7, .transaction_id = "t", .region = "r", .recall_handle = "h"};
+  const SendAnswer stored{.message_id = "id",
+                          .queue_id = 3,
+                          .queue_offset = 7,
+                          .transaction_id = "t",
+                          .region = "r",
+                          .recall_handle = "h"};
   Decoder decoder;
   AnswerFields fields;
   for (const HeaderForm form : {HeaderForm::json, HeaderForm::binary}) {

@@ -22,7 +22,8 @@ struct DecodedStream {
   bool operator==(const DecodedStream&) const = default;
 };
 
-DecodedStream decode_stream(const std::vector<std::string_view>& pieces, std::size_t limit = kFrameLimit) {
+DecodedStream decode_stream(const std::vector<std::string_view>& pieces,
+                            std::size_t limit = kFrameLimit) {
   DecodedStream result;
   Decoder decoder(limit);
   for (const std::string_view piece : pieces) {
@@ -43,7 +44,9 @@ ErrorKind kind_of(std::string_view bytes, std::size_t limit = kFrameLimit) {
   return result.error ? result.error->kind : ErrorKind::refused;
 }
 
-std::string text_of(std::string_view bytes) { return decode_stream({bytes}).error.value_or(Error{}).text; }
+std::string text_of(std::string_view bytes) {
+  return decode_stream({bytes}).error.value_or(Error{}).text;
+}
 
 std::string frame(std::uint32_t length, std::uint32_t type_and_size, const std::string& rest) {
   std::string words(8, '\0');
@@ -69,7 +72,8 @@ TEST(Decoder, ReadsBothHeaderFormsOnOneConnection) {
 }
 
 TEST(Decoder, DecodesTheSameCommandsWhereverTheStreamIsSplit) {
-  const std::string stream = recorded("5.4.0", "java/json/send-sync", true).bytes + recorded("5.4.0", "java/binary/send-sync", true).bytes;
+  const std::string stream = recorded("5.4.0", "java/json/send-sync", true).bytes +
+                             recorded("5.4.0", "java/binary/send-sync", true).bytes;
   const DecodedStream whole = decode_stream({stream});
   ASSERT_EQ(whole.commands.size(), 2U);
   for (std::size_t at = 1; at < stream.size(); ++at) {
@@ -79,9 +83,11 @@ TEST(Decoder, DecodesTheSameCommandsWhereverTheStreamIsSplit) {
 }
 
 TEST(Decoder, DecodesTheSameCommandsFromSingleBytes) {
-  const std::string stream = recorded("4.9.7", "java/binary/send-batch", true).bytes + recorded("4.9.7", "java/json/route-T4", false).bytes;
+  const std::string stream = recorded("4.9.7", "java/binary/send-batch", true).bytes +
+                             recorded("4.9.7", "java/json/route-T4", false).bytes;
   std::vector<std::string_view> bytes;
-  for (std::size_t at = 0; at < stream.size(); ++at) bytes.push_back(std::string_view(stream).substr(at, 1));
+  for (std::size_t at = 0; at < stream.size(); ++at)
+    bytes.push_back(std::string_view(stream).substr(at, 1));
   EXPECT_EQ(decode_stream(bytes), decode_stream({stream}));
 }
 
@@ -116,7 +122,8 @@ TEST(Decoder, RejectsABadFrameLengthBeforeTheRestArrives) {
   EXPECT_EQ(kind_of("\0\0\0\2"s), ErrorKind::frame_too_short);
   EXPECT_EQ(kind_of("\0\0\0\3"s), ErrorKind::frame_too_short);
   EXPECT_EQ(kind_of("\xFF\xFF\xFF\xFF"), ErrorKind::frame_too_long);
-  EXPECT_EQ(kind_of("\x00\xFF\xFF\xFD"s), ErrorKind::frame_too_long) << "a frame of 16777217 bytes, including its length field";
+  EXPECT_EQ(kind_of("\x00\xFF\xFF\xFD"s), ErrorKind::frame_too_long)
+      << "a frame of 16777217 bytes, including its length field";
   EXPECT_EQ(decode_stream({"\x00\xFF\xFF\xFC"s}), DecodedStream{}) << "a frame of 16777216 bytes";
 }
 
@@ -156,7 +163,8 @@ TEST(Decoder, DecodesGoodFramesBeforeABadOne) {
 TEST(Decoder, ErrorsNameThePartOfTheFrame) {
   const auto part = [](const std::string& header) {
     const DecodedStream result =
-        decode_stream({frame(static_cast<std::uint32_t>(4 + header.size()), static_cast<std::uint32_t>(header.size()), header)});
+        decode_stream({frame(static_cast<std::uint32_t>(4 + header.size()),
+                             static_cast<std::uint32_t>(header.size()), header)});
     return result.error ? result.error->part : "none";
   };
   EXPECT_EQ(part("[]"), "header");
@@ -165,15 +173,20 @@ TEST(Decoder, ErrorsNameThePartOfTheFrame) {
 }
 
 TEST(Decoder, Report_6784_NamesAnotherProtocolByItsFirstBytes) {
-  EXPECT_EQ(text_of("PRI * HTTP/2.0"), "length 1347569952 is above the limit 16777212; the bytes look like HTTP/2: wrong port or protocol");
-  EXPECT_EQ(text_of("\0\0\x12\4\0\0\0\0\0"s), "is empty; the bytes look like HTTP/2: wrong port or protocol") << "a SETTINGS frame";
+  EXPECT_EQ(text_of("PRI * HTTP/2.0"),
+            "length 1347569952 is above the limit 16777212; the bytes look like HTTP/2: wrong port "
+            "or protocol");
+  EXPECT_EQ(text_of("\0\0\x12\4\0\0\0\0\0"s),
+            "is empty; the bytes look like HTTP/2: wrong port or protocol")
+      << "a SETTINGS frame";
   EXPECT_NE(text_of("GET / HTTP/1.1\r\n").find("HTTP/1"), std::string::npos);
   EXPECT_NE(text_of("HTTP/1.1 400 Bad Request\r\n").find("HTTP/1"), std::string::npos);
   EXPECT_NE(text_of("\x16\x03\x01\x02"s).find("TLS"), std::string::npos);
   EXPECT_NE(text_of("\x15\x03\x03\x00\x02"s).find("TLS"), std::string::npos) << "a TLS alert";
   EXPECT_EQ(text_of("\xFF\xFF\xFF\xFF").find("look like"), std::string::npos);
   const std::string good = recorded("4.9.7", "java/json/route-T4", true).bytes;
-  EXPECT_EQ(text_of(good + "GET / HTTP/1.1\r\n").find("look like"), std::string::npos) << "only the first bytes of a connection count";
+  EXPECT_EQ(text_of(good + "GET / HTTP/1.1\r\n").find("look like"), std::string::npos)
+      << "only the first bytes of a connection count";
 }
 
 TEST(Decoder, AllocatesOnlyForBytesThatHaveArrived) {
@@ -181,7 +194,8 @@ TEST(Decoder, AllocatesOnlyForBytesThatHaveArrived) {
   const std::string header(R"({"code":1,"remark":")"), binary(9, '\0');
   test::LargestAllocation largest;
   EXPECT_EQ(decode_stream({announced}), DecodedStream{});
-  decode_stream({frame(static_cast<std::uint32_t>(4 + binary.size() + 8), 0x01000011, binary + "\x7F\xFF\xFF\xFF"s + "\x7F\xFF\xFF\xFF"s)});
+  decode_stream({frame(static_cast<std::uint32_t>(4 + binary.size() + 8), 0x01000011,
+                       binary + "\x7F\xFF\xFF\xFF"s + "\x7F\xFF\xFF\xFF"s)});
   EXPECT_LT(largest.bytes(), 8192U);
 }
 

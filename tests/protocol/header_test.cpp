@@ -1,9 +1,9 @@
 // Reads and writes both forms of a header, and rejects invalid ones.
 #include <gtest/gtest.h>
 
-#include "recorded.h"
 #include "protocol/decoder.h"
 #include "protocol/frame.h"
+#include "recorded.h"
 
 namespace sidestep::protocol {
 namespace {
@@ -13,7 +13,8 @@ using namespace std::string_literals;
 Result<std::optional<Command>> decode(char type, const std::string& header) {
   Decoder decoder;
   const auto size = [](std::size_t value) {
-    return std::string{static_cast<char>(value >> 16), static_cast<char>(value >> 8), static_cast<char>(value)};
+    return std::string{static_cast<char>(value >> 16), static_cast<char>(value >> 8),
+                       static_cast<char>(value)};
   };
   decoder.feed("\0"s + size(header.size() + 4) + type + size(header.size()) + header);
   return decoder.next();
@@ -40,7 +41,8 @@ TEST(JsonHeader, ReadsMissingAndNullFieldsAsDefaults) {
 }
 
 TEST(JsonHeader, ReadsAllFields) {
-  const Command command = json(R"( {"code":310,"language":"GO","version":407,"opaque":-5,"flag":3,"remark":"r","extFields":{"a":"b"}} )");
+  const Command command = json(R"( {"code":310,"language":"GO","version":407,"opaque":-5,"flag":3,)"
+                               R"("remark":"r","extFields":{"a":"b"}} )");
   EXPECT_EQ(command, (Command{.code = 310,
                               .language = Language::go,
                               .version = 407,
@@ -52,17 +54,29 @@ TEST(JsonHeader, ReadsAllFields) {
 }
 
 TEST(JsonHeader, ReadsNumbersAndBooleansInExtensionFieldsAsText) {
-  EXPECT_EQ(
-      json(R"({"extFields":{"a":4,"b":-1,"c":true,"d":false,"e":1.50,"f":18446744073709551616,"g":1e3}})").ext,
-      (ExtFields{{"a", "4"}, {"b", "-1"}, {"c", "true"}, {"d", "false"}, {"e", "1.50"}, {"f", "18446744073709551616"}, {"g", "1e3"}}));
+  EXPECT_EQ(json(R"({"extFields":{"a":4,"b":-1,"c":true,"d":false,"e":1.50,)"
+                 R"("f":18446744073709551616,"g":1e3}})")
+                .ext,
+            (ExtFields{{"a", "4"},
+                       {"b", "-1"},
+                       {"c", "true"},
+                       {"d", "false"},
+                       {"e", "1.50"},
+                       {"f", "18446744073709551616"},
+                       {"g", "1e3"}}));
 }
 
-TEST(JsonHeader, IgnoresNullExtensionFields) { EXPECT_EQ(json(R"({"extFields":{"a":null,"b":"1"}})").ext, (ExtFields{{"b", "1"}})); }
+TEST(JsonHeader, IgnoresNullExtensionFields) {
+  EXPECT_EQ(json(R"({"extFields":{"a":null,"b":"1"}})").ext, (ExtFields{{"b", "1"}}));
+}
 
-TEST(JsonHeader, ReadsAnEmptyRemarkAsNone) { EXPECT_EQ(json(R"({"remark":""})").remark, std::nullopt); }
+TEST(JsonHeader, ReadsAnEmptyRemarkAsNone) {
+  EXPECT_EQ(json(R"({"remark":""})").remark, std::nullopt);
+}
 
 TEST(JsonHeader, IgnoresUnknownFields) {
-  EXPECT_EQ(json(R"({"x":{"code":1,"extFields":{"a":"b"},"y":[{"opaque":2}]},"serializeTypeCurrentRPC":"JSON","z":[1,[2]],"opaque":7})"),
+  EXPECT_EQ(json(R"({"x":{"code":1,"extFields":{"a":"b"},"y":[{"opaque":2}]},)"
+                 R"("serializeTypeCurrentRPC":"JSON","z":[1,[2]],"opaque":7})"),
             (Command{.opaque = 7}));
 }
 
@@ -72,7 +86,8 @@ TEST(JsonHeader, ReadsAnUnknownLanguageAsOther) {
 }
 
 TEST(JsonHeader, ReadsEscapesAndUnicode) {
-  EXPECT_EQ(json(R"({"extFields":{"\u0061\u0062":"\u0001\u4e2d\n\ud83d\ude00"}})").ext, (ExtFields{{"ab", "\x01\u4e2d\n\U0001F600"}}));
+  EXPECT_EQ(json(R"({"extFields":{"\u0061\u0062":"\u0001\u4e2d\n\ud83d\ude00"}})").ext,
+            (ExtFields{{"ab", "\x01\u4e2d\n\U0001F600"}}));
 }
 
 TEST(JsonHeader, ErrorsNameTheFieldWithAWrongType) {
@@ -97,11 +112,14 @@ TEST(JsonHeader, RejectsNumbersBeyond32Bits) {
 }
 
 TEST(JsonHeader, RejectsInvalidJson) {
-  for (const char* header : {"{\"code\"", "{} {}", "{}x", "{'code':1}", "{\"a\":\"\xFF\"}", "\xEF\xBB\xBF{}"}) {
+  for (const char* header :
+       {"{\"code\"", "{} {}", "{}x", "{'code':1}", "{\"a\":\"\xFF\"}", "\xEF\xBB\xBF{}"}) {
     EXPECT_EQ(where(bad_json(header)), "not_json header") << header;
   }
   EXPECT_EQ(where(bad_json(std::string(40, '[') + std::string(40, ']'))), "wrong_type header");
-  EXPECT_EQ(where(bad_json("{\"a\":" + std::string(40, '[') + std::string(40, ']') + "}")), "not_json header") << "nested too deeply";
+  EXPECT_EQ(where(bad_json("{\"a\":" + std::string(40, '[') + std::string(40, ']') + "}")),
+            "not_json header")
+      << "nested too deeply";
 }
 
 const std::string kBinary =
@@ -127,7 +145,8 @@ TEST(BinaryHeader, ErrorsNameThePartWhereTheBytesEnd) {
   for (std::size_t size = 1; size < kBinary.size(); ++size)
     EXPECT_EQ(error_of_header(1, kBinary.substr(0, size)).kind, ErrorKind::cut) << size;
   EXPECT_EQ(where(error_of_header(1, kBinary.substr(0, 4))), "cut header.version");
-  EXPECT_EQ(where(error_of_header(1, kBinary.substr(0, kBinary.size() - 1))), "cut header.extFields");
+  EXPECT_EQ(where(error_of_header(1, kBinary.substr(0, kBinary.size() - 1))),
+            "cut header.extFields");
 }
 
 TEST(BinaryHeader, ErrorsNameThePartWithABadLength) {
@@ -135,9 +154,12 @@ TEST(BinaryHeader, ErrorsNameThePartWithABadLength) {
     return kBinary.substr(0, at) + bytes + kBinary.substr(at + bytes.size());
   };
   EXPECT_EQ(where(error_of_header(1, kBinary + "x")), "surplus header");
-  EXPECT_EQ(where(error_of_header(1, changed(13, "\xFF\xFF\xFF\xFF"))), "out_of_range header.remark");
-  EXPECT_EQ(where(error_of_header(1, changed(19, "\xFF\xFF\xFF\xFF"))), "out_of_range header.extFields");
-  EXPECT_EQ(where(error_of_header(1, changed(23, "\x80"))), "out_of_range header.extFields") << "the length of a name is signed";
+  EXPECT_EQ(where(error_of_header(1, changed(13, "\xFF\xFF\xFF\xFF"))),
+            "out_of_range header.remark");
+  EXPECT_EQ(where(error_of_header(1, changed(19, "\xFF\xFF\xFF\xFF"))),
+            "out_of_range header.extFields");
+  EXPECT_EQ(where(error_of_header(1, changed(23, "\x80"))), "out_of_range header.extFields")
+      << "the length of a name is signed";
   EXPECT_EQ(where(error_of_header(1, changed(26, "\0\0\0\2"s))), "cut header.extFields.e");
   EXPECT_EQ(where(error_of_header(1, changed(26, "\xFF"))), "out_of_range header.extFields.e");
   EXPECT_EQ(where(error_of_header(1, changed(30, "\xFF"))), "not_utf8 header.extFields.e");
@@ -152,14 +174,18 @@ TEST(BinaryHeader, ReadsAnUnknownLanguageAsOther) {
 }
 
 TEST(Encode, WritesTheExactBytesOfAJsonHeader) {
-  Command command{.code = -1, .language = Language::cpp, .version = 407, .opaque = 7, .response = true};
+  Command command{
+      .code = -1, .language = Language::cpp, .version = 407, .opaque = 7, .response = true};
   EXPECT_EQ(encode(command)->substr(8),
-            R"({"code":-1,"extFields":{},"flag":1,"language":"CPP","opaque":7,"serializeTypeCurrentRPC":"JSON","version":407})");
+            R"({"code":-1,"extFields":{},"flag":1,"language":"CPP","opaque":7,)"
+            R"("serializeTypeCurrentRPC":"JSON","version":407})");
   command.remark = "no";
   command.ext = {{"a", ""}, {"b\"", "\"\\/\b\f\n\r\t\x01\x1f\x7f"s}, {"\u4e2d", "\U0001F600"}};
-  EXPECT_EQ(encode(command)->substr(8), R"({"code":-1,"extFields":{"a":"","b\"":"\"\\/\b\f\n\r\t\u0001\u001f)"
-                                        "\x7f\",\"\u4e2d\":\"\U0001F600\"},\"flag\":1,\"language\":\"CPP\",\"opaque\":7,\"remark\":\"no\","
-                                        R"("serializeTypeCurrentRPC":"JSON","version":407})");
+  EXPECT_EQ(encode(command)->substr(8),
+            R"({"code":-1,"extFields":{"a":"","b\"":"\"\\/\b\f\n\r\t\u0001\u001f)"
+            "\x7f\",\"\u4e2d\":\"\U0001F600\"},\"flag\":1,\"language\":\"CPP\",\"opaque\":7,"
+            "\"remark\":\"no\","
+            R"("serializeTypeCurrentRPC":"JSON","version":407})");
   EXPECT_EQ(test::decoded(*encode(command)), command);
 }
 
@@ -185,7 +211,8 @@ TEST(Encode, Report_Rust9106_AppliesTheLimitToTheWholeFrame) {
   command.body = std::string(100, 'x');
   EXPECT_TRUE(encode(command, head + 100));
   EXPECT_EQ(where(encode(command, head + 99).error()), "frame_too_long length");
-  EXPECT_EQ(where(encode_head(command, command.body.size(), head + 99).error()), "frame_too_long length")
+  EXPECT_EQ(where(encode_head(command, command.body.size(), head + 99).error()),
+            "frame_too_long length")
       << "the body's size counts even if the command does not hold the body";
 }
 
@@ -202,8 +229,10 @@ TEST(Encode, Report_Rust9318_RejectsValuesThatDoNotFitIntoABinaryHeader) {
 
 TEST(Encode, RejectsInvalidUtf8AndNamesTheField) {
   for (const HeaderForm form : {HeaderForm::json, HeaderForm::binary}) {
-    for (const std::string text : {"\xFF", "\xC0\x80", "\xED\xA0\x80", "\xE4\xB8", "\xF4\x90\x80\x80"}) {
-      EXPECT_EQ(where(encode({.form = form, .ext = {{"i", text}}}).error()), "not_utf8 header.extFields.i");
+    for (const std::string text :
+         {"\xFF", "\xC0\x80", "\xED\xA0\x80", "\xE4\xB8", "\xF4\x90\x80\x80"}) {
+      EXPECT_EQ(where(encode({.form = form, .ext = {{"i", text}}}).error()),
+                "not_utf8 header.extFields.i");
       EXPECT_EQ(where(encode({.form = form, .remark = text}).error()), "not_utf8 header.remark");
     }
   }

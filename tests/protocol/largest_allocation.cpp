@@ -10,7 +10,8 @@ thread_local std::size_t largest = 0;
 
 }  // namespace
 
-// Every form of new needs its delete here. A sanitizer would add its own version of a missing one, and report a mismatch.
+// Every form of new needs its delete here. A sanitizer would add its own version of a missing one,
+// and report a mismatch.
 void* operator new(std::size_t size, const std::nothrow_t&) noexcept {
   largest = std::max(largest, size);
   return std::malloc(size);

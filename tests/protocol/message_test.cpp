@@ -1,13 +1,14 @@
-// Reads and writes the parts of a send request: properties, batches, compressed bodies, message ids.
+// Reads and writes the parts of a send request: properties, batches, compressed bodies, message
+// ids.
 #include <gtest/gtest.h>
 
 #include "largest_allocation.h"
-#include "recorded.h"
 #include "protocol/batch.h"
 #include "protocol/compression.h"
 #include "protocol/message_id.h"
 #include "protocol/properties.h"
 #include "protocol/requests.h"
+#include "recorded.h"
 
 namespace sidestep::protocol {
 namespace {
@@ -20,7 +21,9 @@ std::string error_of(const Result<T>& result) {
   return result ? "" : std::string(word(result.error().kind)) + " " + result.error().part;
 }
 
-std::string body_of(const char* servers, const char* id) { return test::decoded(test::recorded(servers, id, true).bytes).body; }
+std::string body_of(const char* servers, const char* id) {
+  return test::decoded(test::recorded(servers, id, true).bytes).body;
+}
 
 TEST(Properties, ReadsAndWritesBothEndings) {
   const Properties two{{"KEYS", "k1 k2"}, {"TAGS", "t"}};
@@ -34,10 +37,14 @@ TEST(Properties, ReadsAndWritesBothEndings) {
 }
 
 TEST(Properties, WritesJavasPropertiesWithTheSameLength) {
-  for (const auto& [servers, end] : {std::pair{"4.9.7", PropertiesEnd::bare}, std::pair{"5.4.0", PropertiesEnd::separator}}) {
+  for (const auto& [servers, end] :
+       {std::pair{"4.9.7", PropertiesEnd::bare}, std::pair{"5.4.0", PropertiesEnd::separator}}) {
     const std::string text =
-        read_send_request(test::decoded(test::recorded(servers, "java/json/send-delay-props-utf8", true).bytes))->properties;
-    EXPECT_EQ(write_properties(*read_properties(text), end)->size(), text.size()) << servers << ": the same properties, in another order";
+        read_send_request(
+            test::decoded(test::recorded(servers, "java/json/send-delay-props-utf8", true).bytes))
+            ->properties;
+    EXPECT_EQ(write_properties(*read_properties(text), end)->size(), text.size())
+        << servers << ": the same properties, in another order";
   }
 }
 
@@ -91,21 +98,27 @@ TEST(Batch, ErrorsNameTheMessageWhereTheBytesEnd) {
   const std::size_t first = 22 + 3 + 3;
   for (std::size_t size = 1; size < body.size(); ++size) {
     if (size == first) continue;
-    EXPECT_EQ(error_of(read_batch(body.substr(0, size))), size < first ? "cut messages[0].size" : "cut messages[1].size") << size;
+    EXPECT_EQ(error_of(read_batch(body.substr(0, size))),
+              size < first ? "cut messages[0].size" : "cut messages[1].size")
+        << size;
   }
   EXPECT_EQ(*read_batch(""), std::vector<BatchMessage>{});
 }
 
 TEST(Batch, RejectsLengthsThatDoNotFit) {
   const std::string good = *write_batch({{.body = "one"}});
-  const auto changed = [&](std::size_t at, char byte) { return std::string(good).replace(at, 1, 1, byte); };
+  const auto changed = [&](std::size_t at, char byte) {
+    return std::string(good).replace(at, 1, 1, byte);
+  };
   EXPECT_EQ(error_of(read_batch(changed(0, '\xFF'))), "out_of_range messages[0].size");
   EXPECT_EQ(error_of(read_batch(changed(3, 21))), "out_of_range messages[0].size");
   EXPECT_EQ(error_of(read_batch(changed(16, '\x80'))), "out_of_range messages[0].body");
   EXPECT_EQ(error_of(read_batch(changed(19, 4))), "cut messages[0].properties");
   EXPECT_EQ(error_of(read_batch(changed(19, 2))), "cut messages[0].properties");
-  EXPECT_EQ(error_of(read_batch(good.substr(0, 3) + '\x1A' + good.substr(4) + 'x')), "surplus messages[0].size");
-  EXPECT_EQ(error_of(write_batch({{}, {.body = {}, .properties = std::string(32768, 'p')}})), "out_of_range messages[1].properties");
+  EXPECT_EQ(error_of(read_batch(good.substr(0, 3) + '\x1A' + good.substr(4) + 'x')),
+            "surplus messages[0].size");
+  EXPECT_EQ(error_of(write_batch({{}, {.body = {}, .properties = std::string(32768, 'p')}})),
+            "out_of_range messages[1].properties");
   EXPECT_TRUE(write_batch({{.body = {}, .properties = std::string(32767, 'p')}}));
 }
 
@@ -130,8 +143,10 @@ TEST(Compression, WritesTheSameBytesAsJava) {
 TEST(Compression, DecompressesOnlyIfTheSysFlagSaysSo) {
   EXPECT_EQ(*decompress("plain", 0, 0), "plain");
   EXPECT_EQ(*decompress("plain", sys_flag::kPrepared, 0), "plain");
-  EXPECT_EQ(*decompress(*compress("x"), sys_flag::kCompressed, 9), "x") << "a compressed body without a type is zlib data";
-  EXPECT_EQ(error_of(decompress("x", sys_flag::kCompressed | sys_flag::kLz4, 9)), "illegal sys flag");
+  EXPECT_EQ(*decompress(*compress("x"), sys_flag::kCompressed, 9), "x")
+      << "a compressed body without a type is zlib data";
+  EXPECT_EQ(error_of(decompress("x", sys_flag::kCompressed | sys_flag::kLz4, 9)),
+            "illegal sys flag");
 }
 
 TEST(Compression, RejectsInvalidData) {
@@ -152,7 +167,8 @@ TEST(Compression, LimitsTheMemoryForABodyThatExpandsEnormously) {
 
 TEST(MessageId, EqualsJavasIdForTheSameValues) {
   // The values and the id are from a recorded send.
-  EXPECT_EQ(*message_id({.address = {192, 0, 2, 2}, .pid = 0x16BE9, .instance = 0x30946E09}, 1796043704918, 3),
+  EXPECT_EQ(*message_id({.address = {192, 0, 2, 2}, .pid = 0x16BE9, .instance = 0x30946E09},
+                        1796043704918, 3),
             "C00002026BE930946E09982422560003");
 }
 

@@ -17,7 +17,8 @@ struct Recorded {
   std::string id;
   bool request = true;
   std::string bytes;
-  std::optional<std::size_t> original_size;  ///< the original size, if only the frame's beginning was kept
+  /// the original size, if only the frame's beginning was kept
+  std::optional<std::size_t> original_size;
 };
 void PrintTo(const Recorded& frame, std::ostream* out);
 

@@ -1,4 +1,5 @@
-// Decodes frames recorded from real clients and servers, and checks that this library writes the same frames.
+// Decodes frames recorded from real clients and servers, and checks that this library writes the
+// same frames.
 #include "recorded.h"
 
 #include <gtest/gtest.h>
@@ -22,8 +23,9 @@ struct DecodeOutcome {
   ErrorKind kind = ErrorKind::refused;
 };
 
-/// What the decoder makes of the prober's bad frames. Servers behave alike: they answer a command, wait if more bytes are needed, and close
-/// the connection on an error. The only exception is `json-bigcode`, which servers read as the largest possible code.
+/// What the decoder makes of the prober's bad frames. Servers behave alike: they answer a command,
+/// wait if more bytes are needed, and close the connection on an error. The only exception is
+/// `json-bigcode`, which servers read as the largest possible code.
 const std::map<std::string, DecodeOutcome> kBadFrames = {
     {"bad-aftergood-json-array", {DecodeStatus::error, ErrorKind::wrong_type}},
     {"bad-aftergood-json-bigcode", {DecodeStatus::error, ErrorKind::out_of_range}},
@@ -94,9 +96,11 @@ TEST(Recorded, AnswersRepeatTheIdOfTheirRequest) {
     if (answer.id == "broker/send-bigprops") continue;  // its request was not recorded
     const Recorded& request = recorded(answer.servers, answer.id, true);
     if (request.original_size) continue;
-    EXPECT_EQ(test::decoded(answer.bytes).opaque, test::decoded(request.bytes).opaque) << testing::PrintToString(answer);
+    EXPECT_EQ(test::decoded(answer.bytes).opaque, test::decoded(request.bytes).opaque)
+        << testing::PrintToString(answer);
     EXPECT_TRUE(test::decoded(answer.bytes).response);
-    EXPECT_FALSE(test::decoded(request.bytes).response && answer.id.find("respflag") == std::string::npos);
+    EXPECT_FALSE(test::decoded(request.bytes).response &&
+                 answer.id.find("respflag") == std::string::npos);
     ++exchanges;
   }
   EXPECT_GT(exchanges, 180);
@@ -105,7 +109,8 @@ TEST(Recorded, AnswersRepeatTheIdOfTheirRequest) {
 std::vector<Recorded> java_requests() {
   std::vector<Recorded> requests;
   for (const Recorded& frame : recorded()) {
-    if (frame.request && !frame.original_size && frame.id.starts_with("java/")) requests.push_back(frame);
+    if (frame.request && !frame.original_size && frame.id.starts_with("java/"))
+      requests.push_back(frame);
   }
   return requests;
 }
@@ -130,7 +135,8 @@ TEST(Recorded, Report_ClientGo1160_WritesJavasRequestsWithTheSameFields) {
     EXPECT_EQ(own.code, command.code) << testing::PrintToString(frame);
     EXPECT_EQ(own.ext, command.ext) << testing::PrintToString(frame);
     if (command.code == to_int(RequestCode::heart_beat))
-      EXPECT_EQ(boost::json::parse(own.body), boost::json::parse(command.body)) << testing::PrintToString(frame);
+      EXPECT_EQ(boost::json::parse(own.body), boost::json::parse(command.body))
+          << testing::PrintToString(frame);
     else
       EXPECT_EQ(own.body, command.body) << testing::PrintToString(frame);
     typed += command.code != to_int(RequestCode::end_transaction);
@@ -146,17 +152,22 @@ TEST(Recorded, ReencodedJavaFramesDecodeToTheSameCommands) {
   }
 }
 
-/// Java writes fields in the order of its hash table. For names of one letter this order is alphabetical, as in this library.
+/// Java writes fields in the order of its hash table. For names of one letter this order is
+/// alphabetical, as in this library.
 TEST(Recorded, WritesTheExactBytesOfJavasSends) {
   int sends = 0;
   for (const Recorded& frame : java_requests()) {
     const Command command = test::decoded(frame.bytes);
-    if (command.code != to_int(RequestCode::send_message_v2) && command.code != to_int(RequestCode::send_batch_message)) continue;
+    if (command.code != to_int(RequestCode::send_message_v2) &&
+        command.code != to_int(RequestCode::send_batch_message))
+      continue;
     EXPECT_EQ(*encode(command), frame.bytes) << testing::PrintToString(frame);
     if (command.form == HeaderForm::json) {
       const SendRequest request = *read_send_request(command);
       const SendFields own{request.sys_flag, request.born, request.flag, request.properties};
-      EXPECT_EQ(*SendHead::prepare(command)->encode(own, command.opaque, command.body.size()) + command.body, frame.bytes)
+      EXPECT_EQ(*SendHead::prepare(command)->encode(own, command.opaque, command.body.size()) +
+                    command.body,
+                frame.bytes)
           << testing::PrintToString(frame);
     }
     ++sends;

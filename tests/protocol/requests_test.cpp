@@ -3,11 +3,11 @@
 
 #include <gtest/gtest.h>
 
-#include "recorded.h"
 #include "protocol/codes.h"
 #include "protocol/compression.h"
 #include "protocol/frame.h"
 #include "protocol/properties.h"
+#include "recorded.h"
 
 namespace sidestep::protocol {
 namespace {
@@ -20,10 +20,13 @@ std::string request_error(const Result<T>& result) {
   return result ? "" : std::string(word(result.error().kind)) + " " + result.error().part;
 }
 
-Command command_of(const char* servers, const char* id) { return test::decoded(recorded(servers, id, true).bytes); }
+Command command_of(const char* servers, const char* id) {
+  return test::decoded(recorded(servers, id, true).bytes);
+}
 
 TEST(Requests, ReadsASendFromJava) {
-  const SendRequest request = *read_send_request(command_of("5.4.0", "java/json/send-delay-props-utf8"));
+  const SendRequest request =
+      *read_send_request(command_of("5.4.0", "java/json/send-delay-props-utf8"));
   EXPECT_EQ(request.group, "PG_TEST");
   EXPECT_EQ(request.topic, "T4");
   EXPECT_EQ(request.default_topic, "TBW102");
@@ -33,32 +36,40 @@ TEST(Requests, ReadsASendFromJava) {
   EXPECT_FALSE(request.batch);
   EXPECT_EQ(request.broker_name, "broker-a");
   EXPECT_EQ(request.body, "props \u4f60\u597d");
-  EXPECT_EQ(*read_properties(request.properties), (Properties{{"KEYS", "key1 key2"},
-                                                              {"u-\u4e2d", "v-\u6587"},
-                                                              {"ua", "va"},
-                                                              {"WAIT", "true"},
-                                                              {"DELAY", "1"},
-                                                              {"TAGS", "TagA"},
-                                                              {"UNIQ_KEY", "C00002026BE930946E09982421090001"}}));
+  EXPECT_EQ(*read_properties(request.properties),
+            (Properties{{"KEYS", "key1 key2"},
+                        {"u-\u4e2d", "v-\u6587"},
+                        {"ua", "va"},
+                        {"WAIT", "true"},
+                        {"DELAY", "1"},
+                        {"TAGS", "TagA"},
+                        {"UNIQ_KEY", "C00002026BE930946E09982421090001"}}));
 }
 
 TEST(Requests, ReadsFromTheSysFlagWhatTheBodyIs) {
   const SendRequest request = *read_send_request(command_of("4.9.7", "java/json/send-compressed"));
   EXPECT_EQ(request.sys_flag, kZlibBody);
   EXPECT_EQ(*decompress(request.body, request.sys_flag, 1 << 20), std::string(8000, 'z'));
-  EXPECT_EQ(read_send_request(command_of("4.9.7", "java/json/send-transaction-half"))->sys_flag, sys_flag::kPrepared);
+  EXPECT_EQ(read_send_request(command_of("4.9.7", "java/json/send-transaction-half"))->sys_flag,
+            sys_flag::kPrepared);
 }
 
 TEST(Requests, ASendNeedsOnlyATopicAndAQueue) {
   for (const char* servers : {"4.9.7", "5.4.0"}) {
     EXPECT_TRUE(read_send_request(command_of(servers, "broker/send-v2-std-min")));
     EXPECT_EQ(read_send_request(command_of(servers, "broker/send-no-a"))->group, "");
-    EXPECT_EQ(read_send_request(command_of(servers, "broker/send-no-n"))->broker_name, std::nullopt);
-    EXPECT_EQ(request_error(read_send_request(command_of(servers, "broker/send-no-b"))), "missing extFields.b");
-    EXPECT_EQ(request_error(read_send_request(command_of(servers, "broker/send-no-e"))), "missing extFields.e");
-    EXPECT_EQ(request_error(read_send_request(command_of(servers, "broker/send-e-nan"))), "wrong_type extFields.e");
-    EXPECT_EQ(request_error(read_send_request(command_of(servers, "broker/send-d-nan"))), "wrong_type extFields.g");
-    EXPECT_EQ(request_error(read_send_request(command_of(servers, "broker/send-noext"))), "missing extFields.b");
+    EXPECT_EQ(read_send_request(command_of(servers, "broker/send-no-n"))->broker_name,
+              std::nullopt);
+    EXPECT_EQ(request_error(read_send_request(command_of(servers, "broker/send-no-b"))),
+              "missing extFields.b");
+    EXPECT_EQ(request_error(read_send_request(command_of(servers, "broker/send-no-e"))),
+              "missing extFields.e");
+    EXPECT_EQ(request_error(read_send_request(command_of(servers, "broker/send-e-nan"))),
+              "wrong_type extFields.e");
+    EXPECT_EQ(request_error(read_send_request(command_of(servers, "broker/send-d-nan"))),
+              "wrong_type extFields.g");
+    EXPECT_EQ(request_error(read_send_request(command_of(servers, "broker/send-noext"))),
+              "missing extFields.b");
     EXPECT_EQ(read_send_request(command_of(servers, "broker/send-numext"))->queue_id, 0);
     EXPECT_EQ(read_send_request(command_of(servers, "broker/send-queue-1"))->queue_id, -1);
   }
@@ -110,8 +121,10 @@ TEST(Requests, ReadsBackTheSendsThatItWrites) {
 }
 
 TEST(Requests, APreparedHeadWritesTheSameBytesAsEncodeHead) {
-  const SendRequest plain{.group = R"(,"f":,"j":,"opaque":)", .topic = "\u4e2d", .default_topic = "d", .queue_id = -1};
-  const SendFields own{.sys_flag = 769, .born = 1234567890123, .flag = -7, .properties = "a\x01\"\x02"};
+  const SendRequest plain{
+      .group = R"(,"f":,"j":,"opaque":)", .topic = "\u4e2d", .default_topic = "d", .queue_id = -1};
+  const SendFields own{
+      .sys_flag = 769, .born = 1234567890123, .flag = -7, .properties = "a\x01\"\x02"};
   Command rest{.language = Language::cpp, .version = 407, .opaque = 9, .oneway = true};
   for (const bool named : {false, true}) {
     for (const bool batch : {false, true}) {
@@ -125,11 +138,13 @@ TEST(Requests, APreparedHeadWritesTheSameBytesAsEncodeHead) {
       command.oneway = rest.oneway;
       const SendHead head = *SendHead::prepare(command);
       command.opaque = 10;
-      for (const auto& [name, value] : ExtFields{{"f", "769"}, {"g", "1234567890123"}, {"h", "-7"}, {"i", own.properties}})
+      for (const auto& [name, value] :
+           ExtFields{{"f", "769"}, {"g", "1234567890123"}, {"h", "-7"}, {"i", own.properties}})
         command.ext[name] = value;
       EXPECT_EQ(*head.encode(own, 10, 5), *encode_head(command, 5));
       EXPECT_EQ(head.encode(own, 10, kFrameLimit).error().kind, ErrorKind::frame_too_long);
-      EXPECT_EQ(request_error(head.encode({.properties = "\xff"}, 10, 5)), "not_utf8 header.extFields.i");
+      EXPECT_EQ(request_error(head.encode({.properties = "\xff"}, 10, 5)),
+                "not_utf8 header.extFields.i");
     }
   }
   SendRequest bad = plain;
@@ -145,27 +160,38 @@ TEST(Requests, ARouteRequestMayAskForStandardJson) {
     const RouteRequest request{.topic = "T", .standard_json = standard};
     EXPECT_EQ(*read_route_request(to_command(request)), request);
   }
-  EXPECT_EQ(*read_route_request(command_of("4.9.7", "name-server/route-nonstring-ext")), (RouteRequest{.topic = "T4"}))
+  EXPECT_EQ(*read_route_request(command_of("4.9.7", "name-server/route-nonstring-ext")),
+            (RouteRequest{.topic = "T4"}))
       << "a boolean in place of a text";
-  EXPECT_FALSE(read_route_request(command_of("4.9.7", "name-server/route-v0-stdfalse"))->standard_json);
-  EXPECT_EQ(request_error(read_route_request(command_of("4.9.7", "name-server/route-notopic"))), "missing extFields.topic");
+  EXPECT_FALSE(
+      read_route_request(command_of("4.9.7", "name-server/route-v0-stdfalse"))->standard_json);
+  EXPECT_EQ(request_error(read_route_request(command_of("4.9.7", "name-server/route-notopic"))),
+            "missing extFields.topic");
 }
 
 TEST(Requests, ReadsAndWritesHeartbeats) {
   EXPECT_EQ(*read_heartbeat(command_of("4.9.7", "java/json/heartbeat-producer")),
-            (Heartbeat{.client_id = "192.0.2.2@cap", .producer_groups = {"PG_TEST", "CLIENT_INNER_PRODUCER"}}));
-  EXPECT_EQ(
-      *read_heartbeat(command_of("5.4.0", "java/json/heartbeat-producer")),
-      (Heartbeat{
-          .client_id = "192.0.2.2@cap", .producer_groups = {"CLIENT_INNER_PRODUCER", "PG_TEST"}, .fingerprint = 0, .without_sub = false}));
-  const Heartbeat request{.client_id = "a\"b", .producer_groups = {"g"}, .fingerprint = -7, .without_sub = true};
+            (Heartbeat{.client_id = "192.0.2.2@cap",
+                       .producer_groups = {"PG_TEST", "CLIENT_INNER_PRODUCER"}}));
+  EXPECT_EQ(*read_heartbeat(command_of("5.4.0", "java/json/heartbeat-producer")),
+            (Heartbeat{.client_id = "192.0.2.2@cap",
+                       .producer_groups = {"CLIENT_INNER_PRODUCER", "PG_TEST"},
+                       .fingerprint = 0,
+                       .without_sub = false}));
+  const Heartbeat request{
+      .client_id = "a\"b", .producer_groups = {"g"}, .fingerprint = -7, .without_sub = true};
   EXPECT_EQ(*read_heartbeat(to_command(request)), request);
-  EXPECT_EQ(request_error(read_heartbeat(command_of("4.9.7", "broker/heartbeat-bad"))).substr(0, 8), "not_json");
-  EXPECT_EQ(request_error(read_heartbeat(command_of("4.9.7", "broker/heartbeat-nobody"))), "not_json document, byte 0");
-  EXPECT_EQ(request_error(read_heartbeat({.body = R"({"producerDataSet":[]})"})), "missing clientID");
-  EXPECT_EQ(request_error(read_heartbeat({.body = R"({"clientID":"c","producerDataSet":[{"groupName":"g"},{}]})"})),
+  EXPECT_EQ(request_error(read_heartbeat(command_of("4.9.7", "broker/heartbeat-bad"))).substr(0, 8),
+            "not_json");
+  EXPECT_EQ(request_error(read_heartbeat(command_of("4.9.7", "broker/heartbeat-nobody"))),
+            "not_json document, byte 0");
+  EXPECT_EQ(request_error(read_heartbeat({.body = R"({"producerDataSet":[]})"})),
+            "missing clientID");
+  EXPECT_EQ(request_error(read_heartbeat(
+                {.body = R"({"clientID":"c","producerDataSet":[{"groupName":"g"},{}]})"})),
             "missing producerDataSet[1].groupName");
-  EXPECT_EQ(request_error(read_heartbeat({.body = R"({"clientID":"c","withoutSub":1})"})), "wrong_type withoutSub");
+  EXPECT_EQ(request_error(read_heartbeat({.body = R"({"clientID":"c","withoutSub":1})"})),
+            "wrong_type withoutSub");
 }
 
 TEST(Requests, ReadsAndWritesUnregisterRequests) {
@@ -176,13 +202,19 @@ TEST(Requests, ReadsAndWritesUnregisterRequests) {
 }
 
 TEST(Requests, ReadsAndWritesTopicSettings) {
-  const UpdateTopicRequest request{
-      .topic = "T", .default_topic = "TBW102", .read_queue_nums = 8, .write_queue_nums = 2, .perm = 4, .topic_sys_flag = 1, .order = true};
+  const UpdateTopicRequest request{.topic = "T",
+                                   .default_topic = "TBW102",
+                                   .read_queue_nums = 8,
+                                   .write_queue_nums = 2,
+                                   .perm = 4,
+                                   .topic_sys_flag = 1,
+                                   .order = true};
   const Command command = to_command(request);
   EXPECT_EQ(command.code, 17);
   EXPECT_EQ(command.ext.at("topicFilterType"), "SINGLE_TAG") << "brokers require this field";
   EXPECT_EQ(*read_update_topic_request(command), request);
-  EXPECT_EQ(request_error(read_update_topic_request({.ext = {{"topic", "T"}}})), "missing extFields.readQueueNums");
+  EXPECT_EQ(request_error(read_update_topic_request({.ext = {{"topic", "T"}}})),
+            "missing extFields.readQueueNums");
 }
 
 }  // namespace

@@ -65,7 +65,8 @@ TEST(SendAsync, ATimeoutIsNoticedLate) {  // [SL-27] [SL-38] [SL-39] [SL-44]
     send.now = 5000;
     EXPECT_EQ(send.timer().kind, SendActionKind::select);
   }
-  for (const SendRow* row : rows_between("4.7.0", "4.7.0")) {  // the retry fails for lack of time, and nothing is recorded
+  // the retry fails for lack of time, and nothing is recorded
+  for (const SendRow* row : rows_between("4.7.0", "4.7.0")) {
     EXPECT_EQ(silent(row, send).kind, SendActionKind::select);
     const Action end = send.selected(b0);
     expect_finish(end, Ending::call_timeout, 0, 1);
@@ -85,7 +86,8 @@ TEST(SendAsync, ATimeoutIsNoticedLate) {  // [SL-27] [SL-38] [SL-39] [SL-44]
     ASSERT_EQ(end.updates.size, 2U);
     expect_update(end, 1, b, 0, true, true);
   }
-  for (const SendRow* row : rows_between("5.3.2", "5.4.0")) expect_finish(silent(row, send), Ending::client_error, -1, 1);
+  for (const SendRow* row : rows_between("5.3.2", "5.4.0"))
+    expect_finish(silent(row, send), Ending::client_error, -1, 1);
 }
 
 TEST(SendAsync, TheCallbackIsCalledSeveralTimesIn530) {  // [SL-44]
@@ -122,12 +124,15 @@ TEST(SendAsync, AFirstAttemptWithoutTimeFails) {  // [SL-44]
 }
 
 TEST(SendAsync, AFirstConnectThatFailsIsRetriedFrom493) {  // [SL-40] [SL-41] [SL-43]
-  for (const ObservationKind what : {ObservationKind::connect_refused, ObservationKind::connect_timed_out, ObservationKind::name_not_resolved}) {
+  for (const ObservationKind what :
+       {ObservationKind::connect_refused, ObservationKind::connect_timed_out,
+        ObservationKind::name_not_resolved}) {
     for (const SendRow* row : rows_between("4.0.0", "4.7.0")) {
       SendDriver send(row->choices);
       send.begin_and_select(request_with_route(Mode::async), a0);
       const Action end = send.observed(what);
-      expect_finish(end, Ending::client_error, kClientConnectFailed, 1, row->choices.async_on_executor ? 1 : 0);
+      expect_finish(end, Ending::client_error, kClientConnectFailed, 1,
+                    row->choices.async_on_executor ? 1 : 0);
       ASSERT_EQ(end.updates.size, 1U);
       expect_update(end, 0, a, 0, true, true);
     }
@@ -143,7 +148,8 @@ TEST(SendAsync, AFirstConnectThatFailsIsRetriedFrom493) {  // [SL-40] [SL-41] [S
       send.now = 20;
       const Action handed = send.observed(ObservationKind::handed_off);
       ASSERT_EQ(handed.updates.size, 1U);
-      expect_update(handed, 0, a, 20, false, true);  // this update ends the isolation of a at once
+      // this update ends the isolation of a at once
+      expect_update(handed, 0, a, 20, false, true);
       send.now = 30;
       const Action done = send.observed(ObservationKind::answer, 0);
       expect_finish(done, Ending::answered, 0, 2);
@@ -188,7 +194,8 @@ TEST(SendAsync, ARetryThatCannotConnectIsolatesThePreviousBroker) {  // [SL-42]
     ASSERT_EQ(retry.updates.size, 1U);
     expect_update(retry, 0, a, 3000, true, true);  // a is isolated, although b failed
     expect_attempt(send.selected(c0), c0, limit, 3);
-    expect_finish(send.observed(ObservationKind::connect_refused), Ending::remoting_error, kClientConnectFailed, 3);
+    expect_finish(send.observed(ObservationKind::connect_refused), Ending::remoting_error,
+                  kClientConnectFailed, 3);
     const Action end = late.observed(ObservationKind::flow_control);
     expect_finish(end, Ending::call_timeout, 0, 2);
     EXPECT_EQ(end.updates.size, 0U);
@@ -197,7 +204,8 @@ TEST(SendAsync, ARetryThatCannotConnectIsolatesThePreviousBroker) {  // [SL-42]
 
 TEST(SendAsync, AHandOverThatSucceededCannotFailLater) {  // [SL-38] [SL-42]
   for (const SendRow* row : rows_between("4.0.0", "5.2.0")) {
-    for (const ObservationKind what : {ObservationKind::connect_refused, ObservationKind::no_time, ObservationKind::flow_control}) {
+    for (const ObservationKind what : {ObservationKind::connect_refused, ObservationKind::no_time,
+                                       ObservationKind::flow_control}) {
       SendDriver send(row->choices);
       send.begin_and_select(request_with_route(Mode::async), a0);
       send.observed(ObservationKind::handed_off);
@@ -298,7 +306,8 @@ TEST(SendAsync, OtherErrorsOfTheFirstAttemptAreFinal) {  // [SL-40]
     for (const auto& line : table) {
       SendDriver send(row->choices);
       send.begin_and_select(request_with_route(Mode::async), a0);
-      expect_finish(send.observed(line.what), line.ending, line.code, 1, row->choices.async_on_executor ? 1 : 0);
+      expect_finish(send.observed(line.what), line.ending, line.code, 1,
+                    row->choices.async_on_executor ? 1 : 0);
       SendDriver later(row->choices);
       later.begin_and_select(request_with_route(Mode::async), a0);
       later.fail_and_select(ObservationKind::send_failed, b0);
@@ -316,12 +325,14 @@ TEST(SendAsync, GoAwayTwiceIsAFailedSend) {  // [SL-35]
   SendDriver old("5.2.0");
   old.begin_and_select(request_with_route(Mode::async), a0);
   old.observed(ObservationKind::broker_error, kGoAway);
-  expect_finish(old.observed(ObservationKind::broker_error, kGoAway), Ending::broker_error, kGoAway, 2);
+  expect_finish(old.observed(ObservationKind::broker_error, kGoAway), Ending::broker_error, kGoAway,
+                2);
 }
 
 TEST(SendAsync, LatencyCountsFromTheHandOverUpTo514) {  // [SL-52]
   for (const SendRow* row : rows_between("4.0.0", "5.4.0")) {
-    for (const ObservationKind what : {ObservationKind::answer, ObservationKind::broker_error, ObservationKind::send_failed}) {
+    for (const ObservationKind what :
+         {ObservationKind::answer, ObservationKind::broker_error, ObservationKind::send_failed}) {
       SendDriver send(row->choices);
       send.now = 1000;
       send.begin_and_select(request_with_route(Mode::async), a0);

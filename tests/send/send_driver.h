@@ -13,8 +13,12 @@
 
 namespace sidestep::core {
 
-inline void PrintTo(SendActionKind kind, std::ostream* out) { *out << "action " << static_cast<int>(kind); }
-inline void PrintTo(Ending ending, std::ostream* out) { *out << "ending " << static_cast<int>(ending); }
+inline void PrintTo(SendActionKind kind, std::ostream* out) {
+  *out << "action " << static_cast<int>(kind);
+}
+inline void PrintTo(Ending ending, std::ostream* out) {
+  *out << "ending " << static_cast<int>(ending);
+}
 
 namespace test {
 
@@ -64,10 +68,14 @@ class SendDriver {
 
   Action begin(const SendRequest& request) { return take(send_begin(request)); }
   Action looked_up(bool queues) { return take(send_looked_up(queues)); }
-  Action route_query_failed(RouteQueryFailure failure) { return take(send_route_query_failed(failure)); }
+  Action route_query_failed(RouteQueryFailure failure) {
+    return take(send_route_query_failed(failure));
+  }
   Action route_query_fault(FaultKind fault) { return take(send_route_query_fault(fault)); }
   Action selected(Queue queue) { return take(send_selected(queue, 0)); }
-  Action observed(ObservationKind what, std::int32_t code = 0) { return take(send_observed(what, code)); }
+  Action observed(ObservationKind what, std::int32_t code = 0) {
+    return take(send_observed(what, code));
+  }
   Action timer() { return take(send_timer()); }
 
   /// Begins a send and selects `queue` for its first attempt.
@@ -103,7 +111,8 @@ inline void expect_attempt(const Action& action, Queue queue, Millis limit, std:
   EXPECT_EQ(action.attempt.number, number);
 }
 
-inline void expect_finish(const Action& action, Ending ending, std::int32_t code, std::int32_t attempts, std::int32_t callbacks = 1) {
+inline void expect_finish(const Action& action, Ending ending, std::int32_t code,
+                          std::int32_t attempts, std::int32_t callbacks = 1) {
   EXPECT_EQ(action.kind, SendActionKind::finish);
   EXPECT_EQ(action.end.ending, ending);
   EXPECT_EQ(action.end.code, code);
@@ -111,7 +120,8 @@ inline void expect_finish(const Action& action, Ending ending, std::int32_t code
   EXPECT_EQ(action.callbacks, callbacks);
 }
 
-inline void expect_update(const Action& action, std::uint32_t i, BrokerId broker, Millis latency, bool isolation, bool reachable) {
+inline void expect_update(const Action& action, std::uint32_t i, BrokerId broker, Millis latency,
+                          bool isolation, bool reachable) {
   ASSERT_LT(i, action.updates.size);
   EXPECT_EQ(action.updates.data[i].broker, broker);
   EXPECT_EQ(action.updates.data[i].latency, latency);

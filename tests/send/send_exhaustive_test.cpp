@@ -1,4 +1,5 @@
-// Runs every sequence of three observations in every rule, mode and time step, and checks the limits that always hold.
+// Runs every sequence of three observations in every rule, mode and time step, and checks the
+// limits that always hold.
 #include "core/strict/send.h"
 #include "send_driver.h"
 
@@ -9,7 +10,9 @@ constexpr int kObservationKinds = static_cast<int>(ObservationKind::handed_off) 
 
 class JavaRun {
  public:
-  JavaRun(const SendChoices& choices, const SendRequest& request) : send_(choices) { go_on(send_.begin(request)); }
+  JavaRun(const SendChoices& choices, const SendRequest& request) : send_(choices) {
+    go_on(send_.begin(request));
+  }
   bool is_done() const { return send_.is_done(); }
   void observe(Millis later, ObservationKind what, std::int32_t code) {
     send_.now += later;
@@ -20,11 +23,14 @@ class JavaRun {
   /// Checks the action, and answers selections.
   void go_on(const Action& action) {
     ASSERT_NE(action.kind, SendActionKind::ignore);
-    for (std::uint32_t i = 0; i < action.updates.size; ++i) ASSERT_NE(action.updates.data[i].broker, kNoBroker);
-    ASSERT_TRUE(action.kind != SendActionKind::attempt || action.attempt.number == send_.java.attempts);
+    for (std::uint32_t i = 0; i < action.updates.size; ++i)
+      ASSERT_NE(action.updates.data[i].broker, kNoBroker);
+    ASSERT_TRUE(action.kind != SendActionKind::attempt ||
+                action.attempt.number == send_.java.attempts);
     ASSERT_EQ(action.kind == SendActionKind::finish, is_done());
     if (action.kind == SendActionKind::select)
-      go_on(send_.selected(action.select.named ? action.select.queue : Queue{++selections_ % 3, 0}));
+      go_on(
+          send_.selected(action.select.named ? action.select.queue : Queue{++selections_ % 3, 0}));
   }
 
   SendDriver send_;
@@ -37,13 +43,15 @@ class StrictRun {
   bool is_done() const { return state_.phase == SendPhase::done; }
   void observe(Millis later, ObservationKind what, std::int32_t code) {
     now_ += later;
-    const bool is_repeated = what == ObservationKind::broker_error && code == kGoAway && attempts_[state_.attempts - 1].repeats == 0;
+    const bool is_repeated = what == ObservationKind::broker_error && code == kGoAway &&
+                             attempts_[state_.attempts - 1].repeats == 0;
     if (!may_have_arrived(what) || is_repeated) --counted_;
     go_on(send_observed(what, code));
   }
 
  private:
-  /// Checks the action. Answers selections and route queries, and waits for the end of pauses. Each second selection repeats the last broker.
+  /// Checks the action. Answers selections and route queries, and waits for the end of pauses. Each
+  /// second selection repeats the last broker.
   void go_on(const SendEvent& event) {
     FaultTable table{items_};
     const SendAction action = StrictSend{state_, attempts_, table, now_}.step(event);
@@ -51,7 +59,8 @@ class StrictRun {
     ASSERT_NE(action.kind, SendActionKind::ignore);
     ASSERT_EQ(action.kind == SendActionKind::finish, is_done());
     if (is_done()) return;
-    if (action.kind == SendActionKind::select) return go_on(send_selected(a0, ++selections_ % 2 * state_.attempts));
+    if (action.kind == SendActionKind::select)
+      return go_on(send_selected(a0, ++selections_ % 2 * state_.attempts));
     ASSERT_GT(action.limit, 0);
     ASSERT_LE(action.limit, remaining);  // [ST-18]
     if (action.kind == SendActionKind::attempt) {
@@ -78,7 +87,8 @@ void explore(const Run& from, Millis time_step, int depth) {
   if (depth == 0 || from.is_done()) return;
   for (int what = 0; what < kObservationKinds && !testing::Test::HasFatalFailure(); ++what) {
     Run run = from;
-    run.observe(time_step, static_cast<ObservationKind>(what), depth % 2 == 0 ? kServiceNotAvailable : kGoAway);
+    run.observe(time_step, static_cast<ObservationKind>(what),
+                depth % 2 == 0 ? kServiceNotAvailable : kGoAway);
     explore(run, time_step, depth - 1);
   }
 }
@@ -87,9 +97,11 @@ TEST(SendExhaustive, NoSequenceOfThreeObservationsBreaksALimit) {  // [SL-1] [SL
   for (const Mode mode : {Mode::sync, Mode::async, Mode::oneway}) {
     for (const SendRequest& request : {request_with_route(mode), request_to_queue(mode, a1)}) {
       for (const Millis time_step : {0, 100, 1000, 4000}) {
-        SCOPED_TRACE("mode " + std::to_string(static_cast<int>(mode)) + ", pace " + std::to_string(time_step));
+        SCOPED_TRACE("mode " + std::to_string(static_cast<int>(mode)) + ", pace " +
+                     std::to_string(time_step));
         ASSERT_NO_FATAL_FAILURE(explore(StrictRun(request), time_step, 3));
-        for (const SendRow& row : send_rows()) ASSERT_NO_FATAL_FAILURE(explore(JavaRun(row.choices, request), time_step, 3)) << row.name;
+        for (const SendRow& row : send_rows())
+          ASSERT_NO_FATAL_FAILURE(explore(JavaRun(row.choices, request), time_step, 3)) << row.name;
       }
     }
   }

@@ -13,7 +13,8 @@ TEST(SendRounds, ThereAreOnePlusRetries) {  // [SL-20] [SL-28]
     EXPECT_TRUE(second.select.reset);
     expect_attempt(send.selected(b0), b0, 3000, 2);
     send.fail_and_select(ObservationKind::connect_refused, c0);
-    expect_finish(send.observed(ObservationKind::connect_refused), Ending::client_error, kClientConnectFailed, 3);
+    expect_finish(send.observed(ObservationKind::connect_refused), Ending::client_error,
+                  kClientConnectFailed, 3);
   }
 }
 
@@ -124,7 +125,8 @@ TEST(SendBudget, DoesNotEndAOnewaySendThatConnects) {  // [SL-25]
 }
 
 TEST(SendFailures, AClosedConnectionFailsAtOnceFrom512) {  // [SL-26]
-  for (const ObservationKind what : {ObservationKind::closed_fresh, ObservationKind::closed_reused}) {
+  for (const ObservationKind what :
+       {ObservationKind::closed_fresh, ObservationKind::closed_reused}) {
     for (const SendRow* row : rows_between("4.0.0", "4.9.3")) {
       SendDriver send(row->choices);
       send.begin_and_select(request_with_route(), a0);
@@ -148,18 +150,23 @@ TEST(SendFailures, OnlySomeCodesAreRetried) {  // [SL-30] [SL-31]
     const bool busy = name >= "5.3.0";
     const bool go_away = name >= "5.3.1";
     for (const std::int32_t code :
-         {0, kSystemError, kSystemBusy, kRequestCodeNotSupported, kMessageIllegal, kServiceNotAvailable, kNoPermission, kTopicNotExist,
-          kInvalidParameter, kNoBuyerId, kNotInCurrentUnit, kConsumerNotOnline, kFlowControl, kGoAway}) {
-      const bool fixed = code == kSystemError || code == kServiceNotAvailable || code == kNoPermission || code == kTopicNotExist ||
-                         code == kNoBuyerId || code == kNotInCurrentUnit;
-      EXPECT_EQ(java_retries(code, row->choices), fixed || (code == kSystemBusy && busy) || (code == kGoAway && go_away))
+         {0, kSystemError, kSystemBusy, kRequestCodeNotSupported, kMessageIllegal,
+          kServiceNotAvailable, kNoPermission, kTopicNotExist, kInvalidParameter, kNoBuyerId,
+          kNotInCurrentUnit, kConsumerNotOnline, kFlowControl, kGoAway}) {
+      const bool fixed = code == kSystemError || code == kServiceNotAvailable ||
+                         code == kNoPermission || code == kTopicNotExist || code == kNoBuyerId ||
+                         code == kNotInCurrentUnit;
+      EXPECT_EQ(java_retries(code, row->choices),
+                fixed || (code == kSystemBusy && busy) || (code == kGoAway && go_away))
           << name << ' ' << code;
     }
     SendDriver send(row->choices);
     send.begin_and_select(request_with_route(), a0);
-    EXPECT_EQ(send.observed(ObservationKind::broker_error, kServiceNotAvailable).kind, SendActionKind::select);
+    EXPECT_EQ(send.observed(ObservationKind::broker_error, kServiceNotAvailable).kind,
+              SendActionKind::select);
     send.selected(b0);
-    expect_finish(send.observed(ObservationKind::broker_error, kMessageIllegal), Ending::broker_error, kMessageIllegal, 2);
+    expect_finish(send.observed(ObservationKind::broker_error, kMessageIllegal),
+                  Ending::broker_error, kMessageIllegal, 2);
   }
 }
 
@@ -231,7 +238,8 @@ TEST(SendGoAway, IsACodeLikeAnyOtherUpTo514) {  // [SL-33]
   for (const SendRow* row : rows_between("4.0.0", "5.1.4")) {
     SendDriver send(row->choices);
     send.begin_and_select(request_with_route(), a0);
-    expect_finish(send.observed(ObservationKind::broker_error, kGoAway), Ending::broker_error, kGoAway, 1);
+    expect_finish(send.observed(ObservationKind::broker_error, kGoAway), Ending::broker_error,
+                  kGoAway, 1);
   }
 }
 
@@ -257,7 +265,8 @@ TEST(SendGoAway, LeadsToATransparentResendFrom520) {  // [SL-34] [SL-35]
     send.selected(a0);
     send.observed(ObservationKind::broker_error, kGoAway);
     const std::int32_t code = row->choices.go_away == GoAway::send_error ? -1 : kGoAway;
-    expect_finish(send.observed(ObservationKind::broker_error, kGoAway), Ending::client_error, code, 6);
+    expect_finish(send.observed(ObservationKind::broker_error, kGoAway), Ending::client_error, code,
+                  6);
   }
 }
 
@@ -281,13 +290,17 @@ TEST(SendNotOk, IsTheResultDespiteLaterErrors) {  // [SL-36]
         Ending::answered, 0, 1);
     SendDriver send(row->choices);
     send.begin_and_select(request, a0);
-    EXPECT_EQ(send.observed(ObservationKind::answer, kFlushDiskTimeout).kind, SendActionKind::select);
+    EXPECT_EQ(send.observed(ObservationKind::answer, kFlushDiskTimeout).kind,
+              SendActionKind::select);
     send.selected(b0);
-    EXPECT_EQ(send.observed(ObservationKind::answer, kFlushSlaveTimeout).kind, SendActionKind::select);
+    EXPECT_EQ(send.observed(ObservationKind::answer, kFlushSlaveTimeout).kind,
+              SendActionKind::select);
     send.selected(c0);
     SendDriver refused = send;
-    expect_finish(send.observed(ObservationKind::broker_error, kMessageIllegal), Ending::answered, kFlushSlaveTimeout, 3);
-    expect_finish(refused.observed(ObservationKind::connect_refused), Ending::answered, kFlushSlaveTimeout, 3);
+    expect_finish(send.observed(ObservationKind::broker_error, kMessageIllegal), Ending::answered,
+                  kFlushSlaveTimeout, 3);
+    expect_finish(refused.observed(ObservationKind::connect_refused), Ending::answered,
+                  kFlushSlaveTimeout, 3);
   }
   SendRequest request = request_with_route();
   request.retry_not_ok = true;

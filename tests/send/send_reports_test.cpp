@@ -1,11 +1,13 @@
-// Public reports about the send loop: what Java does. The vectors `report …` also say what `strict` does.
+// Public reports about the send loop: what Java does. The vectors `report …` also say what `strict`
+// does.
 #include "core/executor.h"
 #include "send_driver.h"
 
 namespace sidestep::core::test {
 namespace {
 
-// Later attempts start with no time left, so that a message may be stored and yet reported as failed. [SL-24]
+// Later attempts start with no time left, so that a message may be stored and yet reported as
+// failed. [SL-24]
 TEST(SendReports, Report_1921_AnAttemptStartsWithoutTime) {
   for (const SendRow* row : rows_between("4.3.0", "5.1.2")) {
     SendDriver send(row->choices);
@@ -63,7 +65,8 @@ TEST(SendReports, Report_5838_ABusyBrokerLeadsToARetry) {
   };
   EXPECT_EQ(after("5.2.0", kSystemBusy), SendActionKind::finish);
   for (const char* name : {"5.3.0", "5.4.0"}) {
-    for (const std::int32_t code : {kSystemError, kSystemBusy, kServiceNotAvailable, kNoPermission, kTopicNotExist, kNotInCurrentUnit})
+    for (const std::int32_t code : {kSystemError, kSystemBusy, kServiceNotAvailable, kNoPermission,
+                                    kTopicNotExist, kNotInCurrentUnit})
       EXPECT_EQ(after(name, code), SendActionKind::select);
     EXPECT_EQ(after(name, kMessageIllegal), SendActionKind::finish);
   }
@@ -73,9 +76,11 @@ TEST(SendReports, Report_5838_ABusyBrokerLeadsToARetry) {
 TEST(SendReports, Report_3556_AnAsyncSendToADeadBrokerIsRetried) {
   SendDriver old("4.7.0");
   old.begin_and_select(request_with_route(Mode::async), a0);
-  expect_finish(old.observed(ObservationKind::connect_refused), Ending::client_error, kClientConnectFailed, 1);
+  expect_finish(old.observed(ObservationKind::connect_refused), Ending::client_error,
+                kClientConnectFailed, 1);
   for (const char* name : {"4.9.3", "5.4.0"}) {
-    for (const ObservationKind what : {ObservationKind::connect_refused, ObservationKind::send_failed}) {
+    for (const ObservationKind what :
+         {ObservationKind::connect_refused, ObservationKind::send_failed}) {
       SendDriver send(name);
       send.begin_and_select(request_with_route(Mode::async), a0);
       send.fail_and_select(what, b0);
@@ -96,7 +101,8 @@ TEST(SendReports, Report_1781_AnAsyncRetryGetsTime) {
   EXPECT_EQ(limit("4.7.0"), 2900);
 }
 
-/// A route with the given number of queues on each broker. All brokers are writable and have a master.
+/// A route with the given number of queues on each broker. All brokers are writable and have a
+/// master.
 SetRoute route_of(const std::vector<std::pair<std::string, std::int32_t>>& brokers) {
   SetRoute e;
   e.topic = "T";
@@ -105,7 +111,8 @@ SetRoute route_of(const std::vector<std::pair<std::string, std::int32_t>>& broke
   e.route->broker_datas.emplace();
   for (const auto& [name, queues] : brokers) {
     e.route->queue_datas->push_back({name, queues, queues, 6, 0});
-    e.route->broker_datas->push_back({name, std::map<std::int64_t, std::optional<std::string>>{{0, "127.0.0.1:1"}}});
+    e.route->broker_datas->push_back(
+        {name, std::map<std::int64_t, std::optional<std::string>>{{0, "127.0.0.1:1"}}});
   }
   return e;
 }
@@ -133,7 +140,8 @@ SetRoute unknown_topic() {
   return e;
 }
 
-// An async retry keeps the queue id of the first broker. Here each attempt must have a queue of its own broker. [SL-38]
+// An async retry keeps the queue id of the first broker. Here each attempt must have a queue of its
+// own broker. [SL-38]
 TEST(SendReports, Report_1497_AnAsyncRetryGetsAQueueOfItsOwnBroker) {
   for (const char* name : {"5.2.0", "5.5.0"}) {
     for (std::int32_t cursor = 0; cursor < 10; ++cursor) {
@@ -190,13 +198,15 @@ TEST(SendReports, Report_4337_AStatusOtherThanOkIsRetriedIfConfigured) {
     request.retries = 1;
     SendDriver off(name);
     off.begin_and_select(request, a0);
-    expect_finish(off.observed(ObservationKind::answer, kFlushDiskTimeout), Ending::answered, kFlushDiskTimeout, 1);
+    expect_finish(off.observed(ObservationKind::answer, kFlushDiskTimeout), Ending::answered,
+                  kFlushDiskTimeout, 1);
     request.retry_not_ok = true;
     SendDriver on(name);
     on.begin_and_select(request, a0);
     EXPECT_EQ(on.observed(ObservationKind::answer, kFlushDiskTimeout).kind, SendActionKind::select);
     on.selected(b0);
-    expect_finish(on.observed(ObservationKind::answer, kFlushDiskTimeout), Ending::answered, kFlushDiskTimeout, 2);
+    expect_finish(on.observed(ObservationKind::answer, kFlushDiskTimeout), Ending::answered,
+                  kFlushDiskTimeout, 2);
   }
 }
 
@@ -263,7 +273,8 @@ TEST(SendReports, Report_4839_TheTimeBeforeTheFirstAttemptCounts) {
     java.begin({});
     java.now = 4000;
     EXPECT_EQ(java.looked_up(true).kind, SendActionKind::select);
-    EXPECT_EQ(java.selected(a0).kind, counted ? SendActionKind::finish : SendActionKind::attempt) << name;
+    EXPECT_EQ(java.selected(a0).kind, counted ? SendActionKind::finish : SendActionKind::attempt)
+        << name;
   }
 }
 

@@ -10,7 +10,8 @@ struct ExpectedUpdate {
   ObservationKind what;
   bool records, isolation, reachable;
 };
-void expect_table(const SendChoices& choices, Mode mode, bool detector, const std::vector<ExpectedUpdate>& table) {
+void expect_table(const SendChoices& choices, Mode mode, bool detector,
+                  const std::vector<ExpectedUpdate>& table) {
   for (const ExpectedUpdate& line : table) {
     const UpdateFlags update = update_flags(line.what, mode, 0, choices, detector);
     EXPECT_EQ(update.records, line.records) << static_cast<int>(line.what);
@@ -35,17 +36,26 @@ TEST(Updates, OfSyncAndOnewaySendsFollowTheTable) {  // [SL-50]
                     {ObservationKind::silent, true, true, remoting},
                     {ObservationKind::flow_control, true, true, remoting},
                     {ObservationKind::cancelled, false, false, true}});
-      expect_table(row->choices, Mode::oneway, detector, {{ObservationKind::handed_off, true, false, true}});
+      expect_table(row->choices, Mode::oneway, detector,
+                   {{ObservationKind::handed_off, true, false, true}});
       expect_table(row->choices, Mode::async, detector,
-                   {{ObservationKind::handed_off, true, false, true}, {ObservationKind::no_address, true, !flag, true}, {ObservationKind::interrupted, true, false, true}});
+                   {{ObservationKind::handed_off, true, false, true},
+                    {ObservationKind::no_address, true, !flag, true},
+                    {ObservationKind::interrupted, true, false, true}});
     }
   }
 }
 
 TEST(Updates, OfGoAwayAreThoseOfAFailedSendFrom532) {  // [SL-35]
-  EXPECT_FALSE(update_flags(ObservationKind::broker_error, Mode::sync, kGoAway, send_choices("5.3.1"), false).reachable);
-  EXPECT_TRUE(update_flags(ObservationKind::broker_error, Mode::sync, kGoAway, send_choices("5.3.2"), false).reachable);
-  EXPECT_FALSE(update_flags(ObservationKind::broker_error, Mode::sync, kServiceNotAvailable, send_choices("5.3.2"), false).reachable);
+  EXPECT_FALSE(
+      update_flags(ObservationKind::broker_error, Mode::sync, kGoAway, send_choices("5.3.1"), false)
+          .reachable);
+  EXPECT_TRUE(
+      update_flags(ObservationKind::broker_error, Mode::sync, kGoAway, send_choices("5.3.2"), false)
+          .reachable);
+  EXPECT_FALSE(update_flags(ObservationKind::broker_error, Mode::sync, kServiceNotAvailable,
+                            send_choices("5.3.2"), false)
+                   .reachable);
 }
 
 TEST(Updates, OfAsyncSendsFollowTheTable) {  // [SL-51]
@@ -67,7 +77,8 @@ TEST(Updates, OfAsyncSendsFollowTheTable) {  // [SL-51]
 }
 
 TEST(Updates, OfClosedConnectionsBeginWith512) {  // [SL-26]
-  for (const ObservationKind what : {ObservationKind::closed_fresh, ObservationKind::closed_reused}) {
+  for (const ObservationKind what :
+       {ObservationKind::closed_fresh, ObservationKind::closed_reused}) {
     for (const Mode mode : {Mode::sync, Mode::async}) {
       EXPECT_FALSE(update_flags(what, mode, 0, send_choices("4.9.3"), false).records);
       EXPECT_TRUE(update_flags(what, mode, 0, send_choices("5.1.2"), false).isolation);
@@ -78,7 +89,8 @@ TEST(Updates, OfClosedConnectionsBeginWith512) {  // [SL-26]
 TEST(Updates, OfNamedQueuesExistOnlyForAsyncSends) {  // [SL-53]
   const SendChoices& choices = send_choices("5.4.0");
   EXPECT_FALSE(update_flags(ObservationKind::answer, Mode::sync, 0, choices, false, true).records);
-  EXPECT_FALSE(update_flags(ObservationKind::handed_off, Mode::oneway, 0, choices, false, true).records);
+  EXPECT_FALSE(
+      update_flags(ObservationKind::handed_off, Mode::oneway, 0, choices, false, true).records);
   EXPECT_TRUE(update_flags(ObservationKind::answer, Mode::async, 0, choices, false, true).records);
 }
 

@@ -20,7 +20,8 @@ struct BrokerFixture {
   Scenario scenario;
   SimulatedBroker broker;
 
-  explicit BrokerFixture(std::vector<Trouble> troubles = {}) : scenario{.troubles = std::move(troubles)}, broker(scenario, "a", 1) {}
+  explicit BrokerFixture(std::vector<Trouble> troubles = {})
+      : scenario{.troubles = std::move(troubles)}, broker(scenario, "a", 1) {}
   BrokerReply send(Time now, std::int32_t queue = 0, std::int32_t refusal = 0) {
     return broker.send(now, broker.address(now), {.queue = queue, .refusal = refusal});
   }
@@ -83,16 +84,19 @@ TEST(SimulatedBroker, RefusesWhatItCannotStore) {
 }
 
 TEST(SimulatedBroker, DelaysAllAnswersOrOneInN) {
-  BrokerFixture always({{.kind = TroubleKind::slow, .delay = 700}}), rarely({{.kind = TroubleKind::slow, .delay = 700, .one_in = 10}});
+  BrokerFixture always({{.kind = TroubleKind::slow, .delay = 700}}),
+      rarely({{.kind = TroubleKind::slow, .delay = 700, .one_in = 10}});
   EXPECT_EQ(always.send(0).at, 702 * kMillisecond + kRoundTrip);
   int late = 0;
-  for (int i = 0; i < 1000; ++i) late += rarely.send(i * kSecond).at > i * kSecond + 700 * kMillisecond ? 1 : 0;
+  for (int i = 0; i < 1000; ++i)
+    late += rarely.send(i * kSecond).at > i * kSecond + 700 * kMillisecond ? 1 : 0;
   EXPECT_GT(late, 70);
   EXPECT_LT(late, 130);
 }
 
 TEST(SimulatedBroker, StoresButDoesNotAnswerWhileMute) {
-  BrokerFixture fixture({{.kind = TroubleKind::mute, .to = 1000}, {.kind = TroubleKind::down, .from = 2000}});
+  BrokerFixture fixture(
+      {{.kind = TroubleKind::mute, .to = 1000}, {.kind = TroubleKind::down, .from = 2000}});
   const BrokerReply reply = fixture.send(0);
   EXPECT_EQ(reply.stored_at, 2000 + kRoundTrip / 2);
   EXPECT_EQ(reply.at, 2 * kSecond + kRoundTrip / 2) << "only the crash ends the silence";
@@ -117,9 +121,12 @@ TEST(SimulatedBroker, StoresSlowlyWhileWeak) {
 }
 
 TEST(SimulatedBroker, AFlappingTroubleComesBackInEachPeriod) {
-  BrokerFixture fixture({{.kind = TroubleKind::down, .from = 1000, .to = 8000, .period = 3000, .lasts = 500}});
-  for (const Time ms : {1000, 1499, 4000, 7499}) EXPECT_FALSE(fixture.broker.registered(ms * kMillisecond)) << ms;
-  for (const Time ms : {999, 1500, 3999, 10000}) EXPECT_TRUE(fixture.broker.registered(ms * kMillisecond)) << ms;
+  BrokerFixture fixture(
+      {{.kind = TroubleKind::down, .from = 1000, .to = 8000, .period = 3000, .lasts = 500}});
+  for (const Time ms : {1000, 1499, 4000, 7499})
+    EXPECT_FALSE(fixture.broker.registered(ms * kMillisecond)) << ms;
+  for (const Time ms : {999, 1500, 3999, 10000})
+    EXPECT_TRUE(fixture.broker.registered(ms * kMillisecond)) << ms;
   EXPECT_EQ(fixture.send(4 * kSecond - 1000).what, ObservationKind::closed_reused);
   EXPECT_EQ(fixture.send(10 * kSecond - 1000).what, ObservationKind::answer);
 }
@@ -134,8 +141,10 @@ TEST(SimulatedBroker, HasTheRoundTripAndTheSpreadOfItsScenario) {
   const Scenario scenario{.spread = 50, .round_trip_us = 40'000};
   SimulatedBroker broker(scenario, "a", 1);
   std::vector<Time> times;
-  for (int i = 0; i < 1000; ++i) times.push_back(broker.send(i * kSecond, 0, {}).at - i * kSecond - 40'000);
-  EXPECT_NEAR(static_cast<double>(std::ranges::min(times)), 1000, 20) << "half of the time is fixed";
+  for (int i = 0; i < 1000; ++i)
+    times.push_back(broker.send(i * kSecond, 0, {}).at - i * kSecond - 40'000);
+  EXPECT_NEAR(static_cast<double>(std::ranges::min(times)), 1000, 20)
+      << "half of the time is fixed";
   EXPECT_NEAR(std::accumulate(times.begin(), times.end(), 0.0) / 1000, 2000, 100);
 }
 
@@ -155,12 +164,14 @@ TEST(SimulatedBroker, HasOnlyItsOwnTopics) {
 }
 
 TEST(SimulatedBroker, ForecastsWhenItConfirmsAMessage) {
-  BrokerFixture slow({{.kind = TroubleKind::slow, .delay = 700}, {.kind = TroubleKind::pause, .to = 100}});
+  BrokerFixture slow(
+      {{.kind = TroubleKind::slow, .delay = 700}, {.kind = TroubleKind::pause, .to = 100}});
   for (int i = 0; i < 3; ++i) {
     const Time forecast = slow.broker.forecast(0);
     EXPECT_EQ(forecast, slow.send(0).at);
   }
-  for (const TroubleKind kind : {TroubleKind::down, TroubleKind::grey, TroubleKind::mute, TroubleKind::busy, TroubleKind::read_only})
+  for (const TroubleKind kind : {TroubleKind::down, TroubleKind::grey, TroubleKind::mute,
+                                 TroubleKind::busy, TroubleKind::read_only})
     EXPECT_EQ(BrokerFixture({{.kind = kind}}).broker.forecast(0), kNever);
 }
 

@@ -11,11 +11,19 @@ import tempfile
 import unittest
 
 SIDESTEP = sys.argv.pop(1)
-SHORT = {"about": "a test", "rate": 50, "producers": 2, "end": 20000, "troubles": [{"kind": "pause", "brokers": ["a"], "from": 5000, "to": 6000}]}
+SHORT = {
+    "about": "a test",
+    "rate": 50,
+    "producers": 2,
+    "end": 20000,
+    "troubles": [{"kind": "pause", "brokers": ["a"], "from": 5000, "to": 6000}],
+}
 
 
 def run(*arguments):
-    done = subprocess.run([SIDESTEP, "simulate", *arguments], capture_output=True, text=True, check=False, timeout=120)
+    done = subprocess.run(
+        [SIDESTEP, "simulate", *arguments], capture_output=True, text=True, check=False, timeout=120
+    )
     return done.returncode, done.stdout, done.stderr
 
 
@@ -41,11 +49,25 @@ class Simulate(unittest.TestCase):
         self.assertIn("grey", out)
 
     def test_plays_a_scenario_of_the_user(self):
-        summary, seconds = os.path.join(self.folder, "summary.csv"), os.path.join(self.folder, "seconds.csv")
-        code, out, _ = run(self.file("mine.json", SHORT), "--client", "5.5.0", "--client", "5.5.0-off", "--csv", summary, "--seconds", seconds)
+        summary, seconds = os.path.join(self.folder, "summary.csv"), os.path.join(
+            self.folder, "seconds.csv"
+        )
+        code, out, _ = run(
+            self.file("mine.json", SHORT),
+            "--client",
+            "5.5.0",
+            "--client",
+            "5.5.0-off",
+            "--csv",
+            summary,
+            "--seconds",
+            seconds,
+        )
         self.assertEqual(code, 0)
         self.assertIn("mine: a test\n3 brokers, 60 % load, 2 producers\n", out)
-        self.assertEqual([line["client"] for line in self.lines("summary.csv")], ["5.5.0", "5.5.0-off"])
+        self.assertEqual(
+            [line["client"] for line in self.lines("summary.csv")], ["5.5.0", "5.5.0-off"]
+        )
         self.assertEqual(len(self.lines("seconds.csv")), 2 * 20)
 
     def test_the_seed_decides_everything(self):
@@ -54,17 +76,37 @@ class Simulate(unittest.TestCase):
         self.assertNotEqual(run(mine, "--seed", "7"), run(mine, "--seed", "8"))
 
     def test_takes_clients_from_a_file(self):
-        clients = self.file("clients.json", [{"name": "short", "rule": "5.5.0", "settings": {"latency_table": {"latency": [500], "isolation": [1000]}}},
-                                             {"name": "tolerant", "rule": "strict", "settings": {"tolerance": 200}}])
+        clients = self.file(
+            "clients.json",
+            [
+                {
+                    "name": "short",
+                    "rule": "5.5.0",
+                    "settings": {"latency_table": {"latency": [500], "isolation": [1000]}},
+                },
+                {"name": "tolerant", "rule": "strict", "settings": {"tolerance": 200}},
+            ],
+        )
         code, out, _ = run(self.file("mine.json", SHORT), "--clients", clients)
         self.assertEqual(code, 0)
         self.assertRegex(out, r"\nshort .*\ntolerant ")
 
     def test_sums_up_random_scenarios(self):
-        code, out, _ = run("--random", "3", "--client", "kafka", "--csv", os.path.join(self.folder, "runs.csv"))
+        code, out, _ = run(
+            "--random", "3", "--client", "kafka", "--csv", os.path.join(self.folder, "runs.csv")
+        )
         self.assertEqual(code, 0)
-        self.assertRegex(out, r"\nkafka .*\n5.5.0-off .*\noracle +1.00 .*\n\nkafka fails more messages than 5.5.0-off")
-        self.assertEqual([line["scenario"] for line in self.lines("runs.csv")], [f"random-{n}" for n in (1, 2, 3) for _ in range(3)])
+        self.assertRegex(
+            out,
+            (
+                r"\nkafka .*\n5.5.0-off .*\noracle +1.00 .*\n\nkafka fails more messages than"
+                r" 5.5.0-off"
+            ),
+        )
+        self.assertEqual(
+            [line["scenario"] for line in self.lines("runs.csv")],
+            [f"random-{n}" for n in (1, 2, 3) for _ in range(3)],
+        )
 
     def test_a_random_scenario_gives_the_same_figures_as_a_file(self):
         options = ("--seed", "5", "--client", "strict", "--csv")
@@ -79,24 +121,46 @@ class Simulate(unittest.TestCase):
 
     def test_names_what_is_wrong(self):
         wrong = self.file("wrong.json", {**SHORT, "laod": 50})
-        latency_table = self.file("latency_table.json", [{"name": "x", "rule": "5.5.0", "settings": {"latency_table": {"latency": [5], "isolation": []}}}])
-        rival = self.file("rival.json", [{"name": "x", "rule": "kafka", "settings": {"detector": True}}])
-        detector = self.file("detector.json", [{"name": "x", "rule": "strict", "settings": {"detector": True}}])
-        zero = self.file("zero.json", [{"name": "x", "rule": "strict", "settings": {"tolerance": 0}}])
-        java = self.file("java.json", [{"name": "x", "rule": "5.5.0", "settings": {"tolerance": 9}}])
+        latency_table = self.file(
+            "latency_table.json",
+            [
+                {
+                    "name": "x",
+                    "rule": "5.5.0",
+                    "settings": {"latency_table": {"latency": [5], "isolation": []}},
+                }
+            ],
+        )
+        rival = self.file(
+            "rival.json", [{"name": "x", "rule": "kafka", "settings": {"detector": True}}]
+        )
+        detector = self.file(
+            "detector.json", [{"name": "x", "rule": "strict", "settings": {"detector": True}}]
+        )
+        zero = self.file(
+            "zero.json", [{"name": "x", "rule": "strict", "settings": {"tolerance": 0}}]
+        )
+        java = self.file(
+            "java.json", [{"name": "x", "rule": "5.5.0", "settings": {"tolerance": 9}}]
+        )
         mine = self.file("mine.json", SHORT)
-        for arguments, complaint in [((wrong,), "wrong.json: laod: unknown member"),
-                                     (("no-such",), "no-such: neither a file nor a scenario; see: sidestep simulate --list"),
-                                     ((mine, "--client", "5.5"), "5.5: no such rule; see: sidestep rules"),
-                                     ((mine, "--clients", latency_table), "latency_table.json: [0].settings.latency_table: "),
-                                     ((mine, "--clients", rival), "rival.json: [0].settings: a rival has no settings"),
-                                     ((mine, "--clients", detector), "[0].settings: strict has only the setting tolerance"),
-                                     ((mine, "--clients", zero), "[0].settings.tolerance: must be from 1 to 1000000 ms"),
-                                     ((mine, "--clients", java), "[0].settings.tolerance: is a setting of strict only"),
-                                     (("random-1x",), "random-1x: neither a file nor a scenario"),
-                                     (("--random", "0"), "0 is not a number of scenarios from 1 to 100000"),
-                                     (("--random", "1", "pause"), "excludes"),
-                                     ((mine, "--load", "0"), "mine: load: 0 is not from 1 to 1000")]:
+        for arguments, complaint in [
+            ((wrong,), "wrong.json: laod: unknown member"),
+            (("no-such",), "no-such: neither a file nor a scenario; see: sidestep simulate --list"),
+            ((mine, "--client", "5.5"), "5.5: no such rule; see: sidestep rules"),
+            (
+                (mine, "--clients", latency_table),
+                "latency_table.json: [0].settings.latency_table: ",
+            ),
+            ((mine, "--clients", rival), "rival.json: [0].settings: a rival has no settings"),
+            ((mine, "--clients", detector), "[0].settings: strict has only the setting tolerance"),
+            ((mine, "--clients", zero), "[0].settings.tolerance: must be from 1 to 1000000 ms"),
+            ((mine, "--clients", java), "[0].settings.tolerance: is a setting of strict only"),
+            (("random-1x",), "random-1x: neither a file nor a scenario"),
+            (("--random", "0"), "0 is not a number of scenarios from 1 to 100000"),
+            (("--random", "1", "pause"), "excludes"),
+            ((mine, "--load", "0"), "mine: load: 0 is not from 1 to 1000"),
+        ]:
             with self.subTest(complaint):
                 code, _, err = run(*arguments)
                 self.assertEqual(code, 2)

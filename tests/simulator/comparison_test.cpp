@@ -6,7 +6,8 @@
 namespace sidestep::simulator {
 namespace {
 
-/// Of 1000 messages, Java's default fails 10 and the oracle none. The oracle needs 1 ms, and stores 800 messages a second.
+/// Of 1000 messages, Java's default fails 10 and the oracle none. The oracle needs 1 ms, and stores
+/// 800 messages a second.
 PlayedScenario played_with(const Scenario& scenario, Summary strict) {
   strict.messages = 1000;
   return {{"test", scenario},
@@ -16,13 +17,16 @@ PlayedScenario played_with(const Scenario& scenario, Summary strict) {
 }
 
 TEST(Comparison, AddsTheBaselinesOnce) {
-  const std::vector<ClientConfig> expected{client_named(kOracle), client_named("strict"), client_named(kJavaDefault)};
+  const std::vector<ClientConfig> expected{client_named(kOracle), client_named("strict"),
+                                           client_named(kJavaDefault)};
   EXPECT_EQ(with_baselines({client_named(kOracle), client_named("strict")}), expected);
 }
 
 TEST(Comparison, TimeIsAGeometricMeanAndThreadsCountByThroughput) {
   const Summary summary{.mean = 2000, .per_second = 100};
-  EXPECT_DOUBLE_EQ(compare({played_with({}, summary), played_with({.threads = 1}, summary)}).front().time, 4) << "of 2 and 8";
+  EXPECT_DOUBLE_EQ(
+      compare({played_with({}, summary), played_with({.threads = 1}, summary)}).front().time, 4)
+      << "of 2 and 8";
 }
 
 TEST(Comparison, ListsTheLossesAboveTheNoiseWorstFirst) {
@@ -37,10 +41,12 @@ TEST(Comparison, ListsTheLossesAboveTheNoiseWorstFirst) {
 }
 
 TEST(Comparison, QueuesAreComparedWithoutTroubleAtModerateLoad) {
-  std::vector played{played_with({.load = 61}, {.queues_differ = 99}), played_with({.threads = 1}, {.queues_differ = 99}),
+  std::vector played{played_with({.load = 61}, {.queues_differ = 99}),
+                     played_with({.threads = 1}, {.queues_differ = 99}),
                      played_with({.troubles = {Trouble{}}}, {.queues_differ = 99})};
   EXPECT_EQ(compare(played).front().queues_differ, std::nullopt);
-  for (const double differ : {50, 1, 2}) played.push_back(played_with({}, {.queues_differ = differ}));
+  for (const double differ : {50, 1, 2})
+    played.push_back(played_with({}, {.queues_differ = differ}));
   EXPECT_EQ(compare(played).front().queues_differ, 2.0);
 }
 

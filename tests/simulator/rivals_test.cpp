@@ -15,9 +15,11 @@ struct RivalFixture {
   support::SeededRandom random{1, 0};
   std::unique_ptr<Rival> rival;
 
-  explicit RivalFixture(const std::string& name) : rival(make_rival(name, {scenario, cluster, random})) {}
+  explicit RivalFixture(const std::string& name)
+      : rival(make_rival(name, {scenario, cluster, random})) {}
 
-  void end_attempts(int count, Time now, std::int32_t broker, bool stored, Time took = kMillisecond) {
+  void end_attempts(int count, Time now, std::int32_t broker, bool stored,
+                    Time took = kMillisecond) {
     for (int i = 0; i < count; ++i) {
       rival->attempt_began(broker);
       rival->attempt_ended(now, broker, stored, took);
@@ -50,16 +52,22 @@ TEST(Rivals, WithOneBrokerEachDoesWhatStrictDoes) {
 }
 
 TEST(Rivals, ARetryGoesToABrokerThatWasNotTried) {
-  Scenario scenario = scenario_with({{.kind = TroubleKind::error, .brokers = {"a", "b"}, .code = core::kServiceNotAvailable}});
+  Scenario scenario = scenario_with(
+      {{.kind = TroubleKind::error, .brokers = {"a", "b"}, .code = core::kServiceNotAvailable}});
   scenario.load = 10;
-  for (const std::string& name : rival_names()) EXPECT_EQ(summary_of(scenario, name).failed, 0) << name;
+  for (const std::string& name : rival_names())
+    EXPECT_EQ(summary_of(scenario, name).failed, 0) << name;
 }
 
-TEST(Rivals, RoundRobinFillsAllQueuesEvenly) { EXPECT_LT(summary_of(scenario_with({}), "round-robin").queues_differ.value(), 1.5); }
+TEST(Rivals, RoundRobinFillsAllQueuesEvenly) {
+  EXPECT_LT(summary_of(scenario_with({}), "round-robin").queues_differ.value(), 1.5);
+}
 
 TEST(Rivals, TheTurnStaysWhileASendWaits) {
-  const Summary summary = summary_of(scenario_with({{.kind = TroubleKind::slow, .delay = 1500}}), "round-robin");
-  EXPECT_LT(summary.queues_differ.value(), 3) << "each send selects five more times, and makes no further attempt";
+  const Summary summary =
+      summary_of(scenario_with({{.kind = TroubleKind::slow, .delay = 1500}}), "round-robin");
+  EXPECT_LT(summary.queues_differ.value(), 3)
+      << "each send selects five more times, and makes no further attempt";
 }
 
 TEST(Rivals, AnOpenAttemptEndsWithItsSend) {
@@ -67,7 +75,8 @@ TEST(Rivals, AnOpenAttemptEndsWithItsSend) {
   scenario.load = 20;
   scenario.count_from = 10000;
   const Summary summary = summary_of(scenario, "kafka");
-  EXPECT_NEAR(summary.per_message(summary.by_broker[0]), 0.33, 0.04) << "broker a has no backlog any more";
+  EXPECT_NEAR(summary.per_message(summary.by_broker[0]), 0.33, 0.04)
+      << "broker a has no backlog any more";
 }
 
 TEST(Rivals, KafkaWeighsBrokersByTheirBacklog) {
@@ -109,8 +118,12 @@ TEST(Rivals, PeakEwmaRemovesABrokerThatFailsQuickly) {
 }
 
 TEST(Rivals, TheOracleAvoidsTroubleAndWaitsIfAllBrokersAreSlow) {
-  EXPECT_EQ(summary_of(scenario_with({{.kind = TroubleKind::slow, .brokers = {"a"}, .delay = 700}}), "oracle").by_broker[0], 0);
-  const Summary all_slow = summary_of(scenario_with({{.kind = TroubleKind::slow, .delay = 1100}}), "oracle");
+  EXPECT_EQ(summary_of(scenario_with({{.kind = TroubleKind::slow, .brokers = {"a"}, .delay = 700}}),
+                       "oracle")
+                .by_broker[0],
+            0);
+  const Summary all_slow =
+      summary_of(scenario_with({{.kind = TroubleKind::slow, .delay = 1100}}), "oracle");
   EXPECT_EQ(all_slow.failed, 0);
   EXPECT_EQ(all_slow.stored_twice, 0);
 }

@@ -22,25 +22,46 @@ std::string error_of(const std::string& text) {
   return "no error";
 }
 
-std::string error_of_trouble(const std::string& trouble) { return error_of(R"({"about": "", "troubles": [{)" + trouble + "}]}"); }
+std::string error_of_trouble(const std::string& trouble) {
+  return error_of(R"({"about": "", "troubles": [{)" + trouble + "}]}");
+}
 
 TEST(Scenario, ReadsEveryMember) {
-  const Scenario read =
-      read_scenario(R"({"about": "x", "brokers": 2, "queues": 1, "rate": 10, "busy_after": 300, "producers": 5, "load": 70,
-    "late": 50, "end": 20000, "troubles": [{"kind": "slow", "brokers": ["b"], "from": 5000, "to": 6000, "delay": 10, "one_in": 3},
+  const Scenario read = read_scenario(
+      R"({"about": "x", "brokers": 2, "queues": 1, "rate": 10, "busy_after": 300, "producers": 5,
+        "load": 70,
+    "late": 50, "end": 20000, "troubles": [{"kind": "slow", "brokers": ["b"], "from": 5000,
+      "to": 6000, "delay": 10, "one_in": 3},
     {"kind": "refused_messages", "every": 100, "code": 13}, {"kind": "queues", "queues": 3}]})");
-  Scenario expected{
-      .about = "x", .brokers = 2, .queues = 1, .rate = 10, .busy_after = 300, .producers = 5, .load = 70, .late = 50, .end = 20000};
-  expected.troubles = {{.kind = TroubleKind::slow, .brokers = {"b"}, .from = 5000, .to = 6000, .delay = 10, .one_in = 3},
-                       {.kind = TroubleKind::refused_messages, .every = 100, .code = core::kMessageIllegal},
-                       {.kind = TroubleKind::queues, .queues = 3}};
+  Scenario expected{.about = "x",
+                    .brokers = 2,
+                    .queues = 1,
+                    .rate = 10,
+                    .busy_after = 300,
+                    .producers = 5,
+                    .load = 70,
+                    .late = 50,
+                    .end = 20000};
+  expected.troubles = {
+      {.kind = TroubleKind::slow,
+       .brokers = {"b"},
+       .from = 5000,
+       .to = 6000,
+       .delay = 10,
+       .one_in = 3},
+      {.kind = TroubleKind::refused_messages, .every = 100, .code = core::kMessageIllegal},
+      {.kind = TroubleKind::queues, .queues = 3}};
   EXPECT_EQ(read, expected);
 }
 
 TEST(Scenario, ReadsTheMembersAboutSendsTopicsAndFlapping) {
-  const Scenario read = read_scenario(R"({"about": "x", "spread": 50, "busy_cost": 30, "round_trip_us": 40, "mode": "async", "timeout": 600,
-    "retries": 1, "count_from": 7000, "topics": [{}, {"brokers": ["c"], "queues": 2, "mode": "oneway"}],
-    "troubles": [{"kind": "weak", "rate": 7, "period": 900, "lasts": 100}, {"kind": "surge", "load": 150}]})");
+  const Scenario read = read_scenario(
+      R"({"about": "x", "spread": 50, "busy_cost": 30, "round_trip_us": 40, "mode": "async",
+        "timeout": 600,
+    "retries": 1, "count_from": 7000, "topics": [{}, {"brokers": ["c"], "queues": 2,
+      "mode": "oneway"}],
+    "troubles": [{"kind": "weak", "rate": 7, "period": 900, "lasts": 100}, {"kind": "surge",
+      "load": 150}]})");
   Scenario expected{.about = "x",
                     .spread = 50,
                     .busy_cost = 30,
@@ -50,17 +71,22 @@ TEST(Scenario, ReadsTheMembersAboutSendsTopicsAndFlapping) {
                     .retries = 1,
                     .count_from = 7000};
   expected.topics = {{}, {.brokers = {"c"}, .queues = 2, .mode = core::Mode::oneway}};
-  expected.troubles = {{.kind = TroubleKind::weak, .period = 900, .lasts = 100, .rate = 7}, {.kind = TroubleKind::surge, .load = 150}};
+  expected.troubles = {{.kind = TroubleKind::weak, .period = 900, .lasts = 100, .rate = 7},
+                       {.kind = TroubleKind::surge, .load = 150}};
   EXPECT_EQ(read, expected);
 }
 
 TEST(Scenario, RefusesMembersThatDoNotFitTogether) {
-  EXPECT_EQ(error_of_trouble(R"("kind": "grey", "period": 5)"), "troubles[0]: needs both period and lasts, or neither");
-  EXPECT_EQ(error_of_trouble(R"("kind": "grey", "period": 5, "lasts": 5)"), "troubles[0].lasts: 5 is not from 1 to 4");
+  EXPECT_EQ(error_of_trouble(R"("kind": "grey", "period": 5)"),
+            "troubles[0]: needs both period and lasts, or neither");
+  EXPECT_EQ(error_of_trouble(R"("kind": "grey", "period": 5, "lasts": 5)"),
+            "troubles[0].lasts: 5 is not from 1 to 4");
   EXPECT_EQ(error_of_trouble(R"("kind": "new_master", "period": 5, "lasts": 1)"),
             "troubles[0].period: does not belong to a trouble of kind new_master");
-  EXPECT_EQ(error_of_trouble(R"("kind": "refused_messages", "code": 1)"), "troubles[0]: needs either every or one_in");
-  EXPECT_EQ(error_of_trouble(R"("kind": "client_pause")"), "troubles[0]: needs to or period, or no send ever ends");
+  EXPECT_EQ(error_of_trouble(R"("kind": "refused_messages", "code": 1)"),
+            "troubles[0]: needs either every or one_in");
+  EXPECT_EQ(error_of_trouble(R"("kind": "client_pause")"),
+            "troubles[0]: needs to or period, or no send ever ends");
   EXPECT_EQ(error_of_trouble(R"("kind": "surge", "load": 5, "brokers": ["a"])"),
             "troubles[0].brokers: does not belong to a trouble of kind surge");
   EXPECT_EQ(error_of(R"({"about": "", "threads": 1, "troubles": [{"kind": "surge", "load": 5}]})"),
@@ -68,20 +94,25 @@ TEST(Scenario, RefusesMembersThatDoNotFitTogether) {
   EXPECT_EQ(error_of(R"({"about": "", "threads": 1, "mode": "oneway"})"),
             "mode: threads can't wait for oneway sends; use load instead of threads");
   EXPECT_EQ(error_of(R"({"about": "", "topics": []})"), "topics: must have from 1 to 100 topics");
-  EXPECT_EQ(error_of(R"({"about": "", "topics": [{"brokers": ["d"]}]})"), "topics[0].brokers[0]: \"d\" is no broker: they are a to c");
+  EXPECT_EQ(error_of(R"({"about": "", "topics": [{"brokers": ["d"]}]})"),
+            "topics[0].brokers[0]: \"d\" is no broker: they are a to c");
 }
 
 TEST(Scenario, AnErrorNamesTheOffendingPart) {
   EXPECT_EQ(error_of("{}"), "about: is missing");
   EXPECT_EQ(error_of(R"({"about": "", "laod": 3})"), "laod: unknown member");
-  EXPECT_EQ(error_of(R"({"about": "", "load": "3"})"), "load: must be an integer without fraction or exponent");
+  EXPECT_EQ(error_of(R"({"about": "", "load": "3"})"),
+            "load: must be an integer without fraction or exponent");
   EXPECT_EQ(error_of(R"({"about": "", "load": 0})"), "load: 0 is not from 1 to 1000");
   EXPECT_EQ(error_of(R"({"about": "", "brokers": 101})"), "brokers: 101 is not from 1 to 100");
   EXPECT_EQ(error_of_trouble(R"("kind": "sleep")"), "troubles[0].kind: unknown word \"sleep\"");
-  EXPECT_EQ(error_of_trouble(R"("kind": "pause", "brokers": ["a", "d"])"), "troubles[0].brokers[1]: \"d\" is no broker: they are a to c");
-  EXPECT_EQ(error_of_trouble(R"("kind": "pause", "from": 5, "to": 5)"), "troubles[0].to: 5 is not from 6 to 60000");
+  EXPECT_EQ(error_of_trouble(R"("kind": "pause", "brokers": ["a", "d"])"),
+            "troubles[0].brokers[1]: \"d\" is no broker: they are a to c");
+  EXPECT_EQ(error_of_trouble(R"("kind": "pause", "from": 5, "to": 5)"),
+            "troubles[0].to: 5 is not from 6 to 60000");
   EXPECT_EQ(error_of_trouble(R"("kind": "slow")"), "troubles[0].delay: is missing");
-  EXPECT_EQ(error_of_trouble(R"("kind": "pause", "delay": 5)"), "troubles[0].delay: does not belong to a trouble of kind pause");
+  EXPECT_EQ(error_of_trouble(R"("kind": "pause", "delay": 5)"),
+            "troubles[0].delay: does not belong to a trouble of kind pause");
 }
 
 TEST(Scenario, BuiltInScenariosAreValid) {
@@ -108,18 +139,22 @@ TEST(RandomScenario, DependsOnSeedAndNumber) {
 
 TEST(RandomScenario, CoversSizesSendsAndTroubles) {
   std::string all;
-  for (std::uint64_t number = 1; number <= 300; ++number) all += write_scenario(random_scenario(1, number));
-  for (const char* part : {R"("brokers":2,)", R"("brokers":16,)", R"("producers":300,)", R"("threads":8,)", R"("mode":"oneway")",
-                           R"("topics":[{},{"brokers")", R"("period")", "no trouble"})
+  for (std::uint64_t number = 1; number <= 300; ++number)
+    all += write_scenario(random_scenario(1, number));
+  for (const char* part :
+       {R"("brokers":2,)", R"("brokers":16,)", R"("producers":300,)", R"("threads":8,)",
+        R"("mode":"oneway")", R"("topics":[{},{"brokers")", R"("period")", "no trouble"})
     EXPECT_NE(all.find(part), std::string::npos) << part;
-  for (const std::string kind :
-       {"slow", "grey", "mute", "down", "pause", "busy", "error", "weak", "refused_messages", "client_pause", "surge"})
+  for (const std::string kind : {"slow", "grey", "mute", "down", "pause", "busy", "error", "weak",
+                                 "refused_messages", "client_pause", "surge"})
     EXPECT_NE(all.find(R"("kind":")" + kind), std::string::npos) << kind;
 }
 
 TEST(ClientConfig, JavaClosesAfterATimeoutFromRelease491) {
-  for (const char* name : {"4.9.2", "4.9.8", "5.0.0", "5.5.0-off"}) EXPECT_TRUE(client_named(name).closes_on_timeout()) << name;
-  for (const char* name : {"4.0.0", "4.9.0", "strict", "kafka"}) EXPECT_FALSE(client_named(name).closes_on_timeout()) << name;
+  for (const char* name : {"4.9.2", "4.9.8", "5.0.0", "5.5.0-off"})
+    EXPECT_TRUE(client_named(name).closes_on_timeout()) << name;
+  for (const char* name : {"4.0.0", "4.9.0", "strict", "kafka"})
+    EXPECT_FALSE(client_named(name).closes_on_timeout()) << name;
 }
 
 TEST(ClientConfig, IsNamedAfterItsRule) {

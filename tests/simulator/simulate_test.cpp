@@ -13,16 +13,20 @@
 namespace sidestep::simulator {
 namespace {
 
-Scenario grey_broker() { return scenario_with({{.kind = TroubleKind::grey, .brokers = {"a"}, .from = 5000}}); }
+Scenario grey_broker() {
+  return scenario_with({{.kind = TroubleKind::grey, .brokers = {"a"}, .from = 5000}});
+}
 
 std::string csv_of(const Scenario& scenario, const std::string& client, std::uint64_t seed) {
   std::ostringstream out;
-  write_seconds(out, play({{"test", scenario}}, {client_named(client)}, {.seed = seed, .keep_seconds = true}));
+  write_seconds(out, play({{"test", scenario}}, {client_named(client)},
+                          {.seed = seed, .keep_seconds = true}));
   return out.str();
 }
 
 TEST(Simulation, IsDeterministicForASeed) {
-  const Scenario scenario = scenario_with({{.kind = TroubleKind::slow, .brokers = {"a"}, .from = 5000, .delay = 300, .one_in = 2}});
+  const Scenario scenario = scenario_with(
+      {{.kind = TroubleKind::slow, .brokers = {"a"}, .from = 5000, .delay = 300, .one_in = 2}});
   for (const std::string client : {"strict", "5.5.0", "4.9.3", "peak-ewma"}) {
     EXPECT_EQ(csv_of(scenario, client, 1), csv_of(scenario, client, 1)) << client;
     EXPECT_NE(csv_of(scenario, client, 1), csv_of(scenario, client, 2)) << client;
@@ -33,7 +37,9 @@ TEST(Simulation, DoesNotDependOnTheNumberOfThreads) {
   const std::vector<NamedScenario> scenarios{{"calm", scenario_with({})}, {"grey", grey_broker()}};
   const auto csv = [&](std::size_t jobs) {
     std::ostringstream out;
-    write_summaries(out, play(scenarios, {client_named("strict"), client_named("5.5.0"), client_named("kafka")}, {.jobs = jobs}));
+    write_summaries(
+        out, play(scenarios, {client_named("strict"), client_named("5.5.0"), client_named("kafka")},
+                  {.jobs = jobs}));
     return out.str();
   };
   EXPECT_EQ(csv(1), csv(4));
@@ -43,17 +49,20 @@ TEST(Simulation, EachMessageHasOneOutcomeWhateverHappens) {
   Scenario scenario = scenario_with(every_trouble());
   std::vector<std::string> clients = rival_names();
   for (const core::Rule& rule : core::rules()) clients.emplace_back(rule.name);
-  const std::vector<Topic> of_each_mode{
-      {}, {.brokers = {"a", "b"}, .mode = core::Mode::async}, {.brokers = {"b", "c"}, .mode = core::Mode::oneway}};
+  const std::vector<Topic> of_each_mode{{},
+                                        {.brokers = {"a", "b"}, .mode = core::Mode::async},
+                                        {.brokers = {"b", "c"}, .mode = core::Mode::oneway}};
   for (const std::vector<Topic>& topics : {scenario.topics, of_each_mode}) {
     scenario.topics = topics;
     for (const std::string& client : clients)
-      for (const SecondStats& second : seconds_of(scenario, client)) ASSERT_EQ(second.begun, std::ssize(second.times())) << client;
+      for (const SecondStats& second : seconds_of(scenario, client))
+        ASSERT_EQ(second.begun, std::ssize(second.times())) << client;
   }
 }
 
 TEST(Simulation, EveryClientGetsTheSameLoad) {
-  const auto strict = seconds_of(grey_broker(), "strict"), java = seconds_of(grey_broker(), "4.0.0");
+  const auto strict = seconds_of(grey_broker(), "strict"),
+             java = seconds_of(grey_broker(), "4.0.0");
   for (std::size_t i = 0; i < strict.size(); ++i) EXPECT_EQ(strict[i].begun, java[i].begun);
 }
 
@@ -64,12 +73,14 @@ TEST(Simulation, NothingFailsWithoutTrouble) {
     EXPECT_EQ(summary.attempts, summary.messages) << client;
     EXPECT_NEAR(static_cast<double>(summary.messages), 0.6 * 3 * 100 * 27, 300) << client;
     for (const std::int64_t attempts : summary.by_broker)
-      EXPECT_NEAR(static_cast<double>(attempts), static_cast<double>(summary.messages) / 3, 200) << client;
+      EXPECT_NEAR(static_cast<double>(attempts), static_cast<double>(summary.messages) / 3, 200)
+          << client;
   }
 }
 
 TEST(Simulation, IsolationTakesTheTrafficFromASlowBroker) {
-  Scenario slow = scenario_with({{.kind = TroubleKind::slow, .brokers = {"a"}, .from = 5000, .delay = 700}});
+  Scenario slow =
+      scenario_with({{.kind = TroubleKind::slow, .brokers = {"a"}, .from = 5000, .delay = 700}});
   slow.load = 30;
   const auto share = [&](const std::string& client) {
     const Summary summary = summary_of(slow, client);
@@ -81,20 +92,26 @@ TEST(Simulation, IsolationTakesTheTrafficFromASlowBroker) {
 }
 
 TEST(Simulation, StrictLooksAStaleRouteUpAtOnceAndJavaWaitsForTheNextPoll) {
-  const Scenario read_only = scenario_with({{.kind = TroubleKind::read_only, .brokers = {"a"}, .from = 5000}});
-  const auto sent_to_a = [&](const std::string& client) { return seconds_of(read_only, client)[8].attempts[0]; };
+  const Scenario read_only =
+      scenario_with({{.kind = TroubleKind::read_only, .brokers = {"a"}, .from = 5000}});
+  const auto sent_to_a = [&](const std::string& client) {
+    return seconds_of(read_only, client)[8].attempts[0];
+  };
   EXPECT_EQ(sent_to_a("strict"), 0);
   EXPECT_EQ(sent_to_a("round-robin"), 0);
   EXPECT_GT(sent_to_a("5.5.0-off"), 10);
 }
 
 TEST(Simulation, AThreadWaitsForEachSend) {
-  const Scenario scenario{.brokers = 1, .round_trip_us = 98'000, .producers = 2, .threads = 3, .end = 10000};
-  EXPECT_NEAR(summary_of(scenario, "strict").per_second, 6 * 10, 1) << "six threads, and 100 ms for a send";
+  const Scenario scenario{
+      .brokers = 1, .round_trip_us = 98'000, .producers = 2, .threads = 3, .end = 10000};
+  EXPECT_NEAR(summary_of(scenario, "strict").per_second, 6 * 10, 1)
+      << "six threads, and 100 ms for a send";
 }
 
 TEST(Simulation, ASurgeChangesTheLoadWhileItLasts) {
-  Scenario scenario = scenario_with({{.kind = TroubleKind::surge, .from = 5000, .to = 6000, .load = 200}});
+  Scenario scenario =
+      scenario_with({{.kind = TroubleKind::surge, .from = 5000, .to = 6000, .load = 200}});
   scenario.producers = 300;
   scenario.load = 10;
   const auto seconds = seconds_of(scenario, "round-robin");
@@ -103,14 +120,17 @@ TEST(Simulation, ASurgeChangesTheLoadWhileItLasts) {
 }
 
 TEST(Simulation, APausedClientSendsNothingAndSeesItsAnswersLate) {
-  const auto seconds = seconds_of(scenario_with({{.kind = TroubleKind::client_pause, .from = 5000, .to = 6000}}), "strict");
+  const auto seconds = seconds_of(
+      scenario_with({{.kind = TroubleKind::client_pause, .from = 5000, .to = 6000}}), "strict");
   EXPECT_EQ(seconds[5].begun, 0);
   EXPECT_GT(std::ranges::max(seconds[4].times()), kSecond);
 }
 
 TEST(Simulation, RefusedMessagesAreNotCounted) {
-  const Summary summary =
-      summary_of(scenario_with({{.kind = TroubleKind::refused_messages, .one_in = 2, .code = core::kMessageIllegal}}), "strict");
+  const Summary summary = summary_of(
+      scenario_with(
+          {{.kind = TroubleKind::refused_messages, .one_in = 2, .code = core::kMessageIllegal}}),
+      "strict");
   EXPECT_EQ(summary.failed, 0);
   EXPECT_NEAR(summary.per_second, 90, 10) << "half of 180 messages a second";
 }
@@ -129,13 +149,15 @@ TEST(Simulation, ATopicGetsMessagesInProportionToItsBrokers) {
 }
 
 TEST(Simulation, AOnewayMessageFailsIfNoBrokerStoresIt) {
-  Scenario scenario = scenario_with({{.kind = TroubleKind::grey, .brokers = {"a"}}, {.kind = TroubleKind::mute, .brokers = {"b"}}});
+  Scenario scenario = scenario_with({{.kind = TroubleKind::grey, .brokers = {"a"}},
+                                     {.kind = TroubleKind::mute, .brokers = {"b"}}});
   scenario.mode = core::Mode::oneway;
   for (const char* client : {"strict", "5.5.0", "envoy"}) {
     const Summary summary = summary_of(scenario, client);
     EXPECT_EQ(summary.failed, summary.by_broker[0]) << client;
     EXPECT_NEAR(summary.failed_percent(), 33, 3) << client;
-    EXPECT_GE(summary.p50, 10 * kMillisecond) << client << ": the time until the broker has stored it";
+    EXPECT_GE(summary.p50, 10 * kMillisecond)
+        << client << ": the time until the broker has stored it";
   }
 }
 
@@ -160,13 +182,16 @@ TEST(Simulation, TheTimeoutOfAClientReplacesThatOfTheScenario) {
 TEST(Simulation, TheRetriesOfAClientReplaceThoseOfTheScenario) {
   ClientConfig client = client_named("strict");
   client.retries = 1;
-  const Summary summary = simulate(scenario_with({{.kind = TroubleKind::error, .code = core::kSystemError}}), client, 1).summary();
+  const Summary summary =
+      simulate(scenario_with({{.kind = TroubleKind::error, .code = core::kSystemError}}), client, 1)
+          .summary();
   EXPECT_NEAR(summary.per_message(summary.attempts), 2, 0.01);
 }
 
 TEST(Simulation, StrictTakesAnAnswerThatComesAfterTheLimit) {
-  Scenario scenario = scenario_with({{.kind = TroubleKind::slow, .brokers = {"a"}, .from = 5000, .delay = 1500},
-                                     {.kind = TroubleKind::grey, .brokers = {"b"}, .from = 5000}});
+  Scenario scenario =
+      scenario_with({{.kind = TroubleKind::slow, .brokers = {"a"}, .from = 5000, .delay = 1500},
+                     {.kind = TroubleKind::grey, .brokers = {"b"}, .from = 5000}});
   scenario.brokers = 2;
   scenario.load = 20;
   const std::vector<Time> times = seconds_of(scenario, "strict")[5].stored;
@@ -196,7 +221,8 @@ TEST(Simulation, AfterATimeoutJavaRetriesTheOtherSendsOfTheConnection) {
     const Summary closing = simulate(scenario, client, 1).summary();
     client.close_on_timeout = false;
     const Summary waiting = simulate(scenario, client, 1).summary();
-    EXPECT_NEAR(waiting.per_message(waiting.attempts), 1, 0.1) << name << ": a timeout leaves no time for a retry";
+    EXPECT_NEAR(waiting.per_message(waiting.attempts), 1, 0.1)
+        << name << ": a timeout leaves no time for a retry";
     EXPECT_GT(closing.per_message(closing.attempts), 1.1) << name;
     EXPECT_LT(closing.failed, waiting.failed / 2) << name;
   }
@@ -210,9 +236,11 @@ TEST(Simulation, AnAsyncSendOfJavaNoticesItsTimeoutLateAndClosesNothing) {
   capped.cap = 1000;
   const Summary summary = simulate(scenario, capped, 1).summary();
   EXPECT_EQ(summary.failed, summary.by_broker[0]);
-  EXPECT_NEAR(static_cast<double>(summary.p99), 5 * kSecond, 100 * kMillisecond) << "from 1 to 2 s after the timeout";
+  EXPECT_NEAR(static_cast<double>(summary.p99), 5 * kSecond, 100 * kMillisecond)
+      << "from 1 to 2 s after the timeout";
   scenario.troubles = {{.kind = TroubleKind::slow, .delay = 3500}};
-  EXPECT_EQ(simulate(scenario, capped, 1).summary().failed, 0) << "an answer counts until the timeout is noticed";
+  EXPECT_EQ(simulate(scenario, capped, 1).summary().failed, 0)
+      << "an answer counts until the timeout is noticed";
 }
 
 }  // namespace

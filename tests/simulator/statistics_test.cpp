@@ -20,7 +20,9 @@ Summary summary_with(const Scenario& scenario, const std::vector<int>& bad) {
   return statistics.summary();
 }
 
-Scenario paused() { return {.end = 20000, .troubles = {{.kind = TroubleKind::pause, .from = 5000, .to = 7000}}}; }
+Scenario paused() {
+  return {.end = 20000, .troubles = {{.kind = TroubleKind::pause, .from = 5000, .to = 7000}}};
+}
 
 TEST(Percentile, ReturnsTheValueAtTheRank) {
   std::vector<Time> times{5, 1, 4, 2, 3};
@@ -47,7 +49,9 @@ TEST(Summary, FailedMessagesAreNeverStored) {
 }
 
 TEST(Summary, RecoveryLastsUntilTheLastBadSecond) {
-  const auto recovery = [](const std::vector<int>& bad) { return summary_with(paused(), bad).recovery; };
+  const auto recovery = [](const std::vector<int>& bad) {
+    return summary_with(paused(), bad).recovery;
+  };
   EXPECT_EQ(recovery({}), 0);
   EXPECT_EQ(recovery({5, 6}), 0) << "the trouble itself does not count";
   EXPECT_EQ(recovery({7, 9}), 3);
@@ -74,9 +78,13 @@ TEST(Summary, CountsAMessageWithThreeCopiesOnce) {
 }
 
 TEST(Summary, ComparesTheQueuesOfBrokersThatNoTroubleNames) {
-  Statistics statistics({.brokers = 2, .queues = 2, .troubles = {{.kind = TroubleKind::grey, .brokers = {"a"}, .from = 5000}}});
+  Statistics statistics(
+      {.brokers = 2,
+       .queues = 2,
+       .troubles = {{.kind = TroubleKind::grey, .brokers = {"a"}, .from = 5000}}});
   EXPECT_EQ(statistics.summary().queues_differ, std::nullopt);
-  for (const std::int32_t id : {0, 0, 0, 1, 1}) statistics.copy_stored(5 * kSecond, {.broker = 1, .id = id}, 1);
+  for (const std::int32_t id : {0, 0, 0, 1, 1})
+    statistics.copy_stored(5 * kSecond, {.broker = 1, .id = id}, 1);
   statistics.copy_stored(4 * kSecond, {.broker = 1}, 1);
   EXPECT_EQ(statistics.summary().queues_differ, 40.0) << "3 - 2 is 40 % of 2.5";
 }

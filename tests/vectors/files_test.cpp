@@ -1,4 +1,5 @@
-// The generator writes its files only if core and model agree on every case, and each rule of a case has a requirement.
+// The generator writes its files only if core and model agree on every case, and each rule of a
+// case has a requirement.
 #include "scripts/vectors/files.h"
 
 #include <gtest/gtest.h>
@@ -13,7 +14,9 @@ namespace {
 
 namespace fs = std::filesystem;
 
-std::vector<core::Outcome> run(const core::Rule& rule, const Case& c) { return core::run(rule, c.settings, c.events); }
+std::vector<core::Outcome> run(const core::Rule& rule, const Case& c) {
+  return core::run(rule, c.settings, c.events);
+}
 
 /// The core, with one outcome of 4.8.0 changed.
 std::vector<core::Outcome> run_with_changed_outcome(const core::Rule& rule, const Case& c) {
@@ -36,7 +39,9 @@ Draft one_selection(std::vector<std::string> requirements) {
                {route(std::vector<RouteBroker>{{"a", 1}}), cursor(0), select()});
 }
 
-std::vector<std::string> errors_of(Draft d, const CaseRunner& model = run) { return complete(d, ranges(), {run, model}); }
+std::vector<std::string> errors_of(Draft d, const CaseRunner& model = run) {
+  return complete(d, ranges(), {run, model});
+}
 
 /// A folder with an outdated file sound.json.
 class Files : public testing::Test {
@@ -48,10 +53,12 @@ class Files : public testing::Test {
   }
   void TearDown() override { fs::remove_all(folder); }
 
-  std::vector<std::string> write_both(const vectors::CaseRunner& model, bool check_only = false) const {
+  std::vector<std::string> write_both(const vectors::CaseRunner& model,
+                                      bool check_only = false) const {
     Draft other = one_selection({"SE-1"});
     other.c.events = {clock(1)};
-    return write_files(folder, {{"sound", {other}}, {"other", {one_selection({"SE-1"})}}}, ranges(), {run, model}, check_only);
+    return write_files(folder, {{"sound", {other}}, {"other", {one_selection({"SE-1"})}}}, ranges(),
+                       {run, model}, check_only);
   }
   std::string read_sound_json() const {
     std::ifstream in(folder / "sound.json");
@@ -59,7 +66,9 @@ class Files : public testing::Test {
   }
 
   const fs::path folder =
-      fs::path(testing::TempDir()) / ("sidestep_files_" + std::string(testing::UnitTest::GetInstance()->current_test_info()->name()));
+      fs::path(testing::TempDir()) /
+      ("sidestep_files_" +
+       std::string(testing::UnitTest::GetInstance()->current_test_info()->name()));
 };
 
 TEST(Complete, GroupsRulesWithEqualOutcomesAndRequirements) {
@@ -78,7 +87,9 @@ TEST(Complete, GroupsRulesWithEqualOutcomesAndRequirements) {
 TEST(Complete, ReportsADifferenceBetweenCoreAndModel) {
   const std::vector<std::string> all = errors_of(one_selection({"SE-1"}), run_with_changed_outcome);
   ASSERT_EQ(all.size(), 1U);
-  EXPECT_EQ(all[0], "selection/one, 4.8.0: core and model differ: event 2: {\"queue\":[\"a\",0]} against {\"none\":true}");
+  EXPECT_EQ(all[0],
+            "selection/one, 4.8.0: core and model differ: event 2: {\"queue\":[\"a\",0]} against "
+            "{\"none\":true}");
 }
 
 TEST(Complete, ReportsADifferenceFromOutcomesDerivedByHand) {
@@ -87,19 +98,24 @@ TEST(Complete, ReportsADifferenceFromOutcomesDerivedByHand) {
   EXPECT_TRUE(errors_of(d).empty());
   d.by_hand[2] = core::None{};
   ASSERT_EQ(errors_of(d).size(), 1U);
-  EXPECT_EQ(errors_of(d)[0].rfind("selection/one, strict: core and the outcomes derived by hand differ: event 2", 0), 0U);
+  EXPECT_EQ(errors_of(d)[0].rfind(
+                "selection/one, strict: core and the outcomes derived by hand differ: event 2", 0),
+            0U);
 }
 
 TEST(Complete, ReportsARuleWithoutARequirement) {
   EXPECT_EQ(errors_of(one_selection({"SE-2"})),
-            std::vector<std::string>{"selection/one, strict: none of the requirements of the case holds for this rule"});
+            std::vector<std::string>{
+                "selection/one, strict: none of the requirements of the case holds for this rule"});
 }
 
 TEST(Complete, ReportsAnUnknownOrUnusedRequirement) {
-  EXPECT_EQ(errors_of(one_selection({"SE-1", "XX-99"})), std::vector<std::string>{"selection/one: XX-99 is not a requirement"});
+  EXPECT_EQ(errors_of(one_selection({"SE-1", "XX-99"})),
+            std::vector<std::string>{"selection/one: XX-99 is not a requirement"});
   Draft d = one_selection({"SE-1", "SE-3"});
   d.rules = For::java;
-  EXPECT_EQ(errors_of(d), std::vector<std::string>{"selection/one: SE-3 holds for none of the rules of the case"});
+  EXPECT_EQ(errors_of(d), std::vector<std::string>{
+                              "selection/one: SE-3 holds for none of the rules of the case"});
 }
 
 TEST_F(Files, AreNotWrittenIfCoreAndModelDisagree) {

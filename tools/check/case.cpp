@@ -29,8 +29,8 @@ inline constexpr auto conform::kWords<State> = std::to_array<Word<State>>({
     {State::loses_answers, "loses_answers"},
 });
 template <>
-inline constexpr auto conform::kWords<Role> =
-    std::to_array<Word<Role>>({{Role::master, "master"}, {Role::read_only, "read_only"}, {Role::slave, "slave"}});
+inline constexpr auto conform::kWords<Role> = std::to_array<Word<Role>>(
+    {{Role::master, "master"}, {Role::read_only, "read_only"}, {Role::slave, "slave"}});
 template <>
 inline constexpr auto conform::kWords<Expect> = std::to_array<Word<Expect>>({
     {Expect::stored, "stored"},
@@ -43,8 +43,11 @@ inline constexpr auto conform::kWords<Expect> = std::to_array<Word<Expect>>({
     {Expect::clear_error, "clear_error"},
 });
 template <>
-inline constexpr auto conform::kWords<Grade> = std::to_array<Word<Grade>>(
-    {{Grade::good, "good"}, {Grade::not_judged, "not judged"}, {Grade::weak, "weak"}, {Grade::broken, "broken"}});
+inline constexpr auto conform::kWords<Grade> =
+    std::to_array<Word<Grade>>({{Grade::good, "good"},
+                                {Grade::not_judged, "not judged"},
+                                {Grade::weak, "weak"},
+                                {Grade::broken, "broken"}});
 
 template <>
 struct Members<check::RouteEntry> {
@@ -111,25 +114,35 @@ namespace {
 
 constexpr auto kStepWords = std::to_array<const char*>({"start", "state", "route", "wait", "send"});
 
-void require_range(std::int64_t value, std::int64_t min, std::int64_t max, const std::string& path) {
-  if (value < min || value > max) reject(path, "must be from " + std::to_string(min) + " to " + std::to_string(max));
+void require_range(std::int64_t value, std::int64_t min, std::int64_t max,
+                   const std::string& path) {
+  if (value < min || value > max)
+    reject(path, "must be from " + std::to_string(min) + " to " + std::to_string(max));
 }
 
 /// Names become words of a line, and parts of file names.
 void require_names(const std::vector<std::string>& names, const std::string& path) {
-  const auto is_plain = [](unsigned char c) { return std::isalnum(c) != 0 || c == '-' || c == '_'; };
+  const auto is_plain = [](unsigned char c) {
+    return std::isalnum(c) != 0 || c == '-' || c == '_';
+  };
   if (names.empty()) reject(path, "must not be empty");
   for (const std::string& name : names)
-    if (name.empty() || name.size() > 40 || !std::ranges::all_of(name, is_plain)) reject(path, "needs 1 to 40 letters, digits, - or _");
+    if (name.empty() || name.size() > 40 || !std::ranges::all_of(name, is_plain))
+      reject(path, "needs 1 to 40 letters, digits, - or _");
 }
 
 void require_broker(const std::string& name, const std::string& path) {
-  if (name == kNameServer || std::ranges::count(kServers, name) == 0) reject(path, "\"" + name + "\" is not one of the brokers a, b and c");
+  if (name == kNameServer || std::ranges::count(kServers, name) == 0)
+    reject(path, "\"" + name + "\" is not one of the brokers a, b and c");
 }
 
-void validate(const Start& start, const std::string& path) { require_range(start.warm_up, 0, 1000, path + ".warm_up"); }
+void validate(const Start& start, const std::string& path) {
+  require_range(start.warm_up, 0, 1000, path + ".warm_up");
+}
 
-void validate(const Wait& wait, const std::string& path) { require_range(wait.ms, 0, 600000, path + ".ms"); }
+void validate(const Wait& wait, const std::string& path) {
+  require_range(wait.ms, 0, 600000, path + ".ms");
+}
 
 void validate(const SetState& set, const std::string& path) {
   const bool is_about_messages = set.state >= State::grey;
@@ -137,7 +150,8 @@ void validate(const SetState& set, const std::string& path) {
   for (const std::string& server : set.servers)
     if (server != kNameServer || is_about_messages) require_broker(server, path + ".servers");
   require_range(set.delay, 1, 60000, path + ".delay");
-  if (set.once && !is_about_messages) reject(path + ".once", "needs a state in which messages arrive");
+  if (set.once && !is_about_messages)
+    reject(path + ".once", "needs a state in which messages arrive");
 }
 
 void validate(const SetRoute& route, const std::string& path) {
@@ -145,13 +159,15 @@ void validate(const SetRoute& route, const std::string& path) {
   std::set<std::string> seen;
   for (const RouteEntry& entry : route.brokers) {
     require_broker(entry.broker, path + ".brokers");
-    if (!seen.insert(entry.broker).second) reject(path + ".brokers", "has " + entry.broker + " twice");
+    if (!seen.insert(entry.broker).second)
+      reject(path + ".brokers", "has " + entry.broker + " twice");
     require_range(entry.queues, 1, 64, path + ".brokers.queues");
   }
 }
 
 void validate(const SendMessages& send, const std::string& path) {
-  require_range(send.count, 1, send.at_once ? 500 : 10000, path + ".count");  // the pipe must have room for all lines
+  // the pipe must have room for all lines
+  require_range(send.count, 1, send.at_once ? 500 : 10000, path + ".count");
   require_range(send.seconds, 0, 600, path + ".seconds");
   require_range(send.pause, 1, 60000, path + ".pause");
   require_names(send.topics, path + ".topics");
@@ -182,24 +198,34 @@ std::string in_words(const Wait& wait) { return in_seconds(wait.ms) + " pass."; 
 
 std::string in_words(const SetState& set) {
   const std::string names = support::join(set.servers, ", ");
-  const std::string who = names == kNameServer ? "The name server" : set.servers.size() == 1 ? "Broker " + names : "Each of " + names;
-  return who + " " + describe(set.state) + (set.state == State::slow ? ", by " + in_seconds(set.delay) : "") +
+  const std::string who = names == kNameServer      ? "The name server"
+                          : set.servers.size() == 1 ? "Broker " + names
+                                                    : "Each of " + names;
+  return who + " " + describe(set.state) +
+         (set.state == State::slow ? ", by " + in_seconds(set.delay) : "") +
          (set.once ? ", for one message." : ".");
 }
 
 std::string in_words(const SetRoute& route) {
   std::vector<std::string> brokers;
-  for (const RouteEntry& entry : route.brokers) brokers.push_back(entry.broker + " (" + describe(entry) + ")");
-  return "The route" + (route.topics == SetRoute{}.topics ? "" : " of " + support::join(route.topics, ", ")) + " has " +
-         (brokers.empty() ? "no broker" : support::join(brokers, ", ")) + ".";
+  for (const RouteEntry& entry : route.brokers)
+    brokers.push_back(entry.broker + " (" + describe(entry) + ")");
+  return "The route" +
+         (route.topics == SetRoute{}.topics ? "" : " of " + support::join(route.topics, ", ")) +
+         " has " + (brokers.empty() ? "no broker" : support::join(brokers, ", ")) + ".";
 }
 
 std::string in_words(const SendMessages& send) {
-  std::string amount = support::counted(static_cast<std::size_t>(send.count), "message") + (send.at_once ? " at once" : "");
+  std::string amount = support::counted(static_cast<std::size_t>(send.count), "message") +
+                       (send.at_once ? " at once" : "");
   if (send.seconds > 0) amount = "for " + std::to_string(send.seconds) + " s";
-  if (send.until) amount = "until " + send.until->broker + " stores one" + (send.until->id > 0 ? " in a new queue" : "");
+  if (send.until)
+    amount = "until " + send.until->broker + " stores one" +
+             (send.until->id > 0 ? " in a new queue" : "");
   return "The program sends " + amount + (send.keys.empty() ? "" : " with keys") +
-         (send.topics == SendMessages{}.topics ? "" : " to " + support::join(send.topics, " and ")) + ".";
+         (send.topics == SendMessages{}.topics ? ""
+                                               : " to " + support::join(send.topics, " and ")) +
+         ".";
 }
 
 }  // namespace
@@ -209,7 +235,8 @@ template <>
 struct sidestep::Form<sidestep::check::Step> {
   static check::Step read(const json::value& value, const std::string& path) {
     Fields fields(value, path);
-    return check::read_step(Form<std::string>::read(fields.require("do"), fields.path_of("do")), fields);
+    return check::read_step(Form<std::string>::read(fields.require("do"), fields.path_of("do")),
+                            fields);
   }
   static json::value write(const check::Step& step) {
     json::object out{{"do", check::kStepWords[step.index()]}};
@@ -225,12 +252,15 @@ std::vector<Case> read_cases(const std::vector<conform::TextFile>& files) {
   for (const conform::TextFile& file : files) {
     try {
       const json::value document = support::parse_document(file.text);
-      if (!document.is_array()) reject("", "must be an array of cases. For the cases of `sidestep diff`, add --rule");
+      if (!document.is_array())
+        reject("", "must be an array of cases. For the cases of `sidestep diff`, add --rule");
       for (Case& c : Form<std::vector<Case>>::read(document, "")) {
         require_names({c.id}, "id");
-        if (std::ranges::count(cases, c.id, &Case::id) > 0) reject(c.id, "another case has this id");
+        if (std::ranges::count(cases, c.id, &Case::id) > 0)
+          reject(c.id, "another case has this id");
         const auto first = [&c]<class T>(T) {
-          return std::ranges::find_if(c.steps, [](const Step& s) { return std::holds_alternative<T>(s); });
+          return std::ranges::find_if(c.steps,
+                                      [](const Step& s) { return std::holds_alternative<T>(s); });
         };
         if (first(SendMessages{}) == c.steps.end() || first(SendMessages{}) < first(Start{}))
           reject(c.id, "needs a step start, and later a step send");
@@ -243,7 +273,9 @@ std::vector<Case> read_cases(const std::vector<conform::TextFile>& files) {
   return cases;
 }
 
-std::string write_case(const Case& c) { return json::serialize(Form<std::vector<Case>>::write({c})) + "\n"; }
+std::string write_case(const Case& c) {
+  return json::serialize(Form<std::vector<Case>>::write({c})) + "\n";
+}
 
 std::string word(State state) { return std::string(conform::word(state)); }
 
@@ -260,13 +292,16 @@ std::string describe(State state) {
     case State::busy: return "answers \"system busy\"";
     case State::unavailable: return "answers \"service not available\"";
     case State::resets: return "closes the connection instead of storing a message";
-    case State::loses_answers: return "stores a message, and closes the connection instead of answering";
+    case State::loses_answers:
+      return "stores a message, and closes the connection instead of answering";
   }
   return "";
 }
 
 std::string describe(const RouteEntry& entry) {
-  const char* role = entry.role == Role::read_only ? ", read-only" : entry.role == Role::slave ? ", only a slave" : "";
+  const char* role = entry.role == Role::read_only ? ", read-only"
+                     : entry.role == Role::slave   ? ", only a slave"
+                                                   : "";
   return support::counted(static_cast<std::size_t>(entry.queues), "queue") + role;
 }
 

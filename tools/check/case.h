@@ -1,4 +1,5 @@
-// A case: what happens to the cluster, what the program sends, and what is expected. Spec: spec/check.md, "A case in a file".
+// A case: what happens to the cluster, what the program sends, and what is expected. Spec:
+// spec/check.md, "A case in a file".
 #pragma once
 
 #include <cstdint>
@@ -18,14 +19,35 @@ using core::QueueName;
 inline const std::string kNameServer = "name-server";
 inline const std::vector<std::string> kServers{kNameServer, "a", "b", "c"};
 inline const std::string kTopic = "TopicTest", kSecondTopic = "SecondTopic";
-inline const std::string kKeyTopic = "OrderedTopic";  ///< a proxy takes messages with a key only for a topic of the type FIFO
+/// a proxy takes messages with a key only for a topic of the type FIFO
+inline const std::string kKeyTopic = "OrderedTopic";
 
 /// What a server does. describe() has the words.
-enum class State : std::uint8_t { healthy, killed, frozen, dropped, grey, slow, busy, unavailable, resets, loses_answers };
+enum class State : std::uint8_t {
+  healthy,
+  killed,
+  frozen,
+  dropped,
+  grey,
+  slow,
+  busy,
+  unavailable,
+  resets,
+  loses_answers
+};
 /// How a broker appears in a route.
 enum class Role : std::uint8_t { master, read_only, slave };
 /// judge.cpp has a function for each.
-enum class Expect : std::uint8_t { stored, quick, one_copy, spread, current_route, same_queue, other_start, clear_error };
+enum class Expect : std::uint8_t {
+  stored,
+  quick,
+  one_copy,
+  spread,
+  current_route,
+  same_queue,
+  other_start,
+  clear_error
+};
 /// The worst is the last.
 enum class Grade : std::uint8_t { good, not_judged, weak, broken };
 
@@ -58,8 +80,9 @@ struct Wait {
 
 struct SendMessages {
   std::int32_t count = 24;
-  std::int32_t seconds = 0;                 ///< above 0: send for so long, whatever `count` is
-  std::optional<QueueName> until{};         ///< send until this broker stores a message in this queue or a higher one, whatever `count` is
+  std::int32_t seconds = 0;  ///< above 0: send for so long, whatever `count` is
+  /// send until this broker stores a message in this queue or a higher one, whatever `count` is
+  std::optional<QueueName> until{};
   Millis pause = 20;                        ///< after each answer
   bool at_once = false;                     ///< write all lines without waiting for answers
   std::vector<std::string> topics{kTopic};  ///< in turn
@@ -73,12 +96,14 @@ using Step = std::variant<Start, SetState, SetRoute, Wait, SendMessages>;
 struct Case {
   std::string id;
   std::string title;
-  std::string requirement;    ///< that the expectations stand for
-  bool about_queues = false;  ///< a client for gRPC is not judged, because a real proxy chooses the queue
+  std::string requirement;  ///< that the expectations stand for
+  /// a client for gRPC is not judged, because a real proxy chooses the queue
+  bool about_queues = false;
   std::vector<Step> steps;
 };
 
-/// [DL-5, DL-7] A client should follow a change within the first time, and must within the second. Clients read routes every 30 s.
+/// [DL-5, DL-7] A client should follow a change within the first time, and must within the second.
+/// Clients read routes every 30 s.
 inline constexpr Millis kSoon = 40000, kPatience = 65000;
 
 /// Throws FormError that names the file and the invalid part.

@@ -7,8 +7,8 @@
 #include <mutex>
 #include <numeric>
 
-#include "support/text.h"
 #include "protocol/json/printable.h"
+#include "support/text.h"
 
 namespace sidestep::check {
 namespace {
@@ -34,7 +34,8 @@ bool takes_long(const Case& c) {
 class BackgroundPlay {
  public:
   BackgroundPlay(const Case& c, const ProgramOptions& options)
-      : record(std::async(std::launch::async, [this, &c, &options] { return play(c, options, is_cancelled_); })) {}
+      : record(std::async(std::launch::async,
+                          [this, &c, &options] { return play(c, options, is_cancelled_); })) {}
   ~BackgroundPlay() { is_cancelled_ = true; }
   BackgroundPlay(const BackgroundPlay&) = delete;
   BackgroundPlay& operator=(const BackgroundPlay&) = delete;
@@ -50,39 +51,51 @@ class BackgroundPlay {
 
 Check::Check(CheckOptions options) : options_(std::move(options)) {
   raise_descriptor_limit();
-  const Record record = play({.id = "", .title = "", .requirement = "", .steps = {Start{.warm_up = 1}}}, options_.program);
+  const Record record = play(
+      {.id = "", .title = "", .requirement = "", .steps = {Start{.warm_up = 1}}}, options_.program);
   is_grpc_ = record.is_grpc;
   const Sent& last = record.sends.back();
   if (last.is_ok && std::ranges::any_of(last.attempts, &Attempt::is_stored)) return;
   if (record.is_fault_slowness && last.answers == 0 && was_held_up(record, last))
-    throw ProgramError("the machine is too busy: the program " + record.fault + ". Stop other programs, or raise --timeout");
-  const std::string hint = last.answers > 0
-                               ? ""
-                               : "\nIt must read lines `TOPIC BODY [KEY]`, answer `ok BODY` or `error BODY TEXT`, and flush its "
-                                 "output. If it is an adapter, add --rule.";
-  throw ProgramError(printable("with healthy servers, the program " +
-                               (last.is_ok ? "says ok, but no broker has the message" : record.fault) + "\n" + describe(record, last) +
-                               (record.route_queries.empty() ? "\nIt looked up no route at NAMESRV_ADDR." : "") + hint +
-                               (record.log.empty() ? "" : "\nIts last lines:\n" + support::last_lines(record.log, 20))));
+    throw ProgramError("the machine is too busy: the program " + record.fault +
+                       ". Stop other programs, or raise --timeout");
+  const std::string hint = last.answers > 0 ? ""
+                                            : "\nIt must read lines `TOPIC BODY [KEY]`, answer `ok "
+                                              "BODY` or `error BODY TEXT`, and flush its "
+                                              "output. If it is an adapter, add --rule.";
+  throw ProgramError(printable(
+      "with healthy servers, the program " +
+      (last.is_ok ? "says ok, but no broker has the message" : record.fault) + "\n" +
+      describe(record, last) +
+      (record.route_queries.empty() ? "\nIt looked up no route at NAMESRV_ADDR." : "") + hint +
+      (record.log.empty() ? "" : "\nIts last lines:\n" + support::last_lines(record.log, 20))));
 }
 
-/// A case is good at once, or after more good plays than failures. A failure needs two plays, and gets the milder grade.
+/// A case is good at once, or after more good plays than failures. A failure needs two plays, and
+/// gets the milder grade.
 Verdict Check::decide(const Case& c) const {
-  if (c.about_queues && is_grpc_) return {c, {}, {Grade::not_judged, "a real proxy chooses the queue"}};
+  if (c.about_queues && is_grpc_)
+    return {c, {}, {Grade::not_judged, "a real proxy chooses the queue"}};
   std::vector<Verdict> failures;
   std::size_t good = 0;
   std::unique_ptr<BackgroundPlay> next;
   for (int plays = 1;; ++plays) {
-    const auto current = next ? std::move(next) : std::make_unique<BackgroundPlay>(c, options_.program);
+    const auto current =
+        next ? std::move(next) : std::make_unique<BackgroundPlay>(c, options_.program);
     // So long a play will hardly be good. Its repetition starts now, to save time.
-    if (plays == 1 && current->record.wait_for(std::chrono::milliseconds(kSoon + 8000)) == std::future_status::timeout)
+    if (plays == 1 && current->record.wait_for(std::chrono::milliseconds(kSoon + 8000)) ==
+                          std::future_status::timeout)
       next = std::make_unique<BackgroundPlay>(c, options_.program);
     Verdict verdict{c, current->record.get()};
     verdict.judgement = judge(c, verdict.record);
     if (verdict.has_failed()) failures.push_back(verdict);
-    if (failures.size() == 2) return std::ranges::min(failures, {}, [](const Verdict& failure) { return failure.judgement.grade; });
+    if (failures.size() == 2)
+      return std::ranges::min(failures, {},
+                              [](const Verdict& failure) { return failure.judgement.grade; });
     if (!verdict.has_failed() && !verdict.judgement.was_too_busy && ++good > failures.size()) {
-      if (!failures.empty()) verdict.judgement.figures += " (once, and not again: " + failures.front().judgement.figures + ")";
+      if (!failures.empty())
+        verdict.judgement.figures +=
+            " (once, and not again: " + failures.front().judgement.figures + ")";
       return verdict;
     }
     if (plays < kMostPlays) continue;
@@ -113,8 +126,8 @@ std::vector<Verdict> Check::run(const std::vector<Case>& cases) const {
     if (n >= order.size()) return false;
     const Verdict& verdict = verdicts[order[n]] = decide(cases[order[n]]);
     const std::lock_guard lock(reporting);
-    options_.progress(std::to_string(++done) + " of " + std::to_string(cases.size()) + ": " + verdict.played.id + " is " +
-                      word(verdict.judgement.grade));
+    options_.progress(std::to_string(++done) + " of " + std::to_string(cases.size()) + ": " +
+                      verdict.played.id + " is " + word(verdict.judgement.grade));
     return true;
   });
   return verdicts;

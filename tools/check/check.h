@@ -1,4 +1,5 @@
-// Plays many cases at once, and repeats each failure before it counts. Spec: spec/check.md, "No false alarms".
+// Plays many cases at once, and repeats each failure before it counts. Spec: spec/check.md, "No
+// false alarms".
 #pragma once
 
 #include <functional>
@@ -38,7 +39,8 @@ class Check {
   const CheckOptions& options() const { return options_; }
   /// A verdict for each case, in their order.
   std::vector<Verdict> run(const std::vector<Case>& cases) const;
-  /// Calls `work` with 0, 1, 2, … on several threads, until each thread has got false. Passes an exception on.
+  /// Calls `work` with 0, 1, 2, … on several threads, until each thread has got false. Passes an
+  /// exception on.
   void in_parallel(const std::function<bool(std::size_t)>& work) const;
   /// Plays the case as often as it takes.
   Verdict decide(const Case& c) const;
@@ -48,8 +50,10 @@ class Check {
   bool is_grpc_ = false;
 };
 
-/// Plays random sequences of troubles, and begins no further one after `seconds`. Returns the shortest form of the first failure, or
-/// one verdict for all. A trouble is left out if its case `one-STATE` is in `known_failures`.
-Verdict check_at_random(const Check& check, std::uint64_t seed, std::int32_t seconds, const std::set<std::string>& known_failures);
+/// Plays random sequences of troubles, and begins no further one after `seconds`. Returns the
+/// shortest form of the first failure, or one verdict for all. A trouble is left out if its case
+/// `one-STATE` is in `known_failures`.
+Verdict check_at_random(const Check& check, std::uint64_t seed, std::int32_t seconds,
+                        const std::set<std::string>& known_failures);
 
 }  // namespace sidestep::check

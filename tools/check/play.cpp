@@ -13,17 +13,22 @@ namespace sidestep::check {
 namespace {
 
 constexpr Millis kTick = 50, kLateTick = 400;
-constexpr Millis kSettle = 300;        ///< for a client to notice closed connections, and for late copies to arrive
-constexpr Millis kLongestTurn = 5000;  ///< a process that takes longer to start probably waits for something else than a processor
-constexpr int kFirstSends = 6;         ///< one of them must succeed
+/// for a client to notice closed connections, and for late copies to arrive
+constexpr Millis kSettle = 300;
+/// a process that takes longer to start probably waits for something else than a processor
+constexpr Millis kLongestTurn = 5000;
+constexpr int kFirstSends = 6;  ///< one of them must succeed
 
-/// The right to start a process. A start needs a whole processor, for Java for seconds. Plays get their turns in order.
+/// The right to start a process. A start needs a whole processor, for Java for seconds. Plays get
+/// their turns in order.
 class StartTurn {
  public:
   StartTurn() {
     std::unique_lock lock(mutex_);
     const std::size_t ticket = tickets_++;
-    changed_.wait(lock, [ticket] { return ticket < ended_ + std::max(std::thread::hardware_concurrency() * 3 / 4, 1U); });
+    changed_.wait(lock, [ticket] {
+      return ticket < ended_ + std::max(std::thread::hardware_concurrency() * 3 / 4, 1U);
+    });
   }
   ~StartTurn() {
     const std::lock_guard lock(mutex_);
@@ -41,13 +46,15 @@ class StartTurn {
 
 class Player {
  public:
-  Player(const ProgramOptions& options, const std::atomic<bool>& is_cancelled) : options_(options), is_cancelled_(is_cancelled) {}
+  Player(const ProgramOptions& options, const std::atomic<bool>& is_cancelled)
+      : options_(options), is_cancelled_(is_cancelled) {}
   ~Player() { stop_program(); }
   Player(const Player&) = delete;
   Player& operator=(const Player&) = delete;
 
   Record play(const Case& c) {
-    for (; step_ < c.steps.size() && !has_ended(); ++step_) std::visit([this](const auto& step) { perform(step); }, c.steps[step_]);
+    for (; step_ < c.steps.size() && !has_ended(); ++step_)
+      std::visit([this](const auto& step) { perform(step); }, c.steps[step_]);
     wait(kSettle);
     stop_program();
     record_.end = record_.now();
@@ -62,7 +69,8 @@ class Player {
     turn_.emplace();
     if (record_.sends.empty()) begin_record();
     started_at_ = record_.now();
-    program_ = std::make_shared<Program>(io_, options_, text(cluster_.addresses.at(kNameServer)), record_);
+    program_ =
+        std::make_shared<Program>(io_, options_, text(cluster_.addresses.at(kNameServer)), record_);
     program_->start();
     ++processes_;
     if (start.warm_up == 0) return;
@@ -72,7 +80,8 @@ class Player {
       return record_.sends.back().is_ok;
     };
     for (int tries = 1; !has_ended() && !succeeds(); ++tries) {
-      if (tries == kFirstSends) give_up("fails each of its first " + std::to_string(kFirstSends) + " sends");
+      if (tries == kFirstSends)
+        give_up("fails each of its first " + std::to_string(kFirstSends) + " sends");
       wait(kSettle);
     }
     for (int sends = 1; sends < start.warm_up && !has_ended(); ++sends) succeeds();
@@ -91,11 +100,15 @@ class Player {
   void perform(const SendMessages& step) {
     const Millis began = record_.now();
     const auto is_done = [&](std::size_t sends) {
-      if (step.until) return record_.now() - began > kPatience || (sends > 0 && has_reached(record_.sends.back(), *step.until));
-      return step.seconds > 0 ? record_.now() - began > Millis{step.seconds} * 1000 : std::cmp_equal(sends, step.count);
+      if (step.until)
+        return record_.now() - began > kPatience ||
+               (sends > 0 && has_reached(record_.sends.back(), *step.until));
+      return step.seconds > 0 ? record_.now() - began > Millis{step.seconds} * 1000
+                              : std::cmp_equal(sends, step.count);
     };
     for (std::size_t n = 0; !is_done(n) && !has_ended(); ++n) {
-      write({step.topics[n % step.topics.size()], step.keys.empty() ? "" : step.keys[n % step.keys.size()], step_});
+      write({step.topics[n % step.topics.size()],
+             step.keys.empty() ? "" : step.keys[n % step.keys.size()], step_});
       if (step.at_once) continue;
       wait_for_answers();
       wait(step.pause);
@@ -117,7 +130,8 @@ class Player {
     program_->write_line();
   }
 
-  /// The time limit begins anew with each answer, because a program may send one message after the other.
+  /// The time limit begins anew with each answer, because a program may send one message after the
+  /// other.
   void wait_for_answers() {
     const auto open = [this] { return std::ranges::count(record_.sends, 0, &Sent::answers); };
     for (std::ptrdiff_t before = 0; !has_ended() && (before = open()) > 0;) {
@@ -158,7 +172,8 @@ class Player {
   Record record_;
   Cluster cluster_{record_};
   boost::asio::io_context io_{1};
-  boost::asio::executor_work_guard<boost::asio::io_context::executor_type> keeps_running_{io_.get_executor()};
+  boost::asio::executor_work_guard<boost::asio::io_context::executor_type> keeps_running_{
+      io_.get_executor()};
   Sockets sockets_{io_, cluster_};
   std::shared_ptr<Program> program_;
   std::optional<StartTurn> turn_;

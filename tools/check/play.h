@@ -9,12 +9,14 @@ namespace sidestep::check {
 
 struct ProgramOptions {
   std::vector<std::string> command;
-  Millis timeout = 60000;                      ///< [DL-16] the longest wait for an answer, also for the first one
+  Millis timeout = 60000;  ///< [DL-16] the longest wait for an answer, also for the first one
   std::size_t memory = std::size_t{2} << 30U;  ///< bytes
 };
 
-/// Blocks until the case has ended, or until `is_cancelled` is true. Many threads may call it at once; then the processes start one after
-/// the other. Throws support::StartError, and std::exception if the machine lacks a resource.
-Record play(const Case& c, const ProgramOptions& options, const std::atomic<bool>& is_cancelled = false);
+/// Blocks until the case has ended, or until `is_cancelled` is true. Many threads may call it at
+/// once; then the processes start one after the other. Throws support::StartError, and
+/// std::exception if the machine lacks a resource.
+Record play(const Case& c, const ProgramOptions& options,
+            const std::atomic<bool>& is_cancelled = false);
 
 }  // namespace sidestep::check

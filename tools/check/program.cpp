@@ -2,8 +2,8 @@
 
 #include <charconv>
 
-#include "support/usage.h"
 #include "protocol/json/printable.h"
+#include "support/usage.h"
 
 namespace sidestep::check {
 namespace {
@@ -14,7 +14,8 @@ constexpr Millis kInspection = 1000;
 
 }  // namespace
 
-Program::Program(boost::asio::io_context& io, const ProgramOptions& options, const std::string& name_server, Record& record)
+Program::Program(boost::asio::io_context& io, const ProgramOptions& options,
+                 const std::string& name_server, Record& record)
     : options_(options),
       name_server_(name_server),
       record_(record),
@@ -30,29 +31,34 @@ void Program::start() {
 
 void Program::write_line() {
   const Sent& send = record_.sends.back();
-  const std::string line = send.topic + " " + body_of(record_.sends.size() - 1) + (send.key.empty() ? "" : " " + send.key) + "\n";
+  const std::string line = send.topic + " " + body_of(record_.sends.size() - 1) +
+                           (send.key.empty() ? "" : " " + send.key) + "\n";
   boost::system::error_code ignored;  // a program that does not get the line does not answer it
   child_.in.write_some(boost::asio::buffer(line), ignored);
 }
 
 void Program::read(Output& output) {
-  output.pipe.async_read_some(boost::asio::buffer(output.chunk), [this, &output, self = shared_from_this()](auto error, std::size_t size) {
-    if (is_stopped_) return;
-    if (error) {
-      record_.note(output.rest);
-      if (&output == &out_) closed_at_ = record_.now();
-      return;
-    }
-    std::size_t begin = 0, end = output.rest.size();
-    output.rest.append(output.chunk.data(), size);
-    for (; (end = output.rest.find('\n', end)) != std::string::npos; begin = ++end) {
-      const std::string_view line = std::string_view(output.rest).substr(begin, end + 1 - begin);
-      if (&output != &out_ || !take_answer(line)) record_.note(line);
-    }
-    output.rest.erase(0, begin);
-    if ((output_size_ += size) > kMostOutput) return fail("wrote more than " + std::to_string(kMostOutput >> 20U) + " MiB of output");
-    read(output);
-  });
+  output.pipe.async_read_some(
+      boost::asio::buffer(output.chunk),
+      [this, &output, self = shared_from_this()](auto error, std::size_t size) {
+        if (is_stopped_) return;
+        if (error) {
+          record_.note(output.rest);
+          if (&output == &out_) closed_at_ = record_.now();
+          return;
+        }
+        std::size_t begin = 0, end = output.rest.size();
+        output.rest.append(output.chunk.data(), size);
+        for (; (end = output.rest.find('\n', end)) != std::string::npos; begin = ++end) {
+          const std::string_view line =
+              std::string_view(output.rest).substr(begin, end + 1 - begin);
+          if (&output != &out_ || !take_answer(line)) record_.note(line);
+        }
+        output.rest.erase(0, begin);
+        if ((output_size_ += size) > kMostOutput)
+          return fail("wrote more than " + std::to_string(kMostOutput >> 20U) + " MiB of output");
+        read(output);
+      });
 }
 
 bool Program::take_answer(std::string_view line) {
@@ -61,7 +67,8 @@ bool Program::take_answer(std::string_view line) {
   const std::string start = (is_ok ? "ok " : "error ") + std::string(kBodyPrefix);
   if (!line.starts_with(start)) return false;
   std::size_t number = 0;
-  const auto [rest, error] = std::from_chars(line.data() + start.size(), line.data() + line.size(), number);
+  const auto [rest, error] =
+      std::from_chars(line.data() + start.size(), line.data() + line.size(), number);
   if (error != std::errc() || number >= record_.sends.size()) return false;
   has_answered_ = true;
   Sent& send = record_.sends[number];
@@ -76,7 +83,8 @@ bool Program::take_answer(std::string_view line) {
 void Program::inspect() {
   const Millis now = record_.now();
   if (closed_at_ && now - *closed_at_ > 100) {  // stderr may still have the reason
-    if (const std::optional<int> status = child_.status()) return fail(support::describe_status(*status));
+    if (const std::optional<int> status = child_.status())
+      return fail(support::describe_status(*status));
     if (now - *closed_at_ > 5000) return fail("closed its stdout");
   }
   if (now - inspected_at_ < kInspection) return;
@@ -97,7 +105,9 @@ void Program::fail(const std::string& fault) {
 void Program::stop() {
   is_stopped_ = true;
   child_.kill();
-  for (const pid_t process : support::processes_with_variable(kAddressVariable + "=" + name_server_)) ::kill(process, SIGKILL);
+  for (const pid_t process :
+       support::processes_with_variable(kAddressVariable + "=" + name_server_))
+    ::kill(process, SIGKILL);
 }
 
 }  // namespace sidestep::check

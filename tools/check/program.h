@@ -1,10 +1,11 @@
-// The user's program: gets a line for each message, and answers `ok BODY` or `error BODY TEXT`. Spec: spec/check.md, "The program".
+// The user's program: gets a line for each message, and answers `ok BODY` or `error BODY TEXT`.
+// Spec: spec/check.md, "The program".
 #pragma once
 
 #include <array>
 
-#include "support/child.h"
 #include "check/play.h"
+#include "support/child.h"
 
 namespace sidestep::check {
 
@@ -12,13 +13,15 @@ namespace sidestep::check {
 class Program : public std::enable_shared_from_this<Program> {
  public:
   /// Throws support::StartError.
-  Program(boost::asio::io_context& io, const ProgramOptions& options, const std::string& name_server, Record& record);
+  Program(boost::asio::io_context& io, const ProgramOptions& options,
+          const std::string& name_server, Record& record);
 
   /// Begins to read. Call it once.
   void start();
   /// Writes the line of the record's last send.
   void write_line();
-  /// Looks at the memory of the processes, and at how long they wait for a processor. Call it often.
+  /// Looks at the memory of the processes, and at how long they wait for a processor. Call it
+  /// often.
   void inspect();
   /// Kills all processes, also those that have left the process group.
   void stop();

@@ -1,18 +1,20 @@
-// Random sequences of troubles, and the search for the shortest one that fails. Spec: spec/check.md, "Random cases".
+// Random sequences of troubles, and the search for the shortest one that fails. Spec:
+// spec/check.md, "Random cases".
 #include "support/random.h"
 
 #include <mutex>
 
+#include "check/check.h"
 #include "support/delete_parts.h"
 #include "support/text.h"
-#include "check/check.h"
 
 namespace sidestep::check {
 namespace {
 
 constexpr std::chrono::minutes kShrinkTime{3};
 
-/// Brokers get into trouble, the program sends, and the brokers recover. Any sequence of episodes is a fair case.
+/// Brokers get into trouble, the program sends, and the brokers recover. Any sequence of episodes
+/// is a fair case.
 struct Episode {
   SetState trouble;
   SendMessages sends;
@@ -20,7 +22,8 @@ struct Episode {
 };
 using Episodes = std::vector<Episode>;
 
-/// A send must succeed if one broker is in trouble. With more, only the requirements for every send hold.
+/// A send must succeed if one broker is in trouble. With more, only the requirements for every send
+/// hold.
 Episodes random_episodes(support::Random& random, const std::vector<State>& troubles) {
   Episodes episodes(static_cast<std::size_t>(random.between(2, 6)));
   for (Episode& episode : episodes) {
@@ -28,7 +31,8 @@ Episodes random_episodes(support::Random& random, const std::vector<State>& trou
     random.shuffle(brokers);
     brokers.resize(random.percent(80) ? 1 : random.of<std::size_t>({2, 3}));
     episode.trouble = {.servers = brokers, .state = random.of(troubles)};
-    episode.sends = {.count = brokers.size() == 1 ? random.of({3, 12}) : 2, .at_once = random.percent(30)};
+    episode.sends = {.count = brokers.size() == 1 ? random.of({3, 12}) : 2,
+                     .at_once = random.percent(30)};
     if (brokers.size() == 1) episode.sends.expect = {Expect::stored};
     episode.rest = {random.of({0, 0, 1000, 3000})};
   }
@@ -38,7 +42,8 @@ Episodes random_episodes(support::Random& random, const std::vector<State>& trou
 Case case_of(const Episodes& episodes, const std::string& id) {
   Case c{.id = id, .title = "random troubles", .requirement = "DL-4", .steps = {Start{}}};
   for (const Episode& episode : episodes) {
-    c.steps.insert(c.steps.end(), {episode.trouble, episode.sends, SetState{.servers = episode.trouble.servers}});
+    c.steps.insert(c.steps.end(),
+                   {episode.trouble, episode.sends, SetState{.servers = episode.trouble.servers}});
     if (episode.rest.ms > 0) c.steps.emplace_back(episode.rest);
   }
   return c;
@@ -49,15 +54,18 @@ Verdict shrink(const Check& check, Episodes episodes, Verdict failure) {
   const auto still_fail = [&](const std::vector<Episodes>& rests) {
     std::vector<Verdict> verdicts(rests.size());
     check.in_parallel([&](std::size_t n) {
-      if (n < rests.size() && !rests[n].empty()) verdicts[n] = check.decide(case_of(rests[n], failure.played.id));
+      if (n < rests.size() && !rests[n].empty())
+        verdicts[n] = check.decide(case_of(rests[n], failure.played.id));
       return n < rests.size();
     });
     std::vector<bool> fails(rests.size());
-    const auto same = std::ranges::find(verdicts, failure.judgement.requirement, [](const Verdict& v) { return v.judgement.requirement; });
+    const auto same = std::ranges::find(verdicts, failure.judgement.requirement,
+                                        [](const Verdict& v) { return v.judgement.requirement; });
     if (same == verdicts.end()) return fails;
     fails[static_cast<std::size_t>(same - verdicts.begin())] = true;
     failure = std::move(*same);
-    check.options().progress("it also fails with " + support::counted(failure.played.steps.size(), "step"));
+    check.options().progress("it also fails with " +
+                             support::counted(failure.played.steps.size(), "step"));
     return fails;
   };
   support::delete_parts(episodes, still_fail, std::chrono::steady_clock::now() + kShrinkTime);
@@ -66,30 +74,37 @@ Verdict shrink(const Check& check, Episodes episodes, Verdict failure) {
 
 }  // namespace
 
-Verdict check_at_random(const Check& check, std::uint64_t seed, std::int32_t seconds, const std::set<std::string>& known_failures) {
-  std::vector<State> troubles{State::killed, State::frozen, State::grey, State::slow, State::busy, State::unavailable, State::resets};
-  std::erase_if(troubles, [&](State state) { return known_failures.contains("one-" + word(state)); });
+Verdict check_at_random(const Check& check, std::uint64_t seed, std::int32_t seconds,
+                        const std::set<std::string>& known_failures) {
+  std::vector<State> troubles{State::killed, State::frozen,      State::grey,  State::slow,
+                              State::busy,   State::unavailable, State::resets};
+  std::erase_if(troubles,
+                [&](State state) { return known_failures.contains("one-" + word(state)); });
   troubles.push_back(State::healthy);
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(seconds);
   std::mutex mutex;
-  std::map<std::size_t, std::pair<Episodes, Verdict>> failures;  // by number, so that a seed gives the same report each time
+  // by number, so that a seed gives the same report each time
+  std::map<std::size_t, std::pair<Episodes, Verdict>> failures;
   std::size_t good = 0, not_judged = 0;
   check.in_parallel([&](std::size_t n) {
     support::SeededRandom random(seed, n);
     const Episodes episodes = random_episodes(random, troubles);
-    const Verdict verdict = check.decide(case_of(episodes, "random-" + std::to_string(seed) + "-" + std::to_string(n)));
+    const Verdict verdict =
+        check.decide(case_of(episodes, "random-" + std::to_string(seed) + "-" + std::to_string(n)));
     const std::lock_guard lock(mutex);
     check.options().progress(verdict.played.id + " is " + word(verdict.judgement.grade));
     if (verdict.has_failed()) failures[n] = {episodes, verdict};
     ++(verdict.judgement.grade == Grade::not_judged ? not_judged : good);
     return failures.empty() && std::chrono::steady_clock::now() < deadline;
   });
-  if (!failures.empty()) return shrink(check, failures.begin()->second.first, failures.begin()->second.second);
+  if (!failures.empty())
+    return shrink(check, failures.begin()->second.first, failures.begin()->second.second);
   const bool was_too_busy = not_judged > good;
-  const std::string figures =
-      support::counted(good, "sequence") + " without a failure; for " + std::to_string(not_judged) + " the machine was too busy";
-  return {
-      case_of({}, "random-" + std::to_string(seed)), {}, {was_too_busy ? Grade::not_judged : Grade::good, figures, "", "", was_too_busy}};
+  const std::string figures = support::counted(good, "sequence") + " without a failure; for " +
+                              std::to_string(not_judged) + " the machine was too busy";
+  return {case_of({}, "random-" + std::to_string(seed)),
+          {},
+          {was_too_busy ? Grade::not_judged : Grade::good, figures, "", "", was_too_busy}};
 }
 
 }  // namespace sidestep::check

@@ -1,4 +1,5 @@
-// What was seen in one play of a case, on the wire and in the program's answers. All times are in ms since the play began.
+// What was seen in one play of a case, on the wire and in the program's answers. All times are in
+// ms since the play began.
 #pragma once
 
 #include <algorithm>
@@ -10,7 +11,8 @@
 
 namespace sidestep::check {
 
-/// A message has arrived at a broker. An attempt whose connection is refused, frozen or dropped does not arrive.
+/// A message has arrived at a broker. An attempt whose connection is refused, frozen or dropped
+/// does not arrive.
 struct Attempt {
   Millis at = 0;
   QueueName queue;  ///< with gRPC the id is always 0
@@ -36,12 +38,15 @@ struct Sent {
 
 /// Whether the broker has stored the message, in this queue or a higher one.
 inline bool has_reached(const Sent& send, const QueueName& queue) {
-  return std::ranges::any_of(send.attempts,
-                             [&](const Attempt& a) { return a.is_stored && a.queue.broker == queue.broker && a.queue.id >= queue.id; });
+  return std::ranges::any_of(send.attempts, [&](const Attempt& a) {
+    return a.is_stored && a.queue.broker == queue.broker && a.queue.id >= queue.id;
+  });
 }
 
 inline constexpr std::string_view kBodyPrefix = "msg-";
-inline std::string body_of(std::size_t send) { return std::string(kBodyPrefix) + std::to_string(send); }
+inline std::string body_of(std::size_t send) {
+  return std::string(kBodyPrefix) + std::to_string(send);
+}
 
 struct Span {
   Millis begin = 0, end = 0;
@@ -57,7 +62,9 @@ struct StateChange {
 
 struct Record {
   std::chrono::steady_clock::time_point origin = std::chrono::steady_clock::now();
-  Millis now() const { return (std::chrono::steady_clock::now() - origin) / std::chrono::milliseconds(1); }
+  Millis now() const {
+    return (std::chrono::steady_clock::now() - origin) / std::chrono::milliseconds(1);
+  }
 
   /// Adds to the log.
   void note(std::string_view text) {
@@ -70,11 +77,12 @@ struct Record {
   std::vector<Sent> sends;  ///< body_of() their index is their body
   std::vector<StateChange> changes;
   std::vector<Millis> route_queries;
-  std::map<std::size_t, std::set<QueueName>> usable;  ///< for each step that sends: the writable queues of the healthy brokers
-  std::vector<Span> held_up;                          ///< the program or the servers waited for a processor
-  std::string fault;                                  ///< completes "the program …" if the play ended early
-  bool is_fault_slowness = false;                     ///< a busy machine could have caused the fault
-  std::string log;                                    ///< the end of the program's other output
+  /// for each step that sends: the writable queues of the healthy brokers
+  std::map<std::size_t, std::set<QueueName>> usable;
+  std::vector<Span> held_up;       ///< the program or the servers waited for a processor
+  std::string fault;               ///< completes "the program …" if the play ended early
+  bool is_fault_slowness = false;  ///< a busy machine could have caused the fault
+  std::string log;                 ///< the end of the program's other output
   Millis end = 0;
 };
 

@@ -14,7 +14,9 @@ struct Report {
 
   /// The weak and the broken cases, the worst first.
   std::vector<const Verdict*> failures() const;
-  bool is_known(const Verdict& verdict) const { return verdict.has_failed() && known_failures.contains(verdict.played.id); }
+  bool is_known(const Verdict& verdict) const {
+    return verdict.has_failed() && known_failures.contains(verdict.played.id);
+  }
   /// The known failures that are good.
   std::vector<std::string> stale() const;
   /// Whether there is a failure that is not known, or a stale one.
@@ -25,7 +27,8 @@ struct Report {
   std::string story(const Verdict& failure) const;
   /// The paragraph of a requirement, without its id; empty if there is no such requirement.
   std::string requirement(const std::string& id) const;
-  /// What a requirement of spec/check.md demands, and what a client should do instead of violating it.
+  /// What a requirement of spec/check.md demands, and what a client should do instead of violating
+  /// it.
   std::string demand(const std::string& id) const;
   std::string advice(const std::string& id) const;
 };

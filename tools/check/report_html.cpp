@@ -1,8 +1,8 @@
 // The report as one HTML page. It draws each case on a time line.
 #include <regex>
 
-#include "conform/report/page.h"
 #include "check/report.h"
+#include "conform/report/page.h"
 
 namespace sidestep::check {
 namespace {
@@ -14,7 +14,8 @@ class TimeLine {
  public:
   TimeLine(pugi::xml_node parent, const Record& record)
       : record_(record), svg_(add_text(parent, "div", "", "scrolls").append_child("svg")) {
-    svg_.append_attribute("viewBox") = ("0 0 " + std::to_string(kLeft + kWidth + 20) + " " + std::to_string(6 * kLane)).c_str();
+    svg_.append_attribute("viewBox") =
+        ("0 0 " + std::to_string(kLeft + kWidth + 20) + " " + std::to_string(6 * kLane)).c_str();
     svg_.append_attribute("role") = "img";
     svg_.append_attribute("aria-label") = "time line";
     for (int lane = 0; lane < kSendLane; ++lane) draw_server(lane);
@@ -23,7 +24,8 @@ class TimeLine {
     for (const bool is_failure : {false, true})  // failures are drawn on top
       for (const Sent& send : record.sends) draw_send(send, is_failure);
     const Millis step = record.end > 30000 ? 10000 : record.end > 6000 ? 2000 : 500;
-    for (Millis at = 0; at <= record.end; at += step) label(x_of(at) - 10, kSendLane + 1, in_seconds(at));
+    for (Millis at = 0; at <= record.end; at += step)
+      label(x_of(at) - 10, kSendLane + 1, in_seconds(at));
   }
 
  private:
@@ -46,22 +48,34 @@ class TimeLine {
           : is_writable           ? "lane"
                                   : "absent",
           server + " " + describe(state));
-      const std::string words = state != State::healthy ? word(state) : lane == 0 ? "" : entry ? describe(*entry) : "not in the route";
-      if (x_of(span.end) - x_of(span.begin) > 7 * std::ssize(words) && std::exchange(shown, words) != words)
+      const std::string words = state != State::healthy ? word(state)
+                                : lane == 0             ? ""
+                                : entry                 ? describe(*entry)
+                                                        : "not in the route";
+      if (x_of(span.end) - x_of(span.begin) > 7 * std::ssize(words) &&
+          std::exchange(shown, words) != words)
         label(x_of(span.begin) + 3, lane, words);
     }
   }
 
   void draw_send(const Sent& send, bool is_failure) {
     const std::string words = describe(record_, send);
-    if (send.is_ok != is_failure) mark(kSendLane, {send.began, send.ended}, !send.step ? "warm-up" : is_failure ? "bad" : "good", words);
+    if (send.is_ok != is_failure)
+      mark(kSendLane, {send.began, send.ended},
+           !send.step   ? "warm-up"
+           : is_failure ? "bad"
+                        : "good",
+           words);
     for (const Attempt& attempt : send.attempts) {
-      const auto lane = static_cast<int>(std::ranges::find(kServers, attempt.queue.broker) - kServers.begin());
-      if (attempt.is_stored != is_failure) mark(lane, {attempt.at, attempt.at}, is_failure ? "bad" : "good", words);
+      const auto lane =
+          static_cast<int>(std::ranges::find(kServers, attempt.queue.broker) - kServers.begin());
+      if (attempt.is_stored != is_failure)
+        mark(lane, {attempt.at, attempt.at}, is_failure ? "bad" : "good", words);
     }
   }
 
-  /// A failure is taller, for readers who can't tell the colours apart. Of equal marks at one place, only the first is drawn.
+  /// A failure is taller, for readers who can't tell the colours apart. Of equal marks at one
+  /// place, only the first is drawn.
   void mark(int lane, const Span& span, const std::string& style, const std::string& words) {
     const int height = style == "bad" ? 15 : 8;
     if (marks_.emplace(lane, x_of(span.begin), x_of(span.end), height).second)
@@ -71,7 +85,10 @@ class TimeLine {
   void box(const Span& span, int y, int height, const char* style, const std::string& words) {
     pugi::xml_node rect = add_text(svg_, "rect", "", style);
     const int x = x_of(span.begin);
-    for (const auto& [name, value] : {std::pair{"x", x}, {"y", y}, {"width", std::max(x_of(span.end) - x - 1, 2)}, {"height", height}})
+    for (const auto& [name, value] : {std::pair{"x", x},
+                                      {"y", y},
+                                      {"width", std::max(x_of(span.end) - x - 1, 2)},
+                                      {"height", height}})
       rect.append_attribute(name) = value;
     add_text(rect, "title", words);
   }
@@ -82,14 +99,18 @@ class TimeLine {
     text.append_attribute("y") = lane * kLane + (x == 0 ? 24 : 14);
   }
 
-  int x_of(Millis at) const { return kLeft + static_cast<int>(kWidth * at / std::max<Millis>(record_.end, 1)); }
+  int x_of(Millis at) const {
+    return kLeft + static_cast<int>(kWidth * at / std::max<Millis>(record_.end, 1));
+  }
 
   const Record& record_;
   pugi::xml_node svg_;
   std::set<std::tuple<int, int, int, int>> marks_;
 };
 
-const char* style_of(Grade grade) { return grade == Grade::good ? "good" : grade == Grade::broken ? "bad" : "skipped"; }
+const char* style_of(Grade grade) {
+  return grade == Grade::good ? "good" : grade == Grade::broken ? "bad" : "skipped";
+}
 
 void add_link(pugi::xml_node parent, const std::string& text, const std::string& id) {
   add_text(parent, "a", text).append_attribute("href") = ("#" + id).c_str();
@@ -106,16 +127,20 @@ void add_advice(pugi::xml_node parent, std::string advice, std::set<std::string>
   add_text(paragraph, "span", advice);
 }
 
-void add_case(pugi::xml_node body, const Report& report, const Verdict& verdict, std::set<std::string>& cited) {
+void add_case(pugi::xml_node body, const Report& report, const Verdict& verdict,
+              std::set<std::string>& cited) {
   const Judgement& judgement = verdict.judgement;
   pugi::xml_node details = body.append_child("details");
   if (verdict.has_failed()) details.append_attribute("open") = "open";
-  pugi::xml_node summary = add_text(details, "summary", word(judgement.grade) + ": " + verdict.played.title, style_of(judgement.grade));
+  pugi::xml_node summary =
+      add_text(details, "summary", word(judgement.grade) + ": " + verdict.played.title,
+               style_of(judgement.grade));
   summary.append_attribute("id") = verdict.played.id.c_str();
   if (!verdict.record.sends.empty()) TimeLine(details, verdict.record);
   add_text(details, "pre", verdict.has_failed() ? report.story(verdict) : judgement.figures);
   if (!verdict.has_failed()) return;
-  add_text(details, "p", "Required by " + judgement.requirement + ": " + report.demand(judgement.requirement));
+  add_text(details, "p",
+           "Required by " + judgement.requirement + ": " + report.demand(judgement.requirement));
   add_advice(details, report.advice(judgement.requirement), cited);
 }
 
@@ -134,15 +159,19 @@ void write_html(const Report& report, const std::string& file) {
   }
   add_text(body, "h2", "The cases, the worst first");
   add_text(body, "p",
-           "A low green mark is a stored message, or a send that says ok. A tall red mark is a failure. Grey sends are the warm-up. Point "
+           "A low green mark is a stored message, or a send that says ok. A tall red mark is a "
+           "failure. Grey sends are the warm-up. Point "
            "at a mark to read more.");
-  add_text(body, "p", "An attempt leaves no mark at a broker that is killed or frozen, or on a connection that is dropped.");
+  add_text(body, "p",
+           "An attempt leaves no mark at a broker that is killed or frozen, or on a connection "
+           "that is dropped.");
   std::set<std::string> cited;
   for (const Verdict* failure : report.failures()) add_case(body, report, *failure, cited);
   for (const Verdict& verdict : report.verdicts)
     if (!verdict.has_failed()) add_case(body, report, verdict, cited);
   if (!cited.empty()) add_text(body, "h2", "The rule of sidestep");
-  for (const std::string& id : cited) add_text(body, "pre", id + ": " + report.requirement(id)).append_attribute("id") = id.c_str();
+  for (const std::string& id : cited)
+    add_text(body, "pre", id + ": " + report.requirement(id)).append_attribute("id") = id.c_str();
   page.save(file);
 }
 

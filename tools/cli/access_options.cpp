@@ -16,7 +16,8 @@ std::string from_environment(const char* name) {
   return value ? value : "";
 }
 
-/// Reads lines such as `accessKey: me`, as in the file conf/tools.yml of RocketMQ's tools. Errors never quote a line: it may be a key.
+/// Reads lines such as `accessKey: me`, as in the file conf/tools.yml of RocketMQ's tools. Errors
+/// never quote a line: it may be a key.
 producer::Credentials from_file(const std::string& path) {
   std::ifstream file(path);
   if (!file) throw std::runtime_error("--credentials: " + path + " can't be read");
@@ -33,9 +34,11 @@ producer::Credentials from_file(const std::string& path) {
                                 : name == "securityToken" ? &found.security_token
                                                           : nullptr;
     if (!member || colon == line.size())
-      throw std::runtime_error("--credentials: " + path + ", line " + std::to_string(number) +
-                               ": expected accessKey, secretKey or securityToken, a colon and the value");
-    *member = boost::algorithm::trim_copy_if(line.substr(colon + 1), boost::algorithm::is_any_of(" \t\"'"));
+      throw std::runtime_error(
+          "--credentials: " + path + ", line " + std::to_string(number) +
+          ": expected accessKey, secretKey or securityToken, a colon and the value");
+    *member = boost::algorithm::trim_copy_if(line.substr(colon + 1),
+                                             boost::algorithm::is_any_of(" \t\"'"));
   }
   return found;
 }
@@ -43,14 +46,16 @@ producer::Credentials from_file(const std::string& path) {
 }  // namespace
 
 void AccessArguments::apply(producer::Settings& settings) const {
-  const producer::Credentials named{from_environment("SIDESTEP_ACCESS_KEY"), from_environment("SIDESTEP_SECRET_KEY"),
-                               from_environment("SIDESTEP_SECURITY_TOKEN")};
+  const producer::Credentials named{from_environment("SIDESTEP_ACCESS_KEY"),
+                                    from_environment("SIDESTEP_SECRET_KEY"),
+                                    from_environment("SIDESTEP_SECURITY_TOKEN")};
   if (!credentials.empty())
     settings.credentials = from_file(credentials);
   else if (!named.access_key.empty() || !named.secret_key.empty())
     settings.credentials = named;
   for (const std::string& mapping : broker_addresses)
-    if (!producer::map_broker_address(settings, mapping)) throw std::runtime_error("--broker-address: expected FROM=TO, not " + mapping);
+    if (!producer::map_broker_address(settings, mapping))
+      throw std::runtime_error("--broker-address: expected FROM=TO, not " + mapping);
   if (!encrypted) return;
   settings.tls = tls;
   settings.tls->verify = !insecure;
@@ -59,23 +64,32 @@ void AccessArguments::apply(producer::Settings& settings) const {
 
 void add_access_options(CLI::App& command, AccessArguments& arguments) {
   command
-      .add_option("--credentials", arguments.credentials,
-                  "a file with the lines accessKey: … and secretKey: … for servers with access control")
+      .add_option(
+          "--credentials", arguments.credentials,
+          "a file with the lines accessKey: … and secretKey: … for servers with access control")
       ->check(not_empty())
       ->type_name("FILE");
-  add_repeated(command, "--broker-address", arguments.broker_addresses,
-               "connect to TO if a route names the broker address FROM; each a host:port, or only a host")
+  add_repeated(
+      command, "--broker-address", arguments.broker_addresses,
+      "connect to TO if a route names the broker address FROM; each a host:port, or only a host")
       ->type_name("FROM=TO");
   const auto tls = command.add_flag("--tls", arguments.encrypted, "encrypt all connections");
   const auto file = [&](const char* name, std::string& value, const char* description) {
-    return command.add_option(name, value, description)->check(not_empty())->needs(tls)->type_name("FILE");
+    return command.add_option(name, value, description)
+        ->check(not_empty())
+        ->needs(tls)
+        ->type_name("FILE");
   };
-  file("--ca", arguments.tls.ca_file, "trust the authorities in this PEM file instead of those of the system");
-  command.add_option("--server-name", arguments.tls.server_name, "the name in the servers' certificates, if it is not the host's name")
+  file("--ca", arguments.tls.ca_file,
+       "trust the authorities in this PEM file instead of those of the system");
+  command
+      .add_option("--server-name", arguments.tls.server_name,
+                  "the name in the servers' certificates, if it is not the host's name")
       ->check(not_empty())
       ->needs(tls)
       ->type_name("NAME");
-  const auto own = file("--certificate", arguments.tls.certificate_file, "your own certificate, if the servers want one");
+  const auto own = file("--certificate", arguments.tls.certificate_file,
+                        "your own certificate, if the servers want one");
   file("--key", arguments.tls.key_file, "the private key of your own certificate")->needs(own);
   command.add_flag("--insecure", arguments.insecure, "accept any certificate")->needs(tls);
 }

@@ -15,7 +15,8 @@ struct AccessArguments {
   std::string credentials;                    ///< a file
   std::vector<std::string> broker_addresses;  ///< each FROM=TO
 
-  /// Completes the settings. Reads the keys from the file, or else from the environment. Throws std::runtime_error.
+  /// Completes the settings. Reads the keys from the file, or else from the environment. Throws
+  /// std::runtime_error.
   void apply(producer::Settings& settings) const;
 };
 

@@ -1,4 +1,5 @@
-// The files that are compiled into the program, so that it needs no other file (scripts/cmake/embed.cmake).
+// The files that are compiled into the program, so that it needs no other file
+// (scripts/cmake/embed.cmake).
 #pragma once
 
 #include <vector>

@@ -1,4 +1,5 @@
-// The words for a row's choices in `sidestep rules`. Their meaning: core/releases/choices.h, send_choices.h, validation_choices.h.
+// The words for a row's choices in `sidestep rules`. Their meaning: core/releases/choices.h,
+// send_choices.h, validation_choices.h.
 #pragma once
 
 #include <string_view>

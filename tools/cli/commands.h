@@ -1,4 +1,5 @@
-// The subcommands of `sidestep`. Each function adds one; the subcommand stores its exit code in `exit_code`.
+// The subcommands of `sidestep`. Each function adds one; the subcommand stores its exit code in
+// `exit_code`.
 #pragma once
 
 namespace CLI {
@@ -7,9 +8,10 @@ class App;
 
 namespace sidestep::cli {
 
-inline constexpr int kExitSuccess = 0;      ///< the port conforms, or there is no difference
-inline constexpr int kExitFailure = 1;      ///< the port does not conform, or there is a difference
-inline constexpr int kExitCouldNotRun = 2;  ///< wrong arguments, an unreadable file, or an unusable adapter
+inline constexpr int kExitSuccess = 0;  ///< the port conforms, or there is no difference
+inline constexpr int kExitFailure = 1;  ///< the port does not conform, or there is a difference
+/// wrong arguments, an unreadable file, or an unusable adapter
+inline constexpr int kExitCouldNotRun = 2;
 
 void add_check(CLI::App& app, int& exit_code);
 void add_diff(CLI::App& app, int& exit_code);

@@ -7,12 +7,12 @@
 #include <mutex>
 #include <thread>
 
-#include "support/text.h"
 #include "cli/commands.h"
 #include "cli/interrupt.h"
 #include "cli/rule_option.h"
-#include "test_cluster/cluster.h"
 #include "producer/producer.h"
+#include "support/text.h"
+#include "test_cluster/cluster.h"
 
 namespace sidestep::cli {
 namespace {
@@ -27,7 +27,9 @@ constexpr producer::Millis kSlow = 250;
 /// From now on broker b delays its answers by `delay` ms.
 void slow_down(test_cluster::Cluster& servers, producer::Millis delay) {
   servers.with([delay](test_cluster::Cluster& s) {
-    s.broker(1).react([delay](const protocol::Command&) { return Reaction{Reaction::Kind::serve, delay}; });
+    s.broker(1).react([delay](const protocol::Command&) {
+      return Reaction{Reaction::Kind::serve, delay};
+    });
   });
 }
 
@@ -73,8 +75,9 @@ void send_for_a_second(producer::Producer& producer, CountsBySecond& seconds, in
   const auto begin = std::chrono::steady_clock::now();
   for (int i = 0; i < kRate && !interrupted(); ++i) {
     std::this_thread::sleep_until(begin + i * (1000ms / kRate));
-    producer.async_send({.topic = "Demo", .body = "hello"}, {},
-                        [&seconds, second](const producer::SendResult& result) { seconds.add(second, result); });
+    producer.async_send(
+        {.topic = "Demo", .body = "hello"}, {},
+        [&seconds, second](const producer::SendResult& result) { seconds.add(second, result); });
   }
   std::this_thread::sleep_until(begin + 1000ms);
 }
@@ -84,14 +87,17 @@ int run_demo(producer::Settings settings) {
   test_cluster::Cluster servers(3);
   servers.with([](test_cluster::Cluster& s) { s.publish("Demo", 2); });
   settings.name_servers = servers.name_servers();
-  // The isolations of a Java release are shorter than usual here, so that the traffic returns within the demo.
+  // The isolations of a Java release are shorter than usual here, so that the traffic returns
+  // within the demo.
   if (settings.rule != "strict") settings.latency_table = core::LatencyTable{{100}, {2000}};
   CountsBySecond seconds;
-  std::vector<std::vector<std::string>> rows{{"from", "what happens", "a", "b", "c", "failed", "slowest"}};
+  std::vector<std::vector<std::string>> rows{
+      {"from", "what happens", "a", "b", "c", "failed", "slowest"}};
   {
     producer::Producer producer(settings);
     producer.start();
-    std::cerr << "sending " << kRate << " messages a second to three brokers for " << kEnd << " s\n";
+    std::cerr << "sending " << kRate << " messages a second to three brokers for " << kEnd
+              << " s\n";
     for (int second = 0; second < kEnd && !interrupted(); ++second) {
       if (second == kSlowFrom) slow_down(servers, kSlow);
       if (second == kSlowTo) slow_down(servers, 0);
@@ -99,7 +105,8 @@ int run_demo(producer::Settings settings) {
     }
     while (producer.pending() > 0) std::this_thread::sleep_for(10ms);
   }
-  for (int second = 0; second < kEnd; ++second) rows.push_back(seconds.row(second, describe_second(second)));
+  for (int second = 0; second < kEnd; ++second)
+    rows.push_back(seconds.row(second, describe_second(second)));
   std::cout << support::table(rows, 2);
   return kExitSuccess;
 }
@@ -107,7 +114,8 @@ int run_demo(producer::Settings settings) {
 }  // namespace
 
 void add_demo(CLI::App& app, int& exit_code) {
-  CLI::App* command = app.add_subcommand("demo", "Watch traffic leave a slow broker and return, on three local test brokers");
+  CLI::App* command = app.add_subcommand(
+      "demo", "Watch traffic leave a slow broker and return, on three local test brokers");
   const auto settings = std::make_shared<producer::Settings>();
   add_rule_option(*command, *settings);
   command->callback([settings, &exit_code] { exit_code = run_demo(*settings); });

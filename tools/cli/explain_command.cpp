@@ -5,11 +5,11 @@
 #include <iostream>
 #include <memory>
 
-#include "conform/report/explain.h"
 #include "cli/commands.h"
 #include "cli/repeated_option.h"
 #include "cli/rule_named.h"
 #include "cli/vector_source.h"
+#include "conform/report/explain.h"
 
 namespace sidestep::cli {
 namespace {
@@ -20,10 +20,12 @@ struct ExplainArguments {
   VectorSource source;
 };
 
-/// Whether the user means a file, existing or not. Ids of cases may contain a slash, but do not end like a vector file.
+/// Whether the user means a file, existing or not. Ids of cases may contain a slash, but do not end
+/// like a vector file.
 bool names_a_file(const std::string& subject) {
   std::error_code error;
-  return subject.ends_with(".json") || (std::filesystem::exists(subject, error) && !std::filesystem::is_directory(subject, error));
+  return subject.ends_with(".json") || (std::filesystem::exists(subject, error) &&
+                                        !std::filesystem::is_directory(subject, error));
 }
 
 /// The cases of a file, or the case with this id.
@@ -35,11 +37,14 @@ std::vector<conform::Case> cases_of(const ExplainArguments& arguments) {
   }
   std::vector<conform::Case> all = arguments.source.load();
   std::erase_if(all, [&](const conform::Case& c) { return c.id != arguments.subject; });
-  if (all.empty()) throw conform::FormError(arguments.subject + ": neither a file nor the id of a case; see: sidestep vectors list");
+  if (all.empty())
+    throw conform::FormError(arguments.subject +
+                             ": neither a file nor the id of a case; see: sidestep vectors list");
   return all;
 }
 
-/// The rules in `names`. Without names one rule of each expectation, and without expectations strict.
+/// The rules in `names`. Without names one rule of each expectation, and without expectations
+/// strict.
 std::vector<const core::Rule*> rules_for(const conform::Case& c, std::vector<std::string> names) {
   if (names.empty())
     for (const conform::Expectation& expectation : c.expect)
@@ -61,10 +66,13 @@ void run_explain(const ExplainArguments& arguments) {
 }  // namespace
 
 void add_explain(CLI::App& app, int& exit_code) {
-  CLI::App* command =
-      app.add_subcommand("explain", "Explain a case step by step: what each probe saw, which requirement decided, where rules differ");
+  CLI::App* command = app.add_subcommand("explain",
+                                         "Explain a case step by step: what each probe saw, which "
+                                         "requirement decided, where rules differ");
   const auto arguments = std::make_shared<ExplainArguments>();
-  command->add_option("CASE", arguments->subject, "the id of a case (see: sidestep vectors list), or a vector file")
+  command
+      ->add_option("CASE", arguments->subject,
+                   "the id of a case (see: sidestep vectors list), or a vector file")
       ->required()
       ->type_name("");
   add_repeated(*command, "--rule", arguments->rules,

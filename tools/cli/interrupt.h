@@ -3,7 +3,8 @@
 
 namespace sidestep::cli {
 
-/// From now on the first SIGINT or SIGTERM only makes interrupted() true. The second one ends the program.
+/// From now on the first SIGINT or SIGTERM only makes interrupted() true. The second one ends the
+/// program.
 void catch_interrupts();
 bool interrupted();
 

@@ -6,10 +6,10 @@
 #include <iostream>
 #include <memory>
 
-#include "support/text.h"
 #include "cli/choice_tables.h"
 #include "cli/commands.h"
 #include "core/rule.h"
+#include "support/text.h"
 
 namespace sidestep::cli {
 namespace {
@@ -20,7 +20,8 @@ void show(const std::string& title, const TextTable& text) {
 
 void show_tables() {
   show("Rules: a release is one row of each table", release_table());
-  show("Rows of selection and fault table, by the first release that shows them", selection_table());
+  show("Rows of selection and fault table, by the first release that shows them",
+       selection_table());
   show("Rows of the send loop (strict has a loop of its own)", send_table());
   show("Rows of validation", validation_table());
 }
@@ -39,15 +40,17 @@ boost::json::array objects(const TextTable& text) {
 boost::json::array releases() {
   TextTable text{{"rule", "selection", "send_loop", "validation"}};
   for (const core::Rule& r : core::rules())
-    text.push_back({std::string(r.name), std::string(r.selection_name()), std::string(r.send_name()), std::string(r.validation->name)});
+    text.push_back({std::string(r.name), std::string(r.selection_name()),
+                    std::string(r.send_name()), std::string(r.validation->name)});
   return objects(text);
 }
 
 void show_json() {
-  std::cout << boost::json::serialize(boost::json::object{{"rules", releases()},
-                                                          {"selection", objects(selection_table())},
-                                                          {"send_loop", objects(send_table())},
-                                                          {"validation", objects(validation_table())}})
+  std::cout << boost::json::serialize(
+                   boost::json::object{{"rules", releases()},
+                                       {"selection", objects(selection_table())},
+                                       {"send_loop", objects(send_table())},
+                                       {"validation", objects(validation_table())}})
             << "\n";
 }
 

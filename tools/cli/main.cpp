@@ -5,37 +5,43 @@
 #include <string>
 #include <vector>
 
-#include "support/process_groups.h"
 #include "cli/commands.h"
 #include "cli/printable_stream.h"
+#include "support/process_groups.h"
 
 namespace sidestep::cli {
 namespace {
 
 /// A subcommand by its name; nullptr if there is none.
 const CLI::App* subcommand(const CLI::App& app, const std::string& name) {
-  const auto found = app.get_subcommands([&](const CLI::App* sub) { return sub->get_name() == name; });
+  const auto found =
+      app.get_subcommands([&](const CLI::App* sub) { return sub->get_name() == name; });
   return found.empty() ? nullptr : found.front();
 }
 
-/// Throws CLI::ExtrasError for an unknown option. CLI11 would take the words after the option for the adapter's COMMAND.
+/// Throws CLI::ExtrasError for an unknown option. CLI11 would take the words after the option for
+/// the adapter's COMMAND.
 void refuse_unknown_options(const CLI::App* app, const std::vector<std::string>& words) {
   for (const std::string& word : words) {
     if (word == "--") return;
     if (const CLI::App* below = subcommand(*app, word)) app = below;
     const std::string name = word.substr(0, word.find('='));
     const bool known = app->get_option_no_throw(name) != nullptr || name == "--help";
-    if (app->get_parent() != nullptr && name.starts_with("--") && !known) throw CLI::ExtrasError(app->get_name(), {name});
+    if (app->get_parent() != nullptr && name.starts_with("--") && !known)
+      throw CLI::ExtrasError(app->get_name(), {name});
   }
 }
 
 int run(int argc, char** argv) {
-  CLI::App app{"The queue selection rule of RocketMQ producers: check a port, explain a case, replay a trace, send messages.", "sidestep"};
+  CLI::App app{
+      "The queue selection rule of RocketMQ producers: check a port, explain a case, replay a "
+      "trace, send messages.",
+      "sidestep"};
   app.set_version_flag("--version", "sidestep " SIDESTEP_VERSION);
   app.require_subcommand(0, 1);  // a missing subcommand is reported below, after an unknown word
   int exit_code = kExitSuccess;
-  for (const auto add :
-       {add_check, add_diff, add_explain, add_replay, add_rules, add_vectors, add_send, add_demo, add_serve, add_simulate})
+  for (const auto add : {add_check, add_diff, add_explain, add_replay, add_rules, add_vectors,
+                         add_send, add_demo, add_serve, add_simulate})
     add(app, exit_code);
   try {
     refuse_unknown_options(&app, {argv + 1, argv + argc});

@@ -7,7 +7,9 @@ namespace sidestep::cli {
 void PrintableStream::write_through(std::size_t size) {
   const std::string text = printable(std::string_view(pending_).substr(0, size));
   pending_.erase(0, size);
-  if (original_->sputn(text.data(), static_cast<std::streamsize>(text.size())) != static_cast<std::streamsize>(text.size())) good_ = false;
+  if (original_->sputn(text.data(), static_cast<std::streamsize>(text.size())) !=
+      static_cast<std::streamsize>(text.size()))
+    good_ = false;
 }
 
 bool PrintableStream::finish() {
@@ -25,8 +27,10 @@ std::streambuf::int_type PrintableStream::overflow(int_type c) {
 
 std::streamsize PrintableStream::xsputn(const char* text, std::streamsize size) {
   pending_.append(text, static_cast<std::size_t>(size));
-  // A line feed is never part of a multi-byte character, so a whole line can be converted by itself.
-  if (const std::size_t end = pending_.rfind('\n'); end != std::string::npos) write_through(end + 1);
+  // A line feed is never part of a multi-byte character, so a whole line can be converted by
+  // itself.
+  if (const std::size_t end = pending_.rfind('\n'); end != std::string::npos)
+    write_through(end + 1);
   return size;
 }
 

@@ -1,4 +1,5 @@
-// Escapes control characters and broken UTF-8 in a standard stream, so that they do not reach the terminal.
+// Escapes control characters and broken UTF-8 in a standard stream, so that they do not reach the
+// terminal.
 #pragma once
 
 #include <ostream>
@@ -7,7 +8,8 @@
 
 namespace sidestep::cli {
 
-/// Replaces the buffer of a stream during its lifetime. Writes whole lines at once, and the rest in finish().
+/// Replaces the buffer of a stream during its lifetime. Writes whole lines at once, and the rest in
+/// finish().
 class PrintableStream : public std::streambuf {
  public:
   explicit PrintableStream(std::ostream& stream) : stream_(stream), original_(stream.rdbuf(this)) {}

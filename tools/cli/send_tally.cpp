@@ -4,18 +4,23 @@
 #include <vector>
 
 #include "conform/json/words.h"
-#include "support/text.h"
 #include "protocol/json/printable.h"
+#include "support/text.h"
 
 namespace sidestep::cli {
 
 namespace {
 
-bool is_success(const producer::AttemptRecord& attempt) { return attempt.what == core::ObservationKind::answer || attempt.what == core::ObservationKind::handed_off; }
+bool is_success(const producer::AttemptRecord& attempt) {
+  return attempt.what == core::ObservationKind::answer ||
+         attempt.what == core::ObservationKind::handed_off;
+}
 
 std::string describe_attempt(const producer::AttemptRecord& attempt) {
   const std::string word(conform::word(attempt.what));
-  return attempt.what == core::ObservationKind::broker_error ? word + " " + std::to_string(attempt.code) : word;
+  return attempt.what == core::ObservationKind::broker_error
+             ? word + " " + std::to_string(attempt.code)
+             : word;
 }
 
 std::string kind_of(const producer::SendError& error) {
@@ -39,7 +44,8 @@ std::string describe_counts(const std::map<std::string, std::size_t>& counts) {
 }
 
 /// The time within which `per_mille` of 1000 sends ended.
-producer::Millis quantile(const std::map<producer::Millis, std::size_t>& times, std::size_t all, std::size_t per_mille) {
+producer::Millis quantile(const std::map<producer::Millis, std::size_t>& times, std::size_t all,
+                          std::size_t per_mille) {
   std::size_t below = 0;
   for (const auto& [time, count] : times) {
     below += count;
@@ -87,24 +93,30 @@ std::string SendTally::line() const {
   const std::lock_guard lock(mutex_);
   std::vector<std::string> shares;
   for (const auto& [name, broker] : brokers_) {
-    shares.push_back(name + " " + std::to_string(broker.stored) +
-                     (broker.failed.empty() ? "" : " (failed: " + describe_counts(broker.failed) + ")"));
+    shares.push_back(
+        name + " " + std::to_string(broker.stored) +
+        (broker.failed.empty() ? "" : " (failed: " + describe_counts(broker.failed) + ")"));
   }
   const std::chrono::duration<double> since = std::chrono::steady_clock::now() - began_;
-  const auto rate = static_cast<std::size_t>(static_cast<double>(ended_) / std::max(since.count(), 0.001));
-  return std::to_string(stored_) + " stored, " + std::to_string(ended_ - stored_) + " failed, " + std::to_string(rate) + " per second" +
+  const auto rate =
+      static_cast<std::size_t>(static_cast<double>(ended_) / std::max(since.count(), 0.001));
+  return std::to_string(stored_) + " stored, " + std::to_string(ended_ - stored_) + " failed, " +
+         std::to_string(rate) + " per second" +
          (shares.empty() ? "" : "; " + support::join(shares, ", "));
 }
 
 std::string SendTally::report(const std::string& done) const {
   const std::lock_guard lock(mutex_);
   std::vector<std::vector<std::string>> rows{{"broker", "failed attempts", done}};
-  for (const auto& [name, broker] : brokers_) rows.push_back({name, describe_counts(broker.failed), std::to_string(broker.stored)});
+  for (const auto& [name, broker] : brokers_)
+    rows.push_back({name, describe_counts(broker.failed), std::to_string(broker.stored)});
   std::string all = rows.size() > 1 ? support::table(rows, 2) + "\n" : "";
   for (const auto& [kind, error] : errors_)
-    all += support::counted(error.count, "message") + " failed: " + kind + (error.count > 1 ? ", the last one" : "") + error.last + "\n";
-  all += std::to_string(ended_) + " sent: " + std::to_string(stored_) + " " + done + ", " + std::to_string(ended_ - stored_) +
-         " failed; half of them within " + std::to_string(quantile(times_, ended_, 500)) + " ms, 99 of 100 within " +
+    all += support::counted(error.count, "message") + " failed: " + kind +
+           (error.count > 1 ? ", the last one" : "") + error.last + "\n";
+  all += std::to_string(ended_) + " sent: " + std::to_string(stored_) + " " + done + ", " +
+         std::to_string(ended_ - stored_) + " failed; half of them within " +
+         std::to_string(quantile(times_, ended_, 500)) + " ms, 99 of 100 within " +
          std::to_string(quantile(times_, ended_, 990)) + " ms\n";
   return all;
 }

@@ -19,7 +19,8 @@ class SendTally {
   std::size_t stored() const;
   /// "1200 stored, 3 failed, 400 per second; a 590, b 607 (failed: silent 3)", for progress.
   std::string line() const;
-  /// A table of the brokers, the errors and the times. `done` names a success: "stored" or "handed over".
+  /// A table of the brokers, the errors and the times. `done` names a success: "stored" or "handed
+  /// over".
   std::string report(const std::string& done = "stored") const;
 
  private:
@@ -38,8 +39,8 @@ class SendTally {
     std::size_t count = 0;
     std::string last;  ///< text of the last error; the texts may differ
   };
-  std::map<std::string, ErrorCounts> errors_;  ///< by kind and code
-  std::map<producer::Millis, std::size_t> times_;   ///< number of sends by duration
+  std::map<std::string, ErrorCounts> errors_;      ///< by kind and code
+  std::map<producer::Millis, std::size_t> times_;  ///< number of sends by duration
   std::size_t stored_ = 0, ended_ = 0;
 };
 

@@ -8,14 +8,14 @@
 #include <system_error>
 #include <thread>
 
-#include "conform/json/words.h"
-#include "support/text.h"
 #include "cli/commands.h"
 #include "cli/interrupt.h"
 #include "cli/numbers.h"
 #include "cli/serve_control.h"
+#include "conform/json/words.h"
 #include "core/rule.h"
 #include "core/strict/validate.h"
+#include "support/text.h"
 #include "test_cluster/cluster.h"
 
 namespace sidestep::cli {
@@ -34,8 +34,12 @@ struct ServeArguments {
 /// Accepts a topic that passes validation.
 CLI::Validator topic() {
   return {[](std::string& text) {
-            const core::Verdict verdict = core::check_topic(text.data(), text.size(), core::find_rule("strict")->validation->choices);
-            return verdict.ok ? std::string() : "'" + text + "' is not a valid topic: " + std::string(conform::word(verdict.kind));
+            const core::Verdict verdict = core::check_topic(
+                text.data(), text.size(), core::find_rule("strict")->validation->choices);
+            return verdict.ok
+                       ? std::string()
+                       : "'" + text +
+                             "' is not a valid topic: " + std::string(conform::word(verdict.kind));
           },
           "", "topic"};
 }
@@ -43,10 +47,13 @@ CLI::Validator topic() {
 std::unique_ptr<test_cluster::Cluster> start_cluster(const ServeArguments& arguments) {
   try {
     auto cluster = std::make_unique<test_cluster::Cluster>(arguments.brokers, arguments.port);
-    cluster->with([&](test_cluster::Cluster& servers) { servers.limit(arguments.rate, arguments.busy_after); });
+    cluster->with([&](test_cluster::Cluster& servers) {
+      servers.limit(arguments.rate, arguments.busy_after);
+    });
     return cluster;
   } catch (const std::system_error& error) {
-    throw std::runtime_error("can't listen on 127.0.0.1:" + std::to_string(arguments.port) + ": " + error.code().message());
+    throw std::runtime_error("can't listen on 127.0.0.1:" + std::to_string(arguments.port) + ": " +
+                             error.code().message());
   }
 }
 
@@ -71,7 +78,8 @@ int run_serve(const ServeArguments& arguments) {
   while (!interrupted()) std::this_thread::sleep_for(std::chrono::milliseconds(50));
   std::vector<std::vector<std::string>> rows{{"broker", "stored"}};
   servers.with([&](test_cluster::Cluster& s) {
-    for (std::size_t i = 0; i < s.size(); ++i) rows.push_back({s.broker(i).name(), std::to_string(s.broker(i).count())});
+    for (std::size_t i = 0; i < s.size(); ++i)
+      rows.push_back({s.broker(i).name(), std::to_string(s.broker(i).count())});
   });
   std::cerr << support::table(rows, 1);
   return kExitSuccess;
@@ -80,12 +88,14 @@ int run_serve(const ServeArguments& arguments) {
 }  // namespace
 
 void add_serve(CLI::App& app, int& exit_code) {
-  CLI::App* command = app.add_subcommand(
-      "serve", "Run local test servers for a topic and print the name server's address; messages are counted, not stored");
+  CLI::App* command = app.add_subcommand("serve",
+                                         "Run local test servers for a topic and print the name "
+                                         "server's address; messages are counted, not stored");
   const auto arguments = std::make_shared<ServeArguments>();
   CLI::App* what = command->add_option_group("what to serve")->require_option(1);
   what->add_option("--topic", arguments->topic, "the topic")->check(topic())->type_name("TOPIC");
-  what->add_flag("--control", arguments->control, "start without topics; read events from stdin, one JSON object a line");
+  what->add_flag("--control", arguments->control,
+                 "start without topics; read events from stdin, one JSON object a line");
   command->add_option("--brokers", arguments->brokers, "number of brokers, from 1 to 26")
       ->capture_default_str()
       ->check(CLI::Range(1, 26))
@@ -94,17 +104,24 @@ void add_serve(CLI::App& app, int& exit_code) {
       ->capture_default_str()
       ->check(CLI::Range(1, 1024))
       ->type_name("N");
-  command->add_option("--port", arguments->port, "port of the name server; 0: any free port")->capture_default_str()->type_name("PORT");
-  command->add_option("--rate", arguments->rate, "messages per second that each broker stores; 0: no limit")
+  command->add_option("--port", arguments->port, "port of the name server; 0: any free port")
+      ->capture_default_str()
+      ->type_name("PORT");
+  command
+      ->add_option("--rate", arguments->rate,
+                   "messages per second that each broker stores; 0: no limit")
       ->capture_default_str()
       ->check(rate())
       ->type_name("R");
-  command->add_option("--busy-after", arguments->busy_after, "with --rate, a broker answers \"busy\" to a message that has waited so long")
+  command
+      ->add_option("--busy-after", arguments->busy_after,
+                   "with --rate, a broker answers \"busy\" to a message that has waited so long")
       ->capture_default_str()
       ->check(CLI::Range(1, 3'600'000))
       ->type_name("MS");
   command->footer(
-      "Listens on this machine only. Ctrl-C stops the servers and prints the number of messages per broker.\n"
+      "Listens on this machine only. Ctrl-C stops the servers and prints the number of messages "
+      "per broker.\n"
       R"(Events of --control: {"do":"route","topic":"T","route":ROUTE}, {"do":"up","brokers":["a"]}, {"do":"down","brokers":["a"],"how":HOW}.
 HOW is "refused", "silent", "busy", "paused" (after up the broker reads what has arrived), "grey" (it answers everything but sends),
 or "slow" (it confirms each message "delay" ms late).)");

@@ -5,8 +5,8 @@
 #include <stdexcept>
 #include <string>
 
-#include "support/json_document.h"
 #include "protocol/route_document.h"
+#include "support/json_document.h"
 
 namespace sidestep::cli {
 namespace {
@@ -15,9 +15,13 @@ using test_cluster::Reaction;
 
 Reaction stays_silent(const protocol::Command&) { return {.kind = Reaction::Kind::silence}; }
 
-Reaction is_busy(const protocol::Command& request) { return test_cluster::is_send(request) ? test_cluster::busy() : Reaction{}; }
+Reaction is_busy(const protocol::Command& request) {
+  return test_cluster::is_send(request) ? test_cluster::busy() : Reaction{};
+}
 
-Reaction is_grey(const protocol::Command& request) { return test_cluster::is_send(request) ? stays_silent(request) : Reaction{}; }
+Reaction is_grey(const protocol::Command& request) {
+  return test_cluster::is_send(request) ? stays_silent(request) : Reaction{};
+}
 
 void bring_down(test_cluster::Broker& broker, const boost::json::object& event) {
   const std::string how(event.at("how").as_string());
@@ -32,10 +36,12 @@ void bring_down(test_cluster::Broker& broker, const boost::json::object& event) 
   } else if (how == "grey") {
     broker.react(is_grey);
   } else if (how == "slow") {
-    if (!event.contains("delay")) throw std::invalid_argument("how: 'slow' needs the member delay, in ms");
+    if (!event.contains("delay"))
+      throw std::invalid_argument("how: 'slow' needs the member delay, in ms");
     broker.slow_down(event.at("delay").to_number<std::int32_t>());
   } else {
-    throw std::invalid_argument("how: '" + how + "' is not refused, silent, busy, paused, grey or slow");
+    throw std::invalid_argument("how: '" + how +
+                                "' is not refused, silent, busy, paused, grey or slow");
   }
 }
 
@@ -52,14 +58,17 @@ boost::json::object publish(test_cluster::Cluster& cluster, const boost::json::o
   if (!route) throw std::invalid_argument("route: " + protocol::describe(route.error()));
   cluster.publish(std::string(event.at("topic").as_string()), std::move(*route));
   boost::json::object addresses;
-  for (std::size_t i = 0; i < cluster.size(); ++i) addresses[cluster.broker(i).name()] = producer::text(cluster.broker(i).address());
+  for (std::size_t i = 0; i < cluster.size(); ++i)
+    addresses[cluster.broker(i).name()] = producer::text(cluster.broker(i).address());
   return {{"addresses", addresses}};
 }
 
-boost::json::object execute_control_event(test_cluster::Cluster& cluster, const boost::json::object& event) {
+boost::json::object execute_control_event(test_cluster::Cluster& cluster,
+                                          const boost::json::object& event) {
   const std::string kind(event.at("do").as_string());
   if (kind == "route") return publish(cluster, event);
-  if (kind != "down" && kind != "up") throw std::invalid_argument("do: there is no event '" + kind + "'; use route, down or up");
+  if (kind != "down" && kind != "up")
+    throw std::invalid_argument("do: there is no event '" + kind + "'; use route, down or up");
   for (const boost::json::value& name : event.at("brokers").as_array()) {
     test_cluster::Broker& broker = cluster.broker(std::string(name.as_string()));
     bring_up(broker);
@@ -83,7 +92,8 @@ boost::json::object answer(test_cluster::Cluster& cluster, const std::string& li
 }  // namespace
 
 void run_control_loop(test_cluster::Cluster& cluster) {
-  for (std::string line; std::getline(std::cin, line);) std::cout << boost::json::serialize(answer(cluster, line)) << "\n" << std::flush;
+  for (std::string line; std::getline(std::cin, line);)
+    std::cout << boost::json::serialize(answer(cluster, line)) << "\n" << std::flush;
 }
 
 }  // namespace sidestep::cli

@@ -11,7 +11,6 @@
 #include <string_view>
 #include <thread>
 
-#include "support/text.h"
 #include "cli/built_in.h"
 #include "cli/commands.h"
 #include "cli/numbers.h"
@@ -21,6 +20,7 @@
 #include "simulator/report.h"
 #include "simulator/rivals.h"
 #include "simulator/simulate.h"
+#include "support/text.h"
 
 namespace sidestep::cli {
 namespace {
@@ -61,12 +61,14 @@ std::string name_of(const std::string& file) { return fs::path(file).stem().stri
 
 std::vector<NamedScenario> built_in() {
   std::vector<NamedScenario> all;
-  for (const conform::TextFile& file : built_in_scenarios()) all.push_back({name_of(file.name), simulator::read_scenario(file.text)});
+  for (const conform::TextFile& file : built_in_scenarios())
+    all.push_back({name_of(file.name), simulator::read_scenario(file.text)});
   return all;
 }
 
 NamedScenario random_one(std::uint64_t seed, std::uint64_t number) {
-  return {std::string(kRandomPrefix) + std::to_string(number), simulator::random_scenario(seed, number)};
+  return {std::string(kRandomPrefix) + std::to_string(number),
+          simulator::random_scenario(seed, number)};
 }
 
 /// `name`: a file, a built-in scenario, or a random one.
@@ -76,23 +78,30 @@ NamedScenario scenario_named(const std::string& name, std::uint64_t seed) {
   for (NamedScenario& known : built_in())
     if (known.name == name) return std::move(known);
   std::uint64_t number = 0;
-  if (name.starts_with(kRandomPrefix)) std::from_chars(name.data() + kRandomPrefix.size(), name.data() + name.size(), number);
+  if (name.starts_with(kRandomPrefix))
+    std::from_chars(name.data() + kRandomPrefix.size(), name.data() + name.size(), number);
   if (NamedScenario drawn = random_one(seed, number); drawn.name == name) return drawn;
   throw conform::FormError(name + ": neither a file nor a scenario; see: sidestep simulate --list");
 }
 
 /// Whether a trouble names a broker that the scenario does not have.
 bool lacks_brokers(const NamedScenario& named) {
-  const auto is_missing = [&](const std::string& broker) { return simulator::broker_number(broker) >= named.scenario.brokers; };
-  return std::ranges::any_of(named.scenario.troubles,
-                             [&](const simulator::Trouble& trouble) { return std::ranges::any_of(trouble.brokers, is_missing); });
+  const auto is_missing = [&](const std::string& broker) {
+    return simulator::broker_number(broker) >= named.scenario.brokers;
+  };
+  return std::ranges::any_of(named.scenario.troubles, [&](const simulator::Trouble& trouble) {
+    return std::ranges::any_of(trouble.brokers, is_missing);
+  });
 }
 
-/// The scenarios asked for. If none is: all that are compiled into the program, except those that need more than --brokers.
+/// The scenarios asked for. If none is: all that are compiled into the program, except those that
+/// need more than --brokers.
 std::vector<NamedScenario> scenarios_of(const SimulateArguments& arguments) {
   std::vector<NamedScenario> found;
-  for (std::uint64_t number = 1; number <= arguments.random; ++number) found.push_back(random_one(arguments.seed, number));
-  for (const std::string& name : arguments.scenarios) found.push_back(scenario_named(name, arguments.seed));
+  for (std::uint64_t number = 1; number <= arguments.random; ++number)
+    found.push_back(random_one(arguments.seed, number));
+  for (const std::string& name : arguments.scenarios)
+    found.push_back(scenario_named(name, arguments.seed));
   const bool asked = !found.empty();
   if (!asked) found = built_in();
   for (auto& [name, scenario] : found) {
@@ -115,7 +124,8 @@ std::vector<simulator::ClientConfig> clients_of(const SimulateArguments& argumen
   const std::vector<std::string> names = asked ? arguments.clients : default_clients(arguments);
   std::vector<simulator::ClientConfig> clients;
   for (const std::string& name : names) clients.push_back(simulator::client_named(name));
-  if (!arguments.clients_file.empty()) std::ranges::move(simulator::load_clients(arguments.clients_file), std::back_inserter(clients));
+  if (!arguments.clients_file.empty())
+    std::ranges::move(simulator::load_clients(arguments.clients_file), std::back_inserter(clients));
   return arguments.random == 0 ? clients : simulator::with_baselines(clients);
 }
 
@@ -125,7 +135,8 @@ void list_scenarios(const std::vector<NamedScenario>& scenarios) {
   std::cout << support::table(rows, 2);
 }
 
-void write_csv(const std::string& file, void (*write)(std::ostream&, const std::vector<simulator::PlayedScenario>&),
+void write_csv(const std::string& file,
+               void (*write)(std::ostream&, const std::vector<simulator::PlayedScenario>&),
                const std::vector<simulator::PlayedScenario>& played) {
   if (file.empty()) return;
   std::ofstream out(file);
@@ -134,7 +145,8 @@ void write_csv(const std::string& file, void (*write)(std::ostream&, const std::
 }
 
 void print_scenarios(const std::vector<NamedScenario>& scenarios) {
-  for (const auto& [name, scenario] : scenarios) std::cout << simulator::write_scenario(scenario) << "\n";
+  for (const auto& [name, scenario] : scenarios)
+    std::cout << simulator::write_scenario(scenario) << "\n";
 }
 
 void run_simulate(const SimulateArguments& arguments) {
@@ -142,15 +154,18 @@ void run_simulate(const SimulateArguments& arguments) {
   if (arguments.list) return list_scenarios(scenarios);
   if (arguments.print) return print_scenarios(scenarios);
   Progress progress;
-  const simulator::PlayOptions options{.seed = arguments.seed,
-                                      .jobs = arguments.jobs,
-                                      .keep_seconds = !arguments.seconds_file.empty(),
-                                      .progress = [&](std::size_t done, std::size_t all) { progress.at("runs", done, all); }};
-  const std::vector<simulator::PlayedScenario> played = simulator::play(scenarios, clients_of(arguments), options);
+  const simulator::PlayOptions options{
+      .seed = arguments.seed,
+      .jobs = arguments.jobs,
+      .keep_seconds = !arguments.seconds_file.empty(),
+      .progress = [&](std::size_t done, std::size_t all) { progress.at("runs", done, all); }};
+  const std::vector<simulator::PlayedScenario> played =
+      simulator::play(scenarios, clients_of(arguments), options);
   if (arguments.random > 0) {
     std::cout << simulator::comparison_report(simulator::compare(played));
   } else {
-    for (const simulator::PlayedScenario& one : played) std::cout << simulator::scenario_report(one) << "\n";
+    for (const simulator::PlayedScenario& one : played)
+      std::cout << simulator::scenario_report(one) << "\n";
   }
   write_csv(arguments.summary_file, simulator::write_summaries, played);
   write_csv(arguments.seconds_file, simulator::write_seconds, played);
@@ -159,28 +174,46 @@ void run_simulate(const SimulateArguments& arguments) {
 }  // namespace
 
 void add_simulate(CLI::App& app, int& exit_code) {
-  CLI::App* command = app.add_subcommand("simulate", "Compare clients under load while brokers are in trouble, in virtual time");
+  CLI::App* command = app.add_subcommand(
+      "simulate", "Compare clients under load while brokers are in trouble, in virtual time");
   const auto arguments = std::make_shared<SimulateArguments>();
   command->footer(kSimulateFooter);
-  command->add_option("SCENARIO", arguments->scenarios, "names of scenarios, or files; default: every scenario")->type_name("");
+  command
+      ->add_option("SCENARIO", arguments->scenarios,
+                   "names of scenarios, or files; default: every scenario")
+      ->type_name("");
   command->add_flag("--list", arguments->list, "list the scenarios");
-  command->add_flag("--print", arguments->print, "print each scenario as a scenario file, and do not play it");
+  command->add_flag("--print", arguments->print,
+                    "print each scenario as a scenario file, and do not play it");
   add_repeated(*command, "--client", arguments->clients,
-               "a client; default: strict, strict-off, 5.5.0, 5.5.0-off; with --random: strict and the rivals")
+               "a client; default: strict, strict-off, 5.5.0, 5.5.0-off; with --random: strict and "
+               "the rivals")
       ->type_name("NAME");
-  command->add_option("--clients", arguments->clients_file, "a file with clients and their settings")->type_name("FILE");
-  command->add_option("--brokers", arguments->brokers, "instead of the scenario's number of brokers")->type_name("N");
-  command->add_option("--load", arguments->load, "instead of the scenario's load, in % of what the brokers can store")->type_name("N");
+  command
+      ->add_option("--clients", arguments->clients_file, "a file with clients and their settings")
+      ->type_name("FILE");
+  command
+      ->add_option("--brokers", arguments->brokers, "instead of the scenario's number of brokers")
+      ->type_name("N");
+  command
+      ->add_option("--load", arguments->load,
+                   "instead of the scenario's load, in % of what the brokers can store")
+      ->type_name("N");
   command->add_option("--seed", arguments->seed, "the seed")
-      ->check(within<std::uint64_t>(0, std::numeric_limits<std::uint64_t>::max(), "a whole number from 0 to 2^64 - 1"))
+      ->check(within<std::uint64_t>(0, std::numeric_limits<std::uint64_t>::max(),
+                                    "a whole number from 0 to 2^64 - 1"))
       ->capture_default_str();
-  command->add_option("--csv", arguments->summary_file, "write the tables as CSV")->type_name("FILE");
-  command->add_option("--seconds", arguments->seconds_file, "write a line for each second as CSV")->type_name("FILE");
+  command->add_option("--csv", arguments->summary_file, "write the tables as CSV")
+      ->type_name("FILE");
+  command->add_option("--seconds", arguments->seconds_file, "write a line for each second as CSV")
+      ->type_name("FILE");
   command->add_option("--random", arguments->random, "play N random scenarios, and print a summary")
       ->check(within<std::uint64_t>(1, 100'000, "a number of scenarios from 1 to 100000"))
       ->type_name("N")
       ->excludes("SCENARIO", "--brokers", "--load", "--seconds");
-  command->add_option("--jobs", arguments->jobs, "how many runs are played at a time; default: one for each core")
+  command
+      ->add_option("--jobs", arguments->jobs,
+                   "how many runs are played at a time; default: one for each core")
       ->check(within<std::size_t>(1, 1024, "a number of threads from 1 to 1024"))
       ->type_name("N");
   command->callback([arguments, &exit_code] {

@@ -42,14 +42,16 @@ std::string differing_in(const json::object& expected, const json::object& got) 
 
 std::string differing_in(const json::array& expected, const json::array& got) {
   for (std::size_t i = 0; i < expected.size() && i < got.size(); ++i)
-    if (expected[i] != got[i]) return join_path("[" + std::to_string(i) + "]", differing_member(expected[i], got[i]));
+    if (expected[i] != got[i])
+      return join_path("[" + std::to_string(i) + "]", differing_member(expected[i], got[i]));
   return "";
 }
 
 }  // namespace
 
 bool has_unknown_cursor_start(const Hello& hello) {
-  return hello.cursor != Hello::Cursor::set || !hello.events.contains("cursor") || !hello.events.contains("entropy");
+  return hello.cursor != Hello::Cursor::set || !hello.events.contains("cursor") ||
+         !hello.events.contains("entropy");
 }
 
 bool exposes_part(const Hello& hello, std::string_view part) {
@@ -58,8 +60,10 @@ bool exposes_part(const Hello& hello, std::string_view part) {
 }
 
 core::Outcome visible(core::Outcome outcome, const Hello& hello) {
-  if (std::holds_alternative<core::Published>(outcome) && !exposes_part(hello, "queues")) return core::Done{};
-  if (auto* state = std::get_if<core::Snapshot>(&outcome)) outcome = exposed_state(std::move(*state), hello);
+  if (std::holds_alternative<core::Published>(outcome) && !exposes_part(hello, "queues"))
+    return core::Done{};
+  if (auto* state = std::get_if<core::Snapshot>(&outcome))
+    outcome = exposed_state(std::move(*state), hello);
   if (hello.lacks.contains("limit")) hide_limit(outcome);
   if (!hello.broker_only) return outcome;
   if (auto* chosen = std::get_if<core::Chosen>(&outcome)) chosen->queue.id = 0;
@@ -70,24 +74,29 @@ core::Outcome visible(core::Outcome outcome, const Hello& hello) {
 bool observable(const core::Outcome& outcome, const Hello& hello) {
   const auto* state = std::get_if<core::Snapshot>(&outcome);
   if (state == nullptr) return !std::holds_alternative<core::Done>(outcome);
-  return exposes_part(hello, "queues") || exposes_part(hello, "cursor") || exposes_part(hello, "items") || exposes_part(hello, "pick");
+  return exposes_part(hello, "queues") || exposes_part(hello, "cursor") ||
+         exposes_part(hello, "items") || exposes_part(hello, "pick");
 }
 
 std::string differing_member(const json::value& expected, const json::value& got) {
-  if (expected.is_object() && got.is_object()) return differing_in(expected.get_object(), got.get_object());
-  if (expected.is_array() && got.is_array()) return differing_in(expected.get_array(), got.get_array());
+  if (expected.is_object() && got.is_object())
+    return differing_in(expected.get_object(), got.get_object());
+  if (expected.is_array() && got.is_array())
+    return differing_in(expected.get_array(), got.get_array());
   return "";
 }
 
-std::optional<Difference> first_difference(std::span<const core::Outcome> expected, std::span<const core::Outcome> got,
-                                           const Hello& hello) {
+std::optional<Difference> first_difference(std::span<const core::Outcome> expected,
+                                           std::span<const core::Outcome> got, const Hello& hello) {
   for (std::size_t i = 0; i < expected.size() && i < got.size(); ++i) {
     core::Outcome wanted = visible(expected[i], hello);
     // An adapter that exposes nothing answers a state with {}.
-    const bool empty_state = std::holds_alternative<core::Snapshot>(wanted) && std::holds_alternative<core::Done>(got[i]);
+    const bool empty_state = std::holds_alternative<core::Snapshot>(wanted) &&
+                             std::holds_alternative<core::Done>(got[i]);
     core::Outcome actual = visible(empty_state ? core::Outcome(core::Snapshot{}) : got[i], hello);
     if (wanted == actual) continue;
-    std::string member = wanted.index() == actual.index() ? differing_member(to_json(wanted), to_json(actual)) : "";
+    std::string member =
+        wanted.index() == actual.index() ? differing_member(to_json(wanted), to_json(actual)) : "";
     return Difference{i, std::move(member), std::move(wanted), std::move(actual)};
   }
   return std::nullopt;

@@ -12,7 +12,9 @@
 namespace sidestep::conform {
 namespace {
 
-std::vector<core::Outcome> core_outcomes(const core::Rule& rules, const Case& c) { return core::run(rules, c.settings, c.events); }
+std::vector<core::Outcome> core_outcomes(const core::Rule& rules, const Case& c) {
+  return core::run(rules, c.settings, c.events);
+}
 
 /// The Java client's updateFaultItem needs both flags.
 bool lacks_flags(const core::Event& event) {
@@ -34,15 +36,20 @@ struct Trial {
   bool differs() const { return difference || result.kind != CaseResult::Kind::outcomes; }
 };
 
-/// Whether two cases probably show the same fault: equal kinds of events, of which the same one goes wrong.
+/// Whether two cases probably show the same fault: equal kinds of events, of which the same one
+/// goes wrong.
 bool same_failure(const ShrunkFailure& one, const ShrunkFailure& other) {
-  const auto event = [](const ShrunkFailure& found) { return found.difference ? std::optional(found.difference->event) : std::nullopt; };
+  const auto event = [](const ShrunkFailure& found) {
+    return found.difference ? std::optional(found.difference->event) : std::nullopt;
+  };
   const auto kind = [](const core::Event& e) { return e.index(); };
-  return event(one) == event(other) && std::ranges::equal(one.minimal.events, other.minimal.events, {}, kind, kind);
+  return event(one) == event(other) &&
+         std::ranges::equal(one.minimal.events, other.minimal.events, {}, kind, kind);
 }
 
 /// Why events of this kind are left out. Empty: they are not.
-std::string why_omitted(std::string_view event, const Hello& hello, const std::set<std::string>& without) {
+std::string why_omitted(std::string_view event, const Hello& hello,
+                        const std::set<std::string>& without) {
   if (!hello.events.contains(event)) return "not executed";
   if (without.contains(std::string(event))) return "--without";
   if (event == "clock" && hello.lacks.contains("clock")) return "the clock can't be set";
@@ -60,7 +67,8 @@ AdapterOptions without_failure_limit(AdapterOptions options) {
 
 class DifferRun {
  public:
-  explicit DifferRun(const DifferOptions& options) : options_(options), adapter_(without_failure_limit(options.adapter), options.rule) {
+  explicit DifferRun(const DifferOptions& options)
+      : options_(options), adapter_(without_failure_limit(options.adapter), options.rule) {
     result_.hello = adapter_.hello();
     result_.next = options.from;
     for (const std::string_view event : kEventWords) {
@@ -77,7 +85,9 @@ class DifferRun {
   }
 
   DifferResult run() {
-    while (remaining_cases() > 0 && result_.found.size() < options_.failures && std::chrono::steady_clock::now() < deadline_) run_next();
+    while (remaining_cases() > 0 && result_.found.size() < options_.failures &&
+           std::chrono::steady_clock::now() < deadline_)
+      run_next();
     adapter_.finish();
     result_.incidents = adapter_.incidents();
     return std::move(result_);
@@ -93,7 +103,9 @@ class DifferRun {
     const auto* planned_case = std::get_if<PlannedCase>(&planned);
     if (planned_case == nullptr || planned_case->sent.events.empty()) {
       const auto* skip = std::get_if<Skip>(&planned);
-      ++result_.skipped[skip != nullptr ? skip->reason : planned_case != nullptr ? "contains no event" : "does not apply to this client"];
+      ++result_.skipped[skip != nullptr           ? skip->reason
+                        : planned_case != nullptr ? "contains no event"
+                                                  : "does not apply to this client"];
       return;
     }
     const Trial trial = execute(*planned_case);
@@ -105,11 +117,14 @@ class DifferRun {
     if (options_.progress) options_.progress(result_.next - options_.from);
   }
 
-  Plan plan_of(const Case& c) const { return plan(with_expectation(*options_.rules, c), options_.rules->name, result_.hello); }
+  Plan plan_of(const Case& c) const {
+    return plan(with_expectation(*options_.rules, c), options_.rules->name, result_.hello);
+  }
 
   Trial execute(const PlannedCase& planned_case) {
     Trial trial{planned_case.sent, adapter_.run(planned_case.sent), std::nullopt};
-    if (trial.result.kind == CaseResult::Kind::outcomes) trial.difference = planned_case.judge(trial.result.outcomes);
+    if (trial.result.kind == CaseResult::Kind::outcomes)
+      trial.difference = planned_case.judge(trial.result.outcomes);
     return trial;
   }
 
@@ -118,7 +133,9 @@ class DifferRun {
     const auto still_differ = [&](const std::vector<Case>& candidates) {
       std::vector<bool> answers;
       for (const Case& c : candidates) {  // up to the first that fails in the same way
-        std::optional<Trial> trial = well_formed(c) ? std::optional(execute(std::get<PlannedCase>(plan_of(c)))) : std::nullopt;
+        std::optional<Trial> trial = well_formed(c)
+                                         ? std::optional(execute(std::get<PlannedCase>(plan_of(c))))
+                                         : std::nullopt;
         answers.push_back(trial && trial->differs() && trial->result.kind == first.result.kind);
         if (!answers.back()) continue;
         smallest = std::move(trial);
@@ -128,23 +145,29 @@ class DifferRun {
     };
     shrink(first.sent, still_differ, std::chrono::steady_clock::now() + options_.shrink_time);
     const Trial& last = smallest ? *smallest : first;
-    ShrunkFailure found{result_.next - 1, first.sent.events.size(), last.sent, last.difference, last.result.detail};
+    ShrunkFailure found{result_.next - 1, first.sent.events.size(), last.sent, last.difference,
+                        last.result.detail};
     describe_case(found);
-    if (std::ranges::none_of(result_.found, [&](const ShrunkFailure& other) { return same_failure(other, found); }))
+    if (std::ranges::none_of(
+            result_.found, [&](const ShrunkFailure& other) { return same_failure(other, found); }))
       result_.found.push_back(std::move(found));
   }
 
   bool well_formed(const Case& c) const {
     if (c.events.empty()) return false;  // a vector file can't contain it
     if (!options_.rules->strict() && std::ranges::any_of(c.events, lacks_flags)) return false;
-    return std::holds_alternative<PlannedCase>(plan_of(c)) && std::ranges::none_of(core_outcomes(*options_.rules, c), ill_formed);
+    return std::holds_alternative<PlannedCase>(plan_of(c)) &&
+           std::ranges::none_of(core_outcomes(*options_.rules, c), ill_formed);
   }
 
   void describe_case(ShrunkFailure& found) const {
     Case& c = found.minimal;
-    c.why = result_.hello.name + " " + result_.hello.version + " (rule " + result_.hello.rule + ") differs from " +
-            std::string(options_.rules->name) + "; case " + std::to_string(found.case_number) + " of seed " + std::to_string(options_.seed);
-    if (found.difference) c.why += ": got " + describe(found.difference->got) + " at event " + std::to_string(found.difference->event + 1);
+    c.why = result_.hello.name + " " + result_.hello.version + " (rule " + result_.hello.rule +
+            ") differs from " + std::string(options_.rules->name) + "; case " +
+            std::to_string(found.case_number) + " of seed " + std::to_string(options_.seed);
+    if (found.difference)
+      c.why += ": got " + describe(found.difference->got) + " at event " +
+               std::to_string(found.difference->event + 1);
     c = with_expectation(*options_.rules, std::move(c));
   }
 

@@ -10,17 +10,17 @@
 #include <string>
 #include <vector>
 
-#include "core/rule.h"
 #include "conform/adapter/adapter.h"
 #include "conform/compare.h"
+#include "core/rule.h"
 
 namespace sidestep::conform {
 
 struct DifferOptions {
   AdapterOptions adapter;
-  std::string rule;                    ///< requested from the adapter
+  std::string rule;                   ///< requested from the adapter
   const core::Rule* rules = nullptr;  ///< the rule that the core executes
-  std::uint64_t seed = 1, from = 0;       ///< the first case is number `from`
+  std::uint64_t seed = 1, from = 0;   ///< the first case is number `from`
   std::uint64_t cases = 1000;
   std::size_t length = 30;                   ///< events per case
   std::set<std::string> without;             ///< words of events to leave out
@@ -41,10 +41,12 @@ struct ShrunkFailure {
 
 struct DifferResult {
   Hello hello;
-  std::uint64_t compared = 0;                    ///< cases
-  std::uint64_t observed = 0;                    ///< compared outcomes that the adapter could have got wrong
-  std::map<std::string, std::uint64_t> skipped;  ///< cases that the adapter can't execute, by reason
-  std::vector<std::string> omitted_events;       ///< kinds of event that were not sent, each with the reason
+  std::uint64_t compared = 0;  ///< cases
+  std::uint64_t observed = 0;  ///< compared outcomes that the adapter could have got wrong
+  /// cases that the adapter can't execute, by reason
+  std::map<std::string, std::uint64_t> skipped;
+  /// kinds of event that were not sent, each with the reason
+  std::vector<std::string> omitted_events;
   std::uint64_t events = 0;
   std::uint64_t next = 0;  ///< the number to resume with: --from
   std::vector<ShrunkFailure> found;

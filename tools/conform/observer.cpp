@@ -10,7 +10,9 @@ namespace {
 using core::Millis;
 using core::ObservationKind;
 
-bool aborts_send(ObservationKind what) { return what == ObservationKind::cancelled || what == ObservationKind::interrupted; }
+bool aborts_send(ObservationKind what) {
+  return what == ObservationKind::cancelled || what == ObservationKind::interrupted;
+}
 
 void note_start(BrokerNotes& broker, Millis time, std::int64_t selections) {
   broker.tried_at = std::max(broker.tried_at, time);
@@ -25,19 +27,24 @@ struct BrokerNews {
 };
 
 BrokerNews news_of(const AttemptNotes& attempt, AttemptEnd end, Millis wait) {
-  const auto result = [](BrokerResult::Kind kind) { return BrokerNews{BrokerNews::result, {kind}}; };
+  const auto result = [](BrokerResult::Kind kind) {
+    return BrokerNews{BrokerNews::result, {kind}};
+  };
   switch (end.what) {
     case ObservationKind::answer:
-      return end.code == 0 ? BrokerNews{BrokerNews::result, {BrokerResult::stored, attempt.held_up ? 0 : wait, wait}}
+      return end.code == 0 ? BrokerNews{BrokerNews::result,
+                                        {BrokerResult::stored, attempt.held_up ? 0 : wait, wait}}
                            : result(BrokerResult::unsafe);
     case ObservationKind::broker_error:
-      if (end.code == 1) return attempt.returns ? BrokerNews{} : result(BrokerResult::rejected);  // the same message again says nothing
+      // the same message again says nothing
+      if (end.code == 1) return attempt.returns ? BrokerNews{} : result(BrokerResult::rejected);
       if (end.code == 2) return result(BrokerResult::busy);
       return end.code == 14 ? result(BrokerResult::failed) : BrokerNews{BrokerNews::declined};
     case ObservationKind::send_failed:
     case ObservationKind::undecodable:
     case ObservationKind::closed_fresh: return result(BrokerResult::failed);
-    case ObservationKind::silent: return {attempt.held_up ? BrokerNews::nothing : BrokerNews::unanswered};
+    case ObservationKind::silent:
+      return {attempt.held_up ? BrokerNews::nothing : BrokerNews::unanswered};
     default: return no_connection(end.what) ? result(BrokerResult::failed) : BrokerNews{};
   }
 }
@@ -55,9 +62,12 @@ void note_news(BrokerNotes& broker, BrokerNews news, Millis wait, Millis now) {
   if (news.value.kind == BrokerResult::busy) broker.busy_at = now;
 }
 
-Millis wait_of_attempt(const AttemptNotes& attempt, Millis now) { return std::min(passed_since(attempt.since, now), kLongestWait); }
+Millis wait_of_attempt(const AttemptNotes& attempt, Millis now) {
+  return std::min(passed_since(attempt.since, now), kLongestWait);
+}
 
-/// The open attempt with this number, counted from 1; for 0 the last open one. nullptr: there is none.
+/// The open attempt with this number, counted from 1; for 0 the last open one. nullptr: there is
+/// none.
 AttemptNotes* open_attempt_of(SendNotes& send, std::int32_t number) {
   for (auto i = std::ssize(send.attempts); i > 0; --i) {
     AttemptNotes& attempt = send.attempts[static_cast<std::size_t>(i - 1)];
@@ -70,23 +80,31 @@ AttemptNotes* open_attempt_of(SendNotes& send, std::int32_t number) {
 std::optional<std::int32_t> sending_slot(const core::Event& event) {
   if (const auto* begin = std::get_if<core::Begin>(&event)) return begin->slot;
   if (const auto* timer = std::get_if<core::Timer>(&event)) return timer->slot;
-  if (const auto* seen = std::get_if<core::Observe>(&event); seen && !seen->broker) return seen->slot;
-  if (const auto* route = std::get_if<core::SetRoute>(&event); route && route->for_send) return route->slot;
+  if (const auto* seen = std::get_if<core::Observe>(&event); seen && !seen->broker)
+    return seen->slot;
+  if (const auto* route = std::get_if<core::SetRoute>(&event); route && route->for_send)
+    return route->slot;
   return std::nullopt;
 }
 
-/// Whether a send of `strict` waits for the event. An outsider can't tell when exactly it stops waiting for a route.
+/// Whether a send of `strict` waits for the event. An outsider can't tell when exactly it stops
+/// waiting for a route.
 bool waits_for(SendNotes& send, const core::Event& event, bool is_ignored) {
-  if (const auto* begin = std::get_if<core::Begin>(&event)) return !send.is_open && begin->slot >= 0;
+  if (const auto* begin = std::get_if<core::Begin>(&event))
+    return !send.is_open && begin->slot >= 0;
   if (!send.is_open) return false;
-  if (const auto* seen = std::get_if<core::Observe>(&event)) return aborts_send(seen->what) || open_attempt_of(send, seen->attempt);
-  return std::holds_alternative<core::Timer>(event) || (send.looks_up_until != core::kNever && !is_ignored);
+  if (const auto* seen = std::get_if<core::Observe>(&event))
+    return aborts_send(seen->what) || open_attempt_of(send, seen->attempt);
+  return std::holds_alternative<core::Timer>(event) ||
+         (send.looks_up_until != core::kNever && !is_ignored);
 }
 
 std::optional<Millis> timer_limit(const core::Outcome& action, bool strict) {
   if (const auto* attempt = std::get_if<core::Attempt>(&action)) return attempt->limit;
-  if (const auto* waiting = std::get_if<core::Waiting>(&action); waiting && strict) return waiting->limit;
-  if (const auto* route_query = std::get_if<core::RouteQuery>(&action); route_query && strict) return route_query->limit;
+  if (const auto* waiting = std::get_if<core::Waiting>(&action); waiting && strict)
+    return waiting->limit;
+  if (const auto* route_query = std::get_if<core::RouteQuery>(&action); route_query && strict)
+    return route_query->limit;
   return std::nullopt;
 }
 
@@ -97,16 +115,20 @@ void owe_nothing(TopicNotes& topic) {
 
 bool route_has(const std::optional<core::RouteData>& route, const std::string& name) {
   return route && route->broker_datas &&
-         std::ranges::any_of(*route->broker_datas, [&](const core::BrokerData& data) { return data.broker_name == name; });
+         std::ranges::any_of(*route->broker_datas, [&](const core::BrokerData& data) {
+           return data.broker_name == name;
+         });
 }
 
 }  // namespace
 
-std::optional<SendMoment> Observer::note_event(const core::Event& event, const core::Outcome& outcome,
+std::optional<SendMoment> Observer::note_event(const core::Event& event,
+                                               const core::Outcome& outcome,
                                                const std::vector<std::string>& isolated) {
   const auto* fault = std::get_if<core::Fault>(&outcome);
   const std::optional<std::int32_t> slot = sending_slot(event);
-  if (fault && (!slot || fault->part != "slot")) return std::nullopt;  // the event is ill-formed, or has bad route data
+  // the event is ill-formed, or has bad route data
+  if (fault && (!slot || fault->part != "slot")) return std::nullopt;
   if (!slot) {
     note_outside_sends(event, outcome);
     return std::nullopt;
@@ -115,7 +137,8 @@ std::optional<SendMoment> Observer::note_event(const core::Event& event, const c
   const bool strict = rule_.strict();
   SendMoment moment{now_, tolerance_, selections_, send, outcome, isolated, strict};
   moment.is_begin = std::holds_alternative<core::Begin>(event);
-  moment.fits = strict ? waits_for(send, event, fault != nullptr) : fault == nullptr && (send.is_open || moment.is_begin);
+  moment.fits = strict ? waits_for(send, event, fault != nullptr)
+                       : fault == nullptr && (send.is_open || moment.is_begin);
   if (!moment.fits) return moment;
 
   if (strict && now_ - send.timer_due > 100) {
@@ -130,7 +153,8 @@ std::optional<SendMoment> Observer::note_event(const core::Event& event, const c
   moment.is_timer = std::holds_alternative<core::Timer>(event);
   moment.limit = timer_limit(outcome, strict);
   const auto* attempt = moment.does<core::Attempt>();
-  if (!strict && (attempt || moment.does<core::Finished>())) give_up_attempts(send);  // [SL-25] Java has one open attempt at most
+  // [SL-25] Java has one open attempt at most
+  if (!strict && (attempt || moment.does<core::Finished>())) give_up_attempts(send);
   if (attempt) moment.chosen = &target_of(moment, attempt->queue);
   return moment;
 }
@@ -163,26 +187,35 @@ void Observer::note_action(const SendMoment& moment) {
 void Observer::note_outside_sends(const core::Event& event, const core::Outcome& outcome) {
   if (const auto* clock = std::get_if<core::SetClock>(&event)) now_ = clock->now;
   if (const auto* route = std::get_if<core::SetRoute>(&event)) note_route(*route);
-  if (const auto* removed = std::get_if<core::Remove>(&event)) broker(removed->broker) = {removed->broker};
-  if (const auto* cursor = std::get_if<core::SetCursor>(&event); cursor && cursor->topic) owe_nothing(topics_[*cursor->topic]);
-  if (const auto* select = std::get_if<core::Select>(&event); select && std::holds_alternative<core::Chosen>(outcome)) {
+  if (const auto* removed = std::get_if<core::Remove>(&event))
+    broker(removed->broker) = {removed->broker};
+  if (const auto* cursor = std::get_if<core::SetCursor>(&event); cursor && cursor->topic)
+    owe_nothing(topics_[*cursor->topic]);
+  if (const auto* select = std::get_if<core::Select>(&event);
+      select && std::holds_alternative<core::Chosen>(outcome)) {
     ++selections_;
     owe_nothing(topics_[select->topic]);
   }
   if (const auto* seen = std::get_if<core::Observe>(&event)) {
     AttemptNotes attempt{.target = &broker(*seen->broker), .since = seen->sent};
     note_start(*attempt.target, seen->sent, selections_);
-    if (seen->what != ObservationKind::handed_off) end_attempt({}, attempt, {aborts_send(seen->what) ? ObservationKind::silent : seen->what, seen->code});
+    if (seen->what != ObservationKind::handed_off)
+      end_attempt({}, attempt,
+                  {aborts_send(seen->what) ? ObservationKind::silent : seen->what, seen->code});
   }
 }
 
-/// Returns whether the event has usable route data. The core makes the queue list, because the outcome for a send does not show it.
+/// Returns whether the event has usable route data. The core makes the queue list, because the
+/// outcome for a send does not show it.
 bool Observer::note_route(const core::SetRoute& event) {
   if (!event.route) return false;
   TopicNotes& topic = topics_[event.topic];
   if (!event.default_queue_nums && topic.route == event.route) return true;
-  core::RouteData route = event.default_queue_nums ? core::from_template(*event.route, *event.default_queue_nums) : *event.route;
-  core::Refresh refresh = core::refresh({{}, nullptr}, route, event.default_queue_nums.has_value(), rule_);
+  core::RouteData route = event.default_queue_nums
+                              ? core::from_template(*event.route, *event.default_queue_nums)
+                              : *event.route;
+  core::Refresh refresh =
+      core::refresh({{}, nullptr}, route, event.default_queue_nums.has_value(), rule_);
   if (refresh.fault || !refresh.info) return false;
   const std::optional<core::RouteData> old_route = std::exchange(topic.route, std::move(route));
   if (old_route && refresh.removes_lost_brokers) forget_lost_brokers(*old_route);
@@ -192,7 +225,8 @@ bool Observer::note_route(const core::SetRoute& event) {
   topic.brokers.clear();
   topic.round = 0;
   for (std::size_t i = 0; i < topic.queues.size(); ++i) {
-    BrokerNotes* const owner = &broker(topic.owners.empty() ? topic.queues[i].broker : topic.owners[i]);
+    BrokerNotes* const owner =
+        &broker(topic.owners.empty() ? topic.queues[i].broker : topic.owners[i]);
     auto listed = std::ranges::find(topic.brokers, owner, &ListedBroker::notes);
     if (listed == topic.brokers.end()) listed = topic.brokers.insert(listed, {owner});
     listed->queues.push_back({topic.queues[i].id});
@@ -204,14 +238,20 @@ bool Observer::note_route(const core::SetRoute& event) {
 void Observer::forget_lost_brokers(const core::RouteData& old_route) {
   if (!old_route.broker_datas) return;
   for (const core::BrokerData& data : *old_route.broker_datas) {
-    if (data.broker_name && std::ranges::none_of(topics_, [&](const auto& t) { return route_has(t.second.route, *data.broker_name); }))
+    if (data.broker_name && std::ranges::none_of(topics_, [&](const auto& t) {
+          return route_has(t.second.route, *data.broker_name);
+        }))
       broker(*data.broker_name) = {*data.broker_name};
   }
 }
 
 void Observer::note_begin(SendNotes& send, const core::Begin& event) {
   TopicNotes& topic = topics_[event.message.topic.value_or("")];
-  send = {.request = event, .topic = &topic, .began = now_, .is_open = true, .had_queues = !topic.queues.empty()};
+  send = {.request = event,
+          .topic = &topic,
+          .began = now_,
+          .is_open = true,
+          .had_queues = !topic.queues.empty()};
 }
 
 void Observer::note_observation(SendMoment& moment, const core::Observe& event) {
@@ -222,14 +262,17 @@ void Observer::note_observation(SendMoment& moment, const core::Observe& event) 
   moment.is_hand_over = event.what == ObservationKind::handed_off;
   if (!moment.is_hand_over) {
     end_attempt(send, *attempt, send.ends.emplace_back(AttemptEnd{event.what, event.code}));
-    if (event.what == ObservationKind::broker_error && event.code == 1500 && !attempt->is_resend) moment.resent = *attempt;
+    if (event.what == ObservationKind::broker_error && event.code == 1500 && !attempt->is_resend)
+      moment.resent = *attempt;
     return;
   }
   attempt->since = now_;
   if (!send.is_oneway()) return;
   attempt->is_open = false;
   BrokerNotes& target = *attempt->target;
-  if (target.last.kind == BrokerResult::failed) target.last = target.before = {BrokerResult::unknown};  // nobody knows if it still fails
+  // nobody knows if it still fails
+  if (target.last.kind == BrokerResult::failed)
+    target.last = target.before = {BrokerResult::unknown};
 }
 
 void Observer::end_attempt(const SendNotes& send, AttemptNotes& attempt, AttemptEnd end) const {
@@ -255,12 +298,16 @@ BrokerNotes& Observer::broker(const std::string& name) {
   return entry->second;
 }
 
-/// [QL-16] A queue of a static topic belongs to its owner. A resend stays with the broker, also if the queue has moved meanwhile.
+/// [QL-16] A queue of a static topic belongs to its owner. A resend stays with the broker, also if
+/// the queue has moved meanwhile.
 BrokerNotes& Observer::target_of(const SendMoment& moment, const core::QueueName& queue) {
   if (moment.resent && moment.resent->queue == queue) return *moment.resent->target;
   const TopicNotes& topic = *moment.send.topic;
-  const auto found = topic.owners.empty() ? topic.queues.end() : std::ranges::find(topic.queues, queue);
-  return broker(found == topic.queues.end() ? queue.broker : topic.owners[static_cast<std::size_t>(found - topic.queues.begin())]);
+  const auto found =
+      topic.owners.empty() ? topic.queues.end() : std::ranges::find(topic.queues, queue);
+  return broker(found == topic.queues.end()
+                    ? queue.broker
+                    : topic.owners[static_cast<std::size_t>(found - topic.queues.begin())]);
 }
 
 }  // namespace sidestep::conform

@@ -1,5 +1,7 @@
-// What an outsider notes about a producer, from its events and their outcomes alone. Times are in ms.
-// The observer calls no function of the rule, and reads no fault item. formal/strict/Observer.v takes the same notes.
+// What an outsider notes about a producer, from its events and their outcomes alone. Times are in
+// ms.
+// The observer calls no function of the rule, and reads no fault item. formal/strict/Observer.v
+// takes the same notes.
 #pragma once
 
 #include <algorithm>
@@ -15,12 +17,16 @@
 namespace sidestep::conform {
 
 /// The clock may have been set back.
-inline core::Millis passed_since(core::Millis since, core::Millis now) { return std::max<core::Millis>(now - since, 0); }
+inline core::Millis passed_since(core::Millis since, core::Millis now) {
+  return std::max<core::Millis>(now - since, 0);
+}
 /// Longer waits all count alike.
 inline constexpr core::Millis kLongestWait = 1000000;
 
 inline bool no_connection(core::ObservationKind what) {
-  return what == core::ObservationKind::connect_refused || what == core::ObservationKind::connect_timed_out || what == core::ObservationKind::name_not_resolved;
+  return what == core::ObservationKind::connect_refused ||
+         what == core::ObservationKind::connect_timed_out ||
+         what == core::ObservationKind::name_not_resolved;
 }
 
 /// What the end of an attempt has shown of a broker.
@@ -42,11 +48,13 @@ struct BrokerResult {
 struct BrokerNotes {
   std::string name;
   BrokerResult last{}, before{};  ///< its two latest results
-  bool has_declined = false;      ///< since then it has given an error code that is about a message or a topic
+  /// since then it has given an error code that is about a message or a topic
+  bool has_declined = false;
   core::Millis busy_at = core::kNever;
   core::Millis tried_at = core::kNever;  ///< the start of its latest attempt
   std::int64_t tried_after = 0;          ///< the number of selections until then
-  core::Millis asked_at = core::kNever;  ///< the start of the first attempt since an attempt has ended
+  /// the start of the first attempt since an attempt has ended
+  core::Millis asked_at = core::kNever;
 
   core::Millis silence(core::Millis now) const {
     return asked_at == core::kNever ? 0 : std::min(passed_since(asked_at, now), kLongestWait);
@@ -61,7 +69,8 @@ struct AttemptNotes {
   bool is_open = true;
   bool is_resend = false;  ///< it follows the code 1500
   bool returns = false;    ///< the send had tried this broker before
-  bool held_up = false;    ///< an event came more than 100 ms after the timer was due, so the client itself was slow
+  /// an event came more than 100 ms after the timer was due, so the client itself was slow
+  bool held_up = false;
 };
 
 struct AttemptEnd {
@@ -72,15 +81,17 @@ struct AttemptEnd {
 /// The three reasons for which a broker has a right to its share: properties 3, 5 and 6.
 enum class Right : std::uint8_t { recovered, as_fast, unharmed };
 
-/// A broker in the list of a topic. A *round* is the number of first attempts that the topic has had.
+/// A broker in the list of a topic. A *round* is the number of first attempts that the topic has
+/// had.
 struct ListedBroker {
   struct QueueNotes {
     std::int32_t id = 0;
     std::int64_t chosen_in = 0;  ///< the round of its latest attempt
   };
   BrokerNotes* notes = nullptr;
-  std::vector<QueueNotes> queues{};          ///< the one that has waited longest comes first
-  std::array<std::int64_t, 3> owed_since{};  ///< by Right: the latest round in which the producer owed the broker nothing
+  std::vector<QueueNotes> queues{};  ///< the one that has waited longest comes first
+  /// by Right: the latest round in which the producer owed the broker nothing
+  std::array<std::int64_t, 3> owed_since{};
 };
 
 struct TopicNotes {
@@ -98,35 +109,43 @@ struct SendNotes {
   core::Millis timer_due = 0;
   core::Millis looks_up_until = core::kNever;  ///< kNever: no route query is without an answer
   std::vector<AttemptNotes> attempts{};
-  std::vector<AttemptEnd> ends{};       ///< in the order in which they came
+  std::vector<AttemptEnd> ends{};           ///< in the order in which they came
   std::size_t ends_before_route_query = 0;  ///< how many of them came before the latest route query
   bool is_open = false;
   bool had_queues = false;     ///< at its start, or after a route query
   bool had_tried_all = false;  ///< it has waited when the list had no untried broker
 
   bool is_oneway() const { return request.mode == core::Mode::oneway; }
-  core::Millis time_left(core::Millis now) const { return request.timeout - passed_since(began, now); }
+  core::Millis time_left(core::Millis now) const {
+    return request.timeout - passed_since(began, now);
+  }
   bool has_tried(const BrokerNotes& broker) const {
-    return std::ranges::any_of(attempts, [&](const AttemptNotes& attempt) { return attempt.target == &broker; });
+    return std::ranges::any_of(
+        attempts, [&](const AttemptNotes& attempt) { return attempt.target == &broker; });
   }
   bool has_untried_broker() const {
-    return std::ranges::any_of(topic->brokers, [&](const ListedBroker& broker) { return !has_tried(*broker.notes); });
+    return std::ranges::any_of(
+        topic->brokers, [&](const ListedBroker& broker) { return !has_tried(*broker.notes); });
   }
 };
 
-/// The moment between an event of a send and its action. The notes have the event, and not yet the action.
+/// The moment between an event of a send and its action. The notes have the event, and not yet the
+/// action.
 struct SendMoment {
   core::Millis now = 0, tolerance = 0;
   std::int64_t selections = 0;
   SendNotes& send;
   const core::Outcome& action;
-  const std::vector<std::string>& isolated;  ///< the brokers that were isolated at the selection; only property 1 reads this
+  /// the brokers that were isolated at the selection; only property 1 reads this
+  const std::vector<std::string>& isolated;
   bool is_strict = true;
   bool fits = false;  ///< the send waits for this event
   bool is_begin = false, is_timer = false, is_hand_over = false, aborts = false;
-  std::optional<AttemptNotes> resent{};  ///< the event is the code 1500 for this attempt, which is no resend itself
-  BrokerNotes* chosen = nullptr;         ///< where the action goes, if it is an attempt
-  std::optional<core::Millis> limit{};   ///< when the send needs its timer; a Java release says so only for an attempt
+  /// the event is the code 1500 for this attempt, which is no resend itself
+  std::optional<AttemptNotes> resent{};
+  BrokerNotes* chosen = nullptr;  ///< where the action goes, if it is an attempt
+  /// when the send needs its timer; a Java release says so only for an attempt
+  std::optional<core::Millis> limit{};
 
   template <class Action>
   const Action* does() const {
@@ -139,11 +158,14 @@ struct SendMoment {
 
 class Observer {
  public:
-  Observer(const core::Rule& rule, const core::Settings& settings) : rule_(rule), tolerance_(settings.tolerance) {}
+  Observer(const core::Rule& rule, const core::Settings& settings)
+      : rule_(rule), tolerance_(settings.tolerance) {}
   Observer(const Observer&) = delete;  // the notes point to each other
 
-  /// Notes an event. If it is an event of a send, this returns the moment, and the caller then calls note_action().
-  std::optional<SendMoment> note_event(const core::Event& event, const core::Outcome& outcome, const std::vector<std::string>& isolated);
+  /// Notes an event. If it is an event of a send, this returns the moment, and the caller then
+  /// calls note_action().
+  std::optional<SendMoment> note_event(const core::Event& event, const core::Outcome& outcome,
+                                       const std::vector<std::string>& isolated);
   void note_action(const SendMoment& moment);
 
  private:

@@ -1,5 +1,6 @@
-// Checks an adapter whose cursors start where the kit can't set them. A new cursor may start anywhere, and so may each one that is reset.
-// From there on it must move as the rule says. The core executes the case with every start in turn, until one explains the outcomes.
+// Checks an adapter whose cursors start where the kit can't set them. A new cursor may start
+// anywhere, and so may each one that is reset. From there on it must move as the rule says. The
+// core executes the case with every start in turn, until one explains the outcomes.
 #include <algorithm>
 #include <numeric>
 
@@ -9,16 +10,20 @@
 namespace sidestep::conform {
 namespace {
 
-bool can_set_cursors(const Hello& hello) { return hello.cursor == Hello::Cursor::set && hello.events.contains("cursor"); }
+bool can_set_cursors(const Hello& hello) {
+  return hello.cursor == Hello::Cursor::set && hello.events.contains("cursor");
+}
 
 bool moves_cursor(const core::Event& event) {
-  return std::holds_alternative<core::Select>(event) || std::holds_alternative<core::Begin>(event) ||
-         std::holds_alternative<core::Pick>(event);
+  return std::holds_alternative<core::Select>(event) ||
+         std::holds_alternative<core::Begin>(event) || std::holds_alternative<core::Pick>(event);
 }
 
 bool sets_cursor_later(const std::vector<core::Event>& events) {
   const auto first = std::ranges::find_if(events, moves_cursor);
-  return std::any_of(first, events.end(), [](const core::Event& e) { return std::holds_alternative<core::SetCursor>(e); });
+  return std::any_of(first, events.end(), [](const core::Event& e) {
+    return std::holds_alternative<core::SetCursor>(e);
+  });
 }
 
 /// Removes what would set a start: random numbers, and cursors that the adapter can't set.
@@ -31,25 +36,31 @@ void remove_cursor_starts(std::vector<core::Event>& events, const Hello& hello) 
   });
 }
 
-/// The number of starts that can lead to different queues: a common multiple of all lengths that a cursor is divided by. `starts`: the
-/// same for earlier lists.
+/// The number of starts that can lead to different queues: a common multiple of all lengths that a
+/// cursor is divided by. `starts`: the same for earlier lists.
 std::size_t count_distinct_starts(core::Executor& executor, std::size_t starts) {
   static constexpr std::size_t kMaxStarts = 5040;
   const core::Snapshot state = std::get<core::Snapshot>(executor.step(core::Inspect{}));
-  const auto divide_by = [&starts](std::size_t length) { starts = length == 0 ? starts : std::min(kMaxStarts, std::lcm(starts, length)); };
+  const auto divide_by = [&starts](std::size_t length) {
+    starts = length == 0 ? starts : std::min(kMaxStarts, std::lcm(starts, length));
+  };
   for (const auto& [name, topic] : state.topics) {
     divide_by(topic.queues.size());
-    for (const core::QueueName& queue : topic.queues)  // Java releases: pick's broker gives one of its own queues
-      divide_by(static_cast<std::size_t>(std::ranges::count(topic.queues, queue.broker, &core::QueueName::broker)));
+    for (const core::QueueName& queue :
+         topic.queues)  // Java releases: pick's broker gives one of its own queues
+      divide_by(static_cast<std::size_t>(
+          std::ranges::count(topic.queues, queue.broker, &core::QueueName::broker)));
   }
-  for (std::size_t half = 2; half <= state.items.size() / 2; ++half) divide_by(half);  // Java releases: pick
+  // Java releases: pick
+  for (std::size_t half = 2; half <= state.items.size() / 2; ++half) divide_by(half);
   return starts;
 }
 
 /// Looks for random numbers with which the core gives the adapter's outcomes.
 class StartSearch {
  public:
-  StartSearch(const core::Rule& rule, const Case& c, const std::vector<core::Outcome>& got, const Hello& hello)
+  StartSearch(const core::Rule& rule, const Case& c, const std::vector<core::Outcome>& got,
+              const Hello& hello)
       : rule_(rule), case_(c), got_(got), hello_(hello) {}
 
   /// nullopt: found. Otherwise the difference that comes latest.
@@ -70,7 +81,8 @@ class StartSearch {
       if (std::holds_alternative<core::SetRoute>(case_.events[i]))
         starts = count_distinct_starts(executor, starts);  // a send keeps its list [SL-19]
       const core::Outcome outcome = executor.step(case_.events[i]);
-      if (before - executor.random_numbers() > known) return explained_by_next(random_numbers, count_distinct_starts(executor, starts));
+      if (before - executor.random_numbers() > known)
+        return explained_by_next(random_numbers, count_distinct_starts(executor, starts));
       if (auto difference = first_difference({&outcome, 1}, {&got_[i], 1}, hello_)) {
         difference->event = i;
         if (!best_ || i > best_->event) best_ = std::move(difference);
@@ -101,11 +113,13 @@ class StartSearch {
 }  // namespace
 
 Plan plan_any_start(const Case& c, const core::Rule& rule, const Hello& hello) {
-  if (!can_set_cursors(hello) && sets_cursor_later(c.events)) return Skip{"can't set the cursor after a selection"};
+  if (!can_set_cursors(hello) && sets_cursor_later(c.events))
+    return Skip{"can't set the cursor after a selection"};
   Case sent = c;
   remove_cursor_starts(sent.events, hello);
-  return PlannedCase{
-      sent, [sent, &rule, &hello](const std::vector<core::Outcome>& got) { return StartSearch(rule, sent, got, hello).run(); }};
+  return PlannedCase{sent, [sent, &rule, &hello](const std::vector<core::Outcome>& got) {
+                       return StartSearch(rule, sent, got, hello).run();
+                     }};
 }
 
 }  // namespace sidestep::conform

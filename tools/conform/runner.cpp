@@ -15,15 +15,21 @@ namespace {
 /// Checks one rule: plans every case, runs the adapter, judges the outcomes.
 class RuleRun {
  public:
-  RuleRun(const std::vector<Case>& cases, const CheckOptions& options, Adapter& adapter, Report& report)
-      : options_(options), adapter_(adapter), report_(report), rule_(adapter.hello().rule), hello_(adapter.hello()) {
+  RuleRun(const std::vector<Case>& cases, const CheckOptions& options, Adapter& adapter,
+          Report& report)
+      : options_(options),
+        adapter_(adapter),
+        report_(report),
+        rule_(adapter.hello().rule),
+        hello_(adapter.hello()) {
     for (const Case& c : cases)
       if (options.group.empty() || c.group == options.group) plan_case(c);
   }
 
   void run() {
     for (std::size_t i = 0; i < planned_cases_.size(); ++i) {
-      judge(report_.cases[report_indices_[i]], planned_cases_[i], adapter_.run(planned_cases_[i].sent));
+      judge(report_.cases[report_indices_[i]], planned_cases_[i],
+            adapter_.run(planned_cases_[i].sent));
       if (options_.progress) options_.progress(rule_, i + 1, planned_cases_.size());
     }
   }
@@ -52,16 +58,19 @@ class RuleRun {
     if (result.kind == CaseResult::Kind::outcomes && !difference) return;
     entry.reason = result.detail;
     entry.kind = result.kind;
-    entry.status = result.kind == CaseResult::Kind::not_run ? CaseStatus::not_run : CaseStatus::failed;
+    entry.status =
+        result.kind == CaseResult::Kind::not_run ? CaseStatus::not_run : CaseStatus::failed;
     if (entry.status == CaseStatus::not_run) return;
     entry.known = options_.known_failures.contains(entry.original->id);
     entry.events = planned_case.sent.events.size();
     if (difference) {
       entry.impact = impact_of(*difference);
       entry.diagrams = diagrams_of(planned_case.sent, rule_, result.outcomes, *difference);
-      entry.similar_releases = find_similar_releases(planned_case.sent, result.outcomes, difference->event + 1, hello_);
+      entry.similar_releases =
+          find_similar_releases(planned_case.sent, result.outcomes, difference->event + 1, hello_);
     }
-    entry.description = describe_failure({*entry.original, rule_, planned_case.sent.events, result, difference});
+    entry.description =
+        describe_failure({*entry.original, rule_, planned_case.sent.events, result, difference});
   }
 
   const CheckOptions& options_;
@@ -73,12 +82,14 @@ class RuleRun {
   std::vector<std::size_t> report_indices_;  ///< indices into report_.cases
 };
 
-void check_rule(const std::string& rule, const std::vector<Case>& cases, const CheckOptions& options, Report& report) {
+void check_rule(const std::string& rule, const std::vector<Case>& cases,
+                const CheckOptions& options, Report& report) {
   Adapter adapter(options.adapter, rule);
   report.adapters.push_back(adapter.hello());
   const std::string& named = adapter.hello().rule;
   if (core::find_rule(named) == nullptr)
-    throw AdapterError("the adapter names rule " + printable(named) + ", which is not a rule; see: sidestep rules");
+    throw AdapterError("the adapter names rule " + printable(named) +
+                       ", which is not a rule; see: sidestep rules");
   RuleRun run(cases, options, adapter, report);
   run.run();
   adapter.finish();
@@ -86,7 +97,8 @@ void check_rule(const std::string& rule, const std::vector<Case>& cases, const C
 }
 
 /// Known failures that passed with every rule, or that no vector has.
-std::vector<std::string> stale_entries(const std::vector<Case>& cases, const Report& report, const std::set<std::string>& known) {
+std::vector<std::string> stale_entries(const std::vector<Case>& cases, const Report& report,
+                                       const std::set<std::string>& known) {
   std::vector<std::string> stale;
   for (const std::string& id : known) {
     const bool exists = std::ranges::any_of(cases, [&](const Case& c) { return c.id == id; });
@@ -109,13 +121,14 @@ std::size_t Report::count(CaseStatus status) const {
 }
 
 std::size_t Report::unexpected() const {
-  return static_cast<std::size_t>(
-      std::ranges::count_if(cases, [](const CaseReport& c) { return c.status == CaseStatus::failed && !c.known; }));
+  return static_cast<std::size_t>(std::ranges::count_if(
+      cases, [](const CaseReport& c) { return c.status == CaseStatus::failed && !c.known; }));
 }
 
 std::size_t Report::missing() const {
-  return static_cast<std::size_t>(
-      std::ranges::count_if(cases, [](const CaseReport& c) { return c.status == CaseStatus::skipped && !c.left_to_client; }));
+  return static_cast<std::size_t>(std::ranges::count_if(cases, [](const CaseReport& c) {
+    return c.status == CaseStatus::skipped && !c.left_to_client;
+  }));
 }
 
 Report check_adapter(const std::vector<Case>& cases, const CheckOptions& options) {

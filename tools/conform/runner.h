@@ -28,14 +28,15 @@ struct CaseReport {
   std::string rule;
   CaseStatus status = CaseStatus::passed;
   CaseResult::Kind kind = CaseResult::Kind::outcomes;
-  std::string reason;                    ///< why the case was skipped or not run, or how the adapter failed
-  std::size_t events = 0;                ///< failed: how many events were sent
+  std::string reason;      ///< why the case was skipped or not run, or how the adapter failed
+  std::size_t events = 0;  ///< failed: how many events were sent
   std::vector<std::string> description;  ///< failed: see describe_failure()
   std::vector<StepDiagram> diagrams;     ///< failed, with outcomes: see diagrams_of()
   Impact impact = Impact::wrong_state;   ///< failed, with outcomes
-  std::string similar_releases;          ///< failed, with outcomes: the Java releases that give the same, or empty
-  bool known = false;                    ///< failed, and listed as a known failure
-  bool left_to_client = false;           ///< skipped: see Skip
+  /// failed, with outcomes: the Java releases that give the same, or empty
+  std::string similar_releases;
+  bool known = false;           ///< failed, and listed as a known failure
+  bool left_to_client = false;  ///< skipped: see Skip
 };
 
 struct Report {
@@ -50,15 +51,19 @@ struct Report {
   /// The number of skipped cases that the port does not leave to its client.
   std::size_t missing() const;
   /// Every case ran, and there are only known failures.
-  bool clean() const { return unexpected() == 0 && count(CaseStatus::not_run) == 0 && incidents.empty() && stale.empty(); }
+  bool clean() const {
+    return unexpected() == 0 && count(CaseStatus::not_run) == 0 && incidents.empty() &&
+           stale.empty();
+  }
 };
 
 struct CheckOptions {
   AdapterOptions adapter;
-  std::vector<std::string> rules;     ///< empty: the adapter's choice
+  std::vector<std::string> rules;        ///< empty: the adapter's choice
   std::string group;                     ///< empty: every group
   std::set<std::string> known_failures;  ///< ids
-  /// Called after each batch with the rule, the number of finished cases, and the number of all cases.
+  /// Called after each batch with the rule, the number of finished cases, and the number of all
+  /// cases.
   std::function<void(const std::string&, std::size_t, std::size_t)> progress;
 };
 

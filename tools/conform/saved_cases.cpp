@@ -24,7 +24,8 @@ std::vector<Case> load_saved(const std::vector<std::string>& paths) {
       if (expectation_of(c, rule.name) != nullptr) continue;
       std::vector<core::Outcome> outcomes = core::run(rule, c.settings, c.events);
       // An event that suits one rule may be impossible in another, where a send has ended earlier.
-      if (std::ranges::none_of(outcomes, ill_formed)) c.expect.push_back({{std::string(rule.name)}, std::move(outcomes)});
+      if (std::ranges::none_of(outcomes, ill_formed))
+        c.expect.push_back({{std::string(rule.name)}, std::move(outcomes)});
     }
   }
   return cases;

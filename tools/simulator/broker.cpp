@@ -21,7 +21,9 @@ SimulatedBroker::SimulatedBroker(const Scenario& scenario, std::string name, std
       troubles_(scenario, name_),
       random_(seed, stream_of(RandomStream::broker, 'a' + broker_number(name_))) {
   for (const Topic& topic : scenario.topics)
-    queues_.push_back(includes(topic.brokers, name_) ? static_cast<std::int32_t>(topic.queues.value_or(scenario.queues)) : 0);
+    queues_.push_back(includes(topic.brokers, name_)
+                          ? static_cast<std::int32_t>(topic.queues.value_or(scenario.queues))
+                          : 0);
 }
 
 std::int32_t SimulatedBroker::queues(Time now, std::int32_t topic) const {
@@ -37,7 +39,8 @@ Time SimulatedBroker::service_time(Time now) const {
 
 BrokerReply SimulatedBroker::send(Time now, std::int32_t address, const BrokerRequest& request) {
   const Time arrived = now + network_delay();
-  if (!registered(arrived) || address != this->address(arrived)) return {arrived + network_delay(), core::ObservationKind::connect_refused};
+  if (!registered(arrived) || address != this->address(arrived))
+    return {arrived + network_delay(), core::ObservationKind::connect_refused};
   BrokerReply reply = process(arrived, request);
   if (has(TroubleKind::mute, arrived)) reply.at = kNever;
   return deliver(arrived, reply);
@@ -45,7 +48,8 @@ BrokerReply SimulatedBroker::send(Time now, std::int32_t address, const BrokerRe
 
 BrokerReply SimulatedBroker::heartbeat(Time now, std::int32_t address) const {
   const Time arrived = now + network_delay();
-  if (!registered(arrived) || address != this->address(arrived)) return {arrived + network_delay(), core::ObservationKind::connect_refused};
+  if (!registered(arrived) || address != this->address(arrived))
+    return {arrived + network_delay(), core::ObservationKind::connect_refused};
   return deliver(arrived, {resumes_at(arrived)});
 }
 
@@ -53,9 +57,12 @@ Time SimulatedBroker::forecast(Time now) const {
   const Time arrived = now + network_delay();
   if (!registered(arrived) || silent(arrived)) return kNever;
   const Time read = resumes_at(arrived), start = resumes_at(std::max(idle_at_, read));
-  if (start == kNever || start - read > max_wait() || has(TroubleKind::busy, read) || !writable(read)) return kNever;
+  if (start == kNever || start - read > max_wait() || has(TroubleKind::busy, read) ||
+      !writable(read))
+    return kNever;
   Time time = start - now + service_time(start) + network_delay();
-  if (const Trouble* slow = troubles_.active(TroubleKind::slow, start)) time += *slow->delay * kMillisecond / slow->one_in.value_or(1);
+  if (const Trouble* slow = troubles_.active(TroubleKind::slow, start))
+    time += *slow->delay * kMillisecond / slow->one_in.value_or(1);
   const Trouble* error = troubles_.active(TroubleKind::error, read);
   if (error == nullptr) return time;
   return error->one_in.value_or(1) == 1 ? kNever : time + kErrorPrice / *error->one_in;
@@ -65,9 +72,13 @@ BrokerReply SimulatedBroker::process(Time arrived, const BrokerRequest& request)
   if (has(TroubleKind::grey, arrived)) return {};
   const Time read = resumes_at(arrived);
   if (read == kNever) return {};
-  const auto busy = [&] { return BrokerReply{resumes_at(read + max_wait()), core::ObservationKind::broker_error, core::kSystemBusy}; };
+  const auto busy = [&] {
+    return BrokerReply{resumes_at(read + max_wait()), core::ObservationKind::broker_error,
+                       core::kSystemBusy};
+  };
   if (has(TroubleKind::busy, read)) return busy();
-  if (const std::int32_t code = error_code(read, request)) return {read, core::ObservationKind::broker_error, code};
+  if (const std::int32_t code = error_code(read, request))
+    return {read, core::ObservationKind::broker_error, code};
   const Time start = resumes_at(std::max(idle_at_, read));
   if (start - read <= max_wait()) return store(start);
   if (start != kNever) idle_at_ += service_time(read) * scenario_->busy_cost / 100;
@@ -81,12 +92,15 @@ std::int32_t SimulatedBroker::error_code(Time read, const BrokerRequest& request
   if (request.queue >= count) return core::kSystemError;
   if (request.refusal != 0) return request.refusal;
   const Trouble* error = troubles_.active(TroubleKind::error, read);
-  return error != nullptr && one_in(random_, error->one_in.value_or(1)) ? static_cast<std::int32_t>(*error->code) : 0;
+  return error != nullptr && one_in(random_, error->one_in.value_or(1))
+             ? static_cast<std::int32_t>(*error->code)
+             : 0;
 }
 
 BrokerReply SimulatedBroker::store(Time start) {
   const Time usual = service_time(start), varying = usual * scenario_->spread / 100;
-  const Time drawn = varying == 0 ? 0 : static_cast<Time>(exponential(random_, static_cast<double>(varying)));
+  const Time drawn =
+      varying == 0 ? 0 : static_cast<Time>(exponential(random_, static_cast<double>(varying)));
   idle_at_ = resumes_at(start + usual - varying + drawn);
   if (idle_at_ == kNever) return {};
   const Trouble* slow = troubles_.active(TroubleKind::slow, start);
@@ -95,8 +109,11 @@ BrokerReply SimulatedBroker::store(Time start) {
 }
 
 BrokerReply SimulatedBroker::deliver(Time arrived, BrokerReply reply) const {
-  const Time crash = std::min(troubles_.next_start(TroubleKind::down, arrived), troubles_.next_start(TroubleKind::new_master, arrived));
-  if (crash < reply.at) return {crash + network_delay(), core::ObservationKind::closed_reused, 0, reply.stored_at <= crash ? reply.stored_at : kNever};
+  const Time crash = std::min(troubles_.next_start(TroubleKind::down, arrived),
+                              troubles_.next_start(TroubleKind::new_master, arrived));
+  if (crash < reply.at)
+    return {crash + network_delay(), core::ObservationKind::closed_reused, 0,
+            reply.stored_at <= crash ? reply.stored_at : kNever};
   if (reply.at != kNever) reply.at += network_delay();
   return reply;
 }

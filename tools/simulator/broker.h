@@ -1,13 +1,14 @@
-// A broker as a queue: it stores one message after the other, and refuses those that waited too long. The scenario
-// has all its troubles, so the answer to a request is known when the request arrives.
+// A broker as a queue: it stores one message after the other, and refuses those that waited too
+// long. The scenario has all its troubles, so the answer to a request is known when the request
+// arrives.
 #pragma once
 
 #include <string>
 #include <vector>
 
-#include "support/random.h"
 #include "simulator/scenario.h"
 #include "simulator/timeline.h"
+#include "support/random.h"
 
 namespace sidestep::simulator {
 
@@ -37,13 +38,16 @@ class SimulatedBroker {
   BrokerReply send(Time now, std::int32_t address, const BrokerRequest& request);
   /// A heartbeat, or any other request that a grey broker answers too.
   BrokerReply heartbeat(Time now, std::int32_t address) const;
-  /// For the oracle: how long a message that is sent at `now` waits for its confirmation, on average. kNever: no confirmation comes.
+  /// For the oracle: how long a message that is sent at `now` waits for its confirmation, on
+  /// average. kNever: no confirmation comes.
   Time forecast(Time now) const;
   /// Whether the broker leaves sends without an answer.
   bool silent(Time now) const { return has(TroubleKind::grey, now) || has(TroubleKind::mute, now); }
 
   /// Whether the name server lists the broker.
-  bool registered(Time now) const { return !has(TroubleKind::down, now) && !has(TroubleKind::new_master, now); }
+  bool registered(Time now) const {
+    return !has(TroubleKind::down, now) && !has(TroubleKind::new_master, now);
+  }
   /// The number of the broker's current address: each new master has another address.
   std::int32_t address(Time now) const { return troubles_.ended(TroubleKind::new_master, now); }
   /// How many queues a topic has on this broker; 0: the broker does not have the topic.
@@ -64,7 +68,8 @@ class SimulatedBroker {
   /// The code with which the broker refuses a request at once; 0: none.
   std::int32_t error_code(Time read, const BrokerRequest& request);
   BrokerReply store(Time start);
-  /// Adds the time of the way back. If the process ends before it has answered, the connection is closed instead.
+  /// Adds the time of the way back. If the process ends before it has answered, the connection is
+  /// closed instead.
   BrokerReply deliver(Time arrived, BrokerReply reply) const;
 
   const Scenario* scenario_;

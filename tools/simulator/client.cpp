@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
-#include "support/json_document.h"
-#include "support/text.h"
 #include "core/executor.h"
 #include "simulator/rivals.h"
 #include "simulator/scenario_form.h"
+#include "support/json_document.h"
+#include "support/text.h"
 
 namespace sidestep::simulator {
 
@@ -16,16 +16,23 @@ constexpr std::string_view kOff = "-off";
 
 bool is_rival(const std::string& name) { return std::ranges::count(rival_names(), name) > 0; }
 
-std::string known_names() { return "see: sidestep rules. The rivals are " + support::join(rival_names(), ", "); }
+std::string known_names() {
+  return "see: sidestep rules. The rivals are " + support::join(rival_names(), ", ");
+}
 
-void check_settings(const core::Rule& rule, const core::Settings& settings, const std::string& path) {
+void check_settings(const core::Rule& rule, const core::Settings& settings,
+                    const std::string& path) {
   core::Settings of_java = settings;
   of_java.tolerance = core::kDefaultTolerance;
-  if (rule.strict() && of_java != core::Settings{}) reject(path, "strict has only the setting tolerance");
-  if (!rule.strict() && of_java != settings) reject(path + ".tolerance", "is a setting of strict only");
-  if (!std::holds_alternative<core::Fault>(core::Executor(rule, settings).step(core::Inspect{}))) return;
+  if (rule.strict() && of_java != core::Settings{})
+    reject(path, "strict has only the setting tolerance");
+  if (!rule.strict() && of_java != settings)
+    reject(path + ".tolerance", "is a setting of strict only");
+  if (!std::holds_alternative<core::Fault>(core::Executor(rule, settings).step(core::Inspect{})))
+    return;
   if (rule.strict()) reject(path + ".tolerance", "must be from 1 to 1000000 ms");
-  reject(path + ".latency_table", "needs as many isolations as latencies, all from 0 on, the latencies ascending");
+  reject(path + ".latency_table",
+         "needs as many isolations as latencies, all from 0 on, the latencies ascending");
 }
 
 void check_client(const ClientConfig& client, const std::string& path) {
@@ -36,32 +43,40 @@ void check_client(const ClientConfig& client, const std::string& path) {
   } else if (client.settings != core::Settings{}) {
     reject(path + ".settings", "a rival has no settings");
   }
-  if (client.timeout && (*client.timeout < 1 || *client.timeout > 3'600'000)) reject(path + ".timeout", "must be from 1 to 3600000 ms");
-  if (client.retries && (*client.retries < 0 || *client.retries > 100)) reject(path + ".retries", "must be from 0 to 100");
+  if (client.timeout && (*client.timeout < 1 || *client.timeout > 3'600'000))
+    reject(path + ".timeout", "must be from 1 to 3600000 ms");
+  if (client.retries && (*client.retries < 0 || *client.retries > 100))
+    reject(path + ".retries", "must be from 0 to 100");
 }
 
 std::vector<ClientConfig> read_clients(std::string_view text) {
   auto clients = Form<std::vector<ClientConfig>>::read(support::parse_document(text), "");
-  for (std::size_t i = 0; i < clients.size(); ++i) check_client(clients[i], "[" + std::to_string(i) + "]");
+  for (std::size_t i = 0; i < clients.size(); ++i)
+    check_client(clients[i], "[" + std::to_string(i) + "]");
   return clients;
 }
 
 }  // namespace
 
 /// Java closes from 4.9.1 on. That release has no row of its own, so 4.9.2 is the first one here.
-bool ClientConfig::closes_on_timeout() const { return close_on_timeout.value_or(java() && rules() >= core::find_rule("4.9.2")); }
+bool ClientConfig::closes_on_timeout() const {
+  return close_on_timeout.value_or(java() && rules() >= core::find_rule("4.9.2"));
+}
 
 ClientConfig client_named(const std::string& name) {
   ClientConfig client;
   client.name = name;
   const bool off = name.ends_with(kOff);
   client.rule = off ? name.substr(0, name.size() - kOff.size()) : name;
-  if (client.rules() == nullptr && !is_rival(name)) throw conform::FormError(name + ": no such rule; " + known_names());
+  if (client.rules() == nullptr && !is_rival(name))
+    throw conform::FormError(name + ": no such rule; " + known_names());
   if (off && client.java()) client.settings.latency_switch = false;
   if (off && !client.java()) client.rule = "round-robin";  // strict has no switch
   return client;
 }
 
-std::vector<ClientConfig> load_clients(const std::string& file) { return read_from(file, read_clients); }
+std::vector<ClientConfig> load_clients(const std::string& file) {
+  return read_from(file, read_clients);
+}
 
 }  // namespace sidestep::simulator

@@ -1,4 +1,4 @@
-// The client of a simulation: a rule of the rule or a rival, and its settings.
+// The client of a simulation: a rule or a rival, and its settings.
 #pragma once
 
 #include <cstdint>
@@ -15,21 +15,23 @@ struct ClientConfig {
   std::string name;
   std::string rule;  ///< a rule of the core, or a rival
   core::Settings settings;
-  std::optional<std::int64_t> timeout;   ///< ms; absent: as in the scenario
-  std::optional<std::int32_t> retries;   ///< absent: as in the scenario
-  std::int64_t cap = -1;                 ///< the longest time of an attempt in ms; -1: the rule's default
+  std::optional<std::int64_t> timeout;  ///< ms; absent: as in the scenario
+  std::optional<std::int32_t> retries;  ///< absent: as in the scenario
+  std::int64_t cap = -1;  ///< the longest time of an attempt in ms; -1: the rule's default
   std::optional<bool> close_on_timeout;  ///< absent: as in the rule
   bool operator==(const ClientConfig&) const = default;
 
   /// nullptr for a rival.
   const core::Rule* rules() const { return core::find_rule(rule); }
   bool java() const { return rules() != nullptr && !rules()->strict(); }
-  /// Whether the timeout of a sync attempt closes the connection to its broker. Java: clientCloseSocketIfTimeout.
+  /// Whether the timeout of a sync attempt closes the connection to its broker. Java:
+  /// clientCloseSocketIfTimeout.
   bool closes_on_timeout() const;
 };
 
-/// `5.5.0`, `strict`: the rule with isolation. `5.5.0-off`: without isolation. `kafka`: a rival. `strict-off`: round robin, in the send
-/// loop of `strict`. Throws conform::FormError if there is no such rule or rival.
+/// `5.5.0`, `strict`: the rule with isolation. `5.5.0-off`: without isolation. `kafka`: a rival.
+/// `strict-off`: round robin, in the send loop of `strict`. Throws conform::FormError if there is
+/// no such rule or rival.
 ClientConfig client_named(const std::string& name);
 
 /// Reads a JSON array of clients. Throws conform::FormError that starts with the file's name.

@@ -22,13 +22,19 @@ class SimulatedCluster {
   /// `scenario` must outlive this object.
   SimulatedCluster(const Scenario& scenario, std::uint64_t seed);
 
-  SimulatedBroker& broker(std::int32_t number) { return brokers_[static_cast<std::size_t>(number)]; }
-  const SimulatedBroker& broker(std::int32_t number) const { return brokers_[static_cast<std::size_t>(number)]; }
+  SimulatedBroker& broker(std::int32_t number) {
+    return brokers_[static_cast<std::size_t>(number)];
+  }
+  const SimulatedBroker& broker(std::int32_t number) const {
+    return brokers_[static_cast<std::size_t>(number)];
+  }
   std::int32_t size() const { return static_cast<std::int32_t>(brokers_.size()); }
   /// A topic's route; nullopt: no broker has the topic, so the name server does not know it.
   std::optional<core::RouteData> route(Time now, std::int32_t topic) const;
   /// The topic of a new message. A topic is drawn in proportion to the number of its brokers.
-  std::int32_t draw_topic(support::Random& random) const { return topics_.back() == 0 ? 0 : random.of(topics_); }
+  std::int32_t draw_topic(support::Random& random) const {
+    return topics_.back() == 0 ? 0 : random.of(topics_);
+  }
 
  private:
   std::vector<SimulatedBroker> brokers_;

@@ -13,13 +13,17 @@ const Summary& summary_of(const PlayedScenario& played, const char* client) {
   return std::ranges::find(played.runs, client_named(client), &SimulationRun::client)->summary;
 }
 
-/// Threads that wait send fewer messages while sends are slow, so their throughput counts. The limits keep the ratio finite.
+/// Threads that wait send fewer messages while sends are slow, so their throughput counts. The
+/// limits keep the ratio finite.
 double times_slower(const Scenario& scenario, const Summary& mine, const Summary& oracle) {
-  if (scenario.threads > 0) return std::max(1.0, oracle.per_second) / std::max(1.0, mine.per_second);
+  if (scenario.threads > 0)
+    return std::max(1.0, oracle.per_second) / std::max(1.0, mine.per_second);
   return std::max(1.0, mine.mean) / std::max(1.0, oracle.mean);
 }
 
-bool is_calm(const Scenario& scenario) { return scenario.troubles.empty() && scenario.threads == 0 && scenario.load <= kModerateLoad; }
+bool is_calm(const Scenario& scenario) {
+  return scenario.troubles.empty() && scenario.threads == 0 && scenario.load <= kModerateLoad;
+}
 
 std::optional<double> median(std::vector<double> values) {
   if (values.empty()) return std::nullopt;
@@ -37,10 +41,13 @@ Standing standing_of(const std::vector<PlayedScenario>& played, std::size_t clie
     standing.failed_percent += weight * mine.failed_percent();
     standing.stored_twice_percent += weight * mine.stored_twice_percent();
     const double java_failed = summary_of(one, kJavaDefault).failed_percent();
-    if (mine.failed_percent() > java_failed + kNoise) standing.losses.push_back({&one, mine.failed_percent(), java_failed});
+    if (mine.failed_percent() > java_failed + kNoise)
+      standing.losses.push_back({&one, mine.failed_percent(), java_failed});
     if (is_calm(one.scenario) && mine.queues_differ) differences.push_back(*mine.queues_differ);
   }
-  std::ranges::stable_sort(standing.losses, {}, [](const Loss& loss) { return loss.java_failed_percent - loss.failed_percent; });
+  std::ranges::stable_sort(standing.losses, {}, [](const Loss& loss) {
+    return loss.java_failed_percent - loss.failed_percent;
+  });
   standing.queues_differ = median(differences);
   return standing;
 }
@@ -55,7 +62,8 @@ std::vector<ClientConfig> with_baselines(std::vector<ClientConfig> clients) {
 
 std::vector<Standing> compare(const std::vector<PlayedScenario>& played) {
   std::vector<Standing> standings;
-  for (std::size_t client = 0; client < played.front().runs.size(); ++client) standings.push_back(standing_of(played, client));
+  for (std::size_t client = 0; client < played.front().runs.size(); ++client)
+    standings.push_back(standing_of(played, client));
   return standings;
 }
 

@@ -14,7 +14,8 @@ namespace sidestep::simulator {
 
 /// The context must outlive every object that gets it.
 struct SimulationContext {
-  const Scenario& scenario;  ///< with the timeout and the retries of the client, if the client has its own
+  /// with the timeout and the retries of the client, if the client has its own
+  const Scenario& scenario;
   const ClientConfig& client;
   std::uint64_t seed;
   Timeline troubles{scenario};  ///< of the producers

@@ -17,10 +17,11 @@ std::int64_t peak_load(const Scenario& scenario) {
   return peak;
 }
 
-/// The average time in µs from one message of a producer to its next, if all producers together send `load` % of what the brokers can
-/// store.
+/// The average time in µs from one message of a producer to its next, if all producers together
+/// send `load` % of what the brokers can store.
 double mean_pause(const Scenario& scenario, std::int64_t load) {
-  return 1e6 * 100 * static_cast<double>(scenario.producers) / static_cast<double>(load * scenario.rate * scenario.brokers);
+  return 1e6 * 100 * static_cast<double>(scenario.producers) /
+         static_cast<double>(load * scenario.rate * scenario.brokers);
 }
 
 }  // namespace
@@ -37,26 +38,32 @@ SimulatedProducer::SimulatedProducer(SimulationContext& context, std::uint32_t n
   const Scenario& scenario = context.scenario;
   support::SeededRandom start_times(context.seed, stream_of(RandomStream::start_times, number));
   routes_.start(start_times.between(0, kPollInterval));
-  const Time first_round = start_times.between(0, kSecond);  // drawn for every client, so that all get the same load
-  if (context.client.settings.detector) context.tasks.add(first_round, {.kind = TaskKind::detect, .producer = number});
+  // drawn for every client, so that all get the same load
+  const Time first_round = start_times.between(0, kSecond);
+  if (context.client.settings.detector)
+    context.tasks.add(first_round, {.kind = TaskKind::detect, .producer = number});
   for (std::size_t i = 0; i < scenario.troubles.size(); ++i) {
     const Trouble& trouble = scenario.troubles[i];
     if (trouble.every)
-      add_refused_message((trouble.from + start_times.between(0, *trouble.every)) * kMillisecond, static_cast<std::int32_t>(i));
+      add_refused_message((trouble.from + start_times.between(0, *trouble.every)) * kMillisecond,
+                          static_cast<std::int32_t>(i));
   }
   for (std::int64_t thread = 0; thread < scenario.threads; ++thread)
-    context.tasks.add(start_times.between(0, kThreadsStartWithin), {.kind = TaskKind::message, .producer = number});
+    context.tasks.add(start_times.between(0, kThreadsStartWithin),
+                      {.kind = TaskKind::message, .producer = number});
   if (scenario.threads == 0) add_message(0);
 }
 
 void SimulatedProducer::run_task(Time now, const Task& task) {
-  if (const Time resumes = context_->troubles.free_of(TroubleKind::client_pause, now); resumes > now)
+  if (const Time resumes = context_->troubles.free_of(TroubleKind::client_pause, now);
+      resumes > now)
     return context_->tasks.add(resumes, task);
   switch (task.kind) {
     case TaskKind::message: return send_message(now);
     case TaskKind::refused_message: {
       const Trouble& trouble = context_->scenario.troubles[static_cast<std::size_t>(task.subject)];
-      sends_.begin(now, {.topic = context_->cluster.draw_topic(random_), .refusal = static_cast<std::int32_t>(*trouble.code)});
+      sends_.begin(now, {.topic = context_->cluster.draw_topic(random_),
+                         .refusal = static_cast<std::int32_t>(*trouble.code)});
       return add_refused_message(now + *trouble.every * kMillisecond, task.subject);
     }
     case TaskKind::answer: return sends_.answered(now, task);
@@ -72,15 +79,18 @@ void SimulatedProducer::send_message(Time now) {
   Message message{.topic = context_->cluster.draw_topic(random_), .awaited = scenario.threads > 0};
   for (const Trouble& trouble : scenario.troubles) {
     if (trouble.kind != TroubleKind::refused_messages || !trouble.one_in) continue;
-    const bool holds = now >= trouble.from * kMillisecond && now < trouble.to.value_or(scenario.end) * kMillisecond;
-    if (holds && one_in(random_, *trouble.one_in)) message.refusal = static_cast<std::int32_t>(*trouble.code);
+    const bool holds = now >= trouble.from * kMillisecond &&
+                       now < trouble.to.value_or(scenario.end) * kMillisecond;
+    if (holds && one_in(random_, *trouble.one_in))
+      message.refusal = static_cast<std::int32_t>(*trouble.code);
   }
   sends_.begin(now, message);
   if (!message.awaited) add_message(now);
 }
 
-/// Adds the next message. The time until then is exponentially distributed, because users send independently of each other. Moments are
-/// drawn for the peak load, and some are skipped. So a surge also reaches a producer whose previous message is long ago.
+/// Adds the next message. The time until then is exponentially distributed, because users send
+/// independently of each other. Moments are drawn for the peak load, and some are skipped. So a
+/// surge also reaches a producer whose previous message is long ago.
 void SimulatedProducer::add_message(Time now) {
   for (Time at = now;;) {
     at += static_cast<Time>(exponential(random_, pause_));
@@ -94,8 +104,11 @@ void SimulatedProducer::add_message(Time now) {
 
 void SimulatedProducer::add_refused_message(Time at, std::int32_t trouble) {
   const Scenario& scenario = context_->scenario;
-  const std::int64_t end = scenario.troubles[static_cast<std::size_t>(trouble)].to.value_or(scenario.end);
-  if (at < end * kMillisecond) context_->tasks.add(at, {.kind = TaskKind::refused_message, .producer = number_, .subject = trouble});
+  const std::int64_t end =
+      scenario.troubles[static_cast<std::size_t>(trouble)].to.value_or(scenario.end);
+  if (at < end * kMillisecond)
+    context_->tasks.add(
+        at, {.kind = TaskKind::refused_message, .producer = number_, .subject = trouble});
 }
 
 void SimulatedProducer::detect(Time now) {
@@ -106,7 +119,8 @@ void SimulatedProducer::detect(Time now) {
     const SimulatedBroker& broker = context_->cluster.broker(b);
     const BrokerReply reply = broker.heartbeat(now, *routes_.address(b));
     round.resolved.push_back(broker.name());
-    if (reply.what == core::ObservationKind::answer && reply.at - now <= kDetectTimeout) round.alive.push_back(broker.name());
+    if (reply.what == core::ObservationKind::answer && reply.at - now <= kDetectTimeout)
+      round.alive.push_back(broker.name());
   }
   rule_->step(now, round);
 }

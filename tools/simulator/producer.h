@@ -1,14 +1,15 @@
-// A producer under load: messages come at random moments, or from threads that wait for each send. Its rule, routes and sends do the rest.
+// A producer under load: messages come at random moments, or from threads that wait for each send.
+// Its rule, routes and sends do the rest.
 #pragma once
 
 #include <cstdint>
 #include <memory>
 
-#include "support/random.h"
 #include "simulator/context.h"
 #include "simulator/routes.h"
 #include "simulator/rule.h"
 #include "simulator/sends.h"
+#include "support/random.h"
 
 namespace sidestep::simulator {
 

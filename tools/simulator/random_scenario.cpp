@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <cmath>
 
-#include "support/text.h"
 #include "core/strict/codes.h"
 #include "simulator/chance.h"
 #include "simulator/scenario_form.h"
+#include "support/text.h"
 
 namespace sidestep::simulator {
 
@@ -27,7 +27,8 @@ void draw_size(support::Random& random, Scenario& scenario) {
     load = scenario.threads > 0 ? kUsualLoadOfThreads : random.of({5, 10, 20, 30, 45, 60, 75, 90});
   } while (scenario.brokers * scenario.rate * load > 100 * kMostMessages);
   if (scenario.threads == 0) scenario.load = load;
-  scenario.producers = scenario.threads > 0 ? random.of({1, 3, 10}) : random.of({1, 3, 10, 50, 300});
+  scenario.producers =
+      scenario.threads > 0 ? random.of({1, 3, 10}) : random.of({1, 3, 10, 50, 300});
 }
 
 /// Most users keep the defaults.
@@ -41,24 +42,30 @@ void draw_settings(support::Random& random, Scenario& scenario) {
 }
 
 /// The names of `count` brokers, in the order of their numbers.
-std::vector<std::string> draw_brokers(support::Random& random, const Scenario& scenario, std::int64_t count) {
+std::vector<std::string> draw_brokers(support::Random& random, const Scenario& scenario,
+                                      std::int64_t count) {
   std::vector<std::string> names;
   for (std::int64_t b = 0; b < scenario.brokers; ++b)
-    if (random.between(1, scenario.brokers - b) <= count - std::ssize(names)) names.push_back(broker_name(b));
+    if (random.between(1, scenario.brokers - b) <= count - std::ssize(names))
+      names.push_back(broker_name(b));
   return names;
 }
 
-/// The first topic is on all brokers. Every broker has equally many topics, so that its load is that of the scenario.
+/// The first topic is on all brokers. Every broker has equally many topics, so that its load is
+/// that of the scenario.
 void draw_topics(support::Random& random, Scenario& scenario) {
   if (scenario.brokers >= 4 && random.percent(25)) {
-    const Topic some{.brokers = draw_brokers(random, scenario, random.between(2, scenario.brokers - 2))};
+    const Topic some{.brokers =
+                         draw_brokers(random, scenario, random.between(2, scenario.brokers - 2))};
     Topic others{.queues = random.of({1, 4, 16})};
     for (std::int64_t b = 0; b < scenario.brokers; ++b)
       if (!includes(some.brokers, broker_name(b))) others.brokers.push_back(broker_name(b));
     scenario.topics.insert(scenario.topics.end(), {some, others});
   }
-  // Oneway sends come only beside sends that get answers. Without answers, no rule but the oracle could notice a trouble.
-  if (scenario.threads == 0 && random.percent(10)) scenario.topics.push_back({.mode = core::Mode::oneway});
+  // Oneway sends come only beside sends that get answers. Without answers, no rule but the oracle
+  // could notice a trouble.
+  if (scenario.threads == 0 && random.percent(10))
+    scenario.topics.push_back({.mode = core::Mode::oneway});
 }
 
 void draw_times(support::Random& random, Trouble& trouble) {
@@ -77,11 +84,13 @@ void draw_times(support::Random& random, Trouble& trouble) {
 void draw_strength(support::Random& random, const Scenario& scenario, Trouble& trouble) {
   switch (trouble.kind) {
     case TroubleKind::slow:
-      trouble.delay = std::llround(30 * std::pow(80, uniform(random)));  // from 30 to 2400 ms, each doubling as likely as the next
+      // from 30 to 2400 ms, each doubling as likely as the next
+      trouble.delay = std::llround(30 * std::pow(80, uniform(random)));
       if (random.percent(50)) trouble.one_in = random.of({2, 10, 100});
       break;
     case TroubleKind::error:
-      trouble.code = random.of({core::kSystemError, core::kSystemError, core::kSystemBusy, core::kServiceNotAvailable});
+      trouble.code = random.of(
+          {core::kSystemError, core::kSystemError, core::kSystemBusy, core::kServiceNotAvailable});
       if (trouble.code == core::kSystemError) trouble.one_in = random.of({1, 2, 10});
       break;
     case TroubleKind::refused_messages:
@@ -98,10 +107,14 @@ Trouble draw_trouble(support::Random& random, const Scenario& scenario) {
   using enum TroubleKind;
   Trouble trouble;
   do {
-    trouble.kind = random.of({slow, slow, slow, grey, mute, down, down, pause, busy, error, weak, refused_messages, client_pause, surge});
+    trouble.kind = random.of({slow, slow, slow, grey, mute, down, down, pause, busy, error, weak,
+                              refused_messages, client_pause, surge});
   } while (trouble.kind == surge && scenario.threads > 0);
-  const bool of_all = of_producers(trouble.kind) || ((trouble.kind == slow || trouble.kind == pause) && random.percent(15));
-  if (!of_all) trouble.brokers = draw_brokers(random, scenario, random.percent(50) ? 1 : random.between(1, scenario.brokers / 2));
+  const bool of_all = of_producers(trouble.kind) ||
+                      ((trouble.kind == slow || trouble.kind == pause) && random.percent(15));
+  if (!of_all)
+    trouble.brokers = draw_brokers(
+        random, scenario, random.percent(50) ? 1 : random.between(1, scenario.brokers / 2));
   draw_times(random, trouble);
   draw_strength(random, scenario, trouble);
   return trouble;
@@ -111,9 +124,13 @@ Trouble draw_trouble(support::Random& random, const Scenario& scenario) {
 std::string describe(const Scenario& scenario) {
   std::vector<std::string> parts;
   for (const Trouble& trouble : scenario.troubles) {
-    const std::int64_t brokers = trouble.brokers.empty() ? scenario.brokers : std::ssize(trouble.brokers);
-    const std::string who = of_producers(trouble.kind) ? "" : std::to_string(brokers) + " of " + std::to_string(scenario.brokers) + " ";
-    parts.push_back(who + std::string(conform::word(trouble.kind)) + (trouble.period ? " (flapping)" : ""));
+    const std::int64_t brokers =
+        trouble.brokers.empty() ? scenario.brokers : std::ssize(trouble.brokers);
+    const std::string who = of_producers(trouble.kind) ? ""
+                                                       : std::to_string(brokers) + " of " +
+                                                             std::to_string(scenario.brokers) + " ";
+    parts.push_back(who + std::string(conform::word(trouble.kind)) +
+                    (trouble.period ? " (flapping)" : ""));
   }
   return parts.empty() ? "no trouble" : support::join(parts, ", ");
 }
@@ -126,7 +143,8 @@ Scenario random_scenario(std::uint64_t seed, std::uint64_t number) {
   draw_size(random, scenario);
   draw_settings(random, scenario);
   draw_topics(random, scenario);
-  for (int left = random.of({0, 1, 1, 1, 1, 2, 2, 3}); left > 0; --left) scenario.troubles.push_back(draw_trouble(random, scenario));
+  for (int left = random.of({0, 1, 1, 1, 1, 2, 2, 3}); left > 0; --left)
+    scenario.troubles.push_back(draw_trouble(random, scenario));
   scenario.about = describe(scenario);
   return scenario;
 }

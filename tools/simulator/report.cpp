@@ -18,18 +18,24 @@ std::string with_digits(double value, int digits) {
   return text.str();
 }
 
-std::string with_digits(std::optional<double> value, int digits) { return value ? with_digits(*value, digits) : ""; }
+std::string with_digits(std::optional<double> value, int digits) {
+  return value ? with_digits(*value, digits) : "";
+}
 
 std::string in_ms(Time time) { return std::to_string((time + kMillisecond / 2) / kMillisecond); }
 
 double share(const Summary& summary, std::size_t broker) {
-  return summary.attempts == 0 ? 0 : 100.0 * static_cast<double>(summary.by_broker[broker]) / static_cast<double>(summary.attempts);
+  return summary.attempts == 0 ? 0
+                               : 100.0 * static_cast<double>(summary.by_broker[broker]) /
+                                     static_cast<double>(summary.attempts);
 }
 
 std::vector<std::string> head(std::size_t brokers) {
-  std::vector<std::string> cells{"client",     "failed %", "attempts", "p50 ms", "p90 ms",  "p99 ms",
-                                 "recovery s", "twice %",  "mean ms",  "per s",  "queues %"};
-  for (std::size_t b = 0; b < brokers; ++b) cells.push_back(broker_name(static_cast<std::int64_t>(b)) + " %");
+  std::vector<std::string> cells{"client",  "failed %", "attempts",   "p50 ms",
+                                 "p90 ms",  "p99 ms",   "recovery s", "twice %",
+                                 "mean ms", "per s",    "queues %"};
+  for (std::size_t b = 0; b < brokers; ++b)
+    cells.push_back(broker_name(static_cast<std::int64_t>(b)) + " %");
   return cells;
 }
 
@@ -58,15 +64,18 @@ std::string quoted(const std::string& text) {
 }
 
 void write_run(std::ostream& out, const PlayedScenario& played, const SimulationRun& run) {
-  out << quoted(played.name) << ',' << played.scenario.brokers << ',' << played.scenario.load << ',' << quoted(run.client.name);
+  out << quoted(played.name) << ',' << played.scenario.brokers << ',' << played.scenario.load << ','
+      << quoted(run.client.name);
 }
 
 void write_summary(std::ostream& out, const Summary& summary) {
-  out << ',' << summary.messages << ',' << summary.failed << ',' << summary.attempts << ',' << in_ms(summary.p50) << ','
-      << in_ms(summary.p90) << ',' << in_ms(summary.p99) << ',' << (summary.recovery ? std::to_string(*summary.recovery) : "") << ','
-      << with_digits(share(summary, 0), 1) << ',' << (summary.stored_90 ? in_ms(*summary.stored_90) : "") << ',' << summary.copies << ','
-      << summary.stored_twice << ',' << with_digits(summary.mean / kMillisecond, 3) << ',' << with_digits(summary.per_second, 1) << ','
-      << with_digits(summary.queues_differ, 1);
+  out << ',' << summary.messages << ',' << summary.failed << ',' << summary.attempts << ','
+      << in_ms(summary.p50) << ',' << in_ms(summary.p90) << ',' << in_ms(summary.p99) << ','
+      << (summary.recovery ? std::to_string(*summary.recovery) : "") << ','
+      << with_digits(share(summary, 0), 1) << ','
+      << (summary.stored_90 ? in_ms(*summary.stored_90) : "") << ',' << summary.copies << ','
+      << summary.stored_twice << ',' << with_digits(summary.mean / kMillisecond, 3) << ','
+      << with_digits(summary.per_second, 1) << ',' << with_digits(summary.queues_differ, 1);
 }
 
 void write_second(std::ostream& out, const SecondStats& second, std::size_t broker_columns) {
@@ -77,7 +86,9 @@ void write_second(std::ostream& out, const SecondStats& second, std::size_t brok
   out << std::string(broker_columns - second.attempts.size(), ',');
 }
 
-std::string counted(std::int64_t n, const std::string& noun) { return support::counted(static_cast<std::size_t>(n), noun); }
+std::string counted(std::int64_t n, const std::string& noun) {
+  return support::counted(static_cast<std::size_t>(n), noun);
+}
 
 /// "60 % load, 20 producers", or "4 producers with 2 threads".
 std::string senders(const Scenario& scenario) {
@@ -87,14 +98,16 @@ std::string senders(const Scenario& scenario) {
 }
 
 std::string losses_report(const Standing& standing) {
-  const std::string head = standing.client + " fails more messages than " + kJavaDefault + ", by over " + with_digits(kNoise, 1) +
-                           " points, in " + support::counted(standing.losses.size(), "scenario") + ".\n";
+  const std::string head = standing.client + " fails more messages than " + kJavaDefault +
+                           ", by over " + with_digits(kNoise, 1) + " points, in " +
+                           support::counted(standing.losses.size(), "scenario") + ".\n";
   if (standing.losses.empty()) return head;
-  std::vector<std::vector<std::string>> rows{{"scenario", "senders", "what happens", "failed %", kJavaDefault}};
+  std::vector<std::vector<std::string>> rows{
+      {"scenario", "senders", "what happens", "failed %", kJavaDefault}};
   for (const Loss& loss : standing.losses) {
     const auto& [name, scenario] = *loss.scenario;
-    rows.push_back(
-        {name, senders(scenario), scenario.about, with_digits(loss.failed_percent, 2), with_digits(loss.java_failed_percent, 2)});
+    rows.push_back({name, senders(scenario), scenario.about, with_digits(loss.failed_percent, 2),
+                    with_digits(loss.java_failed_percent, 2)});
   }
   return head + "\n" + support::table(rows, 3);
 }
@@ -103,26 +116,30 @@ std::string losses_report(const Standing& standing) {
 
 std::string scenario_report(const PlayedScenario& played) {
   const Scenario& scenario = played.scenario;
-  const std::size_t brokers = std::min(kMaxBrokerColumns, static_cast<std::size_t>(scenario.brokers));
+  const std::size_t brokers =
+      std::min(kMaxBrokerColumns, static_cast<std::size_t>(scenario.brokers));
   std::vector<std::vector<std::string>> rows{head(brokers)};
   for (const SimulationRun& run : played.runs) rows.push_back(row(run, brokers));
-  return played.name + ": " + scenario.about + "\n" + counted(scenario.brokers, "broker") + ", " + senders(scenario) + "\n\n" +
-         support::table(rows, 1);
+  return played.name + ": " + scenario.about + "\n" + counted(scenario.brokers, "broker") + ", " +
+         senders(scenario) + "\n\n" + support::table(rows, 1);
 }
 
 std::string comparison_report(const std::vector<Standing>& standings) {
   std::vector<std::vector<std::string>> rows{
-      {"client", "time x oracle", "failed %", "stored twice %", std::string("fails more than ") + kJavaDefault, "queues differ %"}};
+      {"client", "time x oracle", "failed %", "stored twice %",
+       std::string("fails more than ") + kJavaDefault, "queues differ %"}};
   for (const Standing& standing : standings) {
-    rows.push_back({standing.client, with_digits(standing.time, 2), with_digits(standing.failed_percent, 2),
-                    with_digits(standing.stored_twice_percent, 2), std::to_string(standing.losses.size()),
-                    with_digits(standing.queues_differ, 1)});
+    rows.push_back(
+        {standing.client, with_digits(standing.time, 2), with_digits(standing.failed_percent, 2),
+         with_digits(standing.stored_twice_percent, 2), std::to_string(standing.losses.size()),
+         with_digits(standing.queues_differ, 1)});
   }
   return support::table(rows, 1) + "\n" + losses_report(standings.front());
 }
 
 void write_summaries(std::ostream& out, const std::vector<PlayedScenario>& all) {
-  out << "scenario,brokers,load,client,messages,failed,attempts,p50_ms,p90_ms,p99_ms,recovery_s,share_of_a,stored_90_ms,"
+  out << "scenario,brokers,load,client,messages,failed,attempts,p50_ms,p90_ms,p99_ms,recovery_s,"
+         "share_of_a,stored_90_ms,"
          "copies,stored_twice,mean_ms,per_second,queues_differ,threads\n";
   for (const PlayedScenario& played : all) {
     for (const SimulationRun& run : played.runs) {

@@ -17,7 +17,8 @@ std::string comparison_report(const std::vector<Standing>& standings);
 
 /// A line for each run.
 void write_summaries(std::ostream& out, const std::vector<PlayedScenario>& all);
-/// A line for each second of each run. All runs have columns for as many brokers as the largest scenario.
+/// A line for each second of each run. All runs have columns for as many brokers as the largest
+/// scenario.
 void write_seconds(std::ostream& out, const std::vector<PlayedScenario>& all);
 
 }  // namespace sidestep::simulator

@@ -14,8 +14,10 @@ RivalRule::RivalRule(const SimulationContext& context, std::uint32_t producer)
 
 core::Outcome RivalRule::step(Time now, const core::Event& event) {
   if (const auto* seen = std::get_if<core::Observe>(&event))
-    return drive(now, send_of(seen->slot), core::send_observed(seen->what, seen->code, seen->attempt));
-  if (const auto* timer = std::get_if<core::Timer>(&event)) return drive(now, send_of(timer->slot), core::send_timer());
+    return drive(now, send_of(seen->slot),
+                 core::send_observed(seen->what, seen->code, seen->attempt));
+  if (const auto* timer = std::get_if<core::Timer>(&event))
+    return drive(now, send_of(timer->slot), core::send_timer());
   if (const auto* route = std::get_if<core::SetRoute>(&event)) return set_route(now, *route);
   return begin(now, std::get<core::Begin>(event));
 }
@@ -36,14 +38,17 @@ RivalRule::Route& RivalRule::route_of(const std::string& topic) {
 }
 
 core::Outcome RivalRule::set_route(Time now, const core::SetRoute& event) {
-  if (!event.route) return drive(now, send_of(event.slot), core::send_route_query_failed(*event.failure));
+  if (!event.route)
+    return drive(now, send_of(event.slot), core::send_route_query_failed(*event.failure));
   std::vector<Queues>& brokers = route_of(event.topic).brokers;
   for (Queues& queues : brokers) queues.count = 0;
   for (const core::QueueData& data : *event.route->queue_datas)
     if (data.perm == kReadableAndWritable)
-      brokers[static_cast<std::size_t>(broker_number(*data.broker_name))].count = data.write_queue_nums;
+      brokers[static_cast<std::size_t>(broker_number(*data.broker_name))].count =
+          data.write_queue_nums;
   if (!event.for_send) return core::Done{};
-  return drive(now, send_of(event.slot), core::send_looked_up(std::ranges::any_of(brokers, &Queues::count)));
+  return drive(now, send_of(event.slot),
+               core::send_looked_up(std::ranges::any_of(brokers, &Queues::count)));
 }
 
 core::Outcome RivalRule::begin(Time now, const core::Begin& event) {
@@ -59,7 +64,8 @@ core::Outcome RivalRule::begin(Time now, const core::Begin& event) {
   request.timeout = event.timeout;
   request.retries = event.retries;
   request.cap = event.cap;
-  request.cached = std::ranges::any_of(send.route->brokers, &Queues::count) ? core::Cached::queues : core::Cached::empty;
+  request.cached = std::ranges::any_of(send.route->brokers, &Queues::count) ? core::Cached::queues
+                                                                            : core::Cached::empty;
   return drive(now, send, core::send_begin(request));
 }
 
@@ -67,10 +73,12 @@ core::Outcome RivalRule::drive(Time now, Send& send, const core::SendEvent& even
   core::SendAction action = step_loop(now, send, event);
   if (action.kind == core::SendActionKind::select) action = select_and_step(now, send);
   if (action.kind == core::SendActionKind::wait) return core::Waiting{action.limit, action.refresh};
-  if (action.kind == core::SendActionKind::route_query) return core::RouteQuery{send.topic, action.from_template, action.limit};
+  if (action.kind == core::SendActionKind::route_query)
+    return core::RouteQuery{send.topic, action.from_template, action.limit};
   if (action.kind == core::SendActionKind::attempt) {
     const core::Queue queue = send.attempts.back().queue;
-    const std::string& broker = context_->cluster.broker(static_cast<std::int32_t>(queue.broker)).name();
+    const std::string& broker =
+        context_->cluster.broker(static_cast<std::int32_t>(queue.broker)).name();
     return core::Attempt{{broker, queue.id}, action.limit, send.state.attempts, action.refresh};
   }
   core::Finished end;
@@ -82,15 +90,19 @@ core::Outcome RivalRule::drive(Time now, Send& send, const core::SendEvent& even
 core::SendAction RivalRule::step_loop(Time now, Send& send, const core::SendEvent& event) {
   core::FaultTable table{items_.data()};
   send.attempts.emplace_back();
-  const core::SendAction action = core::StrictSend{send.state, send.attempts.data(), table, now / kMillisecond}.step(event);
+  const core::SendAction action =
+      core::StrictSend{send.state, send.attempts.data(), table, now / kMillisecond}.step(event);
   send.attempts.resize(static_cast<std::size_t>(send.state.attempts));
   for (std::size_t i = 0; i < send.awaited_since.size(); ++i) {
     if (send.attempts[i].open || send.awaited_since[i] == kNever) continue;
-    const bool stored = event.what == core::ObservationKind::answer && static_cast<std::size_t>(event.attempt) == i + 1;
-    rival_->attempt_ended(now, static_cast<std::int32_t>(send.attempts[i].queue.broker), stored, now - send.awaited_since[i]);
+    const bool stored = event.what == core::ObservationKind::answer &&
+                        static_cast<std::size_t>(event.attempt) == i + 1;
+    rival_->attempt_ended(now, static_cast<std::int32_t>(send.attempts[i].queue.broker), stored,
+                          now - send.awaited_since[i]);
     send.awaited_since[i] = kNever;
   }
-  if (action.kind == core::SendActionKind::attempt && send.state.request.mode != core::Mode::oneway) {
+  if (action.kind == core::SendActionKind::attempt &&
+      send.state.request.mode != core::Mode::oneway) {
     send.awaited_since.push_back(now);
     rival_->attempt_began(static_cast<std::int32_t>(send.attempts.back().queue.broker));
   }
@@ -99,13 +111,15 @@ core::SendAction RivalRule::step_loop(Time now, Send& send, const core::SendEven
 
 core::SendAction RivalRule::select_and_step(Time now, Send& send) {
   find_candidates(send);
-  const std::optional<RivalChoice> choice = candidates_.empty() ? std::nullopt : rival_->choose(now, candidates_);
+  const std::optional<RivalChoice> choice =
+      candidates_.empty() ? std::nullopt : rival_->choose(now, candidates_);
   if (!choice) return step_loop(now, send, core::send_none_selected());
   const auto broker = static_cast<core::BrokerId>(choice->broker);
   if (choice->forecast) trust_forecast(send, broker, *choice->forecast);
   Queues& queues = send.route->brokers[broker];
   const core::Queue queue{broker, queues.next % queues.count};
-  const core::SendAction action = step_loop(now, send, core::send_selected(queue, marks_[broker].tried));
+  const core::SendAction action =
+      step_loop(now, send, core::send_selected(queue, marks_[broker].tried));
   if (action.kind == core::SendActionKind::attempt) {  // [ST-15]
     send.route->turn = broker + 1;
     queues.next = queue.id + 1;
@@ -113,13 +127,15 @@ core::SendAction RivalRule::select_and_step(Time now, Send& send) {
   return action;
 }
 
-/// [ST-14] As in `strict`: the brokers that the send has not tried, or else the broker that it tried longest ago.
+/// [ST-14] As in `strict`: the brokers that the send has not tried, or else the broker that it
+/// tried longest ago.
 void RivalRule::find_candidates(const Send& send) {
   const Route& route = *send.route;
   const std::size_t size = route.brokers.size();
   marks_.assign(size, {});
   std::int32_t number = 0, oldest = INT32_MAX;
-  for (const core::AttemptState& attempt : send.attempts) marks_[attempt.queue.broker] = core::mark_after(attempt, ++number);
+  for (const core::AttemptState& attempt : send.attempts)
+    marks_[attempt.queue.broker] = core::mark_after(attempt, ++number);
   candidates_.clear();
   for (std::size_t i = route.turn; i < route.turn + size; ++i) {
     const std::size_t broker = i < size ? i : i - size;
@@ -131,10 +147,13 @@ void RivalRule::find_candidates(const Send& send) {
   }
 }
 
-/// The oracle must not lose by what the loop has not seen. So the forecast replaces the fault item, and the send waits for the answer.
+/// The oracle must not lose by what the loop has not seen. So the forecast replaces the fault item,
+/// and the send waits for the answer.
 void RivalRule::trust_forecast(Send& send, std::size_t broker, Time forecast) {
-  items_[broker] = {.last = core::AttemptResult::stored, .latest = std::min(forecast / kMillisecond, core::kMaxCost)};
-  if (forecast != kNever) send.state.cap = std::max(send.state.cap, 3 * forecast / kMillisecond);  // a forecast is only an average
+  items_[broker] = {.last = core::AttemptResult::stored,
+                    .latest = std::min(forecast / kMillisecond, core::kMaxCost)};
+  // a forecast is only an average
+  if (forecast != kNever) send.state.cap = std::max(send.state.cap, 3 * forecast / kMillisecond);
 }
 
 }  // namespace sidestep::simulator

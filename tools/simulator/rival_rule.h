@@ -1,6 +1,7 @@
-// A rival in the send loop of `strict`. The loop decides about retries, limits and routes; the rival chooses the broker, and the queues of
-// a broker take turns. The loop has its own fault table, to decide about a second open attempt [ST-23]. No other file of the simulator
-// knows core::StrictSend.
+// A rival in the send loop of `strict`. The loop decides about retries, limits and routes; the
+// rival chooses the broker, and the queues of a broker take turns. The loop has its own fault
+// table, to decide about a second open attempt [ST-23]. No other file of the simulator knows
+// core::StrictSend.
 #pragma once
 
 #include <cstdint>
@@ -38,7 +39,8 @@ class RivalRule final : public SimulatedRule {
     std::string topic;
     Route* route = nullptr;
     std::vector<core::AttemptState> attempts;
-    std::vector<Time> awaited_since;  ///< by attempt; kNever: the rival expects no answer to it, or no longer
+    /// by attempt; kNever: the rival expects no answer to it, or no longer
+    std::vector<Time> awaited_since;
   };
 
   Send& send_of(std::int32_t slot);

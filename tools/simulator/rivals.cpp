@@ -17,15 +17,18 @@ void avoid(Candidates& candidates, auto bad) {
 RivalChoice cheaper_of_two(support::Random& random, const Candidates& candidates, auto cost) {
   const std::size_t size = candidates.size();
   if (size == 1) return {candidates.front()};
-  const std::size_t first = random.below(size), second = (first + 1 + random.below(size - 1)) % size;
-  return {cost(candidates[second]) < cost(candidates[first]) ? candidates[second] : candidates[first]};
+  const std::size_t first = random.below(size),
+                    second = (first + 1 + random.below(size - 1)) % size;
+  return {cost(candidates[second]) < cost(candidates[first]) ? candidates[second]
+                                                             : candidates[first]};
 }
 
 /// A rival that remembers a `Record` of each broker.
 template <class Record>
 class RivalWith : public Rival {
  public:
-  explicit RivalWith(const RivalContext& context) : Rival(context), records_(static_cast<std::size_t>(context.cluster.size())) {}
+  explicit RivalWith(const RivalContext& context)
+      : Rival(context), records_(static_cast<std::size_t>(context.cluster.size())) {}
 
  protected:
   Record& record(std::int32_t broker) { return records_[static_cast<std::size_t>(broker)]; }
@@ -40,10 +43,13 @@ class RoundRobin final : public Rival {
  public:
   using Rival::Rival;
 
-  std::optional<RivalChoice> choose(Time, Candidates& candidates) override { return RivalChoice{candidates.front()}; }
+  std::optional<RivalChoice> choose(Time, Candidates& candidates) override {
+    return RivalChoice{candidates.front()};
+  }
 };
 
-/// After Kafka's adaptive partitioner (KIP-794): the shorter a backlog, the likelier the broker. The backlog is the attempts in flight.
+/// After Kafka's adaptive partitioner (KIP-794): the shorter a backlog, the likelier the broker.
+/// The backlog is the attempts in flight.
 class Kafka final : public Rival {
  public:
   using Rival::Rival;
@@ -54,7 +60,8 @@ class Kafka final : public Rival {
     const auto weight = [&](std::int32_t broker) { return longest + 1 - in_flight(broker); };
     for (const std::int32_t broker : candidates) total += weight(broker);
     auto drawn = candidates.begin();
-    for (std::int64_t rest = context().random.between(1, total); rest > weight(*drawn); ++drawn) rest -= weight(*drawn);
+    for (std::int64_t rest = context().random.between(1, total); rest > weight(*drawn); ++drawn)
+      rest -= weight(*drawn);
     return RivalChoice{*drawn};
   }
 };
@@ -65,14 +72,16 @@ struct Outlier {
   Time ejected_until = 0;
 };
 
-/// After Envoy's "least request" with outlier detection: failures in a row eject a broker, each time for longer.
+/// After Envoy's "least request" with outlier detection: failures in a row eject a broker, each
+/// time for longer.
 class Envoy final : public RivalWith<Outlier> {
  public:
   using RivalWith::RivalWith;
 
   std::optional<RivalChoice> choose(Time now, Candidates& candidates) override {
     avoid(candidates, [&](std::int32_t broker) { return now < record(broker).ejected_until; });
-    return cheaper_of_two(context().random, candidates, [&](std::int32_t broker) { return in_flight(broker); });
+    return cheaper_of_two(context().random, candidates,
+                          [&](std::int32_t broker) { return in_flight(broker); });
   }
 
  private:
@@ -82,14 +91,16 @@ class Envoy final : public RivalWith<Outlier> {
   void learn(Time now, std::int32_t broker, bool stored, Time) override {
     Outlier& outlier = record(broker);
     outlier.failures = stored ? 0 : outlier.failures + 1;
-    if (outlier.failures < kFailuresInARow || now < outlier.ejected_until || !may_eject(now)) return;
+    if (outlier.failures < kFailuresInARow || now < outlier.ejected_until || !may_eject(now))
+      return;
     outlier.failures = 0;
     outlier.ejected_until = now + kBaseEjection * ++outlier.ejections;
   }
 
   /// A tenth of the brokers may be ejected, and always one.
   bool may_eject(Time now) const {
-    const auto ejected = std::ranges::count_if(records(), [now](const Outlier& outlier) { return now < outlier.ejected_until; });
+    const auto ejected = std::ranges::count_if(
+        records(), [now](const Outlier& outlier) { return now < outlier.ejected_until; });
     return ejected == 0 || 10 * (ejected + 1) <= std::ssize(records());
   }
 };
@@ -102,36 +113,43 @@ struct PeakLatency {
   Time removed_until = 0;
 };
 
-/// After Finagle and Linkerd: a broker costs its latency times its attempts in flight. The latency is a moving average that jumps to each
-/// peak. Failures in a row remove a broker, each time for twice as long.
+/// After Finagle and Linkerd: a broker costs its latency times its attempts in flight. The latency
+/// is a moving average that jumps to each peak. Failures in a row remove a broker, each time for
+/// twice as long.
 class PeakEwma final : public RivalWith<PeakLatency> {
  public:
   using RivalWith::RivalWith;
 
   std::optional<RivalChoice> choose(Time now, Candidates& candidates) override {
     avoid(candidates, [&](std::int32_t broker) { return now < record(broker).removed_until; });
-    return cheaper_of_two(context().random, candidates, [&](std::int32_t broker) { return cost(now, broker); });
+    return cheaper_of_two(context().random, candidates,
+                          [&](std::int32_t broker) { return cost(now, broker); });
   }
 
  private:
   static constexpr double kDecayTime = 10.0 * kSecond;
-  static constexpr double kUnknownLatency = 1e12;  ///< keeps further messages from a broker until its first attempt has ended
+  /// keeps further messages from a broker until its first attempt has ended
+  static constexpr double kUnknownLatency = 1e12;
   static constexpr std::int32_t kFailuresInARow = 5, kMaxDoublings = 6;
   static constexpr Time kFirstRemoval = 5 * kSecond;
 
   /// The weight that the average has left at `now`.
-  static double decay(const PeakLatency& peak, Time now) { return std::exp(static_cast<double>(peak.updated_at - now) / kDecayTime); }
+  static double decay(const PeakLatency& peak, Time now) {
+    return std::exp(static_cast<double>(peak.updated_at - now) / kDecayTime);
+  }
 
   double cost(Time now, std::int32_t broker) {
     const PeakLatency& peak = record(broker);
     const auto open = static_cast<double>(in_flight(broker));
-    return peak.average == 0 ? kUnknownLatency * open : peak.average * decay(peak, now) * (open + 1);
+    return peak.average == 0 ? kUnknownLatency * open
+                             : peak.average * decay(peak, now) * (open + 1);
   }
 
   void learn(Time now, std::int32_t broker, bool stored, Time took) override {
     PeakLatency& peak = record(broker);
     const double weight = decay(peak, now), latency = static_cast<double>(took);
-    peak.average = latency > peak.average * weight ? latency : std::lerp(latency, peak.average, weight);
+    peak.average =
+        latency > peak.average * weight ? latency : std::lerp(latency, peak.average, weight);
     peak.updated_at = now;
     peak.failures = stored ? 0 : peak.failures + 1;
     if (stored) peak.removals = 0;
@@ -140,8 +158,8 @@ class PeakEwma final : public RivalWith<PeakLatency> {
   }
 };
 
-/// Knows the true state of every broker, takes the broker that confirms first, and waits for that answer. The oracle does not plan ahead,
-/// so it is a yardstick, and no proved limit.
+/// Knows the true state of every broker, takes the broker that confirms first, and waits for that
+/// answer. The oracle does not plan ahead, so it is a yardstick, and no proved limit.
 class Oracle final : public Rival {
  public:
   using Rival::Rival;
@@ -156,7 +174,8 @@ class Oracle final : public Rival {
       soonest = forecast;
       best = {broker, forecast};
     }
-    if (best || context().scenario.busy_cost > 0) return best;  // a hopeless attempt would take time from the other messages
+    // a hopeless attempt would take time from the other messages
+    if (best || context().scenario.busy_cost > 0) return best;
     avoid(candidates, [&](std::int32_t broker) { return cluster.broker(broker).silent(now); });
     return RivalChoice{candidates.front(), kNever};
   }
@@ -173,8 +192,11 @@ std::unique_ptr<Rival> construct(const RivalContext& context) {
 }
 
 constexpr NamedRival kRivals[] = {
-    {"round-robin", construct<RoundRobin>}, {"kafka", construct<Kafka>},   {"envoy", construct<Envoy>},
-    {"peak-ewma", construct<PeakEwma>},     {"oracle", construct<Oracle>},
+    {"round-robin", construct<RoundRobin>},
+    {"kafka", construct<Kafka>},
+    {"envoy", construct<Envoy>},
+    {"peak-ewma", construct<PeakEwma>},
+    {"oracle", construct<Oracle>},
 };
 
 }  // namespace

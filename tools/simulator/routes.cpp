@@ -11,7 +11,8 @@ constexpr Time kMinRouteQueryInterval = kSecond;
 
 }  // namespace
 
-SimulatedRoutes::SimulatedRoutes(SimulationContext& context, SimulatedRule& rule, std::uint32_t producer)
+SimulatedRoutes::SimulatedRoutes(SimulationContext& context, SimulatedRule& rule,
+                                 std::uint32_t producer)
     : tasks_(&context.tasks),
       cluster_(&context.cluster),
       rule_(&rule),
@@ -34,7 +35,8 @@ std::optional<core::RouteData> SimulatedRoutes::query_route(Time now, std::int32
   for (std::int32_t b = 0; b < cluster_->size(); ++b) {
     const SimulatedBroker& broker = cluster_->broker(b);
     if (broker.queues(now, topic) == 0) continue;
-    addresses_[static_cast<std::size_t>(b)] = broker.registered(now) ? std::optional(broker.address(now)) : std::nullopt;
+    addresses_[static_cast<std::size_t>(b)] =
+        broker.registered(now) ? std::optional(broker.address(now)) : std::nullopt;
   }
   return route;
 }
@@ -52,7 +54,10 @@ void SimulatedRoutes::refresh(Time now, std::int32_t topic) {
 }
 
 void SimulatedRoutes::schedule(Time at, std::int32_t topic) {
-  tasks_->add(at, {.kind = TaskKind::query_route, .producer = producer_, .subject = topic, .generation = ++route_queries(topic).generation});
+  tasks_->add(at, {.kind = TaskKind::query_route,
+                   .producer = producer_,
+                   .subject = topic,
+                   .generation = ++route_queries(topic).generation});
 }
 
 }  // namespace sidestep::simulator

@@ -1,4 +1,5 @@
-// What one producer knows of the topics' routes and of the brokers' addresses, and when it asks the name server.
+// What one producer knows of the topics' routes and of the brokers' addresses, and when it asks the
+// name server.
 #pragma once
 
 #include <cstdint>
@@ -20,7 +21,8 @@ class SimulatedRoutes {
 
   /// The producer knows the routes from the start, and asks again at `first_poll`.
   void start(Time first_poll);
-  /// Asks the name server now, and again after kPollInterval. If no broker has the topic, the known addresses stay.
+  /// Asks the name server now, and again after kPollInterval. If no broker has the topic, the known
+  /// addresses stay.
   std::optional<core::RouteData> query_route(Time now, std::int32_t topic);
   /// Makes a route query that was scheduled. Ignores it if another one was scheduled since then.
   void poll(Time now, std::int32_t topic, std::uint32_t generation);
@@ -28,7 +30,9 @@ class SimulatedRoutes {
   void refresh(Time now, std::int32_t topic);
 
   /// The address under which the producer knows the broker; nullopt: none.
-  std::optional<std::int32_t> address(std::int32_t broker) const { return addresses_[static_cast<std::size_t>(broker)]; }
+  std::optional<std::int32_t> address(std::int32_t broker) const {
+    return addresses_[static_cast<std::size_t>(broker)];
+  }
 
  private:
   struct RouteQueries {
@@ -36,7 +40,9 @@ class SimulatedRoutes {
     std::uint32_t generation = 0;  ///< of the route query that was scheduled last
   };
 
-  RouteQueries& route_queries(std::int32_t topic) { return route_queries_[static_cast<std::size_t>(topic)]; }
+  RouteQueries& route_queries(std::int32_t topic) {
+    return route_queries_[static_cast<std::size_t>(topic)];
+  }
   void schedule(Time at, std::int32_t topic);
 
   TaskQueue* tasks_;

@@ -17,8 +17,10 @@ constexpr std::size_t kRandomNumbers = 4;  ///< more than one event takes
 class CoreRule final : public SimulatedRule {
  public:
   CoreRule(const SimulationContext& context, std::uint32_t producer)
-      : executor_(*context.client.rules(), context.client.settings), random_(context.seed, stream_of(RandomStream::rule, producer)) {
-    for (std::int32_t b = 0; b < context.cluster.size(); ++b) brokers_.push_back(context.cluster.broker(b).name());
+      : executor_(*context.client.rules(), context.client.settings),
+        random_(context.seed, stream_of(RandomStream::rule, producer)) {
+    for (std::int32_t b = 0; b < context.cluster.size(); ++b)
+      brokers_.push_back(context.cluster.broker(b).name());
   }
 
   /// Sets the clock and supplies random numbers first, as the networked producer does.
@@ -34,7 +36,9 @@ class CoreRule final : public SimulatedRule {
   /// Releases up to 4.9.3 shuffle their fault items, too.
   void supply_entropy() {
     core::SupplyEntropy entropy;
-    for (std::size_t i = 0; i < 8 * kRandomNumbers; ++i) entropy.random_numbers.push_back(static_cast<std::int32_t>(random_.below(std::size_t{1} << 32U)));
+    for (std::size_t i = 0; i < 8 * kRandomNumbers; ++i)
+      entropy.random_numbers.push_back(
+          static_cast<std::int32_t>(random_.below(std::size_t{1} << 32U)));
     random_.shuffle(brokers_);
     entropy.shuffle = brokers_;
     executor_.step(entropy);

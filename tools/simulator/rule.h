@@ -1,4 +1,5 @@
-// What decides for one producer: the core's executor, or a rival. Both take the core's events, and return its outcomes.
+// What decides for one producer: the core's executor, or a rival. Both take the core's events, and
+// return its outcomes.
 #pragma once
 
 #include <cstdint>

@@ -5,8 +5,8 @@
 #include <initializer_list>
 #include <limits>
 
-#include "support/json_document.h"
 #include "simulator/scenario_form.h"
+#include "support/json_document.h"
 
 namespace sidestep::simulator {
 
@@ -15,9 +15,11 @@ namespace {
 constexpr std::int64_t kMaxDuration = 3'600'000;  ///< ms: an hour
 constexpr std::int64_t kMaxQueues = 1000, kMaxRate = 100'000, kMaxLoad = 1000;
 
-void check_range(const std::string& path, std::int64_t value, std::int64_t least, std::int64_t most) {
+void check_range(const std::string& path, std::int64_t value, std::int64_t least,
+                 std::int64_t most) {
   if (value < least || value > most)
-    reject(path, std::to_string(value) + " is not from " + std::to_string(least) + " to " + std::to_string(most));
+    reject(path, std::to_string(value) + " is not from " + std::to_string(least) + " to " +
+                     std::to_string(most));
 }
 
 /// A set of kinds of trouble, with a bit for each.
@@ -29,7 +31,8 @@ constexpr std::uint32_t kinds(std::initializer_list<TroubleKind> all) {
 
 constexpr bool is_among(TroubleKind kind, std::uint32_t set) { return (kinds({kind}) & set) != 0; }
 
-/// A member that some kinds of trouble have: the kinds that must have it, the kinds that may have it, and its range.
+/// A member that some kinds of trouble have: the kinds that must have it, the kinds that may have
+/// it, and its range.
 struct TroubleMember {
   const char* name;
   std::optional<std::int64_t> Trouble::*member;
@@ -43,10 +46,12 @@ constexpr TroubleMember kTroubleMembers[] = {
     {"period", &Trouble::period, 0, kMayFlap, 2, kMaxDuration},
     {"lasts", &Trouble::lasts, 0, kMayFlap, 1, kMaxDuration},
     {"delay", &Trouble::delay, kinds({TroubleKind::slow}), 0, 1, kMaxDuration},
-    {"one_in", &Trouble::one_in, 0, kinds({TroubleKind::slow, TroubleKind::error, TroubleKind::refused_messages}), 1, 1'000'000},
+    {"one_in", &Trouble::one_in, 0,
+     kinds({TroubleKind::slow, TroubleKind::error, TroubleKind::refused_messages}), 1, 1'000'000},
     {"queues", &Trouble::queues, kinds({TroubleKind::queues}), 0, 1, kMaxQueues},
     {"every", &Trouble::every, 0, kinds({TroubleKind::refused_messages}), 1, kMaxDuration},
-    {"code", &Trouble::code, kinds({TroubleKind::error, TroubleKind::refused_messages}), 0, 1, std::numeric_limits<std::int32_t>::max()},
+    {"code", &Trouble::code, kinds({TroubleKind::error, TroubleKind::refused_messages}), 0, 1,
+     std::numeric_limits<std::int32_t>::max()},
     {"rate", &Trouble::rate, kinds({TroubleKind::weak}), 0, 1, kMaxRate},
     {"load", &Trouble::load, kinds({TroubleKind::surge}), 0, 1, kMaxLoad},
 };
@@ -59,15 +64,19 @@ void check_members(const Trouble& trouble, const std::string& path) {
   for (const TroubleMember& part : kTroubleMembers) {
     const auto& value = trouble.*part.member;
     const std::string where = path + "." + part.name;
-    if (value && !is_among(trouble.kind, part.required_by | part.optional_for)) reject_for_kind(where, trouble.kind);
+    if (value && !is_among(trouble.kind, part.required_by | part.optional_for))
+      reject_for_kind(where, trouble.kind);
     if (!value && is_among(trouble.kind, part.required_by)) reject(where, "is missing");
     if (value) check_range(where, *value, part.least, part.most);
   }
-  if (trouble.period.has_value() != trouble.lasts.has_value()) reject(path, "needs both period and lasts, or neither");
+  if (trouble.period.has_value() != trouble.lasts.has_value())
+    reject(path, "needs both period and lasts, or neither");
   if (trouble.period) check_range(path + ".lasts", *trouble.lasts, 1, *trouble.period - 1);
-  if (trouble.kind == TroubleKind::refused_messages && trouble.every.has_value() == trouble.one_in.has_value())
+  if (trouble.kind == TroubleKind::refused_messages &&
+      trouble.every.has_value() == trouble.one_in.has_value())
     reject(path, "needs either every or one_in");
-  if (trouble.kind == TroubleKind::client_pause && !trouble.to && !trouble.period) reject(path, "needs to or period, or no send ever ends");
+  if (trouble.kind == TroubleKind::client_pause && !trouble.to && !trouble.period)
+    reject(path, "needs to or period, or no send ever ends");
 }
 
 constexpr std::int32_t kLetters = 26;
@@ -78,27 +87,33 @@ bool is_broker(const std::string& name, std::int64_t brokers) {
   return false;
 }
 
-void check_brokers(const Scenario& scenario, const std::vector<std::string>& names, const std::string& path) {
+void check_brokers(const Scenario& scenario, const std::vector<std::string>& names,
+                   const std::string& path) {
   for (std::size_t i = 0; i < names.size(); ++i) {
     if (!is_broker(names[i], scenario.brokers))
-      reject(path + "[" + std::to_string(i) + "]", "\"" + names[i] + "\" is no broker: they are a to " + broker_name(scenario.brokers - 1));
+      reject(
+          path + "[" + std::to_string(i) + "]",
+          "\"" + names[i] + "\" is no broker: they are a to " + broker_name(scenario.brokers - 1));
   }
 }
 
 void check_trouble(const Scenario& scenario, const Trouble& trouble, const std::string& path) {
   check_range(path + ".from", trouble.from, 0, scenario.end - 1);
   if (trouble.to) check_range(path + ".to", *trouble.to, trouble.from + 1, scenario.end);
-  if (of_producers(trouble.kind) && !trouble.brokers.empty()) reject_for_kind(path + ".brokers", trouble.kind);
+  if (of_producers(trouble.kind) && !trouble.brokers.empty())
+    reject_for_kind(path + ".brokers", trouble.kind);
   check_brokers(scenario, trouble.brokers, path + ".brokers");
   check_members(trouble, path);
-  if (trouble.kind == TroubleKind::surge && scenario.threads > 0) reject(path, "a surge changes the load; remove it, or the threads");
+  if (trouble.kind == TroubleKind::surge && scenario.threads > 0)
+    reject(path, "a surge changes the load; remove it, or the threads");
 }
 
 void check_topic(const Scenario& scenario, const Topic& topic, const std::string& path) {
   check_brokers(scenario, topic.brokers, path + ".brokers");
   if (topic.queues) check_range(path + ".queues", *topic.queues, 1, kMaxQueues);
   if (topic.mode.value_or(scenario.mode) == core::Mode::oneway && scenario.threads > 0)
-    reject(topic.mode ? path + ".mode" : "mode", "threads can't wait for oneway sends; use load instead of threads");
+    reject(topic.mode ? path + ".mode" : "mode",
+           "threads can't wait for oneway sends; use load instead of threads");
 }
 
 }  // namespace
@@ -119,7 +134,8 @@ bool includes(const std::vector<std::string>& brokers, const std::string& name) 
 
 std::int64_t Scenario::first_change() const {
   std::int64_t first = end;
-  for (const Trouble& trouble : troubles) first = std::min(first, trouble.from > 0 ? trouble.from : trouble.to.value_or(0));
+  for (const Trouble& trouble : troubles)
+    first = std::min(first, trouble.from > 0 ? trouble.from : trouble.to.value_or(0));
   return troubles.empty() ? 0 : first;
 }
 
@@ -145,8 +161,10 @@ void check_ranges(const Scenario& scenario) {
   check_range("late", scenario.late, 1, kMaxDuration);
   check_range("end", scenario.end, 1000, kMaxDuration);
   if (scenario.count_from) check_range("count_from", *scenario.count_from, 0, scenario.end - 1);
-  if (scenario.topics.empty() || scenario.topics.size() > 100) reject("topics", "must have from 1 to 100 topics");
-  for (std::size_t i = 0; i < scenario.topics.size(); ++i) check_topic(scenario, scenario.topics[i], "topics[" + std::to_string(i) + "]");
+  if (scenario.topics.empty() || scenario.topics.size() > 100)
+    reject("topics", "must have from 1 to 100 topics");
+  for (std::size_t i = 0; i < scenario.topics.size(); ++i)
+    check_topic(scenario, scenario.topics[i], "topics[" + std::to_string(i) + "]");
   for (std::size_t i = 0; i < scenario.troubles.size(); ++i)
     check_trouble(scenario, scenario.troubles[i], "troubles[" + std::to_string(i) + "]");
 }
@@ -159,6 +177,8 @@ Scenario read_scenario(std::string_view text) {
 
 Scenario load_scenario(const std::string& file) { return read_from(file, read_scenario); }
 
-std::string write_scenario(const Scenario& scenario) { return json::serialize(Form<Scenario>::write(scenario)); }
+std::string write_scenario(const Scenario& scenario) {
+  return json::serialize(Form<Scenario>::write(scenario));
+}
 
 }  // namespace sidestep::simulator

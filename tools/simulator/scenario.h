@@ -1,4 +1,5 @@
-// What a simulation plays: brokers, their load, and the troubles that happen to them. JSON form: docs/simulator.md.
+// What a simulation plays: brokers, their load, and the troubles that happen to them. JSON form:
+// docs/simulator.md.
 #pragma once
 
 #include <cstdint>
@@ -13,8 +14,10 @@ namespace sidestep::simulator {
 
 enum class TroubleKind : std::uint8_t {
   // Troubles of brokers.
-  pause,       ///< the process stops, and goes on later
-  down,        ///< no process: connections are refused, and the name server forgets the broker; with `from` 0 the broker joins later
+  pause,  ///< the process stops, and goes on later
+  /// no process: connections are refused, and the name server forgets the broker; with `from` 0 the
+  /// broker joins later
+  down,
   new_master,  ///< as `down`; afterwards the broker has another address
   grey,        ///< answers heartbeats, but neither stores nor answers sends
   mute,        ///< stores messages and answers heartbeats, but answers no sends
@@ -25,9 +28,11 @@ enum class TroubleKind : std::uint8_t {
   read_only,   ///< no topic can be written on these brokers
   queues,      ///< each topic has `queues` queues on these brokers
   // Troubles of all producers.
-  refused_messages,  ///< every broker refuses some messages with `code`: one in `one_in`, or one more of each producer every `every` ms
-  surge,             ///< the load is `load` %
-  client_pause,      ///< the processes of the producers stop, and go on later
+  /// every broker refuses some messages with `code`: one in `one_in`, or one more of each producer
+  /// every `every` ms
+  refused_messages,
+  surge,         ///< the load is `load` %
+  client_pause,  ///< the processes of the producers stop, and go on later
 };
 
 constexpr bool of_producers(TroubleKind kind) { return kind >= TroubleKind::refused_messages; }
@@ -37,8 +42,9 @@ struct Trouble {
   TroubleKind kind = TroubleKind::pause;
   std::vector<std::string> brokers{};  ///< empty: all
   std::int64_t from = 0;
-  std::optional<std::int64_t> to{};               ///< absent: until the end
-  std::optional<std::int64_t> period{}, lasts{};  ///< flapping: the trouble holds only for the first `lasts` ms of every `period` ms
+  std::optional<std::int64_t> to{};  ///< absent: until the end
+  /// flapping: the trouble holds only for the first `lasts` ms of every `period` ms
+  std::optional<std::int64_t> period{}, lasts{};
   std::optional<std::int64_t> delay{}, one_in{}, queues{}, every{}, code{}, rate{}, load{};
   bool operator==(const Trouble&) const = default;
 };
@@ -53,21 +59,25 @@ struct Topic {
 
 struct Scenario {
   std::string about{};
-  std::int64_t brokers = 3;          ///< named a, b, c …, z, a2, b2 …
-  std::int64_t queues = 4;           ///< of a topic, on each of its brokers
-  std::int64_t rate = 500;           ///< messages a second that a broker stores
-  std::int64_t spread = 0;           ///< % of the time for storing a message that is exponentially distributed; the rest is fixed
-  std::int64_t busy_after = 200;     ///< ms in a broker's queue after which it answers "system busy"
-  std::int64_t busy_cost = 0;        ///< what this answer costs the broker, in % of the time for storing a message
+  std::int64_t brokers = 3;  ///< named a, b, c …, z, a2, b2 …
+  std::int64_t queues = 4;   ///< of a topic, on each of its brokers
+  std::int64_t rate = 500;   ///< messages a second that a broker stores
+  /// % of the time for storing a message that is exponentially distributed; the rest is fixed
+  std::int64_t spread = 0;
+  std::int64_t busy_after = 200;  ///< ms in a broker's queue after which it answers "system busy"
+  /// what this answer costs the broker, in % of the time for storing a message
+  std::int64_t busy_cost = 0;
   std::int64_t round_trip_us = 500;  ///< from a producer to a broker and back
   std::int64_t producers = 20;
-  std::int64_t load = 60;    ///< % of what all brokers can store; not used if there are `threads`
-  std::int64_t threads = 0;  ///< of each producer: a thread sends its next message when the last one is done
+  std::int64_t load = 60;  ///< % of what all brokers can store; not used if there are `threads`
+  /// of each producer: a thread sends its next message when the last one is done
+  std::int64_t threads = 0;
   core::Mode mode = core::Mode::sync;
   std::int64_t timeout = 3000;  ///< ms for a send
   std::int32_t retries = 2;
-  std::int64_t late = 100;                   ///< ms after which a message counts as late
-  std::optional<std::int64_t> count_from{};  ///< ms; absent: the results count from the first change that a trouble makes
+  std::int64_t late = 100;  ///< ms after which a message counts as late
+  /// ms; absent: the results count from the first change that a trouble makes
+  std::optional<std::int64_t> count_from{};
   std::int64_t end = 60000;
   std::vector<Topic> topics = std::vector<Topic>(1);
   std::vector<Trouble> troubles{};
@@ -84,7 +94,8 @@ std::int32_t broker_number(const std::string& name);
 /// Whether the `brokers` of a trouble or of a topic include this broker.
 bool includes(const std::vector<std::string>& brokers, const std::string& name);
 
-/// Throws conform::FormError naming the offending part: an unknown or missing member, a wrong type, a value out of range.
+/// Throws conform::FormError naming the offending part: an unknown or missing member, a wrong type,
+/// a value out of range.
 Scenario read_scenario(std::string_view text);
 /// Reads a scenario from a file. An error starts with the file's name.
 Scenario load_scenario(const std::string& file);

@@ -1,31 +1,33 @@
-// The members of scenarios and clients in JSON, in the order of docs/simulator.md. Private to this library.
+// The members of scenarios and clients in JSON, in the order of docs/simulator.md. Private to this
+// library.
 #pragma once
 
 #include "conform/json/form.h"
 #include "conform/json/form_events.h"
-#include "support/json_document.h"
 #include "simulator/client.h"
 #include "simulator/scenario.h"
+#include "support/json_document.h"
 
 namespace sidestep {
 
 template <>
-inline constexpr auto conform::kWords<simulator::TroubleKind> = std::to_array<conform::Word<simulator::TroubleKind>>({
-    {simulator::TroubleKind::pause, "pause"},
-    {simulator::TroubleKind::down, "down"},
-    {simulator::TroubleKind::new_master, "new_master"},
-    {simulator::TroubleKind::grey, "grey"},
-    {simulator::TroubleKind::mute, "mute"},
-    {simulator::TroubleKind::busy, "busy"},
-    {simulator::TroubleKind::error, "error"},
-    {simulator::TroubleKind::slow, "slow"},
-    {simulator::TroubleKind::weak, "weak"},
-    {simulator::TroubleKind::read_only, "read_only"},
-    {simulator::TroubleKind::queues, "queues"},
-    {simulator::TroubleKind::refused_messages, "refused_messages"},
-    {simulator::TroubleKind::surge, "surge"},
-    {simulator::TroubleKind::client_pause, "client_pause"},
-});
+inline constexpr auto conform::kWords<simulator::TroubleKind> =
+    std::to_array<conform::Word<simulator::TroubleKind>>({
+        {simulator::TroubleKind::pause, "pause"},
+        {simulator::TroubleKind::down, "down"},
+        {simulator::TroubleKind::new_master, "new_master"},
+        {simulator::TroubleKind::grey, "grey"},
+        {simulator::TroubleKind::mute, "mute"},
+        {simulator::TroubleKind::busy, "busy"},
+        {simulator::TroubleKind::error, "error"},
+        {simulator::TroubleKind::slow, "slow"},
+        {simulator::TroubleKind::weak, "weak"},
+        {simulator::TroubleKind::read_only, "read_only"},
+        {simulator::TroubleKind::queues, "queues"},
+        {simulator::TroubleKind::refused_messages, "refused_messages"},
+        {simulator::TroubleKind::surge, "surge"},
+        {simulator::TroubleKind::client_pause, "client_pause"},
+    });
 
 template <>
 struct Members<simulator::Trouble> {
@@ -101,7 +103,8 @@ struct Members<simulator::ClientConfig> {
 
 namespace sidestep::simulator {
 
-/// Reads a file, and returns what `read` makes of its text. Throws conform::FormError that starts with the file's name.
+/// Reads a file, and returns what `read` makes of its text. Throws conform::FormError that starts
+/// with the file's name.
 auto read_from(const std::string& file, auto read) {
   const std::string text = support::read_file(file);
   try {

@@ -13,15 +13,18 @@
 namespace sidestep::simulator {
 
 struct Message {
-  std::int32_t topic = 0;    ///< the position in the scenario's topics
-  std::int32_t refusal = 0;  ///< the code with which every broker refuses the message; 0: none. The results count only the others
-  bool awaited = false;      ///< a thread sends its next message when this one is done
+  std::int32_t topic = 0;  ///< the position in the scenario's topics
+  /// the code with which every broker refuses the message; 0: none. The results count only the
+  /// others
+  std::int32_t refusal = 0;
+  bool awaited = false;  ///< a thread sends its next message when this one is done
 };
 
 class SimulatedSends {
  public:
   /// All arguments must outlive this object.
-  SimulatedSends(SimulationContext& context, SimulatedRoutes& routes, SimulatedRule& rule, std::uint32_t producer);
+  SimulatedSends(SimulationContext& context, SimulatedRoutes& routes, SimulatedRule& rule,
+                 std::uint32_t producer);
 
   void begin(Time now, const Message& message);
   void answered(Time now, const Task& task);
@@ -34,12 +37,15 @@ class SimulatedSends {
     Message message{};
     core::Mode mode = core::Mode::sync;
     Time began = 0;
-    std::int32_t copies = 0;                   ///< how many of its attempts the brokers store
-    Time stored_at = kNever;                   ///< the first of these copies
-    Time deadline = 0;                         ///< when the client notices that the limit of the latest attempt has passed
-    std::optional<std::int32_t> connection{};  ///< Java: the broker on whose connection the send waits for an answer
-    std::uint32_t answers = 0;                 ///< the generation of its answers; it grows when the send gives up all open attempts
-    std::uint32_t timers = 0;                  ///< the generation of its timer; it grows with each action of the rule
+    std::int32_t copies = 0;  ///< how many of its attempts the brokers store
+    Time stored_at = kNever;  ///< the first of these copies
+    Time deadline = 0;  ///< when the client notices that the limit of the latest attempt has passed
+    /// Java: the broker on whose connection the send waits for an answer
+    std::optional<std::int32_t> connection{};
+    /// the generation of its answers; it grows when the send gives up all open attempts
+    std::uint32_t answers = 0;
+    /// the generation of its timer; it grows with each action of the rule
+    std::uint32_t timers = 0;
   };
 
   std::int32_t take_slot();
@@ -49,12 +55,14 @@ class SimulatedSends {
   /// Starts an attempt. Returns the rule's next outcome if the attempt ended at once.
   std::optional<core::Outcome> attempt(Time now, std::int32_t slot, const core::Attempt& attempt);
   /// Hands the message to a broker, and counts the copy if the broker stores it.
-  BrokerReply transmit(Time now, Send& send, std::int32_t broker, std::int32_t address, std::int32_t queue);
+  BrokerReply transmit(Time now, Send& send, std::int32_t broker, std::int32_t address,
+                       std::int32_t queue);
   /// The sends that wait on the connection fail at once. The broker still processes their requests.
   void close_connection(Time now, std::int32_t broker);
   core::Outcome query_route(Time now, std::int32_t slot, const core::RouteQuery& route_query);
   void finish(Time now, std::int32_t slot, const core::Finished& end);
-  core::Outcome observe(Time now, std::int32_t slot, std::int32_t attempt, core::ObservationKind what, std::int32_t code = 0);
+  core::Outcome observe(Time now, std::int32_t slot, std::int32_t attempt,
+                        core::ObservationKind what, std::int32_t code = 0);
   void add_answer(std::int32_t slot, std::int32_t attempt, const BrokerReply& reply);
   void set_timer(Time due, std::int32_t slot);
 
@@ -63,7 +71,8 @@ class SimulatedSends {
   SimulatedRule* rule_;
   std::uint32_t producer_;
   bool java_, closes_on_timeout_;
-  std::vector<core::Event> begin_;  ///< by topic: the event with the members that are the same for all sends
+  /// by topic: the event with the members that are the same for all sends
+  std::vector<core::Event> begin_;
   core::Event observe_ = core::Observe{};
   std::vector<Send> sends_;        ///< by caller slot, which stands for a thread of the application
   std::deque<std::int32_t> idle_;  ///< free slots; the slot that was used last is at the end

@@ -33,10 +33,14 @@ Statistics simulate(Scenario scenario, const ClientConfig& client, std::uint64_t
   check_ranges(scenario);
   SimulationContext context{scenario, client, seed};
   std::deque<SimulatedProducer> producers;
-  for (std::int64_t i = 0; i < scenario.producers; ++i) producers.emplace_back(context, static_cast<std::uint32_t>(i));
-  const auto is_sending = [](const SimulatedProducer& producer) { return producer.in_flight() > 0; };
+  for (std::int64_t i = 0; i < scenario.producers; ++i)
+    producers.emplace_back(context, static_cast<std::uint32_t>(i));
+  const auto is_sending = [](const SimulatedProducer& producer) {
+    return producer.in_flight() > 0;
+  };
   // After the end each send gets its outcome.
-  while (context.tasks.next() < scenario.end * kMillisecond || std::ranges::any_of(producers, is_sending)) {
+  while (context.tasks.next() < scenario.end * kMillisecond ||
+         std::ranges::any_of(producers, is_sending)) {
     const Time now = context.tasks.next();
     const Task task = context.tasks.take();
     producers[task.producer].run_task(now, task);
@@ -44,7 +48,8 @@ Statistics simulate(Scenario scenario, const ClientConfig& client, std::uint64_t
   return std::move(context.statistics);
 }
 
-std::vector<PlayedScenario> play(const std::vector<NamedScenario>& scenarios, const std::vector<ClientConfig>& clients,
+std::vector<PlayedScenario> play(const std::vector<NamedScenario>& scenarios,
+                                 const std::vector<ClientConfig>& clients,
                                  const PlayOptions& options) {
   std::vector<PlayedScenario> played;
   for (const NamedScenario& named : scenarios) played.push_back(prepare(named, clients));
@@ -61,7 +66,8 @@ std::vector<PlayedScenario> play(const std::vector<NamedScenario>& scenarios, co
     }
   };
   std::vector<std::future<void>> workers;
-  while (workers.size() + 1 < std::min(options.jobs, all)) workers.push_back(std::async(std::launch::async, work, false));
+  while (workers.size() + 1 < std::min(options.jobs, all))
+    workers.push_back(std::async(std::launch::async, work, false));
   work(options.progress != nullptr);
   for (std::future<void>& worker : workers) worker.get();
   return played;

@@ -12,7 +12,8 @@
 
 namespace sidestep::simulator {
 
-/// The same arguments give the same result. Throws conform::FormError if the scenario is out of range.
+/// The same arguments give the same result. Throws conform::FormError if the scenario is out of
+/// range.
 Statistics simulate(Scenario scenario, const ClientConfig& client, std::uint64_t seed);
 
 struct NamedScenario {
@@ -34,13 +35,16 @@ struct PlayedScenario : NamedScenario {
 
 struct PlayOptions {
   std::uint64_t seed = 1;
-  std::size_t jobs = 1;                                               ///< threads, at least 1; the results do not depend on their number
-  bool keep_seconds = false;                                          ///< needs 8 bytes for each message
-  std::function<void(std::size_t done, std::size_t all)> progress{};  ///< counts runs; only the thread that called play() calls it
+  std::size_t jobs = 1;       ///< threads, at least 1; the results do not depend on their number
+  bool keep_seconds = false;  ///< needs 8 bytes for each message
+  /// counts runs; only the thread that called play() calls it
+  std::function<void(std::size_t done, std::size_t all)> progress{};
 };
 
-/// Plays each scenario with each client. Throws conform::FormError that starts with the name of a scenario that is out of range.
-std::vector<PlayedScenario> play(const std::vector<NamedScenario>& scenarios, const std::vector<ClientConfig>& clients,
+/// Plays each scenario with each client. Throws conform::FormError that starts with the name of a
+/// scenario that is out of range.
+std::vector<PlayedScenario> play(const std::vector<NamedScenario>& scenarios,
+                                 const std::vector<ClientConfig>& clients,
                                  const PlayOptions& options);
 
 }  // namespace sidestep::simulator

@@ -9,7 +9,8 @@ namespace sidestep::simulator {
 
 namespace {
 
-constexpr std::size_t kStableSeconds = 5;  ///< seconds at the end that must be in order for a recovery
+/// seconds at the end that must be in order for a recovery
+constexpr std::size_t kStableSeconds = 5;
 /// Seconds at the end that are not counted: a message that waits until the end meets idle brokers.
 constexpr std::int64_t kIgnoredSeconds = 3;
 
@@ -19,7 +20,8 @@ bool is_degraded(const SecondStats& second, Time late) {
   return 100 * std::max<std::int64_t>(slow, std::ssize(second.failed)) > second.begun;
 }
 
-std::optional<std::int64_t> recovery(const Scenario& scenario, const std::vector<SecondStats>& seconds) {
+std::optional<std::int64_t> recovery(const Scenario& scenario,
+                                     const std::vector<SecondStats>& seconds) {
   const auto last_change = static_cast<std::size_t>(scenario.last_change() / 1000);
   std::size_t end = seconds.size();
   while (end > last_change && !is_degraded(seconds[end - 1], scenario.late * kMillisecond)) --end;
@@ -28,8 +30,10 @@ std::optional<std::int64_t> recovery(const Scenario& scenario, const std::vector
 }
 
 /// How many queues of the topic on this broker Summary::queues_differ compares.
-std::int64_t compared_queues(const Scenario& scenario, const Topic& topic, const std::string& broker) {
-  std::int64_t queues = includes(topic.brokers, broker) ? topic.queues.value_or(scenario.queues) : 0;
+std::int64_t compared_queues(const Scenario& scenario, const Topic& topic,
+                             const std::string& broker) {
+  std::int64_t queues =
+      includes(topic.brokers, broker) ? topic.queues.value_or(scenario.queues) : 0;
   for (const Trouble& trouble : scenario.troubles) {
     if (!includes(trouble.brokers, broker)) continue;
     queues = trouble.brokers.empty() ? std::min(queues, trouble.queues.value_or(queues)) : 0;
@@ -45,29 +49,37 @@ std::vector<Time> SecondStats::times() const {
   return all;
 }
 
-std::int64_t SecondStats::all_attempts() const { return std::accumulate(attempts.begin(), attempts.end(), std::int64_t{0}); }
+std::int64_t SecondStats::all_attempts() const {
+  return std::accumulate(attempts.begin(), attempts.end(), std::int64_t{0});
+}
 
 Statistics::Statistics(Scenario scenario)
     : scenario_(std::move(scenario)),
       seconds_(static_cast<std::size_t>((scenario_.end + 999) / 1000)),
       count_from_(scenario_.count_from.value_or(scenario_.first_change()) / 1000),
-      count_to_(std::ssize(seconds_) - (std::ssize(seconds_) > 2 * kIgnoredSeconds ? kIgnoredSeconds : 0)) {
-  for (SecondStats& second : seconds_) second.attempts.resize(static_cast<std::size_t>(scenario_.brokers));
+      count_to_(std::ssize(seconds_) -
+                (std::ssize(seconds_) > 2 * kIgnoredSeconds ? kIgnoredSeconds : 0)) {
+  for (SecondStats& second : seconds_)
+    second.attempts.resize(static_cast<std::size_t>(scenario_.brokers));
   for (const Topic& topic : scenario_.topics) {
     auto& brokers = copies_.emplace_back();
     for (std::int64_t b = 0; b < scenario_.brokers; ++b)
-      brokers.emplace_back(static_cast<std::size_t>(compared_queues(scenario_, topic, broker_name(b))));
+      brokers.emplace_back(
+          static_cast<std::size_t>(compared_queues(scenario_, topic, broker_name(b))));
   }
 }
 
-SecondStats& Statistics::at(Time now) { return seconds_[std::min(static_cast<std::size_t>(now / kSecond), seconds_.size() - 1)]; }
+SecondStats& Statistics::at(Time now) {
+  return seconds_[std::min(static_cast<std::size_t>(now / kSecond), seconds_.size() - 1)];
+}
 
 void Statistics::copy_stored(Time began, const TopicQueue& queue, std::int32_t copy) {
   SecondStats& second = at(began);
   ++second.copies;
   if (copy == 2) ++second.stored_twice;
   if (began < count_from_ * kSecond || began >= count_to_ * kSecond) return;
-  std::vector<std::int64_t>& queues = copies_[static_cast<std::size_t>(queue.topic)][static_cast<std::size_t>(queue.broker)];
+  std::vector<std::int64_t>& queues =
+      copies_[static_cast<std::size_t>(queue.topic)][static_cast<std::size_t>(queue.broker)];
   if (queue.id >= 0 && queue.id < std::ssize(queues)) ++queues[static_cast<std::size_t>(queue.id)];
 }
 
@@ -88,11 +100,14 @@ std::optional<double> Statistics::queues_differ() const {
   std::optional<double> most;
   for (const auto& brokers : copies_) {
     std::vector<std::int64_t> queues;
-    for (const auto& of_broker : brokers) queues.insert(queues.end(), of_broker.begin(), of_broker.end());
+    for (const auto& of_broker : brokers)
+      queues.insert(queues.end(), of_broker.begin(), of_broker.end());
     const std::int64_t sum = std::accumulate(queues.begin(), queues.end(), std::int64_t{0});
     if (sum == 0) continue;
     const auto [emptiest, fullest] = std::ranges::minmax(queues);
-    most = std::max(most.value_or(0), static_cast<double>(100 * (fullest - emptiest) * std::ssize(queues)) / static_cast<double>(sum));
+    most = std::max(most.value_or(0),
+                    static_cast<double>(100 * (fullest - emptiest) * std::ssize(queues)) /
+                        static_cast<double>(sum));
   }
   return most;
 }
@@ -112,8 +127,10 @@ Summary Statistics::summary() const {
     stored.insert(stored.end(), second.stored.begin(), second.stored.end());
     failed.insert(failed.end(), second.failed.begin(), second.failed.end());
   }
-  all.mean = all.per_message(std::accumulate(stored.begin(), stored.end(), all.failed * scenario_.timeout * kMillisecond));
-  all.per_second = static_cast<double>(stored.size()) / static_cast<double>(std::max<std::int64_t>(1, count_to_ - count_from_));
+  all.mean = all.per_message(
+      std::accumulate(stored.begin(), stored.end(), all.failed * scenario_.timeout * kMillisecond));
+  all.per_second = static_cast<double>(stored.size()) /
+                   static_cast<double>(std::max<std::int64_t>(1, count_to_ - count_from_));
   std::vector<Time> times = stored;
   times.insert(times.end(), failed.begin(), failed.end());
   all.p50 = percentile(times, 50);
@@ -121,7 +138,8 @@ Summary Statistics::summary() const {
   all.p99 = percentile(times, 99);
   constexpr Time kFailed = std::numeric_limits<Time>::max();
   stored.resize(times.size(), kFailed);
-  if (const Time stored_90 = percentile(stored, 90); stored_90 != kFailed) all.stored_90 = stored_90;
+  if (const Time stored_90 = percentile(stored, 90); stored_90 != kFailed)
+    all.stored_90 = stored_90;
   all.recovery = recovery(scenario_, seconds_);
   all.queues_differ = queues_differ();
   return all;

@@ -10,12 +10,13 @@
 
 namespace sidestep::simulator {
 
-/// The messages that were sent within one second, even if their outcome came later, and the attempts made within that second.
+/// The messages that were sent within one second, even if their outcome came later, and the
+/// attempts made within that second.
 struct SecondStats {
   std::vector<Time> stored;  ///< for each stored message: the time from the call to the outcome
   std::vector<Time> failed;  ///< the same for each message whose send failed
   std::int64_t begun = 0;
-  std::int64_t copies = 0;             ///< what the brokers stored of these messages, also of the failed ones
+  std::int64_t copies = 0;  ///< what the brokers stored of these messages, also of the failed ones
   std::int64_t stored_twice = 0;       ///< the messages with two copies or more
   std::vector<std::int64_t> attempts;  ///< by broker
 
@@ -28,17 +29,23 @@ struct SecondStats {
 struct Summary {
   std::int64_t messages = 0, failed = 0, attempts = 0, copies = 0, stored_twice = 0;
   Time p50 = 0, p90 = 0, p99 = 0;
-  double mean = 0;                        ///< µs; a failed send counts as its timeout, so that failing quickly gains nothing
-  double per_second = 0;                  ///< sends that succeeded
-  std::optional<Time> stored_90{};        ///< the time within which 90 % of the messages were stored; nullopt: more than 10 % failed
+  /// µs; a failed send counts as its timeout, so that failing quickly gains nothing
+  double mean = 0;
+  double per_second = 0;  ///< sends that succeeded
+  /// the time within which 90 % of the messages were stored; nullopt: more than 10 % failed
+  std::optional<Time> stored_90{};
   std::vector<std::int64_t> by_broker{};  ///< attempts
-  /// Seconds from the last change until at least 99 % of each second's messages are stored in time; nullopt: not within the simulation.
+  /// Seconds from the last change until at least 99 % of each second's messages are stored in time;
+  /// nullopt: not within the simulation.
   std::optional<std::int64_t> recovery{};
-  /// The fullest queue minus the emptiest one, in % of their average, for the topic where this is most. Only the brokers count that no
-  /// trouble names, and only the queues that always exist. nullopt: these queues got no message.
+  /// The fullest queue minus the emptiest one, in % of their average, for the topic where this is
+  /// most. Only the brokers count that no trouble names, and only the queues that always exist.
+  /// nullopt: these queues got no message.
   std::optional<double> queues_differ{};
 
-  double per_message(std::int64_t count) const { return messages == 0 ? 0 : static_cast<double>(count) / static_cast<double>(messages); }
+  double per_message(std::int64_t count) const {
+    return messages == 0 ? 0 : static_cast<double>(count) / static_cast<double>(messages);
+  }
   double failed_percent() const { return 100 * per_message(failed); }
   double stored_twice_percent() const { return 100 * per_message(stored_twice); }
 };
@@ -53,8 +60,11 @@ class Statistics {
   explicit Statistics(Scenario scenario);
 
   void begun(Time now) { ++at(now).begun; }
-  void attempt(Time now, std::int32_t broker) { ++at(now).attempts[static_cast<std::size_t>(broker)]; }
-  /// A broker stores the message that was sent at `began`. `copy` is 1 for the first copy of the message.
+  void attempt(Time now, std::int32_t broker) {
+    ++at(now).attempts[static_cast<std::size_t>(broker)];
+  }
+  /// A broker stores the message that was sent at `began`. `copy` is 1 for the first copy of the
+  /// message.
   void copy_stored(Time began, const TopicQueue& queue, std::int32_t copy);
   void ended(Time began, Time now, bool stored);
 
@@ -62,18 +72,21 @@ class Statistics {
   Summary summary() const;
 
  private:
-  /// The second of a moment. What happens after the end of the simulation counts for the last second.
+  /// The second of a moment. What happens after the end of the simulation counts for the last
+  /// second.
   SecondStats& at(Time now);
   std::optional<double> queues_differ() const;
 
   Scenario scenario_;
   std::vector<SecondStats> seconds_;
-  std::int64_t count_from_, count_to_;  ///< the seconds that the summary counts, without `count_to_`
+  /// the seconds that the summary counts, without `count_to_`
+  std::int64_t count_from_, count_to_;
   /// By topic, broker and id: the copies in the queues that Summary::queues_differ compares.
   std::vector<std::vector<std::vector<std::int64_t>>> copies_;
 };
 
-/// The time within which `percent` % of the messages had their outcome; 0 if there are none. Reorders `times`.
+/// The time within which `percent` % of the messages had their outcome; 0 if there are none.
+/// Reorders `times`.
 Time percentile(std::vector<Time>& times, double percent);
 
 }  // namespace sidestep::simulator

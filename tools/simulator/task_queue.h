@@ -16,18 +16,22 @@ inline constexpr Time kNever = INT64_MAX;
 
 enum class TaskKind : std::uint8_t { message, refused_message, answer, timer, query_route, detect };
 
-/// What a producer does at some moment. The comment of a member names the kinds of task that use the member.
+/// What a producer does at some moment. The comment of a member names the kinds of task that use
+/// the member.
 struct Task {
   TaskKind kind = TaskKind::message;
   core::ObservationKind what = core::ObservationKind::answer;  ///< answer
-  std::int32_t code = 0;                 ///< answer
-  std::int32_t attempt = 0;              ///< answer: the number of the attempt; 0: the last one
+  std::int32_t code = 0;                                       ///< answer
+  std::int32_t attempt = 0;  ///< answer: the number of the attempt; 0: the last one
   std::uint32_t producer = 0;
-  std::int32_t subject = 0;      ///< refused_message: the trouble; answer, timer: the caller slot; query_route: the topic
-  std::uint32_t generation = 0;  ///< answer, timer, query_route: the task is stale unless it has the subject's generation
+  /// refused_message: the trouble; answer, timer: the caller slot; query_route: the topic
+  std::int32_t subject = 0;
+  /// answer, timer, query_route: the task is stale unless it has the subject's generation
+  std::uint32_t generation = 0;
 };
 
-/// Tasks in the order of their moments. Tasks of one moment come in the order in which they were added.
+/// Tasks in the order of their moments. Tasks of one moment come in the order in which they were
+/// added.
 class TaskQueue {
  public:
   void add(Time at, const Task& task) { entries_.push({at, added_++, task}); }
@@ -45,7 +49,9 @@ class TaskQueue {
     Time at;
     std::uint64_t number;
     Task task;
-    bool operator<(const Entry& other) const { return at != other.at ? at > other.at : number > other.number; }
+    bool operator<(const Entry& other) const {
+      return at != other.at ? at > other.at : number > other.number;
+    }
   };
   std::priority_queue<Entry> entries_;
   std::uint64_t added_ = 0;

@@ -7,10 +7,13 @@ namespace sidestep::simulator {
 Timeline::Timeline(const Scenario& scenario, const std::string& broker) {
   for (const Trouble& trouble : scenario.troubles) {
     if (!includes(trouble.brokers, broker)) continue;
-    // Flapping stops with the scenario. Otherwise free_of() would never return if two flapping troubles fill each other's gaps.
-    const Time to = trouble.to || trouble.period ? trouble.to.value_or(scenario.end) * kMillisecond : kNever;
-    entries_.push_back(
-        {&trouble, trouble.from * kMillisecond, to, trouble.period.value_or(0) * kMillisecond, trouble.lasts.value_or(0) * kMillisecond});
+    // Flapping stops with the scenario. Otherwise free_of() would never return if two flapping
+    // troubles fill each other's gaps.
+    const Time to =
+        trouble.to || trouble.period ? trouble.to.value_or(scenario.end) * kMillisecond : kNever;
+    entries_.push_back({&trouble, trouble.from * kMillisecond, to,
+                        trouble.period.value_or(0) * kMillisecond,
+                        trouble.lasts.value_or(0) * kMillisecond});
   }
 }
 
@@ -31,15 +34,17 @@ Time Timeline::next_start(TroubleKind kind, Time now) const {
   Time next = kNever;
   for (const Entry& entry : entries_) {
     if (entry.trouble->kind != kind) continue;
-    const Time start = entry.period == 0 || now < entry.from ? entry.from : entry.period_start(now) + entry.period;
+    const Time start =
+        entry.period == 0 || now < entry.from ? entry.from : entry.period_start(now) + entry.period;
     if (start > now && start < entry.to) next = std::min(next, start);
   }
   return next;
 }
 
 std::int32_t Timeline::ended(TroubleKind kind, Time now) const {
-  return static_cast<std::int32_t>(
-      std::ranges::count_if(entries_, [&](const Entry& entry) { return entry.trouble->kind == kind && now >= entry.to; }));
+  return static_cast<std::int32_t>(std::ranges::count_if(entries_, [&](const Entry& entry) {
+    return entry.trouble->kind == kind && now >= entry.to;
+  }));
 }
 
 }  // namespace sidestep::simulator

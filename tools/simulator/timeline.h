@@ -11,7 +11,8 @@ namespace sidestep::simulator {
 
 class Timeline {
  public:
-  /// The troubles that `broker` has. Without a broker: the troubles that name no brokers. `scenario` must outlive this object.
+  /// The troubles that `broker` has. Without a broker: the troubles that name no brokers.
+  /// `scenario` must outlive this object.
   explicit Timeline(const Scenario& scenario, const std::string& broker = "");
 
   /// The first trouble of this kind that holds at `now`; nullptr if none does.
@@ -20,9 +21,11 @@ class Timeline {
       if (entry.trouble->kind == kind && entry.holds_until(now) > now) return entry.trouble;
     return nullptr;
   }
-  /// The first moment from `now` on at which no trouble of this kind holds; kNever if there is none.
+  /// The first moment from `now` on at which no trouble of this kind holds; kNever if there is
+  /// none.
   Time free_of(TroubleKind kind, Time now) const;
-  /// The next moment after `now` at which a trouble of this kind begins or comes back; kNever if there is none.
+  /// The next moment after `now` at which a trouble of this kind begins or comes back; kNever if
+  /// there is none.
   Time next_start(TroubleKind kind, Time now) const;
   /// How many troubles of this kind are over for good at `now`.
   std::int32_t ended(TroubleKind kind, Time now) const;

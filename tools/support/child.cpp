@@ -41,15 +41,16 @@ namespace bp = boost::process;
 
 namespace {
 
-/// Restores the default signals in the child, and makes the child end with this program. The child inherits no socket: it would keep the
-/// port of a killed broker open.
+/// Restores the default signals in the child, and makes the child end with this program. The child
+/// inherits no socket: it would keep the port of a killed broker open.
 struct ChildSetup : bp::extend::handler {
   const BlockedSignals& blocked;
   const long descriptors = std::min(::sysconf(_SC_OPEN_MAX), 8192L);
   explicit ChildSetup(const BlockedSignals& signals) : blocked(signals) {}
   template <class Executor>
   void on_exec_setup(Executor&) const {
-    for (int descriptor = 3; descriptor < descriptors; ++descriptor) ::fcntl(descriptor, F_SETFD, FD_CLOEXEC);
+    for (int descriptor = 3; descriptor < descriptors; ++descriptor)
+      ::fcntl(descriptor, F_SETFD, FD_CLOEXEC);
     ::signal(SIGPIPE, SIG_DFL);
     blocked.in_child();
   }
@@ -70,9 +71,11 @@ struct Child::Handles {
   bp::child child;
 };
 
-Child::Child(boost::asio::io_context& io, const std::vector<std::string>& command, const std::map<std::string, std::string>& variables)
+Child::Child(boost::asio::io_context& io, const std::vector<std::string>& command,
+             const std::map<std::string, std::string>& variables)
     : in(io), out(io), err(io), handles_(std::make_unique<Handles>()) {
-  static std::mutex starting;  // Boost.Process does not promise that two threads can start a process at once
+  // Boost.Process does not promise that two threads can start a process at once
+  static std::mutex starting;
   const std::lock_guard lock(starting);
   std::signal(SIGPIPE, SIG_IGN);
   const std::filesystem::path exe = resolve(command);
@@ -82,8 +85,9 @@ Child::Child(boost::asio::io_context& io, const std::vector<std::string>& comman
     for (const auto& [name, value] : variables) environment[name] = value;
     bp::async_pipe to_in(io), from_out(io), from_err(io);
     const BlockedSignals blocked;
-    handles_->child = bp::child(bp::exe = exe, bp::args = args, (bp::std_in < to_in), (bp::std_out > from_out), (bp::std_err > from_err),
-                                environment, handles_->group, ChildSetup(blocked));
+    handles_->child =
+        bp::child(bp::exe = exe, bp::args = args, (bp::std_in < to_in), (bp::std_out > from_out),
+                  (bp::std_err > from_err), environment, handles_->group, ChildSetup(blocked));
     register_group(id());
     in = std::move(to_in).sink();
     out = std::move(from_out).source();
@@ -112,7 +116,8 @@ void Child::kill() {
 
 std::string describe_status(int status) {
   if (!WIFSIGNALED(status)) return "exited with " + std::to_string(WEXITSTATUS(status));
-  return "ended by signal " + std::to_string(WTERMSIG(status)) + " (" + ::strsignal(WTERMSIG(status)) + ")";
+  return "ended by signal " + std::to_string(WTERMSIG(status)) + " (" +
+         ::strsignal(WTERMSIG(status)) + ")";
 }
 
 }  // namespace sidestep::support

@@ -13,9 +13,11 @@ namespace sidestep::support {
 
 class Child {
  public:
-  /// A command without a slash is looked up in PATH. `variables` are added to its environment. The process ends with the calling thread.
-  /// From now on this program ignores SIGPIPE, so that a closed pipe is an error. Throws StartError.
-  Child(boost::asio::io_context& io, const std::vector<std::string>& command, const std::map<std::string, std::string>& variables = {});
+  /// A command without a slash is looked up in PATH. `variables` are added to its environment. The
+  /// process ends with the calling thread. From now on this program ignores SIGPIPE, so that a
+  /// closed pipe is an error. Throws StartError.
+  Child(boost::asio::io_context& io, const std::vector<std::string>& command,
+        const std::map<std::string, std::string>& variables = {});
   /// Calls kill().
   ~Child();
   Child(const Child&) = delete;

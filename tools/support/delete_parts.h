@@ -1,4 +1,5 @@
-// Shortens a failing list of events. Shared by the cases of the rule and the random cases of tools/check.
+// Shortens a failing list of events. Shared by the cases of the rule and the random cases of
+// tools/check.
 #pragma once
 
 #include <algorithm>
@@ -8,23 +9,27 @@
 
 namespace sidestep::support {
 
-/// Each list that lacks one part of `size` elements. Starts at the end, to delete the events after the fault first.
+/// Each list that lacks one part of `size` elements. Starts at the end, to delete the events after
+/// the fault first.
 template <class T>
 std::vector<std::vector<T>> without_each_chunk(const std::vector<T>& all, std::size_t size) {
   std::vector<std::vector<T>> rests;
   for (std::size_t end = all.size(); end > 0; end = end > size ? end - size : 0) {
     std::vector<T> rest = all;
     const std::size_t begin = end > size ? end - size : 0;
-    rest.erase(rest.begin() + static_cast<std::ptrdiff_t>(begin), rest.begin() + static_cast<std::ptrdiff_t>(end));
+    rest.erase(rest.begin() + static_cast<std::ptrdiff_t>(begin),
+               rest.begin() + static_cast<std::ptrdiff_t>(end));
     rests.push_back(std::move(rest));
   }
   return rests;
 }
 
-/// Deletes parts of `all` while the rest still fails, large parts first. `still_fails` returns a vector<bool> for a list of rests; missing
-/// answers count as false. Returns whether anything was deleted.
+/// Deletes parts of `all` while the rest still fails, large parts first. `still_fails` returns a
+/// vector<bool> for a list of rests; missing answers count as false. Returns whether anything was
+/// deleted.
 template <class T, class StillFails>
-bool delete_parts(std::vector<T>& all, StillFails still_fails, std::chrono::steady_clock::time_point deadline) {
+bool delete_parts(std::vector<T>& all, StillFails still_fails,
+                  std::chrono::steady_clock::time_point deadline) {
   bool any = false;
   for (std::size_t size = std::max<std::size_t>(all.size() / 2, 1); size > 0; size /= 2) {
     while (!all.empty() && std::chrono::steady_clock::now() < deadline) {

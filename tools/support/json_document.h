@@ -7,7 +7,8 @@
 
 namespace sidestep::support {
 
-/// The text of a regular file of at most 1 GiB. Throws FormError that starts with the name of the file.
+/// The text of a regular file of at most 1 GiB. Throws FormError that starts with the name of the
+/// file.
 std::string read_file(const std::string& file);
 
 /// Throws FormError for a text that is not JSON, and for a duplicate key.

@@ -41,12 +41,14 @@ struct Process::State {
   std::array<char, 65536> out_chunk{}, err_chunk{};
   bool reading = false, draining = false;
 
-  State(const std::vector<std::string>& command, const ProcessLimits& given) : child(io, command), limits(given) {
+  State(const std::vector<std::string>& command, const ProcessLimits& given)
+      : child(io, command), limits(given) {
     read_err();
     watch_memory();
   }
 
-  /// The timer runs on between exchanges, so that an adapter that grows a little in each case is caught, too.
+  /// The timer runs on between exchanges, so that an adapter that grows a little in each case is
+  /// caught, too.
   void watch_memory() {
     memory_watch.expires_after(kMemoryCheckInterval);
     memory_watch.async_wait([this](error_code error) {
@@ -59,7 +61,9 @@ struct Process::State {
     });
   }
 
-  std::string describe_memory_limit() const { return "used more than " + std::to_string(limits.memory >> 20U) + " MiB of memory"; }
+  std::string describe_memory_limit() const {
+    return "used more than " + std::to_string(limits.memory >> 20U) + " MiB of memory";
+  }
 
   void read_err() {
     child.err.async_read_some(asio::buffer(err_chunk), [this](error_code error, std::size_t n) {
@@ -76,7 +80,8 @@ struct Process::State {
   }
   bool too_long() const { return scanned > limits.line; }
 
-  /// Reads until there is a line, the end of the output, or more than the limit. While draining, reads and drops everything.
+  /// Reads until there is a line, the end of the output, or more than the limit. While draining,
+  /// reads and drops everything.
   void read_out() {
     if (draining) {
       left_over.append(received, 0, kShownOutput - std::min(kShownOutput, left_over.size()));
@@ -140,7 +145,8 @@ struct Process::State {
   }
 };
 
-Process::Process(const std::vector<std::string>& command, const ProcessLimits& limits) : state_(std::make_unique<State>(command, limits)) {}
+Process::Process(const std::vector<std::string>& command, const ProcessLimits& limits)
+    : state_(std::make_unique<State>(command, limits)) {}
 
 Process::~Process() {
   try {
@@ -166,7 +172,10 @@ ProcessReply Process::exchange(const std::string& line, milliseconds limit) {
   });
   state.read_out();
   const auto deadline = std::chrono::steady_clock::now() + limit;
-  const auto ended = [&] { return state.out_of_memory || state.out_closed || state.in_closed || state.line_ready() || state.too_long(); };
+  const auto ended = [&] {
+    return state.out_of_memory || state.out_closed || state.in_closed || state.line_ready() ||
+           state.too_long();
+  };
   const bool in_time = state.run_until(deadline, ended);
   ProcessReply reply;
   if (state.out_of_memory)
@@ -174,13 +183,16 @@ ProcessReply Process::exchange(const std::string& line, milliseconds limit) {
   else if (state.line_ready() && !state.too_long())
     reply = {ProcessReply::Kind::line, state.take_line()};
   else if (state.too_long())
-    reply = {ProcessReply::Kind::too_long, "wrote a line of more than " + std::to_string(state.limits.line) + " bytes"};
+    reply = {ProcessReply::Kind::too_long,
+             "wrote a line of more than " + std::to_string(state.limits.line) + " bytes"};
   else if (in_time)
     reply = {ProcessReply::Kind::exited, state.describe_exit(milliseconds(1000))};
   else
-    reply = {ProcessReply::Kind::silent, "gave no answer in " + std::to_string(limit.count()) + " ms"};
+    reply = {ProcessReply::Kind::silent,
+             "gave no answer in " + std::to_string(limit.count()) + " ms"};
   if (reply.kind != ProcessReply::Kind::line) state.kill();
-  // The adapter answered before it read the whole request. Stop writing: `request` is destroyed when this function returns.
+  // The adapter answered before it read the whole request. Stop writing: `request` is destroyed
+  // when this function returns.
   if (!written && !state.run_until(deadline, [&] { return written; })) {
     error_code ignored;
     state.child.in.close(ignored);
@@ -199,11 +211,14 @@ std::string Process::finish(milliseconds grace) {
   state.draining = true;  // otherwise the process could block on a full pipe
   state.read_out();
   const bool exited = state.wait_exit(grace);
-  if (exited) state.run_until(std::chrono::steady_clock::now() + milliseconds(200), [&] { return state.out_closed; });
+  if (exited)
+    state.run_until(std::chrono::steady_clock::now() + milliseconds(200),
+                    [&] { return state.out_closed; });
   const int status = exited ? *state.child.status() : 0;
   state.kill();
   if (!state.left_over.empty()) return kUnsolicited + state.left_over;
-  if (!exited) return "did not exit within " + std::to_string(grace.count()) + " ms after the end of stdin";
+  if (!exited)
+    return "did not exit within " + std::to_string(grace.count()) + " ms after the end of stdin";
   return status == 0 ? "" : describe_status(status);
 }
 

@@ -1,4 +1,5 @@
-// A running adapter process: sends a line and waits for the answer line. Knows nothing about the protocol.
+// A running adapter process: sends a line and waits for the answer line. Knows nothing about the
+// protocol.
 #pragma once
 
 #include <chrono>
@@ -44,11 +45,12 @@ class Process {
   Process(const Process&) = delete;
   Process& operator=(const Process&) = delete;
 
-  /// Sends `line`, without a line feed, and waits up to `limit` for the answer. If the answer is not Kind::line, the process has ended.
+  /// Sends `line`, without a line feed, and waits up to `limit` for the answer. If the answer is
+  /// not Kind::line, the process has ended.
   ProcessReply exchange(const std::string& line, std::chrono::milliseconds limit);
 
-  /// Closes stdin, waits up to `grace` for the exit, then kills the process group. Describes unexpected output or a bad exit status.
-  /// Empty: the process exited with 0.
+  /// Closes stdin, waits up to `grace` for the exit, then kills the process group. Describes
+  /// unexpected output or a bad exit status. Empty: the process exited with 0.
   std::string finish(std::chrono::milliseconds grace = std::chrono::seconds(5));
 
   /// The last 4 KiB of stderr.

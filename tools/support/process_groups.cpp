@@ -39,8 +39,8 @@ void kill_all(int signal) {
   ::_exit(128 + signal);
 }
 
-/// Waits until every copy of the pipe's other end is closed, which is when the program ends, then kills the groups that are left.
-/// Processes that have left their group still have `variable`.
+/// Waits until every copy of the pipe's other end is closed, which is when the program ends, then
+/// kills the groups that are left. Processes that have left their group still have `variable`.
 [[noreturn]] void run_watchdog(int pipe, const std::string& variable) {
   ::setsid();  // signals from the terminal do not reach the watchdog
   for (const int standard : {0, 1, 2}) ::close(standard);
@@ -79,7 +79,8 @@ void start_adapter_watchdog() {
   if (guarded || ::pipe(pipe.data()) != 0) return;
   guarded = true;
   for (const int end : pipe) ::fcntl(end, F_SETFD, FD_CLOEXEC);
-  void* shared = ::mmap(nullptr, sizeof(Groups), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+  void* shared =
+      ::mmap(nullptr, sizeof(Groups), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
   if (shared != MAP_FAILED) known_groups = new (shared) Groups{};
   const std::string name = "SIDESTEP_PARENT", id = std::to_string(::getpid());
   ::setenv(name.c_str(), id.c_str(), 1);

@@ -1,15 +1,17 @@
-// Makes sure that no adapter outlives this program. Adapters have their own process groups, so signals from the terminal do not reach them.
+// Makes sure that no adapter outlives this program. Adapters have their own process groups, so
+// signals from the terminal do not reach them.
 #pragma once
 
 #include <csignal>
 
 namespace sidestep::support {
 
-/// From now on SIGINT, SIGTERM, SIGHUP and SIGQUIT kill all adapters and end the program with 128 + signal. Ignored signals stay ignored.
+/// From now on SIGINT, SIGTERM, SIGHUP and SIGQUIT kill all adapters and end the program with 128 +
+/// signal. Ignored signals stay ignored.
 void kill_adapters_on_signal();
 
-/// Starts a process that kills the adapters and their children when this program has ended, even by SIGKILL. Call it before the first
-/// adapter starts; later calls do nothing.
+/// Starts a process that kills the adapters and their children when this program has ended, even by
+/// SIGKILL. Call it before the first adapter starts; later calls do nothing.
 void start_adapter_watchdog();
 
 /// Blocks these signals while a process starts, until its group is known.

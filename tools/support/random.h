@@ -58,8 +58,8 @@ class SeededRandom final : public Random {
  public:
   /// The choices for case `k` of `seed`.
   SeededRandom(std::uint64_t seed, std::uint64_t k) {
-    std::seed_seq sequence{static_cast<std::uint32_t>(seed), static_cast<std::uint32_t>(seed >> 32), static_cast<std::uint32_t>(k),
-                           static_cast<std::uint32_t>(k >> 32)};
+    std::seed_seq sequence{static_cast<std::uint32_t>(seed), static_cast<std::uint32_t>(seed >> 32),
+                           static_cast<std::uint32_t>(k), static_cast<std::uint32_t>(k >> 32)};
     engine_.seed(sequence);
   }
   std::size_t below(std::size_t n) override { return static_cast<std::size_t>(engine_() % n); }

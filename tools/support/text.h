@@ -26,12 +26,15 @@ std::string join_numbers(const Numbers& numbers) {
 }
 
 /// "1 case", "2 cases".
-inline std::string counted(std::size_t n, const std::string& noun) { return std::to_string(n) + " " + noun + (n == 1 ? "" : "s"); }
+inline std::string counted(std::size_t n, const std::string& noun) {
+  return std::to_string(n) + " " + noun + (n == 1 ? "" : "s");
+}
 
 /// The last `n` lines of a text.
 std::string last_lines(const std::string& text, int n);
 
-/// Aligns rows of cells in columns. The first row is the head. The first `left` columns are left-aligned, the others right-aligned.
+/// Aligns rows of cells in columns. The first row is the head. The first `left` columns are
+/// left-aligned, the others right-aligned.
 std::string table(const std::vector<std::vector<std::string>>& rows, std::size_t left);
 
 }  // namespace sidestep::support

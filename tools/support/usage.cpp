@@ -13,7 +13,8 @@ namespace {
 std::vector<pid_t> ids_in(const std::string& folder) {
   std::vector<pid_t> ids;
   std::error_code error;
-  for (std::filesystem::directory_iterator entry(folder, error), end; !error && entry != end; entry.increment(error)) {
+  for (std::filesystem::directory_iterator entry(folder, error), end; !error && entry != end;
+       entry.increment(error)) {
     const std::string name = entry->path().filename().string();
     if (name.find_first_not_of("0123456789") == std::string::npos) ids.push_back(std::stoi(name));
   }
@@ -37,7 +38,8 @@ std::int64_t second_number(const std::string& file) {
 
 std::size_t memory_of_group(pid_t group) {
   std::int64_t pages = 0;
-  for (const pid_t process : members_of(group)) pages += second_number("/proc/" + std::to_string(process) + "/statm");
+  for (const pid_t process : members_of(group))
+    pages += second_number("/proc/" + std::to_string(process) + "/statm");
   return static_cast<std::size_t>(pages * ::sysconf(_SC_PAGESIZE));
 }
 
@@ -45,7 +47,8 @@ std::map<pid_t, std::chrono::nanoseconds> waits_for_processor(pid_t group) {
   std::map<pid_t, std::chrono::nanoseconds> waits;
   for (const pid_t process : members_of(group)) {
     const std::string threads = "/proc/" + std::to_string(process) + "/task/";
-    for (const pid_t thread : ids_in(threads)) waits.emplace(thread, second_number(threads + std::to_string(thread) + "/schedstat"));
+    for (const pid_t thread : ids_in(threads))
+      waits.emplace(thread, second_number(threads + std::to_string(thread) + "/schedstat"));
   }
   return waits;
 }

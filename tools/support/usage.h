@@ -1,4 +1,5 @@
-// What /proc shows about the processes of an adapter. On a system without /proc, no process is found.
+// What /proc shows about the processes of an adapter. On a system without /proc, no process is
+// found.
 #pragma once
 
 #include <chrono>
@@ -10,11 +11,12 @@
 
 namespace sidestep::support {
 
-/// The bytes of physical memory that the processes of a group use. Address space that is only reserved does not count, because a Java
-/// virtual machine reserves much more than it needs.
+/// The bytes of physical memory that the processes of a group use. Address space that is only
+/// reserved does not count, because a Java virtual machine reserves much more than it needs.
 std::size_t memory_of_group(pid_t group);
 
-/// How long each thread of a group has been ready to run without getting a processor, by the id of the thread.
+/// How long each thread of a group has been ready to run without getting a processor, by the id of
+/// the thread.
 std::map<pid_t, std::chrono::nanoseconds> waits_for_processor(pid_t group);
 
 /// The processes that were started with this variable, `NAME=value`.

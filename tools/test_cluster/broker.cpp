@@ -10,7 +10,8 @@ namespace sidestep::test_cluster {
 
 bool is_send(const protocol::Command& request) {
   const protocol::RequestCode code{request.code};
-  return code == protocol::RequestCode::send_message || code == protocol::RequestCode::send_message_v2 ||
+  return code == protocol::RequestCode::send_message ||
+         code == protocol::RequestCode::send_message_v2 ||
          code == protocol::RequestCode::send_batch_message;
 }
 
@@ -40,7 +41,9 @@ std::optional<protocol::Command> Broker::serve(const protocol::Command& request)
   switch (protocol::RequestCode{request.code}) {
     case protocol::RequestCode::heart_beat: ++heartbeats_; break;
     case protocol::RequestCode::unregister_client: ++unregistrations_; break;
-    default: return protocol::answer_to(request, protocol::ResponseCode::request_code_not_supported, "this test broker only stores messages");
+    default:
+      return protocol::answer_to(request, protocol::ResponseCode::request_code_not_supported,
+                                 "this test broker only stores messages");
   }
   if (request.oneway) return std::nullopt;
   return protocol::answer_to(request, protocol::ResponseCode::success);
@@ -48,21 +51,27 @@ std::optional<protocol::Command> Broker::serve(const protocol::Command& request)
 
 protocol::Command Broker::store(const protocol::Command& request) {
   auto message = protocol::read_send_request(request);
-  if (!message) return protocol::answer_to(request, protocol::ResponseCode::system_error, protocol::describe(message.error()));
+  if (!message)
+    return protocol::answer_to(request, protocol::ResponseCode::system_error,
+                               protocol::describe(message.error()));
   std::size_t messages = 1;
   if (message->batch) {
     const auto parts = protocol::read_batch(message->body);
-    if (!parts) return protocol::answer_to(request, protocol::ResponseCode::message_illegal, protocol::describe(parts.error()));
+    if (!parts)
+      return protocol::answer_to(request, protocol::ResponseCode::message_illegal,
+                                 protocol::describe(parts.error()));
     messages = parts->size();
   }
   protocol::SendAnswer answer;
   answer.queue_id = message->queue_id;
   std::int64_t& offset = offsets_[{message->topic, message->queue_id}];
   answer.queue_offset = std::exchange(offset, offset + static_cast<std::int64_t>(messages));
-  for (std::size_t i = 0; i < messages; ++i) answer.message_id.append(i == 0 ? "" : ",").append(name_ + "-" + std::to_string(count_++));
+  for (std::size_t i = 0; i < messages; ++i)
+    answer.message_id.append(i == 0 ? "" : ",").append(name_ + "-" + std::to_string(count_++));
   answer.region = "DefaultRegion";
   if (message->properties.find("TIMER_DEL") != std::string::npos)  // timed delivery
-    answer.recall_handle = "recall " + protocol::read_properties(message->properties)->at("UNIQ_KEY");
+    answer.recall_handle =
+        "recall " + protocol::read_properties(message->properties)->at("UNIQ_KEY");
   if (!discards_) stored_.push_back(std::move(*message));
   return protocol::answer_to(request, answer);
 }

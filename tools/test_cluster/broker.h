@@ -6,9 +6,9 @@
 #include <utility>
 #include <vector>
 
-#include "test_cluster/server.h"
 #include "protocol/answers.h"
 #include "protocol/requests.h"
+#include "test_cluster/server.h"
 
 namespace sidestep::test_cluster {
 
@@ -22,7 +22,8 @@ inline constexpr Millis kMaxQueueWait = 200;
 
 class Broker final : public Server {
  public:
-  Broker(Environment& environment, std::string name, const Address& at) : Server(environment, at), name_(std::move(name)) {}
+  Broker(Environment& environment, std::string name, const Address& at)
+      : Server(environment, at), name_(std::move(name)) {}
 
   const std::string& name() const { return name_; }
   /// The stored send requests, in order. A batch is one request.
@@ -33,8 +34,8 @@ class Broker final : public Server {
   void discard_messages(bool discard) { discards_ = discard; }
   /// The number of stored messages. Each message of a batch counts.
   std::size_t count() const { return count_; }
-  /// The broker stores at most `rate` messages a second, one after the other. Like a real broker, it answers "busy" to a message that has
-  /// waited `max_wait` ms. A rate of 0 is no limit.
+  /// The broker stores at most `rate` messages a second, one after the other. Like a real broker,
+  /// it answers "busy" to a message that has waited `max_wait` ms. A rate of 0 is no limit.
   void limit(double rate, Millis max_wait = kMaxQueueWait) {
     rate_ = rate;
     max_wait_ = max_wait;
@@ -49,7 +50,8 @@ class Broker final : public Server {
 
   std::string name_;
   std::vector<protocol::SendRequest> stored_;
-  std::map<std::pair<std::string, std::int32_t>, std::int64_t> offsets_;  ///< the next queue offset, by topic and queue id
+  /// the next queue offset, by topic and queue id
+  std::map<std::pair<std::string, std::int32_t>, std::int64_t> offsets_;
   std::size_t count_ = 0, heartbeats_ = 0, unregistrations_ = 0;
   bool discards_ = false;
   double rate_ = 0;

@@ -10,7 +10,8 @@ namespace {
 
 constexpr const char* kHost = "127.0.0.1";
 
-/// An address of this machine that other programs hardly use: they can't take the port of a broker that is down.
+/// An address of this machine that other programs hardly use: they can't take the port of a broker
+/// that is down.
 std::string random_loopback_host() {
   std::random_device random;
   return "127." + std::to_string(1 + random() % 254) + "." + std::to_string(random() % 256) + ".1";
@@ -21,7 +22,8 @@ std::string random_loopback_host() {
 Cluster::Cluster(std::size_t brokers, std::uint16_t port, Millis idle_timeout)
     : name_server_(environment_, {kHost, port}), idle_timeout_(idle_timeout) {
   for (std::size_t i = 0; i < brokers; ++i)
-    brokers_.push_back(std::make_unique<Broker>(environment_, std::string(1, static_cast<char>('a' + i)), Address{kHost, 0}));
+    brokers_.push_back(std::make_unique<Broker>(
+        environment_, std::string(1, static_cast<char>('a' + i)), Address{kHost, 0}));
   close_idle();
   thread_ = std::thread([this] { context_.run(); });
 }
@@ -66,7 +68,8 @@ void Cluster::publish(const std::string& topic, core::RouteData route) {
 Broker& Cluster::broker(const std::string& name) {
   const auto found = std::ranges::find(brokers_, name, &Broker::name);
   if (found != brokers_.end()) return **found;
-  Broker& added = *brokers_.emplace_back(std::make_unique<Broker>(environment_, name, Address{random_loopback_host(), 0}));
+  Broker& added = *brokers_.emplace_back(
+      std::make_unique<Broker>(environment_, name, Address{random_loopback_host(), 0}));
   added.limit(rate_, max_wait_);
   return added;
 }

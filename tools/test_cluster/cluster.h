@@ -9,16 +9,17 @@
 #include <thread>
 #include <vector>
 
+#include "producer/io/asio_environment.h"
 #include "test_cluster/broker.h"
 #include "test_cluster/name_server.h"
-#include "producer/io/asio_environment.h"
 
 namespace sidestep::test_cluster {
 
 class Cluster {
  public:
-  /// Starts the brokers a, b, c, … (at most 26) on free ports. The name server listens on `port`, or on a free port if `port` is 0. Throws
-  /// std::system_error if a server can't listen. Like real servers, these close a connection after `idle_timeout` ms without a request.
+  /// Starts the brokers a, b, c, … (at most 26) on free ports. The name server listens on `port`,
+  /// or on a free port if `port` is 0. Throws std::system_error if a server can't listen. Like real
+  /// servers, these close a connection after `idle_timeout` ms without a request.
   explicit Cluster(std::size_t brokers, std::uint16_t port = 0, Millis idle_timeout = 120000);
   ~Cluster();
   Cluster(const Cluster&) = delete;
@@ -26,12 +27,14 @@ class Cluster {
 
   /// The name server's address as `host:port`: the value for Settings::name_servers.
   std::string name_servers() const { return producer::text(name_server_.address()); }
-  /// Runs `work` on the servers' thread and waits until it is done. Call the functions below only from such work.
+  /// Runs `work` on the servers' thread and waits until it is done. Call the functions below only
+  /// from such work.
   void with(const std::function<void(Cluster&)>& work);
 
   /// Creates or replaces the route of a topic: `queues` message queues on each broker.
   void publish(const std::string& topic, std::int32_t queues);
-  /// Creates or replaces the route of a topic. The addresses of this cluster's brokers replace those in `route`.
+  /// Creates or replaces the route of a topic. The addresses of this cluster's brokers replace
+  /// those in `route`.
   void publish(const std::string& topic, core::RouteData route);
   Broker& broker(std::size_t i) { return *brokers_.at(i); }
   /// The broker with this name; starts it if it does not exist.
@@ -44,7 +47,8 @@ class Cluster {
   void close_idle();
 
   boost::asio::io_context context_;
-  boost::asio::executor_work_guard<boost::asio::io_context::executor_type> guard_{context_.get_executor()};
+  boost::asio::executor_work_guard<boost::asio::io_context::executor_type> guard_{
+      context_.get_executor()};
   producer::AsioEnvironment environment_{context_};
   NameServer name_server_;
   std::vector<std::unique_ptr<Broker>> brokers_;

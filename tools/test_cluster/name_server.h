@@ -4,15 +4,17 @@
 #include <map>
 #include <string>
 
-#include "test_cluster/server.h"
 #include "protocol/route_document.h"
+#include "test_cluster/server.h"
 
 namespace sidestep::test_cluster {
 
 class NameServer final : public Server {
  public:
   using Server::Server;
-  void set_route(const std::string& topic, core::RouteData route) { routes_[topic] = std::move(route); }
+  void set_route(const std::string& topic, core::RouteData route) {
+    routes_[topic] = std::move(route);
+  }
   void remove_route(const std::string& topic) { routes_.erase(topic); }
 
  private:
@@ -23,9 +25,12 @@ class NameServer final : public Server {
 
 /// Returns the route of a topic, or nullopt if there is no such topic.
 using FindRoute = std::function<std::optional<core::RouteData>(const std::string& topic)>;
-protocol::Command answer_as_name_server(const protocol::Command& request, const FindRoute& find_route);
+protocol::Command answer_as_name_server(const protocol::Command& request,
+                                        const FindRoute& find_route);
 
-/// Builds the route of a topic with `queues` readable and writable message queues on each broker. `brokers` has names and addresses.
-core::RouteData make_route(const std::vector<std::pair<std::string, Address>>& brokers, std::int32_t queues);
+/// Builds the route of a topic with `queues` readable and writable message queues on each broker.
+/// `brokers` has names and addresses.
+core::RouteData make_route(const std::vector<std::pair<std::string, Address>>& brokers,
+                           std::int32_t queues);
 
 }  // namespace sidestep::test_cluster

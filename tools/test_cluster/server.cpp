@@ -7,7 +7,8 @@
 
 namespace sidestep::test_cluster {
 
-Server::Server(Environment& environment, const Address& at) : environment_(&environment), address_(at) {
+Server::Server(Environment& environment, const Address& at)
+    : environment_(&environment), address_(at) {
   start();
   address_ = listener_->address();
 }
@@ -15,7 +16,10 @@ Server::Server(Environment& environment, const Address& at) : environment_(&envi
 Server::~Server() { stop(); }
 
 void Server::start() {
-  if (!listener_) listener_ = environment_->listen(address_, [this](std::unique_ptr<producer::Stream> stream) { on_accept(std::move(stream)); });
+  if (!listener_)
+    listener_ = environment_->listen(address_, [this](std::unique_ptr<producer::Stream> stream) {
+      on_accept(std::move(stream));
+    });
 }
 
 void Server::stop() {
@@ -39,11 +43,15 @@ void Server::freeze(bool frozen) {
 
 void Server::on_accept(std::unique_ptr<producer::Stream> stream) {
   producer::Connection::Callbacks callbacks;
-  callbacks.on_close = [this](producer::Connection& connection) { sessions_.erase(connection.shared_from_this()); };
-  callbacks.on_request = [this](producer::Connection& connection, const protocol::Command& request) {
+  callbacks.on_close = [this](producer::Connection& connection) {
+    sessions_.erase(connection.shared_from_this());
+  };
+  callbacks.on_request = [this](producer::Connection& connection,
+                                const protocol::Command& request) {
     on_request(connection.shared_from_this(), request);
   };
-  const auto session = std::make_shared<producer::Connection>(*environment_, Address{}, std::move(stream), std::move(callbacks));
+  const auto session = std::make_shared<producer::Connection>(
+      *environment_, Address{}, std::move(stream), std::move(callbacks));
   sessions_.insert(session);
   session->start();
 }
@@ -57,37 +65,47 @@ void Server::on_request(const Session& session, const protocol::Command& request
   const Reaction reaction = react_ ? react_(request) : default_reaction(request);
   if (reaction.delay <= 0) return perform(session, request, reaction);
   const std::uint64_t number = delays_++;
-  delayed_[number] = environment_->after(reaction.delay, [this, number, session, request, reaction] {
-    const auto held = delayed_.extract(number);
-    perform(session, request, reaction);
-  });
+  delayed_[number] =
+      environment_->after(reaction.delay, [this, number, session, request, reaction] {
+        const auto held = delayed_.extract(number);
+        perform(session, request, reaction);
+      });
 }
 
-void Server::perform(const Session& session, const protocol::Command& request, const Reaction& reaction) {
+void Server::perform(const Session& session, const protocol::Command& request,
+                     const Reaction& reaction) {
   if (frozen_) {
-    deferred_work_.push_back([this, session, request, reaction] { perform(session, request, reaction); });
+    deferred_work_.push_back(
+        [this, session, request, reaction] { perform(session, request, reaction); });
     return;
   }
   switch (reaction.kind) {
     case Reaction::Kind::silence: return;
     case Reaction::Kind::close: return session->close();
-    case Reaction::Kind::garbage: return session->send_bytes(std::make_shared<const std::string>("\xff\xff\xff\xff no frame"));
+    case Reaction::Kind::garbage:
+      return session->send_bytes(std::make_shared<const std::string>("\xff\xff\xff\xff no frame"));
     case Reaction::Kind::refuse:
-      return answer(session, protocol::answer_to(request, protocol::ResponseCode{reaction.code}, reaction.remark), reaction);
+      return answer(
+          session,
+          protocol::answer_to(request, protocol::ResponseCode{reaction.code}, reaction.remark),
+          reaction);
     case Reaction::Kind::half:
     case Reaction::Kind::serve:
     default:
       if (auto response = serve(request)) {
-        if (response->code == protocol::to_int(protocol::ResponseCode::success)) response->code = static_cast<std::int32_t>(reaction.status);
+        if (response->code == protocol::to_int(protocol::ResponseCode::success))
+          response->code = static_cast<std::int32_t>(reaction.status);
         answer(session, *response, reaction);
       }
   }
 }
 
-void Server::answer(const Session& session, const protocol::Command& answer, const Reaction& reaction) {
+void Server::answer(const Session& session, const protocol::Command& answer,
+                    const Reaction& reaction) {
   if (answer.oneway) return;
   auto frame = protocol::encode(answer);
-  if (!frame) return session->close();  // too long for a frame, for example because it repeats a text of the request
+  // too long for a frame, for example because it repeats a text of the request
+  if (!frame) return session->close();
   if (reaction.damage) reaction.damage(*frame);
   const bool half = reaction.kind == Reaction::Kind::half;
   if (half) frame->resize(frame->size() / 2);

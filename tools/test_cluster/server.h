@@ -1,4 +1,5 @@
-// The common part of the test servers: they accept connections, decode requests, and answer as the test says.
+// The common part of the test servers: they accept connections, decode requests, and answer as the
+// test says.
 #pragma once
 
 #include <functional>
@@ -29,26 +30,30 @@ struct Reaction {
   Millis delay = 0;  ///< ms to wait first
   std::int32_t code = protocol::to_int(protocol::ResponseCode::system_error);
   std::string remark = "refused on purpose";
-  /// For `serve`: the code of a successful answer. Other codes than `success` say that the message is stored, but not as safely as wanted.
+  /// For `serve`: the code of a successful answer. Other codes than `success` say that the message
+  /// is stored, but not as safely as wanted.
   protocol::ResponseCode status = protocol::ResponseCode::success;
-  std::function<void(std::string& frame)> damage{};  ///< changes the bytes of the answer; may be empty
+  /// changes the bytes of the answer; may be empty
+  std::function<void(std::string& frame)> damage{};
 };
 
 using React = std::function<Reaction(const protocol::Command&)>;
 
 class Server {
  public:
-  /// Listens at `at`, or on a free port if the port is 0. Throws std::system_error if the server can't listen.
+  /// Listens at `at`, or on a free port if the port is 0. Throws std::system_error if the server
+  /// can't listen.
   Server(Environment& environment, const Address& at);
   virtual ~Server();
   Server(const Server&) = delete;
   Server& operator=(const Server&) = delete;
 
   Address address() const { return address_; }
-  /// Sets the function that chooses the reaction to each request. If it is empty, the server reacts as usual.
+  /// Sets the function that chooses the reaction to each request. If it is empty, the server reacts
+  /// as usual.
   void react(React react) { react_ = std::move(react); }
-  /// Behaves like a suspended process: accepts connections and requests, but answers nothing. After freeze(false) the server answers the
-  /// requests that have arrived in between.
+  /// Behaves like a suspended process: accepts connections and requests, but answers nothing. After
+  /// freeze(false) the server answers the requests that have arrived in between.
   void freeze(bool frozen);
   /// Behaves like a killed process: closes all connections and stops listening.
   void stop();

@@ -37,7 +37,7 @@ public final class Client {
         room = new Semaphore(window);
         producer.setNamesrvAddr(arguments[0]);
         producer.setCompressMsgBodyOverHowmuch(NEVER_COMPRESSED);
-        producer.setEnableBackpressureForAsyncMode(false);  // WINDOW limits the sends in flight
+        producer.setEnableBackpressureForAsyncMode(false); // WINDOW limits the sends in flight
         producer.setAutoBatch(arguments[2].equals("batches"));
         producer.start();
     }
@@ -58,7 +58,9 @@ public final class Client {
             try {
                 producer.send(new Message(topic, body), new SendCallback() {
                     @Override
-                    public void onSuccess(SendResult result) { room.release(); }
+                    public void onSuccess(SendResult result) {
+                        room.release();
+                    }
 
                     @Override
                     public void onException(Throwable error) {
@@ -97,12 +99,15 @@ public final class Client {
     /** A percentile of the durations of the sync sends, in µs. */
     private double percentile(int percent) {
         Arrays.sort(micros);
-        return micros.length == 0 ? 0 : micros[(int) (((long) micros.length * percent + 99) / 100 - 1)];
+        return micros.length == 0 ? 0
+                                  : micros[(int) (((long) micros.length * percent + 99) / 100 - 1)];
     }
 
     /** User and system time of this process, including the compiler and the garbage collector. */
     private static double cpuSeconds() {
-        return ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getProcessCpuTime() / 1e9;
+        return ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean())
+                       .getProcessCpuTime()
+                / 1e9;
     }
 
     private static long peakKib() throws IOException {
@@ -123,8 +128,10 @@ public final class Client {
         client.send(count);
         double used = cpuSeconds() - cpu;
         double elapsed = (System.nanoTime() - begin) / 1e9;
-        System.out.printf("{\"sent\": %d, \"failed\": %d, \"seconds\": %s, \"cpu_seconds\": %s, \"p50_us\": %s, \"p99_us\": %s, \"peak_kib\": %d}%n",
-            count, client.failed.get(), elapsed, used, client.percentile(50), client.percentile(99), peakKib());
+        System.out.printf("{\"sent\": %d, \"failed\": %d, \"seconds\": %s, \"cpu_seconds\": %s,"
+                        + " \"p50_us\": %s, \"p99_us\": %s, \"peak_kib\": %d}%n",
+                count, client.failed.get(), elapsed, used, client.percentile(50),
+                client.percentile(99), peakKib());
         client.producer.shutdown();
         System.exit(0);
     }

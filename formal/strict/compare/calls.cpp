@@ -1,4 +1,5 @@
-// Runs `strict` on all vectors and on random sequences, with a core that prints its calls of the rule (record.h).
+// Runs `strict` on all vectors and on random sequences, with a core that prints its calls of the
+// rule (record.h).
 // usage: sidestep_calls VECTORS SEQUENCES SEED
 #include <iostream>
 #include <string>
@@ -15,8 +16,10 @@ int main(int count, char** arguments) {
   }
   std::ios::sync_with_stdio(false);
   const core::Rule& strict = *core::find_rule("strict");
-  for (const conform::Case& c : conform::load_vectors({arguments[1]})) core::run(strict, c.settings, c.events);
-  const conform::GenerateOptions options{&strict, {conform::kEventWords.begin(), conform::kEventWords.end()}, 60};
+  for (const conform::Case& c : conform::load_vectors({arguments[1]}))
+    core::run(strict, c.settings, c.events);
+  const conform::GenerateOptions options{
+      &strict, {conform::kEventWords.begin(), conform::kEventWords.end()}, 60};
   for (std::uint64_t k = 0; k < std::stoull(arguments[2]); ++k)
     conform::generate(options, std::stoull(arguments[3]), k);  // executes the events
 }

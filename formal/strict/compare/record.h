@@ -1,5 +1,7 @@
-// Prints each call of the rule with its arguments and its result. The build puts this header before each source of the core.
-// A line is `NAME ( ARGUMENTS ) RESULT`. A struct is `( MEMBERS )`, an array is `[ ELEMENTS ]`, and a bool is `t` or `f`.
+// Prints each call of the rule with its arguments and its result. The build puts this header before
+// each source of the core.
+// A line is `NAME ( ARGUMENTS ) RESULT`. A struct is `( MEMBERS )`, an array is `[ ELEMENTS ]`, and
+// a bool is `t` or `f`.
 #pragma once
 
 #include <algorithm>
@@ -37,12 +39,17 @@ void print(const T& value) {
   } else if constexpr (std::is_same_v<T, TurnBroker>) {
     print_struct(value.id, value.queues, std::span(value.places, value.queues));
   } else if constexpr (std::is_same_v<T, Turn>) {
-    print_struct(std::span(value.entries, value.size), value.size, std::span(value.brokers, value.seats), value.seats);
+    print_struct(std::span(value.entries, value.size), value.size,
+                 std::span(value.brokers, value.seats), value.seats);
   } else if constexpr (std::is_same_v<T, SelectionView>) {
-    const std::size_t brokers = std::ranges::max(std::span(value.turn.brokers, value.turn.seats), {}, &TurnBroker::id).id + 1;
-    print_struct(value.turn, std::span(value.table, brokers), std::span(value.marks, brokers), value.is_retry, value.now, value.tolerance);
+    const std::size_t brokers =
+        std::ranges::max(std::span(value.turn.brokers, value.turn.seats), {}, &TurnBroker::id).id +
+        1;
+    print_struct(value.turn, std::span(value.table, brokers), std::span(value.marks, brokers),
+                 value.is_retry, value.now, value.tolerance);
   } else {
-    std::apply([](const auto&... members) { print_struct(members...); }, boost::pfr::structure_tie(value));
+    std::apply([](const auto&... members) { print_struct(members...); },
+               boost::pfr::structure_tie(value));
   }
 }
 
@@ -73,9 +80,12 @@ struct Send {
     std::size_t brokers = 0;  // as far as the step may use them
     for (const Queue& queue : {event.queue, event.request.queue, state.request.queue})
       brokers = std::max<std::size_t>(brokers, queue.broker + 1);  // 0 for kNoBroker
-    for (std::int32_t i = 0; i < state.attempts; ++i) brokers = std::max<std::size_t>(brokers, attempts[i].queue.broker + 1);
+    for (std::int32_t i = 0; i < state.attempts; ++i)
+      brokers = std::max<std::size_t>(brokers, attempts[i].queue.broker + 1);
     const std::span room(attempts, static_cast<std::size_t>(state.attempts) + 1);
-    const auto print_table = [&] { print_struct(std::span(table.items, brokers), table.selections, table.tolerance); };
+    const auto print_table = [&] {
+      print_struct(std::span(table.items, brokers), table.selections, table.tolerance);
+    };
     const auto print_this = [&] { print_struct(state, room, print_table, now); };
     std::cout << "step";
     print_struct(print_this, event);

@@ -12,11 +12,17 @@ public class SendAsync {
             String[] words = in.nextLine().split(" ");
             Message message = new Message(words[0], words[1].getBytes());
             SendCallback print = new SendCallback() {
-                public void onSuccess(SendResult result) { System.out.println("ok " + words[1]); }
-                public void onException(Throwable e) { System.out.println("error " + words[1] + " " + e); }
+                public void onSuccess(SendResult result) {
+                    System.out.println("ok " + words[1]);
+                }
+                public void onException(Throwable e) {
+                    System.out.println("error " + words[1] + " " + e);
+                }
             };
-            if (words.length > 2) producer.send(message, new SelectMessageQueueByHash(), words[2], print);
-            else producer.send(message, print);
+            if (words.length > 2)
+                producer.send(message, new SelectMessageQueueByHash(), words[2], print);
+            else
+                producer.send(message, print);
         }
         producer.shutdown();
     }

@@ -12,8 +12,10 @@ public class SendSync {
             String[] words = in.nextLine().split(" ");
             Message message = new Message(words[0], words[1].getBytes());
             try {
-                if (words.length > 2) producer.send(message, new SelectMessageQueueByHash(), words[2]);
-                else producer.send(message);
+                if (words.length > 2)
+                    producer.send(message, new SelectMessageQueueByHash(), words[2]);
+                else
+                    producer.send(message);
                 System.out.println("ok " + words[1]);
             } catch (Exception e) {
                 System.out.println("error " + words[1] + " " + e);

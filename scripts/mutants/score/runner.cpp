@@ -1,9 +1,11 @@
-// Runs the vectors on mutants of the rule: sidestep_mutants VECTORS FIRST LAST. Prints for each mutant: its number, the first case that
-// notices it, the requirements of this case, and the signal that killed its process. The last three are empty if no case notices the
-// mutant. With --properties in place of VECTORS, the cases are stories, and only a broken property notices a mutant.
+// Runs the vectors on mutants of the rule: sidestep_mutants VECTORS FIRST LAST. Prints for each
+// mutant: its number, the first case that notices it, the requirements of this case, and the signal
+// that killed its process. The last three are empty if no case notices the mutant. With
+// --properties in place of VECTORS, the cases are stories, and only a broken property notices a
+// mutant.
 //
-// Each mutant gets a process of its own. A mutant that was killed runs again, at most 3 times, because the machine may be the cause.
-// score.py compares the runs.
+// Each mutant gets a process of its own. A mutant that was killed runs again, at most 3 times,
+// because the machine may be the cause. score.py compares the runs.
 #include <sys/mman.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
@@ -25,7 +27,8 @@ using namespace sidestep;
 
 constexpr int kRuns = 3;
 constexpr int kUnnoticed = 0, kNoticed = 1;  ///< the exit codes of a mutant's process
-constexpr unsigned kPatience = 120;          ///< seconds of processor time, in case that an endless loop passes no switch
+/// seconds of processor time, in case that an endless loop passes no switch
+constexpr unsigned kPatience = 120;
 
 constexpr std::size_t kStories = 2000;  ///< as many as ./dev test gives to each property
 
@@ -39,7 +42,9 @@ struct Step {
 int active = 0;           ///< the mutant that is on; 0: none
 bool recording = true;    ///< whether the unchanged rule runs
 std::int64_t passed = 0;  ///< how many switches the present step has passed
-std::int64_t most = 0;    ///< the most that a step of the unchanged rule passes; a mutant that passes 100 times as many never ends
+/// the most that a step of the unchanged rule passes; a mutant that passes 100 times as many never
+/// ends
+std::int64_t most = 0;
 std::size_t present = 0;
 
 /// The steps in which each mutant changes something. The others need not run.
@@ -56,7 +61,8 @@ std::vector<Step> steps_of(const std::vector<conform::Case>& cases) {
       for (const conform::Expectation& e : c.expect) {
         const core::Rule& rule = *core::find_rule(e.rules.back());
         const auto passes = [&] { return core::run(rule, c.settings, c.events) == e.outcomes; };
-        if (rule.strict() == strict) steps.push_back({c.id, e.requirements.empty() ? c.requirements : e.requirements, passes});
+        if (rule.strict() == strict)
+          steps.push_back({c.id, e.requirements.empty() ? c.requirements : e.requirements, passes});
       }
     }
   }
@@ -85,7 +91,8 @@ bool succeeds(const Step& step) {
 
 /// The process of a mutant. The parent reads in `at` how far the process came.
 [[noreturn]] void run_steps(const std::vector<Step>& steps, int mutant, std::size_t* at) {
-  const rlimit limit{kPatience, kPatience + 10};  // SIGXCPU comes first, so that no mutant causes a SIGKILL
+  // SIGXCPU comes first, so that no mutant causes a SIGKILL
+  const rlimit limit{kPatience, kPatience + 10};
   setrlimit(RLIMIT_CPU, &limit);
   std::set_terminate(std::abort);  // says nothing, because a crash is a usual end
   active = mutant;
@@ -139,7 +146,8 @@ int main(int argc, char** argv) {
   if (argc != 4) return 2;
   const int last = std::atoi(argv[3]);
   const bool has_stories = std::string_view(argv[1]) == "--properties";
-  const std::vector<conform::Case> cases = has_stories ? std::vector<conform::Case>{} : conform::load_vectors({argv[1]});
+  const std::vector<conform::Case> cases =
+      has_stories ? std::vector<conform::Case>{} : conform::load_vectors({argv[1]});
   const std::vector<Step> steps = has_stories ? story_steps() : steps_of(cases);
   for (present = 0; present < steps.size(); ++present) {
     if (succeeds(steps[present])) continue;
@@ -148,10 +156,12 @@ int main(int argc, char** argv) {
   }
   recording = false;
   reached().resize(std::max(reached().size(), static_cast<std::size_t>(last) + 1));
-  void* const shared = mmap(nullptr, sizeof(std::size_t), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+  void* const shared =
+      mmap(nullptr, sizeof(std::size_t), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
   if (shared == MAP_FAILED) return 2;
   for (int mutant = std::atoi(argv[2]); mutant <= last; ++mutant) {
-    for (int runs = 1; run(steps, mutant, static_cast<std::size_t*>(shared)) && runs < kRuns; ++runs) {
+    for (int runs = 1; run(steps, mutant, static_cast<std::size_t*>(shared)) && runs < kRuns;
+         ++runs) {
     }
   }
   return 0;

@@ -1,6 +1,7 @@
-// The switches that switches.py puts into a copy of the rule. Each stands for an operator, a constant or a statement, and changes it if the
-// mutant with its number is on. In a constant expression no mutant is on. Where the change makes no difference, nobody asks which mutant is
-// on: so the runner knows which cases can't notice a mutant.
+// The switches that switches.py puts into a copy of the rule. Each stands for an operator, a
+// constant or a statement, and changes it if the mutant with its number is on. In a constant
+// expression no mutant is on. Where the change makes no difference, nobody asks which mutant is on:
+// so the runner knows which cases can't notice a mutant.
 #pragma once
 
 #include <algorithm>
@@ -36,8 +37,8 @@ void assign(T& to, const T& from) {
   else
     to = from;
 }
-/// Declares the variable `name` of the rule. The lambda has a variable of the same name, whose value depends on the mutant that is on.
-/// `unchanged::name` is its value for constant expressions.
+/// Declares the variable `name` of the rule. The lambda has a variable of the same name, whose
+/// value depends on the mutant that is on. `unchanged::name` is its value for constant expressions.
 #define MUTANTS_TABLE(name, ...)                            \
   namespace unchanged {                                     \
   inline constexpr __VA_ARGS__;                             \
@@ -50,7 +51,9 @@ void assign(T& to, const T& from) {
 
 // ---- Comparisons ----
 
-constexpr bool either_way(int m, bool original, bool changed) { return original != changed && on(m) ? changed : original; }
+constexpr bool either_way(int m, bool original, bool changed) {
+  return original != changed && on(m) ? changed : original;
+}
 
 template <class L, class R>
 constexpr bool less(int m, const L& l, const R& r) {
@@ -143,7 +146,8 @@ constexpr T negative(int m, T value) {
 
 /// `choose` is min or max. Mutant m gives the first value, and mutant m + 1 the second.
 template <class T>
-constexpr T extreme(int m, T (*choose)(T, T), std::type_identity_t<T> first, std::type_identity_t<T> second) {
+constexpr T extreme(int m, T (*choose)(T, T), std::type_identity_t<T> first,
+                    std::type_identity_t<T> second) {
   const T chosen = choose(first, second);
   if (chosen != first && on(m)) return first;
   return chosen != second && on(m + 1) ? second : chosen;

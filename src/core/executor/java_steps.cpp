@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <set>
 
-#include "core/releases/send_update.h"
-#include "core/routes/java_routes.h"
-#include "core/releases/select.h"
 #include "core/executor/notes.h"
 #include "core/executor/steps.h"
+#include "core/releases/select.h"
+#include "core/releases/send_update.h"
+#include "core/routes/java_routes.h"
 
 namespace sidestep::core {
 
@@ -19,15 +19,16 @@ struct PickInputs {
   std::vector<std::int32_t> write_nums;  ///< as in JavaSelectionView
 };
 
-/// Whether a selection may fall back to pick. If all brokers of the list are available, a first selection takes the first queue that it
-/// sees.
+/// Whether a selection may fall back to pick. If all brokers of the list are available, a first
+/// selection takes the first queue that it sees.
 bool may_pick(World& world, const ActivePublishInfo& from, BrokerId last) {
   const SelectionChoices& choices = world.rule->selection->choices;
   if (choices.fallback == Fallback::tiers || !world.settings.latency_switch) return false;
   const auto is_available = [&](const Queue& queue) {
     return available(world.java_items.at(queue.broker), world.now, choices.availability);
   };
-  return last != kNoBroker || from.list.empty() || !std::all_of(from.list.begin(), from.list.end(), is_available);
+  return last != kNoBroker || from.list.empty() ||
+         !std::all_of(from.list.begin(), from.list.end(), is_available);
 }
 
 PickInputs pick_inputs(const World& world, const PublishInfo& info) {
@@ -44,19 +45,25 @@ PickInputs pick_inputs(const World& world, const PublishInfo& info) {
 std::vector<std::string> unavailable_brokers(World& world) {
   std::vector<std::string> names;
   for (const BrokerId broker : world.java_items.by_name(world.names)) {
-    if (!available(world.java_items.at(broker), world.now, world.rule->selection->choices.availability))
+    if (!available(world.java_items.at(broker), world.now,
+                   world.rule->selection->choices.availability))
       names.push_back(world.names.name(broker));
   }
   return names;
 }
 
-Fault fault_of(JavaFault fault) { return {fault == JavaFault::arithmetic ? FaultKind::arithmetic : FaultKind::index, "", std::nullopt}; }
+Fault fault_of(JavaFault fault) {
+  return {fault == JavaFault::arithmetic ? FaultKind::arithmetic : FaultKind::index, "",
+          std::nullopt};
+}
 
 }  // namespace
 
 JavaLatencyTable latency_table_java(const SelectionChoices& choices, const Settings& settings) {
-  const JavaLatencyTable& standard = choices.short_latency_table ? kJavaShortLatencyTable : kJavaLongLatencyTable;
-  const LatencySteps steps = latency_table_steps(settings, {standard.latency, standard.isolation, standard.size});
+  const JavaLatencyTable& standard =
+      choices.short_latency_table ? kJavaShortLatencyTable : kJavaLongLatencyTable;
+  const LatencySteps steps =
+      latency_table_steps(settings, {standard.latency, standard.isolation, standard.size});
   return {steps.latency, steps.isolation, steps.size, standard.error_latency};
 }
 
@@ -65,13 +72,15 @@ void apply_update(World& world, const Update& update) {
   const SelectionChoices& choices = world.rule->selection->choices;
   const JavaUpdate arguments{world.now, update.latency, update.isolation, update.reachable};
   world.java_items.put(update.broker,
-                       update_java(world.java_items.at(update.broker), arguments, latency_table_java(choices, world.settings), choices.update));
+                       update_java(world.java_items.at(update.broker), arguments,
+                                   latency_table_java(choices, world.settings), choices.update));
 }
 
-JavaSelectionResult select_in_java(World& world, ActivePublishInfo& from, std::int32_t slot, BrokerId last, bool reset,
-                                   std::vector<ProbeNote>& notes) {
+JavaSelectionResult select_in_java(World& world, ActivePublishInfo& from, std::int32_t slot,
+                                   BrokerId last, bool reset, std::vector<ProbeNote>& notes) {
   if (world.isolated) *world.isolated = unavailable_brokers(world);
-  const PickInputs pick = may_pick(world, from, last) ? pick_inputs(world, from.info) : PickInputs{};
+  const PickInputs pick =
+      may_pick(world, from, last) ? pick_inputs(world, from.info) : PickInputs{};
   const JavaSelectionView view{
       .list = {from.list.data(), static_cast<std::uint32_t>(from.list.size())},
       .table = world.java_items.table(world.names.size()),
@@ -88,7 +97,8 @@ JavaSelectionResult select_in_java(World& world, ActivePublishInfo& from, std::i
       .latency_switch = world.settings.latency_switch,
   };
   NotesTrace trace{&notes};
-  const JavaSelectionResult selection = select_java(view, request, world.rule->selection->choices, trace);
+  const JavaSelectionResult selection =
+      select_java(view, request, world.rule->selection->choices, trace);
   from.cursors[slot] = selection.cursor;  // [SE-2]
   if (selection.pick_cursor.set) world.pick_cursors[slot] = selection.pick_cursor;
   world.entropy.take(selection.drawn);
@@ -99,28 +109,33 @@ JavaSelectionResult select_in_java(World& world, ActivePublishInfo& from, std::i
 
 Outcome select_queue_java(World& world, const Select& event, std::vector<ProbeNote>& notes) {
   const BrokerId last = event.last ? world.names.id(*event.last) : kNoBroker;
-  const JavaSelectionResult selection = select_in_java(world, *world.topics[event.topic].active, event.slot, last, event.reset, notes);
+  const JavaSelectionResult selection = select_in_java(world, *world.topics[event.topic].active,
+                                                       event.slot, last, event.reset, notes);
   if (selection.fault != JavaFault::none) return fault_of(selection.fault);
   return Chosen{{world.names.name(selection.queue.broker), selection.queue.id}};
 }
 
 Outcome observe_broker_java(World& world, const Observe& event) {
   const UpdateFlags update =
-      update_flags(event.what, Mode::sync, event.code, world.rule->send->choices, world.settings.detector, event.explicit_queue);
+      update_flags(event.what, Mode::sync, event.code, world.rule->send->choices,
+                   world.settings.detector, event.explicit_queue);
   if (!update.records && !event.isolation) return Done{};
-  apply_update(world, {world.names.id(*event.broker), world.now - event.sent, event.isolation.value_or(update.isolation),
-                        event.reachable.value_or(update.reachable)});
+  apply_update(world, {world.names.id(*event.broker), world.now - event.sent,
+                       event.isolation.value_or(update.isolation),
+                       event.reachable.value_or(update.reachable)});
   return Done{};
 }
 
 Outcome detect_round_java(World& world, const Detect& event) {
   Detected detected;
-  if (!world.rule->selection->choices.detector || !world.settings.detector) return detected;  // [DT-1]
+  // [DT-1]
+  if (!world.rule->selection->choices.detector || !world.settings.detector) return detected;
   const std::set<std::string_view> resolved(event.resolved.begin(), event.resolved.end());
   const std::set<std::string_view> alive(event.alive.begin(), event.alive.end());
   for (const BrokerId broker : world.java_items.by_name(world.names)) {
     const std::string& name = world.names.name(broker);
-    const JavaDetection detection = detect_java(world.java_items.at(broker), world.now, resolved.contains(name), alive.contains(name));
+    const JavaDetection detection = detect_java(world.java_items.at(broker), world.now,
+                                                resolved.contains(name), alive.contains(name));
     if (detection.probed) detected.probed.push_back(name);
     if (detection.removed) detected.removed.push_back(name);
     world.java_items.put(broker, detection.item);
@@ -133,7 +148,8 @@ Outcome pick_broker_java(World& world) {
   const std::vector<BrokerId> order = world.pick_order(choices.pick_shuffles);
   const TableOrder view{order.data(), static_cast<std::uint32_t>(order.size())};
   Counter& cursor = world.pick_cursors[0];
-  const PickResult picked = pick(world.java_items.table(world.names.size()), view, cursor, world.entropy.view(), world.now, choices);
+  const PickResult picked = pick(world.java_items.table(world.names.size()), view, cursor,
+                                 world.entropy.view(), world.now, choices);
   cursor = picked.counter;
   world.entropy.take(picked.drawn);
   if (picked.fault != JavaFault::none) return fault_of(picked.fault);
@@ -145,13 +161,15 @@ void show_fault_items_java(World& world, Snapshot& snapshot) {
   const Availability availability = world.rule->selection->choices.availability;
   for (const BrokerId broker : world.java_items.by_name(world.names)) {
     const JavaFaultItem& item = world.java_items.at(broker);
-    snapshot.items[world.names.name(broker)] = {.until = item.isolated_until,
-                                                .latency = item.latency,
-                                                .next_check = item.next_check,
-                                                .reachable = item.reachable,
-                                                .available = available(item, world.now, availability)};
+    snapshot.items[world.names.name(broker)] = {
+        .until = item.isolated_until,
+        .latency = item.latency,
+        .next_check = item.next_check,
+        .reachable = item.reachable,
+        .available = available(item, world.now, availability)};
   }
-  if (const Counter counter = counter_of(world.pick_cursors, 0); counter.set) snapshot.pick_cursor = counter.value;
+  if (const Counter counter = counter_of(world.pick_cursors, 0); counter.set)
+    snapshot.pick_cursor = counter.value;
 }
 
 }  // namespace sidestep::core

@@ -1,4 +1,5 @@
-// How the Java releases execute the events about the fault table and selections. Not part of the public interface.
+// How the Java releases execute the events about the fault table and selections. Not part of the
+// public interface.
 #pragma once
 
 #include <vector>
@@ -9,16 +10,18 @@
 
 namespace sidestep::core {
 
-/// [FT-2] [FT-3] [FT-4] The latency table of the release, or the configured one. The result may point into `settings`.
+/// [FT-2] [FT-3] [FT-4] The latency table of the release, or the configured one. The result may
+/// point into `settings`.
 /// Java: MQFaultStrategy.getLatencyMax and getNotAvailableDuration.
 JavaLatencyTable latency_table_java(const SelectionChoices& choices, const Settings& settings);
 
 /// Updates the fault table, unless the latency switch is off [FT-5].
 void apply_update(World& world, const Update& update);
 
-/// Selects a queue from a publish info with the counters of a caller slot, and applies the effects of the selection.
-JavaSelectionResult select_in_java(World& world, ActivePublishInfo& from, std::int32_t slot, BrokerId last, bool reset,
-                                   std::vector<ProbeNote>& notes);
+/// Selects a queue from a publish info with the counters of a caller slot, and applies the effects
+/// of the selection.
+JavaSelectionResult select_in_java(World& world, ActivePublishInfo& from, std::int32_t slot,
+                                   BrokerId last, bool reset, std::vector<ProbeNote>& notes);
 
 Outcome select_queue_java(World& world, const Select& event, std::vector<ProbeNote>& notes);
 Outcome observe_broker_java(World& world, const Observe& event);

@@ -16,7 +16,9 @@ struct NotesTrace {
   void probe(std::int32_t index, std::uint32_t position, JavaReason reason) const {
     notes->push_back({index, position, describe_reason(reason)});
   }
-  void rule(JavaReason reason) const { notes->push_back({0, kNoPosition, describe_reason(reason)}); }
+  void rule(JavaReason reason) const {
+    notes->push_back({0, kNoPosition, describe_reason(reason)});
+  }
 };
 
 }  // namespace sidestep::core

@@ -14,7 +14,8 @@ void install(World& world, TopicEntry& topic, PublishInfo info, bool keeps_curso
   active->list.reserve(info.queues.size());
   for (std::size_t i = 0; i < info.queues.size(); ++i) {
     const QueueName& queue = info.queues[i];
-    active->list.push_back({world.names.id(info.owners.empty() ? queue.broker : info.owners[i]), queue.id});
+    active->list.push_back(
+        {world.names.id(info.owners.empty() ? queue.broker : info.owners[i]), queue.id});
   }
   active->turn.build(active->list);
   active->info = std::move(info);
@@ -32,13 +33,16 @@ void for_each_broker(const std::optional<RouteData>& route, F visit) {
   }
 }
 
-/// [ST-6] Removes the fault items of the brokers that the topic's old route had and that no route has now.
-void remove_items_of_lost_brokers(World& world, const std::optional<RouteData>& old_route, const std::optional<RouteData>& new_route) {
+/// [ST-6] Removes the fault items of the brokers that the topic's old route had and that no route
+/// has now.
+void remove_items_of_lost_brokers(World& world, const std::optional<RouteData>& old_route,
+                                  const std::optional<RouteData>& new_route) {
   std::set<std::string> lost;
   for_each_broker(old_route, [&](const std::string& name) { lost.insert(name); });
   for_each_broker(new_route, [&](const std::string& name) { lost.erase(name); });
   if (lost.empty()) return;
-  for (const auto& [name, topic] : world.topics) for_each_broker(topic.route, [&](const std::string& broker) { lost.erase(broker); });
+  for (const auto& [name, topic] : world.topics)
+    for_each_broker(topic.route, [&](const std::string& broker) { lost.erase(broker); });
   for (const std::string& name : lost) world.remove_fault_item(name);
 }
 
@@ -63,18 +67,21 @@ Outcome set_route(World& world, const SetRoute& event) {
   if (event.route.has_value() == event.failure.has_value()) return bad_event("route");
   if (!event.route) return Done{};  // [RT-9]
   const bool is_template = event.default_queue_nums.has_value();
-  RouteData route = is_template ? from_template(*event.route, *event.default_queue_nums) : *event.route;
+  RouteData route =
+      is_template ? from_template(*event.route, *event.default_queue_nums) : *event.route;
   const auto found = world.topics.find(event.topic);
   const TopicEntry unknown;  // not a global, which could be destroyed before a global producer
   const TopicEntry& before = found == world.topics.end() ? unknown : found->second;
   const KnownRoute known{before.active->info, before.route ? &*before.route : nullptr};
   Refresh refresh = core::refresh(known, route, is_template, *world.rule);
-  if (refresh.info) install(world, world.topics[event.topic], std::move(*refresh.info), refresh.keeps_cursors);
+  if (refresh.info)
+    install(world, world.topics[event.topic], std::move(*refresh.info), refresh.keeps_cursors);
   if (refresh.fault) return *refresh.fault;
   TopicEntry& topic = world.topics[event.topic];
   const std::optional<RouteData> old_route = std::exchange(topic.route, std::move(route));
   if (refresh.removes_lost_brokers) remove_items_of_lost_brokers(world, old_route, topic.route);
-  return Published{queue_names_of(world, *topic.active), topic.active->info.order, refresh.info.has_value(), std::move(refresh.skipped)};
+  return Published{queue_names_of(world, *topic.active), topic.active->info.order,
+                   refresh.info.has_value(), std::move(refresh.skipped)};
 }
 
 }  // namespace sidestep::core

@@ -2,22 +2,26 @@
 
 #include <algorithm>
 
+#include "core/executor/java_steps.h"
 #include "core/releases/send.h"
 #include "core/strict/send.h"
-#include "core/executor/java_steps.h"
 
 namespace sidestep::core {
 
 namespace {
 
-/// [QL-16] The broker that has a queue of the topic. `owners`: the list of the publish info that says so.
+/// [QL-16] The broker that has a queue of the topic. `owners`: the list of the publish info that
+/// says so.
 std::string owner_of(const World& world, const std::string& name, const QueueName& named,
                      std::vector<std::string> PublishInfo::*owners = &PublishInfo::owners) {
   const auto topic = world.topics.find(name);
-  if (topic == world.topics.end() || (topic->second.active->info.*owners).empty()) return named.broker;
+  if (topic == world.topics.end() || (topic->second.active->info.*owners).empty())
+    return named.broker;
   const PublishInfo& info = topic->second.active->info;
   const auto queue = std::ranges::find(info.queues, named);
-  return queue == info.queues.end() ? named.broker : (info.*owners)[static_cast<std::size_t>(queue - info.queues.begin())];
+  return queue == info.queues.end()
+             ? named.broker
+             : (info.*owners)[static_cast<std::size_t>(queue - info.queues.begin())];
 }
 
 Finished finished(SendInProgress& send, const SendEnd& end, const SendRequest& request) {
@@ -35,7 +39,8 @@ Finished finished(SendInProgress& send, const SendEnd& end, const SendRequest& r
 
 // ---- strict ----
 
-SendAction step_strict(World& world, SendInProgress& send, SendState& state, const SendEvent& event) {
+SendAction step_strict(World& world, SendInProgress& send, SendState& state,
+                       const SendEvent& event) {
   world.strict_items.resize(world.names.size());
   FaultTable table{world.strict_items.data(), world.selections, world.settings.tolerance};
   send.attempts.emplace_back();
@@ -46,11 +51,13 @@ SendAction step_strict(World& world, SendInProgress& send, SendState& state, con
 }
 
 /// Selects from the list that the topic has now, and steps the send with the result.
-SendAction select_and_step(World& world, SendInProgress& send, SendState& state, std::vector<ProbeNote>& notes) {
+SendAction select_and_step(World& world, SendInProgress& send, SendState& state,
+                           std::vector<ProbeNote>& notes) {
   ActivePublishInfo& from = *world.topics[send.topic].active;
   world.marks.resize(world.names.size());
   std::int32_t number = 0;
-  for (const AttemptState& attempt : send.attempts) world.marks[attempt.queue.broker] = mark_after(attempt, ++number);
+  for (const AttemptState& attempt : send.attempts)
+    world.marks[attempt.queue.broker] = mark_after(attempt, ++number);
   const Choice choice = select_in_strict(world, from, number > 0, notes);
   SendEvent event = send_none_selected();
   if (choice.place != kNoPosition) {
@@ -59,24 +66,32 @@ SendAction select_and_step(World& world, SendInProgress& send, SendState& state,
   }
   for (const AttemptState& attempt : send.attempts) world.marks[attempt.queue.broker] = {};
   const SendAction action = step_strict(world, send, state, event);
-  if (action.kind == SendActionKind::attempt) send.queues.push_back(take_place(world, from, choice));
+  if (action.kind == SendActionKind::attempt)
+    send.queues.push_back(take_place(world, from, choice));
   return action;
 }
 
-Outcome drive(World& world, SendInProgress& send, SendState& state, const SendEvent& event, std::vector<ProbeNote>& notes) {
+Outcome drive(World& world, SendInProgress& send, SendState& state, const SendEvent& event,
+              std::vector<ProbeNote>& notes) {
   // A newer route may have moved the named queue to another broker.
-  if (send.named) state.request.queue.broker = world.names.id(owner_of(world, send.topic, *send.named));
+  if (send.named)
+    state.request.queue.broker = world.names.id(owner_of(world, send.topic, *send.named));
   SendAction action = step_strict(world, send, state, event);
   if (action.kind == SendActionKind::select)
     action = select_and_step(world, send, state, notes);
   else if (action.kind == SendActionKind::attempt)
-    send.queues.push_back(send.named ? *send.named : send.queues[static_cast<std::size_t>(send.attempts.back().repeats - 1)]);
+    send.queues.push_back(
+        send.named ? *send.named
+                   : send.queues[static_cast<std::size_t>(send.attempts.back().repeats - 1)]);
   switch (action.kind) {
     case SendActionKind::wait: return Waiting{action.limit, action.refresh};
-    case SendActionKind::route_query: return RouteQuery{action.from_template ? kTemplateTopic : send.topic, action.from_template, action.limit};
+    case SendActionKind::route_query:
+      return RouteQuery{action.from_template ? kTemplateTopic : send.topic, action.from_template,
+                        action.limit};
     case SendActionKind::attempt:
       send.brokers.push_back(world.names.name(send.attempts.back().queue.broker));
-      return Attempt{send.queues.back(), action.limit, state.attempts, action.refresh, send.brokers.back()};
+      return Attempt{send.queues.back(), action.limit, state.attempts, action.refresh,
+                     send.brokers.back()};
     case SendActionKind::finish: break;
     default: return bad_event("slot");
   }
@@ -88,22 +103,30 @@ Outcome drive(World& world, SendInProgress& send, SendState& state, const SendEv
 
 // ---- Java ----
 
-/// [SL-19] Selects from the publish info of the send's first selection. A queue that the user named needs no selection.
-Queue select_for(World& world, SendInProgress& send, const JavaSelect& select, std::vector<ProbeNote>& notes) {
+/// [SL-19] Selects from the publish info of the send's first selection. A queue that the user named
+/// needs no selection.
+Queue select_for(World& world, SendInProgress& send, const JavaSelect& select,
+                 std::vector<ProbeNote>& notes) {
   if (select.named) return select.queue;
-  if (!send.info) send.info = world.topics[send.topic].active;  // its list is not empty, so the selection finds a queue
-  return select_in_java(world, *send.info, send.counter_slot, select.last, select.reset, notes).queue;
+  // its list is not empty, so the selection finds a queue
+  if (!send.info) send.info = world.topics[send.topic].active;
+  return select_in_java(world, *send.info, send.counter_slot, select.last, select.reset, notes)
+      .queue;
 }
 
 /// Steps the send until its next action needs the caller.
-Outcome drive(World& world, SendInProgress& send, JavaSendState& state, const SendEvent& event, std::vector<ProbeNote>& notes) {
+Outcome drive(World& world, SendInProgress& send, JavaSendState& state, const SendEvent& event,
+              std::vector<ProbeNote>& notes) {
   const SendChoices& choices = world.rule->send->choices;
   JavaSendAction action;
-  for (SendEvent next = event;; next = send_selected(select_for(world, send, action.select, notes), 0)) {
+  for (SendEvent next = event;;
+       next = send_selected(select_for(world, send, action.select, notes), 0)) {
     const JavaSendStep step = JavaSend{state, choices, world.now, {}}.step(next);
     state = step.state;
     action = step.action;
-    for (std::uint32_t i = 0; i < action.updates.size; ++i) apply_update(world, action.updates.data[i]);  // [SL-2]
+    // [SL-2]
+    for (std::uint32_t i = 0; i < action.updates.size; ++i)
+      apply_update(world, action.updates.data[i]);
     if (action.kind != SendActionKind::select) break;
   }
   switch (action.kind) {
@@ -128,8 +151,10 @@ Outcome drive(World& world, SendInProgress& send, JavaSendState& state, const Se
 
 // ---- Both ----
 
-Outcome drive(World& world, SendInProgress& send, const SendEvent& event, std::vector<ProbeNote>& notes) {
-  return std::visit([&](auto& state) { return drive(world, send, state, event, notes); }, send.state);
+Outcome drive(World& world, SendInProgress& send, const SendEvent& event,
+              std::vector<ProbeNote>& notes) {
+  return std::visit([&](auto& state) { return drive(world, send, state, event, notes); },
+                    send.state);
 }
 
 /// [RT-2] [RT-3] What the producer already has of the topic.
@@ -151,14 +176,18 @@ SendRequest request_of(World& world, const Begin& event) {
   request.retry_not_ok = event.retry_not_ok;
   request.cap = event.cap;
   request.explicit_queue = event.queue.has_value();
-  if (event.queue) request.queue = {world.names.id(owner_of(world, event.message.topic.value_or(""), *event.queue)), event.queue->id};
+  if (event.queue)
+    request.queue = {
+        world.names.id(owner_of(world, event.message.topic.value_or(""), *event.queue)),
+        event.queue->id};
   request.cached = cached(world, event.message.topic.value_or(""));
   return request;
 }
 
 }  // namespace
 
-Outcome begin_send(World& world, SendsBySlot& sends, const Begin& event, std::vector<ProbeNote>& notes) {
+Outcome begin_send(World& world, SendsBySlot& sends, const Begin& event,
+                   std::vector<ProbeNote>& notes) {
   if (event.slot < 0 || sends[event.slot].open) return bad_event("slot");
   if (!is_valid_duration(event.timeout)) return bad_event("timeout");
   if (!is_valid_duration(event.cap)) return bad_event("cap");
@@ -172,9 +201,11 @@ Outcome begin_send(World& world, SendsBySlot& sends, const Begin& event, std::ve
   return drive(world, send, send_begin(request_of(world, event)), notes);
 }
 
-Outcome resume_with_route(World& world, SendsBySlot& sends, const SetRoute& event, std::vector<ProbeNote>& notes) {
+Outcome resume_with_route(World& world, SendsBySlot& sends, const SetRoute& event,
+                          std::vector<ProbeNote>& notes) {
   SendInProgress& send = sends[event.slot];
-  if (!std::visit([](const auto& state) { return waits_for_route(state); }, send.state)) return bad_event("slot");
+  if (!std::visit([](const auto& state) { return waits_for_route(state); }, send.state))
+    return bad_event("slot");
   if (event.topic != send.topic) return bad_event("topic");
   if (event.route.has_value() == event.failure.has_value()) return bad_event("route");
   send.route_fault.reset();
@@ -189,11 +220,14 @@ Outcome resume_with_route(World& world, SendsBySlot& sends, const SetRoute& even
   return drive(world, send, send_looked_up(queues), notes);
 }
 
-Outcome resume_with_observation(World& world, SendsBySlot& sends, const Observe& event, std::vector<ProbeNote>& notes) {
-  return drive(world, sends[event.slot], send_observed(event.what, event.code, event.attempt), notes);
+Outcome resume_with_observation(World& world, SendsBySlot& sends, const Observe& event,
+                                std::vector<ProbeNote>& notes) {
+  return drive(world, sends[event.slot], send_observed(event.what, event.code, event.attempt),
+               notes);
 }
 
-Outcome resume_with_timer(World& world, SendsBySlot& sends, const Timer& event, std::vector<ProbeNote>& notes) {
+Outcome resume_with_timer(World& world, SendsBySlot& sends, const Timer& event,
+                          std::vector<ProbeNote>& notes) {
   return drive(world, sends[event.slot], send_timer(), notes);
 }
 

@@ -7,18 +7,23 @@
 
 namespace sidestep::core {
 
-QueueName queue_name_of(const World& world, const ActivePublishInfo& from, Queue queue, std::size_t position) {
-  return from.info.owners.empty() ? QueueName{world.names.name(queue.broker), queue.id} : from.info.queues[position];
+QueueName queue_name_of(const World& world, const ActivePublishInfo& from, Queue queue,
+                        std::size_t position) {
+  return from.info.owners.empty() ? QueueName{world.names.name(queue.broker), queue.id}
+                                  : from.info.queues[position];
 }
 
 std::vector<QueueName> queue_names_of(const World& world, const ActivePublishInfo& from) {
   std::vector<QueueName> list;
   list.reserve(from.list.size());
-  for (std::size_t i = 0; i < from.list.size(); ++i) list.push_back(queue_name_of(world, from, from.list[i], i));
+  for (std::size_t i = 0; i < from.list.size(); ++i)
+    list.push_back(queue_name_of(world, from, from.list[i], i));
   return list;
 }
 
-Fault bad_event(std::string part) { return Fault{FaultKind::bad_event, std::move(part), std::nullopt}; }
+Fault bad_event(std::string part) {
+  return Fault{FaultKind::bad_event, std::move(part), std::nullopt};
+}
 
 Outcome set_clock(World& world, const SetClock& event) {
   if (!is_valid_time(event.now)) return bad_event("now");
@@ -35,7 +40,8 @@ Outcome supply_entropy(World& world, const SupplyEntropy& event) {
 Outcome set_cursor(World& world, const SetCursor& event) {
   if (event.slot < 0) return bad_event("slot");
   const std::int32_t slot = cursor_slot(event.slot, *world.rule);
-  Counter& counter = event.topic ? world.topics[*event.topic].active->cursors[slot] : world.pick_cursors[slot];
+  Counter& counter =
+      event.topic ? world.topics[*event.topic].active->cursors[slot] : world.pick_cursors[slot];
   counter = Counter{event.value, true};
   return Done{};
 }
@@ -64,7 +70,8 @@ Outcome validate_message(const World& world, const Validate& event) {
 LatencySteps latency_table_steps(const Settings& settings, LatencySteps standard) {
   if (!settings.latency_table) return standard;
   const LatencyTable& configured = *settings.latency_table;
-  return {configured.latency.data(), configured.isolation.data(), static_cast<std::uint32_t>(configured.latency.size())};
+  return {configured.latency.data(), configured.isolation.data(),
+          static_cast<std::uint32_t>(configured.latency.size())};
 }
 
 Counter counter_of(const std::map<std::int32_t, Counter>& counters, std::int32_t slot) {

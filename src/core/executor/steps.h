@@ -1,5 +1,5 @@
-// One function for each event that all rules execute alike. The events of sends are in sends.h, and those about the fault table and
-// selections in choose.h. Not part of the public interface.
+// One function for each event that all rules execute alike. The events of sends are in sends.h, and
+// those about the fault table and selections in choose.h. Not part of the public interface.
 #pragma once
 
 #include <vector>
@@ -19,14 +19,17 @@ Outcome validate_message(const World& world, const Validate& event);
 Outcome remove_item(World& world, const Remove& event);
 Outcome snapshot(World& world);
 
-/// Whether set_route() can be left out for these route data. Thousands of sends may bring the same route of a large topic [PR-49].
+/// Whether set_route() can be left out for these route data. Thousands of sends may bring the same
+/// route of a large topic [PR-49].
 bool route_is_unchanged(const World& world, const SetRoute& event);
 
 /// The input of validate(). It points into `message`.
 MessageFacts facts_of(const Validate& message);
 
-/// A queue as users see it. `position`: where it is in the list; not used unless the topic is static.
-QueueName queue_name_of(const World& world, const ActivePublishInfo& from, Queue queue, std::size_t position);
+/// A queue as users see it. `position`: where it is in the list; not used unless the topic is
+/// static.
+QueueName queue_name_of(const World& world, const ActivePublishInfo& from, Queue queue,
+                        std::size_t position);
 std::vector<QueueName> queue_names_of(const World& world, const ActivePublishInfo& from);
 
 /// The outcome of an ill-formed event. `part` names the member that is wrong.
@@ -40,7 +43,8 @@ struct LatencySteps {
   const Millis* isolation = nullptr;
   std::uint32_t size = 0;
 };
-/// The steps of the configured latency table, or else `standard`. The result may point into `settings`.
+/// The steps of the configured latency table, or else `standard`. The result may point into
+/// `settings`.
 LatencySteps latency_table_steps(const Settings& settings, LatencySteps standard);
 
 /// The counter of a caller slot. It is not set if the slot has none yet.

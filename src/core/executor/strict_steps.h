@@ -1,4 +1,5 @@
-// How `strict` executes the events about the fault table and selections. Not part of the public interface.
+// How `strict` executes the events about the fault table and selections. Not part of the public
+// interface.
 #pragma once
 
 #include <vector>
@@ -8,10 +9,13 @@
 namespace sidestep::core {
 
 /// Whether the item says anything about its broker.
-constexpr bool is_present(const FaultItem& item) { return item.last != AttemptResult::none || item.silent_since != kNever; }
+constexpr bool is_present(const FaultItem& item) {
+  return item.last != AttemptResult::none || item.silent_since != kNever;
+}
 
 /// Selects from the topic's turn. Reads `world.marks`.
-Choice select_in_strict(World& world, ActivePublishInfo& from, bool is_retry, std::vector<ProbeNote>& notes);
+Choice select_in_strict(World& world, ActivePublishInfo& from, bool is_retry,
+                        std::vector<ProbeNote>& notes);
 /// [ST-15] Moves the cursor, and returns the chosen queue.
 QueueName take_place(const World& world, ActivePublishInfo& from, Choice choice);
 

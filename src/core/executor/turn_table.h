@@ -1,4 +1,5 @@
-// Builds the turn of a queue list, and owns its memory. Spec: spec/strict/selection.md. Not part of the public interface.
+// Builds the turn of a queue list, and owns its memory. Spec: spec/strict/selection.md. Not part of
+// the public interface.
 #pragma once
 
 #include <vector>
@@ -17,7 +18,8 @@ class TurnTable {
   void build(const std::vector<Queue>& list);
 
   Turn view() const {
-    return {entries_.data(), static_cast<std::uint32_t>(entries_.size()), brokers_.data(), static_cast<std::uint32_t>(brokers_.size())};
+    return {entries_.data(), static_cast<std::uint32_t>(entries_.size()), brokers_.data(),
+            static_cast<std::uint32_t>(brokers_.size())};
   }
   const std::vector<TurnBroker>& brokers() const { return brokers_; }
 

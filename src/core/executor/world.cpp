@@ -38,7 +38,8 @@ std::vector<BrokerId> FaultItemTable::by_name(const BrokerNames& names) const {
   for (BrokerId b = 0; b < items_.size(); ++b) {
     if (items_[b].present) present.push_back(b);
   }
-  std::sort(present.begin(), present.end(), [&](BrokerId a, BrokerId b) { return names.name(a) < names.name(b); });
+  std::sort(present.begin(), present.end(),
+            [&](BrokerId a, BrokerId b) { return names.name(a) < names.name(b); });
   return present;
 }
 
@@ -50,7 +51,8 @@ std::vector<BrokerId> FaultItemTable::in_table_order(const BrokerNames& names) c
     const std::uint32_t hash = java_hash(names.name(b));
     return std::tuple((hash ^ (hash >> 16U)) & (buckets - 1), insertion_order_[b]);
   };
-  std::sort(present.begin(), present.end(), [&](BrokerId a, BrokerId b) { return sort_key(a) < sort_key(b); });
+  std::sort(present.begin(), present.end(),
+            [&](BrokerId a, BrokerId b) { return sort_key(a) < sort_key(b); });
   return present;
 }
 
@@ -68,8 +70,11 @@ void World::remove_fault_item(const std::string& name) {
 std::vector<BrokerId> World::pick_order(bool shuffles) const {
   std::vector<BrokerId> order = java_items.in_table_order(names);
   if (!shuffles) return order;
-  const auto rank = [&](BrokerId b) { return std::find(shuffle.begin(), shuffle.end(), names.name(b)) - shuffle.begin(); };
-  std::stable_sort(order.begin(), order.end(), [&](BrokerId a, BrokerId b) { return rank(a) < rank(b); });
+  const auto rank = [&](BrokerId b) {
+    return std::find(shuffle.begin(), shuffle.end(), names.name(b)) - shuffle.begin();
+  };
+  std::stable_sort(order.begin(), order.end(),
+                   [&](BrokerId a, BrokerId b) { return rank(a) < rank(b); });
   return order;
 }
 

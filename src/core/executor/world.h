@@ -9,11 +9,11 @@
 #include <vector>
 
 #include "../event.h"
-#include "../releases/random_numbers.h"
 #include "../releases/fault_table.h"
+#include "../releases/random_numbers.h"
+#include "../routes/route.h"
 #include "../rule.h"
 #include "names.h"
-#include "../routes/route.h"
 #include "turn_table.h"
 
 namespace sidestep::core {
@@ -21,20 +21,24 @@ namespace sidestep::core {
 /// The publish info in use, with its cursors. Java: TopicPublishInfo, with its sendWhichQueue.
 struct ActivePublishInfo {
   PublishInfo info;
-  std::vector<Queue> list;  ///< `info.queues` with the number of the broker that has the queue; the fallback of some Java releases
-                            ///< overwrites entries [SE-12]
-  TurnTable turn;           ///< `strict`: the turn of the list
+  /// `info.queues` with the number of the broker that has the queue; the fallback of some Java
+  /// releases overwrites entries [SE-12]
+  std::vector<Queue> list;
+  TurnTable turn;                           ///< `strict`: the turn of the list
   std::map<std::int32_t, Counter> cursors;  ///< by caller slot
 };
 
 /// What a producer knows about a topic. A topic without a route has an empty queue list [RT-1].
 struct TopicEntry {
-  std::shared_ptr<ActivePublishInfo> active = std::make_shared<ActivePublishInfo>();  ///< shared with sends of Java releases [SL-19]
-  bool published = false;          ///< whether a route was ever installed, even by a refresh that then failed
+  /// shared with sends of Java releases [SL-19]
+  std::shared_ptr<ActivePublishInfo> active = std::make_shared<ActivePublishInfo>();
+  /// whether a route was ever installed, even by a refresh that then failed
+  bool published = false;
   std::optional<RouteData> route;  ///< the newest route data that a refresh accepted
 };
 
-/// The fault table of the Java releases. It also keeps the order in which Java's hash table would have the items.
+/// The fault table of the Java releases. It also keeps the order in which Java's hash table would
+/// have the items.
 /// Java: LatencyFaultTolerance, and the faultItemTable of LatencyFaultToleranceImpl.
 class FaultItemTable {
  public:
@@ -54,15 +58,24 @@ class FaultItemTable {
   std::vector<std::uint64_t> insertion_order_;
   std::uint64_t insertions_ = 0;
   std::size_t present_ = 0;
-  std::size_t max_present_ = 0;  ///< the largest `present_` so far: Java's table never shrinks [FT-22]
+  /// the largest `present_` so far: Java's table never shrinks [FT-22]
+  std::size_t max_present_ = 0;
 };
 
 /// The supplied random numbers, first in, first out.
 class Entropy {
  public:
-  void supply(const std::vector<std::int32_t>& random_numbers) { random_numbers_.insert(random_numbers_.end(), random_numbers.begin(), random_numbers.end()); }
-  RandomNumbers view() const { return {random_numbers_.data(), static_cast<std::uint32_t>(random_numbers_.size())}; }
-  void take(std::uint32_t n) { random_numbers_.erase(random_numbers_.begin(), random_numbers_.begin() + std::min<std::ptrdiff_t>(n, std::ssize(random_numbers_))); }
+  void supply(const std::vector<std::int32_t>& random_numbers) {
+    random_numbers_.insert(random_numbers_.end(), random_numbers.begin(), random_numbers.end());
+  }
+  RandomNumbers view() const {
+    return {random_numbers_.data(), static_cast<std::uint32_t>(random_numbers_.size())};
+  }
+  void take(std::uint32_t n) {
+    random_numbers_.erase(
+        random_numbers_.begin(),
+        random_numbers_.begin() + std::min<std::ptrdiff_t>(n, std::ssize(random_numbers_)));
+  }
 
  private:
   std::vector<std::int32_t> random_numbers_;
@@ -81,7 +94,8 @@ struct World {
   // `strict`
   std::vector<FaultItem> strict_items;  ///< by broker; may be shorter than `names`
   std::int64_t selections = 0;          ///< [ST-15]
-  std::vector<Mark> marks;              ///< by broker: a buffer for the marks during a selection; otherwise all are empty
+  /// by broker: a buffer for the marks during a selection; otherwise all are empty
+  std::vector<Mark> marks;
 
   // Java releases
   FaultItemTable java_items;
@@ -91,7 +105,8 @@ struct World {
   /// The fault item of a broker in `strict`. A broker without one gets a new item.
   FaultItem& strict_item(BrokerId broker);
   void remove_fault_item(const std::string& name);
-  /// The brokers with a fault item, in the order in which pick reads them. `shuffles`: after a shuffle.
+  /// The brokers with a fault item, in the order in which pick reads them. `shuffles`: after a
+  /// shuffle.
   std::vector<BrokerId> pick_order(bool shuffles) const;
 };
 

@@ -1,4 +1,5 @@
-// The counter of a caller slot in the Java releases, and the positions that its index means. Spec: spec/releases/counter.md (IX).
+// The counter of a caller slot in the Java releases, and the positions that its index means. Spec:
+// spec/releases/counter.md (IX).
 #pragma once
 
 #include "choices.h"
@@ -48,7 +49,7 @@ constexpr CounterStep next_index(Counter counter, CounterKind kind, std::int32_t
     case CounterKind::abs_returned:  // [IX-4]
       step.index = wrap_abs(value);
       break;
-    case CounterKind::masked:  // [IX-5]
+    case CounterKind::masked:            // [IX-5]
     case CounterKind::masked_any_start:  // [IX-6]
     default: step.index = value & kIntMax; break;
   }
@@ -57,9 +58,12 @@ constexpr CounterStep next_index(Counter counter, CounterKind kind, std::int32_t
 }
 
 /// [IX-8] A counter after a reset: its value is 0 .. 2^31-2.
-constexpr Counter reset_counter(std::int32_t random_number) { return Counter{(random_number & kIntMax) % kIntMax, true}; }
+constexpr Counter reset_counter(std::int32_t random_number) {
+  return Counter{(random_number & kIntMax) % kIntMax, true};
+}
 
-/// [IX-7] The position that an index means in a list of n >= 1 queues. A negative result is an index fault.
+/// [IX-7] The position that an index means in a list of n >= 1 queues. A negative result is an
+/// index fault.
 constexpr std::int32_t position_of(std::int32_t index, std::int32_t n, PositionKind kind) {
   if (kind == PositionKind::remainder) return index % n;
   const std::int32_t position = wrap_abs(index) % n;

@@ -1,4 +1,5 @@
-// The fault items of the Java releases, and how they change. Spec: spec/releases/fault-table.md (FT), spec/releases/detector.md (DT).
+// The fault items of the Java releases, and how they change. Spec: spec/releases/fault-table.md
+// (FT), spec/releases/detector.md (DT).
 #pragma once
 
 #include "choices.h"
@@ -6,12 +7,14 @@
 
 namespace sidestep::core {
 
-/// What a Java release knows about the health of one broker. Java: LatencyFaultToleranceImpl.FaultItem.
+/// What a Java release knows about the health of one broker. Java:
+/// LatencyFaultToleranceImpl.FaultItem.
 struct JavaFaultItem {
   Millis isolated_until = 0;  ///< the end of the isolation. Java: startTimestamp
   Millis latency = 0;         ///< the latency of the last update
   Millis next_check = 0;      ///< the detector does not probe the broker before this moment
-  bool present = false;       ///< false: the broker has no fault item, and the other members have their defaults
+  /// false: the broker has no fault item, and the other members have their defaults
+  bool present = false;
   bool reachable = true;
 };
 
@@ -21,9 +24,11 @@ struct JavaFaultTable {
   std::uint32_t size = 0;
 };
 
-/// [FT-9] [FT-10] Whether the broker of this fault item is available at `now`. Java: LatencyFaultTolerance.isAvailable.
+/// [FT-9] [FT-10] Whether the broker of this fault item is available at `now`. Java:
+/// LatencyFaultTolerance.isAvailable.
 constexpr bool available(const JavaFaultItem& item, Millis now, Availability availability) {
-  if (availability == Availability::time_and_reachable && !item.reachable) return false;  // [FT-10]
+  // [FT-10]
+  if (availability == Availability::time_and_reachable && !item.reachable) return false;
   return now >= item.isolated_until;
 }
 
@@ -35,18 +40,24 @@ struct JavaUpdate {
   bool reachable = true;
 };
 
-/// Returns the fault item after an update. The caller must not call this while the latency switch is off [FT-5].
+/// Returns the fault item after an update. The caller must not call this while the latency switch
+/// is off [FT-5].
 /// Java: MQFaultStrategy.updateFaultItem and LatencyFaultTolerance.updateFaultItem.
-constexpr JavaFaultItem update_java(JavaFaultItem item, JavaUpdate update, JavaLatencyTable latency_table, UpdateKind kind) {
-  const Millis isolation = duration(latency_table, update.isolation ? latency_table.error_latency : update.latency);  // [FT-4]
+constexpr JavaFaultItem update_java(JavaFaultItem item, JavaUpdate update,
+                                    JavaLatencyTable latency_table, UpdateKind kind) {
+  // [FT-4]
+  const Millis isolation =
+      duration(latency_table, update.isolation ? latency_table.error_latency : update.latency);
   item.present = true;
   item.latency = update.latency;
   if (kind == UpdateKind::overwrite) {  // [FT-6]: a quick success ends an isolation
     item.isolated_until = update.now + isolation;
     return item;
   }
-  if (isolation > 0 && update.now + isolation > item.isolated_until) item.isolated_until = update.now + isolation;  // [FT-7]
-  item.reachable = update.reachable;                                                                                // [FT-8]
+  // [FT-7]
+  if (isolation > 0 && update.now + isolation > item.isolated_until)
+    item.isolated_until = update.now + isolation;
+  item.reachable = update.reachable;  // [FT-8]
   return item;
 }
 
@@ -59,7 +70,8 @@ struct JavaDetection {
 
 /// [DT-4] The time from one check of a broker to the next, in ms.
 inline constexpr Millis kDetectInterval = 2000;
-/// What a round of the detector does with one fault item. `resolved`: the broker has a master address; `alive`: it answers the probe.
+/// What a round of the detector does with one fault item. `resolved`: the broker has a master
+/// address; `alive`: it answers the probe.
 constexpr JavaDetection detect_java(JavaFaultItem item, Millis now, bool resolved, bool alive) {
   JavaDetection result{item};
   if (now < item.next_check) return result;  // [DT-2]

@@ -1,4 +1,5 @@
-// Pick: the Java releases choose a broker from the fault table (pickOneAtLeast). Spec: spec/releases/fault-table.md (FT-20 .. FT-25).
+// Pick: the Java releases choose a broker from the fault table (pickOneAtLeast). Spec:
+// spec/releases/fault-table.md (FT-20 .. FT-25).
 #pragma once
 
 #include "counter.h"
@@ -22,9 +23,11 @@ constexpr bool sorts_before(const JavaFaultItem& a, const JavaFaultItem& b, Mill
   return a.isolated_until < b.isolated_until;
 }
 
-/// The broker at index `rank` (0 .. size-1) of the sorted items. Equal items keep the order of the table [FT-22]. Instead of sorting, which
-/// needs memory, this counts for each item how many come before it.
-constexpr BrokerId broker_at_rank(JavaFaultTable table, TableOrder order, std::uint32_t rank, Millis now) {
+/// The broker at index `rank` (0 .. size-1) of the sorted items. Equal items keep the order of the
+/// table [FT-22]. Instead of sorting, which needs memory, this counts for each item how many come
+/// before it.
+constexpr BrokerId broker_at_rank(JavaFaultTable table, TableOrder order, std::uint32_t rank,
+                                  Millis now) {
   BrokerId found = kNoBroker;
   for (std::uint32_t i = 0; i < order.size; ++i) {
     std::uint32_t before = 0;
@@ -38,8 +41,10 @@ constexpr BrokerId broker_at_rank(JavaFaultTable table, TableOrder order, std::u
   return found;
 }
 
-/// Picks a broker. `counter` is the counter of pick that belongs to the caller slot. Java: LatencyFaultTolerance.pickOneAtLeast.
-constexpr PickResult pick(JavaFaultTable table, TableOrder order, Counter counter, RandomNumbers random_numbers, Millis now,
+/// Picks a broker. `counter` is the counter of pick that belongs to the caller slot. Java:
+/// LatencyFaultTolerance.pickOneAtLeast.
+constexpr PickResult pick(JavaFaultTable table, TableOrder order, Counter counter,
+                          RandomNumbers random_numbers, Millis now,
                           const SelectionChoices& choices) {
   PickResult result;
   result.counter = counter;

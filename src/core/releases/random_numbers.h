@@ -1,4 +1,5 @@
-// The state of a Java counter, and the random numbers from which counters start. Spec: spec/releases/counter.md.
+// The state of a Java counter, and the random numbers from which counters start. Spec:
+// spec/releases/counter.md.
 #pragma once
 
 #include "../strict/types.h"
@@ -8,7 +9,7 @@ namespace sidestep::core {
 /// The stored value of a counter. `strict` keeps its cursor in one, too.
 struct Counter {
   std::int32_t value = 0;  ///< the position in the queue list follows from this number
-  bool set = false;        ///< false: not used yet, so that the first selection starts at a random number
+  bool set = false;  ///< false: not used yet, so that the first selection starts at a random number
 };
 
 /// Random numbers, taken first to last. After the last one every random number is 0.

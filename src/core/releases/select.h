@@ -1,4 +1,5 @@
-// Selection in the Java releases, with their defects. Spec: spec/releases/selection.md (SE-3 .. SE-22).
+// Selection in the Java releases, with their defects. Spec: spec/releases/selection.md (SE-3 ..
+// SE-22).
 #pragma once
 
 #include "pick.h"
@@ -17,13 +18,16 @@ struct JavaSelection {
   constexpr std::int32_t size() const { return static_cast<std::int32_t>(view.list.size); }
 
   constexpr std::int32_t next() {
-    const CounterStep step = next_index(result.cursor, choices.counter, request.random_numbers.at(result.drawn));
+    const CounterStep step =
+        next_index(result.cursor, choices.counter, request.random_numbers.at(result.drawn));
     result.cursor = step.counter;
     result.drawn += step.drawn;
     return step.index;
   }
 
-  constexpr bool is_available(BrokerId broker) const { return available(view.table.data[broker], request.now, choices.availability); }
+  constexpr bool is_available(BrokerId broker) const {
+    return available(view.table.data[broker], request.now, choices.availability);
+  }
 
   constexpr void take(std::int32_t position) {
     result.position = static_cast<std::uint32_t>(position);
@@ -31,7 +35,8 @@ struct JavaSelection {
   }
 };
 
-/// [SE-3] [SE-4] Takes the next queue in turn, whatever the health of its broker. Java: TopicPublishInfo.selectOneMessageQueue().
+/// [SE-3] [SE-4] Takes the next queue in turn, whatever the health of its broker. Java:
+/// TopicPublishInfo.selectOneMessageQueue().
 template <class Trace>
 constexpr void select_plain(JavaSelection<Trace>& selection) {
   selection.trace.rule(JavaReason::plain);
@@ -46,7 +51,8 @@ constexpr void select_plain(JavaSelection<Trace>& selection) {
   selection.trace.probe(index, selection.result.position, JavaReason::taken);
 }
 
-/// [SE-5] [SE-6] Latency switch off, up to 5.1.3: takes the first queue of another broker than the last one.
+/// [SE-5] [SE-6] Latency switch off, up to 5.1.3: takes the first queue of another broker than the
+/// last one.
 /// Java: TopicPublishInfo.selectOneMessageQueue(lastBrokerName).
 template <class Trace>
 constexpr void select_other(JavaSelection<Trace>& selection) {
@@ -57,7 +63,8 @@ constexpr void select_other(JavaSelection<Trace>& selection) {
     if (!local) index = selection.next();
     const std::int32_t position = position_of(index, selection.size(), selection.choices.position);
     const bool other = selection.view.list.data[position].broker != selection.request.last;
-    selection.trace.probe(index, static_cast<std::uint32_t>(position), other ? JavaReason::taken_other : JavaReason::is_last);
+    selection.trace.probe(index, static_cast<std::uint32_t>(position),
+                          other ? JavaReason::taken_other : JavaReason::is_last);
     if (other) return selection.take(position);
     if (local) index = wrap_add(index, 1);
   }
@@ -68,14 +75,16 @@ constexpr void select_other(JavaSelection<Trace>& selection) {
 template <class Trace>
 constexpr JavaReason walk_reason(const JavaSelection<Trace>& selection, BrokerId broker) {
   if (!selection.is_available(broker)) return JavaReason::isolated;
-  if (selection.choices.last == LastBroker::required && selection.request.last != kNoBroker && broker != selection.request.last)
+  if (selection.choices.last == LastBroker::required && selection.request.last != kNoBroker &&
+      broker != selection.request.last)
     return JavaReason::not_last;
-  if (selection.choices.last == LastBroker::avoided && broker == selection.request.last) return JavaReason::is_last_of_walk;
+  if (selection.choices.last == LastBroker::avoided && broker == selection.request.last)
+    return JavaReason::is_last_of_walk;
   return JavaReason::taken_walk;
 }
 
-/// [SE-7] The walk looks for an available broker in the list. Returns true if it took a queue, or if an index fault ended it
-/// (`index_fault`).
+/// [SE-7] The walk looks for an available broker in the list. Returns true if it took a queue, or
+/// if an index fault ended it (`index_fault`).
 template <class Trace>
 constexpr bool walk(JavaSelection<Trace>& selection, bool& index_fault) {
   std::int32_t index = selection.next();
@@ -102,8 +111,9 @@ template <class Trace>
 constexpr void redirect(JavaSelection<Trace>& selection, BrokerId broker, std::int32_t write_nums) {
   select_plain(selection);
   if (selection.result.fault != JavaFault::none) return;
-  selection.result.queue = Queue{broker, selection.next() % write_nums};  // [SE-13]: the id may be negative
-  if (selection.choices.fallback == Fallback::pick_copy) {                // [SE-14]
+  // [SE-13]: the id may be negative
+  selection.result.queue = Queue{broker, selection.next() % write_nums};
+  if (selection.choices.fallback == Fallback::pick_copy) {  // [SE-14]
     selection.trace.rule(JavaReason::copied);
     selection.result.position = kNoPosition;
   } else {
@@ -112,13 +122,19 @@ constexpr void redirect(JavaSelection<Trace>& selection, BrokerId broker, std::i
   }
 }
 
-/// [SE-11] Picks a broker from the fault table, which holds the brokers of all topics. Returns true if this gives a queue.
+/// [SE-11] Picks a broker from the fault table, which holds the brokers of all topics. Returns true
+/// if this gives a queue.
 template <class Trace>
 constexpr bool select_picked(JavaSelection<Trace>& selection) {
-  const RandomNumbers rest{selection.request.random_numbers.size > selection.result.drawn ? selection.request.random_numbers.data + selection.result.drawn : nullptr,
-                   selection.request.random_numbers.size > selection.result.drawn ? selection.request.random_numbers.size - selection.result.drawn : 0};
+  const RandomNumbers rest{selection.request.random_numbers.size > selection.result.drawn
+                               ? selection.request.random_numbers.data + selection.result.drawn
+                               : nullptr,
+                           selection.request.random_numbers.size > selection.result.drawn
+                               ? selection.request.random_numbers.size - selection.result.drawn
+                               : 0};
   const PickResult picked =
-      pick(selection.view.table, selection.view.order, selection.request.pick_cursor, rest, selection.request.now, selection.choices);
+      pick(selection.view.table, selection.view.order, selection.request.pick_cursor, rest,
+           selection.request.now, selection.choices);
   selection.result.pick_cursor = picked.counter;
   selection.result.drawn += picked.drawn;
   if (picked.fault != JavaFault::none) {
@@ -144,7 +160,8 @@ constexpr bool select_picked(JavaSelection<Trace>& selection) {
   return false;
 }
 
-/// [SE-7] Latency switch on, up to 5.1.3: the walk, then pick, then plain. Java catches errors in the first two.
+/// [SE-7] Latency switch on, up to 5.1.3: the walk, then pick, then plain. Java catches errors in
+/// the first two.
 template <class Trace>
 constexpr void select_walk(JavaSelection<Trace>& selection) {
   bool index_fault = false;
@@ -160,7 +177,8 @@ constexpr void select_walk(JavaSelection<Trace>& selection) {
 /// Which brokers a pass accepts. Java: TopicPublishInfo.QueueFilter.
 enum class QueueFilter : std::uint8_t { none, available, reachable };
 
-/// [SE-17] A pass, from 5.1.4. Returns true if it took a queue. Java: TopicPublishInfo.selectOneMessageQueue(QueueFilter...).
+/// [SE-17] A pass, from 5.1.4. Returns true if it took a queue. Java:
+/// TopicPublishInfo.selectOneMessageQueue(QueueFilter...).
 template <class Trace>
 constexpr bool select_filtered(JavaSelection<Trace>& selection, QueueFilter filter) {
   for (std::int32_t k = 0; k < selection.size(); ++k) {
@@ -169,7 +187,9 @@ constexpr bool select_filtered(JavaSelection<Trace>& selection, QueueFilter filt
     const BrokerId broker = selection.view.list.data[position].broker;
     JavaReason reason = JavaReason::taken_pass;
     if (filter == QueueFilter::available && !selection.is_available(broker))
-      reason = selection.request.now < selection.view.table.data[broker].isolated_until ? JavaReason::isolated : JavaReason::cut_off;
+      reason = selection.request.now < selection.view.table.data[broker].isolated_until
+                   ? JavaReason::isolated
+                   : JavaReason::cut_off;
     else if (filter == QueueFilter::reachable && !selection.view.table.data[broker].reachable)
       reason = JavaReason::unreachable;
     else if (broker == selection.request.last)
@@ -183,8 +203,8 @@ constexpr bool select_filtered(JavaSelection<Trace>& selection, QueueFilter filt
   return false;
 }
 
-/// [SE-18] From 5.1.4: a pass for available brokers, a pass for reachable ones, then plain. With the latency switch off, one pass for any
-/// broker, then plain.
+/// [SE-18] From 5.1.4: a pass for available brokers, a pass for reachable ones, then plain. With
+/// the latency switch off, one pass for any broker, then plain.
 template <class Trace>
 constexpr void select_tiers(JavaSelection<Trace>& selection) {
   if (!selection.request.latency_switch) {
@@ -193,7 +213,8 @@ constexpr void select_tiers(JavaSelection<Trace>& selection) {
   }
   if (selection.request.reset) {  // [SE-20]
     selection.trace.rule(JavaReason::reset);
-    selection.result.cursor = reset_counter(selection.request.random_numbers.at(selection.result.drawn));
+    selection.result.cursor =
+        reset_counter(selection.request.random_numbers.at(selection.result.drawn));
     ++selection.result.drawn;
   }
   if (select_filtered(selection, QueueFilter::available)) return;
@@ -201,9 +222,11 @@ constexpr void select_tiers(JavaSelection<Trace>& selection) {
   if (!select_filtered(selection, QueueFilter::reachable)) select_plain(selection);
 }
 
-/// [SE-1] Selects a message queue as a Java release does. Java: MQFaultStrategy.selectOneMessageQueue.
+/// [SE-1] Selects a message queue as a Java release does. Java:
+/// MQFaultStrategy.selectOneMessageQueue.
 template <class Trace>
-constexpr JavaSelectionResult select_java(const JavaSelectionView& view, const JavaSelectionRequest& request,
+constexpr JavaSelectionResult select_java(const JavaSelectionView& view,
+                                          const JavaSelectionRequest& request,
                                           const SelectionChoices& choices, Trace& trace) {
   JavaSelection<Trace> selection{view, request, choices, trace, JavaSelectionResult{}};
   selection.result.cursor = request.cursor;

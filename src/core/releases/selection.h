@@ -1,8 +1,9 @@
-// What a selection of the Java releases reads and what it returns. Spec: spec/releases/selection.md (SE-1, SE-2).
+// What a selection of the Java releases reads and what it returns. Spec: spec/releases/selection.md
+// (SE-1, SE-2).
 #pragma once
 
-#include "random_numbers.h"
 #include "fault_table.h"
+#include "random_numbers.h"
 
 namespace sidestep::core {
 
@@ -26,7 +27,8 @@ struct JavaSelectionView {
   JavaQueueList list;
   JavaFaultTable table;  ///< has an element for every broker in `list` and in `order`
   TableOrder order;
-  const std::int32_t* write_nums = nullptr;  ///< each broker's write queue number in the topic; -1: none
+  /// each broker's write queue number in the topic; -1: none
+  const std::int32_t* write_nums = nullptr;
 };
 
 /// What the caller of a selection supplies.
@@ -46,8 +48,9 @@ enum class JavaFault : std::uint8_t { none, arithmetic, index };
 /// [SE-2] The outcome of a selection, and the effects that the caller applies.
 struct JavaSelectionResult {
   JavaFault fault = JavaFault::none;
-  Queue queue;                              ///< set unless there is a fault; the id may be negative [SE-13]
-  std::uint32_t position = kNoPosition;     ///< the position of `queue` in the list; kNoPosition: it is not in the list
+  Queue queue;  ///< set unless there is a fault; the id may be negative [SE-13]
+  /// the position of `queue` in the list; kNoPosition: it is not in the list
+  std::uint32_t position = kNoPosition;
   Counter cursor;                           ///< the new counter
   Counter pick_cursor;                      ///< the new counter of pick
   std::uint32_t drawn = 0;                  ///< the number of random numbers used

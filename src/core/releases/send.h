@@ -1,14 +1,17 @@
-// The send loop of the Java releases, with their defects. Spec: spec/releases/send-loop.md (SL-10 .. SL-53).
+// The send loop of the Java releases, with their defects. Spec: spec/releases/send-loop.md (SL-10
+// .. SL-53).
 #pragma once
 
 #include "../strict/codes.h"
-#include "send_update.h"
 #include "send_types.h"
+#include "send_update.h"
 
 namespace sidestep::core {
 
-inline constexpr Millis kTimeoutScanDelay = 1000;       ///< [SL-27] how late the timeout of an async request is noticed, in ms
-inline constexpr Millis kPreviousBrokerLatency = 3000;  ///< [SL-42] the latency that is recorded for the previous broker, in ms
+/// [SL-27] how late the timeout of an async request is noticed, in ms
+inline constexpr Millis kTimeoutScanDelay = 1000;
+/// [SL-42] the latency that is recorded for the previous broker, in ms
+inline constexpr Millis kPreviousBrokerLatency = 3000;
 
 /// [SL-30] [SL-31] Whether a sync send tries again after the error code.
 constexpr bool java_retries(std::int32_t code, const SendChoices& choices) {
@@ -40,7 +43,8 @@ constexpr std::int32_t java_error_code(ObservationKind what) {
 }
 
 constexpr bool is_connect_failure(ObservationKind what) {
-  return what == ObservationKind::connect_refused || what == ObservationKind::connect_timed_out || what == ObservationKind::name_not_resolved;
+  return what == ObservationKind::connect_refused || what == ObservationKind::connect_timed_out ||
+         what == ObservationKind::name_not_resolved;
 }
 
 /// [SL-1] One step of a send. Fill in state, choices and time, then call step() once.
@@ -82,7 +86,8 @@ struct JavaSend {
   constexpr void enter_loop();
   constexpr void observed_in_call(ObservationKind what, std::int32_t code) noexcept;
   constexpr void next_round();
-  /// [SL-32] [SL-36] Ends the send with the latest store status other than OK, or else with the last error.
+  /// [SL-32] [SL-36] Ends the send with the latest store status other than OK, or else with the
+  /// last error.
   constexpr void end_loop();
   /// [SL-12] Ends a send to a named queue with the unwrapped error.
   constexpr void end_with_raw_error(ObservationKind what, std::int32_t code);
@@ -92,7 +97,8 @@ struct JavaSend {
 
   constexpr void observed_async(ObservationKind what, std::int32_t code);
   constexpr void answered_async(std::int32_t code);
-  constexpr void fail_without_retry(ObservationKind what, std::int32_t code, Ending ending, std::int32_t end_code);
+  constexpr void fail_without_retry(ObservationKind what, std::int32_t code, Ending ending,
+                                    std::int32_t end_code);
   /// The attempt failed after the hand-over.
   constexpr void failed_async(ObservationKind what);
   /// The hand-over failed.
@@ -127,8 +133,11 @@ struct JavaSend {
     state.limit = limit;
     state.handed = false;
     state.resent = false;
-    if (state.request.mode == Mode::sync && choices.zero_limit_fails && limit <= 0) return observed_in_call(ObservationKind::no_time, 0);  // [SL-24]
-    if (state.in_callback && limit < 0) return observed_async(ObservationKind::no_time, 0);                                                // [SL-44]
+    // [SL-24]
+    if (state.request.mode == Mode::sync && choices.zero_limit_fails && limit <= 0)
+      return observed_in_call(ObservationKind::no_time, 0);
+    // [SL-44]
+    if (state.in_callback && limit < 0) return observed_async(ObservationKind::no_time, 0);
     hand_over(limit);
   }
 
@@ -145,7 +154,8 @@ struct JavaSend {
   }
 
   constexpr void record(ObservationKind what, std::int32_t code, Millis latency) {
-    const UpdateFlags update = update_flags(what, state.request.mode, code, choices, state.detector, state.request.explicit_queue);
+    const UpdateFlags update = update_flags(what, state.request.mode, code, choices, state.detector,
+                                            state.request.explicit_queue);
     if (!update.records) return;
     action.updates.add({state.queue.broker, latency, update.isolation, update.reachable});
   }
@@ -163,7 +173,9 @@ struct JavaSend {
     action.end.ending = ending;
     action.end.code = code;
     action.end.attempts = state.attempts;
-    const bool thrown = state.request.mode == Mode::async && !state.in_callback && !choices.async_on_executor;  // [SL-40]
+    // [SL-40]
+    const bool thrown =
+        state.request.mode == Mode::async && !state.in_callback && !choices.async_on_executor;
     action.callbacks = thrown ? 0 : state.callbacks + 1;
   }
 
@@ -179,7 +191,8 @@ struct JavaSend {
     action.callbacks = 0;
   }
 
-  /// [SL-46] Ends the send with an error in Java's callback code. The callback of the user is not called.
+  /// [SL-46] Ends the send with an error in Java's callback code. The callback of the user is not
+  /// called.
   constexpr void end_without_callback(FaultKind fault) {
     end_with(fault);
     action.callbacks = state.callbacks;

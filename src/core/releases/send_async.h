@@ -1,4 +1,5 @@
-// The send loop of the Java releases: an async send from the hand-over to the callback. Spec: spec/releases/send-loop.md (SL-37 .. SL-46).
+// The send loop of the Java releases: an async send from the hand-over to the callback. Spec:
+// spec/releases/send-loop.md (SL-37 .. SL-46).
 #pragma once
 
 #include "send.h"
@@ -6,11 +7,14 @@
 namespace sidestep::core {
 
 constexpr void JavaSend::observed_async(ObservationKind what, std::int32_t code) {
-  const bool hand_over_done = state.handed || choices.dispatch == Dispatch::deferred;  // the hand-over has succeeded, or can't fail
+  // the hand-over has succeeded, or can't fail
+  const bool hand_over_done = state.handed || choices.dispatch == Dispatch::deferred;
   switch (what) {
     case ObservationKind::answer: return answered_async(code);
-    case ObservationKind::broker_error: return fail_without_retry(what, code, Ending::broker_error, code);  // [SL-37]
-    case ObservationKind::undecodable:                                                                      // [SL-37]
+    // [SL-37]
+    case ObservationKind::broker_error:
+      return fail_without_retry(what, code, Ending::broker_error, code);
+    case ObservationKind::undecodable:  // [SL-37]
       fail_without_retry(what, code, Ending::unchecked, 0);
       return set_fault(FaultKind::null);
     case ObservationKind::connect_refused:
@@ -36,11 +40,14 @@ constexpr void JavaSend::observed_async(ObservationKind what, std::int32_t code)
 constexpr void JavaSend::answered_async(std::int32_t code) {
   record_hand_over();
   state.in_callback = true;
-  record(ObservationKind::answer, code, now - (choices.late_latency ? state.sent : state.attempt_started));  // [SL-52]
+  // [SL-52]
+  record(ObservationKind::answer, code,
+         now - (choices.late_latency ? state.sent : state.attempt_started));
   end(Ending::answered, code);
 }
 
-constexpr void JavaSend::fail_without_retry(ObservationKind what, std::int32_t code, Ending ending, std::int32_t end_code) {
+constexpr void JavaSend::fail_without_retry(ObservationKind what, std::int32_t code, Ending ending,
+                                            std::int32_t end_code) {
   record_hand_over();
   state.in_callback = true;
   record(what, code, now - (choices.late_latency ? state.sent : state.attempt_started));
@@ -51,8 +58,11 @@ constexpr void JavaSend::failed_async(ObservationKind what) {
   record_hand_over();
   state.in_callback = true;
   record(what, 0, now - (choices.late_latency ? state.sent : state.attempt_started));
-  if (what == ObservationKind::flow_control && choices.own_limit == OwnLimit::final) return end(Ending::client_error, -1);  // [SL-45]
-  if (what != ObservationKind::no_time || choices.dispatch != Dispatch::deferred) return retry_or_end(Ending::client_error, -1);
+  // [SL-45]
+  if (what == ObservationKind::flow_control && choices.own_limit == OwnLimit::final)
+    return end(Ending::client_error, -1);
+  if (what != ObservationKind::no_time || choices.dispatch != Dispatch::deferred)
+    return retry_or_end(Ending::client_error, -1);
   if (!choices.double_callback) return end(Ending::client_error, -1);  // [SL-44]
   ++state.tries;
   ++state.callbacks;
@@ -71,7 +81,8 @@ constexpr void JavaSend::dispatch_failed(ObservationKind what) {
   }
   if (!state.in_callback) {  // [SL-40]
     state.unrecorded_broker = kNoBroker;
-    return observed_in_call(what == ObservationKind::no_time ? ObservationKind::flow_control : what, 0);
+    return observed_in_call(what == ObservationKind::no_time ? ObservationKind::flow_control : what,
+                            0);
   }
   if (!connect) return end(ending, code);  // [SL-42]
   action.updates.add({state.previous, kPreviousBrokerLatency, true, true});
@@ -81,14 +92,18 @@ constexpr void JavaSend::dispatch_failed(ObservationKind what) {
 
 constexpr void JavaSend::retry_or_end(Ending ending, std::int32_t code) noexcept {
   ++state.tries;
-  const Millis remaining = choices.retry_time == RetryTime::zero ? 0 : state.limit - (now - state.attempt_started);  // [SL-38]
-  const bool in_time = choices.retry_time != RetryTime::positive || remaining > 0;                                   // [SL-39]
+  // [SL-38]
+  const Millis remaining =
+      choices.retry_time == RetryTime::zero ? 0 : state.limit - (now - state.attempt_started);
+  const bool in_time = choices.retry_time != RetryTime::positive || remaining > 0;  // [SL-39]
   if (state.tries > state.request.retries || !in_time) {
     record_hand_over();
     return end(ending, code);
   }
   state.limit = remaining;
-  if (state.request.explicit_queue && !choices.retry_without_info) return end_without_callback(FaultKind::null);  // [SL-46]
+  // [SL-46]
+  if (state.request.explicit_queue && !choices.retry_without_info)
+    return end_without_callback(FaultKind::null);
   select();
 }
 

@@ -1,4 +1,5 @@
-// The send loop of the Java releases: before the first attempt, and the rounds. Spec: spec/releases/send-loop.md (SL-10 .. SL-36).
+// The send loop of the Java releases: before the first attempt, and the rounds. Spec:
+// spec/releases/send-loop.md (SL-10 .. SL-36).
 #pragma once
 
 #include "send.h"
@@ -10,8 +11,10 @@ constexpr void JavaSend::begin(const SendRequest& request) {
   state.started = now;
   const bool async = request.mode == Mode::async;
   const bool loops = request.mode == Mode::sync && !request.explicit_queue;
-  state.total = loops ? std::int64_t{1} + request.retries : 1;                                                          // [SL-20]
-  if (async && choices.async_on_executor && request.service == ServiceState::shut_down) return throw_after_shutdown();  // [SL-49]
+  state.total = loops ? std::int64_t{1} + request.retries : 1;  // [SL-20]
+  // [SL-49]
+  if (async && choices.async_on_executor && request.service == ServiceState::shut_down)
+    return throw_after_shutdown();
   const bool async_late = async && choices.async_on_executor && request.timeout <= 0;
   if (async_late && !request.explicit_queue) return end(Ending::call_timeout, 0);    // [SL-47]
   if (request.service != ServiceState::running) return end(Ending::not_running, 0);  // [SL-10]
@@ -19,7 +22,8 @@ constexpr void JavaSend::begin(const SendRequest& request) {
     end(Ending::invalid, request.verdict.code);
     return set_fault(request.verdict.kind);
   }
-  const bool late = async_late || (!async && choices.budget == Budget::total && request.timeout < 0);
+  const bool late =
+      async_late || (!async && choices.budget == Budget::total && request.timeout < 0);
   if (request.explicit_queue && late) return end(Ending::call_timeout, 0);   // [SL-48]
   if (request.explicit_queue) return start(request.queue, request.timeout);  // [SL-12]
   if (request.cached == Cached::queues) return enter_loop();                 // [SL-13]
@@ -29,15 +33,19 @@ constexpr void JavaSend::begin(const SendRequest& request) {
 constexpr void JavaSend::looked_up(const SendEvent& event) {
   const bool first = state.phase == JavaSendPhase::looking_up;
   if (event.route_query == RouteQueryResult::queues) return enter_loop();
-  if (event.route_query == RouteQueryResult::empty) return end(Ending::client_error, kClientNoRoute);  // [SL-17]
-  const bool unknown = event.route_query == RouteQueryResult::failed && event.failure == RouteQueryFailure::unknown_topic;
+  // [SL-17]
+  if (event.route_query == RouteQueryResult::empty)
+    return end(Ending::client_error, kClientNoRoute);
+  const bool unknown = event.route_query == RouteQueryResult::failed &&
+                       event.failure == RouteQueryFailure::unknown_topic;
   if (!unknown && choices.route_query_error == RouteQueryError::unchecked) {  // [SL-15]
     end(Ending::unchecked, 0);
     if (event.route_query == RouteQueryResult::fault) set_fault(event.fault);
     return;
   }
   if (first && state.request.cached == Cached::nothing) return query_route(true);  // [SL-16]
-  const bool no_server = event.route_query == RouteQueryResult::failed && event.failure == RouteQueryFailure::no_name_server;
+  const bool no_server = event.route_query == RouteQueryResult::failed &&
+                         event.failure == RouteQueryFailure::no_name_server;
   end(Ending::client_error, no_server ? kClientNoNameServer : kClientNoRoute);  // [SL-14] [SL-18]
 }
 
@@ -54,7 +62,9 @@ constexpr void JavaSend::selected(const SendEvent& event) {
     limit -= elapsed;
   }
   const bool last_round = state.tries + 1 >= state.total;
-  if (choices.per_request_cap && state.request.cap > -1 && !last_round && limit > state.request.cap) limit = state.request.cap;  // [SL-23]
+  // [SL-23]
+  if (choices.per_request_cap && state.request.cap > -1 && !last_round && limit > state.request.cap)
+    limit = state.request.cap;
   if (state.request.mode == Mode::async) {
     state.unrecorded_broker = event.queue.broker;
     state.unrecorded_since = now;
@@ -63,12 +73,15 @@ constexpr void JavaSend::selected(const SendEvent& event) {
 }
 
 constexpr void JavaSend::observed(ObservationKind what, std::int32_t code) {
-  const bool closed = what == ObservationKind::closed_fresh || what == ObservationKind::closed_reused;
+  const bool closed =
+      what == ObservationKind::closed_fresh || what == ObservationKind::closed_reused;
   if (closed && !choices.closed_fails) return wait();  // [SL-26]
   if (what == ObservationKind::handed_off) return handed_off();
-  if (what == ObservationKind::broker_error && code == kGoAway && choices.go_away != GoAway::error) {  // [SL-33]
-    if (!state.resent) return resend();                                                     // [SL-34]
-    if (choices.go_away == GoAway::send_error) what = ObservationKind::send_failed;                    // [SL-35]
+  // [SL-33]
+  if (what == ObservationKind::broker_error && code == kGoAway &&
+      choices.go_away != GoAway::error) {
+    if (!state.resent) return resend();                                              // [SL-34]
+    if (choices.go_away == GoAway::send_error) what = ObservationKind::send_failed;  // [SL-35]
   }
   if (state.request.mode == Mode::async) return observed_async(what, code);
   observed_in_call(what, code);
@@ -90,10 +103,13 @@ constexpr void JavaSend::enter_loop() {
 
 constexpr void JavaSend::observed_in_call(ObservationKind what, std::int32_t code) noexcept {
   const bool oneway = state.request.mode == Mode::oneway;
-  const bool fails_after_hand_over = is_connect_failure(what) || what == ObservationKind::flow_control;
-  if (oneway && choices.dispatch == Dispatch::deferred && fails_after_hand_over) return handed_off();  // [SL-43]
-  if (what == ObservationKind::undecodable) return end_with(FaultKind::null);                                     // [SL-29]
-  if (state.request.explicit_queue) return end_with_raw_error(what, code);                             // [SL-53]
+  const bool fails_after_hand_over =
+      is_connect_failure(what) || what == ObservationKind::flow_control;
+  // [SL-43]
+  if (oneway && choices.dispatch == Dispatch::deferred && fails_after_hand_over)
+    return handed_off();
+  if (what == ObservationKind::undecodable) return end_with(FaultKind::null);  // [SL-29]
+  if (state.request.explicit_queue) return end_with_raw_error(what, code);     // [SL-53]
   record(what, code, now - state.attempt_started);
   switch (what) {
     case ObservationKind::answer:

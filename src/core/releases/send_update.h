@@ -1,4 +1,5 @@
-// How the Java releases record an observation of a send. Spec: spec/releases/send-loop.md (SL-50 .. SL-53).
+// How the Java releases record an observation of a send. Spec: spec/releases/send-loop.md (SL-50 ..
+// SL-53).
 #pragma once
 
 #include "../strict/codes.h"
@@ -15,7 +16,8 @@ struct UpdateFlags {
 };
 
 /// [SL-50] Sync and oneway sends, and the first hand-over of an async send.
-constexpr UpdateFlags update_flags_in_loop(ObservationKind what, Mode mode, const SendChoices& choices, bool detector) {
+constexpr UpdateFlags update_flags_in_loop(ObservationKind what, Mode mode,
+                                           const SendChoices& choices, bool detector) {
   switch (what) {
     case ObservationKind::answer:
     case ObservationKind::interrupted: return {true, false, true};
@@ -30,7 +32,8 @@ constexpr UpdateFlags update_flags_in_loop(ObservationKind what, Mode mode, cons
 }
 
 /// [SL-51] Async sends after the hand-over, and a hand-over that fails.
-constexpr UpdateFlags update_flags_async(ObservationKind what, const SendChoices& choices, bool detector) {
+constexpr UpdateFlags update_flags_async(ObservationKind what, const SendChoices& choices,
+                                         bool detector) {
   const UpdateFlags thrown{true, true, false};
   switch (what) {
     case ObservationKind::connect_refused:
@@ -52,14 +55,21 @@ constexpr UpdateFlags update_flags_async(ObservationKind what, const SendChoices
   }
 }
 
-/// How an observation is recorded. `explicit_queue`: the user named the queue. The caller adds the latency.
-constexpr UpdateFlags update_flags(ObservationKind what, Mode mode, std::int32_t code, const SendChoices& choices, bool detector,
-                                bool explicit_queue = false) {
-  if (what == ObservationKind::broker_error && code == kGoAway && choices.go_away == GoAway::send_error) what = ObservationKind::send_failed;  // [SL-35]
-  const bool closed = what == ObservationKind::closed_fresh || what == ObservationKind::closed_reused;
+/// How an observation is recorded. `explicit_queue`: the user named the queue. The caller adds the
+/// latency.
+constexpr UpdateFlags update_flags(ObservationKind what, Mode mode, std::int32_t code,
+                                   const SendChoices& choices, bool detector,
+                                   bool explicit_queue = false) {
+  // [SL-35]
+  if (what == ObservationKind::broker_error && code == kGoAway &&
+      choices.go_away == GoAway::send_error)
+    what = ObservationKind::send_failed;
+  const bool closed =
+      what == ObservationKind::closed_fresh || what == ObservationKind::closed_reused;
   if (closed && !choices.closed_fails) return {};        // [SL-26]: the client does not notice
   if (explicit_queue && mode != Mode::async) return {};  // [SL-53]
-  UpdateFlags update = mode == Mode::async ? update_flags_async(what, choices, detector) : update_flags_in_loop(what, mode, choices, detector);
+  UpdateFlags update = mode == Mode::async ? update_flags_async(what, choices, detector)
+                                           : update_flags_in_loop(what, mode, choices, detector);
   if (!choices.reachable_flag) update.reachable = true;
   return update;
 }

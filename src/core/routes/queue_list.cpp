@@ -25,11 +25,13 @@ bool append(PublishInfo& info, const std::string& broker, std::int32_t n) {
 
 RouteError too_many(const std::string& path) { return {FaultKind::too_many_queues, path, path}; }
 
-/// [QL-3] Splits a text like String.split in Java. A text without the separator is one piece, even if it is empty.
+/// [QL-3] Splits a text like String.split in Java. A text without the separator is one piece, even
+/// if it is empty.
 std::vector<std::string_view> split(std::string_view text, char separator) {
   std::vector<std::string_view> pieces;
   std::size_t from = 0;
-  for (std::size_t end = text.find(separator); end != std::string_view::npos; end = text.find(separator, from)) {
+  for (std::size_t end = text.find(separator); end != std::string_view::npos;
+       end = text.find(separator, from)) {
     pieces.push_back(text.substr(from, end - from));
     from = end + 1;
   }
@@ -40,7 +42,9 @@ std::vector<std::string_view> split(std::string_view text, char separator) {
 }
 
 /// [QL-15] Whether a broker can have this name: it is not empty and has no whitespace.
-bool is_name(std::string_view text) { return !text.empty() && text.find_first_of(" \t\r\n") == std::string_view::npos; }
+bool is_name(std::string_view text) {
+  return !text.empty() && text.find_first_of(" \t\r\n") == std::string_view::npos;
+}
 
 /// [QL-4] Parses a number like Integer.parseInt in Java, but accepts only ASCII digits.
 std::optional<std::int32_t> parse_int(std::string_view text) {
@@ -83,7 +87,9 @@ struct StaticTopicScope {
 
   /// Whether the entry that owns one of the ids has no broker name.
   bool has_unnamed_owner() const {
-    return std::ranges::any_of(owners, [this](const auto& o) { return o.first >= 0 && o.first < total && !o.second->bname; });
+    return std::ranges::any_of(owners, [this](const auto& o) {
+      return o.first >= 0 && o.first < total && !o.second->bname;
+    });
   }
   /// [QL-16] The broker that has the queue; the mock broker if no entry has it.
   std::string owner(const QueueName& queue) const {
@@ -109,7 +115,9 @@ StaticTopicScope read_scope(const std::vector<const MappingEntry*>& entries) {
 }
 
 /// [QL-7] The name of the mock broker that has the queues of a scope.
-std::string mock_broker(const std::string& scope) { return std::string(kMockBroker) + (scope == kGlobalScope ? scope.substr(2) : scope); }
+std::string mock_broker(const std::string& scope) {
+  return std::string(kMockBroker) + (scope == kGlobalScope ? scope.substr(2) : scope);
+}
 
 }  // namespace
 
@@ -118,32 +126,38 @@ QueueListResult from_mapping(const RouteData& route) {
   std::map<std::string, std::vector<const MappingEntry*>> scopes;
   for (const MappingEntry& entry : *route.topic_queue_mapping) {
     if (!entry.second.scope) continue;  // [QL-8]
-    if (!entry.second.curr_id_map) return RouteError{FaultKind::null, "topicQueueMappingByBroker." + entry.first + ".currIdMap"};
+    if (!entry.second.curr_id_map)
+      return RouteError{FaultKind::null, "topicQueueMappingByBroker." + entry.first + ".currIdMap"};
     scopes[*entry.second.scope].push_back(&entry);
   }
   std::map<std::string, StaticTopicScope> by_name;
   for (const auto& [name, entries] : scopes) {
     by_name[name] = read_scope(entries);
-    if (by_name[name].has_unnamed_owner()) return RouteError{FaultKind::null, "topicQueueMappingByBroker"};
+    if (by_name[name].has_unnamed_owner())
+      return RouteError{FaultKind::null, "topicQueueMappingByBroker"};
   }
   for (const auto& [name, scope] : by_name) {
     if (!append(info, mock_broker(name), scope.total))
       return too_many("topicQueueMappingByBroker." + scope.largest_broker + ".totalQueues");
   }
-  std::stable_sort(info.queues.begin(), info.queues.end(), [](const QueueName& a, const QueueName& b) { return a.id < b.id; });
+  std::stable_sort(info.queues.begin(), info.queues.end(),
+                   [](const QueueName& a, const QueueName& b) { return a.id < b.id; });
   std::map<std::string, const StaticTopicScope*> by_mock;
   for (const auto& [name, scope] : by_name) by_mock.emplace(mock_broker(name), &scope);
-  for (const QueueName& queue : info.queues) info.owners.push_back(by_mock.at(queue.broker)->owner(queue));
+  for (const QueueName& queue : info.queues)
+    info.owners.push_back(by_mock.at(queue.broker)->owner(queue));
   return info;
 }
 
 namespace {
 
-/// [QL-11] [QL-12] Whether each broker has a master. If several broker data have the same name, the first one counts.
+/// [QL-11] [QL-12] Whether each broker has a master. If several broker data have the same name, the
+/// first one counts.
 using Masters = std::map<std::optional<std::string_view>, bool>;
 Masters masters(const std::vector<BrokerData>& datas) {
   Masters found;
-  for (const BrokerData& data : datas) found.emplace(data.broker_name, data.broker_addrs->contains(kMaster));
+  for (const BrokerData& data : datas)
+    found.emplace(data.broker_name, data.broker_addrs->contains(kMaster));
   return found;
 }
 
@@ -154,7 +168,8 @@ std::vector<std::size_t> sorted_by_broker(const std::vector<QueueData>& datas) {
   for (const QueueData& data : datas) names.push_back(to_utf16(data.broker_name.value_or("")));
   std::vector<std::size_t> order(datas.size());
   std::iota(order.begin(), order.end(), std::size_t{0});
-  std::ranges::stable_sort(order, {}, [&](std::size_t i) -> const std::u16string& { return names[i]; });
+  std::ranges::stable_sort(order, {},
+                           [&](std::size_t i) -> const std::u16string& { return names[i]; });
   return order;
 }
 
@@ -162,10 +177,13 @@ std::vector<std::size_t> sorted_by_broker(const std::vector<QueueData>& datas) {
 QueueListResult from_queue_datas(const RouteData& route) {
   if (!route.queue_datas) return RouteError{FaultKind::null, "queueDatas"};
   const std::vector<QueueData>& datas = *route.queue_datas;
-  const bool nameless = std::any_of(datas.begin(), datas.end(), [](const QueueData& d) { return !d.broker_name; });
-  if (nameless && datas.size() > 1) return RouteError{FaultKind::null, "queueDatas"};  // the sort compares names [RT-8]
+  const bool nameless =
+      std::any_of(datas.begin(), datas.end(), [](const QueueData& d) { return !d.broker_name; });
+  // the sort compares names [RT-8]
+  if (nameless && datas.size() > 1) return RouteError{FaultKind::null, "queueDatas"};
   PublishInfo info{{}, false, std::vector<QueueData>{}};
-  std::optional<Masters> with_master;  // the broker data may be incomplete if no queue data are writable
+  // the broker data may be incomplete if no queue data are writable
+  std::optional<Masters> with_master;
   for (const std::size_t i : sorted_by_broker(datas)) {
     const QueueData& data = datas[i];
     info.queue_datas->push_back(data);
@@ -173,7 +191,9 @@ QueueListResult from_queue_datas(const RouteData& route) {
     if (!with_master) with_master = masters(*route.broker_datas);
     const auto broker = with_master->find(data.broker_name);
     if (broker == with_master->end() || !broker->second) continue;
-    if (!append(info, *data.broker_name, data.write_queue_nums)) return too_many(path_of("queueDatas", i, "writeQueueNums"));  // [QL-13]
+    // [QL-13]
+    if (!append(info, *data.broker_name, data.write_queue_nums))
+      return too_many(path_of("queueDatas", i, "writeQueueNums"));
   }
   return info;
 }
@@ -189,7 +209,8 @@ std::string path_of(std::string_view list, std::size_t i, std::string_view membe
 ListSource source_of(const RouteData& route, bool static_topics) {
   const std::optional<std::string>& conf = route.order_topic_conf;
   if (conf && !conf->empty()) return ListSource::order_conf;
-  const bool mapped = static_topics && !conf && route.topic_queue_mapping && !route.topic_queue_mapping->empty();
+  const bool mapped =
+      static_topics && !conf && route.topic_queue_mapping && !route.topic_queue_mapping->empty();
   return mapped ? ListSource::mapping : ListSource::queue_datas;
 }
 

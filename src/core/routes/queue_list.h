@@ -1,4 +1,5 @@
-// Builds the queue list from route data. Spec: spec/route.md (QL). Not part of the public interface.
+// Builds the queue list from route data. Spec: spec/route.md (QL). Not part of the public
+// interface.
 #pragma once
 
 #include <string>
@@ -12,9 +13,11 @@ inline constexpr std::int32_t kWritable = 2;  ///< [QL-10] the bit of `perm` for
 
 /// A part of the route data that is wrong.
 struct RouteError {
-  FaultKind kind = FaultKind::null;  ///< the error that Java throws (null, index or number), or too_many_queues
+  /// the error that Java throws (null, index or number), or too_many_queues
+  FaultKind kind = FaultKind::null;
   std::string path;
-  std::string java_part{};  ///< the part that Java releases report: `path` for too_many_queues, else empty
+  /// the part that Java releases report: `path` for too_many_queues, else empty
+  std::string java_part{};
 };
 
 using QueueListResult = std::variant<PublishInfo, RouteError>;
@@ -23,11 +26,13 @@ using QueueListResult = std::variant<PublishInfo, RouteError>;
 enum class ListSource : std::uint8_t { order_conf, mapping, queue_datas };
 ListSource source_of(const RouteData& route, bool static_topics);
 
-/// Builds the list. If any queue data are writable, `broker_datas` must be set, and each of them must have a name and addresses.
-/// `skip_bad_entries`: bad entries of an order configuration are left out; otherwise the first bad entry is an error.
+/// Builds the list. If any queue data are writable, `broker_datas` must be set, and each of them
+/// must have a name and addresses. `skip_bad_entries`: bad entries of an order configuration are
+/// left out; otherwise the first bad entry is an error.
 QueueListResult build_list(const RouteData& route, bool static_topics, bool skip_bad_entries);
 
-/// [QL-5] The list of a static topic: the queues of the mapping, sorted by queue id and then by scope.
+/// [QL-5] The list of a static topic: the queues of the mapping, sorted by queue id and then by
+/// scope.
 QueueListResult from_mapping(const RouteData& route);
 
 /// The path of a list element or of its member, such as `queueDatas[1].brokerName`.

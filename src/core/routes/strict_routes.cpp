@@ -21,7 +21,8 @@ Path missing_in_mapping(const RouteData& route) {
   return std::nullopt;
 }
 
-/// The first part that is missing in the queue data. The broker data are checked only if any queue data are writable.
+/// The first part that is missing in the queue data. The broker data are checked only if any queue
+/// data are writable.
 Path missing_in_queue_datas(const RouteData& route) {
   if (!route.queue_datas) return "queueDatas";
   bool writable = false;
@@ -53,20 +54,26 @@ Path missing_part(const RouteData& route) {
 }  // namespace
 
 std::variant<PublishInfo, Fault> build_strict(const RouteData& route) {
-  if (Path path = missing_part(route)) return Fault{FaultKind::bad_route, std::move(*path), std::nullopt};
+  if (Path path = missing_part(route))
+    return Fault{FaultKind::bad_route, std::move(*path), std::nullopt};
   QueueListResult built = build_list(route, true, true);
   if (RouteError* error = std::get_if<RouteError>(&built)) {
-    return Fault{FaultKind::too_many_queues, std::move(error->path), std::nullopt};  // everything else was checked or left out before
+    // everything else was checked or left out before
+    return Fault{FaultKind::too_many_queues, std::move(error->path), std::nullopt};
   }
   PublishInfo& info = std::get<PublishInfo>(built);
-  if (info.queues.empty() && !info.skipped.empty()) return Fault{FaultKind::bad_route, info.skipped.front(), std::nullopt};  // [QL-15]
+  // [QL-15]
+  if (info.queues.empty() && !info.skipped.empty())
+    return Fault{FaultKind::bad_route, info.skipped.front(), std::nullopt};
   return std::move(info);
 }
 
 namespace {
 
 /// [RT-6]
-bool same(const PublishInfo& a, const PublishInfo& b) { return a.queues == b.queues && a.owners == b.owners && a.order == b.order; }
+bool same(const PublishInfo& a, const PublishInfo& b) {
+  return a.queues == b.queues && a.owners == b.owners && a.order == b.order;
+}
 
 }  // namespace
 
@@ -79,9 +86,10 @@ Refresh refresh_strict(const KnownRoute& known, const RouteData& route) {
   }
   PublishInfo& info = std::get<PublishInfo>(built);
   refresh.skipped = info.skipped;
-  if (known.route == nullptr || !same(info, known.info)) refresh.info = std::move(info);  // [RT-6]
-  refresh.keeps_cursors = true;                                                           // [ST-13]
-  refresh.removes_lost_brokers = true;                                                    // [ST-6]
+  // [RT-6]
+  if (known.route == nullptr || !same(info, known.info)) refresh.info = std::move(info);
+  refresh.keeps_cursors = true;         // [ST-13]
+  refresh.removes_lost_brokers = true;  // [ST-6]
   return refresh;
 }
 

@@ -7,14 +7,17 @@ namespace sidestep::core {
 namespace {
 
 /// The number of bytes of the sequence that starts with `lead`.
-std::size_t length_of(unsigned char lead) { return lead < 0x80U ? 1 : lead < 0xE0U ? 2 : lead < 0xF0U ? 3 : 4; }
+std::size_t length_of(unsigned char lead) {
+  return lead < 0x80U ? 1 : lead < 0xE0U ? 2 : lead < 0xF0U ? 3 : 4;
+}
 
 /// The code point of one sequence, at most 4 bytes long.
 char32_t decode(std::string_view sequence) {
   const auto lead = static_cast<unsigned char>(sequence.front());
   const std::size_t length = length_of(lead);
   char32_t code = length == 1 ? lead : lead & (0x7FU >> length);
-  for (const char c : sequence.substr(1)) code = (code << 6U) | (static_cast<unsigned char>(c) & 0x3FU);
+  for (const char c : sequence.substr(1))
+    code = (code << 6U) | (static_cast<unsigned char>(c) & 0x3FU);
   return code;
 }
 
@@ -23,7 +26,8 @@ char32_t decode(std::string_view sequence) {
 std::u16string to_utf16(std::string_view utf8) {
   std::u16string out;
   for (std::size_t i = 0; i < utf8.size();) {
-    const std::string_view sequence = utf8.substr(i, length_of(static_cast<unsigned char>(utf8[i])));
+    const std::string_view sequence =
+        utf8.substr(i, length_of(static_cast<unsigned char>(utf8[i])));
     i += sequence.size();
     const char32_t code = decode(sequence);
     if (code < 0x10000U) {

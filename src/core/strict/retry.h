@@ -1,38 +1,49 @@
-// How often a send tries, how long it waits, and what an error means for it. Spec: spec/strict/send.md.
+// How often a send tries, how long it waits, and what an error means for it. Spec:
+// spec/strict/send.md.
 #pragma once
 
 #include "fault_table.h"
 
 namespace sidestep::core {
 
-inline constexpr Millis kLeastTime = 10;       ///< [ST-18] nothing starts with less time left
-inline constexpr Millis kLateTimer = 100;      ///< [ST-26] an event that is later shows that the client was held up
+inline constexpr Millis kLeastTime = 10;  ///< [ST-18] nothing starts with less time left
+/// [ST-26] an event that is later shows that the client was held up
+inline constexpr Millis kLateTimer = 100;
 inline constexpr Millis kFirstPause = 100;     ///< [ST-32]
 inline constexpr Millis kLongestPause = 1000;  ///< [ST-32]
 
 /// [ST-29] Whether the broker can't take this message at all.
 constexpr bool refuses_message(std::int32_t code) {
-  return code == kNoPermission || code == kTopicNotExist || code == kNoBuyerId || code == kNotInCurrentUnit;
+  return code == kNoPermission || code == kTopicNotExist || code == kNoBuyerId ||
+         code == kNotInCurrentUnit;
 }
 
-/// [ST-30] [ST-31] Whether the error code may come from a route that is out of date, and whether it mostly has other causes.
-constexpr bool mostly_has_other_causes(std::int32_t code) { return code == kSystemError || code == kSystemBusy; }
+/// [ST-30] [ST-31] Whether the error code may come from a route that is out of date, and whether it
+/// mostly has other causes.
+constexpr bool mostly_has_other_causes(std::int32_t code) {
+  return code == kSystemError || code == kSystemBusy;
+}
 constexpr bool may_mean_stale_route(std::int32_t code) {
-  return mostly_has_other_causes(code) || code == kServiceNotAvailable || code == kNoPermission || code == kTopicNotExist ||
-         code == kInvalidParameter;
+  return mostly_has_other_causes(code) || code == kServiceNotAvailable || code == kNoPermission ||
+         code == kTopicNotExist || code == kInvalidParameter;
 }
 
 /// [ST-28] Whether the send tries again after the error code.
 constexpr bool is_retried(std::int32_t code, bool explicit_queue) {
-  return may_mean_stale_route(code) || code == kFlowControl || code == kGoAway || (refuses_message(code) && !explicit_queue);
+  return may_mean_stale_route(code) || code == kFlowControl || code == kGoAway ||
+         (refuses_message(code) && !explicit_queue);
 }
 
 constexpr bool connect_failed(ObservationKind what) {
-  return what == ObservationKind::connect_refused || what == ObservationKind::connect_timed_out || what == ObservationKind::name_not_resolved;
+  return what == ObservationKind::connect_refused || what == ObservationKind::connect_timed_out ||
+         what == ObservationKind::name_not_resolved;
 }
 
 /// [ST-19] Whether the broker may have received the message, so that the attempt counts.
-constexpr bool may_have_arrived(ObservationKind what) { return !connect_failed(what) && what != ObservationKind::no_address && what != ObservationKind::no_time; }
+constexpr bool may_have_arrived(ObservationKind what) {
+  return !connect_failed(what) && what != ObservationKind::no_address &&
+         what != ObservationKind::no_time;
+}
 
 /// [ST-19] How many attempts of a send may reach a broker, at least 1.
 constexpr std::int64_t strict_attempts(Mode mode, std::int32_t retries) {
@@ -44,12 +55,16 @@ constexpr Millis strict_cap(Mode mode, std::int32_t retries, Millis cap, Millis 
   return max(cap > 0 ? cap : timeout / strict_attempts(mode, retries), kLeastTime);
 }
 
-/// [ST-23] Whether a send may try this broker beside an attempt that has waited for `wait` ms. `patience`: the cap or the remaining time.
-constexpr bool is_much_faster(const FaultItem& item, Millis wait, Millis patience, Millis now, Millis tolerance) {
+/// [ST-23] Whether a send may try this broker beside an attempt that has waited for `wait` ms.
+/// `patience`: the cap or the remaining time.
+constexpr bool is_much_faster(const FaultItem& item, Millis wait, Millis patience, Millis now,
+                              Millis tolerance) {
   const bool has_stored = item.last == AttemptResult::stored || item.last == AttemptResult::unsafe;
-  const bool is_unknown = !has_stored && item.silent_since == kNever && now - item.attempted_at >= wait;
+  const bool is_unknown =
+      !has_stored && item.silent_since == kNever && now - item.attempted_at >= wait;
   if (is_unknown && wait >= 3 * patience) return true;
-  return item.last != AttemptResult::none && wait > much_more_than(expected_cost(item, now), tolerance);
+  return item.last != AttemptResult::none &&
+         wait > much_more_than(expected_cost(item, now), tolerance);
 }
 
 }  // namespace sidestep::core

@@ -34,19 +34,26 @@ constexpr std::uint32_t seat_of(std::uint32_t i, std::uint32_t n) {
 }
 
 /// [ST-12] The numerator of the entry's key. The denominator is the broker's number of queues.
-constexpr std::int64_t key_of(const Turn& turn, TurnEntry entry) { return std::int64_t{entry.index} * turn.seats + entry.seat; }
+constexpr std::int64_t key_of(const Turn& turn, TurnEntry entry) {
+  return std::int64_t{entry.index} * turn.seats + entry.seat;
+}
 
 constexpr bool comes_before(const Turn& turn, TurnEntry a, TurnEntry b) {
-  const std::int64_t difference = key_of(turn, a) * turn.brokers[b.seat].queues - key_of(turn, b) * turn.brokers[a.seat].queues;
+  const std::int64_t difference =
+      key_of(turn, a) * turn.brokers[b.seat].queues - key_of(turn, b) * turn.brokers[a.seat].queues;
   return difference == 0 ? a.seat < b.seat : difference < 0;
 }
 
-/// The steps from `cursor` to the next queue of the broker. The keys give the queue's number without a search, at most one too low.
-constexpr std::uint32_t distance_to(const Turn& turn, std::uint32_t cursor, const TurnBroker& broker) {
+/// The steps from `cursor` to the next queue of the broker. The keys give the queue's number
+/// without a search, at most one too low.
+constexpr std::uint32_t distance_to(const Turn& turn, std::uint32_t cursor,
+                                    const TurnBroker& broker) {
   const TurnEntry from = turn.entries[cursor];
-  std::int64_t index = key_of(turn, from) * broker.queues / turn.seats / turn.brokers[from.seat].queues;
+  std::int64_t index =
+      key_of(turn, from) * broker.queues / turn.seats / turn.brokers[from.seat].queues;
   if (broker.places[index] < cursor) ++index;
-  return index < broker.queues ? broker.places[index] - cursor : broker.places[0] + turn.size - cursor;
+  return index < broker.queues ? broker.places[index] - cursor
+                               : broker.places[0] + turn.size - cursor;
 }
 
 /// What a send remembers of a broker.
@@ -69,11 +76,13 @@ struct SelectionView {
 constexpr Millis threshold_of(const SelectionView& view) {
   Millis threshold = kNoThreshold;
   for (std::uint32_t seat = 0; seat < view.turn.seats; ++seat)
-    threshold = min(threshold, threshold_beside(view.table[view.turn.brokers[seat].id], view.now.time, view.tolerance));
+    threshold = min(threshold, threshold_beside(view.table[view.turn.brokers[seat].id],
+                                                view.now.time, view.tolerance));
   return threshold;
 }
 
-/// [ST-14] The criteria 2 and 3, the best first. `doubtful`: a retry has no recent sign that the broker stores promptly.
+/// [ST-14] The criteria 2 and 3, the best first. `doubtful`: a retry has no recent sign that the
+/// broker stores promptly.
 enum class Health : std::uint8_t { good, doubtful, isolated };
 
 /// [ST-14] The lowest rank is the best.
@@ -90,45 +99,56 @@ constexpr bool is_better(const Rank& a, const Rank& b) {
   return a.cost != b.cost ? a.cost < b.cost : a.distance < b.distance;
 }
 
-constexpr Rank rank_of(const SelectionView& view, std::uint32_t cursor, Millis threshold, const TurnBroker& broker) {
+constexpr Rank rank_of(const SelectionView& view, std::uint32_t cursor, Millis threshold,
+                       const TurnBroker& broker) {
   const FaultItem& item = view.table[broker.id];
   const std::int32_t tried = view.marks[broker.id].tried;
   const std::uint32_t distance = distance_to(view.turn, cursor, broker);
-  if (is_isolated(item, threshold, view.now)) return {tried, Health::isolated, current_cost(item, view.now.time), distance};
+  if (is_isolated(item, threshold, view.now))
+    return {tried, Health::isolated, current_cost(item, view.now.time), distance};
   const Millis expected = expected_cost(item, view.now.time);
-  if (view.is_retry && (item.last != AttemptResult::stored || expected > threshold)) return {tried, Health::doubtful, expected, distance};
+  if (view.is_retry && (item.last != AttemptResult::stored || expected > threshold))
+    return {tried, Health::doubtful, expected, distance};
   return {tried, Health::good, 0, distance};
 }
 
 struct Choice {
-  std::uint32_t place = kNoPosition;  ///< of the chosen queue in the turn; kNoPosition: there is no candidate
-  std::uint32_t next_cursor = 0;      ///< [ST-15] the cursor, once this queue is used
+  /// of the chosen queue in the turn; kNoPosition: there is no candidate
+  std::uint32_t place = kNoPosition;
+  std::uint32_t next_cursor = 0;  ///< [ST-15] the cursor, once this queue is used
 };
 
-/// [ST-14] `cursor`: a place in the turn, which is not empty. The time grows with the brokers, not with the queues.
+/// [ST-14] `cursor`: a place in the turn, which is not empty. The time grows with the brokers, not
+/// with the queues.
 /// Java: selectOneMessageQueue; criterion 2 does the work of pickOneAtLeast.
 constexpr Choice select_strict(const SelectionView& view, std::uint32_t cursor) {
   const BrokerId next = view.turn.brokers[view.turn.entries[cursor].seat].id;
-  const bool is_below_any_threshold = !is_failing(view.table[next]) && current_cost(view.table[next], view.now.time) <= view.tolerance;
+  const bool is_below_any_threshold =
+      !is_failing(view.table[next]) &&
+      current_cost(view.table[next], view.now.time) <= view.tolerance;
   const bool is_usual_case = !view.is_retry && !view.marks[next].excluded && is_below_any_threshold;
   if (is_usual_case) return {cursor, (cursor + 1) % view.turn.size};  // in constant time
 
   const Millis threshold = threshold_of(view);
   bool found = false;
   Rank best;
-  std::uint32_t to_alternative = view.turn.size;  // the steps to the first queue of a candidate that is neither tried nor isolated
+  // the steps to the first queue of a candidate that is neither tried nor isolated
+  std::uint32_t to_alternative = view.turn.size;
   for (std::uint32_t seat = 0; seat < view.turn.seats; ++seat) {
     const TurnBroker& broker = view.turn.brokers[seat];
     if (view.marks[broker.id].excluded) continue;
     const Rank rank = rank_of(view, cursor, threshold, broker);
     if (!found || is_better(rank, best)) best = rank;
-    if (rank.tried == 0 && rank.health != Health::isolated && rank.distance < to_alternative) to_alternative = rank.distance;
+    if (rank.tried == 0 && rank.health != Health::isolated && rank.distance < to_alternative)
+      to_alternative = rank.distance;
     found = true;
   }
   if (!found) return {};
   const std::uint32_t place = (cursor + best.distance) % view.turn.size;
   const FaultItem& chosen = view.table[view.turn.brokers[view.turn.entries[place].seat].id];
-  const bool stays = to_alternative < best.distance || (view.is_retry && chosen.last == AttemptResult::unanswered);  // [ST-15]
+  // [ST-15]
+  const bool stays =
+      to_alternative < best.distance || (view.is_retry && chosen.last == AttemptResult::unanswered);
   return {place, stays ? cursor : (place + 1) % view.turn.size};
 }
 

@@ -13,30 +13,40 @@ namespace sidestep::core {
 /// One attempt of a send.
 struct AttemptState {
   Queue queue;
-  Millis since = 0;          ///< [ST-22] its start, or its latest hand-over
-  Millis limit = 0;          ///< [ST-21]
-  std::int32_t repeats = 0;  ///< the number of the attempt that this one repeats over a new connection [ST-33]; 0: none
+  Millis since = 0;  ///< [ST-22] its start, or its latest hand-over
+  Millis limit = 0;  ///< [ST-21]
+  /// the number of the attempt that this one repeats over a new connection [ST-33]; 0: none
+  std::int32_t repeats = 0;
   bool open = true;
   bool returns = false;  ///< the send had tried this broker before [ST-25]
   bool refused = false;  ///< the broker has refused the message [ST-29]
   bool held_up = false;  ///< the client was held up while the attempt was open [ST-26]
 };
 
-/// `refreshing`: waiting for a fresh route [ST-31]; `pausing`: waiting before the next attempt [ST-32]. Attempts may be open meanwhile.
-enum class SendPhase : std::uint8_t { idle, looking_up, looking_up_template, sending, refreshing, pausing, done };
+/// `refreshing`: waiting for a fresh route [ST-31]; `pausing`: waiting before the next attempt
+/// [ST-32]. Attempts may be open meanwhile.
+enum class SendPhase : std::uint8_t {
+  idle,
+  looking_up,
+  looking_up_template,
+  sending,
+  refreshing,
+  pausing,
+  done
+};
 
 struct SendState {
   SendRequest request;
   SendPhase phase = SendPhase::idle;
-  Millis started = 0;                   ///< when the user called send()
-  Millis cap = 0;                       ///< [ST-20]
-  Millis timer_at = 0;                  ///< [ST-26] when the send needs its timer
-  Millis resume_at = 0;                 ///< the end of the refresh or pause
-  std::int64_t attempts_left = 0;       ///< [ST-19] how many more attempts may reach a broker
-  std::int32_t attempts = 0;            ///< the number of attempts made
-  std::int32_t open = 0;                ///< how many of them are open
-  std::int32_t failed_last = -1;        ///< the number of the attempt that failed last; -1: none
-  ObservationKind failure = ObservationKind::answer;          ///< how it failed
+  Millis started = 0;              ///< when the user called send()
+  Millis cap = 0;                  ///< [ST-20]
+  Millis timer_at = 0;             ///< [ST-26] when the send needs its timer
+  Millis resume_at = 0;            ///< the end of the refresh or pause
+  std::int64_t attempts_left = 0;  ///< [ST-19] how many more attempts may reach a broker
+  std::int32_t attempts = 0;       ///< the number of attempts made
+  std::int32_t open = 0;           ///< how many of them are open
+  std::int32_t failed_last = -1;   ///< the number of the attempt that failed last; -1: none
+  ObservationKind failure = ObservationKind::answer;  ///< how it failed
   std::int32_t paused_after = 0;        ///< the number of attempts made before the latest pause
   Millis next_pause = kFirstPause;      ///< [ST-32]
   bool stale = false;                   ///< [ST-31] the route may be out of date
@@ -46,35 +56,46 @@ struct SendState {
   bool is_final = false;                ///< [ST-28] `error` is final
   Ending error = Ending::call_timeout;  ///< [ST-18] [ST-35] how the send ends if it fails
   std::int32_t error_code = 0;
-  std::int32_t unsafe_status = kSuccess;  ///< [ST-27] the latest status other than OK; the message is stored then
+  /// [ST-27] the latest status other than OK; the message is stored then
+  std::int32_t unsafe_status = kSuccess;
 };
 
 constexpr bool is_looking_up(const SendState& state) {
   return state.phase == SendPhase::looking_up || state.phase == SendPhase::looking_up_template;
 }
 /// Whether the event `looked_up` fits the send.
-constexpr bool waits_for_route(const SendState& state) { return is_looking_up(state) || state.phase == SendPhase::refreshing; }
+constexpr bool waits_for_route(const SendState& state) {
+  return is_looking_up(state) || state.phase == SendPhase::refreshing;
+}
 
-/// What the caller does next. After `select`, the caller moves the cursor if the next action is `attempt` [ST-15].
+/// What the caller does next. After `select`, the caller moves the cursor if the next action is
+/// `attempt` [ST-15].
 struct SendAction {
   SendActionKind kind = SendActionKind::ignore;
-  Millis limit = 0;            ///< [ST-26] wait, route query, attempt: the send needs a timer event after so many ms
-  bool refresh = false;        ///< [ST-30] wait, attempt, finish: ask for an early refresh of the route, and do not wait for it
+  /// [ST-26] wait, route query, attempt: the send needs a timer event after so many ms
+  Millis limit = 0;
+  /// [ST-30] wait, attempt, finish: ask for an early refresh of the route, and do not wait for it
+  bool refresh = false;
   bool from_template = false;  ///< route query: look up the template topic instead of the topic
   SendEnd end;                 ///< finish
 };
 
-/// The fault items of all brokers, by broker number, and what belongs to them. The caller owns the items.
+/// The fault items of all brokers, by broker number, and what belongs to them. The caller owns the
+/// items.
 struct FaultTable {
   FaultItem* items = nullptr;
   std::int64_t selections = 0;  ///< [ST-15]
   Millis tolerance = kDefaultTolerance;
 };
 
-/// [ST-14] The mark of a broker whose last attempt has this number. Only the last attempt at a broker can be open or refused.
-constexpr Mark mark_after(const AttemptState& attempt, std::int32_t number) { return {number, attempt.open || attempt.refused}; }
+/// [ST-14] The mark of a broker whose last attempt has this number. Only the last attempt at a
+/// broker can be open or refused.
+constexpr Mark mark_after(const AttemptState& attempt, std::int32_t number) {
+  return {number, attempt.open || attempt.refused};
+}
 
-/// [SL-1] One step of a send. It changes only `state`, `attempts` and `table`. The action `attempt` is about the last of `attempts`.
+/// [SL-1] One step of a send. It changes only `state`, `attempts` and `table`. The action `attempt`
+/// is about the last of `attempts`.
 struct StrictSend {
   SendState& state;
   AttemptState* attempts;  ///< those that the send has made, and room for one more
@@ -87,7 +108,9 @@ struct StrictSend {
     switch (event.kind) {
       case SendEventKind::begin: return begin(event.request);
       case SendEventKind::looked_up: return looked_up(event);
-      case SendEventKind::selected: return event.selection == SelectResult::queue ? selected(event.queue, event.tried) : none_selected();
+      case SendEventKind::selected:
+        return event.selection == SelectResult::queue ? selected(event.queue, event.tried)
+                                                      : none_selected();
       case SendEventKind::observed: return observed(event);
       case SendEventKind::timer:
       default: return next();
@@ -97,10 +120,13 @@ struct StrictSend {
  private:
   // ---- Events ----
 
-  /// The caller gives `begin` only to a new state, `looked_up` only if waits_for_route(), and `selected` only after the action `select`.
+  /// The caller gives `begin` only to a new state, `looked_up` only if waits_for_route(), and
+  /// `selected` only after the action `select`.
   constexpr bool fits(const SendEvent& event) const {
-    if (state.phase == SendPhase::idle || state.phase == SendPhase::done) return event.kind == SendEventKind::begin;
-    return event.kind != SendEventKind::observed || ends_send(event.what) || open_attempt(event.attempt) > 0;
+    if (state.phase == SendPhase::idle || state.phase == SendPhase::done)
+      return event.kind == SendEventKind::begin;
+    return event.kind != SendEventKind::observed || ends_send(event.what) ||
+           open_attempt(event.attempt) > 0;
   }
 
   constexpr SendAction begin(const SendRequest& request) {
@@ -108,13 +134,19 @@ struct StrictSend {
     state.started = now;
     state.attempts_left = strict_attempts(request.mode, request.retries);
     state.cap = strict_cap(request.mode, request.retries, request.cap, request.timeout);
-    if (request.service != ServiceState::running) return finish(Ending::not_running, 0);  // [ST-16]
-    if (!request.verdict.ok) return finish_with_fault(Ending::invalid, request.verdict.code, request.verdict.kind);
-    return request.explicit_queue || request.cached == Cached::queues ? next() : query_route(SendPhase::looking_up);  // [ST-17]
+    // [ST-16]
+    if (request.service != ServiceState::running) return finish(Ending::not_running, 0);
+    if (!request.verdict.ok)
+      return finish_with_fault(Ending::invalid, request.verdict.code, request.verdict.kind);
+    // [ST-17]
+    return request.explicit_queue || request.cached == Cached::queues
+               ? next()
+               : query_route(SendPhase::looking_up);
   }
 
   constexpr SendAction looked_up(const SendEvent& event) {
-    if (event.route_query != RouteQueryResult::queues && is_looking_up(state)) return found_no_queue(event);
+    if (event.route_query != RouteQueryResult::queues && is_looking_up(state))
+      return found_no_queue(event);
     if (event.route_query == RouteQueryResult::queues) {
       for (std::int32_t i = 0; i < state.attempts; ++i) attempts[i].refused = false;  // [ST-29]
     }
@@ -124,22 +156,29 @@ struct StrictSend {
 
   /// [ST-17]
   constexpr SendAction found_no_queue(const SendEvent& event) {
-    if (event.route_query == RouteQueryResult::fault) return finish_with_fault(Ending::client_error, kClientNoRoute, event.fault);
+    if (event.route_query == RouteQueryResult::fault)
+      return finish_with_fault(Ending::client_error, kClientNoRoute, event.fault);
     const bool failed = event.route_query == RouteQueryResult::failed;
-    if (failed && event.failure == RouteQueryFailure::unknown_topic && state.phase == SendPhase::looking_up)
+    if (failed && event.failure == RouteQueryFailure::unknown_topic &&
+        state.phase == SendPhase::looking_up)
       return query_route(SendPhase::looking_up_template);
-    return finish(Ending::client_error, failed && event.failure == RouteQueryFailure::no_name_server ? kClientNoNameServer : kClientNoRoute);
+    return finish(Ending::client_error, failed && event.failure == RouteQueryFailure::no_name_server
+                                            ? kClientNoNameServer
+                                            : kClientNoRoute);
   }
 
-  /// Makes an attempt at `queue`, unless the send must wait. `tried`: the number of its last attempt at this broker; 0: none.
+  /// Makes an attempt at `queue`, unless the send must wait. `tried`: the number of its last
+  /// attempt at this broker; 0: none.
   constexpr SendAction selected(Queue queue, std::int32_t tried) {
-    if (state.open > 0 &&
-        !is_much_faster(table.items[queue.broker], wait_of(newest_open()), min(state.cap, remaining()), now, table.tolerance))
+    if (state.open > 0 && !is_much_faster(table.items[queue.broker], wait_of(newest_open()),
+                                          min(state.cap, remaining()), now, table.tolerance))
       return select_again_later();  // [ST-23]
     const bool failed_last = tried == state.failed_last;
-    const bool is_last_chance = state.attempts_left == 1 && state.error == Ending::broker_error && state.error_code != kSystemBusy;
+    const bool is_last_chance = state.attempts_left == 1 && state.error == Ending::broker_error &&
+                                state.error_code != kSystemBusy;
     if (state.stale && (failed_last || is_last_chance)) return refresh();  // [ST-31]
-    const bool needs_pause = failed_last ? state.failure != ObservationKind::closed_reused : !may_have_arrived(state.failure);
+    const bool needs_pause = failed_last ? state.failure != ObservationKind::closed_reused
+                                         : !may_have_arrived(state.failure);
     if (needs_pause && tried > state.paused_after) return pause();  // [ST-32]
     if (!state.request.explicit_queue) ++table.selections;          // [ST-15]
     return start({.queue = queue, .returns = tried > 0});
@@ -151,15 +190,20 @@ struct StrictSend {
   }
 
   constexpr SendAction observed(const SendEvent& event) {
-    if (ends_send(event.what)) return fail_with(event.what == ObservationKind::cancelled ? Ending::cancelled : Ending::interrupted, 0);  // [ST-34]
+    // [ST-34]
+    if (ends_send(event.what))
+      return fail_with(
+          event.what == ObservationKind::cancelled ? Ending::cancelled : Ending::interrupted, 0);
     const std::int32_t number = open_attempt(event.attempt);
     if (event.what == ObservationKind::handed_off) return handed_over(number - 1);
     const AttemptState attempt = attempts[number - 1];
     close(number - 1, result_of(event.what, event.code));
-    if (event.what == ObservationKind::answer && (event.code == kSuccess || !state.request.retry_not_ok))
+    if (event.what == ObservationKind::answer &&
+        (event.code == kSuccess || !state.request.retry_not_ok))
       return finish(Ending::answered, event.code);  // [ST-27]
     const bool go_away = event.what == ObservationKind::broker_error && event.code == kGoAway;
-    if (go_away && attempt.repeats == 0 && !state.is_final && remaining() >= kLeastTime) {  // [ST-33]
+    // [ST-33]
+    if (go_away && attempt.repeats == 0 && !state.is_final && remaining() >= kLeastTime) {
       ++state.attempts_left;
       return start({.queue = attempt.queue, .repeats = number, .returns = attempt.returns});
     }
@@ -200,7 +244,8 @@ struct StrictSend {
     } else if (what == ObservationKind::no_time) {
       note_error(Ending::call_timeout, 0, false);
     } else {
-      note_error(Ending::client_error, what == ObservationKind::silent ? kClientTimeout : -1, false);
+      note_error(Ending::client_error, what == ObservationKind::silent ? kClientTimeout : -1,
+                 false);
     }
   }
 
@@ -225,18 +270,22 @@ struct StrictSend {
 
   /// Chooses the action by the steps at the end of the specification.
   constexpr SendAction next() {
-    if (is_looking_up(state)) return remaining() < kLeastTime ? fail() : wait(time_to_query_route());
+    if (is_looking_up(state))
+      return remaining() < kLeastTime ? fail() : wait(time_to_query_route());
     const Millis until_overdue = state.open > 0 ? newest_open().limit - wait_of(newest_open()) : 0;
     if (state.open > 0 && until_overdue <= 0 && !state.was_overdue) {  // [ST-30]
       state.was_overdue = true;
       state.refresh_now = true;
     }
-    const bool may_start = state.attempts_left > 0 && !state.is_final && remaining() >= kLeastTime;  // [ST-18] [ST-19] [ST-28]
-    if (state.open > 0 ? remaining() <= 0 : !may_start) return fail();                               // [ST-34]
-    if (state.phase != SendPhase::sending && now < state.resume_at) return wait(state.resume_at - now);
+    // [ST-18] [ST-19] [ST-28]
+    const bool may_start = state.attempts_left > 0 && !state.is_final && remaining() >= kLeastTime;
+    if (state.open > 0 ? remaining() <= 0 : !may_start) return fail();  // [ST-34]
+    if (state.phase != SendPhase::sending && now < state.resume_at)
+      return wait(state.resume_at - now);
     state.phase = SendPhase::sending;
-    if (until_overdue > 0) return wait(until_overdue);                                             // [ST-23]
-    if (!may_start || (state.request.explicit_queue && state.open > 0)) return wait(remaining());  // [ST-24]
+    if (until_overdue > 0) return wait(until_overdue);  // [ST-23]
+    // [ST-24]
+    if (!may_start || (state.request.explicit_queue && state.open > 0)) return wait(remaining());
     if (state.request.explicit_queue) return selected(state.request.queue, state.attempts);
     return {.kind = SendActionKind::select, .end = {}};
   }
@@ -267,8 +316,9 @@ struct StrictSend {
 
   constexpr SendAction start(AttemptState attempt) {
     attempt.since = now;
-    attempt.limit = min(state.cap, state.attempts == 0 ? remaining() : 3 * remaining() / 4);  // [ST-21]
-    if (state.request.mode != Mode::oneway) record_start(attempt);                            // [ST-25]
+    // [ST-21]
+    attempt.limit = min(state.cap, state.attempts == 0 ? remaining() : 3 * remaining() / 4);
+    if (state.request.mode != Mode::oneway) record_start(attempt);  // [ST-25]
     attempts[state.attempts] = attempt;
     ++state.attempts;
     ++state.open;
@@ -282,9 +332,11 @@ struct StrictSend {
     return fail_with(state.error, state.error_code);
   }
 
-  /// [ST-27] After a status other than OK the message is stored, so the send must not report an error.
+  /// [ST-27] After a status other than OK the message is stored, so the send must not report an
+  /// error.
   constexpr SendAction fail_with(Ending ending, std::int32_t code) {
-    return state.unsafe_status == kSuccess ? finish(ending, code) : finish(Ending::answered, state.unsafe_status);
+    return state.unsafe_status == kSuccess ? finish(ending, code)
+                                           : finish(Ending::answered, state.unsafe_status);
   }
 
   /// [ST-16]
@@ -293,7 +345,9 @@ struct StrictSend {
       if (attempts[i].open) close(i, AttemptResult::unanswered);  // [ST-25]
     }
     state.phase = SendPhase::done;
-    return {.kind = SendActionKind::finish, .refresh = state.refresh_now || state.refresh_at_end, .end = {ending, code, state.attempts}};
+    return {.kind = SendActionKind::finish,
+            .refresh = state.refresh_now || state.refresh_at_end,
+            .end = {ending, code, state.attempts}};
   }
 
   constexpr SendAction finish_with_fault(Ending ending, std::int32_t code, FaultKind fault) {
@@ -312,7 +366,9 @@ struct StrictSend {
   /// [ST-23] Another broker may turn out to be much faster at any time.
   constexpr SendAction select_again_later() { return wait(max(state.cap / 10, kLeastTime)); }
 
-  constexpr SendAction wait(Millis limit) { return act(SendActionKind::wait, min(limit, remaining())); }
+  constexpr SendAction wait(Millis limit) {
+    return act(SendActionKind::wait, min(limit, remaining()));
+  }
 
   constexpr SendAction act(SendActionKind kind, Millis limit) {
     const SendAction action{.kind = kind, .limit = limit, .refresh = state.refresh_now, .end = {}};
@@ -329,13 +385,16 @@ struct StrictSend {
     --state.open;
     const AttemptState attempt = attempts[index];
     if (result == AttemptResult::rejected && attempt.returns) result = AttemptResult::neutral;
-    if (result == AttemptResult::unanswered && attempt.held_up) result = AttemptResult::neutral;  // [ST-26]
+    // [ST-26]
+    if (result == AttemptResult::unanswered && attempt.held_up) result = AttemptResult::neutral;
     if (state.request.mode == Mode::oneway) {
       if (result == AttemptResult::neutral) return;
       record_start(attempt);
     }
     const BrokerId broker = attempt.queue.broker;
-    table.items[broker] = record_result(table.items[broker], result, attempt.held_up ? 0 : wait_of(attempt), now);  // [ST-26]
+    // [ST-26]
+    table.items[broker] =
+        record_result(table.items[broker], result, attempt.held_up ? 0 : wait_of(attempt), now);
   }
 
   constexpr void record_start(const AttemptState& attempt) {
@@ -347,7 +406,8 @@ struct StrictSend {
     for (std::int32_t i = 0; i < state.attempts; ++i) attempts[i].held_up = true;
   }
 
-  /// The attempt that an observation is about: `number`, or for 0 the last open one. Returns 0 if it is not open.
+  /// The attempt that an observation is about: `number`, or for 0 the last open one. Returns 0 if
+  /// it is not open.
   constexpr std::int32_t open_attempt(std::int32_t number) const {
     std::int32_t found = 0;
     for (std::int32_t i = 0; i < state.attempts; ++i) {
@@ -365,8 +425,12 @@ struct StrictSend {
     return attempts[newest];
   }
 
-  static constexpr bool ends_send(ObservationKind what) { return what == ObservationKind::cancelled || what == ObservationKind::interrupted; }
-  constexpr Millis wait_of(const AttemptState& attempt) const { return elapsed(attempt.since, now); }
+  static constexpr bool ends_send(ObservationKind what) {
+    return what == ObservationKind::cancelled || what == ObservationKind::interrupted;
+  }
+  constexpr Millis wait_of(const AttemptState& attempt) const {
+    return elapsed(attempt.since, now);
+  }
   constexpr Millis remaining() const { return state.request.timeout - elapsed(state.started, now); }
   /// [ST-18] The time until less than kLeastTime is left.
   constexpr Millis time_to_query_route() const { return remaining() - kLeastTime + 1; }

@@ -1,15 +1,19 @@
-// The events of a send loop, and the parts of its actions. Spec: spec/strict/send.md, spec/releases/send-loop.md.
+// The events of a send loop, and the parts of its actions. Spec: spec/strict/send.md,
+// spec/releases/send-loop.md.
 //
-// The send loop does no I/O: it receives events and returns actions, and its caller carries them out. The caller also numbers the brokers,
-// and keeps the queue list, the cursor and the marks of the brokers.
-// All times are in ms. A moment `now` is 0 <= now < kTimeEnd; a timeout and a cap are between -kTimeEnd and kTimeEnd.
+// The send loop does no I/O: it receives events and returns actions, and its caller carries them
+// out. The caller also numbers the brokers, and keeps the queue list, the cursor and the marks of
+// the brokers.
+// All times are in ms. A moment `now` is 0 <= now < kTimeEnd; a timeout and a cap are between
+// -kTimeEnd and kTimeEnd.
 #pragma once
 
 #include "validate.h"
 
 namespace sidestep::core {
 
-/// What the producer already has when the send begins: no route of the topic, an empty queue list, or a list with queues.
+/// What the producer already has when the send begins: no route of the topic, an empty queue list,
+/// or a list with queues.
 enum class Cached : std::uint8_t { nothing, empty, queues };
 
 struct SendRequest {
@@ -30,19 +34,21 @@ enum class SendEventKind : std::uint8_t { begin, looked_up, selected, observed, 
 enum class RouteQueryResult : std::uint8_t { queues, empty, failed, fault };
 enum class SelectResult : std::uint8_t { queue, none };
 
-/// An event. The comment of a member names the events that use the member. The functions below build events.
+/// An event. The comment of a member names the events that use the member. The functions below
+/// build events.
 struct SendEvent {
   SendEventKind kind = SendEventKind::timer;
-  SendRequest request;                                   ///< begin
-  RouteQueryResult route_query = RouteQueryResult::queues;            ///< looked_up
-  RouteQueryFailure failure = RouteQueryFailure::unknown_topic;  ///< looked_up with RouteQueryResult::failed
-  SelectResult selection = SelectResult::queue;          ///< selected
-  Queue queue;                                           ///< selected with SelectResult::queue
-  std::int32_t tried = 0;                                ///< the same: the number of the last attempt at its broker; 0: none
-  FaultKind fault = FaultKind::null;                     ///< looked_up with RouteQueryResult::fault
-  ObservationKind what = ObservationKind::answer;                              ///< observed
-  std::int32_t code = 0;                                 ///< observed
-  std::int32_t attempt = 0;                              ///< observed: the number of the attempt; 0: the last one that is open
+  SendRequest request;                                      ///< begin
+  RouteQueryResult route_query = RouteQueryResult::queues;  ///< looked_up
+  /// looked_up with RouteQueryResult::failed
+  RouteQueryFailure failure = RouteQueryFailure::unknown_topic;
+  SelectResult selection = SelectResult::queue;  ///< selected
+  Queue queue;                                   ///< selected with SelectResult::queue
+  std::int32_t tried = 0;  ///< the same: the number of the last attempt at its broker; 0: none
+  FaultKind fault = FaultKind::null;               ///< looked_up with RouteQueryResult::fault
+  ObservationKind what = ObservationKind::answer;  ///< observed
+  std::int32_t code = 0;                           ///< observed
+  std::int32_t attempt = 0;  ///< observed: the number of the attempt; 0: the last one that is open
 };
 
 constexpr SendEvent send_begin(SendRequest request) {
@@ -86,7 +92,8 @@ constexpr SendEvent send_none_selected() {
   e.selection = SelectResult::none;
   return e;
 }
-constexpr SendEvent send_observed(ObservationKind what, std::int32_t code, std::int32_t attempt = 0) {
+constexpr SendEvent send_observed(ObservationKind what, std::int32_t code,
+                                  std::int32_t attempt = 0) {
   SendEvent e;
   e.kind = SendEventKind::observed;
   e.what = what;
@@ -97,12 +104,12 @@ constexpr SendEvent send_observed(ObservationKind what, std::int32_t code, std::
 constexpr SendEvent send_timer() { return {}; }
 
 enum class SendActionKind : std::uint8_t {
-  ignore,   ///< the event did not fit the phase, and nothing changed
-  wait,     ///< wait for the next event
-  route_query,   ///< look up the route; the event `looked_up` brings the result
-  select,   ///< select a queue; the event `selected` brings the result, at once
-  attempt,  ///< send the message to a queue; the event `observed` brings the result
-  finish,   ///< the send is over
+  ignore,       ///< the event did not fit the phase, and nothing changed
+  wait,         ///< wait for the next event
+  route_query,  ///< look up the route; the event `looked_up` brings the result
+  select,       ///< select a queue; the event `selected` brings the result, at once
+  attempt,      ///< send the message to a queue; the event `observed` brings the result
+  finish,       ///< the send is over
 };
 
 /// How a send ended.

@@ -1,4 +1,5 @@
-// The words that the rule and its events share: modes, route queries and observations. Spec: spec/vocabulary.md.
+// The words that the rule and its events share: modes, route queries and observations. Spec:
+// spec/vocabulary.md.
 #pragma once
 
 #include "../endings.h"
@@ -7,7 +8,13 @@
 namespace sidestep::core {
 
 /// Why a route query found no route.
-enum class RouteQueryFailure : std::uint8_t { unknown_topic, no_name_server, connect_failed, timed_out, bad_answer };
+enum class RouteQueryFailure : std::uint8_t {
+  unknown_topic,
+  no_name_server,
+  connect_failed,
+  timed_out,
+  bad_answer
+};
 
 enum class Mode : std::uint8_t { sync, async, oneway };
 enum class ServiceState : std::uint8_t { not_started, running, shut_down };

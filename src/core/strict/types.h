@@ -1,9 +1,11 @@
 // The values that the rule works on: moments, brokers and queues. Spec: spec/vocabulary.md.
 //
-// Read the headers of this folder in this order: types, terms, codes, fault_table, select, validation_choices, validate, send_events,
-// retry, send. A struct with a pointer does not own the memory.
+// Read the headers of this folder in this order: types, terms, codes, fault_table, select,
+// validation_choices, validate, send_events, retry, send. A struct with a pointer does not own the
+// memory.
 //
-// The proofs translate fault table, selection and send into Coq, so these use only the plain C++ that formal/strict/translate.py lists.
+// The proofs translate fault table, selection and send into Coq, so these use only the plain C++
+// that formal/strict/translate.py lists.
 #pragma once
 
 #include <cstddef>
@@ -11,7 +13,8 @@
 
 namespace sidestep::core {
 
-/// A moment or a span, in ms. A moment t is 0 <= t < 2^61. A latency is negative if the clock was set back meanwhile.
+/// A moment or a span, in ms. A moment t is 0 <= t < 2^61. A latency is negative if the clock was
+/// set back meanwhile.
 using Millis = std::int64_t;
 /// The number of a broker, 0 .. brokers-1. The caller of the rule numbers the broker names.
 using BrokerId = std::uint32_t;

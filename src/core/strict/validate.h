@@ -28,7 +28,8 @@ struct Verdict {
   std::int32_t code = 0;
 };
 
-inline constexpr std::int32_t kTopicIllegal = -1;  ///< [VA-13] the code of a fault of the topic; other faults have kMessageIllegal
+/// [VA-13] the code of a fault of the topic; other faults have kMessageIllegal
+inline constexpr std::int32_t kTopicIllegal = -1;
 
 /// A Unicode code point and its number of bytes in UTF-8.
 struct CodePoint {
@@ -36,13 +37,17 @@ struct CodePoint {
   std::size_t bytes = 1;
 };
 
-constexpr std::uint32_t byte_at(const char* text, std::size_t i) { return static_cast<unsigned char>(text[i]); }
+constexpr std::uint32_t byte_at(const char* text, std::size_t i) {
+  return static_cast<unsigned char>(text[i]);
+}
 
-/// Reads the first code point of a text of `size` >= 1 bytes. Ill-formed UTF-8 gives some code point, never an error.
+/// Reads the first code point of a text of `size` >= 1 bytes. Ill-formed UTF-8 gives some code
+/// point, never an error.
 constexpr CodePoint code_point(const char* text, std::size_t size) {
   const std::uint32_t lead = byte_at(text, 0);
   const std::size_t length = lead >= 0xF0 ? 4 : lead >= 0xE0 ? 3 : lead >= 0xC0 ? 2 : 1;
-  const std::size_t bytes = length < size ? length : size;  // the text may end within a code point
+  // the text may end within a code point
+  const std::size_t bytes = length < size ? length : size;
   if (bytes == 1) return {lead, 1};
   std::uint32_t value = lead & (0x7FU >> bytes);
   for (std::size_t i = 1; i < bytes; ++i) value = (value << 6) | (byte_at(text, i) & 0x3FU);
@@ -104,7 +109,8 @@ constexpr bool equal(const char* text, std::size_t size, const char* name) {
   return name[size] == '\0';
 }
 
-/// [VA-7] The template topic that no message may have as its topic. Empty: there is none. An empty topic was refused before.
+/// [VA-7] The template topic that no message may have as its topic. Empty: there is none. An empty
+/// topic was refused before.
 constexpr const char* conflicting_topic(TemplateConflict conflict) {
   switch (conflict) {
     case TemplateConflict::tbw102: return kTemplateTopic;
@@ -136,27 +142,33 @@ constexpr std::size_t forbidden_count(ForbiddenTopics set) {
   }
 }
 
-constexpr Verdict check_topic(const char* topic, std::size_t size, const ValidationChoices& choices) {
+constexpr Verdict check_topic(const char* topic, std::size_t size,
+                              const ValidationChoices& choices) {
   const bool too_long = utf16_length(topic, size) > choices.topic_length;
   if (blank(topic, size)) return {false, FaultKind::topic_blank, kTopicIllegal};
-  if (choices.length_first && too_long) return {false, FaultKind::topic_too_long, kTopicIllegal};  // [VA-6]
+  // [VA-6]
+  if (choices.length_first && too_long) return {false, FaultKind::topic_too_long, kTopicIllegal};
   if (!legal_characters(topic, size)) return {false, FaultKind::topic_characters, kTopicIllegal};
   if (too_long) return {false, FaultKind::topic_too_long, kTopicIllegal};
-  if (equal(topic, size, conflicting_topic(choices.conflict))) return {false, FaultKind::topic_conflict, kTopicIllegal};
+  if (equal(topic, size, conflicting_topic(choices.conflict)))
+    return {false, FaultKind::topic_conflict, kTopicIllegal};
   for (std::size_t i = 0; i < forbidden_count(choices.forbidden); ++i) {
-    if (equal(topic, size, kForbiddenTopics[i])) return {false, FaultKind::topic_forbidden, kTopicIllegal};
+    if (equal(topic, size, kForbiddenTopics[i]))
+      return {false, FaultKind::topic_forbidden, kTopicIllegal};
   }
   return {};
 }
 
 /// [VA-1] Checks a message. The first check that fails decides.
 constexpr Verdict validate(const MessageFacts& facts, const ValidationChoices& choices) {
-  if (!facts.message) return {false, FaultKind::message_null, kMessageIllegal};                     // [VA-2]
-  const Verdict topic = check_topic(facts.topic, facts.has_topic ? facts.topic_size : 0, choices);  // [VA-3]
+  if (!facts.message) return {false, FaultKind::message_null, kMessageIllegal};  // [VA-2]
+  // [VA-3]
+  const Verdict topic = check_topic(facts.topic, facts.has_topic ? facts.topic_size : 0, choices);
   if (!topic.ok) return topic;
-  if (!facts.has_body) return {false, FaultKind::body_null, kMessageIllegal};                        // [VA-11]
-  if (facts.body_size <= 0) return {false, FaultKind::body_empty, kMessageIllegal};                  // [VA-11]
-  if (facts.body_size > facts.max_size) return {false, FaultKind::body_too_large, kMessageIllegal};  // [VA-12]
+  if (!facts.has_body) return {false, FaultKind::body_null, kMessageIllegal};        // [VA-11]
+  if (facts.body_size <= 0) return {false, FaultKind::body_empty, kMessageIllegal};  // [VA-11]
+  // [VA-12]
+  if (facts.body_size > facts.max_size) return {false, FaultKind::body_too_large, kMessageIllegal};
   return {};
 }
 

@@ -1,4 +1,5 @@
-// What differs between rules in validation. Spec: spec/validation.md. The choices of each rule: src/core/releases/validation_rows.h.
+// What differs between rules in validation. Spec: spec/validation.md. The choices of each rule:
+// src/core/releases/validation_rows.h.
 #pragma once
 
 #include "types.h"
@@ -23,7 +24,8 @@ struct ValidationChoices {
 /// The validation of one or more rules. The row is named after the first of them.
 struct ValidationRow {
   const char* name = "";
-  bool confirmed = false;  ///< compared with the published Java classes; false: only read in the sources
+  /// compared with the published Java classes; false: only read in the sources
+  bool confirmed = false;
   ValidationChoices choices;
 };
 

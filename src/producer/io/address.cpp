@@ -10,7 +10,9 @@ namespace sidestep::producer {
 
 namespace {
 
-bool is_host_character(char c) { return static_cast<unsigned char>(c) > ' ' && c != '[' && c != ']' && c != '/' && c != 127; }
+bool is_host_character(char c) {
+  return static_cast<unsigned char>(c) > ' ' && c != '[' && c != ']' && c != '/' && c != 127;
+}
 
 std::uint16_t parse_port(std::string_view port, std::string_view whole) {
   std::uint16_t value = 0;
@@ -33,12 +35,15 @@ Address parse_address(std::string_view text) {
     throw AddressError{std::string(text), "expected host:port, but the port is missing"};
   std::string_view host = text.substr(0, colon);
   if (host.starts_with('[') && host.ends_with(']')) host = host.substr(1, host.size() - 2);
-  if (host.empty()) throw AddressError{std::string(text), "expected host:port, but the host is missing"};
+  if (host.empty())
+    throw AddressError{std::string(text), "expected host:port, but the host is missing"};
   if (!std::all_of(host.begin(), host.end(), is_host_character))
     throw AddressError{std::string(text), "the host contains an invalid character"};
   boost::system::error_code v6_error;
   if (host.find(':') != std::string_view::npos) boost::asio::ip::make_address_v6(host, v6_error);
-  if (v6_error) throw AddressError{std::string(text), "expected host:port, but the host has a colon and is not an IPv6 address"};
+  if (v6_error)
+    throw AddressError{std::string(text),
+                       "expected host:port, but the host has a colon and is not an IPv6 address"};
   return {std::string(host), parse_port(text.substr(colon + 1), text)};
 }
 
@@ -50,9 +55,12 @@ std::vector<Address> parse_addresses(std::string_view list) {
     boost::algorithm::trim(part);
     if (part.empty()) continue;
     const Address address = parse_address(part);
-    if (std::find(addresses.begin(), addresses.end(), address) == addresses.end()) addresses.push_back(address);
+    if (std::find(addresses.begin(), addresses.end(), address) == addresses.end())
+      addresses.push_back(address);
   }
-  if (addresses.empty()) throw AddressError{std::string(list), "expected host:port, with ; or , between several addresses"};
+  if (addresses.empty())
+    throw AddressError{std::string(list),
+                       "expected host:port, with ; or , between several addresses"};
   return addresses;
 }
 

@@ -24,11 +24,12 @@ struct AddressError {
   std::string message;
 };
 
-/// Reads `host:port`. For an IPv6 address, both `[address]:port` and `address:port` are accepted. Throws AddressError.
+/// Reads `host:port`. For an IPv6 address, both `[address]:port` and `address:port` are accepted.
+/// Throws AddressError.
 Address parse_address(std::string_view text);
 
-/// Reads addresses separated by `;` or `,`. Ignores spaces, empty entries and repeated addresses. Throws AddressError with the invalid
-/// address, or with the whole list if the list has no address.
+/// Reads addresses separated by `;` or `,`. Ignores spaces, empty entries and repeated addresses.
+/// Throws AddressError with the invalid address, or with the whole list if the list has no address.
 std::vector<Address> parse_addresses(std::string_view list);
 
 }  // namespace sidestep::producer

@@ -20,10 +20,12 @@ namespace {
 
 class AsioTimer final : public Timer {
  public:
-  AsioTimer(const Strand& strand, Millis delay, std::function<void()> work) : timer_(strand, std::chrono::milliseconds(delay)) {
-    timer_.async_wait([alive = alive_.watch(), work = std::move(work)](boost::system::error_code error) {
-      if (!error && !alive.expired()) work();
-    });
+  AsioTimer(const Strand& strand, Millis delay, std::function<void()> work)
+      : timer_(strand, std::chrono::milliseconds(delay)) {
+    timer_.async_wait(
+        [alive = alive_.watch(), work = std::move(work)](boost::system::error_code error) {
+          if (!error && !alive.expired()) work();
+        });
   }
 
  private:
@@ -33,7 +35,8 @@ class AsioTimer final : public Timer {
 
 template <class Clock>
 Millis since_epoch() {
-  return std::chrono::duration_cast<std::chrono::milliseconds>(Clock::now().time_since_epoch()).count();
+  return std::chrono::duration_cast<std::chrono::milliseconds>(Clock::now().time_since_epoch())
+      .count();
 }
 
 }  // namespace
@@ -44,22 +47,31 @@ const char* text(IoError error) {
     case IoError::timed_out: return "connecting timed out";
     case IoError::not_resolved: return "host not found";
     case IoError::closed: return "connection closed";
-    case IoError::no_tls: return "the TLS handshake failed; if the server does not use TLS, unset Settings::tls";
-    case IoError::certificate_expired: return "the server's certificate has expired, or is not valid yet";
-    case IoError::certificate_not_trusted: return "no trusted authority has signed the server's certificate; see Tls::ca_file";
-    case IoError::certificate_of_another_host: return "the server's certificate is for another host; see Tls::server_name";
-    case IoError::certificate_required: return "the server wants a client certificate that it trusts; see Tls::certificate_file";
+    case IoError::no_tls:
+      return "the TLS handshake failed; if the server does not use TLS, unset Settings::tls";
+    case IoError::certificate_expired:
+      return "the server's certificate has expired, or is not valid yet";
+    case IoError::certificate_not_trusted:
+      return "no trusted authority has signed the server's certificate; see Tls::ca_file";
+    case IoError::certificate_of_another_host:
+      return "the server's certificate is for another host; see Tls::server_name";
+    case IoError::certificate_required:
+      return "the server wants a client certificate that it trusts; see Tls::certificate_file";
     case IoError::failed:
-    default: return "this process has run out of file descriptors, ports, threads or memory; check its limits";
+    default:
+      return "this process has run out of file descriptors, ports, threads or memory; check its "
+             "limits";
   }
 }
 
-/// Runs the user's functions on threads that nobody joins, because a function may hang. The threads share ownership of this object.
+/// Runs the user's functions on threads that nobody joins, because a function may hang. The threads
+/// share ownership of this object.
 struct AsioEnvironment::HelperPool {
   using Work = std::function<std::function<void()>()>;
 
-  static constexpr std::size_t kMaxThreads = 256;         ///< how many functions may run at a time
-  static constexpr std::chrono::seconds kIdleTimeout{5};  ///< how long a thread waits for the next function
+  static constexpr std::size_t kMaxThreads = 256;  ///< how many functions may run at a time
+  /// how long a thread waits for the next function
+  static constexpr std::chrono::seconds kIdleTimeout{5};
 
   explicit HelperPool(const Strand& owner_strand) : strand(&owner_strand) {}
 
@@ -102,15 +114,17 @@ AsioEnvironment::AsioEnvironment(asio::io_context& context, Millis helper_timeou
       resolver_(std::make_unique<HostResolver>(strand_)),
       helper_timeout_(helper_timeout),
       helpers_(std::make_shared<HelperPool>(strand_)) {
-  StrandTimer opens_descriptors(strand_);  // otherwise the first timer would throw, on a thread that catches no exceptions [PR-53]
+  // otherwise the first timer would throw, on a thread that catches no exceptions [PR-53]
+  StrandTimer opens_descriptors(strand_);
 }
 
 AsioEnvironment::~AsioEnvironment() { detach_helpers(); }
 
 void AsioEnvironment::detach_helpers() {
   std::unique_lock lock(helpers_->mutex);
-  helpers_->changed.wait_for(lock, std::chrono::milliseconds(helper_timeout_),
-                             [this] { return helpers_->queue.empty() && helpers_->idle == helpers_->threads; });
+  helpers_->changed.wait_for(lock, std::chrono::milliseconds(helper_timeout_), [this] {
+    return helpers_->queue.empty() && helpers_->idle == helpers_->threads;
+  });
   helpers_->strand = nullptr;
   helpers_->queue.clear();
   helpers_->changed.notify_all();
@@ -120,11 +134,13 @@ void AsioEnvironment::run_blocking(std::function<std::function<void()>()> work) 
   const std::lock_guard lock(helpers_->mutex);
   helpers_->queue.push_back(std::move(work));
   helpers_->changed.notify_all();
-  if (helpers_->queue.size() <= helpers_->idle || helpers_->threads == HelperPool::kMaxThreads) return;
+  if (helpers_->queue.size() <= helpers_->idle || helpers_->threads == HelperPool::kMaxThreads)
+    return;
   try {
     std::thread([held = helpers_] { held->run(); }).detach();
     ++helpers_->threads;
-  } catch (const std::system_error&) {  // the system has no thread left: the work waits, and its send ends at its time limit
+  } catch (const std::system_error&) {  // the system has no thread left: the work waits, and its
+                                        // send ends at its time limit
   }
 }
 
@@ -133,21 +149,27 @@ Millis AsioEnvironment::wall_clock() const { return since_epoch<std::chrono::sys
 std::int32_t AsioEnvironment::random_number() { return static_cast<std::int32_t>(random_()); }
 void AsioEnvironment::post(std::function<void()> work) { asio::post(strand_, std::move(work)); }
 
-bool AsioEnvironment::running_in_this_thread() const { return strand_.get_inner_executor().running_in_this_thread(); }
+bool AsioEnvironment::running_in_this_thread() const {
+  return strand_.get_inner_executor().running_in_this_thread();
+}
 
 std::unique_ptr<Timer> AsioEnvironment::after(Millis delay, std::function<void()> work) {
   return std::make_unique<AsioTimer>(strand_, delay, std::move(work));
 }
 
-std::unique_ptr<Connecting> AsioEnvironment::connect(const Address& to, std::shared_ptr<const TlsContext> tls, Millis limit,
-                                                     Connected done) {
+std::unique_ptr<Connecting> AsioEnvironment::connect(const Address& to,
+                                                     std::shared_ptr<const TlsContext> tls,
+                                                     Millis limit, Connected done) {
   return asio_connect(strand_, *resolver_, to, std::move(tls), limit, std::move(done));
 }
 
-std::size_t AsioEnvironment::address_count(const std::string& host) const { return resolver_->address_count(host); }
+std::size_t AsioEnvironment::address_count(const std::string& host) const {
+  return resolver_->address_count(host);
+}
 void AsioEnvironment::rotate_addresses(const std::string& host) { resolver_->rotate(host); }
 
-std::unique_ptr<Listener> AsioEnvironment::listen(const Address& at, std::function<void(std::unique_ptr<Stream>)> accepted) {
+std::unique_ptr<Listener> AsioEnvironment::listen(
+    const Address& at, std::function<void(std::unique_ptr<Stream>)> accepted) {
   return asio_listen(strand_, at, std::move(accepted));
 }
 

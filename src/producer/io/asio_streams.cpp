@@ -20,16 +20,17 @@ using Resolver = asio::ip::basic_resolver<asio::ip::tcp, Strand>;
 
 namespace {
 
-/// The pause after a failed accept. It keeps the listener from spinning while the process is out of file descriptors.
+/// The pause after a failed accept. It keeps the listener from spinning while the process is out of
+/// file descriptors.
 constexpr std::chrono::milliseconds kAcceptPause{100};
 
 bool is_close(error_code error) {
-  return error == asio::error::eof || error == asio::error::connection_reset || error == asio::error::broken_pipe ||
-         error == asio::error::connection_aborted;
+  return error == asio::error::eof || error == asio::error::connection_reset ||
+         error == asio::error::broken_pipe || error == asio::error::connection_aborted;
 }
 
-/// The stream closes the socket when it is destroyed. A write in progress shares ownership of the socket, because its next steps still use
-/// it.
+/// The stream closes the socket when it is destroyed. A write in progress shares ownership of the
+/// socket, because its next steps still use it.
 class AsioStream final : public Stream {
  public:
   explicit AsioStream(Socket socket) : socket_(std::make_shared<WritingSocket>(std::move(socket))) {
@@ -43,18 +44,21 @@ class AsioStream final : public Stream {
     socket_->close(ignored);
   }
 
-  void read(std::span<char> into, std::function<void(std::optional<IoError>, std::size_t)> done) override {
-    socket_->async_read_some(asio::buffer(into.data(), into.size()),
-                             [alive = alive_.watch(), done = std::move(done)](error_code error, std::size_t n) {
-                               if (!alive.expired()) done(io_error(error), n);
-                             });
+  void read(std::span<char> into,
+            std::function<void(std::optional<IoError>, std::size_t)> done) override {
+    socket_->async_read_some(
+        asio::buffer(into.data(), into.size()),
+        [alive = alive_.watch(), done = std::move(done)](error_code error, std::size_t n) {
+          if (!alive.expired()) done(io_error(error), n);
+        });
   }
 
   void write(std::vector<Bytes> pieces, std::function<void(std::optional<IoError>)> done) override {
-    write_pieces(*socket_, std::move(pieces), socket_->unwritten,
-                 [alive = alive_.watch(), held = socket_, done = std::move(done)](error_code error) {
-                   if (!alive.expired()) done(io_error(error));
-                 });
+    write_pieces(
+        *socket_, std::move(pieces), socket_->unwritten,
+        [alive = alive_.watch(), held = socket_, done = std::move(done)](error_code error) {
+          if (!alive.expired()) done(io_error(error));
+        });
   }
 
   SendQueue send_queue() const override { return send_queue_of(*socket_, socket_->unwritten); }
@@ -69,11 +73,12 @@ class AsioStream final : public Stream {
   std::shared_ptr<WritingSocket> socket_;
 };
 
-/// Tries the addresses of a host one after the other. They share the time limit, so that a silent address leaves time for the next. [PR-4]
+/// Tries the addresses of a host one after the other. They share the time limit, so that a silent
+/// address leaves time for the next. [PR-4]
 class AsioConnecting final : public Connecting {
  public:
-  AsioConnecting(const Strand& strand, HostResolver& resolver, Address to, std::shared_ptr<const TlsContext> tls, Millis limit,
-                 Connected done)
+  AsioConnecting(const Strand& strand, HostResolver& resolver, Address to,
+                 std::shared_ptr<const TlsContext> tls, Millis limit, Connected done)
       : done_(std::move(done)),
         to_(std::move(to)),
         tls_(std::move(tls)),
@@ -105,31 +110,36 @@ class AsioConnecting final : public Connecting {
   void try_next() {
     if (remaining_.empty()) return end(best_error_.value_or(IoError::failed));
     const asio::ip::tcp::endpoint endpoint(remaining_.back(), to_.port);
-    address_timer_.expires_after((total_timer_.expiry() - std::chrono::steady_clock::now()) / static_cast<int>(remaining_.size()));
+    address_timer_.expires_after((total_timer_.expiry() - std::chrono::steady_clock::now()) /
+                                 static_cast<int>(remaining_.size()));
     remaining_.pop_back();
-    address_timer_.async_wait([this, alive = alive_.watch(), attempt = ++attempt_](error_code error) {
-      if (!error && !alive.expired() && attempt == attempt_) failed(IoError::timed_out);
-    });
-    socket_.async_connect(endpoint, [this, alive = alive_.watch(), attempt = attempt_, endpoint](error_code error) {
+    address_timer_.async_wait(
+        [this, alive = alive_.watch(), attempt = ++attempt_](error_code error) {
+          if (!error && !alive.expired() && attempt == attempt_) failed(IoError::timed_out);
+        });
+    socket_.async_connect(endpoint, [this, alive = alive_.watch(), attempt = attempt_,
+                                     endpoint](error_code error) {
       if (alive.expired() || attempt != attempt_) return;
       if (!error) return connected();
-      failed(is_local_resource_error(error) || is_out_of_ports(error, endpoint) ? IoError::failed : IoError::refused);
+      failed(is_local_resource_error(error) || is_out_of_ports(error, endpoint) ? IoError::failed
+                                                                                : IoError::refused);
     });
   }
 
   void connected() {
     if (!tls_) return end(std::make_unique<AsioStream>(std::move(socket_)));
-    handshake_ = start_handshake(std::move(socket_), *tls_, to_.host, [this](auto result) { end(std::move(result)); });
+    handshake_ = start_handshake(std::move(socket_), *tls_, to_.host,
+                                 [this](auto result) { end(std::move(result)); });
   }
 
-  /// The system reports "address not available" if no local port is left. For IPv6, it reports the same if this machine has no IPv6 at all:
-  /// that counts as an unreachable host.
+  /// The system reports "address not available" if no local port is left. For IPv6, it reports the
+  /// same if this machine has no IPv6 at all: that counts as an unreachable host.
   static bool is_out_of_ports(error_code error, const asio::ip::tcp::endpoint& endpoint) {
     return error == boost::system::errc::address_not_available && endpoint.address().is_v4();
   }
 
-  /// Tries the next address. A refusal is the most informative error: neither a silent address nor a lack of local resources replaces it.
-  /// [PR-5]
+  /// Tries the next address. A refusal is the most informative error: neither a silent address nor
+  /// a lack of local resources replaces it. [PR-5]
   void failed(IoError error) {
     if (error != IoError::failed && best_error_ != IoError::refused) best_error_ = error;
     ++attempt_;
@@ -165,10 +175,12 @@ class AsioConnecting final : public Connecting {
 
 class AsioListener final : public Listener {
  public:
-  AsioListener(const Strand& strand, const Address& at, std::function<void(std::unique_ptr<Stream>)> accepted)
+  AsioListener(const Strand& strand, const Address& at,
+               std::function<void(std::unique_ptr<Stream>)> accepted)
       : accepted_(std::move(accepted)), acceptor_(strand), pause_(strand) {
     Resolver resolver(strand);
-    const asio::ip::tcp::endpoint endpoint = *resolver.resolve(at.host, std::to_string(at.port)).begin();
+    const asio::ip::tcp::endpoint endpoint =
+        *resolver.resolve(at.host, std::to_string(at.port)).begin();
     acceptor_.open(endpoint.protocol());
     acceptor_.set_option(asio::socket_base::reuse_address(true));
     acceptor_.bind(endpoint);
@@ -216,7 +228,8 @@ SendQueue send_queue_of([[maybe_unused]] Socket& socket, std::size_t rest) {
 }
 
 bool is_local_resource_error(error_code error) {
-  return error == asio::error::no_descriptors || error == asio::error::no_buffer_space || error == asio::error::no_memory ||
+  return error == asio::error::no_descriptors || error == asio::error::no_buffer_space ||
+         error == asio::error::no_memory ||
          error == boost::system::errc::too_many_files_open_in_system;
 }
 
@@ -225,12 +238,15 @@ std::optional<IoError> io_error(error_code error) {
   return is_close(error) ? IoError::closed : IoError::failed;
 }
 
-std::unique_ptr<Connecting> asio_connect(const Strand& strand, HostResolver& resolver, const Address& to,
-                                         std::shared_ptr<const TlsContext> tls, Millis limit, Connected done) {
-  return std::make_unique<AsioConnecting>(strand, resolver, to, std::move(tls), limit, std::move(done));
+std::unique_ptr<Connecting> asio_connect(const Strand& strand, HostResolver& resolver,
+                                         const Address& to, std::shared_ptr<const TlsContext> tls,
+                                         Millis limit, Connected done) {
+  return std::make_unique<AsioConnecting>(strand, resolver, to, std::move(tls), limit,
+                                          std::move(done));
 }
 
-std::unique_ptr<Listener> asio_listen(const Strand& strand, const Address& at, std::function<void(std::unique_ptr<Stream>)> accepted) {
+std::unique_ptr<Listener> asio_listen(const Strand& strand, const Address& at,
+                                      std::function<void(std::unique_ptr<Stream>)> accepted) {
   try {
     return std::make_unique<AsioListener>(strand, at, std::move(accepted));
   } catch (const boost::system::system_error& error) {

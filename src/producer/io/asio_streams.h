@@ -16,7 +16,8 @@ namespace sidestep::producer {
 using Strand = boost::asio::strand<boost::asio::io_context::executor_type>;
 using Socket = boost::asio::basic_stream_socket<boost::asio::ip::tcp, Strand>;
 using StrandTimer =
-    boost::asio::basic_waitable_timer<std::chrono::steady_clock, boost::asio::wait_traits<std::chrono::steady_clock>, Strand>;
+    boost::asio::basic_waitable_timer<std::chrono::steady_clock,
+                                      boost::asio::wait_traits<std::chrono::steady_clock>, Strand>;
 
 /// Every callback first checks watch().expired(): its owner may have been destroyed.
 class LifetimeToken {
@@ -27,7 +28,8 @@ class LifetimeToken {
   std::shared_ptr<bool> alive_ = std::make_shared<bool>();
 };
 
-/// Writes all pieces to a socket or a TLS stream. Meanwhile `rest` has the bytes that the stream has not taken yet. `done` must own both.
+/// Writes all pieces to a socket or a TLS stream. Meanwhile `rest` has the bytes that the stream
+/// has not taken yet. `done` must own both.
 template <class AsyncStream, class Done>
 void write_pieces(AsyncStream& stream, std::vector<Bytes> pieces, std::size_t& rest, Done done) {
   std::vector<boost::asio::const_buffer> buffers;
@@ -39,7 +41,8 @@ void write_pieces(AsyncStream& stream, std::vector<Bytes> pieces, std::size_t& r
     return boost::asio::transfer_all()(error, taken);
   };
   boost::asio::async_write(stream, buffers, count,
-                           [&rest, kept = std::move(pieces), done = std::move(done)](boost::system::error_code error, std::size_t) {
+                           [&rest, kept = std::move(pieces), done = std::move(done)](
+                               boost::system::error_code error, std::size_t) {
                              rest = 0;
                              done(error);
                            });
@@ -50,13 +53,16 @@ SendQueue send_queue_of(Socket& socket, std::size_t rest);
 
 class HostResolver;
 
-/// Whether the error means that this machine lacks resources, such as file descriptors. It says nothing about the other side [PR-5].
+/// Whether the error means that this machine lacks resources, such as file descriptors. It says
+/// nothing about the other side [PR-5].
 bool is_local_resource_error(boost::system::error_code error);
 /// Translates the error of a read or a write.
 std::optional<IoError> io_error(boost::system::error_code error);
 /// The connection is encrypted unless `tls` is null.
-std::unique_ptr<Connecting> asio_connect(const Strand& strand, HostResolver& resolver, const Address& to,
-                                         std::shared_ptr<const TlsContext> tls, Millis limit, Connected done);
-std::unique_ptr<Listener> asio_listen(const Strand& strand, const Address& at, std::function<void(std::unique_ptr<Stream>)> accepted);
+std::unique_ptr<Connecting> asio_connect(const Strand& strand, HostResolver& resolver,
+                                         const Address& to, std::shared_ptr<const TlsContext> tls,
+                                         Millis limit, Connected done);
+std::unique_ptr<Listener> asio_listen(const Strand& strand, const Address& at,
+                                      std::function<void(std::unique_ptr<Stream>)> accepted);
 
 }  // namespace sidestep::producer

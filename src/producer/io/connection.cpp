@@ -10,15 +10,17 @@ namespace sidestep::producer {
 namespace {
 
 constexpr std::size_t kReadSize = 65536;
-constexpr std::size_t kMaxUnreadAnswers = 16384;   ///< more unread answers than this disconnect the peer …
+/// more unread answers than this disconnect the peer …
+constexpr std::size_t kMaxUnreadAnswers = 16384;
 constexpr std::size_t kMaxUnreadBytes = 33554432;  ///< … and so do more bytes
-constexpr std::size_t kWriteSize = 262144;         ///< bytes after which a write takes no further request
-constexpr std::size_t kMaxCopiedBody = 8192;       ///< a larger body is written from its own buffer
-constexpr Millis kProgressInterval = 100;          ///< [PR-28]
+constexpr std::size_t kWriteSize = 262144;  ///< bytes after which a write takes no further request
+constexpr std::size_t kMaxCopiedBody = 8192;  ///< a larger body is written from its own buffer
+constexpr Millis kProgressInterval = 100;     ///< [PR-28]
 
 }  // namespace
 
-Connection::Connection(Environment& environment, Address peer, std::unique_ptr<Stream> stream, Callbacks callbacks)
+Connection::Connection(Environment& environment, Address peer, std::unique_ptr<Stream> stream,
+                       Callbacks callbacks)
     : environment_(&environment),
       peer_(std::move(peer)),
       stream_(std::move(stream)),
@@ -32,7 +34,8 @@ void Connection::send(protocol::Command head, Bytes body, RequestCallbacks reque
   const std::string_view bytes = body ? std::string_view(*body) : std::string_view();
   if (!head.response) head.version = protocol::kVersion;  // [PR-8]
   if (callbacks_.signer && !head.response) callbacks_.signer->sign(head, bytes);
-  send({protocol::encode_head(head, bytes.size()), head.opaque, head.oneway}, std::move(body), std::move(request));
+  send({protocol::encode_head(head, bytes.size()), head.opaque, head.oneway}, std::move(body),
+       std::move(request));
 }
 
 void Connection::send(Head head, Bytes body, RequestCallbacks request) {
@@ -42,7 +45,8 @@ void Connection::send(Head head, Bytes body, RequestCallbacks request) {
   if (!is_open()) return fail_request(RequestError::closed);
   if (!head.bytes) return fail_request(RequestError::send_failed);
   last_used_ = environment_->now();
-  Outgoing outgoing{head.opaque, request.done != nullptr, head.oneway, std::move(*head.bytes), std::move(body)};
+  Outgoing outgoing{head.opaque, request.done != nullptr, head.oneway, std::move(*head.bytes),
+                    std::move(body)};
   if (request.leaving && !progress_timer_) watch_progress();
   if (outgoing.has_callback) pending_.insert_or_assign(head.opaque, Pending{std::move(request)});
   enqueue(std::move(outgoing));
@@ -58,8 +62,9 @@ void Connection::send_bytes(Bytes bytes) {
 
 bool Connection::check_unread_answers() {
   if (untracked_ < kMaxUnreadAnswers && untracked_bytes_ < kMaxUnreadBytes) return true;
-  close_reason_ = "the server keeps sending requests without reading the answers; the limit is " + std::to_string(kMaxUnreadAnswers) +
-                  " answers or " + std::to_string(kMaxUnreadBytes) + " bytes";
+  close_reason_ = "the server keeps sending requests without reading the answers; the limit is " +
+                  std::to_string(kMaxUnreadAnswers) + " answers or " +
+                  std::to_string(kMaxUnreadBytes) + " bytes";
   fail(RequestError::closed);
   return false;
 }
@@ -73,12 +78,14 @@ void Connection::enqueue(Outgoing&& request) {
   if (!is_writing_) write();
 }
 
-/// If the peer stops reading, cancelled requests pile up in the queue. They are removed once they make up half of it, which takes amortised
-/// constant time.
+/// If the peer stops reading, cancelled requests pile up in the queue. They are removed once they
+/// make up half of it, which takes amortised constant time.
 void Connection::cancel(std::int32_t opaque) {
   if (pending_.erase(opaque) == 0) return;
   if (++cancelled_ * 2 > queued_.size()) {
-    std::erase_if(queued_, [this](const Outgoing& request) { return request.has_callback && !pending_.contains(request.opaque); });
+    std::erase_if(queued_, [this](const Outgoing& request) {
+      return request.has_callback && !pending_.contains(request.opaque);
+    });
     cancelled_ = 0;
   }
   close_if_retired();
@@ -120,7 +127,8 @@ void Connection::report_progress() {
     if (pending.request.leaving && pending.end > progress_) unsent.push_back(opaque);
   }
   for (const std::int32_t opaque : unsent) {
-    if (const auto found = pending_.find(opaque); found != pending_.end()) std::function(found->second.request.leaving)();
+    if (const auto found = pending_.find(opaque); found != pending_.end())
+      std::function(found->second.request.leaving)();
   }
 }
 
@@ -144,7 +152,8 @@ bool Connection::mark_written(std::int32_t opaque) {
 void Connection::close() { fail(RequestError::closed); }
 
 void Connection::read() {
-  stream_->read(decoder_.prepare(kReadSize), [this](std::optional<IoError> error, std::size_t size) { on_read(error, size); });
+  stream_->read(decoder_.prepare(kReadSize),
+                [this](std::optional<IoError> error, std::size_t size) { on_read(error, size); });
 }
 
 void Connection::on_read(std::optional<IoError> error, std::size_t size) {
@@ -175,12 +184,15 @@ void Connection::on_read(std::optional<IoError> error, std::size_t size) {
 /// A server that insists on encryption closes other connections without an answer.
 std::string Connection::reason(IoError error) const {
   if (error != IoError::closed && error != IoError::failed) return text(error);
-  return reads_ > 0 || callbacks_.encrypted ? "" : "connection closed without an answer; if the server wants TLS, set Settings::tls";
+  return reads_ > 0 || callbacks_.encrypted
+             ? ""
+             : "connection closed without an answer; if the server wants TLS, set Settings::tls";
 }
 
 void Connection::dispatch(protocol::Command&& command) {
   if (!command.response) return callbacks_.on_request(*this, command);
-  // The answer may arrive before the write reports its end: then the request counts as handed over now. Unexpected answers are dropped.
+  // The answer may arrive before the write reports its end: then the request counts as handed over
+  // now. Unexpected answers are dropped.
   if (!mark_written(command.opaque)) return;
   if (callbacks_.signer && command.remark) callbacks_.signer->redact_token(*command.remark);
   const auto done = std::move(pending_.extract(command.opaque).mapped().request.done);
@@ -193,10 +205,12 @@ void Connection::write() {
   std::vector<Bytes> pieces;
   std::string joined;
   const auto end_piece = [&] {
-    if (!joined.empty()) pieces.push_back(std::make_shared<const std::string>(std::exchange(joined, {})));
+    if (!joined.empty())
+      pieces.push_back(std::make_shared<const std::string>(std::exchange(joined, {})));
   };
   if (queued_.front().size() <= kMaxCopiedBody)
-    joined.reserve(std::min(queued_.size() * (queued_.front().size() + 16), kWriteSize + kMaxCopiedBody));
+    joined.reserve(
+        std::min(queued_.size() * (queued_.front().size() + 16), kWriteSize + kMaxCopiedBody));
   for (std::size_t size = 0; !queued_.empty() && size < kWriteSize; queued_.pop_front()) {
     Outgoing& request = queued_.front();
     const std::size_t bytes = request.size();
@@ -228,7 +242,8 @@ void Connection::on_write(std::optional<IoError> error) {
   const auto self = shared_from_this();
   is_writing_ = false;
   const auto requests = std::exchange(writing_, {});
-  if (error) return fail(*error == IoError::closed ? RequestError::closed : RequestError::send_failed);
+  if (error)
+    return fail(*error == IoError::closed ? RequestError::closed : RequestError::send_failed);
   for (const auto& [opaque, oneway] : requests)
     if (mark_written(opaque) && oneway) pending_.erase(opaque);
   close_if_retired();
@@ -244,7 +259,9 @@ void Connection::fail(RequestError error) {
   untracked_ = untracked_bytes_ = 0;
   while (!pending_.empty()) {  // a callback may cancel other requests
     const Pending pending = std::move(pending_.extract(pending_.begin()).mapped());
-    pending.request.done(error == RequestError::send_failed && pending.was_written ? RequestError::closed : error);  // [PR-6]
+    // [PR-6]
+    pending.request.done(
+        error == RequestError::send_failed && pending.was_written ? RequestError::closed : error);
   }
   callbacks_.on_close(*this);
 }
@@ -252,9 +269,11 @@ void Connection::fail(RequestError error) {
 std::string describe(RequestError error, const Connection& connection) {
   switch (error) {
     case RequestError::send_failed: return "the request could not be written";
-    case RequestError::undecodable: return "the answer is invalid (" + connection.close_reason() + ")";
+    case RequestError::undecodable:
+      return "the answer is invalid (" + connection.close_reason() + ")";
     case RequestError::closed:
-    default: return connection.close_reason().empty() ? text(IoError::closed) : connection.close_reason();
+    default:
+      return connection.close_reason().empty() ? text(IoError::closed) : connection.close_reason();
   }
 }
 

@@ -23,26 +23,30 @@ enum class RequestError : std::uint8_t {
 
 using ResponseOrError = std::variant<protocol::Command, RequestError>;
 
-/// The callbacks of a request. None is called after cancel(). `written` and `done` are called at most once, in this order. For a oneway
-/// request, only one of them is called: `written` on success, `done` on failure. Each may be empty. Without `done`, none is called.
+/// The callbacks of a request. None is called after cancel(). `written` and `done` are called at
+/// most once, in this order. For a oneway request, only one of them is called: `written` on
+/// success, `done` on failure. Each may be empty. Without `done`, none is called.
 struct RequestCallbacks {
   std::function<void()> written{};                ///< the socket has taken the whole request
   std::function<void(ResponseOrError&&)> done{};  ///< the answer arrived, or the request failed
-  std::function<void()> leaving{};                ///< bytes leave this machine, and the end of the request is still to come [PR-28]
+  /// bytes leave this machine, and the end of the request is still to come [PR-28]
+  std::function<void()> leaving{};
 };
 
 class Connection : public std::enable_shared_from_this<Connection> {
  public:
   /// The owner's callbacks, and what the owner's connections have in common.
   struct Callbacks {
-    std::function<void(Connection&)> on_close;                          ///< called once, after the last done()
-    std::function<void(Connection&, const protocol::Command&)> on_request;  ///< the server sent a request
-    const Signer* signer = nullptr;                                     ///< signs the requests; null: they stay unsigned
+    std::function<void(Connection&)> on_close;  ///< called once, after the last done()
+    /// the server sent a request
+    std::function<void(Connection&, const protocol::Command&)> on_request;
+    const Signer* signer = nullptr;  ///< signs the requests; null: they stay unsigned
     bool encrypted = false;
     bool is_producer = false;  ///< commands arrive without extension fields; see answer_fields()
   };
 
-  Connection(Environment& environment, Address peer, std::unique_ptr<Stream> stream, Callbacks callbacks);
+  Connection(Environment& environment, Address peer, std::unique_ptr<Stream> stream,
+             Callbacks callbacks);
 
   /// Begins to read. Call this once, right after construction.
   void start();
@@ -52,38 +56,45 @@ class Connection : public std::enable_shared_from_this<Connection> {
     std::int32_t opaque = 0;
     bool oneway = false;
   };
-  /// Sends a request. Its opaque must differ from those of all pending requests. If the connection is closed, the request
-  /// fails with RequestError::closed. If encoding the head failed, the request fails with RequestError::send_failed. `body` may be null.
+  /// Sends a request. Its opaque must differ from those of all pending requests. If the connection
+  /// is closed, the request fails with RequestError::closed. If encoding the head failed, the
+  /// request fails with RequestError::send_failed. `body` may be null.
   void send(Head head, Bytes body, RequestCallbacks request);
   void send(protocol::Command head, Bytes body, RequestCallbacks request);
-  /// Answers a request of the server. A peer that keeps sending requests without reading the answers is disconnected.
+  /// Answers a request of the server. A peer that keeps sending requests without reading the
+  /// answers is disconnected.
   void answer(const protocol::Command& answer);
-  /// Sends bytes unchanged: an answer of a test server. Disconnects the peer in the same case as answer().
+  /// Sends bytes unchanged: an answer of a test server. Disconnects the peer in the same case as
+  /// answer().
   void send_bytes(Bytes bytes);
-  /// Cancels a request. Its answer will be dropped; if the request is still in the queue, it is not sent.
+  /// Cancels a request. Its answer will be dropped; if the request is still in the queue, it is not
+  /// sent.
   void cancel(std::int32_t opaque);
   /// Closes the connection. All pending requests fail [PR-6].
   void close();
 
   bool is_open() const { return stream_ != nullptr; }
-  /// Stops taking requests, for example because the server asked its clients to go away. The connection closes as soon as no request is
-  /// pending [PR-8].
+  /// Stops taking requests, for example because the server asked its clients to go away. The
+  /// connection closes as soon as no request is pending [PR-8].
   void retire();
-  /// Reports that a request handed over at `queued_at` got no answer in time. If no other answer has arrived since then, the server may
-  /// have disappeared, and the connection retires [PR-7].
+  /// Reports that a request handed over at `queued_at` got no answer in time. If no other answer
+  /// has arrived since then, the server may have disappeared, and the connection retires [PR-7].
   void report_timeout(Millis queued_at);
-  /// [PR-7] Gives up a connection that brings no answers. Pending requests fail only if the other machine does not confirm their bytes.
+  /// [PR-7] Gives up a connection that brings no answers. Pending requests fail only if the other
+  /// machine does not confirm their bytes.
   void give_up();
   bool takes_requests() const { return is_open() && !retired_; }
   const Address& peer() const { return peer_; }
-  /// Why the connection was closed, for error messages. Empty if the other side closed it and gave no reason.
+  /// Why the connection was closed, for error messages. Empty if the other side closed it and gave
+  /// no reason.
   const std::string& close_reason() const { return close_reason_; }
   std::size_t pending() const { return pending_.size(); }
   /// The fields of the answer that done() is getting.
   protocol::AnswerFields& answer_fields() { return answer_fields_; }
   /// How many times data has arrived.
   std::uint64_t reads() const { return reads_; }
-  /// How many whole answers have arrived, and when the last one did. Single bytes do not show that a connection is of use [PR-7].
+  /// How many whole answers have arrived, and when the last one did. Single bytes do not show that
+  /// a connection is of use [PR-7].
   std::uint64_t answers() const { return answers_; }
   Millis last_answered() const { return last_answered_; }
   /// How many bytes have left this machine. The connection must be open.
@@ -106,13 +117,15 @@ class Connection : public std::enable_shared_from_this<Connection> {
   struct Pending {
     RequestCallbacks request;
     bool was_written = false;
-    std::uint64_t end = std::numeric_limits<std::uint64_t>::max();  ///< `bytes_written_` after this request, once its write has begun
+    /// `bytes_written_` after this request, once its write has begun
+    std::uint64_t end = std::numeric_limits<std::uint64_t>::max();
   };
 
   void enqueue(Outgoing&& request);
   /// Returns false, and closes the connection, if too many answers wait for the peer to read them.
   bool check_unread_answers();
-  /// Calls `written`, unless this has happened before. Returns whether the request is still pending.
+  /// Calls `written`, unless this has happened before. Returns whether the request is still
+  /// pending.
   bool mark_written(std::int32_t opaque);
   void read();
   void on_read(std::optional<IoError> error, std::size_t size);
@@ -135,8 +148,10 @@ class Connection : public std::enable_shared_from_this<Connection> {
   std::deque<Outgoing> queued_;      ///< for the next writes
   std::size_t untracked_ = 0;        ///< number of queued entries without done() …
   std::size_t untracked_bytes_ = 0;  ///< … and their bytes
-  std::size_t cancelled_ = 0;        ///< number of requests cancelled since such requests were last removed from the queue
-  std::vector<std::pair<std::int32_t, bool>> writing_;  ///< the requests of the current write that have callbacks: id, oneway
+  /// number of requests cancelled since such requests were last removed from the queue
+  std::size_t cancelled_ = 0;
+  /// the requests of the current write that have callbacks: id, oneway
+  std::vector<std::pair<std::int32_t, bool>> writing_;
   bool is_writing_ = false;
   bool retired_ = false;  ///< see retire()
   Millis last_used_;

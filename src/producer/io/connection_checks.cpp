@@ -24,8 +24,8 @@ struct ConnectionChecks::Check {
   std::unique_ptr<Timer> timer;
 };
 
-ConnectionChecks::ConnectionChecks(Environment& environment, Connections& connections, const Signer& signer,
-                                   const protocol::Heartbeat& heartbeat)
+ConnectionChecks::ConnectionChecks(Environment& environment, Connections& connections,
+                                   const Signer& signer, const protocol::Heartbeat& heartbeat)
     : environment_(&environment),
       connections_(&connections),
       signer_(&signer),
@@ -40,17 +40,23 @@ void ConnectionChecks::suspect(const std::shared_ptr<Connection>& connection, Mi
   if (connection->last_answered() <= since) begin(connection, kCheckStep);
 }
 
-void ConnectionChecks::send_heartbeat(const std::shared_ptr<Connection>& connection) { begin(connection, kHeartbeatPatience); }
+void ConnectionChecks::send_heartbeat(const std::shared_ptr<Connection>& connection) {
+  begin(connection, kHeartbeatPatience);
+}
 
 void ConnectionChecks::note_oneway(const std::shared_ptr<Connection>& connection) {
-  if (connection->answers() == 0 || environment_->now() - connection->last_answered() >= kOnewayTrust) send_heartbeat(connection);
+  if (connection->answers() == 0 ||
+      environment_->now() - connection->last_answered() >= kOnewayTrust)
+    send_heartbeat(connection);
 }
 
 /// A check replaces an earlier one that has got its answer, or that is more patient.
 void ConnectionChecks::begin(const std::shared_ptr<Connection>& connection, Millis patience) {
   if (!connection->takes_requests()) return;
   std::unique_ptr<Check>& current = checks_[connection.get()];
-  if (current && current->answers == connection->answers() && (current->second || current->patience <= patience)) return;
+  if (current && current->answers == connection->answers() &&
+      (current->second || current->patience <= patience))
+    return;
   Check& check = *(current = std::make_unique<Check>());
   check.connection = connection;
   check.began = environment_->now();
@@ -63,13 +69,15 @@ void ConnectionChecks::begin(const std::shared_ptr<Connection>& connection, Mill
 void ConnectionChecks::step(Check& check) {
   const std::shared_ptr<Connection> connection = check.connection;
   const Millis now = environment_->now();
-  if (!connection->is_open() || connection->answers() != check.answers || now - check.began >= kLongestCheck) {
+  if (!connection->is_open() || connection->answers() != check.answers ||
+      now - check.began >= kLongestCheck) {
     checks_.erase(connection.get());
     return;
   }
   const std::uint64_t sent_before = std::exchange(check.bytes_sent, connection->bytes_sent());
   // New requests that leave at once are no sign of a slow link.
-  const bool is_slow_link = std::exchange(check.had_unsent_bytes, connection->has_unsent_bytes()) && check.bytes_sent != sent_before;
+  const bool is_slow_link = std::exchange(check.had_unsent_bytes, connection->has_unsent_bytes()) &&
+                            check.bytes_sent != sent_before;
   if (check.answered_at && now - *check.answered_at >= kCheckStep && !is_slow_link) {
     checks_.erase(connection.get());
     return connection->give_up();
@@ -83,7 +91,8 @@ void ConnectionChecks::ask(Connection& connection, RequestCallbacks request) {
   connection.send(heartbeat_, heartbeat_body_, std::move(request));
 }
 
-/// The end of the check closes the second connection, so its callbacks must not use the check after an error.
+/// The end of the check closes the second connection, so its callbacks must not use the check after
+/// an error.
 void ConnectionChecks::ask_on_second_connection(Check& check) {
   check.second.emplace(*environment_, Connections::Limits{}, signer_);
   check.second->encrypt(connections_->tls());

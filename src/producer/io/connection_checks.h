@@ -9,15 +9,18 @@
 
 namespace sidestep::producer {
 
-/// A slow broker answers a heartbeat. A paused one answers on no connection, but will answer the pending requests later. So a connection
-/// is given up only if it stays silent while the broker answers on a second one.
+/// A slow broker answers a heartbeat. A paused one answers on no connection, but will answer the
+/// pending requests later. So a connection is given up only if it stays silent while the broker
+/// answers on a second one.
 class ConnectionChecks {
  public:
   /// The referenced objects must outlive this one.
-  ConnectionChecks(Environment& environment, Connections& connections, const Signer& signer, const protocol::Heartbeat& heartbeat);
+  ConnectionChecks(Environment& environment, Connections& connections, const Signer& signer,
+                   const protocol::Heartbeat& heartbeat);
   ~ConnectionChecks();
 
-  /// Reports that a request has waited in vain since `since`. Starts a check, unless the connection has brought an answer meanwhile.
+  /// Reports that a request has waited in vain since `since`. Starts a check, unless the connection
+  /// has brought an answer meanwhile.
   void suspect(const std::shared_ptr<Connection>& connection, Millis since);
   /// [PR-24] Sends a heartbeat. Without an answer within a second, the check goes on.
   void send_heartbeat(const std::shared_ptr<Connection>& connection);

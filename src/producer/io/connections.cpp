@@ -15,7 +15,8 @@ Connections::~Connections() { close_all(); }
 
 void Connections::get(const Address& to, std::function<void(ConnectionOrError)> done) {
   const auto found = open_.find(to);
-  if (found != open_.end() && found->second->takes_requests()) return done(OpenConnection{found->second, false});
+  if (found != open_.end() && found->second->takes_requests())
+    return done(OpenConnection{found->second, false});
   if (found != open_.end()) {
     retired_.push_back(std::move(found->second));  // closes itself when no request is pending
     open_.erase(found);
@@ -23,7 +24,8 @@ void Connections::get(const Address& to, std::function<void(ConnectionOrError)> 
   PendingConnect& waiting = connecting_[to];
   waiting.waiters.push_back(std::move(done));
   if (waiting.connecting) return;
-  waiting.connecting = environment_->connect(to, tls_, limits_.connect, [this, to](auto result) { connected(to, std::move(result)); });
+  waiting.connecting = environment_->connect(
+      to, tls_, limits_.connect, [this, to](auto result) { connected(to, std::move(result)); });
 }
 
 std::shared_ptr<Connection> Connections::find(const Address& to) const {
@@ -31,7 +33,8 @@ std::shared_ptr<Connection> Connections::find(const Address& to) const {
   return found != open_.end() && found->second->takes_requests() ? found->second : nullptr;
 }
 
-void Connections::connected(const Address& to, std::variant<IoError, std::unique_ptr<Stream>> result) {
+void Connections::connected(const Address& to,
+                            std::variant<IoError, std::unique_ptr<Stream>> result) {
   const auto node = connecting_.extract(to);
   const IoError* error = std::get_if<IoError>(&result);
   if (log_) log_((error ? producer::text(*error) : "connected") + (": " + producer::text(to)));
@@ -39,10 +42,11 @@ void Connections::connected(const Address& to, std::variant<IoError, std::unique
     for (const auto& waiter : node.mapped().waiters) waiter(*error);
     return;
   }
-  const auto connection =
-      std::make_shared<Connection>(*environment_, to, std::move(std::get<std::unique_ptr<Stream>>(result)),
-                                   Connection::Callbacks{std::bind_front(&Connections::on_close, this),
-                                                         std::bind_front(&Connections::on_request, this), signer_, tls_ != nullptr, true});
+  const auto connection = std::make_shared<Connection>(
+      *environment_, to, std::move(std::get<std::unique_ptr<Stream>>(result)),
+      Connection::Callbacks{std::bind_front(&Connections::on_close, this),
+                            std::bind_front(&Connections::on_request, this), signer_,
+                            tls_ != nullptr, true});
   open_[to] = connection;
   connection->start();
   for (const auto& waiter : node.mapped().waiters) waiter(OpenConnection{connection, true});
@@ -61,7 +65,8 @@ void Connections::close_idle() {
   std::vector<std::shared_ptr<Connection>> idle;
   const Millis now = environment_->now();
   for (const auto& [address, connection] : open_) {
-    if (connection->pending() == 0 && now - connection->last_used() >= limits_.idle) idle.push_back(connection);
+    if (connection->pending() == 0 && now - connection->last_used() >= limits_.idle)
+      idle.push_back(connection);
   }
   for (const auto& connection : idle) connection->close();
 }
@@ -92,7 +97,8 @@ std::size_t Connections::pending() const {
   return count;
 }
 
-/// [PR-10] Servers also send requests meant for transactional producers and for consumers. Answer: not supported.
+/// [PR-10] Servers also send requests meant for transactional producers and for consumers. Answer:
+/// not supported.
 void Connections::on_request(Connection& connection, const protocol::Command& request) {
   if (request.oneway) return;
   protocol::Command answer;
@@ -106,7 +112,8 @@ void Connections::on_request(Connection& connection, const protocol::Command& re
 
 void Connections::on_close(Connection& connection) {
   if (log_)
-    log_("disconnected: " + producer::text(connection.peer()) + (connection.close_reason().empty() ? "" : ": " + connection.close_reason()));
+    log_("disconnected: " + producer::text(connection.peer()) +
+         (connection.close_reason().empty() ? "" : ": " + connection.close_reason()));
   const auto found = open_.find(connection.peer());
   if (found != open_.end() && found->second.get() == &connection) open_.erase(found);
   std::erase_if(retired_, [&](const auto& retired) { return retired.get() == &connection; });

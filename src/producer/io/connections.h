@@ -21,7 +21,8 @@ class Connections {
  public:
   struct Limits {
     Millis connect = 3000;
-    Millis idle = 85000;  ///< close a connection after this time without traffic; servers close it after 120 s
+    /// close a connection after this time without traffic; servers close it after 120 s
+    Millis idle = 85000;
   };
 
   /// Signs all requests. `signer` must outlive this object.
@@ -34,8 +35,8 @@ class Connections {
   /// Encrypts all later connections.
   void encrypt(std::shared_ptr<const TlsContext> tls) { tls_ = std::move(tls); }
   std::shared_ptr<const TlsContext> tls() const { return tls_; }
-  /// Passes a connection to `done`: at once if one is open, otherwise after connecting. All callers that wait for an address share one
-  /// connect [PR-3].
+  /// Passes a connection to `done`: at once if one is open, otherwise after connecting. All callers
+  /// that wait for an address share one connect [PR-3].
   void get(const Address& to, std::function<void(ConnectionOrError)> done);
   /// The connection that get() would pass at once; null if there is none.
   std::shared_ptr<Connection> find(const Address& to) const;
@@ -67,7 +68,8 @@ class Connections {
   const Signer* signer_;
   std::shared_ptr<const TlsContext> tls_;  ///< null: connections are not encrypted
   std::map<Address, std::shared_ptr<Connection>> open_;
-  std::vector<std::shared_ptr<Connection>> retired_;  ///< take no requests; they wait for answers, or are about to close
+  /// take no requests; they wait for answers, or are about to close
+  std::vector<std::shared_ptr<Connection>> retired_;
   std::map<Address, PendingConnect> connecting_;
   std::int32_t opaque_ = 0;
   Log log_;

@@ -1,8 +1,9 @@
-// The producer's only access to the outside world: time, random numbers, connections. Tests replace the environment, and so run the whole
-// producer with simulated time and a simulated network.
+// The producer's only access to the outside world: time, random numbers, connections. Tests replace
+// the environment, and so run the whole producer with simulated time and a simulated network.
 //
-// An environment runs one callback at a time, and never from within the call that requested the callback. After a Timer, Stream, Connecting
-// or Listener was destroyed, none of its callbacks runs any more.
+// An environment runs one callback at a time, and never from within the call that requested the
+// callback. After a Timer, Stream, Connecting or Listener was destroyed, none of its callbacks runs
+// any more.
 #pragma once
 
 #include <cstdint>
@@ -35,7 +36,7 @@ enum class IoError : std::uint8_t {
   certificate_not_trusted,      ///< no trusted authority has signed the server's certificate
   certificate_of_another_host,  ///< the server's certificate has another name
   certificate_required,         ///< the server wants a client certificate, or refuses ours
-  failed,                       ///< another error; when connecting: this machine lacks a resource, such as a socket
+  failed,  ///< another error; when connecting: this machine lacks a resource, such as a socket
 };
 
 /// The certificates for encrypted connections. See secure/tls.h.
@@ -44,7 +45,8 @@ class TlsContext;
 /// The error's text for messages: "connection refused".
 const char* text(IoError error);
 
-/// What is left of a stream's writes, in bytes. The numbers include the send queue of the system, if the system shows that queue.
+/// What is left of a stream's writes, in bytes. The numbers include the send queue of the system,
+/// if the system shows that queue.
 struct SendQueue {
   std::size_t unsent = 0;          ///< they have not left this machine
   std::size_t unacknowledged = 0;  ///< the other machine has not confirmed them; includes `unsent`
@@ -54,11 +56,13 @@ struct SendQueue {
 class Stream {
  public:
   virtual ~Stream() = default;
-  /// Reads at least one byte. Only one read at a time is allowed. `into` must stay valid until the callback, or until the stream is
-  /// destroyed.
-  virtual void read(std::span<char> into, std::function<void(std::optional<IoError>, std::size_t)> done) = 0;
+  /// Reads at least one byte. Only one read at a time is allowed. `into` must stay valid until the
+  /// callback, or until the stream is destroyed.
+  virtual void read(std::span<char> into,
+                    std::function<void(std::optional<IoError>, std::size_t)> done) = 0;
   /// Writes all pieces. Only one write at a time is allowed.
-  virtual void write(std::vector<Bytes> pieces, std::function<void(std::optional<IoError>)> done) = 0;
+  virtual void write(std::vector<Bytes> pieces,
+                     std::function<void(std::optional<IoError>)> done) = 0;
   virtual SendQueue send_queue() const = 0;
 };
 
@@ -93,20 +97,25 @@ class Environment {
   virtual std::int32_t random_number() = 0;
   /// Runs `work` soon. May be called from any thread.
   virtual void post(std::function<void()> work) = 0;
-  /// Runs the user's code, which may block, on another thread. Then posts the function that it returned. May be called from any thread.
+  /// Runs the user's code, which may block, on another thread. Then posts the function that it
+  /// returned. May be called from any thread.
   virtual void run_blocking(std::function<std::function<void()>()> work) = 0;
-  /// Whether the calling thread currently runs callbacks of this environment. Only such a thread may call the functions below.
+  /// Whether the calling thread currently runs callbacks of this environment. Only such a thread
+  /// may call the functions below.
   virtual bool running_in_this_thread() const = 0;
   virtual std::unique_ptr<Timer> after(Millis delay, std::function<void()> work) = 0;
-  /// Resolves the host name again for each call, then tries its addresses. Encrypts the connection unless `tls` is null. All of this
-  /// together takes at most `limit` ms.
-  virtual std::unique_ptr<Connecting> connect(const Address& to, std::shared_ptr<const TlsContext> tls, Millis limit, Connected done) = 0;
+  /// Resolves the host name again for each call, then tries its addresses. Encrypts the connection
+  /// unless `tls` is null. All of this together takes at most `limit` ms.
+  virtual std::unique_ptr<Connecting> connect(const Address& to,
+                                              std::shared_ptr<const TlsContext> tls, Millis limit,
+                                              Connected done) = 0;
   /// The number of addresses that the host had at the latest connect; 1 if that is unknown.
   virtual std::size_t address_count(const std::string& host) const = 0;
   /// From now on, connects to this host begin with its next address.
   virtual void rotate_addresses(const std::string& host) = 0;
   /// Accepts connections at an address. Throws std::system_error if this fails.
-  virtual std::unique_ptr<Listener> listen(const Address& at, std::function<void(std::unique_ptr<Stream>)> accepted) = 0;
+  virtual std::unique_ptr<Listener> listen(
+      const Address& at, std::function<void(std::unique_ptr<Stream>)> accepted) = 0;
 };
 
 }  // namespace sidestep::producer

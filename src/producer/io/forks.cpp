@@ -13,7 +13,8 @@ std::atomic<unsigned> forks_so_far{0};
 }  // namespace
 
 unsigned forks() {
-  [[maybe_unused]] static const int registered = pthread_atfork(nullptr, nullptr, [] { ++forks_so_far; });
+  [[maybe_unused]] static const int registered =
+      pthread_atfork(nullptr, nullptr, [] { ++forks_so_far; });
   return forks_so_far;
 }
 

@@ -17,8 +17,8 @@ namespace sidestep::producer {
 
 namespace asio = boost::asio;
 
-/// The callers that wait for names. The look-up threads share ownership, because they may outlive the HostResolver object and its
-/// io_context.
+/// The callers that wait for names. The look-up threads share ownership, because they may outlive
+/// the HostResolver object and its io_context.
 struct HostResolver::SharedState {
   using Callback = std::function<void(const ResolveResult&)>;
 
@@ -34,7 +34,8 @@ struct HostResolver::SharedState {
     const auto node = callbacks.extract(host);
     return node ? std::move(node.mapped()) : std::vector<Callback>();
   }
-  /// Returns true if the caller may start a thread for this name. Otherwise the name waits for a thread that has finished another one.
+  /// Returns true if the caller may start a thread for this name. Otherwise the name waits for a
+  /// thread that has finished another one.
   bool begin(const std::string& host) {
     const std::lock_guard lock(mutex);
     const bool is_free = running < kMaxThreads;
@@ -61,8 +62,10 @@ struct HostResolver::SharedState {
     callbacks.clear();
     queued.clear();
   }
-  /// Passes the result to the waiting callers, on the strand. Does nothing if the HostResolver object was destroyed.
-  static void post_result(const std::shared_ptr<SharedState>& self, const std::string& host, ResolveResult result) {
+  /// Passes the result to the waiting callers, on the strand. Does nothing if the HostResolver
+  /// object was destroyed.
+  static void post_result(const std::shared_ptr<SharedState>& self, const std::string& host,
+                          ResolveResult result) {
     const std::lock_guard lock(self->mutex);
     if (!self->strand) return;
     asio::post(*self->strand, [self, host, result = std::move(result)] {
@@ -79,7 +82,9 @@ struct HostResolver::SharedState {
 };
 
 HostResolver::HostResolver(const Strand& strand, ResolveFunction resolve_host)
-    : strand_(strand), resolve_host_(std::move(resolve_host)), state_(std::make_shared<SharedState>()) {
+    : strand_(strand),
+      resolve_host_(std::move(resolve_host)),
+      state_(std::make_shared<SharedState>()) {
   state_->strand = &strand_;
 }
 
@@ -91,7 +96,8 @@ std::size_t HostResolver::address_count(const std::string& host) const {
 }
 
 /// The system may return the same addresses in another order each time. [PR-50]
-void HostResolver::apply_rotation(const std::string& host, std::vector<boost::asio::ip::address>& addresses) {
+void HostResolver::apply_rotation(const std::string& host,
+                                  std::vector<boost::asio::ip::address>& addresses) {
   if (addresses.size() < 2) {
     rotations_.erase(host);
     return;
@@ -100,25 +106,32 @@ void HostResolver::apply_rotation(const std::string& host, std::vector<boost::as
   Rotation& rotation = rotations_[host];
   if (!std::ranges::is_permutation(rotation.addresses, addresses)) rotation = {addresses};
   addresses = rotation.addresses;
-  std::rotate(addresses.begin(), addresses.begin() + static_cast<std::ptrdiff_t>(rotation.first % addresses.size()), addresses.end());
+  std::rotate(addresses.begin(),
+              addresses.begin() + static_cast<std::ptrdiff_t>(rotation.first % addresses.size()),
+              addresses.end());
 }
 
-void HostResolver::resolve(const std::string& host, std::function<void(const ResolveResult&)> done) {
+void HostResolver::resolve(const std::string& host,
+                           std::function<void(const ResolveResult&)> done) {
   auto ordered = [this, host, done = std::move(done)](const ResolveResult& found) {
     ResolveResult result = found;
-    if (auto* addresses = std::get_if<std::vector<asio::ip::address>>(&result)) apply_rotation(host, *addresses);
+    if (auto* addresses = std::get_if<std::vector<asio::ip::address>>(&result))
+      apply_rotation(host, *addresses);
     done(result);
   };
   if (!state_->add(host, std::move(ordered)) || !state_->begin(host)) return;
   try {
-    std::thread([state = state_, resolve_host = resolve_host_, host] { run_worker(state, resolve_host, host); }).detach();
+    std::thread([state = state_, resolve_host = resolve_host_, host] {
+      run_worker(state, resolve_host, host);
+    }).detach();
   } catch (const std::system_error&) {  // the system has no thread left
     state_->next();
     SharedState::post_result(state_, host, IoError::failed);
   }
 }
 
-void HostResolver::run_worker(const std::shared_ptr<SharedState>& state, const ResolveFunction& resolve_host, const std::string& first) {
+void HostResolver::run_worker(const std::shared_ptr<SharedState>& state,
+                              const ResolveFunction& resolve_host, const std::string& first) {
   for (std::optional host(first); host; host = state->next()) {
     ResolveResult result = IoError::failed;
     try {
@@ -129,7 +142,8 @@ void HostResolver::run_worker(const std::shared_ptr<SharedState>& state, const R
       try {
         SharedState::post_result(state, *host, result);
         is_posted = true;
-      } catch (const std::bad_alloc&) {  // [PR-53] without a result, this name would never be looked up again
+      } catch (const std::bad_alloc&) {  // [PR-53] without a result, this name would never be
+                                         // looked up again
         std::this_thread::sleep_for(std::chrono::milliseconds(10));
       }
     }
@@ -138,11 +152,13 @@ void HostResolver::run_worker(const std::shared_ptr<SharedState>& state, const R
 
 namespace {
 
-/// When the process is out of file descriptors, getaddrinfo() reports "host not found". This function finds out whether that is the reason.
+/// When the process is out of file descriptors, getaddrinfo() reports "host not found". This
+/// function finds out whether that is the reason.
 bool has_free_descriptor(asio::io_context& context) {
   boost::system::error_code error;
   asio::ip::udp::socket(context).open(asio::ip::udp::v4(), error);
-  return error != asio::error::no_descriptors && error != boost::system::errc::too_many_files_open_in_system;
+  return error != asio::error::no_descriptors &&
+         error != boost::system::errc::too_many_files_open_in_system;
 }
 
 }  // namespace
@@ -153,7 +169,8 @@ ResolveResult HostResolver::system_resolve(const std::string& host) {
   const auto results = asio::ip::tcp::resolver(context).resolve(host, "", error);
   std::vector<asio::ip::address> addresses;
   for (const auto& result : results) addresses.push_back(result.endpoint().address());
-  if (is_local_resource_error(error) || (error && !has_free_descriptor(context))) return IoError::failed;
+  if (is_local_resource_error(error) || (error && !has_free_descriptor(context)))
+    return IoError::failed;
   if (error || addresses.empty()) return IoError::not_resolved;
   return addresses;
 }

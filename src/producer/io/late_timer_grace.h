@@ -7,15 +7,17 @@
 
 namespace sidestep::producer {
 
-/// If the producer's thread was blocked for a while, its timers run before it reads the answers that have arrived in the meantime. Without
-/// this class, these answers would count as missing. [PR-26]
+/// If the producer's thread was blocked for a while, its timers run before it reads the answers
+/// that have arrived in the meantime. Without this class, these answers would count as missing.
+/// [PR-26]
 class LateTimerGrace {
  public:
   explicit LateTimerGrace(Millis due = 0) : due_(due) {}
   Millis due() const { return due_; }
 
-  /// Call this when the timer runs; `connection` is null while connecting. Returns true if the timer is late and something may still be
-  /// waiting to be read. Then set the timer again, for 0 ms. A peer that never stops sending delays the timer by at most 200 ms.
+  /// Call this when the timer runs; `connection` is null while connecting. Returns true if the
+  /// timer is late and something may still be waiting to be read. Then set the timer again, for 0
+  /// ms. A peer that never stops sending delays the timer by at most 200 ms.
   bool should_keep_reading(const Connection* connection, Millis now) {
     return should_keep_reading(connection ? connection->reads() : 0, now);
   }

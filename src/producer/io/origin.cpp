@@ -28,6 +28,8 @@ std::vector<std::uint8_t> local_address() {
 
 }  // namespace
 
-protocol::ClientOrigin local_origin(std::uint32_t instance) { return {local_address(), getpid(), instance}; }
+protocol::ClientOrigin local_origin(std::uint32_t instance) {
+  return {local_address(), getpid(), instance};
+}
 
 }  // namespace sidestep::producer

@@ -31,7 +31,8 @@ void Brokers::update(const std::string& topic, const core::RouteData& route) {
 }
 
 std::string Brokers::mapped(const std::string& address) const {
-  if (const auto exact = address_map_.find(address); exact != address_map_.end()) return exact->second;
+  if (const auto exact = address_map_.find(address); exact != address_map_.end())
+    return exact->second;
   const std::size_t colon = std::min(address.rfind(':'), address.size());
   const auto host = address_map_.find(address.substr(0, colon));
   return host == address_map_.end() ? address : host->second + address.substr(colon);
@@ -44,14 +45,16 @@ void Brokers::Broker::set_master(const std::optional<std::string>& address) {
   try {
     master = parse_address(*address);
   } catch (const AddressError& error) {
-    address_error = "the route has an invalid master address, '" + error.part + "': " + error.message;
+    address_error =
+        "the route has an invalid master address, '" + error.part + "': " + error.message;
   }
 }
 
 std::string Brokers::address_error(const std::string& broker) const {
   const auto found = brokers_.find(broker);
-  return found == brokers_.end() || found->second.address_error.empty() ? "no route has an address for the master"
-                                                                        : found->second.address_error;
+  return found == brokers_.end() || found->second.address_error.empty()
+             ? "no route has an address for the master"
+             : found->second.address_error;
 }
 
 std::optional<Address> Brokers::master(const std::string& broker) const {

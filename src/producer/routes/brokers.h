@@ -15,10 +15,12 @@ namespace sidestep::producer {
 class Brokers {
  public:
   /// `address_map`: see Settings::broker_addresses.
-  explicit Brokers(std::map<std::string, std::string> address_map = {}) : address_map_(std::move(address_map)) {}
+  explicit Brokers(std::map<std::string, std::string> address_map = {})
+      : address_map_(std::move(address_map)) {}
 
-  /// Takes the brokers' addresses from a topic's route. If the route names a broker without a master or with an invalid address, that
-  /// broker has no address. A broker that no topic's route names any more is removed [PR-19].
+  /// Takes the brokers' addresses from a topic's route. If the route names a broker without a
+  /// master or with an invalid address, that broker has no address. A broker that no topic's route
+  /// names any more is removed [PR-19].
   void update(const std::string& topic, const core::RouteData& route);
   /// Whether some topic's route names this broker.
   bool has(const std::string& broker) const { return brokers_.contains(broker); }

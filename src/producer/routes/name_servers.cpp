@@ -4,9 +4,9 @@
 #include <map>
 #include <utility>
 
-#include "protocol/json/printable.h"
 #include "producer/io/late_timer_grace.h"
 #include "protocol/codes.h"
+#include "protocol/json/printable.h"
 
 namespace sidestep::producer {
 
@@ -17,29 +17,37 @@ struct NameServers::Query {
   std::vector<Address> remaining;          ///< servers still to ask; the next one is last
   std::vector<Address> timed_out_servers;  ///< servers that did not answer a quick try, in order
   bool is_retry_round = false;             ///< asks the servers that timed out again
-  bool had_short_timeout = false;          ///< a quick try was shorter than usual, so the server gets another one
-  bool is_last_round = false;              ///< the servers share the rest of the time
-  bool is_quick_try = true;                ///< the current server has only a small share of the time
-  Millis deadline = 0;                     ///< when the query times out
-  Millis timeout = 0;                      ///< ms to wait for the current server
+  /// a quick try was shorter than usual, so the server gets another one
+  bool had_short_timeout = false;
+  bool is_last_round = false;  ///< the servers share the rest of the time
+  bool is_quick_try = true;    ///< the current server has only a small share of the time
+  Millis deadline = 0;         ///< when the query times out
+  Millis timeout = 0;          ///< ms to wait for the current server
   Address server;
   bool has_reconnected = false;
-  std::size_t address = 0;                                  ///< which address of `server` is being asked, see `address_index_`
-  std::map<Address, std::vector<std::size_t>> failed;       ///< by server: its addresses that gave no good answer
-  std::multimap<Address, std::size_t> timed_out_addresses;  ///< by server: those of them that are in `timed_out_servers`
-  std::uint32_t generation = 0;                             ///< counts the steps of the query; callbacks of an earlier step are ignored
+  std::size_t address = 0;  ///< which address of `server` is being asked, see `address_index_`
+  /// by server: its addresses that gave no good answer
+  std::map<Address, std::vector<std::size_t>> failed;
+  /// by server: those of them that are in `timed_out_servers`
+  std::multimap<Address, std::size_t> timed_out_addresses;
+  /// counts the steps of the query; callbacks of an earlier step are ignored
+  std::uint32_t generation = 0;
   std::unique_ptr<Timer> timer;
   LateTimerGrace grace;
   std::shared_ptr<Connection> connection;
-  bool fresh = false;                            ///< whether the connection was opened for this query
-  Millis queued_at = 0;                          ///< when the request was handed to the connection
-  std::string errors;                            ///< what was wrong with each server so far
-  std::optional<protocol::Command> fallback_answer;  ///< an answer of a server that knows no queue of the topic …
-  Address fallback_server;                       ///< … and the address of that server
-  bool may_skip_retries = false;                 ///< that answer does no harm, so silent servers are not asked again
-  std::optional<protocol::Command> invalid_answer;   ///< the last invalid answer
+  bool fresh = false;    ///< whether the connection was opened for this query
+  Millis queued_at = 0;  ///< when the request was handed to the connection
+  std::string errors;    ///< what was wrong with each server so far
+  /// an answer of a server that knows no queue of the topic …
+  std::optional<protocol::Command> fallback_answer;
+  Address fallback_server;  ///< … and the address of that server
+  /// that answer does no harm, so silent servers are not asked again
+  bool may_skip_retries = false;
+  std::optional<protocol::Command> invalid_answer;  ///< the last invalid answer
 
-  void add_error(const std::string& what) { errors += (errors.empty() ? "" : "; ") + producer::text(server) + ": " + in_brief(what); }
+  void add_error(const std::string& what) {
+    errors += (errors.empty() ? "" : "; ") + producer::text(server) + ": " + in_brief(what);
+  }
   /// Asks the same server again, over a new connection. This happens at most once per query.
   void reconnect_once() {
     if (!std::exchange(has_reconnected, true)) remaining.push_back(server);
@@ -48,7 +56,8 @@ struct NameServers::Query {
 
 namespace {
 
-constexpr Millis kQuickTryDivisor = 10;  ///< a quick try gets the time limit divided by this [PR-12]
+/// a quick try gets the time limit divided by this [PR-12]
+constexpr Millis kQuickTryDivisor = 10;
 
 std::size_t random_index(std::size_t size, Environment& environment) {
   return size == 0 ? 0 : static_cast<std::uint32_t>(environment.random_number()) % size;
@@ -60,7 +69,8 @@ NameServerError name_server_error(IoError error) {
 
 }  // namespace
 
-NameServers::NameServers(Environment& environment, Connections& connections, std::vector<Address> list, Millis limit, Millis send_timeout)
+NameServers::NameServers(Environment& environment, Connections& connections,
+                         std::vector<Address> list, Millis limit, Millis send_timeout)
     : environment_(&environment),
       connections_(&connections),
       list_(std::move(list)),
@@ -73,7 +83,8 @@ void NameServers::replace(std::vector<Address> list) {
   const Address before = list_.empty() ? Address{} : list_[current_];
   const std::vector<Address> old = std::exchange(list_, std::move(list));
   const auto same = std::find(list_.begin(), list_.end(), before);
-  current_ = same == list_.end() ? random_index(list_.size(), *environment_) : static_cast<std::size_t>(same - list_.begin());
+  current_ = same == list_.end() ? random_index(list_.size(), *environment_)
+                                 : static_cast<std::size_t>(same - list_.begin());
   for (const auto& query : std::vector(queries_)) switch_to_new_list(*query);
   for (const Address& server : old) {
     if (std::ranges::find(list_, server) == list_.end()) connections_->retire(server);
@@ -99,39 +110,50 @@ void NameServers::switch_to_new_list(Query& query) {
 
 template <class F>
 auto NameServers::guarded(Query& query, F callback) {
-  const auto held = std::find_if(queries_.begin(), queries_.end(), [&](const auto& current) { return current.get() == &query; });
-  return [weak = std::weak_ptr(*held), generation = query.generation, callback = std::move(callback)](auto&&... result) {
+  const auto held = std::find_if(queries_.begin(), queries_.end(),
+                                 [&](const auto& current) { return current.get() == &query; });
+  return [weak = std::weak_ptr(*held), generation = query.generation,
+          callback = std::move(callback)](auto&&... result) {
     const auto pending = weak.lock();
-    if (pending && pending->generation == generation) callback(*pending, std::forward<decltype(result)>(result)...);
+    if (pending && pending->generation == generation)
+      callback(*pending, std::forward<decltype(result)>(result)...);
   };
 }
 
-void NameServers::ask(protocol::Command request, Classifier classify, std::function<void(NameServerResult)> done) {
-  if (list_.empty() || stopped_) return environment_->post([done = std::move(done)] { done(NameServerError::no_name_server); });
+void NameServers::ask(protocol::Command request, Classifier classify,
+                      std::function<void(NameServerResult)> done) {
+  if (list_.empty() || stopped_)
+    return environment_->post([done = std::move(done)] { done(NameServerError::no_name_server); });
   Query& query = *queries_.emplace_back(std::make_shared<Query>());
   query.request = std::move(request);
   query.classify = std::move(classify);
   query.done = std::move(done);
   query.deadline = environment_->now() + limit_;
   query.remaining = servers_in_order();
-  query.timer = environment_->after(0, guarded(query, [this](Query& current) { ask_next(current); }));
+  query.timer =
+      environment_->after(0, guarded(query, [this](Query& current) { ask_next(current); }));
 }
 
 std::vector<Address> NameServers::servers_in_order() const {
   std::vector<Address> servers;
-  for (std::size_t i = list_.size(); i > 0; --i) servers.push_back(list_[(current_ + i - 1) % list_.size()]);
+  for (std::size_t i = list_.size(); i > 0; --i)
+    servers.push_back(list_[(current_ + i - 1) % list_.size()]);
   return servers;
 }
 
-/// [PR-12] Each server first gets a tenth of the time, so that a silent one costs little. If no server answers, the silent ones may only be
-/// slow: they share the rest.
+/// [PR-12] Each server first gets a tenth of the time, so that a silent one costs little. If no
+/// server answers, the silent ones may only be slow: they share the rest.
 bool NameServers::is_quick_try(Query& query) const {
-  const bool has_others = query.failed[query.server].size() + 1 < environment_->address_count(query.server.host);
-  const bool is_last_candidate = query.remaining.empty() && query.timed_out_servers.empty() && !query.may_skip_retries && !has_others;
+  const bool has_others =
+      query.failed[query.server].size() + 1 < environment_->address_count(query.server.host);
+  const bool is_last_candidate = query.remaining.empty() && query.timed_out_servers.empty() &&
+                                 !query.may_skip_retries && !has_others;
   return !query.is_last_round && !is_last_candidate;
 }
 
-Millis NameServers::current_quick_timeout() const { return environment_->now() < short_timeout_until_ ? short_timeout_ : quick_timeout_; }
+Millis NameServers::current_quick_timeout() const {
+  return environment_->now() < short_timeout_until_ ? short_timeout_ : quick_timeout_;
+}
 
 void NameServers::shorten_timeouts(Millis send_timeout) {
   const Millis timeout = send_timeout / kQuickTryDivisor;
@@ -139,15 +161,20 @@ void NameServers::shorten_timeouts(Millis send_timeout) {
   short_timeout_ = timeout;
   short_timeout_until_ = environment_->now() + send_timeout;
   for (const auto& query : queries_) {
-    if (query->is_quick_try && !query->is_retry_round && environment_->now() + timeout < query->grace.due()) start_timeout(*query);
+    if (query->is_quick_try && !query->is_retry_round &&
+        environment_->now() + timeout < query->grace.due())
+      start_timeout(*query);
   }
 }
 
 void NameServers::start_timeout(Query& query) {
   query.is_quick_try = is_quick_try(query);
   const Millis rest = query.deadline - environment_->now();
-  const Millis quick_timeout = query.is_retry_round ? std::min(quick_timeout_, rest) : current_quick_timeout();
-  query.timeout = std::max<Millis>(1, query.is_quick_try ? quick_timeout : rest / static_cast<Millis>(query.remaining.size() + 1));
+  const Millis quick_timeout =
+      query.is_retry_round ? std::min(quick_timeout_, rest) : current_quick_timeout();
+  query.timeout = std::max<Millis>(1, query.is_quick_try
+                                          ? quick_timeout
+                                          : rest / static_cast<Millis>(query.remaining.size() + 1));
   query.grace = LateTimerGrace(environment_->now() + query.timeout);
   set_timer(query, query.timeout);
 }
@@ -165,7 +192,8 @@ void NameServers::ask_next(Query& query) {
   query.address = address_index_[query.server.host];
   ++query.generation;
   start_timeout(query);
-  connections_->get(query.server, guarded(query, [this](Query& current, const ConnectionOrError& result) {
+  connections_->get(query.server,
+                    guarded(query, [this](Query& current, const ConnectionOrError& result) {
                       if (const IoError* error = std::get_if<IoError>(&result)) {
                         current.add_error(producer::text(*error));
                         return finish_try(current, name_server_error(*error));
@@ -181,21 +209,25 @@ void NameServers::send(Query& query, const std::shared_ptr<Connection>& connecti
   query.connection = connection;
   query.queued_at = environment_->now();
   query.request.opaque = connections_->next_opaque();
-  connection->send(query.request, nullptr, {{}, guarded(query, [this](Query& current, ResponseOrError reply) {
-                                              if (auto* command = std::get_if<protocol::Command>(&reply))
-                                                return on_answer(current, std::move(*command));
-                                              on_request_error(current, std::get<RequestError>(reply));
-                                            })});
+  connection->send(query.request, nullptr,
+                   {{}, guarded(query, [this](Query& current, ResponseOrError reply) {
+                      if (auto* command = std::get_if<protocol::Command>(&reply))
+                        return on_answer(current, std::move(*command));
+                      on_request_error(current, std::get<RequestError>(reply));
+                    })});
 }
 
 void NameServers::set_timer(Query& query, Millis delay) {
-  query.timer = environment_->after(delay, guarded(query, [this](Query& current) { on_timeout(current); }));
+  query.timer =
+      environment_->after(delay, guarded(query, [this](Query& current) { on_timeout(current); }));
 }
 
 void NameServers::on_timeout(Query& query) {
-  if (query.grace.should_keep_reading(query.connection.get(), environment_->now())) return set_timer(query, 0);
+  if (query.grace.should_keep_reading(query.connection.get(), environment_->now()))
+    return set_timer(query, 0);
   if (query.connection) query.connection->report_timeout(query.queued_at);
-  query.add_error((query.connection ? "no answer within " : "no connection within ") + std::to_string(query.timeout) + " ms");
+  query.add_error((query.connection ? "no answer within " : "no connection within ") +
+                  std::to_string(query.timeout) + " ms");
   if (query.is_quick_try) {
     if (!query.is_retry_round && query.timeout < quick_timeout_) query.had_short_timeout = true;
     query.timed_out_servers.push_back(query.server);
@@ -204,7 +236,8 @@ void NameServers::on_timeout(Query& query) {
   finish_try(query, NameServerError::timed_out);
 }
 
-/// The server may have closed a used connection because it was idle. Then the server is asked again.
+/// The server may have closed a used connection because it was idle. Then the server is asked
+/// again.
 void NameServers::on_request_error(Query& query, RequestError reason) {
   query.add_error(describe(reason, *query.connection));
   if (reason != RequestError::undecodable && !query.fresh) query.reconnect_once();
@@ -226,8 +259,8 @@ bool NameServers::accept(Query& query, const protocol::Command& answer) {
     query.add_error(classification.error);
     query.invalid_answer = answer;
   }
-  const bool is_incomplete =
-      classification.kind == RouteAnswer::topic_not_found || classification.kind == RouteAnswer::would_remove_all_queues;
+  const bool is_incomplete = classification.kind == RouteAnswer::topic_not_found ||
+                             classification.kind == RouteAnswer::would_remove_all_queues;
   if (classification.kind == RouteAnswer::no_queues || (is_incomplete && !query.fallback_answer)) {
     query.may_skip_retries = classification.kind != RouteAnswer::would_remove_all_queues;
     query.fallback_answer = answer;
@@ -249,16 +282,19 @@ void NameServers::return_to_timed_out_address(Query& query) {
   const auto timed_out = query.timed_out_addresses.extract(query.server);
   const std::string& host = query.server.host;
   const std::size_t count = environment_->address_count(host);
-  while (timed_out && address_index_[host] % count != timed_out.mapped() % count) rotate_addresses(host);
+  while (timed_out && address_index_[host] % count != timed_out.mapped() % count)
+    rotate_addresses(host);
 }
 
-/// [PR-50] One host name may stand for several name servers. Another query may already have moved on to the next address.
+/// [PR-50] One host name may stand for several name servers. Another query may already have moved
+/// on to the next address.
 void NameServers::ask_other_address(Query& query) {
   const std::size_t count = environment_->address_count(query.server.host);
   std::vector<std::size_t>& failed = query.failed[query.server];
   failed.push_back(query.address % count);
   if (failed.size() >= count) return;
-  while (std::ranges::count(failed, address_index_[query.server.host] % count) > 0) rotate_addresses(query.server.host);
+  while (std::ranges::count(failed, address_index_[query.server.host] % count) > 0)
+    rotate_addresses(query.server.host);
   query.remaining.push_back(query.server);
 }
 
@@ -269,7 +305,9 @@ void NameServers::finish_try(Query& query, NameServerResult answer) {
   ++query.generation;
   const bool is_good = command && accept(query, *command);
   if (!is_good) ask_other_address(query);
-  const bool is_last = query.remaining.empty() && (query.timed_out_servers.empty() || (query.may_skip_retries && !query.had_short_timeout));
+  const bool is_last =
+      query.remaining.empty() &&
+      (query.timed_out_servers.empty() || (query.may_skip_retries && !query.had_short_timeout));
   if (!is_good && !is_last && !stopped_) return ask_next(query);
   errors_ = is_good ? "" : std::move(query.errors);
   if (is_good) {
@@ -286,10 +324,12 @@ void NameServers::finish_try(Query& query, NameServerResult answer) {
   done(std::move(answer));
 }
 
-/// Begins the next query with the server `offset` places after this one. The list may have changed in the meantime.
+/// Begins the next query with the server `offset` places after this one. The list may have changed
+/// in the meantime.
 void NameServers::set_current(const Address& server, std::size_t offset) {
   const auto found = std::find(list_.begin(), list_.end(), server);
-  if (found != list_.end()) current_ = (static_cast<std::size_t>(found - list_.begin()) + offset) % list_.size();
+  if (found != list_.end())
+    current_ = (static_cast<std::size_t>(found - list_.begin()) + offset) % list_.size();
 }
 
 }  // namespace sidestep::producer

@@ -29,21 +29,24 @@ struct NameServerStatus {
 
 using NameServerResult = std::variant<protocol::Command, NameServerError>;
 
-/// What a name server's answer says about a topic. Unless the answer is good, another server may know more.
+/// What a name server's answer says about a topic. Unless the answer is good, another server may
+/// know more.
 enum class RouteAnswer : std::uint8_t {
   good,
   topic_not_found,
-  no_queues,                ///< the route has no queues, and the topic has none so far
-  would_remove_all_queues,  ///< the topic would lose its last queue, so slow servers get all the time that is left
+  no_queues,  ///< the route has no queues, and the topic has none so far
+  /// the topic would lose its last queue, so slow servers get all the time that is left
+  would_remove_all_queues,
   invalid,
 };
 
 /// [PR-12] [PR-13]
 class NameServers {
  public:
-  /// Begins with a random server of the list. `limit`: ms for a query. `send_timeout`: ms that a send usually has. `connections` must
-  /// outlive this object.
-  NameServers(Environment& environment, Connections& connections, std::vector<Address> list, Millis limit, Millis send_timeout);
+  /// Begins with a random server of the list. `limit`: ms for a query. `send_timeout`: ms that a
+  /// send usually has. `connections` must outlive this object.
+  NameServers(Environment& environment, Connections& connections, std::vector<Address> list,
+              Millis limit, Millis send_timeout);
 
   struct Classification {
     RouteAnswer kind = RouteAnswer::good;
@@ -51,20 +54,25 @@ class NameServers {
   };
   using Classifier = std::function<Classification(const protocol::Command&)>;
 
-  /// Asks one server after the other until one gives a good answer. All of this takes at most `limit` ms. If no answer is good, `done`
-  /// gets one without queues, or else the first valid one, or else the last invalid one. `done` is called once, never from within ask().
-  void ask(protocol::Command request, Classifier classify, std::function<void(NameServerResult)> done);
-  /// [PR-12] A send with a timeout of `send_timeout` ms needs a route. During that time, each server first gets a tenth of it.
+  /// Asks one server after the other until one gives a good answer. All of this takes at most
+  /// `limit` ms. If no answer is good, `done` gets one without queues, or else the first valid one,
+  /// or else the last invalid one. `done` is called once, never from within ask().
+  void ask(protocol::Command request, Classifier classify,
+           std::function<void(NameServerResult)> done);
+  /// [PR-12] A send with a timeout of `send_timeout` ms needs a route. During that time, each
+  /// server first gets a tenth of it.
   void shorten_timeouts(Millis send_timeout);
-  /// Replaces the list at once, also for queries in progress. Closes the connections to the servers that are no longer in it.
+  /// Replaces the list at once, also for queries in progress. Closes the connections to the servers
+  /// that are no longer in it.
   void replace(std::vector<Address> list);
   /// [PR-65] The next query begins with another server.
   void move_on();
-  /// Asks no further server. A query in progress ends together with its current server's turn; later queries fail at once.
+  /// Asks no further server. A query in progress ends together with its current server's turn;
+  /// later queries fail at once.
   void stop() { stopped_ = true; }
   const std::vector<Address>& list() const { return list_; }
-  /// What was wrong with each server during the last query, if no server gave a good answer. Empty if all servers answered, but do not
-  /// know the topic.
+  /// What was wrong with each server during the last query, if no server gave a good answer. Empty
+  /// if all servers answered, but do not know the topic.
   const std::string& errors() const { return errors_; }
 
  private:
@@ -95,7 +103,8 @@ class NameServers {
   Connections* connections_;
   std::vector<Address> list_;
   std::size_t current_ = 0;
-  std::map<std::string, std::size_t> address_index_;  ///< by host: the number of the address in use, modulo the number of addresses
+  /// by host: the number of the address in use, modulo the number of addresses
+  std::map<std::string, std::size_t> address_index_;
   Millis limit_;
   Millis quick_timeout_;            ///< ms to wait for a server before the next one is asked
   Millis short_timeout_ = 0;        ///< replaces `quick_timeout_` …

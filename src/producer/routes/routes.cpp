@@ -15,23 +15,32 @@ namespace sidestep::producer {
 
 namespace {
 
-constexpr int kMissesUntilDeleted = 3;  ///< a topic counts as deleted after so many failed route queries in a row
+/// a topic counts as deleted after so many failed route queries in a row
+constexpr int kMissesUntilDeleted = 3;
 
-/// Whether the route offers a queue on a broker with a master. Ordered and static topics also list the queues of absent brokers.
+/// Whether the route offers a queue on a broker with a master. Ordered and static topics also list
+/// the queues of absent brokers.
 bool is_usable(const core::RouteData& route) {
   std::set<std::string> with_master;
-  for (const core::BrokerData& broker : route.broker_datas.value_or(std::vector<core::BrokerData>())) {
-    if (broker.broker_name && broker.broker_addrs && broker.broker_addrs->contains(0)) with_master.insert(*broker.broker_name);
+  for (const core::BrokerData& broker :
+       route.broker_datas.value_or(std::vector<core::BrokerData>())) {
+    if (broker.broker_name && broker.broker_addrs && broker.broker_addrs->contains(0))
+      with_master.insert(*broker.broker_name);
   }
-  const auto has_master = [&with_master](const std::string& broker) { return with_master.contains(broker); };
+  const auto has_master = [&with_master](const std::string& broker) {
+    return with_master.contains(broker);
+  };
   if (core::source_of(route, true) == core::ListSource::queue_datas) {
-    return route.queue_datas && std::ranges::any_of(*route.queue_datas, [&has_master](const core::QueueData& queues) {
-             return (queues.perm & core::kWritable) != 0 && queues.write_queue_nums > 0 && has_master(queues.broker_name.value_or(""));
+    return route.queue_datas &&
+           std::ranges::any_of(*route.queue_datas, [&has_master](const core::QueueData& queues) {
+             return (queues.perm & core::kWritable) != 0 && queues.write_queue_nums > 0 &&
+                    has_master(queues.broker_name.value_or(""));
            });
   }
   const auto built = core::build_strict(route);
   const auto* info = std::get_if<core::PublishInfo>(&built);
-  return info && (std::ranges::any_of(info->owners, has_master) || std::ranges::any_of(info->queues, has_master, &core::QueueName::broker));
+  return info && (std::ranges::any_of(info->owners, has_master) ||
+                  std::ranges::any_of(info->queues, has_master, &core::QueueName::broker));
 }
 
 /// [PR-16] Whether the order configuration gives its brokers no queue, as `a:0` does.
@@ -42,16 +51,20 @@ bool has_empty_order(const core::RouteData& route) {
   return info && info->queues.empty();
 }
 
-/// If a server does not know the topic, another one may: brokers register at each name server, and may not reach all of them. An invalid
-/// answer may also be the problem of one server, and so may a route above our limits [PR-51]. `has_queues`: the topic has queues so far. A
-/// server that was just restarted may know too little about them [PR-47].
+/// If a server does not know the topic, another one may: brokers register at each name server, and
+/// may not reach all of them. An invalid answer may also be the problem of one server, and so may a
+/// route above our limits [PR-51]. `has_queues`: the topic has queues so far. A server that was
+/// just restarted may know too little about them [PR-47].
 NameServers::Classifier make_classifier(bool has_queues, const Signer& signer) {
   return [has_queues, &signer](const protocol::Command& answer) -> NameServers::Classification {
-    if (answer.code == protocol::to_int(protocol::ResponseCode::topic_not_exist)) return {RouteAnswer::topic_not_found, ""};
+    if (answer.code == protocol::to_int(protocol::ResponseCode::topic_not_exist))
+      return {RouteAnswer::topic_not_found, ""};
     const auto route = protocol::read_route_answer(answer);
     if (!route) {
-      const std::optional<std::string> cause = signer.explain(route.error().text);  // a proxy checks the keys of route queries [PR-67]
-      return {RouteAnswer::invalid, (cause ? *cause + "; " : "") + protocol::describe(route.error())};
+      // a proxy checks the keys of route queries [PR-67]
+      const std::optional<std::string> cause = signer.explain(route.error().text);
+      return {RouteAnswer::invalid,
+              (cause ? *cause + "; " : "") + protocol::describe(route.error())};
     }
     if (is_usable(*route)) return {RouteAnswer::good, ""};
     return {has_queues ? RouteAnswer::would_remove_all_queues : RouteAnswer::no_queues, ""};
@@ -69,17 +82,25 @@ core::RouteQueryFailure failure_of(NameServerError reason) {
 }
 
 RouteResult to_route_result(const NameServerResult& answer) {
-  if (const NameServerError* reason = std::get_if<NameServerError>(&answer)) return failure_of(*reason);
+  if (const NameServerError* reason = std::get_if<NameServerError>(&answer))
+    return failure_of(*reason);
   auto route = protocol::read_route_answer(std::get<protocol::Command>(answer));
   if (route) return std::move(*route);
-  const bool unknown = route.error().code == protocol::to_int(protocol::ResponseCode::topic_not_exist);
+  const bool unknown =
+      route.error().code == protocol::to_int(protocol::ResponseCode::topic_not_exist);
   return unknown ? core::RouteQueryFailure::unknown_topic : core::RouteQueryFailure::bad_answer;
 }
 
 }  // namespace
 
-Routes::Routes(Environment& environment, RuleRunner& rule, Brokers& brokers, NameServers& name_servers, const Signer& signer, Intervals intervals)
-    : environment_(&environment), rule_(&rule), brokers_(&brokers), name_servers_(&name_servers), signer_(&signer), intervals_(intervals) {}
+Routes::Routes(Environment& environment, RuleRunner& rule, Brokers& brokers,
+               NameServers& name_servers, const Signer& signer, Intervals intervals)
+    : environment_(&environment),
+      rule_(&rule),
+      brokers_(&brokers),
+      name_servers_(&name_servers),
+      signer_(&signer),
+      intervals_(intervals) {}
 
 void Routes::query_route(const std::string& topic, RouteCallback done) {
   TopicState& entry = topics_[topic];
@@ -94,7 +115,8 @@ void Routes::query_again(const std::string& topic, RouteCallback done) {
   entry.waiting_for_next.push_back(std::move(done));
 }
 
-void Routes::queues(const std::string& topic, const Template& fallback, std::function<void(const QueuesResult&)> done) {
+void Routes::queues(const std::string& topic, const Template& fallback,
+                    std::function<void(const QueuesResult&)> done) {
   if (has_queues(topic) && !queue_waiters_.contains(topic)) return done(queue_lists_[topic]);
   auto& waiters = queue_waiters_[topic];
   waiters.push_back(std::move(done));
@@ -105,13 +127,15 @@ void Routes::queues(const std::string& topic, const Template& fallback, std::fun
   });
 }
 
-void Routes::find_queues(const std::string& topic, const Template& fallback, std::function<void(const QueuesResult&)> done) {
+void Routes::find_queues(const std::string& topic, const Template& fallback,
+                         std::function<void(const QueuesResult&)> done) {
   query_route(topic, [this, topic, fallback, done = std::move(done)](const RouteResult& found) {
     const auto* failure = std::get_if<core::RouteQueryFailure>(&found);
     if (!failure) return done(queue_lists_[topic]);
     if (*failure != core::RouteQueryFailure::unknown_topic) return done(*failure);
     use_template(topic, fallback, [this, topic, fallback, done](const RouteResult& template_route) {
-      if (const auto* none = std::get_if<core::RouteQueryFailure>(&template_route)) return done(*none);
+      if (const auto* none = std::get_if<core::RouteQueryFailure>(&template_route))
+        return done(*none);
       poll_with_template(topic, fallback);
       done(queue_lists_[topic]);
     });
@@ -120,7 +144,8 @@ void Routes::find_queues(const std::string& topic, const Template& fallback, std
 
 bool Routes::has_queues(const std::string& topic) const {
   const auto known = queue_lists_.find(topic);
-  const auto* queues = known == queue_lists_.end() ? nullptr : std::get_if<SharedQueues>(&known->second);
+  const auto* queues =
+      known == queue_lists_.end() ? nullptr : std::get_if<SharedQueues>(&known->second);
   return queues && !queues->list->empty();
 }
 
@@ -145,7 +170,8 @@ void Routes::poll_with_template(const std::string& topic, const Template& fallba
   TopicState& entry = topics_[topic];
   const bool was_polled = std::exchange(entry.polled, true);
   entry.fallback = fallback;
-  if (!entry.in_flight && entry.waiting.empty() && (!was_polled || !entry.next)) schedule(topic, entry, intervals_.poll);
+  if (!entry.in_flight && entry.waiting.empty() && (!was_polled || !entry.next))
+    schedule(topic, entry, intervals_.poll);
 }
 
 void Routes::refresh(const std::string& topic) {
@@ -166,11 +192,14 @@ void Routes::stop() {
 }
 
 Millis Routes::delay_until_next(const TopicState& entry, Millis min_interval) const {
-  return entry.last_route_query ? std::max<Millis>(0, *entry.last_route_query + min_interval - environment_->now()) : 0;
+  return entry.last_route_query
+             ? std::max<Millis>(0, *entry.last_route_query + min_interval - environment_->now())
+             : 0;
 }
 
 void Routes::start_for_sends(const std::string& topic, TopicState& entry) {
-  const Millis wait = delay_until_next(entry, entry.is_unknown ? intervals_.min_unknown : intervals_.min_for_sends);
+  const Millis wait =
+      delay_until_next(entry, entry.is_unknown ? intervals_.min_unknown : intervals_.min_for_sends);
   if (wait == 0) return ask(topic, entry);
   schedule(topic, entry, wait);
 }
@@ -180,8 +209,10 @@ void Routes::schedule_next(const std::string& topic, TopicState& entry) {
     start_for_sends(topic, entry);
   else if (entry.polled)
     schedule(topic, entry, intervals_.poll);
-  else if (entry.is_unknown && !stopped_)  // [PR-66] the entry remembers the time of the route query
-    entry.next = environment_->after(intervals_.min_unknown, [this, topic] { topics_.erase(topic); });
+  else if (entry.is_unknown &&
+           !stopped_)  // [PR-66] the entry remembers the time of the route query
+    entry.next =
+        environment_->after(intervals_.min_unknown, [this, topic] { topics_.erase(topic); });
   else
     topics_.erase(topic);
 }
@@ -193,8 +224,11 @@ void Routes::ask(const std::string& topic, TopicState& entry) {
   entry.next.reset();
   const bool was_doubted = std::exchange(entry.is_doubted, false);
   if (was_doubted && entry.was_in_vain) name_servers_->move_on();  // [PR-65]
-  name_servers_->ask(protocol::to_command(protocol::RouteRequest{topic}), make_classifier(has_queues(topic), *signer_),
-                     [this, topic, was_doubted](const NameServerResult& answer) { on_answer(topic, answer, was_doubted); });
+  name_servers_->ask(protocol::to_command(protocol::RouteRequest{topic}),
+                     make_classifier(has_queues(topic), *signer_),
+                     [this, topic, was_doubted](const NameServerResult& answer) {
+                       on_answer(topic, answer, was_doubted);
+                     });
 }
 
 void Routes::on_answer(const std::string& topic, const NameServerResult& answer, bool was_doubted) {
@@ -202,22 +236,29 @@ void Routes::on_answer(const std::string& topic, const NameServerResult& answer,
   TopicState& entry = topics_[topic];
   entry.in_flight = false;
   const auto* command = std::get_if<protocol::Command>(&answer);
-  const std::size_t before = std::exchange(entry.fingerprint, command ? std::hash<std::string>()(command->body) : 0);
+  const std::size_t before =
+      std::exchange(entry.fingerprint, command ? std::hash<std::string>()(command->body) : 0);
   entry.was_in_vain = was_doubted && command && entry.fingerprint == before;
   const bool is_applied = apply(topic, entry, found);
   const auto* failure = std::get_if<core::RouteQueryFailure>(&found);
-  if (log_) log_("looked up topic " + topic + ": " + (failure ? error_of(*failure, name_server_status()).text : "found"));
+  if (log_)
+    log_("looked up topic " + topic + ": " +
+         (failure ? error_of(*failure, name_server_status()).text : "found"));
   entry.is_unknown = failure && *failure == core::RouteQueryFailure::unknown_topic;
   if (entry.fallback && entry.is_unknown)
-    use_template(topic, *entry.fallback, [this, topic](const RouteResult& template_route) { on_template_result(topic, template_route); });
+    use_template(topic, *entry.fallback, [this, topic](const RouteResult& template_route) {
+      on_template_result(topic, template_route);
+    });
   if (entry.polled && !entry.fallback && !entry.is_template) count_miss(entry, found);
   if (is_deleted(entry)) drop(topic, entry);
   const auto waiting = std::exchange(entry.waiting, std::exchange(entry.waiting_for_next, {}));
   const bool is_template = entry.is_template;
   schedule_next(topic, entry);
-  if (!failure && !is_applied && has_queues(topic)) found = core::RouteQueryFailure::bad_answer;  // or each send would check it again [PR-49]
+  // or each send would check it again [PR-49]
+  if (!failure && !is_applied && has_queues(topic)) found = core::RouteQueryFailure::bad_answer;
   for (const auto& done : waiting) done(found);
-  if (is_template) drop_template(topic);  // the send that needed the template may have ended in the meantime
+  // the send that needed the template may have ended in the meantime
+  if (is_template) drop_template(topic);
 }
 
 /// An invalid answer changes nothing, and neither does route data that the rule refuses [PR-16].
@@ -232,7 +273,8 @@ bool Routes::apply(const std::string& topic, TopicState& entry, const RouteResul
     if (!publish(event)) return false;
     entry.polled = true;
     brokers_->update(topic, *route);
-    if (const auto fallback = std::exchange(entry.fallback, std::nullopt)) drop_template(fallback->topic);
+    if (const auto fallback = std::exchange(entry.fallback, std::nullopt))
+      drop_template(fallback->topic);
     return true;
   }
   brokers_->update(topic, *route);
@@ -241,7 +283,8 @@ bool Routes::apply(const std::string& topic, TopicState& entry, const RouteResul
 
 void Routes::count_miss(TopicState& entry, const RouteResult& found) const {
   const auto* failure = std::get_if<core::RouteQueryFailure>(&found);
-  const bool all_agree = failure && *failure == core::RouteQueryFailure::unknown_topic && name_servers_->errors().empty();
+  const bool all_agree = failure && *failure == core::RouteQueryFailure::unknown_topic &&
+                         name_servers_->errors().empty();
   if (!failure) {
     entry.misses = 0;
   } else if (all_agree && entry.misses++ == 0) {
@@ -250,13 +293,15 @@ void Routes::count_miss(TopicState& entry, const RouteResult& found) const {
 }
 
 bool Routes::is_deleted(const TopicState& entry) const {
-  return entry.misses >= kMissesUntilDeleted && environment_->now() - entry.first_miss >= 2 * intervals_.poll;
+  return entry.misses >= kMissesUntilDeleted &&
+         environment_->now() - entry.first_miss >= 2 * intervals_.poll;
 }
 
 void Routes::drop(const std::string& topic, TopicState& entry) {
   core::SetRoute empty_route;
   empty_route.topic = topic;
-  empty_route.route = core::RouteData{std::nullopt, std::vector<core::QueueData>(), std::vector<core::BrokerData>(), std::nullopt};
+  empty_route.route = core::RouteData{std::nullopt, std::vector<core::QueueData>(),
+                                      std::vector<core::BrokerData>(), std::nullopt};
   publish(empty_route);
   queue_lists_.erase(topic);
   skipped_entries_.erase(topic);
@@ -268,7 +313,8 @@ void Routes::drop(const std::string& topic, TopicState& entry) {
 }
 
 void Routes::schedule(const std::string& topic, TopicState& entry, Millis delay) {
-  if (!stopped_) entry.next = environment_->after(delay, [this, topic] { ask(topic, topics_[topic]); });
+  if (!stopped_)
+    entry.next = environment_->after(delay, [this, topic] { ask(topic, topics_[topic]); });
 }
 
 }  // namespace sidestep::producer

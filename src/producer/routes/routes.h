@@ -21,13 +21,16 @@ using RouteResult = std::variant<core::RouteData, core::RouteQueryFailure>;
 
 /// [PR-49] A queue list that many sends and their selectors can hold without copying it.
 struct SharedQueues {
-  std::shared_ptr<const std::vector<core::QueueName>> list = std::make_shared<const std::vector<core::QueueName>>();
+  std::shared_ptr<const std::vector<core::QueueName>> list =
+      std::make_shared<const std::vector<core::QueueName>>();
 };
 
-/// The message queues of a topic, or why there are none. A fault means that the rule refused the route data.
+/// The message queues of a topic, or why there are none. A fault means that the rule refused the
+/// route data.
 using QueuesResult = std::variant<SharedQueues, core::RouteQueryFailure, core::Fault>;
 
-/// The template topic: its route replaces the route of an unknown topic, with at most `queue_nums` message queues on each broker.
+/// The template topic: its route replaces the route of an unknown topic, with at most `queue_nums`
+/// message queues on each broker.
 struct Template {
   std::string topic = core::kTemplateTopic;
   std::int32_t queue_nums = 4;
@@ -35,35 +38,42 @@ struct Template {
 
 class Routes {
  public:
-  /// All callers that wait for a route query get the same result. Each may borrow the route data, and must put them back [PR-49].
+  /// All callers that wait for a route query get the same result. Each may borrow the route data,
+  /// and must put them back [PR-49].
   using RouteCallback = std::function<void(RouteResult&)>;
 
   struct Intervals {
-    Millis poll = 30000;         ///< ms between two route queries of a known topic [PR-15]
-    Millis min_between = 1000;   ///< the shortest time between two route queries of one topic, in ms …
+    Millis poll = 30000;  ///< ms between two route queries of a known topic [PR-15]
+    /// the shortest time between two route queries of one topic, in ms …
+    Millis min_between = 1000;
     Millis min_for_sends = 100;  ///< … and the same if a send waits for the route query [PR-27] …
     Millis min_unknown = 250;    ///< … and if the topic is unknown [PR-66]
   };
 
-  Routes(Environment& environment, RuleRunner& rule, Brokers& brokers, NameServers& name_servers, const Signer& signer, Intervals intervals);
+  Routes(Environment& environment, RuleRunner& rule, Brokers& brokers, NameServers& name_servers,
+         const Signer& signer, Intervals intervals);
 
   void set_log(Log log) { log_ = std::move(log); }
-  /// Looks up a topic's route for a send. Calls `done` once, never from within this function. A topic has at most one route query in progress,
-  /// and all callers share its result [PR-14]. The rule gets a found route before `done` is called. From then on, the topic is polled.
+  /// Looks up a topic's route for a send. Calls `done` once, never from within this function. A
+  /// topic has at most one route query in progress, and all callers share its result [PR-14]. The
+  /// rule gets a found route before `done` is called. From then on, the topic is polled.
   void query_route(const std::string& topic, RouteCallback done);
-  /// Does the same for a send whose route may be out of date. A route query that is already in progress may bring the outdated route, so the
-  /// send waits for the next route query [PR-27].
+  /// Does the same for a send whose route may be out of date. A route query that is already in
+  /// progress may bring the outdated route, so the send waits for the next route query [PR-27].
   void query_again(const std::string& topic, RouteCallback done);
-  /// Looks up the template topic. Its route is not given to the rule, and the template topic itself is not polled.
+  /// Looks up the template topic. Its route is not given to the rule, and the template topic itself
+  /// is not polled.
   void query_template(const std::string& topic, RouteCallback done);
-  /// Passes a topic's message queues to `done`, for a user who chooses one. Known queues are passed at once. Otherwise the topic is looked
-  /// up, and the template replaces an unknown topic [PR-25]. The callers get their results in the order of their calls [PR-43].
-  void queues(const std::string& topic, const Template& fallback, std::function<void(const QueuesResult&)> done);
+  /// Passes a topic's message queues to `done`, for a user who chooses one. Known queues are passed
+  /// at once. Otherwise the topic is looked up, and the template replaces an unknown topic [PR-25].
+  /// The callers get their results in the order of their calls [PR-43].
+  void queues(const std::string& topic, const Template& fallback,
+              std::function<void(const QueuesResult&)> done);
   bool has_queues(const std::string& topic) const;
   /// Whether sends wait for the first route of this topic.
   bool is_awaited(const std::string& topic) const;
-  /// Polls a topic that uses the template's route, because a broker will soon create the topic. Until then, the template is polled, too,
-  /// because its brokers may change [PR-17].
+  /// Polls a topic that uses the template's route, because a broker will soon create the topic.
+  /// Until then, the template is polled, too, because its brokers may change [PR-17].
   void poll_with_template(const std::string& topic, const Template& fallback);
   /// The template whose route the topic uses, if it uses one.
   std::optional<Template> template_of(const std::string& topic) const;
@@ -74,48 +84,57 @@ class Routes {
     if (!has_queues(topic)) name_servers_->shorten_timeouts(timeout);
   }
   /// The name servers, and what was wrong with them during the last route query.
-  NameServerStatus name_server_status() const { return {name_servers_->list(), name_servers_->errors()}; }
-  /// The entries of the topic's order configuration that the rule left out because they are invalid, or an empty text [QL-15].
+  NameServerStatus name_server_status() const {
+    return {name_servers_->list(), name_servers_->errors()};
+  }
+  /// The entries of the topic's order configuration that the rule left out because they are
+  /// invalid, or an empty text [QL-15].
   std::string skipped_entries(const std::string& topic) const;
   /// Stops polling.
   void stop();
 
  private:
   struct TopicState {
-    std::vector<RouteCallback> waiting;           ///< for the route query in progress, or for the next one
+    std::vector<RouteCallback> waiting;  ///< for the route query in progress, or for the next one
     std::vector<RouteCallback> waiting_for_next;  ///< for the route query after the one in progress
     bool in_flight = false;
     bool polled = false;
-    bool is_unknown = false;               ///< the latest route query did not find the topic
-    bool is_doubted = false;               ///< a send has asked for a fresh route since the latest route query began
-    bool was_in_vain = false;              ///< the latest route query was for such a send, and brought the same route again
-    std::size_t fingerprint = 0;           ///< of the latest answer
-    bool is_template = false;              ///< this is a template topic
-    std::optional<Template> fallback;      ///< the template whose route this topic uses
+    bool is_unknown = false;  ///< the latest route query did not find the topic
+    /// a send has asked for a fresh route since the latest route query began
+    bool is_doubted = false;
+    /// the latest route query was for such a send, and brought the same route again
+    bool was_in_vain = false;
+    std::size_t fingerprint = 0;               ///< of the latest answer
+    bool is_template = false;                  ///< this is a template topic
+    std::optional<Template> fallback;          ///< the template whose route this topic uses
     std::optional<Millis> last_route_query{};  ///< when the latest route query began
-    int misses = 0;                        ///< number of route queries in a row that did not find the topic …
-    Millis first_miss = 0;                 ///< … and the time of the first one
-    std::unique_ptr<Timer> next;           ///< for the next route query
+    int misses = 0;         ///< number of route queries in a row that did not find the topic …
+    Millis first_miss = 0;  ///< … and the time of the first one
+    std::unique_ptr<Timer> next;  ///< for the next route query
   };
 
-  void find_queues(const std::string& topic, const Template& fallback, std::function<void(const QueuesResult&)> done);
+  void find_queues(const std::string& topic, const Template& fallback,
+                   std::function<void(const QueuesResult&)> done);
   void ask(const std::string& topic, TopicState& entry);
   /// Begins a route query for the sends that wait, as soon as the minimum interval allows.
   void start_for_sends(const std::string& topic, TopicState& entry);
   /// Decides after a route query when the next one begins. Forgets the topic if there will be none.
   void schedule_next(const std::string& topic, TopicState& entry);
-  /// How long the topic's next route query has to wait, if two route queries are at least `min_interval` ms apart.
+  /// How long the topic's next route query has to wait, if two route queries are at least
+  /// `min_interval` ms apart.
   Millis delay_until_next(const TopicState& entry, Millis min_interval) const;
-  /// Gives a route to the rule. Returns false if the rule refuses the route and keeps the previous one.
+  /// Gives a route to the rule. Returns false if the rule refuses the route and keeps the previous
+  /// one.
   bool publish(const core::SetRoute& event);
   /// Looks up a template, and uses its route for the topic.
-  void use_template(const std::string& topic, const Template& fallback, std::function<void(const RouteResult&)> done);
+  void use_template(const std::string& topic, const Template& fallback,
+                    std::function<void(const RouteResult&)> done);
   void on_answer(const std::string& topic, const NameServerResult& answer, bool was_doubted);
   void on_template_result(const std::string& topic, const RouteResult& found);
   /// Returns whether a route was found and accepted.
   bool apply(const std::string& topic, TopicState& entry, const RouteResult& found);
-  /// Whether a known topic was deleted. One route query is not enough to know, because a name server that was just started knows no topics yet.
-  /// [PR-18]
+  /// Whether a known topic was deleted. One route query is not enough to know, because a name
+  /// server that was just started knows no topics yet. [PR-18]
   bool is_deleted(const TopicState& entry) const;
   void count_miss(TopicState& entry, const RouteResult& found) const;
   /// Forgets a topic. The next send looks it up again.
@@ -131,8 +150,10 @@ class Routes {
   const Signer* signer_;
   Intervals intervals_;
   std::map<std::string, TopicState> topics_;
-  std::map<std::string, QueuesResult> queue_lists_;  ///< by topic: the rule's queue list, or why the rule refused the latest route
-  std::map<std::string, std::vector<std::string>> skipped_entries_;  ///< by topic: see skipped_entries()
+  /// by topic: the rule's queue list, or why the rule refused the latest route
+  std::map<std::string, QueuesResult> queue_lists_;
+  /// by topic: see skipped_entries()
+  std::map<std::string, std::vector<std::string>> skipped_entries_;
   /// By topic: the callers of queues() that wait.
   std::map<std::string, std::vector<std::function<void(const QueuesResult&)>>> queue_waiters_;
   bool stopped_ = false;

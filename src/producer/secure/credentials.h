@@ -5,7 +5,8 @@
 
 namespace sidestep::producer {
 
-/// The secret key signs every request, and is never sent. Neither the secret key nor the security token appears in an error or a trace.
+/// The secret key signs every request, and is never sent. Neither the secret key nor the security
+/// token appears in an error or a trace.
 struct Credentials {
   std::string access_key;  ///< the name of the account
   std::string secret_key;

@@ -11,9 +11,11 @@ void Signer::sign(protocol::Command& request, std::string_view body) const {
   if (!credentials_) return;
   request.ext.insert_or_assign(std::string(protocol::access::kAccessKey), credentials_->access_key);
   if (!credentials_->security_token.empty())
-    request.ext.insert_or_assign(std::string(protocol::access::kSecurityToken), credentials_->security_token);
-  request.ext.insert_or_assign(std::string(protocol::access::kSignature),
-                               hmac_sha1(credentials_->secret_key, protocol::signed_bytes(request.ext, body)));
+    request.ext.insert_or_assign(std::string(protocol::access::kSecurityToken),
+                                 credentials_->security_token);
+  request.ext.insert_or_assign(
+      std::string(protocol::access::kSignature),
+      hmac_sha1(credentials_->secret_key, protocol::signed_bytes(request.ext, body)));
 }
 
 void Signer::redact_token(std::string& remark) const {
@@ -22,15 +24,21 @@ void Signer::redact_token(std::string& remark) const {
 
 /// Brokers 4.x and 5.x have different texts, and no response code of their own for these cases.
 std::optional<std::string> Signer::explain(std::string_view remark) const {
-  const auto contains = [remark](std::string_view text) { return remark.find(text) != std::string_view::npos; };
+  const auto contains = [remark](std::string_view text) {
+    return remark.find(text) != std::string_view::npos;
+  };
   if (!credentials_) {
-    if (!contains("No accessKey is configured") && !contains("username cannot be null")) return std::nullopt;
-    return "the broker has access control, and this producer sends no access key; set Settings::credentials";
+    if (!contains("No accessKey is configured") && !contains("username cannot be null"))
+      return std::nullopt;
+    return "the broker has access control, and this producer sends no access key; set "
+           "Settings::credentials";
   }
   const std::string key = "'" + credentials_->access_key + "'";
-  if (contains("No acl config for " + credentials_->access_key) || contains("User:" + credentials_->access_key + " is not found"))
+  if (contains("No acl config for " + credentials_->access_key) ||
+      contains("User:" + credentials_->access_key + " is not found"))
     return "the broker does not know the access key " + key;
-  if (contains("heck signature failed")) return "the signature does not match the access key " + key + "; check the secret key";
+  if (contains("heck signature failed"))
+    return "the signature does not match the access key " + key + "; check the secret key";
   return std::nullopt;
 }
 

@@ -14,12 +14,15 @@ class Signer {
  public:
   explicit Signer(std::optional<Credentials> credentials) : credentials_(std::move(credentials)) {}
 
-  /// Adds the fields `AccessKey`, `SecurityToken` and `Signature`. `body` is the request's body; `request.body` is ignored.
+  /// Adds the fields `AccessKey`, `SecurityToken` and `Signature`. `body` is the request's body;
+  /// `request.body` is ignored.
   void sign(protocol::Command& request, std::string_view body) const;
   bool signs() const { return credentials_.has_value(); }
-  /// Replaces the security token in a server's remark, because errors and log lines quote remarks. Servers never get the secret key.
+  /// Replaces the security token in a server's remark, because errors and log lines quote remarks.
+  /// Servers never get the secret key.
   void redact_token(std::string& remark) const;
-  /// Explains a broker's remark for the user if the broker refused the request because of the credentials. Otherwise returns nullopt.
+  /// Explains a broker's remark for the user if the broker refused the request because of the
+  /// credentials. Otherwise returns nullopt.
   std::optional<std::string> explain(std::string_view remark) const;
 
  private:

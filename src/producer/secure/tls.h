@@ -7,12 +7,15 @@ namespace sidestep::producer {
 
 /// TLS for all connections, to name servers and brokers. All files are PEM files.
 struct Tls {
-  bool verify = true;              ///< false: accept any certificate. Then anybody on the way can read and change your messages.
-  std::string ca_file{};           ///< the authorities that you trust; empty: those of the system
-  std::string server_name{};       ///< the name in the servers' certificates; empty: the host that the producer connects to
-  std::string certificate_file{};  ///< the producer's own certificate, with its chain, if the servers want one
-  std::string key_file{};          ///< the private key of the producer's own certificate
-  std::string key_password{};      ///< empty: the key is not encrypted
+  /// false: accept any certificate. Then anybody on the way can read and change your messages.
+  bool verify = true;
+  std::string ca_file{};  ///< the authorities that you trust; empty: those of the system
+  /// the name in the servers' certificates; empty: the host that the producer connects to
+  std::string server_name{};
+  /// the producer's own certificate, with its chain, if the servers want one
+  std::string certificate_file{};
+  std::string key_file{};      ///< the private key of the producer's own certificate
+  std::string key_password{};  ///< empty: the key is not encrypted
 };
 
 }  // namespace sidestep::producer

@@ -15,7 +15,9 @@ template <class Load>
 void load_file(const char* setting, const std::string& file, Load load) {
   error_code error;
   if (!file.empty()) load(file, error);
-  if (error) throw SettingsError(setting, "'" + file + "' could not be loaded as a PEM file: " + error.message());
+  if (error)
+    throw SettingsError(setting,
+                        "'" + file + "' could not be loaded as a PEM file: " + error.message());
 }
 
 }  // namespace
@@ -31,13 +33,21 @@ std::shared_ptr<const TlsContext> load_tls(const std::optional<Tls>& tls) {
   context.set_verify_mode(tls->verify ? ssl::verify_peer : ssl::verify_none);
   error_code none;
   if (tls->verify && tls->ca_file.empty()) context.set_default_verify_paths(none);
-  load_file("tls.ca_file", tls->ca_file, [&](const std::string& file, error_code& error) { context.load_verify_file(file, error); });
+  load_file("tls.ca_file", tls->ca_file, [&](const std::string& file, error_code& error) {
+    context.load_verify_file(file, error);
+  });
   load_file("tls.certificate_file", tls->certificate_file,
-            [&](const std::string& file, error_code& error) { context.use_certificate_chain_file(file, error); });
+            [&](const std::string& file, error_code& error) {
+              context.use_certificate_chain_file(file, error);
+            });
   // Without this callback, OpenSSL would ask for the password on the terminal.
-  context.set_password_callback([password = tls->key_password](std::size_t, ssl::context::password_purpose) { return password; });
-  load_file("tls.key_file", tls->key_file,
-            [&](const std::string& file, error_code& error) { context.use_private_key_file(file, ssl::context::pem, error); });
+  context.set_password_callback(
+      [password = tls->key_password](std::size_t, ssl::context::password_purpose) {
+        return password;
+      });
+  load_file("tls.key_file", tls->key_file, [&](const std::string& file, error_code& error) {
+    context.use_private_key_file(file, ssl::context::pem, error);
+  });
   return loaded;
 }
 

@@ -8,8 +8,9 @@ namespace sidestep::producer {
 
 class TlsContext {
  public:
-  mutable boost::asio::ssl::context context{boost::asio::ssl::context::tls_client};  ///< Asio's streams need it non-const
-  std::string server_name;                                                           ///< see Tls
+  /// Asio's streams need it non-const
+  mutable boost::asio::ssl::context context{boost::asio::ssl::context::tls_client};
+  std::string server_name;  ///< see Tls
 };
 
 }  // namespace sidestep::producer

@@ -19,7 +19,8 @@ namespace {
 
 constexpr std::size_t kMaxRecordSize = 16384;  ///< the largest TLS record, in bytes
 
-/// The operations in progress share ownership, because their next steps still use the stream after it was closed.
+/// The operations in progress share ownership, because their next steps still use the stream after
+/// it was closed.
 struct TlsSocket {
   TlsSocket(Socket socket, ssl::context& context) : stream(std::move(socket), context) {
     error_code ignored;
@@ -40,15 +41,19 @@ int refuse_certificate(int, X509_STORE_CTX* check) {
   return 0;
 }
 
-/// Sets the name that the server's certificate must have. Without a name, OpenSSL would accept the certificate of any host [PR-33].
+/// Sets the name that the server's certificate must have. Without a name, OpenSSL would accept the
+/// certificate of any host [PR-33].
 void expect_name(SSL* session, const std::string& name) {
   X509_VERIFY_PARAM* const expected = SSL_get0_param(session);
   error_code not_numeric;
   asio::ip::make_address(name, not_numeric);
-  const std::string address = name.substr(0, name.find('%'));  // certificates have no scope, as in fe80::1%eth0
+  // certificates have no scope, as in fe80::1%eth0
+  const std::string address = name.substr(0, name.find('%'));
   if (!not_numeric && X509_VERIFY_PARAM_set1_ip_asc(expected, address.c_str()) == 1) return;
-  SSL_set_tlsext_host_name(session, const_cast<char*>(name.c_str()));  // the macro takes no const, and changes nothing
-  if (name.starts_with('\0') || X509_VERIFY_PARAM_set1_host(expected, name.data(), name.size()) != 1)
+  // the macro takes no const, and changes nothing
+  SSL_set_tlsext_host_name(session, const_cast<char*>(name.c_str()));
+  if (name.starts_with('\0') ||
+      X509_VERIFY_PARAM_set1_host(expected, name.data(), name.size()) != 1)
     SSL_set_verify(session, SSL_get_verify_mode(session), refuse_certificate);
 }
 
@@ -84,10 +89,12 @@ class TlsStream final : public Stream {
   ~TlsStream() override { socket_->close(); }
 
   /// Reads into a buffer of its own, because a last step may run after `into` was destroyed.
-  void read(std::span<char> into, std::function<void(std::optional<IoError>, std::size_t)> done) override {
+  void read(std::span<char> into,
+            std::function<void(std::optional<IoError>, std::size_t)> done) override {
     socket_->stream.async_read_some(
         asio::buffer(socket_->received.data(), std::min(into.size(), kMaxRecordSize)),
-        [alive = alive_.watch(), held = socket_, into, done = std::move(done)](error_code error, std::size_t size) {
+        [alive = alive_.watch(), held = socket_, into, done = std::move(done)](error_code error,
+                                                                               std::size_t size) {
           if (alive.expired()) return;
           std::copy_n(held->received.data(), size, into.data());
           done(result(error, *held), size);
@@ -95,14 +102,17 @@ class TlsStream final : public Stream {
   }
 
   void write(std::vector<Bytes> pieces, std::function<void(std::optional<IoError>)> done) override {
-    write_pieces(socket_->stream, std::move(pieces), socket_->unwritten,
-                 [alive = alive_.watch(), held = socket_, done = std::move(done)](error_code error) {
-                   if (!alive.expired()) done(result(error, *held));
-                 });
+    write_pieces(
+        socket_->stream, std::move(pieces), socket_->unwritten,
+        [alive = alive_.watch(), held = socket_, done = std::move(done)](error_code error) {
+          if (!alive.expired()) done(result(error, *held));
+        });
   }
 
   /// The system counts encrypted bytes, which are slightly more.
-  SendQueue send_queue() const override { return send_queue_of(socket_->stream.next_layer(), socket_->unwritten); }
+  SendQueue send_queue() const override {
+    return send_queue_of(socket_->stream.next_layer(), socket_->unwritten);
+  }
 
  private:
   static std::optional<IoError> result(error_code error, TlsSocket& socket) {
@@ -120,13 +130,15 @@ class Handshake final : public Connecting {
   Handshake(Socket socket, const TlsContext& tls, const std::string& host, Connected done)
       : socket_(std::make_shared<TlsSocket>(std::move(socket), tls.context)) {
     expect_name(socket_->stream.native_handle(), tls.server_name.empty() ? host : tls.server_name);
-    socket_->stream.async_handshake(ssl::stream_base::client,
-                                    [this, alive = alive_.watch(), held = socket_, done = std::move(done)](error_code error) {
-                                      if (alive.expired()) return;
-                                      if (error)
-                                        return done(certificate_error(error, held->stream.native_handle()).value_or(IoError::no_tls));
-                                      done(std::make_unique<TlsStream>(std::move(socket_)));
-                                    });
+    socket_->stream.async_handshake(
+        ssl::stream_base::client,
+        [this, alive = alive_.watch(), held = socket_, done = std::move(done)](error_code error) {
+          if (alive.expired()) return;
+          if (error)
+            return done(
+                certificate_error(error, held->stream.native_handle()).value_or(IoError::no_tls));
+          done(std::make_unique<TlsStream>(std::move(socket_)));
+        });
   }
   Handshake(const Handshake&) = delete;
   Handshake& operator=(const Handshake&) = delete;
@@ -141,7 +153,8 @@ class Handshake final : public Connecting {
 
 }  // namespace
 
-std::unique_ptr<Connecting> start_handshake(Socket socket, const TlsContext& tls, const std::string& host, Connected done) {
+std::unique_ptr<Connecting> start_handshake(Socket socket, const TlsContext& tls,
+                                            const std::string& host, Connected done) {
   return std::make_unique<Handshake>(std::move(socket), tls, host, std::move(done));
 }
 

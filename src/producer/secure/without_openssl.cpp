@@ -1,4 +1,5 @@
-// Replaces the other files of this folder that need OpenSSL, if CMake is called with SIDESTEP_TLS=OFF or finds no OpenSSL.
+// Replaces the other files of this folder that need OpenSSL, if CMake is called with
+// SIDESTEP_TLS=OFF or finds no OpenSSL.
 #include "producer/secure/openssl.h"
 #include "producer/secure/tls_stream.h"
 #include "producer/settings.h"
@@ -8,7 +9,9 @@ namespace sidestep::producer {
 namespace {
 
 [[noreturn]] void throw_no_openssl(const char* setting) {
-  throw SettingsError(setting, "this build of sidestep has no OpenSSL; install OpenSSL and build again with -DSIDESTEP_TLS=ON");
+  throw SettingsError(setting,
+                      "this build of sidestep has no OpenSSL; install OpenSSL and build again with "
+                      "-DSIDESTEP_TLS=ON");
 }
 
 }  // namespace
@@ -22,6 +25,9 @@ std::shared_ptr<const TlsContext> load_tls(const std::optional<Tls>& tls) {
   return nullptr;
 }
 
-std::unique_ptr<Connecting> start_handshake(Socket, const TlsContext&, const std::string&, Connected) { throw_no_openssl("tls"); }
+std::unique_ptr<Connecting> start_handshake(Socket, const TlsContext&, const std::string&,
+                                            Connected) {
+  throw_no_openssl("tls");
+}
 
 }  // namespace sidestep::producer

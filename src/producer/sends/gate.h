@@ -1,4 +1,5 @@
-// The border between the callers and the producer's thread. Admits sends, counts them, and hands their results back. Any thread may use it.
+// The border between the callers and the producer's thread. Admits sends, counts them, and hands
+// their results back. Any thread may use it.
 #pragma once
 
 #include <algorithm>
@@ -14,11 +15,14 @@ namespace sidestep::producer {
 
 /// [PR-61] Some async sends, and the pace at which the brokers have stored their like.
 struct Flow {
-  std::size_t load = 0;                       ///< of the sends that have room
-  std::size_t stored = 0, stored_before = 0;  ///< the load that brokers confirmed in this second, and in the one before
-  bool is_behind = false;                     ///< it gets no credit for a burst
+  std::size_t load = 0;  ///< of the sends that have room
+  /// the load that brokers confirmed in this second, and in the one before
+  std::size_t stored = 0, stored_before = 0;
+  bool is_behind = false;  ///< it gets no credit for a burst
 
-  std::size_t stored_in(std::size_t millis) const { return std::max(stored, stored_before) * millis / 1000; }
+  std::size_t stored_in(std::size_t millis) const {
+    return std::max(stored, stored_before) * millis / 1000;
+  }
 };
 
 class Gate {
@@ -33,13 +37,16 @@ class Gate {
 
   struct Entry {
     bool may_be_sent = false;
-    bool must_wake = false;  ///< the caller must make the producer's thread call take(), and then call note_wake()
+    /// the caller must make the producer's thread call take(), and then call note_wake()
+    bool must_wake = false;
   };
   /// Admits a send, or refuses it [PR-20]. May wait for room [PR-62].
   Entry admit(const SharedSend& send);
-  /// The producer's thread was asked to call take() after the send `number` was admitted. So later callers need not ask.
+  /// The producer's thread was asked to call take() after the send `number` was admitted. So later
+  /// callers need not ask.
   void note_wake(std::uint64_t number);
-  /// Undoes admit() if the caller could not wake the producer's thread. Returns false if that thread has the send already.
+  /// Undoes admit() if the caller could not wake the producer's thread. Returns false if that
+  /// thread has the send already.
   bool withdraw(Send& send);
   /// Ends a send that was not admitted, on the calling thread.
   void refuse(Send& send, SendError error);
@@ -54,11 +61,13 @@ class Gate {
   void set_aside(Send& send);
   /// Gives the caller the result of a send that was taken. The send may not exist afterwards.
   void end(Send& send);
-  /// [PR-53] The producer has lost the state of all sends that it has taken. end_lost() ends them. If it throws, call both again.
+  /// [PR-53] The producer has lost the state of all sends that it has taken. end_lost() ends them.
+  /// If it throws, call both again.
   void mark_lost();
   void end_lost();
 
-  /// [PR-41] Calls `done` once every send that has begun by now has ended: at once if there is none, else on the thread that ends the last.
+  /// [PR-41] Calls `done` once every send that has begun by now has ended: at once if there is
+  /// none, else on the thread that ends the last.
   void on_all_ended(std::function<void()> done);
   std::uint64_t last_number() const;
   /// The number of admitted sends without an outcome.
@@ -70,7 +79,8 @@ class Gate {
   using SendList = std::list<SharedSend>;
   using Flushes = std::list<std::pair<std::uint64_t, std::function<void()>>>;
 
-  using Flows = ByTarget<std::shared_ptr<Flow>, bool, bool, std::int32_t>::Map;  ///< see join_flow()
+  /// see join_flow()
+  using Flows = ByTarget<std::shared_ptr<Flow>, bool, bool, std::int32_t>::Map;
 
   // These need the lock.
   void join_flow(Send& send);
@@ -96,7 +106,7 @@ class Gate {
   mutable std::mutex mutex_;
   std::condition_variable room_;
   core::ServiceState service_ = core::ServiceState::not_started;
-  SendList sends_;                          ///< from their admission until their callbacks have returned, by number
+  SendList sends_;  ///< from their admission until their callbacks have returned, by number
   SendList::iterator next_ = sends_.end();  ///< the first one that was not taken
   SendList waiting_;                        ///< their callers wait for room
   bool is_awake_ = false;                   ///< the producer's thread will call take()
@@ -107,7 +117,7 @@ class Gate {
   Flows::iterator last_flow_ = flows_.end();  ///< of the latest send; saves a search
   Millis second_ = 0;                         ///< the current second of the clock
   Millis overloaded_in_ = -2;                 ///< the latest second with a refusal
-  Flushes flushes_;                           ///< each with the number of the last send that it waits for
+  Flushes flushes_;  ///< each with the number of the last send that it waits for
   Counters counters_;
 };
 

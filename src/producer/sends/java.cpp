@@ -1,4 +1,5 @@
-// What the send loop of a Java release leaves to the producer: an end for each wait, and a result that says what has happened.
+// What the send loop of a Java release leaves to the producer: an end for each wait, and a result
+// that says what has happened.
 #include <algorithm>
 
 #include "core/releases/send.h"
@@ -6,7 +7,8 @@
 
 namespace sidestep::producer {
 
-/// [PR-58] The release decides when an attempt times out. It has no limit for a route query or a oneway attempt.
+/// [PR-58] The release decides when an attempt times out. It has no limit for a route query or a
+/// oneway attempt.
 void Sends::java_timer(Send& send) {
   if (send.is_looking_up) return give_up_java_route_query(send, core::Ending::call_timeout);
   const OpenAttempt& attempt = send.open.front();
@@ -15,14 +17,16 @@ void Sends::java_timer(Send& send) {
     if (waiting->left > 0) return arm(send, rule_.now() + waiting->left);
     core::Observe stuck;
     stuck.slot = send.slot;
-    stuck.what = attempt.connection ? core::ObservationKind::silent : core::ObservationKind::connect_timed_out;
+    stuck.what = attempt.connection ? core::ObservationKind::silent
+                                    : core::ObservationKind::connect_timed_out;
     outcome = rule_.step(stuck);
   }
   end_attempt(attempt, core::ObservationKind::silent);
   perform(send, outcome);
 }
 
-/// [PR-58] Only the result of the route query ends the release's wait, and frees the slot. Old releases then ask for the template topic.
+/// [PR-58] Only the result of the route query ends the release's wait, and frees the slot. Old
+/// releases then ask for the template topic.
 void Sends::give_up_java_route_query(Send& send, core::Ending ending) {
   core::SetRoute failed;
   failed.topic = send.topic();
@@ -35,8 +39,9 @@ void Sends::give_up_java_route_query(Send& send, core::Ending ending) {
   finish(send, finished);
 }
 
-/// [PR-59] Java wraps the cause, or throws an unchecked error. It may also hide that the message is stored [SL-36], or that a oneway
-/// message never left [SL-43]. So the records of the attempts decide.
+/// [PR-59] Java wraps the cause, or throws an unchecked error. It may also hide that the message is
+/// stored [SL-36], or that a oneway message never left [SL-43]. So the records of the attempts
+/// decide.
 core::Finished Sends::real_ending(const Send& send, core::Finished finished) {
   using core::Ending;
   const auto ends_as = [&finished](Ending ending, std::int32_t code) {
@@ -45,18 +50,24 @@ core::Finished Sends::real_ending(const Send& send, core::Finished finished) {
     return finished;
   };
   const std::vector<AttemptRecord>& attempts = send.result.attempts;
-  const auto stored = std::ranges::find(attempts.rbegin(), attempts.rend(), core::ObservationKind::answer, &AttemptRecord::what);
+  const auto stored = std::ranges::find(attempts.rbegin(), attempts.rend(),
+                                        core::ObservationKind::answer, &AttemptRecord::what);
   if (stored != attempts.rend()) return ends_as(Ending::answered, stored->code);
-  if (finished.ending == Ending::invalid || finished.ending == Ending::not_running || finished.ending == Ending::cancelled) return finished;
+  if (finished.ending == Ending::invalid || finished.ending == Ending::not_running ||
+      finished.ending == Ending::cancelled)
+    return finished;
   if (attempts.empty()) {
     finished.route_query = send.route_query_failure;
-    const bool no_route = finished.route_query || finished.fault || finished.code == core::kClientNoRoute;
-    return no_route ? ends_as(Ending::client_error, core::kClientNoRoute) : ends_as(Ending::call_timeout, 0);
+    const bool no_route =
+        finished.route_query || finished.fault || finished.code == core::kClientNoRoute;
+    return no_route ? ends_as(Ending::client_error, core::kClientNoRoute)
+                    : ends_as(Ending::call_timeout, 0);
   }
   finished.fault.reset();
   const AttemptRecord& last = attempts.back();
   if (finished.ending == Ending::handed_over && last.sent) return finished;
-  if (last.what == core::ObservationKind::broker_error) return ends_as(Ending::broker_error, last.code);
+  if (last.what == core::ObservationKind::broker_error)
+    return ends_as(Ending::broker_error, last.code);
   return ends_as(Ending::client_error, core::java_error_code(last.what));
 }
 

@@ -11,7 +11,8 @@ namespace {
 
 bool belongs_to_rocketmq(std::string_view name) {
   const auto is_name = [name](const char* reserved) { return name == reserved; };
-  return name.starts_with("rmq_sys_") || name.starts_with("CID_RMQ_SYS_") || name == core::kTemplateTopic || name == "BenchmarkTest" ||
+  return name.starts_with("rmq_sys_") || name.starts_with("CID_RMQ_SYS_") ||
+         name == core::kTemplateTopic || name == "BenchmarkTest" ||
          std::ranges::any_of(core::kForbiddenTopics, is_name);
 }
 

@@ -27,13 +27,16 @@ const char* cause(core::RouteQueryFailure why) {
     case core::RouteQueryFailure::timed_out: return "no name server answered in time";
     case core::RouteQueryFailure::bad_answer: return "no name server gave a usable answer";
     case core::RouteQueryFailure::unknown_topic:
-    default: return "no name server knows the topic or the template topic; create the topic, or start its brokers";
+    default:
+      return "no name server knows the topic or the template topic; create the topic, or start its "
+             "brokers";
   }
 }
 
 std::string asked_of(const NameServerStatus& asked) {
   std::string text;
-  for (const Address& address : asked.list) text += (text.empty() ? "; name servers: " : ", ") + producer::text(address);
+  for (const Address& address : asked.list)
+    text += (text.empty() ? "; name servers: " : ", ") + producer::text(address);
   return text;
 }
 
@@ -49,28 +52,36 @@ SendErrorKind kind_of_client_error(std::int32_t code) {
 SendError error_of_route(const core::Fault& fault) {
   if (fault.kind == core::FaultKind::too_many_queues)
     return {SendErrorKind::bad_route, 0, fault.part,
-            "the topic has more message queues than this producer takes: the limit is " + std::to_string(core::kMaxQueues)};
+            "the topic has more message queues than this producer takes: the limit is " +
+                std::to_string(core::kMaxQueues)};
   return {SendErrorKind::bad_route, 0, fault.part, "the name server's route data is invalid"};
 }
 
-SendError nothing_to_write_to() { return {SendErrorKind::no_route, 0, "", "the topic has no writable message queue"}; }
-
-SendError out_of_time(const NameServerStatus& asked) {
-  return {SendErrorKind::timed_out, 0, "", "the send timed out before its first attempt" + asked_of(asked)};
+SendError nothing_to_write_to() {
+  return {SendErrorKind::no_route, 0, "", "the topic has no writable message queue"};
 }
 
-/// [ST-35] Describes the last attempt that had the send's error. Later attempts may have had other errors.
+SendError out_of_time(const NameServerStatus& asked) {
+  return {SendErrorKind::timed_out, 0, "",
+          "the send timed out before its first attempt" + asked_of(asked)};
+}
+
+/// [ST-35] Describes the last attempt that had the send's error. Later attempts may have had other
+/// errors.
 SendError error_of_attempt(Send& send, const core::Finished& finished) {
   const bool is_brokers = finished.ending == core::Ending::broker_error;
-  SendError error{is_brokers ? SendErrorKind::broker_error : kind_of_client_error(finished.code), is_brokers ? finished.code : 0, "", ""};
+  SendError error{is_brokers ? SendErrorKind::broker_error : kind_of_client_error(finished.code),
+                  is_brokers ? finished.code : 0, "", ""};
   std::ranges::stable_sort(send.remarks, {}, [](const auto& remark) { return remark.first; });
   for (const auto& [index, remark] : send.remarks) {
     const AttemptRecord& attempt = send.result.attempts[index];
     if ((attempt.what == core::ObservationKind::broker_error) != is_brokers) continue;
-    if ((is_brokers ? attempt.code : core::java_error_code(attempt.what)) != finished.code) continue;
+    if ((is_brokers ? attempt.code : core::java_error_code(attempt.what)) != finished.code)
+      continue;
     error.text = remark;
     if (attempt.what == core::ObservationKind::bad_argument)
-      error.kind = attempt.connected ? SendErrorKind::invalid_message : SendErrorKind::connect_failed;
+      error.kind =
+          attempt.connected ? SendErrorKind::invalid_message : SendErrorKind::connect_failed;
   }
   return error;
 }
@@ -93,37 +104,45 @@ std::string complaint(core::FaultKind kind, std::int64_t max_message_size) {
   switch (kind) {
     case core::FaultKind::topic_blank: return "must not be blank";
     case core::FaultKind::topic_too_long: return "must have at most 127 characters";
-    case core::FaultKind::topic_characters: return "contains a character that topic names may not have";
+    case core::FaultKind::topic_characters:
+      return "contains a character that topic names may not have";
     case core::FaultKind::topic_forbidden: return "is reserved for RocketMQ itself";
     case core::FaultKind::topic_conflict: return "is the template topic, which takes no messages";
     case core::FaultKind::body_empty: return "must not be empty";
     case core::FaultKind::body_too_large:
-      return "is larger than Settings::max_message_size, " + std::to_string(max_message_size) + " bytes";
+      return "is larger than Settings::max_message_size, " + std::to_string(max_message_size) +
+             " bytes";
     default: return "can't be sent";
   }
 }
 
-SendError error_of_ending(Send& send, const core::Finished& finished, const NameServerStatus& asked) {
+SendError error_of_ending(Send& send, const core::Finished& finished,
+                          const NameServerStatus& asked) {
   switch (finished.ending) {
     case core::Ending::client_error:
       if (finished.fault) return error_of_route(*finished.fault);
       if (finished.route_query) return error_of(*finished.route_query, asked);
-      return finished.code == core::kClientNoRoute ? nothing_to_write_to() : error_of_attempt(send, finished);
+      return finished.code == core::kClientNoRoute ? nothing_to_write_to()
+                                                   : error_of_attempt(send, finished);
     case core::Ending::broker_error: return error_of_attempt(send, finished);
     case core::Ending::call_timeout: return out_of_time(asked);
     case core::Ending::invalid: {
-      const core::FaultKind kind = finished.fault ? finished.fault->kind : core::FaultKind::bad_event;
-      if (kind == core::FaultKind::bad_event) return invalid(finished.fault ? finished.fault->part : "message", "is out of range");
+      const core::FaultKind kind =
+          finished.fault ? finished.fault->kind : core::FaultKind::bad_event;
+      if (kind == core::FaultKind::bad_event)
+        return invalid(finished.fault ? finished.fault->part : "message", "is out of range");
       return invalid(part_of(kind), complaint(kind, send.facts.max_message_size));
     }
     case core::Ending::not_running:
-      if (send.service == core::ServiceState::not_started) return {SendErrorKind::not_started, 0, "", "call start() first"};
+      if (send.service == core::ServiceState::not_started)
+        return {SendErrorKind::not_started, 0, "", "call start() first"};
       return shut_down_error();
     default: return cancelled(send.is_cancelled, send.result.may_be_stored);
   }
 }
 
-/// A broker that was connected may have received the whole request, even if the producer does not know it.
+/// A broker that was connected may have received the whole request, even if the producer does not
+/// know it.
 bool may_have_stored(const AttemptRecord& attempt) {
   switch (attempt.what) {
     case core::ObservationKind::silent:
@@ -163,18 +182,22 @@ const char* text(SendErrorKind kind) {
 }
 
 SendError cancelled(bool by_caller, bool may_be_stored) {
-  const std::string cause = by_caller ? "the caller cancelled the send" : "the producer was shut down";
-  return {SendErrorKind::cancelled, 0, "", cause + (may_be_stored ? "; the message may be stored" : "; the message was not sent")};
+  const std::string cause =
+      by_caller ? "the caller cancelled the send" : "the producer was shut down";
+  return {SendErrorKind::cancelled, 0, "",
+          cause + (may_be_stored ? "; the message may be stored" : "; the message was not sent")};
 }
 
 SendError error_of(core::RouteQueryFailure why, const NameServerStatus& asked) {
   return {kind_of(why), 0, why == core::RouteQueryFailure::unknown_topic ? "topic" : "name_servers",
-          cause(why) + asked_of(asked) + (asked.errors.empty() ? "" : " (" + std::string(asked.errors) + ")")};
+          cause(why) + asked_of(asked) +
+              (asked.errors.empty() ? "" : " (" + std::string(asked.errors) + ")")};
 }
 
 std::optional<SendError> no_queues(const QueuesResult* found, const NameServerStatus& asked) {
   if (found == nullptr) return out_of_time(asked);
-  if (const auto* failure = std::get_if<core::RouteQueryFailure>(found)) return error_of(*failure, asked);
+  if (const auto* failure = std::get_if<core::RouteQueryFailure>(found))
+    return error_of(*failure, asked);
   if (const auto* fault = std::get_if<core::Fault>(found)) return error_of_route(*fault);
   if (std::get<SharedQueues>(*found).list->empty()) return nothing_to_write_to();
   return std::nullopt;
@@ -184,8 +207,10 @@ core::ObservationKind seen(IoError connecting) {
   switch (connecting) {
     case IoError::timed_out: return core::ObservationKind::connect_timed_out;
     case IoError::not_resolved: return core::ObservationKind::name_not_resolved;
-    case IoError::closed: return core::ObservationKind::cancelled;     // the producer itself stopped connecting
-    case IoError::failed: return core::ObservationKind::bad_argument;  // the broker was not contacted: this machine has no socket or port left
+    // the producer itself stopped connecting
+    case IoError::closed: return core::ObservationKind::cancelled;
+    // the broker was not contacted: this machine has no socket or port left
+    case IoError::failed: return core::ObservationKind::bad_argument;
     case IoError::refused:
     default: return core::ObservationKind::connect_refused;
   }
@@ -196,7 +221,8 @@ core::ObservationKind seen(RequestError why, bool fresh) {
     case RequestError::send_failed: return core::ObservationKind::send_failed;
     case RequestError::undecodable: return core::ObservationKind::undecodable;
     case RequestError::closed:
-    default: return fresh ? core::ObservationKind::closed_fresh : core::ObservationKind::closed_reused;
+    default:
+      return fresh ? core::ObservationKind::closed_fresh : core::ObservationKind::closed_reused;
   }
 }
 
@@ -204,15 +230,22 @@ SendError invalid(std::string part, const std::string& complaint) {
   return {SendErrorKind::invalid_message, 0, part, part + ": " + complaint};
 }
 
-SendError shut_down_error() { return {SendErrorKind::shut_down, 0, "", "the producer was shut down before the send"}; }
+SendError shut_down_error() {
+  return {SendErrorKind::shut_down, 0, "", "the producer was shut down before the send"};
+}
 
 std::string explain_proxy(const std::string& remark) {
-  const auto contains = [&remark](std::string_view text) { return remark.find(text) != std::string::npos; };
+  const auto contains = [&remark](std::string_view text) {
+    return remark.find(text) != std::string::npos;
+  };
   if (!contains("TopicMessageType validate failed")) return remark;
   const char* remedy = "send to a topic of that type";
-  if (contains("actual type is FIFO")) remedy = "send without by_key(), or to a topic of the type FIFO";
-  if (contains("expected type is FIFO")) remedy = "send with by_key(), and without Settings::linger if the keys differ";
-  return std::string("the proxy takes only messages of the topic's type; ") + remedy + " (" + remark + ")";
+  if (contains("actual type is FIFO"))
+    remedy = "send without by_key(), or to a topic of the type FIFO";
+  if (contains("expected type is FIFO"))
+    remedy = "send with by_key(), and without Settings::linger if the keys differ";
+  return std::string("the proxy takes only messages of the topic's type; ") + remedy + " (" +
+         remark + ")";
 }
 
 void settle(Send& send, const core::Finished& finished, const Routes& routes) {
@@ -226,7 +259,9 @@ void settle(Send& send, const core::Finished& finished, const Routes& routes) {
     result.error = error_of_ending(send, finished, routes.name_server_status());
     const std::string left_out = finished.attempts > 0 ? routes.skipped_entries(send.topic()) : "";
     if (!left_out.empty())  // [PR-29]
-      result.error->text += "; the topic's order configuration has invalid entries, which get no messages: " + left_out;
+      result.error->text +=
+          "; the topic's order configuration has invalid entries, which get no messages: " +
+          left_out;
   }
 }
 

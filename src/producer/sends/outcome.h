@@ -1,4 +1,5 @@
-// Translates what the producer observed into the rule's terms, and the rule's result into the user's.
+// Translates what the producer observed into the rule's terms, and the rule's result into the
+// user's.
 #pragma once
 
 #include <optional>
@@ -20,13 +21,15 @@ core::ObservationKind seen(RequestError why, bool fresh);
 SendError cancelled(bool by_caller, bool may_be_stored);
 /// The user's error if a route query failed.
 SendError error_of(core::RouteQueryFailure why, const NameServerStatus& asked);
-/// The user's error if there is no message queue to choose from; nullopt if there is one. `found` is nullptr if the route query took too long.
+/// The user's error if there is no message queue to choose from; nullopt if there is one. `found`
+/// is nullptr if the route query took too long.
 std::optional<SendError> no_queues(const QueuesResult* found, const NameServerStatus& asked);
 
 /// The user's error for an invalid part of a message or its options. The text begins with the part.
 SendError invalid(std::string part, const std::string& complaint);
 SendError shut_down_error();
-/// [PR-67] Adds the remedy to a server's remark, if the remark is a proxy's refusal of a kind of message.
+/// [PR-67] Adds the remedy to a server's remark, if the remark is a proxy's refusal of a kind of
+/// message.
 std::string explain_proxy(const std::string& remark);
 
 /// Completes the user's result after the rule has finished the send.

@@ -18,14 +18,17 @@ namespace {
 
 constexpr std::string_view kTimerTopic = "rmq_sys_wheel_timer";
 constexpr std::size_t kMostProperties = 32767;  ///< [PR-46] brokers store the length in two bytes
-constexpr std::size_t kMostHeads = 8192;        ///< with more queues, the prepared heads are dropped [PR-52]
+/// with more queues, the prepared heads are dropped [PR-52]
+constexpr std::size_t kMostHeads = 8192;
 
 /// Thrown inside prepare(), which returns the error.
 struct Refused {
   SendError error;
 };
 
-[[noreturn]] void refuse(std::string part, const std::string& text) { throw Refused{invalid(std::move(part), text)}; }
+[[noreturn]] void refuse(std::string part, const std::string& text) {
+  throw Refused{invalid(std::move(part), text)};
+}
 
 template <class T>
 T value(protocol::Result<T> result, const std::string& where) {
@@ -38,16 +41,20 @@ void need_utf8(std::string_view text, const std::string& where, const char* memb
 }
 
 void check_options(const SendOptions& options) {
-  if (options.queue && options.selector) refuse("selector", "set either `queue` or `selector`, not both");
+  if (options.queue && options.selector)
+    refuse("selector", "set either `queue` or `selector`, not both");
   if (options.queue && (options.queue->broker.empty() || options.queue->id < 0))
     refuse("queue", "needs the name of a broker and an id of at least 0");
-  if (options.timeout > kLongest || options.timeout.value_or(0) < -kLongest) refuse("timeout", "must be from -2^40 to 2^40 ms");
+  if (options.timeout > kLongest || options.timeout.value_or(0) < -kLongest)
+    refuse("timeout", "must be from -2^40 to 2^40 ms");
 }
 
 void check_topic(const std::string& topic, const std::string& where) {
   need_utf8(topic, where, "topic");
   if (topic == kTimerTopic)  // [PR-45]
-    refuse(where + "topic", "belongs to the broker's timer, which a message of yours would stop; set `delay` or `deliver_at` instead");
+    refuse(where + "topic",
+           "belongs to the broker's timer, which a message of yours would stop; set `delay` or "
+           "`deliver_at` instead");
 }
 
 /// [PR-46] Subscriptions list tags as `a || b`, and consumers remove the blanks around each tag.
@@ -55,17 +62,24 @@ void check_words(const Message& message, const std::string& where) {
   need_utf8(message.tags, where, "tags");
   const auto is_blank = [](char c) { return static_cast<unsigned char>(c) <= ' '; };
   const std::string& tags = message.tags;
-  if (tags.find("||") != std::string::npos || (!tags.empty() && (is_blank(tags.front()) || is_blank(tags.back()))))
-    refuse(where + "tags", "no subscription matches a tag that contains || or has blanks around it; a message has one tag");
+  if (tags.find("||") != std::string::npos ||
+      (!tags.empty() && (is_blank(tags.front()) || is_blank(tags.back()))))
+    refuse(where + "tags",
+           "no subscription matches a tag that contains || or has blanks around it; a message has "
+           "one tag");
   if (!tags.empty() && (tags == "*" || tags.front() == '|' || tags.back() == '|'))
-    refuse(where + "tags", "subscriptions can't select the tag *, or list a tag that begins or ends with |; use another tag");
+    refuse(where + "tags",
+           "subscriptions can't select the tag *, or list a tag that begins or ends with |; use "
+           "another tag");
   for (const std::string& key : message.keys) {
-    if (key.empty() || key.find(' ') != std::string::npos) refuse(where + "keys", "each key must be one word, without spaces");
+    if (key.empty() || key.find(' ') != std::string::npos)
+      refuse(where + "keys", "each key must be one word, without spaces");
     need_utf8(key, where, "keys");
   }
 }
 
-protocol::Properties own_properties(const protocol::Properties& properties, const std::string& where) {
+protocol::Properties own_properties(const protocol::Properties& properties,
+                                    const std::string& where) {
   for (const auto& [name, text] : properties) {
     need_utf8(name, where, "properties, a name");
     const std::string part = std::string(where).append("properties.").append(name);
@@ -82,33 +96,42 @@ void add_delay(protocol::Properties& properties, const Message& message, const s
     if (amount > 0) properties.emplace(property, std::to_string(amount));
     return amount > 0 ? 1 : 0;
   };
-  if (message.delay_level < 0) refuse(where + "delay_level", "must be 0 (no delay) or a level from 1 on");
-  const int set = add("delay_level", message.delay_level, protocol::property::kDelay) + add("delay", message.delay, protocol::property::kDelayMs) +
+  if (message.delay_level < 0)
+    refuse(where + "delay_level", "must be 0 (no delay) or a level from 1 on");
+  const int set = add("delay_level", message.delay_level, protocol::property::kDelay) +
+                  add("delay", message.delay, protocol::property::kDelayMs) +
                   add("deliver_at", message.deliver_at, protocol::property::kDeliverAt);
   if (set > 1) refuse(where + "delay", "set only one of delay_level, delay and deliver_at");
 }
 
-std::string_view wait_text(const Message& message) { return message.wait_stored ? "true" : "false"; }
+std::string_view wait_text(const Message& message) {
+  return message.wait_stored ? "true" : "false";
+}
 
-std::string properties_of(const Message& message, std::string_view id, std::string_view key, const std::string& where) {
+std::string properties_of(const Message& message, std::string_view id, std::string_view key,
+                          const std::string& where) {
   check_topic(message.topic, where);
   check_words(message, where);
   protocol::Properties all = own_properties(message.properties, where);
-  if (!message.keys.empty()) all.emplace(protocol::property::kKeys, boost::algorithm::join(message.keys, " "));
+  if (!message.keys.empty())
+    all.emplace(protocol::property::kKeys, boost::algorithm::join(message.keys, " "));
   if (!message.tags.empty()) all.emplace(protocol::property::kTags, message.tags);
   add_delay(all, message, where);
   if (!key.empty()) {
     need_utf8(key, "", "selector, the key");
     if (!all.emplace(protocol::property::kShardingKey, key).second)
-      refuse(where + "properties." + std::string(protocol::property::kShardingKey), "is set by by_key(); leave it out");
+      refuse(where + "properties." + std::string(protocol::property::kShardingKey),
+             "is set by by_key(); leave it out");
   }
   std::string text = all.empty() ? std::string() : value(protocol::write_properties(all), where);
   text.reserve(text.size() + id.size() + sizeof "UNIQ_KEY  WAIT false ");
   protocol::append_property(text, protocol::property::kUniqueKey, id);
   protocol::append_property(text, protocol::property::kWait, wait_text(message));
   if (text.size() > kMostProperties)
-    refuse(where + "properties", "take " + std::to_string(text.size()) + " bytes with names, keys and tags, but brokers accept at most " +
-                                     std::to_string(kMostProperties));
+    refuse(where + "properties",
+           "take " + std::to_string(text.size()) +
+               " bytes with names, keys and tags, but brokers accept at most " +
+               std::to_string(kMostProperties));
   return text;
 }
 
@@ -118,8 +141,9 @@ std::string_view sharding_key(const Send& send) {
   return keyed ? std::string_view(keyed->key) : std::string_view();
 }
 
-/// Brokers copy the properties of a batch's request over those of every message. So the request has only what all messages share, and no
-/// message id. A proxy looks for the key in the request [PR-67].
+/// Brokers copy the properties of a batch's request over those of every message. So the request has
+/// only what all messages share, and no message id. A proxy looks for the key in the request
+/// [PR-67].
 std::string batch_properties(const Message& first, std::string_view key) {
   std::string text;
   protocol::append_property(text, protocol::property::kWait, wait_text(first));
@@ -127,18 +151,25 @@ std::string batch_properties(const Message& first, std::string_view key) {
   return text;
 }
 
-/// A batch is a single request. So its messages must agree on everything that a request has only once.
+/// A batch is a single request. So its messages must agree on everything that a request has only
+/// once.
 void check_batch(std::span<const Message> messages) {
   if (messages.empty()) refuse("messages", "a batch needs at least one message");
-  if (messages[0].topic.starts_with("%RETRY%")) refuse("messages[0].topic", "takes no batches; send the messages one by one");
+  if (messages[0].topic.starts_with("%RETRY%"))
+    refuse("messages[0].topic", "takes no batches; send the messages one by one");
   for (std::size_t i = 0; i < messages.size(); ++i) {
     const std::string where = "messages[" + std::to_string(i) + "].";
-    if (messages[i].topic != messages[0].topic) refuse(where + "topic", "must be the same for all messages of a batch");
-    if (messages[i].wait_stored != messages[0].wait_stored) refuse(where + "wait_stored", "must be the same for all messages of a batch");
+    if (messages[i].topic != messages[0].topic)
+      refuse(where + "topic", "must be the same for all messages of a batch");
+    if (messages[i].wait_stored != messages[0].wait_stored)
+      refuse(where + "wait_stored", "must be the same for all messages of a batch");
     if (messages[i].body.empty()) refuse(where + "body", "must not be empty");
-    if (messages[i].delay_level != 0) refuse(where + "delay_level", "must be 0: messages of a batch can't be delayed");
-    if (messages[i].delay != 0) refuse(where + "delay", "must be 0: messages of a batch can't be delayed");
-    if (messages[i].deliver_at != 0) refuse(where + "deliver_at", "must be 0: messages of a batch can't be delayed");
+    if (messages[i].delay_level != 0)
+      refuse(where + "delay_level", "must be 0: messages of a batch can't be delayed");
+    if (messages[i].delay != 0)
+      refuse(where + "delay", "must be 0: messages of a batch can't be delayed");
+    if (messages[i].deliver_at != 0)
+      refuse(where + "deliver_at", "must be 0: messages of a batch can't be delayed");
   }
 }
 
@@ -148,9 +179,11 @@ void compress(Send& send, const Settings& settings) {
   if (send.as_batch) return;
   const std::string& body = send.messages.front().body;
   const auto size = static_cast<std::int64_t>(body.size());
-  if (size <= settings.compress_above || size > settings.max_message_size) return;  // validation refuses larger messages later
+  // validation refuses larger messages later
+  if (size <= settings.compress_above || size > settings.max_message_size) return;
   auto compressed = protocol::compress(body, settings.compression_level);
-  if (!compressed || compressed->size() >= body.size()) return;  // a larger result might exceed the broker's limit
+  // a larger result might exceed the broker's limit
+  if (!compressed || compressed->size() >= body.size()) return;
   send.body = std::move(*compressed);
   send.fields.sys_flag |= protocol::kZlibBody;
 }
@@ -203,7 +236,8 @@ void Preparer::prepare_batch(Send& send, Millis now) {
     const std::string& id = next_id(now);
     const std::string where = "messages[" + std::to_string(parts.size()) + "].";
     send.result.message_id += (parts.empty() ? "" : ",") + id;
-    parts.push_back({message.flag, std::move(message.body), properties_of(message, id, sharding_key(send), where)});
+    parts.push_back({message.flag, std::move(message.body),
+                     properties_of(message, id, sharding_key(send), where)});
   }
   send.body = value(protocol::write_batch(parts), "");
   send.fields.properties = batch_properties(send.messages.front(), sharding_key(send));
@@ -215,11 +249,14 @@ const std::string& Preparer::next_id(Millis now) {
   if (id_.empty() || now != id_time_) id_ = value(protocol::message_id(origin_, now, 0), "");
   id_time_ = now;
   const unsigned counter = counter_++;
-  for (std::size_t i = 0; i < 4; ++i) id_[id_.size() - 1 - i] = "0123456789ABCDEF"[(counter >> (4 * i)) & 15U];
+  for (std::size_t i = 0; i < 4; ++i)
+    id_[id_.size() - 1 - i] = "0123456789ABCDEF"[(counter >> (4 * i)) & 15U];
   return id_;
 }
 
-std::size_t size_in_batch(const Send& send) { return protocol::kBatchOverhead + send.body.size() + send.fields.properties.size(); }
+std::size_t size_in_batch(const Send& send) {
+  return protocol::kBatchOverhead + send.body.size() + send.fields.properties.size();
+}
 
 bool may_suit_batch(const Send& send) {
   if (send.mode != core::Mode::async || send.as_batch || send.fields.sys_flag != 0) return false;
@@ -235,33 +272,38 @@ bool suits_batch(const Send& send) {
 
 SharedSend join(std::vector<SharedSend> parts, std::size_t bytes) {
   const Send& first = *parts.front();
-  auto batch = std::make_shared<Send>(Call{{}, true, core::Mode::async, {.queue = first.options.queue}});
+  auto batch =
+      std::make_shared<Send>(Call{{}, true, core::Mode::async, {.queue = first.options.queue}});
   batch->facts = first.facts;
   batch->facts.body_size = static_cast<std::int64_t>(bytes);
   batch->body.reserve(bytes);
   std::string_view key = sharding_key(first);
   for (const SharedSend& part : parts) {
-    protocol::append_to_batch(batch->body, part->fields.flag, std::exchange(part->body, {}), part->fields.properties);
+    protocol::append_to_batch(batch->body, part->fields.flag, std::exchange(part->body, {}),
+                              part->fields.properties);
     if (!key.empty() && key != sharding_key(*part)) key = {};
   }
-  batch->fields = {.born = first.fields.born, .properties = batch_properties(first.messages.front(), key)};
+  batch->fields = {.born = first.fields.born,
+                   .properties = batch_properties(first.messages.front(), key)};
   batch->parts = std::move(parts);
   return batch;
 }
 
-protocol::Result<std::string> Preparer::head(const Send& send, const std::string& broker, std::int32_t queue, std::int32_t opaque) {
+protocol::Result<std::string> Preparer::head(const Send& send, const std::string& broker,
+                                             std::int32_t queue, std::int32_t opaque) {
   const auto request = [&](const protocol::SendFields& own) {
-    protocol::Command command = protocol::to_command(protocol::SendRequest{.group = settings_->group,
-                                                               .topic = send.topic(),
-                                                               .default_topic = core::kTemplateTopic,
-                                                               .default_queue_nums = settings_->default_queue_nums,
-                                                               .queue_id = queue,
-                                                               .sys_flag = own.sys_flag,
-                                                               .born = own.born,
-                                                               .flag = own.flag,
-                                                               .properties = own.properties,
-                                                               .batch = send.as_batch,
-                                                               .broker_name = broker});
+    protocol::Command command = protocol::to_command(
+        protocol::SendRequest{.group = settings_->group,
+                              .topic = send.topic(),
+                              .default_topic = core::kTemplateTopic,
+                              .default_queue_nums = settings_->default_queue_nums,
+                              .queue_id = queue,
+                              .sys_flag = own.sys_flag,
+                              .born = own.born,
+                              .flag = own.flag,
+                              .properties = own.properties,
+                              .batch = send.as_batch,
+                              .broker_name = broker});
     command.language = protocol::Language::cpp;
     command.version = protocol::kVersion;  // [PR-8]
     command.opaque = opaque;
@@ -273,7 +315,8 @@ protocol::Result<std::string> Preparer::head(const Send& send, const std::string
     signer_->sign(command, send.body);
     return protocol::encode_head(command, send.body.size());
   }
-  const std::tuple key(queue, send.as_batch, send.mode == core::Mode::oneway, std::string_view(broker), std::string_view(send.topic()));
+  const std::tuple key(queue, send.as_batch, send.mode == core::Mode::oneway,
+                       std::string_view(broker), std::string_view(send.topic()));
   auto known = heads_.find(key);
   if (known == heads_.end()) {
     auto prepared = protocol::SendHead::prepare(request({}));

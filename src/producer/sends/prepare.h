@@ -12,14 +12,16 @@
 
 namespace sidestep::producer {
 
-/// [PR-22] Compresses the body of a large message. Compressing takes long, so call this on the user's thread, not on the thread that all
-/// sends share.
+/// [PR-22] Compresses the body of a large message. Compressing takes long, so call this on the
+/// user's thread, not on the thread that all sends share.
 void compress(Send& send, const Settings& settings);
 
-/// Calls the user's validation for each message. Returns the complaint, if there is one; an exception is a complaint, too.
+/// Calls the user's validation for each message. Returns the complaint, if there is one; an
+/// exception is a complaint, too.
 std::optional<SendError> ask_hook(const Settings& settings, std::span<const Message> messages);
 
-/// [PR-63] Whether brokers take the message of a prepared send in a batch, and how many bytes it has there.
+/// [PR-63] Whether brokers take the message of a prepared send in a batch, and how many bytes it
+/// has there.
 bool suits_batch(const Send& send);
 /// The part of that which is known before the send is prepared.
 bool may_suit_batch(const Send& send);
@@ -33,14 +35,17 @@ class Preparer {
   Preparer(const Settings& settings, const Signer& signer, protocol::ClientOrigin origin)
       : settings_(&settings), signer_(&signer), origin_(std::move(origin)) {}
 
-  /// Prepares the send's message, or its messages as one batch [PR-22]. Moves the bodies out of the messages. `now`: the time of day in ms
-  /// since 1970. Errors: `invalid_message`, naming the part (`properties.KEYS`, `messages[1].topic`).
+  /// Prepares the send's message, or its messages as one batch [PR-22]. Moves the bodies out of the
+  /// messages. `now`: the time of day in ms since 1970. Errors: `invalid_message`, naming the part
+  /// (`properties.KEYS`, `messages[1].topic`).
   std::optional<SendError> prepare(Send& send, Millis now);
   /// The part of an attempt's frame before the body. Errors: as protocol::encode_head().
-  protocol::Result<std::string> head(const Send& send, const std::string& broker, std::int32_t queue, std::int32_t opaque);
+  protocol::Result<std::string> head(const Send& send, const std::string& broker,
+                                     std::int32_t queue, std::int32_t opaque);
 
  private:
-  using Heads = ByTarget<protocol::SendHead, std::int32_t, bool, bool>::Map;  ///< by queue id, batch and oneway
+  /// by queue id, batch and oneway
+  using Heads = ByTarget<protocol::SendHead, std::int32_t, bool, bool>::Map;
 
   void prepare_one(Send& send, Millis now);
   void prepare_batch(Send& send, Millis now);

@@ -20,7 +20,8 @@ constexpr Member kMembers[] = {{"KEYS", "keys"},
                                {"TIMER_DELIVER_MS", "deliver_at"},
                                {"WAIT", "wait_stored"}};
 
-/// Properties that servers and consumers write or obey. A message with one of them may be stored, but never delivered. In byte order.
+/// Properties that servers and consumers write or obey. A message with one of them may be stored,
+/// but never delivered. In byte order.
 constexpr std::array<std::string_view, 56> kInternal = {
     "1ST_POP_TIME",
     "ARRIVE_TIME",
@@ -85,8 +86,10 @@ static_assert(std::ranges::is_sorted(kInternal));
 
 std::string why_reserved(std::string_view name) {
   const auto* set = std::ranges::find(kMembers, name, &Member::property);
-  if (set != std::end(kMembers)) return "reserved: set Message::" + std::string(set->member) + " instead";
-  if (!std::ranges::binary_search(kInternal, name) && !name.starts_with("__RMQ.TRANSIENT.")) return "";
+  if (set != std::end(kMembers))
+    return "reserved: set Message::" + std::string(set->member) + " instead";
+  if (!std::ranges::binary_search(kInternal, name) && !name.starts_with("__RMQ.TRANSIENT."))
+    return "";
   return "reserved for RocketMQ itself; if you copy a message, leave this property out";
 }
 

@@ -1,7 +1,8 @@
 // The one record of a send, from the call to the result. Private to producer.h.
 //
-// gate.cpp admits a send on the caller's thread, and gives the caller its result. sends.cpp does everything in between, on the producer's
-// thread. Only a send that must wait behind others, or for a batch, also passes through lines.cpp.
+// gate.cpp admits a send on the caller's thread, and gives the caller its result. sends.cpp does
+// everything in between, on the producer's thread. Only a send that must wait behind others, or for
+// a batch, also passes through lines.cpp.
 #pragma once
 
 #include <boost/intrusive/list_hook.hpp>
@@ -24,7 +25,8 @@ struct Line;
 struct Send;
 using SharedSend = std::shared_ptr<Send>;
 
-/// A map whose keys are tuples of `Parts`, a broker and a topic. A search may give the names as views, and then copies nothing.
+/// A map whose keys are tuples of `Parts`, a broker and a topic. A search may give the names as
+/// views, and then copies nothing.
 template <typename Value, typename... Parts>
 struct ByTarget {
   using View = std::tuple<Parts..., std::string_view, std::string_view>;
@@ -71,7 +73,10 @@ struct OpenAttempt {
 };
 
 /// The hooks put it into a line and into the queue of deadlines.
-struct Send : Call, std::enable_shared_from_this<Send>, boost::intrusive::list_base_hook<>, boost::intrusive::set_base_hook<> {
+struct Send : Call,
+              std::enable_shared_from_this<Send>,
+              boost::intrusive::list_base_hook<>,
+              boost::intrusive::set_base_hook<> {
   explicit Send(Call&& call) : Call(std::move(call)) {}
   /// With the namespace. The send must be prepared.
   const std::string& topic() const { return *facts.topic; }
@@ -79,8 +84,9 @@ struct Send : Call, std::enable_shared_from_this<Send>, boost::intrusive::list_b
 
   // The caller's thread sets these.
   SendCallback done;
-  std::function<void(UserWork)> run_on_caller;  ///< hands the selector to a caller who waits; null if nobody waits
-  Millis began = 0;                             ///< the time of the call
+  /// hands the selector to a caller who waits; null if nobody waits
+  std::function<void(UserWork)> run_on_caller;
+  Millis began = 0;  ///< the time of the call
   Millis timeout = 0;
   bool blocks = false;            ///< the caller waits for the result
   bool may_wait = false;          ///< the caller may wait for room
@@ -92,8 +98,9 @@ struct Send : Call, std::enable_shared_from_this<Send>, boost::intrusive::list_b
   bool has_room = false;
   std::uint64_t number = 0;  ///< later sends have higher numbers; 0: not admitted
   std::size_t bytes = 0, load = 0;
-  std::size_t width = 1;       ///< so many sends like this one fill the window of its line
-  std::size_t first_load = 0;  ///< the limit for a caller that waits, while the brokers have shown no pace
+  std::size_t width = 1;  ///< so many sends like this one fill the window of its line
+  /// the limit for a caller that waits, while the brokers have shown no pace
+  std::size_t first_load = 0;
   std::shared_ptr<Flow> flow;
   std::list<SharedSend>::iterator place;
 
@@ -111,16 +118,19 @@ struct Send : Call, std::enable_shared_from_this<Send>, boost::intrusive::list_b
   LateTimerGrace grace;
   Line* line = nullptr;  ///< null unless it waits in a line, or is in the line's window
   Millis lined_up_at = 0;
-  std::size_t ahead = 0;       ///< the sends that waited in the line at that time
-  Millis forecast = 0;         ///< how long the last send of the line would wait, as it seemed when this one began
+  std::size_t ahead = 0;  ///< the sends that waited in the line at that time
+  /// how long the last send of the line would wait, as it seemed when this one began
+  Millis forecast = 0;
   std::uint32_t route_queries = 0;  ///< how many it has begun
   bool is_looking_up = false;
-  std::optional<core::RouteQueryFailure> route_query_failure;  ///< why the latest route query failed
+  /// why the latest route query failed
+  std::optional<core::RouteQueryFailure> route_query_failure;
   Millis route_query_began = 0, route_query_limit = 0;
   std::list<OpenAttempt> open;
-  std::vector<std::pair<std::size_t, std::string>> remarks;  ///< describe the errors, each with the index of its attempt
-  std::vector<SharedSend> parts;                             ///< of an automatic batch, which has no caller of its own
-  std::weak_ptr<Send> batch;                                 ///< in the stage `batched`
+  /// describe the errors, each with the index of its attempt
+  std::vector<std::pair<std::size_t, std::string>> remarks;
+  std::vector<SharedSend> parts;  ///< of an automatic batch, which has no caller of its own
+  std::weak_ptr<Send> batch;      ///< in the stage `batched`
   SendResult result;
 };
 

@@ -18,23 +18,30 @@ using DeadlineHook = boost::intrusive::set_base_hook<>;
 /// Wraps a callback, which is ignored once the route query has ended.
 template <class F>
 auto during_route_query(Send& send, F act) {
-  return [weak = send.weak_from_this(), number = send.route_queries, act = std::move(act)](auto& found) {
-    if (const SharedSend held = weak.lock(); held && held->is_looking_up && held->route_queries == number) act(*held, found);
+  return [weak = send.weak_from_this(), number = send.route_queries,
+          act = std::move(act)](auto& found) {
+    if (const SharedSend held = weak.lock();
+        held && held->is_looking_up && held->route_queries == number)
+      act(*held, found);
   };
 }
 
 /// The same for an attempt.
 template <class F>
 auto during(const OpenAttempt& attempt, F act) {
-  return [weak = attempt.send.weak_from_this(), index = attempt.index, act = std::move(act)](const auto&... result) {
+  return [weak = attempt.send.weak_from_this(), index = attempt.index,
+          act = std::move(act)](const auto&... result) {
     const SharedSend held = weak.lock();
     if (!held) return;
-    if (const auto open = std::ranges::find(held->open, index, &OpenAttempt::index); open != held->open.end()) act(*open, result...);
+    if (const auto open = std::ranges::find(held->open, index, &OpenAttempt::index);
+        open != held->open.end())
+      act(*open, result...);
   };
 }
 
 /// Calls the user's selector, which may throw or return an invalid index.
-std::variant<core::QueueName, SendError> call_selector(const Selector& selector, const std::vector<core::QueueName>& queues) {
+std::variant<core::QueueName, SendError> call_selector(const Selector& selector,
+                                                       const std::vector<core::QueueName>& queues) {
   try {
     const std::size_t index = selector(queues);
     if (index < queues.size()) return queues[index];
@@ -70,13 +77,16 @@ void Sends::start(Send& send) {
     send.stage = Stage::checking;
     return arm(send, send.deadline());  // [PR-43] the check may never return
   }
-  if (auto error = preparer_.prepare(send, environment_.wall_clock())) return give_up(send, std::move(*error));
+  if (auto error = preparer_.prepare(send, environment_.wall_clock()))
+    return give_up(send, std::move(*error));
   routes_.expect_send(send.topic(), send.timeout);
   const std::optional<core::QueueName>& queue = send.options.queue;
   const bool needs_route =
-      send.options.selector || (queue ? !brokers_.master(queue->broker) : routes_.is_awaited(send.topic()));  // [PR-49]
+      send.options.selector ||
+      (queue ? !brokers_.master(queue->broker) : routes_.is_awaited(send.topic()));  // [PR-49]
   if (!needs_route) return line_up(send);
-  is_valid(send) ? find_queue(send) : begin(send);  // [PR-21] the rule refuses an invalid message without a route query
+  // [PR-21] the rule refuses an invalid message without a route query
+  is_valid(send) ? find_queue(send) : begin(send);
 }
 
 void Sends::checked(Send& send, const std::optional<SendError>& error) {
@@ -86,27 +96,35 @@ void Sends::checked(Send& send, const std::optional<SendError>& error) {
   if (send.stage == Stage::checking) start(send);
 }
 
-/// Looks up the topic's route first: for a selector, or to find the broker of the queue that the user named.
+/// Looks up the topic's route first: for a selector, or to find the broker of the queue that the
+/// user named.
 void Sends::find_queue(Send& send) {
   send.stage = Stage::routing;
   begin_route_query(send, send.deadline());
   routes_.queues(send.topic(), {core::kTemplateTopic, settings_.default_queue_nums},
-                 during_route_query(send, [this](Send& waiting, const QueuesResult& found) { on_queues(waiting, &found); }));
+                 during_route_query(send, [this](Send& waiting, const QueuesResult& found) {
+                   on_queues(waiting, &found);
+                 }));
 }
 
-/// [PR-43] The user's selector may take long, so it runs on another thread. by_key() is quick, and must keep the order of the sends.
+/// [PR-43] The user's selector may take long, so it runs on another thread. by_key() is quick, and
+/// must keep the order of the sends.
 void Sends::on_queues(Send& send, const QueuesResult* found) {
   end_route_query(send);
   const Selector& selector = send.options.selector;
   const auto* queues = found != nullptr ? std::get_if<SharedQueues>(found) : nullptr;
-  if (!selector && queues) return line_up(send);  // a queue that the user named need not be in the list [ST-17]
-  if (auto error = no_queues(found, routes_.name_server_status())) return give_up(send, std::move(*error));
+  // a queue that the user named need not be in the list [ST-17]
+  if (!selector && queues) return line_up(send);
+  if (auto error = no_queues(found, routes_.name_server_status()))
+    return give_up(send, std::move(*error));
   if (selector.target<KeySelector>()) return selected(send, call_selector(selector, *queues->list));
   send.stage = Stage::selecting;
-  UserWork work = [this, selector, list = queues->list, weak = send.weak_from_this()]() -> std::function<void()> {
+  UserWork work = [this, selector, list = queues->list,
+                   weak = send.weak_from_this()]() -> std::function<void()> {
     if (weak.expired()) return [] {};  // the send has ended meanwhile
     return [this, weak, choice = call_selector(selector, *list)] {
-      if (const SharedSend held = weak.lock(); held && held->stage == Stage::selecting) selected(*held, choice);
+      if (const SharedSend held = weak.lock(); held && held->stage == Stage::selecting)
+        selected(*held, choice);
     };
   };
   if (send.run_on_caller) return send.run_on_caller(std::move(work));
@@ -132,30 +150,38 @@ void Sends::begin(Send& send, Line* line) {
   send.stage = Stage::sending;
   send.line = line;
   if (line != nullptr) line->window.push_back(send);
-  const std::int32_t retries = send.mode == core::Mode::async ? settings_.async_retries : settings_.retries;
-  // [PR-1] The cap is a share of the whole timeout, even if part of it has passed. Otherwise a second copy would start too early.
-  const Millis cap = rule_.is_java() ? settings_.attempt_cap : core::strict_cap(send.mode, retries, settings_.attempt_cap, send.timeout);
-  perform(send, rule_.step(core::Begin{.slot = send.slot,
-                                       .message = send.facts,
-                                       .mode = send.mode,
-                                       .service = send.service,
-                                       .timeout = send.deadline() - environment_.now(),
-                                       .retries = retries,
-                                       .retry_not_ok = settings_.retry_not_ok,
-                                       .cap = cap,
-                                       .queue = send.options.queue,
-                                       .counter_slot = rule_.is_java() ? std::optional(0) : std::nullopt}));  // [PR-57]
+  const std::int32_t retries =
+      send.mode == core::Mode::async ? settings_.async_retries : settings_.retries;
+  // [PR-1] The cap is a share of the whole timeout, even if part of it has passed. Otherwise a
+  // second copy would start too early.
+  const Millis cap =
+      rule_.is_java() ? settings_.attempt_cap
+                      : core::strict_cap(send.mode, retries, settings_.attempt_cap, send.timeout);
+  perform(send,
+          rule_.step(core::Begin{
+              .slot = send.slot,
+              .message = send.facts,
+              .mode = send.mode,
+              .service = send.service,
+              .timeout = send.deadline() - environment_.now(),
+              .retries = retries,
+              .retry_not_ok = settings_.retry_not_ok,
+              .cap = cap,
+              .queue = send.options.queue,
+              .counter_slot = rule_.is_java() ? std::optional(0) : std::nullopt}));  // [PR-57]
 }
 
 void Sends::perform(Send& send, const core::Outcome& outcome) {
   if (send.is_looking_up && rule_.now() >= send.route_query_limit) end_route_query(send);
   if (const auto* next = std::get_if<core::Attempt>(&outcome)) return start_attempt(send, *next);
-  if (const auto* route_query = std::get_if<core::RouteQuery>(&outcome)) return query_route(send, *route_query);
+  if (const auto* route_query = std::get_if<core::RouteQuery>(&outcome))
+    return query_route(send, *route_query);
   if (const auto* finished = std::get_if<core::Finished>(&outcome))
     return rule_.is_java() ? finish(send, real_ending(send, *finished)) : finish(send, *finished);
   if (const auto* waiting = std::get_if<core::Waiting>(&outcome)) {
     if (waiting->refresh) routes_.refresh(send.topic());
-    if (!rule_.is_java()) arm(send, rule_.now() + waiting->limit);  // a Java release keeps the limit of its attempt
+    // a Java release keeps the limit of its attempt
+    if (!rule_.is_java()) arm(send, rule_.now() + waiting->limit);
     return;
   }
   core::Finished refused;  // the timeout or the number of retries is out of range
@@ -165,34 +191,41 @@ void Sends::perform(Send& send, const core::Outcome& outcome) {
 }
 
 void Sends::query_route(Send& send, const core::RouteQuery& route_query) {
-  begin_route_query(send, rule_.is_java() ? send.deadline() : rule_.now() + route_query.limit);  // [PR-58]
-  if (!send.result.attempts.empty()) {                                                  // [ST-31] [PR-17]
-    return routes_.query_again(send.topic(), during_route_query(send, [this](Send& waiting, RouteResult& found) {
-                                   const auto* failure = std::get_if<core::RouteQueryFailure>(&found);
-                                   const std::optional<Template> from = routes_.template_of(waiting.topic());
-                                   if (!from || !failure || *failure != core::RouteQueryFailure::unknown_topic)
-                                     return take_route(waiting, found, false);
-                                   const auto take_template = [this](Send& same, RouteResult& route) { take_route(same, route, true); };
-                                   routes_.query_template(from->topic, during_route_query(waiting, take_template));
-                                 }));
+  // [PR-58]
+  begin_route_query(send, rule_.is_java() ? send.deadline() : rule_.now() + route_query.limit);
+  if (!send.result.attempts.empty()) {  // [ST-31] [PR-17]
+    return routes_.query_again(
+        send.topic(), during_route_query(send, [this](Send& waiting, RouteResult& found) {
+          const auto* failure = std::get_if<core::RouteQueryFailure>(&found);
+          const std::optional<Template> from = routes_.template_of(waiting.topic());
+          if (!from || !failure || *failure != core::RouteQueryFailure::unknown_topic)
+            return take_route(waiting, found, false);
+          const auto take_template = [this](Send& same, RouteResult& route) {
+            take_route(same, route, true);
+          };
+          routes_.query_template(from->topic, during_route_query(waiting, take_template));
+        }));
   }
   auto take = during_route_query(send, [this, route_query](Send& waiting, RouteResult& found) {
     if (route_query.from_template && std::holds_alternative<core::RouteData>(found))
-      routes_.poll_with_template(waiting.topic(), {route_query.topic, settings_.default_queue_nums});
+      routes_.poll_with_template(waiting.topic(),
+                                 {route_query.topic, settings_.default_queue_nums});
     take_route(waiting, found, route_query.from_template);
   });
   if (route_query.from_template) return routes_.query_template(route_query.topic, std::move(take));
   routes_.query_route(route_query.topic, std::move(take));
 }
 
-/// [PR-49] The event only borrows the route data. A copy for each waiting send could take longer than the sends may.
+/// [PR-49] The event only borrows the route data. A copy for each waiting send could take longer
+/// than the sends may.
 void Sends::take_route(Send& send, RouteResult& found, bool stands_in) {
   core::Event event = core::SetRoute{};
   auto& looked_up = std::get<core::SetRoute>(event);
   looked_up.topic = send.topic();
   looked_up.slot = send.slot;
   looked_up.for_send = true;
-  if (const auto* failure = std::get_if<core::RouteQueryFailure>(&found)) looked_up.failure = *failure;
+  if (const auto* failure = std::get_if<core::RouteQueryFailure>(&found))
+    looked_up.failure = *failure;
   send.route_query_failure = looked_up.failure;
   if (auto* route = std::get_if<core::RouteData>(&found)) looked_up.route = std::move(*route);
   if (looked_up.route && stands_in) looked_up.default_queue_nums = settings_.default_queue_nums;
@@ -212,23 +245,28 @@ void Sends::begin_route_query(Send& send, Millis limit) {
 }
 
 void Sends::end_route_query(Send& send) {
-  if (send.is_looking_up) send.result.time.looking_up += environment_.now() - send.route_query_began;
+  if (send.is_looking_up)
+    send.result.time.looking_up += environment_.now() - send.route_query_began;
   send.is_looking_up = false;
 }
 
 void Sends::start_attempt(Send& send, const core::Attempt& next) {
   const std::string& broker = next.broker;
-  OpenAttempt& attempt =
-      send.open.emplace_back(OpenAttempt{send, send.result.attempts.size(), broker, brokers_.master(broker), rule_.now(), next.limit});
+  OpenAttempt& attempt = send.open.emplace_back(OpenAttempt{
+      send, send.result.attempts.size(), broker, brokers_.master(broker), rule_.now(), next.limit});
   send.result.attempts.push_back({.queue = next.queue, .started = attempt.since - send.began});
   if (next.refresh) routes_.refresh(send.topic());
   arm(send, attempt.since + next.limit);
-  if (!attempt.address) return fail_soon(attempt, core::ObservationKind::no_address, brokers_.address_error(broker));
-  if (auto connection = connections_.find(*attempt.address)) return send_request(attempt, {std::move(connection), false});
-  connections_.get(*attempt.address, during(attempt, [this](OpenAttempt& open, const ConnectionOrError& result) {
-    if (const auto* error = std::get_if<IoError>(&result)) return fail(open, seen(*error), text(*error));
-    send_request(open, std::get<OpenConnection>(result));
-  }));
+  if (!attempt.address)
+    return fail_soon(attempt, core::ObservationKind::no_address, brokers_.address_error(broker));
+  if (auto connection = connections_.find(*attempt.address))
+    return send_request(attempt, {std::move(connection), false});
+  connections_.get(*attempt.address,
+                   during(attempt, [this](OpenAttempt& open, const ConnectionOrError& result) {
+                     if (const auto* error = std::get_if<IoError>(&result))
+                       return fail(open, seen(*error), text(*error));
+                     send_request(open, std::get<OpenConnection>(result));
+                   }));
 }
 
 /// The callbacks may refer to the attempt, because end_attempt() cancels the request.
@@ -239,14 +277,21 @@ void Sends::send_request(OpenAttempt& attempt, OpenConnection opened) {
   attempt.connection = std::move(opened.connection);
   attempt.fresh = opened.fresh;
   attempt.opaque = connections_.next_opaque();  // [PR-9]
-  if (!attempt.connection->is_open()) return fail_soon(attempt, seen(RequestError::closed, opened.fresh), text(IoError::closed));
+  if (!attempt.connection->is_open())
+    return fail_soon(attempt, seen(RequestError::closed, opened.fresh), text(IoError::closed));
   auto head = preparer_.head(send, attempt.broker, record.queue.id, attempt.opaque);
-  if (!head) return fail_soon(attempt, core::ObservationKind::bad_argument, protocol::describe(head.error()));
+  if (!head)
+    return fail_soon(attempt, core::ObservationKind::bad_argument,
+                     protocol::describe(head.error()));
   const bool oneway = send.mode == core::Mode::oneway;
-  RequestCallbacks callbacks{.written = [this, &attempt] { handed_over(attempt); },
-                             .done = [this, &attempt](const ResponseOrError& reply) { answered(attempt, reply); }};
-  if (!oneway && !rule_.is_java()) callbacks.leaving = [this, &attempt] { observe(attempt, core::ObservationKind::handed_off); };  // [PR-28]
-  attempt.connection->send({std::move(head), attempt.opaque, oneway}, Bytes(send.shared_from_this(), &send.body), std::move(callbacks));
+  RequestCallbacks callbacks{
+      .written = [this, &attempt] { handed_over(attempt); },
+      .done = [this, &attempt](const ResponseOrError& reply) { answered(attempt, reply); }};
+  // [PR-28]
+  if (!oneway && !rule_.is_java())
+    callbacks.leaving = [this, &attempt] { observe(attempt, core::ObservationKind::handed_off); };
+  attempt.connection->send({std::move(head), attempt.opaque, oneway},
+                           Bytes(send.shared_from_this(), &send.body), std::move(callbacks));
   if (oneway) checks_.note_oneway(attempt.connection);
 }
 
@@ -259,15 +304,19 @@ void Sends::answered(OpenAttempt& attempt, const ResponseOrError& reply) {
   if (const auto* lost = std::get_if<RequestError>(&reply))
     return fail(attempt, seen(*lost, attempt.fresh), describe(*lost, *attempt.connection));
   const auto& command = std::get<protocol::Command>(reply);
-  if (command.code == protocol::to_int(protocol::ResponseCode::go_away)) attempt.connection->retire();
+  if (command.code == protocol::to_int(protocol::ResponseCode::go_away))
+    attempt.connection->retire();
   auto answer = protocol::read_send_answer(command, std::move(attempt.connection->answer_fields()));
   if (!answer) {
     const protocol::Error& error = answer.error();
-    if (!error.code) return fail(attempt, core::ObservationKind::undecodable, protocol::describe(error));
-    attempt.send.remarks.emplace_back(attempt.index, signer_.explain(error.text).value_or(explain_proxy(error.text)));
+    if (!error.code)
+      return fail(attempt, core::ObservationKind::undecodable, protocol::describe(error));
+    attempt.send.remarks.emplace_back(
+        attempt.index, signer_.explain(error.text).value_or(explain_proxy(error.text)));
     return observe(attempt, core::ObservationKind::broker_error, command.code);
   }
-  SendResult& result = attempt.send.result;  // the message is stored, so the send will succeed [ST-27] [PR-59]
+  // the message is stored, so the send will succeed [ST-27] [PR-59]
+  SendResult& result = attempt.send.result;
   result.queue = {result.attempts[attempt.index].queue.broker, answer->queue_id};
   result.queue_offset = answer->queue_offset;
   result.offset_message_id = std::move(answer->message_id);
@@ -283,7 +332,8 @@ void Sends::fail(OpenAttempt& attempt, core::ObservationKind what, const std::st
 }
 
 void Sends::fail_soon(OpenAttempt& attempt, core::ObservationKind what, const std::string& remark) {
-  environment_.post(during(attempt, [this, what, remark](OpenAttempt& open) { fail(open, what, remark); }));
+  environment_.post(
+      during(attempt, [this, what, remark](OpenAttempt& open) { fail(open, what, remark); }));
 }
 
 void Sends::observe(OpenAttempt& attempt, core::ObservationKind what, std::int32_t code) {
@@ -296,7 +346,8 @@ void Sends::observe(OpenAttempt& attempt, core::ObservationKind what, std::int32
   const core::Outcome outcome = rule_.step(std::move(event));
   if (what == core::ObservationKind::handed_off && send.mode != core::Mode::oneway)
     attempt.since = rule_.now();
-  else if (!rule_.is_java() || !std::holds_alternative<core::Waiting>(outcome))  // old releases miss a close [SL-26]
+  else if (!rule_.is_java() ||
+           !std::holds_alternative<core::Waiting>(outcome))  // old releases miss a close [SL-26]
     end_attempt(attempt, what, code);
   perform(send, outcome);
 }
@@ -311,19 +362,27 @@ void Sends::end_attempt(const OpenAttempt& attempt, core::ObservationKind what, 
   if (record.sent) send.result.time.in_flight += record.ended - *record.sent;
   if (what == core::ObservationKind::silent) {
     const std::string wait = std::to_string(record.ended - record.started) + " ms";
-    send.remarks.emplace_back(attempt.index, attempt.describe((record.connected ? "no answer within " : "no connection within ") + wait));
+    send.remarks.emplace_back(
+        attempt.index,
+        attempt.describe((record.connected ? "no answer within " : "no connection within ") +
+                         wait));
   }
-  if (what != core::ObservationKind::answer && !brokers_.has(attempt.broker)) rule_.note_stray(attempt.broker);
-  if (attempt.connection) attempt.connection->cancel(attempt.opaque);  // otherwise the request might still be sent
+  if (what != core::ObservationKind::answer && !brokers_.has(attempt.broker))
+    rule_.note_stray(attempt.broker);
+  // otherwise the request might still be sent
+  if (attempt.connection) attempt.connection->cancel(attempt.opaque);
   send.open.erase(std::ranges::find(send.open, attempt.index, &OpenAttempt::index));
 }
 
 // ---- The end ----
 
 void Sends::finish(Send& send, const core::Finished& finished) {
-  const bool is_cut_short = finished.ending == core::Ending::answered || finished.ending == core::Ending::cancelled;
+  const bool is_cut_short =
+      finished.ending == core::Ending::answered || finished.ending == core::Ending::cancelled;
   while (!send.open.empty())
-    end_attempt(send.open.back(), is_cut_short && !send.open.back().is_overdue(rule_.now()) ? core::ObservationKind::cancelled : core::ObservationKind::silent);
+    end_attempt(send.open.back(), is_cut_short && !send.open.back().is_overdue(rule_.now())
+                                      ? core::ObservationKind::cancelled
+                                      : core::ObservationKind::silent);
   if (finished.refresh) routes_.refresh(send.topic());
   settle(send, finished, routes_);
   free_slots_.push_back(send.slot);
@@ -339,18 +398,22 @@ void Sends::cancel(Send& send) {
 void Sends::cancel_all() {
   std::vector<SharedSend> all;
   for (Send& send : deadlines_) {
-    if (send.stage != Stage::sending && send.stage != Stage::batched) all.push_back(send.shared_from_this());
+    if (send.stage != Stage::sending && send.stage != Stage::batched)
+      all.push_back(send.shared_from_this());
   }
-  std::ranges::copy_if(slots_, std::back_inserter(all), [](const SharedSend& send) { return send != nullptr; });
+  std::ranges::copy_if(slots_, std::back_inserter(all),
+                       [](const SharedSend& send) { return send != nullptr; });
   for (const SharedSend& send : all) stop(*send);
   timer_.reset();
 }
 
 void Sends::stop(Send& send) {
-  if (send.stage == Stage::admitted || send.stage == Stage::lost || send.stage == Stage::ended) return;
+  if (send.stage == Stage::admitted || send.stage == Stage::lost || send.stage == Stage::ended)
+    return;
   if (send.stage == Stage::batched) return end_part_early(send, cancelled(true, true));
   if (send.stage != Stage::sending) return give_up(send, cancelled(send.is_cancelled, false));
-  if (rule_.is_java() && send.is_looking_up) return give_up_java_route_query(send, core::Ending::cancelled);
+  if (rule_.is_java() && send.is_looking_up)
+    return give_up_java_route_query(send, core::Ending::cancelled);
   core::Observe event;
   event.slot = send.slot;
   event.what = core::ObservationKind::cancelled;
@@ -389,7 +452,8 @@ void Sends::disarm(Send& send) {
 void Sends::set_timer() {
   if (deadlines_.empty() || (timer_ && timer_at_ <= deadlines_.begin()->wakes_at)) return;
   timer_at_ = deadlines_.begin()->wakes_at;
-  timer_ = environment_.after(std::max<Millis>(timer_at_ - environment_.now(), 0), [this] { on_timer(); });
+  timer_ = environment_.after(std::max<Millis>(timer_at_ - environment_.now(), 0),
+                              [this] { on_timer(); });
 }
 
 void Sends::on_timer() {
@@ -397,13 +461,16 @@ void Sends::on_timer() {
   set_timer();
   const Millis now = environment_.now();
   std::vector<SharedSend> due;
-  for (auto send = deadlines_.begin(); send != deadlines_.end() && send->wakes_at <= now; ++send) due.push_back(send->shared_from_this());
+  for (auto send = deadlines_.begin(); send != deadlines_.end() && send->wakes_at <= now; ++send)
+    due.push_back(send->shared_from_this());
   for (const SharedSend& send : due) {
-    if (!send->DeadlineHook::is_linked() || send->wakes_at > now) continue;  // an earlier send has changed that
+    // an earlier send has changed that
+    if (!send->DeadlineHook::is_linked() || send->wakes_at > now) continue;
     const bool waits_for_answer = send->stage == Stage::sending || send->stage == Stage::batched;
     std::uint64_t reads = 0;
     const SharedSend batch = send->batch.lock();
-    for (const OpenAttempt& attempt : (batch ? batch : send)->open) reads += attempt.connection ? attempt.connection->reads() : 0;
+    for (const OpenAttempt& attempt : (batch ? batch : send)->open)
+      reads += attempt.connection ? attempt.connection->reads() : 0;
     if (waits_for_answer && send->grace.should_keep_reading(reads, now)) continue;  // [PR-26]
     disarm(*send);
     expire(*send);
@@ -412,21 +479,28 @@ void Sends::on_timer() {
 
 void Sends::expire(Send& send) {
   switch (send.stage) {
-    case Stage::checking: return give_up(send, {SendErrorKind::timed_out, 0, "", "the send timed out before Settings::validate returned"});
+    case Stage::checking:
+      return give_up(send, {SendErrorKind::timed_out, 0, "",
+                            "the send timed out before Settings::validate returned"});
     case Stage::routing: return on_queues(send, nullptr);
     case Stage::selecting:
-      return give_up(send, {SendErrorKind::timed_out, 0, "selector", "the send timed out before its selector returned"});
+      return give_up(send, {SendErrorKind::timed_out, 0, "selector",
+                            "the send timed out before its selector returned"});
     case Stage::waiting:
-      return give_up(send, {SendErrorKind::too_much_in_flight, 0, "",
-                            "the message was not sent, because the brokers did not answer the earlier ones in time; "
-                            "send more slowly, raise the timeout, or raise Settings::window for distant brokers"});
+      return give_up(
+          send,
+          {SendErrorKind::too_much_in_flight, 0, "",
+           "the message was not sent, because the brokers did not answer the earlier ones in time; "
+           "send more slowly, raise the timeout, or raise Settings::window for distant brokers"});
     case Stage::batched:
       if (send.wakes_at < send.deadline()) return wait_for_batch(send);
-      return end_part_early(send, {SendErrorKind::no_answer, 0, "", "no broker confirmed the message's batch in time"});
+      return end_part_early(send, {SendErrorKind::no_answer, 0, "",
+                                   "no broker confirmed the message's batch in time"});
     default: break;
   }
   for (const OpenAttempt& attempt : send.open) {
-    if (attempt.connection && attempt.is_overdue(environment_.now())) checks_.suspect(attempt.connection, attempt.since);
+    if (attempt.connection && attempt.is_overdue(environment_.now()))
+      checks_.suspect(attempt.connection, attempt.since);
   }
   if (rule_.is_java()) return java_timer(send);
   perform(send, rule_.step(core::Timer{send.slot}));

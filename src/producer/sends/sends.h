@@ -1,4 +1,5 @@
-// The way of a send on the producer's thread. Carries out what the rule decides, and reports to the rule what happens.
+// The way of a send on the producer's thread. Carries out what the rule decides, and reports to the
+// rule what happens.
 #pragma once
 
 #include <boost/intrusive/list.hpp>
@@ -17,9 +18,11 @@ struct Line {
   static constexpr Millis kNotDue = std::numeric_limits<Millis>::max();
 
   const Target* target = nullptr;
-  std::size_t width = 1;                ///< of the window
-  Millis confirmed_at = 0;              ///< of the latest send that a broker confirmed; before that, the line's creation
-  boost::intrusive::list<Send> window;  ///< the sends that have begun, have not ended, and were not overtaken
+  std::size_t width = 1;  ///< of the window
+  /// of the latest send that a broker confirmed; before that, the line's creation
+  Millis confirmed_at = 0;
+  /// the sends that have begun, have not ended, and were not overtaken
+  boost::intrusive::list<Send> window;
   boost::intrusive::list<Send> waiting;
   std::size_t bytes = 0;        ///< of the waiting sends, as a batch
   Millis due = kNotDue;         ///< from then on, the waiting sends do not wait for a fuller batch
@@ -68,11 +71,14 @@ class Sends : SendTools {
   /// `found` is null if the send has timed out.
   void on_queues(Send& send, const QueuesResult* found);
   void selected(Send& send, std::variant<core::QueueName, SendError> choice);
-  bool is_valid(const Send& send) { return std::holds_alternative<core::Done>(rule_.step(send.facts)); }
+  bool is_valid(const Send& send) {
+    return std::holds_alternative<core::Done>(rule_.step(send.facts));
+  }
 
   void perform(Send& send, const core::Outcome& outcome);
   void query_route(Send& send, const core::RouteQuery& route_query);
-  /// Gives the result of a route query to the rule. `stands_in`: it is the route of the template topic.
+  /// Gives the result of a route query to the rule. `stands_in`: it is the route of the template
+  /// topic.
   void take_route(Send& send, RouteResult& found, bool stands_in);
   void begin_route_query(Send& send, Millis limit);
   void end_route_query(Send& send);
@@ -81,7 +87,8 @@ class Sends : SendTools {
   void handed_over(OpenAttempt& attempt);
   void answered(OpenAttempt& attempt, const ResponseOrError& reply);
   void fail(OpenAttempt& attempt, core::ObservationKind what, const std::string& remark);
-  /// Does the same, but not at once: if many attempts fail before they begin, the calls would nest too deeply.
+  /// Does the same, but not at once: if many attempts fail before they begin, the calls would nest
+  /// too deeply.
   void fail_soon(OpenAttempt& attempt, core::ObservationKind what, const std::string& remark);
   /// Reports to the rule what happened to the attempt.
   void observe(OpenAttempt& attempt, core::ObservationKind what, std::int32_t code = 0);
@@ -131,8 +138,8 @@ class Sends : SendTools {
   std::vector<SharedSend> slots_;  ///< the sends that the rule has; null: the slot is free
   std::vector<std::int32_t> free_slots_;
   boost::intrusive::multiset<Send, boost::intrusive::compare<WakesEarlier>> deadlines_;
-  std::unique_ptr<Timer> timer_;             ///< runs at …
-  Millis timer_at_ = 0;                      ///< … this time, which is never after the first deadline
+  std::unique_ptr<Timer> timer_;  ///< runs at …
+  Millis timer_at_ = 0;           ///< … this time, which is never after the first deadline
   ByTarget<Line, std::int32_t>::Map lines_;  ///< none is empty, except `filling_`
   const Line* filling_ = nullptr;
   std::uint64_t hurried_ = 0;     ///< see hurry()

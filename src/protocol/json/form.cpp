@@ -10,7 +10,8 @@ namespace {
 
 using Kind = ValueError::Kind;
 
-constexpr std::size_t kShownBytes = 300;  // a path and a text may repeat text of any length from the document
+// a path and a text may repeat text of any length from the document
+constexpr std::size_t kShownBytes = 300;
 
 }  // namespace
 
@@ -20,11 +21,16 @@ ValueError::ValueError(Kind error_kind, const std::string& error_path, std::stri
       path(error_path),
       text(std::move(error_text)) {}
 
-void reject(const std::string& path, const std::string& text, Kind kind) { throw ValueError(kind, path.empty() ? "document" : path, text); }
+void reject(const std::string& path, const std::string& text, Kind kind) {
+  throw ValueError(kind, path.empty() ? "document" : path, text);
+}
 
 void check_size(std::string_view text, std::size_t limit, const std::string& path) {
   if (text.size() > limit)
-    reject(path, "has " + std::to_string(text.size()) + " bytes, more than the limit of " + std::to_string(limit), Kind::out_of_range);
+    reject(path,
+           "has " + std::to_string(text.size()) + " bytes, more than the limit of " +
+               std::to_string(limit),
+           Kind::out_of_range);
 }
 
 Fields::Fields(const json::value& value, std::string path, ReadOptions options)
@@ -45,7 +51,9 @@ const json::value& Fields::require(std::string_view name) {
   return *value;
 }
 
-std::string Fields::path_of(std::string_view name) const { return path_.empty() ? std::string(name) : path_ + "." + std::string(name); }
+std::string Fields::path_of(std::string_view name) const {
+  return path_.empty() ? std::string(name) : path_ + "." + std::string(name);
+}
 
 void Fields::done() const {
   if (options_.lenient) return;
@@ -59,16 +67,19 @@ bool Form<bool>::read(const json::value& value, const std::string& path) {
 }
 
 std::int64_t Form<std::int64_t>::read(const json::value& value, const std::string& path) {
-  const bool beyond = value.is_double() && std::abs(value.get_double()) >= 0x1p63;  // the parser turns longer integers into doubles
+  // the parser turns longer integers into doubles
+  const bool beyond = value.is_double() && std::abs(value.get_double()) >= 0x1p63;
   if (value.is_uint64() || beyond) reject(path, "is out of the range of int64", Kind::out_of_range);
   if (!value.is_int64())
-    reject(path, "must be an integer without fraction or exponent", value.is_number() ? Kind::out_of_range : Kind::wrong_type);
+    reject(path, "must be an integer without fraction or exponent",
+           value.is_number() ? Kind::out_of_range : Kind::wrong_type);
   return value.get_int64();
 }
 
 std::int32_t Form<std::int32_t>::read(const json::value& value, const std::string& path) {
   const std::int64_t wide = Form<std::int64_t>::read(value, path);
-  if (wide < std::numeric_limits<std::int32_t>::min() || wide > std::numeric_limits<std::int32_t>::max())
+  if (wide < std::numeric_limits<std::int32_t>::min() ||
+      wide > std::numeric_limits<std::int32_t>::max())
     reject(path, "is out of the range of int32", Kind::out_of_range);
   return static_cast<std::int32_t>(wide);
 }
@@ -85,7 +96,8 @@ K read_key(std::string_view name, const std::string& path, const ReadOptions& op
     const char* end = name.data() + name.size();
     const auto [stop, error] = std::from_chars(name.data(), end, key);
     if (error != std::errc() || stop != end || (!options.lenient && std::to_string(key) != name))
-      reject(path + "." + std::string(name), "the member's name must be an integer", Kind::wrong_type);
+      reject(path + "." + std::string(name), "the member's name must be an integer",
+             Kind::wrong_type);
     return key;
   } else {
     check_size(name, options.name_limit, path + "." + in_brief(name, 40));

@@ -1,5 +1,5 @@
-// The JSON form of each type. A struct lists its members once, in Members<T>; the reader, the writer and the test of the schema use that
-// list. Shared by src/protocol and tools/conform.
+// The JSON form of each type. A struct lists its members once, in Members<T>; the reader, the
+// writer and the test of the schema use that list. Shared by src/protocol and tools/conform.
 #pragma once
 
 #include <boost/json/array.hpp>
@@ -35,15 +35,18 @@ struct ValueError : FormError {
 };
 
 /// Throws ValueError. The empty path is the whole document.
-[[noreturn]] void reject(const std::string& path, const std::string& text, ValueError::Kind kind = ValueError::Kind::illegal);
+[[noreturn]] void reject(const std::string& path, const std::string& text,
+                         ValueError::Kind kind = ValueError::Kind::illegal);
 
 /// Throws ValueError if `text` has more than `limit` bytes.
 void check_size(std::string_view text, std::size_t limit, const std::string& path);
 
 struct ReadOptions {
-  /// For documents from servers and other clients: ignores unknown members, reads null as absent, and allows leading zeros in integer keys.
+  /// For documents from servers and other clients: ignores unknown members, reads null as absent,
+  /// and allows leading zeros in integer keys.
   bool lenient = false;
-  /// The most bytes of a member that is listed with v.optional_name, and of a map's key if that is a string.
+  /// The most bytes of a member that is listed with v.optional_name, and of a map's key if that is
+  /// a string.
   std::size_t name_limit = std::numeric_limits<std::size_t>::max();
 };
 
@@ -69,16 +72,18 @@ class Fields {
   std::set<std::string, std::less<>> known_;
 };
 
-/// Specialisations have `template <class V> static void list(V& v)`. It calls one function of `v` for each member, in the order of the
-/// protocol. v.optional does not write a default value; v.always_written is optional only when reading; v.nullable is required but may be
-/// null; v.optional_name is v.optional for a string that ReadOptions::name_limit applies to.
+/// Specialisations have `template <class V> static void list(V& v)`. It calls one function of `v`
+/// for each member, in the order of the protocol. v.optional does not write a default value;
+/// v.always_written is optional only when reading; v.nullable is required but may be null;
+/// v.optional_name is v.optional for a string that ReadOptions::name_limit applies to.
 template <class T>
 struct Members;
 
 template <class T>
 concept Listed = requires { sizeof(Members<T>); };
 
-/// Form<T>::read(value, path) and Form<T>::write(t). The read() of a container or of a listed struct also takes ReadOptions.
+/// Form<T>::read(value, path) and Form<T>::write(t). The read() of a container or of a listed
+/// struct also takes ReadOptions.
 template <class T>
 struct Form;
 
@@ -115,16 +120,20 @@ struct Form<std::string> {
 /// For a null in a list or a map. Members that may be absent use v.optional.
 template <class T>
 struct Form<std::optional<T>> {
-  static std::optional<T> read(const json::value& value, const std::string& path, const ReadOptions& options = {}) {
+  static std::optional<T> read(const json::value& value, const std::string& path,
+                               const ReadOptions& options = {}) {
     if (value.is_null()) return std::nullopt;
     return read_value<T>(value, path, options);
   }
-  static json::value write(const std::optional<T>& value) { return value ? Form<T>::write(*value) : json::value(nullptr); }
+  static json::value write(const std::optional<T>& value) {
+    return value ? Form<T>::write(*value) : json::value(nullptr);
+  }
 };
 
 template <class T>
 struct Form<std::vector<T>> {
-  static std::vector<T> read(const json::value& value, const std::string& path, const ReadOptions& options = {}) {
+  static std::vector<T> read(const json::value& value, const std::string& path,
+                             const ReadOptions& options = {}) {
     if (!value.is_array()) reject(path, "must be an array", ValueError::Kind::wrong_type);
     std::vector<T> all;
     for (const json::value& element : value.get_array())
@@ -145,13 +154,16 @@ K read_key(std::string_view name, const std::string& path, const ReadOptions& op
 /// An object whose member names are strings or decimal integers.
 template <class K, class T>
 struct Form<std::map<K, T>> {
-  static std::map<K, T> read(const json::value& value, const std::string& path, const ReadOptions& options = {}) {
+  static std::map<K, T> read(const json::value& value, const std::string& path,
+                             const ReadOptions& options = {}) {
     if (!value.is_object()) reject(path, "must be an object", ValueError::Kind::wrong_type);
     std::map<K, T> all;
     for (const auto& [name, element] : value.get_object()) {
-      K key = read_key<K>(view(name), path, options);  // first, because the path of each value inside repeats the name
+      // first, because the path of each value inside repeats the name
+      K key = read_key<K>(view(name), path, options);
       const std::string where = path + "." + std::string(view(name));
-      if (!all.emplace(std::move(key), read_value<T>(element, where, options)).second) reject(where, "duplicate key");
+      if (!all.emplace(std::move(key), read_value<T>(element, where, options)).second)
+        reject(where, "duplicate key");
     }
     return all;
   }
@@ -174,7 +186,8 @@ template <class T>
 struct IsOptional<std::optional<T>> : std::true_type {};
 }  // namespace detail
 
-/// Whether null counts as absent in the optional members of T. Otherwise null is an error, unless the options are lenient.
+/// Whether null counts as absent in the optional members of T. Otherwise null is an error, unless
+/// the options are lenient.
 template <class T>
 inline constexpr bool kNullIsAbsent = false;
 
@@ -195,12 +208,14 @@ class MemberReader {
   }
   void optional_name(std::string_view name, std::optional<std::string> T::*member) {
     optional(name, member);
-    if (const auto& text = object_.*member) check_size(*text, fields_.options().name_limit, fields_.path_of(name));
+    if (const auto& text = object_.*member)
+      check_size(*text, fields_.options().name_limit, fields_.path_of(name));
   }
   template <class M>
   void nullable(std::string_view name, M member) {
     auto& target = std::invoke(member, object_);
-    target = read_value<std::remove_cvref_t<decltype(target)>>(fields_.require(name), fields_.path_of(name), fields_.options());
+    target = read_value<std::remove_cvref_t<decltype(target)>>(
+        fields_.require(name), fields_.path_of(name), fields_.options());
   }
   template <class M>
   void always_written(std::string_view name, M member) {
@@ -213,7 +228,8 @@ class MemberReader {
     auto& target = std::invoke(member, object_);
     using Target = std::remove_cvref_t<decltype(target)>;
     if constexpr (detail::IsOptional<Target>::value)
-      target = read_value<typename Target::value_type>(value, fields_.path_of(name), fields_.options());
+      target =
+          read_value<typename Target::value_type>(value, fields_.path_of(name), fields_.options());
     else
       target = read_value<Target>(value, fields_.path_of(name), fields_.options());
   }
@@ -233,9 +249,12 @@ class MemberWriter {
   template <class M>
   void optional(std::string_view name, M member) {
     const T defaults{};
-    if (std::invoke(member, object_) != std::invoke(member, defaults)) write_member(name, std::invoke(member, object_));
+    if (std::invoke(member, object_) != std::invoke(member, defaults))
+      write_member(name, std::invoke(member, object_));
   }
-  void optional_name(std::string_view name, std::optional<std::string> T::*member) { optional(name, member); }
+  void optional_name(std::string_view name, std::optional<std::string> T::*member) {
+    optional(name, member);
+  }
   template <class M>
   void nullable(std::string_view name, M member) {
     write_member(name, std::invoke(member, object_));
@@ -268,7 +287,8 @@ void write_members(const T& object, json::object& out) {
 
 template <Listed T>
 struct Form<T> {
-  static T read(const json::value& value, const std::string& path, const ReadOptions& options = {}) {
+  static T read(const json::value& value, const std::string& path,
+                const ReadOptions& options = {}) {
     Fields fields(value, path, options);
     T object{};
     read_members(fields, object);

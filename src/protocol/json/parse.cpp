@@ -8,7 +8,8 @@
 
 namespace sidestep {
 
-JsonError::JsonError(std::string where, std::size_t at, std::string why) : path(std::move(where)), byte(at), text(std::move(why)) {}
+JsonError::JsonError(std::string where, std::size_t at, std::string why)
+    : path(std::move(where)), byte(at), text(std::move(why)) {}
 
 namespace {
 
@@ -18,8 +19,8 @@ using boost::system::error_code;
 /// Follows a parser by keys and indices. Stops at a duplicate key if these are refused.
 class PathTracker {
  public:
-  static constexpr std::size_t max_object_size = std::size_t(-1), max_array_size = std::size_t(-1), max_key_size = std::size_t(-1),
-                               max_string_size = std::size_t(-1);
+  static constexpr std::size_t max_object_size = std::size_t(-1), max_array_size = std::size_t(-1),
+                               max_key_size = std::size_t(-1), max_string_size = std::size_t(-1);
 
   explicit PathTracker(DuplicateKeys duplicates) : duplicates_(duplicates) {}
 
@@ -46,7 +47,8 @@ class PathTracker {
   bool on_key(json::string_view part, std::size_t, error_code& error) {
     Level& level = levels_.back();
     level.key = std::exchange(key_, "") + std::string(view(part));
-    if (duplicates_ == DuplicateKeys::last_counts || level.keys.insert(level.key).second) return true;
+    if (duplicates_ == DuplicateKeys::last_counts || level.keys.insert(level.key).second)
+      return true;
     found_duplicate_ = true;
     error = json::error::syntax;
     return false;
@@ -90,7 +92,8 @@ class PathTracker {
 };
 
 std::string describe_syntax_error(std::string_view text, const error_code& error) {
-  if (text.starts_with("\xEF\xBB\xBF")) return "starts with a byte order mark (U+FEFF), which JSON does not allow: remove it";
+  if (text.starts_with("\xEF\xBB\xBF"))
+    return "starts with a byte order mark (U+FEFF), which JSON does not allow: remove it";
   if (error == json::error::extra_data) return "unexpected text after the end of the document";
   return "is not JSON: " + error.message();
 }
@@ -109,7 +112,8 @@ json::value parse_json(std::string_view text, DuplicateKeys duplicates) {
   const PathTracker& tracker = parser.handler();
   if (tracker.found_duplicate()) throw JsonError(tracker.path(), used, "duplicate key");
   if (error == json::error::extra_data)
-    throw JsonError("document", text.find_first_not_of(" \t\r\n", used), describe_syntax_error(text, error));
+    throw JsonError("document", text.find_first_not_of(" \t\r\n", used),
+                    describe_syntax_error(text, error));
   if (error) throw JsonError(tracker.path(), used, describe_syntax_error(text, error));
   return document;
 }

@@ -18,12 +18,13 @@ struct JsonError : std::exception {
   /// `brokerDatas[1].brokerAddrs, byte 57`
   std::string place() const { return path + ", byte " + std::to_string(byte); }
 
-  std::string path;      ///< the innermost value reached: `brokerDatas[1].brokerAddrs`, or `document`
+  std::string path;  ///< the innermost value reached: `brokerDatas[1].brokerAddrs`, or `document`
   std::size_t byte = 0;  ///< the first byte that is wrong or missing
   std::string text;      ///< what is wrong
 };
 
-/// A document that violates the form. what() begins with the path of the faulty part: `events[3].what`.
+/// A document that violates the form. what() begins with the path of the faulty part:
+/// `events[3].what`.
 struct FormError : std::runtime_error {
   using std::runtime_error::runtime_error;
 };
@@ -33,7 +34,8 @@ enum class DuplicateKeys : std::uint8_t {
   last_counts,
 };
 
-/// A text of Boost.JSON. Its string_view has no conversion to std::string_view in older releases of Boost.
+/// A text of Boost.JSON. Its string_view has no conversion to std::string_view in older releases of
+/// Boost.
 template <class Text>
 std::string_view view(const Text& text) {
   return {text.data(), text.size()};

@@ -1,4 +1,5 @@
-// Makes text of unknown origin safe for a terminal, XML and HTML: an adapter's stderr, names in a vector file, a server's remark.
+// Makes text of unknown origin safe for a terminal, XML and HTML: an adapter's stderr, names in a
+// vector file, a server's remark.
 #pragma once
 
 #include <cstddef>
@@ -7,12 +8,14 @@
 
 namespace sidestep {
 
-/// Returns valid UTF-8 without control characters. A byte that is not UTF-8 becomes U+FFFD. A control character, except line feed and tab,
-/// becomes an escape such as \x1b. U+FFFE and U+FFFF, which XML does not allow, become \ufffe and \uffff. So do characters that change the
-/// direction of text, such as U+202E, and the line breaks U+2028 and U+2029.
+/// Returns valid UTF-8 without control characters. A byte that is not UTF-8 becomes U+FFFD. A
+/// control character, except line feed and tab, becomes an escape such as \x1b. U+FFFE and U+FFFF,
+/// which XML does not allow, become \ufffe and \uffff. So do characters that change the direction
+/// of text, such as U+202E, and the line breaks U+2028 and U+2029.
 std::string printable(std::string_view text);
 
-/// The same on one line of at most `max_bytes` bytes: a line feed becomes \x0a. Appends … if the text was cut.
+/// The same on one line of at most `max_bytes` bytes: a line feed becomes \x0a. Appends … if the
+/// text was cut.
 std::string in_brief(std::string_view text, std::size_t max_bytes = 1000);
 
 }  // namespace sidestep

@@ -1,5 +1,6 @@
-// An adapter for every rule, whose outcomes come from the core. The tests of the kit use it as a Java client that needs no Java.
-// With an argument, the adapter behaves like this rule, whatever its rule.
+// An adapter for every rule, whose outcomes come from the core. The tests of the kit use it as a
+// Java client that needs no Java. With an argument, the adapter behaves like this rule, whatever
+// its rule.
 #include <boost/json/parse.hpp>
 #include <boost/json/serialize.hpp>
 #include <iostream>
@@ -12,21 +13,25 @@ namespace {
 using namespace sidestep;
 namespace json = boost::json;
 
-json::object hello(const json::string& rule, const core::Rule& rule) {
-  json::object answer = json::parse(R"({"protocol":1, "name":"the core", "clock":"set", "cursor":"set", "selection":"queue",
+json::object hello(const json::string& claimed, const core::Rule& rule) {
+  json::object answer =
+      json::parse(
+          R"({"protocol":1, "name":"the core", "clock":"set", "cursor":"set", "selection":"queue",
       "exposes":["queues","cursor","items","pick"],
-      "events":["clock","entropy","cursor","switch","route","select","observe","remove","pick","detect","validate","begin","timer","state"]})")
-                            .as_object();
-  answer["rule"] = rule;
+      "events":["clock","entropy","cursor","switch","route","select","observe",
+                "remove","pick","detect","validate","begin","timer","state"]})")
+          .as_object();
+  answer["rule"] = claimed;
   answer["version"] = rule.name;
-  if (rule == "strict") answer["edition"] = core::kStrictEdition;
+  if (claimed == "strict") answer["edition"] = core::kStrictEdition;
   return answer;
 }
 
 json::object result(const json::value& request, const core::Rule& rule) {
   const conform::Case c = conform::case_from_json(request, "");
   json::array outcomes;
-  for (const core::Outcome& outcome : core::run(rule, c.settings, c.events)) outcomes.push_back(conform::to_json(outcome));
+  for (const core::Outcome& outcome : core::run(rule, c.settings, c.events))
+    outcomes.push_back(conform::to_json(outcome));
   return {{"outcomes", outcomes}};
 }
 
@@ -35,14 +40,15 @@ json::object result(const json::value& request, const core::Rule& rule) {
 int main(int argc, char** argv) {
   std::string line;
   if (!std::getline(std::cin, line)) return 0;
-  const json::string rule = json::parse(line).at("hello").at("rule").as_string();
-  const core::Rule* rule = core::find_rule(argc > 1 ? argv[1] : rule.c_str());
+  const json::string claimed = json::parse(line).at("hello").at("rule").as_string();
+  const core::Rule* rule = core::find_rule(argc > 1 ? argv[1] : claimed.c_str());
   if (rule == nullptr) return 1;
-  std::cout << json::serialize(json::object{{"hello", hello(rule, *rule)}}) << std::endl;
+  std::cout << json::serialize(json::object{{"hello", hello(claimed, *rule)}}) << std::endl;
   while (std::getline(std::cin, line)) {
     const json::value request = json::parse(line);
     json::array results;
-    for (const json::value& one : request.at("batch").as_array()) results.push_back(result(one, *rule));
+    for (const json::value& one : request.at("batch").as_array())
+      results.push_back(result(one, *rule));
     std::cout << json::serialize(json::object{{"batch", results}}) << std::endl;
   }
 }

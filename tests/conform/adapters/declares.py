@@ -1,8 +1,10 @@
-"""Runs a correct adapter with a changed hello. A case that the changed hello does not allow is an error.
+"""Runs a correct adapter with a changed hello. A case that the changed hello does not allow is an
+error.
 
     declares.py CHANGES [START]
 
-CHANGES is a JSON object with members of hello. With START every random draw is START, as if the port had chosen that start value.
+CHANGES is a JSON object with members of hello. With START every random draw is START, as if the
+port had chosen that start value.
 """
 import json
 import sys

@@ -12,8 +12,17 @@ import time
 
 WAY = sys.argv[1] if len(sys.argv) > 1 else "good"
 TRIGGER = {"do": "clock", "now": 666}
-HELLO = {"protocol": 1, "name": "misbehave", "version": WAY, "rule": "5.2.0", "clock": "set", "cursor": "set",
-         "events": ["clock", "remove", "state"], "exposes": [], "selection": "queue"}
+HELLO = {
+    "protocol": 1,
+    "name": "misbehave",
+    "version": WAY,
+    "rule": "5.2.0",
+    "clock": "set",
+    "cursor": "set",
+    "events": ["clock", "remove", "state"],
+    "exposes": [],
+    "selection": "queue",
+}
 
 
 def say(text):
@@ -38,8 +47,15 @@ def hello():
         sys.exit(3)
     if WAY == "refuses":
         return answer({"error": "rule not served"})
-    changes = {"other_rule": {"rule": "4.0.0"}, "unknown_rule": {"rule": "9.9.9"}, "wrong_protocol": {"protocol": 2}, "unknown_event": {"events": ["fly"]},
-               "unknown_member": {"colour": "red"}, "long_name": {"name": "x" * 201}, "long_version": {"version": "x" * 500000}}
+    changes = {
+        "other_rule": {"rule": "4.0.0"},
+        "unknown_rule": {"rule": "9.9.9"},
+        "wrong_protocol": {"protocol": 2},
+        "unknown_event": {"events": ["fly"]},
+        "unknown_member": {"colour": "red"},
+        "long_name": {"name": "x" * 201},
+        "long_version": {"version": "x" * 500000},
+    }
     answer({"hello": {**HELLO, **changes.get(WAY, {})}})
     if WAY == "talks_on":
         say('{"batch":[]}\n')
@@ -56,7 +72,8 @@ def grow(most=1000):
 
 
 def strike(cases):
-    """Performs the fault, if it belongs to a batch. Returns whether the batch needs no further answer."""
+    """Performs the fault, if it belongs to a batch. Returns whether the batch needs no further
+    answer."""
     if WAY == "odd_words":
         crash_with_odd_words()
     elif WAY == "crash":
@@ -83,10 +100,15 @@ def strike(cases):
     elif WAY == "wrong_shape":
         answer([1, 2])
     elif WAY == "wrong_count":
-        answer({"batch": [{"outcomes": [{} for _ in c["events"]]} for c in cases] + [{"outcomes": []}]})
+        answer(
+            {"batch": [{"outcomes": [{} for _ in c["events"]]} for c in cases] + [{"outcomes": []}]}
+        )
     elif WAY == "name_twice":
         outcomes = json.dumps([{} for _ in cases[0]["events"]])
-        say('{"batch":[{"outcomes":[],"outcomes":%s}%s]}\n' % (outcomes, ',{"outcomes":[]}' * (len(cases) - 1)))
+        say(
+            '{"batch":[{"outcomes":[],"outcomes":%s}%s]}\n'
+            % (outcomes, ',{"outcomes":[]}' * (len(cases) - 1))
+        )
     elif WAY == "huge_line":
         say("x" * (3 << 20) + "\n")
     elif WAY == "flood":

@@ -8,9 +8,13 @@ CORE = os.path.join(os.path.dirname(os.environ["SIDESTEP"]), "core_adapter")
 
 
 def serve(changes, result):
-    """`changes` replaces members of hello. `result(run, hello, case)` answers a case; `run(case)` gives the correct result."""
+    """`changes` replaces members of hello. `result(run, hello, case)` answers a case; `run(case)`
+    gives the correct result."""
     greeting = json.loads(sys.stdin.readline())
-    with subprocess.Popen([CORE], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as correct:
+    with subprocess.Popen(
+        [CORE], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
+    ) as correct:
+
         def ask(request):
             print(json.dumps(request), file=correct.stdin, flush=True)
             return json.loads(correct.stdout.readline())
@@ -21,4 +25,9 @@ def serve(changes, result):
         hello = {**ask(greeting)["hello"], **changes}
         print(json.dumps({"hello": hello}), flush=True)
         for line in sys.stdin:
-            print(json.dumps({"batch": [result(run, hello, case) for case in json.loads(line)["batch"]]}), flush=True)
+            print(
+                json.dumps(
+                    {"batch": [result(run, hello, case) for case in json.loads(line)["batch"]]}
+                ),
+                flush=True,
+            )

@@ -1,5 +1,6 @@
-// A small program that uses the library. One of two brokers is failing, so the rule `strict` must select a message queue of the other one.
-// Then the program encodes a send request for this queue, and asks a producer that was not started to send.
+// A small program that uses the library. One of two brokers is failing, so the rule `strict` must
+// select a message queue of the other one. Then the program encodes a send request for this queue,
+// and asks a producer that was not started to send.
 #include <sidestep/core/executor.h>
 #include <sidestep/producer/producer.h>
 #include <sidestep/protocol/decoder.h>
@@ -23,15 +24,21 @@ core::RouteData two_brokers() {
   route.queue_datas.emplace();
   route.broker_datas.emplace();
   for (const char* name : {"a", "b"}) {
-    route.queue_datas->push_back({.broker_name = name, .read_queue_nums = 2, .write_queue_nums = 2, .perm = 6});
-    route.broker_datas->push_back({.broker_name = name, .broker_addrs = {{{0, "127.0.0.1:10911"}}}});
+    route.queue_datas->push_back(
+        {.broker_name = name, .read_queue_nums = 2, .write_queue_nums = 2, .perm = 6});
+    route.broker_datas->push_back(
+        {.broker_name = name, .broker_addrs = {{{0, "127.0.0.1:10911"}}}});
   }
   return route;
 }
 
 /// Encodes a send request for the queue. Returns whether decoding gives the same request.
 bool can_send(const core::QueueName& queue) {
-  const protocol::SendRequest request{.group = "g", .topic = own_topic(), .queue_id = queue.id, .broker_name = queue.broker, .body = "hello"};
+  const protocol::SendRequest request{.group = "g",
+                                      .topic = own_topic(),
+                                      .queue_id = queue.id,
+                                      .broker_name = queue.broker,
+                                      .body = "hello"};
   const protocol::Result<std::string> frame = protocol::encode(protocol::to_command(request));
   if (!frame) return false;
   protocol::Decoder decoder;
@@ -42,7 +49,8 @@ bool can_send(const core::QueueName& queue) {
 
 bool refuses_to_send() {
   sidestep::producer::Producer producer({.name_servers = "127.0.0.1:1"});
-  const sidestep::producer::SendResult result = producer.send({.topic = own_topic(), .body = "hello"});
+  const sidestep::producer::SendResult result =
+      producer.send({.topic = own_topic(), .body = "hello"});
   return result.error && result.error->kind == sidestep::producer::SendErrorKind::not_started;
 }
 
@@ -53,7 +61,9 @@ struct OwnHandler {
   executor_type get_executor() const { return {}; }
 };
 using Wrapped = boost::asio::cancellation_slot_binder<OwnHandler, boost::asio::cancellation_slot>;
-static_assert(std::is_same_v<decltype(sidestep::producer::completion::executor_of(std::declval<Wrapped>())), OwnHandler::executor_type>);
+static_assert(
+    std::is_same_v<decltype(sidestep::producer::completion::executor_of(std::declval<Wrapped>())),
+                   OwnHandler::executor_type>);
 #endif
 
 }  // namespace

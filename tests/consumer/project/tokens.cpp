@@ -1,4 +1,5 @@
-// Sends with each kind of completion token. Asio's headers come after the producer's, which does not include them.
+// Sends with each kind of completion token. Asio's headers come after the producer's, which does
+// not include them.
 #include <sidestep/producer/producer.h>
 
 #include <boost/asio/bind_executor.hpp>
@@ -28,7 +29,9 @@ template <class Executor>
 bool calls_on(Producer& producer, asio::io_context& context, Executor executor) {
   const auto on_executor = std::make_shared<bool>(false);
   producer.async_send({.topic = "T", .body = "x"}, {},
-                      asio::bind_executor(executor, [=](const SendResult&) { *on_executor = executor.running_in_this_thread(); }));
+                      asio::bind_executor(executor, [=](const SendResult&) {
+                        *on_executor = executor.running_in_this_thread();
+                      }));
   context.restart();
   context.run();
   return *on_executor;
@@ -36,7 +39,8 @@ bool calls_on(Producer& producer, asio::io_context& context, Executor executor) 
 
 #if defined(BOOST_ASIO_HAS_CO_AWAIT)
 asio::awaitable<void> await_send(Producer& producer, asio::io_context& context, bool& on_executor) {
-  const SendResult result = co_await producer.async_send({.topic = "T", .body = "x"}, {}, asio::use_awaitable);
+  const SendResult result =
+      co_await producer.async_send({.topic = "T", .body = "x"}, {}, asio::use_awaitable);
   on_executor = result.error && context.get_executor().running_in_this_thread();
 }
 #endif
@@ -52,7 +56,8 @@ int main() {
     if (!works) std::cerr << "a send does not end as expected with " << token << "\n";
     all = all && works;
   };
-  expect(!producer.async_send({.topic = "T", .body = "x"}, {}, asio::use_future).get().ok(), "use_future");
+  expect(!producer.async_send({.topic = "T", .body = "x"}, {}, asio::use_future).get().ok(),
+         "use_future");
   expect(calls_on(producer, context, context.get_executor()), "an io_context");
   expect(calls_on(producer, context, asio::make_strand(context)), "a strand");
   expect(calls_on(producer, context, asio::io_context::strand(context)), "io_context::strand");
@@ -65,7 +70,9 @@ int main() {
 #endif
 #if BOOST_VERSION >= 108100
   std::promise<bool> ok;
-  asio::any_completion_handler<void(SendResult)> erased = [&ok](const SendResult& result) { ok.set_value(result.ok()); };
+  asio::any_completion_handler<void(SendResult)> erased = [&ok](const SendResult& result) {
+    ok.set_value(result.ok());
+  };
   producer.async_send({.topic = "T", .body = "x"}, {}, std::move(erased));
   expect(!ok.get_future().get(), "any_completion_handler");
 #endif

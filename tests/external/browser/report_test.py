@@ -1,4 +1,5 @@
-"""Opens the HTML reports of `sidestep check` in Chromium and checks what it draws, in light and in dark colours, on a desk and on a phone.
+"""Opens the HTML reports of `sidestep check` in Chromium and checks what it draws, in light and in
+dark colours, on a desk and on a phone.
 
     report_test.py SIDESTEP
 """
@@ -61,21 +62,49 @@ top.document.body.append("[[" + btoa(encodeURIComponent(JSON.stringify(found))) 
 
 
 def measured(page, width, *options):
-    """What Chromium draws for this text. The page is in a frame, because a window can't be as narrow as a phone."""
+    """What Chromium draws for this text. The page is in a frame, because a window can't be as
+    narrow as a phone."""
     with tempfile.TemporaryDirectory() as home:
         file = pathlib.Path(home, "page.html")
         framed = html.escape(page.replace("</body>", MEASURE + "</body>"))
-        file.write_text(f'<meta charset="utf-8"><body style="color-scheme: light dark"><iframe width="{width}" srcdoc="{framed}"></iframe>', encoding="utf-8")
-        done = subprocess.run(["chromium", "--headless", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", *options, "--dump-dom", str(file)],
-                              env=os.environ | {"HOME": home}, capture_output=True, text=True, check=False)
+        file.write_text(
+            (
+                '<meta charset="utf-8"><body style="color-scheme: light dark"><iframe'
+                f' width="{width}" srcdoc="{framed}"></iframe>'
+            ),
+            encoding="utf-8",
+        )
+        done = subprocess.run(
+            [
+                "chromium",
+                "--headless",
+                "--no-sandbox",
+                "--disable-gpu",
+                "--disable-dev-shm-usage",
+                *options,
+                "--dump-dom",
+                str(file),
+            ],
+            env=os.environ | {"HOME": home},
+            capture_output=True,
+            text=True,
+            check=False,
+        )
     found = re.search(r"\[\[([\w+/=]+)\]\]", done.stdout)
     if not found:
-        raise AssertionError(f"Chromium ended with {done.returncode} and measured nothing:\n{done.stderr[-2000:]}")
+        raise AssertionError(
+            f"Chromium ended with {done.returncode} and measured nothing:\n{done.stderr[-2000:]}"
+        )
     return json.loads(urllib.parse.unquote(base64.b64decode(found[1]).decode()))
 
 
 def inside(inner, outer):
-    return inner[0] >= outer[0] and inner[1] >= outer[1] and inner[2] <= outer[2] and inner[3] <= outer[3]
+    return (
+        inner[0] >= outer[0]
+        and inner[1] >= outer[1]
+        and inner[2] <= outer[2]
+        and inner[3] <= outer[3]
+    )
 
 
 def overlap(one, other):
@@ -92,15 +121,28 @@ def complaints(found):
     wrong += [f"the link {link} leads nowhere" for link in found["deadLinks"]]
     colours = {}
     for case, line in found["timeLines"].items():
-        wrong += [f"{case}: {part['words']} is cut off" for part in line["labels"] + line["shapes"] if not inside(part["box"], line["box"])]
-        wrong += [f"{case}: {one['words']} covers {other['words']}" for one, other in itertools.combinations(line["labels"], 2) if overlap(one["box"], other["box"])]
+        wrong += [
+            f"{case}: {part['words']} is cut off"
+            for part in line["labels"] + line["shapes"]
+            if not inside(part["box"], line["box"])
+        ]
+        wrong += [
+            f"{case}: {one['words']} covers {other['words']}"
+            for one, other in itertools.combinations(line["labels"], 2)
+            if overlap(one["box"], other["box"])
+        ]
         for shape in line["shapes"]:
             colours.setdefault(shape["style"], set()).add(shape["colour"])
     for broker in (broker for step in found["steps"] for broker in step["brokers"]):
         colours.setdefault(broker["state"], set()).add(broker["colour"])
-        if not all(inside(queue["box"], broker["box"]) and queue["box"][0] < queue["box"][2] for queue in broker["queues"]):
+        if not all(
+            inside(queue["box"], broker["box"]) and queue["box"][0] < queue["box"][2]
+            for queue in broker["queues"]
+        ):
             wrong.append(f"a queue of broker {broker['name']} is drawn outside of its broker")
-    if len(set.union(*colours.values())) != len(colours) or any(len(same) != 1 for same in colours.values()):
+    if len(set.union(*colours.values())) != len(colours) or any(
+        len(same) != 1 for same in colours.values()
+    ):
         wrong.append(f"the colours do not show the states: {colours}")
     return wrong
 
@@ -109,7 +151,13 @@ class Report(unittest.TestCase):
     def report(self, *arguments):
         folder = self.enterContext(tempfile.TemporaryDirectory())
         file = pathlib.Path(folder, "report.html")
-        done = subprocess.run([SIDESTEP, "check", "--html", str(file), *arguments], cwd=ROOT, capture_output=True, text=True, check=False)
+        done = subprocess.run(
+            [SIDESTEP, "check", "--html", str(file), *arguments],
+            cwd=ROOT,
+            capture_output=True,
+            text=True,
+            check=False,
+        )
         self.assertEqual(done.returncode, 1, done.stdout + done.stderr)
         return file.read_text(encoding="utf-8")
 
@@ -121,25 +169,68 @@ class Report(unittest.TestCase):
 
     def test_time_lines(self):
         """A client that never retries. Its errors and its log are markup."""
-        cases = [word for case in ("one-busy", "one-frozen", "rolling-restart", "keys") for word in ("--only", case)]
-        found = self.expect_good(self.report(*cases, "--", sys.executable, "-B", "tests/check/surroundings.py", "hostile-texts", "never-retries"))
+        cases = [
+            word
+            for case in ("one-busy", "one-frozen", "rolling-restart", "keys")
+            for word in ("--only", case)
+        ]
+        found = self.expect_good(
+            self.report(
+                *cases,
+                "--",
+                sys.executable,
+                "-B",
+                "tests/check/surroundings.py",
+                "hostile-texts",
+                "never-retries",
+            )
+        )
         self.assertIn("log: log <script>", found["text"])
         line = found["timeLines"]["one-busy"]
         [trouble] = [shape["box"] for shape in line["shapes"] if shape["style"] == "trouble"]
-        beside = {label["words"] for label in line["labels"] if trouble[1] <= label["box"][1] + 8 <= trouble[3]}
-        self.assertEqual(beside - {"4 queues"}, {"broker a", "busy"})  # a short warm-up has no room for its label
-        refused, failed = ([shape for shape in line["shapes"] if shape["style"] == "bad" and overlap(shape["box"], trouble) == at_a] for at_a in (True, False))
-        self.assertTrue(refused and failed, "broker a has a mark for the attempt, and the lane of the sends has one for the error")
+        beside = {
+            label["words"]
+            for label in line["labels"]
+            if trouble[1] <= label["box"][1] + 8 <= trouble[3]
+        }
+        # a short warm-up has no room for its label
+        self.assertEqual(beside - {"4 queues"}, {"broker a", "busy"})
+        refused, failed = (
+            [
+                shape
+                for shape in line["shapes"]
+                if shape["style"] == "bad" and overlap(shape["box"], trouble) == at_a
+            ]
+            for at_a in (True, False)
+        )
+        self.assertTrue(
+            refused and failed,
+            "broker a has a mark for the attempt, and the lane of the sends has one for the error",
+        )
         for shape in refused + failed:
             self.assertRegex(shape["words"], r"reached a/\d \(busy\); error after .*<script>")
-        self.assertEqual({shape["style"] for shape in found["timeLines"]["keys"]["shapes"]}, {"lane", "good", "warm-up"})
+        self.assertEqual(
+            {shape["style"] for shape in found["timeLines"]["keys"]["shapes"]},
+            {"lane", "good", "warm-up"},
+        )
 
     def test_choices_of_the_rule(self):
         """A port that never uses a broker again after an error."""
-        steps = self.expect_good(self.report("--rule", "strict", "--", sys.executable, "-B", "tests/broken_ports/excluded_for_ever.py"))["steps"]
+        steps = self.expect_good(
+            self.report(
+                "--rule",
+                "strict",
+                "--",
+                sys.executable,
+                "-B",
+                "tests/broken_ports/excluded_for_ever.py",
+            )
+        )["steps"]
         brokers = [broker for step in steps for broker in step["brokers"]]
         self.assertIn("is isolated", [broker["state"] for broker in brokers])
-        marks = {mark for broker in brokers for queue in broker["queues"] for mark in queue["marks"]}
+        marks = {
+            mark for broker in brokers for queue in broker["queues"] for mark in queue["marks"]
+        }
         self.assertLessEqual({"chosen", "expected", "got"}, marks)
 
 

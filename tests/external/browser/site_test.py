@@ -15,18 +15,37 @@ from playwright.sync_api import expect, sync_playwright
 
 SITE, SCREENSHOTS = (pathlib.Path(sys.argv.pop(1)).resolve() for _ in range(2))
 PHONE, DESKTOP = {"width": 360, "height": 740}, {"width": 1400, "height": 900}
-PAGES = sorted(str(file.relative_to(SITE)) for file in SITE.rglob("*.html") if file.name != "404.html")
-SHOWN = ("index.html", "README.zh-CN.html", "docs/rule.html", "docs/findings.html", "docs/findings.zh-CN.html", "docs/test-your-client.html", "docs/java.html")
+PAGES = sorted(
+    str(file.relative_to(SITE)) for file in SITE.rglob("*.html") if file.name != "404.html"
+)
+SHOWN = (
+    "index.html",
+    "README.zh-CN.html",
+    "docs/rule.html",
+    "docs/findings.html",
+    "docs/findings.zh-CN.html",
+    "docs/test-your-client.html",
+    "docs/java.html",
+)
 # The theme draws each diagram into a closed shadow tree, which a test can't read.
-OPEN_SHADOWS = "const attach = Element.prototype.attachShadow; Element.prototype.attachShadow = function () { return attach.call(this, {mode: 'open'}); };"
+OPEN_SHADOWS = (
+    "const attach = Element.prototype.attachShadow; Element.prototype.attachShadow = function () {"
+    " return attach.call(this, {mode: 'open'}); };"
+)
 # A wide table or block of code may scroll within its own box.
 TOO_WIDE = """() => {
-  const scrolls = (e) => e.matches('article *') && (getComputedStyle(e).overflowX === 'auto' || scrolls(e.parentElement));
+  const scrolls = (e) => e.matches('article *') &&
+    (getComputedStyle(e).overflowX === 'auto' || scrolls(e.parentElement));
   return [...document.querySelectorAll('article *')]
-    .filter((e) => e.getBoundingClientRect().right > document.documentElement.clientWidth + 1 && !scrolls(e.parentElement))
+    .filter((e) => e.getBoundingClientRect().right > document.documentElement.clientWidth + 1 &&
+      !scrolls(e.parentElement))
     .map((e) => e.outerHTML.slice(0, 80));
 }"""
-PROSE = "() => { const copy = document.querySelector('article').cloneNode(true); copy.querySelectorAll('code, pre').forEach((e) => e.replaceWith('code')); return copy.textContent; }"
+PROSE = (
+    "() => { const copy = document.querySelector('article').cloneNode(true);"
+    " copy.querySelectorAll('code, pre').forEach((e) => e.replaceWith('code')); return"
+    " copy.textContent; }"
+)
 RAW_MARKDOWN = re.compile(r"\| ?---|```|\*\*|\]\(|^ *[-#]+ \S", re.MULTILINE)
 
 expect.set_options(timeout=60_000)
@@ -41,20 +60,34 @@ class Site(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         # GitHub Pages also serves the site below a folder.
-        server = cls.enterClassContext(http.server.ThreadingHTTPServer(("127.0.0.1", 0), functools.partial(QuietHandler, directory=SITE.parent)))
+        server = cls.enterClassContext(
+            http.server.ThreadingHTTPServer(
+                ("127.0.0.1", 0), functools.partial(QuietHandler, directory=SITE.parent)
+            )
+        )
         threading.Thread(target=server.serve_forever, daemon=True).start()
         cls.addClassCleanup(server.shutdown)
         cls.address = f"http://127.0.0.1:{server.server_port}/{SITE.name}/"
         cls.browser = cls.enterClassContext(sync_playwright()).chromium.launch(
-            executable_path=shutil.which("chromium"), args=["--disable-gpu", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"])
+            executable_path=shutil.which("chromium"),
+            args=["--disable-gpu", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"],
+        )
 
     def tab(self, viewport):
-        """The test fails if this tab asks another host, misses a file, or has an error in a script."""
+        """The test fails if this tab asks another host, misses a file, or has an error in a
+        script."""
         context, errors = self.browser.new_context(viewport=viewport), []
         context.set_default_timeout(120_000)
         context.add_init_script(OPEN_SHADOWS)
-        context.on("request", lambda request: request.url.startswith(self.address) or errors.append(f"asks for {request.url}"))
-        context.on("response", lambda response: response.status < 400 or errors.append(f"misses {response.url}"))
+        context.on(
+            "request",
+            lambda request: request.url.startswith(self.address)
+            or errors.append(f"asks for {request.url}"),
+        )
+        context.on(
+            "response",
+            lambda response: response.status < 400 or errors.append(f"misses {response.url}"),
+        )
         context.on("weberror", lambda error: errors.append(str(error.error)))
         self.addCleanup(lambda: self.assertEqual(errors, []))
         self.addCleanup(context.close)
@@ -64,7 +97,9 @@ class Site(unittest.TestCase):
         """Opens a page, and waits until its diagrams are drawn."""
         tab.goto(self.address + page)
         diagrams = (SITE / page).read_text(encoding="utf-8").count('class="mermaid"')
-        expect(tab.locator(".mermaid svg[aria-roledescription]:not([aria-roledescription=error])")).to_have_count(diagrams)
+        expect(
+            tab.locator(".mermaid svg[aria-roledescription]:not([aria-roledescription=error])")
+        ).to_have_count(diagrams)
 
     def test_each_page_fits_a_phone(self):
         tab = self.tab(PHONE)
@@ -72,30 +107,52 @@ class Site(unittest.TestCase):
             with self.subTest(page):
                 self.show(tab, page)
                 self.assertEqual(tab.evaluate(TOO_WIDE), [])
-                self.assertEqual(tab.evaluate("[...document.images].filter((image) => !image.naturalWidth).map((image) => image.src)"), [])
+                self.assertEqual(
+                    tab.evaluate(
+                        "[...document.images].filter((image) => !image.naturalWidth).map((image) =>"
+                        " image.src)"
+                    ),
+                    [],
+                )
                 self.assertEqual(RAW_MARKDOWN.findall(tab.evaluate(PROSE)), [])
 
     def test_main_pages_have_their_pictures_and_tables(self):
-        wanted = {"index.html": "img", "docs/rule.html": ".mermaid svg", "docs/findings.html": "img", "docs/findings.zh-CN.html": "table"}
+        wanted = {
+            "index.html": "img",
+            "docs/rule.html": ".mermaid svg",
+            "docs/findings.html": "img",
+            "docs/findings.zh-CN.html": "table",
+        }
         for name, viewport in {"phone": PHONE, "desktop": DESKTOP}.items():
             tab = self.tab(viewport)
             for page in SHOWN:
                 with self.subTest(page, width=name):
                     self.show(tab, page)
                     expect(tab.locator("article " + wanted.get(page, "h1")).first).to_be_visible()
-                    tab.screenshot(path=SCREENSHOTS / f"{pathlib.Path(page).stem}-{name}.png", full_page=True)
+                    tab.screenshot(
+                        path=SCREENSHOTS / f"{pathlib.Path(page).stem}-{name}.png", full_page=True
+                    )
 
     def test_search(self):
         tab = self.tab(DESKTOP)
-        for query, page in {"pickOneAtLeast": "docs/rule.html", "sendDefaultImpl call timeout": "docs/findings.html",
-                            "隔离": "README.zh-CN.html", "客户端评分": "docs/findings.zh-CN.html"}.items():
+        for query, page in {
+            "pickOneAtLeast": "docs/rule.html",
+            "sendDefaultImpl call timeout": "docs/findings.html",
+            "隔离": "README.zh-CN.html",
+            "客户端评分": "docs/findings.zh-CN.html",
+        }.items():
             with self.subTest(query):
                 tab.goto(self.address)
                 tab.get_by_role("textbox", name="Search").press_sequentially(query)
-                expect(tab.locator(f".md-search-result__link[href*='{page}']").first).to_be_visible()
+                expect(
+                    tab.locator(f".md-search-result__link[href*='{page}']").first
+                ).to_be_visible()
 
     def test_no_page_exists_twice(self):
-        titles = [re.search(r"<h1[^>]*>(.*?)<a ", (SITE / page).read_text(encoding="utf-8"))[1] for page in PAGES]
+        titles = [
+            re.search(r"<h1[^>]*>(.*?)<a ", (SITE / page).read_text(encoding="utf-8"))[1]
+            for page in PAGES
+        ]
         self.assertEqual([title for title in set(titles) if titles.count(title) > 1], [])
 
 

@@ -1,6 +1,8 @@
-"""Plays the cases in which clients failed again, on real servers, and says whether the same symptom shows.
+"""Plays the cases in which clients failed again, on real servers, and says whether the same symptom
+shows.
 
-confirm() is the interface. It runs this file in new namespaces, each with a cluster: stdin has a line for each scene, stdout its verdicts.
+confirm() is the interface. It runs this file in new namespaces, each with a cluster: stdin has a
+line for each scene, stdout its verdicts.
 """
 import collections
 import concurrent.futures
@@ -25,26 +27,43 @@ with open(os.path.join(ROOT, "tools", "check", "cases.json"), encoding="utf-8") 
     CASES = {case["id"]: case for case in json.load(file)}
 CLUSTERS = max(os.cpu_count() // 2, 1)  # an idle cluster needs a third of a core
 SILENCE, SOON, PATIENCE, LONG_WAIT, SETTLE = 60, 40, 65, 0.5, 0.3  # s, as in spec/check.md
-UNCLEAR = re.compile(r"^$|by zero|divisor of zero|properties of (undefined|null)|ZeroDivision|index ?(out|error)|null ?pointer|nil pointer|NoneType|TypeError|panic", re.I)
-FAULTS = re.compile("fails each|MiB")  # a crash and a hang are one kind: a Java program may end long after its exception
+UNCLEAR = re.compile(
+    (
+        r"^$|by zero|divisor of zero|properties of (undefined|null)|ZeroDivision|index"
+        r" ?(out|error)|null ?pointer|nil pointer|NoneType|TypeError|panic"
+    ),
+    re.I,
+)
+# a crash and a hang are one kind: a Java program may end long after its exception
+FAULTS = re.compile("fails each|MiB")
 UNNOTICED = "while the name server still lists the killed broker"
 
-SERVERS = (f"A name server and three brokers {real_cluster.VERSION}. Each broker runs inside a proxy in local mode, and a fourth proxy answers "
-           "the route queries of gRPC clients. The brokers flush synchronously, and the proxies keep a route for 1 s.")
+SERVERS = (
+    f"A name server and three brokers {real_cluster.VERSION}. Each broker runs inside a proxy in"
+    " local mode, and a fourth proxy answers the route queries of gRPC clients. The brokers flush"
+    " synchronously, and the proxies keep a route for 1 s."
+)
 MEANS = {
-    "killed": "kill -9; if that shows nothing, also with a firewall that hides the kill from the name server, as after a crash of the machine",
+    "killed": (
+        "kill -9; if that shows nothing, also with a firewall that hides the kill from the name"
+        " server, as after a crash of the machine"
+    ),
     "healthy": "restart",
     "frozen": "SIGSTOP",
     "grey": "strace stops the broker's call of msync, like a disk that hangs",
     "slow": "strace delays the broker's calls of msync, like a slow disk",
     "busy": "the disk hangs, and other sends fill the threads of the broker; not for gRPC",
     "unavailable": "the admin protocol gives the broker the role of a slave",
-    "resets": "a firewall resets each connection that carries data; if that shows nothing, strace damages each request, so that the broker closes "
-              "the connection",
+    "resets": (
+        "a firewall resets each connection that carries data; if that shows nothing, strace damages"
+        " each request, so that the broker closes the connection"
+    ),
     "dropped": "a firewall drops the packets of the open connections",
     "loses_answers": "a firewall drops the answers, and `ss -K` closes the connections",
     "once": "the trouble ends before the first answer arrives",
-    "route": "the admin protocol sets queues and permissions; brokers register in the order of the route",
+    "route": (
+        "the admin protocol sets queues and permissions; brokers register in the order of the route"
+    ),
     "slave": "a slave registers, then kill -9 for its master",
 }
 
@@ -55,11 +74,19 @@ def changes(case):
 
 def means(step):
     if step["do"] == "route":
-        return ["slave" if any(entry.get("role") == "slave" for entry in step["brokers"]) else "route"]
+        return [
+            "slave" if any(entry.get("role") == "slave" for entry in step["brokers"]) else "route"
+        ]
     return [step["state"]] + ["once"] * step.get("once", False)
 
 
-HOW = {case: "; ".join(dict.fromkeys(MEANS[word] for step in changes(case) for word in means(step))) or "no trouble" for case in CASES}
+HOW = {
+    case: (
+        "; ".join(dict.fromkeys(MEANS[word] for step in changes(case) for word in means(step)))
+        or "no trouble"
+    )
+    for case in CASES
+}
 HOW["name-server-down"] = "kill -9, also for the proxy that answers route queries"
 HOW["rolling-restart"] = "kill -9 and restart; a firewall hides the kills from the name server"
 
@@ -80,21 +107,37 @@ class Fault(Exception):
 
 
 class Play:
-    """One client in one case. steps() pauses before each change of the cluster, so that many plays can share the change."""
+    """One client in one case. steps() pauses before each change of the cluster, so that many plays
+    can share the change."""
+
     numbers = itertools.count()
     turn = threading.Semaphore(1)  # a start needs a whole processor
 
     def __init__(self, suspect, cluster, suffix):
-        self.suspect, self.case, self.cluster, self.suffix = suspect, CASES[suspect["case"]], cluster, suffix
-        self.process, self.sends, self.judged, self.fault, self.answered = None, {}, [], None, threading.Condition()
-        self.findings = []  # requirement, the words that name the symptom, figure, whether the symptom shows
+        self.suspect, self.case, self.cluster, self.suffix = (
+            suspect,
+            CASES[suspect["case"]],
+            cluster,
+            suffix,
+        )
+        self.process, self.sends, self.judged, self.fault, self.answered = (
+            None,
+            {},
+            [],
+            None,
+            threading.Condition(),
+        )
+        # requirement, the words that name the symptom, figure, whether the symptom shows
+        self.findings = []
         self.offered, self.of_processes = collections.defaultdict(set), []
 
     def steps(self):
         try:
             for step in self.case["steps"]:
                 for topic, queues in self.cluster.routes.items():
-                    self.offered[topic] |= queues if self.process or step["do"] == "start" else set()
+                    self.offered[topic] |= (
+                        queues if self.process or step["do"] == "start" else set()
+                    )
                 if step["do"] == "start":
                     self.start(step.get("warm_up", 12))
                 elif step["do"] == "wait":
@@ -114,8 +157,15 @@ class Play:
         self.of_processes.append([])
         address = real_cluster.ENTRY if self.suspect["grpc"] else real_cluster.NAME_SERVER
         with self.turn:
-            self.process = subprocess.Popen(self.suspect["command"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL,
-                                            bufsize=0, start_new_session=True, env={**os.environ, "NAMESRV_ADDR": address})
+            self.process = subprocess.Popen(
+                self.suspect["command"],
+                stdin=subprocess.PIPE,
+                stdout=subprocess.PIPE,
+                stderr=subprocess.DEVNULL,
+                bufsize=0,
+                start_new_session=True,
+                env={**os.environ, "NAMESRV_ADDR": address},
+            )
             threading.Thread(target=self.read, args=(self.process,), daemon=True).start()
             if warm_up == 0:
                 return
@@ -140,16 +190,27 @@ class Play:
             self.process.wait()
 
     def read(self, process):
-        for line in open(process.stdout.fileno(), encoding="utf-8", errors="replace", closefd=False):
-            if (answer := re.match(r"(ok|error) (msg-\d+) ?(.*)", line)) and (send := self.sends.get(answer[2])):
+        for line in open(
+            process.stdout.fileno(), encoding="utf-8", errors="replace", closefd=False
+        ):
+            if (answer := re.match(r"(ok|error) (msg-\d+) ?(.*)", line)) and (
+                send := self.sends.get(answer[2])
+            ):
                 with self.answered:
                     if not send.answers:
-                        send.ended, send.error = time.monotonic(), None if answer[1] == "ok" else answer[3].strip()[:300]
+                        send.ended, send.error = time.monotonic(), (
+                            None if answer[1] == "ok" else answer[3].strip()[:300]
+                        )
                     send.answers += 1
                     self.answered.notify()
 
     def write(self, topic, key=""):
-        send = Send(f"msg-{next(self.numbers)}", topic if topic in TOPICS else topic + self.suffix, key, time.monotonic())
+        send = Send(
+            f"msg-{next(self.numbers)}",
+            topic if topic in TOPICS else topic + self.suffix,
+            key,
+            time.monotonic(),
+        )
         self.sends[send.body] = send
         self.of_processes[-1].append(send)
         try:
@@ -163,21 +224,40 @@ class Play:
             while not all(send.answers for send in self.sends.values()):
                 if not self.answered.wait(1) and self.process.poll() is not None:
                     raise Fault(f"ends with the status {self.process.returncode}")
-                if time.monotonic() - max(send.ended or send.began for send in self.sends.values()) > SILENCE:
+                if (
+                    time.monotonic() - max(send.ended or send.began for send in self.sends.values())
+                    > SILENCE
+                ):
                     raise Fault(f"gives no answer within {SILENCE} s")
 
     def places(self, send):
         """A proxy chooses the queue, so only the broker counts for gRPC."""
-        return [(broker, 0 if self.suspect["grpc"] else queue) for broker, queue in self.cluster.places(send.body)]
+        return [
+            (broker, 0 if self.suspect["grpc"] else queue)
+            for broker, queue in self.cluster.places(send.body)
+        ]
 
     def send(self, step):
         sends, began, goal = [], time.monotonic(), step.get("until")
 
         def has_reached():
-            return bool(sends) and any(broker == goal[0] and queue >= goal[1] for broker, queue in self.places(sends[-1]))
-        for topic, key in zip(itertools.cycle(step.get("topics", TOPICS[:1])), itertools.cycle(step.get("keys", [""]))):
+            return bool(sends) and any(
+                broker == goal[0] and queue >= goal[1] for broker, queue in self.places(sends[-1])
+            )
+
+        for topic, key in zip(
+            itertools.cycle(step.get("topics", TOPICS[:1])), itertools.cycle(step.get("keys", [""]))
+        ):
             passed = time.monotonic() - began
-            if (passed > PATIENCE or has_reached()) if goal else passed > step["seconds"] if "seconds" in step else len(sends) == step.get("count", 24):
+            if (
+                (passed > PATIENCE or has_reached())
+                if goal
+                else (
+                    passed > step["seconds"]
+                    if "seconds" in step
+                    else len(sends) == step.get("count", 24)
+                )
+            ):
                 break
             sends.append(self.write(topic, key))
             self.judged.append(sends[-1])
@@ -187,10 +267,16 @@ class Play:
         self.wait()
         if goal:
             what, took = "a new queue" if goal[1] else f"broker {goal[0]}", sends[-1].ended - began
-            figure = f"{what} gets a message after {took:.1f} s" if has_reached() else f"{what} gets nothing in {PATIENCE} s"
+            figure = (
+                f"{what} gets a message after {took:.1f} s"
+                if has_reached()
+                else f"{what} gets nothing in {PATIENCE} s"
+            )
             self.findings.append((self.case["requirement"], " gets ", figure, took > SOON))
         for expectation in step.get("expect", []):
-            requirement = {"quick": "DL-13", "one_copy": "DL-14"}.get(expectation, self.case["requirement"])
+            requirement = {"quick": "DL-13", "one_copy": "DL-14"}.get(
+                expectation, self.case["requirement"]
+            )
             self.findings.append((requirement, *self.measure(expectation, sends)))
 
     @staticmethod
@@ -200,31 +286,82 @@ class Play:
 
     def measure(self, expectation, sends):
         """The measures of tools/check/judge.cpp, from the commit logs and the wire."""
-        slowest, route = f", slowest {max(send.ended - send.began for send in sends):.1f} s", self.cluster.routes.get(sends[0].topic, set())
+        slowest, route = (
+            f", slowest {max(send.ended - send.began for send in sends):.1f} s",
+            self.cluster.routes.get(sends[0].topic, set()),
+        )
         if expectation == "stored":
             return self.count(sends, "sends fail", lambda send: send.error is not None, slowest)
         if expectation == "clear_error":
-            return self.count(sends, "errors are unclear", lambda send: send.error is not None and UNCLEAR.search(send.error), slowest)
+            return self.count(
+                sends,
+                "errors are unclear",
+                lambda send: send.error is not None and UNCLEAR.search(send.error),
+                slowest,
+            )
         if expectation == "one_copy":
             time.sleep(3)  # late copies
-            return self.count(sends, "messages are stored twice", lambda send: len(self.places(send)) > 1)
+            return self.count(
+                sends, "messages are stored twice", lambda send: len(self.places(send)) > 1
+            )
         if expectation == "current_route":
-            return self.count(sends, "sends use the old route", lambda send: set(self.places(send)) - route)
+            return self.count(
+                sends, "sends use the old route", lambda send: set(self.places(send)) - route
+            )
         if expectation == "quick":
-            waits = [send.ended - send.began for send in sends if send.ended - send.began > LONG_WAIT]
+            waits = [
+                send.ended - send.began for send in sends if send.ended - send.began > LONG_WAIT
+            ]
             percent = int(100 * sum(waits) / (sends[-1].ended - sends[0].began))
-            return "sends wait", f"{len(waits)} of {len(sends)} sends wait, {percent} % of the throughput is lost", percent > 25
+            return (
+                "sends wait",
+                f"{len(waits)} of {len(sends)} sends wait, {percent} % of the throughput is lost",
+                percent > 25,
+            )
         if expectation == "same_queue":
-            first = {send.key: self.places(send)[0] for send in reversed(self.judged) if self.places(send)}
-            return self.count(sends, "messages leave their key's queue", lambda send: any(place != first[send.key] for place in self.places(send)))
+            first = {
+                send.key: self.places(send)[0]
+                for send in reversed(self.judged)
+                if self.places(send)
+            }
+            return self.count(
+                sends,
+                "messages leave their key's queue",
+                lambda send: any(place != first[send.key] for place in self.places(send)),
+            )
         if expectation == "other_start":
-            starts = [place for sends in self.of_processes for place in [place for send in sends for place in self.places(send)][:1]]
-            return "new processes", f"{len(starts)} new processes start at {len(set(starts))} of the queues", len(starts) > 1 == len(set(starts))
-        usable = {(broker, queue) for broker, queue in route if self.cluster.states[broker] == "healthy" and not (self.suspect["grpc"] and queue)}
-        stored = [collections.Counter(place for send in sends if send.topic == topic for place in self.places(send) if place in usable)
-                  for topic in {send.topic for send in sends}]
-        used, share = min(map(len, stored)), max(max(counts.values(), default=0) for counts in stored) * len(stored) / len(sends)
-        figure = f"{used} of {len(usable)} {'brokers' if self.suspect['grpc'] else 'queues'} are used, the fullest gets {int(100 * share)} %"
+            starts = [
+                place
+                for sends in self.of_processes
+                for place in [place for send in sends for place in self.places(send)][:1]
+            ]
+            return (
+                "new processes",
+                f"{len(starts)} new processes start at {len(set(starts))} of the queues",
+                len(starts) > 1 == len(set(starts)),
+            )
+        usable = {
+            (broker, queue)
+            for broker, queue in route
+            if self.cluster.states[broker] == "healthy" and not (self.suspect["grpc"] and queue)
+        }
+        stored = [
+            collections.Counter(
+                place
+                for send in sends
+                if send.topic == topic
+                for place in self.places(send)
+                if place in usable
+            )
+            for topic in {send.topic for send in sends}
+        ]
+        used, share = min(map(len, stored)), max(
+            max(counts.values(), default=0) for counts in stored
+        ) * len(stored) / len(sends)
+        figure = (
+            f"{used} of {len(usable)} {'brokers' if self.suspect['grpc'] else 'queues'} are used,"
+            f" the fullest gets {int(100 * share)} %"
+        )
         return "are used", figure, used < len(usable) or share * len(usable) > 3
 
     def of_every_send(self):
@@ -233,30 +370,63 @@ class Play:
 
         def goes_astray(send):
             offered = self.offered[send.topic]
-            return set(self.places(send)) - offered or set(attempts(send)) - {broker for broker, _ in offered}
-        tests = [("DL-11", "sends say ok, but are not stored", lambda send: send.answers and send.error is None and not self.places(send)),
-                 ("DL-11", "sends fail, but were confirmed", lambda send: send.error is not None and any(
-                     self.cluster.states[broker] == "healthy" for broker, _ in self.places(send))),
-                 ("DL-11", "sends have several results", lambda send: send.answers > 1),
-                 ("DL-14", "messages are copied without any trouble", lambda send: len(self.places(send)) > 1),
-                 ("DL-1", "sends go to a queue that no route offers", goes_astray)]
+            return set(self.places(send)) - offered or set(attempts(send)) - {
+                broker for broker, _ in offered
+            }
+
+        tests = [
+            (
+                "DL-11",
+                "sends say ok, but are not stored",
+                lambda send: send.answers and send.error is None and not self.places(send),
+            ),
+            (
+                "DL-11",
+                "sends fail, but were confirmed",
+                lambda send: send.error is not None
+                and any(
+                    self.cluster.states[broker] == "healthy" for broker, _ in self.places(send)
+                ),
+            ),
+            ("DL-11", "sends have several results", lambda send: send.answers > 1),
+            (
+                "DL-14",
+                "messages are copied without any trouble",
+                lambda send: len(self.places(send)) > 1,
+            ),
+            ("DL-1", "sends go to a queue that no route offers", goes_astray),
+        ]
         if any(map(attempts, self.sends.values())):
-            tests.append(("DL-15", "sends make more than 15 attempts", lambda send: len(attempts(send)) > 15))
-        return [(requirement, *self.count(self.judged, words, test)) for requirement, words, test in tests]
+            tests.append(
+                ("DL-15", "sends make more than 15 attempts", lambda send: len(attempts(send)) > 15)
+            )
+        return [
+            (requirement, *self.count(self.judged, words, test))
+            for requirement, words, test in tests
+        ]
 
     def verdict(self):
         """Only the suspect's own symptom counts."""
         wanted, figures = self.suspect["requirement"], [figure for _, _, figure, _ in self.findings]
-        seen = [part for part in self.suspect["figures"].split("; ") if not re.match(r"0 of \d+ (sends|messages|errors)", part)]
+        seen = [
+            part
+            for part in self.suspect["figures"].split("; ")
+            if not re.match(r"0 of \d+ (sends|messages|errors)", part)
+        ]
         if wanted == "DL-16":
             kind = FAULTS.findall(self.suspect["figures"])[:1]
             if self.fault:
-                return "confirmed" if FAULTS.findall(self.fault)[:1] == kind else "not shown", self.fault
+                return (
+                    "confirmed" if FAULTS.findall(self.fault)[:1] == kind else "not shown"
+                ), self.fault
             if kind == ["MiB"]:
                 return "not shown", "memory and output are not measured on real servers"
             return "refuted", "; ".join(["the program answers each send", *figures])
-        same = [(figure, shows) for requirement, words, figure, shows in self.of_every_send() + self.findings
-                if requirement == wanted and any(words in part for part in seen)]
+        same = [
+            (figure, shows)
+            for requirement, words, figure, shows in self.of_every_send() + self.findings
+            if requirement == wanted and any(words in part for part in seen)
+        ]
         text = "; ".join(dict.fromkeys([figure for figure, _ in same] + figures))
         if any(shows for _, shows in same):
             return "confirmed", text
@@ -266,7 +436,8 @@ class Play:
 
 
 def play_together(cluster, suspects, suffix, other_way):
-    """Plays cases whose changes all begin the same list. `suffix` makes the names of special topics new. Returns the verdicts."""
+    """Plays cases whose changes all begin the same list. `suffix` makes the names of special topics
+    new. Returns the verdicts."""
     script = max((changes(suspect["case"]) for suspect in suspects), key=len)
     cluster.heal([topic + suffix for step in script for topic in step.get("topics", [])])
     plays = [Play(suspect, cluster, suffix) for suspect in suspects]
@@ -276,7 +447,10 @@ def play_together(cluster, suspects, suffix, other_way):
             if not any(list(pool.map(lambda steps: next(steps, False), running))):
                 break
             if step["do"] == "route":
-                cluster.set_route(step["brokers"], [topic + suffix for topic in step["topics"]] if "topics" in step else TOPICS)
+                cluster.set_route(
+                    step["brokers"],
+                    [topic + suffix for topic in step["topics"]] if "topics" in step else TOPICS,
+                )
             elif step.get("once"):
                 timer = cluster.trouble_once(step["servers"], step["state"])
             else:
@@ -289,19 +463,28 @@ def play_together(cluster, suspects, suffix, other_way):
 
 def work(folder, scenes):
     """Plays again what the first play has not confirmed."""
-    real_cluster.shell(f"mount -t tmpfs servers {folder}")  # the machine's disk must not make a broker slow
+    # the machine's disk must not make a broker slow
+    real_cluster.shell(f"mount -t tmpfs servers {folder}")
     cluster = real_cluster.Cluster(folder)
     for number, suspects in enumerate(scenes):
         for is_last in (False, True):
-            # A real restart is so slow that a client may read a route without the first broker, which the case does not mean.
+            # A real restart is so slow that a client may read a route without the first broker,
+            # which the case does not mean.
             other_way = is_last or suspects[0]["case"] == "rolling-restart"
             try:
-                verdicts, again = play_together(cluster, suspects, f"{number}x{is_last:d}", other_way), []
+                verdicts, again = (
+                    play_together(cluster, suspects, f"{number}x{is_last:d}", other_way),
+                    [],
+                )
             except Failed as error:
                 print(f"real servers: {suspects[0]['case']}: {error}", file=sys.stderr)
                 break
             for suspect, (status, figures) in zip(suspects, verdicts):
-                if status == "confirmed" and is_last and HOW[suspect["case"]].startswith(MEANS["killed"]):
+                if (
+                    status == "confirmed"
+                    and is_last
+                    and HOW[suspect["case"]].startswith(MEANS["killed"])
+                ):
                     figures += f"; {UNNOTICED}"
                 if status == "confirmed" or is_last:
                     print(json.dumps([name_of(suspect), status, figures]), flush=True)
@@ -328,7 +511,9 @@ def scenes_of(suspects):
     scenes = []
     for suspect in sorted(suspects, key=lambda each: (-len(changes(each["case"])), each["case"])):
         own = changes(suspect["case"])
-        fitting = [scene for scene in scenes if changes(scene[0]["case"])[:len(own) or None] == own]
+        fitting = [
+            scene for scene in scenes if changes(scene[0]["case"])[: len(own) or None] == own
+        ]
         if fitting:
             fitting[0].append(suspect)
         else:
@@ -338,9 +523,23 @@ def scenes_of(suspects):
 
 def play_scenes(waiting, lock):
     """Starts a cluster, and gives it scenes until `waiting` has no more."""
-    command = ["unshare", "--map-root-user", "--net", "--pid", "--kill-child", "--mount-proc", sys.executable, "-B", os.path.abspath(__file__)]
-    with (tempfile.TemporaryDirectory() as folder,
-          processes.start([*command, folder], subprocess.PIPE, stdin=subprocess.PIPE, stderr=None, text=True) as worker):
+    command = [
+        "unshare",
+        "--map-root-user",
+        "--net",
+        "--pid",
+        "--kill-child",
+        "--mount-proc",
+        sys.executable,
+        "-B",
+        os.path.abspath(__file__),
+    ]
+    with (
+        tempfile.TemporaryDirectory() as folder,
+        processes.start(
+            [*command, folder], subprocess.PIPE, stdin=subprocess.PIPE, stderr=None, text=True
+        ) as worker,
+    ):
         for scene in waiting:
             print(json.dumps(scene), file=worker.stdin, flush=True)
             while (line := worker.stdout.readline()) != "\n":
@@ -350,16 +549,25 @@ def play_scenes(waiting, lock):
                 print(f"real servers: {name}: {status}: {figures}", file=sys.stderr, flush=True)
                 with lock:
                     with open(f"{CACHE}.{os.getpid()}", "w", encoding="utf-8") as stream:
-                        json.dump({**cached(), name: [status, figures]}, stream, indent=1, sort_keys=True)
+                        json.dump(
+                            {**cached(), name: [status, figures]}, stream, indent=1, sort_keys=True
+                        )
                     os.replace(stream.name, CACHE)
 
 
 def confirm(suspects, afresh=False):
-    """Returns {(client, case): (status, figures)}. Plays only what the cache lacks, or everything with `afresh`. Raises Failed."""
+    """Returns {(client, case): (status, figures)}. Plays only what the cache lacks, or everything
+    with `afresh`. Raises Failed."""
     if afresh and os.path.exists(CACHE):
         os.remove(CACHE)
-    unplayable = {name_of(suspect): ["not shown", 'we found no way to make a real proxy answer "too many requests"'] for suspect in suspects
-                  if suspect["grpc"] and any(step.get("state") == "busy" for step in changes(suspect["case"]))}
+    unplayable = {
+        name_of(suspect): [
+            "not shown",
+            'we found no way to make a real proxy answer "too many requests"',
+        ]
+        for suspect in suspects
+        if suspect["grpc"] and any(step.get("state") == "busy" for step in changes(suspect["case"]))
+    }
     known = cached() | unplayable
     if scenes := scenes_of([suspect for suspect in suspects if name_of(suspect) not in known]):
         real_cluster.jars()
@@ -368,8 +576,13 @@ def confirm(suspects, afresh=False):
             list(pool.map(play_scenes, [iter(scenes)] * count, [threading.Lock()] * count))
     known = cached() | unplayable
     if missing := [name_of(suspect) for suspect in suspects if name_of(suspect) not in known]:
-        raise Failed(f"the real servers gave no verdict for: {', '.join(missing)}. Read the error above, and run the command again.")
-    return {(suspect["client"], suspect["case"]): tuple(known[name_of(suspect)]) for suspect in suspects}
+        raise Failed(
+            f"the real servers gave no verdict for: {', '.join(missing)}. Read the error above, and"
+            " run the command again."
+        )
+    return {
+        (suspect["client"], suspect["case"]): tuple(known[name_of(suspect)]) for suspect in suspects
+    }
 
 
 if __name__ == "__main__":

@@ -1,4 +1,5 @@
-"""Installs the clients of clients.json, each with its program, into build/clients/NAME. There the script `run` starts the program."""
+"""Installs the clients of clients.json, each with its program, into build/clients/NAME. There the
+script `run` starts the program."""
 import hashlib
 import json
 import os
@@ -12,13 +13,27 @@ ROOT = HERE.parents[2]
 OUT = ROOT / "build/clients"
 SIDESTEP = ROOT / "build/release/bin/sidestep"
 CLIENTS = json.loads((HERE / "clients.json").read_text(encoding="utf-8"))
-UNSTABLE = "rocketmq_rust,rocketmq_common,rocketmq_remoting,rocketmq_client_rust,rocketmq_runtime,rocketmq_error"  # use features of Rust's next release
+# use features of Rust's next release
+UNSTABLE = (
+    "rocketmq_rust,rocketmq_common,rocketmq_remoting,rocketmq_client_rust,"
+    "rocketmq_runtime,rocketmq_error"
+)
 
 
 def run(command, folder, **environment):
-    done = subprocess.run(command, cwd=folder, env=os.environ | environment, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+    done = subprocess.run(
+        command,
+        cwd=folder,
+        env=os.environ | environment,
+        stdin=subprocess.DEVNULL,
+        capture_output=True,
+        text=True,
+        check=False,
+    )
     if done.returncode:
-        raise SystemExit(f"{done.stdout}{done.stderr}\n{command[0]} could not install the client in {folder}")
+        raise SystemExit(
+            f"{done.stdout}{done.stderr}\n{command[0]} could not install the client in {folder}"
+        )
 
 
 def library(client):
@@ -27,6 +42,7 @@ def library(client):
 
 
 # Each function installs a client into `out`, and returns the command that starts its program.
+
 
 def cmake(client, _program, _out):
     """./dev has built our own producer."""
@@ -43,7 +59,18 @@ def go(client, program, out):
 
 
 def npm(client, program, out):
-    run(["npm", "install", "--no-audit", "--no-fund", "--prefix", ".", f"{client['package']}@{client['version']}"], out)
+    run(
+        [
+            "npm",
+            "install",
+            "--no-audit",
+            "--no-fund",
+            "--prefix",
+            ".",
+            f"{client['package']}@{client['version']}",
+        ],
+        out,
+    )
     return ["node", shutil.copy(program, out)]
 
 
@@ -57,28 +84,80 @@ def pip(client, program, out):
 def cargo(_client, program, out):
     """The Rust clients share the libraries that they were built with."""
     shutil.copytree(program.parent, out, dirs_exist_ok=True, copy_function=shutil.copy)
-    run(["cargo", "build"], out, CARGO_TARGET_DIR=str(OUT / "cargo"), CARGO_PROFILE_DEV_DEBUG="0", CARGO_INCREMENTAL="0", RUSTC_BOOTSTRAP=UNSTABLE)
+    run(
+        ["cargo", "build"],
+        out,
+        CARGO_TARGET_DIR=str(OUT / "cargo"),
+        CARGO_PROFILE_DEV_DEBUG="0",
+        CARGO_INCREMENTAL="0",
+        RUSTC_BOOTSTRAP=UNSTABLE,
+    )
     return [shutil.copy(OUT / "cargo/debug/program", out)]
 
 
 def maven(client, program, out):
     group, artifact = client["package"].split(":")
     (out / "pom.xml").write_text(
-        "<project><modelVersion>4.0.0</modelVersion><groupId>sidestep</groupId><artifactId>program</artifactId><version>1</version><dependencies><dependency>"
-        f"<groupId>{group}</groupId><artifactId>{artifact}</artifactId><version>{client['version']}</version></dependency></dependencies></project>")
+        "<project><modelVersion>4.0.0</modelVersion><groupId>sidestep</groupId>"
+        "<artifactId>program</artifactId><version>1</version><dependencies><dependency>"
+        f"<groupId>{group}</groupId><artifactId>{artifact}</artifactId><version>"
+        f"{client['version']}</version></dependency></dependencies></project>"
+    )
     if not (out / "jars").exists():
-        run(["mvn", "-B", "-q", "org.apache.maven.plugins:maven-dependency-plugin:3.6.1:copy-dependencies", "-DoutputDirectory=jars"], out)
-    code = program.read_text(encoding="utf-8").replace("org.apache.rocketmq", client.get("classes", "org.apache.rocketmq"))
+        run(
+            [
+                "mvn",
+                "-B",
+                "-q",
+                "org.apache.maven.plugins:maven-dependency-plugin:3.6.1:copy-dependencies",
+                "-DoutputDirectory=jars",
+            ],
+            out,
+        )
+    code = program.read_text(encoding="utf-8").replace(
+        "org.apache.rocketmq", client.get("classes", "org.apache.rocketmq")
+    )
     (out / program.name).write_text(code, encoding="utf-8")
     (out / "jars/program.jar").unlink(missing_ok=True)
-    run(["javac", "-proc:none", "-d", "classes", "-cp", "jars/*", program.name, *library(client)], out)
+    run(
+        ["javac", "-proc:none", "-d", "classes", "-cp", "jars/*", program.name, *library(client)],
+        out,
+    )
     run(["jar", "cf", "jars/program.jar", "-C", "classes", "."], out)
-    opened = "--add-opens=java.base/java.nio=ALL-UNNAMED"  # netty 4.0 needs it: releases up to 4.9.0
-    java = ["java", opened, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", f"-Duser.home={out / 'home'}", "-cp", out / "jars/*"]
-    # A check starts about 50 processes. They start faster from an archive of the classes that one case has loaded.
-    play = [SIDESTEP, "check", "--only", "answer-lost", "--", *java, "-XX:DumpLoadedClassList=classes.txt", program.stem]
-    subprocess.run(play, cwd=out, stdout=subprocess.DEVNULL, check=False)  # the grade does not matter here
-    run([*java, "-Xshare:dump", "-XX:SharedClassListFile=classes.txt", "-XX:SharedArchiveFile=classes.jsa"], out)
+    # netty 4.0 needs it: releases up to 4.9.0
+    opened = "--add-opens=java.base/java.nio=ALL-UNNAMED"
+    java = [
+        "java",
+        opened,
+        "-XX:+UseSerialGC",
+        "-XX:TieredStopAtLevel=1",
+        f"-Duser.home={out / 'home'}",
+        "-cp",
+        out / "jars/*",
+    ]
+    # A check starts about 50 processes. They start faster from an archive of the classes that one
+    # case has loaded.
+    play = [
+        SIDESTEP,
+        "check",
+        "--only",
+        "answer-lost",
+        "--",
+        *java,
+        "-XX:DumpLoadedClassList=classes.txt",
+        program.stem,
+    ]
+    # the grade does not matter here
+    subprocess.run(play, cwd=out, stdout=subprocess.DEVNULL, check=False)
+    run(
+        [
+            *java,
+            "-Xshare:dump",
+            "-XX:SharedClassListFile=classes.txt",
+            "-XX:SharedArchiveFile=classes.jsa",
+        ],
+        out,
+    )
     return [*java, f"-XX:SharedArchiveFile={out / 'classes.jsa'}", program.stem]
 
 
@@ -89,10 +168,19 @@ def install(client):
     """Returns the command that starts the client's program."""
     program, out = HERE / client["program"], OUT / client["name"]
     script, recipe = out / "run", [client.get(key) for key in ("package", "version", "arguments")]
-    stamp = "# " + hashlib.sha256(repr(recipe).encode() + b"".join(file.read_bytes() for file in [program, *library(client)])).hexdigest()
+    stamp = (
+        "# "
+        + hashlib.sha256(
+            repr(recipe).encode()
+            + b"".join(file.read_bytes() for file in [program, *library(client)])
+        ).hexdigest()
+    )
     if not script.exists() or stamp not in script.read_text():
-        (out / "home/logs/rocketmq").mkdir(parents=True, exist_ok=True)  # rocketmq-holder does not create the folder of its log
+        # rocketmq-holder does not create the folder of its log
+        (out / "home/logs/rocketmq").mkdir(parents=True, exist_ok=True)
         command = shlex.join(map(str, TOOLS[client["tool"]](client, program, out)))
-        script.write_text(f"#!/bin/sh\n{stamp}\nexport HOME={shlex.quote(str(out / 'home'))}\nexec {command}\n")
+        script.write_text(
+            f"#!/bin/sh\n{stamp}\nexport HOME={shlex.quote(str(out / 'home'))}\nexec {command}\n"
+        )
         script.chmod(0o755)
     return [str(script)]

@@ -1,7 +1,9 @@
-"""A published name server and brokers, and real ways to get them into trouble. It needs its own network namespace.
+"""A published name server and brokers, and real ways to get them into trouble. It needs its own
+network namespace.
 
-Each broker runs inside a proxy in local mode, so that one process serves both protocols. gRPC clients read routes from the proxy of
-the broker "entry". That broker knows the types of the topics, but is in no route.
+Each broker runs inside a proxy in local mode, so that one process serves both protocols. gRPC
+clients read routes from the proxy of the broker "entry". That broker knows the types of the topics,
+but is in no route.
 """
 import glob
 import json
@@ -15,7 +17,9 @@ import sys
 import threading
 import time
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.dirname(os.path.abspath(__file__))), "real_servers"))
+sys.path.insert(
+    0, os.path.join(os.path.dirname(os.path.dirname(os.path.abspath(__file__))), "real_servers")
+)
 import guard
 import processes
 import release as releases
@@ -32,10 +36,23 @@ TOPICS = ["TopicTest", "SecondTopic", "OrderedTopic"]
 BODY = re.compile(rb"msg-\d+")
 SEND, SET_TOPIC, SET_CONFIG, UNREGISTER, ROUTE, CLUSTER = 10, 17, 25, 104, 105, 106  # request codes
 PROXY_OK = b"\x08\xa0\x9c\x01"  # the status 20000 in protobuf
-NORMAL = {"brokerRole": "ASYNC_MASTER", "enableSlaveActingMaster": "false", "asyncSendEnable": "true", "waitTimeMillsInSendQueue": 3000}
+NORMAL = {
+    "brokerRole": "ASYNC_MASTER",
+    "enableSlaveActingMaster": "false",
+    "asyncSendEnable": "true",
+    "waitTimeMillsInSendQueue": 3000,
+}
 SEND_THREADS = 4
 # What a send must meet after a change: a response code, or an exception.
-PROOF = {"healthy": 0, "slow": 0, "busy": 2, "unavailable": 14, "killed": ConnectionRefusedError, "frozen": TimeoutError, "grey": TimeoutError}
+PROOF = {
+    "healthy": 0,
+    "slow": 0,
+    "busy": 2,
+    "unavailable": 14,
+    "killed": ConnectionRefusedError,
+    "frozen": TimeoutError,
+    "grey": TimeoutError,
+}
 
 
 def published(pom, *folder):
@@ -43,7 +60,12 @@ def published(pom, *folder):
     release = releases.Release(VERSION)
     release.jars = os.path.join(release.folder, *folder, "lib")
     os.makedirs(os.path.dirname(release.jars), exist_ok=True)
-    releases.fetch(os.path.join(releases.HERE, pom), f"-Dserver.version={VERSION}", release.jars, f"the jars of {pom}")
+    releases.fetch(
+        os.path.join(releases.HERE, pom),
+        f"-Dserver.version={VERSION}",
+        release.jars,
+        f"the jars of {pom}",
+    )
     return release
 
 
@@ -59,69 +81,174 @@ def shell(command):
 def ask(address, code, body="", patience=PATIENCE, **fields):
     """One request in the remoting protocol. Returns the response code and the body."""
     host, port = address.split(":")
-    header = json.dumps({"code": code, "flag": 0, "language": "JAVA", "opaque": 1, "version": 435,
-                         "extFields": {name: str(value) for name, value in fields.items()}}).encode()
-    with socket.create_connection((host, int(port)), patience, (ADMIN, 0)) as connection, connection.makefile("rb") as stream:
-        connection.sendall(struct.pack(">II", 4 + len(header) + len(body), len(header)) + header + body.encode())
+    header = json.dumps(
+        {
+            "code": code,
+            "flag": 0,
+            "language": "JAVA",
+            "opaque": 1,
+            "version": 435,
+            "extFields": {name: str(value) for name, value in fields.items()},
+        }
+    ).encode()
+    with socket.create_connection(
+        (host, int(port)), patience, (ADMIN, 0)
+    ) as connection, connection.makefile("rb") as stream:
+        connection.sendall(
+            struct.pack(">II", 4 + len(header) + len(body), len(header)) + header + body.encode()
+        )
         size, header_size = struct.unpack(">II", stream.read(8))
-        return json.loads(stream.read(header_size))["code"], stream.read(size - 4 - header_size).decode()
+        return (
+            json.loads(stream.read(header_size))["code"],
+            stream.read(size - 4 - header_size).decode(),
+        )
 
 
 class Broker(servers.Server):
     started = "startup successfully"
 
     def __init__(self, release, folder, number, letter, name):
-        # Each broker reaches the name server at another address, so that the firewall can separate one broker from it.
-        self.host, self.uplink, self.grpc_port = f"127.0.0.{number + 1}", f"127.0.1.{number + 1}", 8081 + number
+        # Each broker reaches the name server at another address, so that the firewall can separate
+        # one broker from it.
+        self.host, self.uplink, self.grpc_port = (
+            f"127.0.0.{number + 1}",
+            f"127.0.1.{number + 1}",
+            8081 + number,
+        )
         port = 10911 + 10 * number
-        own = {**NORMAL, "brokerName": name, "brokerIP1": self.host, "brokerIP2": self.host, "bindAddress": self.host,
-               "namesrvAddr": f"{self.uplink}:9876", "flushDiskType": "SYNC_FLUSH", "syncFlushTimeout": 600000, "timerWheelEnable": "false",
-               "brokerNotActiveTimeoutMillis": 120000, "mappedFileSizeCommitLog": 1 << 27, "sendMessageThreadPoolNums": SEND_THREADS,
-               "reviveQueueNum": 1,
-               **({"brokerId": 1, "brokerRole": "SLAVE"} if letter == "slave" else {}),
-               "disappearTimeAfterStart": 86400000 if letter == "entry" else -1}
-        super().__init__(release, folder, letter, "org.apache.rocketmq.proxy.ProxyStartup", port,
-                         lambda home: {**servers.broker_settings(name, port, 0)(home), **own})
-        self.address, self.broker_name, self.read_to, self.tracer = f"{self.host}:{port}", name, 0, None
+        own = {
+            **NORMAL,
+            "brokerName": name,
+            "brokerIP1": self.host,
+            "brokerIP2": self.host,
+            "bindAddress": self.host,
+            "namesrvAddr": f"{self.uplink}:9876",
+            "flushDiskType": "SYNC_FLUSH",
+            "syncFlushTimeout": 600000,
+            "timerWheelEnable": "false",
+            "brokerNotActiveTimeoutMillis": 120000,
+            "mappedFileSizeCommitLog": 1 << 27,
+            "sendMessageThreadPoolNums": SEND_THREADS,
+            "reviveQueueNum": 1,
+            **({"brokerId": 1, "brokerRole": "SLAVE"} if letter == "slave" else {}),
+            "disappearTimeAfterStart": 86400000 if letter == "entry" else -1,
+        }
+        super().__init__(
+            release,
+            folder,
+            letter,
+            "org.apache.rocketmq.proxy.ProxyStartup",
+            port,
+            lambda home: {**servers.broker_settings(name, port, 0)(home), **own},
+        )
+        self.address, self.broker_name, self.read_to, self.tracer = (
+            f"{self.host}:{port}",
+            name,
+            0,
+            None,
+        )
         with open(f"{self.home}/proxy.json", "w", encoding="utf-8") as stream:
             # The proxy's cache would delay a new route, and the client would get the blame.
-            json.dump({"rocketMQClusterName": "interop", "namesrvAddr": own["namesrvAddr"], "grpcServerPort": self.grpc_port,
-                       "remotingListenPort": 7080 + number, "topicRouteServiceCacheExpiredSeconds": 1, "topicRouteServiceCacheRefreshSeconds": 1,
-                       **release.certificate}, stream)
+            json.dump(
+                {
+                    "rocketMQClusterName": "interop",
+                    "namesrvAddr": own["namesrvAddr"],
+                    "grpcServerPort": self.grpc_port,
+                    "remotingListenPort": 7080 + number,
+                    "topicRouteServiceCacheExpiredSeconds": 1,
+                    "topicRouteServiceCacheRefreshSeconds": 1,
+                    **release.certificate,
+                },
+                stream,
+            )
 
     def arguments(self):
         return ["-pm", "local", "-bc", self.settings, "-pc", f"{self.home}/proxy.json"]
 
     def configure(self, **settings):
-        if ask(self.address, SET_CONFIG, "".join(f"{key}={value}\n" for key, value in settings.items()))[0] != 0:
+        if (
+            ask(
+                self.address,
+                SET_CONFIG,
+                "".join(f"{key}={value}\n" for key, value in settings.items()),
+            )[0]
+            != 0
+        ):
             raise Failed(f"broker {self.name} refuses the settings {settings}")
 
     def set_topic(self, topic, queues=4, perm=6):
-        ask(self.address, SET_TOPIC, topic=topic, defaultTopic="TBW102", readQueueNums=queues, writeQueueNums=queues, perm=perm, order="false",
-            topicFilterType="SINGLE_TAG", topicSysFlag=0, attributes="+message.type=" + ("FIFO" if topic == "OrderedTopic" else "NORMAL"))
+        ask(
+            self.address,
+            SET_TOPIC,
+            topic=topic,
+            defaultTopic="TBW102",
+            readQueueNums=queues,
+            writeQueueNums=queues,
+            perm=perm,
+            order="false",
+            topicFilterType="SINGLE_TAG",
+            topicSysFlag=0,
+            attributes="+message.type=" + ("FIFO" if topic == "OrderedTopic" else "NORMAL"),
+        )
 
     def probe(self, patience):
         """What a send meets."""
         try:
-            return ask(self.address, SEND, "probe", patience, producerGroup="probe", topic="TopicTest", defaultTopic="TBW102", queueId=0,
-                       defaultTopicQueueNums=4, sysFlag=0, bornTimestamp=0, flag=0, properties="WAIT\x01true\x02")[0]
+            return ask(
+                self.address,
+                SEND,
+                "probe",
+                patience,
+                producerGroup="probe",
+                topic="TopicTest",
+                defaultTopic="TBW102",
+                queueId=0,
+                defaultTopicQueueNums=4,
+                sysFlag=0,
+                bornTimestamp=0,
+                flag=0,
+                properties="WAIT\x01true\x02",
+            )[0]
         except OSError as error:
             return type(error)
 
     def probe_proxy(self):
         """Raises Failed unless a gRPC send succeeds."""
+
         def field(number, content):
             return bytes([number << 3 | 2, len(content)]) + content
 
         def frame(kind, flags, stream, content):
-            return struct.pack(">I", len(content))[1:] + struct.pack(">BBI", kind, flags, stream) + content
-        message = field(1, field(1, field(2, b"TopicTest")) + field(3, field(3, b"01")) + field(4, b"probe"))
-        headers = b"".join(b"\0" + bytes([len(name)]) + name + bytes([len(value)]) + value for name, value in [
-            (b":method", b"POST"), (b":scheme", b"http"), (b":path", b"/apache.rocketmq.v2.MessagingService/SendMessage"), (b":authority", b"proxy"),
-            (b"content-type", b"application/grpc"), (b"te", b"trailers"), (b"x-mq-client-id", b"probe")])
-        with socket.create_connection((self.host, self.grpc_port), PATIENCE, (ADMIN, 0)) as connection:
-            connection.sendall(b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + frame(4, 0, 0, b"") + frame(1, 4, 1, headers)
-                               + frame(0, 1, 1, struct.pack(">BI", 0, len(message)) + message))
+            return (
+                struct.pack(">I", len(content))[1:]
+                + struct.pack(">BBI", kind, flags, stream)
+                + content
+            )
+
+        message = field(
+            1, field(1, field(2, b"TopicTest")) + field(3, field(3, b"01")) + field(4, b"probe")
+        )
+        headers = b"".join(
+            b"\0" + bytes([len(name)]) + name + bytes([len(value)]) + value
+            for name, value in [
+                (b":method", b"POST"),
+                (b":scheme", b"http"),
+                (b":path", b"/apache.rocketmq.v2.MessagingService/SendMessage"),
+                (b":authority", b"proxy"),
+                (b"content-type", b"application/grpc"),
+                (b"te", b"trailers"),
+                (b"x-mq-client-id", b"probe"),
+            ]
+        )
+        with socket.create_connection(
+            (self.host, self.grpc_port), PATIENCE, (ADMIN, 0)
+        ) as connection:
+            connection.sendall(
+                b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"
+                + frame(4, 0, 0, b"")
+                + frame(1, 4, 1, headers)
+                + frame(0, 1, 1, struct.pack(">BI", 0, len(message)) + message)
+            )
             answers = b""
             while PROXY_OK not in answers:
                 if not (more := connection.recv(1 << 16)):
@@ -130,52 +257,105 @@ class Broker(servers.Server):
 
     def tamper(self, prefix, call, change):
         """Changes a system call of the threads whose names have this prefix."""
-        threads = [name.split("/")[4] for name in glob.glob(f"/proc/{self.process.pid}/task/*/comm") if processes.tail(name).startswith(prefix)]
-        self.tracer = processes.start(["strace", "-p", ",".join(threads), "-e", f"trace={call}", "-e", f"inject={call}:{change}"])
-        until(PATIENCE, "strace", lambda: threads and all("TracerPid:\t0" not in processes.tail(f"/proc/{each}/status", 99) for each in threads))
+        threads = [
+            name.split("/")[4]
+            for name in glob.glob(f"/proc/{self.process.pid}/task/*/comm")
+            if processes.tail(name).startswith(prefix)
+        ]
+        self.tracer = processes.start(
+            [
+                "strace",
+                "-p",
+                ",".join(threads),
+                "-e",
+                f"trace={call}",
+                "-e",
+                f"inject={call}:{change}",
+            ]
+        )
+        until(
+            PATIENCE,
+            "strace",
+            lambda: threads
+            and all(
+                "TracerPid:\t0" not in processes.tail(f"/proc/{each}/status", 99)
+                for each in threads
+            ),
+        )
 
     def delay_disk(self, ms):
         """The broker confirms a message after it has called msync."""
         self.tamper("GroupCommit", "msync", f"delay_enter={ms}ms")
 
     def new_messages(self):
-        """The body and the queue of each message that the commit log has got since the last call."""
+        """The body and the queue of each message that the commit log has got since the last
+        call."""
         for path in glob.glob(f"{self.home}/store/commitlog/{0:020}"):
             with open(path, "rb") as log:
                 log.seek(self.read_to)
                 while size := int.from_bytes(log.read(4), "big"):
                     record = log.read(size - 4)
                     self.read_to += size
-                    yield from ((body.decode(), int.from_bytes(record[8:12], "big")) for body in BODY.findall(record)[:1])
+                    yield from (
+                        (body.decode(), int.from_bytes(record[8:12], "big"))
+                        for body in BODY.findall(record)[:1]
+                    )
 
 
 class Cluster:
     def __init__(self, folder):
         plain, release = jars()
         file = guard.Guard(folder).file  # a proxy needs seconds to create its own certificates
-        release.certificate = {"tlsTestModeEnable": False, "tlsCertPath": file("server.pem"), "tlsKeyPath": file("server.key")}
-        release.tls = ["-Dtls.test.mode.enable=false", f"-Dtls.server.certPath={file('server.pem')}", f"-Dtls.server.keyPath={file('server.key')}"]
-        self.name_server = servers.Server(plain, folder, "name-server", "org.apache.rocketmq.namesrv.NamesrvStartup", 9876,
-                                          lambda home: {**servers.name_server_settings(9876)(home), "bindAddress": "0.0.0.0"})
+        release.certificate = {
+            "tlsTestModeEnable": False,
+            "tlsCertPath": file("server.pem"),
+            "tlsKeyPath": file("server.key"),
+        }
+        release.tls = [
+            "-Dtls.test.mode.enable=false",
+            f"-Dtls.server.certPath={file('server.pem')}",
+            f"-Dtls.server.keyPath={file('server.key')}",
+        ]
+        self.name_server = servers.Server(
+            plain,
+            folder,
+            "name-server",
+            "org.apache.rocketmq.namesrv.NamesrvStartup",
+            9876,
+            lambda home: {**servers.name_server_settings(9876)(home), "bindAddress": "0.0.0.0"},
+        )
         self.entry = Broker(release, folder, 0, "entry", "entry")
-        # These names share a bucket of the name server's hash table. So routes name the brokers in the order of their registration.
-        self.brokers = {letter: Broker(release, folder, number, letter, f"broker-{letter * 2}") for number, letter in enumerate("abc", 1)}
+        # These names share a bucket of the name server's hash table. So routes name the brokers in
+        # the order of their registration.
+        self.brokers = {
+            letter: Broker(release, folder, number, letter, f"broker-{letter * 2}")
+            for number, letter in enumerate("abc", 1)
+        }
         self.slave = Broker(release, folder, 4, "slave", "broker-aa")
         self.states, self.rules, self.routes = dict.fromkeys("abc", "healthy"), {}, {}
         self.stored, self.attempts, self.lock = {}, {}, threading.Lock()
-        shell("ip link set lo up; ip link add eth0 type veth")  # a client may need a MAC address for its message ids
+        # a client may need a MAC address for its message ids
+        shell("ip link set lo up; ip link add eth0 type veth")
         # A route gives all proxies the port of the entry, as if each had a machine of its own.
-        shell("nft 'add table ip t; add chain ip t trouble { type filter hook input priority 0; };"
-              "add chain ip t ports { type nat hook output priority -100; };" + "".join(
-                  f"add rule ip t ports ip daddr {each.host} tcp dport 8081 dnat to {each.host}:{each.grpc_port};"
-                  for each in (*self.brokers.values(), self.slave)) + "'")
+        shell(
+            "nft 'add table ip t; add chain ip t trouble { type filter hook input priority 0; };"
+            "add chain ip t ports { type nat hook output priority -100; };"
+            + "".join(
+                f"add rule ip t ports ip daddr {each.host} tcp dport 8081 dnat to"
+                f" {each.host}:{each.grpc_port};"
+                for each in (*self.brokers.values(), self.slave)
+            )
+            + "'"
+        )
         threading.Thread(target=self.watch_wire, daemon=True).start()
         self.start(self.name_server)
         self.start(self.entry, *self.brokers.values())
 
     @staticmethod
     def start(*wanted):
-        stopped = [server for server in wanted if not server.process or server.process.poll() is not None]
+        stopped = [
+            server for server in wanted if not server.process or server.process.poll() is not None
+        ]
         for server in stopped:
             server.start()
         for server in stopped:
@@ -183,7 +363,9 @@ class Cluster:
 
     def watch_wire(self):
         """Notes the broker of each attempt, unless TLS hides the body."""
-        names = {socket.inet_aton(each.host): each.name for each in (*self.brokers.values(), self.slave)}
+        names = {
+            socket.inet_aton(each.host): each.name for each in (*self.brokers.values(), self.slave)
+        }
         with socket.socket(socket.AF_PACKET, socket.SOCK_DGRAM, socket.htons(0x0800)) as wire:
             while packet := wire.recv(1 << 16):
                 for body in set(BODY.findall(packet)) if packet[16:20] in names else ():
@@ -200,13 +382,27 @@ class Cluster:
     def firewall(self, key, *rules):
         """Replaces the rules that have this key."""
         self.rules[key] = rules
-        shell(f"nft 'flush chain ip t trouble; add rule ip t trouble ip saddr {ADMIN} accept; add rule ip t trouble ip daddr {ADMIN} accept;"
-              + "".join(f"add rule ip t trouble {rule};" for each in self.rules.values() for rule in each) + "'")
+        shell(
+            f"nft 'flush chain ip t trouble; add rule ip t trouble ip saddr {ADMIN} accept; add"
+            f" rule ip t trouble ip daddr {ADMIN} accept;"
+            + "".join(
+                f"add rule ip t trouble {rule};" for each in self.rules.values() for rule in each
+            )
+            + "'"
+        )
 
     def listed(self, topic):
-        """The route at the name server: the letter, the number of queues and the permissions of each broker."""
+        """The route at the name server: the letter, the number of queues and the permissions of
+        each broker."""
         code, body = ask(NAME_SERVER, ROUTE, topic=topic, acceptStandardJsonOnly="true")
-        return [(each["brokerName"][-1], each["writeQueueNums"], each["perm"]) for each in json.loads(body)["queueDatas"]] if code == 0 else []
+        return (
+            [
+                (each["brokerName"][-1], each["writeQueueNums"], each["perm"])
+                for each in json.loads(body)["queueDatas"]
+            ]
+            if code == 0
+            else []
+        )
 
     def register(self, broker, topic="TopicTest"):
         self.firewall(broker.uplink)
@@ -214,26 +410,45 @@ class Cluster:
         def is_listed():
             broker.configure(brokerPermission=6)  # makes the broker register at once
             return broker.address in ask(NAME_SERVER, ROUTE, topic=topic)[1]
+
         until(PATIENCE, f"registration of {broker.name}", is_listed)
 
     def unregister(self, broker):
-        self.firewall(broker.uplink, f"ip daddr {broker.uplink} tcp flags syn reject with tcp reset")
+        self.firewall(
+            broker.uplink, f"ip daddr {broker.uplink} tcp flags syn reject with tcp reset"
+        )
         shell(f"ss -K -t dst {broker.uplink}")
-        until(PATIENCE, f"removal of {broker.name}", lambda: broker.address not in ask(NAME_SERVER, CLUSTER)[1])
+        until(
+            PATIENCE,
+            f"removal of {broker.name}",
+            lambda: broker.address not in ask(NAME_SERVER, CLUSTER)[1],
+        )
 
     def set_route(self, entries, topics):
-        """A broker that leaves the route of the usual topics loses the name server, but still stores what it gets."""
-        wanted = [(entry["broker"], entry.get("queues", 4), 4 if entry.get("role") == "read_only" else 6) for entry in entries]
+        """A broker that leaves the route of the usual topics loses the name server, but still
+        stores what it gets."""
+        wanted = [
+            (entry["broker"], entry.get("queues", 4), 4 if entry.get("role") == "read_only" else 6)
+            for entry in entries
+        ]
         if topics == TOPICS:
-            stay = [letter for letter, *_ in self.listed(topics[0]) if letter in [each[0] for each in wanted]]
+            stay = [
+                letter
+                for letter, *_ in self.listed(topics[0])
+                if letter in [each[0] for each in wanted]
+            ]
             for letter, broker in self.brokers.items():
-                if letter not in stay or stay != [each[0] for each in wanted[:len(stay)]]:
+                if letter not in stay or stay != [each[0] for each in wanted[: len(stay)]]:
                     self.unregister(broker)
         for letter, queues, perm in wanted:
             for topic in topics:
                 self.brokers[letter].set_topic(topic, queues, perm)
             self.register(self.brokers[letter], topics[-1])
-        until(PATIENCE, f"the route {wanted} of {topics}", lambda: all(self.listed(topic) == wanted for topic in topics))
+        until(
+            PATIENCE,
+            f"the route {wanted} of {topics}",
+            lambda: all(self.listed(topic) == wanted for topic in topics),
+        )
         for entry in entries:
             if entry.get("role") == "slave":
                 self.start(self.slave)
@@ -241,12 +456,22 @@ class Cluster:
                 for topic in topics:
                     self.slave.set_topic(topic)
                 self.set_state([entry["broker"]], "killed")
-        self.routes.update(dict.fromkeys(topics, {(letter, queue) for (letter, queues, perm), entry in zip(wanted, entries)
-                                                  for queue in range(queues) if entry.get("role", "master") == "master"}))
+        self.routes.update(
+            dict.fromkeys(
+                topics,
+                {
+                    (letter, queue)
+                    for (letter, queues, perm), entry in zip(wanted, entries)
+                    for queue in range(queues)
+                    if entry.get("role", "master") == "master"
+                },
+            )
+        )
         time.sleep(2)  # the proxy's cache
 
     def set_state(self, letters, state, delay=700, other_way=False):
-        """Raises Failed unless a send meets the new state. MEANS in confirm.py describes the `other_way` of some states."""
+        """Raises Failed unless a send meets the new state. MEANS in confirm.py describes the
+        `other_way` of some states."""
         if letters == ["name-server"]:
             self.name_server.kill()
             self.entry.kill()
@@ -257,7 +482,11 @@ class Cluster:
         for broker in brokers:
             self.cause(broker, state, delay, other_way)
             self.states[broker.name] = state
-            if state in PROOF and (met := broker.probe(0.5 if PROOF[state] is TimeoutError else PATIENCE)) != PROOF[state]:
+            if (
+                state in PROOF
+                and (met := broker.probe(0.5 if PROOF[state] is TimeoutError else PATIENCE))
+                != PROOF[state]
+            ):
                 raise Failed(f"broker {broker.name} should be {state}, but a send meets {met}")
 
     def cause(self, broker, state, delay, other_way):
@@ -277,25 +506,41 @@ class Cluster:
         elif state == "frozen":
             broker.signal(signal.SIGSTOP)
         elif state in ("grey", "slow"):
-            broker.delay_disk(delay * 4 // 5 if state == "slow" else 600000)  # a send waits for one or two calls
+            # a send waits for one or two calls
+            broker.delay_disk(delay * 4 // 5 if state == "slow" else 600000)
         elif state == "busy":
-            broker.configure(asyncSendEnable="false", waitTimeMillsInSendQueue=200)  # 200 is the default
+            # 200 is the default
+            broker.configure(asyncSendEnable="false", waitTimeMillsInSendQueue=200)
             broker.delay_disk(600000)
             for _ in range(SEND_THREADS):
                 broker.probe(0.3)
         elif state == "unavailable":
             broker.configure(brokerRole="SLAVE", enableSlaveActingMaster="true")
         elif state == "resets" and other_way:
-            broker.tamper("NettyServerNIO", "read", "poke_exit=@arg2=7f")  # the length of a request becomes too big
-            self.firewall(broker.host, f"tcp dport {broker.grpc_port} tcp flags psh reject with tcp reset")
+            # the length of a request becomes too big
+            broker.tamper("NettyServerNIO", "read", "poke_exit=@arg2=7f")
+            self.firewall(
+                broker.host, f"tcp dport {broker.grpc_port} tcp flags psh reject with tcp reset"
+            )
         elif state == "resets":
-            self.firewall(broker.host, f"ip daddr {broker.host} tcp flags psh reject with tcp reset")
+            self.firewall(
+                broker.host, f"ip daddr {broker.host} tcp flags psh reject with tcp reset"
+            )
         elif state == "dropped":
-            ports = ",".join(re.findall(r":(\d+) +\S+:\d+", shell(f"ss -Htn state established dst {broker.host}")))
-            self.firewall(broker.host, f"ip daddr {broker.host} tcp sport {{ {ports} }} drop", f"ip saddr {broker.host} tcp dport {{ {ports} }} drop")
+            ports = ",".join(
+                re.findall(
+                    r":(\d+) +\S+:\d+", shell(f"ss -Htn state established dst {broker.host}")
+                )
+            )
+            self.firewall(
+                broker.host,
+                f"ip daddr {broker.host} tcp sport {{ {ports} }} drop",
+                f"ip saddr {broker.host} tcp dport {{ {ports} }} drop",
+            )
 
     def trouble_once(self, letters, state):
-        """Holds back the answers until the trouble has ended, so that only the first attempt of a send meets it. Returns the timer."""
+        """Holds back the answers until the trouble has ended, so that only the first attempt of a
+        send meets it. Returns the timer."""
         hosts = [self.brokers[letter].host for letter in letters]
 
         def end():
@@ -305,6 +550,7 @@ class Cluster:
                 for letter in letters:
                     self.brokers[letter].configure(**NORMAL)
             self.firewall("answers")
+
         self.set_state(letters, state)
         self.firewall("answers", *(f"ip saddr {host} tcp flags psh drop" for host in hosts))
         timer = threading.Timer(0.7, end)
@@ -319,7 +565,14 @@ class Cluster:
         self.start(self.name_server, self.entry)
         for topic in TOPICS + later_topics:
             self.entry.set_topic(topic)
-        ask(NAME_SERVER, UNREGISTER, clusterName="interop", brokerName="entry", brokerAddr=self.entry.address, brokerId=0)
+        ask(
+            NAME_SERVER,
+            UNREGISTER,
+            clusterName="interop",
+            brokerName="entry",
+            brokerAddr=self.entry.address,
+            brokerId=0,
+        )
         if sick := [letter for letter, state in self.states.items() if state != "healthy"]:
             self.set_state(sick, "healthy")
         self.set_route([{"broker": letter} for letter in "abc"], TOPICS)

@@ -3,7 +3,8 @@
     results.py write RESULTS RUN…    writes the page RESULTS
     results.py check RESULTS RUN…    exits with 1 if the page differs from these runs
 
-RUN: the output of sidestep_conversation for one release, with the columns release, scenario, verdict, number of plays, differences.
+RUN: the output of sidestep_conversation for one release, with the columns release, scenario,
+verdict, number of plays, differences.
 """
 import collections
 import pathlib
@@ -12,7 +13,9 @@ import sys
 SIGNS = {"equal": "=", "different": "**X**", "skipped": "–"}
 HEAD = """# Results with published Java producers
 
-`./dev slow conversation --write` creates this page; [tests/external/conversation](../tests/external/conversation/README.md) describes the test. A column is a release of the Java client.
+`./dev slow conversation --write` creates this page; \
+[tests/external/conversation](../tests/external/conversation/README.md) describes the test. A \
+column is a release of the Java client.
 
 - `=`: the Java client behaves like sidestep's send loop for this release.
 - `–`: the scenario cannot be compared for this release; the reasons are below the table.
@@ -32,7 +35,13 @@ def played(files):
 def table(found):
     scenarios, releases = (list(dict.fromkeys(place[i] for place in found)) for i in (0, 1))
     lines = [["scenario", *releases], ["---"] * (len(releases) + 1)]
-    lines += [[scenario, *(SIGNS[found[scenario, r][0]] if (scenario, r) in found else "" for r in releases)] for scenario in scenarios]
+    lines += [
+        [
+            scenario,
+            *(SIGNS[found[scenario, r][0]] if (scenario, r) in found else "" for r in releases),
+        ]
+        for scenario in scenarios
+    ]
     return "".join("| " + " | ".join(line) + " |\n" for line in lines)
 
 
@@ -42,21 +51,29 @@ def reasons(found):
     for (scenario, release), (verdict, words, _) in found.items():
         if verdict == "skipped":
             why[words][scenario].append(release)
-    lines = [f"- {words}: " + "; ".join(f"{scenario} ({', '.join(releases)})" for scenario, releases in places.items()) + "\n"
-             for words, places in why.items()]
+    lines = [
+        f"- {words}: "
+        + "; ".join(f"{scenario} ({', '.join(releases)})" for scenario, releases in places.items())
+        + "\n"
+        for words, places in why.items()
+    ]
     return "".join(["Not compared:\n\n", *lines]) if lines else ""
 
 
 def again(found):
-    """The scenarios that were equal only after several plays. They may hide a difference that occurs sometimes."""
+    """The scenarios that were equal only after several plays. They may hide a difference that
+    occurs sometimes."""
     plays = [plays for verdict, _, plays in found.values() if verdict != "skipped"]
     more = collections.defaultdict(list)
     for (scenario, release), (verdict, _, n) in found.items():
         if verdict != "skipped" and n > 1:
             more[scenario].append(f"{release}, {n} times")
-    return (f"{sum(map(len, more.values()))} of {len(plays)} conversations were repeated, because timing depends on the load of the machine; "
-            f"the largest number of plays was {max(plays, default=0)}:\n\n"
-            + "".join(f"- {scenario}: {'; '.join(places)}\n" for scenario, places in more.items()))
+    return (
+        f"{sum(map(len, more.values()))} of {len(plays)} conversations were repeated, because"
+        " timing depends on the load of the machine; the largest number of plays was"
+        f" {max(plays, default=0)}:\n\n"
+        + "".join(f"- {scenario}: {'; '.join(places)}\n" for scenario, places in more.items())
+    )
 
 
 def page(found):
@@ -65,7 +82,11 @@ def page(found):
 
 def signs(text):
     """{(scenario, release): sign} from the table of a page."""
-    rows = [[cell.strip() for cell in line.strip("|").split("|")] for line in text.splitlines() if line.startswith("|")]
+    rows = [
+        [cell.strip() for cell in line.strip("|").split("|")]
+        for line in text.splitlines()
+        if line.startswith("|")
+    ]
     head = rows[0] if rows else []
     return {(row[0], release): sign for row in rows[2:] for release, sign in zip(head[1:], row[1:])}
 
@@ -77,12 +98,22 @@ def main():
         results.write_text(page(found), encoding="utf-8")
         return 0
     known = signs(results.read_text(encoding="utf-8"))
-    differences = [f"{release}: {scenario}: {verdict}, but {results} has {known.get((scenario, release), 'no result')}"
-                   for (scenario, release), (verdict, *_) in found.items() if known.get((scenario, release)) != SIGNS[verdict]]
+    differences = [
+        f"{release}: {scenario}: {verdict}, but {results} has"
+        f" {known.get((scenario, release), 'no result')}"
+        for (scenario, release), (verdict, *_) in found.items()
+        if known.get((scenario, release)) != SIGNS[verdict]
+    ]
     played_releases = {release for _, release in found}
-    differences += [f"{release}: {scenario}: missing in this run, but {results} has a result" for scenario, release in known
-                    if release in played_releases and (scenario, release) not in found]
-    print("\n".join(differences), end="\nUpdate the page with: ./dev slow conversation --write\n" if differences else "")
+    differences += [
+        f"{release}: {scenario}: missing in this run, but {results} has a result"
+        for scenario, release in known
+        if release in played_releases and (scenario, release) not in found
+    ]
+    print(
+        "\n".join(differences),
+        end="\nUpdate the page with: ./dev slow conversation --write\n" if differences else "",
+    )
     return 1 if differences else 0
 
 

@@ -13,6 +13,7 @@ STORED = "1 sent: 1 stored, 0 failed"
 @dataclasses.dataclass
 class Case:
     """A call of `sidestep send`. `says`: a part of its output."""
+
     what: str
     says: str
     keys: tuple = (guard.ACCESS_KEY, guard.SECRET_KEY)  # access key, secret key
@@ -26,39 +27,93 @@ class Case:
             return [f"{self.what}: expected '{self.says}', got: {output}"]
         if (code == 0) != (self.says == STORED):
             return [f"{self.what}: exit code {code}"]
-        return [f"{self.what}: the output shows the secret key"] if self.keys[1] and self.keys[1] in output else []
+        return (
+            [f"{self.what}: the output shows the secret key"]
+            if self.keys[1] and self.keys[1] in output
+            else []
+        )
 
 
 def without_ca(protection):
     options = protection.client()
     at = options.index("--ca")
-    return options[:at] + options[at + 2:]
+    return options[:at] + options[at + 2 :]
 
 
 CASES = [
     Case("the right keys and certificates", STORED),
     Case("no keys", "this producer sends no access key", keys=("", "")),
-    Case("an unknown access key", "the broker does not know the access key 'somebody'", keys=("somebody", guard.SECRET_KEY)),
+    Case(
+        "an unknown access key",
+        "the broker does not know the access key 'somebody'",
+        keys=("somebody", guard.SECRET_KEY),
+    ),
     Case("a wrong secret key", "check the secret key", keys=(guard.ACCESS_KEY, "wrong-secret")),
     Case("no TLS", "if the server wants TLS, set Settings::tls", options=lambda protection: []),
-    Case("an authority that it does not trust", "no trusted authority has signed the server's certificate", options=without_ca),
-    Case("a certificate for another host", "the server's certificate is for another host", host="localhost"),
-    Case("a certificate for another host and --server-name", STORED, host="localhost", options=lambda protection: [*protection.client(), "--server-name", "server"]),
+    Case(
+        "an authority that it does not trust",
+        "no trusted authority has signed the server's certificate",
+        options=without_ca,
+    ),
+    Case(
+        "a certificate for another host",
+        "the server's certificate is for another host",
+        host="localhost",
+    ),
+    Case(
+        "a certificate for another host and --server-name",
+        STORED,
+        host="localhost",
+        options=lambda protection: [*protection.client(), "--server-name", "server"],
+    ),
     Case("an expired certificate", "the server's certificate has expired", expired=True),
-    Case("an expired certificate and --insecure", "no name server knows the topic", expired=True, options=lambda protection: [*without_ca(protection), "--insecure"]),
-    Case("no certificate of its own", "the server wants a client certificate that it trusts",
-         options=lambda protection: protection.client()[:3]),
+    Case(
+        "an expired certificate and --insecure",
+        "no name server knows the topic",
+        expired=True,
+        options=lambda protection: [*without_ca(protection), "--insecure"],
+    ),
+    Case(
+        "no certificate of its own",
+        "the server wants a client certificate that it trusts",
+        options=lambda protection: protection.client()[:3],
+    ),
 ]
-THROUGH_PROXY = [dataclasses.replace(case, what=f"{case.what}, through a proxy", options=lambda protection: []) for case in CASES[1:4]]
-TO_SERVERS_WITHOUT_TLS = Case("TLS, to servers without TLS", "if the server does not use TLS, unset Settings::tls")
+THROUGH_PROXY = [
+    dataclasses.replace(case, what=f"{case.what}, through a proxy", options=lambda protection: [])
+    for case in CASES[1:4]
+]
+TO_SERVERS_WITHOUT_TLS = Case(
+    "TLS, to servers without TLS", "if the server does not use TLS, unset Settings::tls"
+)
 
 
 def send(program, case, protection, port, topic):
     """Performs a case. Returns its row for the report, and the complaints."""
     keys = dict(zip(guard.ENVIRONMENT, case.keys))
-    command = [program, "send", "--name-server", f"{case.host}:{port}", "--topic", topic, "--timeout", "10000", *case.options(protection)]
+    command = [
+        program,
+        "send",
+        "--name-server",
+        f"{case.host}:{port}",
+        "--topic",
+        topic,
+        "--timeout",
+        "10000",
+        *case.options(protection),
+    ]
     try:
-        done = subprocess.run(command, env={**os.environ, **keys}, capture_output=True, text=True, timeout=60, check=False)
+        done = subprocess.run(
+            command,
+            env={**os.environ, **keys},
+            capture_output=True,
+            text=True,
+            timeout=60,
+            check=False,
+        )
     except subprocess.TimeoutExpired as error:
         raise Failed(f"{case.what}: sidestep did not end in time") from error
-    return [case.what, "stored" if case.says == STORED else f"error: … {case.says} …"], case.complaints(done.returncode, done.stdout + done.stderr)
+    return [
+        case.what,
+        "stored" if case.says == STORED else f"error: … {case.says} …",
+    ], case.complaints(done.returncode, done.stdout + done.stderr)

@@ -1,4 +1,5 @@
-"""Manages topics and reads messages through java/Admin, a process that answers one command per line."""
+"""Manages topics and reads messages through java/Admin, a process that answers one command per
+line."""
 import json
 import os
 import time
@@ -12,8 +13,16 @@ class Admin:
         home = os.path.join(folder, "admin")
         os.makedirs(home)
         with open(os.path.join(home, "errors"), "w", encoding="utf-8") as errors:
-            self.process = processes.start(release.java(home, "sidestep.interop.Admin", name_server, heap="256m"), -1, stdin=-1, stderr=errors,
-                                           text=True, encoding="utf-8", cwd=home, env={**os.environ, **(env or {})})
+            self.process = processes.start(
+                release.java(home, "sidestep.interop.Admin", name_server, heap="256m"),
+                -1,
+                stdin=-1,
+                stderr=errors,
+                text=True,
+                encoding="utf-8",
+                cwd=home,
+                env={**os.environ, **(env or {})},
+            )
         self.errors = os.path.join(home, "errors")
 
     def __enter__(self):
@@ -34,7 +43,8 @@ class Admin:
         return answer
 
     def topic(self, brokers, name, queues=4, perm=6, message_type=""):
-        """Creates or changes a topic on these brokers, and waits until the name server has the new route."""
+        """Creates or changes a topic on these brokers, and waits until the name server has the new
+        route."""
         for broker in brokers:
             self.ask("topic", broker.address, name, queues, perm, message_type)
         self.wait_route(brokers, name, queues, perm)
@@ -42,11 +52,15 @@ class Admin:
     def wait_route(self, brokers, topic, queues=4, perm=6, patience=60):
         """Waits until the name server has this route for the topic."""
         wanted = {broker.name: [queues, perm] for broker in brokers}
-        until(patience, f"route of {topic}", lambda: wanted.items() <= self.ask("route", topic).items())
+        until(
+            patience,
+            f"route of {topic}",
+            lambda: wanted.items() <= self.ask("route", topic).items(),
+        )
 
     def wait_registered(self, brokers, patience=60):
-        """Waits until the name server knows these brokers. A broker 5.x may lose its first registration and repeats it after 10 s; changing
-        a topic makes it register at once."""
+        """Waits until the name server knows these brokers. A broker 5.x may lose its first
+        registration and repeats it after 10 s; changing a topic makes it register at once."""
         queues = [1]
 
         def registered():
@@ -55,6 +69,7 @@ class Admin:
             for broker in missing:
                 self.ask("topic", broker.address, "interop_register", queues[0], 6)
             return not missing
+
         until(patience, "registration of the brokers", registered)
 
 

@@ -1,4 +1,5 @@
-"""Starts the programs that send: sidestep_interop, and the Java producer of the same release as the servers."""
+"""Starts the programs that send: sidestep_interop, and the Java producer of the same release as the
+servers."""
 import os
 import subprocess
 import time
@@ -21,7 +22,9 @@ class Client:
         self.record = os.path.join(folder, topic + ".record")
         self.output = os.path.join(folder, topic + ".output")
         with open(self.output, "w", encoding="utf-8") as output:
-            self.process = processes.start(command(self.record), output, cwd=folder, env={**os.environ, **(env or {})})
+            self.process = processes.start(
+                command(self.record), output, cwd=folder, env={**os.environ, **(env or {})}
+            )
 
     def wait_begun(self):
         """Waits until the client creates its record, which it does when it starts to send."""
@@ -41,16 +44,63 @@ class Client:
 
 
 def kinds(program, name_server, topic, folder, options=(), env=None):
-    return Client("sidestep", topic, folder, lambda record: [
-        program, "--name-server", name_server, "--topic", topic, "--record", record, "kinds", *options], env)
+    return Client(
+        "sidestep",
+        topic,
+        folder,
+        lambda record: [
+            program,
+            "--name-server",
+            name_server,
+            "--topic",
+            topic,
+            "--record",
+            record,
+            "kinds",
+            *options,
+        ],
+        env,
+    )
 
 
 def sidestep_load(program, name_server, topic, folder, seconds):
-    return Client(NAMES[0], topic, folder, lambda record: [
-        program, "--name-server", name_server, "--topic", topic, "--record", record, "load", "--seconds", str(seconds), "--rate", str(RATE)])
+    return Client(
+        NAMES[0],
+        topic,
+        folder,
+        lambda record: [
+            program,
+            "--name-server",
+            name_server,
+            "--topic",
+            topic,
+            "--record",
+            record,
+            "load",
+            "--seconds",
+            str(seconds),
+            "--rate",
+            str(RATE),
+        ],
+    )
 
 
 def java_load(release, name, name_server, topic, folder, seconds):
     home = os.path.join(folder, topic)
-    return Client(name, topic, folder, lambda record: release.java(
-        home, "sidestep.interop.Load", name_server, topic, record, str(seconds), str(RATE), str(name == NAMES[2]).lower(), WARM_UP, heap="256m"))
+    return Client(
+        name,
+        topic,
+        folder,
+        lambda record: release.java(
+            home,
+            "sidestep.interop.Load",
+            name_server,
+            topic,
+            record,
+            str(seconds),
+            str(RATE),
+            str(name == NAMES[2]).lower(),
+            WARM_UP,
+            heap="256m",
+        ),
+    )

@@ -1,15 +1,29 @@
 """Compares the record of a client with the messages that the servers have stored.
 
-A record has one JSON line per message (written by result_log.cpp or Outcomes.java) and ends with {"sent": number of messages}. The stored
-messages are one JSON line each (written by Stored.java). The property `n` numbers the messages.
+A record has one JSON line per message (written by result_log.cpp or Outcomes.java) and ends with
+{"sent": number of messages}. The stored messages are one JSON line each (written by Stored.java).
+The property `n` numbers the messages.
 """
 import collections
 import dataclasses
 import json
 
 # Properties that the servers or the consumer add or remove.
-ADDED = {"UNIQ_KEY", "MIN_OFFSET", "MAX_OFFSET", "MSG_REGION", "TRACE_ON", "CLUSTER", "WAIT", "REAL_TOPIC", "REAL_QID", "DELAY",
-         "TIMER_ENQUEUE_MS", "TIMER_DEQUEUE_MS", "TIMER_OUT_MS"}
+ADDED = {
+    "UNIQ_KEY",
+    "MIN_OFFSET",
+    "MAX_OFFSET",
+    "MSG_REGION",
+    "TRACE_ON",
+    "CLUSTER",
+    "WAIT",
+    "REAL_TOPIC",
+    "REAL_QID",
+    "DELAY",
+    "TIMER_ENQUEUE_MS",
+    "TIMER_DEQUEUE_MS",
+    "TIMER_OUT_MS",
+}
 LEVELS = {1: 1000}  # delay level -> delay in ms
 EARLY = 1000  # ms: timed delivery may be so much too early
 
@@ -36,8 +50,9 @@ class Tally:
 
 
 def compare(record, store, with_fault=False, keys=None, timed=True):
-    """Returns a Tally, whose complaints are empty if record and store agree. `with_fault`: sends may fail, and messages may be stored more
-    than once. `keys`: key -> [broker, queue] that the Java client chooses. `timed`: the servers deliver a message after any delay."""
+    """Returns a Tally, whose complaints are empty if record and store agree. `with_fault`: sends
+    may fail, and messages may be stored more than once. `keys`: key -> [broker, queue] that the
+    Java client chooses. `timed`: the servers deliver a message after any delay."""
     tally = Tally()
     sends = take_record(record, tally)
     copies = collections.defaultdict(list)
@@ -61,10 +76,14 @@ def check_order(tally, sends, copies):
     offsets = collections.defaultdict(list)
     for n in sorted(sends):
         if "key" in sends[n]:
-            offsets[sends[n]["kind"], sends[n]["key"]] += [message["offset"] for message in copies.get(n, [])]
+            offsets[sends[n]["kind"], sends[n]["key"]] += [
+                message["offset"] for message in copies.get(n, [])
+            ]
     for (kind, key), found in offsets.items():
         if found != sorted(found):
-            tally.complain(f"{kind}: the messages with the key {key} are stored in another order: {found}")
+            tally.complain(
+                f"{kind}: the messages with the key {key} are stored in another order: {found}"
+            )
 
 
 def take_record(record, tally):
@@ -94,12 +113,17 @@ def count(tally, send, copies):
 def check_count(tally, send, copies, with_fault):
     name = f"n {send['n']} ({send['kind']})"
     if send["outcome"] == "stored" and not copies:
-        tally.complain(f"{name}: reported as stored in {send['broker']}/{send['queue']}, but not stored")
+        tally.complain(
+            f"{name}: reported as stored in {send['broker']}/{send['queue']}, but not stored"
+        )
     if with_fault:
         return
     expected = int(send["expected"] == "stored")
     if (send["outcome"] != "failed") != expected:
-        tally.complain(f"{name}: {send['outcome']}, expected {send['expected']}: {send.get('error', '')} {send.get('text', '')}")
+        tally.complain(
+            f"{name}: {send['outcome']}, expected {send['expected']}:"
+            f" {send.get('error', '')} {send.get('text', '')}"
+        )
     if len(copies) != expected:
         tally.complain(f"{name}: stored {len(copies)} times")
 
@@ -114,7 +138,9 @@ def check_content(tally, send, message):
         sent["UNIQ_KEY"] = send["id"]
     for key in sorted(sent.keys() | stored.keys()):
         if sent.get(key) != stored.get(key) and (key in sent or key not in ADDED):
-            tally.complain(f"{name}: property {key} is {stored.get(key)!r}, but {sent.get(key)!r} was sent")
+            tally.complain(
+                f"{name}: property {key} is {stored.get(key)!r}, but {sent.get(key)!r} was sent"
+            )
 
 
 def check_delay(tally, send, message, timed):
@@ -132,8 +158,15 @@ def check_place(tally, send, copies, keys):
     """One of the copies must be in the place that the client reported."""
     name = f"n {send['n']} ({send['kind']})"
     chosen = keys.get(send.get("key"))
-    if "key" in send and send["outcome"] != "failed" and chosen != [send.get("broker"), send.get("queue")]:
-        tally.complain(f"{name}: sent to {send.get('broker')}/{send.get('queue')}, but the Java client chooses {chosen} for the key {send['key']}")
+    if (
+        "key" in send
+        and send["outcome"] != "failed"
+        and chosen != [send.get("broker"), send.get("queue")]
+    ):
+        tally.complain(
+            f"{name}: sent to {send.get('broker')}/{send.get('queue')}, but the Java client chooses"
+            f" {chosen} for the key {send['key']}"
+        )
     if send["outcome"] == "failed" or not copies:
         return
     parts = ["broker", "queue"]

@@ -1,4 +1,5 @@
-"""Sends messages to published RocketMQ servers and checks that they have stored what the sender reports."""
+"""Sends messages to published RocketMQ servers and checks that they have stored what the sender
+reports."""
 import argparse
 import os
 import shutil
@@ -21,12 +22,16 @@ import tables
 
 HEAD = """# Results with real servers
 
-`./dev slow interop --write` creates this page; [tests/external/real_servers](../tests/external/real_servers/README.md) describes the test.
+`./dev slow interop --write` creates this page; \
+[tests/external/real_servers](../tests/external/real_servers/README.md) describes the test.
 
-In the tables of faults, three clients send at the same time: sidestep, and the published Java producer of the servers' release with its latency switch
-(`sendLatencyFaultEnable`) off and on. Four threads of each client send sync, one sends async. All refresh their routes every 5 s.
+In the tables of faults, three clients send at the same time: sidestep, and the published Java \
+producer of the servers' release with its latency switch
+(`sendLatencyFaultEnable`) off and on. Four threads of each client send sync, one sends async. \
+All refresh their routes every 5 s.
 
-- **failed**: the client reported the send as failed; **failed but stored**: the message is stored all the same.
+- **failed**: the client reported the send as failed; **failed but stored**: the message is \
+stored all the same.
 - **duplicates**: additional copies of stored messages.
 - **lost**: the client reported the message as stored, but it is not.
 - **p50, p99**: from the call to the result.
@@ -54,11 +59,24 @@ class Run:
         try:
             protection = guard.Guard(self.folder)
             guarded = self.with_guarded_servers(protection)
-            with cluster.Servers(self.release, self.folder, proxy.accounts) as servers, \
-                    administration.Admin(self.release, self.folder, servers.name_server.address) as admin:
+            with cluster.Servers(
+                self.release, self.folder, proxy.accounts
+            ) as servers, administration.Admin(
+                self.release, self.folder, servers.name_server.address
+            ) as admin:
                 admin.wait_registered(servers.brokers)
-                guarded.append(self.try_access(access.TO_SERVERS_WITHOUT_TLS, protection, servers.name_server, "any"))
-                return "\n\n".join([f"## Servers {self.release.version}", self.with_servers(servers, admin, chosen), tables.table(access.HEAD, guarded)])
+                guarded.append(
+                    self.try_access(
+                        access.TO_SERVERS_WITHOUT_TLS, protection, servers.name_server, "any"
+                    )
+                )
+                return "\n\n".join(
+                    [
+                        f"## Servers {self.release.version}",
+                        self.with_servers(servers, admin, chosen),
+                        tables.table(access.HEAD, guarded),
+                    ]
+                )
         finally:
             processes.end_all()
             shutil.rmtree(self.folder, ignore_errors=True)
@@ -69,16 +87,28 @@ class Run:
         return row
 
     def with_guarded_servers(self, protection):
-        """Sends in every way with access control and TLS, then with wrong keys and certificates. Returns the rows of the table."""
+        """Sends in every way with access control and TLS, then with wrong keys and certificates.
+        Returns the rows of the table."""
         folder, topic = os.path.join(self.folder, "guarded"), "interop_access"
-        with cluster.GuardedServers(self.release, folder, protection) as servers, \
-                administration.Admin(protection.release(self.release), folder, servers.name_server.address, guard.ENVIRONMENT) as admin:
+        with cluster.GuardedServers(
+            self.release, folder, protection
+        ) as servers, administration.Admin(
+            protection.release(self.release), folder, servers.name_server.address, guard.ENVIRONMENT
+        ) as admin:
             admin.wait_registered(servers.brokers)
             self.all_kinds(servers, admin, "interop_guarded", protection.client())
             self.try_service(servers, admin, protection)
             admin.topic(servers.brokers, topic)
             say(self.release, "wrong keys and certificates")
-            return [self.try_access(case, protection, servers.expired if case.expired else servers.name_server, topic) for case in access.CASES]
+            return [
+                self.try_access(
+                    case,
+                    protection,
+                    servers.expired if case.expired else servers.name_server,
+                    topic,
+                )
+                for case in access.CASES
+            ]
 
     def try_service(self, servers, admin, protection):
         """Runs the service of the manual with access control and TLS."""
@@ -90,7 +120,13 @@ class Run:
         def signal_brokers(number):
             for broker in servers.brokers:
                 broker.signal(number)
-        self.complain(f"{self.release.version}, service", service.run(program, servers.name_server.address, topic, signal_brokers, protection.variables()))
+
+        self.complain(
+            f"{self.release.version}, service",
+            service.run(
+                program, servers.name_server.address, topic, signal_brokers, protection.variables()
+            ),
+        )
 
         def have_arrived():
             admin.ask("read", topic, stored)
@@ -98,6 +134,7 @@ class Run:
             if complaints:
                 raise processes.Failed("; ".join(complaints))
             return True
+
         administration.until(60, "the messages of the service", have_arrived)
 
     def with_servers(self, servers, admin, chosen):
@@ -118,17 +155,35 @@ class Run:
             admin.topic(servers.brokers, f"interop_proxy_{kind}", message_type=kind)
         with proxy.Proxy(self.release, self.folder, servers.name_server) as server:
             for kind in proxy.TYPES:
-                client = clients.kinds(self.program, server.address, f"interop_proxy_{kind}", self.records, ["--proxy", kind], guard.ENVIRONMENT)
+                client = clients.kinds(
+                    self.program,
+                    server.address,
+                    f"interop_proxy_{kind}",
+                    self.records,
+                    ["--proxy", kind],
+                    guard.ENVIRONMENT,
+                )
                 record, tally = self.read_kinds(admin, client)
-                self.complain(f"{self.release.version}, proxy, {kind}", tally.complaints + proxy.complaints(record, kind))
-                report += [f"Through a proxy, to a topic of the type {kind}:", tables.of_kinds(record, tally)]
-            rows = [self.try_access(case, None, server, "interop_proxy_NORMAL") for case in access.THROUGH_PROXY]
+                self.complain(
+                    f"{self.release.version}, proxy, {kind}",
+                    tally.complaints + proxy.complaints(record, kind),
+                )
+                report += [
+                    f"Through a proxy, to a topic of the type {kind}:",
+                    tables.of_kinds(record, tally),
+                ]
+            rows = [
+                self.try_access(case, None, server, "interop_proxy_NORMAL")
+                for case in access.THROUGH_PROXY
+            ]
         return [*report, tables.table(access.HEAD, rows)]
 
     def read_kinds(self, admin, client):
         client.wait(120)
         keys = {line["key"] for line in compare.read_lines(client.record) if "key" in line}
-        return self.read(admin, client, False, {key: admin.ask("select", client.topic, key) for key in keys})
+        return self.read(
+            admin, client, False, {key: admin.ask("select", client.topic, key) for key in keys}
+        )
 
     def complain(self, where, complaints):
         for line in complaints[:20]:
@@ -138,7 +193,8 @@ class Run:
         self.complaints += [f"{where}: {line}" for line in complaints]
 
     def read(self, admin, client, with_fault, keys=None):
-        """Returns (record, tally). Reads the messages again while some are missing, because they may appear later."""
+        """Returns (record, tally). Reads the messages again while some are missing, because they
+        may appear later."""
         record = compare.read_lines(client.record)
         path = os.path.join(self.records, client.topic + ".stored")
         deadline = time.monotonic() + READ_AGAIN
@@ -151,11 +207,19 @@ class Run:
             time.sleep(0.5)
 
     def all_kinds(self, servers, admin, topic, options=()):
-        """Sends in every way to healthy servers. `options`: for servers with access control and TLS."""
+        """Sends in every way to healthy servers. `options`: for servers with access control and
+        TLS."""
         what = "healthy servers" + (" with access control and TLS" if options else "")
         say(self.release, what)
         admin.topic(servers.brokers, topic)
-        client = clients.kinds(self.program, servers.name_server.address, topic, self.records, options, guard.ENVIRONMENT if options else {})
+        client = clients.kinds(
+            self.program,
+            servers.name_server.address,
+            topic,
+            self.records,
+            options,
+            guard.ENVIRONMENT if options else {},
+        )
         record, tally = self.read_kinds(admin, client)
         where = f"{self.release.version}, {what}"
         self.complain(where, tally.complaints)
@@ -168,16 +232,29 @@ class Run:
         for topic in topics.values():
             admin.topic(servers.brokers, topic)
         address = servers.name_server.address
-        sending = [clients.java_load(self.release, name, address, topics[name], self.records, fault.seconds) for name in clients.NAMES[1:]]
+        sending = [
+            clients.java_load(
+                self.release, name, address, topics[name], self.records, fault.seconds
+            )
+            for name in clients.NAMES[1:]
+        ]
         for client in sending:
             client.wait_begun()
-        sending.insert(0, clients.sidestep_load(self.program, address, topics[clients.NAMES[0]], self.records, fault.seconds))
+        sending.insert(
+            0,
+            clients.sidestep_load(
+                self.program, address, topics[clients.NAMES[0]], self.records, fault.seconds
+            ),
+        )
         sending[0].wait_begun()
         scene = faults.Scene(servers, admin, list(topics.values()), fault.seconds)
         expected = fault.perform(scene)
         for client in sending:
             client.wait(max(0, fault.seconds - scene.now()) + clients.LAST_OUTCOMES)
-        return [[fault.text, client.name, *self.row(fault, client, admin, expected)] for client in sending]
+        return [
+            [fault.text, client.name, *self.row(fault, client, admin, expected)]
+            for client in sending
+        ]
 
     def row(self, fault, client, admin, expected):
         record, tally = self.read(admin, client, True)
@@ -200,12 +277,36 @@ def arguments():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program", help="path of sidestep_interop")
     parser.add_argument("sidestep", help="path of sidestep")
-    parser.add_argument("--all", action="store_true", help=f"test with the servers {' and '.join(VERSIONS)}, and with every fault")
-    parser.add_argument("--versions", nargs="+", default=VERSIONS[-1:], metavar="VERSION", help=f"releases of the servers; default: {VERSIONS[-1]}")
-    parser.add_argument("--faults", nargs="*", default=list(faults.QUICK), metavar="FAULT", choices=names,
-                        help=f"any of {', '.join(names)}; default: {', '.join(faults.QUICK)}")
-    parser.add_argument("--limit", type=int, default=600, metavar="SECONDS", help="time limit for each release; default: %(default)s")
-    parser.add_argument("--report", metavar="FILE", help="write the report to this file if there are no complaints")
+    parser.add_argument(
+        "--all",
+        action="store_true",
+        help=f"test with the servers {' and '.join(VERSIONS)}, and with every fault",
+    )
+    parser.add_argument(
+        "--versions",
+        nargs="+",
+        default=VERSIONS[-1:],
+        metavar="VERSION",
+        help=f"releases of the servers; default: {VERSIONS[-1]}",
+    )
+    parser.add_argument(
+        "--faults",
+        nargs="*",
+        default=list(faults.QUICK),
+        metavar="FAULT",
+        choices=names,
+        help=f"any of {', '.join(names)}; default: {', '.join(faults.QUICK)}",
+    )
+    parser.add_argument(
+        "--limit",
+        type=int,
+        default=600,
+        metavar="SECONDS",
+        help="time limit for each release; default: %(default)s",
+    )
+    parser.add_argument(
+        "--report", metavar="FILE", help="write the report to this file if there are no complaints"
+    )
     args = parser.parse_args()
     if args.all:
         args.versions, args.faults = VERSIONS, names
@@ -219,7 +320,9 @@ def main():
     for version in args.versions:
         run = Run(version, os.path.abspath(args.program), os.path.abspath(args.sidestep))
         try:
-            reports.append(run.perform([fault for fault in faults.ALL if fault.name in args.faults]))
+            reports.append(
+                run.perform([fault for fault in faults.ALL if fault.name in args.faults])
+            )
         except processes.Failed as error:
             sys.exit(f"interop: {error}")
         complaints += run.complaints

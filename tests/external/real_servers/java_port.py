@@ -1,4 +1,5 @@
-"""Tests the Java library in ports/java as its users get it: the jar with each client, in a Spring application, and on real servers."""
+"""Tests the Java library in ports/java as its users get it: the jar with each client, in a Spring
+application, and on real servers."""
 import argparse
 import pathlib
 import re
@@ -26,26 +27,71 @@ TABLE = re.compile(r"(?:^\|.*\n)+", re.MULTILINE)
 
 def shown(mark, word):
     """The block of the page that has this word."""
-    return next(block for block in re.findall(rf"^```{mark}\n(.*?)^```$", PAGE.read_text(encoding="utf-8"), re.MULTILINE | re.DOTALL) if word in block)
+    return next(
+        block
+        for block in re.findall(
+            rf"^```{mark}\n(.*?)^```$", PAGE.read_text(encoding="utf-8"), re.MULTILINE | re.DOTALL
+        )
+        if word in block
+    )
 
 
 def java(home, class_path, *arguments):
-    return ["java", "-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", f"-Duser.home={home}", "-cp", class_path, *arguments]
+    return [
+        "java",
+        "-Xmx512m",
+        "-XX:+UseSerialGC",
+        "-XX:TieredStopAtLevel=1",
+        f"-Duser.home={home}",
+        "-cp",
+        class_path,
+        *arguments,
+    ]
 
 
 def with_client(version):
-    jar, = (PORT / "target").glob("*.jar")
+    (jar,) = (PORT / "target").glob("*.jar")
     return f"{jar}:{PORT}/target/test-classes:{JARS}/{version}/*:{JARS}/shared/*:{BUILD}/junit/*"
 
 
 def install_and_test():
-    """Installs the library with the command of the page, and runs its tests on that jar with each client."""
-    releases.run(["sh", "-c", f"cd '{ROOT}' && {shown('sh', 'install')}"], 900, "the command of docs/java.md failed")
-    releases.run(["mvn", "-B", "-q", "-f", PORT / "pom.xml", "dependency:copy-dependencies", "-DincludeArtifactIds=junit,hamcrest-core",
-                  f"-DoutputDirectory={BUILD}/junit"], 300, "Maven could not fetch JUnit")
+    """Installs the library with the command of the page, and runs its tests on that jar with each
+    client."""
+    releases.run(
+        ["sh", "-c", f"cd '{ROOT}' && {shown('sh', 'install')}"],
+        900,
+        "the command of docs/java.md failed",
+    )
+    releases.run(
+        [
+            "mvn",
+            "-B",
+            "-q",
+            "-f",
+            PORT / "pom.xml",
+            "dependency:copy-dependencies",
+            "-DincludeArtifactIds=junit,hamcrest-core",
+            f"-DoutputDirectory={BUILD}/junit",
+        ],
+        300,
+        "Maven could not fetch JUnit",
+    )
     for version in CLIENTS:
-        print(f"interop: the tests of the library with the client {version}", file=sys.stderr, flush=True)
-        releases.run(java(BUILD, with_client(version), "org.junit.runner.JUnitCore", "sidestep.StrictProducerTest"), 600, f"a test fails with {version}")
+        print(
+            f"interop: the tests of the library with the client {version}",
+            file=sys.stderr,
+            flush=True,
+        )
+        releases.run(
+            java(
+                BUILD,
+                with_client(version),
+                "org.junit.runner.JUnitCore",
+                "sidestep.StrictProducerTest",
+            ),
+            600,
+            f"a test fails with {version}",
+        )
 
 
 def build_spring_application():
@@ -53,13 +99,33 @@ def build_spring_application():
     folder, sources = BUILD / "spring", pathlib.Path(releases.HERE) / "spring"
     shutil.rmtree(folder, ignore_errors=True)
     folder.mkdir(parents=True)
-    pom = (sources / "pom.xml").read_text(encoding="utf-8").replace("</dependencies>", shown("xml", "<dependency>") + "</dependencies>")
+    pom = (
+        (sources / "pom.xml")
+        .read_text(encoding="utf-8")
+        .replace("</dependencies>", shown("xml", "<dependency>") + "</dependencies>")
+    )
     (folder / "pom.xml").write_text(pom, encoding="utf-8")
     (folder / "ProducerConfiguration.java").write_text(shown("java", "@Bean"), encoding="utf-8")
-    (folder / "application.properties").write_text(shown("properties", "rocketmq"), encoding="utf-8")
-    releases.fetch(folder / "pom.xml", f"-Dstarter.version={STARTER}", folder / "lib", "rocketmq-spring")
-    releases.run(["javac", "-proc:none", "-d", folder, "-cp", f"{folder}/lib/*", sources / "Application.java", folder / "ProducerConfiguration.java"],
-                 300, "the Spring bean of docs/java.md does not compile")
+    (folder / "application.properties").write_text(
+        shown("properties", "rocketmq"), encoding="utf-8"
+    )
+    releases.fetch(
+        folder / "pom.xml", f"-Dstarter.version={STARTER}", folder / "lib", "rocketmq-spring"
+    )
+    releases.run(
+        [
+            "javac",
+            "-proc:none",
+            "-d",
+            folder,
+            "-cp",
+            f"{folder}/lib/*",
+            sources / "Application.java",
+            folder / "ProducerConfiguration.java",
+        ],
+        300,
+        "the Spring bean of docs/java.md does not compile",
+    )
     return f"{folder}:{folder}/lib/*"
 
 
@@ -70,7 +136,9 @@ def start(command):
 def rows_of(program):
     output, _ = program.communicate("\n")
     if program.returncode != 0:
-        raise processes.Failed(f"a Java program ended with exit code {program.returncode}:\n{output}")
+        raise processes.Failed(
+            f"a Java program ended with exit code {program.returncode}:\n{output}"
+        )
     return [line.split("\t") for line in output.splitlines() if re.match(r"a?sync\b.*\t", line)]
 
 
@@ -87,35 +155,70 @@ def under_trouble(commands, broker):
     time.sleep(KILLED)
     for program in programs:
         print(file=program.stdin, flush=True)
-    return sorted((row for program in programs for row in rows_of(program)), key=lambda row: row[0] == "async")
+    return sorted(
+        (row for program in programs for row in rows_of(program)), key=lambda row: row[0] == "async"
+    )
 
 
 def measure(release, spring, folder):
     """(the rows under trouble, the rows of throughput)"""
-    with cluster.Servers(release, folder) as servers, administration.Admin(release, folder, servers.name_server.address) as admin:
+    with cluster.Servers(release, folder) as servers, administration.Admin(
+        release, folder, servers.name_server.address
+    ) as admin:
         address = servers.name_server.address
         admin.wait_registered(servers.brokers)
         admin.topic(servers.brokers, TOPIC)
-        speed, trouble = (java(folder, with_client(CLIENTS[-1]), "sidestep.Measure", what, address, TOPIC) for what in ("speed", "trouble"))
+        speed, trouble = (
+            java(folder, with_client(CLIENTS[-1]), "sidestep.Measure", what, address, TOPIC)
+            for what in ("speed", "trouble")
+        )
         throughput = rows_of(start(speed))
-        application = java(folder, spring, "Application", TOPIC, f"--rocketmq.name-server={address}", "--logging.level.root=off")
+        application = java(
+            folder,
+            spring,
+            "Application",
+            TOPIC,
+            f"--rocketmq.name-server={address}",
+            "--logging.level.root=off",
+        )
         return under_trouble([trouble, application], servers.brokers[0]), throughput
 
 
 def complaints_about(trouble, throughput):
     strict = [row for row in trouble if row[1].startswith("StrictProducer")]
-    found = [f"{name}, {mode}: {failed} of {sent} sends failed" for mode, name, sent, failed, _ in strict if int(failed) > 0]
-    found += [f"{name}, {mode}: no send was slow, so none met the frozen broker" for mode, name, _, _, slow in strict if int(slow) == 0]
-    found += [f"{title}: {failed} sends failed with healthy brokers" for title, _, _, failed in throughput if int(failed) > 0]
-    return found + ([] if len(strict) == 3 else [f"StrictProducer has {len(strict)} rows instead of 3. Is the Spring bean used?"])
+    found = [
+        f"{name}, {mode}: {failed} of {sent} sends failed"
+        for mode, name, sent, failed, _ in strict
+        if int(failed) > 0
+    ]
+    found += [
+        f"{name}, {mode}: no send was slow, so none met the frozen broker"
+        for mode, name, _, _, slow in strict
+        if int(slow) == 0
+    ]
+    found += [
+        f"{title}: {failed} sends failed with healthy brokers"
+        for title, _, _, failed in throughput
+        if int(failed) > 0
+    ]
+    return found + (
+        []
+        if len(strict) == 3
+        else [f"StrictProducer has {len(strict)} rows instead of 3. Is the Spring bean used?"]
+    )
 
 
 def write_tables(made):
     """Replaces the tables of the page that have the same head."""
+
     def head(table):
         return tuple(table.partition("\n")[0].split())
+
     by_head = {head(table): table + "\n" for table in made}
-    PAGE.write_text(TABLE.sub(lambda old: by_head.get(head(old[0]), old[0]), PAGE.read_text(encoding="utf-8")), encoding="utf-8")
+    PAGE.write_text(
+        TABLE.sub(lambda old: by_head.get(head(old[0]), old[0]), PAGE.read_text(encoding="utf-8")),
+        encoding="utf-8",
+    )
 
 
 def main():
@@ -134,9 +237,16 @@ def main():
         sys.exit(f"interop: {error}")
     finally:
         processes.end_all()
-    made = [tables.table(["mode", "producer", "sends", "failed", "slower than 0.5 s"], trouble),
-            tables.table(["messages a second", "DefaultMQProducer", "StrictProducer", "change"],
-                         [[title, plain, strict, f"{100 * (int(strict) / int(plain) - 1):+.0f} %"] for title, plain, strict, _ in throughput])]
+    made = [
+        tables.table(["mode", "producer", "sends", "failed", "slower than 0.5 s"], trouble),
+        tables.table(
+            ["messages a second", "DefaultMQProducer", "StrictProducer", "change"],
+            [
+                [title, plain, strict, f"{100 * (int(strict) / int(plain) - 1):+.0f} %"]
+                for title, plain, strict, _ in throughput
+            ],
+        ),
+    ]
     print("\n\n".join(made))
     complaints = complaints_about(trouble, throughput)
     if write and not complaints:

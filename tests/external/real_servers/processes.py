@@ -12,9 +12,15 @@ class Failed(Exception):
 
 
 def start(command, output=subprocess.DEVNULL, **options):
-    """Starts a command. Call it from the main thread only: the kernel kills the process when the thread that started it ends."""
-    process = subprocess.Popen(["setpriv", "--pdeathsig", "KILL", *command], stderr=options.pop("stderr", output), stdout=output,
-                               start_new_session=True, **options)
+    """Starts a command. Call it from the main thread only: the kernel kills the process when the
+    thread that started it ends."""
+    process = subprocess.Popen(
+        ["setpriv", "--pdeathsig", "KILL", *command],
+        stderr=options.pop("stderr", output),
+        stdout=output,
+        start_new_session=True,
+        **options,
+    )
     _started.append(process)
     return process
 
@@ -32,12 +38,16 @@ def end_all():
 
 
 def exit_on_signal(seconds):
-    """Raises SystemExit on SIGINT, SIGTERM, or after `seconds`, so that the callers can clean up."""
+    """Raises SystemExit on SIGINT, SIGTERM, or after `seconds`, so that the callers can clean
+    up."""
+
     def leave(number, _frame):
         for each in (signal.SIGINT, signal.SIGTERM, signal.SIGALRM):
             signal.signal(each, signal.SIG_IGN)  # do not interrupt the cleanup
-        print(f"interop: {'timeout after ' + str(seconds) + ' s' if number == signal.SIGALRM else 'interrupted'}", file=sys.stderr)
+        why = f"timeout after {seconds} s" if number == signal.SIGALRM else "interrupted"
+        print(f"interop: {why}", file=sys.stderr)
         sys.exit(1 if number == signal.SIGALRM else 128 + number)
+
     for each in (signal.SIGINT, signal.SIGTERM, signal.SIGALRM):
         signal.signal(each, leave)
     signal.alarm(seconds)

@@ -12,20 +12,41 @@ REMEDY = {"NORMAL": "send without by_key()", "FIFO": "send with by_key()"}  # a 
 
 
 class Proxy(cluster.Server):
-    """A proxy with access control in front of the servers. As a context manager it starts, and is killed at the end."""
+    """A proxy with access control in front of the servers. As a context manager it starts, and is
+    killed at the end."""
+
     started = "startup successfully"
 
     def __init__(self, release, folder, name_server):
         own = copy.copy(release)
         own.jars = os.path.join(release.folder, "proxy", "lib")
         os.makedirs(os.path.dirname(own.jars), exist_ok=True)
-        releases.fetch(os.path.join(releases.HERE, "proxy.xml"), f"-Dserver.version={release.version}", own.jars, f"the proxy {release.version}")
+        releases.fetch(
+            os.path.join(releases.HERE, "proxy.xml"),
+            f"-Dserver.version={release.version}",
+            own.jars,
+            f"the proxy {release.version}",
+        )
         port = cluster.free_ports()
-        super().__init__(own, folder, "proxy", "org.apache.rocketmq.proxy.ProxyStartup", port, lambda home: {})
+        super().__init__(
+            own, folder, "proxy", "org.apache.rocketmq.proxy.ProxyStartup", port, lambda home: {}
+        )
         with open(self.settings, "w", encoding="utf-8") as stream:
-            json.dump({"rocketMQClusterName": "interop", "namesrvAddr": name_server.address, "proxyMode": "cluster", "remotingListenPort": port,
-                       "remotingAccessAddr": "127.0.0.1", "grpcServerPort": port + 2, **guard.access_control(release.version, self.home),
-                       "authenticationMetadataProvider": "org.apache.rocketmq.proxy.auth.ProxyAuthenticationMetadataProvider"}, stream)
+            json.dump(
+                {
+                    "rocketMQClusterName": "interop",
+                    "namesrvAddr": name_server.address,
+                    "proxyMode": "cluster",
+                    "remotingListenPort": port,
+                    "remotingAccessAddr": "127.0.0.1",
+                    "grpcServerPort": port + 2,
+                    **guard.access_control(release.version, self.home),
+                    "authenticationMetadataProvider": (
+                        "org.apache.rocketmq.proxy.auth.ProxyAuthenticationMetadataProvider"
+                    ),
+                },
+                stream,
+            )
 
     def arguments(self):
         return ["-pc", self.settings]
@@ -40,11 +61,19 @@ class Proxy(cluster.Server):
 
 
 def accounts(version, home):
-    """Settings of a broker that asks for no keys itself, but stores the account that the proxy asks it for."""
-    return {} if version.startswith("4.") else {**guard.access_control(version, home), "authenticationEnabled": "false"}
+    """Settings of a broker that asks for no keys itself, but stores the account that the proxy asks
+    it for."""
+    return (
+        {}
+        if version.startswith("4.")
+        else {**guard.access_control(version, home), "authenticationEnabled": "false"}
+    )
 
 
 def complaints(record, kind):
     """Each refusal must say what to do."""
-    return [f"n {send['n']} ({send['kind']}): the error names no remedy: {send['text']}"
-            for send in record if send.get("outcome") == "failed" and REMEDY[kind] not in send["text"]]
+    return [
+        f"n {send['n']} ({send['kind']}): the error names no remedy: {send['text']}"
+        for send in record
+        if send.get("outcome") == "failed" and REMEDY[kind] not in send["text"]
+    ]

@@ -14,6 +14,7 @@ START = 90  # s to wait for the start of a server; a busy machine is slow
 
 class Server:
     """A server process with its own folder. A restarted server finds its data there."""
+
     started = "boot success"  # in its output
 
     def __init__(self, release, folder, name, main, port, settings):
@@ -32,14 +33,21 @@ class Server:
     def start(self):
         """Returns at once; call wait_started() afterwards."""
         with open(os.path.join(self.home, "output"), "w", encoding="utf-8") as output:
-            self.process = processes.start(self.release.java(self.home, self.main, *self.arguments()), output, cwd=self.home,
-                                           env={**os.environ, "ROCKETMQ_HOME": self.home, "NAMESRV_ADDR": ""})
+            self.process = processes.start(
+                self.release.java(self.home, self.main, *self.arguments()),
+                output,
+                cwd=self.home,
+                env={**os.environ, "ROCKETMQ_HOME": self.home, "NAMESRV_ADDR": ""},
+            )
 
     def wait_started(self):
         deadline = time.monotonic() + START
         while self.started not in self.output():
             if self.process.poll() is not None or time.monotonic() > deadline:
-                raise processes.Failed(f"{self.name} did not start:\n{self.output()}\n{processes.tail(os.path.join(self.home, 'log'))}")
+                raise processes.Failed(
+                    f"{self.name} did not"
+                    f" start:\n{self.output()}\n{processes.tail(os.path.join(self.home, 'log'))}"
+                )
             time.sleep(0.1)
 
     def output(self):
@@ -57,12 +65,16 @@ class Server:
 
 
 class Servers:
-    """The name server and the brokers. As a context manager it starts all of them and kills them at the end."""
+    """The name server and the brokers. As a context manager it starts all of them and kills them at
+    the end."""
 
     def __init__(self, release, folder, access=lambda version, home: {}):
         first = free_ports()
         self.name_server = name_server(release, folder, "namesrv", first)
-        self.brokers = [broker(release, folder, name, first + 10 * (i + 1), first, access) for i, name in enumerate(BROKERS)]
+        self.brokers = [
+            broker(release, folder, name, first + 10 * (i + 1), first, access)
+            for i, name in enumerate(BROKERS)
+        ]
 
     def all(self):
         return [self.name_server, *self.brokers]
@@ -81,47 +93,92 @@ class Servers:
 
 
 class GuardedServers(Servers):
-    """The same with access control and TLS. In addition, a name server whose certificate has expired; it knows no topics."""
+    """The same with access control and TLS. In addition, a name server whose certificate has
+    expired; it knows no topics."""
 
     def __init__(self, release, folder, protection):
         super().__init__(protection.release(release), folder, guard.access_control)
-        self.expired = name_server(protection.release(release, "expired"), folder, "namesrv-expired", self.name_server.port + 2)
+        self.expired = name_server(
+            protection.release(release, "expired"),
+            folder,
+            "namesrv-expired",
+            self.name_server.port + 2,
+        )
 
     def all(self):
         return [*super().all(), self.expired]
 
 
 def name_server(release, folder, name, port):
-    return Server(release, folder, name, "org.apache.rocketmq.namesrv.NamesrvStartup", port, name_server_settings(port))
+    return Server(
+        release,
+        folder,
+        name,
+        "org.apache.rocketmq.namesrv.NamesrvStartup",
+        port,
+        name_server_settings(port),
+    )
 
 
 def broker(release, folder, name, port, name_server_port, access):
     """`access` returns further settings."""
     settings = broker_settings(name, port, name_server_port)
-    return Server(release, folder, name, "org.apache.rocketmq.broker.BrokerStartup", port,
-                  lambda home: {**settings(home), **access(release.version, home)})
+    return Server(
+        release,
+        folder,
+        name,
+        "org.apache.rocketmq.broker.BrokerStartup",
+        port,
+        lambda home: {**settings(home), **access(release.version, home)},
+    )
 
 
 def name_server_settings(port):
-    return lambda home: {"listenPort": port, "bindAddress": "127.0.0.1", "kvConfigPath": f"{home}/kv.json", "configStorePath": f"{home}/store.properties"}
+    return lambda home: {
+        "listenPort": port,
+        "bindAddress": "127.0.0.1",
+        "kvConfigPath": f"{home}/kv.json",
+        "configStorePath": f"{home}/store.properties",
+    }
 
 
 def broker_settings(name, port, name_server_port):
-    """Small files, no automatic topics, and only the loopback. A broker 4.x ignores bindAddress, and always uses port + 1 as its HA port."""
+    """Small files, no automatic topics, and only the loopback. A broker 4.x ignores bindAddress,
+    and always uses port + 1 as its HA port."""
     return lambda home: {
-        "brokerClusterName": "interop", "brokerName": name, "brokerId": 0, "brokerRole": "ASYNC_MASTER", "flushDiskType": "ASYNC_FLUSH",
-        "brokerIP1": "127.0.0.1", "brokerIP2": "127.0.0.1", "bindAddress": "127.0.0.1", "listenPort": port, "haListenPort": port + 1,
-        "namesrvAddr": f"127.0.0.1:{name_server_port}", "autoCreateTopicEnable": "false", "registerNameServerPeriod": 10000,
+        "brokerClusterName": "interop",
+        "brokerName": name,
+        "brokerId": 0,
+        "brokerRole": "ASYNC_MASTER",
+        "flushDiskType": "ASYNC_FLUSH",
+        "brokerIP1": "127.0.0.1",
+        "brokerIP2": "127.0.0.1",
+        "bindAddress": "127.0.0.1",
+        "listenPort": port,
+        "haListenPort": port + 1,
+        "namesrvAddr": f"127.0.0.1:{name_server_port}",
+        "autoCreateTopicEnable": "false",
+        "registerNameServerPeriod": 10000,
         "waitTimeMillsInSendQueue": 3000,  # do not refuse messages because the machine is busy
-        "enableShutdownGracefully": "true", "shutdownWaitTimeSeconds": 5,  # after SIGTERM, a broker 5.x answers "go away" for so long
-        "storePathRootDir": f"{home}/store", "storePathCommitLog": f"{home}/store/commitlog",
-        "mappedFileSizeCommitLog": 16777216, "mappedFileSizeConsumeQueue": 120000, "mappedFileSizeTimerLog": 1048576,
-        "maxIndexNum": 10000, "maxHashSlotNum": 5000,
-        "diskMaxUsedSpaceRatio": 98, "diskSpaceWarningLevelRatio": 99, "diskSpaceCleanForciblyRatio": 98}
+        # after SIGTERM, a broker 5.x answers "go away" for so long
+        "enableShutdownGracefully": "true",
+        "shutdownWaitTimeSeconds": 5,
+        "storePathRootDir": f"{home}/store",
+        "storePathCommitLog": f"{home}/store/commitlog",
+        "mappedFileSizeCommitLog": 16777216,
+        "mappedFileSizeConsumeQueue": 120000,
+        "mappedFileSizeTimerLog": 1048576,
+        "maxIndexNum": 10000,
+        "maxHashSlotNum": 5000,
+        "diskMaxUsedSpaceRatio": 98,
+        "diskSpaceWarningLevelRatio": 99,
+        "diskSpaceCleanForciblyRatio": 98,
+    }
 
 
 def free_ports(tries=50):
-    """The first port of a range in which all ports of the servers are free. The range is below the ports that the kernel gives to clients."""
+    """The first port of a range in which all ports of the servers are free. The range is below the
+    ports that the kernel gives to clients."""
     for _ in range(tries):
         first = random.randrange(20000, 32000, 10)
         if all(is_free(first + offset) for offset in (0, 2, 8, 10, 11, 18, 20, 21)):

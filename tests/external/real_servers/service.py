@@ -1,4 +1,5 @@
-"""Runs the example examples/service.cpp: writes lines to it, reads its metrics, and ends it with SIGTERM while a send is pending."""
+"""Runs the example examples/service.cpp: writes lines to it, reads its metrics, and ends it with
+SIGTERM while a send is pending."""
 import collections
 import os
 import signal
@@ -18,7 +19,8 @@ def metrics_at(address):
 
 
 def end_during_a_send(service, address, signal_brokers):
-    """Sends SIGTERM while the last line waits for frozen brokers. Returns the metrics of this moment."""
+    """Sends SIGTERM while the last line waits for frozen brokers. Returns the metrics of this
+    moment."""
     signal_brokers(signal.SIGSTOP)
     try:
         time.sleep(0.5)  # the threads of a process do not stop at once
@@ -34,9 +36,16 @@ def end_during_a_send(service, address, signal_brokers):
 
 
 def run(program, name_server, topic, signal_brokers, environment=None):
-    """Returns complaints about what the service prints, its metrics, and its end. `signal_brokers` sends a signal to all brokers."""
-    with subprocess.Popen([program, name_server, topic, "0"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True,
-                          env={**os.environ, **(environment or {})}) as service:
+    """Returns complaints about what the service prints, its metrics, and its end. `signal_brokers`
+    sends a signal to all brokers."""
+    with subprocess.Popen(
+        [program, name_server, topic, "0"],
+        stdin=subprocess.PIPE,
+        stdout=subprocess.PIPE,
+        stderr=subprocess.PIPE,
+        text=True,
+        env={**os.environ, **(environment or {})},
+    ) as service:
         address = service.stdout.readline().split()[-1]
         printed = []
         for line in LINES[:-1]:
@@ -46,14 +55,23 @@ def run(program, name_server, topic, signal_brokers, environment=None):
         code = service.wait(60)
         printed.append(service.stdout.readline())
         errors = service.stderr.read()
-    complaints = [f"the service printed '{line.strip()}'\n{errors}" for line, sent in zip(printed, LINES) if line != f"stored: {sent}\n"]
+    complaints = [
+        f"the service printed '{line.strip()}'\n{errors}"
+        for line, sent in zip(printed, LINES)
+        if line != f"stored: {sent}\n"
+    ]
     if f"\nrocketmq_sent_ms_count {len(LINES) - 1}\n" not in metrics or PENDING not in metrics:
-        complaints.append(f"the metrics do not show {len(LINES) - 1} sends and a pending one:\n{metrics}")
-    return complaints + ([f"the service ended with exit code {code}:\n{errors}"] if code != 0 else [])
+        complaints.append(
+            f"the metrics do not show {len(LINES) - 1} sends and a pending one:\n{metrics}"
+        )
+    return complaints + (
+        [f"the service ended with exit code {code}:\n{errors}"] if code != 0 else []
+    )
 
 
 def compare(stored):
-    """Checks that the servers have each line, and those of a key in order on one queue. `stored`: see Stored.java. A retry may store a line twice."""
+    """Checks that the servers have each line, and those of a key in order on one queue. `stored`:
+    see Stored.java. A retry may store a line twice."""
     found = collections.defaultdict(dict)
     for message in sorted(stored, key=lambda each: (each["broker"], each["queue"], each["offset"])):
         properties = message["properties"]
@@ -61,8 +79,12 @@ def compare(stored):
     complaints = []
     for key in KEYS:
         messages = list(found[key].values())
-        if [message["crc"] for message in messages] != [zlib.crc32(line.encode()) for line in LINES if line.startswith(key)]:
-            complaints.append(f"the messages with the key {key} are incomplete or not in order: {messages}")
+        if [message["crc"] for message in messages] != [
+            zlib.crc32(line.encode()) for line in LINES if line.startswith(key)
+        ]:
+            complaints.append(
+                f"the messages with the key {key} are incomplete or not in order: {messages}"
+            )
         if len({(message["broker"], message["queue"]) for message in messages}) > 1:
             complaints.append(f"the messages with the key {key} are on several queues: {messages}")
     return complaints

@@ -1,7 +1,9 @@
 #!/usr/bin/env python3
-"""Runs the tests of docs/upstream.md on a published release of RocketMQ, and says for each defect whether it is still there.
+"""Runs the tests of docs/upstream.md on a published release of RocketMQ, and says for each defect
+whether it is still there.
 
-Exits 1 if a test fails with another text than its report quotes, or if the page is wrong about which defects the release has fixed.
+Exits 1 if a test fails with another text than its report quotes, or if the page is wrong about
+which defects the release has fixed.
 """
 import argparse
 import collections
@@ -26,11 +28,18 @@ def numbers(release):
 
 def read_reports():
     reports = []
-    for title, body in re.findall(r"^## (\d+\. [^\n]+)\n(.*?)(?=^## |\Z)", (ROOT / PAGE).read_text(encoding="utf-8"), re.M | re.S):
+    for title, body in re.findall(
+        r"^## (\d+\. [^\n]+)\n(.*?)(?=^## |\Z)",
+        (ROOT / PAGE).read_text(encoding="utf-8"),
+        re.M | re.S,
+    ):
         test = re.search(r"^- \*\*Test:\*\* `(\w+\.\w+)` fails with `([^`]+)`", body, re.M)
         fixed = re.search(rf"^- \*\*Fixed in:\*\* (?:no release|({RELEASE}))", body, re.M)
         if not test or not fixed:
-            sys.exit(f'{PAGE}: the report "{title}" needs the lines "Test:" and "Fixed in:"; write them as in the other reports')
+            sys.exit(
+                f'{PAGE}: the report "{title}" needs the lines "Test:" and "Fixed in:"; write them'
+                " as in the other reports"
+            )
         reports.append(Report(title, *test.groups(), fixed.group(1)))
     return reports
 
@@ -40,12 +49,32 @@ def run_tests(release, out):
     results, log = out / "surefire-reports", out / "mvn.log"
     shutil.rmtree(results, ignore_errors=True)
     out.mkdir(parents=True, exist_ok=True)
-    command = ["mvn", "-B", "-f", HERE / "pom.xml", f"-Drocketmq.version={release}", f"-Dout={out}", "-Dmaven.test.failure.ignore", "test"]
+    command = [
+        "mvn",
+        "-B",
+        "-f",
+        HERE / "pom.xml",
+        f"-Drocketmq.version={release}",
+        f"-Dout={out}",
+        "-Dmaven.test.failure.ignore",
+        "test",
+    ]
     with log.open("w", encoding="utf-8") as stream:
-        if subprocess.run(command, stdin=subprocess.DEVNULL, stdout=stream, stderr=stream, check=False).returncode != 0:
-            sys.exit(f"Maven could not fetch {release}, or could not compile the tests with it; see {log}")
-    return {f"{case.get('classname').rpartition('.')[2]}.{case.get('name')}": case
-            for file in results.glob("TEST-*.xml") for case in ElementTree.parse(file).iter("testcase")}
+        if (
+            subprocess.run(
+                command, stdin=subprocess.DEVNULL, stdout=stream, stderr=stream, check=False
+            ).returncode
+            != 0
+        ):
+            sys.exit(
+                f"Maven could not fetch {release}, or could not compile the tests with it; see"
+                f" {log}"
+            )
+    return {
+        f"{case.get('classname').rpartition('.')[2]}.{case.get('name')}": case
+        for file in results.glob("TEST-*.xml")
+        for case in ElementTree.parse(file).iter("testcase")
+    }
 
 
 def judge(report, case, release):
@@ -55,23 +84,43 @@ def judge(report, case, release):
     listed_as_fixed = report.fixed_in is not None and numbers(report.fixed_in) <= numbers(release)
     failures = case.findall("failure") + case.findall("error")
     if not failures:
-        return ("fixed in this release", True) if listed_as_fixed else (f'fixed in this release; change the line "Fixed in:" in {PAGE}', False)
+        return (
+            ("fixed in this release", True)
+            if listed_as_fixed
+            else (f'fixed in this release; change the line "Fixed in:" in {PAGE}', False)
+        )
     for failure in failures:
         if failure.tag == "error" or report.text not in failure.get("message", ""):
-            return f"the test fails for another reason: {failure.get('type')}: {failure.get('message')}", False
-    return (f"still there, but {PAGE} says that {report.fixed_in} has fixed it", False) if listed_as_fixed else ("still there", True)
+            return (
+                (
+                    f"the test fails for another reason: {failure.get('type')}:"
+                    f" {failure.get('message')}"
+                ),
+                False,
+            )
+    return (
+        (f"still there, but {PAGE} says that {report.fixed_in} has fixed it", False)
+        if listed_as_fixed
+        else ("still there", True)
+    )
 
 
 def main():
     newest = ElementTree.parse(HERE / "pom.xml").findtext("{*}properties/{*}rocketmq.version")
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("release", metavar="VERSION", nargs="?", default=newest, help=f"default: {newest}")
+    parser = argparse.ArgumentParser(
+        description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
+    )
+    parser.add_argument(
+        "release", metavar="VERSION", nargs="?", default=newest, help=f"default: {newest}"
+    )
     release = parser.parse_args().release
     if not re.fullmatch(RELEASE, release):
         parser.error(f"{release} is no version, such as {newest}")
     reports = read_reports()
     cases = run_tests(release, ROOT / "build" / "upstream" / release)
-    verdicts = [(report.title, *judge(report, cases.pop(report.test, None), release)) for report in reports]
+    verdicts = [
+        (report.title, *judge(report, cases.pop(report.test, None), release)) for report in reports
+    ]
     verdicts += [(test, f"this test has no report in {PAGE}", False) for test in cases]
     print(f"RocketMQ {release}")
     for title, verdict, _ in verdicts:

@@ -9,7 +9,9 @@ namespace {
 std::optional<std::size_t> number_in(std::string_view body) {
   const std::size_t at = body.find(kBodyPrefix);
   std::size_t number = 0;
-  if (at == body.npos || std::from_chars(body.data() + at + kBodyPrefix.size(), body.data() + body.size(), number).ec != std::errc())
+  if (at == body.npos ||
+      std::from_chars(body.data() + at + kBodyPrefix.size(), body.data() + body.size(), number)
+              .ec != std::errc())
     return {};
   return number;
 }
@@ -39,21 +41,24 @@ void Cluster::apply(const SetRoute& route) {
 void Cluster::note_change(const std::string& server) {
   const std::vector<RouteEntry>& route = routes_[kTopic];
   const auto entry = std::ranges::find(route, server, &RouteEntry::broker);
-  record_.changes.push_back({record_.now(), server, state(server), entry == route.end() ? std::nullopt : std::optional(*entry)});
+  record_.changes.push_back({record_.now(), server, state(server),
+                             entry == route.end() ? std::nullopt : std::optional(*entry)});
 }
 
 std::set<QueueName> Cluster::writable(const std::string& topic) const {
   std::set<QueueName> queues;
   if (!routes_.contains(topic)) return queues;
   for (const RouteEntry& entry : routes_.at(topic))
-    for (std::int32_t id = 0; entry.role == Role::master && id < (record_.is_grpc ? 1 : entry.queues); ++id)
+    for (std::int32_t id = 0;
+         entry.role == Role::master && id < (record_.is_grpc ? 1 : entry.queues); ++id)
       queues.insert({entry.broker, id});
   return queues;
 }
 
 std::set<QueueName> Cluster::usable(const std::string& topic) const {
   std::set<QueueName> queues = writable(topic);
-  std::erase_if(queues, [this](const QueueName& queue) { return state(queue.broker) != State::healthy; });
+  std::erase_if(queues,
+                [this](const QueueName& queue) { return state(queue.broker) != State::healthy; });
   return queues;
 }
 
@@ -71,14 +76,17 @@ Reply Cluster::decide(const std::string& topic, const QueueName& queue) const {
   if (set.state == State::grey) return {Reply::Kind::silence};
   if (set.state == State::resets) return {Reply::Kind::close};
   if (set.state == State::busy) return {Reply::Kind::busy};
-  if (!known_.contains(topic) || !known_.at(topic).contains(queue.broker)) return {Reply::Kind::no_topic};
+  if (!known_.contains(topic) || !known_.at(topic).contains(queue.broker))
+    return {Reply::Kind::no_topic};
   const RouteEntry& entry = known_.at(topic).at(queue.broker);
-  if (set.state == State::unavailable || entry.role == Role::slave) return {Reply::Kind::unavailable};
+  if (set.state == State::unavailable || entry.role == Role::slave)
+    return {Reply::Kind::unavailable};
   if (queue.id >= entry.queues) return {Reply::Kind::no_queue};
   return {Reply::Kind::confirm, set.state == State::slow ? set.delay : 0};
 }
 
-Reply Cluster::receive(const std::string& topic, const QueueName& queue, const std::vector<std::string>& bodies) {
+Reply Cluster::receive(const std::string& topic, const QueueName& queue,
+                       const std::vector<std::string>& bodies) {
   constexpr std::size_t kMostRecorded = 1000;  // attempts of one send
   const SetState set = states_.at(queue.broker);
   const Reply reply = decide(topic, queue);
@@ -90,7 +98,8 @@ Reply Cluster::receive(const std::string& topic, const QueueName& queue, const s
                         .is_in_route = writable(topic).contains(queue)};
   for (const std::string& body : bodies) {
     const std::optional<std::size_t> number = number_in(body);
-    if (number && *number < record_.sends.size() && record_.sends[*number].attempts.size() < kMostRecorded)
+    if (number && *number < record_.sends.size() &&
+        record_.sends[*number].attempts.size() < kMostRecorded)
       record_.sends[*number].attempts.push_back(attempt);
   }
   if (set.once) apply(SetState{.servers = set.servers});

@@ -15,7 +15,8 @@ struct Reply {
 
 class Cluster {
  public:
-  /// All servers are healthy, and each broker has four queues of the three usual topics. Writes what happens to `record`.
+  /// All servers are healthy, and each broker has four queues of the three usual topics. Writes
+  /// what happens to `record`.
   explicit Cluster(Record& record);
 
   void apply(const SetState& set);
@@ -33,7 +34,8 @@ class Cluster {
   /// Answers a client's route query. Null: there is no such topic.
   const std::vector<RouteEntry>* query_route(const std::string& topic);
   /// `bodies` has one element, or those of a batch.
-  Reply receive(const std::string& topic, const QueueName& queue, const std::vector<std::string>& bodies);
+  Reply receive(const std::string& topic, const QueueName& queue,
+                const std::vector<std::string>& bodies);
 
   std::map<std::string, producer::Address> addresses;  ///< by server
 
@@ -46,7 +48,8 @@ class Cluster {
   std::map<std::string, SetState> states_;                 ///< by server
   std::map<std::string, std::vector<RouteEntry>> routes_;  ///< by topic, like the next two
   std::map<std::string, std::set<QueueName>> offered_;
-  std::map<std::string, std::map<std::string, RouteEntry>> known_;  ///< a broker keeps its queues when it leaves the route
+  /// a broker keeps its queues when it leaves the route
+  std::map<std::string, std::map<std::string, RouteEntry>> known_;
 };
 
 }  // namespace sidestep::check

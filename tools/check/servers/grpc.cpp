@@ -1,4 +1,5 @@
-// The proxies for clients of gRPC. As in a real cluster in local mode, each broker has its own proxy.
+// The proxies for clients of gRPC. As in a real cluster in local mode, each broker has its own
+// proxy.
 //
 // The numbers of fields are those of the package apache.rocketmq.v2.
 #include <nghttp2/nghttp2.h>
@@ -32,7 +33,8 @@ std::string field(protozero::pbf_tag_type number, std::int64_t value) {
 
 std::vector<std::string> all_fields(const std::string& message, protozero::pbf_tag_type number) {
   std::vector<std::string> found;
-  for (protozero::pbf_reader reader(message); reader.next(number, protozero::pbf_wire_type::length_delimited);)
+  for (protozero::pbf_reader reader(message);
+       reader.next(number, protozero::pbf_wire_type::length_delimited);)
     found.push_back(reader.get_bytes());
   return found;
 }
@@ -48,10 +50,17 @@ std::string field_at(std::string message, std::initializer_list<protozero::pbf_t
 
 // ---- The calls of a producer ----
 
-enum StatusCode : std::int64_t { kOk = 20000, kTopicNotFound = 40402, kTooManyRequests = 42900, kInternalServerError = 50001 };
+enum StatusCode : std::int64_t {
+  kOk = 20000,
+  kTopicNotFound = 40402,
+  kTooManyRequests = 42900,
+  kInternalServerError = 50001
+};
 
 /// The first field of every response.
-std::string status(StatusCode code, const std::string& words = "OK") { return field(1, field(1, code) + field(2, words)); }
+std::string status(StatusCode code, const std::string& words = "OK") {
+  return field(1, field(1, code) + field(2, words));
+}
 
 std::string route_response(Cluster& cluster, const std::string& request) {
   constexpr std::int64_t kIpv4 = 1, kRead = 2, kReadWrite = 4, kNormal = 1, kFifo = 2;
@@ -61,11 +70,14 @@ std::string route_response(Cluster& cluster, const std::string& request) {
   std::string response = status(kOk);
   for (const RouteEntry& entry : *entries) {
     const producer::Address& address = cluster.addresses.at(entry.broker);
-    const std::string endpoints = field(1, kIpv4) + field(2, field(1, address.host) + field(2, address.port));
-    const std::string broker = field(1, entry.broker) + field(2, entry.role == Role::slave ? 1 : 0) + field(3, endpoints);
+    const std::string endpoints =
+        field(1, kIpv4) + field(2, field(1, address.host) + field(2, address.port));
+    const std::string broker =
+        field(1, entry.broker) + field(2, entry.role == Role::slave ? 1 : 0) + field(3, endpoints);
     const std::string types(1, topic == kKeyTopic ? kFifo : kNormal);  // a packed list
     for (std::int32_t id = 0; id < entry.queues; ++id)
-      response += field(2, field(1, resource) + field(2, id) + field(3, entry.role == Role::read_only ? kRead : kReadWrite) +
+      response += field(2, field(1, resource) + field(2, id) +
+                               field(3, entry.role == Role::read_only ? kRead : kReadWrite) +
                                field(4, broker) + field(5, types));
   }
   return response;
@@ -73,14 +85,17 @@ std::string route_response(Cluster& cluster, const std::string& request) {
 
 /// The client's settings, with the limit and the retry policy that it expects from a proxy.
 std::string settings_response(const std::string& settings) {
-  std::string backoff = field(1, field(2, 10'000'000)) + field(2, field(1, 1));  // from 10 ms to 1 s
+  // from 10 ms to 1 s
+  std::string backoff = field(1, field(2, 10'000'000)) + field(2, field(1, 1));
   protozero::pbf_writer(backoff).add_float(3, 2);
   const std::string publishing = field_at(settings, {5}) + field(2, 4 << 20) + field(3, 1);
   std::string own;
-  if (protozero::pbf_reader reader(settings); reader.next(1, protozero::pbf_wire_type::varint)) own = field(1, reader.get_int64());
+  if (protozero::pbf_reader reader(settings); reader.next(1, protozero::pbf_wire_type::varint))
+    own = field(1, reader.get_int64());
   for (const protozero::pbf_tag_type kept : {2U, 4U, 7U})
     for (const std::string& bytes : all_fields(settings, kept)) own += field(kept, bytes);
-  return status(kOk) + field(2, own + field(3, field(1, 3) + field(2, backoff)) + field(5, publishing) + field(8, ""));
+  return status(kOk) + field(2, own + field(3, field(1, 3) + field(2, backoff)) +
+                                    field(5, publishing) + field(8, ""));
 }
 
 // ---- HTTP/2 ----
@@ -88,7 +103,9 @@ std::string settings_response(const std::string& settings) {
 constexpr std::size_t kPrefix = 5;  ///< of a message: whether it is compressed, and its length
 
 nghttp2_nv header(std::string_view name, std::string_view value) {
-  const auto bytes = [](std::string_view text) { return reinterpret_cast<std::uint8_t*>(const_cast<char*>(text.data())); };
+  const auto bytes = [](std::string_view text) {
+    return reinterpret_cast<std::uint8_t*>(const_cast<char*>(text.data()));
+  };
   return {bytes(name), bytes(value), name.size(), value.size(), NGHTTP2_NV_FLAG_NONE};
 }
 
@@ -112,15 +129,20 @@ class Grpc final : public Protocol {
   }
 
   void receive(std::string_view bytes) override {
-    if (nghttp2_session_mem_recv(session_.get(), reinterpret_cast<const std::uint8_t*>(bytes.data()), bytes.size()) < 0)
+    if (nghttp2_session_mem_recv(
+            session_.get(), reinterpret_cast<const std::uint8_t*>(bytes.data()), bytes.size()) < 0)
       throw std::runtime_error("not HTTP/2");
-    std::vector<std::pair<std::int32_t, std::string>> requests;  // first, because an answer can close a stream
+    // first, because an answer can close a stream
+    std::vector<std::pair<std::int32_t, std::string>> requests;
     for (auto& [id, stream] : streams_)
-      while (std::optional<std::string> request = take_message(stream.input)) requests.emplace_back(id, std::move(*request));
+      while (std::optional<std::string> request = take_message(stream.input))
+        requests.emplace_back(id, std::move(*request));
     for (const auto& [id, request] : requests)
       if (!is_closed_ && streams_.contains(id)) call(id, streams_[id].method, request);
-    for (auto& [id, stream] : streams_)  // a client waits for the end of its telemetry when it shuts down
-      if (stream.method == "Telemetry" && stream.has_request_ended && !stream.is_complete) go_on(id, stream, true);
+    for (auto& [id, stream] :
+         streams_)  // a client waits for the end of its telemetry when it shuts down
+      if (stream.method == "Telemetry" && stream.has_request_ended && !stream.is_complete)
+        go_on(id, stream, true);
     flush();
   }
 
@@ -134,8 +156,10 @@ class Grpc final : public Protocol {
   static std::optional<std::string> take_message(std::string& input) {
     if (input.size() < kPrefix) return std::nullopt;
     std::size_t size = 0;
-    for (std::size_t i = 1; i < kPrefix; ++i) size = size << 8U | static_cast<unsigned char>(input[i]);
-    if (input[0] != 0 || size > protocol::kFrameLimit) throw std::runtime_error("a message is compressed, or too long");
+    for (std::size_t i = 1; i < kPrefix; ++i)
+      size = size << 8U | static_cast<unsigned char>(input[i]);
+    if (input[0] != 0 || size > protocol::kFrameLimit)
+      throw std::runtime_error("a message is compressed, or too long");
     if (input.size() < kPrefix + size) return std::nullopt;
     std::string message = input.substr(kPrefix, size);
     input.erase(0, kPrefix + size);
@@ -146,27 +170,34 @@ class Grpc final : public Protocol {
     if (method == "QueryRoute") return respond(id, route_response(site_.cluster, request));
     if (method == "SendMessage") return store(id, request);
     if (method != "Telemetry") return respond(id, status(kOk));  // heartbeats
-    for (const std::string& settings : all_fields(request, 2)) respond(id, settings_response(settings), false);
+    for (const std::string& settings : all_fields(request, 2))
+      respond(id, settings_response(settings), false);
   }
 
   void store(std::int32_t id, const std::string& request) {
     if (site_.server == kNameServer)
-      return respond(id, status(kInternalServerError, "send to the endpoints of the route, not to this one"));
+      return respond(
+          id, status(kInternalServerError, "send to the endpoints of the route, not to this one"));
     std::vector<std::string> bodies;
     std::string stored = status(kOk);
     for (const std::string& message : all_fields(request, 1)) {
       bodies.push_back(field_at(message, {4}));
-      stored += field(2, status(kOk) + field(2, field_at(message, {3, 3})));  // with the client's message id
+      // with the client's message id
+      stored += field(2, status(kOk) + field(2, field_at(message, {3, 3})));
     }
-    const Reply reply = site_.cluster.receive(field_at(request, {1, 1, 2}), {site_.server, 0}, bodies);
+    const Reply reply =
+        site_.cluster.receive(field_at(request, {1, 1, 2}), {site_.server, 0}, bodies);
     switch (reply.kind) {
       case Reply::Kind::busy: return respond(id, status(kTooManyRequests, "broker busy"));
-      case Reply::Kind::unavailable: return respond(id, status(kInternalServerError, "service not available now"));
+      case Reply::Kind::unavailable:
+        return respond(id, status(kInternalServerError, "service not available now"));
       case Reply::Kind::no_topic:
-      case Reply::Kind::no_queue: return respond(id, status(kTopicNotFound, "this broker does not have the topic"));
+      case Reply::Kind::no_queue:
+        return respond(id, status(kTopicNotFound, "this broker does not have the topic"));
       case Reply::Kind::silence: return;
       case Reply::Kind::close: is_closed_ = true; return link_.close();
-      case Reply::Kind::confirm: return link_.after(reply.delay, [this, id, stored] { respond(id, stored); });
+      case Reply::Kind::confirm:
+        return link_.after(reply.delay, [this, id, stored] { respond(id, stored); });
     }
   }
 
@@ -174,7 +205,8 @@ class Grpc final : public Protocol {
     if (!streams_.contains(id)) return;  // the client has given up
     Stream& stream = streams_[id];
     stream.output += '\0';
-    for (const unsigned shift : {24U, 16U, 8U, 0U}) stream.output += static_cast<char>(message.size() >> shift);
+    for (const unsigned shift : {24U, 16U, 8U, 0U})
+      stream.output += static_cast<char>(message.size() >> shift);
     stream.output += message;
     go_on(id, stream, is_last);
     flush();
@@ -194,27 +226,34 @@ class Grpc final : public Protocol {
   void flush() {
     std::string all;
     const std::uint8_t* bytes = nullptr;
-    for (ssize_t size = 0; (size = nghttp2_session_mem_send(session_.get(), &bytes)) > 0;) all.append(bytes, bytes + size);
+    for (ssize_t size = 0; (size = nghttp2_session_mem_send(session_.get(), &bytes)) > 0;)
+      all.append(bytes, bytes + size);
     link_.write(all);
   }
 
-  static Stream& stream_of(void* self, std::int32_t id) { return static_cast<Grpc*>(self)->streams_[id]; }
+  static Stream& stream_of(void* self, std::int32_t id) {
+    return static_cast<Grpc*>(self)->streams_[id];
+  }
 
-  static int on_header(nghttp2_session*, const nghttp2_frame* frame, const std::uint8_t* name, std::size_t name_size,
-                       const std::uint8_t* value, std::size_t value_size, std::uint8_t, void* self) {
+  static int on_header(nghttp2_session*, const nghttp2_frame* frame, const std::uint8_t* name,
+                       std::size_t name_size, const std::uint8_t* value, std::size_t value_size,
+                       std::uint8_t, void* self) {
     const std::string path(value, value + value_size);
-    if (std::string(name, name + name_size) == ":path") stream_of(self, frame->hd.stream_id).method = path.substr(path.rfind('/') + 1);
+    if (std::string(name, name + name_size) == ":path")
+      stream_of(self, frame->hd.stream_id).method = path.substr(path.rfind('/') + 1);
     return 0;
   }
 
-  static int on_data(nghttp2_session*, std::uint8_t, std::int32_t id, const std::uint8_t* data, std::size_t size, void* self) {
+  static int on_data(nghttp2_session*, std::uint8_t, std::int32_t id, const std::uint8_t* data,
+                     std::size_t size, void* self) {
     stream_of(self, id).input.append(data, data + size);
     return 0;
   }
 
   static int on_frame(nghttp2_session*, const nghttp2_frame* frame, void* self) {
     const bool has_end_flag = frame->hd.type == NGHTTP2_DATA || frame->hd.type == NGHTTP2_HEADERS;
-    if (has_end_flag && (frame->hd.flags & NGHTTP2_FLAG_END_STREAM) != 0) stream_of(self, frame->hd.stream_id).has_request_ended = true;
+    if (has_end_flag && (frame->hd.flags & NGHTTP2_FLAG_END_STREAM) != 0)
+      stream_of(self, frame->hd.stream_id).has_request_ended = true;
     return 0;
   }
 
@@ -223,8 +262,8 @@ class Grpc final : public Protocol {
     return 0;
   }
 
-  static ssize_t provide(nghttp2_session* session, std::int32_t id, std::uint8_t* into, std::size_t room, std::uint32_t* flags,
-                         nghttp2_data_source*, void* self) {
+  static ssize_t provide(nghttp2_session* session, std::int32_t id, std::uint8_t* into,
+                         std::size_t room, std::uint32_t* flags, nghttp2_data_source*, void* self) {
     Stream& stream = stream_of(self, id);
     if (stream.output.empty() && !stream.is_complete) return NGHTTP2_ERR_DEFERRED;
     const std::size_t size = stream.output.copy(reinterpret_cast<char*>(into), room);
@@ -240,12 +279,15 @@ class Grpc final : public Protocol {
   Link& link_;
   Site site_;
   std::map<std::int32_t, Stream> streams_;
-  std::unique_ptr<nghttp2_session, decltype(&nghttp2_session_del)> session_{nullptr, nghttp2_session_del};
+  std::unique_ptr<nghttp2_session, decltype(&nghttp2_session_del)> session_{nullptr,
+                                                                            nghttp2_session_del};
   bool is_closed_ = false;
 };
 
 }  // namespace
 
-std::unique_ptr<Protocol> speak_grpc(Link& link, const Site& site) { return std::make_unique<Grpc>(link, site); }
+std::unique_ptr<Protocol> speak_grpc(Link& link, const Site& site) {
+  return std::make_unique<Grpc>(link, site);
+}
 
 }  // namespace sidestep::check

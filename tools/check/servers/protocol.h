@@ -36,10 +36,13 @@ std::unique_ptr<Protocol> speak_grpc(Link& link, const Site& site);
 /// With a certificate that no authority has signed, like a real server in its default mode.
 std::unique_ptr<Protocol> speak_tls(Link& link, const Site& site);
 
-/// Tells the protocols apart by the client's first byte. A remoting frame begins with a length of at most 16 MiB.
+/// Tells the protocols apart by the client's first byte. A remoting frame begins with a length of
+/// at most 16 MiB.
 inline std::unique_ptr<Protocol> speak(char first, Link& link, const Site& site) {
   constexpr char kTlsHandshake = 0x16, kHttp2Preface = 'P';
-  return (first == kTlsHandshake ? speak_tls : first == kHttp2Preface ? speak_grpc : speak_remoting)(link, site);
+  return (first == kTlsHandshake   ? speak_tls
+          : first == kHttp2Preface ? speak_grpc
+                                   : speak_remoting)(link, site);
 }
 
 }  // namespace sidestep::check

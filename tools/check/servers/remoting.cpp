@@ -1,13 +1,13 @@
 // The name server and the brokers for clients of the remoting protocol, with both types of header.
 #include <stdexcept>
 
-#include "support/text.h"
 #include "check/servers/protocol.h"
-#include "test_cluster/broker.h"
-#include "test_cluster/name_server.h"
 #include "protocol/batch.h"
 #include "protocol/decoder.h"
 #include "protocol/frame.h"
+#include "support/text.h"
+#include "test_cluster/broker.h"
+#include "test_cluster/name_server.h"
 
 namespace sidestep::check {
 namespace {
@@ -29,11 +29,14 @@ class Remoting final : public Protocol {
     while (const std::optional<protocol::Command> request = value_of(decoder_.next())) {
       if (is_closed_ || request->response) continue;
       if (site_.server == kNameServer)
-        answer(*request, test_cluster::answer_as_name_server(*request, [this](const std::string& topic) { return route_of(topic); }));
+        answer(*request,
+               test_cluster::answer_as_name_server(
+                   *request, [this](const std::string& topic) { return route_of(topic); }));
       else if (test_cluster::is_send(*request))
         store(*request);
       else
-        answer(*request, protocol::answer_to(*request, ResponseCode::success));  // heartbeats and probes
+        answer(*request,
+               protocol::answer_to(*request, ResponseCode::success));  // heartbeats and probes
     }
   }
 
@@ -43,9 +46,11 @@ class Remoting final : public Protocol {
     if (entries == nullptr) return std::nullopt;
     core::RouteData route = test_cluster::make_route({}, 0);
     for (const RouteEntry& entry : *entries) {
-      route.queue_datas->push_back({entry.broker, entry.queues, entry.queues, entry.role == Role::read_only ? 4 : 6, 0});
-      route.broker_datas->push_back(
-          {entry.broker, {{{entry.role == Role::slave ? 1 : 0, text(site_.cluster.addresses.at(entry.broker))}}}});
+      route.queue_datas->push_back(
+          {entry.broker, entry.queues, entry.queues, entry.role == Role::read_only ? 4 : 6, 0});
+      route.broker_datas->push_back({entry.broker,
+                                     {{{entry.role == Role::slave ? 1 : 0,
+                                        text(site_.cluster.addresses.at(entry.broker))}}}});
     }
     return route;
   }
@@ -55,21 +60,31 @@ class Remoting final : public Protocol {
     std::vector<std::string> bodies;
     if (!send.batch) bodies.push_back(send.body);
     if (send.batch)
-      for (const protocol::BatchMessage& message : value_of(protocol::read_batch(send.body))) bodies.push_back(message.body);
+      for (const protocol::BatchMessage& message : value_of(protocol::read_batch(send.body)))
+        bodies.push_back(message.body);
     const Reply reply = site_.cluster.receive(send.topic, {site_.server, send.queue_id}, bodies);
-    const auto refuse = [&](ResponseCode code, std::string remark) { answer(request, protocol::answer_to(request, code, std::move(remark))); };
+    const auto refuse = [&](ResponseCode code, std::string remark) {
+      answer(request, protocol::answer_to(request, code, std::move(remark)));
+    };
     switch (reply.kind) {
       case Reply::Kind::busy: return refuse(ResponseCode::system_busy, test_cluster::busy().remark);
-      case Reply::Kind::unavailable: return refuse(ResponseCode::service_not_available, "service not available now");
-      case Reply::Kind::no_topic: return refuse(ResponseCode::topic_not_exist, "this broker does not have the topic");
-      case Reply::Kind::no_queue: return refuse(ResponseCode::invalid_parameter, "this broker does not have the queue");
+      case Reply::Kind::unavailable:
+        return refuse(ResponseCode::service_not_available, "service not available now");
+      case Reply::Kind::no_topic:
+        return refuse(ResponseCode::topic_not_exist, "this broker does not have the topic");
+      case Reply::Kind::no_queue:
+        return refuse(ResponseCode::invalid_parameter, "this broker does not have the queue");
       case Reply::Kind::silence: return;
       case Reply::Kind::close: is_closed_ = true; return link_.close();
       case Reply::Kind::confirm: break;
     }
-    const std::vector<std::string> ids(bodies.size(), "7F00000100002A9F0000000000000000");  // clients read a host, a port and an offset
-    const protocol::SendAnswer stored{.message_id = support::join(ids, ","), .queue_id = send.queue_id, .region = "DefaultRegion"};
-    link_.after(reply.delay, [this, request, stored] { answer(request, protocol::answer_to(request, stored)); });
+    // clients read a host, a port and an offset
+    const std::vector<std::string> ids(bodies.size(), "7F00000100002A9F0000000000000000");
+    const protocol::SendAnswer stored{.message_id = support::join(ids, ","),
+                                      .queue_id = send.queue_id,
+                                      .region = "DefaultRegion"};
+    link_.after(reply.delay,
+                [this, request, stored] { answer(request, protocol::answer_to(request, stored)); });
   }
 
   void answer(const protocol::Command& request, protocol::Command response) {
@@ -86,6 +101,8 @@ class Remoting final : public Protocol {
 
 }  // namespace
 
-std::unique_ptr<Protocol> speak_remoting(Link& link, const Site& site) { return std::make_unique<Remoting>(link, site); }
+std::unique_ptr<Protocol> speak_remoting(Link& link, const Site& site) {
+  return std::make_unique<Remoting>(link, site);
+}
 
 }  // namespace sidestep::check

@@ -25,7 +25,8 @@ class Sockets::Connection final : public Link, public std::enable_shared_from_th
 
   bool is_open() const { return socket_.is_open(); }
 
-  /// Reads, unless the server is frozen. Then the bytes stay in the socket, as they would at a suspended process.
+  /// Reads, unless the server is frozen. Then the bytes stay in the socket, as they would at a
+  /// suspended process.
   void go_on() {
     if (std::exchange(is_waiting_, true)) return;
     socket_.async_wait(tcp::socket::wait_read, [this, self = shared_from_this()](error_code error) {
@@ -34,7 +35,8 @@ class Sockets::Connection final : public Link, public std::enable_shared_from_th
     });
   }
 
-  /// The kernel discards each packet, and so acknowledges none: as if a firewall had forgotten the connection.
+  /// The kernel discards each packet, and so acknowledges none: as if a firewall had forgotten the
+  /// connection.
   void drop() {
     sock_filter discard{BPF_RET | BPF_K, 0, 0, 0};
     const sock_fprog program{1, &discard};
@@ -48,10 +50,11 @@ class Sockets::Connection final : public Link, public std::enable_shared_from_th
     if (queued_.size() > protocol::kFrameLimit) return close();  // the client does not read
     if (queued_.empty() || !writing_.empty()) return;
     writing_.swap(queued_);
-    asio::async_write(socket_, asio::buffer(writing_), [this, self = shared_from_this()](error_code error, std::size_t) {
-      writing_.clear();
-      error ? close() : write("");
-    });
+    asio::async_write(socket_, asio::buffer(writing_),
+                      [this, self = shared_from_this()](error_code error, std::size_t) {
+                        writing_.clear();
+                        error ? close() : write("");
+                      });
   }
 
   void close() override {
@@ -61,8 +64,10 @@ class Sockets::Connection final : public Link, public std::enable_shared_from_th
 
   void after(Millis delay, std::function<void()> work) override {
     if (delay == 0) return work();
-    const auto timer = std::make_shared<asio::steady_timer>(socket_.get_executor(), std::chrono::milliseconds(delay));
-    timer->async_wait([self = shared_from_this(), timer, work = std::move(work)](error_code) { work(); });
+    const auto timer = std::make_shared<asio::steady_timer>(socket_.get_executor(),
+                                                            std::chrono::milliseconds(delay));
+    timer->async_wait(
+        [self = shared_from_this(), timer, work = std::move(work)](error_code) { work(); });
   }
 
  private:
@@ -90,11 +95,13 @@ class Sockets::Connection final : public Link, public std::enable_shared_from_th
   bool is_waiting_ = false, is_dropped_ = false;
 };
 
-/// Other programs hardly use such addresses, so they can't take the port of a killed broker. The ports are below those of clients.
+/// Other programs hardly use such addresses, so they can't take the port of a killed broker. The
+/// ports are below those of clients.
 Sockets::Sockets(asio::io_context& io, Cluster& cluster) : io_(io), cluster_(cluster) {
   std::random_device random;
   for (int tries = 1;; ++tries) {
-    const std::string network = "127." + std::to_string(1 + random() % 254) + "." + std::to_string(random() % 256) + ".";
+    const std::string network =
+        "127." + std::to_string(1 + random() % 254) + "." + std::to_string(random() % 256) + ".";
     const auto port = static_cast<std::uint16_t>(12000 + random() % 8000);
     try {
       for (std::size_t i = 0; i < kServers.size(); ++i) {
@@ -114,7 +121,8 @@ void Sockets::listen(const std::string& server) {
   constexpr int kVipOffset = 2;  // clients with the VIP channel send to a lower port
   const producer::Address& address = cluster_.addresses.at(server);
   for (const int port : {int{address.port}, address.port - kVipOffset}) {
-    const tcp::endpoint endpoint(asio::ip::make_address(address.host), static_cast<std::uint16_t>(port));
+    const tcp::endpoint endpoint(asio::ip::make_address(address.host),
+                                 static_cast<std::uint16_t>(port));
     accept(server, acceptors_[server].emplace_back(std::make_shared<tcp::acceptor>(io_, endpoint)));
   }
 }
@@ -122,9 +130,13 @@ void Sockets::listen(const std::string& server) {
 void Sockets::accept(const std::string& server, const Acceptor& acceptor) {
   acceptor->async_accept([this, server, acceptor](error_code error, tcp::socket socket) {
     if (!acceptor->is_open()) return;
-    if (error) throw boost::system::system_error(error, "a test server can't accept a connection; lower --jobs");
+    if (error)
+      throw boost::system::system_error(error,
+                                        "a test server can't accept a connection; lower --jobs");
     connections_[server].remove_if([](const auto& connection) { return !connection->is_open(); });
-    connections_[server].emplace_back(std::make_shared<Connection>(std::move(socket), Site{cluster_, server}))->go_on();
+    connections_[server]
+        .emplace_back(std::make_shared<Connection>(std::move(socket), Site{cluster_, server}))
+        ->go_on();
     accept(server, acceptor);
   });
 }
@@ -137,7 +149,8 @@ void Sockets::follow_state(const std::string& server) {
     return;
   }
   if (acceptors_[server].empty()) listen(server);
-  for (const auto& connection : connections_[server]) state == State::dropped ? connection->drop() : connection->go_on();
+  for (const auto& connection : connections_[server])
+    state == State::dropped ? connection->drop() : connection->go_on();
 }
 
 }  // namespace sidestep::check

@@ -1,4 +1,5 @@
-// The sockets of a cluster. They carry out the states that a client sees on the network: killed, frozen and dropped.
+// The sockets of a cluster. They carry out the states that a client sees on the network: killed,
+// frozen and dropped.
 #pragma once
 
 #include <boost/asio/io_context.hpp>
@@ -12,7 +13,8 @@ namespace sidestep::check {
 
 class Sockets {
  public:
-  /// Gives each server a loopback address of its own, and listens there. Throws boost::system::system_error.
+  /// Gives each server a loopback address of its own, and listens there. Throws
+  /// boost::system::system_error.
   Sockets(boost::asio::io_context& io, Cluster& cluster);
   /// Call it after a server's state has changed.
   void follow_state(const std::string& server);

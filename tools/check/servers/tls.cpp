@@ -18,9 +18,11 @@ auto owned(T* object, void (*free)(T*)) {
   return std::unique_ptr<T, void (*)(T*)>(object, free);
 }
 
-int choose_http2(SSL*, const unsigned char** chosen, unsigned char* size, const unsigned char* offered, unsigned offered_size, void*) {
+int choose_http2(SSL*, const unsigned char** chosen, unsigned char* size,
+                 const unsigned char* offered, unsigned offered_size, void*) {
   static constexpr std::array<unsigned char, 3> kHttp2{2, 'h', '2'};
-  const int found = SSL_select_next_proto(const_cast<unsigned char**>(chosen), size, kHttp2.data(), kHttp2.size(), offered, offered_size);
+  const int found = SSL_select_next_proto(const_cast<unsigned char**>(chosen), size, kHttp2.data(),
+                                          kHttp2.size(), offered, offered_size);
   return found == OPENSSL_NPN_NEGOTIATED ? SSL_TLSEXT_ERR_OK : SSL_TLSEXT_ERR_NOACK;
 }
 
@@ -37,12 +39,14 @@ auto make_context() {
   X509_gmtime_adj(X509_getm_notBefore(signed_by_itself), -3600);
   X509_gmtime_adj(X509_getm_notAfter(signed_by_itself), 30L * 86400);
   X509_NAME* const name = X509_get_subject_name(signed_by_itself);
-  X509_NAME_add_entry_by_txt(name, "CN", MBSTRING_ASC, reinterpret_cast<const unsigned char*>("localhost"), -1, -1, 0);
+  X509_NAME_add_entry_by_txt(name, "CN", MBSTRING_ASC,
+                             reinterpret_cast<const unsigned char*>("localhost"), -1, -1, 0);
   X509_set_issuer_name(signed_by_itself, name);
   X509_set_pubkey(signed_by_itself, key.get());
   X509_sign(signed_by_itself, key.get(), EVP_sha256());
   auto context = owned(SSL_CTX_new(TLS_server_method()), SSL_CTX_free);
-  if (SSL_CTX_use_certificate(context.get(), signed_by_itself) != 1 || SSL_CTX_use_PrivateKey(context.get(), key.get()) != 1)
+  if (SSL_CTX_use_certificate(context.get(), signed_by_itself) != 1 ||
+      SSL_CTX_use_PrivateKey(context.get(), key.get()) != 1)
     throw std::runtime_error("OpenSSL can't use the certificate");
   SSL_CTX_set_alpn_select_cb(context.get(), choose_http2, nullptr);
   return context;
@@ -50,7 +54,8 @@ auto make_context() {
 
 class Tls final : public Protocol, Link {
  public:
-  Tls(Link& link, Site site, SSL_CTX* context) : link_(link), site_(std::move(site)), ssl_(owned(SSL_new(context), SSL_free)) {
+  Tls(Link& link, Site site, SSL_CTX* context)
+      : link_(link), site_(std::move(site)), ssl_(owned(SSL_new(context), SSL_free)) {
     SSL_set_bio(ssl_.get(), BIO_new(BIO_s_mem()), BIO_new(BIO_s_mem()));
     SSL_set_accept_state(ssl_.get());
   }
@@ -61,7 +66,8 @@ class Tls final : public Protocol, Link {
     std::string plain;
     std::array<char, 16384> chunk{};
     int size = 0;
-    while ((size = SSL_read(ssl_.get(), chunk.data(), chunk.size())) > 0) plain.append(chunk.data(), static_cast<std::size_t>(size));
+    while ((size = SSL_read(ssl_.get(), chunk.data(), chunk.size())) > 0)
+      plain.append(chunk.data(), static_cast<std::size_t>(size));
     const bool has_ended = SSL_get_error(ssl_.get(), size) != SSL_ERROR_WANT_READ;
     flush();
     if (!plain.empty() && !inner_) inner_ = speak(plain.front(), *this, site_);
@@ -75,7 +81,9 @@ class Tls final : public Protocol, Link {
     flush();
   }
   void close() override { link_.close(); }
-  void after(Millis delay, std::function<void()> work) override { link_.after(delay, std::move(work)); }
+  void after(Millis delay, std::function<void()> work) override {
+    link_.after(delay, std::move(work));
+  }
 
   void flush() {
     std::string encrypted(BIO_ctrl_pending(SSL_get_wbio(ssl_.get())), '\0');

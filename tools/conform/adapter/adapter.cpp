@@ -4,9 +4,9 @@
 #include <boost/json/serialize.hpp>
 
 #include "conform/json/form.h"
-#include "support/text.h"
 #include "protocol/json/parse.h"
 #include "protocol/json/printable.h"
+#include "support/text.h"
 
 namespace sidestep::conform {
 namespace {
@@ -29,7 +29,8 @@ json::value parse_line(const std::string& line) {
   try {
     return parse_json(line, DuplicateKeys::refused);
   } catch (const JsonError& error) {
-    throw FormError(in_brief(error.place() + ": " + error.text, 300) + "; write logs to stderr. The line: " + brief_line(line));
+    throw FormError(in_brief(error.place() + ": " + error.text, 300) +
+                    "; write logs to stderr. The line: " + brief_line(line));
   }
 }
 
@@ -39,15 +40,18 @@ CaseResult result_from_json(const json::value& value, std::size_t events) {
     if (const json::value* error = fields.find("error"))
       return {CaseResult::Kind::refused,
               {},
-              "the adapter could not execute the case: " + in_brief(Form<std::string>::read(*error, "result.error"), kLongestError)};
+              "the adapter could not execute the case: " +
+                  in_brief(Form<std::string>::read(*error, "result.error"), kLongestError)};
     const json::value& outcomes = fields.require("outcomes");
     fields.done();
     if (!outcomes.is_array()) reject("outcomes", "must be an array");
     if (outcomes.get_array().size() != events)
-      reject("outcomes", "has " + std::to_string(outcomes.get_array().size()) + " outcomes for " + std::to_string(events) + " events");
+      reject("outcomes", "has " + std::to_string(outcomes.get_array().size()) + " outcomes for " +
+                             std::to_string(events) + " events");
     CaseResult result{CaseResult::Kind::outcomes, {}, ""};
     for (const json::value& outcome : outcomes.get_array())
-      result.outcomes.push_back(outcome_from_json(outcome, "outcomes[" + std::to_string(result.outcomes.size()) + "]"));
+      result.outcomes.push_back(
+          outcome_from_json(outcome, "outcomes[" + std::to_string(result.outcomes.size()) + "]"));
     return result;
   } catch (const FormError& error) {
     return {CaseResult::Kind::garbage, {}, error.what()};
@@ -60,15 +64,19 @@ const json::value& only_result(const json::value& answer) {
   const json::value& batch = fields.require("batch");
   fields.done();
   if (!batch.is_array()) reject("batch", "must be an array");
-  if (batch.get_array().size() != 1) reject("batch", "has " + std::to_string(batch.get_array().size()) + " results for 1 case");
+  if (batch.get_array().size() != 1)
+    reject("batch", "has " + std::to_string(batch.get_array().size()) + " results for 1 case");
   return batch.get_array().front();
 }
 
 }  // namespace
 
-CaseResult read_answer(const std::string& line, std::size_t events) { return result_from_json(only_result(parse_line(line)), events); }
+CaseResult read_answer(const std::string& line, std::size_t events) {
+  return result_from_json(only_result(parse_line(line)), events);
+}
 
-Adapter::Adapter(AdapterOptions options, std::string rule) : options_(std::move(options)), rule_(std::move(rule)) {
+Adapter::Adapter(AdapterOptions options, std::string rule)
+    : options_(std::move(options)), rule_(std::move(rule)) {
   try {
     start();
   } catch (const support::StartError& error) {
@@ -80,22 +88,28 @@ void Adapter::start() {
   process_ = std::make_unique<support::Process>(options_.command, options_.limits);
   json::object hello{{"protocol", 1}};
   if (!rule_.empty()) hello["rule"] = rule_;
-  const support::ProcessReply reply = process_->exchange(json::serialize(json::object{{"hello", std::move(hello)}}), options_.start_timeout);
-  const std::string hint = reply.kind == support::ProcessReply::Kind::silent ? "; it must flush its output after each line" : "";
-  if (reply.kind != support::ProcessReply::Kind::line) throw AdapterError(with_stderr("no answer to hello: the adapter " + reply.text + hint));
+  const support::ProcessReply reply = process_->exchange(
+      json::serialize(json::object{{"hello", std::move(hello)}}), options_.start_timeout);
+  const std::string hint = reply.kind == support::ProcessReply::Kind::silent
+                               ? "; it must flush its output after each line"
+                               : "";
+  if (reply.kind != support::ProcessReply::Kind::line)
+    throw AdapterError(with_stderr("no answer to hello: the adapter " + reply.text + hint));
   try {
     hello_ = hello_from_json(parse_line(reply.text));
   } catch (const FormError& error) {
     throw AdapterError(with_stderr(std::string("no good answer to hello: ") + error.what()));
   }
   if (!rule_.empty() && hello_.rule != rule_)
-    throw AdapterError("asked for rule " + rule_ + ", the adapter answers with rule " + printable(hello_.rule));
+    throw AdapterError("asked for rule " + rule_ + ", the adapter answers with rule " +
+                       printable(hello_.rule));
 }
 
 /// Starts a new process after a failure. False: the adapter is given up.
 bool Adapter::ready() {
   if (why_given_up_.empty() && !answered_ && faults_ >= options_.max_initial_failures)
-    why_given_up_ = "the adapter failed in each of the first " + std::to_string(options_.max_initial_failures) + " cases";
+    why_given_up_ = "the adapter failed in each of the first " +
+                    std::to_string(options_.max_initial_failures) + " cases";
   if (!why_given_up_.empty() || process_) return why_given_up_.empty();
   try {
     start();
@@ -109,13 +123,16 @@ bool Adapter::ready() {
 
 std::string Adapter::with_stderr(const std::string& message) const {
   const std::string tail = process_ ? support::last_lines(process_->stderr_tail(), 20) : "";
-  return printable(tail.empty() ? message : message + std::string(kStderrHeading) + tail);  // what() ends at a NUL
+  // what() ends at a NUL
+  return printable(tail.empty() ? message : message + std::string(kStderrHeading) + tail);
 }
 
 CaseResult Adapter::exchange(json::object c) {
   const std::size_t events = c.at("events").as_array().size();
-  const support::ProcessReply reply = process_->exchange(json::serialize(json::object{{"batch", json::array{std::move(c)}}}), options_.timeout);
-  if (reply.kind != support::ProcessReply::Kind::line) return fail(result_kind(reply.kind), "the adapter " + reply.text);
+  const support::ProcessReply reply = process_->exchange(
+      json::serialize(json::object{{"batch", json::array{std::move(c)}}}), options_.timeout);
+  if (reply.kind != support::ProcessReply::Kind::line)
+    return fail(result_kind(reply.kind), "the adapter " + reply.text);
   try {
     CaseResult result = read_answer(reply.text, events);
     answered_ = true;
@@ -134,12 +151,14 @@ CaseResult Adapter::fail(CaseResult::Kind kind, const std::string& message) {
 }
 
 CaseResult Adapter::run(const Case& c) {
-  return ready() ? exchange(to_json(c, false)) : CaseResult{CaseResult::Kind::not_run, {}, "not run: " + why_given_up_};
+  return ready() ? exchange(to_json(c, false))
+                 : CaseResult{CaseResult::Kind::not_run, {}, "not run: " + why_given_up_};
 }
 
 void Adapter::finish() {
   if (!process_) return;
-  if (const std::string end = process_->finish(); !end.empty()) incidents_.push_back(with_stderr("the adapter " + end));
+  if (const std::string end = process_->finish(); !end.empty())
+    incidents_.push_back(with_stderr("the adapter " + end));
   process_.reset();
 }
 

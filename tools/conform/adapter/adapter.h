@@ -1,4 +1,5 @@
-// Runs cases on an adapter, and restarts the adapter when it crashes, hangs or violates the protocol. Spec: spec/adapter.md.
+// Runs cases on an adapter, and restarts the adapter when it crashes, hangs or violates the
+// protocol. Spec: spec/adapter.md.
 #pragma once
 
 #include <boost/json/value.hpp>
@@ -23,8 +24,9 @@ struct Hello {
   Cursor cursor = Cursor::set;
   std::set<std::string, std::less<>> events;   ///< words of the events that it executes
   std::set<std::string, std::less<>> exposes;  ///< queues, cursor, items, pick
-  std::set<std::string, std::less<>> lacks;    ///< features, and words of observations that it can't distinguish from others
-  bool broker_only = false;                    ///< `"selection":"broker"`: it selects brokers, not queues
+  /// features, and words of observations that it can't distinguish from others
+  std::set<std::string, std::less<>> lacks;
+  bool broker_only = false;  ///< `"selection":"broker"`: it selects brokers, not queues
 };
 /// Reads the answer to hello. Throws FormError, also if the adapter answered with an `error`.
 Hello hello_from_json(const boost::json::value& value);
@@ -34,7 +36,8 @@ struct AdapterOptions {
   std::chrono::milliseconds start_timeout{60000};  ///< for the answer to hello
   std::chrono::milliseconds timeout{10000};        ///< for each case
   support::ProcessLimits limits;
-  std::size_t max_initial_failures = 5;  ///< an adapter that failed so often without answering any case is given up
+  /// an adapter that failed so often without answering any case is given up
+  std::size_t max_initial_failures = 5;
 };
 
 /// The result of one case.
@@ -52,7 +55,8 @@ struct CaseResult {
   std::string detail;  ///< describes every kind but `outcomes`
 };
 
-/// Reads an adapter's answer to a case of `events` events. Throws FormError unless the line is a batch with one result.
+/// Reads an adapter's answer to a case of `events` events. Throws FormError unless the line is a
+/// batch with one result.
 CaseResult read_answer(const std::string& line, std::size_t events);
 
 /// Precedes the last lines of stderr in messages about an adapter.
@@ -65,12 +69,14 @@ struct AdapterError : std::runtime_error {
 
 class Adapter {
  public:
-  /// Starts the adapter and sends hello. Without `rule` the adapter chooses one. Throws AdapterError.
+  /// Starts the adapter and sends hello. Without `rule` the adapter chooses one. Throws
+  /// AdapterError.
   Adapter(AdapterOptions options, std::string rule);
 
   const Hello& hello() const { return hello_; }
 
-  /// Runs a case. If the adapter crashes or hangs, only this case fails: a new process runs the next one.
+  /// Runs a case. If the adapter crashes or hangs, only this case fails: a new process runs the
+  /// next one.
   CaseResult run(const Case& c);
 
   /// Failures that no single case caused: a bad exit, or a failed restart.

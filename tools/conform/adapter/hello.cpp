@@ -9,7 +9,9 @@ namespace sidestep::conform {
 
 template <>
 inline constexpr auto kWords<Hello::Cursor> =
-    std::to_array<Word<Hello::Cursor>>({{Hello::Cursor::set, "set"}, {Hello::Cursor::random, "random"}, {Hello::Cursor::random, "none"}});
+    std::to_array<Word<Hello::Cursor>>({{Hello::Cursor::set, "set"},
+                                        {Hello::Cursor::random, "random"},
+                                        {Hello::Cursor::random, "none"}});
 
 namespace {
 
@@ -17,7 +19,8 @@ constexpr auto kExposed = std::to_array<std::string_view>({"queues", "cursor", "
 
 /// What a client may lack, besides kinds of observations.
 constexpr auto kFeatures = std::to_array<std::string_view>(
-    {"clock", "isolation", "limit", "named_queue", "route_conversion", "static_topics", "switch", "thread_cursor", "validation"});
+    {"clock", "isolation", "limit", "named_queue", "route_conversion", "static_topics", "switch",
+     "thread_cursor", "validation"});
 
 using WordSet = std::set<std::string, std::less<>>;
 
@@ -37,10 +40,12 @@ auto one_of(const std::array<std::string_view, N>& known) {
 WordSet read_lacks(Fields& fields, const Hello& hello) {
   WordSet lacks;
   if (fields.find("lacks") != nullptr)
-    lacks =
-        words_of(fields, "lacks", [](std::string_view text) { return one_of(kFeatures)(text) || from_word<core::ObservationKind>(text).has_value(); });
+    lacks = words_of(fields, "lacks", [](std::string_view text) {
+      return one_of(kFeatures)(text) || from_word<core::ObservationKind>(text).has_value();
+    });
   if (hello.rule == "strict" && lacks.contains("isolation"))
-    reject("hello.lacks", "strict isolates brokers; a client that does not isolate any follows a Java release");
+    reject("hello.lacks",
+           "strict isolates brokers; a client that does not isolate any follows a Java release");
   if (const json::value* clock = fields.find("clock")) {
     const auto text = Form<std::string>::read(*clock, "hello.clock");
     if (text != "set" && text != "none") reject("hello.clock", "must be \"set\" or \"none\"");
@@ -59,7 +64,8 @@ constexpr std::size_t kLongestText = 200;
 /// A name or a version. Its length is limited because reports repeat it.
 std::string short_text(Fields& fields, std::string_view name) {
   auto text = member<std::string>(fields, name);
-  if (text.size() > kLongestText) reject(fields.path_of(name), "is longer than " + std::to_string(kLongestText) + " bytes");
+  if (text.size() > kLongestText)
+    reject(fields.path_of(name), "is longer than " + std::to_string(kLongestText) + " bytes");
   return text;
 }
 
@@ -68,7 +74,8 @@ std::string short_text(Fields& fields, std::string_view name) {
 Hello hello_from_json(const json::value& value) {
   Fields answer(value, "");
   if (const json::value* error = answer.find("error"))
-    throw FormError("the adapter refused: " + in_brief(Form<std::string>::read(*error, "error"), 1000));
+    throw FormError("the adapter refused: " +
+                    in_brief(Form<std::string>::read(*error, "error"), 1000));
   Fields fields(answer.require("hello"), "hello");
   answer.done();
   if (const auto protocol = member<std::int64_t>(fields, "protocol"); protocol != 1)
@@ -77,13 +84,15 @@ Hello hello_from_json(const json::value& value) {
   hello.name = short_text(fields, "name");
   hello.version = short_text(fields, "version");
   hello.rule = short_text(fields, "rule");
-  if (const json::value* edition = fields.find("edition")) hello.edition = Form<std::int64_t>::read(*edition, "hello.edition");
+  if (const json::value* edition = fields.find("edition"))
+    hello.edition = Form<std::int64_t>::read(*edition, "hello.edition");
   hello.lacks = read_lacks(fields, hello);
   hello.cursor = member<Hello::Cursor>(fields, "cursor");
   hello.events = words_of(fields, "events", one_of(kEventWords));
   hello.exposes = words_of(fields, "exposes", one_of(kExposed));
   const auto selection = member<std::string>(fields, "selection");
-  if (selection != "queue" && selection != "broker") reject("hello.selection", "must be \"queue\" or \"broker\"");
+  if (selection != "queue" && selection != "broker")
+    reject("hello.selection", "must be \"queue\" or \"broker\"");
   hello.broker_only = selection == "broker";
   fields.done();
   return hello;

@@ -1,9 +1,10 @@
-// Adds queues and enumerators to the types that src/protocol/json/form.h reads and writes. Private to the JSON form: include json_form.h instead.
+// Adds queues and enumerators to the types that src/protocol/json/form.h reads and writes. Private
+// to the JSON form: include json_form.h instead.
 #pragma once
 
-#include "protocol/json/form.h"
 #include "conform/json/json_form.h"
 #include "conform/json/words.h"
+#include "protocol/json/form.h"
 
 namespace sidestep {
 
@@ -13,9 +14,12 @@ struct Form<core::QueueName> {
   static core::QueueName read(const json::value& value, const std::string& path) {
     const json::array* pair = value.if_array();
     if (pair == nullptr || pair->size() != 2) reject(path, "must be a queue: [broker, id]");
-    return {Form<std::string>::read((*pair)[0], path + "[0]"), Form<std::int32_t>::read((*pair)[1], path + "[1]")};
+    return {Form<std::string>::read((*pair)[0], path + "[0]"),
+            Form<std::int32_t>::read((*pair)[1], path + "[1]")};
   }
-  static json::value write(const core::QueueName& value) { return json::array{json::value(value.broker), value.id}; }
+  static json::value write(const core::QueueName& value) {
+    return json::array{json::value(value.broker), value.id};
+  }
 };
 
 template <class E>

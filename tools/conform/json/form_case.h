@@ -8,12 +8,16 @@ namespace sidestep {
 
 template <>
 struct Form<core::Event> {
-  static core::Event read(const json::value& value, const std::string& path) { return conform::event_from_json(value, path); }
+  static core::Event read(const json::value& value, const std::string& path) {
+    return conform::event_from_json(value, path);
+  }
   static json::value write(const core::Event& event) { return conform::to_json(event); }
 };
 template <>
 struct Form<core::Outcome> {
-  static core::Outcome read(const json::value& value, const std::string& path) { return conform::outcome_from_json(value, path); }
+  static core::Outcome read(const json::value& value, const std::string& path) {
+    return conform::outcome_from_json(value, path);
+  }
   static json::value write(const core::Outcome& outcome) { return conform::to_json(outcome); }
 };
 

@@ -1,8 +1,9 @@
-// The members of events and settings in JSON, in the order of spec/adapter.md. Private to the JSON form.
+// The members of events and settings in JSON, in the order of spec/adapter.md. Private to the JSON
+// form.
 #pragma once
 
-#include "protocol/json/route_members.h"
 #include "conform/json/form.h"
+#include "protocol/json/route_members.h"
 
 namespace sidestep {
 
@@ -84,7 +85,8 @@ struct Members<core::Select> {
     v.optional("refused", &core::Select::refused);
   }
 };
-/// `outside_send`: an observation that names its broker. `of_send`: an observation of an open attempt.
+/// `outside_send`: an observation that names its broker. `of_send`: an observation of an open
+/// attempt.
 template <>
 struct Members<core::Observe> {
   template <class V>

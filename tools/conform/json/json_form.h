@@ -1,4 +1,5 @@
-// The JSON form of events, outcomes and cases. Spec: spec/adapter.md; schema: spec/vectors/schema.json.
+// The JSON form of events, outcomes and cases. Spec: spec/adapter.md; schema:
+// spec/vectors/schema.json.
 #pragma once
 
 #include <array>
@@ -19,15 +20,17 @@ using sidestep::FormError;
 /// The outcomes that are expected from the named rules.
 struct Expectation {
   std::vector<std::string> rules;
-  std::vector<core::Outcome> outcomes;      ///< one for each event
-  std::vector<std::string> requirements{};  ///< the requirements of the case that apply to these rules
+  std::vector<core::Outcome> outcomes;  ///< one for each event
+  /// the requirements of the case that apply to these rules
+  std::vector<std::string> requirements{};
   bool operator==(const Expectation&) const = default;
 };
 
 /// A case: events and, in a vector file, the expected outcomes.
 struct Case {
   std::string id;
-  std::string group;  ///< route, index, fault_table, pick, detector, selection, validation, send_loop
+  /// route, index, fault_table, pick, detector, selection, validation, send_loop
+  std::string group;
   std::string why;
   std::vector<std::string> requirements;  ///< ids in spec/
   std::string issue;                      ///< public report, may be empty
@@ -49,14 +52,14 @@ core::Outcome outcome_from_json(const boost::json::value& value, const std::stri
 Case case_from_json(const boost::json::value& value, const std::string& path);
 
 /// The groups of cases, in the order of reports.
-inline constexpr std::array<std::string_view, 8> kGroups = {"route",    "index",     "fault_table", "pick",
-                                                            "detector", "selection", "validation",  "send_loop"};
+inline constexpr std::array<std::string_view, 8> kGroups = {
+    "route", "index", "fault_table", "pick", "detector", "selection", "validation", "send_loop"};
 
 /// The version of vector files that this program reads and writes.
 inline constexpr std::int64_t kVectorVersion = 1;
 
-/// Reads the text of a vector file: {"version":1,"cases":[CASE,…]}. Each case has a unique id and one of kGroups. Throws FormError that
-/// starts with `file`, the file's name.
+/// Reads the text of a vector file: {"version":1,"cases":[CASE,…]}. Each case has a unique id and
+/// one of kGroups. Throws FormError that starts with `file`, the file's name.
 std::vector<Case> read_cases(const std::string& file, std::string_view text);
 std::vector<Case> load_cases(const std::string& file);
 /// Writes a vector file with one case per line. Throws FormError if the file can't be written.

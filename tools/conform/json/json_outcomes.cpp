@@ -9,7 +9,8 @@ namespace {
 
 template <class T>
 bool has_tag_member(const json::object& object) {
-  return std::ranges::any_of(kTagMembers<T>, [&](std::string_view tag) { return !tag.empty() && object.contains(tag); });
+  return std::ranges::any_of(
+      kTagMembers<T>, [&](std::string_view tag) { return !tag.empty() && object.contains(tag); });
 }
 
 template <class T>
@@ -36,14 +37,16 @@ core::Outcome read_outcome(const json::value& value, const std::string& path) {
 
 /// Reads the first kind of outcome for which `value` has a tag member.
 template <std::size_t... I>
-core::Outcome read_outcome_kind(const json::value& value, const std::string& path, std::index_sequence<I...>) {
+core::Outcome read_outcome_kind(const json::value& value, const std::string& path,
+                                std::index_sequence<I...>) {
   std::optional<core::Outcome> outcome;
   const auto take = [&]<class T>(std::type_identity<T>) {
     if (!has_tag_member<T>(value.get_object())) return false;
     outcome = read_outcome<T>(value, path);
     return true;
   };
-  if (!(take(std::type_identity<std::variant_alternative_t<I, core::Outcome>>()) || ...)) reject(path, "unknown outcome");
+  if (!(take(std::type_identity<std::variant_alternative_t<I, core::Outcome>>()) || ...))
+    reject(path, "unknown outcome");
   return *outcome;
 }
 
@@ -67,7 +70,8 @@ json::object to_json(const core::Outcome& outcome) {
 core::Outcome outcome_from_json(const json::value& value, const std::string& path) {
   if (!value.is_object()) reject(path, "must be an object");
   if (value.get_object().empty()) return core::Done{};
-  return read_outcome_kind(value, path, std::make_index_sequence<std::variant_size_v<core::Outcome>>());
+  return read_outcome_kind(value, path,
+                           std::make_index_sequence<std::variant_size_v<core::Outcome>>());
 }
 
 }  // namespace sidestep::conform

@@ -7,8 +7,8 @@
 #include <filesystem>
 
 #include "conform/json/form_case.h"
-#include "support/text.h"
 #include "protocol/json/parse.h"
+#include "support/text.h"
 
 namespace sidestep::conform {
 
@@ -16,7 +16,8 @@ namespace {
 
 constexpr std::string_view kTracePrefix = "{\"trace\":";
 
-/// Creates a file that only its owner may read, because a trace has topics and addresses. Returns its name. Leaves an existing file alone.
+/// Creates a file that only its owner may read, because a trace has topics and addresses. Returns
+/// its name. Leaves an existing file alone.
 const std::string& create_private_file(const std::string& file) {
   const int fresh = open(file.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, S_IRUSR | S_IWUSR);
   if (fresh >= 0) close(fresh);
@@ -34,14 +35,18 @@ json::value parse_trace_line(const std::string& line, const std::string& where) 
 
 }  // namespace
 
-TraceWriter::TraceWriter(const std::string& file, const std::string& rule, const core::Settings& settings)
+TraceWriter::TraceWriter(const std::string& file, const std::string& rule,
+                         const core::Settings& settings)
     : file_(create_private_file(file)), out_(file) {
   if (!out_) throw FormError(file + ": can't be written");
-  out_ << json::serialize(json::object{{"trace", kTraceVersion}, {"rule", rule}, {"settings", to_json(settings)}}) << '\n';
+  out_ << json::serialize(json::object{
+              {"trace", kTraceVersion}, {"rule", rule}, {"settings", to_json(settings)}})
+       << '\n';
 }
 
 void TraceWriter::add(const core::Event& event, const core::Outcome& outcome) {
-  out_ << json::serialize(json::object{{"event", to_json(event)}, {"outcome", to_json(outcome)}}) << '\n';
+  out_ << json::serialize(json::object{{"event", to_json(event)}, {"outcome", to_json(outcome)}})
+       << '\n';
   ++events_;
 }
 
@@ -53,7 +58,8 @@ void TraceWriter::close() {
 
 bool TraceReader::is_trace(const std::string& file) {
   std::error_code error;
-  if (!std::filesystem::is_regular_file(file, error)) return false;  // opening a pipe blocks until the other end is open
+  // opening a pipe blocks until the other end is open
+  if (!std::filesystem::is_regular_file(file, error)) return false;
   std::ifstream in(file);
   std::string beginning(kTracePrefix.size(), '\0');
   in.read(beginning.data(), std::ssize(beginning));
@@ -66,9 +72,11 @@ TraceReader::TraceReader(const std::string& file) : file_(file), in_(file) {
   Fields fields(head, file_ + ":1");
   const json::value& version = fields.require("trace");
   if (version != kTraceVersion)
-    throw FormError(file_ + ":1: trace: version " + json::serialize(version) + " is not " + std::to_string(kTraceVersion));
+    throw FormError(file_ + ":1: trace: version " + json::serialize(version) + " is not " +
+                    std::to_string(kTraceVersion));
   const json::value* named = fields.find("rule");
-  const std::string rule = named ? Form<std::string>::read(*named, fields.path_of("rule")) : "strict";
+  const std::string rule =
+      named ? Form<std::string>::read(*named, fields.path_of("rule")) : "strict";
   rule_ = core::find_rule(rule);
   if (rule_ == nullptr) reject(fields.path_of("rule"), "no such rule; see: sidestep rules");
   settings_ = Form<core::Settings>::read(fields.require("settings"), fields.path_of("settings"));
@@ -83,8 +91,8 @@ bool TraceReader::read_line() {
 void TraceReader::read_end(Fields fields) {
   const std::size_t events = number_ - 2;  // without the first line and this one
   if (const json::value& announced = fields.require("end"); announced != events)
-    throw FormError(fields.path_of("end") + ": " + json::serialize(announced) + " events announced, but the trace has " +
-                    support::counted(events, "event"));
+    throw FormError(fields.path_of("end") + ": " + json::serialize(announced) +
+                    " events announced, but the trace has " + support::counted(events, "event"));
   fields.done();
   complete_ = true;
 }

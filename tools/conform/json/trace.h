@@ -1,5 +1,6 @@
-// Traces: files with the events that a producer's rule executed. The first line is {"trace":1,"rule":"strict","settings":{…}}. Each
-// event has a line {"event":{…},"outcome":{…}}. The last line is {"end":N}, with the number of events. Spec: spec/adapter.md, "Traces".
+// Traces: files with the events that a producer's rule executed. The first line is
+// {"trace":1,"rule":"strict","settings":{…}}. Each event has a line {"event":{…},"outcome":{…}}.
+// The last line is {"end":N}, with the number of events. Spec: spec/adapter.md, "Traces".
 #pragma once
 
 #include <cstddef>
@@ -7,8 +8,8 @@
 #include <optional>
 #include <string>
 
-#include "core/rule.h"
 #include "conform/json/json_form.h"
+#include "core/rule.h"
 
 namespace sidestep {
 class Fields;
@@ -47,7 +48,8 @@ class TraceReader {
 
   const core::Rule& rule() const { return *rule_; }
   const core::Settings& settings() const { return settings_; }
-  /// The next step. nullopt: the end. Throws FormError with file, line and part, also for an incomplete line.
+  /// The next step. nullopt: the end. Throws FormError with file, line and part, also for an
+  /// incomplete line.
   std::optional<TraceStep> next();
   /// After the last step: whether there was an end mark. Without it, lines may be missing.
   bool is_complete() const { return complete_; }

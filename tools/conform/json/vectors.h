@@ -15,10 +15,12 @@ struct TextFile {
   std::string name, text;
 };
 
-/// The path itself, or the *.json files of a folder except the schema, sorted by name. Throws FormError if there is none.
+/// The path itself, or the *.json files of a folder except the schema, sorted by name. Throws
+/// FormError if there is none.
 std::vector<std::string> vector_files(const std::string& path);
 
-/// The cases of all files, in order. Throws FormError for an invalid file, a duplicate id, or an unknown rule.
+/// The cases of all files, in order. Throws FormError for an invalid file, a duplicate id, or an
+/// unknown rule.
 std::vector<Case> read_vectors(const std::vector<TextFile>& files);
 /// The same for all vector files of these paths.
 std::vector<Case> load_vectors(const std::vector<std::string>& paths);

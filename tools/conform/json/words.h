@@ -19,13 +19,14 @@ template <class E>
 inline constexpr auto kWords = nullptr;
 
 template <>
-inline constexpr auto kWords<core::RouteQueryFailure> = std::to_array<Word<core::RouteQueryFailure>>({
-    {core::RouteQueryFailure::unknown_topic, "unknown_topic"},
-    {core::RouteQueryFailure::no_name_server, "no_name_server"},
-    {core::RouteQueryFailure::connect_failed, "connect_failed"},
-    {core::RouteQueryFailure::timed_out, "timed_out"},
-    {core::RouteQueryFailure::bad_answer, "bad_answer"},
-});
+inline constexpr auto kWords<core::RouteQueryFailure> =
+    std::to_array<Word<core::RouteQueryFailure>>({
+        {core::RouteQueryFailure::unknown_topic, "unknown_topic"},
+        {core::RouteQueryFailure::no_name_server, "no_name_server"},
+        {core::RouteQueryFailure::connect_failed, "connect_failed"},
+        {core::RouteQueryFailure::timed_out, "timed_out"},
+        {core::RouteQueryFailure::bad_answer, "bad_answer"},
+    });
 
 template <>
 inline constexpr auto kWords<core::Mode> = std::to_array<Word<core::Mode>>({

@@ -21,12 +21,15 @@ Case generate(const GenerateOptions& options, std::uint64_t seed, std::uint64_t 
   c.id = std::string(options.rule->name) + "-" + std::to_string(seed) + "-" + std::to_string(k);
   c.group = "selection";
   c.settings = random_settings(random, *options.rule);
-  if (!options.rule->strict()) c.settings.latency_switch = options.latency_switch.value_or(c.settings.latency_switch);
+  if (!options.rule->strict())
+    c.settings.latency_switch = options.latency_switch.value_or(c.settings.latency_switch);
   EventSource source(random, options, c.settings);
-  for (std::size_t tries = 0; tries < 20 * options.length && c.events.size() < options.length; ++tries) {
+  for (std::size_t tries = 0; tries < 20 * options.length && c.events.size() < options.length;
+       ++tries) {
     if (auto event = source.next()) c.events.push_back(std::move(*event));
     const bool last = c.events.size() + 1 >= options.length;
-    if (options.events.contains("state") && (last || random.percent(50)) && c.events.size() < options.length)
+    if (options.events.contains("state") && (last || random.percent(50)) &&
+        c.events.size() < options.length)
       c.events.emplace_back(core::Inspect{});
   }
   return c;

@@ -1,4 +1,5 @@
-// Random cases for `sidestep diff`, with many unusual values. Each case depends only on the seed and its number.
+// Random cases for `sidestep diff`, with many unusual values. Each case depends only on the seed
+// and its number.
 #pragma once
 
 #include <cstdint>
@@ -7,14 +8,15 @@
 #include <string>
 #include <vector>
 
-#include "core/executor.h"
 #include "conform/json/json_form.h"
+#include "core/executor.h"
 #include "support/random.h"
 
 namespace sidestep::conform {
 
 struct GenerateOptions {
-  const core::Rule* rule = nullptr;   ///< executes the events, so that later events suit earlier outcomes
+  /// executes the events, so that later events suit earlier outcomes
+  const core::Rule* rule = nullptr;
   std::set<std::string, std::less<>> events;  ///< words of the events that may occur
   std::size_t length = 30;                    ///< events per case
   std::optional<bool> latency_switch{};       ///< the only position that the client has
@@ -33,7 +35,8 @@ struct NamePool {
   bool strict = false;
 };
 
-/// Route data for some of the brokers: mostly valid, often unusual. Most have at most 12 queues, and a few of `strict` have 32 to 500.
+/// Route data for some of the brokers: mostly valid, often unusual. Most have at most 12 queues,
+/// and a few of `strict` have 32 to 500.
 core::RouteData random_route(support::Random& random, const NamePool& names);
 /// The same route, unchanged, in another order, or with another number.
 core::RouteData changed_route(support::Random& random, core::RouteData route);

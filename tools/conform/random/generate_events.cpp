@@ -12,8 +12,9 @@ namespace sidestep::conform {
 namespace {
 
 /// Limits of both latency tables, of isolations and of timeouts, in ms.
-const std::vector<std::int64_t> kDurations = {50,    100,   550,   1000,   1800,   2000,   3000, 5000, 6000, 10000,
-                                              15000, 30000, 60000, 120000, 180000, 600000, 10,   200,  500,  7000};
+const std::vector<std::int64_t> kDurations = {50,     100,    550,   1000,  1800,  2000,  3000,
+                                              5000,   6000,   10000, 15000, 30000, 60000, 120000,
+                                              180000, 600000, 10,    200,   500,   7000};
 
 constexpr std::int64_t kTimeLimit = std::int64_t{1} << 61;
 
@@ -35,13 +36,19 @@ NamePool random_name_pool(support::Random& random, const GenerateOptions& option
 
 }  // namespace
 
-EventSource::EventSource(support::Random& random, const GenerateOptions& options, const core::Settings& settings)
-    : random_(random), names_(random_name_pool(random, options)), options_(options), executor_(*options.rule, settings) {
+EventSource::EventSource(support::Random& random, const GenerateOptions& options,
+                         const core::Settings& settings)
+    : random_(random),
+      names_(random_name_pool(random, options)),
+      options_(options),
+      executor_(*options.rule, settings) {
   static const std::vector<WeightedKind> kAll = {
-      {"select", 34, &EventSource::select},     {"observe", 22, &EventSource::observe}, {"clock", 12, &EventSource::clock},
-      {"cursor", 6, &EventSource::cursor},      {"route", 5, &EventSource::route},      {"entropy", 5, &EventSource::entropy},
-      {"pick", 4, &EventSource::pick},          {"remove", 2, &EventSource::remove},    {"detect", 5, &EventSource::detect},
-      {"validate", 2, &EventSource::validate},  {"begin", 8, &EventSource::begin},      {"timer", 3, &EventSource::timer},
+      {"select", 34, &EventSource::select},     {"observe", 22, &EventSource::observe},
+      {"clock", 12, &EventSource::clock},       {"cursor", 6, &EventSource::cursor},
+      {"route", 5, &EventSource::route},        {"entropy", 5, &EventSource::entropy},
+      {"pick", 4, &EventSource::pick},          {"remove", 2, &EventSource::remove},
+      {"detect", 5, &EventSource::detect},      {"validate", 2, &EventSource::validate},
+      {"begin", 8, &EventSource::begin},        {"timer", 3, &EventSource::timer},
       {"switch", 1, &EventSource::turn_switch},
   };
   kinds_.reserve(kAll.size());
@@ -54,7 +61,8 @@ EventSource::EventSource(support::Random& random, const GenerateOptions& options
 
 std::optional<core::Event> EventSource::next() {
   core::Event event = draw();
-  if (!offered(word(event))) return std::nullopt;  // draw() may return another kind of event than it chose first
+  // draw() may return another kind of event than it chose first
+  if (!offered(word(event))) return std::nullopt;
   if (ill_formed(step(event))) return std::nullopt;
   return event;
 }
@@ -68,16 +76,22 @@ core::Outcome EventSource::step(const core::Event& event) {
 core::Event EventSource::draw() {
   if (routes_.empty() && offered("route")) return route();
   if (!sends_.empty() && random_.percent(60))
-    return send_event(std::next(sends_.begin(), random_.percent(50) ? 0 : std::ssize(sends_) - 1)->first);
+    return send_event(
+        std::next(sends_.begin(), random_.percent(50) ? 0 : std::ssize(sends_) - 1)->first);
   if (kinds_.empty()) return core::Inspect{};
   auto kind = kinds_.begin();
-  for (std::size_t left = random_.below(total_weight_); left >= (*kind)->weight; ++kind) left -= (*kind)->weight;
+  for (std::size_t left = random_.below(total_weight_); left >= (*kind)->weight; ++kind)
+    left -= (*kind)->weight;
   return (this->*(*kind)->make)();
 }
 
-core::Snapshot EventSource::state() { return std::get<core::Snapshot>(executor_.step(core::Inspect{})); }
+core::Snapshot EventSource::state() {
+  return std::get<core::Snapshot>(executor_.step(core::Inspect{}));
+}
 
-std::string EventSource::broker() { return random_.percent(97) ? random_.of(names_.brokers) : "unknown"; }
+std::string EventSource::broker() {
+  return random_.percent(97) ? random_.of(names_.brokers) : "unknown";
+}
 
 std::int64_t EventSource::duration() {
   const std::int64_t edge = random_.of(kDurations);
@@ -106,7 +120,8 @@ core::Event EventSource::clock() {
 
 core::Event EventSource::entropy() {
   core::SupplyEntropy event;
-  for (std::size_t i = random_.below(5); i > 0; --i) event.random_numbers.push_back(random_.int32_edge());
+  for (std::size_t i = random_.below(5); i > 0; --i)
+    event.random_numbers.push_back(random_.int32_edge());
   if (random_.percent(35)) event.shuffle = random_.some(names_.brokers, 80);
   return event;
 }
@@ -119,7 +134,8 @@ core::Event EventSource::cursor() {
   if (of_pick)
     event.slot = 0;
   else
-    event.topic = random_.percent(96) && !routes_.empty() ? routes_.begin()->first : random_.of(names_.topics);
+    event.topic = random_.percent(96) && !routes_.empty() ? routes_.begin()->first
+                                                          : random_.of(names_.topics);
   if (!of_pick && !routes_.contains(*event.topic)) return route();
   return event;
 }
@@ -129,7 +145,8 @@ core::Event EventSource::route() {
   event.topic = random_.of(names_.topics);
   const auto old = routes_.find(event.topic);
   if (random_.percent(4)) {
-    event.failure = random_.of(std::vector{core::RouteQueryFailure::unknown_topic, core::RouteQueryFailure::timed_out});
+    event.failure = random_.of(
+        std::vector{core::RouteQueryFailure::unknown_topic, core::RouteQueryFailure::timed_out});
     return event;
   }
   const bool follows = old != routes_.end() && random_.percent(50);
@@ -137,7 +154,8 @@ core::Event EventSource::route() {
     event.route = strict() ? next_route(random_, old->second) : changed_route(random_, old->second);
   else
     event.route = random_route(random_, names_);
-  if (random_.percent(8)) event.default_queue_nums = static_cast<std::int32_t>(random_.between(0, 5));
+  if (random_.percent(8))
+    event.default_queue_nums = static_cast<std::int32_t>(random_.between(0, 5));
   return event;
 }
 
@@ -145,8 +163,10 @@ core::Event EventSource::validate() { return random_message(random_); }
 
 core::Event EventSource::select() {
   core::Select event;
-  event.topic = random_.percent(75) && !routes_.empty() ? routes_.begin()->first : random_.of(names_.topics);
-  if (!routes_.contains(event.topic) && !random_.percent(10)) event.topic = routes_.empty() ? "T1" : routes_.begin()->first;
+  event.topic =
+      random_.percent(75) && !routes_.empty() ? routes_.begin()->first : random_.of(names_.topics);
+  if (!routes_.contains(event.topic) && !random_.percent(10))
+    event.topic = routes_.empty() ? "T1" : routes_.begin()->first;
   event.slot = slot();
   if (strict()) {
     if (random_.percent(50)) event.tried = random_.some(names_.brokers, 40);
@@ -167,7 +187,8 @@ core::Event EventSource::java_observation() {
   event.sent = std::clamp<std::int64_t>(now_ - latency, 0, kTimeLimit - 1);
   event.isolation = random_.percent(40);
   event.reachable = random_.percent(60);
-  event.what = *event.isolation ? core::ObservationKind::connect_refused : core::ObservationKind::answer;
+  event.what =
+      *event.isolation ? core::ObservationKind::connect_refused : core::ObservationKind::answer;
   return event;
 }
 
@@ -206,10 +227,14 @@ void EventSource::track(const core::Event& event, const core::Outcome& outcome) 
     slot = begin->slot;
     send_topics_[*slot] = begin->message.topic.value_or("");
   }
-  if (const auto* route = std::get_if<core::SetRoute>(&event); route != nullptr && route->for_send) slot = route->slot;
-  if (const auto* observe = std::get_if<core::Observe>(&event); observe != nullptr && !observe->broker) slot = observe->slot;
+  if (const auto* route = std::get_if<core::SetRoute>(&event); route != nullptr && route->for_send)
+    slot = route->slot;
+  if (const auto* observe = std::get_if<core::Observe>(&event);
+      observe != nullptr && !observe->broker)
+    slot = observe->slot;
   if (const auto* timer = std::get_if<core::Timer>(&event)) slot = timer->slot;
-  if (const auto* observe = std::get_if<core::Observe>(&event); slot && observe != nullptr && observe->what != core::ObservationKind::handed_off) {
+  if (const auto* observe = std::get_if<core::Observe>(&event);
+      slot && observe != nullptr && observe->what != core::ObservationKind::handed_off) {
     std::set<std::int32_t>& open = open_attempts_[*slot];
     if (!open.empty()) open.erase(observe->attempt != 0 ? observe->attempt : *open.rbegin());
   }
@@ -226,7 +251,10 @@ void EventSource::track_action(std::int32_t slot, const core::Outcome& action) {
     open_attempts_.erase(slot);
     return;
   }
-  if (strict()) ends_[slot] = now_ + (waiting != nullptr ? waiting->limit : attempt != nullptr ? attempt->limit : route_query->limit);
+  if (strict())
+    ends_[slot] = now_ + (waiting != nullptr   ? waiting->limit
+                          : attempt != nullptr ? attempt->limit
+                                               : route_query->limit);
   if (strict() && attempt != nullptr) open_attempts_[slot].insert(attempt->attempt);
   if (strict() || waiting == nullptr) sends_.insert_or_assign(slot, action);
 }

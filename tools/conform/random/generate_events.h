@@ -1,5 +1,5 @@
-// Generates random events one by one. It executes them on a core, so that later events suit earlier outcomes: an answer for a send that
-// waits, or the moment at which an isolation ends.
+// Generates random events one by one. It executes them on a core, so that later events suit earlier
+// outcomes: an answer for a send that waits, or the moment at which an isolation ends.
 #pragma once
 
 #include <map>
@@ -12,11 +12,13 @@ namespace sidestep::conform {
 
 class EventSource {
  public:
-  EventSource(support::Random& random, const GenerateOptions& options, const core::Settings& settings);
+  EventSource(support::Random& random, const GenerateOptions& options,
+              const core::Settings& settings);
   /// The next event. nullopt: the chosen event was ill-formed, try again.
   std::optional<core::Event> next();
 
-  /// next() in two parts, for callers that change the event in between. draw() may return an ill-formed event, and step() executes it.
+  /// next() in two parts, for callers that change the event in between. draw() may return an
+  /// ill-formed event, and step() executes it.
   core::Event draw();
   core::Outcome step(const core::Event& event);
 
@@ -70,9 +72,11 @@ class EventSource {
   core::Executor executor_;
   std::int64_t now_ = 0;
   std::map<std::string, core::RouteData> routes_;  ///< the last route of each topic
-  std::map<std::int32_t, core::Outcome> sends_;    ///< by slot: the latest action of its send; for Java releases not a Waiting
-  std::map<std::int32_t, std::int64_t> ends_;      ///< `strict`, by slot: when its send needs a timer
-  std::map<std::int32_t, std::set<std::int32_t>> open_attempts_;  ///< `strict`, by slot: their numbers
+  /// by slot: the latest action of its send; for Java releases not a Waiting
+  std::map<std::int32_t, core::Outcome> sends_;
+  std::map<std::int32_t, std::int64_t> ends_;  ///< `strict`, by slot: when its send needs a timer
+  /// `strict`, by slot: their numbers
+  std::map<std::int32_t, std::set<std::int32_t>> open_attempts_;
   std::map<std::int32_t, std::string> send_topics_;
   core::Observe last_observation_;  ///< the last observation of any send
 };

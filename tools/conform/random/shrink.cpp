@@ -1,4 +1,5 @@
-// Simplifies values in their JSON form. The JSON reader then refuses the variants that are not events.
+// Simplifies values in their JSON form. The JSON reader then refuses the variants that are not
+// events.
 #include "conform/random/shrink.h"
 
 #include <algorithm>

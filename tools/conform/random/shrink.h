@@ -12,11 +12,12 @@ namespace sidestep::conform {
 /// Whether each candidate still fails. The result may be shorter: missing answers count as false.
 using StillFails = std::function<std::vector<bool>(const std::vector<Case>& candidates)>;
 
-/// The smallest failing case found until `deadline`. Deletes events, first in chunks, and simplifies values. Drops the expectations.
+/// The smallest failing case found until `deadline`. Deletes events, first in chunks, and
+/// simplifies values. Drops the expectations.
 Case shrink(Case c, const StillFails& still_fails, std::chrono::steady_clock::time_point deadline);
 
-/// Simpler variants of a JSON value, simplest first: integers nearer to 0, false for true, arrays and objects without one part or with a
-/// simpler part.
+/// Simpler variants of a JSON value, simplest first: integers nearer to 0, false for true, arrays
+/// and objects without one part or with a simpler part.
 std::vector<boost::json::value> simpler(const boost::json::value& value);
 
 }  // namespace sidestep::conform

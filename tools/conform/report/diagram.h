@@ -1,4 +1,5 @@
-// A step of a failing case as a picture: the topic's queues by broker, and the state of each broker. The HTML report draws it.
+// A step of a failing case as a picture: the topic's queues by broker, and the state of each
+// broker. The HTML report draws it.
 #pragma once
 
 #include <set>

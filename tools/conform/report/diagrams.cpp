@@ -14,27 +14,32 @@ const core::QueueName* queue_in(const core::Outcome& outcome) {
   return nullptr;
 }
 
-void add_label(StepDiagram& diagram, const core::Outcome& outcome, const char* words, bool wrong = false) {
-  if (const core::QueueName* queue = queue_in(outcome)) diagram.labels.push_back({*queue, words, wrong});
+void add_label(StepDiagram& diagram, const core::Outcome& outcome, const char* words,
+               bool wrong = false) {
+  if (const core::QueueName* queue = queue_in(outcome))
+    diagram.labels.push_back({*queue, words, wrong});
 }
 
 /// The topic that an event names, or the one before it.
 std::string topic_after(const core::Event& event, std::string before) {
   if (const auto* route = std::get_if<core::SetRoute>(&event)) return route->topic;
   if (const auto* select = std::get_if<core::Select>(&event)) return select->topic;
-  if (const auto* begin = std::get_if<core::Begin>(&event)) return begin->message.topic.value_or("");
+  if (const auto* begin = std::get_if<core::Begin>(&event))
+    return begin->message.topic.value_or("");
   return before;
 }
 
 void show_state(StepDiagram& diagram, const core::Snapshot& state, const std::string& topic) {
-  if (const auto found = state.topics.find(topic); found != state.topics.end()) diagram.queues = found->second.queues;
+  if (const auto found = state.topics.find(topic); found != state.topics.end())
+    diagram.queues = found->second.queues;
   for (const auto& [broker, item] : state.items)
     if (!item.available) diagram.isolated.insert(broker);
 }
 
 }  // namespace
 
-std::vector<StepDiagram> diagrams_of(const Case& sent, const std::string& rule, const std::vector<core::Outcome>& outcomes,
+std::vector<StepDiagram> diagrams_of(const Case& sent, const std::string& rule,
+                                     const std::vector<core::Outcome>& outcomes,
                                      const Difference& difference) {
   core::Executor executor(*core::find_rule(rule), sent.settings);
   std::vector<StepDiagram> diagrams;

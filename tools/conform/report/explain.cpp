@@ -6,8 +6,8 @@
 
 #include "conform/plan.h"
 #include "conform/report/describe.h"
-#include "support/text.h"
 #include "core/executor.h"
+#include "support/text.h"
 
 namespace sidestep::conform {
 namespace {
@@ -15,18 +15,21 @@ namespace {
 /// Executes a case for one rule and describes each step.
 class Explainer {
  public:
-  Explainer(const core::Rule& rule, const core::Settings& settings) : name_(rule.name), executor_(rule, settings) {}
+  Explainer(const core::Rule& rule, const core::Settings& settings)
+      : name_(rule.name), executor_(rule, settings) {}
 
   const std::string& name() const { return name_; }
 
   /// Executes an event and describes what happened.
   std::vector<std::string> step(const core::Event& event) {
-    if (const auto* begin = std::get_if<core::Begin>(&event)) send_topics_[begin->slot] = begin->message.topic.value_or("");
+    if (const auto* begin = std::get_if<core::Begin>(&event))
+      send_topics_[begin->slot] = begin->message.topic.value_or("");
     const core::Snapshot before = state();
     const std::string topic = topic_of(event);
     const core::Outcome outcome = executor_.step(event);
     std::vector<std::string> lines;
-    for (const core::ProbeNote& note : executor_.notes()) lines.push_back(describe_probe(note, before, topic));
+    for (const core::ProbeNote& note : executor_.notes())
+      lines.push_back(describe_probe(note, before, topic));
     if (!std::holds_alternative<core::Done>(outcome)) lines.push_back("=> " + describe(outcome));
     const std::string change = describe_change(before, state());
     for (std::size_t at = 0; !change.empty() && at != std::string::npos;) {
@@ -52,10 +55,12 @@ class Explainer {
     return found == send_topics_.end() ? "" : found->second;
   }
 
-  static std::string describe_probe(const core::ProbeNote& note, const core::Snapshot& before, const std::string& topic) {
+  static std::string describe_probe(const core::ProbeNote& note, const core::Snapshot& before,
+                                    const std::string& topic) {
     if (note.position == core::kNoPosition) return std::string(note.text);
     const auto found = before.topics.find(topic);
-    std::string words = "index " + std::to_string(note.index) + ", position " + std::to_string(note.position);
+    std::string words =
+        "index " + std::to_string(note.index) + ", position " + std::to_string(note.position);
     if (found != before.topics.end() && note.position < found->second.queues.size())
       words += ", queue " + describe(found->second.queues[note.position]);
     return words.append(": ").append(note.text);
@@ -67,7 +72,8 @@ class Explainer {
 };
 
 /// The requirements of the case that apply to at least one of the rules.
-std::vector<std::string> requirements_of_any(const Case& c, const std::vector<const core::Rule*>& rules) {
+std::vector<std::string> requirements_of_any(const Case& c,
+                                             const std::vector<const core::Rule*>& rules) {
   std::vector<std::string> ids = c.requirements;
   std::erase_if(ids, [&](const std::string& id) {
     return std::ranges::none_of(rules, [&](const core::Rule* rule) {
@@ -84,7 +90,8 @@ std::string heading(const Case& c, const std::vector<const core::Rule*>& rules) 
   const std::vector<std::string> requirements = requirements_of_any(c, rules);
   if (!requirements.empty()) text += "requirements: " + support::join(requirements, ", ") + "\n";
   if (!c.issue.empty()) text += "public report: " + c.issue + "\n";
-  if (c.settings == core::Settings{} && rules.size() == 1 && rules.front()->strict()) return text + "\n";
+  if (c.settings == core::Settings{} && rules.size() == 1 && rules.front()->strict())
+    return text + "\n";
   return text + "settings: " + describe(c.settings) + "\n\n";
 }
 
@@ -119,7 +126,8 @@ std::string explain(const Case& c, const std::vector<const core::Rule*>& rules) 
     if (behaviours.size() > 1 && first_different_event == 0) first_different_event = i + 1;
     for (const Behaviour& behaviour : behaviours) {
       if (behaviours.size() > 1) text += "   " + support::join(behaviour.names, ", ") + ":\n";
-      for (const std::string& line : behaviour.lines) text += std::string(behaviours.size() > 1 ? "     " : "   ") + line + "\n";
+      for (const std::string& line : behaviour.lines)
+        text += std::string(behaviours.size() > 1 ? "     " : "   ") + line + "\n";
     }
   }
   if (rules.size() == 1) return text + "\nexplained for " + explainers.front().name() + "\n";
@@ -127,7 +135,9 @@ std::string explain(const Case& c, const std::vector<const core::Rule*>& rules) 
   names.reserve(explainers.size());
   for (const Explainer& explainer : explainers) names.push_back(explainer.name());
   return text + "\nexplained for " + support::join(names, ", ") + "; " +
-         (first_different_event == 0 ? "no difference" : "the first difference is at event " + std::to_string(first_different_event)) +
+         (first_different_event == 0
+              ? "no difference"
+              : "the first difference is at event " + std::to_string(first_different_event)) +
          "\n";
 }
 

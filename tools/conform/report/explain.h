@@ -1,11 +1,12 @@
-// Explains a case step by step: each probe, the requirement that decides, and what changes. Shows where several rules differ.
+// Explains a case step by step: each probe, the requirement that decides, and what changes. Shows
+// where several rules differ.
 #pragma once
 
 #include <string>
 #include <vector>
 
-#include "core/rule.h"
 #include "conform/json/json_form.h"
+#include "core/rule.h"
 
 namespace sidestep::conform {
 

@@ -4,8 +4,8 @@
 
 #include "conform/plan.h"
 #include "conform/report/describe.h"
-#include "support/text.h"
 #include "protocol/json/printable.h"
+#include "support/text.h"
 
 namespace sidestep::conform {
 namespace {
@@ -14,10 +14,12 @@ namespace {
 constexpr std::size_t kLongestLine = 4000;
 
 void add_events(const FailedCase& failure, std::vector<std::string>& lines) {
-  const std::size_t shown = failure.difference ? failure.difference->event + 1 : failure.sent.size();
+  const std::size_t shown =
+      failure.difference ? failure.difference->event + 1 : failure.sent.size();
   for (std::size_t i = 0; i < shown; ++i) {
     std::string line = "  " + std::to_string(i + 1) + ". " + describe(failure.sent[i]);
-    const bool show_outcome = failure.difference && i + 1 < shown && !std::holds_alternative<core::Done>(failure.result.outcomes[i]);
+    const bool show_outcome = failure.difference && i + 1 < shown &&
+                              !std::holds_alternative<core::Done>(failure.result.outcomes[i]);
     if (show_outcome) line += "  ->  " + describe(failure.result.outcomes[i]);
     lines.push_back(in_brief(line, kLongestLine));
   }
@@ -26,9 +28,12 @@ void add_events(const FailedCase& failure, std::vector<std::string>& lines) {
 }  // namespace
 
 std::vector<std::string> difference_lines(const Difference& difference) {
-  const auto as_json = [](const core::Outcome& outcome) { return boost::json::serialize(to_json(outcome)); };
-  std::vector<std::string> lines = {"  expected  " + describe(difference.expected), "            " + as_json(difference.expected),
-                                    "  got       " + describe(difference.got), "            " + as_json(difference.got)};
+  const auto as_json = [](const core::Outcome& outcome) {
+    return boost::json::serialize(to_json(outcome));
+  };
+  std::vector<std::string> lines = {
+      "  expected  " + describe(difference.expected), "            " + as_json(difference.expected),
+      "  got       " + describe(difference.got), "            " + as_json(difference.got)};
   for (std::string& line : lines) line = in_brief(line, kLongestLine);
   return lines;
 }
@@ -47,8 +52,8 @@ std::vector<std::string> describe_failure(const FailedCase& failure) {
     return lines;
   }
   const std::string& member = failure.difference->member;
-  lines.push_back("at event " + std::to_string(failure.difference->event + 1) + (member.empty() ? "" : ", in " + in_brief(member, 200)) +
-                  ":");
+  lines.push_back("at event " + std::to_string(failure.difference->event + 1) +
+                  (member.empty() ? "" : ", in " + in_brief(member, 200)) + ":");
   for (std::string& line : difference_lines(*failure.difference)) lines.push_back(std::move(line));
   return lines;
 }

@@ -18,8 +18,8 @@ struct FailedCase {
   const std::optional<Difference>& difference;  ///< nullopt: the adapter gave no outcomes
 };
 
-/// Describes a failing case line by line: its purpose, the events, and the first wrong outcome or how the adapter failed. Long lines are
-/// cut, because an adapter can answer anything.
+/// Describes a failing case line by line: its purpose, the events, and the first wrong outcome or
+/// how the adapter failed. Long lines are cut, because an adapter can answer anything.
 std::vector<std::string> describe_failure(const FailedCase& failure);
 
 /// The expected and the wrong outcome, each in words and as JSON.

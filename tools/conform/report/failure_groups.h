@@ -12,7 +12,8 @@ namespace sidestep::conform {
 struct FailureGroup {
   std::string requirement;  ///< empty: the cases name none
   Impact impact = Impact::wrong_state;
-  std::vector<const CaseReport*> cases;  ///< the best example first: not a known failure, short, with a public report
+  /// the best example first: not a known failure, short, with a public report
+  std::vector<const CaseReport*> cases;
 
   /// "ST-35, 17 cases: sends fail that could succeed"
   std::string title() const;

@@ -15,11 +15,13 @@ const core::QueueName* queue_of(const core::Outcome& outcome) {
 
 /// Whether the message may still be stored after this outcome.
 bool send_continues(const core::Outcome& outcome) {
-  return queue_of(outcome) != nullptr || std::holds_alternative<core::RouteQuery>(outcome) || std::holds_alternative<core::Waiting>(outcome);
+  return queue_of(outcome) != nullptr || std::holds_alternative<core::RouteQuery>(outcome) ||
+         std::holds_alternative<core::Waiting>(outcome);
 }
 
 bool send_ends(const core::Outcome& outcome) {
-  return std::holds_alternative<core::Finished>(outcome) || std::holds_alternative<core::None>(outcome) ||
+  return std::holds_alternative<core::Finished>(outcome) ||
+         std::holds_alternative<core::None>(outcome) ||
          std::holds_alternative<core::Fault>(outcome);
 }
 
@@ -29,10 +31,13 @@ Impact impact_of(const Difference& difference) {
   if (send_continues(difference.expected) && send_ends(difference.got)) return Impact::send_fails;
   const core::QueueName* wanted = queue_of(difference.expected);
   const core::QueueName* taken = queue_of(difference.got);
-  if (wanted != nullptr && taken != nullptr && wanted->broker != taken->broker) return Impact::wrong_broker;
+  if (wanted != nullptr && taken != nullptr && wanted->broker != taken->broker)
+    return Impact::wrong_broker;
   if (wanted != nullptr && taken != nullptr && wanted->id != taken->id) return Impact::wrong_queue;
   if (std::holds_alternative<core::Published>(difference.expected)) return Impact::wrong_list;
-  return send_continues(difference.expected) || send_ends(difference.expected) ? Impact::wrong_end : Impact::wrong_state;
+  return send_continues(difference.expected) || send_ends(difference.expected)
+             ? Impact::wrong_end
+             : Impact::wrong_state;
 }
 
 std::string_view describe(Impact impact) {

@@ -8,7 +8,8 @@
 namespace sidestep::conform {
 namespace {
 
-constexpr std::size_t kLongestBlock = 4000;  ///< bytes; GitHub refuses a comment of more than 65,536 characters
+/// bytes; GitHub refuses a comment of more than 65,536 characters
+constexpr std::size_t kLongestBlock = 4000;
 
 /// A block of text between fences that are longer than any in it.
 std::string fenced(const std::string& text) {
@@ -31,7 +32,9 @@ std::string in_markdown(const std::string& text) {
 std::string foldable(const std::string& title, const std::string& text) {
   const std::string whole = printable(text);
   return "\n<details><summary>" + title + "</summary>\n\n" +
-         fenced(whole.size() > kLongestBlock ? printable(whole.substr(0, kLongestBlock)) + "…" : whole) + "\n</details>\n";
+         fenced(whole.size() > kLongestBlock ? printable(whole.substr(0, kLongestBlock)) + "…"
+                                             : whole) +
+         "\n</details>\n";
 }
 
 void write_text(const std::string& text, const std::string& file) {

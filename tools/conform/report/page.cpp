@@ -55,7 +55,8 @@ std::vector<const QueueLabel*> labels_of(const StepDiagram& diagram, const core:
   return labels;
 }
 
-void add_queues(pugi::xml_node box, const StepDiagram& diagram, const std::set<core::QueueName>& queues) {
+void add_queues(pugi::xml_node box, const StepDiagram& diagram,
+                const std::set<core::QueueName>& queues) {
   pugi::xml_node list = box.append_child("ul");
   list.append_attribute("class") = "queues";
   std::size_t shown = 0, hidden = 0;
@@ -66,8 +67,10 @@ void add_queues(pugi::xml_node box, const StepDiagram& diagram, const std::set<c
       continue;
     }
     pugi::xml_node item =
-        add_text(list, "li", std::to_string(queue.id) + (labels.empty() ? "" : " "), labels.empty() ? "queue" : "queue used");
-    for (const QueueLabel* label : labels) add_text(item, "span", label->text, label->wrong ? "mark wrong" : "mark");
+        add_text(list, "li", std::to_string(queue.id) + (labels.empty() ? "" : " "),
+                 labels.empty() ? "queue" : "queue used");
+    for (const QueueLabel* label : labels)
+      add_text(item, "span", label->text, label->wrong ? "mark wrong" : "mark");
   }
   if (hidden > 0) add_text(list, "li", "and " + std::to_string(hidden) + " more", "faint");
 }
@@ -83,7 +86,8 @@ void add_brokers(pugi::xml_node step, const StepDiagram& diagram) {
   for (const auto& [name, queues] : brokers) {
     ConditionStyle look{"broker up", "is up"};
     if (diagram.isolated.contains(name)) look = {"broker isolated", "is isolated"};
-    if (brokers.size() > listed && std::ranges::find(diagram.queues, name, &core::QueueName::broker) == diagram.queues.end())
+    if (brokers.size() > listed &&
+        std::ranges::find(diagram.queues, name, &core::QueueName::broker) == diagram.queues.end())
       look = {"broker unlisted", "is not in the list"};
     pugi::xml_node box = row.append_child("div");
     box.append_attribute("class") = look.style;
@@ -95,7 +99,8 @@ void add_brokers(pugi::xml_node step, const StepDiagram& diagram) {
 
 }  // namespace
 
-pugi::xml_node add_text(pugi::xml_node parent, const char* tag, const std::string& text, const char* style) {
+pugi::xml_node add_text(pugi::xml_node parent, const char* tag, const std::string& text,
+                        const char* style) {
   pugi::xml_node node = parent.append_child(tag);
   if (style != nullptr) node.append_attribute("class") = style;
   node.append_child(pugi::node_pcdata).set_value(printable(text).c_str());

@@ -10,7 +10,8 @@
 namespace sidestep::conform {
 
 /// Appends an element with text of any origin. `style` is a class of the page's style sheet.
-pugi::xml_node add_text(pugi::xml_node parent, const char* tag, const std::string& text, const char* style = nullptr);
+pugi::xml_node add_text(pugi::xml_node parent, const char* tag, const std::string& text,
+                        const char* style = nullptr);
 
 /// Draws the queues and brokers of each step.
 void add_diagrams(pugi::xml_node parent, const std::vector<StepDiagram>& diagrams);

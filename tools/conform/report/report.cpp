@@ -5,9 +5,9 @@
 #include <map>
 
 #include "conform/report/failure_groups.h"
-#include "support/text.h"
 #include "core/rule.h"
 #include "protocol/json/printable.h"
+#include "support/text.h"
 
 namespace sidestep::conform {
 namespace {
@@ -15,7 +15,9 @@ namespace {
 /// The state that an adapter does not expose. Empty: it exposes everything.
 std::string unexposed_state(const Hello& hello) {
   std::string words;
-  const auto add = [&words](const std::string& word) { words += (words.empty() ? "" : ", ") + word; };
+  const auto add = [&words](const std::string& word) {
+    words += (words.empty() ? "" : ", ") + word;
+  };
   for (const char* part : {"queues", "cursor", "items", "pick"}) {
     const bool has_none = std::string_view(part) == "pick" && hello.rule == "strict";
     if (!exposes_part(hello, part) && !has_none) add(part);
@@ -28,14 +30,17 @@ std::vector<std::string> summary_lines(const Report& report) {
   std::vector<std::string> lines;
   for (const Hello& hello : report.adapters) {
     const std::string edition = ", edition " + std::to_string(core::kStrictEdition);
-    lines.push_back(hello.name + " " + hello.version + ", rule " + hello.rule + (hello.rule == "strict" ? edition : ""));
+    lines.push_back(hello.name + " " + hello.version + ", rule " + hello.rule +
+                    (hello.rule == "strict" ? edition : ""));
     if (hello.edition.value_or(core::kStrictEdition) != core::kStrictEdition)
-      lines.push_back("The adapter has edition " + std::to_string(*hello.edition) + " of strict. CHANGELOG.md says what changed.");
+      lines.push_back("The adapter has edition " + std::to_string(*hello.edition) +
+                      " of strict. CHANGELOG.md says what changed.");
     if (const std::string words = unexposed_state(hello); !words.empty())
       lines.push_back("Not exposed by the adapter, so not checked: " + words);
     for (const char* optional : {"handed_off", "closed_fresh"})
       if (hello.rule == "strict" && hello.lacks.contains(optional))
-        lines.push_back(std::string("The adapter lacks ") + optional + ", which is optional. Cases that depend on it are not counted.");
+        lines.push_back(std::string("The adapter lacks ") + optional +
+                        ", which is optional. Cases that depend on it are not counted.");
   }
   return lines;
 }
@@ -50,7 +55,8 @@ std::string examples(const std::vector<const CaseReport*>& cases) {
   for (std::size_t i = 1; i < cases.size() && i <= kMaxOtherCases; ++i)
     others.push_back(cases[i]->original->id + (cases[i]->known ? " (known)" : ""));
   if (cases.size() > kMaxOtherCases + 1)
-    others.push_back("and " + std::to_string(cases.size() - kMaxOtherCases - 1) + " more (--html and --junit list all)");
+    others.push_back("and " + std::to_string(cases.size() - kMaxOtherCases - 1) +
+                     " more (--html and --junit list all)");
   return text + "Also: " + support::join(others, "; ") + "\n";
 }
 
@@ -59,7 +65,8 @@ std::string failures_text(const Report& report) {
   for (const FailureGroup& group : group_failures(report)) {
     text += text.empty() ? "\nFailures, the worst for users first:\n" : "";
     const std::string known_bug = group.known_bug();
-    text += "\n== " + group.title() + "\n" + (known_bug.empty() ? "" : known_bug + "\n") + examples(group.cases);
+    text += "\n== " + group.title() + "\n" + (known_bug.empty() ? "" : known_bug + "\n") +
+            examples(group.cases);
   }
   return text;
 }
@@ -68,7 +75,8 @@ std::string adapter_text(const Report& report) {
   const std::vector<std::string> lines = adapter_errors(report);
   if (lines.empty()) return "";
   const std::vector<const CaseReport*> cases = failures_of_adapter(report);
-  return "\n" + std::string(kAdapterErrors) + ":\n" + support::join(lines, "\n") + "\n" + (cases.empty() ? "" : "\n" + examples(cases));
+  return "\n" + std::string(kAdapterErrors) + ":\n" + support::join(lines, "\n") + "\n" +
+         (cases.empty() ? "" : "\n" + examples(cases));
 }
 
 void add_to(GroupCount& count, CaseStatus status) {
@@ -119,26 +127,29 @@ std::vector<std::string> adapter_errors(const Report& report) {
   std::vector<std::string> lines;
   lines.reserve(found.size());
   for (const auto& [what, errors] : found)
-    lines.push_back("the adapter " + what.first + " " + support::counted(errors.times, "time") + ": " + what.second + ", first in " +
-                    errors.first_case + (errors.last_stderr_line.empty() ? "" : "; stderr: " + errors.last_stderr_line));
+    lines.push_back(
+        "the adapter " + what.first + " " + support::counted(errors.times, "time") + ": " +
+        what.second + ", first in " + errors.first_case +
+        (errors.last_stderr_line.empty() ? "" : "; stderr: " + errors.last_stderr_line));
   for (const std::string& incident : report.incidents) lines.push_back("incident: " + incident);
   return lines;
 }
 
 std::vector<std::vector<std::string>> count_rows(const Report& report) {
-  std::vector<std::vector<std::string>> rows{{"rule", "group", "executed", "passed", "failed", "skipped"}};
+  std::vector<std::vector<std::string>> rows{
+      {"rule", "group", "executed", "passed", "failed", "skipped"}};
   const bool all_ran = report.count(CaseStatus::not_run) == 0;
   if (!all_ran) rows.front().emplace_back("not run");
   GroupCount total{"total", "", 0, 0, 0, 0, 0};
   const auto add = [&](const GroupCount& c) {
-    rows.push_back(
-        {c.rule, c.group, std::to_string(c.executed), std::to_string(c.passed), std::to_string(c.failed), std::to_string(c.skipped)});
+    rows.push_back({c.rule, c.group, std::to_string(c.executed), std::to_string(c.passed),
+                    std::to_string(c.failed), std::to_string(c.skipped)});
     if (!all_ran) rows.back().push_back(std::to_string(c.not_run));
   };
   for (const GroupCount& c : count_groups(report)) {
     add(c);
-    total.executed += c.executed, total.passed += c.passed, total.failed += c.failed, total.skipped += c.skipped,
-        total.not_run += c.not_run;
+    total.executed += c.executed, total.passed += c.passed, total.failed += c.failed,
+        total.skipped += c.skipped, total.not_run += c.not_run;
   }
   add(total);
   return rows;
@@ -165,20 +176,25 @@ std::vector<std::pair<std::string, std::size_t>> count_skips(const Report& repor
 }
 
 std::string title_of(const Report& report) {
-  return report.adapters.empty() ? "sidestep check" : report.adapters.front().name + " " + report.adapters.front().version;
+  return report.adapters.empty()
+             ? "sidestep check"
+             : report.adapters.front().name + " " + report.adapters.front().version;
 }
 
 std::string summary_of(const Report& report) {
-  const std::string counts = support::counted(report.count(CaseStatus::passed), "case") + " passed, " +
-                             std::to_string(report.count(CaseStatus::failed)) + " failed, " +
-                             std::to_string(report.count(CaseStatus::skipped)) + " skipped";
+  const std::string counts = support::counted(report.count(CaseStatus::passed), "case") +
+                             " passed, " + std::to_string(report.count(CaseStatus::failed)) +
+                             " failed, " + std::to_string(report.count(CaseStatus::skipped)) +
+                             " skipped";
   const std::size_t not_run = report.count(CaseStatus::not_run);
   return counts + (not_run > 0 ? ", " + std::to_string(not_run) + " not run" : "") + ".";
 }
 
 std::string report_text(const Report& report) {
-  std::string text = support::join(summary_lines(report), "\n") + "\n\n" + support::table(count_rows(report), 2);
-  for (const auto& [reason, number] : count_skips(report)) text += "skipped, " + reason + ": " + support::counted(number, "case") + "\n";
+  std::string text =
+      support::join(summary_lines(report), "\n") + "\n\n" + support::table(count_rows(report), 2);
+  for (const auto& [reason, number] : count_skips(report))
+    text += "skipped, " + reason + ": " + support::counted(number, "case") + "\n";
   for (const std::string& entry : report.stale) text += "\nstale known failure: " + entry + "\n";
   return printable(text + failures_text(report) + adapter_text(report));
 }

@@ -28,12 +28,14 @@ std::string title_of(const Report& report);
 std::string summary_of(const Report& report);
 
 /// The heading of errors that are no verdict about the client.
-inline constexpr std::string_view kAdapterErrors = "Errors of the adapter (a crash may also be one of the client)";
-/// Describes how often and how the adapter crashed, hung, refused a case or violated the protocol: the first case, and the last line of
-/// stderr. Then come the failures that no case caused.
+inline constexpr std::string_view kAdapterErrors =
+    "Errors of the adapter (a crash may also be one of the client)";
+/// Describes how often and how the adapter crashed, hung, refused a case or violated the protocol:
+/// the first case, and the last line of stderr. Then come the failures that no case caused.
 std::vector<std::string> adapter_errors(const Report& report);
 
-/// A table of the results, the skipped cases, the failures by requirement, and the errors of the adapter.
+/// A table of the results, the skipped cases, the failures by requirement, and the errors of the
+/// adapter.
 std::string report_text(const Report& report);
 
 /// All throw std::runtime_error if the file can't be written.

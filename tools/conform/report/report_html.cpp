@@ -10,7 +10,8 @@ namespace {
 void add_table(pugi::xml_node body, const Report& report) {
   pugi::xml_node table = body.append_child("table");
   pugi::xml_node head = table.append_child("tr");
-  for (const char* column : {"rule", "group", "executed", "passed", "failed", "skipped", "not run"}) add_text(head, "th", column);
+  for (const char* column : {"rule", "group", "executed", "passed", "failed", "skipped", "not run"})
+    add_text(head, "th", column);
   for (const GroupCount& count : count_groups(report)) {
     pugi::xml_node row = table.append_child("tr");
     add_text(row, "td", count.rule);
@@ -23,7 +24,8 @@ void add_table(pugi::xml_node body, const Report& report) {
   }
 }
 
-void add_list(pugi::xml_node body, const std::string& title, const std::vector<std::string>& lines) {
+void add_list(pugi::xml_node body, const std::string& title,
+              const std::vector<std::string>& lines) {
   if (lines.empty()) return;
   add_text(body, "h2", title);
   pugi::xml_node list = body.append_child("ul");
@@ -34,7 +36,8 @@ void add_cases(pugi::xml_node body, const std::vector<const CaseReport*>& cases)
   for (const CaseReport* c : cases) {
     pugi::xml_node details = body.append_child("details");
     if (c == cases.front()) details.append_attribute("open") = "open";
-    add_text(details, "summary", c->original->id + " (" + c->rule + ")" + (c->known ? ", known" : ""));
+    add_text(details, "summary",
+             c->original->id + " (" + c->rule + ")" + (c->known ? ", known" : ""));
     if (!c->diagrams.empty()) add_diagrams(details, c->diagrams);
     add_text(details, "pre", support::join(c->description, "\n"));
   }
@@ -43,7 +46,8 @@ void add_cases(pugi::xml_node body, const std::vector<const CaseReport*>& cases)
 void add_failures(pugi::xml_node body, const Report& report) {
   for (const FailureGroup& group : group_failures(report)) {
     add_text(body, "h2", group.title());
-    if (const std::string known_bug = group.known_bug(); !known_bug.empty()) add_text(body, "p", known_bug);
+    if (const std::string known_bug = group.known_bug(); !known_bug.empty())
+      add_text(body, "p", known_bug);
     add_cases(body, group.cases);
   }
   add_list(body, std::string(kAdapterErrors), adapter_errors(report));
@@ -58,7 +62,8 @@ void write_html(const Report& report, const std::string& file) {
   add_text(body, "p", summary_of(report), report.clean() ? "good" : "bad");
   add_table(body, report);
   std::vector<std::string> skips;
-  for (const auto& [reason, number] : count_skips(report)) skips.push_back(reason + ": " + support::counted(number, "case"));
+  for (const auto& [reason, number] : count_skips(report))
+    skips.push_back(reason + ": " + support::counted(number, "case"));
   add_list(body, "Skipped", skips);
   add_list(body, "Stale known failures", report.stale);
   add_failures(body, report);

@@ -5,8 +5,8 @@
 #include <stdexcept>
 
 #include "conform/report/report.h"
-#include "support/text.h"
 #include "protocol/json/printable.h"
+#include "support/text.h"
 
 namespace sidestep::conform {
 namespace {
@@ -31,13 +31,16 @@ void add_case(pugi::xml_node suite, const CaseReport& c) {
   pugi::xml_node test = suite.append_child("testcase");
   set(test, "classname", c.rule + "." + c.original->group);
   set(test, "name", c.original->id);
-  if (c.status == CaseStatus::skipped || c.status == CaseStatus::not_run) set(test.append_child("skipped"), "message", c.reason);
-  if (c.status == CaseStatus::failed && c.known) set(test.append_child("skipped"), "message", "known failure");
+  if (c.status == CaseStatus::skipped || c.status == CaseStatus::not_run)
+    set(test.append_child("skipped"), "message", c.reason);
+  if (c.status == CaseStatus::failed && c.known)
+    set(test.append_child("skipped"), "message", "known failure");
   if (c.status == CaseStatus::failed && !c.known) add_failure(test, c);
 }
 
 /// Adds a suite for failures that no single case caused.
-void add_incidents(pugi::xml_node root, const std::string& name, const std::vector<std::string>& incidents) {
+void add_incidents(pugi::xml_node root, const std::string& name,
+                   const std::vector<std::string>& incidents) {
   if (incidents.empty()) return;
   pugi::xml_node suite = root.append_child("testsuite");
   set(suite, "name", name);
@@ -76,14 +79,16 @@ void write_junit(const Report& report, const std::string& file) {
   std::vector<std::string> not_run;
   if (const std::size_t n = report.count(CaseStatus::not_run); n > 0) {
     not_run = adapter_errors(report);
-    not_run.insert(not_run.begin(), support::counted(n, "case") + " not run, because the adapter was given up");
+    not_run.insert(not_run.begin(),
+                   support::counted(n, "case") + " not run, because the adapter was given up");
     not_run = {support::join(not_run, "\n")};
   }
   add_incidents(root, "not run", not_run);
   add_incidents(root, "incident", report.incidents);
   add_incidents(root, "stale known failure", report.stale);
   const std::size_t extra_failures = not_run.size() + report.incidents.size() + report.stale.size();
-  set_counts(root, report.cases.size() + extra_failures, report.count(CaseStatus::failed) - known + extra_failures,
+  set_counts(root, report.cases.size() + extra_failures,
+             report.count(CaseStatus::failed) - known + extra_failures,
              report.count(CaseStatus::skipped) + report.count(CaseStatus::not_run) + known);
   std::ofstream out(file, std::ios::binary);
   document.save(out, "  ");

@@ -36,14 +36,18 @@ std::string bullets(const std::string& title, const std::vector<std::string>& li
 }  // namespace
 
 void write_markdown(const Report& report, const std::string& file) {
-  std::string text = "### " + in_markdown(title_of(report)) + (report.clean() ? " conforms" : " does not conform") + "\n\n" +
+  std::string text = "### " + in_markdown(title_of(report)) +
+                     (report.clean() ? " conforms" : " does not conform") + "\n\n" +
                      summary_of(report) + "\n\n" + table_of(count_rows(report));
   const std::vector<FailureGroup> groups = group_failures(report);
   for (std::size_t i = 0; i < groups.size() && i < kMaxGroups; ++i) {
-    text += "\n**" + in_markdown(groups[i].title()) + "**  \n" + in_markdown(groups[i].known_bug()) + "\n" + example(groups[i].cases);
+    text += "\n**" + in_markdown(groups[i].title()) + "**  \n" +
+            in_markdown(groups[i].known_bug()) + "\n" + example(groups[i].cases);
   }
-  if (groups.size() > kMaxGroups) text += "\n" + support::counted(groups.size() - kMaxGroups, "more requirement") + " failed.\n";
-  text += bullets("Stale known failures", report.stale) + bullets(std::string(kAdapterErrors), adapter_errors(report));
+  if (groups.size() > kMaxGroups)
+    text += "\n" + support::counted(groups.size() - kMaxGroups, "more requirement") + " failed.\n";
+  text += bullets("Stale known failures", report.stale) +
+          bullets(std::string(kAdapterErrors), adapter_errors(report));
   if (const auto cases = failures_of_adapter(report); !cases.empty()) text += example(cases);
   write_text(text, file);
 }

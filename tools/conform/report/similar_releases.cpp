@@ -4,29 +4,34 @@
 #include <tuple>
 
 #include "conform/plan.h"
-#include "support/text.h"
 #include "core/executor.h"
+#include "support/text.h"
 
 namespace sidestep::conform {
 namespace {
 
-bool gives_same_outcomes(const core::Rule& rule, Case c, const std::vector<core::Outcome>& got, const Hello& hello) {
+bool gives_same_outcomes(const core::Rule& rule, Case c, const std::vector<core::Outcome>& got,
+                         const Hello& hello) {
   c.expect = {Expectation{{std::string(rule.name)}, core::run(rule, c.settings, c.events)}};
   const Plan planned = plan(c, rule.name, hello);
   const auto* planned_case = std::get_if<PlannedCase>(&planned);
-  return planned_case != nullptr && planned_case->sent.events == c.events && !planned_case->judge(got);
+  return planned_case != nullptr && planned_case->sent.events == c.events &&
+         !planned_case->judge(got);
 }
 
 }  // namespace
 
-std::string find_similar_releases(Case sent, std::vector<core::Outcome> got, std::size_t events, const Hello& hello) {
+std::string find_similar_releases(Case sent, std::vector<core::Outcome> got, std::size_t events,
+                                  const Hello& hello) {
   sent.events.erase(sent.events.begin() + static_cast<std::ptrdiff_t>(events), sent.events.end());
   got.erase(got.begin() + static_cast<std::ptrdiff_t>(events), got.end());
-  std::map<std::tuple<const void*, const void*, const void*>, bool> rows;  // many releases share them
+  // many releases share them
+  std::map<std::tuple<const void*, const void*, const void*>, bool> rows;
   std::vector<std::string> ranges;
   std::string_view first, last;
   const auto close = [&] {
-    if (!first.empty()) ranges.push_back(std::string(first) + (first == last ? "" : " to " + std::string(last)));
+    if (!first.empty())
+      ranges.push_back(std::string(first) + (first == last ? "" : " to " + std::string(last)));
     first = {};
   };
   for (const core::Rule& rule : core::rules()) {

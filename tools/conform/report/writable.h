@@ -5,8 +5,8 @@
 
 namespace sidestep::conform {
 
-/// Both throw std::runtime_error with the path and the reason, and leave no file behind. If the folder does not exist, the nearest existing
-/// folder above it must be writable.
+/// Both throw std::runtime_error with the path and the reason, and leave no file behind. If the
+/// folder does not exist, the nearest existing folder above it must be writable.
 void check_writable_file(const std::string& file);
 void check_writable_folder(const std::string& folder);
 

@@ -3,22 +3,27 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.messaging.MessagingException;
 
-/** Sends through RocketMQTemplate, with the class ProducerConfiguration of docs/java.md. It talks to java_port.py as `Measure trouble` does. */
+/**
+ * Sends through RocketMQTemplate, with the class ProducerConfiguration of docs/java.md. It talks
+ * to java_port.py as `Measure trouble` does.
+ */
 @EnableAutoConfiguration
 public class Application {
     public static void main(String[] arguments) throws Exception {
         Thread.setDefaultUncaughtExceptionHandler((thread, error) -> {
             error.printStackTrace();
-            Runtime.getRuntime().halt(1);  // the client's threads would go on
+            Runtime.getRuntime().halt(1); // the client's threads would go on
         });
         Class<?>[] sources = {Application.class, ProducerConfiguration.class};
-        RocketMQTemplate template = SpringApplication.run(sources, arguments).getBean(RocketMQTemplate.class);
+        RocketMQTemplate template =
+                SpringApplication.run(sources, arguments).getBean(RocketMQTemplate.class);
         String topic = arguments[0];
         for (int i = 0; i < 24; i++) {
             try {
                 template.syncSend(topic, "warm-up", 30_000);
             } catch (MessagingException e) {
-                if (i >= 8) throw e;  // on a busy machine, the first route queries of a new process time out
+                // on a busy machine, the first route queries of a new process time out
+                if (i >= 8) throw e;
             }
         }
         System.out.println("ready");
@@ -32,7 +37,8 @@ public class Application {
             }
             if (System.nanoTime() - start > 500_000_000) slow++;
         }
-        System.out.println("sync\t" + template.getProducer().getClass().getSimpleName() + " in Spring\t" + sent + "\t" + failed + "\t" + slow);
+        System.out.println("sync\t" + template.getProducer().getClass().getSimpleName()
+                + " in Spring\t" + sent + "\t" + failed + "\t" + slow);
         System.exit(0);
     }
 }

@@ -13,7 +13,8 @@ for line in sys.stdin:
     message.set_body(body)
     try:
         if key:
-            producer.send_orderly(message, zlib.crc32(key[0].encode()) >> 1)  # the client takes a number that is not negative
+            # the client takes a number that is not negative
+            producer.send_orderly(message, zlib.crc32(key[0].encode()) >> 1)
         else:
             producer.send_sync(message)
         print("ok", body, flush=True)

@@ -5,8 +5,12 @@ import org.apache.rocketmq.common.message.Message;
 
 public class Main {
     record Report(String body) implements SendCallback {
-        public void onSuccess(SendResult result) { System.out.println("ok " + body); }
-        public void onException(Throwable error) { System.out.println("error " + body + " " + error); }
+        public void onSuccess(SendResult result) {
+            System.out.println("ok " + body);
+        }
+        public void onException(Throwable error) {
+            System.out.println("error " + body + " " + error);
+        }
     }
 
     public static void main(String[] arguments) throws Exception {
@@ -14,10 +18,13 @@ public class Main {
         producer.setNamesrvAddr(System.getenv("NAMESRV_ADDR"));
         producer.start();
         for (var lines = new Scanner(System.in); lines.hasNextLine();) {
-            String[] words = lines.nextLine().split(" ");  // TOPIC BODY [KEY]
+            String[] words = lines.nextLine().split(" "); // TOPIC BODY [KEY]
             var message = new Message(words[0], words[1].getBytes());
-            if (words.length > 2) producer.send(message, new SelectMessageQueueByHash(), words[2], new Report(words[1]));
-            else producer.send(message, new Report(words[1]));
+            if (words.length > 2)
+                producer.send(
+                        message, new SelectMessageQueueByHash(), words[2], new Report(words[1]));
+            else
+                producer.send(message, new Report(words[1]));
         }
         producer.shutdown();
     }

@@ -9,11 +9,13 @@ public class Main {
         producer.setNamesrvAddr(System.getenv("NAMESRV_ADDR"));
         producer.start();
         for (var lines = new Scanner(System.in); lines.hasNextLine();) {
-            String[] words = lines.nextLine().split(" ");  // TOPIC BODY [KEY]
+            String[] words = lines.nextLine().split(" "); // TOPIC BODY [KEY]
             var message = new Message(words[0], words[1].getBytes());
             try {
-                if (words.length > 2) producer.send(message, new SelectMessageQueueByHash(), words[2]);
-                else producer.send(message);
+                if (words.length > 2)
+                    producer.send(message, new SelectMessageQueueByHash(), words[2]);
+                else
+                    producer.send(message);
                 System.out.println("ok " + words[1]);
             } catch (Exception error) {
                 System.out.println("error " + words[1] + " " + error);

@@ -4,13 +4,15 @@ import java.util.*;
 public class Main {
     public static void main(String[] arguments) {
         var settings = new Properties();
-        settings.putAll(Map.of("NAMESRV_ADDR", System.getenv("NAMESRV_ADDR"), "AccessKey", "none", "SecretKey", "none"));
+        settings.putAll(Map.of("NAMESRV_ADDR", System.getenv("NAMESRV_ADDR"), "AccessKey", "none",
+                "SecretKey", "none"));
         var producer = ONSFactory.createProducer(settings);
         producer.start();
         for (var lines = new Scanner(System.in); lines.hasNextLine();) {
-            String[] words = lines.nextLine().split(" ");  // TOPIC BODY [KEY]
+            String[] words = lines.nextLine().split(" "); // TOPIC BODY [KEY]
             try {
-                if (words.length > 2) throw new IllegalArgumentException("this producer keeps no order");
+                if (words.length > 2)
+                    throw new IllegalArgumentException("this producer keeps no order");
                 producer.send(new Message(words[0], "", words[1].getBytes()));
                 System.out.println("ok " + words[1]);
             } catch (RuntimeException error) {

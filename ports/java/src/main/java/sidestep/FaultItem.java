@@ -2,10 +2,22 @@ package sidestep;
 
 /** What the producer knows about one broker [ST-1]. Spec: spec/strict/fault-table.md. */
 final class FaultItem {
-    enum Result { STORED, UNSAFE, REJECTED, BUSY, REFUSED, UNREACHED, FAILED, UNANSWERED, DECLINED, NEUTRAL }
+    enum Result {
+        STORED,
+        UNSAFE,
+        REJECTED,
+        BUSY,
+        REFUSED,
+        UNREACHED,
+        FAILED,
+        UNANSWERED,
+        DECLINED,
+        NEUTRAL
+    }
 
     static final long NEVER = -1;
-    private static final long PENALTY = 500, MAX_COST = 1_000_000, BUSY_MEMORY = 10_000, MAX_ISOLATION = 30_000, REFUSED_ISOLATION = 2000;
+    private static final long PENALTY = 500, MAX_COST = 1_000_000, BUSY_MEMORY = 10_000,
+                              MAX_ISOLATION = 30_000, REFUSED_ISOLATION = 2000;
 
     Result last;
     long attemptedAt = NEVER, silentSince = NEVER;
@@ -26,11 +38,12 @@ final class FaultItem {
     /** [ST-4] */
     void record(Result result, long wait, long now) {
         long latency = Math.min(wait, MAX_COST), silence = silence(now);
-        if (result == Result.UNANSWERED && silence < latency) return;  // [ST-5]
+        if (result == Result.UNANSWERED && silence < latency) return; // [ST-5]
         silentSince = NEVER;
         if (result == Result.DECLINED) declines = true;
         if (result == Result.DECLINED || result == Result.NEUTRAL) return;
-        last = result == Result.REJECTED && (last == Result.REJECTED || failing()) ? Result.FAILED : result;
+        last = result == Result.REJECTED && (last == Result.REJECTED || failing()) ? Result.FAILED
+                                                                                   : result;
         if (last == Result.BUSY) busyAt = now;
         if (confirmed()) {
             long before = latest;
@@ -47,7 +60,9 @@ final class FaultItem {
 
     /** A oneway send gets no answer that could end an old failure to connect [ST-25]. */
     void handedOver(long now) {
-        if (last != Result.REFUSED && last != Result.UNREACHED || span(attemptedAt, now) < MAX_ISOLATION) return;
+        if (last != Result.REFUSED && last != Result.UNREACHED
+                || span(attemptedAt, now) < MAX_ISOLATION)
+            return;
         last = null;
         cost = latest = 0;
     }
@@ -75,22 +90,26 @@ final class FaultItem {
     /** The cost with which this broker is a standard for the others, or Long.MAX_VALUE [ST-7]. */
     long standard(long now) {
         if (failing() || declines) return Long.MAX_VALUE;
-        return Math.max(expectedCost(now), busyAt != NEVER && span(busyAt, now) < BUSY_MEMORY ? PENALTY : 0);
+        return Math.max(expectedCost(now),
+                busyAt != NEVER && span(busyAt, now) < BUSY_MEMORY ? PENALTY : 0);
     }
 
     /** [ST-9, ST-10] */
     boolean isolated(long threshold, long now, long selectionCount) {
         if (threshold == Rule.NO_THRESHOLD) return false;
         long c = currentCost(now) + (failing() ? threshold : 0);
-        long longest = last == Result.REFUSED && silentSince == NEVER ? REFUSED_ISOLATION : MAX_ISOLATION;
+        long longest =
+                last == Result.REFUSED && silentSince == NEVER ? REFUSED_ISOLATION : MAX_ISOLATION;
         long duration = Math.min(Math.max(0, c * (c - threshold) / threshold), longest);
-        return attemptedAt != NEVER && span(attemptedAt, now) < duration || selectionCount - selections < duration / 1000;
+        return attemptedAt != NEVER && span(attemptedAt, now) < duration
+                || selectionCount - selections < duration / 1000;
     }
 
     /** Whether a second attempt at this broker is better than waiting for the first one [ST-23]. */
     boolean muchFaster(long wait, long patience, long tolerance, long now) {
         if (last != null && wait > 2 * expectedCost(now) + tolerance) return true;
-        boolean unknown = !confirmed() && silentSince == NEVER && (attemptedAt == NEVER || span(attemptedAt, now) >= wait);
+        boolean unknown = !confirmed() && silentSince == NEVER
+                && (attemptedAt == NEVER || span(attemptedAt, now) >= wait);
         return unknown && wait / 3 >= patience;
     }
 }

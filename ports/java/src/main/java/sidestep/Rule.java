@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.IntSupplier;
 
-/** What all sends of a producer share, and the selection. It reads no clock. Callers hold its lock. Spec: spec/strict/selection.md. */
+/**
+ * What all sends of a producer share, and the selection. It reads no clock. Callers hold its lock.
+ * Spec: spec/strict/selection.md.
+ */
 final class Rule {
     static final int EDITION = 5;
     static final long NO_THRESHOLD = Long.MAX_VALUE;
@@ -30,7 +33,9 @@ final class Rule {
 
     /** [ST-8] */
     void setTolerance(long ms) {
-        if (ms < 1 || ms > 1_000_000) throw new IllegalArgumentException("The tolerance is " + ms + " ms. Choose 1 to 1000000 ms.");
+        if (ms < 1 || ms > 1_000_000)
+            throw new IllegalArgumentException(
+                    "The tolerance is " + ms + " ms. Choose 1 to 1000000 ms.");
         tolerance = ms;
     }
 
@@ -52,7 +57,8 @@ final class Rule {
         Set<String> before = topic.members;
         topic.members = members;
         for (String broker : before) {
-            if (topics.values().stream().noneMatch(other -> other.members.contains(broker))) items.remove(broker);
+            if (topics.values().stream().noneMatch(other -> other.members.contains(broker)))
+                items.remove(broker);
         }
     }
 
@@ -63,11 +69,15 @@ final class Rule {
         return best == Long.MAX_VALUE ? NO_THRESHOLD : 2 * best + tolerance;
     }
 
-    /** Returns null if every broker is excluded. `tried` has the brokers of the send's attempts, the oldest first [ST-14]. */
+    /**
+     * Returns null if every broker is excluded. `tried` has the brokers of the send's attempts,
+     * the oldest first [ST-14].
+     */
     Choice select(Topic topic, List<String> tried, Collection<String> excluded, long now) {
         int size = topic.turn.size();
         if (size == 0) return null;
-        if (topic.cursor == null) topic.cursor = Math.floorMod(random.getAsInt(), size);  // [ST-13]
+        // [ST-13]
+        if (topic.cursor == null) topic.cursor = Math.floorMod(random.getAsInt(), size);
         long threshold = threshold(topic, now), best = Long.MAX_VALUE;
         int start = Math.floorMod(topic.cursor, size);
         boolean passedAlternative = false;
@@ -77,14 +87,20 @@ final class Rule {
             if (excluded.contains(place.broker)) continue;
             FaultItem item = known(place.broker);
             boolean isolated = item.isolated(threshold, now, selections);
-            boolean works = tried.isEmpty() || item.last == FaultItem.Result.STORED && item.expectedCost(now) <= threshold;
+            boolean works = tried.isEmpty()
+                    || item.last == FaultItem.Result.STORED && item.expectedCost(now) <= threshold;
             // The criteria 1 to 3 in one number. A cost has fewer than 30 bits.
             long age = tried.lastIndexOf(place.broker) + 1L;
-            long rank = age << 32 | (isolated ? 1L << 31 | item.currentCost(now) : works ? 0 : 1 + item.expectedCost(now));
+            long rank = age << 32
+                    | (isolated             ? 1L << 31 | item.currentCost(now)
+                                    : works ? 0
+                                            : 1 + item.expectedCost(now));
             if (rank < best) {
                 best = rank;
                 choice.place = place;
-                boolean stays = passedAlternative || !tried.isEmpty() && item.last == FaultItem.Result.UNANSWERED;  // [ST-15]
+                // [ST-15]
+                boolean stays = passedAlternative
+                        || !tried.isEmpty() && item.last == FaultItem.Result.UNANSWERED;
                 choice.cursor = stays ? start : (start + step + 1) % size;
             }
             passedAlternative |= age == 0 && !isolated;

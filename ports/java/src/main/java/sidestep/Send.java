@@ -10,7 +10,10 @@ import java.util.Set;
 import sidestep.Action.Kind;
 import sidestep.FaultItem.Result;
 
-/** One send: each method takes an event and returns the next action. Callers hold the lock of the rule. Spec: spec/strict/send.md. */
+/**
+ * One send: each method takes an event and returns the next action. Callers hold the lock of the
+ * rule. Spec: spec/strict/send.md.
+ */
 final class Send {
     enum RouteQueryFailure { UNKNOWN_TOPIC, NO_NAME_SERVER, CONNECT_FAILED, TIMED_OUT, BAD_ANSWER }
 
@@ -23,8 +26,10 @@ final class Send {
 
     private static final long MIN_TIME = 10, MAX_DELAY = 100, FIRST_PAUSE = 100, MAX_PAUSE = 1000;
     private static final int BUSY = 2, GO_AWAY = 1500;
-    private static final List<Integer> RETRIED = Arrays.asList(1, 2, 14, 16, 17, 29, 204, 205, 215, 1500),
-            REFUSING = Arrays.asList(16, 17, 204, 205), OUTDATED = Arrays.asList(14, 16, 17, 29);
+    private static final List<Integer> RETRIED = Arrays.asList(
+                                               1, 2, 14, 16, 17, 29, 204, 205, 215, 1500),
+                                       REFUSING = Arrays.asList(16, 17, 204, 205),
+                                       OUTDATED = Arrays.asList(14, 16, 17, 29);
 
     final long end;
     final List<Attempt> attempts = new ArrayList<>();
@@ -47,22 +52,23 @@ final class Send {
     private Attempt failedLast;
     private boolean closedLast, finalError, stale, refresh, refreshAtEnd, wasOverdue;
 
-    Send(Rule rule, Topic topic, boolean oneway, long start, long timeout, int retries, boolean retryNotOk, long userCap) {
+    Send(Rule rule, Topic topic, boolean oneway, long start, long timeout, int retries,
+            boolean retryNotOk, long userCap) {
         this.rule = rule;
         this.topic = topic;
         this.oneway = oneway;
         this.retryNotOk = retryNotOk;
         this.timeout = timeout;
-        end = start + timeout;  // [ST-18]
-        allowed = oneway ? 1 : 1L + Math.max(0, retries);  // [ST-19]
-        cap = Math.max(MIN_TIME, userCap > 0 ? userCap : timeout / allowed);  // [ST-20]
+        end = start + timeout; // [ST-18]
+        allowed = oneway ? 1 : 1L + Math.max(0, retries); // [ST-19]
+        cap = Math.max(MIN_TIME, userCap > 0 ? userCap : timeout / allowed); // [ST-20]
     }
 
     // ---- events ----
 
     Action begin(long time) {
         now = time;
-        return topic.turn.isEmpty() ? firstRouteQuery(Kind.QUERY_ROUTE) : next();  // [ST-17]
+        return topic.turn.isEmpty() ? firstRouteQuery(Kind.QUERY_ROUTE) : next(); // [ST-17]
     }
 
     Action timer(long time) {
@@ -77,9 +83,12 @@ final class Send {
         routeQuery = null;
         resumeAt = 0;
         routeQueryFailure = failure;
-        if (failure == null && !topic.turn.isEmpty()) refused.clear();  // [ST-29]
-        if (!attempts.isEmpty() || failure == null && !topic.turn.isEmpty()) return next();  // [ST-17]
-        return ownRoute && failure == RouteQueryFailure.UNKNOWN_TOPIC ? firstRouteQuery(Kind.QUERY_TEMPLATE) : noRoute();
+        if (failure == null && !topic.turn.isEmpty()) refused.clear(); // [ST-29]
+        // [ST-17]
+        if (!attempts.isEmpty() || failure == null && !topic.turn.isEmpty()) return next();
+        return ownRoute && failure == RouteQueryFailure.UNKNOWN_TOPIC
+                ? firstRouteQuery(Kind.QUERY_TEMPLATE)
+                : noRoute();
     }
 
     /** The caller was interrupted, or has cancelled the send [ST-34]. */
@@ -90,18 +99,22 @@ final class Send {
 
     Action observed(Attempt attempt, Seen seen, int code, long time) {
         advance(time);
-        if (seen == Seen.HANDED_OFF) {  // only of a oneway send [ST-22]
-            if (rule.items.containsKey(attempt.place.broker)) rule.item(attempt.place.broker).handedOver(now);
+        if (seen == Seen.HANDED_OFF) { // only of a oneway send [ST-22]
+            if (rule.items.containsKey(attempt.place.broker))
+                rule.item(attempt.place.broker).handedOver(now);
             attempt.open = false;
             return finish(Kind.HANDED_OVER, 0);
         }
         close(attempt, seen.result(code));
-        attempt.counts = !seen.noConnection() && seen != Seen.NO_ADDRESS && seen != Seen.NO_TIME;  // [ST-19]
-        if (seen == Seen.BROKER_ERROR && code == GO_AWAY && !attempt.repetition && !finalError && left() >= MIN_TIME) {  // [ST-33]
+        // [ST-19]
+        attempt.counts = !seen.noConnection() && seen != Seen.NO_ADDRESS && seen != Seen.NO_TIME;
+        // [ST-33]
+        if (seen == Seen.BROKER_ERROR && code == GO_AWAY && !attempt.repetition && !finalError
+                && left() >= MIN_TIME) {
             attempt.counts = false;
             return attempt(attempt.place, attempt);
         }
-        if (seen == Seen.ANSWER) {  // [ST-27]
+        if (seen == Seen.ANSWER) { // [ST-27]
             status = code;
             if (code == 0 || !retryNotOk) return finish(Kind.ANSWERED, code);
         } else {
@@ -121,7 +134,9 @@ final class Send {
     /** [ST-25] */
     private void close(Attempt attempt, Result result) {
         attempt.open = false;
-        if (result == Result.REJECTED && attempt.triedBefore || result == Result.UNANSWERED && attempt.heldUp) result = Result.NEUTRAL;
+        if (result == Result.REJECTED && attempt.triedBefore
+                || result == Result.UNANSWERED && attempt.heldUp)
+            result = Result.NEUTRAL;
         if (oneway && result == Result.NEUTRAL) return;
         FaultItem item = rule.item(attempt.place.broker);
         if (oneway) item.start(attempt.start, rule.selections);
@@ -129,17 +144,22 @@ final class Send {
     }
 
     private void noteError(Attempt attempt, Seen seen, int code) {
-        boolean coded = seen == Seen.BROKER_ERROR, outdated = seen == Seen.NO_ADDRESS || coded && OUTDATED.contains(code);
+        boolean coded = seen == Seen.BROKER_ERROR,
+                outdated = seen == Seen.NO_ADDRESS || coded && OUTDATED.contains(code);
         boolean perhapsOutdated = coded && (code == 1 || code == BUSY);
-        if (seen == Seen.NO_ADDRESS || coded && REFUSING.contains(code)) refused.add(attempt.place.broker);  // [ST-29]
-        refresh |= outdated || seen.noConnection();  // [ST-30]
+        // [ST-29]
+        if (seen == Seen.NO_ADDRESS || coded && REFUSING.contains(code))
+            refused.add(attempt.place.broker);
+        refresh |= outdated || seen.noConnection(); // [ST-30]
         refreshAtEnd |= perhapsOutdated;
-        stale |= outdated || perhapsOutdated;  // [ST-31]
+        stale |= outdated || perhapsOutdated; // [ST-31]
         if (finalError) return;
         erredLast = attempt;
         error = seen;
         errorCode = code;
-        finalError = coded ? !RETRIED.contains(code) : seen == Seen.BAD_ARGUMENT || seen == Seen.FLOW_CONTROL;  // [ST-28]
+        // [ST-28]
+        finalError = coded ? !RETRIED.contains(code)
+                           : seen == Seen.BAD_ARGUMENT || seen == Seen.FLOW_CONTROL;
     }
 
     // ---- the next action: the six steps of the specification ----
@@ -151,13 +171,18 @@ final class Send {
         for (Attempt attempt : attempts) {
             if (attempt.counts) free--;
             if (attempt.open) excluded.add(attempt.place.broker);
-            if (attempt.open && (newest == null || span(attempt.start, now) <= span(newest.start, now))) newest = attempt;  // [ST-22]
+            // [ST-22]
+            if (attempt.open
+                    && (newest == null || span(attempt.start, now) <= span(newest.start, now)))
+                newest = attempt;
         }
         long wait = newest == null ? 0 : span(newest.start, now);
-        if (newest != null && wait >= newest.limit && !wasOverdue) refresh = wasOverdue = true;  // [ST-30]
+        // [ST-30]
+        if (newest != null && wait >= newest.limit && !wasOverdue) refresh = wasOverdue = true;
         boolean canStart = left() >= MIN_TIME && free > 0 && !finalError;
-        if (left() <= 0 || newest == null && !canStart) return fail();  // [ST-34]
-        if (now < resumeAt) return waitFor(attempts.isEmpty() ? timeToQueryRoute() : resumeAt - now);
+        if (left() <= 0 || newest == null && !canStart) return fail(); // [ST-34]
+        if (now < resumeAt)
+            return waitFor(attempts.isEmpty() ? timeToQueryRoute() : resumeAt - now);
         routeQuery = null;
         resumeAt = 0;
         if (newest != null && wait < newest.limit) return waitFor(newest.limit - wait);
@@ -166,28 +191,36 @@ final class Send {
         Rule.Choice choice = rule.select(topic, tried, excluded, now);
         if (choice == null && stale) return freshRoute();
         if (choice == null && newest == null) return fail();
-        if (choice == null || newest != null && !rule.known(choice.place.broker).muchFaster(wait, Math.min(cap, left()), rule.tolerance, now)) {
-            return waitFor(Math.max(MIN_TIME, cap / 10));  // [ST-23]
+        if (choice == null
+                || newest != null
+                        && !rule.known(choice.place.broker)
+                                    .muchFaster(wait, Math.min(cap, left()), rule.tolerance, now)) {
+            return waitFor(Math.max(MIN_TIME, cap / 10)); // [ST-23]
         }
         int previous = tried.lastIndexOf(choice.place.broker);
         boolean again = previous >= 0 && attempts.get(previous) == failedLast;
-        if (stale && (again || free == 1 && error == Seen.BROKER_ERROR && errorCode != BUSY)) return freshRoute();
-        if (previous >= attemptsBeforePause && (again ? !closedLast : failedLast != null && !failedLast.counts)) return pause();
+        if (stale && (again || free == 1 && error == Seen.BROKER_ERROR && errorCode != BUSY))
+            return freshRoute();
+        if (previous >= attemptsBeforePause
+                && (again ? !closedLast : failedLast != null && !failedLast.counts))
+            return pause();
         rule.use(topic, choice);
         return attempt(choice.place, null);
     }
 
     private long left() {
-        return Math.min(end - now, timeout);  // the clock may go back
+        return Math.min(end - now, timeout); // the clock may go back
     }
 
     private Action attempt(Topic.Place place, Attempt repeated) {
         Attempt attempt = new Attempt();
         attempt.place = place;
         attempt.start = now;
-        attempt.limit = Math.min(cap, attempts.isEmpty() ? left() : left() - (left() + 3) / 4);  // [ST-21]
+        // [ST-21]
+        attempt.limit = Math.min(cap, attempts.isEmpty() ? left() : left() - (left() + 3) / 4);
         attempt.repetition = repeated != null;
-        attempt.triedBefore = repeated != null ? repeated.triedBefore : tried.contains(place.broker);
+        attempt.triedBefore =
+                repeated != null ? repeated.triedBefore : tried.contains(place.broker);
         attempts.add(attempt);
         tried.add(place.broker);
         if (!oneway) rule.item(place.broker).start(now, rule.selections);
@@ -240,25 +273,32 @@ final class Send {
 
     /** [ST-17] */
     private Action noRoute() {
-        return finish(Kind.CLIENT_ERROR, routeQueryFailure == RouteQueryFailure.NO_NAME_SERVER ? 10004 : 10005);
+        return finish(Kind.CLIENT_ERROR,
+                routeQueryFailure == RouteQueryFailure.NO_NAME_SERVER ? 10004 : 10005);
     }
 
     /** [ST-35] */
     private Action fail() {
-        if (attempts.isEmpty()) return left() < MIN_TIME ? finish(Kind.CALL_TIMEOUT, 0) : noRoute();  // [ST-18]
-        Seen last = !finalError && attempts.stream().anyMatch(attempt -> attempt.open) ? Seen.SILENT : error;
+        // [ST-18]
+        if (attempts.isEmpty()) return left() < MIN_TIME ? finish(Kind.CALL_TIMEOUT, 0) : noRoute();
+        Seen last = !finalError && attempts.stream().anyMatch(attempt -> attempt.open) ? Seen.SILENT
+                                                                                       : error;
         if (last == Seen.BROKER_ERROR) return finish(Kind.BROKER_ERROR, errorCode);
         if (last == Seen.NO_TIME) return finish(Kind.CALL_TIMEOUT, 0);
-        if (last == Seen.NO_ADDRESS || last == Seen.BAD_ARGUMENT || last == Seen.FLOW_CONTROL) return finish(Kind.CLIENT_ERROR, 10003);
-        return finish(Kind.CLIENT_ERROR, last == Seen.SILENT ? 10002 : last != null && last.noConnection() ? 10001 : -1);
+        if (last == Seen.NO_ADDRESS || last == Seen.BAD_ARGUMENT || last == Seen.FLOW_CONTROL)
+            return finish(Kind.CLIENT_ERROR, 10003);
+        return finish(Kind.CLIENT_ERROR,
+                last == Seen.SILENT                           ? 10002
+                        : last != null && last.noConnection() ? 10001
+                                                              : -1);
     }
 
     private Action finish(Kind ending, int code) {
         for (Attempt attempt : attempts) {
-            if (attempt.open) close(attempt, Result.UNANSWERED);  // [ST-25]
+            if (attempt.open) close(attempt, Result.UNANSWERED); // [ST-25]
         }
         refresh |= refreshAtEnd;
-        Action action = act(status != null ? Kind.ANSWERED : ending, 0);  // [ST-27]
+        Action action = act(status != null ? Kind.ANSWERED : ending, 0); // [ST-27]
         action.code = status != null ? status : code;
         return action;
     }

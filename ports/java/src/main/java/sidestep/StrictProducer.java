@@ -21,13 +21,15 @@ import org.apache.rocketmq.remoting.RPCHook;
 import org.apache.rocketmq.remoting.exception.RemotingException;
 
 /**
- * A DefaultMQProducer that chooses queues and retries by the rule `strict`. It is safe for many threads.
- * Sends to a named queue or with a selector, transactions and requests remain those of the client.
- * The base class is TransactionMQProducer because rocketmq-spring needs that for transactions.
+ * A DefaultMQProducer that chooses queues and retries by the rule `strict`. It is safe for many
+ * threads. Sends to a named queue or with a selector, transactions and requests remain those of the
+ * client. The base class is TransactionMQProducer because rocketmq-spring needs that for
+ * transactions.
  */
-@SuppressWarnings("deprecation")  // 4.9.8 has only the older constructors and namespaces
+@SuppressWarnings("deprecation") // 4.9.8 has only the older constructors and namespaces
 public class StrictProducer extends TransactionMQProducer {
-    private static final int MAX_OPEN_ASYNC_SENDS = 50_000;  // the size of the client's queue, which these sends bypass
+    // the size of the client's queue, which these sends bypass
+    private static final int MAX_OPEN_ASYNC_SENDS = 50_000;
 
     private final Client client = new Client(this, defaultMQProducerImpl);
     private final ExecutorService defaultExecutor = defaultMQProducerImpl.getAsyncSenderExecutor();
@@ -52,14 +54,20 @@ public class StrictProducer extends TransactionMQProducer {
         setAsyncSenderExecutor(null);
     }
 
-    /** A broker is isolated while it needs more than twice the time of the best broker plus this tolerance. Default: 25 ms. */
+    /**
+     * A broker is isolated while it needs more than twice the time of the best broker plus this
+     * tolerance. Default: 25 ms.
+     */
     public void setTolerance(long ms) {
         synchronized (client.rule) {
             client.rule.setTolerance(ms);
         }
     }
 
-    /** After this time without an answer, a send may try a much faster broker. Default, or 0: timeout / (1 + retries). */
+    /**
+     * After this time without an answer, a send may try a much faster broker. Default, or 0:
+     * timeout / (1 + retries).
+     */
     public void setAttemptCap(long ms) {
         attemptCap = ms;
     }
@@ -67,29 +75,38 @@ public class StrictProducer extends TransactionMQProducer {
     // ---- sends whose queue the rule chooses ----
 
     @Override
-    public SendResult send(Message message) throws MQClientException, RemotingException, MQBrokerException, InterruptedException {
+    public SendResult send(Message message)
+            throws MQClientException, RemotingException, MQBrokerException, InterruptedException {
         return batching ? super.send(message) : send(message, getSendMsgTimeout());
     }
 
     @Override
-    public SendResult send(Message message, long timeout) throws MQClientException, RemotingException, MQBrokerException, InterruptedException {
+    public SendResult send(Message message, long timeout)
+            throws MQClientException, RemotingException, MQBrokerException, InterruptedException {
         return accepts(message) ? await(message, false, timeout) : super.send(message, timeout);
     }
 
     @Override
-    public void send(Message message, SendCallback callback) throws MQClientException, RemotingException, InterruptedException {
-        if (batching) super.send(message, callback);
-        else send(message, callback, getSendMsgTimeout());
+    public void send(Message message, SendCallback callback)
+            throws MQClientException, RemotingException, InterruptedException {
+        if (batching)
+            super.send(message, callback);
+        else
+            send(message, callback, getSendMsgTimeout());
     }
 
     @Override
-    public void send(Message message, SendCallback callback, long timeout) throws MQClientException, RemotingException, InterruptedException {
+    public void send(Message message, SendCallback callback, long timeout)
+            throws MQClientException, RemotingException, InterruptedException {
         if (!accepts(message)) {
             super.send(message, callback, timeout);
             return;
         }
         Call call = call(message, false, timeout, super.getRetryTimesWhenSendAsyncFailed());
-        if (!room.tryAcquire()) throw new MQClientException(MAX_OPEN_ASYNC_SENDS + " async sends are open. Wait for their callbacks.", null);
+        if (!room.tryAcquire())
+            throw new MQClientException(
+                    MAX_OPEN_ASYNC_SENDS + " async sends are open. Wait for their callbacks.",
+                    null);
         call.outcome.whenComplete((result, error) -> {
             room.release();
             if (callback != null) client.callBack(callback, result, error);
@@ -98,17 +115,21 @@ public class StrictProducer extends TransactionMQProducer {
     }
 
     @Override
-    public void sendOneway(Message message) throws MQClientException, RemotingException, InterruptedException {
+    public void sendOneway(Message message)
+            throws MQClientException, RemotingException, InterruptedException {
         try {
-            if (accepts(message)) await(message, true, getSendMsgTimeout());
-            else super.sendOneway(message);
+            if (accepts(message))
+                await(message, true, getSendMsgTimeout());
+            else
+                super.sendOneway(message);
         } catch (MQBrokerException e) {
             throw new MQClientException("A oneway send got an answer.", e);
         }
     }
 
     @Override
-    public SendResult send(Collection<Message> messages) throws MQClientException, RemotingException, MQBrokerException, InterruptedException {
+    public SendResult send(Collection<Message> messages)
+            throws MQClientException, RemotingException, MQBrokerException, InterruptedException {
         return send(messages, getSendMsgTimeout());
     }
 
@@ -119,7 +140,8 @@ public class StrictProducer extends TransactionMQProducer {
     }
 
     @Override
-    public void send(Collection<Message> messages, SendCallback callback) throws MQClientException, RemotingException, InterruptedException {
+    public void send(Collection<Message> messages, SendCallback callback)
+            throws MQClientException, RemotingException, InterruptedException {
         send(messages, callback, getSendMsgTimeout());
     }
 
@@ -144,12 +166,13 @@ public class StrictProducer extends TransactionMQProducer {
     @Override
     public void setAutoBatch(boolean on) {
         super.setAutoBatch(on);
-        batching = on;  // 4.9.8 has no getAutoBatch()
+        batching = on; // 4.9.8 has no getAutoBatch()
     }
 
     @Override
     public void setAsyncSenderExecutor(ExecutorService executor) {
-        super.setAsyncSenderExecutor(client.bypassedByAttempts(executor == null ? defaultExecutor : executor));
+        super.setAsyncSenderExecutor(
+                client.bypassedByAttempts(executor == null ? defaultExecutor : executor));
     }
 
     /** Within an attempt this is 0, because the client would retry at the same broker. */
@@ -169,9 +192,13 @@ public class StrictProducer extends TransactionMQProducer {
     }
 
     private Call call(Message message, boolean oneway, long timeout, int retries) {
-        MessageClientIDSetter.setUniqID(message);  // all copies get one id, so that consumers can recognize them
-        return new Call(client, message, withNamespace(message.getTopic()), oneway, topic -> new Send(client.rule, topic, oneway,
-                Client.now(), Math.min(timeout, Integer.MAX_VALUE), retries, isRetryAnotherBrokerWhenNotStoreOK(), attemptCap));
+        // all copies get one id, so that consumers can recognize them
+        MessageClientIDSetter.setUniqID(message);
+        return new Call(client, message, withNamespace(message.getTopic()), oneway,
+                topic
+                -> new Send(client.rule, topic, oneway, Client.now(),
+                        Math.min(timeout, Integer.MAX_VALUE), retries,
+                        isRetryAnotherBrokerWhenNotStoreOK(), attemptCap));
     }
 
     private SendResult await(Message message, boolean oneway, long timeout)
@@ -185,9 +212,10 @@ public class StrictProducer extends TransactionMQProducer {
             call.interrupt();
             if (!outcome.isDone() || outcome.isCompletedExceptionally()) throw e;
             Thread.currentThread().interrupt();
-            return outcome.join();  // the message is stored [ST-27]
+            return outcome.join(); // the message is stored [ST-27]
         } catch (ExecutionException e) {
-            Throwable error = e.getCause().fillInStackTrace();  // shows the caller instead of a thread of the client
+            // shows the caller instead of a thread of the client
+            Throwable error = e.getCause().fillInStackTrace();
             if (error instanceof MQBrokerException) throw (MQBrokerException) error;
             if (error instanceof RemotingException) throw (RemotingException) error;
             if (error instanceof InterruptedException) throw (InterruptedException) error;
@@ -207,7 +235,8 @@ public class StrictProducer extends TransactionMQProducer {
             batch.setBody(batch.encode());
             return batch;
         } catch (MQClientException | RuntimeException e) {
-            throw new MQClientException("These messages can't be sent as a batch. The cause says why.", e);
+            throw new MQClientException(
+                    "These messages can't be sent as a batch. The cause says why.", e);
         }
     }
 }

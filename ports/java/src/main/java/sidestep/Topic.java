@@ -9,9 +9,14 @@ import java.util.Set;
 import java.util.function.Function;
 import org.apache.rocketmq.common.message.MessageQueue;
 
-/** The queues of a topic in the order of their use, and the cursor. Spec: spec/strict/selection.md. */
+/**
+ * The queues of a topic in the order of their use, and the cursor. Spec: spec/strict/selection.md.
+ */
 final class Topic {
-    /** A queue and the broker that stores its messages. The queue of a static topic has another broker name [QL-16]. */
+    /**
+     * A queue and the broker that stores its messages. The queue of a static topic has another
+     * broker name [QL-16].
+     */
     static final class Place {
         final MessageQueue queue;
         final String broker;
@@ -41,7 +46,7 @@ final class Topic {
         turn = new ArrayList<>();
         int n = byBroker.size(), half = (n + 1) / 2, i = 0;
         for (List<Place> places : byBroker.values()) {
-            int seat = n <= 3 ? i : i < half ? 2 * i : 2 * (i - half) + 1;  // [ST-11]
+            int seat = n <= 3 ? i : i < half ? 2 * i : 2 * (i - half) + 1; // [ST-11]
             for (int k = 0; k < places.size(); k++) {
                 places.get(k).seat = seat;
                 places.get(k).numerator = (long) k * n + seat;
@@ -50,7 +55,7 @@ final class Topic {
             turn.addAll(places);
             i++;
         }
-        turn.sort((a, b) -> {  // [ST-12]
+        turn.sort((a, b) -> { // [ST-12]
             int byKey = Long.compare(a.numerator * b.denominator, b.numerator * a.denominator);
             return byKey != 0 ? byKey : a.seat - b.seat;
         });

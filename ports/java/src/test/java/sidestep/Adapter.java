@@ -16,26 +16,37 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Lets `sidestep check --rule strict` and `sidestep diff` drive the rule of the library. Spec: spec/adapter.md. */
+/**
+ * Lets `sidestep check --rule strict` and `sidestep diff` drive the rule of the library. Spec:
+ * spec/adapter.md.
+ */
 public final class Adapter {
     private static final Gson GSON = new GsonBuilder().serializeNulls().create();
 
     public static void main(String[] arguments) throws IOException {
         PrintStream out = new PrintStream(System.out, true, "UTF-8");
-        System.setOut(System.err);  // the client may print warnings
-        BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        System.setOut(System.err); // the client may print warnings
+        BufferedReader in =
+                new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = in.readLine(); line != null; line = in.readLine()) {
             JsonObject request = JsonParser.parseString(line).getAsJsonObject();
-            out.println(GSON.toJson(request.has("hello") ? hello(request.getAsJsonObject("hello")) : batch(request)));
+            out.println(GSON.toJson(request.has("hello") ? hello(request.getAsJsonObject("hello"))
+                                                         : batch(request)));
         }
     }
 
     private static Object hello(JsonObject asked) {
-        if (asked.has("rule") && !asked.get("rule").getAsString().equals("strict")) return object("error", "only strict is supported");
-        return object("hello", object("protocol", 1, "name", "sidestep Java library", "version", "0.1.0", "rule", "strict",
-                "edition", Rule.EDITION, "cursor", "set", "selection", "queue", "exposes", Arrays.asList("queues", "cursor", "items"),
-                "events", "clock entropy cursor switch route select observe remove pick detect begin timer state".split(" "),
-                "lacks", Arrays.asList("route_conversion", "validation", "named_queue", "handed_off", "closed_fresh")));
+        if (asked.has("rule") && !asked.get("rule").getAsString().equals("strict"))
+            return object("error", "only strict is supported");
+        return object("hello",
+                object("protocol", 1, "name", "sidestep Java library", "version", "0.1.0", "rule",
+                        "strict", "edition", Rule.EDITION, "cursor", "set", "selection", "queue",
+                        "exposes", Arrays.asList("queues", "cursor", "items"), "events",
+                        "clock entropy cursor switch route select observe remove pick detect"
+                                + " begin timer state".split(" "),
+                        "lacks",
+                        Arrays.asList("route_conversion", "validation", "named_queue", "handed_off",
+                                "closed_fresh")));
     }
 
     private static Object batch(JsonObject request) {

@@ -17,13 +17,18 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.rocketmq.remoting.exception.RemotingCommandException;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 
-/** A name server or a broker on the loopback. It uses only classes that all supported clients have. */
+/**
+ * A name server or a broker on the loopback. It uses only classes that all supported clients have.
+ */
 final class FakeServer implements AutoCloseable {
     static final int SILENT = -1, RESET = -2;
-    private static final int ROUTE = 105, SEND = 310, SEND_BATCH = 320, CHECK = 46, TOPIC_NOT_EXIST = 17;
+    private static final int ROUTE = 105, SEND = 310, SEND_BATCH = 320, CHECK = 46,
+                             TOPIC_NOT_EXIST = 17;
 
     final Map<String, String> routes = new ConcurrentHashMap<>();
-    final Queue<RemotingCommand> messages = new ConcurrentLinkedQueue<>(), routeQueries = new ConcurrentLinkedQueue<>(), checks = new ConcurrentLinkedQueue<>();
+    final Queue<RemotingCommand> messages = new ConcurrentLinkedQueue<>(),
+                                 routeQueries = new ConcurrentLinkedQueue<>(),
+                                 checks = new ConcurrentLinkedQueue<>();
     /** The answer to each message. */
     volatile int code;
     /** Route queries get no answer until this future is complete. */
@@ -74,12 +79,15 @@ final class FakeServer implements AutoCloseable {
             routeQueries.add(request);
             thaw.join();
             String route = routes.get(request.getExtFields().get("topic"));
-            if (route == null) answer.setCode(TOPIC_NOT_EXIST);
-            else answer.setBody(route.getBytes(StandardCharsets.UTF_8));
+            if (route == null)
+                answer.setCode(TOPIC_NOT_EXIST);
+            else
+                answer.setBody(route.getBytes(StandardCharsets.UTF_8));
         } else if (request.getCode() == SEND || request.getCode() == SEND_BATCH) {
             answer.setCode(code);
             messages.add(request);
-            answer.addExtField("msgId", "true".equals(request.getExtFields().get("m")) ? "1,2" : "1");
+            answer.addExtField(
+                    "msgId", "true".equals(request.getExtFields().get("m")) ? "1,2" : "1");
             answer.addExtField("queueId", request.getExtFields().get("e"));
             answer.addExtField("queueOffset", "0");
         } else if (request.getCode() == CHECK) {

@@ -11,8 +11,9 @@ import org.apache.rocketmq.client.producer.SendResult;
 import org.apache.rocketmq.common.message.Message;
 
 /**
- * Sends to real servers for tests/external/real_servers/java_port.py: Measure speed|trouble NAME_SERVER TOPIC. It prints rows with tabs between the cells.
- * `trouble` prints "ready", and sends until a byte comes on stdin.
+ * Sends to real servers for tests/external/real_servers/java_port.py: Measure speed|trouble
+ * NAME_SERVER TOPIC. It prints rows with tabs between the cells. `trouble` prints "ready", and
+ * sends until a byte comes on stdin.
  */
 public final class Measure {
     private static final int WINDOW = 256, ROUNDS = 12, WARM_UP_ROUNDS = 2, ROUND_MS = 500;
@@ -23,13 +24,15 @@ public final class Measure {
     private final String name;
     private final boolean async;
     private final Semaphore window = new Semaphore(WINDOW);
-    private final AtomicLong sent = new AtomicLong(), failed = new AtomicLong(), slow = new AtomicLong();
+    private final AtomicLong sent = new AtomicLong(), failed = new AtomicLong(),
+                             slow = new AtomicLong();
     private final List<Thread> threads = new ArrayList<>();
 
     private Measure(String name, boolean async) throws Exception {
         this.name = name;
         this.async = async;
-        producer = name.equals("StrictProducer") ? new StrictProducer("measure") : new DefaultMQProducer("measure");
+        producer = name.equals("StrictProducer") ? new StrictProducer("measure")
+                                                 : new DefaultMQProducer("measure");
         producer.setSendLatencyFaultEnable(name.contains("sendLatencyFaultEnable"));
         producer.setNamesrvAddr(nameServer);
         producer.start();
@@ -37,7 +40,8 @@ public final class Measure {
             try {
                 producer.send(new Message(topic, new byte[100]), 30_000);
             } catch (Exception e) {
-                if (i >= 8) throw e;  // on a busy machine, the first route queries of a new process time out
+                // on a busy machine, the first route queries of a new process time out
+                if (i >= 8) throw e;
             }
         }
     }
@@ -59,8 +63,10 @@ public final class Measure {
             }
         };
         try {
-            if (async) producer.send(new Message(topic, new byte[100]), count);
-            else count.onSuccess(producer.send(new Message(topic, new byte[100])));
+            if (async)
+                producer.send(new Message(topic, new byte[100]), count);
+            else
+                count.onSuccess(producer.send(new Message(topic, new byte[100])));
         } catch (Exception e) {
             count.onException(e);
         }
@@ -92,7 +98,8 @@ public final class Measure {
     private static void trouble() throws Exception {
         List<Measure> all = new ArrayList<>();
         for (boolean async : new boolean[] {false, true}) {
-            for (String name : new String[] {"DefaultMQProducer", "DefaultMQProducer with sendLatencyFaultEnable", "StrictProducer"}) {
+            for (String name : new String[] {"DefaultMQProducer",
+                         "DefaultMQProducer with sendLatencyFaultEnable", "StrictProducer"}) {
                 all.add(new Measure(name, async));
             }
         }
@@ -102,32 +109,36 @@ public final class Measure {
         stopped = true;
         for (Measure one : all) {
             one.awaitAll();
-            System.out.println(String.join("\t", one.async ? "async" : "sync", one.name, "" + one.sent, "" + one.failed, "" + one.slow));
+            System.out.println(String.join("\t", one.async ? "async" : "sync", one.name,
+                    "" + one.sent, "" + one.failed, "" + one.slow));
         }
     }
 
     /** The two producers take short turns, so that other load on the machine affects both. */
     private static void speed(String title, boolean async, int threadCount) throws Exception {
-        Measure[] both = {new Measure("DefaultMQProducer", async), new Measure("StrictProducer", async)};
+        Measure[] both = {
+                new Measure("DefaultMQProducer", async), new Measure("StrictProducer", async)};
         long[] nanos = new long[2];
         for (int round = -WARM_UP_ROUNDS; round < ROUNDS; round++) {
             for (int i = 0; i < 2; i++) {
                 if (round == 0) both[i].sent.set(0);
                 long start = System.nanoTime();
-                both[i].start(threadCount, 0, () -> System.nanoTime() - start > ROUND_MS * 1_000_000L);
+                both[i].start(
+                        threadCount, 0, () -> System.nanoTime() - start > ROUND_MS * 1_000_000L);
                 both[i].awaitAll();
                 if (round >= 0) nanos[i] += System.nanoTime() - start;
             }
         }
-        System.out.println(title + "\t" + both[0].sent.get() * 1_000_000_000 / nanos[0] + "\t" + both[1].sent.get() * 1_000_000_000 / nanos[1]
-                + "\t" + (both[0].failed.get() + both[1].failed.get()));
+        System.out.println(title + "\t" + both[0].sent.get() * 1_000_000_000 / nanos[0] + "\t"
+                + both[1].sent.get() * 1_000_000_000 / nanos[1] + "\t"
+                + (both[0].failed.get() + both[1].failed.get()));
         for (Measure one : both) one.producer.shutdown();
     }
 
     public static void main(String[] arguments) throws Exception {
         Thread.setDefaultUncaughtExceptionHandler((thread, error) -> {
             error.printStackTrace();
-            Runtime.getRuntime().halt(1);  // the client's threads would go on
+            Runtime.getRuntime().halt(1); // the client's threads would go on
         });
         nameServer = arguments[1];
         topic = arguments[2];
@@ -138,6 +149,6 @@ public final class Measure {
             speed("sync, 8 threads", false, 8);
             speed("async, " + WINDOW + " in flight", true, 1);
         }
-        System.exit(0);  // the client's threads would go on
+        System.exit(0); // the client's threads would go on
     }
 }

@@ -43,12 +43,16 @@ import org.junit.After;
 import org.junit.Before;
 import org.junit.Test;
 
-/** Tests the producer with a published client, over sockets. `sidestep check --rule strict` tests the rule itself. */
+/**
+ * Tests the producer with a published client, over sockets. `sidestep check --rule strict` tests
+ * the rule itself.
+ */
 public class StrictProducerTest {
     private final StrictProducer producer = new StrictProducer("test");
     private FakeServer nameServer, a, b;
 
-    private static final class Outcome extends CompletableFuture<SendResult> implements SendCallback {
+    private static final class Outcome
+            extends CompletableFuture<SendResult> implements SendCallback {
         @Override
         public void onSuccess(SendResult result) {
             complete(result);
@@ -71,7 +75,7 @@ public class StrictProducerTest {
         producer.setNamesrvAddr(nameServer.address());
         producer.setInstanceName(UUID.randomUUID().toString());
         producer.setMqClientApiTimeout(30_000);
-        producer.setSendMsgTimeout(30_000);  // the machine may be busy
+        producer.setSendMsgTimeout(30_000); // the machine may be busy
         producer.setAttemptCap(300);
         producer.setTolerance(1_000_000);
         producer.start();
@@ -89,10 +93,15 @@ public class StrictProducerTest {
     private void route(String topic, String... brokers) {
         List<String> queues = new ArrayList<>(), addresses = new ArrayList<>();
         for (String name : brokers) {
-            queues.add("{'brokerName':'" + name + "','readQueueNums':2,'writeQueueNums':2,'perm':7}");
-            addresses.add("{'cluster':'c','brokerName':'" + name + "','brokerAddrs':{0:'" + (name.equals("a") ? a : b).address() + "'}}");
+            queues.add(
+                    "{'brokerName':'" + name + "','readQueueNums':2,'writeQueueNums':2,'perm':7}");
+            addresses.add("{'cluster':'c','brokerName':'" + name + "','brokerAddrs':{0:'"
+                    + (name.equals("a") ? a : b).address() + "'}}");
         }
-        nameServer.routes.put(topic, ("{'queueDatas':" + queues + ",'brokerDatas':" + addresses + ",'filterServerTable':{}}").replace('\'', '"'));
+        nameServer.routes.put(topic,
+                ("{'queueDatas':" + queues + ",'brokerDatas':" + addresses
+                        + ",'filterServerTable':{}}")
+                        .replace('\'', '"'));
     }
 
     private static Message message() {
@@ -121,7 +130,7 @@ public class StrictProducerTest {
     @Test
     public void aSilentBrokerIsLeftAndThenAvoided() throws Exception {
         producer.setTolerance(25);
-        producer.setAttemptCap(3000);  // a long silence, which also stands out on a busy machine
+        producer.setAttemptCap(3000); // a long silence, which also stands out on a busy machine
         a.code = FakeServer.SILENT;
         while (a.messages.isEmpty()) assertEquals("b", broker(producer.send(message())));
         for (int i = 0; i < 20; i++) assertEquals("b", broker(sendAsync(message())));
@@ -132,7 +141,7 @@ public class StrictProducerTest {
     @Test
     public void afterTheCapASendMovesOnAndAsksForTheRoute() throws Exception {
         producer.setTolerance(25);
-        Thread.sleep(1000);  // the pause between two refreshes
+        Thread.sleep(1000); // the pause between two refreshes
         nameServer.routeQueries.clear();
         a.code = FakeServer.SILENT;
         while (a.messages.isEmpty()) {
@@ -159,7 +168,8 @@ public class StrictProducerTest {
     public void aRefusedConnectionUsesNoRetry() throws Exception {
         a.close();
         producer.setTolerance(25);
-        for (int i = 0; i < 4; i++) producer.send(message());  // the client notices that its connection is closed
+        // the client notices that its connection is closed
+        for (int i = 0; i < 4; i++) producer.send(message());
         producer.setTolerance(1_000_000);
         producer.setRetryTimesWhenSendFailed(0);
         for (int i = 0; i < 4; i++) assertEquals("b", broker(producer.send(message())));
@@ -187,8 +197,10 @@ public class StrictProducerTest {
 
             @Override
             public void checkForbidden(CheckForbiddenContext context) throws MQClientException {
-                if (context.getMessage().getTags() != null) throw new MQClientException("This message goes nowhere.", null);
-                assertThrows(MQClientException.class, () -> producer.send(new Message("T", "audit", new byte[] {1})));
+                if (context.getMessage().getTags() != null)
+                    throw new MQClientException("This message goes nowhere.", null);
+                assertThrows(MQClientException.class,
+                        () -> producer.send(new Message("T", "audit", new byte[] {1})));
             }
         });
         assertThrows(MQClientException.class, () -> producer.send(message(), 3000));
@@ -200,14 +212,17 @@ public class StrictProducerTest {
         a.code = b.code = 14;
         byte[] body = new byte[10_000];
         Message message = new Message("T", "tag", "key", 7, body, true);
-        assertEquals(14, assertThrows(MQBrokerException.class, () -> producer.send(message)).getResponseCode());
+        assertEquals(14,
+                assertThrows(MQBrokerException.class, () -> producer.send(message))
+                        .getResponseCode());
         assertEquals(3, a.messages.size() + b.messages.size());
         RemotingCommand one = a.messages.peek(), other = b.messages.peek();
         assertEquals("space%T", other.getExtFields().get("b"));
         assertEquals("7", other.getExtFields().get("h"));
         assertEquals(one.getExtFields().get("i"), other.getExtFields().get("i"));
         assertTrue(one.getExtFields().get("i").contains(message.getProperty("UNIQ_KEY")));
-        for (RemotingCommand copy : Arrays.asList(one, other)) assertArrayEquals(body, UtilAll.uncompress(copy.getBody()));
+        for (RemotingCommand copy : Arrays.asList(one, other))
+            assertArrayEquals(body, UtilAll.uncompress(copy.getBody()));
         assertEquals("T", message.getTopic());
         assertArrayEquals(body, message.getBody());
     }
@@ -222,7 +237,8 @@ public class StrictProducerTest {
             assertEquals("b", broker(producer.send(Arrays.asList(message(), message()))));
         }
         assertEquals("true", b.messages.peek().getExtFields().get("m"));
-        assertThrows(MQClientException.class, () -> producer.send(Arrays.asList(message(), new Message("U", new byte[] {1}))));
+        assertThrows(MQClientException.class,
+                () -> producer.send(Arrays.asList(message(), new Message("U", new byte[] {1}))));
     }
 
     @Test
@@ -235,11 +251,14 @@ public class StrictProducerTest {
 
     @Test
     public void automaticBatchesFollowTheRule() throws Exception {
-        assumeTrue(Arrays.stream(DefaultMQProducer.class.getMethods()).anyMatch(method -> method.getName().equals("setAutoBatch")));
+        assumeTrue(Arrays.stream(DefaultMQProducer.class.getMethods())
+                           .anyMatch(method -> method.getName().equals("setAutoBatch")));
         producer.setAutoBatch(true);
         a.code = 2;
-        for (int i = 0; i < 4; i++) assertEquals("b", broker(i % 2 == 0 ? sendAsync(message()) : producer.send(message())));
-        for (RemotingCommand request : b.messages) assertEquals("true", request.getExtFields().get("m"));
+        for (int i = 0; i < 4; i++)
+            assertEquals("b", broker(i % 2 == 0 ? sendAsync(message()) : producer.send(message())));
+        for (RemotingCommand request : b.messages)
+            assertEquals("true", request.getExtFields().get("m"));
     }
 
     @Test
@@ -258,7 +277,9 @@ public class StrictProducerTest {
     @Test
     public void manyThreadsShareOneCursor() throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(8);
-        Callable<SendResult> sync = () -> producer.send(message()), async = () -> sendAsync(message());
+        Callable<SendResult> sync = ()
+                -> producer.send(message()),
+                             async = () -> sendAsync(message());
         List<Callable<SendResult>> sends = new ArrayList<>(Collections.nCopies(1000, sync));
         sends.addAll(Collections.nCopies(1000, async));
         Collections.shuffle(sends);
@@ -266,7 +287,10 @@ public class StrictProducerTest {
         threads.shutdown();
         for (FakeServer broker : Arrays.asList(a, b)) {
             assertEquals(1000, broker.messages.size());
-            assertEquals(500, broker.messages.stream().filter(request -> request.getExtFields().get("e").equals("0")).count());
+            assertEquals(500,
+                    broker.messages.stream()
+                            .filter(request -> request.getExtFields().get("e").equals("0"))
+                            .count());
         }
     }
 
@@ -291,7 +315,9 @@ public class StrictProducerTest {
     @Test
     public void anUnknownTopicNeedsTheTemplate() throws Exception {
         Message message = new Message("New", new byte[] {1});
-        assertEquals(10005, assertThrows(MQClientException.class, () -> producer.send(message)).getResponseCode());
+        assertEquals(10005,
+                assertThrows(MQClientException.class, () -> producer.send(message))
+                        .getResponseCode());
         route("TBW102", "b");
         assertEquals("b", broker(producer.send(message)));
     }
@@ -301,11 +327,15 @@ public class StrictProducerTest {
         route("space%New", "b");
         nameServer.routeQueries.clear();
         nameServer.thaw = new CompletableFuture<>();
-        new Thread(() -> producer.getDefaultMQProducerImpl().getMqClientFactory().updateTopicRouteInfoFromNameServer("Other")).start();
+        new Thread(()
+                           -> producer.getDefaultMQProducerImpl()
+                                      .getMqClientFactory()
+                                      .updateTopicRouteInfoFromNameServer("Other"))
+                .start();
         await(() -> !nameServer.routeQueries.isEmpty());
         Outcome outcome = new Outcome();
         producer.send(new Message("New", new byte[] {1}), outcome);
-        Thread.sleep(4000);  // the client waits 3 s for its lock
+        Thread.sleep(4000); // the client waits 3 s for its lock
         nameServer.thaw.complete(null);
         assertEquals("b", broker(outcome.get(60, SECONDS)));
     }
@@ -314,11 +344,15 @@ public class StrictProducerTest {
     public void aSilentOrDeadNameServerIsNamedAsTheCause() throws Exception {
         Message message = new Message("New", new byte[] {1});
         nameServer.thaw = new CompletableFuture<>();
-        assertSays("name server", assertThrows(RemotingTooMuchRequestException.class, () -> producer.send(message, 500)));
+        assertSays("name server",
+                assertThrows(
+                        RemotingTooMuchRequestException.class, () -> producer.send(message, 500)));
         nameServer.thaw.complete(null);
-        assertSays("topic is unknown", assertThrows(MQClientException.class, () -> producer.send(message)));
+        assertSays("topic is unknown",
+                assertThrows(MQClientException.class, () -> producer.send(message)));
         nameServer.close();
-        assertSays("name server", assertThrows(Exception.class, () -> producer.send(message, 3000)));
+        assertSays(
+                "name server", assertThrows(Exception.class, () -> producer.send(message, 3000)));
     }
 
     @Test
@@ -346,7 +380,8 @@ public class StrictProducerTest {
 
             @Override
             public void onException(Throwable error) {
-                Thread.currentThread().setUncaughtExceptionHandler((dead, thrown) -> uncaught.complete(thrown));
+                Thread.currentThread().setUncaughtExceptionHandler(
+                        (dead, thrown) -> uncaught.complete(thrown));
                 thread.complete(Thread.currentThread());
                 throw new IllegalStateException("a bug of the user");
             }
@@ -375,28 +410,37 @@ public class StrictProducerTest {
         assertThrows(InterruptedException.class, () -> producer.send(message()));
         int before = a.messages.size() + b.messages.size();
         Thread.sleep(1000);
-        assertTrue(a.messages.size() + b.messages.size() <= before + 2);  // a request to each broker may be on its way
+        // a request to each broker may be on its way
+        assertTrue(a.messages.size() + b.messages.size() <= before + 2);
     }
 
     @Test
     public void silenceEndsAtTheTimeoutOrByAnInterruption() {
         a.code = b.code = FakeServer.SILENT;
-        assertEquals(10002, assertThrows(MQClientException.class, () -> producer.send(message(), 1000)).getResponseCode());
+        assertEquals(10002,
+                assertThrows(MQClientException.class, () -> producer.send(message(), 1000))
+                        .getResponseCode());
         Thread.currentThread().interrupt();
         assertThrows(InterruptedException.class, () -> producer.send(message()));
     }
 
     @Test
     public void theClientRefusesInvalidSends() {
-        assertEquals(13, assertThrows(MQClientException.class, () -> producer.send(new Message("T", new byte[0]))).getResponseCode());
+        assertEquals(13,
+                assertThrows(
+                        MQClientException.class, () -> producer.send(new Message("T", new byte[0])))
+                        .getResponseCode());
         assertThrows(ExecutionException.class, () -> sendAsync(new Message("T", new byte[0])));
-        assertSays("CREATE_JUST", assertThrows(MQClientException.class, () -> new StrictProducer("not-started").send(message(), 1000)));
+        assertSays("CREATE_JUST",
+                assertThrows(MQClientException.class,
+                        () -> new StrictProducer("not-started").send(message(), 1000)));
     }
 
     @Test
     public void namedQueuesAndSelectorsStayAtTheirBroker() throws Exception {
         a.code = 14;
-        assertThrows(MQBrokerException.class, () -> producer.send(message(), new MessageQueue("T", "a", 0)));
+        assertThrows(MQBrokerException.class,
+                () -> producer.send(message(), new MessageQueue("T", "a", 0)));
         Outcome outcome = new Outcome();
         producer.send(message(), (queues, message, key) -> queues.get(0), "key", outcome);
         assertThrows(ExecutionException.class, () -> outcome.get(60, SECONDS));
@@ -416,8 +460,10 @@ public class StrictProducerTest {
                 return LocalTransactionState.UNKNOW;
             }
         });
-        assertEquals(LocalTransactionState.COMMIT_MESSAGE, producer.sendMessageInTransaction(message(), null).getLocalTransactionState());
-        assertThrows(RequestTimeoutException.class, () -> producer.request(message(), 3000));  // nobody replies
+        assertEquals(LocalTransactionState.COMMIT_MESSAGE,
+                producer.sendMessageInTransaction(message(), null).getLocalTransactionState());
+        // nobody replies
+        assertThrows(RequestTimeoutException.class, () -> producer.request(message(), 3000));
         assertEquals(2, a.messages.size() + b.messages.size());
     }
 }

@@ -13,8 +13,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The classes of one release, found by reflection. Also the two objects that all cases share: a client instance, which is never started
- * and so opens no socket, and a producer registered with it. Each case gets a new fault strategy and empty tables.
+ * The classes of one release, found by reflection. Also the two objects that all cases share: a
+ * client instance, which is never started and so opens no socket, and a producer registered with
+ * it. Each case gets a new fault strategy and empty tables.
  */
 final class Client {
     private static final String BASE = "org.apache.rocketmq.client.";
@@ -66,12 +67,17 @@ final class Client {
         Class<?> instanceClass = load("impl.factory.MQClientInstance");
         producer = Reflect.create(producerClass.getConstructor(String.class), "sidestep");
         Class<?> config = load("ClientConfig");
-        instance = Reflect.create(instanceClass.getConstructor(config, int.class, String.class), producer, 0, "sidestep");
-        Object producerImpl = Reflect.get(Reflect.field(producerClass, "defaultMQProducerImpl"), producer);
-        publishInfos = map(Reflect.get(Reflect.field(producerImpl.getClass(), "topicPublishInfoTable"), producerImpl));
-        map(Reflect.get(Reflect.field(instanceClass, "producerTable"), instance)).put("sidestep", producerImpl);
+        instance = Reflect.create(instanceClass.getConstructor(config, int.class, String.class),
+                producer, 0, "sidestep");
+        Object producerImpl =
+                Reflect.get(Reflect.field(producerClass, "defaultMQProducerImpl"), producer);
+        publishInfos = map(Reflect.get(
+                Reflect.field(producerImpl.getClass(), "topicPublishInfoTable"), producerImpl));
+        map(Reflect.get(Reflect.field(instanceClass, "producerTable"), instance))
+                .put("sidestep", producerImpl);
         tables.add(publishInfos);
-        for (String table : new String[] {"topicRouteTable", "brokerAddrTable", "topicEndPointsTable", "brokerVersionTable"}) {
+        for (String table : new String[] {"topicRouteTable", "brokerAddrTable",
+                     "topicEndPointsTable", "brokerVersionTable"}) {
             Field field = Reflect.fieldOrNull(instanceClass, table);
             if (field != null) {
                 tables.add(map(Reflect.get(field, instance)));
@@ -104,7 +110,8 @@ final class Client {
         toleranceOf = Reflect.field(strategyClass, "latencyFaultTolerance");
         Class<?> toleranceClass = load("latency.LatencyFaultToleranceImpl");
         itemsOf = Reflect.field(toleranceClass, "faultItemTable");
-        pickCounterOf = Reflect.fieldOfType(toleranceClass, counterClass);  // the field's name depends on the release
+        // the field's name depends on the release
+        pickCounterOf = Reflect.fieldOfType(toleranceClass, counterClass);
         detectorExecutorOf = Reflect.fieldOrNull(toleranceClass, "scheduledExecutorService");
         Class<?> tolerance = load("latency.LatencyFaultTolerance");
         remove = Reflect.method(tolerance, "remove", 1);
@@ -126,16 +133,23 @@ final class Client {
         tables.forEach(Map::clear);
     }
 
-    /** Creates a fault strategy with an empty fault table. Its detector, if the release has one, calls `network`. */
+    /**
+     * Creates a fault strategy with an empty fault table. Its detector, if the release has one,
+     * calls `network`.
+     */
     Object newStrategy(Network network) throws ReflectiveOperationException {
         if (!hasDetector()) {
             return Reflect.create(strategyClass.getConstructor());
         }
         Class<?> resolver = load("latency.Resolver");
         Class<?> detector = load("latency.ServiceDetector");
-        Object resolve = Proxy.newProxyInstance(loader, new Class<?>[] {resolver}, (p, method, a) -> network.resolve((String) a[0]));
-        Object detect = Proxy.newProxyInstance(loader, new Class<?>[] {detector}, (p, method, a) -> network.probe((String) a[0]));
-        return Reflect.create(strategyClass.getConstructor(load("ClientConfig"), resolver, detector), producer, resolve, detect);
+        Object resolve = Proxy.newProxyInstance(loader, new Class<?>[] {resolver},
+                (p, method, a) -> network.resolve((String) a[0]));
+        Object detect = Proxy.newProxyInstance(
+                loader, new Class<?>[] {detector}, (p, method, a) -> network.probe((String) a[0]));
+        return Reflect.create(
+                strategyClass.getConstructor(load("ClientConfig"), resolver, detector), producer,
+                resolve, detect);
     }
 
     /** The network of the detector. */
@@ -154,9 +168,13 @@ final class Client {
         return Class.forName("org.apache.rocketmq." + name, true, loader);
     }
 
-    /** The element class of the collection that a getter returns (for a map: of its values). Their packages depend on the release. */
+    /**
+     * The element class of the collection that a getter returns (for a map: of its values). Their
+     * packages depend on the release.
+     */
     static Class<?> elementOf(Method getter) {
-        java.lang.reflect.Type[] arguments = ((ParameterizedType) getter.getGenericReturnType()).getActualTypeArguments();
+        java.lang.reflect.Type[] arguments =
+                ((ParameterizedType) getter.getGenericReturnType()).getActualTypeArguments();
         return (Class<?>) arguments[arguments.length - 1];
     }
 
@@ -170,7 +188,8 @@ final class Client {
         for (File folder : folders) {
             File[] files = folder.listFiles((dir, name) -> name.endsWith(".jar"));
             if (files == null || files.length == 0) {
-                throw new IllegalStateException("no jars in " + folder + "; fetch them with tests/external/java-selection/build.sh");
+                throw new IllegalStateException("no jars in " + folder
+                        + "; fetch them with tests/external/java-selection/build.sh");
             }
             for (File file : files) {
                 try {

@@ -11,8 +11,9 @@ import java.util.TreeSet;
 import java.util.concurrent.ScheduledExecutorService;
 
 /**
- * Runs one round of the client's detector. The client schedules its detector as a periodic task; an executor that only stores the task
- * replaces the real one. The task itself checks whether the detector is switched on.
+ * Runs one round of the client's detector. The client schedules its detector as a periodic task; an
+ * executor that only stores the task replaces the real one. The task itself checks whether the
+ * detector is switched on.
  */
 final class Detector implements Client.Network {
     private final Client client;
@@ -42,7 +43,8 @@ final class Detector implements Client.Network {
         return alive.contains(address);
     }
 
-    JsonObject round(Object tolerance, Map<String, Object> items, Collection<String> nowResolved, Collection<String> nowAlive) {
+    JsonObject round(Object tolerance, Map<String, Object> items, Collection<String> nowResolved,
+            Collection<String> nowAlive) {
         resolved = new HashSet<>(nowResolved);
         alive = new HashSet<>(nowAlive);
         probed.clear();
@@ -68,7 +70,8 @@ final class Detector implements Client.Network {
             return null;
         };
         Class<?>[] type = {ScheduledExecutorService.class};
-        Reflect.set(client.detectorExecutorOf, tolerance, Proxy.newProxyInstance(client.loader, type, store));
+        Reflect.set(client.detectorExecutorOf, tolerance,
+                Proxy.newProxyInstance(client.loader, type, store));
         Reflect.call(client.startDetector, strategy);
         if (task == null) {
             throw new CaseError("the client did not schedule its detector");

@@ -19,9 +19,13 @@ import java.io.InputStreamReader;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 
-/** The adapter protocol: reads one JSON request per line from stdin, writes one JSON answer per line. Arguments: VERSION JARFOLDER… */
+/**
+ * The adapter protocol: reads one JSON request per line from stdin, writes one JSON answer per
+ * line. Arguments: VERSION JARFOLDER…
+ */
 public final class Main {
-    private static final Gson GSON = new GsonBuilder().serializeNulls().disableHtmlEscaping().create();
+    private static final Gson GSON =
+            new GsonBuilder().serializeNulls().disableHtmlEscaping().create();
     private static final TypeAdapter<JsonElement> ELEMENTS = GSON.getAdapter(JsonElement.class);
 
     private final String version;
@@ -33,21 +37,24 @@ public final class Main {
     }
 
     public static void main(String[] arguments) throws Exception {
-        System.setOut(System.err);  // keeps output of the libraries out of the protocol
+        System.setOut(System.err); // keeps output of the libraries out of the protocol
         File[] folders = new File[arguments.length - 1];
         for (int i = 0; i < folders.length; i++) {
             folders[i] = new File(arguments[i + 1]);
         }
         Main adapter = new Main(arguments[0], new World(new Client(folders)));
         BufferedReader in =
-                new BufferedReader(new InputStreamReader(new FileInputStream(FileDescriptor.in), StandardCharsets.UTF_8), 1 << 16);
+                new BufferedReader(new InputStreamReader(new FileInputStream(FileDescriptor.in),
+                                           StandardCharsets.UTF_8),
+                        1 << 16);
         FileOutputStream out = new FileOutputStream(FileDescriptor.out);
         for (String line = in.readLine(); line != null; line = in.readLine()) {
-            StringBuilder answer = new StringBuilder();  // faster than a Writer, which locks for each of Gson's small writes
+            // faster than a Writer, which locks for each of Gson's small writes
+            StringBuilder answer = new StringBuilder();
             GSON.toJson(adapter.answer(line), answer);
             out.write(answer.append('\n').toString().getBytes(StandardCharsets.UTF_8));
         }
-        System.exit(0);  // threads of the client would keep the process alive
+        System.exit(0); // threads of the client would keep the process alive
     }
 
     private JsonObject answer(String line) {
@@ -80,7 +87,8 @@ public final class Main {
                 throw new CaseError("request: unexpected text after the JSON value");
             }
             return element;
-        } catch (IOException | JsonParseException | IllegalStateException | NumberFormatException e) {
+        } catch (IOException | JsonParseException | IllegalStateException
+                | NumberFormatException e) {
             throw new CaseError("request: not JSON");
         }
     }
@@ -92,7 +100,8 @@ public final class Main {
             return result;
         } catch (CaseError e) {
             return error(e.getMessage());
-        } catch (Throwable e) {  // for example out of memory or a missing class; the next case may still succeed
+        } catch (Throwable e) { // for example out of memory or a missing class; the next case may
+                                // still succeed
             return error("the case could not be executed: " + e);
         }
     }

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Reads the members of a JSON object. A member that is null counts as absent. Any other unexpected value throws a {@link CaseError}. */
+/**
+ * Reads the members of a JSON object. A member that is null counts as absent. Any other unexpected
+ * value throws a {@link CaseError}.
+ */
 final class Members {
     private final JsonObject object;
     private final Members parent;
@@ -145,7 +148,11 @@ final class Members {
     }
 
     long[] longs(String member) {
-        return array(member).asList().stream().mapToLong(element -> asLong(element, member)).toArray();
+        return array(member)
+                .asList()
+                .stream()
+                .mapToLong(element -> asLong(element, member))
+                .toArray();
     }
 
     private String asString(JsonElement element, String member) {

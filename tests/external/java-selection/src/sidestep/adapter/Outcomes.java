@@ -37,7 +37,10 @@ final class Outcomes {
         return fault;
     }
 
-    /** The fault for an exception of the client. Throws a {@link CaseError} if the protocol has no fault for this type. */
+    /**
+     * The fault for an exception of the client. Throws a {@link CaseError} if the protocol has no
+     * fault for this type.
+     */
     static JsonObject fault(Throwable error) {
         if (error instanceof ArithmeticException) {
             return fault("arithmetic");
@@ -83,13 +86,18 @@ final class Outcomes {
         return published;
     }
 
-    /** One fault item. Releases without a detector have no reachable flag and no time of the next check. */
+    /**
+     * One fault item. Releases without a detector have no reachable flag and no time of the next
+     * check.
+     */
     JsonObject item(Object item, boolean available) {
         JsonObject json = new JsonObject();
         json.addProperty("until", (Long) Reflect.get(client.itemUntil, item));
         json.addProperty("latency", (Long) Reflect.get(client.itemLatency, item));
-        json.addProperty("next_check", client.itemNextCheck == null ? 0L : (Long) Reflect.get(client.itemNextCheck, item));
-        json.addProperty("reachable", client.itemReachable == null || (Boolean) Reflect.get(client.itemReachable, item));
+        json.addProperty("next_check",
+                client.itemNextCheck == null ? 0L : (Long) Reflect.get(client.itemNextCheck, item));
+        json.addProperty("reachable",
+                client.itemReachable == null || (Boolean) Reflect.get(client.itemReachable, item));
         json.addProperty("available", available);
         return json;
     }

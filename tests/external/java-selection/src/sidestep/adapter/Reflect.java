@@ -21,7 +21,8 @@ final class Reflect {
     static Method methodOrNull(Class<?> type, String name, int parameters) {
         for (Class<?> c = type; c != null; c = c.getSuperclass()) {
             for (Method m : c.getDeclaredMethods()) {
-                if (m.getName().equals(name) && m.getParameterCount() == parameters && !m.isBridge()) {
+                if (m.getName().equals(name) && m.getParameterCount() == parameters
+                        && !m.isBridge()) {
                     m.setAccessible(true);
                     return m;
                 }

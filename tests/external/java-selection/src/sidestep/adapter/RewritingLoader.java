@@ -15,9 +15,10 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /**
- * Loads the jars of a release and rewrites the client's classes. Calls of the clock, of random numbers and of shuffles become calls of
- * {@link Stubs}; the methods that fetch route data call {@link Stubs#fetchRoute}. Each replacement has the same effect on the operand
- * stack as the original, so the stack map frames stay valid.
+ * Loads the jars of a release and rewrites the client's classes. Calls of the clock, of random
+ * numbers and of shuffles become calls of
+ * {@link Stubs}; the methods that fetch route data call {@link Stubs#fetchRoute}. Each replacement
+ * has the same effect on the operand stack as the original, so the stack map frames stay valid.
  */
 final class RewritingLoader extends URLClassLoader {
     private static final String STUBS = "sidestep/adapter/Stubs";
@@ -52,13 +53,19 @@ final class RewritingLoader extends URLClassLoader {
         }
 
         @Override
-        public MethodVisitor visitMethod(int access, String name, String descriptor, String signature, String[] exceptions) {
-            MethodVisitor method = super.visitMethod(access, name, descriptor, signature, exceptions);
-            boolean fetches = name.equals("getTopicRouteInfoFromNameServer") || name.equals("getDefaultTopicRouteInfoFromNameServer");
-            if (fetches && descriptor.endsWith("TopicRouteData;") && (access & Opcodes.ACC_ABSTRACT) == 0) {
+        public MethodVisitor visitMethod(
+                int access, String name, String descriptor, String signature, String[] exceptions) {
+            MethodVisitor method =
+                    super.visitMethod(access, name, descriptor, signature, exceptions);
+            boolean fetches = name.equals("getTopicRouteInfoFromNameServer")
+                    || name.equals("getDefaultTopicRouteInfoFromNameServer");
+            if (fetches && descriptor.endsWith("TopicRouteData;")
+                    && (access & Opcodes.ACC_ABSTRACT) == 0) {
                 method.visitCode();
-                method.visitMethodInsn(Opcodes.INVOKESTATIC, STUBS, "fetchRoute", "()Ljava/lang/Object;", false);
-                method.visitTypeInsn(Opcodes.CHECKCAST, Type.getReturnType(descriptor).getInternalName());
+                method.visitMethodInsn(
+                        Opcodes.INVOKESTATIC, STUBS, "fetchRoute", "()Ljava/lang/Object;", false);
+                method.visitTypeInsn(
+                        Opcodes.CHECKCAST, Type.getReturnType(descriptor).getInternalName());
                 method.visitInsn(Opcodes.ARETURN);
                 method.visitMaxs(1, 1);
                 method.visitEnd();
@@ -74,20 +81,28 @@ final class RewritingLoader extends URLClassLoader {
         }
 
         @Override
-        public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
-            boolean random = owner.equals("java/util/Random") || owner.equals("java/util/concurrent/ThreadLocalRandom");
+        public void visitMethodInsn(
+                int opcode, String owner, String name, String descriptor, boolean isInterface) {
+            boolean random = owner.equals("java/util/Random")
+                    || owner.equals("java/util/concurrent/ThreadLocalRandom");
             if (owner.equals("java/lang/System") && name.equals("currentTimeMillis")
-                    || owner.equals("java/util/Collections") && name.equals("shuffle") && descriptor.equals("(Ljava/util/List;)V")) {
+                    || owner.equals("java/util/Collections") && name.equals("shuffle")
+                            && descriptor.equals("(Ljava/util/List;)V")) {
                 super.visitMethodInsn(Opcodes.INVOKESTATIC, STUBS, name, descriptor, false);
-            } else if (random && name.equals("nextInt") && (descriptor.equals("()I") || descriptor.equals("(I)I"))) {
-                super.visitMethodInsn(Opcodes.INVOKESTATIC, STUBS, name, descriptor.replace("(", "(Ljava/util/Random;"), false);
+            } else if (random && name.equals("nextInt")
+                    && (descriptor.equals("()I") || descriptor.equals("(I)I"))) {
+                super.visitMethodInsn(Opcodes.INVOKESTATIC, STUBS, name,
+                        descriptor.replace("(", "(Ljava/util/Random;"), false);
             } else {
                 super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
             }
         }
     }
 
-    /** Makes the catch blocks of the route refresh report their exception to {@link Stubs#caught}, because the refresh swallows it. */
+    /**
+     * Makes the catch blocks of the route refresh report their exception to {@link Stubs#caught},
+     * because the refresh swallows it.
+     */
     private static final class Handlers extends Calls {
         private final Set<Label> handlers = new HashSet<>();
         private boolean entering;
@@ -112,10 +127,12 @@ final class RewritingLoader extends URLClassLoader {
 
         @Override
         public void visitVarInsn(int opcode, int index) {
-            if (entering && opcode == Opcodes.ASTORE) {  // javac starts each catch block by storing the exception
+            // javac starts each catch block by storing the exception
+            if (entering && opcode == Opcodes.ASTORE) {
                 entering = false;
                 super.visitInsn(Opcodes.DUP);
-                super.visitMethodInsn(Opcodes.INVOKESTATIC, STUBS, "caught", "(Ljava/lang/Throwable;)V", false);
+                super.visitMethodInsn(
+                        Opcodes.INVOKESTATIC, STUBS, "caught", "(Ljava/lang/Throwable;)V", false);
             }
             super.visitVarInsn(opcode, index);
         }

@@ -10,13 +10,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Builds route objects of the release. Each call creates new objects, because the client sorts and changes them. */
+/**
+ * Builds route objects of the release. Each call creates new objects, because the client sorts and
+ * changes them.
+ */
 final class Routes {
-    private static final Set<String> ROUTE = Set.of("orderTopicConf", "queueDatas", "brokerDatas", "topicQueueMappingByBroker");
+    private static final Set<String> ROUTE =
+            Set.of("orderTopicConf", "queueDatas", "brokerDatas", "topicQueueMappingByBroker");
     private static final Set<String> QUEUES =
             Set.of("brokerName", "readQueueNums", "writeQueueNums", "perm", "topicSysFlag");
     private static final Set<String> BROKER = Set.of("brokerName", "brokerAddrs");
-    private static final Set<String> MAPPING = Set.of("bname", "scope", "epoch", "totalQueues", "currIdMap");
+    private static final Set<String> MAPPING =
+            Set.of("bname", "scope", "epoch", "totalQueues", "currIdMap");
 
     private final Constructor<?> newRoute;
     private final Constructor<?> newQueues;
@@ -28,7 +33,8 @@ final class Routes {
     private final Constructor<?> newTimeoutException;
 
     Routes(Client client) throws ReflectiveOperationException {
-        // The packages of the route classes depend on the release. The getters of the publish info lead to all of them.
+        // The packages of the route classes depend on the release. The getters of the publish info
+        // lead to all of them.
         Class<?> info = client.load("impl.producer.TopicPublishInfo");
         Class<?> route = Reflect.method(info, "getTopicRouteData", 0).getReturnType();
         Class<?> queues = Client.elementOf(Reflect.method(route, "getQueueDatas", 0));
@@ -39,31 +45,38 @@ final class Routes {
         setters(route, "OrderTopicConf", "QueueDatas", "BrokerDatas");
         setters(queues, "BrokerName", "ReadQueueNums", "WriteQueueNums", "Perm");
         // Older releases have the misspelled name TopicSynFlag.
-        setters.put("QueueData.TopicSysFlag", Reflect.methodOrNull(queues, "setTopicSysFlag", 1) == null
-                ? Reflect.method(queues, "setTopicSynFlag", 1) : Reflect.method(queues, "setTopicSysFlag", 1));
+        setters.put("QueueData.TopicSysFlag",
+                Reflect.methodOrNull(queues, "setTopicSysFlag", 1) == null
+                        ? Reflect.method(queues, "setTopicSynFlag", 1)
+                        : Reflect.method(queues, "setTopicSysFlag", 1));
         setters(broker, "BrokerName", "BrokerAddrs");
         Method getMappings = Reflect.methodOrNull(route, "getTopicQueueMappingByBroker", 0);
         if (getMappings == null) {
-            newMapping = null;  // a release without static topics ignores the member
+            newMapping = null; // a release without static topics ignores the member
         } else {
             Class<?> mapping = Client.elementOf(getMappings);
             newMapping = mapping.getConstructor();
             setters(route, "TopicQueueMappingByBroker");
             setters(mapping, "Bname", "Scope", "Epoch", "TotalQueues", "CurrIdMap");
         }
-        newClientException = client.load("exception.MQClientException").getConstructor(int.class, String.class);
-        newConnectException = client.any("remoting.exception.RemotingConnectException").getConstructor(String.class);
-        newTimeoutException = client.any("remoting.exception.RemotingTimeoutException").getConstructor(String.class);
+        newClientException =
+                client.load("exception.MQClientException").getConstructor(int.class, String.class);
+        newConnectException = client.any("remoting.exception.RemotingConnectException")
+                                      .getConstructor(String.class);
+        newTimeoutException = client.any("remoting.exception.RemotingTimeoutException")
+                                      .getConstructor(String.class);
     }
 
     private void setters(Class<?> type, String... properties) {
         for (String property : properties) {
-            setters.put(type.getSimpleName() + "." + property, Reflect.method(type, "set" + property, 1));
+            setters.put(type.getSimpleName() + "." + property,
+                    Reflect.method(type, "set" + property, 1));
         }
     }
 
     private void set(Object target, String property, Object value) {
-        Reflect.call(setters.get(target.getClass().getSimpleName() + "." + property), target, value);
+        Reflect.call(
+                setters.get(target.getClass().getSimpleName() + "." + property), target, value);
     }
 
     Object route(Members json) {
@@ -74,7 +87,8 @@ final class Routes {
         set(route, "BrokerDatas", json.has("brokerDatas") ? brokerDatas(json) : null);
         if (newMapping != null) {
             boolean mapped = json.has("topicQueueMappingByBroker");
-            set(route, "TopicQueueMappingByBroker", mapped ? mappings(json.members("topicQueueMappingByBroker")) : null);
+            set(route, "TopicQueueMappingByBroker",
+                    mapped ? mappings(json.members("topicQueueMappingByBroker")) : null);
         }
         return route;
     }
@@ -156,12 +170,9 @@ final class Routes {
             case "no_name_server":
             case "connect_failed":
                 return (Throwable) Reflect.create(newConnectException, "name server");
-            case "timed_out":
-                return (Throwable) Reflect.create(newTimeoutException, "name server");
-            case "bad_answer":
-                return new IllegalArgumentException("the answer cannot be decoded");
-            default:
-                throw event.error("failure", "unknown");
+            case "timed_out": return (Throwable) Reflect.create(newTimeoutException, "name server");
+            case "bad_answer": return new IllegalArgumentException("the answer cannot be decoded");
+            default: throw event.error("failure", "unknown");
         }
     }
 }

@@ -9,7 +9,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 
-/** The caller slots. The client keeps its counters per thread, so each slot has its own thread. Slot 0 is the main thread. */
+/**
+ * The caller slots. The client keeps its counters per thread, so each slot has its own thread.
+ * Slot 0 is the main thread.
+ */
 final class Slots {
     static final int MAX_SLOT = 255;
 
@@ -24,8 +27,10 @@ final class Slots {
     private final Field valueOf;
 
     Slots() throws ClassNotFoundException {
-        entryOf = Reflect.method(Class.forName("java.lang.ThreadLocal$ThreadLocalMap"), "getEntry", 1);
-        valueOf = Reflect.field(Class.forName("java.lang.ThreadLocal$ThreadLocalMap$Entry"), "value");
+        entryOf = Reflect.method(
+                Class.forName("java.lang.ThreadLocal$ThreadLocalMap"), "getEntry", 1);
+        valueOf =
+                Reflect.field(Class.forName("java.lang.ThreadLocal$ThreadLocalMap$Entry"), "value");
         Slot main = new Slot();
         main.thread = Thread.currentThread();
         slots.put(0, main);
@@ -57,8 +62,9 @@ final class Slots {
     }
 
     /**
-     * The value of a thread-local variable in a slot's thread, or null. Reads it from outside, while the thread is idle. This is faster
-     * than running code on the thread, and does not create an entry.
+     * The value of a thread-local variable in a slot's thread, or null. Reads it from outside,
+     * while the thread is idle. This is faster than running code on the thread, and does not create
+     * an entry.
      */
     Integer peek(ThreadLocal<Integer> local, int number) {
         Slot slot = slots.get(number);

@@ -9,8 +9,9 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * The clock, the random numbers and the route data of the current case, which the rewritten client classes use instead of the real ones.
- * Only one thread at a time runs client code; {@link Slots} orders the accesses.
+ * The clock, the random numbers and the route data of the current case, which the rewritten client
+ * classes use instead of the real ones. Only one thread at a time runs client code; {@link Slots}
+ * orders the accesses.
  */
 public final class Stubs {
     private static long now;
@@ -76,7 +77,10 @@ public final class Stubs {
         return (nextInt(ignored) & Integer.MAX_VALUE) % bound;
     }
 
-    /** Moves the fault items that the case names to the front, in the order of the case. The others keep their order. */
+    /**
+     * Moves the fault items that the case names to the front, in the order of the case. The others
+     * keep their order.
+     */
     @SuppressWarnings({"unchecked", "rawtypes"})
     public static void shuffle(List list) {
         if (shuffle.isEmpty() || list.isEmpty()) {
@@ -111,7 +115,8 @@ public final class Stubs {
             }
             return (String) getName.invoke(item);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("the client shuffles a list whose elements are not fault items", e);
+            throw new IllegalStateException(
+                    "the client shuffles a list whose elements are not fault items", e);
         }
     }
 
@@ -122,7 +127,10 @@ public final class Stubs {
         return route;
     }
 
-    /** Called when the refresh catches an exception. Checked exceptions are ignored: they are the failures that the case asked for. */
+    /**
+     * Called when the refresh catches an exception. Checked exceptions are ignored: they are the
+     * failures that the case asked for.
+     */
     public static void caught(Throwable what) {
         if (what instanceof RuntimeException && swallowed == null) {
             swallowed = what;

@@ -18,7 +18,8 @@ final class Topics {
 
     /** The publish info of a topic. If there is none, creates an empty one, as a send does. */
     Object publishInfo(String topic) {
-        return client.publishInfos.computeIfAbsent(topic, t -> Reflect.create(client.newPublishInfo));
+        return client.publishInfos.computeIfAbsent(
+                topic, t -> Reflect.create(client.newPublishInfo));
     }
 
     ThreadLocal<Integer> counter(Object publishInfo) {

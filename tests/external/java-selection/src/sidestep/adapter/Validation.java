@@ -6,7 +6,10 @@ import java.lang.reflect.Method;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Runs the client's check of a message. The beginning of the exception's text, before any topic name, identifies the kind of error. */
+/**
+ * Runs the client's check of a message. The beginning of the exception's text, before any topic
+ * name, identifies the kind of error.
+ */
 final class Validation {
     private static final Map<String, String> KINDS = new LinkedHashMap<>();
     private static final int MAX_BODY = 1 << 28;
@@ -58,7 +61,7 @@ final class Validation {
             Reflect.call(client.setMaxMessageSize, client.producer, max);
             Reflect.call(client.checkMessage, null, message, client.producer);
             return Outcomes.done();
-        } catch (Exception e) {  // Reflect also throws checked exceptions
+        } catch (Exception e) { // Reflect also throws checked exceptions
             return refusal.isInstance(e) ? refused(e) : Outcomes.fault(e);
         }
     }
@@ -75,7 +78,10 @@ final class Validation {
         throw new CaseError("the client refused the message with an unknown error: " + text);
     }
 
-    /** A body of the given size. The client reads only its length, so bodies are cached, up to a total size. */
+    /**
+     * A body of the given size. The client reads only its length, so bodies are cached, up to a
+     * total size.
+     */
     private byte[] body(Members event) {
         long size = event.integer("body");
         if (size < 0 || size > MAX_BODY) {

@@ -19,11 +19,14 @@ final class World {
             Map.entry("entropy", Set.of("do", "random_numbers", "shuffle")),
             Map.entry("cursor", Set.of("do", "topic", "slot", "value")),
             Map.entry("switch", Set.of("do", "on")),
-            Map.entry("route", Set.of("do", "topic", "slot", "for_send", "route", "failure", "default_queue_nums")),
+            Map.entry("route",
+                    Set.of("do", "topic", "slot", "for_send", "route", "failure",
+                            "default_queue_nums")),
             Map.entry("select", Set.of("do", "topic", "slot", "last", "reset", "tried", "refused")),
-            Map.entry("observe", Set.of("do", "broker", "slot", "sent", "what", "code", "explicit_queue", "isolation", "reachable")),
-            Map.entry("remove", Set.of("do", "broker")),
-            Map.entry("pick", Set.of("do")),
+            Map.entry("observe",
+                    Set.of("do", "broker", "slot", "sent", "what", "code", "explicit_queue",
+                            "isolation", "reachable")),
+            Map.entry("remove", Set.of("do", "broker")), Map.entry("pick", Set.of("do")),
             Map.entry("detect", Set.of("do", "resolved", "alive")),
             Map.entry("validate", Set.of("do", "topic", "body", "message", "max_message_size")),
             Map.entry("state", Set.of("do")));
@@ -54,12 +57,15 @@ final class World {
     JsonArray run(JsonElement json) throws ReflectiveOperationException {
         Members from = Members.root(json);
         from.only(CASE);
-        Members settings = from.has("settings") ? from.members("settings") : Members.root(new JsonObject());
+        Members settings =
+                from.has("settings") ? from.members("settings") : Members.root(new JsonObject());
         begin(settings);
-        boolean valid = !settings.has("latency_table") || setLatencyTable(settings.members("latency_table"));
+        boolean valid = !settings.has("latency_table")
+                || setLatencyTable(settings.members("latency_table"));
         JsonArray results = new JsonArray();
         for (JsonElement event : from.array("events")) {
-            results.add(valid ? step(from.element(event, "events", results.size())) : Outcomes.badEvent("latency_table"));
+            results.add(valid ? step(from.element(event, "events", results.size()))
+                              : Outcomes.badEvent("latency_table"));
         }
         return results;
     }
@@ -79,7 +85,10 @@ final class World {
         }
     }
 
-    /** Returns false for an invalid latency table. The client accepts any two arrays, so the adapter checks them. [FT-18] */
+    /**
+     * Returns false for an invalid latency table. The client accepts any two arrays, so the
+     * adapter checks them. [FT-18]
+     */
     private boolean setLatencyTable(Members latencyTable) {
         latencyTable.only(Set.of("latency", "isolation"));
         long[] latencies = latencyTable.longs("latency");
@@ -87,7 +96,8 @@ final class World {
         Reflect.call(client.setLatencies, strategy, latencies);
         Reflect.call(client.setIsolations, strategy, isolations);
         boolean ascending = Arrays.equals(latencies, Arrays.stream(latencies).sorted().toArray());
-        return latencies.length == isolations.length && ascending && areTimes(latencies) && areTimes(isolations);
+        return latencies.length == isolations.length && ascending && areTimes(latencies)
+                && areTimes(isolations);
     }
 
     private static boolean areTimes(long[] values) {
@@ -102,35 +112,26 @@ final class World {
         }
         event.only(members);
         switch (what) {
-            case "clock":
-                Stubs.setNow(event.integer("now"));
-                return Outcomes.done();
-            case "entropy":
-                return entropy(event);
-            case "cursor":
-                return cursor(event);
+            case "clock": Stubs.setNow(event.integer("now")); return Outcomes.done();
+            case "entropy": return entropy(event);
+            case "cursor": return cursor(event);
             case "switch":
                 Reflect.call(client.setLatencySwitch, strategy, event.flag("on"));
                 return Outcomes.done();
-            case "route":
-                return topics.refresh(event);
-            case "select":
-                return select(event);
-            case "observe":
-                return observe(event);
+            case "route": return topics.refresh(event);
+            case "select": return select(event);
+            case "observe": return observe(event);
             case "remove":
                 return attempt(() -> {
                     Reflect.call(client.remove, tolerance, event.string("broker"));
                     return Outcomes.done();
                 });
-            case "pick":
-                return attempt(this::pick);
+            case "pick": return attempt(this::pick);
             case "detect":
-                return detector.round(tolerance, items, event.strings("resolved"), event.strings("alive"));
-            case "validate":
-                return validation.check(event);
-            default:
-                return state();
+                return detector.round(
+                        tolerance, items, event.strings("resolved"), event.strings("alive"));
+            case "validate": return validation.check(event);
+            default: return state();
         }
     }
 
@@ -172,7 +173,8 @@ final class World {
         int slot = slot(event);
         int value = event.int32("value");
         String topic = event.string("topic", null);
-        ThreadLocal<Integer> counter = topic == null ? pickCounter() : topics.counter(topics.publishInfo(topic));
+        ThreadLocal<Integer> counter =
+                topic == null ? pickCounter() : topics.counter(topics.publishInfo(topic));
         slots.on(slot, () -> {
             counter.set(value);
             return null;
@@ -184,7 +186,9 @@ final class World {
         int slot = slot(event);
         Object info = topics.publishInfo(event.string("topic"));
         String last = event.string("last", null);
-        Object[] arguments = client.hasDetector() ? new Object[] {info, last, event.flag("reset", false)} : new Object[] {info, last};
+        Object[] arguments = client.hasDetector()
+                ? new Object[] {info, last, event.flag("reset", false)}
+                : new Object[] {info, last};
         return attempt(() -> slots.on(slot, () -> {
             Object queue = Reflect.call(client.select, strategy, arguments);
             if (queue == null) {
@@ -226,8 +230,12 @@ final class World {
 
     private JsonObject state() {
         JsonObject table = new JsonObject();
-        new TreeMap<>(items).forEach((broker, item) ->
-                table.add(broker, outcomes.item(item, (Boolean) Reflect.call(client.isAvailable, tolerance, broker))));
+        new TreeMap<>(items).forEach(
+                (broker, item)
+                        -> table.add(broker,
+                                outcomes.item(item,
+                                        (Boolean) Reflect.call(
+                                                client.isAvailable, tolerance, broker))));
         JsonObject state = new JsonObject();
         state.add("topics", topics.state(slots, usedSlots));
         state.add("items", table);

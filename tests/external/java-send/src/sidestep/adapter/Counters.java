@@ -6,8 +6,9 @@ import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Makes the counters of a producer predictable. In the client each thread has its own counter with a random start, and an async send runs
- * on threads that the caller cannot choose. Here all threads share one value, and the requests supply the random numbers.
+ * Makes the counters of a producer predictable. In the client each thread has its own counter with
+ * a random start, and an async send runs on threads that the caller cannot choose. Here all threads
+ * share one value, and the requests supply the random numbers.
  */
 final class Counters {
     private final Queue<Integer> randomNumbers = new ArrayDeque<>();
@@ -62,7 +63,10 @@ final class Counters {
         return Reflect.call(Reflect.method(info.getClass(), "getSendWhichQueue", 0), info);
     }
 
-    /** Replaces the value and the random numbers of a ThreadLocalIndex, unless this was done before: producers may share publish infos. */
+    /**
+     * Replaces the value and the random numbers of a ThreadLocalIndex, unless this was done
+     * before: producers may share publish infos.
+     */
     void equip(Object counter) {
         if (local(counter) instanceof Shared) {
             return;
@@ -73,7 +77,8 @@ final class Counters {
 
     @SuppressWarnings("unchecked")
     static ThreadLocal<Integer> local(Object counter) {
-        return (ThreadLocal<Integer>) Reflect.get(Reflect.field(counter.getClass(), "threadLocalIndex"), counter);
+        return (ThreadLocal<Integer>) Reflect.get(
+                Reflect.field(counter.getClass(), "threadLocalIndex"), counter);
     }
 
     synchronized void supply(int randomNumber) {

@@ -9,9 +9,13 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** The end of a send: the first result or exception, from the call or its callback, and the number of callbacks. */
+/**
+ * The end of a send: the first result or exception, from the call or its callback, and the number
+ * of callbacks.
+ */
 final class Ending {
-    private static final long LATE_CALLBACKS = 150;  // ms to wait for a second callback, or an update of the fault table after the callback
+    // ms to wait for a second callback, or an update of the fault table after the callback
+    private static final long LATE_CALLBACKS = 150;
 
     private final ClassLoader loader;
     private final int callbackTime;
@@ -30,26 +34,21 @@ final class Ending {
     }
 
     Object callback() throws ClassNotFoundException {
-        Class<?> type = Class.forName("org.apache.rocketmq.client.producer.SendCallback", true, loader);
+        Class<?> type =
+                Class.forName("org.apache.rocketmq.client.producer.SendCallback", true, loader);
         return Proxy.newProxyInstance(loader, new Class<?>[] {type}, new Callback());
     }
 
     private final class Callback implements InvocationHandler {
         @Override
-        public Object invoke(Object proxy, Method method, Object[] arguments) throws InterruptedException {
+        public Object invoke(Object proxy, Method method, Object[] arguments)
+                throws InterruptedException {
             switch (method.getName()) {
-                case "onSuccess":
-                    called(arguments[0], null);
-                    return null;
-                case "onException":
-                    called(null, (Throwable) arguments[0]);
-                    return null;
-                case "hashCode":
-                    return System.identityHashCode(proxy);
-                case "equals":
-                    return proxy == arguments[0];
-                default:
-                    return "callback";
+                case "onSuccess": called(arguments[0], null); return null;
+                case "onException": called(null, (Throwable) arguments[0]); return null;
+                case "hashCode": return System.identityHashCode(proxy);
+                case "equals": return proxy == arguments[0];
+                default: return "callback";
             }
         }
     }
@@ -84,8 +83,12 @@ final class Ending {
         ended.countDown();
     }
 
-    /** Waits for the end, at most `patience` ms. Interrupts the calling thread after `interruptAfter` ms, unless that is negative. */
-    void await(Future<?> call, boolean async, int interruptAfter, int patience) throws InterruptedException {
+    /**
+     * Waits for the end, at most `patience` ms. Interrupts the calling thread after
+     * `interruptAfter` ms, unless that is negative.
+     */
+    void await(Future<?> call, boolean async, int interruptAfter, int patience)
+            throws InterruptedException {
         try {
             if (interruptAfter >= 0 && !finished(call, interruptAfter)) {
                 call.cancel(true);
@@ -109,7 +112,7 @@ final class Ending {
         } catch (TimeoutException e) {
             return false;
         } catch (java.util.concurrent.ExecutionException e) {
-            throw new IllegalStateException(e);  // Call catches everything
+            throw new IllegalStateException(e); // Call catches everything
         }
     }
 
@@ -119,7 +122,9 @@ final class Ending {
         answer.addProperty("callbacks", callbacks);
         answer.addProperty("thrown", thrown);
         if (result != null) {
-            answer.addProperty("status", Reflect.call(Reflect.method(result.getClass(), "getSendStatus", 0), result).toString());
+            answer.addProperty("status",
+                    Reflect.call(Reflect.method(result.getClass(), "getSendStatus", 0), result)
+                            .toString());
         } else if (error != null) {
             reportError(answer);
         } else {

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.WeakHashMap;
 
 /**
- * Records what the probes of {@link ProbingLoader} see. There is one record per fault strategy, so that a producer that is still shutting
- * down does not write into the record of the next one.
+ * Records what the probes of {@link ProbingLoader} see. There is one record per fault strategy, so
+ * that a producer that is still shutting down does not write into the record of the next one.
  */
 public final class Probes {
     private static final Map<Object, Probes> BY_STRATEGY = new WeakHashMap<>();
@@ -24,12 +24,16 @@ public final class Probes {
     /** A message queue as `["a",0]`. */
     static JsonArray queue(Object queue) {
         JsonArray name = new JsonArray();
-        name.add((String) Reflect.call(Reflect.method(queue.getClass(), "getBrokerName", 0), queue));
+        name.add(
+                (String) Reflect.call(Reflect.method(queue.getClass(), "getBrokerName", 0), queue));
         name.add((Integer) Reflect.call(Reflect.method(queue.getClass(), "getQueueId", 0), queue));
         return name;
     }
 
-    /** Called by the client after a selection; `queue` may be null. Copies the queue, because old releases change queues later. */
+    /**
+     * Called by the client after a selection; `queue` may be null. Copies the queue, because old
+     * releases change queues later.
+     */
     public static void selected(Object queue, Object strategy) {
         JsonObject entry = new JsonObject();
         entry.addProperty("at", System.currentTimeMillis());
@@ -43,7 +47,8 @@ public final class Probes {
     }
 
     /** Called by the client with the arguments of updateFaultItem. */
-    public static void updated(Object strategy, String broker, long latency, boolean isolation, boolean reachable) {
+    public static void updated(
+            Object strategy, String broker, long latency, boolean isolation, boolean reachable) {
         JsonObject entry = new JsonObject();
         entry.addProperty("at", System.currentTimeMillis());
         entry.addProperty("broker", broker);

@@ -12,8 +12,9 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /**
- * Loads the jars of a release and adds two probes to MQFaultStrategy. {@link Probes} records the results of selectOneMessageQueue and the
- * arguments of updateFaultItem, which no server sees if a connection is refused. All other classes are unchanged.
+ * Loads the jars of a release and adds two probes to MQFaultStrategy. {@link Probes} records the
+ * results of selectOneMessageQueue and the arguments of updateFaultItem, which no server sees if a
+ * connection is refused. All other classes are unchanged.
  */
 final class ProbingLoader extends URLClassLoader {
     private static final String PROBED = "org.apache.rocketmq.client.latency.MQFaultStrategy";
@@ -45,12 +46,16 @@ final class ProbingLoader extends URLClassLoader {
         }
 
         @Override
-        public MethodVisitor visitMethod(int access, String name, String descriptor, String signature, String[] exceptions) {
-            MethodVisitor method = super.visitMethod(access, name, descriptor, signature, exceptions);
+        public MethodVisitor visitMethod(
+                int access, String name, String descriptor, String signature, String[] exceptions) {
+            MethodVisitor method =
+                    super.visitMethod(access, name, descriptor, signature, exceptions);
             if (name.equals("selectOneMessageQueue")) {
                 return new Returns(method);
             }
-            return name.equals("updateFaultItem") ? new Entry(method, Type.getArgumentTypes(descriptor).length == 4) : method;
+            return name.equals("updateFaultItem")
+                    ? new Entry(method, Type.getArgumentTypes(descriptor).length == 4)
+                    : method;
         }
     }
 
@@ -65,7 +70,8 @@ final class ProbingLoader extends URLClassLoader {
             if (opcode == Opcodes.ARETURN) {
                 super.visitInsn(Opcodes.DUP);
                 super.visitVarInsn(Opcodes.ALOAD, 0);
-                super.visitMethodInsn(Opcodes.INVOKESTATIC, PROBES, "selected", "(Ljava/lang/Object;Ljava/lang/Object;)V", false);
+                super.visitMethodInsn(Opcodes.INVOKESTATIC, PROBES, "selected",
+                        "(Ljava/lang/Object;Ljava/lang/Object;)V", false);
             }
             super.visitInsn(opcode);
         }
@@ -90,9 +96,10 @@ final class ProbingLoader extends URLClassLoader {
             if (flag) {
                 super.visitVarInsn(Opcodes.ILOAD, 5);
             } else {
-                super.visitInsn(Opcodes.ICONST_1);  // before 5.1.4 there is no reachable flag
+                super.visitInsn(Opcodes.ICONST_1); // before 5.1.4 there is no reachable flag
             }
-            super.visitMethodInsn(Opcodes.INVOKESTATIC, PROBES, "updated", "(Ljava/lang/Object;Ljava/lang/String;JZZ)V", false);
+            super.visitMethodInsn(Opcodes.INVOKESTATIC, PROBES, "updated",
+                    "(Ljava/lang/Object;Ljava/lang/String;JZZ)V", false);
         }
     }
 }

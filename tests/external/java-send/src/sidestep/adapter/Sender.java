@@ -25,7 +25,8 @@ final class Sender {
     /** `settings`: the members of "open", see README.md. */
     Sender(ClassLoader loader, Members settings) throws ReflectiveOperationException {
         this.loader = loader;
-        producer = Reflect.create(load("client.producer.DefaultMQProducer").getConstructor(String.class), "sidestep");
+        producer = Reflect.create(
+                load("client.producer.DefaultMQProducer").getConstructor(String.class), "sidestep");
         set("setInstanceName", "sidestep-" + instances++);
         String nameServer = settings.string("name_server", null);
         if (nameServer != null) {
@@ -35,11 +36,17 @@ final class Sender {
         if (Reflect.methodOrNull(producer.getClass(), "setStartDetectorEnable", 1) != null) {
             set("setStartDetectorEnable", settings.flag("detector", false));
         }
-        implementation = Reflect.get(Reflect.field(producer.getClass(), "defaultMQProducerImpl"), producer);
-        strategy = Reflect.get(Reflect.field(implementation.getClass(), "mqFaultStrategy"), implementation);
-        tolerance = Reflect.get(Reflect.field(strategy.getClass(), "latencyFaultTolerance"), strategy);
-        counters.equip(Reflect.get(Reflect.fieldOfType(tolerance.getClass(), load("client.common.ThreadLocalIndex")), tolerance));
-        Reflect.set(Reflect.field(implementation.getClass(), "topicPublishInfoTable"), implementation, infos);
+        implementation =
+                Reflect.get(Reflect.field(producer.getClass(), "defaultMQProducerImpl"), producer);
+        strategy = Reflect.get(
+                Reflect.field(implementation.getClass(), "mqFaultStrategy"), implementation);
+        tolerance =
+                Reflect.get(Reflect.field(strategy.getClass(), "latencyFaultTolerance"), strategy);
+        counters.equip(Reflect.get(
+                Reflect.fieldOfType(tolerance.getClass(), load("client.common.ThreadLocalIndex")),
+                tolerance));
+        Reflect.set(Reflect.field(implementation.getClass(), "topicPublishInfoTable"),
+                implementation, infos);
         probes = Probes.of(strategy);
         String service = settings.string("service", "running");
         if (!service.equals("not_started")) {
@@ -70,8 +77,10 @@ final class Sender {
 
     /** Refreshes the route of a topic, as the client does every 30 s. */
     void refresh(String topic) {
-        Object instance = Reflect.call(Reflect.method(implementation.getClass(), "getmQClientFactory", 0), implementation);
-        Reflect.call(Reflect.method(instance.getClass(), "updateTopicRouteInfoFromNameServer", 1), instance, topic);
+        Object instance = Reflect.call(
+                Reflect.method(implementation.getClass(), "getmQClientFactory", 0), implementation);
+        Reflect.call(Reflect.method(instance.getClass(), "updateTopicRouteInfoFromNameServer", 1),
+                instance, topic);
     }
 
     /** Sets the counter of a topic's publish info. */
@@ -91,17 +100,22 @@ final class Sender {
     JsonObject send(Members asked) throws ReflectiveOperationException, InterruptedException {
         String mode = asked.string("mode", "sync");
         long timeout = asked.integer("timeout");
-        set("setSendMsgTimeout", (int) timeout);  // sendOneway() has no timeout argument
-        set(mode.equals("async") ? "setRetryTimesWhenSendAsyncFailed" : "setRetryTimesWhenSendFailed", asked.int32("retries", 2));
+        set("setSendMsgTimeout", (int) timeout); // sendOneway() has no timeout argument
+        set(mode.equals("async") ? "setRetryTimesWhenSendAsyncFailed"
+                                 : "setRetryTimesWhenSendFailed",
+                asked.int32("retries", 2));
         set("setRetryAnotherBrokerWhenNotStoreOK", asked.flag("retry_not_ok", false));
-        if (asked.has("cap") && Reflect.methodOrNull(producer.getClass(), "setSendMsgMaxTimeoutPerRequest", 1) != null) {
+        if (asked.has("cap")
+                && Reflect.methodOrNull(producer.getClass(), "setSendMsgMaxTimeoutPerRequest", 1)
+                        != null) {
             set("setSendMsgMaxTimeoutPerRequest", asked.int32("cap"));
         }
         Ending ending = new Ending(loader, asked.int32("callback_time", 0));
         Call call = new Call(this, asked, ending);
         JsonObject answer = new JsonObject();
         answer.addProperty("begun", System.currentTimeMillis());
-        ending.await(caller.submit(call), mode.equals("async"), asked.int32("interrupt_after", -1), asked.int32("patience"));
+        ending.await(caller.submit(call), mode.equals("async"), asked.int32("interrupt_after", -1),
+                asked.int32("patience"));
         ending.report(answer);
         probes.take(answer);
         answer.add("state", state(asked.string("topic", null)));
@@ -119,7 +133,8 @@ final class Sender {
             this.sender = sender;
             this.asked = asked;
             this.ending = ending;
-            Constructor<?> constructor = sender.load("common.message.Message").getConstructor(String.class, byte[].class);
+            Constructor<?> constructor = sender.load("common.message.Message")
+                                                 .getConstructor(String.class, byte[].class);
             byte[] body = asked.has("body") ? new byte[asked.int32("body")] : null;
             message = Reflect.create(constructor, asked.string("topic", null), body);
         }
@@ -135,16 +150,19 @@ final class Sender {
 
         private Object queue() throws ReflectiveOperationException {
             JsonArray name = asked.array("queue");
-            Constructor<?> constructor = sender.load("common.message.MessageQueue").getConstructor(String.class, String.class, int.class);
-            return Reflect.create(constructor, asked.string("topic", null), name.get(0).getAsString(), name.get(1).getAsInt());
+            Constructor<?> constructor =
+                    sender.load("common.message.MessageQueue")
+                            .getConstructor(String.class, String.class, int.class);
+            return Reflect.create(constructor, asked.string("topic", null),
+                    name.get(0).getAsString(), name.get(1).getAsInt());
         }
 
         private Object toAny() throws ReflectiveOperationException {
             switch (asked.string("mode", "sync")) {
                 case "async":
-                    return invoke("send", new Class<?>[] {type(), callback(), long.class}, message, ending.callback(), timeout());
-                case "oneway":
-                    return invoke("sendOneway", new Class<?>[] {type()}, message);
+                    return invoke("send", new Class<?>[] {type(), callback(), long.class}, message,
+                            ending.callback(), timeout());
+                case "oneway": return invoke("sendOneway", new Class<?>[] {type()}, message);
                 default:
                     return invoke("send", new Class<?>[] {type(), long.class}, message, timeout());
             }
@@ -153,12 +171,15 @@ final class Sender {
         private Object toQueue(Object queue) throws ReflectiveOperationException {
             switch (asked.string("mode", "sync")) {
                 case "async":
-                    return invoke("send", new Class<?>[] {type(), queue.getClass(), callback(), long.class}, message, queue,
-                            ending.callback(), timeout());
+                    return invoke("send",
+                            new Class<?>[] {type(), queue.getClass(), callback(), long.class},
+                            message, queue, ending.callback(), timeout());
                 case "oneway":
-                    return invoke("sendOneway", new Class<?>[] {type(), queue.getClass()}, message, queue);
+                    return invoke("sendOneway", new Class<?>[] {type(), queue.getClass()}, message,
+                            queue);
                 default:
-                    return invoke("send", new Class<?>[] {type(), queue.getClass(), long.class}, message, queue, timeout());
+                    return invoke("send", new Class<?>[] {type(), queue.getClass(), long.class},
+                            message, queue, timeout());
             }
         }
 
@@ -174,8 +195,10 @@ final class Sender {
             return sender.load("client.producer.SendCallback");
         }
 
-        private Object invoke(String name, Class<?>[] types, Object... arguments) throws ReflectiveOperationException {
-            return Reflect.call(sender.producer.getClass().getMethod(name, types), sender.producer, arguments);
+        private Object invoke(String name, Class<?>[] types, Object... arguments)
+                throws ReflectiveOperationException {
+            return Reflect.call(
+                    sender.producer.getClass().getMethod(name, types), sender.producer, arguments);
         }
     }
 
@@ -191,7 +214,8 @@ final class Sender {
             }
         }
         JsonObject items = new JsonObject();
-        Map<String, Object> table = Client.map(Reflect.get(Reflect.field(tolerance.getClass(), "faultItemTable"), tolerance));
+        Map<String, Object> table = Client.map(
+                Reflect.get(Reflect.field(tolerance.getClass(), "faultItemTable"), tolerance));
         new TreeMap<>(table).forEach((broker, item) -> items.add(broker, item(item)));
         state.add("items", items);
         return state;
@@ -199,7 +223,8 @@ final class Sender {
 
     private static JsonArray queues(Object info) {
         JsonArray queues = new JsonArray();
-        for (Object queue : (Iterable<?>) Reflect.call(Reflect.method(info.getClass(), "getMessageQueueList", 0), info)) {
+        for (Object queue : (Iterable<?>) Reflect.call(
+                     Reflect.method(info.getClass(), "getMessageQueueList", 0), info)) {
             queues.add(Probes.queue(queue));
         }
         return queues;
@@ -207,8 +232,10 @@ final class Sender {
 
     private static JsonObject item(Object item) {
         JsonObject shown = new JsonObject();
-        shown.addProperty("until", (Long) Reflect.get(Reflect.field(item.getClass(), "startTimestamp"), item));
-        shown.addProperty("latency", (Long) Reflect.get(Reflect.field(item.getClass(), "currentLatency"), item));
+        shown.addProperty("until",
+                (Long) Reflect.get(Reflect.field(item.getClass(), "startTimestamp"), item));
+        shown.addProperty("latency",
+                (Long) Reflect.get(Reflect.field(item.getClass(), "currentLatency"), item));
         java.lang.reflect.Field reachable = Reflect.fieldOrNull(item.getClass(), "reachableFlag");
         shown.addProperty("reachable", reachable == null || (Boolean) Reflect.get(reachable, item));
         return shown;

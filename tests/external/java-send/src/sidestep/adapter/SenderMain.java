@@ -15,7 +15,10 @@ import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Drives real producers of one release: reads one JSON request per line, writes one JSON answer per line. Arguments: JARFOLDER… */
+/**
+ * Drives real producers of one release: reads one JSON request per line, writes one JSON answer
+ * per line. Arguments: JARFOLDER…
+ */
 public final class SenderMain {
     private final URLClassLoader loader;
     private Sender sender;
@@ -25,22 +28,25 @@ public final class SenderMain {
     }
 
     public static void main(String[] folders) throws IOException {
-        PrintStream out = new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
-        System.setOut(System.err);  // keeps output of the libraries out of the answers
-        File[] files = Arrays.stream(folders).map(File::new).toArray(File[]::new);
-        SenderMain main = new SenderMain(new ProbingLoader(Client.jars(files), SenderMain.class.getClassLoader()));
-        BufferedReader in = new BufferedReader(new InputStreamReader(new FileInputStream(FileDescriptor.in), StandardCharsets.UTF_8));
+        PrintStream out = new PrintStream(
+                new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
+        System.setOut(System.err); // keeps output of the libraries out of the answers
+        File[] files = Arrays.stream(folders).map(File::new).toArray(File[] ::new);
+        SenderMain main = new SenderMain(
+                new ProbingLoader(Client.jars(files), SenderMain.class.getClassLoader()));
+        BufferedReader in = new BufferedReader(new InputStreamReader(
+                new FileInputStream(FileDescriptor.in), StandardCharsets.UTF_8));
         for (String line = in.readLine(); line != null; line = in.readLine()) {
             out.println(main.answer(line));
         }
-        Runtime.getRuntime().halt(0);  // does not wait for producers that are still shutting down
+        Runtime.getRuntime().halt(0); // does not wait for producers that are still shutting down
     }
 
     private JsonObject answer(String line) {
         try {
             Members request = Members.root(JsonParser.parseString(line));
             if (request.has("open")) {
-                close();  // a producer that is still open after an error
+                close(); // a producer that is still open after an error
                 sender = new Sender(loader, request.members("open"));
             } else if (sender == null) {
                 throw new CaseError("no producer is open; send a request \"open\" first");
@@ -61,7 +67,7 @@ public final class SenderMain {
             return new JsonObject();
         } catch (CaseError | JsonParseException e) {
             return error(e.getMessage());
-        } catch (Throwable e) {  // for example a missing class; the next scenario may still succeed
+        } catch (Throwable e) { // for example a missing class; the next scenario may still succeed
             return error(chain(e));
         }
     }

@@ -28,7 +28,10 @@ import org.apache.rocketmq.remoting.protocol.route.QueueData;
 import org.apache.rocketmq.remoting.protocol.route.TopicRouteData;
 import org.junit.rules.ExternalResource;
 
-/** A producer, a name server, and brokers with one queue each. A broker answers a send only when the test says so, so no test depends on timing. */
+/**
+ * A producer, a name server, and brokers with one queue each. A broker answers a send only when
+ * the test says so, so no test depends on timing.
+ */
 final class Cluster extends ExternalResource {
     static final String TOPIC = "TopicTest";
     /** In ms. No step needs so long, even on a busy machine. */
@@ -50,7 +53,8 @@ final class Cluster extends ExternalResource {
         }
 
         void confirm() {
-            RemotingCommand response = RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null);
+            RemotingCommand response =
+                    RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null);
             response.addExtField("msgId", "0");
             response.addExtField("queueId", "0");
             response.addExtField("queueOffset", "0");
@@ -88,14 +92,19 @@ final class Cluster extends ExternalResource {
         queues.setWriteQueueNums(1);
         queues.setPerm(PermName.PERM_READ | PermName.PERM_WRITE);
         route.getQueueDatas().add(queues);
-        route.getBrokerDatas().add(new BrokerData("cluster", name, new HashMap<>(Collections.singletonMap(0L, address))));
+        route.getBrokerDatas().add(new BrokerData(
+                "cluster", name, new HashMap<>(Collections.singletonMap(0L, address))));
         return new MessageQueue(TOPIC, name, 0);
     }
 
-    /** Starts the name server and the producer. The producer has the route at once, so the route query takes none of a send's time. */
+    /**
+     * Starts the name server and the producer. The producer has the route at once, so the route
+     * query takes none of a send's time.
+     */
     void start() throws MQClientException {
         producer.setNamesrvAddr(serve(request -> {
-            RemotingCommand response = RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null);
+            RemotingCommand response =
+                    RemotingCommand.createResponseCommand(ResponseCode.SUCCESS, null);
             response.setBody(route.encode());
             request.answer(response);
         }));
@@ -135,7 +144,8 @@ final class Cluster extends ExternalResource {
         NettyRemotingServer server = new NettyRemotingServer(config);
         server.registerDefaultProcessor(new NettyRequestProcessor() {
             @Override
-            public RemotingCommand processRequest(ChannelHandlerContext connection, RemotingCommand command) {
+            public RemotingCommand processRequest(
+                    ChannelHandlerContext connection, RemotingCommand command) {
                 handler.accept(new Request(connection, command));
                 return null;
             }

@@ -19,10 +19,12 @@ import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.junit.Rule;
 import org.junit.Test;
 
-/** Each test asserts what a user may expect, so it fails while the client has the defect. docs/upstream.md has the reports. */
+/**
+ * Each test asserts what a user may expect, so it fails while the client has the defect.
+ * docs/upstream.md has the reports.
+ */
 public final class ProducerTest {
-    @Rule
-    public final Cluster cluster = new Cluster();
+    @Rule public final Cluster cluster = new Cluster();
 
     @Test
     public void asyncSendIsRetriedAfterBusy() throws Exception {
@@ -30,7 +32,8 @@ public final class ProducerTest {
         cluster.addBroker("b");
         cluster.start();
 
-        Future<SendResult> sync = inThread(new FutureTask<>(() -> cluster.producer.send(Cluster.message())));
+        Future<SendResult> sync =
+                inThread(new FutureTask<>(() -> cluster.producer.send(Cluster.message())));
         cluster.nextSend().refuse(ResponseCode.SYSTEM_BUSY, "busy");
         assertRetryIsStored("the sync send", sync);
 
@@ -48,7 +51,7 @@ public final class ProducerTest {
         cluster.producer.setSendMsgMaxTimeoutPerRequest(5_000);
 
         Future<SendResult> async = cluster.sendAsync();
-        cluster.nextSend();  // gets no answer
+        cluster.nextSend(); // gets no answer
         assertRetryIsStored("the async send", async);
     }
 
@@ -56,13 +59,16 @@ public final class ProducerTest {
     public void shortTimeoutSparesTheOtherSends() throws Exception {
         MessageQueue queue = cluster.addBroker("a");
         cluster.start();
-        Future<SendResult> patient = inThread(new FutureTask<>(() -> cluster.producer.send(Cluster.message(), queue)));
+        Future<SendResult> patient =
+                inThread(new FutureTask<>(() -> cluster.producer.send(Cluster.message(), queue)));
         Cluster.Request waiting = cluster.nextSend();
 
-        // Each of these sends is like a retry with 50 ms left. On a busy machine, some of them may expire before they reach the connection.
+        // Each of these sends is like a retry with 50 ms left. On a busy machine, some of them may
+        // expire before they reach the connection.
         for (int sent = 0; cluster.sends.size() < 5; sent++) {
             assertTrue("the short sends do not reach the broker", sent < 500);
-            assertThrows(RemotingException.class, () -> cluster.producer.send(Cluster.message(), queue, 50));
+            assertThrows(RemotingException.class,
+                    () -> cluster.producer.send(Cluster.message(), queue, 50));
         }
 
         waiting.confirm();
@@ -72,14 +78,19 @@ public final class ProducerTest {
     @Test
     public void onewaySendReportsARefusedConnection() throws Exception {
         try (Socket closed = new Socket()) {
-            closed.bind(new InetSocketAddress("127.0.0.1", 0));  // holds a port on which nobody listens
+            // holds a port on which nobody listens
+            closed.bind(new InetSocketAddress("127.0.0.1", 0));
             cluster.addToRoute("a", "127.0.0.1:" + closed.getLocalPort());
             cluster.start();
 
-            Throwable sync = assertThrows(MQClientException.class, () -> cluster.producer.send(Cluster.message())).getCause();
-            assertTrue("the sync send failed with " + sync, sync instanceof RemotingConnectException);
+            Throwable sync = assertThrows(
+                    MQClientException.class, () -> cluster.producer.send(Cluster.message()))
+                                     .getCause();
+            assertTrue(
+                    "the sync send failed with " + sync, sync instanceof RemotingConnectException);
 
-            assertThrows("sendOneway() hid the refused connection", MQClientException.class, () -> cluster.producer.sendOneway(Cluster.message()));
+            assertThrows("sendOneway() hid the refused connection", MQClientException.class,
+                    () -> cluster.producer.sendOneway(Cluster.message()));
         }
     }
 
@@ -89,7 +100,8 @@ public final class ProducerTest {
     }
 
     /** The brokers confirm each further request, until the send has ended. */
-    private void assertRetryIsStored(String name, Future<SendResult> send) throws InterruptedException {
+    private void assertRetryIsStored(String name, Future<SendResult> send)
+            throws InterruptedException {
         int retries = 0;
         while (!send.isDone()) {
             Cluster.Request retry = cluster.sends.poll(10, TimeUnit.MILLISECONDS);
@@ -101,11 +113,13 @@ public final class ProducerTest {
         assertStored(name + " failed after " + retries + " retries", send);
     }
 
-    private static void assertStored(String complaint, Future<SendResult> send) throws InterruptedException {
+    private static void assertStored(String complaint, Future<SendResult> send)
+            throws InterruptedException {
         try {
             send.get();
         } catch (ExecutionException error) {
-            fail(complaint + ": " + error.getCause().getClass().getSimpleName() + ": " + error.getCause().getMessage());
+            fail(complaint + ": " + error.getCause().getClass().getSimpleName() + ": "
+                    + error.getCause().getMessage());
         }
     }
 }

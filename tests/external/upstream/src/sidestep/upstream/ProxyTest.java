@@ -13,13 +13,15 @@ import org.apache.rocketmq.proxy.service.route.MessageQueueView;
 import org.junit.Rule;
 import org.junit.Test;
 
-/** The test asserts what a user may expect, so it fails while the proxy has the defect. docs/upstream.md has the report. */
+/**
+ * The test asserts what a user may expect, so it fails while the proxy has the defect.
+ * docs/upstream.md has the report.
+ */
 public final class ProxyTest {
     /** What the proxy adds for a broker that is not available. */
     private static final int ISOLATED = 10;
 
-    @Rule
-    public final Cluster cluster = new Cluster();
+    @Rule public final Cluster cluster = new Cluster();
     private final AtomicBoolean interleave = new AtomicBoolean();
     private MessageQueueSelector selector;
 
@@ -28,7 +30,9 @@ public final class ProxyTest {
         cluster.addToRoute("isolated", "127.0.0.1:1");
         cluster.addToRoute("healthy", "127.0.0.1:2");
         MessageQueuePenalizer<AddressableMessageQueue> penalizer = this::penaltyOf;
-        selector = new MessageQueueView(Cluster.TOPIC, cluster.route, Collections.singletonList(penalizer)).getWriteSelector();
+        selector = new MessageQueueView(
+                Cluster.TOPIC, cluster.route, Collections.singletonList(penalizer))
+                           .getWriteSelector();
 
         // The counter starts at random. After this selection it points at the isolated broker.
         assertEquals("the choice of a single thread", "healthy", select());
@@ -36,14 +40,18 @@ public final class ProxyTest {
         interleave.set(true);
         String chosen = select();
         assertTrue("the second thread did not run", !interleave.get());
-        assertTrue("the proxy chose the broker " + chosen + " beside a healthy one", chosen.equals("healthy"));
+        assertTrue("the proxy chose the broker " + chosen + " beside a healthy one",
+                chosen.equals("healthy"));
     }
 
     private String select() {
         return selector.selectOneByPipeline(false).getBrokerName();
     }
 
-    /** The selector calls this between two steps of its scan, so the test can run a second thread exactly there. */
+    /**
+     * The selector calls this between two steps of its scan, so the test can run a second thread
+     * exactly there.
+     */
     private int penaltyOf(AddressableMessageQueue queue) {
         if (interleave.getAndSet(false)) {
             CompletableFuture.runAsync(this::select).join();

@@ -19,7 +19,8 @@ import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
 import org.apache.rocketmq.tools.admin.DefaultMQAdminExt;
 
 /**
- * Manages topics and reads messages: one command per line from stdin, one JSON answer per line. The answer to a failed command is
+ * Manages topics and reads messages: one command per line from stdin, one JSON answer per line. The
+ * answer to a failed command is
  * {"error": …}.
  *
  * <pre>
@@ -27,8 +28,9 @@ import org.apache.rocketmq.tools.admin.DefaultMQAdminExt;
  * topic ADDRESS NAME QUEUES PERM  creates or changes a topic on one broker
  *   … TYPE                        the same with a type of messages, from release 5.0 on
  * route TOPIC                     {broker: [writable queues, permissions]}
- * select TOPIC KEY                the queue that the Java producer selects for this key: [broker, id]
- * read TOPIC FILE                 writes all stored messages of a topic to a file, one JSON line each; answers their number
+ * select TOPIC KEY                the queue that the Java producer selects for this key: [broker,
+ * id] read TOPIC FILE                 writes all stored messages of a topic to a file, one JSON
+ * line each; answers their number
  * </pre>
  */
 public final class Admin implements AutoCloseable {
@@ -51,14 +53,19 @@ public final class Admin implements AutoCloseable {
     /** Signs requests with the keys in the environment; null if there are none. */
     static RPCHook account() {
         String key = System.getenv("SIDESTEP_ACCESS_KEY");
-        return key == null ? null : new AclClientRPCHook(new SessionCredentials(key, System.getenv("SIDESTEP_SECRET_KEY")));
+        return key == null ? null
+                           : new AclClientRPCHook(new SessionCredentials(
+                                   key, System.getenv("SIDESTEP_SECRET_KEY")));
     }
 
     private Object perform(String[] words) throws Exception {
         switch (words[0]) {
-            case "brokers": return new TreeSet<>(admin.examineBrokerClusterInfo().getBrokerAddrTable().keySet());
-            case "topic": return topic(words[1], words[2], Integer.parseInt(words[3]), Integer.parseInt(words[4]),
-                words.length > 5 ? words[5] : null);
+            case "brokers":
+                return new TreeSet<>(
+                        admin.examineBrokerClusterInfo().getBrokerAddrTable().keySet());
+            case "topic":
+                return topic(words[1], words[2], Integer.parseInt(words[3]),
+                        Integer.parseInt(words[4]), words.length > 5 ? words[5] : null);
             case "route": return route(words[1]);
             case "select": return select(words[1], words[2]);
             case "read": return stored.read(words[1], words[2]);
@@ -66,13 +73,15 @@ public final class Admin implements AutoCloseable {
         }
     }
 
-    private Object topic(String address, String name, int queues, int perm, String type) throws Exception {
+    private Object topic(String address, String name, int queues, int perm, String type)
+            throws Exception {
         TopicConfig config = new TopicConfig(name);
         config.setReadQueueNums(queues);
         config.setWriteQueueNums(queues);
         config.setPerm(perm);
-        if (type != null) {  // releases 4.x lack this method
-            TopicConfig.class.getMethod("setAttributes", Map.class).invoke(config, Map.of("+message.type", type));
+        if (type != null) { // releases 4.x lack this method
+            TopicConfig.class.getMethod("setAttributes", Map.class)
+                    .invoke(config, Map.of("+message.type", type));
         }
         admin.createAndUpdateTopicConfig(address, config);
         return true;
@@ -81,7 +90,8 @@ public final class Admin implements AutoCloseable {
     private Object route(String topic) throws Exception {
         Map<String, int[]> queues = new TreeMap<>();
         for (var queue : admin.examineTopicRouteInfo(topic).getQueueDatas()) {
-            queues.put(queue.getBrokerName(), new int[] {queue.getWriteQueueNums(), queue.getPerm()});
+            queues.put(
+                    queue.getBrokerName(), new int[] {queue.getWriteQueueNums(), queue.getPerm()});
         }
         return queues;
     }
@@ -99,12 +109,15 @@ public final class Admin implements AutoCloseable {
         admin.shutdown();
     }
 
-    private static String answer(Object value) { return RemotingSerializable.toJson(value, false); }
+    private static String answer(Object value) {
+        return RemotingSerializable.toJson(value, false);
+    }
 
     public static void main(String[] arguments) throws Exception {
         PrintStream answers = System.out;
-        System.setOut(System.err);  // keeps output of the client out of the answers
-        BufferedReader commands = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        System.setOut(System.err); // keeps output of the client out of the answers
+        BufferedReader commands =
+                new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         try (Admin admin = new Admin(arguments[0])) {
             for (String line = commands.readLine(); line != null; line = commands.readLine()) {
                 String reply;
@@ -117,6 +130,6 @@ public final class Admin implements AutoCloseable {
                 answers.flush();
             }
         }
-        System.exit(0);  // threads of the client would keep the process alive
+        System.exit(0); // threads of the client would keep the process alive
     }
 }

@@ -14,7 +14,8 @@ import org.apache.rocketmq.client.producer.SendResult;
 import org.apache.rocketmq.common.message.Message;
 
 /**
- * The same load as load.cpp, sent by the Java producer: one thread sends 3/4 of the messages async, four threads send the others sync.
+ * The same load as load.cpp, sent by the Java producer: one thread sends 3/4 of the messages async,
+ * four threads send the others sync.
  *
  * <p>Arguments: NAME_SERVER TOPIC RECORD SECONDS RATE LATENCY_SWITCH WARM_UP_TOPIC.
  */
@@ -22,8 +23,8 @@ public final class Load {
     private static final int SYNC_THREADS = 4;
     private static final int BODY = 256;
     private static final int POLL = 5000;
-    private static final int WARM_UP = 200;  // sync messages, and as many async ones
-    private static final long LAST_OUTCOMES = 20;  // s
+    private static final int WARM_UP = 200; // sync messages, and as many async ones
+    private static final long LAST_OUTCOMES = 20; // s
 
     private final DefaultMQProducer producer = new DefaultMQProducer("interop_load");
     private final String topic;
@@ -42,20 +43,28 @@ public final class Load {
         warmUp(arguments[6]);
         producer.setSendLatencyFaultEnable(Boolean.parseBoolean(arguments[5]));
         began = System.nanoTime();
-        outcomes = new Outcomes(Path.of(arguments[2]), began);  // creates the file, which tells clients.py that the load begins
+        // creates the file, which tells clients.py that the load begins
+        outcomes = new Outcomes(Path.of(arguments[2]), began);
     }
 
-    /** Sends some messages first. Loading classes takes so long that the latency switch would isolate the brokers. */
+    /**
+     * Sends some messages first. Loading classes takes so long that the latency switch would
+     * isolate the brokers.
+     */
     private void warmUp(String elsewhere) throws Exception {
         CountDownLatch left = new CountDownLatch(WARM_UP);
         for (int i = 0; i < WARM_UP; ++i) {
             producer.send(new Message(elsewhere, new byte[BODY]));
             producer.send(new Message(elsewhere, new byte[BODY]), new SendCallback() {
                 @Override
-                public void onSuccess(SendResult result) { left.countDown(); }
+                public void onSuccess(SendResult result) {
+                    left.countDown();
+                }
 
                 @Override
-                public void onException(Throwable error) { left.countDown(); }
+                public void onException(Throwable error) {
+                    left.countDown();
+                }
             });
         }
         left.await();
@@ -116,17 +125,22 @@ public final class Load {
         try {
             producer.send(message, new SendCallback() {
                 @Override
-                public void onSuccess(SendResult result) { end(number, "async", message, start, result, null); }
+                public void onSuccess(SendResult result) {
+                    end(number, "async", message, start, result, null);
+                }
 
                 @Override
-                public void onException(Throwable error) { end(number, "async", message, start, null, error); }
+                public void onException(Throwable error) {
+                    end(number, "async", message, start, null, error);
+                }
             });
         } catch (Exception error) {
             end(number, "async", message, start, null, error);
         }
     }
 
-    private void end(int number, String kind, Message message, long start, SendResult result, Throwable error) {
+    private void end(int number, String kind, Message message, long start, SendResult result,
+            Throwable error) {
         outcomes.write(number, kind, message, start, result, error);
         ended.incrementAndGet();
     }

@@ -24,7 +24,8 @@ final class Outcomes {
         this.began = began;
     }
 
-    void write(int number, String kind, Message message, long start, SendResult result, Throwable error) {
+    void write(int number, String kind, Message message, long start, SendResult result,
+            Throwable error) {
         long now = System.nanoTime();
         CRC32 crc = new CRC32();
         crc.update(message.getBody());

@@ -17,11 +17,12 @@ import org.apache.rocketmq.remoting.protocol.RemotingSerializable;
 import org.apache.rocketmq.tools.admin.DefaultMQAdminExt;
 
 /** Reads all stored messages of a topic with the Java consumer: every offset of every queue. */
-@SuppressWarnings("deprecation")  // the only consumer in both releases that reads by offset
+@SuppressWarnings("deprecation") // the only consumer in both releases that reads by offset
 final class Stored {
     private static final int AT_ONCE = 64;
 
-    private final DefaultMQPullConsumer consumer = new DefaultMQPullConsumer("interop_read", Admin.account());
+    private final DefaultMQPullConsumer consumer =
+            new DefaultMQPullConsumer("interop_read", Admin.account());
     private final DefaultMQAdminExt admin;
 
     Stored(String nameServer, DefaultMQAdminExt admin) throws Exception {
@@ -36,18 +37,21 @@ final class Stored {
         int count = 0;
         try (BufferedWriter out = Files.newBufferedWriter(Path.of(file), StandardCharsets.UTF_8)) {
             for (var entry : admin.examineTopicStats(topic).getOffsetTable().entrySet()) {
-                count += readQueue(entry.getKey(), entry.getValue().getMinOffset(), entry.getValue().getMaxOffset(), out);
+                count += readQueue(entry.getKey(), entry.getValue().getMinOffset(),
+                        entry.getValue().getMaxOffset(), out);
             }
         }
         return count;
     }
 
-    private int readQueue(MessageQueue queue, long from, long end, BufferedWriter out) throws Exception {
+    private int readQueue(MessageQueue queue, long from, long end, BufferedWriter out)
+            throws Exception {
         int count = 0;
-        for (long offset = from; offset < end; ) {
+        for (long offset = from; offset < end;) {
             PullResult result = consumer.pull(queue, "*", offset, AT_ONCE);
             if (result.getPullStatus() != PullStatus.FOUND) {
-                throw new IllegalStateException(queue + ": no message at offset " + offset + " of " + end + ": " + result);
+                throw new IllegalStateException(
+                        queue + ": no message at offset " + offset + " of " + end + ": " + result);
             }
             for (MessageExt message : result.getMsgFoundList()) {
                 out.write(RemotingSerializable.toJson(line(queue.getBrokerName(), message), false));
@@ -70,11 +74,14 @@ final class Stored {
         line.put("size", message.getBody().length);
         line.put("crc", crc.getValue());
         line.put("flag", message.getFlag());
-        line.put("compressed", message.getStoreSize() < message.getBody().length);  // 5.x clears the flag for compressed bodies
+        // 5.x clears the flag for compressed bodies
+        line.put("compressed", message.getStoreSize() < message.getBody().length);
         line.put("waited", message.getStoreTimestamp() - message.getBornTimestamp());
         line.put("properties", message.getProperties());
         return line;
     }
 
-    void close() { consumer.shutdown(); }
+    void close() {
+        consumer.shutdown();
+    }
 }
