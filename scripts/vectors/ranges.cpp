@@ -153,7 +153,7 @@ Range read_range(const std::string& name, int line, const std::string& text) {
 
 Ranges read_ranges(const std::filesystem::path& folder) {
   Ranges ranges;
-  for (const auto& entry : std::filesystem::directory_iterator(folder)) {
+  for (const auto& entry : std::filesystem::recursive_directory_iterator(folder)) {
     if (entry.path().extension() != ".md") continue;
     std::ifstream page(entry.path());
     if (!page) throw RangeError(entry.path().string() + ": can't be read");

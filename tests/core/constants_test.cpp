@@ -105,7 +105,7 @@ Numbers numbers_in(const std::string& text) {
 std::map<std::string, std::string> requirements() {
   static const std::regex kLine(R"(- \*\*([A-Z]+-\d+)\*\*[^:]*:(.*))");
   std::map<std::string, std::string> texts;
-  for (const auto& page : std::filesystem::directory_iterator(SPEC_PAGES)) {
+  for (const auto& page : std::filesystem::recursive_directory_iterator(SPEC_PAGES)) {
     std::ifstream in(page.path());
     std::smatch match;
     for (std::string line; std::getline(in, line);)
