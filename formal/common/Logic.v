@@ -1,6 +1,6 @@
 (* How to reason about translated code. The tactics follow whatever statements a function has, and leave the arithmetic to lia.
    So no proof depends on the name of a variable, or on the order of operands. *)
-From Strict Require Export Machine Source Producer Observer Properties.
+From Sidestep Require Export Machine.
 
 #[global] Arguments Z.add : simpl never. #[global] Arguments Z.sub : simpl never. #[global] Arguments Z.mul : simpl never.
 #[global] Arguments Z.pow : simpl never. #[global] Arguments Z.opp : simpl never. #[global] Arguments Z.quot : simpl never.
@@ -85,6 +85,17 @@ Proof.
 Qed.
 End Rules.
 
+Lemma gives_search {S R} (I : Z -> S -> Prop) (Q : R -> Prop) n body s after : 0 <= n -> I 0 s ->
+  (forall i s next, 0 <= i < n -> I i s -> (forall s, I (i + 1) s -> gives (next s) Q) -> gives (body i s next) Q) ->
+  (forall s, I n s -> gives (after s) Q) -> gives (search_loop 0 n body s after) Q.
+Proof.
+  intros N First Next Last. unfold search_loop. assert (Left : 0 <= 0 /\ 0 + Z.of_nat (Z.to_nat (n - 0)) = n) by lia.
+  revert Left First. generalize (Z.to_nat (n - 0)). generalize 0 at 2 3 4 5. intros i k. revert i s.
+  induction k; intros i s Left Holds; cbn; [apply Last; now replace n with i by lia|].
+  apply Next; [lia|auto|]. intros. apply IHk; [lia|auto].
+Qed.
+#[global] Arguments search_loop : simpl never.
+
 Ltac by_cases := repeat match goal with
   | |- context [if ?c then _ else _] => lazymatch c with context [if _ then _ else _] => fail | _ => destruct c eqn:? end
   | H : context [if ?c then _ else _] |- _ => lazymatch c with context [if _ then _ else _] => fail | _ => destruct c eqn:? end
@@ -93,20 +104,10 @@ Ltac by_cases := repeat match goal with
 Ltac decide_ifs := repeat match goal with |- context [if ?c then _ else _] => first [replace c with true by lia | replace c with false
   by lia | destruct c eqn:?] end.
 
-Lemma min_value a b : value (min a b) = Z.min a b. Proof. unfold min. by_cases; cbn; lia. Qed.
-Lemma max_value a b : value (max a b) = Z.max a b. Proof. unfold max. by_cases; cbn; lia. Qed.
-Lemma min_safe a b : safe (min a b). Proof. unfold min. by_cases; exact I. Qed.
-Lemma max_safe a b : safe (max a b). Proof. unfold max. by_cases; exact I. Qed.
 Lemma update_same {A} (f : Z -> A) key a : update f key a key = a. Proof. unfold update. now rewrite Z.eqb_refl. Qed.
-Lemma zero_last a : Z.max 0 a = Z.max a 0. Proof. apply Z.max_comm. Qed.
-#[global] Hint Rewrite min_value max_value zero_last @update_same : values.
-#[global] Hint Resolve min_safe max_safe : safe.
-#[global] Arguments passed_since /. #[global] Arguments waited /. #[global] Arguments never /. #[global] Arguments within /.
+#[global] Hint Rewrite @update_same : values.
+Create HintDb safe.
 #[global] Arguments is_i32 /. #[global] Arguments is_u32 /. #[global] Arguments is_i64 /. #[global] Arguments is_index {A} a i /.
-
-#[global] Arguments send_at m /. #[global] Arguments is_valid m /. #[global] Arguments does m kind /. #[global] Arguments time_left s now /.
-#[global] Arguments is_oneway s /. #[global] Arguments is_named s /. #[global] Arguments is_first m /.
-#[global] Arguments no_connection what /.
 
 Ltac simplify := cbn; autorewrite with values.
 Ltac simplify_in H := cbn in H; autorewrite with values in H.

@@ -31,6 +31,9 @@ Definition put {A} (a : array A) i x := {| size_of := size_of a; get := update (
 (* Runs the body for i = from .. to - 1. The rule has no other loops, and no recursion, so its functions end. *)
 Definition loop {S} (from to : Z) (body : Z -> S -> S) (s : S) := snd (Z.iter (to - from) (fun '(i, s) => (i + 1, body i s)) (from, s)).
 Definition for_loop {S} from to (body : Z -> S -> checked S) (s : S) := loop from to (fun i m => bind m (body i)) (ret s).
+(* A loop with `return`. The body calls `next` to go on, and `after` is what follows the loop. *)
+Definition search_loop {S R} from to (body : Z -> S -> (S -> checked R) -> checked R) (s : S) (after : S -> checked R) :=
+  nat_rect _ (fun _ => after) (fun _ turns i s => body i s (turns (i + 1))) (Z.to_nat (to - from)) from s.
 
 Definition any n (test : Z -> bool) := loop 0 n (fun i found => found || test i) false.
 Definition all n (test : Z -> bool) := negb (any n (fun i => negb (test i))).

@@ -1,6 +1,7 @@
-(* Reads the calls that the compiled rule has made (record.h), and repeats each with the translated rule. Fails at the first difference.
+(* Reads the calls that the compiled rule has made (print.h), and repeats each with the translated rule. Fails at the first difference.
    Values are built without their types, so that this file need not know the structs: a record of OCaml is a block with its members. *)
 open Rule
+open Functions
 
 type tree = Number of int | Truth of bool | Struct of tree list | Array of tree Array.t
 
@@ -33,18 +34,6 @@ let rec same tree value =
   | Struct members ->
     Obj.size value = List.length members && List.for_all Fun.id (List.mapi (fun i m -> same m (Obj.field value i)) members)
   | Array elements -> Array.for_all Fun.id (Array.mapi (fun i e -> same e ((Obj.obj value).get (to_z i))) elements)
-
-(* The proofs assume `is_turn`. *)
-let select_in_turn view cursor =
-  let turn = view.SelectionView.turn in
-  if not (is_turn view.SelectionView.table.size_of turn) then
-    failwith "the core has built a turn that is_turn refuses";
-  select_strict view cursor
-
-let functions =
-  Obj.[ ("step", repr strictSend_step); ("select_strict", repr select_in_turn); ("seat_of", repr seat_of); ("place_of", repr place_of);
-        ("mark_after", repr mark_after); ("result_of", repr result_of); ("record_attempt", repr record_attempt);
-        ("record_result", repr record_result); ("is_isolated", repr is_isolated) ]
 
 let repeat line =
   let words = String.split_on_char ' ' line in

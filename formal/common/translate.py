@@ -1,15 +1,17 @@
-"""Translates the rule from Clang's syntax tree to Coq. Machine.v says what the result means.
+"""Translates a rule from Clang's syntax tree to Coq. Machine.v says what the result means.
 
-usage: translate.py SRC > Source.v
+usage: translate.py SRC RULE > Source.v
 
 It knows only this C++, and refuses everything else:
 - bool, int32_t, uint32_t, int64_t, enums, and plain structs of these and of pointers to arrays
 - comparisons, + - * / %, && || !, ?:, and casts between the integers
 - if, switch without break, return, continue, and loops of the form `for (T i = from; i < to; ++i)`
-- functions that change only their own variables, and methods that also change their object. No
-  recursion An assignment, or a call that changes the object, must be a whole statement, initializer
-  or returned value. So the order of evaluation never matters. A reference is translated as a copy,
-  so it is refused wherever its object could change meanwhile.
+- functions that change only their own variables, and methods that also change their object or a
+  member of it. Overloads must differ in their number of parameters. No recursion
+
+An assignment, or a call that changes the object, must be a whole statement, initializer or returned
+value. So the order of evaluation never matters. A reference is translated as a copy, so it is
+refused wherever its object could change meanwhile.
 """
 import json
 import pathlib
@@ -17,11 +19,19 @@ import re
 import subprocess
 import sys
 
-# What the caller of the rule uses, apart from validate().
-WANTED = (
+# What the caller of `strict` uses, apart from validate().
+STRICT_FUNCTIONS = (
     "seat_of comes_before place_of select_strict mark_after waits_for_route send_begin"
     " send_looked_up send_selected send_none_selected send_observed send_timer step"
 ).split()
+# By rule: the header to translate, and the functions that its callers use.
+RULES = {
+    "strict": ("core/strict/send.h", STRICT_FUNCTIONS),
+    "classic": (
+        "core/classic.h",
+        ["MQFaultStrategy::select_one_message_queue", "MQFaultStrategy::update_fault_item"],
+    ),
+}
 RANGES = {
     "int": ("is_i32", -(2**31), 2**31),
     "unsigned int": ("is_u32", 0, 2**32),
@@ -42,7 +52,7 @@ def refuse(node, why):
     sys.exit(
         f"translate.py: {calls[-1] if calls else 'the rule'}:"
         f" {node.get('name', node.get('opcode', node.get('kind')))} {why}. Write it in the C++ that"
-        " is listed at the top of formal/strict/translate.py"
+        " is listed at the top of formal/common/translate.py"
     )
 
 
@@ -102,7 +112,7 @@ def bare(node):
 
 
 def plain(name):
-    name = re.sub(r"\bconst\b|sidestep::core::|&", "", name).strip()
+    name = re.sub(r"\bconst\b|sidestep::core::(classic::)?|&", "", name).strip()
     return aliases.get(name, name)
 
 
@@ -175,7 +185,7 @@ def struct_lines(name):
         + " }."
     ]
     lines += [
-        f"Definition set_{n} r x := make "
+        f"Definition set_{n} (r : t) x := make "
         + " ".join("x" if other == n else f"({other} r)" for other in names)
         + "."
         for n in names
@@ -425,10 +435,14 @@ class Function:
                 for a, parameter in zip(arguments, children(callee, "ParmVarDecl"))
                 if is_reference(parameter)
             ]
-            if values[0] != "this" or any(
-                root_of(argument) in ("this", None) for argument in referred
-            ):
+            is_own = self.changes_this and root_of(target) == "this" and "(get " not in values[0]
+            if not is_own or any(root_of(argument) in ("this", None) for argument in referred):
                 refuse(callee, "changes another object, or gets a reference into its own")
+            if values[0] != "this":  # it changes a member, which is then stored back
+                form = "{}" if type_of(node) == "void" else "(result, {})"
+                whole = self.store(children(target)[0], "member", needs)
+                call = " ".join([translate(callee)] + values)
+                return f"(do {form.format('member')} <- {call}; ret {form.format(whole)})"
         return " ".join([translate(callee)] + values)
 
     # ---- Statements ----
@@ -593,12 +607,19 @@ class Function:
             start, end = self.value(first, needs), self.value(bound, needs)
             outside, scope = scope, {**scope, counter: False}
             same_bound = [f"{end} = bound"] if needs or root_of(bound) in changed + [None] else []
+            returns = any(n.get("kind") == "ReturnStmt" for n in descendants(node))
 
             def end_of_turn():
-                return needing(same_bound and needs + same_bound, f"ret {together(changed)}")
+                go_on = "next" if returns else "ret"
+                return needing(same_bound and needs + same_bound, f"{go_on} {together(changed)}")
 
             body = inner(parts[4:], end_of_turn, end_of_turn)
             scope, state = outside, together(changed)
+            if returns:
+                unpack = f"let '{state} := state in\n"
+                turn = f"let bound := {end} in fun {counter} state next =>\n{unpack}{body}"
+                after_loop = f"fun state => {unpack}{rest()}"
+                return needing(needs, f"search_loop {start} {end} ({turn}) {state} ({after_loop})")
             return needing(
                 needs,
                 (
@@ -610,7 +631,7 @@ class Function:
 
     def loop_head(self, node):
         """The counter, its first value and its bound."""
-        init, variable, test, step, body = children(node)
+        init, variable, test, step, _ = children(node)
         if (
             init.get("kind") == "DeclStmt"
             and len(children(init)) == 1
@@ -620,24 +641,26 @@ class Function:
             declared = children(init)[0]
             low, bound = children(test)[:: 1 if test["opcode"] == "<" else -1]
             counted = {bare(n).get("referencedDecl", {}).get("id") for n in (low, *children(step))}
-            returns = any(n.get("kind") == "ReturnStmt" for n in descendants(body))
             if (
                 step.get("opcode") == "++"
                 and counted == {declared["id"]}
                 and children(declared)
-                and not (is_reference(declared) or returns)
+                and not is_reference(declared)
             ):
                 outside = dict(self.scope)
                 counter, _ = self.declare(declared)
                 self.scope = outside
                 return counter, children(declared)[0], bound
-        return refuse(node, "is no loop `for (T i = from; i < to; ++i)` without return")
+        return refuse(node, "is no loop `for (T i = from; i < to; ++i)`")
 
 
 def translate(declaration):
     """Writes the function, if it is new, and returns its name."""
     owner = owners[declaration["id"]]
     name = f"{owner}_{declaration['name']}" if owner else declaration["name"]
+    methods = children(structs[owner], "CXXMethodDecl") if owner else []
+    if sum(method["name"] == declaration["name"] for method in methods) > 1:
+        name += f"_{len(children(declaration, 'ParmVarDecl'))}"
     if (
         name in calls
         or written.get(name, declaration) is not declaration
@@ -669,8 +692,10 @@ def translate(declaration):
     return name
 
 
-def main(source_folder):
+def main(source_folder, rule):
+    first_header, wanted = RULES[rule]
     for header in [
+        pathlib.Path(source_folder, first_header),
         *pathlib.Path(source_folder).glob("core/strict/*.h"),
         pathlib.Path(source_folder, "core/endings.h"),
     ]:
@@ -693,26 +718,29 @@ def main(source_folder):
             "-xc++",
             "-",
         ],
-        input='#include "core/strict/send.h"',
+        input=f'#include "{first_header}"',
         text=True,
         stdout=subprocess.PIPE,
         check=True,
     ).stdout
     for namespace in re.findall(r"^\{$.*?^\}$", tree, re.M | re.S):
         index(json.loads(namespace))
-    for name in WANTED:
+    for name in wanted:
         found = [
             d
             for d in declarations.values()
-            if d.get("name") == name and d["kind"] in ("FunctionDecl", "CXXMethodDecl")
+            if name in (d.get("name"), f"{owners[d['id']]}::{d.get('name')}")
+            and d["kind"] in ("FunctionDecl", "CXXMethodDecl")
         ]
         translate(
             found[0] if len(found) == 1 else refuse({"name": name}, "is missing or overloaded")
         )
     print(
-        "(* Written by translate.py. *)\nFrom Strict Require Import Machine.\n", *output, sep="\n\n"
+        "(* Written by translate.py. *)\nFrom Sidestep Require Import Machine.\n",
+        *output,
+        sep="\n\n",
     )
 
 
 if __name__ == "__main__":
-    main(sys.argv[1])
+    main(*sys.argv[1:])

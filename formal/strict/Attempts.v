@@ -1,5 +1,5 @@
 (* The attempts of a send, and the fault table, agree with the outsider's notes. *)
-From Strict Require Import Logic Items.
+From Sidestep Require Import Basics Items.
 
 Module S := SendState.
 Module A := AttemptState.

@@ -1,5 +1,5 @@
 (* What select_strict() chooses, for any view. *)
-From Strict Require Import Logic Items Turns.
+From Sidestep Require Import Basics Items Turns.
 
 Module V := SelectionView.
 

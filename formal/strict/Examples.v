@@ -1,5 +1,5 @@
 (* No theorem is empty. For each, a history meets its conditions, so that the property forbids some action at the last moment. *)
-From Strict Require Import Machine Source Producer Observer Properties History.
+From Sidestep Require Import Machine Source Producer Observer Properties History.
 
 (* The brokers a and b have one queue each. *)
 Notation a := 0. Notation b := 1.

@@ -1,5 +1,5 @@
 (* From one event to whole histories. *)
-From Strict Require Import Logic History Items Turns Choices Rights Attempts Sends Events.
+From Sidestep Require Import Basics History Items Turns Choices Rights Attempts Sends Events.
 
 Definition keeps_properties m :=
   (isolated_broker_is_never_chosen m = true /\ avoidance m = true /\ chosen_queue_exists m = true) /\
@@ -294,7 +294,7 @@ Proof.
   assert (Begin : forall this, StrictSend.now this = time ->
                   SendAction.kind (fst (value (StrictSend_begin this (SendEvent.request e)))) = SendActionKind.route_query).
   { intros [[] ? ? ?] Clock. cbn in Clock. subst. unfold StrictSend_begin. cbn.
-    decide_ifs; unfold StrictSend_route_query; simplify; now decide_ifs. }
+    decide_ifs; unfold StrictSend_ask_for_route; simplify; now decide_ifs. }
   assert (Step : SendAction.kind (fst (value (StrictSend_step (StrictSend.make S.default attempts_ (table_of w) time) e))) =
     SendActionKind.route_query).
   { unfold StrictSend_step, StrictSend_fits. cbn -[StrictSend_begin]. rewrite Kind. cbn -[StrictSend_begin]. apply Begin. now by_cases. }

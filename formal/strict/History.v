@@ -1,5 +1,5 @@
 (* A producer with any number of brokers, topics and sends, and an outsider who watches it. *)
-From Strict Require Import Machine Source Producer Observer Properties.
+From Sidestep Require Import Machine Source Producer Observer Properties.
 
 Inductive happening :=
 | Route (topic : Z) (turn : Turn.t) (cursor : Z)  (* the topic gets a new list, and any cursor *)

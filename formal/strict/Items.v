@@ -1,5 +1,5 @@
 (* A fault item agrees with what the outsider knows of its broker. *)
-From Strict Require Import Logic.
+From Sidestep Require Import Basics.
 
 Module R := AttemptResult.
 Notation failing l := ((l =? R.refused) || (l =? R.unreached) || (l =? R.failed)).

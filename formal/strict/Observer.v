@@ -1,6 +1,6 @@
 (* What an outsider notes about a producer, from its events and actions alone. Times are in ms.
    This file takes only the words of events and actions from Source.v. It calls no function of the rule, and reads no fault item. *)
-From Strict Require Import Machine Source.
+From Sidestep Require Import Machine Source.
 
 Definition never := -1.
 Definition passed_since (since now : Z) := Z.max (now - since) 0.

@@ -1,5 +1,5 @@
 (* What the caller of the rule does, written by hand after src/core/executor/sends.cpp and turn_table.cpp. *)
-From Strict Require Import Machine Source.
+From Sidestep Require Import Machine Source.
 
 Definition within from x to := (from <=? x) && (x <? to).
 

@@ -1,5 +1,5 @@
 (* The properties, each as a test of one moment. tools/conform/properties.h has the same functions, and docs/properties.md has them in words. *)
-From Strict Require Import Machine Source Observer.
+From Sidestep Require Import Machine Source Observer.
 
 Notation "a ==> b" := (negb a || b) (at level 60, right associativity).
 

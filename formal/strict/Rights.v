@@ -1,5 +1,5 @@
 (* What a choice means to the outsider: the properties 1, 2, 3, 5, 6 and 9, and the part of 4 that is about the selection. *)
-From Strict Require Import Logic Items Turns Choices.
+From Sidestep Require Import Basics Items Turns Choices.
 
 Definition view_at m items marks :=
   V.make (topic_list m) items marks (count (log (send_at m)) >? 0) (Now.make (now m) (selections (noted m))) (tolerance m).

@@ -1,5 +1,5 @@
 (* Each action of a send keeps the properties 4, 7 and 8. *)
-From Strict Require Import Logic Items Turns Choices Rights Attempts.
+From Sidestep Require Import Basics Items Turns Choices Rights Attempts.
 
 #[global] Arguments allowed : simpl never. #[global] Arguments cap_of : simpl never.
 Lemma allowed_range r : -2147483648 <= SendRequest.retries r < i32_end -> 1 <= allowed r <= i32_end. Proof. unfold allowed. arithmetic. Qed.

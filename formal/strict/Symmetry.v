@@ -1,5 +1,5 @@
 (* Names and dates do not matter: two runs go through the same statements, side by side. *)
-From Strict Require Import Logic History Items Turns Attempts Histories.
+From Sidestep Require Import Basics History Items Turns Attempts Histories.
 
 (* If the first run is safe, the two values are related. *)
 Definition both {A} (one other : checked A) (Q : A -> A -> Prop) := safe one -> Q (value one) (value other).

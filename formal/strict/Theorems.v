@@ -1,7 +1,7 @@
 (* What is proved about the C++ source of the rule. Properties.v has the properties, and History.v says what `always` means:
    at every moment of every history, with any number of brokers, queues, topics, sends and events. *)
-From Strict Require Import Machine Source Producer Properties History.
-From Strict Require Turns Histories Symmetry.  (* not imported, so the proofs can't change the meaning of a word *)
+From Sidestep Require Import Machine Source Producer Properties History.
+From Sidestep Require Turns Histories Symmetry.  (* not imported, so the proofs can't change the meaning of a word *)
 
 Ltac by_induction := apply Histories.is_kept; intros m Kept; try (apply andb_true_iff; split; apply Kept); apply Kept.
 

@@ -1,5 +1,5 @@
 (* The turn: distance_to() finds a broker's next queue without a search. *)
-From Strict Require Import Logic.
+From Sidestep Require Import Basics.
 
 Notation seat_at t place := (TurnEntry.seat (get (Turn.entries t) place)).
 Notation index_at t place := (TurnEntry.index (get (Turn.entries t) place)).

@@ -5,14 +5,14 @@
 set -euo pipefail
 here=$(dirname "$(readlink -f "$0")")
 root=$here/../..
-library=Strict
+library=Sidestep
 . "$here/../coq.sh"
 [[ "${1:-} $#" =~ ^(prove 2|compare 4)$ ]] || die "usage: build.sh prove FOLDER, or build.sh compare FOLDER CALLS SEQUENCES"
 [ "$1" = prove ] || calls=$(readlink -f "$3")
 mkdir -p "$2"
 cd "$2"
-fresh_copy "$here"/*.v "$here"/compare/Extract.v
-python3 -B "$here/translate.py" "$root/src" >Source.v
+fresh_copy "$formal"/common/*.v "$here"/*.v "$here"/compare/Extract.v
+python3 -B "$formal/common/translate.py" "$root/src" strict >Source.v
 
 if [ "$1" = prove ]; then
   compile_all Examples.v Theorems.v
@@ -23,8 +23,8 @@ if [ "$1" = prove ]; then
   check_assumptions "$(cat theorems.tsv)"
 else
   compile_all Extract.v
-  cp "$here/compare/compare.ml" .
-  ocamlfind ocamlopt -w -a rule.mli rule.ml compare.ml -o compare
+  cp "$here/compare/functions.ml" "$formal/common/compare.ml" .
+  ocamlfind ocamlopt -w -a rule.mli rule.ml functions.ml compare.ml -o compare
   seed=${SIDESTEP_SEED:-$SRANDOM}
   say "running the translated rule beside the compiled one: all vectors, and $4 random sequences with SIDESTEP_SEED=$seed"
   "$calls" "$root/spec/vectors" "$4" "$seed" | ./compare

@@ -17,6 +17,7 @@ from fractions import Fraction
 
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
+COMMON = ROOT / "formal/common"
 DEFINITIONS = ["Machine", "Source", "Producer", "Observer", "Properties", "History"]
 UNKNOWN_CPP = [
     (
@@ -63,7 +64,9 @@ def translate(folder, file, old, new):
         )
     path.write_text(path.read_text().replace(old, new))
     return subprocess.run(
-        [sys.executable, "-B", HERE / "translate.py", folder], capture_output=True, text=True
+        [sys.executable, "-B", COMMON / "translate.py", folder, "strict"],
+        capture_output=True,
+        text=True,
     )
 
 
@@ -147,8 +150,8 @@ def refute(folder, rule, case):
         for name in DEFINITIONS[1:]
     ]
     (folder / "Refuted.v").write_text(
-        "From Strict Require Import Machine.\n"
-        + re.sub(r"From Strict .*", "", "\n".join(texts))
+        "From Sidestep Require Import Machine.\n"
+        + re.sub(r"From Sidestep .*", "", "\n".join(texts))
         + f"""
         Theorem refuted : ~ always {rule['property']}.
         Proof. intros Holds. specialize (Holds ({history_of(case)}) ltac:(now cbv)).
@@ -156,7 +159,7 @@ def refute(folder, rule, case):
     )
     if (
         subprocess.run(
-            ["coqc", "-q", "-w", "-all", "-Q", ".", "Strict", "Refuted.v"], cwd=folder
+            ["coqc", "-q", "-w", "-all", "-Q", ".", "Sidestep", "Refuted.v"], cwd=folder
         ).returncode
         != 0
     ):
@@ -172,8 +175,8 @@ def main(folder):
         if "translate.py: " not in translate(folder, file, old, new).stderr:
             sys.exit(f"refute.py: the translator does not refuse: {new}")
     print(f"the translator refuses {len(UNKNOWN_CPP)} kinds of C++ that it does not know")
-    shutil.copy(HERE / "Machine.v", folder)
-    subprocess.run(["coqc", "-q", "-Q", ".", "Strict", "Machine.v"], cwd=folder, check=True)
+    shutil.copy(COMMON / "Machine.v", folder)
+    subprocess.run(["coqc", "-q", "-Q", ".", "Sidestep", "Machine.v"], cwd=folder, check=True)
     cases = {
         case["id"]: case
         for case in json.loads(

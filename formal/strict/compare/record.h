@@ -1,56 +1,33 @@
 // Prints each call of the rule with its arguments and its result. The build puts this header before
 // each source of the core.
-// A line is `NAME ( ARGUMENTS ) RESULT`. A struct is `( MEMBERS )`, an array is `[ ELEMENTS ]`, and
-// a bool is `t` or `f`.
 #pragma once
 
 #include <algorithm>
-#include <boost/pfr/core.hpp>
 #include <iostream>
 #include <span>
-#include <type_traits>
 
+#include "../../common/print.h"
 #include "core/strict/send.h"
 
 namespace sidestep::core::recording {
 
-template <class T>
-void print(const T& value);
-
-template <class... T>
-void print_struct(const T&... members) {
-  std::cout << " (";
-  (print(members), ...);
-  std::cout << " )";
+template <>
+inline void print(const TurnBroker& value) {
+  print_struct(value.id, value.queues, std::span(value.places, value.queues));
 }
 
-template <class T>
-void print(const T& value) {
-  if constexpr (std::is_same_v<T, bool>) {
-    std::cout << (value ? " t" : " f");
-  } else if constexpr (std::is_integral_v<T> || std::is_enum_v<T>) {
-    std::cout << ' ' << static_cast<std::int64_t>(value);
-  } else if constexpr (std::is_invocable_v<T>) {
-    value();
-  } else if constexpr (requires { value.begin(); }) {
-    std::cout << " [";
-    for (const auto& element : value) print(element);
-    std::cout << " ]";
-  } else if constexpr (std::is_same_v<T, TurnBroker>) {
-    print_struct(value.id, value.queues, std::span(value.places, value.queues));
-  } else if constexpr (std::is_same_v<T, Turn>) {
-    print_struct(std::span(value.entries, value.size), value.size,
-                 std::span(value.brokers, value.seats), value.seats);
-  } else if constexpr (std::is_same_v<T, SelectionView>) {
-    const std::size_t brokers =
-        std::ranges::max(std::span(value.turn.brokers, value.turn.seats), {}, &TurnBroker::id).id +
-        1;
-    print_struct(value.turn, std::span(value.table, brokers), std::span(value.marks, brokers),
-                 value.is_retry, value.now, value.tolerance);
-  } else {
-    std::apply([](const auto&... members) { print_struct(members...); },
-               boost::pfr::structure_tie(value));
-  }
+template <>
+inline void print(const Turn& value) {
+  print_struct(std::span(value.entries, value.size), value.size,
+               std::span(value.brokers, value.seats), value.seats);
+}
+
+template <>
+inline void print(const SelectionView& value) {
+  const std::size_t brokers =
+      std::ranges::max(std::span(value.turn.brokers, value.turn.seats), {}, &TurnBroker::id).id + 1;
+  print_struct(value.turn, std::span(value.table, brokers), std::span(value.marks, brokers),
+               value.is_retry, value.now, value.tolerance);
 }
 
 template <class Result, class... Parameters>

@@ -1,0 +1,42 @@
+// Prints values for compare.ml, which reads lines of the form `NAME ( ARGUMENTS ) RESULT`.
+// A struct is `( MEMBERS )`, an array is `[ ELEMENTS ]`, and a bool is `t` or `f`.
+#pragma once
+
+#include <boost/pfr/core.hpp>
+#include <cstdint>
+#include <iostream>
+#include <tuple>
+#include <type_traits>
+
+namespace sidestep::core::recording {
+
+/// A struct with a pointer needs a specialization, because only its user knows the array's size.
+template <class T>
+void print(const T& value);
+
+template <class... T>
+void print_struct(const T&... members) {
+  std::cout << " (";
+  (print(members), ...);
+  std::cout << " )";
+}
+
+template <class T>
+void print(const T& value) {
+  if constexpr (std::is_same_v<T, bool>) {
+    std::cout << (value ? " t" : " f");
+  } else if constexpr (std::is_integral_v<T> || std::is_enum_v<T>) {
+    std::cout << ' ' << static_cast<std::int64_t>(value);
+  } else if constexpr (std::is_invocable_v<T>) {
+    value();
+  } else if constexpr (requires { value.begin(); }) {
+    std::cout << " [";
+    for (const auto& element : value) print(element);
+    std::cout << " ]";
+  } else {
+    std::apply([](const auto&... members) { print_struct(members...); },
+               boost::pfr::structure_tie(value));
+  }
+}
+
+}  // namespace sidestep::core::recording
