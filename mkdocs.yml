@@ -77,7 +77,6 @@ nav:
   - How it is checked:
       - docs/testing.md
       - formal/strict/README.md
-      - formal/proof/README.md
       - docs/conversations.md
       - Test programs:
           - tests/external/real_servers/README.md

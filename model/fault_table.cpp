@@ -112,21 +112,17 @@ bool is_reachable(World& world, const std::string& broker) {
 void update_item(World& world, const std::string& broker, std::int64_t latency, bool isolation,
                  bool reachable) {
   if (!world.settings.latency_switch) {
-    world.record_branch("update.switched_off");
     return;
   }
   const std::int64_t duration = duration_for(world, isolation ? latency_of_error(world) : latency);
   FaultItem& item = item_of(world, broker);
   item.latency = latency;
   if (world.choices.update == UpdateKind::overwrite) {
-    world.record_branch(item.until && *item.until > world.now + duration ? "update.shortens"
-                                                                         : "update.overwrites");
     item.until = world.now + duration;
     return;
   }
   if (!item.until) item.until = 0;
   const bool later = duration > 0 && world.now + duration > *item.until;
-  world.record_branch(later ? "update.extends" : "update.keeps");
   if (later) item.until = world.now + duration;
   item.reachable = reachable;
 }
@@ -143,14 +139,12 @@ std::vector<FaultItem> items_in_table_order(const World& world) {
 std::optional<std::string> pick(World& world, std::int32_t slot) {
   if (world.rule->strict()) return std::nullopt;
   std::vector<FaultItem> items = items_in_table_order(world);
-  world.record_branch(items.empty() ? "pick.empty" : items.size() == 1 ? "pick.one" : "pick.many");
   if (items.empty()) return std::nullopt;
   if (world.choices.pick_shuffles) shuffle(world, items);
   if (world.choices.pick_reachable) {
     for (const FaultItem& item : items) {
       if (item.reachable) return item.broker;
     }
-    world.record_branch("pick.unreachable");
     return std::nullopt;
   }
   std::stable_sort(items.begin(), items.end(), [&](const FaultItem& a, const FaultItem& b) {
@@ -160,7 +154,6 @@ std::optional<std::string> pick(World& world, std::int32_t slot) {
   if (half == 0) return items[0].broker;
   const std::int32_t chosen = next_index(world, world.pick_counters, slot) % half;
   if (chosen < 0) {
-    world.record_branch("pick.negative");
     throw JavaError{FaultKind::index};
   }
   return items[static_cast<std::size_t>(chosen)].broker;

@@ -77,10 +77,9 @@ void record_result(World& world, const std::string& broker, Result result, std::
   const std::int64_t ended_silence = silence(world, item);
   // [ST-5]
   if (result == Result::unanswered && ended_silence < latency)
-    return world.record_branch("result.broken_silence");
+    return;
   item.silent_since.reset();
   if (result == Result::rejected && (item.last == Result::rejected || is_failing(world, broker))) {
-    world.record_branch("result.rejected_again");
     result = Result::failed;
   }
   const std::int64_t previous = item.latest;
@@ -155,9 +154,7 @@ bool is_isolated(World& world, const std::string& broker, std::optional<std::int
   const bool by_time = item.attempted_at && world.since(*item.attempted_at) < duration;
   const bool by_selections = world.selections - item.selections < duration / kDurationPerSelection;
   if (duration > 0)
-    world.record_branch(by_time         ? "isolation.by_time"
-                        : by_selections ? "isolation.by_selections"
-                                        : "isolation.over");
+    XXX
   return by_time || by_selections;
 }
 

@@ -37,18 +37,6 @@ std::int32_t first_value(CounterKind kind, std::int32_t random_number) {
   return random_number;
 }
 
-/// The branch to record when a counter wraps around.
-std::string_view wrap_branch_of(CounterKind kind) {
-  switch (kind) {
-    case CounterKind::abs_or_zero: return "wrap.t1";
-    case CounterKind::abs_stored: return "wrap.t2";
-    case CounterKind::abs_returned: return "wrap.t3";
-    case CounterKind::masked: return "wrap.t4";
-    case CounterKind::masked_any_start: return "wrap.t5";
-  }
-  return "";
-}
-
 /// Steps the value of a counter and returns the index.
 std::int32_t step(CounterKind kind, std::int32_t& value) {
   switch (kind) {
@@ -72,15 +60,12 @@ std::int32_t World::random_number() {
 
 std::int32_t next_index(World& world, std::map<std::int32_t, std::int32_t>& counters,
                         std::int32_t slot) {
-  world.record_branch(counters.contains(slot) ? "counter.known" : "counter.first");
   if (!counters.contains(slot))
     counters[slot] = first_value(world.choices.counter, world.random_number());
-  if (counters[slot] == 2147483647) world.record_branch(wrap_branch_of(world.choices.counter));
   return step(world.choices.counter, counters[slot]);
 }
 
 void reset_index(World& world, PublishInfo& info, std::int32_t slot) {
-  world.record_branch("counter.reset");
   const std::int64_t all_but_the_largest = 2147483647;
   info.cursors[slot] =
       static_cast<std::int32_t>(masked(world.random_number()) % all_but_the_largest);
@@ -93,13 +78,11 @@ std::size_t position_of(World& world, std::int32_t index, std::size_t size) {
   switch (world.choices.position) {
     case PositionKind::abs_clamped:
       position = java_abs(index) % n;
-      if (position < 0) world.record_branch("position.clamped");
       position = not_negative(position);
       break;
     case PositionKind::remainder: position = index % n; break;
   }
   if (position < 0) {
-    world.record_branch("position.negative");
     throw JavaError{FaultKind::index};
   }
   return static_cast<std::size_t>(position);

@@ -158,10 +158,7 @@ Model::~Model() = default;
 Model::Model(Model&&) noexcept = default;
 Model& Model::operator=(Model&&) noexcept = default;
 
-const std::vector<std::string_view>& Model::branches() const { return state_->world.branches; }
-
 Outcome Model::step(const Event& event) {
-  state_->world.branches.clear();
   const Settings& settings = state_->world.settings;
   const bool strict = state_->world.rule->strict();
   if (!strict && !is_well_formed(settings.latency_table)) return bad_event("latency_table");

@@ -4,8 +4,6 @@
 #pragma once
 
 #include <memory>
-#include <string_view>
-#include <vector>
 
 #include "core/event.h"
 #include "core/rule.h"
@@ -21,10 +19,6 @@ class Model {
 
   /// Executes one event. The outcome is the same as that of core::Executor.
   core::Outcome step(const core::Event& event);
-
-  /// The branches that the last step took, such as `walk.found`. Tests count them to show that they
-  /// reach every branch.
-  const std::vector<std::string_view>& branches() const;
 
  private:
   struct State;

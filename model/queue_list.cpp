@@ -83,7 +83,6 @@ std::vector<QueueName> from_order_conf(World& world, const std::string& conf) {
     add_queues(queues, entry->broker, entry->count, part);
   }
   if (first_bad && queues.empty()) throw BadRoute{FaultKind::null, *first_bad};
-  if (first_bad) world.record_branch("route.bad_entry");
   return queues;
 }
 
@@ -172,15 +171,12 @@ PublishInfo to_publish_info(World& world, const RouteData& route) {
   info.queue_datas = route.queue_datas;
   const bool has_mappings = route.topic_queue_mapping && !route.topic_queue_mapping->empty();
   if (route.order_topic_conf && !route.order_topic_conf->empty()) {
-    world.record_branch("route.order");
     info.order = true;
     info.queues = from_order_conf(world, *route.order_topic_conf);
   } else if ((strict || world.choices.static_topics) && !route.order_topic_conf && has_mappings) {
-    world.record_branch("route.static");
     info = from_mappings(*route.topic_queue_mapping, strict);
     info.queue_datas = route.queue_datas;
   } else {
-    world.record_branch("route.queue_datas");
     if (!route.queue_datas) throw BadRoute{FaultKind::null, "queueDatas"};
     const std::vector<QueueDataWithPath> sorted = sorted_by_broker(*route.queue_datas, strict);
     if (strict && needs_brokers(*route.queue_datas))

@@ -78,17 +78,14 @@ bool is_change(const TopicEntry& topic, const RouteData& route,
 core::Outcome java_refresh(World& world, const std::string& name, RouteData route) {
   const auto known = world.topics.find(name);
   if (known != world.topics.end() && !is_change(known->second, route, world.choices)) {
-    world.record_branch("route.unchanged");
     return published(*known->second.info, false);
   }
   check_addresses(route, world.choices);
   auto info = std::make_shared<PublishInfo>(to_publish_info(world, route));
-  world.record_branch("route.changed");
   TopicEntry& topic = world.topics[name];
   topic.info = info;
   topic.published = true;
   if (world.choices.installs_first && !route.queue_datas) {
-    world.record_branch("route.half_taken");
     throw BadRoute{FaultKind::null, ""};
   }
   topic.route = std::move(route);
@@ -110,8 +107,6 @@ void remove_items_of_lost_brokers(World& world, const std::set<std::string>& bro
   for (const auto& [name, topic] : world.topics) brokers.merge(brokers_of(topic.route));
   for (const std::string& broker : brokers_before) {
     if (brokers.contains(broker)) continue;
-    world.record_branch(world.strict_items.contains(broker) ? "route.forgets_broker"
-                                                            : "route.loses_broker");
     remove_item(world, broker);
   }
 }
@@ -123,7 +118,6 @@ core::Outcome strict_refresh(World& world, const std::string& topic, RouteData r
   const PublishInfo& old = *known.info;
   const bool changed = !known.route || old.queues != info.queues || old.owners != info.owners ||
                        old.order != info.order;
-  world.record_branch(changed ? "route.changed" : "route.unchanged");
   info.cursors = old.cursors;
   const std::set<std::string> brokers_before = brokers_of(known.route);
   known.route = std::move(route);
@@ -137,7 +131,6 @@ core::Outcome strict_refresh(World& world, const std::string& topic, RouteData r
 
 core::Outcome apply_route(World& world, const std::string& topic, RouteData route,
                           std::optional<std::int32_t> default_queue_nums) {
-  if (default_queue_nums) world.record_branch("route.template");
   try {
     if (default_queue_nums) adapt_template_route(route, *default_queue_nums, world.rule->strict());
     return world.rule->strict() ? strict_refresh(world, topic, std::move(route))

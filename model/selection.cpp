@@ -44,7 +44,6 @@ Selected plain(World& world, PublishInfo& info, const SelectionRequest& request)
 /// else the next queue in turn.
 Selected walk_past_last(World& world, PublishInfo& info, const SelectionRequest& request) {
   if (!request.last) {
-    world.record_branch("off.no_last");
     return plain(world, info, request);
   }
   std::int32_t local_index = 0;
@@ -56,10 +55,8 @@ Selected walk_past_last(World& world, PublishInfo& info, const SelectionRequest&
                                    : next_index(world, info.cursors, request.slot);
     const Selected selected = entry_at(world, info, index);
     if (!not_last(request, selected.queue)) continue;
-    world.record_branch("off.other_broker");
     return selected;
   }
-  world.record_branch("off.plain");
   return plain(world, info, request);
 }
 
@@ -97,19 +94,16 @@ std::optional<Selected> select_picked(World& world, PublishInfo& info,
                                       const SelectionRequest& request) {
   const std::optional<std::string> best = pick(world, request.slot);
   if (!best) {
-    world.record_branch("walk.no_pick");
     throw JavaError{FaultKind::null};
   }
   const std::int32_t queues = write_queue_nums(world, info, *best);
   if (queues <= 0) {
-    world.record_branch("walk.evicts");
     remove_item(world, *best);
     return std::nullopt;
   }
   const Selected found = plain(world, info, request);
   const std::int32_t id = next_index(world, info.cursors, request.slot) % queues;
   const QueueName written{*best, id};
-  world.record_branch(id < 0 ? "walk.negative_id" : "walk.picked");
   if (world.choices.fallback == Fallback::pick_copy) return Selected{written, std::nullopt};
   info.queues[*found.element] = written;
   return Selected{written, found.element};
@@ -125,13 +119,12 @@ Selected walk_available(World& world, PublishInfo& info, const SelectionRequest&
       if (!is_available(world, selected.queue.broker) ||
           !last_broker_allows(world, request, selected.queue))
         continue;
-      world.record_branch("walk.found");
       return selected;
     }
     if (const std::optional<Selected> selected = select_picked(world, info, request))
       return *selected;
   } catch (const JavaError&) {
-    world.record_branch("walk.caught");  // Java only logs the error.
+    // Java only logs the error.
   }
   return plain(world, info, request);
 }
@@ -156,19 +149,15 @@ Selected by_tiers(World& world, PublishInfo& info, const SelectionRequest& reque
   };
   if (!world.settings.latency_switch) {
     const auto selected = filtered(world, info, request, other_broker);
-    world.record_branch(selected ? "off.other_broker" : "off.plain");
     return selected ? *selected : plain(world, info, request);
   }
   if (request.reset) reset_index(world, info, request.slot);
   if (const auto selected = filtered(world, info, request, available)) {
-    world.record_branch("tiers.available");
     return *selected;
   }
   if (const auto selected = filtered(world, info, request, reachable)) {
-    world.record_branch("tiers.reachable");
     return *selected;
   }
-  world.record_branch("tiers.plain");
   return plain(world, info, request);
 }
 

@@ -63,17 +63,6 @@ Rank rank_of(World& world, const std::string& broker, const std::vector<std::str
   return {attempt, Standing::doubtful, expected_cost(world, broker)};
 }
 
-/// The branch to record for a selection that chooses a candidate with this rank.
-std::string_view branch_of(const Rank& rank) {
-  const bool tried = std::get<0>(rank) > 0;
-  switch (std::get<Standing>(rank)) {
-    case Standing::good: return tried ? "takes.good_tried" : "takes.good_untried";
-    case Standing::doubtful: return tried ? "takes.doubtful_tried" : "takes.doubtful_untried";
-    case Standing::isolated: return tried ? "takes.isolated_tried" : "takes.isolated_untried";
-  }
-  return "";
-}
-
 }  // namespace
 
 std::vector<std::string> brokers_in(const PublishInfo& info) {
@@ -97,7 +86,6 @@ std::optional<StrictChoice> select_strict(World& world, PublishInfo& info,
   if (length > 0 && !info.cursors.contains(0))
     info.cursors[0] = static_cast<std::int32_t>(mod(world.random_number(), length));
   const std::optional<std::int64_t> threshold = threshold_of(world, brokers_in(info));
-  if (length > 0 && !threshold) world.record_branch("takes.no_threshold");
 
   std::optional<Rank> best;
   std::optional<StrictChoice> choice;
@@ -120,7 +108,6 @@ std::optional<StrictChoice> select_strict(World& world, PublishInfo& info,
     if (!contains(tried, broker) && std::get<Standing>(rank) != Standing::isolated)
       passed_alternative = true;
   }
-  world.record_branch(best ? branch_of(*best) : "takes.none");
   return choice;
 }
 

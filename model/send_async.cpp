@@ -74,7 +74,6 @@ Outcome end_with_raw_error(World& world, Send& send, ObservationKind what) {
 /// Ends the send with an unchecked error in Java's callback code. The callback of the user is not
 /// called.
 Outcome end_without_callback(World& world, Send& send, FaultKind kind) {
-  world.record_branch("send.unheard");
   --send.callbacks;
   return finish(world, send, Ending::unchecked, 0, Fault{kind, "", std::nullopt});
 }
@@ -128,14 +127,12 @@ Outcome handle_no_time(World& world, Send& send) {
   record_in_callback(world, send, ObservationKind::no_time);
   ++send.failures;
   if (!choices_of(world).double_callback) return end(world, send, Ending::client_error, -1);
-  world.record_branch("send.fails_twice");
   ++send.callbacks;
   return handle_failure(world, send, ObservationKind::no_time);
 }
 
 /// 4.9.3 to 5.2.0: a hand-over that fails isolates the broker and is retried (SL-41).
 Outcome caught_at_hand_over(World& world, Send& send, ObservationKind what) {
-  world.record_branch("send.caught_at_hand_over");
   update_item(world, send.last_attempt->queue.broker, world.now - send.last_attempt->started, true,
               false);
   if (may_retry(world, send)) return retry(world, send, time_for_retry(world, send));
@@ -146,7 +143,6 @@ Outcome caught_at_hand_over(World& world, Send& send, ObservationKind what) {
 /// the same time (SL-42).
 Outcome thrown_by_retry(World& world, Send& send, ObservationKind what) {
   if (!is_connect_failure(what)) return end(world, send, Ending::call_timeout, 0);
-  world.record_branch("send.charges_previous");
   update_item(world, send.previous, 3000, true, true);
   const std::int64_t same = send.last_attempt->limit;
   if (may_retry(world, send)) return retry(world, send, same);
@@ -160,7 +156,6 @@ Outcome handle_hand_over_failure(World& world, Send& send, ObservationKind what)
 }
 
 Outcome no_time_for_retry(World& world, Send& send) {
-  world.record_branch("send.no_time_for_retry");
   if (choices_of(world).dispatch == Dispatch::deferred) return handle_no_time(world, send);
   return handle_hand_over_failure(world, send, ObservationKind::no_time);
 }

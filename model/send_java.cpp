@@ -85,7 +85,6 @@ Outcome next_round(World& world, Send& send) {
     const bool fails_unsent =
         choices_of(world).zero_limit_fails && send.begin.mode == Mode::sync && limit <= 0;
     if (!fails_unsent) return start_attempt(world, send, queue, limit);
-    world.record_branch("send.fails_unsent");
     send.last_attempt = AttemptState{queue, world.now, std::nullopt, limit, false};
     record_in_loop(world, send, ObservationKind::silent);
     store_error(send, ObservationKind::silent, 0);
@@ -96,7 +95,6 @@ Outcome next_round(World& world, Send& send) {
 // ---- Observations of a sync or oneway attempt ----
 
 Outcome go_away(World& world, Send& send) {
-  world.record_branch("send.resent");
   const AttemptState before = *send.last_attempt;
   const Outcome attempt =
       start_attempt(world, send, before.queue, before.started + before.limit - world.now);

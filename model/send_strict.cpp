@@ -61,7 +61,6 @@ std::int64_t set_timer(const World& world, Send& send, std::int64_t ms) {
 void notice_hold_up(World& world, Send& send) {
   if (world.now - send.strict.timer_at <= kLatestEvent) return;
   for (StrictAttempt& attempt : send.strict.attempts) {
-    if (attempt.open) world.record_branch("send.held_up");
     attempt.held_up = true;
   }
 }
@@ -94,7 +93,6 @@ void give_up_open_attempts(World& world, Send& send) {
 Outcome fail(World& world, Send& send) {
   if (send.attempts == 0) return finish(world, send, Ending::call_timeout, 0);  // [ST-18]
   const bool unanswered = newest_open(world, send) != nullptr && !send.strict.error_is_final;
-  if (unanswered) world.record_branch("send.ends_unanswered");
   const LastError error =
       unanswered ? error_of(ObservationKind::silent, 0) : LastError{send.error, send.error_code};
   give_up_open_attempts(world, send);
@@ -141,8 +139,7 @@ std::int64_t start_delay(const World& world, Send& send, SendPhase phase, std::i
 }
 
 /// [ST-31]
-Outcome query_fresh_route(World& world, Send& send, std::string_view branch) {
-  world.record_branch(branch);
+Outcome query_fresh_route(World& world, Send& send) {
   send.strict.route_is_stale = false;
   send.refresh = send.strict.refresh_at_end = false;  // [ST-30]
   return RouteQuery{
@@ -151,8 +148,7 @@ Outcome query_fresh_route(World& world, Send& send, std::string_view branch) {
 }
 
 /// [ST-32]
-Outcome pause(World& world, Send& send, std::string_view branch) {
-  world.record_branch(branch);
+Outcome pause(World& world, Send& send) {
   StrictSendState& strict = send.strict;
   strict.last_pause = std::clamp<std::int64_t>(2 * strict.last_pause, 100, 1000);
   strict.attempts_before_pause = strict.attempts.size();
@@ -160,8 +156,7 @@ Outcome pause(World& world, Send& send, std::string_view branch) {
 }
 
 /// [ST-23]
-Outcome select_again_later(World& world, Send& send, std::string_view branch) {
-  world.record_branch(branch);
+Outcome select_again_later(World& world, Send& send) {
   return wait_for(world, send, std::max(cap_of(send.begin) / 10, kLeastTime));
 }
 
@@ -187,14 +182,14 @@ std::optional<Outcome> delay_before_attempt(World& world, Send& send, std::size_
   const bool failed_last = last_attempt == strict.failed_last;
   const bool doubts_route = send.error == Ending::broker_error && send.error_code != kSystemBusy;
   if (strict.route_is_stale && failed_last)
-    return query_fresh_route(world, send, "send.looks_up_for_other");
+    return query_fresh_route(world, send);
   if (strict.route_is_stale && attempts_left(send) == 1 && doubts_route)
-    return query_fresh_route(world, send, "send.looks_up_for_last_attempt");
+    return query_fresh_route(world, send);
   if (last_attempt <= strict.attempts_before_pause) return std::nullopt;
   if (failed_last && strict.failure != ObservationKind::closed_reused)
-    return pause(world, send, "send.pauses_for_last");
+    return pause(world, send);
   if (!failed_last && reached_no_broker(strict.failure))
-    return pause(world, send, "send.pauses_for_tried");
+    return pause(world, send);
   return std::nullopt;
 }
 
@@ -210,19 +205,17 @@ Outcome select_and_attempt(World& world, Send& send) {
   const StrictAttempt* open = newest_open(world, send);
   if (!choice) {
     if (send.strict.route_is_stale)
-      return query_fresh_route(world, send, "send.looks_up_for_candidate");
-    if (open != nullptr) return select_again_later(world, send, "send.waits_for_candidate");
-    world.record_branch("send.no_candidate");
+      return query_fresh_route(world, send);
+    if (open != nullptr) return select_again_later(world, send);
     return fail(world, send);
   }
   if (open != nullptr && !is_much_faster(world, send, choice->broker, wait_of(world, *open)))
-    return select_again_later(world, send, "send.waits_for_faster");
+    return select_again_later(world, send);
   if (const auto delay =
           delay_before_attempt(world, send, last_attempt_at(send.brokers, choice->broker)))
     return *delay;
   if (open != nullptr)
-    world.record_branch(strict_item(world, choice->broker).last ? "send.adds_at_faster"
-                                                                : "send.adds_at_unknown");
+    XXX
   use_choice(world, info, *choice);
   return attempt_at(world, send, choice->queue, choice->broker);
 }
@@ -238,16 +231,13 @@ Outcome continue_send(World& world, Send& send) {
   if (left(world, send) <= 0 || (open == nullptr && !can_start_attempt(world, send)))
     return fail(world, send);
   if (send.phase == SendPhase::pause || send.phase == SendPhase::fresh_route) {
-    if (open != nullptr) world.record_branch("send.delayed_while_open");
     if (world.now < strict.delayed_until)
       return wait_for(world, send, strict.delayed_until - world.now);
-    world.record_branch(send.phase == SendPhase::pause ? "send.ends_pause" : "send.late_route");
   }
   send.phase = SendPhase::answer;
   if (open != nullptr && !is_overdue)
     return wait_for(world, send, open->limit - wait_of(world, *open));
   if (!can_start_attempt(world, send)) {
-    world.record_branch(strict.error_is_final ? "send.waits_after_final" : "send.waits_for_open");
     return wait_for(world, send, left(world, send));
   }
   if (!send.named()) return select_and_attempt(world, send);
@@ -271,7 +261,6 @@ std::size_t observed_attempt(const Send& send, const Observe& seen) {
 
 /// [ST-33]
 Outcome repeat(World& world, Send& send, std::size_t number) {
-  world.record_branch("send.repeats");
   send.strict.attempts[number - 1].counts = false;
   const QueueName queue = send.strict.attempts[number - 1].queue;
   const std::string broker = send.brokers[number - 1];
@@ -319,7 +308,6 @@ Outcome strict_looked_up(World& world, Send& send, const SetRoute& answer) {
   const auto* published = std::get_if<Published>(&route_outcome);
   const bool has_queues = published != nullptr && !published->queues.empty();
   if (send.phase == SendPhase::fresh_route) {
-    world.record_branch(has_queues ? "send.fresh_route" : "send.no_fresh_route");
     if (has_queues) send.strict.refused.clear();  // [ST-29]
     send.phase = SendPhase::answer;
     return continue_send(world, send);
@@ -343,8 +331,7 @@ Outcome strict_observed(World& world, Send& send, const Observe& seen) {
   notice_hold_up(world, send);
   if (aborted) {  // [ST-34]
     if (number == 0)
-      world.record_branch(send.phase == SendPhase::pause ? "send.given_up_in_pause"
-                                                         : "send.given_up_otherwise");
+      XXX
     give_up_open_attempts(world, send);
     return finish_unless_stored(world, send, *aborted, 0);
   }
@@ -359,7 +346,6 @@ Outcome strict_observed(World& world, Send& send, const Observe& seen) {
   close_attempt(world, send, number, result_of(seen.what, seen.code));
   // [ST-27]
   if (seen.what == ObservationKind::answer && (seen.code == kSuccess || !send.begin.retry_not_ok)) {
-    if (number < send.strict.attempts.size()) world.record_branch("send.late_answer");
     give_up_open_attempts(world, send);
     return finish(world, send, Ending::answered, seen.code);
   }

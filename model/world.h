@@ -97,14 +97,11 @@ struct World {
   std::int64_t selections = 0;  ///< `strict`: how many selections were used [ST-15]
   std::map<std::int32_t, std::int32_t> pick_counters;  ///< by caller slot
   std::map<std::int32_t, Send> sends;      ///< by caller slot; a send that has ended is removed
-  std::vector<std::string_view> branches;  ///< the branches that the current step took
 
   /// The time in ms since a moment. It is 0 if the clock was set back meanwhile [ST-1].
   std::int64_t since(std::int64_t moment) const { return std::max<std::int64_t>(0, now - moment); }
   /// The next random number, or 0 if none is left.
   std::int32_t random_number();
-  /// Records a branch in `branches`.
-  void record_branch(std::string_view branch) { branches.push_back(branch); }
 };
 
 // ---- index.cpp ----

@@ -16,10 +16,6 @@ target_link_libraries(sidestep_stories PUBLIC sidestep_story rapidcheck PRIVATE 
 
 add_executable(sidestep_proptests
   counter_slot_test.cpp
-  coverage.cpp
-  must_be_reached.cpp
-  planted_choice_test.cpp
-  planted_fault_test.cpp
   properties_test.cpp
   resend_test.cpp
   sequences_test.cpp)

@@ -2,11 +2,8 @@
 #pragma once
 
 #include <filesystem>
-#include <functional>
 #include <optional>
 #include <string>
-#include <string_view>
-#include <vector>
 
 #include "conform/json/json_form.h"
 #include "core/executor.h"
@@ -15,12 +12,6 @@
 
 namespace sidestep::proptests {
 
-/// A new subject for each case.
-using MakeSubject = std::function<Subject(const core::Rule&, const core::Settings&)>;
-
-/// The core.
-Subject core_subject(const core::Rule& rule, const core::Settings& settings);
-
 class Differential {
  public:
   Differential(const core::Rule& rule, const core::Settings& settings, Subject subject);
@@ -28,25 +19,13 @@ class Differential {
   /// Executes an event on both sides and compares outcome and state. nullopt: they agree.
   std::optional<std::string> step(const core::Event& event);
 
-  /// The model's last outcome, and the branches of the rule that led to it.
-  const core::Outcome& outcome() const { return outcome_; }
-  const std::vector<std::string_view>& branches() const { return branches_; }
-
  private:
   Subject subject_;
   model::Model model_;
-  core::Outcome outcome_;
-  std::vector<std::string_view> branches_;
 };
 
 /// Runs a whole case and describes the first difference. nullopt: there is none.
-std::optional<std::string> first_difference(
-    const core::Rule& rule, const conform::Case& c, const MakeSubject& make = core_subject,
-    const std::function<void(const core::Event&, const Differential&)>& on_event = {});
-
-/// A small case that still shows a difference.
-conform::Case shrink(const core::Rule& rule, const conform::Case& c,
-                     const MakeSubject& make = core_subject);
+std::optional<std::string> first_difference(const core::Rule& rule, const conform::Case& c);
 
 /// Writes the case as a vector file that expects the model's outcomes, for `sidestep replay`.
 /// Returns the file's path.

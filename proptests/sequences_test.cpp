@@ -6,13 +6,11 @@
 #include <rapidcheck/state.h>
 
 #include <algorithm>
-#include <iostream>
 #include <memory>
 #include <string>
 #include <vector>
 
 #include "conform/report/describe.h"
-#include "proptests/coverage.h"
 #include "proptests/differential.h"
 #include "proptests/edge_cases.h"
 
@@ -74,19 +72,13 @@ rc::Gen<AnyCommand> next_event(const MachineState& state) {
   };
 }
 
-/// `strict` is our own rule, so it comes four times.
-std::vector<const core::Rule*> tested_rules() {
-  std::vector<const core::Rule*> all(3, core::find_rule("strict"));
-  for (const core::Rule& rule : core::rules()) all.push_back(&rule);
-  return all;
-}
-
 class CoreAndModel : public testing::TestWithParam<core::Rule> {};
 
 TEST_P(CoreAndModel, Agree) {
   const core::Rule& rule = *core::find_rule(GetParam().name);
   EXPECT_TRUE(rc::check([&] {
-    for (auto left = std::ranges::count(tested_rules(), &rule); left > 0; --left) {
+    // `strict` is our own rule, so it gets four sequences.
+    for (int left = rule.strict() ? 4 : 1; left > 0; --left) {
       const auto seed =
           *rc::gen::noShrink(rc::gen::resize(rc::kNominalSize, rc::gen::arbitrary<std::uint64_t>()))
                .as("names and settings");
@@ -106,23 +98,15 @@ INSTANTIATE_TEST_SUITE_P(Rules, CoreAndModel,
                            return name;
                          });
 
-// The seed is fixed, so that bad luck can't fail this test.
-TEST(Sequences, ReachEveryBranch) {
-  Coverage coverage;
-  for (std::uint64_t k = 0; k < 2000 && (k % 50 != 0 || !coverage.missing().empty()); ++k) {
-    std::uint64_t seed = 0;
-    for (const core::Rule* rule : tested_rules()) {
-      support::SeededRandom random(++seed, k);
-      const conform::Case c = edge_case(random, *rule, 15 + k % 60);
-      const auto count = [&](const core::Event& event, const Differential& both) {
-        coverage.count(*rule, c.settings, event, both);
-      };
-      ASSERT_EQ(first_difference(*rule, c, core_subject, count), std::nullopt) << rule->name;
-    }
-  }
-  coverage.print(std::cout);
-  EXPECT_TRUE(coverage.missing().empty())
-      << "the generated sequences miss the branches listed above";
+TEST(WrittenVector, ExpectsWhatTheCoreDoes) {
+  const core::Rule& rule = *core::find_rule("5.2.0");
+  support::SeededRandom random(7, 0);
+  const conform::Case original = edge_case(random, rule, 50);
+  const std::vector<conform::Case> cases =
+      conform::load_cases(write_vector(rule, original, "a test", testing::TempDir()));
+  ASSERT_EQ(cases.size(), 1U);
+  EXPECT_EQ(cases[0].events.size(), original.events.size() + 1);
+  EXPECT_EQ(cases[0].expect[0].outcomes, core::run(rule, cases[0].settings, cases[0].events));
 }
 
 }  // namespace

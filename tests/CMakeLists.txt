@@ -4,7 +4,6 @@ add_subdirectory(producer)
 add_compile_options(-O0)  # the other tests take longer to optimize than to run
 add_subdirectory(conform)
 add_subdirectory(core)
-add_subdirectory(send)
 add_subdirectory(protocol)
 if(SIDESTEP_SANITIZE)
   return()  # the other tests are about tools and pages
@@ -12,7 +11,6 @@ endif()
 add_subdirectory(check)
 add_subdirectory(consumer)
 add_subdirectory(simulator)
-add_subdirectory(vectors)
 add_subdirectory(external/conversation)
 add_subdirectory(external/real_servers)
 

@@ -21,8 +21,7 @@ CODE = (
     "fuzz/",
     "tests/",
     "bench/",
-    "formal/proof/",
-    "formal/strict/",
+    "formal/",
     "tools/",
     "scripts/",
 )

@@ -1,16 +1,17 @@
 # The program that writes spec/vectors/*.json, and the test that these files are up to date.
 add_compile_options(-O0)  # the cases take longer to optimize than to run
 
-# Everything except the cases. The tests use it, too.
-add_library(sidestep_vector_files STATIC build.cpp evidence.cpp files.cpp ranges.cpp send_words.cpp)
-target_include_directories(sidestep_vector_files PUBLIC ${PROJECT_SOURCE_DIR})
-target_link_libraries(sidestep_vector_files PUBLIC sidestep::conform PRIVATE sidestep_warnings)
-
 add_executable(sidestep_vectors
+  bug_health_cases.cpp
+  bug_selection_cases.cpp
+  bug_send_cases.cpp
+  build.cpp
   fault_table_cases.cpp
+  files.cpp
   index_cases.cpp
   main.cpp
   pick_cases.cpp
+  ranges.cpp
   refresh_edge_cases.cpp
   report_cases.cpp
   report_fault_table_cases.cpp
@@ -28,11 +29,12 @@ add_executable(sidestep_vectors
   send_cases.cpp
   send_edge_cases.cpp
   send_loop_cases.cpp
+  send_words.cpp
   steps.cpp
   strict_fault_table_cases.cpp
   strict_open_attempt_cases.cpp
   strict_selection_cases.cpp
   strict_send_cases.cpp
   validation_cases.cpp)
-target_link_libraries(sidestep_vectors PRIVATE sidestep_vector_files sidestep_model CLI11::CLI11 sidestep_warnings)
+target_link_libraries(sidestep_vectors PRIVATE sidestep_conform sidestep_model CLI11::CLI11 sidestep_warnings)
 add_test(NAME vectors_are_current COMMAND sidestep_vectors --check ${PROJECT_SOURCE_DIR}/spec/vectors)

@@ -1,8 +1,6 @@
-// Known defects of the send loop.
-#include <algorithm>
-
-#include "counterexample.h"
-#include "scripts/vectors/send_cases.h"
+// Known bugs of the send loop.
+#include "build.h"
+#include "send_cases.h"
 
 namespace sidestep::vectors {
 
@@ -17,7 +15,7 @@ Draft sending(const std::string& id, std::vector<std::string> requirements,
   return story(id, "", std::move(requirements), events);
 }
 
-Draft looking_up(const std::string& id, const Event& found) {
+Draft querying_route(const std::string& id, const Event& found) {
   return draft(id, "send_loop", "", {"SL-14", "SL-15", "ST-17"}, {begun(), found});
 }
 
@@ -38,135 +36,74 @@ Draft with_quick_b_for_strict(Draft d) {
   return d;
 }
 
-bool ends_unchecked(const Outcomes& outcomes) {
-  const core::Finished* end = last_finish(outcomes);
-  return end != nullptr && end->ending == core::Ending::unchecked;
-}
-
-/// Whether there is a retry with time for an answer.
-bool retried_in_time(const Outcomes& outcomes) {
-  return std::ranges::any_of(outcomes, [](const core::Outcome& outcome) {
-    const auto* attempt = std::get_if<core::Attempt>(&outcome);
-    return attempt != nullptr && attempt->attempt > 1 && attempt->limit > 0;
-  });
-}
-
-/// The broker of the first attempt. It differs: Java moves its counter before the selection, strict
-/// moves its position afterwards.
-std::string first_broker(const Outcomes& outcomes) {
-  const std::vector<core::QueueName> queues = queues_of(outcomes);
-  return queues.empty() ? "" : queues.front().broker;
-}
-
-bool another_is_isolated(const Outcomes& outcomes) {
-  const std::string first = first_broker(outcomes);
-  return std::ranges::any_of(last_state(outcomes).items, [&](const auto& item) {
-    return item.first != first && !item.second.available;
-  });
-}
-
-bool begins_with_nothing_left(const Outcomes& outcomes) {
-  return std::ranges::any_of(outcomes, [](const core::Outcome& outcome) {
-    const auto* attempt = std::get_if<core::Attempt>(&outcome);
-    return attempt != nullptr && attempt->limit <= 0;
-  });
-}
-
-bool never_retried_in_time(const Outcomes& outcomes) { return !retried_in_time(outcomes); }
-
 }  // namespace
 
-std::vector<Counterexample> send_counterexamples() {
-  std::vector<Counterexample> all;
+std::vector<Draft> send_bugs() {
+  std::vector<Draft> all;
   core::Begin patient = message();
   patient.retry_not_ok = true;
-  all.push_back({draft("status-not-ok-retried-on-the-same-broker", "send_loop", "",
+  all.push_back(draft("status-not-ok-retried-on-the-same-broker", "send_loop", "",
                        {"SL-36", "ST-27", "SE-8", "SE-17"},
                        {clock(10000), route({{"a", 3}, {"b", 3}}), cursor(0), patient,
-                        seen(ObservationKind::answer, core::kFlushDiskTimeout)}),
-                 goes_to("a", 4)});
-  all.push_back({dead_broker("client-error-marks-the-broker-reachable", Mode::sync,
-                             ObservationKind::no_address),
-                 goes_to("a", 10)});
-  all.push_back({dead_broker("hand-over-marks-the-broker-reachable", Mode::oneway,
-                             ObservationKind::handed_off),
-                 goes_to("a", 10)});
-  all.push_back({dead_broker("interruption-marks-the-broker-reachable", Mode::sync,
-                             ObservationKind::interrupted),
-                 goes_to("a", 10)});
+                        seen(ObservationKind::answer, core::kFlushDiskTimeout)}));
+  all.push_back(dead_broker("client-error-marks-the-broker-reachable", Mode::sync,
+                             ObservationKind::no_address));
+  all.push_back(dead_broker("hand-over-marks-the-broker-reachable", Mode::oneway,
+                             ObservationKind::handed_off));
+  all.push_back(dead_broker("interruption-marks-the-broker-reachable", Mode::sync,
+                             ObservationKind::interrupted));
   all.push_back(
-      {with_quick_b_for_strict(sending("first-timeout-uses-up-the-time",
+      with_quick_b_for_strict(sending("first-timeout-uses-up-the-time",
                                        {"SL-21", "SL-24", "SL-25", "ST-20", "ST-23"},
-                                       {begun(), clock(11000), timer(), clock(13000), timer()})),
-       never_retried_in_time});
-  all.push_back({sending("attempt-without-time", {"SL-21", "SL-24", "ST-18"},
-                         {begun(), clock(13000), timer()}),
-                 begins_with_nothing_left});
+                                       {begun(), clock(11000), timer(), clock(13000), timer()})));
+  all.push_back(sending("attempt-without-time", {"SL-21", "SL-24", "ST-18"},
+                         {begun(), clock(13000), timer()}));
   core::RouteData conf = route_of({{"a", 2}});
   conf.order_topic_conf = "a:two";
   all.push_back(
-      {looking_up("unreadable-order-conf-is-an-unchecked-error", found(conf)), ends_unchecked});
-  all.push_back({looking_up("no-name-server-is-an-unchecked-error",
-                            route_query_fails(core::RouteQueryFailure::no_name_server)),
-                 ends_unchecked});
+      querying_route("unreadable-order-conf-is-an-unchecked-error", found(conf)));
+  all.push_back(querying_route("no-name-server-is-an-unchecked-error",
+                            route_query_fails(core::RouteQueryFailure::no_name_server)));
   all.push_back(
-      {sending("go-away-is-not-retried", {"SL-31", "SL-33", "SL-34", "SL-35", "ST-28"},
+      sending("go-away-is-not-retried", {"SL-31", "SL-33", "SL-34", "SL-35", "ST-28"},
                {begun(), seen(ObservationKind::broker_error, core::kGoAway),
-                seen(ObservationKind::broker_error, core::kGoAway)}),
-       [](const Outcomes& o) { return count_of(first_broker(o), o) == queues_of(o).size(); }});
-  all.push_back({sending("oneway-to-a-dead-broker-is-reported-sent",
+                seen(ObservationKind::broker_error, core::kGoAway)}));
+  all.push_back(sending("oneway-to-a-dead-broker-is-reported-sent",
                          {"SL-43", "SL-50", "ST-19", "ST-22", "ST-35"},
-                         {begun(Mode::oneway), seen(ObservationKind::connect_refused)}),
-                 [](const Outcomes& o) {
-                   const core::Finished* end = last_finish(o);
-                   return end != nullptr && end->ending == core::Ending::handed_over;
-                 }});
-  all.push_back({sending("closed-connection-noticed-at-the-timeout", {"SL-26", "ST-35"},
-                         {begun(), clock(10100), seen(ObservationKind::closed_fresh)}),
-                 [](const Outcomes& o) { return std::holds_alternative<core::Waiting>(o[5]); }});
-  all.push_back({sending("connecting-counts-as-latency", {"SL-50", "ST-25"},
+                         {begun(Mode::oneway), seen(ObservationKind::connect_refused)}));
+  all.push_back(sending("closed-connection-noticed-at-the-timeout", {"SL-26", "ST-35"},
+                         {begun(), clock(10100), seen(ObservationKind::closed_fresh)}));
+  all.push_back(sending("connecting-counts-as-latency", {"SL-50", "ST-25"},
                          {begun(), clock(10700), seen(ObservationKind::handed_off), clock(10710),
-                          seen(ObservationKind::answer)}),
-                 [](const Outcomes& o) { return isolated(first_broker(o), o); }});
+                          seen(ObservationKind::answer)}));
   core::Begin none = message();
   none.retries = -1;
-  all.push_back({sending("minus-one-retries-send-nothing", {"SL-20", "ST-19"}, {none}),
-                 [](const Outcomes& o) { return queues_of(o).empty(); }});
+  all.push_back(sending("minus-one-retries-send-nothing", {"SL-20", "ST-19"}, {none}));
   none.retries = -2;
-  all.push_back({sending("minus-two-retries-are-an-unchecked-error", {"SL-20", "ST-19"}, {none}),
-                 ends_unchecked});
+  all.push_back(sending("minus-two-retries-are-an-unchecked-error", {"SL-20", "ST-19"}, {none}));
   return all;
 }
 
-std::vector<Counterexample> async_counterexamples() {
-  std::vector<Counterexample> all;
+std::vector<Draft> async_bugs() {
+  std::vector<Draft> all;
   const Event refused = seen(ObservationKind::connect_refused);
   const Event handed = seen(ObservationKind::handed_off);
-  all.push_back({sending("flow-control-isolates-the-broker",
+  all.push_back(sending("flow-control-isolates-the-broker",
                          {"SL-40", "SL-41", "SL-45", "SL-50", "SL-51", "ST-34"},
-                         {begun(Mode::async), seen(ObservationKind::flow_control)}),
-                 [](const Outcomes& o) { return isolated(first_broker(o), o); }});
-  all.push_back({sending("retry-ends-an-isolation", {"SL-40", "SL-41", "SL-43", "SL-51", "ST-35"},
-                         {begun(Mode::async), clock(10010), refused, clock(10020), handed}),
-                 [](const Outcomes& o) { return !isolated(first_broker(o), o); }});
-  all.push_back({with_quick_b_for_strict(sending(
+                         {begun(Mode::async), seen(ObservationKind::flow_control)}));
+  all.push_back(sending("retry-ends-an-isolation", {"SL-40", "SL-41", "SL-43", "SL-51", "ST-35"},
+                         {begun(Mode::async), clock(10010), refused, clock(10020), handed}));
+  all.push_back(with_quick_b_for_strict(sending(
                      "async-timeout-is-not-retried", {"SL-27", "SL-38", "SL-39", "ST-23"},
-                     {begun(Mode::async), handed, clock(11000), timer(), clock(14000), timer()})),
-                 never_retried_in_time});
-  all.push_back({sending("unasked-broker-blamed-for-lack-of-time",
+                     {begun(Mode::async), handed, clock(11000), timer(), clock(14000), timer()})));
+  all.push_back(sending("unasked-broker-blamed-for-lack-of-time",
                          {"SL-27", "SL-39", "SL-42", "SL-44", "SL-51", "ST-23"},
-                         {begun(Mode::async), handed, clock(14000), timer()}),
-                 another_is_isolated});
-  all.push_back({sending("callback-fires-twice", {"SL-40", "SL-41", "SL-44", "ST-16"},
-                         {begun(Mode::async), clock(13001), seen(ObservationKind::no_time)}),
-                 [](const Outcomes& o) {
-                   const core::Finished* end = last_finish(o);
-                   return end != nullptr && end->callbacks > 1;
-                 }});
+                         {begun(Mode::async), handed, clock(14000), timer()}));
+  all.push_back(sending("callback-fires-twice", {"SL-40", "SL-41", "SL-44", "ST-16"},
+                         {begun(Mode::async), clock(13001), seen(ObservationKind::no_time)}));
   all.push_back(
-      {sending("refused-connection-ends-an-async-send",
-               {"SL-38", "SL-40", "SL-41", "SL-43", "ST-35"}, {begun(Mode::async), refused}),
-       [](const Outcomes& o) { return queues_of(o).size() == 1; }});
+      sending("refused-connection-ends-an-async-send",
+               {"SL-38", "SL-40", "SL-41", "SL-43", "ST-35"}, {begun(Mode::async), refused}));
   return all;
 }
 

@@ -119,6 +119,11 @@ void append(std::vector<Event>& events, const std::vector<Event>& more) {
   events.insert(events.end(), more.begin(), more.end());
 }
 
+std::vector<Event> then(std::vector<Event> events, const std::vector<Event>& more) {
+  append(events, more);
+  return events;
+}
+
 Draft draft(std::string id, std::string group, std::string why,
             std::vector<std::string> requirements, std::vector<Event> events, For rules) {
   Draft d;

@@ -1,13 +1,9 @@
 // Helpers for writing cases. Most of them make one event.
 #pragma once
 
-#include <functional>
-#include <initializer_list>
 #include <map>
 #include <optional>
-#include <set>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -65,32 +61,11 @@ Event turn(bool on);
 Event pick();
 Event detect(std::vector<std::string> resolved, std::vector<std::string> alive = {});
 void append(std::vector<Event>& events, const std::vector<Event>& more);
+/// The events, followed by more.
+std::vector<Event> then(std::vector<Event> events, const std::vector<Event>& more);
 
 /// The rules a case is for.
 enum class For { all, java, strict };
-
-/// What a client with the reported bug would show at one event, if it claims to be one of `rules`.
-struct Slip {
-  std::vector<std::string> rules;
-  std::size_t event = 0;
-  std::vector<core::Outcome> wrong;  ///< outcomes that show the bug
-};
-
-/// Why a client with the reported bug fails the case: two rules with different outcomes, or slips
-/// and the reason why no Java release has the bug.
-struct Evidence {
-  std::string shows;  ///< a Java release with the bug
-  std::string fixed;  ///< a rule without the bug
-  std::string not_in_java;
-  std::vector<Slip> slips;
-};
-
-/// A known defect that the case shows. The case needs no other evidence.
-struct Defect {
-  std::set<std::string_view> shown_by;  ///< the rules that should have the defect
-  /// whether these outcomes show the defect
-  std::function<bool(const std::vector<core::Outcome>&)> shows;
-};
 
 /// A case without its expectations.
 struct Draft {
@@ -101,14 +76,7 @@ struct Draft {
   std::vector<Event> strict_events;
   /// Outcomes of strict that were derived by hand, by the number of the event.
   std::map<std::size_t, core::Outcome> by_hand;
-  /// Needed if the case has an issue, unless the case is for a known defect.
-  Evidence evidence;
-  std::optional<Defect> defect{};
 };
-
-/// What is missing in the evidence of a completed draft. A case that a client with the reported bug
-/// would pass proves nothing.
-std::vector<std::string> lacks(const Draft& d);
 
 Draft draft(std::string id, std::string group, std::string why,
             std::vector<std::string> requirements, std::vector<Event> events, For rules = For::all);
@@ -133,6 +101,13 @@ std::vector<Draft> selection_cases();
 std::vector<Draft> strict_fault_table_cases();
 std::vector<Draft> strict_selection_cases();
 std::vector<Draft> report_cases();
+
+// The known bugs of the Java client. docs/java-bugs.md says what each case shows.
+std::vector<Draft> selection_bugs();
+std::vector<Draft> overflow_bugs();
+std::vector<Draft> health_bugs();
+std::vector<Draft> send_bugs();
+std::vector<Draft> async_bugs();
 
 // Mistakes of ports that none of the cases above finds. Each function adds to the file of its
 // group.

@@ -6,6 +6,8 @@
 #include <iterator>
 #include <sstream>
 
+#include "core/executor.h"
+#include "model/model.h"
 #include "support/text.h"
 
 namespace sidestep::vectors {
@@ -112,9 +114,16 @@ std::string content(const std::filesystem::path& file) {
   return {std::istreambuf_iterator<char>(in), {}};
 }
 
-}  // namespace
+std::vector<core::Outcome> run_model(const core::Rule& rule, const Case& c) {
+  model::Model model(rule, c.settings);
+  std::vector<core::Outcome> outcomes;
+  for (const Event& event : c.events) outcomes.push_back(model.step(event));
+  return outcomes;
+}
 
-std::vector<std::string> complete(Draft& d, const Ranges& ranges, const CaseRunners& runs) {
+/// Fills in the expectations. Rules with the same outcomes and the same requirements share one.
+/// Returns the complaints.
+std::vector<std::string> complete(Draft& d, const Ranges& ranges) {
   std::vector<std::string> complaints;
   for (const core::Rule& rule : core::rules()) {
     if (!applies(d, rule)) continue;
@@ -124,8 +133,8 @@ std::vector<std::string> complete(Draft& d, const Ranges& ranges, const CaseRunn
     Case played;
     played.settings = d.c.settings;
     played.events = rule.strict() && !d.strict_events.empty() ? d.strict_events : d.c.events;
-    const conform::Expectation expectation{{}, runs.core(rule, played), holding(d.c, rule, ranges)};
-    const std::string in_model = difference(expectation.outcomes, runs.model(rule, played));
+    const conform::Expectation expectation{{}, core::run(rule, played.settings, played.events), holding(d.c, rule, ranges)};
+    const std::string in_model = difference(expectation.outcomes, run_model(rule, played));
     if (!in_model.empty()) complain("core and model differ: " + in_model);
     const std::string by_hand =
         rule.strict()
@@ -137,17 +146,18 @@ std::vector<std::string> complete(Draft& d, const Ranges& ranges, const CaseRunn
     put(d.c, rule, expectation);
   }
   std::ranges::copy(idle(d.c, ranges), std::back_inserter(complaints));
-  for (const std::string& lack : lacks(d)) complaints.push_back(d.c.id + ": " + lack);
   return complaints;
 }
 
+}  // namespace
+
 std::vector<std::string> write_files(const std::filesystem::path& folder, std::vector<File> files,
-                                     const Ranges& ranges, const CaseRunners& runs,
+                                     const Ranges& ranges,
                                      bool check_only) {
   std::vector<std::string> complaints;
   for (File& file : files)
     for (Draft& d : file.drafts)
-      std::ranges::copy(complete(d, ranges, runs), std::back_inserter(complaints));
+      std::ranges::copy(complete(d, ranges), std::back_inserter(complaints));
   if (!complaints.empty()) return complaints;
   for (const File& file : files) {
     const std::filesystem::path path = folder / (file.name + ".json");

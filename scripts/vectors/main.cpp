@@ -5,12 +5,16 @@
 // the real classes. An outcome is written only if core and model agree on it. Some outcomes of
 // strict are derived by hand, as for the public reports. Core and model must show the same. If
 // anything differs, nothing is written.
+#include <CLI/CLI.hpp>
+#include <algorithm>
 #include <filesystem>
 #include <iostream>
+#include <regex>
+#include <sstream>
 
-#include "program.h"
-#include "runs.h"
+#include "files.h"
 #include "send_cases.h"
+#include "support/json_document.h"
 
 namespace sidestep::vectors {
 
@@ -22,7 +26,31 @@ std::vector<Draft> joined(std::vector<std::vector<Draft>> parts) {
   return all;
 }
 
-std::vector<File> files() {
+/// The cases of Java's bugs, in the order and with the words of the table in `page`. So each bug is
+/// described once, and the page can't name a case that does not exist.
+std::vector<Draft> java_bugs(const std::filesystem::path& page) {
+  static const std::regex kRow(R"(\| ([^|]+) \| ([^|]+) \|[^|]*\|([^|]*)\| `([^`]+)` \|)");
+  static const std::regex kReport(R"([^#]*(#\d+)[^,]*)");
+  std::vector<Draft> left =
+      joined({selection_bugs(), overflow_bugs(), health_bugs(), send_bugs(), async_bugs()});
+  std::vector<Draft> described;
+  std::istringstream lines(support::read_file(page));
+  for (std::string line; std::getline(lines, line);) {
+    std::smatch row;
+    if (!std::regex_match(line, row, kRow)) continue;
+    const auto found = std::ranges::find_if(left, [&](const Draft& d) { return d.c.id == row[4]; });
+    if (found == left.end()) throw std::runtime_error(page.string() + ": no case " + row[4].str());
+    found->c.why = row[1].str() + " (releases: " + row[2].str() + ")";
+    const std::string reports = std::regex_replace(row[3].str(), kReport, " $1");
+    if (reports.starts_with(" #")) found->c.issue = "apache/rocketmq" + reports.substr(1);
+    described.push_back(*found);
+    left.erase(found);
+  }
+  if (!left.empty()) throw std::runtime_error(page.string() + " lacks " + left.front().c.id);
+  return described;
+}
+
+std::vector<File> files(const std::filesystem::path& folder) {
   return {
       {"route", joined({route_cases(), route_edge_cases(), refresh_edge_cases()})},
       {"index", index_cases()},
@@ -32,14 +60,15 @@ std::vector<File> files() {
       {"selection", joined({selection_cases(), strict_selection_cases(), selection_edge_cases()})},
       {"validation", validation_cases()},
       {"send_loop", joined({send_cases(), strict_send_cases(), strict_open_attempt_cases()})},
-      {"reports", report_cases()}};
+      {"reports", report_cases()},
+{"java_bugs", java_bugs(folder / "../../docs/java-bugs.md")}};
 }
 
 int write_all(const std::filesystem::path& folder, bool check_only) {
   const Ranges ranges = read_ranges(folder / "..");
-  const std::vector<File> all = files();
+  const std::vector<File> all = files(folder);
   const std::vector<std::string> complaints =
-      write_files(folder, all, ranges, core_and_model(), check_only);
+      write_files(folder, all, ranges, check_only);
   for (const std::string& complaint : complaints) std::cerr << complaint << "\n";
   if (!complaints.empty()) {
     std::cerr << "No file was written.\n";
@@ -53,8 +82,16 @@ int write_all(const std::filesystem::path& folder, bool check_only) {
 }  // namespace sidestep::vectors
 
 int main(int argc, char** argv) {
-  return sidestep::vectors::run_program(argc, argv,
-                                        "Writes the vector files of spec/vectors. Reads the ranges "
-                                        "of the requirements from the pages in the folder above",
-                                        sidestep::vectors::write_all);
+  CLI::App app{"Writes the vector files. Reads the requirements from the pages in the folder above"};
+  std::string folder;
+  bool check_only = false;
+  app.add_option("folder", folder, "spec/vectors")->required()->check(CLI::ExistingDirectory);
+  app.add_flag("--check", check_only, "write nothing; exit with 1 if a file is out of date");
+  CLI11_PARSE(app, argc, argv);
+  try {
+    return sidestep::vectors::write_all(folder, check_only);
+  } catch (const std::runtime_error& error) {
+    std::cerr << error.what() << "\n";
+    return 1;
+  }
 }

@@ -146,11 +146,6 @@ void read_page(const std::string& name, std::istream& page, Ranges& ranges) {
   for (std::string line; std::getline(page, line);) reader.read(line);
 }
 
-Range read_range(const std::string& name, int line, const std::string& text) {
-  Ranges none;
-  return SpecPageReader(name, none, line).range_of(text);
-}
-
 Ranges read_ranges(const std::filesystem::path& folder) {
   Ranges ranges;
   for (const auto& entry : std::filesystem::recursive_directory_iterator(folder)) {

@@ -2,20 +2,10 @@
 
 namespace sidestep::vectors {
 
-Evidence shown(const std::string& shows, const std::string& fixed, std::vector<Slip> slips) {
-  return {shows, fixed, "", std::move(slips)};
-}
-
-Evidence not_in_java(const std::string& why, std::vector<Slip> slips) {
-  return {"", "", why, std::move(slips)};
-}
-
 Draft report(const std::string& id, const std::string& issue, const std::string& group,
-             const std::string& why, std::vector<std::string> requirements, const Steps& story,
-             Evidence evidence) {
+             const std::string& why, std::vector<std::string> requirements, const Steps& story) {
   Draft d = with_steps(draft("report " + id, group, why, std::move(requirements), {}), story);
   d.c.issue = issue;
-  d.evidence = std::move(evidence);
   return d;
 }
 

@@ -1,8 +1,7 @@
 // Helpers for cases made from public bug reports.
 //
 // The outcomes of strict in these files are derived by hand from the text of each report. The
-// generator writes no vector if core or model show something else, or if a client with the reported
-// bug would pass it.
+// generator writes no vector if core or model show something else.
 //
 // A broker has two queues or more wherever it matters which broker is chosen: cursor 0 means the
 // first queue in strict and the second in Java, and both must belong to a.
@@ -12,21 +11,8 @@
 
 namespace sidestep::vectors {
 
-/// For slips: a wait of any length, and a route query of the template topic with any limit.
-inline const core::Outcome kWaiting = waiting(0);
-inline const core::Outcome kTemplateRouteQuery = asking_for_template(0);
-
-/// For slips that look the same in strict and in the current Java client.
-inline const std::vector<std::string> kBoth = {"strict", "5.5.0"};
-
-/// `shows` has the bug, `fixed` does not. Slips are other ways in which the bug may show.
-Evidence shown(const std::string& shows, const std::string& fixed, std::vector<Slip> slips = {});
-/// No Java release has the bug.
-Evidence not_in_java(const std::string& why, std::vector<Slip> slips);
-
 Draft report(const std::string& id, const std::string& issue, const std::string& group,
-             const std::string& why, std::vector<std::string> requirements, const Steps& story,
-             Evidence evidence);
+             const std::string& why, std::vector<std::string> requirements, const Steps& story);
 /// The story of the report is only that of strict. The Java releases get these events instead.
 Draft with_java_events(Draft d, std::vector<Event> events);
 

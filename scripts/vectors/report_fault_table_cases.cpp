@@ -22,8 +22,7 @@ void isolation(std::vector<Draft>& all) {
                         {select(), q("b", 0)},
                         cursor(0),
                         clock(11000),
-                        {select(), q("a", 0)}},
-                       shown("5.1.4", "5.2.0", {{{"strict"}, 10, {q("b", 0)}}})));
+                        {select(), q("a", 0)}}));
   all.push_back(
       report("C35", "apache/rocketmq: DefaultMQProducerImpl", "fault_table",
              "the code 13 is about the message, so that the broker stays available",
@@ -32,8 +31,7 @@ void isolation(std::vector<Draft>& all) {
               clock(1000),
               observed("a", 990, core::ObservationKind::broker_error, core::kMessageIllegal),
               cursor(0, "U"),
-              {select("U"), q("a", 0)}},
-             shown("5.5.0", "strict")));
+              {select("U"), q("a", 0)}}));
   // Two misreadings are possible: that every item in the table isolates its broker, or that a
   // successful send never does.
   all.push_back(report("C36", "stackoverflow 61515065", "fault_table",
@@ -51,12 +49,7 @@ void isolation(std::vector<Draft>& all) {
                         {select(), q("a", 0)},
                         clock(3000),
                         cursor(0),
-                        {select(), q("a", 0)}},
-                       not_in_java("the report is a question about how Java should behave; up to "
-                                   "5.1.3 the isolation is 30 s",
-                                   {{{"5.1.3", "5.5.0"}, 5, {q("a", 0), q("a", 1)}},
-                                    {{"strict"}, 5, {q("b", 0)}},
-                                    {kBoth, 11, {q("b", 0)}}})));
+                        {select(), q("a", 0)}}));
   all.push_back(report(
       "C47", "apache/rocketmq-clients: 5758a561", "fault_table",
       "a broker is isolated right after a failure, and available again after the first quick "
@@ -70,8 +63,7 @@ void isolation(std::vector<Draft>& all) {
        clock(2000),
        answered("a", 1990),
        cursor(0),
-       {select(), q("a", 0)}},
-      shown("5.5.0", "strict", {{{"strict"}, 4, {q("a", 0)}}, {{"5.5.0"}, 4, {q("a", 1)}}})));
+       {select(), q("a", 0)}}));
 }
 
 /// When a probe fails, Java's detector leaves the item as it was. An update without isolation does
@@ -102,8 +94,7 @@ void detector(std::vector<Draft>& all) {
                             clock(1800),
                             probed("a", 1790, core::ObservationKind::answer),
                             cursor(0),
-                            {select(), q("a", 0)}},
-                           shown("5.5.0", "strict")))));
+                            {select(), q("a", 0)}}))));
 }
 
 /// Both sides of each step of Java's current latency table: the broker is isolated until 1 ms
@@ -120,8 +111,6 @@ void latency_table(std::vector<Draft>& all) {
       {550, 2000},  {1799, 2000},  {1800, 5000},   {2999, 5000},  {3000, 6000},
       {4999, 6000}, {5000, 10000}, {14999, 10000}, {15000, 30000}};
   for (const auto& [latency, isolation] : steps) {
-    const Evidence below = not_in_java("both latency tables isolate from 550 ms on only",
-                                       {{{"strict"}, 5, {q("b", 0)}}, {{"5.1.3"}, 5, {q("b", 0)}}});
     all.push_back(report("C32 " + std::to_string(latency), "apache/rocketmq#6568", "fault_table",
                          "in Java a latency isolates the broker for as long as its step of the "
                          "latency table says; in strict one slow answer does not",
@@ -136,8 +125,7 @@ void latency_table(std::vector<Draft>& all) {
              {"FT-2", "FT-3", "ST-9"},
              in_order({{two(), clock(100000), error, cursor(0)},
                        repeated(5, {{select(), q("b", 0)}, {select(), q("b", 1)}}),
-                       {clock(111000), {select(), q("a", 0)}}}),
-             shown("5.1.3", "5.1.4", {{{"strict"}, 15, {q("b", 0)}}})),
+                       {clock(111000), {select(), q("a", 0)}}})),
       {two(), clock(100000), error, clock(109999), cursor(0), select(), clock(110000), cursor(0),
        select()}));
 }
@@ -164,10 +152,7 @@ void add_pick_reports(std::vector<Draft>& all) {
                         pick_cursor(0),
                         {pick(), kNone},
                         {pick(), kNone},
-                        {pick(), kNone}},
-                       not_in_java("the report is about intended behaviour",
-                                   {{{"5.1.3"}, 6, {best, core::Picked{"c"}, core::Picked{"d"}}},
-                                    {{"5.1.3"}, 8, {best}}})));
+                        {pick(), kNone}}));
   all.push_back(report("C38", "apache/rocketmq#3985", "pick",
                        "up to 5.1.3 pick takes turns among two of four equal items",
                        {"FT-22", "FT-23", "FT-25", "ST-14"},
@@ -180,15 +165,13 @@ void add_pick_reports(std::vector<Draft>& all) {
                         shuffle({"d", "c"}),
                         {pick(), kNone},
                         {pick(), kNone},
-                        {pick(), kNone}},
-                       shown("4.9.3", "4.9.4")));
+                        {pick(), kNone}}));
   // x: latency 100, out for 600 s. y: latency 2000, out for 120 s.
   all.push_back(
       report("C39", "apache/rocketmq#5197", "pick",
              "up to 5.1.3 pick compares latencies before it compares the ends of the isolations",
              {"FT-21", "FT-25", "ST-14"},
-             {clock(100000), failed("x", 99900), answered("y", 98000), {pick(), kNone}},
-             shown("5.1.3", "5.1.4", {{{"5.1.3"}, 3, {core::Picked{"y"}}}})));
+             {clock(100000), failed("x", 99900), answered("y", 98000), {pick(), kNone}}));
 }
 
 }  // namespace sidestep::vectors

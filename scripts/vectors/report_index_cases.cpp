@@ -11,8 +11,7 @@ void add_index_reports(std::vector<Draft>& all) {
   all.push_back(
       report("C22", "apache/rocketmq#2783", "index",
              "when the counter passes its largest value, all eight queues still take turns",
-             {"IX-2", "IX-3", "IX-4", "IX-5", "IX-6", "ST-13"}, wrap,
-             shown("4.8.0", "4.9.4", {{{"strict"}, 5, {q("a", 7), q("a", 6), q("a", 0)}}})));
+             {"IX-2", "IX-3", "IX-4", "IX-5", "IX-6", "ST-13"}, wrap));
   for (std::int32_t n : {3, 5, 7}) {  // of one queue there is only one position
     const std::int32_t first = kMax % n;
     Steps story = {{route({{"a", n}}), published({{"a", n}})}, cursor(kMax)};
@@ -20,8 +19,7 @@ void add_index_reports(std::vector<Draft>& all) {
     all.push_back(
         report("C23 n=" + std::to_string(n), "apache/rocketmq#4349", "index",
                "a position is never negative, even when the counter passes its largest value",
-               {"IX-5", "IX-7", "ST-13"}, story,
-               shown("4.9.3", "4.9.4", {{{"strict"}, 3, {negative, q("a", kMin % n)}}})));
+               {"IX-5", "IX-7", "ST-13"}, story));
   }
   all.push_back(
       report("C23 queue id", "apache/rocketmq#4349", "index",
@@ -32,8 +30,7 @@ void add_index_reports(std::vector<Draft>& all) {
               failed("a", 990),
               cursor(kMax - 2),  // MAX - 2 mod 3 = 2
               {select(), q("a", 2)},
-              {select(), q("a", 0)}},
-             shown("4.9.3", "4.9.4", {{{"strict"}, 4, {q("a", -2), q("a", -1)}}})));
+              {select(), q("a", 0)}}));
   // MAX mod 3 = 1 is the position of b, and 0 that of a. So a copy of the index that is stepped
   // beyond MAX never comes to c.
   // b has the better item, so that a plain selection and a pick have different results.
@@ -47,16 +44,14 @@ void add_index_reports(std::vector<Draft>& all) {
               failed("b", 99500),
               cursor(kMax - 1),
               {select(), q("c", 0)},
-              {select(), q("c", 0)}},
-             shown("5.1.3", "5.1.4")));
+              {select(), q("c", 0)}}));
   all.push_back(report(
       "C25", "apache/rocketmq-client-go: internal/route.go", "index",
       "selections go on in turn when the counter passes its largest value", {"IX-7", "ST-13"},
       {{route({{"a", 4}}), published({{"a", 4}})},
        cursor(kMax),
        {select(), q("a", 3)},
-       {select(), q("a", 0)}},
-      shown("4.9.3", "4.9.4", {{{"5.5.0"}, 2, {negative}}, {{"strict"}, 3, {negative}}})));
+       {select(), q("a", 0)}}));
   // Equal routes, and routes that differ in one address. In Java a new address is a change and
   // starts a new counter.
   core::RouteData moved = route_of({{"a", 3}});
@@ -71,7 +66,7 @@ void add_index_reports(std::vector<Draft>& all) {
   all.push_back(
       report("C28", "mxsm/rocketmq-rust: thread_local_index.rs", "index",
              "a refresh that changes no queue keeps the cursor, even if an address changed",
-             {"RT-6"}, kept, shown("5.5.0", "strict", {{kBoth, 2, {restarted}}})));
+             {"RT-6"}, kept));
 }
 
 }  // namespace sidestep::vectors

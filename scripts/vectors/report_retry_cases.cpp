@@ -17,10 +17,9 @@ const std::vector<std::string> kBudget = {"SL-21", "ST-18"};
 
 /// A send at 10000 with three brokers of three queues, cursor 0: the story goes on at event 3.
 Draft loop(const std::string& id, const std::string& issue, const std::string& why,
-           const std::vector<std::string>& requirements, const Steps& story,
-           const Evidence& evidence) {
+           const std::vector<std::string>& requirements, const Steps& story) {
   const Steps start = {clock(10000), route(brokers(3, 3)), cursor(0)};
-  return report(id, issue, "send_loop", why, requirements, in_order({start, story}), evidence);
+  return report(id, issue, "send_loop", why, requirements, in_order({start, story}));
 }
 
 void reported_times(std::vector<Draft>& all) {
@@ -29,8 +28,7 @@ void reported_times(std::vector<Draft>& all) {
            {"SL-24", "ST-18"},
            {{limited(3000, 2, 3000), attempt("a", 0, 3000, 1)},
             clock(13000),
-            {timer(), refreshing(ended(Ending::client_error, core::kClientTimeout, {"a"}))}},
-           shown("5.1.3", "5.1.4", {{{"strict"}, 5, {attempt("b", 0, 0, 2)}}})));
+            {timer(), refreshing(ended(Ending::client_error, core::kClientTimeout, {"a"}))}}));
   const Event handed = seen(ObservationKind::handed_off);
   all.push_back(with_java_events(
       loop("C49", "apache/rocketmq#4720",
@@ -44,8 +42,7 @@ void reported_times(std::vector<Draft>& all) {
             clock(11000),
             {timer(), attempt("c", 0, 500, 3)},
             clock(11010),
-            {seen(ObservationKind::answer), stored({"a", "b", "c"})}},
-           shown("5.3.2", "5.3.3", {{{"strict"}, 7, {kWaiting}}})),
+            {seen(ObservationKind::answer), stored({"a", "b", "c"})}}),
       {clock(10000), route(brokers(3, 3)), cursor(0), limited(3000, 2, 500), handed, clock(10500),
        timer(), handed, clock(11000), timer(), clock(11010), seen(ObservationKind::answer)}));
   all.push_back(loop("C50", "apache/rocketmq#760",
@@ -61,15 +58,13 @@ void reported_times(std::vector<Draft>& all) {
                       {timer(), waiting(33)},
                       {handed, waiting(333)},
                       clock(11001),
-                      {timer(), ended(Ending::client_error, core::kClientTimeout, {"a"})}},
-                     shown("4.2.0", "4.3.0", {{{"strict"}, 12, {kWaiting}}})));
+                      {timer(), ended(Ending::client_error, core::kClientTimeout, {"a"})}}));
   all.push_back(loop("C54", "apache/rocketmq#1781",
                      "the retry of an async send gets time for an answer", {"SL-38", "ST-21"},
                      {{limited(3000, 1, -1, Mode::async), attempt("a", 0, 1500, 1)},
                       {handed, waiting(1500)},
                       clock(10100),
-                      {seen(ObservationKind::send_failed), attempt("b", 0, 1500, 2)}},
-                     shown("4.6.1", "4.7.0", {{{"strict"}, 6, {attempt("b", 0, 0, 2)}}})));
+                      {seen(ObservationKind::send_failed), attempt("b", 0, 1500, 2)}}));
   const Outcome too_early = ended(Ending::client_error, core::kClientTimeout, {"a"});
   all.push_back(loop("C64 async", "apache/rocketmq-client-go#701",
                      "an answer within the timeout of the call ends the send, however late it is",
@@ -78,15 +73,13 @@ void reported_times(std::vector<Draft>& all) {
                       {handed, waiting(10000)},
                       clock(15000),
                       {timer(), waiting(5000)},
-                      {seen(ObservationKind::answer), ended(Ending::answered, 0, {"a"})}},
-                     not_in_java("Java reads the call's timeout", {{kBoth, 6, {too_early}}})));
+                      {seen(ObservationKind::answer), ended(Ending::answered, 0, {"a"})}}));
   all.push_back(
       loop("C64 sync", "apache/rocketmq-client-go#1109",
            "a send does not wait longer than the timeout of the call", kBudget,
            {{limited(500, 0), attempt("a", 0, 500, 1)},
             clock(10500),
-            {timer(), refreshing(ended(Ending::client_error, core::kClientTimeout, {"a"}))}},
-           not_in_java("Java reads the call's timeout", {{kBoth, 5, {kWaiting}}})));
+            {timer(), refreshing(ended(Ending::client_error, core::kClientTimeout, {"a"}))}}));
   all.push_back(
       loop("C117", "apache/rocketmq#3929",
            "a connection that the broker closes is a failure at once, and the send tries again",
@@ -94,8 +87,7 @@ void reported_times(std::vector<Draft>& all) {
            {{begun(), attempt("a", 0, 1000, 1)},
             clock(10100),
             {seen(ObservationKind::closed_fresh), attempt("b", 0, 1000, 2)},
-            {seen(ObservationKind::answer), ended(Ending::answered, 0, {"a", "b"})}},
-           shown("5.1.1", "5.1.2", {{{"strict"}, 5, {kWaiting}}})));
+            {seen(ObservationKind::answer), ended(Ending::answered, 0, {"a", "b"})}}));
 }
 
 void reported_codes(std::vector<Draft>& all) {
@@ -107,11 +99,7 @@ void reported_codes(std::vector<Draft>& all) {
        {seen(ObservationKind::broker_error, core::kSystemBusy), attempt("b", 0, 750, 2)},
        {seen(ObservationKind::broker_error, core::kNotInCurrentUnit), attempt("c", 0, 750, 3)},
        {seen(ObservationKind::broker_error, core::kMessageIllegal),
-        refreshing(ended(Ending::broker_error, core::kMessageIllegal, {"a", "b", "c"}))}},
-      shown("5.2.0", "5.3.0",
-            {{{"strict"}, 4, {ended(Ending::broker_error, core::kSystemBusy, {"a"})}},
-             {{"strict"}, 5, {ended(Ending::broker_error, core::kNotInCurrentUnit, {"a", "b"})}},
-             {{"strict"}, 6, {attempt("a", 1, 750, 4)}}})));
+        refreshing(ended(Ending::broker_error, core::kMessageIllegal, {"a", "b", "c"}))}}));
   const std::tuple<const char*, ObservationKind, std::int32_t, Outcome> causes[] = {
       {"refused", ObservationKind::connect_refused, 0,
        refreshing(ended(Ending::client_error, core::kClientConnectFailed, {"a", "b"}))},
@@ -130,9 +118,7 @@ void reported_codes(std::vector<Draft>& all) {
                        {{limited(3000, 1), attempt("a", 0, 1500, 1)},
                         {seen(ObservationKind::closed_fresh), attempt("b", 0, 1500, 2)},
                         clock(12995),
-                        {seen(what, code), end}},
-                       not_in_java("every Java release here has the right code for each cause",
-                                   {{kBoth, 6, {of_the_first}}})));
+                        {seen(what, code), end}}));
   }
   all.push_back(
       report("C85 send", "apache/rocketmq#1377", "send_loop",
@@ -144,8 +130,7 @@ void reported_codes(std::vector<Draft>& all) {
               {begun(), attempt("a", 0, 1000, 1)},
               {seen(ObservationKind::broker_error, core::kNoPermission),
                refreshing(attempt("b", 0, 1000, 2))},
-              {seen(ObservationKind::broker_error, core::kServiceNotAvailable), asking(1500)}},
-             shown("5.5.0", "strict")));
+              {seen(ObservationKind::broker_error, core::kServiceNotAvailable), asking(1500)}}));
   const Outcome given_up = ended(Ending::client_error, core::kClientBrokerNotExist, {"a"});
   all.push_back(
       loop("C63", "apache/rocketmq-client-go: producer.go",
@@ -153,8 +138,7 @@ void reported_codes(std::vector<Draft>& all) {
            {"SL-30", "ST-35", "ST-29", "ST-30"},
            {{begun(), attempt("a", 0, 1000, 1)},
             {seen(ObservationKind::no_address), refreshing(attempt("b", 0, 1000, 2))},
-            {seen(ObservationKind::answer), ended(Ending::answered, 0, {"a", "b"})}},
-           not_in_java("Java goes on", {{kBoth, 4, {given_up}}})));
+            {seen(ObservationKind::answer), ended(Ending::answered, 0, {"a", "b"})}}));
 }
 
 /// With the detector on, a failed send marks the broker as unreachable. The detector finds out when
@@ -174,8 +158,7 @@ void detector_switch(std::vector<Draft>& all) {
                             Event(by_the_row),
                             failed("b", 9990, true),
                             cursor(0),
-                            {select(), q("b", 0)}},
-                           shown("5.1.4", "5.2.0")))));
+                            {select(), q("b", 0)}}))));
 }
 
 void async_retries(std::vector<Draft>& all) {
@@ -185,9 +168,7 @@ void async_retries(std::vector<Draft>& all) {
       {{begun(Mode::async), attempt("a", 0, 1000, 1)},
        {seen(ObservationKind::connect_refused), refreshing(attempt("b", 0, 1000, 2))},
        {seen(ObservationKind::handed_off), waiting(1000)},
-       {seen(ObservationKind::answer), ended(Ending::answered, 0, {"a", "b"})}},
-      shown("4.9.2", "4.9.3",
-            {{{"strict"}, 4, {ended(Ending::client_error, core::kClientConnectFailed, {"a"})}}})));
+       {seen(ObservationKind::answer), ended(Ending::answered, 0, {"a", "b"})}}));
   // Place 6 of the turn is queue 5 of a, and index 7 is queue 7 of a: b has neither id.
   all.push_back(report("C56", "apache/rocketmq#1497", "send_loop",
                        "the retry of an async send goes to a queue that its broker has",
@@ -197,11 +178,7 @@ void async_retries(std::vector<Draft>& all) {
                         cursor(6),
                         {begun(Mode::async), attempt("a", 5, 1000, 1)},
                         {seen(ObservationKind::handed_off), waiting(1000)},
-                        {seen(ObservationKind::send_failed), attempt("b", 1, 1000, 2)}},
-                       not_in_java("Java selects a queue of b, too; that its header keeps the id "
-                                   "of a's queue can't be seen in these events",
-                                   {{{"strict"}, 5, {attempt("b", 5, 1000, 2)}},
-                                    {{"5.5.0"}, 5, {attempt("b", 7, 3000, 2)}}})));
+                        {seen(ObservationKind::send_failed), attempt("b", 1, 1000, 2)}}));
   all.push_back(
       loop("C58 async", "mxsm/rocketmq-rust#6455",
            "an async send makes at most 1 + retries attempts and calls its callback once",
@@ -209,18 +186,13 @@ void async_retries(std::vector<Draft>& all) {
            {{begun(Mode::async), attempt("a", 0, 1000, 1)},
             {seen(ObservationKind::send_failed), attempt("b", 0, 1000, 2)},
             {seen(ObservationKind::send_failed), attempt("c", 0, 1000, 3)},
-            {seen(ObservationKind::send_failed), ended(Ending::client_error, -1, {"a", "b", "c"})}},
-           not_in_java("only a port had the bug: one loop inside another, or no loop",
-                       {{kBoth, 4, {ended(Ending::client_error, -1, {"a"})}},
-                        {{"strict"}, 6, {attempt("a", 1, 1000, 4)}}})));
+            {seen(ObservationKind::send_failed), ended(Ending::client_error, -1, {"a", "b", "c"})}}));
   const Outcome again = attempt("b", 0, 2250, 2);
   all.push_back(loop("C58 oneway", "mxsm/rocketmq-rust#6455",
                      "a oneway send makes one attempt, whatever retries says",
                      {"SL-20", "ST-19", "ST-22"},
                      {{begun(Mode::oneway), attempt("a", 0, 3000, 1)},
-                      {seen(ObservationKind::send_failed), ended(Ending::client_error, -1, {"a"})}},
-                     not_in_java("only a port had the bug: it counted retries in every mode",
-                                 {{kBoth, 4, {again, attempt("b", 0, 1000, 2)}}})));
+                      {seen(ObservationKind::send_failed), ended(Ending::client_error, -1, {"a"})}}));
 }
 
 void statuses(std::vector<Draft>& all) {
@@ -229,8 +201,6 @@ void statuses(std::vector<Draft>& all) {
     e.retry_not_ok = true;
     const Outcome lost = ended(Ending::client_error, -1, {"a", "b"});
     const Outcome at_once = ended(Ending::answered, core::kFlushDiskTimeout, {"a"});
-    const Evidence in_sync = not_in_java("Java's sync sends do this; a port lost the last result",
-                                         {{kBoth, 4, {at_once}}, {kBoth, 5, {lost}}});
     all.push_back(loop(
         "C59 " + word(mode), mode == Mode::sync ? "apache/rocketmq#4337" : "apache/rocketmq#2198",
         "with retry_not_ok a status other than OK leads to another broker, and the last status is "

@@ -45,16 +45,14 @@ void add_route_reports(std::vector<Draft>& all) {
              "the queue list does not depend on the order in which a name server sends the brokers",
              {"QL-9", "RT-6"},
              {{route({{"b2", 2}, {"b1", 1}}), published({{"b1", 1}, {"b2", 2}})},
-              {route({{"b1", 1}, {"b2", 2}}), published({{"b1", 1}, {"b2", 2}}, false, false)}},
-             not_in_java("Java sorts", {{kBoth, 0, {as_it_came}}})));
+              {route({{"b1", 1}, {"b2", 2}}), published({{"b1", 1}, {"b2", 2}}, false, false)}}));
   const Outcome unread = published({{"a", 2}, {"b", 1}}, false, false);
   all.push_back(report("C76", "apache/rocketmq-client-go#1187", "route",
                        "a new order configuration is a change and sets the order flag, even if the "
                        "queues are the same",
                        {"QL-1", "RT-6"},
                        {{route({{"a", 2}, {"b", 1}}), published({{"a", 2}, {"b", 1}})},
-                        {route(with_order_conf("a:2;b:1")), published({{"a", 2}, {"b", 1}}, true)}},
-                       not_in_java("Java reads it", {{kBoth, 1, {unread}}})));
+                        {route(with_order_conf("a:2;b:1")), published({{"a", 2}, {"b", 1}}, true)}}));
   const Outcome kept = q("a", 0);
   all.push_back(
       report("C78 refresh", "apache/rocketmq-client-cpp#222", "route",
@@ -66,11 +64,7 @@ void add_route_reports(std::vector<Draft>& all) {
               failed_refresh(core::RouteQueryFailure::bad_answer),
               failed_refresh(core::RouteQueryFailure::unknown_topic),
               {select(), kept},
-              {route({{"a", 2}}), published({{"a", 2}}, false, false)}},
-             not_in_java("Java keeps the list",
-                         {{{"strict"}, 4, {kNone}},
-                          {{"5.5.0"}, 4, {core::Fault{FaultKind::arithmetic, "", std::nullopt}}},
-                          {{"5.5.0"}, 5, {published({{"a", 2}}, false, true)}}})));
+              {route({{"a", 2}}), published({{"a", 2}}, false, false)}}));
   const Outcome slaves_too = published({{"a", 4}, {"b", 2}});
   all.push_back(
       report("C83", "apache/rocketmq#3003", "route",
@@ -78,8 +72,7 @@ void add_route_reports(std::vector<Draft>& all) {
              {"QL-11", "ST-14", "SE-4"},
              {{route({{"a", 4, 6, false}, {"b", 2}}), published({{"b", 2}})},
               {route({{"a", 4, 6, false}}), published({})},
-              {select(), kNone}},
-             not_in_java("Java looks for a master", {{kBoth, 0, {slaves_too}}})));
+              {select(), kNone}}));
   const Outcome unchanged = published({{"a", 2}, {"b", 2}}, false, false);
   all.push_back(report("C85", "apache/rocketmq#1377", "route",
                        "a broker that becomes read-only leaves the list with the next refresh, and "
@@ -90,18 +83,14 @@ void add_route_reports(std::vector<Draft>& all) {
                         {select_refused({"a"}), q("b", 0)},
                         {route({{"a", 2, 4}, {"b", 2}}), published({{"b", 2}})},
                         cursor(0),
-                        {select(), q("b", 0)}},
-                       shown("5.5.0", "strict", {{kBoth, 3, {unchanged}}})));
+                        {select(), q("b", 0)}}));
   const std::vector<Outcome> larger = {published({{"a", 8}}), published({{"a", 32}})};
   all.push_back(report(
       "C87", "apache/rocketmq#2423", "route",
       "an unknown topic gets the smaller of the default and the template's read queue number, "
       "whatever the write queue number",
       {"RT-5"},
-      {{from_template(4), published({{"a", 4}})}, {from_template(16), published({{"a", 16}})}},
-      not_in_java("the report is a question; Java takes the smaller of the default and the read "
-                  "queue number",
-                  {{kBoth, 0, larger}, {kBoth, 1, larger}})));
+      {{from_template(4), published({{"a", 4}})}, {from_template(16), published({{"a", 16}})}}));
 }
 
 void add_validation_reports(std::vector<Draft>& all) {
@@ -109,18 +98,13 @@ void add_validation_reports(std::vector<Draft>& all) {
   all.push_back(report("C95", "apache/rocketmq#1110", "validation",
                        "a topic of 127 characters is accepted, and one of 128 is refused", {"VA-4"},
                        {{check(std::string(127, 't'), 1), accepted},
-                        {check(std::string(128, 't'), 1), refusal(FaultKind::topic_too_long, -1)}},
-                       shown("4.6.0", "4.6.1")));
+                        {check(std::string(128, 't'), 1), refusal(FaultKind::topic_too_long, -1)}}));
   all.push_back(
       report("C99", "apache/rocketmq-clients#858", "validation",
              "a null or an empty body is refused, and a body of one byte is accepted", {"VA-11"},
              {{check("T", std::nullopt), refusal(FaultKind::body_null, core::kMessageIllegal)},
               {check("T", 0), refusal(FaultKind::body_empty, core::kMessageIllegal)},
-              {check("T", 1), accepted}},
-             not_in_java("the rule is that of Java; other clients had the bug",
-                         {{kBoth, 0, {accepted}},
-                          {kBoth, 1, {accepted}},
-                          {kBoth, 2, {refusal(FaultKind::body_empty, core::kMessageIllegal)}}})));
+              {check("T", 1), accepted}}));
   all.push_back(
       report("C100", "apache/rocketmq#1976", "validation",
              "the client itself refuses a message to a system topic",
@@ -128,17 +112,11 @@ void add_validation_reports(std::vector<Draft>& all) {
              {{check("SCHEDULE_TOPIC_XXXX", 1), refusal(FaultKind::topic_forbidden, -1)},
               {check("RMQ_SYS_TRANS_HALF_TOPIC", 1), refusal(FaultKind::topic_forbidden, -1)},
               {check("TBW102", 1), refusal(FaultKind::topic_conflict, -1)},
-              {check("RMQ_SYS_TRACE_TOPIC", 1), refusal(FaultKind::topic_forbidden, -1)}},
-             shown("4.7.0", "strict")));
+              {check("RMQ_SYS_TRACE_TOPIC", 1), refusal(FaultKind::topic_forbidden, -1)}}));
   all.push_back(report(
       "C101", "apache/rocketmq#1843", "validation",
       "a retry topic is a valid topic for the client, and the broker decides about the message",
-      {"VA-5"}, {{check("%RETRY%group", 1), accepted}},
-      not_in_java("the broker had the bug, and a client must not refuse the topic in its place",
-                  {{kBoth,
-                    0,
-                    {refusal(FaultKind::topic_forbidden, -1),
-                     refusal(FaultKind::topic_characters, -1)}}})));
+      {"VA-5"}, {{check("%RETRY%group", 1), accepted}}));
 }
 
 }  // namespace sidestep::vectors

@@ -12,9 +12,8 @@ using core::RouteQueryFailure;
 
 void add_route_query_reports(std::vector<Draft>& all) {
   const auto add = [&](const std::string& id, const std::string& issue, const std::string& why,
-                       const std::vector<std::string>& ids, const Steps& story,
-                       const Evidence& evidence) {
-    all.push_back(report(id, issue, "send_loop", why, ids, story, evidence));
+                       const std::vector<std::string>& ids, const Steps& story) {
+    all.push_back(report(id, issue, "send_loop", why, ids, story));
   };
   const std::vector<std::string> ids = {"SL-14", "SL-15", "ST-17"};
   const Outcome asked = asking(2991);
@@ -24,45 +23,27 @@ void add_route_query_reports(std::vector<Draft>& all) {
       {clock(10000),
        {begun(Mode::async), asked},
        clock(14000),
-       {found({{"a", 3}}), ended(Ending::call_timeout, 0, {})}},
-      shown("4.2.0", "4.3.0",
-            {{{"strict"}, 3, {attempt("a", 0, 1000, 1), attempt("a", 0, 3000, 1)}}}));
+       {found({{"a", 3}}), ended(Ending::call_timeout, 0, {})}});
   add("C78 send", "apache/rocketmq-client-cpp#222",
       "an answer without a body is a failed route query, not an unknown topic", ids,
       {{begun(), asked},
        {route_query_fails(RouteQueryFailure::bad_answer),
-        unrouted(core::kClientNoRoute, RouteQueryFailure::bad_answer)}},
-      shown("4.3.1", "4.6.0",
-            {{{"strict"},
-              1,
-              {kTemplateRouteQuery,
-               unrouted(core::kClientNoRoute, RouteQueryFailure::unknown_topic)}}}));
+        unrouted(core::kClientNoRoute, RouteQueryFailure::bad_answer)}});
   add("C80", "apache/rocketmq#7509",
       "a failed route query ends the send with a typed error and without an attempt", ids,
       {{begun(), asked},
        {route_query_fails(RouteQueryFailure::timed_out),
-        unrouted(core::kClientNoRoute, RouteQueryFailure::timed_out)}},
-      shown("5.5.0", "strict"));
+        unrouted(core::kClientNoRoute, RouteQueryFailure::timed_out)}});
   add("C81 unreachable", "apache/rocketmq#1415",
       "a name server that can't be reached does not mean that the topic is unknown", ids,
       {{begun(), asked},
        {route_query_fails(RouteQueryFailure::connect_failed),
-        unrouted(core::kClientNoRoute, RouteQueryFailure::connect_failed)}},
-      shown("4.3.1", "4.6.0",
-            {{{"strict"},
-              1,
-              {kTemplateRouteQuery,
-               unrouted(core::kClientNoRoute, RouteQueryFailure::unknown_topic)}}}));
+        unrouted(core::kClientNoRoute, RouteQueryFailure::connect_failed)}});
   add("C81 none", "apache/rocketmq#504",
       "a send without a name server ends with another code than a send without a route", ids,
       {{begun(), asked},
        {route_query_fails(RouteQueryFailure::no_name_server),
-        unrouted(core::kClientNoNameServer, RouteQueryFailure::no_name_server)}},
-      not_in_java("10004 up to 4.5.2, an unchecked error since",
-                  {{kBoth,
-                    1,
-                    {unrouted(core::kClientNoRoute, RouteQueryFailure::no_name_server),
-                     kTemplateRouteQuery}}}));
+        unrouted(core::kClientNoNameServer, RouteQueryFailure::no_name_server)}});
   add("C88 absent", "apache/rocketmq#3179",
       "if the template topic is missing, too, the send ends as no route and does not look it up "
       "again",
@@ -70,9 +51,7 @@ void add_route_query_reports(std::vector<Draft>& all) {
       {{begun(), asked},
        {route_query_fails(RouteQueryFailure::unknown_topic), for_template},
        {route_query_fails(RouteQueryFailure::unknown_topic),
-        unrouted(core::kClientNoRoute, RouteQueryFailure::unknown_topic)}},
-      not_in_java("the report was about Java logging this error too often",
-                  {{kBoth, 2, {kTemplateRouteQuery, ended(Ending::unchecked, 0, {})}}}));
+        unrouted(core::kClientNoRoute, RouteQueryFailure::unknown_topic)}});
   add("C88 stale", "apache/rocketmq#5055",
       "each broker of an outdated template route is tried once, and if all answer 17, the send "
       "ends with 17",
@@ -84,8 +63,7 @@ void add_route_query_reports(std::vector<Draft>& all) {
         refreshing(attempt("b", 0, 1000, 2))},
        {seen(ObservationKind::broker_error, core::kTopicNotExist), asking(1500)},
        {route_query_fails(RouteQueryFailure::unknown_topic),
-        ended(Ending::broker_error, core::kTopicNotExist, {"a", "b"})}},
-      shown("5.5.0", "strict"));
+        ended(Ending::broker_error, core::kTopicNotExist, {"a", "b"})}});
 }
 
 }  // namespace sidestep::vectors

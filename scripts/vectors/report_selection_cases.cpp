@@ -11,8 +11,7 @@ void retries(std::vector<Draft>& all) {
                        {{route({{"a", 2}, {"b", 2}}), published({{"a", 2}, {"b", 2}})},
                         cursor(0),
                         {retry("a"), q("b", 0)},
-                        {retry("a"), q("b", 1)}},
-                       shown("4.7.1", "5.1.1")));
+                        {retry("a"), q("b", 1)}}));
   all.push_back(switched_off(
       report("C02", "apache/rocketmq#1136", "selection",
              "three attempts of a send go to three different brokers", {"SE-6", "ST-14"},
@@ -20,8 +19,7 @@ void retries(std::vector<Draft>& all) {
               cursor(0),
               {select(), q("a", 0)},
               {retry("a", {"a"}), q("b", 0)},
-              {retry("b", {"a", "b"}), q("c", 0)}},
-             shown("4.7.1", "4.8.0"))));
+              {retry("b", {"a", "b"}), q("c", 0)}})));
   all.push_back(
       report("C10", "hooligan520/rocketmq-client4cpp-linux#1", "selection",
              "with a single broker a retry takes the next queue of this broker",
@@ -30,8 +28,7 @@ void retries(std::vector<Draft>& all) {
               cursor(0),
               {select(), q("a", 0)},
               {retry("a"), q("a", 1)},
-              {retry("a"), q("a", 2)}},
-             not_in_java("Java ends its scan with plain round robin", {{kBoth, 3, {kNone}}})));
+              {retry("a"), q("a", 2)}}));
   // Round robin that ignores the last broker would go on with the next queue of a.
   all.push_back(
       report("C11", "apache/rocketmq-client-go#736", "selection",
@@ -44,8 +41,7 @@ void retries(std::vector<Draft>& all) {
               failed("a", 990),
               {retry("a"), q("b", 0)},
               {select(), q("b", 1)},
-              {select(), q("b", 2)}},
-             shown("4.7.1", "4.8.0", {{{"strict"}, 5, {q("a", 1)}}, {{"5.5.0"}, 5, {q("a", 2)}}})));
+              {select(), q("b", 2)}}));
   all.push_back(
       report("C16", "apache/rocketmq-client-go: producer/selector.go", "selection",
              "a new producer starts at a random queue, not always at queue 0",
@@ -53,8 +49,7 @@ void retries(std::vector<Draft>& all) {
              {{route({{"a", 4}, {"b", 4}}), published({{"a", 4}, {"b", 4}})},
               entropy({13}),
               {select(), q("b", 2)},
-              {select(), q("a", 3)}},
-             not_in_java("Java's counters start at random", {{kBoth, 2, {q("a", 0), q("a", 1)}}})));
+              {select(), q("a", 3)}}));
 }
 
 void isolated(std::vector<Draft>& all) {
@@ -67,7 +62,7 @@ void isolated(std::vector<Draft>& all) {
   all.push_back(report(
       "C03", "apache/rocketmq#5672", "selection",
       "if one of two brokers is isolated, the queues of the other take equal turns",
-      {"SE-7", "SE-17", "ST-15"}, skew, shown("5.1.3", "5.1.4", {{{"strict"}, 7, {q("b", 0)}}})));
+      {"SE-7", "SE-17", "ST-15"}, skew));
   all.push_back(report(
       "C04", "apache/rocketmq#7779", "selection",
       "if every broker has failed, the queue list stays as it was and each queue takes its turn",
@@ -81,8 +76,7 @@ void isolated(std::vector<Draft>& all) {
        {select(), q("b", 0)},
        {select(), q("a", 1)},
        {select(), q("b", 1)},
-       {route({{"a", 2}, {"b", 2}}), published({{"a", 2}, {"b", 2}}, false, false)}},
-      shown("4.9.7", "4.9.8")));
+       {route({{"a", 2}, {"b", 2}}), published({{"a", 2}, {"b", 2}}, false, false)}}));
   all.push_back(report("C06", "apache/rocketmq#7713", "selection",
                        "a read-only broker is never chosen, whatever its fault item says",
                        {"SE-22", "QL-10", "ST-14"},
@@ -93,8 +87,7 @@ void isolated(std::vector<Draft>& all) {
                         cursor(0),
                         {select(), q("b", 0)},
                         {select(), q("b", 1)},
-                        {select(), q("b", 0)}},
-                       shown("4.9.7", "4.9.8")));
+                        {select(), q("b", 0)}}));
   // c has the best item of the fault table. a has none, so that a pick from the table gives c.
   all.push_back(with_answers_for_strict(
       report("C07", "apache/rocketmq#4139", "selection",
@@ -105,8 +98,7 @@ void isolated(std::vector<Draft>& all) {
               failed("b", 99000, true),
               failed("c", 99500),
               cursor(0),
-              {retry("a"), q("b", 0)}},
-             shown("5.1.3", "5.1.4"))));
+              {retry("a"), q("b", 0)}})));
   // The dead broker a has the lower latency. Without the reachable flag it looks better than b.
   Steps reach = {{route({{"a", 1}, {"b", 1}}), published({{"a", 1}, {"b", 1}})},
                  clock(100000),
@@ -117,7 +109,7 @@ void isolated(std::vector<Draft>& all) {
   all.push_back(with_answers_for_strict(
       report("C08", "apache/rocketmq#6567", "selection",
              "of a slow and a dead broker, the slow one is chosen every time",
-             {"SE-11", "SE-18", "ST-14"}, reach, shown("5.1.3", "5.1.4"))));
+             {"SE-11", "SE-18", "ST-14"}, reach)));
   all.push_back(
       report("C41", "apache/rocketmq#1938", "selection",
              "a selection never ends the isolation of a broker that belongs to another topic only",
@@ -131,8 +123,7 @@ void isolated(std::vector<Draft>& all) {
               cursor(0),
               {select(), q("a", 0)},
               cursor(0, "U"),
-              {select("U"), q("y", 0)}},
-             shown("5.1.3", "5.1.4", {{{"strict"}, 9, {q("x", 0)}}, {{"5.5.0"}, 9, {q("x", 1)}}})));
+              {select("U"), q("y", 0)}}));
 }
 
 }  // namespace

@@ -1,17 +1,26 @@
-# Route, index, fault table, detector and selection, in the order of the specification; and the vectors against the core.
+# The vectors against the core, and what vectors can't show. Expectations about the send loops of Java
+# are derived by hand here, because no published client runs those vectors.
 
 add_executable(core_tests
   constants_test.cpp
-  detector_test.cpp
-  fault_table_test.cpp
-  index_test.cpp
-  pick_test.cpp
   route_test.cpp
-  select_java_test.cpp
   select_strict_test.cpp)
 target_compile_definitions(core_tests PRIVATE SPEC_PAGES="${PROJECT_SOURCE_DIR}/spec")
 target_link_libraries(core_tests PRIVATE sidestep::core GTest::gtest_main sidestep_warnings)
 gtest_discover_tests(core_tests)
+
+add_executable(send_test
+  send_async_test.cpp
+  send_begin_test.cpp
+  send_exhaustive_test.cpp
+  send_loop_test.cpp
+  send_rows_test.cpp
+  updates_test.cpp
+  validation_test.cpp)
+target_link_libraries(send_test PRIVATE sidestep::core sidestep_warnings GTest::gtest_main)
+target_compile_definitions(send_test PRIVATE
+  SIDESTEP_PLAYED="${PROJECT_SOURCE_DIR}/tests/external/conversation/play.sh")
+gtest_discover_tests(send_test)
 
 add_executable(vectors_test vectors_test.cpp)
 gtest_discover_tests(vectors_test)
@@ -25,7 +34,6 @@ set_target_properties(vectors_cover PROPERTIES UNITY_BUILD OFF LINK_OPTIONS --co
 
 foreach(test vectors_test vectors_cover)
   target_compile_definitions(${test} PRIVATE
-    SIDESTEP_VECTORS="${PROJECT_SOURCE_DIR}/spec/vectors"
-    SIDESTEP_COUNTEREXAMPLES="${PROJECT_SOURCE_DIR}/formal/counterexamples")
+    SIDESTEP_VECTORS="${PROJECT_SOURCE_DIR}/spec/vectors")
   target_link_libraries(${test} PRIVATE sidestep::conform sidestep_model GTest::gtest_main sidestep_warnings)
 endforeach()

@@ -1,4 +1,5 @@
 // Java releases: the rounds of the loop, in the order of spec/releases/send-loop.md.
+#include "core/executor.h"
 #include "send_driver.h"
 
 namespace sidestep::core::test {
@@ -309,6 +310,15 @@ TEST(SendNotOk, IsTheResultDespiteLaterErrors) {  // [SL-36]
   late.now = 3001;
   late.observed(ObservationKind::answer, kFlushDiskTimeout);
   expect_finish(late.selected(b0), Ending::answered, kFlushDiskTimeout, 1);
+}
+
+// The action that asks for the next selection has the update of the failure. [SL-2]
+TEST(SendLoop, AFailureIsRecordedBeforeTheNextSelection) {
+  SendDriver send("5.1.4");
+  send.begin_and_select(request_with_route(), a0);
+  const Action action = send.observed(ObservationKind::connect_refused);
+  EXPECT_EQ(action.kind, SendActionKind::select);
+  expect_update(action, 0, a, 0, true, true);
 }
 
 }  // namespace

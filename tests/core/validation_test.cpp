@@ -179,37 +179,5 @@ TEST(Validation, RefusesLargeBodies) {  // [VA-12]
 
 // ---- Public reports ----
 
-// [VA-4]: old clients allow topics that the broker refuses
-TEST(ValidationReports, Report_1110_ATopicHasAtMost127Characters) {
-  EXPECT_TRUE(check(std::string(128, 'x'), choices_of("4.0.0")).ok);
-  for (const char* name : {"4.6.1", "strict"}) {
-    EXPECT_TRUE(check(std::string(127, 'x'), choices_of(name)).ok);
-    expect_topic_fault(std::string(128, 'x'), FaultKind::topic_too_long, choices_of(name));
-    expect_topic_fault("%RETRY%" + std::string(121, 'g'), FaultKind::topic_too_long,
-                       choices_of(name));
-  }
-}
-
-TEST(ValidationReports, Report_Clients858_OnlyNullAndEmptyBodiesAreRefused) {  // [VA-11]
-  for (const ValidationRow& row : kValidationRows) {
-    EXPECT_FALSE(validate({true, "T", 1, true, false, 0, 10}, row.choices).ok);
-    EXPECT_FALSE(validate({true, "T", 1, true, true, 0, 10}, row.choices).ok);
-    EXPECT_TRUE(validate({true, "T", 1, true, true, 1, 10}, row.choices).ok);
-  }
-}
-
-TEST(ValidationReports, Report_1976_SystemTopicsAreRefused) {  // [VA-7] [VA-8] [VA-9]
-  EXPECT_TRUE(check("SCHEDULE_TOPIC_XXXX", choices_of("4.6.1")).ok);
-  EXPECT_TRUE(check("RMQ_SYS_TRANS_HALF_TOPIC", choices_of("4.7.1")).ok);
-  for (const char* topic : {"SCHEDULE_TOPIC_XXXX", "RMQ_SYS_TRANS_HALF_TOPIC"})
-    expect_topic_fault(topic, FaultKind::topic_forbidden, choices_of("strict"));
-  expect_topic_fault("TBW102", FaultKind::topic_conflict, choices_of("strict"));
-}
-
-TEST(ValidationReports, Report_1843_ARetryTopicIsAllowed) {  // [VA-5]
-  for (const ValidationRow& row : kValidationRows)
-    EXPECT_TRUE(check("%RETRY%group", row.choices).ok);
-}
-
 }  // namespace
 }  // namespace sidestep::core

@@ -4,11 +4,10 @@ add_executable(sidestep_interop EXCLUDE_FROM_ALL
   ${PROJECT_SOURCE_DIR}/tools/cli/access_options.cpp
   batches.cpp
   contents.cpp
-  load.cpp
   main.cpp
   result_log.cpp
   ways.cpp)
-target_include_directories(sidestep_interop PRIVATE ${PROJECT_SOURCE_DIR})
+target_include_directories(sidestep_interop PRIVATE ${PROJECT_SOURCE_DIR} ${PROJECT_SOURCE_DIR}/tools)
 target_link_libraries(sidestep_interop PRIVATE sidestep::producer Boost::json CLI11::CLI11 sidestep_warnings)
 
 # The service of docs/producer.md, which ./dev slow interop runs with access control and TLS.

@@ -1,6 +1,6 @@
 """Compares the record of a client with the messages that the servers have stored.
 
-A record has one JSON line per message (written by result_log.cpp or Outcomes.java) and ends with
+A record has one JSON line per message (written by result_log.cpp) and ends with
 {"sent": number of messages}. The stored messages are one JSON line each (written by Stored.java).
 The property `n` numbers the messages.
 """
@@ -36,22 +36,16 @@ def read_lines(path):
 @dataclasses.dataclass
 class Tally:
     sent: int = 0
-    reported_stored: int = 0
-    handed_over: int = 0  # oneway: the client does not learn whether they were stored
     failed: int = 0
     stored: int = 0  # different messages
-    copies: int = 0  # additional copies of a message
-    lost: int = 0  # reported as stored, but not stored
-    failed_yet_stored: int = 0
     complaints: list = dataclasses.field(default_factory=list)
 
     def complain(self, text):
         self.complaints.append(text)
 
 
-def compare(record, store, with_fault=False, keys=None, timed=True):
-    """Returns a Tally, whose complaints are empty if record and store agree. `with_fault`: sends
-    may fail, and messages may be stored more than once. `keys`: key -> [broker, queue] that the
+def compare(record, store, keys, timed):
+    """Returns a Tally, whose complaints are empty if record and store agree. `keys`: key -> [broker, queue] that the
     Java client chooses. `timed`: the servers deliver a message after any delay."""
     tally = Tally()
     sends = take_record(record, tally)
@@ -62,11 +56,11 @@ def compare(record, store, with_fault=False, keys=None, timed=True):
         tally.complain(f"n {n}: stored, but missing in the record")
     for n, send in sends.items():
         count(tally, send, copies.get(n, []))
-        check_count(tally, send, copies.get(n, []), with_fault)
+        check_count(tally, send, copies.get(n, []))
         for message in copies.get(n, []):
             check_content(tally, send, message)
             check_delay(tally, send, message, timed)
-        check_place(tally, send, copies.get(n, []), keys or {})
+        check_place(tally, send, copies.get(n, []), keys)
     check_order(tally, sends, copies)
     return tally
 
@@ -101,23 +95,16 @@ def take_record(record, tally):
 
 
 def count(tally, send, copies):
-    tally.reported_stored += send["outcome"] == "stored"
-    tally.handed_over += send["outcome"] == "handed over"
     tally.failed += send["outcome"] == "failed"
     tally.stored += bool(copies)
-    tally.copies += max(0, len(copies) - 1)
-    tally.lost += send["outcome"] == "stored" and not copies
-    tally.failed_yet_stored += send["outcome"] == "failed" and bool(copies)
 
 
-def check_count(tally, send, copies, with_fault):
+def check_count(tally, send, copies):
     name = f"n {send['n']} ({send['kind']})"
     if send["outcome"] == "stored" and not copies:
         tally.complain(
             f"{name}: reported as stored in {send['broker']}/{send['queue']}, but not stored"
         )
-    if with_fault:
-        return
     expected = int(send["expected"] == "stored")
     if (send["outcome"] != "failed") != expected:
         tally.complain(

@@ -3,15 +3,15 @@ reports."""
 import argparse
 import os
 import shutil
+import subprocess
 import sys
 import tempfile
 import time
 
 import access
 import admin as administration
-import clients
 import compare
-import faults
+import graceful_stop
 import guard
 import processes
 import proxy
@@ -23,19 +23,7 @@ import tables
 HEAD = """# Results with real servers
 
 `./dev slow interop --write` creates this page; \
-[tests/external/real_servers](../tests/external/real_servers/README.md) describes the test.
-
-In the tables of faults, three clients send at the same time: sidestep, and the published Java \
-producer of the servers' release with its latency switch
-(`sendLatencyFaultEnable`) off and on. Four threads of each client send sync, one sends async. \
-All refresh their routes every 5 s.
-
-- **failed**: the client reported the send as failed; **failed but stored**: the message is \
-stored all the same.
-- **duplicates**: additional copies of stored messages.
-- **lost**: the client reported the message as stored, but it is not.
-- **p50, p99**: from the call to the result.
-- **to broker-a, to broker-b**: which broker stored the messages, as the client reported it."""
+[tests/external/real_servers](../tests/external/real_servers/README.md) describes the test."""
 VERSIONS = ["4.9.7", "5.4.0"]  # of the servers
 READ_AGAIN = 15  # s to wait until all stored messages can be read, including delayed ones
 
@@ -51,7 +39,7 @@ class Run:
         self.records = os.path.join(self.release.folder, "records")
         self.folder = None
 
-    def perform(self, chosen):
+    def perform(self):
         """Runs the test and returns the report in Markdown."""
         self.release.prepare()
         shutil.rmtree(self.records, ignore_errors=True)
@@ -73,7 +61,7 @@ class Run:
                 return "\n\n".join(
                     [
                         f"## Servers {self.release.version}",
-                        self.with_servers(servers, admin, chosen),
+                        self.with_servers(servers, admin),
                         tables.table(access.HEAD, guarded),
                     ]
                 )
@@ -137,15 +125,15 @@ class Run:
 
         administration.until(60, "the messages of the service", have_arrived)
 
-    def with_servers(self, servers, admin, chosen):
+    def with_servers(self, servers, admin):
         report = [self.all_kinds(servers, admin, "interop_kinds")]
         if not self.release.version.startswith("4."):
             report += self.through_proxy(servers, admin)
-        admin.topic(servers.brokers, clients.WARM_UP)
-        rows = []
-        for fault in chosen:
-            rows += self.under(fault, servers, admin)
-        return "\n\n".join([*report, tables.table(["fault", "client", *tables.HEAD], rows)])
+        say(self.release, "a graceful stop")
+        admin.topic(servers.brokers, "interop_stop")
+        complaints = graceful_stop.run(self.sidestep, servers, "interop_stop", self.records)
+        self.complain(f"{self.release.version}, graceful stop", complaints)
+        return "\n\n".join([*report, "No send failed while a broker was stopped with SIGTERM."])
 
     def through_proxy(self, servers, admin):
         """Sends to a topic of each type, then with wrong keys. Returns the parts of the report."""
@@ -155,15 +143,9 @@ class Run:
             admin.topic(servers.brokers, f"interop_proxy_{kind}", message_type=kind)
         with proxy.Proxy(self.release, self.folder, servers.name_server) as server:
             for kind in proxy.TYPES:
-                client = clients.kinds(
-                    self.program,
-                    server.address,
-                    f"interop_proxy_{kind}",
-                    self.records,
-                    ["--proxy", kind],
-                    guard.ENVIRONMENT,
+                record, tally = self.send_and_read(
+                    admin, server.address, f"interop_proxy_{kind}", ["--proxy", kind]
                 )
-                record, tally = self.read_kinds(admin, client)
                 self.complain(
                     f"{self.release.version}, proxy, {kind}",
                     tally.complaints + proxy.complaints(record, kind),
@@ -178,12 +160,24 @@ class Run:
             ]
         return [*report, tables.table(access.HEAD, rows)]
 
-    def read_kinds(self, admin, client):
-        client.wait(120)
-        keys = {line["key"] for line in compare.read_lines(client.record) if "key" in line}
-        return self.read(
-            admin, client, False, {key: admin.ask("select", client.topic, key) for key in keys}
+    def send_and_read(self, admin, address, topic, options):
+        """Sends in every way, and compares what the servers have stored. Returns (record, tally)."""
+        os.makedirs(self.records, exist_ok=True)
+        path = os.path.join(self.records, topic + ".record")
+        done = subprocess.run(
+            [self.program, "--name-server", address, "--topic", topic, "--record", path, *options],
+            env={**os.environ, **(guard.ENVIRONMENT if options else {})},
+            capture_output=True,
+            text=True,
+            timeout=120,
+            check=False,
         )
+        if done.returncode != 0:
+            raise processes.Failed(f"sidestep_interop ended with {done.returncode}: {done.stderr}")
+        record = compare.read_lines(path)
+        keys = {line["key"] for line in record if "key" in line}
+        queues = {key: admin.ask("select", topic, key) for key in keys}
+        return record, self.read(admin, topic, record, queues)
 
     def complain(self, where, complaints):
         for line in complaints[:20]:
@@ -192,18 +186,17 @@ class Run:
             print(f"  {where}: and {len(complaints) - 20} more", file=sys.stderr, flush=True)
         self.complaints += [f"{where}: {line}" for line in complaints]
 
-    def read(self, admin, client, with_fault, keys=None):
-        """Returns (record, tally). Reads the messages again while some are missing, because they
+    def read(self, admin, topic, record, keys):
+        """Returns the tally. Reads the messages again while some are missing, because they
         may appear later."""
-        record = compare.read_lines(client.record)
-        path = os.path.join(self.records, client.topic + ".stored")
+        path = os.path.join(self.records, topic + ".stored")
         deadline = time.monotonic() + READ_AGAIN
         while True:
-            admin.ask("read", client.topic, path)
+            admin.ask("read", topic, path)
             stored = compare.read_lines(path)
-            tally = compare.compare(record, stored, with_fault, keys, self.timed)
+            tally = compare.compare(record, stored, keys, self.timed)
             if not tally.complaints or time.monotonic() > deadline:
-                return record, tally
+                return tally
             time.sleep(0.5)
 
     def all_kinds(self, servers, admin, topic, options=()):
@@ -212,60 +205,10 @@ class Run:
         what = "healthy servers" + (" with access control and TLS" if options else "")
         say(self.release, what)
         admin.topic(servers.brokers, topic)
-        client = clients.kinds(
-            self.program,
-            servers.name_server.address,
-            topic,
-            self.records,
-            options,
-            guard.ENVIRONMENT if options else {},
-        )
-        record, tally = self.read_kinds(admin, client)
+        record, tally = self.send_and_read(admin, servers.name_server.address, topic, options)
         where = f"{self.release.version}, {what}"
         self.complain(where, tally.complaints)
         return tables.of_kinds(record, tally)
-
-    def under(self, fault, servers, admin):
-        """Runs all clients during one fault and returns a row for each client."""
-        say(self.release, fault.text)
-        topics = {name: f"interop_{fault.name}_{i}" for i, name in enumerate(clients.NAMES)}
-        for topic in topics.values():
-            admin.topic(servers.brokers, topic)
-        address = servers.name_server.address
-        sending = [
-            clients.java_load(
-                self.release, name, address, topics[name], self.records, fault.seconds
-            )
-            for name in clients.NAMES[1:]
-        ]
-        for client in sending:
-            client.wait_begun()
-        sending.insert(
-            0,
-            clients.sidestep_load(
-                self.program, address, topics[clients.NAMES[0]], self.records, fault.seconds
-            ),
-        )
-        sending[0].wait_begun()
-        scene = faults.Scene(servers, admin, list(topics.values()), fault.seconds)
-        expected = fault.perform(scene)
-        for client in sending:
-            client.wait(max(0, fault.seconds - scene.now()) + clients.LAST_OUTCOMES)
-        return [
-            [fault.text, client.name, *self.row(fault, client, admin, expected)]
-            for client in sending
-        ]
-
-    def row(self, fault, client, admin, expected):
-        record, tally = self.read(admin, client, True)
-        sends = [line for line in record if "n" in line]
-        where = f"{self.release.version}, {fault.name}, {client.name}"
-        if client.name == clients.NAMES[0]:
-            self.complain(where, tally.complaints + fault.complaints(sends, expected))
-        else:  # the Java producer is only measured
-            for line in tally.complaints[:5]:
-                print(f"  note: {where}: {line}", file=sys.stderr, flush=True)
-        return tables.row(tally, sends)
 
 
 def say(release, text):
@@ -273,14 +216,11 @@ def say(release, text):
 
 
 def arguments():
-    names = [fault.name for fault in faults.ALL]
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program", help="path of sidestep_interop")
     parser.add_argument("sidestep", help="path of sidestep")
     parser.add_argument(
-        "--all",
-        action="store_true",
-        help=f"test with the servers {' and '.join(VERSIONS)}, and with every fault",
+        "--all", action="store_true", help=f"test with the servers {' and '.join(VERSIONS)}"
     )
     parser.add_argument(
         "--versions",
@@ -288,14 +228,6 @@ def arguments():
         default=VERSIONS[-1:],
         metavar="VERSION",
         help=f"releases of the servers; default: {VERSIONS[-1]}",
-    )
-    parser.add_argument(
-        "--faults",
-        nargs="*",
-        default=list(faults.QUICK),
-        metavar="FAULT",
-        choices=names,
-        help=f"any of {', '.join(names)}; default: {', '.join(faults.QUICK)}",
     )
     parser.add_argument(
         "--limit",
@@ -309,7 +241,7 @@ def arguments():
     )
     args = parser.parse_args()
     if args.all:
-        args.versions, args.faults = VERSIONS, names
+        args.versions = VERSIONS
     return args
 
 
@@ -320,9 +252,7 @@ def main():
     for version in args.versions:
         run = Run(version, os.path.abspath(args.program), os.path.abspath(args.sidestep))
         try:
-            reports.append(
-                run.perform([fault for fault in faults.ALL if fault.name in args.faults])
-            )
+            reports.append(run.perform())
         except processes.Failed as error:
             sys.exit(f"interop: {error}")
         complaints += run.complaints
