@@ -111,9 +111,7 @@ bool is_reachable(World& world, const std::string& broker) {
 
 void update_item(World& world, const std::string& broker, std::int64_t latency, bool isolation,
                  bool reachable) {
-  if (!world.settings.latency_switch) {
-    return;
-  }
+  if (!world.settings.latency_switch) return;
   const std::int64_t duration = duration_for(world, isolation ? latency_of_error(world) : latency);
   FaultItem& item = item_of(world, broker);
   item.latency = latency;
@@ -153,9 +151,7 @@ std::optional<std::string> pick(World& world, std::int32_t slot) {
   const auto half = static_cast<std::int32_t>(items.size() / 2);
   if (half == 0) return items[0].broker;
   const std::int32_t chosen = next_index(world, world.pick_counters, slot) % half;
-  if (chosen < 0) {
-    throw JavaError{FaultKind::index};
-  }
+  if (chosen < 0) throw JavaError{FaultKind::index};
   return items[static_cast<std::size_t>(chosen)].broker;
 }
 

@@ -76,8 +76,7 @@ void record_result(World& world, const std::string& broker, Result result, std::
   latency = std::min(latency, kLongestSpan);
   const std::int64_t ended_silence = silence(world, item);
   // [ST-5]
-  if (result == Result::unanswered && ended_silence < latency)
-    return;
+  if (result == Result::unanswered && ended_silence < latency) return;
   item.silent_since.reset();
   if (result == Result::rejected && (item.last == Result::rejected || is_failing(world, broker))) {
     result = Result::failed;
@@ -153,8 +152,6 @@ bool is_isolated(World& world, const std::string& broker, std::optional<std::int
   const std::int64_t duration = duration_of_isolation(world, broker, *threshold);
   const bool by_time = item.attempted_at && world.since(*item.attempted_at) < duration;
   const bool by_selections = world.selections - item.selections < duration / kDurationPerSelection;
-  if (duration > 0)
-    XXX
   return by_time || by_selections;
 }
 

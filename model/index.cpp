@@ -82,9 +82,7 @@ std::size_t position_of(World& world, std::int32_t index, std::size_t size) {
       break;
     case PositionKind::remainder: position = index % n; break;
   }
-  if (position < 0) {
-    throw JavaError{FaultKind::index};
-  }
+  if (position < 0) throw JavaError{FaultKind::index};
   return static_cast<std::size_t>(position);
 }
 

@@ -77,17 +77,14 @@ bool is_change(const TopicEntry& topic, const RouteData& route,
 /// Java: a route that is a change gives a new publish info with new counters.
 core::Outcome java_refresh(World& world, const std::string& name, RouteData route) {
   const auto known = world.topics.find(name);
-  if (known != world.topics.end() && !is_change(known->second, route, world.choices)) {
+  if (known != world.topics.end() && !is_change(known->second, route, world.choices))
     return published(*known->second.info, false);
-  }
   check_addresses(route, world.choices);
   auto info = std::make_shared<PublishInfo>(to_publish_info(world, route));
   TopicEntry& topic = world.topics[name];
   topic.info = info;
   topic.published = true;
-  if (world.choices.installs_first && !route.queue_datas) {
-    throw BadRoute{FaultKind::null, ""};
-  }
+  if (world.choices.installs_first && !route.queue_datas) throw BadRoute{FaultKind::null, ""};
   topic.route = std::move(route);
   return published(*info, true);
 }

@@ -43,9 +43,7 @@ Selected plain(World& world, PublishInfo& info, const SelectionRequest& request)
 /// Up to 5.1.3, latency switch off: takes the first queue of another broker than the last one, or
 /// else the next queue in turn.
 Selected walk_past_last(World& world, PublishInfo& info, const SelectionRequest& request) {
-  if (!request.last) {
-    return plain(world, info, request);
-  }
+  if (!request.last) return plain(world, info, request);
   std::int32_t local_index = 0;
   if (world.choices.off_probe == Probe::local)
     local_index = next_index(world, info.cursors, request.slot);
@@ -93,9 +91,7 @@ std::int32_t write_queue_nums(const World& world, const PublishInfo& info,
 std::optional<Selected> select_picked(World& world, PublishInfo& info,
                                       const SelectionRequest& request) {
   const std::optional<std::string> best = pick(world, request.slot);
-  if (!best) {
-    throw JavaError{FaultKind::null};
-  }
+  if (!best) throw JavaError{FaultKind::null};
   const std::int32_t queues = write_queue_nums(world, info, *best);
   if (queues <= 0) {
     remove_item(world, *best);
@@ -152,12 +148,8 @@ Selected by_tiers(World& world, PublishInfo& info, const SelectionRequest& reque
     return selected ? *selected : plain(world, info, request);
   }
   if (request.reset) reset_index(world, info, request.slot);
-  if (const auto selected = filtered(world, info, request, available)) {
-    return *selected;
-  }
-  if (const auto selected = filtered(world, info, request, reachable)) {
-    return *selected;
-  }
+  if (const auto selected = filtered(world, info, request, available)) return *selected;
+  if (const auto selected = filtered(world, info, request, reachable)) return *selected;
   return plain(world, info, request);
 }
 

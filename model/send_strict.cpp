@@ -181,15 +181,12 @@ std::optional<Outcome> delay_before_attempt(World& world, Send& send, std::size_
   if (strict.failed_last == 0) return std::nullopt;
   const bool failed_last = last_attempt == strict.failed_last;
   const bool doubts_route = send.error == Ending::broker_error && send.error_code != kSystemBusy;
-  if (strict.route_is_stale && failed_last)
-    return query_fresh_route(world, send);
+  if (strict.route_is_stale && failed_last) return query_fresh_route(world, send);
   if (strict.route_is_stale && attempts_left(send) == 1 && doubts_route)
     return query_fresh_route(world, send);
   if (last_attempt <= strict.attempts_before_pause) return std::nullopt;
-  if (failed_last && strict.failure != ObservationKind::closed_reused)
-    return pause(world, send);
-  if (!failed_last && reached_no_broker(strict.failure))
-    return pause(world, send);
+  if (failed_last && strict.failure != ObservationKind::closed_reused) return pause(world, send);
+  if (!failed_last && reached_no_broker(strict.failure)) return pause(world, send);
   return std::nullopt;
 }
 
@@ -204,8 +201,7 @@ Outcome select_and_attempt(World& world, Send& send) {
       select_strict(world, info, send.brokers, no_candidates);
   const StrictAttempt* open = newest_open(world, send);
   if (!choice) {
-    if (send.strict.route_is_stale)
-      return query_fresh_route(world, send);
+    if (send.strict.route_is_stale) return query_fresh_route(world, send);
     if (open != nullptr) return select_again_later(world, send);
     return fail(world, send);
   }
@@ -214,8 +210,6 @@ Outcome select_and_attempt(World& world, Send& send) {
   if (const auto delay =
           delay_before_attempt(world, send, last_attempt_at(send.brokers, choice->broker)))
     return *delay;
-  if (open != nullptr)
-    XXX
   use_choice(world, info, *choice);
   return attempt_at(world, send, choice->queue, choice->broker);
 }
@@ -237,9 +231,7 @@ Outcome continue_send(World& world, Send& send) {
   send.phase = SendPhase::answer;
   if (open != nullptr && !is_overdue)
     return wait_for(world, send, open->limit - wait_of(world, *open));
-  if (!can_start_attempt(world, send)) {
-    return wait_for(world, send, left(world, send));
-  }
+  if (!can_start_attempt(world, send)) return wait_for(world, send, left(world, send));
   if (!send.named()) return select_and_attempt(world, send);
   // [ST-24]
   if (const auto delay = delay_before_attempt(world, send, strict.attempts.size())) return *delay;
@@ -330,8 +322,6 @@ Outcome strict_observed(World& world, Send& send, const Observe& seen) {
   if (number == 0 && !aborted) return bad_event("slot");
   notice_hold_up(world, send);
   if (aborted) {  // [ST-34]
-    if (number == 0)
-      XXX
     give_up_open_attempts(world, send);
     return finish_unless_stored(world, send, *aborted, 0);
   }

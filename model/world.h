@@ -96,7 +96,7 @@ struct World {
   std::map<std::string, StrictItem> strict_items;  ///< `strict`: the fault table, by broker
   std::int64_t selections = 0;  ///< `strict`: how many selections were used [ST-15]
   std::map<std::int32_t, std::int32_t> pick_counters;  ///< by caller slot
-  std::map<std::int32_t, Send> sends;      ///< by caller slot; a send that has ended is removed
+  std::map<std::int32_t, Send> sends;  ///< by caller slot; a send that has ended is removed
 
   /// The time in ms since a moment. It is 0 if the clock was set back meanwhile [ST-1].
   std::int64_t since(std::int64_t moment) const { return std::max<std::int64_t>(0, now - moment); }

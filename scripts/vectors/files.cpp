@@ -133,7 +133,8 @@ std::vector<std::string> complete(Draft& d, const Ranges& ranges) {
     Case played;
     played.settings = d.c.settings;
     played.events = rule.strict() && !d.strict_events.empty() ? d.strict_events : d.c.events;
-    const conform::Expectation expectation{{}, core::run(rule, played.settings, played.events), holding(d.c, rule, ranges)};
+    const conform::Expectation expectation{
+        {}, core::run(rule, played.settings, played.events), holding(d.c, rule, ranges)};
     const std::string in_model = difference(expectation.outcomes, run_model(rule, played));
     if (!in_model.empty()) complain("core and model differ: " + in_model);
     const std::string by_hand =
@@ -152,8 +153,7 @@ std::vector<std::string> complete(Draft& d, const Ranges& ranges) {
 }  // namespace
 
 std::vector<std::string> write_files(const std::filesystem::path& folder, std::vector<File> files,
-                                     const Ranges& ranges,
-                                     bool check_only) {
+                                     const Ranges& ranges, bool check_only) {
   std::vector<std::string> complaints;
   for (File& file : files)
     for (Draft& d : file.drafts)

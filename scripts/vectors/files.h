@@ -25,7 +25,6 @@ struct File {
 /// - an id is no requirement, or holds for no rule of the case;
 /// - none of the requirements holds for a rule of the case.
 std::vector<std::string> write_files(const std::filesystem::path& folder, std::vector<File> files,
-                                     const Ranges& ranges,
-                                     bool check_only);
+                                     const Ranges& ranges, bool check_only);
 
 }  // namespace sidestep::vectors

@@ -61,14 +61,13 @@ std::vector<File> files(const std::filesystem::path& folder) {
       {"validation", validation_cases()},
       {"send_loop", joined({send_cases(), strict_send_cases(), strict_open_attempt_cases()})},
       {"reports", report_cases()},
-{"java_bugs", java_bugs(folder / "../../docs/java-bugs.md")}};
+      {"java_bugs", java_bugs(folder / "../../docs/java-bugs.md")}};
 }
 
 int write_all(const std::filesystem::path& folder, bool check_only) {
   const Ranges ranges = read_ranges(folder / "..");
   const std::vector<File> all = files(folder);
-  const std::vector<std::string> complaints =
-      write_files(folder, all, ranges, check_only);
+  const std::vector<std::string> complaints = write_files(folder, all, ranges, check_only);
   for (const std::string& complaint : complaints) std::cerr << complaint << "\n";
   if (!complaints.empty()) {
     std::cerr << "No file was written.\n";
@@ -82,7 +81,8 @@ int write_all(const std::filesystem::path& folder, bool check_only) {
 }  // namespace sidestep::vectors
 
 int main(int argc, char** argv) {
-  CLI::App app{"Writes the vector files. Reads the requirements from the pages in the folder above"};
+  CLI::App app{
+      "Writes the vector files. Reads the requirements from the pages in the folder above"};
   std::string folder;
   bool check_only = false;
   app.add_option("folder", folder, "spec/vectors")->required()->check(CLI::ExistingDirectory);

@@ -52,8 +52,7 @@ Range releases_between(const ReleaseNumber& first, const ReleaseNumber& last) {
 /// Reads one page line by line.
 class SpecPageReader {
  public:
-  SpecPageReader(std::string name, Ranges& ranges, int number = 0)
-      : name_(std::move(name)), ranges_(ranges), number_(number) {}
+  SpecPageReader(std::string name, Ranges& ranges) : name_(std::move(name)), ranges_(ranges) {}
 
   void read(const std::string& line) {
     ++number_;
@@ -136,15 +135,10 @@ class SpecPageReader {
   std::string name_;
   Ranges& ranges_;
   Range section_ = everything();
-  int number_;
+  int number_ = 0;
 };
 
 }  // namespace
-
-void read_page(const std::string& name, std::istream& page, Ranges& ranges) {
-  SpecPageReader reader(name, ranges);
-  for (std::string line; std::getline(page, line);) reader.read(line);
-}
 
 Ranges read_ranges(const std::filesystem::path& folder) {
   Ranges ranges;
@@ -152,7 +146,8 @@ Ranges read_ranges(const std::filesystem::path& folder) {
     if (entry.path().extension() != ".md") continue;
     std::ifstream page(entry.path());
     if (!page) throw RangeError(entry.path().string() + ": can't be read");
-    read_page(entry.path().filename().string(), page, ranges);
+    SpecPageReader reader(entry.path().filename().string(), ranges);
+    for (std::string line; std::getline(page, line);) reader.read(line);
   }
   if (ranges.empty()) throw RangeError(folder.string() + ": no page (*.md) has a requirement");
   return ranges;

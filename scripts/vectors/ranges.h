@@ -4,7 +4,6 @@
 
 #include <filesystem>
 #include <functional>
-#include <istream>
 #include <map>
 #include <set>
 #include <stdexcept>
@@ -13,7 +12,8 @@
 
 namespace sidestep::vectors {
 
-/// A line of a page does not match the grammar. what() begins with page and line: `index.md:8: …`.
+/// A line of a page does not match the grammar. what() begins with page and line: `counter.md:8:
+/// …`.
 struct RangeError : std::runtime_error {
   using std::runtime_error::runtime_error;
 };
@@ -23,11 +23,6 @@ using Range = std::set<std::string_view>;
 /// By requirement.
 using Ranges = std::map<std::string, Range, std::less<>>;
 
-/// Adds the requirements of one page. Throws RangeError.
-void read_page(const std::string& name, std::istream& page, Ranges& ranges);
-/// The rules of a range such as `up to 4.7.1`. Throws RangeError, which names line `line` of
-/// `name`.
-Range read_range(const std::string& name, int line, const std::string& text);
 /// The requirements of all pages in a folder. Throws RangeError, also if a page can't be read or if
 /// no page has a requirement.
 Ranges read_ranges(const std::filesystem::path& folder);

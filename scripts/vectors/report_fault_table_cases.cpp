@@ -115,8 +115,7 @@ void latency_table(std::vector<Draft>& all) {
                          "in Java a latency isolates the broker for as long as its step of the "
                          "latency table says; in strict one slow answer does not",
                          {"FT-2", "FT-3", "ST-4"},
-                         around_the_end(answered("a", 100000 - latency), isolation),
-                         isolation == 0 ? below : shown("5.1.3", "5.1.4")));
+                         around_the_end(answered("a", 100000 - latency), isolation)));
   }
   const Event error = failed("a", 99990, true);
   all.push_back(with_java_events(

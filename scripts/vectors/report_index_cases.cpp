@@ -45,13 +45,13 @@ void add_index_reports(std::vector<Draft>& all) {
               cursor(kMax - 1),
               {select(), q("c", 0)},
               {select(), q("c", 0)}}));
-  all.push_back(report(
-      "C25", "apache/rocketmq-client-go: internal/route.go", "index",
-      "selections go on in turn when the counter passes its largest value", {"IX-7", "ST-13"},
-      {{route({{"a", 4}}), published({{"a", 4}})},
-       cursor(kMax),
-       {select(), q("a", 3)},
-       {select(), q("a", 0)}}));
+  all.push_back(report("C25", "apache/rocketmq-client-go: internal/route.go", "index",
+                       "selections go on in turn when the counter passes its largest value",
+                       {"IX-7", "ST-13"},
+                       {{route({{"a", 4}}), published({{"a", 4}})},
+                        cursor(kMax),
+                        {select(), q("a", 3)},
+                        {select(), q("a", 0)}}));
   // Equal routes, and routes that differ in one address. In Java a new address is a change and
   // starts a new counter.
   core::RouteData moved = route_of({{"a", 3}});

@@ -91,15 +91,15 @@ void reported_times(std::vector<Draft>& all) {
 }
 
 void reported_codes(std::vector<Draft>& all) {
-  all.push_back(loop(
-      "C52", "apache/rocketmq#5838",
-      "the codes 2 and 205 lead to another broker, and the code 13 ends the send",
-      {"SL-30", "SL-31", "ST-28"},
-      {{limited(3000, 3), attempt("a", 0, 750, 1)},
-       {seen(ObservationKind::broker_error, core::kSystemBusy), attempt("b", 0, 750, 2)},
-       {seen(ObservationKind::broker_error, core::kNotInCurrentUnit), attempt("c", 0, 750, 3)},
-       {seen(ObservationKind::broker_error, core::kMessageIllegal),
-        refreshing(ended(Ending::broker_error, core::kMessageIllegal, {"a", "b", "c"}))}}));
+  all.push_back(
+      loop("C52", "apache/rocketmq#5838",
+           "the codes 2 and 205 lead to another broker, and the code 13 ends the send",
+           {"SL-30", "SL-31", "ST-28"},
+           {{limited(3000, 3), attempt("a", 0, 750, 1)},
+            {seen(ObservationKind::broker_error, core::kSystemBusy), attempt("b", 0, 750, 2)},
+            {seen(ObservationKind::broker_error, core::kNotInCurrentUnit), attempt("c", 0, 750, 3)},
+            {seen(ObservationKind::broker_error, core::kMessageIllegal),
+             refreshing(ended(Ending::broker_error, core::kMessageIllegal, {"a", "b", "c"}))}}));
   const std::tuple<const char*, ObservationKind, std::int32_t, Outcome> causes[] = {
       {"refused", ObservationKind::connect_refused, 0,
        refreshing(ended(Ending::client_error, core::kClientConnectFailed, {"a", "b"}))},
@@ -162,13 +162,13 @@ void detector_switch(std::vector<Draft>& all) {
 }
 
 void async_retries(std::vector<Draft>& all) {
-  all.push_back(loop(
-      "C53", "apache/rocketmq#3556", "an async send retries after a refused connection",
-      {"SL-38", "SL-40", "SL-41", "SL-43", "ST-35", "ST-30"},
-      {{begun(Mode::async), attempt("a", 0, 1000, 1)},
-       {seen(ObservationKind::connect_refused), refreshing(attempt("b", 0, 1000, 2))},
-       {seen(ObservationKind::handed_off), waiting(1000)},
-       {seen(ObservationKind::answer), ended(Ending::answered, 0, {"a", "b"})}}));
+  all.push_back(
+      loop("C53", "apache/rocketmq#3556", "an async send retries after a refused connection",
+           {"SL-38", "SL-40", "SL-41", "SL-43", "ST-35", "ST-30"},
+           {{begun(Mode::async), attempt("a", 0, 1000, 1)},
+            {seen(ObservationKind::connect_refused), refreshing(attempt("b", 0, 1000, 2))},
+            {seen(ObservationKind::handed_off), waiting(1000)},
+            {seen(ObservationKind::answer), ended(Ending::answered, 0, {"a", "b"})}}));
   // Place 6 of the turn is queue 5 of a, and index 7 is queue 7 of a: b has neither id.
   all.push_back(report("C56", "apache/rocketmq#1497", "send_loop",
                        "the retry of an async send goes to a queue that its broker has",
@@ -179,20 +179,20 @@ void async_retries(std::vector<Draft>& all) {
                         {begun(Mode::async), attempt("a", 5, 1000, 1)},
                         {seen(ObservationKind::handed_off), waiting(1000)},
                         {seen(ObservationKind::send_failed), attempt("b", 1, 1000, 2)}}));
-  all.push_back(
-      loop("C58 async", "mxsm/rocketmq-rust#6455",
-           "an async send makes at most 1 + retries attempts and calls its callback once",
-           {"SL-38", "ST-16", "ST-19"},
-           {{begun(Mode::async), attempt("a", 0, 1000, 1)},
-            {seen(ObservationKind::send_failed), attempt("b", 0, 1000, 2)},
-            {seen(ObservationKind::send_failed), attempt("c", 0, 1000, 3)},
-            {seen(ObservationKind::send_failed), ended(Ending::client_error, -1, {"a", "b", "c"})}}));
+  all.push_back(loop(
+      "C58 async", "mxsm/rocketmq-rust#6455",
+      "an async send makes at most 1 + retries attempts and calls its callback once",
+      {"SL-38", "ST-16", "ST-19"},
+      {{begun(Mode::async), attempt("a", 0, 1000, 1)},
+       {seen(ObservationKind::send_failed), attempt("b", 0, 1000, 2)},
+       {seen(ObservationKind::send_failed), attempt("c", 0, 1000, 3)},
+       {seen(ObservationKind::send_failed), ended(Ending::client_error, -1, {"a", "b", "c"})}}));
   const Outcome again = attempt("b", 0, 2250, 2);
-  all.push_back(loop("C58 oneway", "mxsm/rocketmq-rust#6455",
-                     "a oneway send makes one attempt, whatever retries says",
-                     {"SL-20", "ST-19", "ST-22"},
-                     {{begun(Mode::oneway), attempt("a", 0, 3000, 1)},
-                      {seen(ObservationKind::send_failed), ended(Ending::client_error, -1, {"a"})}}));
+  all.push_back(
+      loop("C58 oneway", "mxsm/rocketmq-rust#6455",
+           "a oneway send makes one attempt, whatever retries says", {"SL-20", "ST-19", "ST-22"},
+           {{begun(Mode::oneway), attempt("a", 0, 3000, 1)},
+            {seen(ObservationKind::send_failed), ended(Ending::client_error, -1, {"a"})}}));
 }
 
 void statuses(std::vector<Draft>& all) {
@@ -209,8 +209,7 @@ void statuses(std::vector<Draft>& all) {
         {{e, attempt("a", 0, 1500, 1)},
          {seen(ObservationKind::answer, core::kFlushDiskTimeout), attempt("b", 0, 1500, 2)},
          {seen(ObservationKind::answer, core::kFlushDiskTimeout),
-          ended(Ending::answered, core::kFlushDiskTimeout, {"a", "b"})}},
-        mode == Mode::sync ? in_sync : shown("5.5.0", "strict")));
+          ended(Ending::answered, core::kFlushDiskTimeout, {"a", "b"})}}));
   }
 }
 

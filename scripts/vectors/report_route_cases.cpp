@@ -47,12 +47,13 @@ void add_route_reports(std::vector<Draft>& all) {
              {{route({{"b2", 2}, {"b1", 1}}), published({{"b1", 1}, {"b2", 2}})},
               {route({{"b1", 1}, {"b2", 2}}), published({{"b1", 1}, {"b2", 2}}, false, false)}}));
   const Outcome unread = published({{"a", 2}, {"b", 1}}, false, false);
-  all.push_back(report("C76", "apache/rocketmq-client-go#1187", "route",
-                       "a new order configuration is a change and sets the order flag, even if the "
-                       "queues are the same",
-                       {"QL-1", "RT-6"},
-                       {{route({{"a", 2}, {"b", 1}}), published({{"a", 2}, {"b", 1}})},
-                        {route(with_order_conf("a:2;b:1")), published({{"a", 2}, {"b", 1}}, true)}}));
+  all.push_back(
+      report("C76", "apache/rocketmq-client-go#1187", "route",
+             "a new order configuration is a change and sets the order flag, even if the "
+             "queues are the same",
+             {"QL-1", "RT-6"},
+             {{route({{"a", 2}, {"b", 1}}), published({{"a", 2}, {"b", 1}})},
+              {route(with_order_conf("a:2;b:1")), published({{"a", 2}, {"b", 1}}, true)}}));
   const Outcome kept = q("a", 0);
   all.push_back(
       report("C78 refresh", "apache/rocketmq-client-cpp#222", "route",
@@ -95,10 +96,11 @@ void add_route_reports(std::vector<Draft>& all) {
 
 void add_validation_reports(std::vector<Draft>& all) {
   const Outcome accepted = core::Done{};
-  all.push_back(report("C95", "apache/rocketmq#1110", "validation",
-                       "a topic of 127 characters is accepted, and one of 128 is refused", {"VA-4"},
-                       {{check(std::string(127, 't'), 1), accepted},
-                        {check(std::string(128, 't'), 1), refusal(FaultKind::topic_too_long, -1)}}));
+  all.push_back(
+      report("C95", "apache/rocketmq#1110", "validation",
+             "a topic of 127 characters is accepted, and one of 128 is refused", {"VA-4"},
+             {{check(std::string(127, 't'), 1), accepted},
+              {check(std::string(128, 't'), 1), refusal(FaultKind::topic_too_long, -1)}}));
   all.push_back(
       report("C99", "apache/rocketmq-clients#858", "validation",
              "a null or an empty body is refused, and a body of one byte is accepted", {"VA-11"},

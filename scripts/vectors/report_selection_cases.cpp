@@ -20,36 +20,33 @@ void retries(std::vector<Draft>& all) {
               {select(), q("a", 0)},
               {retry("a", {"a"}), q("b", 0)},
               {retry("b", {"a", "b"}), q("c", 0)}})));
-  all.push_back(
-      report("C10", "hooligan520/rocketmq-client4cpp-linux#1", "selection",
-             "with a single broker a retry takes the next queue of this broker",
-             {"SE-8", "SE-18", "ST-14", "ST-15"},
-             {{route({{"a", 4}}), published({{"a", 4}})},
-              cursor(0),
-              {select(), q("a", 0)},
-              {retry("a"), q("a", 1)},
-              {retry("a"), q("a", 2)}}));
+  all.push_back(report("C10", "hooligan520/rocketmq-client4cpp-linux#1", "selection",
+                       "with a single broker a retry takes the next queue of this broker",
+                       {"SE-8", "SE-18", "ST-14", "ST-15"},
+                       {{route({{"a", 4}}), published({{"a", 4}})},
+                        cursor(0),
+                        {select(), q("a", 0)},
+                        {retry("a"), q("a", 1)},
+                        {retry("a"), q("a", 2)}}));
   // Round robin that ignores the last broker would go on with the next queue of a.
-  all.push_back(
-      report("C11", "apache/rocketmq-client-go#736", "selection",
-             "a retry leaves the broker that is down, and later sends avoid it, too",
-             {"SE-8", "SE-17", "ST-14"},
-             {{route({{"a", 3}, {"b", 3}}), published({{"a", 3}, {"b", 3}})},
-              clock(1000),
-              cursor(0),
-              {select(), q("a", 0)},
-              failed("a", 990),
-              {retry("a"), q("b", 0)},
-              {select(), q("b", 1)},
-              {select(), q("b", 2)}}));
-  all.push_back(
-      report("C16", "apache/rocketmq-client-go: producer/selector.go", "selection",
-             "a new producer starts at a random queue, not always at queue 0",
-             {"IX-2", "IX-3", "IX-4", "IX-5", "IX-6", "ST-13", "ST-12"},
-             {{route({{"a", 4}, {"b", 4}}), published({{"a", 4}, {"b", 4}})},
-              entropy({13}),
-              {select(), q("b", 2)},
-              {select(), q("a", 3)}}));
+  all.push_back(report("C11", "apache/rocketmq-client-go#736", "selection",
+                       "a retry leaves the broker that is down, and later sends avoid it, too",
+                       {"SE-8", "SE-17", "ST-14"},
+                       {{route({{"a", 3}, {"b", 3}}), published({{"a", 3}, {"b", 3}})},
+                        clock(1000),
+                        cursor(0),
+                        {select(), q("a", 0)},
+                        failed("a", 990),
+                        {retry("a"), q("b", 0)},
+                        {select(), q("b", 1)},
+                        {select(), q("b", 2)}}));
+  all.push_back(report("C16", "apache/rocketmq-client-go: producer/selector.go", "selection",
+                       "a new producer starts at a random queue, not always at queue 0",
+                       {"IX-2", "IX-3", "IX-4", "IX-5", "IX-6", "ST-13", "ST-12"},
+                       {{route({{"a", 4}, {"b", 4}}), published({{"a", 4}, {"b", 4}})},
+                        entropy({13}),
+                        {select(), q("b", 2)},
+                        {select(), q("a", 3)}}));
 }
 
 void isolated(std::vector<Draft>& all) {
@@ -59,10 +56,10 @@ void isolated(std::vector<Draft>& all) {
                 cursor(0)};
   skew = in_order(
       {skew, repeated(3, {{select(), q("a", 0)}, {select(), q("a", 1)}, {select(), q("a", 2)}})});
-  all.push_back(report(
-      "C03", "apache/rocketmq#5672", "selection",
-      "if one of two brokers is isolated, the queues of the other take equal turns",
-      {"SE-7", "SE-17", "ST-15"}, skew));
+  all.push_back(
+      report("C03", "apache/rocketmq#5672", "selection",
+             "if one of two brokers is isolated, the queues of the other take equal turns",
+             {"SE-7", "SE-17", "ST-15"}, skew));
   all.push_back(report(
       "C04", "apache/rocketmq#7779", "selection",
       "if every broker has failed, the queue list stays as it was and each queue takes its turn",

@@ -42,21 +42,6 @@ class CoreDriver {
     EXPECT_TRUE(std::holds_alternative<Published>(step(route)));
     return *this;
   }
-  /// An update in Java. In `strict`, the observation that corresponds to it: an answer, error 14 or
-  /// a refused connection.
-  CoreDriver& update(const std::string& broker, std::int64_t sent, bool isolation,
-                     bool reachable = true) {
-    Observe e;
-    e.broker = broker;
-    e.sent = sent;
-    e.what = !isolation  ? ObservationKind::answer
-             : reachable ? ObservationKind::broker_error
-                         : ObservationKind::connect_refused;
-    e.code = isolation ? kServiceNotAvailable : 0;
-    e.isolation = isolation;
-    e.reachable = reachable;
-    return done(e);
-  }
 
   /// Selects and returns the outcome as text: "a0", "none", "arithmetic" or "index".
   std::string select(const std::optional<std::string>& last = std::nullopt, bool reset = false,
@@ -69,9 +54,7 @@ class CoreDriver {
     e.refused = std::move(refused);
     return text(step(e));
   }
-  std::string pick() { return text(step(Pick{})); }
   Snapshot state() { return std::get<Snapshot>(step(Inspect{})); }
-  ItemState item(const std::string& broker) { return state().items.at(broker); }
   /// The queue list as text: "a0 a1 b0".
   std::string list() {
     std::string all;
@@ -89,7 +72,6 @@ class CoreDriver {
   static std::string text(const Outcome& outcome) {
     if (const auto* chosen = std::get_if<Chosen>(&outcome))
       return chosen->queue.broker + std::to_string(chosen->queue.id);
-    if (const auto* picked = std::get_if<Picked>(&outcome)) return picked->broker;
     if (std::holds_alternative<None>(outcome)) return "none";
     const auto* fault = std::get_if<Fault>(&outcome);
     if (fault == nullptr) return "?";
