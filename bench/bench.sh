@@ -17,7 +17,7 @@ time_include() {
 
 cmd_bench() {
   case ${1:-} in "" | --write) ;; *) die "bench: unknown option $1" ;; esac
-  need build test java
+  need build test bench java
   need_programs go
   build test sidestep_bench sidestep_bench_client sidestep_bench_bare sidestep
   say "timing the compiler"

@@ -32,7 +32,7 @@ for version in $versions; do
   case " $all " in *" $version "*) ;; *) complain "unknown version $version"; usage >&2; exit 2 ;; esac
 done
 for tool in javac mvn; do
-  command -v "$tool" >/dev/null || { complain "$tool is missing; on Debian install openjdk-17-jdk-headless and maven"; exit 2; }
+  command -v "$tool" >/dev/null || { complain "$tool is missing; on Debian install default-jdk-headless and maven"; exit 2; }
 done
 
 # ---- the jars, as lines of GROUP ARTIFACT VERSION FOLDER ----
