@@ -25,11 +25,11 @@ Lemma timer_spec this n e : SendEvent.kind e = SendEventKind.timer -> has_room n
   gives (StrictSend_next this) (steps_well (hears e n)).
 Proof. intros Kind Room Tracks Records. hear. apply next_spec; auto. calm. Qed.
 
-Lemma ask_for_route_spec m this phase :
+Lemma query_route_spec m this phase :
   is_calm (room := room) m -> tracks brokers_ (tolerance m) room (now m) this (noted m) -> records (state this) (send_at m) ->
   SendPhase.looking_up <= phase <= SendPhase.looking_up_template /\ count (log (send_at m)) = 0 /\ is_named (send_at m) = false /\
   SendRequest.cached (request (send_at m)) <> Cached.queues /\ was_routed (log (send_at m)) = false ->
-    gives (StrictSend_ask_for_route this phase) (steps_well m).
+    gives (StrictSend_query_route this phase) (steps_well m).
 Proof.
   intros Calm Tracks Records Unrouted. rename phase into new_phase. open_send Tracks. clear Attempts SomeOpen. open_records Records.
   cbn in Unrouted.
@@ -80,7 +80,7 @@ Proof.
     assert (records st (send_at moment)) as Records by (unfold Sends.records, numbers, stories, cap_of; simplify; rewrite <- ?Attempts; splits;
       auto; arithmetic)
   end end.
-  execute; try end_early Tracks; [apply next_spec|apply ask_for_route_spec];
+  execute; try end_early Tracks; [apply next_spec|apply query_route_spec];
     [calm|exact Tracks|exact Records|now left|calm|exact Tracks|exact Records|cbn; lia].
 Qed.
 
@@ -91,7 +91,7 @@ Proof.
   intros Kind Room' Tracks Records Waits. hear. open_send Tracks. clear SomeOpen. open_records Records. cbn in Waits. enter. execute.
   - pose proof Stories as (Status & Unsafe & Looking & _). cbn in Status, Unsafe, Looking. specialize (Looking ltac:(lia)).
     replace (unsafe =? 0) with true in Status by lia. clear Unsafe. enter.
-    execute; try end_early Tracks. apply ask_for_route_spec; [calm|exact Tracks|keep_records Stories|cbn; lia].
+    execute; try end_early Tracks. apply query_route_spec; [calm|exact Tracks|keep_records Stories|cbn; lia].
   - apply set_each with (change := fun x => A.set_refused x false); [apply Count|cbn; intros; now execute|]. intros others Size Each.
     execute.
     apply next_spec; [calm| |keep_records Stories|now left]. unfold tracks, send_ok. cbn in *.

@@ -294,7 +294,7 @@ Proof.
   assert (Begin : forall this, StrictSend.now this = time ->
                   SendAction.kind (fst (value (StrictSend_begin this (SendEvent.request e)))) = SendActionKind.route_query).
   { intros [[] ? ? ?] Clock. cbn in Clock. subst. unfold StrictSend_begin. cbn.
-    decide_ifs; unfold StrictSend_ask_for_route; simplify; now decide_ifs. }
+    decide_ifs; unfold StrictSend_query_route; simplify; now decide_ifs. }
   assert (Step : SendAction.kind (fst (value (StrictSend_step (StrictSend.make S.default attempts_ (table_of w) time) e))) =
     SendActionKind.route_query).
   { unfold StrictSend_step, StrictSend_fits. cbn -[StrictSend_begin]. rewrite Kind. cbn -[StrictSend_begin]. apply Begin. now by_cases. }
