@@ -7,10 +7,10 @@ inputs:
     description: the command that starts your program, or your adapter
     required: true
   rule:
-    description: for an adapter, what the client is compared with, such as strict
+    description: for an adapter, the rule that `sidestep conform` compares it with, such as strict
     default: ""
   options:
-    description: more options for `sidestep check`, such as --known-failures known.txt
+    description: more options for `sidestep check` or `sidestep conform`, such as --known-failures known.txt
     default: ""
   version:
     description: a release of sidestep. Needed if you use this action by a branch or a commit
@@ -29,6 +29,7 @@ runs:
       run: |
         gh release download "$VERSION" --repo "$REPOSITORY" --pattern "*-linux-$(uname -m).tar.gz" --dir "$RUNNER_TEMP" --clobber
         tar -xzf "$RUNNER_TEMP"/sidestep-*.tar.gz --strip-components=1 -C "$RUNNER_TEMP"
-        check() { "$RUNNER_TEMP/bin/sidestep" check ${RULE:+--rule "$RULE"} $OPTIONS "$@" -- sh -c "$COMMAND"; }
-        if ls sidestep-failures/*.json 2>/dev/null; then check --cases sidestep-failures; fi
-        if [ -n "$RULE" ]; then check; else check --out sidestep-failures --markdown "$GITHUB_STEP_SUMMARY"; fi
+        if [ -n "$RULE" ]; then verb=(conform --rule "$RULE"); else verb=(check --markdown "$GITHUB_STEP_SUMMARY"); fi
+        judge() { "$RUNNER_TEMP/bin/sidestep" "${verb[@]}" $OPTIONS "$@" -- sh -c "$COMMAND"; }
+        if ls sidestep-failures/*.json 2>/dev/null; then judge --cases sidestep-failures; fi
+        judge --out sidestep-failures

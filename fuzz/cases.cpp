@@ -1,5 +1,5 @@
 // Writes the inputs of the harnesses `properties` and `model` as cases, so that clients in any
-// language can be tested with them: sidestep_fuzz_cases CORPUS FOLDER, then sidestep check --rule
+// language can be tested with them: sidestep_fuzz_cases CORPUS FOLDER, then sidestep conform --rule
 // strict --cases FOLDER -- ADAPTER
 #include <algorithm>
 #include <filesystem>
@@ -10,7 +10,7 @@
 #include "core/executor.h"
 #include "fuzz/model_input.h"
 #include "fuzz/story_input.h"
-#include "support/json_document.h"
+#include "support/files.h"
 
 namespace sidestep::fuzz {
 namespace {

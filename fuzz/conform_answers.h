@@ -1,4 +1,4 @@
-// The answers of adapters, for the harness `kit`.
+// The answers of adapters, for the harness `conform`.
 #pragma once
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// What the kit reads: vector files, traces and the answers of adapters. A bad text gives a
+// What tools/conform reads: vector files, traces and the answers of adapters. A bad text gives a
 // FormError or a JsonError and nothing else. What can be read stays the same when it is written and
 // read again. The core executes any events of such a text.
 #include <sys/mman.h>
@@ -54,7 +54,7 @@ void check_outcome(const core::Outcome& outcome) {
           "an outcome changes");
 }
 
-/// The kit reads traces only from files.
+/// Traces are read only from files.
 void check_trace(std::string_view text) {
   static const int file = memfd_create("trace", 0);
   static const std::string name = "/proc/self/fd/" + std::to_string(file);

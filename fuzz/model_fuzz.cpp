@@ -38,7 +38,7 @@ core::Outcome step_with_fault(proptests::EdgeCaseEvents& core, core::Event event
   return core.step(event);
 }
 
-/// The input as a case for `sidestep replay`.
+/// The input as a case for `sidestep explain`.
 conform::Case case_of(const std::uint8_t* data, std::size_t size) {
   ModelInput input{InputReader(data, size)};
   conform::Case c;
@@ -71,7 +71,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
                             boost::json::serialize(conform::to_json(of_core)) + ", model " +
                             boost::json::serialize(conform::to_json(of_model));
     if (planted != 0) throw PropertyViolation(why);
-    throw PropertyViolation(why + "\nsidestep replay " +
+    throw PropertyViolation(why + "\nsidestep explain " +
                             proptests::write_vector(input.rule, case_of(data, size), why,
                                                     std::filesystem::temp_directory_path()));
   }

@@ -27,7 +27,7 @@ class Differential {
 /// Runs a whole case and describes the first difference. nullopt: there is none.
 std::optional<std::string> first_difference(const core::Rule& rule, const conform::Case& c);
 
-/// Writes the case as a vector file that expects the model's outcomes, for `sidestep replay`.
+/// Writes the case as a vector file that expects the model's outcomes, for `sidestep explain`.
 /// Returns the file's path.
 std::string write_vector(const core::Rule& rule, conform::Case c, const std::string& why,
                          const std::filesystem::path& folder);

@@ -10,10 +10,10 @@
 
 namespace sidestep::proptests {
 
-/// Settings as `sidestep diff` generates them, or unusual ones.
+/// Settings as `sidestep conform` generates them, or unusual ones.
 core::Settings edge_case_settings(support::Random& random, const core::Rule& rule);
 
-/// Events as `sidestep diff` generates them, except that some carry values that no client sends.
+/// Events as `sidestep conform` generates them, except that some carry values that no client sends.
 /// Some of them are ill-formed.
 class EdgeCaseEvents {
  public:

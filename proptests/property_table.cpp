@@ -12,7 +12,7 @@
 
 #include "conform/plan.h"
 #include "proptests/stories.h"
-#include "support/json_document.h"
+#include "support/files.h"
 
 namespace sidestep::proptests {
 namespace {

@@ -56,7 +56,7 @@ struct GiveEvent : rc::state::Command<MachineState, BothSides> {
     std::string wrong = sides.differential.step(event).value_or("");
     if (wrong.empty() && sides.rule.strict()) wrong = sides.checked.check().first_broken();
     if (!wrong.empty())
-      RC_FAIL(wrong + "\nsidestep replay " +
+      RC_FAIL(wrong + "\nsidestep explain " +
               write_vector(sides.rule, sides.so_far, wrong, std::filesystem::current_path()));
   }
   void show(std::ostream& out) const override { out << conform::describe(event); }

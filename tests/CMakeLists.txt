@@ -2,6 +2,7 @@
 # runs none of it, and ./dev builds its programs when it needs them.
 add_subdirectory(producer)
 add_compile_options(-O0)  # the other tests take longer to optimize than to run
+add_subdirectory(cli)
 add_subdirectory(conform)
 add_subdirectory(core)
 add_subdirectory(protocol)
@@ -14,4 +15,4 @@ add_subdirectory(simulator)
 add_subdirectory(external/conversation)
 add_subdirectory(external/real_servers)
 
-add_test(NAME broken_ports COMMAND Python3::Interpreter -B -m unittest discover -s ${CMAKE_CURRENT_SOURCE_DIR}/broken_ports)
+add_test(NAME broken_ports COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/broken_ports/test_broken_ports.py $<TARGET_FILE:sidestep>)

@@ -155,7 +155,7 @@ def decoder_rates(path):
 
 
 def replay_rate(sidestep, address, folder):
-    """Events per second of `sidestep replay`, including its start, for a trace of TRACED async
+    """Events per second of `sidestep explain`, including its start, for a trace of TRACED async
     sends."""
     path = os.path.join(folder, "trace")
     sent = [
@@ -170,7 +170,7 @@ def replay_rate(sidestep, address, folder):
         "--trace",
         path,
     ]
-    for command in (sent, ["replay", path]):
+    for command in (sent, ["explain", path]):
         begin = time.monotonic()
         done = subprocess.run(
             [os.path.abspath(sidestep), *command],

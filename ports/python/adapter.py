@@ -34,11 +34,8 @@ def hello(request):
             "version": Port.VERSION,
             "rule": rule,
             "edition": Port.EDITION,
-            "clock": "set",
-            "cursor": "set",
             "events": Port.EVENTS,
             "exposes": Port.EXPOSES,
-            "selection": "queue",
         }
     }
 

@@ -53,10 +53,10 @@ ALLOWED = {
     "tools/test_cluster": ((*LIBRARY, "tools/test_cluster"), ("boost/",)),
     "tools/conform": (
         (*LIBRARY[:2], "tools/support", "tools/conform"),
-        ("boost/", "fcntl.h", "pugixml.hpp", "unistd.h"),
+        ("boost/", "fcntl.h", "unistd.h"),
     ),
     "tools/check": (
-        (*LIBRARY, "tools/support", "tools/conform", "tools/test_cluster", "tools/check"),
+        (*LIBRARY, "tools/support", "tools/test_cluster", "tools/check"),
         (
             "boost/",
             "linux/filter.h",
@@ -67,10 +67,7 @@ ALLOWED = {
             "sys/resource.h",
         ),
     ),
-    "tools/simulator": (
-        (*LIBRARY[:2], "tools/support", "tools/conform", "tools/simulator"),
-        ("boost/json/",),
-    ),
+    "tools/simulator": ((*LIBRARY[:2], "tools/support", "tools/simulator"), ("boost/json/",)),
     "tools/cli": ((*LIBRARY, "tools"), ("boost/", "CLI/")),
     "model": (("model", "src/core"), ()),
 }

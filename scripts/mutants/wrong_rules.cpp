@@ -11,6 +11,7 @@
 #include "proptests/stories.h"
 #include "scripts/mutants/score/switches.h"
 #include "support/delete_parts.h"
+#include "support/files.h"
 #include "support/json_document.h"
 
 namespace {

@@ -58,7 +58,7 @@ def limits_of_named(sidestep):
 
 
 def facts(sidestep):
-    clients = named("strict", "strict-off", "4.9.8", "5.5.0", JAVA)
+    clients = named("strict", "round-robin", "4.9.8", "5.5.0", JAVA)
     of = simulate(sidestep, "calm", "pause", "grey", *clients) | simulate(
         sidestep, "slow", "--load", 30, *clients
     )
@@ -67,15 +67,15 @@ def facts(sidestep):
             result.failed == 0 for result in of.values() if result.scenario == "calm"
         ),
         "without trouble strict fills the queues as evenly as round robin": (
-            of["calm", "strict"].queues_differ <= of["calm", "strict-off"].queues_differ + 1
+            of["calm", "strict"].queues_differ <= of["calm", "round-robin"].queues_differ + 1
         ),
         "strict recovers from a pause at once": of["pause", "strict"].recovery in (0, 1, 2),
         "strict fails no more than without isolation": all(
-            of[s, "strict"].failed < of[s, "strict-off"].failed + NOISE for s in ("pause", "grey")
+            of[s, "strict"].failed < of[s, "round-robin"].failed + NOISE for s in ("pause", "grey")
         ),
         "no send of strict fails beside a grey broker": of["grey", "strict"].failed < NOISE,
         "without isolation nothing fails in a pause": (
-            of["pause", "strict-off"].failed == of["pause", JAVA].failed == 0
+            of["pause", "round-robin"].failed == of["pause", JAVA].failed == 0
         ),
         "without isolation a cluster recovers from a pause at once": of["pause", JAVA].recovery in (
             0,

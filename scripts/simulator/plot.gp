@@ -5,7 +5,7 @@ n = words(clients)
 set terminal svg size 430 * n, 580 font "Helvetica,14" background "white"
 set output out
 
-# Columns of `sidestep simulate --seconds`
+# Columns of `sidestep simulate --timeline`
 of(client, value) = stringcolumn(1) eq scenario && stringcolumn(4) eq client ? value : NaN
 
 colours = "#d1495b #00798c #edae49 #66a182 #2e4057 #8d96a3"
@@ -24,7 +24,7 @@ do for [row = 1:3] {
     step = row == 1 ? traffic_step : row == 2 ? failed_step : p99_step
     set ytics 0, step
     set xlabel (row == 3 ? "seconds" : "") offset 0, 0.6
-    set label 1 (row == 1 ? "messages/s to each broker" : row == 2 ? "failed messages/s" : "ms within which 99 % of the sends end") at graph 0, 1.12 tc rgb "#333333"
+    set label 1 (row == 1 ? "messages/s to each broker" : row == 2 ? "failed messages/s" : "p99 of the sends, in ms") at graph 0, 1.12 tc rgb "#333333"
     if (row == 1) {
       set label 2 word(titles, i) at graph 0.5, 1.45 center font "Helvetica:Bold,17"
       do for [b = 1:brokers] { set label 10 + b word("a b c d e f", b) at graph 0.80 + 0.06 * b, 1.12 tc rgb word(colours, b) font ",16" }

@@ -1,7 +1,7 @@
 """Draws scenarios: traffic by broker, failed messages and the 99th percentile over time, clients
 side by side.
 
-    plot.py SIDESTEP FOLDER [SCENARIO…] [--client NAME]…
+    plot.py SIDESTEP FOLDER [SCENARIO…] [--rule NAME]…
 
 Needs gnuplot.
 """
@@ -67,9 +67,9 @@ def draw(sidestep, name, clients, out):
     start, end = trouble_of(scenario)
     with tempfile.TemporaryDirectory() as folder:
         path = os.path.join(folder, "seconds.csv")
-        named = [word for client in clients for word in ("--client", client)]
+        named = [word for client in clients for word in ("--rule", client)]
         subprocess.run(
-            [sidestep, "simulate", name, "--seconds", path, *named],
+            [sidestep, "simulate", name, "--timeline", path, *named],
             stdout=subprocess.DEVNULL,
             check=True,
         )
@@ -103,7 +103,7 @@ def main():
     parser.add_argument("folder", metavar="FOLDER")
     parser.add_argument("scenarios", metavar="SCENARIO", nargs="*", help="default: every scenario")
     parser.add_argument(
-        "--client", metavar="NAME", action="append", help="default: strict, 5.5.0 and 5.5.0-off"
+        "--rule", metavar="NAME", action="append", help="default: strict, 5.5.0 and 5.5.0-off"
     )
     args = parser.parse_args()
     os.makedirs(args.folder, exist_ok=True)
@@ -113,7 +113,7 @@ def main():
         draw(
             args.sidestep,
             name,
-            args.client or ["strict", "5.5.0", "5.5.0-off"],
+            args.rule or ["strict", "5.5.0", "5.5.0-off"],
             os.path.join(args.folder, name + ".svg"),
         )
 

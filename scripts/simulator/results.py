@@ -50,7 +50,7 @@ def simulate(sidestep, *arguments):
 
 
 def named(*clients):
-    return [word for client in clients for word in ("--client", client)]
+    return [word for client in clients for word in ("--rule", client)]
 
 
 def markdown(head, rows):

@@ -14,7 +14,7 @@
 
 #include "files.h"
 #include "send_cases.h"
-#include "support/json_document.h"
+#include "support/files.h"
 
 namespace sidestep::vectors {
 

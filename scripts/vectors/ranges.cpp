@@ -129,7 +129,7 @@ class SpecPageReader {
   void known(const ReleaseNumber& first, const std::string& text) const {
     if (releases_between(first, first).empty())
       complain("\"" + text +
-               "\" begins with a release that is no rule (sidestep rules lists them)");
+               "\" begins with a release that is no rule (sidestep list rules lists them)");
   }
 
   std::string name_;

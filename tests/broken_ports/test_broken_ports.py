@@ -1,14 +1,32 @@
 """The test vectors catch each planted bug: of the cases in expected.json, each port fails exactly
-its own."""
+its own.
+
+    test_broken_ports.py SIDESTEP
+"""
 import json
 import pathlib
+import subprocess
 import sys
 import unittest
 
+SIDESTEP = sys.argv.pop(1)
 HERE = pathlib.Path(__file__).resolve().parent
-ROOT = HERE.parents[1]
-sys.path.insert(0, str(ROOT / "examples"))
-import check  # noqa: E402
+
+
+def conform(vector, port):
+    """The exit code of `sidestep conform` for one vector."""
+    command = [
+        SIDESTEP,
+        "conform",
+        "--rule",
+        "strict",
+        "--only",
+        vector,
+        "--",
+        sys.executable,
+        "-B",
+    ]
+    return subprocess.run([*command, HERE / port], capture_output=True, check=False).returncode
 
 
 class BrokenPorts(unittest.TestCase):
@@ -17,12 +35,10 @@ class BrokenPorts(unittest.TestCase):
         listed = [name for bug in bugs for name in bug["shown_by"]]
         for bug in bugs:
             with self.subTest(bug["file"]):
-                results = check.judge(
-                    ROOT / "spec/vectors", "strict", [sys.executable, "-B", HERE / bug["file"]]
-                )
                 self.assertTrue(bug["shown_by"])
                 self.assertEqual(
-                    [name for name in listed if results[name] != "passed"], bug["shown_by"]
+                    {name: conform(name, bug["file"]) for name in listed},
+                    {name: 1 if name in bug["shown_by"] else 0 for name in listed},
                 )
 
 

@@ -1,7 +1,7 @@
 """`sidestep check` accepts good clients, catches each planted bug in the right case, and blames no
 client for the machine.
 
-    delivery_test.py SIDESTEP PRODUCER [-k PATTERN]
+    check_test.py SIDESTEP PRODUCER [-k PATTERN]
 
 The tests mostly wait, so they all run at once.
 """
@@ -19,7 +19,7 @@ import unittest
 import xml.etree.ElementTree as xml
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path.insert(0, os.path.join(HERE, "..", "check"))
+sys.path.insert(0, os.path.join(HERE, "..", "cli"))
 from running import ROOT, SIDESTEP, Scratch, content, eventually  # noqa: E402
 
 PRODUCER = sys.argv.pop(1)
@@ -176,9 +176,17 @@ BUGS = [
         "broken",
         "gives no answer within 15.0 s",
         "--timeout",
-        "15",
+        "15000",
     ),
-    ("hangs async", "burst", "DL-16", "broken", "gives no answer within 15.0 s", "--timeout", "15"),
+    (
+        "hangs async",
+        "burst",
+        "DL-16",
+        "broken",
+        "gives no answer within 15.0 s",
+        "--timeout",
+        "15000",
+    ),
     ("empty-list-ends-the-process", "no-queue", "DL-16", "broken", "exited with 1"),
     ("crashes", "burst", "DL-16", "broken", "ended by signal 9"),
     ("closes-stdout", "burst", "DL-16", "broken", "closed its stdout"),
@@ -547,7 +555,7 @@ class Command(Checking):
         """Four sequences, without the troubles that take long."""
         return [
             "--random",
-            "1",
+            "4",
             "--jobs",
             "4",
             "--known-failures",
@@ -569,7 +577,7 @@ class Command(Checking):
         self.expect_good(*self.random_cases("one-busy"), *self.BUSY_IS_FINAL)
 
     def test_random_cases_accept_the_plain_client(self):
-        self.expect_good("--random", "20", "--seed", "7", "--jobs", "8", *client())
+        self.expect_good("--random", "16", "--time", "20", "--seed", "7", "--jobs", "8", *client())
         self.assertIn("random-7-7 is ", self.err)
 
     def test_wrong_options(self):
@@ -584,9 +592,7 @@ class Command(Checking):
             ("--random", "--random", "0"),
             ("--seed requires --random", "--seed", "1"),
             ("excludes", "--random", "1", "--only", "keys"),
-            ("excludes", "--only", "keys", "--rule", "strict"),
-            ("leave it out", "--rule", "delivery"),
-            ("need --rule", "--line-limit", "1"),
+            ("--rule", "--rule", "strict"),
             ("name the same file", "--html", self.path("junit.xml")),
             ("gone", "--cases", self.path("gone")),
             ("known", "--out", self.path("known/saved")),
@@ -622,7 +628,7 @@ class Command(Checking):
             *client(),
         )
         for words, text in (
-            ("add --rule", "{}"),
+            ("sidestep conform", "{}"),
             ("have no case", "[]"),
             ("own.json", "[{"),
             ("another case has this id", json.dumps(CASES[:1] * 2)),
@@ -635,7 +641,7 @@ class Command(Checking):
             "a module is missing", "--", "sh", "-c", "echo a module is missing >&2; exit 3"
         )
         self.assertIn("exited with 3", self.err)
-        self.expect_refused("flush its output", "--timeout", "1", "--", "sleep", "100")
+        self.expect_refused("flush its output", "--timeout", "1000", "--", "sleep", "100")
         self.expect_refused(
             "says ok, but no broker has the message",
             "--",

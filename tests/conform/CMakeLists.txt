@@ -1,10 +1,9 @@
-# Tests of the conformance kit. Each check must fail on a planted fault.
+# Tests of tools/conform. Each check must fail on a planted fault.
 
 add_executable(conform_test
   adapter_test.cpp
   compare_test.cpp
   describe_test.cpp
-  failures_test.cpp
   fixtures.cpp
   explain_test.cpp
   generate_test.cpp
@@ -26,8 +25,3 @@ gtest_discover_tests(conform_test PROPERTIES LABELS conform)
 
 add_executable(core_adapter adapters/core_adapter.cpp)
 target_link_libraries(core_adapter PRIVATE sidestep_conform sidestep_warnings)
-
-add_test(NAME conform.cli COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/cli_test.py $<TARGET_FILE:sidestep>)
-add_test(NAME conform.diff COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/diff_cli_test.py $<TARGET_FILE:sidestep>)
-add_test(NAME conform.send COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/send_cli_test.py $<TARGET_FILE:sidestep>)
-set_tests_properties(conform.cli conform.diff conform.send PROPERTIES LABELS conform)

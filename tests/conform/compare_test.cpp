@@ -52,14 +52,6 @@ TEST(Compare, ComparesTheListOfARouteOnlyIfTheAdapterExposesQueues) {
   EXPECT_NE(compare(list, core::None{}, hello_of({"cursor"})), std::nullopt);
 }
 
-TEST(Compare, IgnoresQueueIdsIfTheAdapterSelectsBrokers) {
-  Hello hello = hello_of({});
-  EXPECT_NE(compare(core::Chosen{{"a", 0}}, core::Chosen{{"a", 1}}, hello), std::nullopt);
-  hello.broker_only = true;
-  EXPECT_EQ(compare(core::Chosen{{"a", 0}}, core::Chosen{{"a", 1}}, hello), std::nullopt);
-  EXPECT_NE(compare(core::Chosen{{"a", 0}}, core::Chosen{{"b", 0}}, hello), std::nullopt);
-}
-
 TEST(Compare, ReturnsTheFirstDifference) {
   const std::vector<core::Outcome> expected = {core::Done{}, core::None{}, core::None{}};
   const std::vector<core::Outcome> got = {core::Done{}, core::Done{}, core::Waiting{}};

@@ -1,4 +1,4 @@
-// Text from adapters and files is safe for terminals, XML and HTML.
+// Text from adapters and files is safe for terminals and XML.
 #include "protocol/json/printable.h"
 
 #include <gtest/gtest.h>
@@ -52,33 +52,27 @@ TEST(Printable, ReplacesEachByteThatIsNotUtf8) {
   EXPECT_EQ(printable("\xE4\xB8"), bad + bad) << "incomplete";
 }
 
-TEST(Printable, ReportsAreWellFormedForAnyText) {
+TEST(Printable, JUnitIsWellFormedForAnyText) {
   const std::string odd("\x1b[31m\0<&>\xFF\xEF\xBF\xBF\x01", 14);
   std::vector<Case> cases = cases_with_trigger();
   cases[2].id = cases[2].why = cases[2].issue = odd;
   Report report;
-  report.adapters.push_back(hello_of({}));
-  report.adapters[0].name = report.adapters[0].version = odd;
+  report.hello = hello_of({});
+  report.hello.name = report.hello.version = odd;
   for (const Case& c : cases) {
     report.cases.push_back({});
     report.cases.back().original = &c;
-    report.cases.back().rule = "5.2.0";
     report.cases.back().status = &c == &cases[0] ? CaseStatus::skipped : CaseStatus::failed;
     report.cases.back().reason = odd;
   }
   report.incidents = report.stale = {odd};
   write_junit(report, testing::TempDir() + "odd.xml");
-  write_html(report, testing::TempDir() + "odd.html");
-  for (const char* file : {"odd.xml", "odd.html"}) {
-    pugi::xml_document document;
-    ASSERT_TRUE(document.load_file((testing::TempDir() + file).c_str(),
-                                   pugi::parse_default | pugi::parse_doctype))
-        << file;
-    std::ostringstream saved;
-    document.save(saved);
-    EXPECT_EQ(printable(saved.str()), saved.str()) << file;
-    EXPECT_NE(saved.str().find("\\x1b[31m\\x00&lt;&amp;"), std::string::npos) << saved.str();
-  }
+  pugi::xml_document document;
+  ASSERT_TRUE(document.load_file((testing::TempDir() + "odd.xml").c_str()));
+  std::ostringstream saved;
+  document.save(saved);
+  EXPECT_EQ(printable(saved.str()), saved.str());
+  EXPECT_NE(saved.str().find("\\x1b[31m\\x00&lt;&amp;"), std::string::npos) << saved.str();
 }
 
 }  // namespace

@@ -1,12 +1,11 @@
-# The simulator: each of its parts alone, then whole runs; and the command line.
+# The simulator: each of its parts alone, then whole runs.
 
 add_executable(simulator_test broker_test.cpp comparison_test.cpp rivals_test.cpp scenario_test.cpp simulate_test.cpp statistics_test.cpp)
 target_compile_definitions(simulator_test PRIVATE SCENARIOS="${PROJECT_SOURCE_DIR}/tools/simulator/scenarios")
 target_link_libraries(simulator_test PRIVATE sidestep::simulator GTest::gtest_main sidestep_warnings)
 gtest_discover_tests(simulator_test PROPERTIES LABELS simulator)
 
-add_test(NAME simulator.cli COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/cli_test.py $<TARGET_FILE:sidestep>)
 add_test(NAME simulator.load COMMAND Python3::Interpreter -B ${PROJECT_SOURCE_DIR}/scripts/simulator/load.py $<TARGET_FILE:sidestep>)
 add_test(NAME simulator.page COMMAND Python3::Interpreter -B ${PROJECT_SOURCE_DIR}/scripts/lint/readme.py ${PROJECT_SOURCE_DIR}
   --page docs/simulator.md --bin $<TARGET_FILE_DIR:sidestep>)
-set_tests_properties(simulator.cli simulator.load simulator.page PROPERTIES LABELS simulator)
+set_tests_properties(simulator.load simulator.page PROPERTIES LABELS simulator)

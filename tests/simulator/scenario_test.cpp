@@ -5,8 +5,8 @@
 
 #include <filesystem>
 
-#include "conform/json/json_form.h"
 #include "core/strict/codes.h"
+#include "protocol/json/parse.h"
 #include "simulator/client.h"
 #include "simulator/random_scenario.h"
 
@@ -16,7 +16,7 @@ namespace {
 std::string error_of(const std::string& text) {
   try {
     read_scenario(text);
-  } catch (const conform::FormError& error) {
+  } catch (const FormError& error) {
     return error.what();
   }
   return "no error";
@@ -160,9 +160,9 @@ TEST(ClientConfig, JavaClosesAfterATimeoutFromRelease491) {
 TEST(ClientConfig, IsNamedAfterItsRule) {
   EXPECT_TRUE(client_named("5.5.0").settings.latency_switch);
   EXPECT_FALSE(client_named("5.5.0-off").settings.latency_switch);
-  EXPECT_EQ(client_named("strict-off").rule, "round-robin");
-  EXPECT_THROW(client_named("5.5"), conform::FormError);
-  EXPECT_THROW(client_named("kafka-off"), conform::FormError);
+  EXPECT_THROW(client_named("strict-off"), FormError);
+  EXPECT_THROW(client_named("5.5"), FormError);
+  EXPECT_THROW(client_named("kafka-off"), FormError);
 }
 
 }  // namespace

@@ -67,7 +67,7 @@ TEST(Simulation, EveryClientGetsTheSameLoad) {
 }
 
 TEST(Simulation, NothingFailsWithoutTrouble) {
-  for (const char* client : {"strict", "strict-off", "5.5.0", "5.5.0-off", "4.0.0"}) {
+  for (const char* client : {"strict", "round-robin", "5.5.0", "5.5.0-off", "4.0.0"}) {
     const Summary summary = summary_of(scenario_with({}), client);
     EXPECT_EQ(summary.failed, 0) << client;
     EXPECT_EQ(summary.attempts, summary.messages) << client;

@@ -1,4 +1,5 @@
-# `sidestep check -- COMMAND`: plays a cluster around any client, and judges what its users would see. Spec: spec/check.md.
+# `sidestep check -- COMMAND`: plays a cluster around any client, and judges what its users would
+# see. Spec: spec/check.md.
 
 add_library(sidestep_check STATIC
   case.cpp
@@ -16,4 +17,6 @@ add_library(sidestep_check STATIC
   servers/tls.cpp)
 target_compile_options(sidestep_check PRIVATE $<$<CONFIG:Release>:-O1>)  # the check mostly waits
 target_include_directories(sidestep_check SYSTEM PRIVATE ${NGHTTP2_INCLUDE} ${PROTOZERO_INCLUDE})
-target_link_libraries(sidestep_check PUBLIC sidestep_conform PRIVATE sidestep_test_cluster pugixml OpenSSL::SSL ${NGHTTP2_LIBRARY} sidestep_warnings)
+target_link_libraries(sidestep_check
+  PUBLIC sidestep_support
+  PRIVATE sidestep_test_cluster pugixml OpenSSL::SSL ${NGHTTP2_LIBRARY} sidestep_warnings)

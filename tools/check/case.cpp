@@ -4,7 +4,7 @@
 #include <boost/json/serialize.hpp>
 #include <set>
 
-#include "conform/json/form.h"
+#include "support/form.h"
 #include "support/json_document.h"
 #include "support/text.h"
 
@@ -16,7 +16,7 @@ using check::Role;
 using check::State;
 
 template <>
-inline constexpr auto conform::kWords<State> = std::to_array<Word<State>>({
+inline constexpr auto kWords<State> = std::to_array<Word<State>>({
     {State::healthy, "healthy"},
     {State::killed, "killed"},
     {State::frozen, "frozen"},
@@ -29,10 +29,10 @@ inline constexpr auto conform::kWords<State> = std::to_array<Word<State>>({
     {State::loses_answers, "loses_answers"},
 });
 template <>
-inline constexpr auto conform::kWords<Role> = std::to_array<Word<Role>>(
+inline constexpr auto kWords<Role> = std::to_array<Word<Role>>(
     {{Role::master, "master"}, {Role::read_only, "read_only"}, {Role::slave, "slave"}});
 template <>
-inline constexpr auto conform::kWords<Expect> = std::to_array<Word<Expect>>({
+inline constexpr auto kWords<Expect> = std::to_array<Word<Expect>>({
     {Expect::stored, "stored"},
     {Expect::quick, "quick"},
     {Expect::one_copy, "one_copy"},
@@ -43,11 +43,10 @@ inline constexpr auto conform::kWords<Expect> = std::to_array<Word<Expect>>({
     {Expect::clear_error, "clear_error"},
 });
 template <>
-inline constexpr auto conform::kWords<Grade> =
-    std::to_array<Word<Grade>>({{Grade::good, "good"},
-                                {Grade::not_judged, "not judged"},
-                                {Grade::weak, "weak"},
-                                {Grade::broken, "broken"}});
+inline constexpr auto kWords<Grade> = std::to_array<Word<Grade>>({{Grade::good, "good"},
+                                                                  {Grade::not_judged, "not judged"},
+                                                                  {Grade::weak, "weak"},
+                                                                  {Grade::broken, "broken"}});
 
 template <>
 struct Members<check::RouteEntry> {
@@ -247,13 +246,13 @@ struct sidestep::Form<sidestep::check::Step> {
 
 namespace sidestep::check {
 
-std::vector<Case> read_cases(const std::vector<conform::TextFile>& files) {
+std::vector<Case> read_cases(const std::vector<support::TextFile>& files) {
   std::vector<Case> cases;
-  for (const conform::TextFile& file : files) {
+  for (const support::TextFile& file : files) {
     try {
       const json::value document = support::parse_document(file.text);
       if (!document.is_array())
-        reject("", "must be an array of cases. For the cases of `sidestep diff`, add --rule");
+        reject("", "must be an array of cases. For a vector file, use: sidestep conform");
       for (Case& c : Form<std::vector<Case>>::read(document, "")) {
         require_names({c.id}, "id");
         if (std::ranges::count(cases, c.id, &Case::id) > 0)
@@ -277,9 +276,9 @@ std::string write_case(const Case& c) {
   return json::serialize(Form<std::vector<Case>>::write({c})) + "\n";
 }
 
-std::string word(State state) { return std::string(conform::word(state)); }
+std::string word(State state) { return std::string(sidestep::word(state)); }
 
-std::string word(Grade grade) { return std::string(conform::word(grade)); }
+std::string word(Grade grade) { return std::string(sidestep::word(grade)); }
 
 std::string describe(State state) {
   switch (state) {

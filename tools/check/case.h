@@ -9,7 +9,8 @@
 #include <variant>
 #include <vector>
 
-#include "conform/json/vectors.h"
+#include "core/event.h"
+#include "support/files.h"
 
 namespace sidestep::check {
 
@@ -107,7 +108,7 @@ struct Case {
 inline constexpr Millis kSoon = 40000, kPatience = 65000;
 
 /// Throws FormError that names the file and the invalid part.
-std::vector<Case> read_cases(const std::vector<conform::TextFile>& files);
+std::vector<Case> read_cases(const std::vector<support::TextFile>& files);
 /// The text of a file with this case.
 std::string write_case(const Case& c);
 

@@ -2,6 +2,7 @@
 // false alarms".
 #pragma once
 
+#include <chrono>
 #include <functional>
 #include <stdexcept>
 
@@ -50,10 +51,15 @@ class Check {
   bool is_grpc_ = false;
 };
 
-/// Plays random sequences of troubles, and begins no further one after `seconds`. Returns the
-/// shortest form of the first failure, or one verdict for all. A trouble is left out if its case
-/// `one-STATE` is in `known_failures`.
-Verdict check_at_random(const Check& check, std::uint64_t seed, std::int32_t seconds,
+struct RandomOptions {
+  std::uint64_t seed = 1;
+  std::uint64_t sequences = 0;
+  std::optional<std::chrono::seconds> time;  ///< no sequence begins after this time
+};
+
+/// Plays random sequences of troubles. Returns the shortest form of the first failure, or one
+/// verdict for all. A trouble is left out if its case `one-STATE` is in `known_failures`.
+Verdict check_at_random(const Check& check, const RandomOptions& options,
                         const std::set<std::string>& known_failures);
 
 }  // namespace sidestep::check

@@ -74,19 +74,21 @@ Verdict shrink(const Check& check, Episodes episodes, Verdict failure) {
 
 }  // namespace
 
-Verdict check_at_random(const Check& check, std::uint64_t seed, std::int32_t seconds,
+Verdict check_at_random(const Check& check, const RandomOptions& options,
                         const std::set<std::string>& known_failures) {
   std::vector<State> troubles{State::killed, State::frozen,      State::grey,  State::slow,
                               State::busy,   State::unavailable, State::resets};
   std::erase_if(troubles,
                 [&](State state) { return known_failures.contains("one-" + word(state)); });
   troubles.push_back(State::healthy);
-  const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(seconds);
+  const std::uint64_t seed = options.seed;
+  const auto begin = std::chrono::steady_clock::now();
   std::mutex mutex;
   // by number, so that a seed gives the same report each time
   std::map<std::size_t, std::pair<Episodes, Verdict>> failures;
   std::size_t good = 0, not_judged = 0;
   check.in_parallel([&](std::size_t n) {
+    if (n >= options.sequences) return false;
     support::SeededRandom random(seed, n);
     const Episodes episodes = random_episodes(random, troubles);
     const Verdict verdict =
@@ -95,7 +97,8 @@ Verdict check_at_random(const Check& check, std::uint64_t seed, std::int32_t sec
     check.options().progress(verdict.played.id + " is " + word(verdict.judgement.grade));
     if (verdict.has_failed()) failures[n] = {episodes, verdict};
     ++(verdict.judgement.grade == Grade::not_judged ? not_judged : good);
-    return failures.empty() && std::chrono::steady_clock::now() < deadline;
+    const bool has_time = !options.time || std::chrono::steady_clock::now() - begin < *options.time;
+    return failures.empty() && has_time;
   });
   if (!failures.empty())
     return shrink(check, failures.begin()->second.first, failures.begin()->second.second);

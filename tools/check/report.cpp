@@ -1,11 +1,10 @@
 #include "check/report.h"
 
 #include <filesystem>
-#include <pugixml.hpp>
 #include <sstream>
 
-#include "conform/report/markdown.h"
 #include "protocol/json/printable.h"
+#include "support/junit.h"
 #include "support/text.h"
 
 namespace sidestep::check {
@@ -29,6 +28,35 @@ std::string explanation_of(const Report& report, const Verdict& failure) {
 
 std::string stale_words(const std::string& id) {
   return id + " is good now; remove it from the known failures";
+}
+
+/// bytes; GitHub refuses a comment of more than 65,536 characters
+constexpr std::size_t kLongestBlock = 4000;
+
+/// A block of text between fences that are longer than any in it.
+std::string fenced(const std::string& text) {
+  std::string fence = "```";
+  while (text.find(fence) != std::string::npos) fence += '`';
+  return fence + "text\n" + text + "\n" + fence + "\n";
+}
+
+/// On one line, so that every character shows itself.
+std::string in_markdown(const std::string& text) {
+  std::string out;
+  for (const char c : in_brief(text, 300)) {
+    if (std::string_view("\\`*_[]<>#|~&").find(c) != std::string_view::npos) out += '\\';
+    out += c;
+  }
+  return out;
+}
+
+/// A block that a reader can open.
+std::string foldable(const std::string& title, const std::string& text) {
+  const std::string whole = printable(text);
+  return "\n<details><summary>" + title + "</summary>\n\n" +
+         fenced(whole.size() > kLongestBlock ? printable(whole.substr(0, kLongestBlock)) + "…"
+                                             : whole) +
+         "\n</details>\n";
 }
 
 }  // namespace
@@ -77,13 +105,9 @@ std::string Report::story(const Verdict& failure) const {
 }
 
 std::string Report::requirement(const std::string& id) const {
-  const std::string mark = "\n- **" + id + "** MUST: ";
-  const std::size_t at = specification.find(mark);
-  if (at == std::string::npos) return "";
-  const std::size_t begin = at + mark.size(), end = std::min(specification.find("\n- **", begin),
-                                                             specification.find("\n#", begin));
-  const std::string paragraph = specification.substr(begin, end - begin);
-  return paragraph.substr(0, paragraph.find_last_not_of('\n') + 1);
+  constexpr std::string_view kMust = "MUST: ";
+  const std::string paragraph = support::requirement_in(specification, id);
+  return paragraph.starts_with(kMust) ? paragraph.substr(kMust.size()) : "";
 }
 
 std::string Report::demand(const std::string& id) const {
@@ -112,46 +136,30 @@ std::string report_text(const Report& report) {
 }
 
 void write_junit(const Report& report, const std::string& file) {
-  const auto set = [](pugi::xml_node node, const char* name, const std::string& text) {
-    node.append_attribute(name) = printable(text).c_str();
-    return node;
-  };
-  pugi::xml_document document;
-  const pugi::xml_node suite = set(
-      set(document.append_child("testsuites"), "name", "sidestep check").append_child("testsuite"),
-      "name", "check");
+  std::vector<support::JUnitTest> tests;
   for (const Verdict& verdict : report.verdicts) {
     const Judgement& judgement = verdict.judgement;
-    pugi::xml_node test =
-        set(set(pugi::xml_node(suite).append_child("testcase"), "classname", "check"), "name",
-            verdict.played.id);
-    pugi::xml_node properties = test.append_child("properties");
-    for (const auto& [name, value] : {std::pair{"title", verdict.played.title},
-                                      {"grade", word(judgement.grade)},
-                                      {"figures", judgement.figures},
-                                      {"requirement", judgement.requirement},
-                                      {"protocol", report.is_grpc ? "gRPC" : "remoting"}})
-      set(set(properties.append_child("property"), "name", name), "value", value);
-    if (judgement.grade == Grade::not_judged || report.is_known(verdict))
-      set(test.append_child("skipped"), "message",
-          grade_of(report, verdict) + ": " + judgement.figures);
-    else if (verdict.has_failed())
-      set(test.append_child("failure"), "message", word(judgement.grade) + ": " + judgement.figures)
-          .text() = printable(explanation_of(report, verdict)).c_str();
-    else if (report.known_failures.contains(verdict.played.id))
-      set(test.append_child("failure"), "message", stale_words(verdict.played.id));
+    support::JUnitTest test{"check", verdict.played.id};
+    test.properties = {{"title", verdict.played.title},
+                       {"grade", word(judgement.grade)},
+                       {"figures", judgement.figures},
+                       {"requirement", judgement.requirement},
+                       {"protocol", report.is_grpc ? "gRPC" : "remoting"}};
+    const std::string result = grade_of(report, verdict) + ": " + judgement.figures;
+    if (judgement.grade == Grade::not_judged || report.is_known(verdict)) {
+      test.skipped = result;
+    } else if (verdict.has_failed()) {
+      test.failure = result;
+      test.details = explanation_of(report, verdict);
+    } else if (report.known_failures.contains(verdict.played.id)) {
+      test.failure = stale_words(verdict.played.id);
+    }
+    tests.push_back(std::move(test));
   }
-  for (const auto& [name, path] : {std::pair{"tests", "testcase"},
-                                   {"failures", "testcase/failure"},
-                                   {"skipped", "testcase/skipped"}})
-    set(suite, name, std::to_string(suite.select_nodes(path).size()));
-  std::ostringstream text;
-  document.save(text, "  ");
-  conform::write_text(text.str(), file);
+  support::write_junit("sidestep check", tests, file);
 }
 
 void write_markdown(const Report& report, const std::string& file) {
-  using conform::in_markdown;
   std::string text = "### " + in_markdown(report.command) + ": " + report.summary() +
                      "\n\n| grade | case | figures |\n|---|---|---|\n";
   for (const Verdict& verdict : report.verdicts)
@@ -160,9 +168,9 @@ void write_markdown(const Report& report, const std::string& file) {
   for (const std::string& id : report.stale()) text += "\n" + stale_words(id) + "\n";
   for (const Verdict* failure : report.failures())
     if (!report.is_known(*failure))
-      text += conform::foldable(word(failure->judgement.grade) + ": " + failure->played.id,
-                                explanation_of(report, *failure));
-  conform::write_text(text, file);
+      text += foldable(word(failure->judgement.grade) + ": " + failure->played.id,
+                       explanation_of(report, *failure));
+  support::write_file(file, text);
 }
 
 std::vector<std::string> save_failures(const Report& report, const std::string& folder) {
@@ -170,10 +178,8 @@ std::vector<std::string> save_failures(const Report& report, const std::string& 
   for (const Verdict* failure : report.failures()) {
     if (report.is_known(*failure)) continue;
     std::filesystem::create_directories(folder);
-    conform::write_text(
-        write_case(failure->played),
-        files.emplace_back(
-            (std::filesystem::path(folder) / (failure->played.id + ".json")).string()));
+    files.push_back((std::filesystem::path(folder) / (failure->played.id + ".json")).string());
+    support::write_file(files.back(), write_case(failure->played));
   }
   return files;
 }

@@ -1,13 +1,64 @@
 // The report as one HTML page. It draws each case on a time line.
+#include <pugixml.hpp>
 #include <regex>
+#include <sstream>
 
 #include "check/report.h"
-#include "conform/report/page.h"
+#include "protocol/json/printable.h"
 
 namespace sidestep::check {
 namespace {
 
-using conform::add_text;
+/// Without < > and &, which a browser does not unescape in a style sheet.
+constexpr const char* kStyle = R"(
+:root { color-scheme: light dark; --text: #1c2430; --page: #fff; --line: #cdd3dc; --good: #146c2e;
+  --bad: #a01515; --skipped: #6b5800; --up: #e4f4e8; --silent: #e3e5ea; --busy: #fdeec4; }
+@media (prefers-color-scheme: dark) {
+  :root { --text: #e4e8ee; --page: #14181e; --line: #414a57; --good: #7fd497; --bad: #ff9c92;
+    --skipped: #e3c95b; --up: #173523; --silent: #343a44; --busy: #473a10; }
+}
+body { font: 16px/1.5 system-ui, sans-serif; max-width: 60rem; margin: 2rem auto; padding: 0 1rem;
+  color: var(--text); background: var(--page); }
+h1 { font-size: 1.6rem; } h2 { font-size: 1.2rem; margin: 2.2rem 0 .4rem; } p { margin: .4rem 0; }
+table { border-collapse: collapse; display: block; overflow-x: auto; }
+td { padding: .25rem .8rem; border-bottom: 1px solid var(--line); }
+.good { color: var(--good); } .bad { color: var(--bad); } .skipped { color: var(--skipped); }
+details { border: 1px solid var(--line); border-radius: .4rem; padding: .5rem .9rem;
+  margin: .6rem 0; }
+summary { cursor: pointer; } a { color: inherit; }
+pre { white-space: pre-wrap; overflow-wrap: anywhere; font: 14px/1.45 ui-monospace, monospace; }
+.words { overflow-wrap: anywhere; } .scrolls { overflow-x: auto; }
+svg { width: 100%; min-width: 40rem; font-size: 13px; } svg text { fill: var(--text); }
+svg .lane { fill: var(--up); } svg .trouble { fill: var(--busy); }
+svg .absent { fill: var(--silent); } svg .warm-up { fill: var(--line); }
+svg .good { fill: var(--good); } svg .bad { fill: var(--bad); }
+)";
+
+/// Appends an element with text of any origin. `style` is a class of kStyle.
+pugi::xml_node add_text(pugi::xml_node parent, const char* tag, const std::string& text,
+                        const char* style = nullptr) {
+  pugi::xml_node node = parent.append_child(tag);
+  if (style != nullptr) node.append_attribute("class") = style;
+  node.append_child(pugi::node_pcdata).set_value(printable(text).c_str());
+  return node;
+}
+
+/// Returns the body, which has `title` as its heading.
+pugi::xml_node begin_page(pugi::xml_document& document, const std::string& title) {
+  document.append_child(pugi::node_doctype).set_value("html");
+  pugi::xml_node html = document.append_child("html");
+  html.append_attribute("lang") = "en";
+  pugi::xml_node head = html.append_child("head");
+  head.append_child("meta").append_attribute("charset") = "utf-8";
+  pugi::xml_node viewport = head.append_child("meta");
+  viewport.append_attribute("name") = "viewport";
+  viewport.append_attribute("content") = "width=device-width, initial-scale=1";
+  add_text(head, "title", "sidestep: " + title);
+  add_text(head, "style", kStyle);
+  pugi::xml_node body = html.append_child("body");
+  add_text(body, "h1", title);
+  return body;
+}
 
 /// A lane for each server, and one for the sends.
 class TimeLine {
@@ -147,10 +198,10 @@ void add_case(pugi::xml_node body, const Report& report, const Verdict& verdict,
 }  // namespace
 
 void write_html(const Report& report, const std::string& file) {
-  conform::Page page(report.summary());
-  pugi::xml_node body = page.body();
+  pugi::xml_document document;
+  pugi::xml_node body = begin_page(document, report.summary());
   add_text(body, "pre", report.command + (report.is_grpc ? " (gRPC)" : " (remoting)"));
-  pugi::xml_node table = add_text(body, "table", "", "texts");
+  pugi::xml_node table = body.append_child("table");
   for (const Verdict& verdict : report.verdicts) {
     pugi::xml_node row = table.append_child("tr");
     add_text(row, "td", word(verdict.judgement.grade), style_of(verdict.judgement.grade));
@@ -172,7 +223,9 @@ void write_html(const Report& report, const std::string& file) {
   if (!cited.empty()) add_text(body, "h2", "The rule of sidestep");
   for (const std::string& id : cited)
     add_text(body, "pre", id + ": " + report.requirement(id)).append_attribute("id") = id.c_str();
-  page.save(file);
+  std::ostringstream text;
+  document.save(text, "", pugi::format_raw | pugi::format_no_declaration);
+  support::write_file(file, text.str());
 }
 
 }  // namespace sidestep::check

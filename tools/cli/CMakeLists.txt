@@ -3,28 +3,25 @@ include(${PROJECT_SOURCE_DIR}/scripts/cmake/embed.cmake)
 
 add_executable(sidestep
   access_options.cpp
-  adapter_command.cpp
   check_command.cpp
-  choice_tables.cpp
+  conform_command.cpp
   demo_command.cpp
-  diff_command.cpp
   explain_command.cpp
-  interrupt.cpp
-  main.cpp
-  printable_stream.cpp
   list_command.cpp
-  progress.cpp
-  replay_command.cpp
+  main.cpp
+  options.cpp
   send_command.cpp
   send_tally.cpp
   serve_command.cpp
   serve_control.cpp
   simulate_command.cpp
-  vector_source.cpp
-  vectors_command.cpp)
+  terminal.cpp)
 embed(sidestep built_in_vectors ${PROJECT_SOURCE_DIR}/spec/vectors/*.json)
 embed(sidestep built_in_scenarios ${PROJECT_SOURCE_DIR}/tools/simulator/scenarios/*.json)
-embed(sidestep built_in_delivery_cases ${PROJECT_SOURCE_DIR}/tools/check/cases.json)
+embed(sidestep built_in_check_cases ${PROJECT_SOURCE_DIR}/tools/check/cases.json)
 embed(sidestep built_in_pages ${PROJECT_SOURCE_DIR}/spec/*.md ${PROJECT_SOURCE_DIR}/spec/*/*.md)
+embed(sidestep built_in_properties_page ${PROJECT_SOURCE_DIR}/docs/properties.md)
 target_compile_definitions(sidestep PRIVATE SIDESTEP_VERSION="${PROJECT_VERSION}")
-target_link_libraries(sidestep PRIVATE sidestep_conform sidestep_check sidestep_simulator sidestep_test_cluster CLI11::CLI11 sidestep_warnings)
+target_link_libraries(sidestep PRIVATE
+  sidestep_conform sidestep_check sidestep_simulator sidestep_test_cluster
+  CLI11::CLI11 sidestep_warnings)

@@ -6,7 +6,7 @@
 #include <fstream>
 #include <stdexcept>
 
-#include "cli/repeated_option.h"
+#include "cli/options.h"
 
 namespace sidestep::cli {
 namespace {
@@ -64,14 +64,12 @@ void AccessArguments::apply(producer::Settings& settings) const {
 
 void add_access_options(CLI::App& command, AccessArguments& arguments) {
   command
-      .add_option(
-          "--credentials", arguments.credentials,
-          "a file with the lines accessKey: … and secretKey: … for servers with access control")
+      .add_option("--credentials", arguments.credentials,
+                  "a file with the lines accessKey: … and secretKey: …")
       ->check(not_empty())
       ->type_name("FILE");
-  add_repeated(
-      command, "--broker-address", arguments.broker_addresses,
-      "connect to TO if a route names the broker address FROM; each a host:port, or only a host")
+  add_repeated(command, "--broker-address", arguments.broker_addresses,
+               "connect to TO instead of FROM; each is host or host:port")
       ->type_name("FROM=TO");
   const auto tls = command.add_flag("--tls", arguments.encrypted, "encrypt all connections");
   const auto file = [&](const char* name, std::string& value, const char* description) {

@@ -2,15 +2,24 @@
 // (scripts/cmake/embed.cmake).
 #pragma once
 
+#include <string>
 #include <vector>
 
-#include "conform/json/vectors.h"
+#include "support/files.h"
 
 namespace sidestep::cli {
 
-std::vector<conform::TextFile> built_in_vectors();  ///< spec/vectors, with their schema
-std::vector<conform::TextFile> built_in_scenarios();
-std::vector<conform::TextFile> built_in_delivery_cases();
-std::vector<conform::TextFile> built_in_pages();  ///< spec/*.md
+std::vector<support::TextFile> built_in_vectors();  ///< spec/vectors, with their schema
+std::vector<support::TextFile> built_in_scenarios();
+std::vector<support::TextFile> built_in_check_cases();
+std::vector<support::TextFile> built_in_pages();  ///< of spec/
+std::vector<support::TextFile> built_in_properties_page();
+
+/// The pages of spec/ as one text.
+inline std::string specification() {
+  std::string text;
+  for (const support::TextFile& page : built_in_pages()) text += "\n" + page.text;
+  return text;
+}
 
 }  // namespace sidestep::cli

@@ -14,11 +14,9 @@ inline constexpr int kExitFailure = 1;  ///< the port does not conform, or there
 inline constexpr int kExitCouldNotRun = 2;
 
 void add_check(CLI::App& app, int& exit_code);
-void add_diff(CLI::App& app, int& exit_code);
+void add_conform(CLI::App& app, int& exit_code);
 void add_explain(CLI::App& app, int& exit_code);
-void add_replay(CLI::App& app, int& exit_code);
-void add_rules(CLI::App& app, int& exit_code);
-void add_vectors(CLI::App& app, int& exit_code);
+void add_list(CLI::App& app, int& exit_code);
 void add_send(CLI::App& app, int& exit_code);
 void add_demo(CLI::App& app, int& exit_code);
 void add_serve(CLI::App& app, int& exit_code);

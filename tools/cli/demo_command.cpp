@@ -1,4 +1,4 @@
-// sidestep demo: traffic leaves a slow broker and returns. Uses the embedded servers.
+// sidestep demo: traffic leaves a slow broker and returns. Uses the test cluster.
 #include <CLI/CLI.hpp>
 #include <chrono>
 #include <iostream>
@@ -8,8 +8,8 @@
 #include <thread>
 
 #include "cli/commands.h"
-#include "cli/interrupt.h"
-#include "cli/rule_option.h"
+#include "cli/options.h"
+#include "cli/terminal.h"
 #include "producer/producer.h"
 #include "support/text.h"
 #include "test_cluster/cluster.h"
@@ -89,7 +89,8 @@ int run_demo(producer::Settings settings) {
   settings.name_servers = servers.name_servers();
   // The isolations of a Java release are shorter than usual here, so that the traffic returns
   // within the demo.
-  if (settings.rule != "strict") settings.latency_table = core::LatencyTable{{100}, {2000}};
+  if (!core::find_rule(settings.rule)->strict())
+    settings.latency_table = core::LatencyTable{{100}, {2000}};
   CountsBySecond seconds;
   std::vector<std::vector<std::string>> rows{
       {"from", "what happens", "a", "b", "c", "failed", "slowest"}};
@@ -114,10 +115,9 @@ int run_demo(producer::Settings settings) {
 }  // namespace
 
 void add_demo(CLI::App& app, int& exit_code) {
-  CLI::App* command = app.add_subcommand(
-      "demo", "Watch traffic leave a slow broker and return, on three local test brokers");
+  CLI::App* command = app.add_subcommand("demo", "Watch traffic leave a slow broker and return");
   const auto settings = std::make_shared<producer::Settings>();
-  add_rule_option(*command, *settings);
+  add_rule(*command, *settings);
   command->callback([settings, &exit_code] { exit_code = run_demo(*settings); });
 }
 

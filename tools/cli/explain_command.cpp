@@ -1,46 +1,85 @@
-// sidestep explain: explains a case step by step.
-#include <CLI/CLI.hpp>
+// sidestep explain: explains a trace, a file of cases, or anything that has an id.
 #include <algorithm>
 #include <filesystem>
 #include <iostream>
 #include <memory>
 
+#include "check/case.h"
+#include "cli/built_in.h"
 #include "cli/commands.h"
-#include "cli/repeated_option.h"
-#include "cli/rule_named.h"
-#include "cli/vector_source.h"
+#include "cli/options.h"
+#include "cli/scenarios.h"
+#include "cli/terminal.h"
+#include "conform/json/trace.h"
+#include "conform/json/vectors.h"
+#include "conform/properties.h"
+#include "conform/report/describe.h"
 #include "conform/report/explain.h"
+#include "conform/report/failure.h"
+#include "core/executor.h"
+#include "support/text.h"
 
 namespace sidestep::cli {
 namespace {
 
+constexpr const char* kExplainFooter =
+    R"(A vector is played step by step: what each probe saw, which requirement decided, where rules
+differ. A trace is compared with the rule, and the first broken property is named.
+
+Examples: sidestep explain ST-14
+          sidestep explain one-killed
+          sidestep explain run.trace
+
+Exit code: 0 explained; 1 the rule differs from the trace or the vector, or a trace of strict
+breaks a property; 2 nothing could be explained.)";
+
 struct ExplainArguments {
   std::string subject;
-  std::vector<std::string> rules;
-  VectorSource source;
+  std::vector<std::string> rules, vectors;
+  std::uint64_t seed = 1;
 };
 
-/// Whether the user means a file, existing or not. Ids of cases may contain a slash, but do not end
-/// like a vector file.
-bool names_a_file(const std::string& subject) {
-  std::error_code error;
-  return subject.ends_with(".json") || (std::filesystem::exists(subject, error) &&
-                                        !std::filesystem::is_directory(subject, error));
+void print_difference(const std::string& where, const core::Event& event,
+                      const conform::Difference& difference) {
+  std::cout << where << ", at event " << difference.event + 1 << " (" << conform::describe(event)
+            << "):\n"
+            << support::join(conform::difference_lines(difference), "\n") << "\n";
 }
 
-/// The cases of a file, or the case with this id.
-std::vector<conform::Case> cases_of(const ExplainArguments& arguments) {
-  if (names_a_file(arguments.subject)) {
-    std::vector<conform::Case> cases = conform::load_cases(arguments.subject);
-    if (cases.empty()) throw conform::FormError(arguments.subject + ": contains no case");
-    return cases;
+/// Compares the core with every step of a trace. Prints only the first difference: later ones may
+/// be its consequences. `other`: the rule that executes the trace; nullptr: the one that wrote it.
+int explain_trace(const std::string& file, const core::Rule* other) {
+  conform::TraceReader trace(file);
+  const core::Rule& rule = other ? *other : trace.rule();
+  core::Executor executor(rule, trace.settings());
+  conform::PropertyCheck properties(trace.rule(), trace.settings());
+  std::size_t events = 0, differences = 0;
+  Progress progress;
+  while (const auto step = trace.next()) {
+    std::vector<std::string> isolated;
+    // After a difference, the core no longer knows which brokers the producer had isolated.
+    const bool knows_state = differences == 0 && &rule == &trace.rule();
+    const core::Outcome got = executor.step(step->event, knows_state ? &isolated : nullptr);
+    properties.step(step->event, step->outcome, isolated);
+    if (got != step->outcome && ++differences == 1)
+      print_difference(file + ", " + std::string(rule.name), step->event,
+                       {events, "", got, step->outcome});
+    if (++events % 65536 == 0) progress.print([&] { return std::to_string(events) + " events"; });
   }
-  std::vector<conform::Case> all = arguments.source.load();
-  std::erase_if(all, [&](const conform::Case& c) { return c.id != arguments.subject; });
-  if (all.empty())
-    throw conform::FormError(arguments.subject +
-                             ": neither a file nor the id of a case; see: sidestep vectors list");
-  return all;
+  if (events == 0) throw FormError("the trace has no events, so nothing was compared");
+  // The Java releases lack most properties, so there a broken one is no failure.
+  const bool is_broken = !properties.first_broken().empty();
+  if (is_broken) {
+    std::cout << file;
+    if (!trace.rule().strict())
+      std::cout << ", which follows Java " << trace.rule().name << " with its weaknesses";
+    std::cout << ": " << properties.first_broken() << "\n";
+  }
+  if (!trace.is_complete())
+    std::cout << file << ": the end mark is missing, so the trace may be incomplete\n";
+  std::cout << support::counted(events, "event") << ", "
+            << support::counted(differences, "difference") << "\n";
+  return differences > 0 || (is_broken && trace.rule().strict()) ? kExitFailure : kExitSuccess;
 }
 
 /// The rules in `names`. Without names one rule of each expectation, and without expectations
@@ -51,38 +90,138 @@ std::vector<const core::Rule*> rules_for(const conform::Case& c, std::vector<std
       if (!expectation.rules.empty()) names.push_back(expectation.rules.front());
   if (names.empty()) names.emplace_back("strict");
   std::vector<const core::Rule*> rules;
-  for (const std::string& name : names) rules.push_back(&rule_named(name));
+  for (const std::string& name : names) rules.push_back(&rule_for_cases(name));
   return rules;
 }
 
-void run_explain(const ExplainArguments& arguments) {
-  bool first = true;
-  for (const conform::Case& c : cases_of(arguments)) {
-    std::cout << (first ? "" : "\n") << conform::explain(c, rules_for(c, arguments.rules));
-    first = false;
+/// Prints each expectation of the case that the core does not meet. False: there is one.
+bool meets_expectations(const conform::Case& c) {
+  conform::Hello exposes_all;
+  exposes_all.exposes = {"queues", "cursor", "items", "pick"};
+  bool meets_all = true;
+  for (const conform::Expectation& expectation : c.expect) {
+    for (const std::string& rule : expectation.rules) {
+      const std::vector<core::Outcome> got = core::run(rule_for_cases(rule), c.settings, c.events);
+      const auto difference = conform::first_difference(expectation.outcomes, got, exposes_all);
+      if (!difference) continue;
+      print_difference(c.id + ", " + rule, c.events[difference->event], *difference);
+      meets_all = false;
+    }
   }
+  return meets_all;
+}
+
+int explain_vectors(const std::vector<conform::Case>& cases, const ExplainArguments& arguments) {
+  int exit_code = kExitSuccess;
+  for (const conform::Case& c : cases) {
+    if (&c != &cases.front()) std::cout << "\n";
+    std::cout << conform::explain(c, rules_for(c, arguments.rules));
+    if (!meets_expectations(c)) exit_code = kExitFailure;
+  }
+  return exit_code;
+}
+
+std::string requirement_text(const std::string& id) {
+  const std::string paragraph = support::requirement_in(specification(), id);
+  return paragraph.empty() ? "" : id + " " + paragraph + "\n";
+}
+
+std::string check_case_text(const check::Case& c) {
+  std::string text = c.id + ", a case of `sidestep check`: " + c.title + "\n";
+  for (const check::Step& step : c.steps) text += "  " + check::describe(step) + "\n";
+  return text + requirement_text(c.requirement);
+}
+
+/// Reports write the name of a property with spaces, and without the underscore that ends a
+/// keyword.
+std::string in_words(std::string name) {
+  std::ranges::replace(name, '_', ' ');
+  return CLI::detail::trim_copy(name);
+}
+
+/// The item of the property in the numbered list of docs/properties.md.
+std::string property_text(const conform::Property& property) {
+  const std::string page = built_in_properties_page().front().text;
+  const std::size_t begin = page.find("\n" + std::to_string(property.number) + ". **") + 1;
+  // The item ends before the next line that is neither empty nor indented.
+  std::size_t end = page.find('\n', begin);
+  while (end + 1 < page.size() && (page[end + 1] == ' ' || page[end + 1] == '\n'))
+    end = page.find('\n', end + 1);
+  return "Property " + CLI::detail::trim_copy(page.substr(begin, end - begin)) + "\n";
+}
+
+/// A text for each thing with this id, except vectors.
+std::vector<std::string> texts_about(const std::string& id, std::uint64_t seed) {
+  std::vector<std::string> texts;
+  if (std::string text = requirement_text(id); !text.empty()) texts.push_back(std::move(text));
+  for (const check::Case& c : check::read_cases(built_in_check_cases()))
+    if (c.id == id) texts.push_back(check_case_text(c));
+  for (const conform::Property& property : conform::kProperties)
+    if (in_words(std::string(property.name)) == in_words(id))
+      texts.push_back(property_text(property));
+  if (const std::optional<simulator::NamedScenario> named = find_scenario(id, seed))
+    texts.push_back(id + ", a scenario of `sidestep simulate`: " + named->scenario.about + "\n" +
+                    simulator::write_scenario(named->scenario) + "\n");
+  return texts;
+}
+
+/// Whether the user means a file, existing or not. Ids of cases may contain a slash, but do not end
+/// like a vector file.
+bool names_a_file(const std::string& subject) {
+  std::error_code error;
+  return subject.ends_with(".json") || (std::filesystem::exists(subject, error) &&
+                                        !std::filesystem::is_directory(subject, error));
+}
+
+int explain_file(const ExplainArguments& arguments) {
+  const std::string& name = arguments.subject;
+  if (conform::TraceReader::is_trace(name)) {
+    if (arguments.rules.size() > 1) throw FormError("--rule: a trace takes only one rule");
+    return explain_trace(name,
+                         arguments.rules.empty() ? nullptr : &rule_for_cases(arguments.rules[0]));
+  }
+  const std::vector<support::TextFile> files{{name, support::read_file(name)}};
+  // `sidestep check` saves an array, and a vector file is an object.
+  if (files.front().text.starts_with('[')) {
+    const std::vector<check::Case> cases = check::read_cases(files);
+    if (cases.empty()) throw FormError(name + ": contains no case");
+    for (const check::Case& c : cases) std::cout << check_case_text(c);
+    return kExitSuccess;
+  }
+  const std::vector<conform::Case> cases = conform::read_vectors(files);
+  if (cases.empty()) throw FormError(name + ": contains no case");
+  return explain_vectors(cases, arguments);
+}
+
+int run_explain(const ExplainArguments& arguments) {
+  if (names_a_file(arguments.subject)) return explain_file(arguments);
+  std::vector<conform::Case> vectors = vectors_of(arguments.vectors);
+  std::erase_if(vectors, [&](const conform::Case& c) { return c.id != arguments.subject; });
+  if (!vectors.empty()) return explain_vectors(vectors, arguments);
+  const std::vector<std::string> texts = texts_about(arguments.subject, arguments.seed);
+  if (texts.empty())
+    throw FormError(arguments.subject + ": neither a file nor an id; see: sidestep list --help");
+  if (!arguments.rules.empty()) throw FormError("--rule: only vectors and traces take a rule");
+  std::cout << support::join(texts, "\n");
+  return kExitSuccess;
 }
 
 }  // namespace
 
 void add_explain(CLI::App& app, int& exit_code) {
-  CLI::App* command = app.add_subcommand("explain",
-                                         "Explain a case step by step: what each probe saw, which "
-                                         "requirement decided, where rules differ");
+  CLI::App* command =
+      app.add_subcommand("explain", "Explain an id from a report, a saved case or a trace");
+  command->footer(kExplainFooter);
   const auto arguments = std::make_shared<ExplainArguments>();
-  command
-      ->add_option("CASE", arguments->subject,
-                   "the id of a case (see: sidestep vectors list), or a vector file")
+  command->add_option("SUBJECT", arguments->subject, "a file, or an id that `sidestep list` shows")
       ->required()
       ->type_name("");
   add_repeated(*command, "--rule", arguments->rules,
-               "explain the case for this rule; default: one rule of each expectation")
+               "default: the rules that the vector or trace names")
       ->type_name("NAME");
-  arguments->source.add_to(*command);
-  command->callback([arguments, &exit_code] {
-    run_explain(*arguments);
-    exit_code = kExitSuccess;
-  });
+  add_vectors(*command, arguments->vectors);
+  add_seed(*command, arguments->seed);
+  command->callback([arguments, &exit_code] { exit_code = run_explain(*arguments); });
 }
 
 }  // namespace sidestep::cli

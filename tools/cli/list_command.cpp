@@ -1,29 +1,75 @@
-// sidestep rules: lists the rules and their differences.
-#include <CLI/CLI.hpp>
-#include <boost/json/array.hpp>
-#include <boost/json/object.hpp>
+// sidestep list: lists the rules, and everything else that has an id.
 #include <boost/json/serialize.hpp>
 #include <iostream>
+#include <map>
 #include <memory>
+#include <regex>
+#include <sstream>
 
-#include "cli/choice_tables.h"
+#include "check/case.h"
+#include "cli/built_in.h"
 #include "cli/commands.h"
-#include "core/rule.h"
+#include "cli/options.h"
+#include "cli/scenarios.h"
+#include "conform/properties.h"
+#include "protocol/json/printable.h"
+#include "simulator/rivals.h"
 #include "support/text.h"
 
 namespace sidestep::cli {
 namespace {
 
-void show(const std::string& title, const TextTable& text) {
-  std::cout << title << "\n" << support::table(text, text.front().size()) << "\n";
+/// The first row is the head.
+using TextTable = std::vector<std::vector<std::string>>;
+
+constexpr const char* kRulesNote = R"(
+A Java release is one row of each of three tables (spec/releases/rows.md). It runs with
+sendLatencyFaultEnable on; add -off for Java's default, as in 4.9.8-off.
+`sidestep simulate` also takes these rivals: )";
+
+TextTable rules_table() {
+  TextTable rows{{"rule", "selection", "send_loop", "validation"}};
+  for (const core::Rule& r : core::rules())
+    rows.push_back({std::string(r.name), std::string(r.selection_name()),
+                    std::string(r.send_name()), std::string(r.validation->name)});
+  return rows;
 }
 
-void show_tables() {
-  show("Rules: a release is one row of each table", release_table());
-  show("Rows of selection and fault table, by the first release that shows them",
-       selection_table());
-  show("Rows of the send loop (strict has a loop of its own)", send_table());
-  show("Rows of validation", validation_table());
+TextTable requirements_table() {
+  const std::regex beginning(R"(^- \*\*([A-Z]+-\d+)\*\* )");
+  TextTable rows{{"id", "text"}};
+  std::istringstream lines(specification());
+  std::smatch match;
+  for (std::string line; std::getline(lines, line);)
+    if (std::regex_search(line, match, beginning))
+      rows.push_back({match.str(1), in_brief(match.suffix().str(), 88)});
+  return rows;
+}
+
+TextTable properties_table() {
+  TextTable rows{{"number", "id"}};
+  for (const conform::Property& property : conform::kProperties)
+    rows.push_back({std::to_string(property.number), std::string(property.name)});
+  return rows;
+}
+
+TextTable vectors_table(const std::vector<std::string>& paths) {
+  TextTable rows{{"group", "id", "why"}};
+  for (const conform::Case& c : vectors_of(paths)) rows.push_back({c.group, c.id, c.why});
+  return rows;
+}
+
+TextTable cases_table() {
+  TextTable rows{{"id", "requirement", "title"}};
+  for (const check::Case& c : check::read_cases(built_in_check_cases()))
+    rows.push_back({c.id, c.requirement, c.title});
+  return rows;
+}
+
+TextTable scenarios_table() {
+  TextTable rows{{"id", "about"}};
+  for (const auto& [name, scenario] : all_scenarios()) rows.push_back({name, scenario.about});
+  return rows;
 }
 
 /// An object for each row of a table, with the heads of the columns as names.
@@ -37,34 +83,48 @@ boost::json::array objects(const TextTable& text) {
   return rows;
 }
 
-boost::json::array releases() {
-  TextTable text{{"rule", "selection", "send_loop", "validation"}};
-  for (const core::Rule& r : core::rules())
-    text.push_back({std::string(r.name), std::string(r.selection_name()),
-                    std::string(r.send_name()), std::string(r.validation->name)});
-  return objects(text);
-}
+struct ListArguments {
+  std::string what = "rules";
+  std::vector<std::string> vectors;
+  bool json = false;
+};
 
-void show_json() {
-  std::cout << boost::json::serialize(
-                   boost::json::object{{"rules", releases()},
-                                       {"selection", objects(selection_table())},
-                                       {"send_loop", objects(send_table())},
-                                       {"validation", objects(validation_table())}})
-            << "\n";
+void run_list(const ListArguments& arguments) {
+  const std::map<std::string, std::function<TextTable()>> tables{
+      {"rules", rules_table},
+      {"requirements", requirements_table},
+      {"properties", properties_table},
+      {"vectors", [&] { return vectors_table(arguments.vectors); }},
+      {"cases", cases_table},
+      {"scenarios", scenarios_table}};
+  if (!tables.contains(arguments.what))
+    throw FormError(arguments.what + ": no such list; see: sidestep list --help");
+  if (!arguments.vectors.empty() && arguments.what != "vectors")
+    throw FormError("--vectors: only `sidestep list vectors` takes it");
+  const TextTable rows = tables.at(arguments.what)();
+  if (arguments.json) {
+    std::cout << boost::json::serialize(objects(rows)) << "\n";
+    return;
+  }
+  std::cout << support::table(rows, rows.front().size());
+  if (arguments.what == "rules")
+    std::cout << kRulesNote << support::join(simulator::rival_names(), ", ") << "\n";
 }
 
 }  // namespace
 
-void add_rules(CLI::App& app, int& exit_code) {
-  CLI::App* command = app.add_subcommand("rules", "List the rules and their choices");
-  const auto json = std::make_shared<bool>(false);
-  command->add_flag("--json", *json, "print the tables as one JSON object, for programs");
-  command->callback([json, &exit_code] {
-    if (*json)
-      show_json();
-    else
-      show_tables();
+void add_list(CLI::App& app, int& exit_code) {
+  CLI::App* command = app.add_subcommand("list", "List the rules, or other things that have an id");
+  command->footer("`check` plays the cases, `conform` the vectors, and `simulate` the scenarios.");
+  const auto arguments = std::make_shared<ListArguments>();
+  command
+      ->add_option("WHAT", arguments->what,
+                   "rules (default), requirements, properties, vectors, cases or scenarios")
+      ->type_name("");
+  command->add_flag("--json", arguments->json, "print a JSON array with an object for each row");
+  add_vectors(*command, arguments->vectors);
+  command->callback([arguments, &exit_code] {
+    run_list(*arguments);
     exit_code = kExitSuccess;
   });
 }

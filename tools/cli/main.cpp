@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "cli/commands.h"
-#include "cli/printable_stream.h"
+#include "cli/terminal.h"
 #include "support/process_groups.h"
 
 namespace sidestep::cli {
@@ -20,7 +20,7 @@ const CLI::App* subcommand(const CLI::App& app, const std::string& name) {
 }
 
 /// Throws CLI::ExtrasError for an unknown option. CLI11 would take the words after the option for
-/// the adapter's COMMAND.
+/// the COMMAND.
 void refuse_unknown_options(const CLI::App* app, const std::vector<std::string>& words) {
   for (const std::string& word : words) {
     if (word == "--") return;
@@ -33,20 +33,18 @@ void refuse_unknown_options(const CLI::App* app, const std::vector<std::string>&
 }
 
 int run(int argc, char** argv) {
-  CLI::App app{
-      "The queue selection rule of RocketMQ producers: check a port, explain a case, replay a "
-      "trace, send messages.",
-      "sidestep"};
+  CLI::App app{"How RocketMQ producers choose a queue: the reference, and tests for any client.",
+               "sidestep"};
   app.set_version_flag("--version", "sidestep " SIDESTEP_VERSION);
-  app.require_subcommand(0, 1);  // a missing subcommand is reported below, after an unknown word
+  app.require_subcommand(0, 1);
   int exit_code = kExitSuccess;
-  for (const auto add : {add_check, add_diff, add_explain, add_replay, add_rules, add_vectors,
-                         add_send, add_demo, add_serve, add_simulate})
+  for (const auto add :
+       {add_demo, add_check, add_conform, add_explain, add_list, add_simulate, add_send, add_serve})
     add(app, exit_code);
   try {
     refuse_unknown_options(&app, {argv + 1, argv + argc});
     app.parse(argc, argv);
-    if (app.get_subcommands().empty()) throw CLI::RequiredError("A subcommand");
+    if (app.get_subcommands().empty()) std::cout << app.help();
   } catch (const CLI::ParseError& error) {
     return app.exit(error) == 0 ? kExitSuccess : kExitCouldNotRun;
   } catch (const std::exception& error) {

@@ -13,12 +13,9 @@
 
 #include "cli/access_options.h"
 #include "cli/commands.h"
-#include "cli/interrupt.h"
-#include "cli/numbers.h"
-#include "cli/progress.h"
-#include "cli/repeated_option.h"
-#include "cli/rule_option.h"
+#include "cli/options.h"
 #include "cli/send_tally.h"
+#include "cli/terminal.h"
 #include "conform/json/trace.h"
 #include "producer/producer.h"
 
@@ -93,7 +90,7 @@ void send_async(producer::Producer& producer, const SendArguments& arguments, Se
 int run_send(SendArguments& arguments) {
   arguments.access.apply(arguments.settings);
   if (!arguments.latency_table.latency.empty()) {
-    if (arguments.settings.rule == "strict" || !arguments.settings.latency_switch)
+    if (core::find_rule(arguments.settings.rule)->strict() || !arguments.settings.latency_switch)
       throw std::runtime_error(
           "--latency-max: the tables need a Java release with the latency switch on; add, for "
           "example, --rule 5.5.0");
@@ -137,8 +134,8 @@ int run_send(SendArguments& arguments) {
 }  // namespace
 
 void add_send(CLI::App& app, int& exit_code) {
-  CLI::App* command = app.add_subcommand(
-      "send", "Send messages to RocketMQ servers and show which brokers stored them");
+  CLI::App* command =
+      app.add_subcommand("send", "Send messages, and show which brokers stored them");
   const auto arguments = std::make_shared<SendArguments>();
   arguments->message.body = "hello";
   command
@@ -151,8 +148,7 @@ void add_send(CLI::App& app, int& exit_code) {
       ->type_name("TOPIC");
   command->add_option("--count", arguments->count, "number of messages")
       ->capture_default_str()
-      ->check(
-          within<std::size_t>(1, 1'000'000'000'000, "a number of messages from 1 to 1000000000000"))
+      ->check(within<std::size_t>(1, 1'000'000'000'000, "a number of messages"))
       ->type_name("N");
   command->add_option("--rate", arguments->rate, "messages per second; 0: as fast as possible")
       ->capture_default_str()
@@ -162,8 +158,7 @@ void add_send(CLI::App& app, int& exit_code) {
                         ->capture_default_str()
                         ->type_name("TEXT");
   command->add_option("--size", arguments->size, "send a body of this many bytes instead")
-      ->check(within<std::size_t>(1, kMaxBodySize,
-                                  "a number of bytes from 1 to " + std::to_string(kMaxBodySize)))
+      ->check(within<std::size_t>(1, kMaxBodySize, "a number of bytes"))
       ->excludes(body)
       ->type_name("BYTES");
   command->add_option("--tags", arguments->message.tags, "the message's tag")->type_name("WORD");
@@ -185,11 +180,10 @@ void add_send(CLI::App& app, int& exit_code) {
       ->needs(async)
       ->type_name("MS");
   command->add_flag("--oneway", arguments->oneway, "request no answer")->excludes(async);
-  add_rule_option(*command, arguments->settings);
+  add_rule(*command, arguments->settings);
   command
-      ->add_option(
-          "--tolerance", arguments->settings.tolerance,
-          "strict: isolate a broker that takes twice as long as the best one, plus this time")
+      ->add_option("--tolerance", arguments->settings.tolerance,
+                   "strict isolates a broker beyond twice the best latency plus this time")
       ->default_str(std::to_string(core::kDefaultTolerance))
       ->type_name("MS");
   const auto add_table = [command](const char* name, std::vector<std::int64_t>& table,
@@ -207,16 +201,16 @@ void add_send(CLI::App& app, int& exit_code) {
                     "Java's startDetectorEnable, from 5.1.4 on");
   command
       ->add_option("--trace", arguments->trace,
-                   "write every event of the rule to this file; see: sidestep replay")
+                   "write every event of the rule to this file; see: sidestep explain")
       ->check(not_empty())
       ->type_name("FILE");
   add_access_options(*command, arguments->access);
   command->footer(
-      "Without --credentials, the keys are read from the variables SIDESTEP_ACCESS_KEY, "
-      "SIDESTEP_SECRET_KEY and SIDESTEP_SECURITY_TOKEN. "
-      "The password of --key is read from SIDESTEP_KEY_PASSWORD.\n"
-      "Exit code: 0 all messages were stored; 1 some were not; 2 nothing could be sent. After "
-      "Ctrl-C the summary is still printed.");
+      R"(Without --credentials, the keys are read from the variables SIDESTEP_ACCESS_KEY,
+SIDESTEP_SECRET_KEY and SIDESTEP_SECURITY_TOKEN. SIDESTEP_KEY_PASSWORD has the password of --key.
+After Ctrl-C the summary is still printed.
+
+Exit code: 0 all messages were stored; 1 some were not; 2 nothing could be sent.)");
   command->callback([arguments, &exit_code] { exit_code = run_send(*arguments); });
 }
 

@@ -1,4 +1,4 @@
-// sidestep serve: runs the embedded servers, for users without a RocketMQ cluster.
+// sidestep serve: runs the test cluster, for users without a RocketMQ cluster.
 #include <CLI/CLI.hpp>
 #include <chrono>
 #include <iostream>
@@ -9,9 +9,9 @@
 #include <thread>
 
 #include "cli/commands.h"
-#include "cli/interrupt.h"
-#include "cli/numbers.h"
+#include "cli/options.h"
 #include "cli/serve_control.h"
+#include "cli/terminal.h"
 #include "conform/json/words.h"
 #include "core/rule.h"
 #include "core/strict/validate.h"
@@ -88,9 +88,8 @@ int run_serve(const ServeArguments& arguments) {
 }  // namespace
 
 void add_serve(CLI::App& app, int& exit_code) {
-  CLI::App* command = app.add_subcommand("serve",
-                                         "Run local test servers for a topic and print the name "
-                                         "server's address; messages are counted, not stored");
+  CLI::App* command =
+      app.add_subcommand("serve", "Run local test servers, and print their address");
   const auto arguments = std::make_shared<ServeArguments>();
   CLI::App* what = command->add_option_group("what to serve")->require_option(1);
   what->add_option("--topic", arguments->topic, "the topic")->check(topic())->type_name("TOPIC");
@@ -115,16 +114,20 @@ void add_serve(CLI::App& app, int& exit_code) {
       ->type_name("R");
   command
       ->add_option("--busy-after", arguments->busy_after,
-                   "with --rate, a broker answers \"busy\" to a message that has waited so long")
+                   "with --rate, a message that has waited so long gets \"busy\"")
       ->capture_default_str()
       ->check(CLI::Range(1, 3'600'000))
       ->type_name("MS");
   command->footer(
-      "Listens on this machine only. Ctrl-C stops the servers and prints the number of messages "
-      "per broker.\n"
-      R"(Events of --control: {"do":"route","topic":"T","route":ROUTE}, {"do":"up","brokers":["a"]}, {"do":"down","brokers":["a"],"how":HOW}.
-HOW is "refused", "silent", "busy", "paused" (after up the broker reads what has arrived), "grey" (it answers everything but sends),
-or "slow" (it confirms each message "delay" ms late).)");
+      R"(The servers listen on this machine only. They count messages, and do not store them.
+Ctrl-C stops the servers and prints the number of messages per broker.
+
+Events of --control:
+  {"do":"route","topic":"T","route":ROUTE}
+  {"do":"up","brokers":["a"]}
+  {"do":"down","brokers":["a"],"how":HOW}
+HOW is "refused", "silent", "busy", "paused" (after up the broker reads what has arrived), "grey"
+(it answers everything but sends), or "slow" (it confirms each message "delay" ms late).)");
   command->callback([arguments, &exit_code] { exit_code = run_serve(*arguments); });
 }
 

@@ -5,7 +5,6 @@
 #include <filesystem>
 #include <fstream>
 #include <iostream>
-#include <limits>
 #include <memory>
 #include <optional>
 #include <string_view>
@@ -13,14 +12,13 @@
 
 #include "cli/built_in.h"
 #include "cli/commands.h"
-#include "cli/numbers.h"
-#include "cli/progress.h"
-#include "cli/repeated_option.h"
+#include "cli/options.h"
+#include "cli/scenarios.h"
+#include "cli/terminal.h"
 #include "simulator/random_scenario.h"
 #include "simulator/report.h"
 #include "simulator/rivals.h"
 #include "simulator/simulate.h"
-#include "support/text.h"
 
 namespace sidestep::cli {
 namespace {
@@ -29,19 +27,22 @@ namespace fs = std::filesystem;
 using simulator::NamedScenario;
 
 constexpr const char* kSimulateFooter =
-    R"(The figures count from the first trouble on. Failed sends are among the times; in the mean they count as their timeout. Recovery: seconds
-after the last change until 99 % of each second's messages are stored within 100 ms. Twice: messages that are stored more than once.
-Queues: the fullest queue minus the emptiest one, in % of the average.
+    R"(The figures count from the first trouble on. Failed sends are among the times; in the mean
+they count as their timeout.
+  recovery  seconds after the last change until each second's p99 is at most 100 ms
+  twice     messages that are stored more than once
+  queues    the fullest queue minus the emptiest one, in % of the average
 
-A client is a rule (see: sidestep rules). 5.5.0-off is the rule without isolation: sendLatencyFaultEnable=false, which is the
-default of every Java release. The clients round-robin, kafka, envoy and peak-ewma are rivals: our simple versions of published algorithms,
-in the send loop of strict. strict-off is another name for round-robin. The rival oracle knows the true state of every broker.
+--rule also takes the rivals round-robin, kafka, envoy and peak-ewma: our simple versions of
+published algorithms, in the send loop of strict. The rival oracle knows the true state of every
+broker. The default is strict, round-robin, 5.5.0 and 5.5.0-off.
 
---random plays the scenarios random-1, random-2 and so on of the seed. It compares each client with 5.5.0-off and with the oracle, and lists
-the scenarios that the first client loses.
+--random plays the scenarios random-1, random-2 and so on of the seed, by default with strict and
+all rivals. It compares each rule with 5.5.0-off and with the oracle, and lists the scenarios that
+the first rule loses.
 
 Scenarios and clients of your own: docs/simulator.md.
-Examples: sidestep simulate pause grey --client 5.5.0 --client 5.5.0-off
+Examples: sidestep simulate pause grey --rule 5.5.0 --rule 5.5.0-off
           sidestep simulate --random 300 --seed 7
           sidestep simulate random-12 --seed 7 --print)";
 
@@ -54,17 +55,10 @@ struct SimulateArguments {
   std::uint64_t random = 0;  ///< the number of random scenarios
   std::uint64_t seed = 1;
   std::size_t jobs = std::max(1U, std::thread::hardware_concurrency());
-  bool list = false, print = false;
+  bool print = false;
 };
 
 std::string name_of(const std::string& file) { return fs::path(file).stem().string(); }
-
-std::vector<NamedScenario> built_in() {
-  std::vector<NamedScenario> all;
-  for (const conform::TextFile& file : built_in_scenarios())
-    all.push_back({name_of(file.name), simulator::read_scenario(file.text)});
-  return all;
-}
 
 NamedScenario random_one(std::uint64_t seed, std::uint64_t number) {
   return {std::string(kRandomPrefix) + std::to_string(number),
@@ -75,13 +69,8 @@ NamedScenario random_one(std::uint64_t seed, std::uint64_t number) {
 NamedScenario scenario_named(const std::string& name, std::uint64_t seed) {
   std::error_code error;
   if (fs::is_regular_file(name, error)) return {name_of(name), simulator::load_scenario(name)};
-  for (NamedScenario& known : built_in())
-    if (known.name == name) return std::move(known);
-  std::uint64_t number = 0;
-  if (name.starts_with(kRandomPrefix))
-    std::from_chars(name.data() + kRandomPrefix.size(), name.data() + name.size(), number);
-  if (NamedScenario drawn = random_one(seed, number); drawn.name == name) return drawn;
-  throw conform::FormError(name + ": neither a file nor a scenario; see: sidestep simulate --list");
+  if (std::optional<NamedScenario> found = find_scenario(name, seed)) return std::move(*found);
+  throw FormError(name + ": neither a file nor a scenario; see: sidestep list scenarios");
 }
 
 /// Whether a trouble names a broker that the scenario does not have.
@@ -103,7 +92,7 @@ std::vector<NamedScenario> scenarios_of(const SimulateArguments& arguments) {
   for (const std::string& name : arguments.scenarios)
     found.push_back(scenario_named(name, arguments.seed));
   const bool asked = !found.empty();
-  if (!asked) found = built_in();
+  if (!asked) found = all_scenarios();
   for (auto& [name, scenario] : found) {
     scenario.brokers = arguments.brokers.value_or(scenario.brokers);
     scenario.load = arguments.load.value_or(scenario.load);
@@ -113,7 +102,7 @@ std::vector<NamedScenario> scenarios_of(const SimulateArguments& arguments) {
 }
 
 std::vector<std::string> default_clients(const SimulateArguments& arguments) {
-  if (arguments.random == 0) return {"strict", "strict-off", "5.5.0", "5.5.0-off"};
+  if (arguments.random == 0) return {"strict", "round-robin", "5.5.0", "5.5.0-off"};
   std::vector<std::string> names = simulator::rival_names();
   names.insert(names.begin(), {"strict", simulator::kJavaDefault});
   return names;
@@ -129,19 +118,13 @@ std::vector<simulator::ClientConfig> clients_of(const SimulateArguments& argumen
   return arguments.random == 0 ? clients : simulator::with_baselines(clients);
 }
 
-void list_scenarios(const std::vector<NamedScenario>& scenarios) {
-  std::vector<std::vector<std::string>> rows{{"scenario", "what happens"}};
-  for (const auto& [name, scenario] : scenarios) rows.push_back({name, scenario.about});
-  std::cout << support::table(rows, 2);
-}
-
 void write_csv(const std::string& file,
                void (*write)(std::ostream&, const std::vector<simulator::PlayedScenario>&),
                const std::vector<simulator::PlayedScenario>& played) {
   if (file.empty()) return;
   std::ofstream out(file);
   write(out, played);
-  if (!out.flush()) throw conform::FormError(file + ": can't be written");
+  if (!out.flush()) throw FormError(file + ": can't be written");
 }
 
 void print_scenarios(const std::vector<NamedScenario>& scenarios) {
@@ -151,7 +134,6 @@ void print_scenarios(const std::vector<NamedScenario>& scenarios) {
 
 void run_simulate(const SimulateArguments& arguments) {
   const std::vector<NamedScenario> scenarios = scenarios_of(arguments);
-  if (arguments.list) return list_scenarios(scenarios);
   if (arguments.print) return print_scenarios(scenarios);
   Progress progress;
   const simulator::PlayOptions options{
@@ -173,48 +155,50 @@ void run_simulate(const SimulateArguments& arguments) {
 
 }  // namespace
 
+std::vector<NamedScenario> all_scenarios() {
+  std::vector<NamedScenario> all;
+  for (const support::TextFile& file : built_in_scenarios())
+    all.push_back({name_of(file.name), simulator::read_scenario(file.text)});
+  return all;
+}
+
+std::optional<NamedScenario> find_scenario(const std::string& name, std::uint64_t seed) {
+  for (NamedScenario& known : all_scenarios())
+    if (known.name == name) return std::move(known);
+  std::uint64_t number = 0;
+  if (name.starts_with(kRandomPrefix))
+    std::from_chars(name.data() + kRandomPrefix.size(), name.data() + name.size(), number);
+  if (NamedScenario random = random_one(seed, number); random.name == name) return random;
+  return std::nullopt;
+}
+
 void add_simulate(CLI::App& app, int& exit_code) {
-  CLI::App* command = app.add_subcommand(
-      "simulate", "Compare clients under load while brokers are in trouble, in virtual time");
+  CLI::App* command =
+      app.add_subcommand("simulate", "Compare rules under load while brokers are in trouble");
   const auto arguments = std::make_shared<SimulateArguments>();
   command->footer(kSimulateFooter);
   command
       ->add_option("SCENARIO", arguments->scenarios,
                    "names of scenarios, or files; default: every scenario")
       ->type_name("");
-  command->add_flag("--list", arguments->list, "list the scenarios");
-  command->add_flag("--print", arguments->print,
-                    "print each scenario as a scenario file, and do not play it");
-  add_repeated(*command, "--client", arguments->clients,
-               "a client; default: strict, strict-off, 5.5.0, 5.5.0-off; with --random: strict and "
-               "the rivals")
+  command->add_flag("--print", arguments->print, "only print each scenario as a file");
+  add_repeated(*command, "--rule", arguments->clients, "see: sidestep list rules")
       ->type_name("NAME");
-  command
-      ->add_option("--clients", arguments->clients_file, "a file with clients and their settings")
-      ->type_name("FILE");
+  add_file(*command, "--clients", arguments->clients_file, "rules with settings of your own");
   command
       ->add_option("--brokers", arguments->brokers, "instead of the scenario's number of brokers")
       ->type_name("N");
   command
       ->add_option("--load", arguments->load,
-                   "instead of the scenario's load, in % of what the brokers can store")
+                   "instead of the scenario's load, in % of the capacity")
       ->type_name("N");
-  command->add_option("--seed", arguments->seed, "the seed")
-      ->check(within<std::uint64_t>(0, std::numeric_limits<std::uint64_t>::max(),
-                                    "a whole number from 0 to 2^64 - 1"))
-      ->capture_default_str();
-  command->add_option("--csv", arguments->summary_file, "write the tables as CSV")
-      ->type_name("FILE");
-  command->add_option("--seconds", arguments->seconds_file, "write a line for each second as CSV")
-      ->type_name("FILE");
-  command->add_option("--random", arguments->random, "play N random scenarios, and print a summary")
-      ->check(within<std::uint64_t>(1, 100'000, "a number of scenarios from 1 to 100000"))
-      ->type_name("N")
-      ->excludes("SCENARIO", "--brokers", "--load", "--seconds");
-  command
-      ->add_option("--jobs", arguments->jobs,
-                   "how many runs are played at a time; default: one for each core")
-      ->check(within<std::size_t>(1, 1024, "a number of threads from 1 to 1024"))
+  add_seed(*command, arguments->seed);
+  add_file(*command, "--csv", arguments->summary_file, "write the tables as CSV");
+  add_file(*command, "--timeline", arguments->seconds_file, "write a line for each second as CSV");
+  add_random(*command, arguments->random, 1, 100'000, "play N random scenarios, and sum them up")
+      ->excludes("SCENARIO", "--brokers", "--load", "--timeline");
+  command->add_option("--jobs", arguments->jobs, "runs at once; default: one for each core")
+      ->check(within<std::size_t>(1, 1024, "a number"))
       ->type_name("N");
   command->callback([arguments, &exit_code] {
     run_simulate(*arguments);

@@ -1,4 +1,4 @@
-# The conformance kit: JSON form, adapters, checks, random cases, reports.
+# `sidestep conform`: JSON form, adapters, vectors, random cases, reports.
 
 add_library(sidestep_conform STATIC
   adapter/adapter.cpp
@@ -12,8 +12,6 @@ add_library(sidestep_conform STATIC
   json/vectors.cpp
   observer.cpp
   plan.cpp
-  plan_random.cpp
-  plan_reduce.cpp
   properties.cpp
   random/generate.cpp
   random/generate_events.cpp
@@ -22,23 +20,13 @@ add_library(sidestep_conform STATIC
   random/shrink.cpp
   report/describe.cpp
   report/describe_outcome.cpp
-  report/diagrams.cpp
   report/explain.cpp
   report/failure.cpp
-  report/failure_groups.cpp
-  report/impact.cpp
-  report/markdown.cpp
-  report/page.cpp
   report/report.cpp
-  report/report_html.cpp
-  report/report_junit.cpp
-  report/report_markdown.cpp
-  report/similar_releases.cpp
-  report/writable.cpp
-  runner.cpp
-  saved_cases.cpp)
-set_source_files_properties(observer.cpp properties.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)  # they need no Boost, and compile quickly
+  runner.cpp)
+# These need no Boost, and compile quickly.
+set_source_files_properties(observer.cpp properties.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 add_library(sidestep::conform ALIAS sidestep_conform)
 target_link_libraries(sidestep_conform
   PUBLIC sidestep_support
-  PRIVATE Boost::headers pugixml Threads::Threads sidestep_warnings)
+  PRIVATE Boost::headers Threads::Threads sidestep_warnings)

@@ -1,8 +1,10 @@
 #include "conform/differ.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <limits>
 
+#include "conform/json/vectors.h"
 #include "conform/json/words.h"
 #include "conform/plan.h"
 #include "conform/random/generate.h"
@@ -52,10 +54,7 @@ std::string why_omitted(std::string_view event, const Hello& hello,
                         const std::set<std::string>& without) {
   if (!hello.events.contains(event)) return "not executed";
   if (without.contains(std::string(event))) return "--without";
-  if (event == "clock" && hello.lacks.contains("clock")) return "the clock can't be set";
-  if (event == "cursor" && hello.cursor != Hello::Cursor::set) return "the cursor can't be set";
   if (event == "validate" && hello.lacks.contains("validation")) return "left to the client";
-  if (event == "switch" && fixed_switch(hello)) return "has no latency switch";
   return "";
 }
 
@@ -70,6 +69,7 @@ class DifferRun {
   explicit DifferRun(const DifferOptions& options)
       : options_(options), adapter_(without_failure_limit(options.adapter), options.rule) {
     result_.hello = adapter_.hello();
+    result_.seed = options.seed;
     result_.next = options.from;
     for (const std::string_view event : kEventWords) {
       const std::string reason = why_omitted(event, result_.hello, options.without);
@@ -78,9 +78,8 @@ class DifferRun {
       else
         result_.omitted_events.push_back(std::string(event) + " (" + reason + ")");
     }
-    generator_.rule = options.rules;
+    generator_.rule = options.reference;
     generator_.length = options.length;
-    generator_.latency_switch = fixed_switch(result_.hello);
     if (options.time) deadline_ = std::chrono::steady_clock::now() + *options.time;
   }
 
@@ -111,20 +110,21 @@ class DifferRun {
     const Trial trial = execute(*planned_case);
     ++result_.compared;
     result_.events += trial.sent.events.size();
-    for (const core::Outcome& outcome : core_outcomes(*options_.rules, trial.sent))
+    for (const core::Outcome& outcome : core_outcomes(*options_.reference, trial.sent))
       result_.observed += observable(outcome, result_.hello) ? 1U : 0U;
     if (trial.differs()) report(trial);
     if (options_.progress) options_.progress(result_.next - options_.from);
   }
 
   Plan plan_of(const Case& c) const {
-    return plan(with_expectation(*options_.rules, c), options_.rules->name, result_.hello);
+    return plan(with_expectation(*options_.reference, c), options_.reference->name, result_.hello);
   }
 
   Trial execute(const PlannedCase& planned_case) {
     Trial trial{planned_case.sent, adapter_.run(planned_case.sent), std::nullopt};
     if (trial.result.kind == CaseResult::Kind::outcomes)
-      trial.difference = planned_case.judge(trial.result.outcomes);
+      trial.difference =
+          first_difference(planned_case.expected, trial.result.outcomes, result_.hello);
     return trial;
   }
 
@@ -155,20 +155,20 @@ class DifferRun {
 
   bool well_formed(const Case& c) const {
     if (c.events.empty()) return false;  // a vector file can't contain it
-    if (!options_.rules->strict() && std::ranges::any_of(c.events, lacks_flags)) return false;
+    if (!options_.reference->strict() && std::ranges::any_of(c.events, lacks_flags)) return false;
     return std::holds_alternative<PlannedCase>(plan_of(c)) &&
-           std::ranges::none_of(core_outcomes(*options_.rules, c), ill_formed);
+           std::ranges::none_of(core_outcomes(*options_.reference, c), ill_formed);
   }
 
   void describe_case(ShrunkFailure& found) const {
     Case& c = found.minimal;
     c.why = result_.hello.name + " " + result_.hello.version + " (rule " + result_.hello.rule +
-            ") differs from " + std::string(options_.rules->name) + "; case " +
+            ") differs from " + std::string(options_.reference->name) + "; case " +
             std::to_string(found.case_number) + " of seed " + std::to_string(options_.seed);
     if (found.difference)
       c.why += ": got " + describe(found.difference->got) + " at event " +
                std::to_string(found.difference->event + 1);
-    c = with_expectation(*options_.rules, std::move(c));
+    c = with_expectation(*options_.reference, std::move(c));
   }
 
   const DifferOptions& options_;
@@ -181,5 +181,27 @@ class DifferRun {
 }  // namespace
 
 DifferResult differ(const DifferOptions& options) { return DifferRun(options).run(); }
+
+std::string save_case(const Case& c, const std::string& folder) {
+  std::error_code error;
+  std::filesystem::create_directories(folder, error);
+  std::string file = (std::filesystem::path(folder) / ("random-" + c.id + ".json")).string();
+  save_cases(file, {c});
+  return file;
+}
+
+std::vector<Case> load_saved(const std::vector<std::string>& paths) {
+  std::vector<Case> cases = load_vectors(paths);
+  for (Case& c : cases) {
+    for (const core::Rule& rule : core::rules()) {
+      if (expectation_of(c, rule.name) != nullptr) continue;
+      std::vector<core::Outcome> outcomes = core::run(rule, c.settings, c.events);
+      // An event that suits one rule may be impossible in another, where a send has ended earlier.
+      if (std::ranges::none_of(outcomes, ill_formed))
+        c.expect.push_back({{std::string(rule.name)}, std::move(outcomes)});
+    }
+  }
+  return cases;
+}
 
 }  // namespace sidestep::conform

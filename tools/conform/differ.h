@@ -1,4 +1,4 @@
-// Compares an adapter with the core on random cases, and shrinks those that differ.
+// Compares an adapter with the core on random cases. Shrinks and saves those that differ.
 #pragma once
 
 #include <chrono>
@@ -18,9 +18,9 @@ namespace sidestep::conform {
 
 struct DifferOptions {
   AdapterOptions adapter;
-  std::string rule;                   ///< requested from the adapter
-  const core::Rule* rules = nullptr;  ///< the rule that the core executes
-  std::uint64_t seed = 1, from = 0;   ///< the first case is number `from`
+  std::string rule;                       ///< requested from the adapter
+  const core::Rule* reference = nullptr;  ///< the rule that the core executes
+  std::uint64_t seed = 1, from = 0;       ///< the first case is number `from`
   std::uint64_t cases = 1000;
   std::size_t length = 30;                   ///< events per case
   std::set<std::string> without;             ///< words of events to leave out
@@ -48,12 +48,20 @@ struct DifferResult {
   /// kinds of event that were not sent, each with the reason
   std::vector<std::string> omitted_events;
   std::uint64_t events = 0;
-  std::uint64_t next = 0;  ///< the number to resume with: --from
+  std::uint64_t seed = 0, next = 0;  ///< to resume with: --seed and --from
   std::vector<ShrunkFailure> found;
   std::vector<std::string> incidents;
 };
 
 /// Throws AdapterError.
 DifferResult differ(const DifferOptions& options);
+
+/// Writes the case to a file of its own and returns the file's name. Creates the folder. Throws
+/// FormError.
+std::string save_case(const Case& c, const std::string& folder);
+
+/// The saved cases. Each gets an expectation for every rule, so that it can be checked on any port.
+/// Throws FormError.
+std::vector<Case> load_saved(const std::vector<std::string>& paths);
 
 }  // namespace sidestep::conform

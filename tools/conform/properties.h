@@ -1,5 +1,5 @@
 // The properties that users can rely on, each as one function. Property tests, fuzzers and
-// `sidestep replay` call these functions. formal/strict/Properties.v has the same ones under the
+// `sidestep explain` call these functions. formal/strict/Properties.v has the same ones under the
 // same names, and docs/properties.md has them in words.
 #pragma once
 

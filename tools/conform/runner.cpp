@@ -3,113 +3,43 @@
 #include <algorithm>
 
 #include "conform/plan.h"
-#include "conform/report/diagrams.h"
 #include "conform/report/failure.h"
-#include "conform/report/similar_releases.h"
 #include "core/rule.h"
 #include "protocol/json/printable.h"
 
 namespace sidestep::conform {
 namespace {
 
-/// Checks one rule: plans every case, runs the adapter, judges the outcomes.
-class RuleRun {
- public:
-  RuleRun(const std::vector<Case>& cases, const CheckOptions& options, Adapter& adapter,
-          Report& report)
-      : options_(options),
-        adapter_(adapter),
-        report_(report),
-        rule_(adapter.hello().rule),
-        hello_(adapter.hello()) {
-    for (const Case& c : cases)
-      if (options.group.empty() || c.group == options.group) plan_case(c);
+/// Runs a planned case, and notes in `entry` how it failed.
+void judge(CaseReport& entry, const PlannedCase& planned, Adapter& adapter) {
+  const CaseResult result = adapter.run(planned.sent);
+  std::optional<Difference> difference;
+  if (result.kind == CaseResult::Kind::outcomes) {
+    difference = first_difference(planned.expected, result.outcomes, adapter.hello());
+    if (!difference) return;
   }
-
-  void run() {
-    for (std::size_t i = 0; i < planned_cases_.size(); ++i) {
-      judge(report_.cases[report_indices_[i]], planned_cases_[i],
-            adapter_.run(planned_cases_[i].sent));
-      if (options_.progress) options_.progress(rule_, i + 1, planned_cases_.size());
-    }
+  entry.reason = result.detail;
+  entry.kind = result.kind;
+  if (result.kind == CaseResult::Kind::not_run) {
+    entry.status = CaseStatus::not_run;
+    return;
   }
-
- private:
-  void plan_case(const Case& c) {
-    Plan planned = plan(c, rule_, hello_);
-    if (std::holds_alternative<NotApplicable>(planned)) return;
-    CaseReport entry;
-    entry.original = &c;
-    entry.rule = rule_;
-    if (auto* skip = std::get_if<Skip>(&planned)) {
-      entry.status = CaseStatus::skipped;
-      entry.reason = skip->reason;
-      entry.left_to_client = skip->left_to_client;
-    } else {
-      report_indices_.push_back(report_.cases.size());
-      planned_cases_.push_back(std::get<PlannedCase>(std::move(planned)));
-    }
-    report_.cases.push_back(std::move(entry));
-  }
-
-  void judge(CaseReport& entry, const PlannedCase& planned_case, const CaseResult& result) {
-    std::optional<Difference> difference;
-    if (result.kind == CaseResult::Kind::outcomes) difference = planned_case.judge(result.outcomes);
-    if (result.kind == CaseResult::Kind::outcomes && !difference) return;
-    entry.reason = result.detail;
-    entry.kind = result.kind;
-    entry.status =
-        result.kind == CaseResult::Kind::not_run ? CaseStatus::not_run : CaseStatus::failed;
-    if (entry.status == CaseStatus::not_run) return;
-    entry.known = options_.known_failures.contains(entry.original->id);
-    entry.events = planned_case.sent.events.size();
-    if (difference) {
-      entry.impact = impact_of(*difference);
-      entry.diagrams = diagrams_of(planned_case.sent, rule_, result.outcomes, *difference);
-      entry.similar_releases =
-          find_similar_releases(planned_case.sent, result.outcomes, difference->event + 1, hello_);
-    }
-    entry.description =
-        describe_failure({*entry.original, rule_, planned_case.sent.events, result, difference});
-  }
-
-  const CheckOptions& options_;
-  Adapter& adapter_;
-  Report& report_;
-  std::string rule_;
-  Hello hello_;  ///< referred to by the questions
-  std::vector<PlannedCase> planned_cases_;
-  std::vector<std::size_t> report_indices_;  ///< indices into report_.cases
-};
-
-void check_rule(const std::string& rule, const std::vector<Case>& cases,
-                const CheckOptions& options, Report& report) {
-  Adapter adapter(options.adapter, rule);
-  report.adapters.push_back(adapter.hello());
-  const std::string& named = adapter.hello().rule;
-  if (core::find_rule(named) == nullptr)
-    throw AdapterError("the adapter names rule " + printable(named) +
-                       ", which is not a rule; see: sidestep rules");
-  RuleRun run(cases, options, adapter, report);
-  run.run();
-  adapter.finish();
-  std::ranges::copy(adapter.incidents(), std::back_inserter(report.incidents));
+  entry.status = CaseStatus::failed;
+  entry.events = planned.sent.events.size();
+  entry.description = describe_failure(
+      {*entry.original, adapter.hello().rule, planned.sent.events, result, difference});
 }
 
-/// Known failures that passed with every rule, or that no vector has.
+/// Known failures that pass, or that no vector has.
 std::vector<std::string> stale_entries(const std::vector<Case>& cases, const Report& report,
                                        const std::set<std::string>& known) {
   std::vector<std::string> stale;
   for (const std::string& id : known) {
-    const bool exists = std::ranges::any_of(cases, [&](const Case& c) { return c.id == id; });
-    bool passed = false, failed = false;
-    for (const CaseReport& entry : report.cases) {
-      if (entry.original->id != id) continue;
-      passed |= entry.status == CaseStatus::passed;
-      failed |= entry.status == CaseStatus::failed;
-    }
-    if (!exists) stale.push_back(id + ": no vector has this id");
-    if (passed && !failed) stale.push_back(id + ": passes");
+    if (std::ranges::count(cases, id, &Case::id) == 0)
+      stale.push_back(id + ": no vector has this id");
+    for (const CaseReport& entry : report.cases)
+      if (entry.original->id == id && entry.status == CaseStatus::passed)
+        stale.push_back(id + ": passes");
   }
   return stale;
 }
@@ -131,13 +61,33 @@ std::size_t Report::missing() const {
   }));
 }
 
-Report check_adapter(const std::vector<Case>& cases, const CheckOptions& options) {
+Report run_vectors(const std::vector<Case>& cases, const VectorOptions& options) {
+  Adapter adapter(options.adapter, options.rule);
   Report report;
-  std::vector<std::string> rules;
-  for (const std::string& rule : options.rules)
-    if (std::ranges::find(rules, rule) == rules.end()) rules.push_back(rule);
-  if (rules.empty()) rules.emplace_back();
-  for (const std::string& rule : rules) check_rule(rule, cases, options, report);
+  report.hello = adapter.hello();
+  if (core::find_rule(report.hello.rule) == nullptr)
+    throw AdapterError("the adapter names rule " + printable(report.hello.rule) +
+                       ", which is not a rule; see: sidestep list rules");
+  for (std::size_t i = 0; i < cases.size(); ++i) {
+    const Case& c = cases[i];
+    const bool is_named = options.only.contains(c.id) || options.only.contains(c.group);
+    if (!options.only.empty() && !is_named) continue;
+    const Plan planned = plan(c, report.hello.rule, report.hello);
+    if (std::holds_alternative<NotApplicable>(planned)) continue;
+    CaseReport& entry = report.cases.emplace_back();
+    entry.original = &c;
+    if (const auto* skip = std::get_if<Skip>(&planned)) {
+      entry.status = CaseStatus::skipped;
+      entry.reason = skip->reason;
+      entry.left_to_client = skip->left_to_client;
+      continue;
+    }
+    judge(entry, std::get<PlannedCase>(planned), adapter);
+    entry.known = entry.status == CaseStatus::failed && options.known_failures.contains(c.id);
+    if (options.progress) options.progress(i + 1, cases.size());
+  }
+  adapter.finish();
+  report.incidents = adapter.incidents();
   report.stale = stale_entries(cases, report, options.known_failures);
   return report;
 }

@@ -1,4 +1,5 @@
-# The simulator: producers that execute the core's rule, against brokers that are queues, in virtual time.
+# The simulator: producers that execute the core's rule, against brokers that are queues, in
+# virtual time.
 
 add_library(sidestep_simulator STATIC
   broker.cpp
@@ -18,4 +19,6 @@ add_library(sidestep_simulator STATIC
   statistics.cpp
   timeline.cpp)
 add_library(sidestep::simulator ALIAS sidestep_simulator)
-target_link_libraries(sidestep_simulator PUBLIC sidestep_conform PRIVATE Threads::Threads sidestep_warnings)
+target_link_libraries(sidestep_simulator
+  PUBLIC sidestep_support
+  PRIVATE Threads::Threads sidestep_warnings)

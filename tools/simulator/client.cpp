@@ -6,18 +6,17 @@
 #include "simulator/rivals.h"
 #include "simulator/scenario_form.h"
 #include "support/json_document.h"
+#include "support/rule_name.h"
 #include "support/text.h"
 
 namespace sidestep::simulator {
 
 namespace {
 
-constexpr std::string_view kOff = "-off";
-
 bool is_rival(const std::string& name) { return std::ranges::count(rival_names(), name) > 0; }
 
 std::string known_names() {
-  return "see: sidestep rules. The rivals are " + support::join(rival_names(), ", ");
+  return "see: sidestep list rules. The rivals are " + support::join(rival_names(), ", ");
 }
 
 void check_settings(const core::Rule& rule, const core::Settings& settings,
@@ -66,12 +65,11 @@ bool ClientConfig::closes_on_timeout() const {
 ClientConfig client_named(const std::string& name) {
   ClientConfig client;
   client.name = name;
-  const bool off = name.ends_with(kOff);
-  client.rule = off ? name.substr(0, name.size() - kOff.size()) : name;
-  if (client.rules() == nullptr && !is_rival(name))
-    throw conform::FormError(name + ": no such rule; " + known_names());
-  if (off && client.java()) client.settings.latency_switch = false;
-  if (off && !client.java()) client.rule = "round-robin";  // strict has no switch
+  client.rule = name;
+  if (is_rival(name)) return client;
+  const support::NamedRule named = support::parse_rule(name);
+  client.rule = named.rule.name;
+  client.settings.latency_switch = named.latency_switch;
   return client;
 }
 

@@ -29,12 +29,10 @@ struct ClientConfig {
   bool closes_on_timeout() const;
 };
 
-/// `5.5.0`, `strict`: the rule with isolation. `5.5.0-off`: without isolation. `kafka`: a rival.
-/// `strict-off`: round robin, in the send loop of `strict`. Throws conform::FormError if there is
-/// no such rule or rival.
+/// `name`: a rival such as `kafka`, or what support::parse_rule() takes. Throws FormError.
 ClientConfig client_named(const std::string& name);
 
-/// Reads a JSON array of clients. Throws conform::FormError that starts with the file's name.
+/// Reads a JSON array of clients. Throws FormError that starts with the file's name.
 std::vector<ClientConfig> load_clients(const std::string& file);
 
 }  // namespace sidestep::simulator

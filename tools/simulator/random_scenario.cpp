@@ -129,7 +129,7 @@ std::string describe(const Scenario& scenario) {
     const std::string who = of_producers(trouble.kind) ? ""
                                                        : std::to_string(brokers) + " of " +
                                                              std::to_string(scenario.brokers) + " ";
-    parts.push_back(who + std::string(conform::word(trouble.kind)) +
+    parts.push_back(who + std::string(sidestep::word(trouble.kind)) +
                     (trouble.period ? " (flapping)" : ""));
   }
   return parts.empty() ? "no trouble" : support::join(parts, ", ");

@@ -57,7 +57,7 @@ constexpr TroubleMember kTroubleMembers[] = {
 };
 
 [[noreturn]] void reject_for_kind(const std::string& path, TroubleKind kind) {
-  reject(path, "does not belong to a trouble of kind " + std::string(conform::word(kind)));
+  reject(path, "does not belong to a trouble of kind " + std::string(sidestep::word(kind)));
 }
 
 void check_members(const Trouble& trouble, const std::string& path) {

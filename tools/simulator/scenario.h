@@ -94,14 +94,14 @@ std::int32_t broker_number(const std::string& name);
 /// Whether the `brokers` of a trouble or of a topic include this broker.
 bool includes(const std::vector<std::string>& brokers, const std::string& name);
 
-/// Throws conform::FormError naming the offending part: an unknown or missing member, a wrong type,
+/// Throws FormError naming the offending part: an unknown or missing member, a wrong type,
 /// a value out of range.
 Scenario read_scenario(std::string_view text);
 /// Reads a scenario from a file. An error starts with the file's name.
 Scenario load_scenario(const std::string& file);
 /// One line of JSON that read_scenario() accepts. Members with their default are left out.
 std::string write_scenario(const Scenario& scenario);
-/// Throws conform::FormError naming the first member that is out of range.
+/// Throws FormError naming the first member that is out of range.
 void check_ranges(const Scenario& scenario);
 
 }  // namespace sidestep::simulator

@@ -2,32 +2,30 @@
 // library.
 #pragma once
 
-#include "conform/json/form.h"
-#include "conform/json/form_events.h"
 #include "simulator/client.h"
 #include "simulator/scenario.h"
-#include "support/json_document.h"
+#include "support/files.h"
+#include "support/form.h"
 
 namespace sidestep {
 
 template <>
-inline constexpr auto conform::kWords<simulator::TroubleKind> =
-    std::to_array<conform::Word<simulator::TroubleKind>>({
-        {simulator::TroubleKind::pause, "pause"},
-        {simulator::TroubleKind::down, "down"},
-        {simulator::TroubleKind::new_master, "new_master"},
-        {simulator::TroubleKind::grey, "grey"},
-        {simulator::TroubleKind::mute, "mute"},
-        {simulator::TroubleKind::busy, "busy"},
-        {simulator::TroubleKind::error, "error"},
-        {simulator::TroubleKind::slow, "slow"},
-        {simulator::TroubleKind::weak, "weak"},
-        {simulator::TroubleKind::read_only, "read_only"},
-        {simulator::TroubleKind::queues, "queues"},
-        {simulator::TroubleKind::refused_messages, "refused_messages"},
-        {simulator::TroubleKind::surge, "surge"},
-        {simulator::TroubleKind::client_pause, "client_pause"},
-    });
+inline constexpr auto kWords<simulator::TroubleKind> = std::to_array<Word<simulator::TroubleKind>>({
+    {simulator::TroubleKind::pause, "pause"},
+    {simulator::TroubleKind::down, "down"},
+    {simulator::TroubleKind::new_master, "new_master"},
+    {simulator::TroubleKind::grey, "grey"},
+    {simulator::TroubleKind::mute, "mute"},
+    {simulator::TroubleKind::busy, "busy"},
+    {simulator::TroubleKind::error, "error"},
+    {simulator::TroubleKind::slow, "slow"},
+    {simulator::TroubleKind::weak, "weak"},
+    {simulator::TroubleKind::read_only, "read_only"},
+    {simulator::TroubleKind::queues, "queues"},
+    {simulator::TroubleKind::refused_messages, "refused_messages"},
+    {simulator::TroubleKind::surge, "surge"},
+    {simulator::TroubleKind::client_pause, "client_pause"},
+});
 
 template <>
 struct Members<simulator::Trouble> {
@@ -103,14 +101,14 @@ struct Members<simulator::ClientConfig> {
 
 namespace sidestep::simulator {
 
-/// Reads a file, and returns what `read` makes of its text. Throws conform::FormError that starts
+/// Reads a file, and returns what `read` makes of its text. Throws FormError that starts
 /// with the file's name.
 auto read_from(const std::string& file, auto read) {
   const std::string text = support::read_file(file);
   try {
     return read(std::string_view(text));
-  } catch (const conform::FormError& error) {
-    throw conform::FormError(file + ": " + error.what());
+  } catch (const FormError& error) {
+    throw FormError(file + ": " + error.what());
   }
 }
 

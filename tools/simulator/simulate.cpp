@@ -6,7 +6,7 @@
 #include <future>
 #include <utility>
 
-#include "conform/json/json_form.h"
+#include "protocol/json/parse.h"
 #include "simulator/producer.h"
 
 namespace sidestep::simulator {
@@ -17,8 +17,8 @@ namespace {
 PlayedScenario prepare(const NamedScenario& named, const std::vector<ClientConfig>& clients) {
   try {
     check_ranges(named.scenario);
-  } catch (const conform::FormError& error) {
-    throw conform::FormError(named.name + ": " + error.what());
+  } catch (const FormError& error) {
+    throw FormError(named.name + ": " + error.what());
   }
   PlayedScenario played{named, {}};
   for (const ClientConfig& client : clients) played.runs.push_back({client});

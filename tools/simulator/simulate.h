@@ -12,7 +12,7 @@
 
 namespace sidestep::simulator {
 
-/// The same arguments give the same result. Throws conform::FormError if the scenario is out of
+/// The same arguments give the same result. Throws FormError if the scenario is out of
 /// range.
 Statistics simulate(Scenario scenario, const ClientConfig& client, std::uint64_t seed);
 
@@ -41,7 +41,7 @@ struct PlayOptions {
   std::function<void(std::size_t done, std::size_t all)> progress{};
 };
 
-/// Plays each scenario with each client. Throws conform::FormError that starts with the name of a
+/// Plays each scenario with each client. Throws FormError that starts with the name of a
 /// scenario that is out of range.
 std::vector<PlayedScenario> play(const std::vector<NamedScenario>& scenarios,
                                  const std::vector<ClientConfig>& clients,

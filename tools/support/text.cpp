@@ -8,6 +8,16 @@ std::string last_lines(const std::string& text, int n) {
   return text;
 }
 
+std::string requirement_in(const std::string& pages, const std::string& id) {
+  const std::string mark = "\n- **" + id + "** ";
+  const std::size_t at = pages.find(mark);
+  if (at == std::string::npos) return "";
+  const std::size_t begin = at + mark.size();
+  const std::size_t end = std::min(pages.find("\n- **", begin), pages.find("\n#", begin));
+  const std::string paragraph = pages.substr(begin, end - begin);
+  return paragraph.substr(0, paragraph.find_last_not_of('\n') + 1);
+}
+
 std::string table(const std::vector<std::vector<std::string>>& rows, std::size_t left) {
   std::vector<std::size_t> widths;
   for (const auto& row : rows) {

@@ -33,6 +33,10 @@ inline std::string counted(std::size_t n, const std::string& noun) {
 /// The last `n` lines of a text.
 std::string last_lines(const std::string& text, int n);
 
+/// The paragraph of a requirement in pages of spec/, from the word after its id. Empty: the pages
+/// have no such requirement.
+std::string requirement_in(const std::string& pages, const std::string& id);
+
 /// Aligns rows of cells in columns. The first row is the head. The first `left` columns are
 /// left-aligned, the others right-aligned.
 std::string table(const std::vector<std::vector<std::string>>& rows, std::size_t left);

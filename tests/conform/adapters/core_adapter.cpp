@@ -1,4 +1,4 @@
-// An adapter for every rule, whose outcomes come from the core. The tests of the kit use it as a
+// An adapter for every rule, whose outcomes come from the core. The tests use it as a
 // Java client that needs no Java. With an argument, the adapter behaves like this rule, whatever
 // its rule.
 #include <boost/json/parse.hpp>
@@ -14,13 +14,12 @@ using namespace sidestep;
 namespace json = boost::json;
 
 json::object hello(const json::string& claimed, const core::Rule& rule) {
-  json::object answer =
-      json::parse(
-          R"({"protocol":1, "name":"the core", "clock":"set", "cursor":"set", "selection":"queue",
+  json::object answer = json::parse(
+                            R"({"protocol":1, "name":"the core",
       "exposes":["queues","cursor","items","pick"],
       "events":["clock","entropy","cursor","switch","route","select","observe",
                 "remove","pick","detect","validate","begin","timer","state"]})")
-          .as_object();
+                            .as_object();
   answer["rule"] = claimed;
   answer["version"] = rule.name;
   if (claimed == "strict") answer["edition"] = core::kStrictEdition;

@@ -1,39 +1,25 @@
-"""Runs a correct adapter with a changed hello. A case that the changed hello does not allow is an
-error.
+"""Runs a correct adapter that declares only some events. Any other event is an error.
 
-    declares.py CHANGES [START]
+    declares.py ADAPTER CHANGES
 
-CHANGES is a JSON object with members of hello. With START every random draw is START, as if the
-port had chosen that start value.
+CHANGES is a JSON object that replaces members of hello.
 """
 import json
+import subprocess
 import sys
 
-import wrapped
+with subprocess.Popen(
+    sys.argv[1], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
+) as correct:
 
-CHANGES = json.loads(sys.argv[1])
-START = int(sys.argv[2]) if len(sys.argv) > 2 else None
+    def ask(line):
+        print(line, end="", file=correct.stdin, flush=True)
+        return json.loads(correct.stdout.readline())
 
-
-def forbidden(hello, event):
-    if event["do"] not in hello["events"]:
-        return "undeclared " + event["do"]
-    if event["do"] == "clock" and hello["clock"] == "none":
-        return "clock can't be set"
-    if event["do"] == "cursor" and hello["cursor"] == "none":
-        return "cursor can't be set"
-    return None
-
-
-def result(run, hello, case):
-    for event in case["events"]:
-        if complaint := forbidden(hello, event):
-            return {"error": complaint}
-    if START is None:
-        return run(case)
-    random_numbers = {"do": "entropy", "random_numbers": [START] * 1000}
-    answer = run({**case, "events": [random_numbers, *case["events"]]})
-    return {"outcomes": answer["outcomes"][1:]}
-
-
-wrapped.serve(CHANGES, result)
+    hello = ask(sys.stdin.readline())["hello"] | json.loads(sys.argv[2])
+    print(json.dumps({"hello": hello}), flush=True)
+    for request in sys.stdin:
+        [case] = json.loads(request)["batch"]
+        declared = all(event["do"] in hello["events"] for event in case["events"])
+        answer = ask(request) if declared else {"batch": [{"error": "an undeclared event"}]}
+        print(json.dumps(answer), flush=True)

@@ -17,11 +17,8 @@ HELLO = {
     "name": "misbehave",
     "version": WAY,
     "rule": "5.2.0",
-    "clock": "set",
-    "cursor": "set",
     "events": ["clock", "remove", "state"],
     "exposes": [],
-    "selection": "queue",
 }
 
 

@@ -21,17 +21,31 @@ SIDESTEP = os.path.abspath(sys.argv.pop(1)) if len(sys.argv) > 1 else "sidestep"
 PHONE, DESK = 360, 1100
 # Writes what the browser has drawn into an element of its own.
 MEASURE = """<script>
-const box = (e) => { const r = e.getBoundingClientRect(); return [r.left, r.top, r.right, r.bottom]; };
+const box = (e) => {
+  const r = e.getBoundingClientRect();
+  return [r.left, r.top, r.right, r.bottom];
+};
 const light = (colour) => {
   const part = (c) => (c /= 255) <= 0.03928 ? c / 12.92 : ((c + 0.055) / 1.055) ** 2.4;
   const [r, g, b] = colour.match(/[\\d.]+/g).map(Number);
   return 0.2126 * part(r) + 0.7152 * part(g) + 0.0722 * part(b);
 };
-const ground = (e) => { const c = getComputedStyle(e).backgroundColor; return c === "rgba(0, 0, 0, 0)" ? ground(e.parentElement) : c; };
-const contrast = (e) => {
-  const [low, high] = [light(getComputedStyle(e).color), light(ground(e))].sort((one, other) => one - other);
-  return (high + 0.05) / (low + 0.05);
+const ground = (e) => {
+  const colour = getComputedStyle(e).backgroundColor;
+  return colour === "rgba(0, 0, 0, 0)" ? ground(e.parentElement) : colour;
 };
+const contrast = (e) => {
+  const both = [light(getComputedStyle(e).color), light(ground(e))];
+  return (Math.max(...both) + 0.05) / (Math.min(...both) + 0.05);
+};
+const all = (e, selector) => [...e.querySelectorAll(selector)];
+const timeLine = (svg) => [svg.closest("details").querySelector("summary").id, {
+  box: box(svg),
+  labels: all(svg, "text").map((text) => ({ words: text.textContent, box: box(text) })),
+  shapes: all(svg, "rect").map((rect) => ({
+    style: rect.getAttribute("class"), words: rect.textContent,
+    colour: getComputedStyle(rect).fill, box: box(rect) })),
+}];
 document.querySelectorAll("details").forEach((closed) => { closed.open = true; });
 const found = {
   title: document.title,
@@ -39,23 +53,13 @@ const found = {
   page: getComputedStyle(document.body).backgroundColor,
   width: innerWidth,
   wide: document.documentElement.scrollWidth > innerWidth,
-  deadLinks: [...document.links].filter((link) => !document.getElementById(link.hash.slice(1))).map((link) => link.hash),
+  deadLinks: [...document.links].map((link) => link.hash)
+    .filter((hash) => !document.getElementById(hash.slice(1))),
   text: document.body.innerText,
-  timeLines: Object.fromEntries([...document.querySelectorAll("svg")].map((svg) => [svg.closest("details").querySelector("summary").id, {
-    box: box(svg),
-    labels: [...svg.querySelectorAll("text")].map((text) => ({ words: text.textContent, box: box(text) })),
-    shapes: [...svg.querySelectorAll("rect")].map((rect) => ({
-      style: rect.getAttribute("class"), words: rect.textContent, colour: getComputedStyle(rect).fill, box: box(rect) })),
-  }])),
-  faint: [...document.querySelectorAll("body *")].filter((e) => e.tagName !== "SCRIPT" && e.textContent.trim() && contrast(e) < 4.5).map((e) => e.outerHTML.slice(0, 80)),
-  steps: [...document.querySelectorAll(".step")].map((step) => ({
-    words: [...step.querySelectorAll(".words")].map((line) => line.textContent),
-    brokers: [...step.querySelectorAll(".broker")].map((broker) => ({
-      name: broker.querySelector("b").textContent, state: broker.querySelector(".state").textContent, colour: ground(broker), box: box(broker),
-      queues: [...broker.querySelectorAll(".queue")].map((queue) => ({
-        number: queue.firstChild.data.trim(), marks: [...queue.querySelectorAll(".mark")].map((mark) => mark.textContent), box: box(queue) })),
-    })),
-  })),
+  timeLines: Object.fromEntries(all(document, "svg").map(timeLine)),
+  faint: all(document, "body *:not(script)")
+    .filter((e) => e.textContent.trim() && contrast(e) < 4.5)
+    .map((e) => e.outerHTML.slice(0, 80)),
 };
 top.document.body.append("[[" + btoa(encodeURIComponent(JSON.stringify(found))) + "]]");
 </script>"""
@@ -133,13 +137,6 @@ def complaints(found):
         ]
         for shape in line["shapes"]:
             colours.setdefault(shape["style"], set()).add(shape["colour"])
-    for broker in (broker for step in found["steps"] for broker in step["brokers"]):
-        colours.setdefault(broker["state"], set()).add(broker["colour"])
-        if not all(
-            inside(queue["box"], broker["box"]) and queue["box"][0] < queue["box"][2]
-            for queue in broker["queues"]
-        ):
-            wrong.append(f"a queue of broker {broker['name']} is drawn outside of its broker")
     if len(set.union(*colours.values())) != len(colours) or any(
         len(same) != 1 for same in colours.values()
     ):
@@ -213,25 +210,6 @@ class Report(unittest.TestCase):
             {shape["style"] for shape in found["timeLines"]["keys"]["shapes"]},
             {"lane", "good", "warm-up"},
         )
-
-    def test_choices_of_the_rule(self):
-        """A port that never uses a broker again after an error."""
-        steps = self.expect_good(
-            self.report(
-                "--rule",
-                "strict",
-                "--",
-                sys.executable,
-                "-B",
-                "tests/broken_ports/excluded_for_ever.py",
-            )
-        )["steps"]
-        brokers = [broker for step in steps for broker in step["brokers"]]
-        self.assertIn("is isolated", [broker["state"] for broker in brokers])
-        marks = {
-            mark for broker in brokers for queue in broker["queues"] for mark in queue["marks"]
-        }
-        self.assertLessEqual({"chosen", "expected", "got"}, marks)
 
 
 if __name__ == "__main__":

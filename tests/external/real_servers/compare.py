@@ -45,8 +45,10 @@ class Tally:
 
 
 def compare(record, store, keys, timed):
-    """Returns a Tally, whose complaints are empty if record and store agree. `keys`: key -> [broker, queue] that the
-    Java client chooses. `timed`: the servers deliver a message after any delay."""
+    """Returns a Tally, whose complaints are empty if record and store agree.
+
+    `keys`: key -> [broker, queue] that the Java client chooses.
+    `timed`: the servers deliver a message after any delay."""
     tally = Tally()
     sends = take_record(record, tally)
     copies = collections.defaultdict(list)

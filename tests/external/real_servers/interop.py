@@ -161,7 +161,7 @@ class Run:
         return [*report, tables.table(access.HEAD, rows)]
 
     def send_and_read(self, admin, address, topic, options):
-        """Sends in every way, and compares what the servers have stored. Returns (record, tally)."""
+        """Sends in every way, and compares what the servers stored. Returns (record, tally)."""
         os.makedirs(self.records, exist_ok=True)
         path = os.path.join(self.records, topic + ".record")
         done = subprocess.run(

@@ -3,9 +3,11 @@
 #include <algorithm>
 #include <boost/json/serialize.hpp>
 
-#include "conform/json/form.h"
+#include "conform/json/json_form.h"
+#include "conform/json/words.h"
 #include "protocol/json/parse.h"
 #include "protocol/json/printable.h"
+#include "support/form.h"
 #include "support/text.h"
 
 namespace sidestep::conform {

@@ -18,15 +18,12 @@ namespace sidestep::conform {
 
 /// What an adapter declares about itself.
 struct Hello {
-  enum class Cursor { set, random };
   std::string name, version, rule;
-  std::optional<std::int64_t> edition;  ///< of `strict`
-  Cursor cursor = Cursor::set;
+  std::optional<std::int64_t> edition;         ///< of `strict`
   std::set<std::string, std::less<>> events;   ///< words of the events that it executes
   std::set<std::string, std::less<>> exposes;  ///< queues, cursor, items, pick
-  /// features, and words of observations that it can't distinguish from others
+  /// parts that the port leaves to its client, and observations that it can't make
   std::set<std::string, std::less<>> lacks;
-  bool broker_only = false;  ///< `"selection":"broker"`: it selects brokers, not queues
 };
 /// Reads the answer to hello. Throws FormError, also if the adapter answered with an `error`.
 Hello hello_from_json(const boost::json::value& value);

@@ -1,9 +1,11 @@
-// The members of events and settings in JSON, in the order of spec/adapter.md. Private to the JSON
+// The members of events in JSON, in the order of spec/adapter.md. Private to the JSON
 // form.
 #pragma once
 
-#include "conform/json/form.h"
+#include "conform/json/json_form.h"
+#include "conform/json/words.h"
 #include "protocol/json/route_members.h"
+#include "support/form.h"
 
 namespace sidestep {
 
@@ -145,25 +147,6 @@ template <>
 struct Members<core::Inspect> {
   template <class V>
   static void list(V&) {}
-};
-
-template <>
-struct Members<core::LatencyTable> {
-  template <class V>
-  static void list(V& v) {
-    v.required("latency", &core::LatencyTable::latency);
-    v.required("isolation", &core::LatencyTable::isolation);
-  }
-};
-template <>
-struct Members<core::Settings> {
-  template <class V>
-  static void list(V& v) {
-    v.optional("latency_switch", &core::Settings::latency_switch);
-    v.optional("detector", &core::Settings::detector);
-    v.optional("latency_table", &core::Settings::latency_table);
-    v.optional("tolerance", &core::Settings::tolerance);
-  }
 };
 
 }  // namespace sidestep

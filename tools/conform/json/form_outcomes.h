@@ -3,7 +3,9 @@
 
 #include <array>
 
-#include "conform/json/form.h"
+#include "conform/json/json_form.h"
+#include "conform/json/words.h"
+#include "support/form.h"
 
 namespace sidestep {
 

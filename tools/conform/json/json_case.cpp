@@ -6,6 +6,7 @@
 #include "conform/json/form_case.h"
 #include "core/rule.h"
 #include "protocol/json/printable.h"
+#include "support/files.h"
 #include "support/json_document.h"
 
 namespace sidestep::conform {

@@ -78,7 +78,7 @@ TraceReader::TraceReader(const std::string& file) : file_(file), in_(file) {
   const std::string rule =
       named ? Form<std::string>::read(*named, fields.path_of("rule")) : "strict";
   rule_ = core::find_rule(rule);
-  if (rule_ == nullptr) reject(fields.path_of("rule"), "no such rule; see: sidestep rules");
+  if (rule_ == nullptr) reject(fields.path_of("rule"), "no such rule; see: sidestep list rules");
   settings_ = Form<core::Settings>::read(fields.require("settings"), fields.path_of("settings"));
   fields.done();
 }

@@ -2,21 +2,13 @@
 #pragma once
 
 #include <array>
-#include <optional>
 #include <string_view>
 #include <utility>
 
 #include "core/event.h"
+#include "support/words.h"
 
-namespace sidestep::conform {
-
-/// One enumerator and its word.
-template <class E>
-using Word = std::pair<E, std::string_view>;
-
-/// Every enumerator of E with its word.
-template <class E>
-inline constexpr auto kWords = nullptr;
+namespace sidestep {
 
 template <>
 inline constexpr auto kWords<core::RouteQueryFailure> =
@@ -27,13 +19,6 @@ inline constexpr auto kWords<core::RouteQueryFailure> =
         {core::RouteQueryFailure::timed_out, "timed_out"},
         {core::RouteQueryFailure::bad_answer, "bad_answer"},
     });
-
-template <>
-inline constexpr auto kWords<core::Mode> = std::to_array<Word<core::Mode>>({
-    {core::Mode::sync, "sync"},
-    {core::Mode::async, "async"},
-    {core::Mode::oneway, "oneway"},
-});
 
 template <>
 inline constexpr auto kWords<core::ServiceState> = std::to_array<Word<core::ServiceState>>({
@@ -98,21 +83,13 @@ inline constexpr auto kWords<core::FaultKind> = std::to_array<Word<core::FaultKi
     {core::FaultKind::body_too_large, "body_too_large"},
 });
 
-/// The word of an enumerator.
-template <class E>
-constexpr std::string_view word(E value) {
-  for (const auto& [candidate, text] : kWords<E>)
-    if (candidate == value) return text;
-  return "?";
-}
+}  // namespace sidestep
 
-/// The enumerator with this word. nullopt: there is none.
-template <class E>
-constexpr std::optional<E> from_word(std::string_view text) {
-  for (const auto& [candidate, known] : kWords<E>)
-    if (known == text) return candidate;
-  return std::nullopt;
-}
+namespace sidestep::conform {
+
+using sidestep::from_word;
+using sidestep::kWords;
+using sidestep::word;
 
 /// The `do` of a kind of event.
 template <class E>

@@ -21,8 +21,6 @@ Case generate(const GenerateOptions& options, std::uint64_t seed, std::uint64_t 
   c.id = std::string(options.rule->name) + "-" + std::to_string(seed) + "-" + std::to_string(k);
   c.group = "selection";
   c.settings = random_settings(random, *options.rule);
-  if (!options.rule->strict())
-    c.settings.latency_switch = options.latency_switch.value_or(c.settings.latency_switch);
   EventSource source(random, options, c.settings);
   for (std::size_t tries = 0; tries < 20 * options.length && c.events.size() < options.length;
        ++tries) {

@@ -1,9 +1,8 @@
-// Random cases for `sidestep diff`, with many unusual values. Each case depends only on the seed
+// Random cases for `sidestep conform`, with many unusual values. Each case depends only on the seed
 // and its number.
 #pragma once
 
 #include <cstdint>
-#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -19,7 +18,6 @@ struct GenerateOptions {
   const core::Rule* rule = nullptr;
   std::set<std::string, std::less<>> events;  ///< words of the events that may occur
   std::size_t length = 30;                    ///< events per case
-  std::optional<bool> latency_switch{};       ///< the only position that the client has
 };
 
 /// Case `k` of `seed`. No event is ill-formed (bad_event) for the rule.

@@ -1,6 +1,9 @@
 #include "conform/report/failure.h"
 
+#include <algorithm>
 #include <boost/json/serialize.hpp>
+#include <map>
+#include <tuple>
 
 #include "conform/plan.h"
 #include "conform/report/describe.h"
@@ -23,6 +26,37 @@ void add_events(const FailedCase& failure, std::vector<std::string>& lines) {
     if (show_outcome) line += "  ->  " + describe(failure.result.outcomes[i]);
     lines.push_back(in_brief(line, kLongestLine));
   }
+}
+
+void sort_examples(std::vector<const CaseReport*>& cases) {
+  const auto rank = [](const CaseReport* c) {
+    return std::tuple(c->known, c->events, c->original->issue.empty());
+  };
+  std::ranges::stable_sort(cases, {}, rank);
+}
+
+std::vector<const CaseReport*> failed(const Report& report, bool with_outcomes) {
+  std::vector<const CaseReport*> cases;
+  for (const CaseReport& c : report.cases)
+    if (c.status == CaseStatus::failed && (c.kind == CaseResult::Kind::outcomes) == with_outcomes)
+      cases.push_back(&c);
+  return cases;
+}
+
+/// Takes the requirement that most cases break, and removes its cases from `left`.
+FailureGroup take_largest(std::vector<const CaseReport*>& left, const std::string& rule) {
+  std::map<std::string, std::vector<const CaseReport*>> cases_of;
+  for (const CaseReport* c : left) {
+    const std::vector<std::string>& broken = requirements_of(*c->original, rule);
+    if (broken.empty()) cases_of[""].push_back(c);
+    for (const std::string& requirement : broken) cases_of[requirement].push_back(c);
+  }
+  const auto largest =
+      std::ranges::max_element(cases_of, {}, [](const auto& entry) { return entry.second.size(); });
+  FailureGroup group{largest->first, largest->second};
+  std::erase_if(left, [&](const CaseReport* c) { return std::ranges::count(group.cases, c) > 0; });
+  sort_examples(group.cases);
+  return group;
 }
 
 }  // namespace
@@ -56,6 +90,36 @@ std::vector<std::string> describe_failure(const FailedCase& failure) {
                   (member.empty() ? "" : ", in " + in_brief(member, 200)) + ":");
   for (std::string& line : difference_lines(*failure.difference)) lines.push_back(std::move(line));
   return lines;
+}
+
+std::vector<std::string> describe_failure(const ShrunkFailure& found) {
+  const Case& c = found.minimal;
+  std::vector<std::string> lines{"A difference in case " + std::to_string(found.case_number) +
+                                 ", shrunk from " +
+                                 support::counted(found.original_events, "event") + " to " +
+                                 std::to_string(c.events.size()) + ":"};
+  if (c.settings != core::Settings{}) lines.push_back(describe(c.settings));
+  for (std::size_t i = 0; i < c.events.size(); ++i) {
+    lines.push_back("  " + std::to_string(i + 1) + ". " + describe(c.events[i]));
+    if (!found.difference || i != found.difference->event) continue;
+    for (const std::string& line : difference_lines(*found.difference))
+      lines.push_back("   " + line);
+  }
+  if (!found.detail.empty()) lines.push_back(found.detail);
+  return lines;
+}
+
+std::vector<FailureGroup> group_failures(const Report& report) {
+  std::vector<const CaseReport*> left = failed(report, true);
+  std::vector<FailureGroup> groups;
+  while (!left.empty()) groups.push_back(take_largest(left, report.hello.rule));
+  return groups;
+}
+
+std::vector<const CaseReport*> failures_of_adapter(const Report& report) {
+  std::vector<const CaseReport*> cases = failed(report, false);
+  sort_examples(cases);
+  return cases;
 }
 
 }  // namespace sidestep::conform

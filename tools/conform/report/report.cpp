@@ -1,48 +1,64 @@
-// Counts results and writes the text report.
 #include "conform/report/report.h"
 
 #include <algorithm>
 #include <map>
 
-#include "conform/report/failure_groups.h"
+#include "conform/report/failure.h"
 #include "core/rule.h"
 #include "protocol/json/printable.h"
+#include "support/junit.h"
 #include "support/text.h"
 
 namespace sidestep::conform {
 namespace {
 
-/// The state that an adapter does not expose. Empty: it exposes everything.
-std::string unexposed_state(const Hello& hello) {
-  std::string words;
-  const auto add = [&words](const std::string& word) {
-    words += (words.empty() ? "" : ", ") + word;
-  };
-  for (const char* part : {"queues", "cursor", "items", "pick"}) {
-    const bool has_none = std::string_view(part) == "pick" && hello.rule == "strict";
-    if (!exposes_part(hello, part) && !has_none) add(part);
-  }
-  if (hello.broker_only) add("ids of queues");
-  return words;
+/// Who is checked, and what can't be checked.
+std::string adapter_heading(const Hello& hello) {
+  const bool strict = hello.rule == "strict";
+  std::string text = hello.name + " " + hello.version + ", rule " + hello.rule +
+                     (strict ? ", edition " + std::to_string(core::kStrictEdition) : "") + "\n";
+  if (hello.edition.value_or(core::kStrictEdition) != core::kStrictEdition)
+    text += "The adapter has edition " + std::to_string(*hello.edition) +
+            " of strict. CHANGELOG.md says what changed.\n";
+  std::vector<std::string> hidden{"queues", "cursor", "items"};
+  if (!strict) hidden.emplace_back("pick");
+  std::erase_if(hidden, [&](const std::string& part) { return hello.exposes.contains(part); });
+  if (!hidden.empty())
+    text += "Not exposed by the adapter, so not checked: " + support::join(hidden, ", ") + "\n";
+  for (const std::string optional : {"handed_off", "closed_fresh"})
+    if (strict && hello.lacks.contains(optional))
+      text += "The adapter lacks " + optional +
+              ", which is optional. Cases that depend on it are not counted.\n";
+  return text;
 }
 
-std::vector<std::string> summary_lines(const Report& report) {
-  std::vector<std::string> lines;
-  for (const Hello& hello : report.adapters) {
-    const std::string edition = ", edition " + std::to_string(core::kStrictEdition);
-    lines.push_back(hello.name + " " + hello.version + ", rule " + hello.rule +
-                    (hello.rule == "strict" ? edition : ""));
-    if (hello.edition.value_or(core::kStrictEdition) != core::kStrictEdition)
-      lines.push_back("The adapter has edition " + std::to_string(*hello.edition) +
-                      " of strict. CHANGELOG.md says what changed.");
-    if (const std::string words = unexposed_state(hello); !words.empty())
-      lines.push_back("Not exposed by the adapter, so not checked: " + words);
-    for (const char* optional : {"handed_off", "closed_fresh"})
-      if (hello.rule == "strict" && hello.lacks.contains(optional))
-        lines.push_back(std::string("The adapter lacks ") + optional +
-                        ", which is optional. Cases that depend on it are not counted.");
+/// A row for each group that has cases, and a total.
+std::string counts_table(const Report& report) {
+  std::map<std::string, std::map<CaseStatus, std::size_t>> counts;
+  for (const CaseReport& c : report.cases) {
+    ++counts[c.original->group][c.status];
+    ++counts["total"][c.status];
   }
-  return lines;
+  const bool all_ran = report.count(CaseStatus::not_run) == 0;
+  std::vector<std::vector<std::string>> rows{{"vectors", "passed", "failed", "skipped"}};
+  if (!all_ran) rows.front().emplace_back("not run");
+  const auto add_row = [&](const std::string& name) {
+    if (!counts.contains(name)) return;
+    const auto cell = [&](CaseStatus status) { return std::to_string(counts[name][status]); };
+    rows.push_back(
+        {name, cell(CaseStatus::passed), cell(CaseStatus::failed), cell(CaseStatus::skipped)});
+    if (!all_ran) rows.back().push_back(cell(CaseStatus::not_run));
+  };
+  for (const std::string_view group : kGroups) add_row(std::string(group));
+  add_row("total");
+  return support::table(rows, 1);
+}
+
+std::string skips_text(const std::map<std::string, std::uint64_t>& cases_by_reason) {
+  std::string text;
+  for (const auto& [reason, number] : cases_by_reason)
+    text += "skipped, " + reason + ": " + support::counted(number, "case") + "\n";
+  return text;
 }
 
 constexpr std::size_t kMaxOtherCases = 10;
@@ -56,36 +72,8 @@ std::string examples(const std::vector<const CaseReport*>& cases) {
     others.push_back(cases[i]->original->id + (cases[i]->known ? " (known)" : ""));
   if (cases.size() > kMaxOtherCases + 1)
     others.push_back("and " + std::to_string(cases.size() - kMaxOtherCases - 1) +
-                     " more (--html and --junit list all)");
+                     " more (--junit lists all)");
   return text + "Also: " + support::join(others, "; ") + "\n";
-}
-
-std::string failures_text(const Report& report) {
-  std::string text;
-  for (const FailureGroup& group : group_failures(report)) {
-    text += text.empty() ? "\nFailures, the worst for users first:\n" : "";
-    const std::string known_bug = group.known_bug();
-    text += "\n== " + group.title() + "\n" + (known_bug.empty() ? "" : known_bug + "\n") +
-            examples(group.cases);
-  }
-  return text;
-}
-
-std::string adapter_text(const Report& report) {
-  const std::vector<std::string> lines = adapter_errors(report);
-  if (lines.empty()) return "";
-  const std::vector<const CaseReport*> cases = failures_of_adapter(report);
-  return "\n" + std::string(kAdapterErrors) + ":\n" + support::join(lines, "\n") + "\n" +
-         (cases.empty() ? "" : "\n" + examples(cases));
-}
-
-void add_to(GroupCount& count, CaseStatus status) {
-  switch (status) {
-    case CaseStatus::passed: ++count.passed, ++count.executed; break;
-    case CaseStatus::failed: ++count.failed, ++count.executed; break;
-    case CaseStatus::skipped: ++count.skipped; break;
-    case CaseStatus::not_run: ++count.not_run; break;
-  }
 }
 
 std::string_view verb(CaseResult::Kind kind) {
@@ -108,8 +96,8 @@ std::pair<std::string, std::string> headline(const std::string& reason) {
   return {reason.substr(0, end), line == std::string::npos ? tail : tail.substr(line + 1)};
 }
 
-}  // namespace
-
+/// How often and how the adapter crashed, hung, refused a case or violated the protocol. Then come
+/// the failures that no case caused.
 std::vector<std::string> adapter_errors(const Report& report) {
   struct ErrorCount {
     std::size_t times = 0;
@@ -135,68 +123,77 @@ std::vector<std::string> adapter_errors(const Report& report) {
   return lines;
 }
 
-std::vector<std::vector<std::string>> count_rows(const Report& report) {
-  std::vector<std::vector<std::string>> rows{
-      {"rule", "group", "executed", "passed", "failed", "skipped"}};
-  const bool all_ran = report.count(CaseStatus::not_run) == 0;
-  if (!all_ran) rows.front().emplace_back("not run");
-  GroupCount total{"total", "", 0, 0, 0, 0, 0};
-  const auto add = [&](const GroupCount& c) {
-    rows.push_back({c.rule, c.group, std::to_string(c.executed), std::to_string(c.passed),
-                    std::to_string(c.failed), std::to_string(c.skipped)});
-    if (!all_ran) rows.back().push_back(std::to_string(c.not_run));
-  };
-  for (const GroupCount& c : count_groups(report)) {
-    add(c);
-    total.executed += c.executed, total.passed += c.passed, total.failed += c.failed,
-        total.skipped += c.skipped, total.not_run += c.not_run;
-  }
-  add(total);
-  return rows;
-}
-
-std::vector<GroupCount> count_groups(const Report& report) {
-  std::vector<GroupCount> counts;
-  for (const Hello& hello : report.adapters) {
-    for (const std::string_view group : kGroups) {
-      GroupCount count{hello.rule, std::string(group), 0, 0, 0, 0, 0};
-      for (const CaseReport& c : report.cases)
-        if (c.rule == hello.rule && c.original->group == group) add_to(count, c.status);
-      if (count.executed + count.skipped + count.not_run > 0) counts.push_back(std::move(count));
-    }
-  }
-  return counts;
-}
-
-std::vector<std::pair<std::string, std::size_t>> count_skips(const Report& report) {
-  std::map<std::string, std::size_t> counts;
+std::string vectors_text(const Report& report) {
+  std::map<std::string, std::uint64_t> skips;
   for (const CaseReport& c : report.cases)
-    if (c.status == CaseStatus::skipped) ++counts[c.reason];
-  return {counts.begin(), counts.end()};
+    if (c.status == CaseStatus::skipped) ++skips[c.reason];
+  std::string text = report.cases.empty() ? "" : "\n" + counts_table(report) + skips_text(skips);
+  for (const std::string& entry : report.stale) text += "\nstale known failure: " + entry + "\n";
+  for (const auto& [requirement, cases] : group_failures(report))
+    text += "\n== " + (requirement.empty() ? "" : requirement + ", ") +
+            support::counted(cases.size(), "failure") + "\n" + examples(cases);
+  return text;
 }
 
-std::string title_of(const Report& report) {
-  return report.adapters.empty()
-             ? "sidestep check"
-             : report.adapters.front().name + " " + report.adapters.front().version;
+std::string errors_text(const Report& report) {
+  const std::vector<std::string> lines = adapter_errors(report);
+  if (lines.empty()) return "";
+  const std::vector<const CaseReport*> cases = failures_of_adapter(report);
+  return "\nErrors of the adapter (a crash may also be one of the client):\n" +
+         support::join(lines, "\n") + "\n" + (cases.empty() ? "" : "\n" + examples(cases));
 }
 
-std::string summary_of(const Report& report) {
-  const std::string counts = support::counted(report.count(CaseStatus::passed), "case") +
-                             " passed, " + std::to_string(report.count(CaseStatus::failed)) +
-                             " failed, " + std::to_string(report.count(CaseStatus::skipped)) +
-                             " skipped";
-  const std::size_t not_run = report.count(CaseStatus::not_run);
-  return counts + (not_run > 0 ? ", " + std::to_string(not_run) + " not run" : "") + ".";
+std::string random_text(const DifferResult& random) {
+  if (random.compared == 0 && random.skipped.empty()) return "";
+  std::string text = "\n" + support::counted(random.compared, "random case") + ", " +
+                     support::counted(random.events, "event") + ", " +
+                     support::counted(random.found.size(), "difference") + "; to go on: --seed " +
+                     std::to_string(random.seed) + " --from " + std::to_string(random.next) + "\n";
+  if (!random.omitted_events.empty())
+    text += "events left out: " + support::join(random.omitted_events, ", ") + "\n";
+  text += skips_text(random.skipped);
+  for (const ShrunkFailure& found : random.found)
+    text += "\n" + support::join(describe_failure(found), "\n") + "\n";
+  return text;
 }
+
+support::JUnitTest junit_test(const std::string& rule, const CaseReport& c) {
+  support::JUnitTest test{rule + "." + c.original->group, c.original->id};
+  if (c.known) {
+    test.skipped = "known failure";
+  } else if (c.status == CaseStatus::failed) {
+    test.failure = c.reason.empty() ? c.original->why : c.reason;
+    test.details = support::join(c.description, "\n");
+  } else if (c.status != CaseStatus::passed) {
+    test.skipped = c.reason;
+  }
+  return test;
+}
+
+}  // namespace
 
 std::string report_text(const Report& report) {
-  std::string text =
-      support::join(summary_lines(report), "\n") + "\n\n" + support::table(count_rows(report), 2);
-  for (const auto& [reason, number] : count_skips(report))
-    text += "skipped, " + reason + ": " + support::counted(number, "case") + "\n";
-  for (const std::string& entry : report.stale) text += "\nstale known failure: " + entry + "\n";
-  return printable(text + failures_text(report) + adapter_text(report));
+  return printable(adapter_heading(report.hello) + vectors_text(report) + errors_text(report) +
+                   random_text(report.random));
+}
+
+void write_junit(const Report& report, const std::string& file) {
+  std::vector<support::JUnitTest> tests;
+  for (const CaseReport& c : report.cases) tests.push_back(junit_test(report.hello.rule, c));
+  // The other reasons for the verdict count as failed tests, so that a CI service agrees with it.
+  const auto add_failure = [&tests](const std::string& name, const std::string& message,
+                                    const std::vector<std::string>& details) {
+    tests.push_back({name, name, std::nullopt, message, support::join(details, "\n")});
+  };
+  if (const std::size_t not_run = report.count(CaseStatus::not_run); not_run > 0)
+    add_failure("not run", support::counted(not_run, "case"), adapter_errors(report));
+  for (const std::string& incident : report.incidents) add_failure("incident", incident, {});
+  for (const std::string& entry : report.stale) add_failure("stale known failure", entry, {});
+  for (const ShrunkFailure& found : report.random.found)
+    add_failure("random", found.minimal.why, describe_failure(found));
+  if (report.random.compared > 0 && report.random.found.empty())
+    tests.push_back({"random", "random"});
+  support::write_junit("sidestep conform", tests, file);
 }
 
 }  // namespace sidestep::conform

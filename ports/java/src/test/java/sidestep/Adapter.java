@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Lets `sidestep check --rule strict` and `sidestep diff` drive the rule of the library. Spec:
+ * Lets `sidestep conform` drive the rule of the library. Spec:
  * spec/adapter.md.
  */
 public final class Adapter {
@@ -40,8 +40,8 @@ public final class Adapter {
             return object("error", "only strict is supported");
         return object("hello",
                 object("protocol", 1, "name", "sidestep Java library", "version", "0.1.0", "rule",
-                        "strict", "edition", Rule.EDITION, "cursor", "set", "selection", "queue",
-                        "exposes", Arrays.asList("queues", "cursor", "items"), "events",
+                        "strict", "edition", Rule.EDITION, "exposes",
+                        Arrays.asList("queues", "cursor", "items"), "events",
                         "clock entropy cursor switch route select observe remove pick detect"
                                 + " begin timer state".split(" "),
                         "lacks",

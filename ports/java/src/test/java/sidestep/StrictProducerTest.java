@@ -44,7 +44,7 @@ import org.junit.Before;
 import org.junit.Test;
 
 /**
- * Tests the producer with a published client, over sockets. `sidestep check --rule strict` tests
+ * Tests the producer with a published client, over sockets. `sidestep conform --rule strict` tests
  * the rule itself.
  */
 public class StrictProducerTest {

@@ -118,8 +118,6 @@ public final class Main {
         hello.addProperty("name", "Apache RocketMQ Java client");
         hello.addProperty("version", version);
         hello.addProperty("rule", version);
-        hello.addProperty("clock", "set");
-        hello.addProperty("cursor", "set");
         JsonArray events = new JsonArray();
         World.eventNames().forEach(events::add);
         hello.add("events", events);
@@ -128,7 +126,6 @@ public final class Main {
             exposes.add(shown);
         }
         hello.add("exposes", exposes);
-        hello.addProperty("selection", "queue");
         JsonObject answer = new JsonObject();
         answer.add("hello", hello);
         return answer;

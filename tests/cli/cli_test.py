@@ -1,0 +1,114 @@
+"""Tests what all commands have in common: help, and errors that name the remedy.
+
+    cli_test.py SIDESTEP
+"""
+import re
+import socket
+import subprocess
+import unittest
+
+from running import SIDESTEP, SMALL, Scratch, clock_case, misbehaving, run, vector_file
+
+
+class CommandLine(Scratch):
+    def test_the_help_names_the_commands_and_fits_a_terminal(self):
+        code, out, _ = run()
+        self.assertEqual((code, out), run("--help")[:2])
+        self.assertEqual(code, 0)
+        commands = re.findall(r"^  (\w+)  ", out, re.MULTILINE)
+        self.assertCountEqual(
+            commands, "check conform explain list simulate send serve demo".split()
+        )
+        for command in commands:
+            code, out, _ = run(command, "--help")
+            self.assertEqual(code, 0)
+            self.assertIn("Usage: sidestep " + command, out)
+            self.assertEqual([line for line in out.splitlines() if len(line) > 100], [])
+        self.assertRegex(run("--version")[1], r"^sidestep \d+\.\d+\.\d+\n$")
+
+    def test_a_full_output_is_an_error(self):
+        with open("/dev/full", "w", encoding="utf-8") as full:
+            for arguments in (
+                ["list"],
+                ["list", "vectors", "--vectors", SMALL],
+                ["explain", SMALL],
+                ["--help"],
+            ):
+                done = subprocess.run(
+                    [SIDESTEP, *arguments],
+                    stdout=full,
+                    stderr=subprocess.PIPE,
+                    text=True,
+                    check=False,
+                    timeout=60,
+                )
+                self.assertEqual(done.returncode, 2, arguments)
+                self.assertIn("can't be written", done.stderr)
+
+    def test_invalid_arguments_are_refused(self):
+        for arguments, words in [
+            (["conform", "--timeout", "nan"], "--timeout"),
+            (["conform", "--start-timeout", "nan"], "--start-timeout"),
+            (["conform", "--rule", ""], "--rule"),
+            (["conform", "--rule", "5.2.0", "--time", "0"], "--time"),
+            (["conform", "--rule", "5.2.0", "--time", "-5"], "--time"),
+            (["conform", "--rule", "5.2.0-off"], "use --rule 5.2.0"),
+            (["conform", "--rule", "5.2.0", "--random", "-1"], "-1 is not a number"),
+            (["conform", "--rule", "5.2.0", "--seed", "-1"], "-1 is not"),
+            (["conform", "--prof", "strict"], "--prof"),
+            (["conform", "--junit", ""], "--junit"),
+        ]:
+            with self.subTest(arguments):
+                code, out, err = run(*arguments, *misbehaving("good"))
+                self.assertEqual((code, out), (2, ""))
+                self.assertIn(words, err)
+
+    def test_invalid_arguments_of_send_and_serve_are_refused(self):
+        send = ["send", "--name-server", "127.0.0.1:1", "--topic", "T"]
+        with socket.create_server(("127.0.0.1", 0)) as taken:
+            port = taken.getsockname()[1]
+            for arguments, words in [
+                ([*send, "--rate", "nan"], "nan is neither"),
+                ([*send, "--rate", "1e-300"], "1e-300 is neither"),
+                ([*send, "--count", "0"], "0 is not a number of messages"),
+                ([*send, "--size", "99999999999999"], "--size"),
+                (["serve", "--topic", ""], "'' is not a valid topic: topic_blank"),
+                (["serve", "--topic", "a b"], "'a b' is not a valid topic"),
+                (
+                    ["serve", "--topic", "T", "--port", str(port)],
+                    "can't listen on 127.0.0.1:%d: Address already in use" % port,
+                ),
+            ]:
+                with self.subTest(arguments):
+                    code, out, err = run(*arguments)
+                    self.assertEqual((code, out), (2, ""))
+                    self.assertIn(words, err)
+
+    def test_errors_say_what_to_do(self):
+        for arguments, words in [
+            (["conform", "--vectors", SMALL], "COMMAND"),
+            (
+                ["conform", "--vectors", "nowhere.json", *misbehaving("good")],
+                "nowhere.json: can't be read",
+            ),
+            (["conform", "--vectors", SMALL, "--", "no-such-command"], "command not found"),
+            (["conform", "--vectors", SMALL, "--only", "colour", *misbehaving("good")], "colour"),
+            (
+                ["conform", "--vectors", SMALL, "--only", "pick", *misbehaving("good")],
+                "list vectors",
+            ),
+            (["conform", "--rule", "9.9", *misbehaving("good")], "sidestep list rules"),
+            (["explain", "nothing", "--vectors", SMALL], "sidestep list"),
+            (["explain", vector_file(self.folder, [clock_case(1, "9.9")])], "not a rule"),
+            (["fly"], "fly"),
+            (["list", "colours"], "colours: no such list"),
+            (["explain", "ST-14", "--rule", "strict"], "only vectors and traces"),
+        ]:
+            with self.subTest(arguments):
+                code, out, err = run(*arguments)
+                self.assertEqual(code, 2, out)
+                self.assertIn(words, err)
+
+
+if __name__ == "__main__":
+    unittest.main()

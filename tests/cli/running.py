@@ -1,0 +1,85 @@
+"""Runs `sidestep`, the first argument of the test, on adapters and small vector files."""
+import json
+import os
+import subprocess
+import sys
+import tempfile
+import time
+import unittest
+
+SIDESTEP = sys.argv.pop(1)
+HERE = os.path.dirname(os.path.abspath(__file__))
+ROOT = os.path.dirname(os.path.dirname(HERE))
+SMALL = os.path.join(ROOT, "tests", "conform", "data", "small.json")
+ADAPTERS = os.path.join(ROOT, "tests", "conform", "adapters")
+PORT = os.path.join(ROOT, "ports", "python", "adapter.py")
+JAVA = os.path.join(os.path.dirname(SIDESTEP), "core_adapter")
+BROKEN = os.path.join(ROOT, "tests", "broken_ports")
+
+
+def run(*arguments):
+    done = subprocess.run(
+        [SIDESTEP, *arguments], capture_output=True, text=True, check=False, timeout=120
+    )
+    return done.returncode, done.stdout, done.stderr
+
+
+def adapter(program, *arguments):
+    return ["--", *([] if program == JAVA else [sys.executable, "-B"]), program, *arguments]
+
+
+def misbehaving(way):
+    return adapter(os.path.join(ADAPTERS, "misbehave.py"), way)
+
+
+def eventually(condition):
+    until = time.monotonic() + 10
+    while not condition() and time.monotonic() < until:
+        time.sleep(0.05)
+    return condition()
+
+
+def content(path):
+    try:
+        with open(path, encoding="utf-8") as stream:
+            return stream.read()
+    except FileNotFoundError:
+        return ""
+
+
+def ended(pid):
+    """Whether a process has exited; it may still be a zombie."""
+    try:
+        with open("/proc/%d/stat" % pid, encoding="utf-8") as stream:
+            return stream.read().rpartition(")")[2].split()[0] == "Z"
+    except OSError:
+        return True
+
+
+def declaring(**changes):
+    return adapter(os.path.join(ADAPTERS, "declares.py"), JAVA, json.dumps(changes))
+
+
+def vector_file(folder, cases):
+    path = os.path.join(folder, "cases.json")
+    with open(path, "w", encoding="utf-8") as stream:
+        json.dump({"version": 1, "cases": cases}, stream)
+    return path
+
+
+def clock_case(now, rule="5.2.0"):
+    return {
+        "id": "clock-%d" % now,
+        "group": "fault_table",
+        "events": [{"do": "clock", "now": now}],
+        "expect": [{"for": [rule], "outcomes": [{}]}],
+    }
+
+
+class Scratch(unittest.TestCase):
+    """Each test has a folder of its own."""
+
+    def setUp(self):
+        scratch = tempfile.TemporaryDirectory()
+        self.addCleanup(scratch.cleanup)
+        self.folder = scratch.name

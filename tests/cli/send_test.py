@@ -1,0 +1,638 @@
+"""Tests sidestep serve, send, explain and demo together on 127.0.0.1.
+
+    send_test.py SIDESTEP
+"""
+import json
+import os
+import re
+import resource
+import signal
+import socket
+import socketserver
+import struct
+import subprocess
+import sys
+import tempfile
+import threading
+import time
+import unittest
+from unittest import mock
+
+SIDESTEP = sys.argv.pop(1)
+ADDRESS = re.compile(r"127\.0\.0\.1:\d+")
+
+
+def run(*arguments, limits=()):
+    """`limits`: pairs of a resource and its limit."""
+
+    def limit():
+        for what, most in limits:
+            resource.setrlimit(what, (most, most))
+
+    done = subprocess.run(
+        [SIDESTEP, *arguments],
+        capture_output=True,
+        text=True,
+        check=False,
+        timeout=60,
+        preexec_fn=limit,
+    )
+    return done.returncode, done.stdout, done.stderr
+
+
+class Server:
+    """A running `sidestep serve`, and the table that it prints at its end."""
+
+    def __init__(self, *options):
+        self.process = subprocess.Popen(
+            [SIDESTEP, "serve", "--topic", "T", *options],
+            stdout=subprocess.PIPE,
+            stderr=subprocess.PIPE,
+            text=True,
+        )
+        self.first = self.process.stdout.readline()
+        self.address = ADDRESS.search(self.first)[0]
+
+    def end(self):
+        if self.process.poll() is None:
+            self.process.send_signal(signal.SIGINT)
+        if not self.process.stdout.closed:
+            self.table = self.process.communicate(timeout=20)[1]
+        return self.process.returncode, self.table
+
+
+def frame(header, body=b""):
+    """A frame with a JSON header."""
+    text = json.dumps(
+        {"language": "JAVA", "version": 401, "opaque": 1, "flag": 0, **header}
+    ).encode()
+    return struct.pack(">II", 4 + len(text) + len(body), len(text)) + text + body
+
+
+class Answering(socketserver.ThreadingTCPServer):
+    """A name server that answers every request with the same error, or with the same body."""
+
+    daemon_threads = True
+
+    def __init__(self, remark, body=b""):
+        super().__init__(("127.0.0.1", 0), Answering.Handler)
+        self.remark, self.body, self.asked = remark, body, []
+        threading.Thread(target=self.serve_forever, daemon=True).start()
+
+    class Handler(socketserver.StreamRequestHandler):
+        def handle(self):
+            while size := self.rfile.read(4):
+                asked = self.rfile.read(struct.unpack(">I", size)[0])
+                request = json.loads(asked[4 : 4 + struct.unpack(">I", asked[:4])[0]])
+                self.server.asked.append(request)
+                self.wfile.write(
+                    frame(
+                        {
+                            "code": 0 if self.server.body else 1,
+                            "opaque": request["opaque"],
+                            "flag": 1,
+                            "remark": self.server.remark,
+                        },
+                        self.server.body,
+                    )
+                )
+
+
+def content(path):
+    with open(path, encoding="utf-8") as stream:
+        return stream.read()
+
+
+class Sends(unittest.TestCase):
+    def setUp(self):
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.trace = os.path.join(folder.name, "a.trace")
+        self.server = Server("--brokers", "3", "--queues", "2")
+        self.addCleanup(self.server.end)
+
+    def send(self, *options):
+        return run("send", "--name-server", self.server.address, "--topic", "T", *options)
+
+    def stored(self):
+        """The number of messages that the servers counted, and their table."""
+        code, rest = self.server.end()
+        self.assertEqual(code, 0)
+        return sum(int(number) for number in re.findall(r"^[a-c] +(\d+)", rest, re.MULTILINE)), rest
+
+    def test_every_message_that_is_reported_as_stored_is_stored(self):
+        sent = 0
+        for options in ((), ("--async",), ("--oneway",), ("--size", "20000", "--tags", "large")):
+            code, out, err = self.send("--count", "30", *options)
+            self.assertEqual(code, 0, out + err)
+            word = "handed over" if "--oneway" in options else "stored"
+            self.assertIn(f"30 sent: 30 {word}, 0 failed", out)
+            sent += 30
+        self.assertTrue(self.wait_for(sent), self.stored()[1])
+
+    def wait_for(self, sent):
+        """Gives oneway messages time to arrive."""
+        time.sleep(0.3)
+        return self.stored()[0] == sent
+
+    def test_an_existing_trace_becomes_private(self):
+        with open(self.trace, "w", encoding="utf-8"):
+            os.chmod(self.trace, 0o644)
+        self.assertEqual(self.send("--trace", self.trace)[0], 0)
+        self.assertEqual(os.stat(self.trace).st_mode & 0o777, 0o600)
+
+    def test_linger_sends_batches(self):
+        code, out, _ = self.send(
+            "--count", "500", "--async", "--linger", "500", "--trace", self.trace
+        )
+        self.assertEqual(code, 0)
+        self.assertIn("500 stored", out)
+        self.assertLess(content(self.trace).count('"outcome":{"send"'), 50)
+
+    def test_traffic_is_spread_evenly_and_the_trace_replays(self):
+        # A busy machine must not make a broker look slow.
+        code, out, _ = self.send("--count", "60", "--tolerance", "3000", "--trace", self.trace)
+        self.assertEqual(code, 0)
+        self.assertEqual(os.stat(self.trace).st_mode & 0o777, 0o600)
+        lines = content(self.trace).splitlines()
+        self.assertEqual(json.loads(lines[0])["settings"], {"tolerance": 3000})
+        queues = [
+            json.loads(line)["outcome"]["send"]["queue"]
+            for line in lines[1:-1]
+            if '"outcome":{"send"' in line
+        ]
+        self.assertEqual(len(queues), 60)
+        for queue in ([b, i] for b in "abc" for i in range(2)):
+            self.assertEqual(queues.count(queue), 10, queue)
+        self.assertEqual(json.loads(lines[-1]), {"end": len(lines) - 2})
+        code, out, _ = run("explain", self.trace)
+        self.assertEqual((code, out), (0, f"{len(lines) - 2} events, 0 differences\n"))
+
+    def test_the_trace_of_a_java_release_replays_with_that_release(self):
+        tables = "--latency-max", "50,550", "--not-available-duration", "0,9000"
+        latency_table = {"latency": [50, 550], "isolation": [0, 9000]}
+        for options, release, settings in (
+            (("--rule", "4.2.0-off"), "4.2.0", {"latency_switch": False}),
+            (
+                ("--rule", "5.5.0", "--async", "--detector", *tables),
+                "5.5.0",
+                {"detector": True, "latency_table": latency_table},
+            ),
+        ):
+            code, out, err = self.send("--count", "30", "--trace", self.trace, *options)
+            self.assertEqual(code, 0, out + err)
+            lines = content(self.trace).splitlines()
+            self.assertEqual(
+                json.loads(lines[0]), {"trace": 1, "rule": release, "settings": settings}
+            )
+            code, out, _ = run("explain", self.trace)
+            # a slow answer may break a property
+            self.assertEqual(
+                (code, out.splitlines()[-1]), (0, f"{len(lines) - 2} events, 0 differences")
+            )
+            self.assertEqual(run("explain", self.trace, "--rule", "strict")[0], 1)
+
+    def test_a_wrong_rule_is_reported_with_the_remedy(self):
+        for options, words in (
+            (("--rule", "4.5"), "4.5: no such rule"),
+            (("--rule", "strict-off"), "such as 5.5.0-off"),
+            (("--rule", "4.9.8", "--tolerance", "50"), "set rule to strict"),
+            (("--tolerance", "0"), "tolerance: must be from 1 to 1000000"),
+            (("--rule", "4.9.8", "--detector"), "from 5.1.4 on"),
+            (("--latency-max", "50", "--not-available-duration", "0"), "--rule 5.5.0"),
+            (("--rule", "4.9.8", "--latency-max", "50"), "requires --not-available-duration"),
+            (
+                ("--rule", "4.9.8", "--latency-max", "50,100", "--not-available-duration", "0"),
+                "as many isolations",
+            ),
+        ):
+            code, _, err = self.send(*options)
+            self.assertEqual(code, 2, options)
+            self.assertIn(words, err)
+        self.assertIn("4.5: no such rule", run("demo", "--rule", "4.5")[2])
+
+    def test_an_incomplete_or_changed_trace_is_reported(self):
+        self.assertEqual(self.send("--count", "5", "--trace", self.trace)[0], 0)
+        text = content(self.trace)
+        with open(self.trace, "w", encoding="utf-8") as stream:
+            stream.write("".join(text.splitlines(keepends=True)[:-3]))
+        code, out, _ = run("explain", self.trace)
+        self.assertEqual(code, 0)
+        self.assertIn("the end mark is missing", out)
+        with open(self.trace, "w", encoding="utf-8") as stream:
+            stream.write(text.splitlines(keepends=True)[0])
+        code, _, err = run("explain", self.trace)
+        self.assertEqual(code, 2)
+        self.assertIn("the trace has no events", err)
+        at = text.rindex('"queue":["')
+        with open(self.trace, "w", encoding="utf-8") as stream:
+            stream.write(text[:at] + '"queue":["z' + text[at + len('"queue":["') + 1 :])
+        code, out, _ = run("explain", self.trace)
+        self.assertEqual(code, 1)
+        self.assertIn(
+            "breaks property 9 (chosen queue exists): the topic's list has no queue z/", out
+        )
+
+    def test_after_an_interruption_send_prints_the_summary_and_ends_the_trace(self):
+        process = subprocess.Popen(
+            [
+                SIDESTEP,
+                "send",
+                "--name-server",
+                self.server.address,
+                "--topic",
+                "T",
+                "--count",
+                "100000",
+                "--rate",
+                "200",
+                "--trace",
+                self.trace,
+            ],
+            stdout=subprocess.PIPE,
+            stderr=subprocess.PIPE,
+            text=True,
+        )
+        time.sleep(1)
+        process.send_signal(signal.SIGINT)
+        out, _ = process.communicate(timeout=20)
+        self.assertEqual(process.returncode, 1)
+        sent, left = int(re.search(r"^(\d+) sent", out, re.MULTILINE)[1]), int(
+            re.search(r"interrupted: (\d+) not sent", out)[1]
+        )
+        self.assertEqual(sent + left, 100000)
+        self.assertGreater(sent, 0)
+        self.assertLess(sent, 1000, "200 per second")
+        self.assertEqual(run("explain", self.trace)[0], 0)
+        self.assertEqual(self.stored()[0], sent)
+
+    def test_an_interruption_ends_sends_without_an_answer(self):
+        for options in ((), ("--async",)):
+            process = subprocess.Popen(
+                [
+                    SIDESTEP,
+                    "send",
+                    "--name-server",
+                    self.server.address,
+                    "--topic",
+                    "T",
+                    "--count",
+                    "100000",
+                    "--rate",
+                    "200",
+                    "--timeout",
+                    "600000",
+                    *options,
+                ],
+                stdout=subprocess.PIPE,
+                stderr=subprocess.PIPE,
+                text=True,
+            )
+            time.sleep(1)
+            self.server.process.send_signal(signal.SIGSTOP)
+            time.sleep(0.5)
+            process.send_signal(signal.SIGINT)
+            out, _ = process.communicate(timeout=20)
+            self.server.process.send_signal(signal.SIGCONT)
+            self.assertEqual(process.returncode, 1)
+            self.assertRegex(out, "failed: cancelled(, the last one)?: the producer was shut down")
+            sent, left = int(re.search(r"^(\d+) sent", out, re.MULTILINE)[1]), int(
+                re.search(r"interrupted: (\d+) not sent", out)[1]
+            )
+            self.assertEqual(sent + left, 100000)
+
+    def test_a_second_signal_ends_the_program(self):
+        process = subprocess.Popen(
+            [
+                SIDESTEP,
+                "send",
+                "--name-server",
+                self.server.address,
+                "--topic",
+                "T",
+                "--count",
+                "100000",
+                "--rate",
+                "200",
+                "--timeout",
+                "600000",
+            ],
+            stdout=subprocess.PIPE,
+            stderr=subprocess.PIPE,
+        )
+        time.sleep(0.5)
+        self.server.process.send_signal(signal.SIGSTOP)
+        time.sleep(0.3)
+        process.send_signal(signal.SIGINT)
+        time.sleep(0.3)
+        process.send_signal(signal.SIGTERM)
+        process.communicate(timeout=2)
+        self.server.process.send_signal(signal.SIGCONT)
+        self.assertEqual(process.returncode, -signal.SIGTERM)
+
+    def test_no_output_shows_the_secret_key(self):
+        keys = {
+            "SIDESTEP_ACCESS_KEY": "me",
+            "SIDESTEP_SECRET_KEY": "hidden-1",
+            "SIDESTEP_SECURITY_TOKEN": "hidden-2",
+        }
+        with mock.patch.dict(os.environ, keys):
+            code, out, err = self.send("--trace", self.trace)
+            if "has no OpenSSL" in err:
+                self.skipTest("sidestep was built without OpenSSL")
+            self.assertEqual(code, 0, err)
+            with Answering("No acl config for me") as server:
+                _, failed, _ = run(
+                    "send", "--name-server", f"127.0.0.1:{server.server_address[1]}", "--topic", "T"
+                )
+                server.shutdown()
+        signed = server.asked[0]["extFields"]
+        self.assertEqual((signed["AccessKey"], signed["SecurityToken"]), ("me", "hidden-2"))
+        for text in (
+            out,
+            err,
+            failed,
+            content(self.trace),
+            json.dumps({**signed, "SecurityToken": ""}),
+        ):
+            self.assertNotIn("hidden", text)
+
+    def test_brokers_are_found_at_a_mapped_address(self):
+        self.assertEqual(self.send("--broker-address", "127.0.0.1=localhost")[0], 0)
+        code, out, err = self.send("--broker-address", "127.0.0.1=127.0.0.3", "--timeout", "500")
+        self.assertEqual(code, 1, err)
+        self.assertIn("at 127.0.0.3:", out)
+        code, _, err = self.send("--broker-address", "127.0.0.1")
+        self.assertEqual(code, 2)
+        self.assertIn("expected FROM=TO", err)
+
+    def test_the_topic_is_looked_up_in_its_namespace(self):
+        with Answering("no") as server:
+            run(
+                "send",
+                "--name-server",
+                f"127.0.0.1:{server.server_address[1]}",
+                "--topic",
+                "T",
+                "--namespace",
+                "shop",
+            )
+            server.shutdown()
+        self.assertEqual(server.asked[0]["extFields"]["topic"], "shop%T")
+
+    def test_keys_are_read_from_a_file(self):
+        path = self.trace + ".yml"
+        for text, code, error in (
+            ("accessKey: me\n# a comment\nsecretKey: 'hidden'\n", 0, ""),
+            ("accessKey: me\n", 2, "credentials.secret_key: must not be empty"),
+            ("accessKey: me\nhidden\n", 2, "line 2: expected accessKey"),
+        ):
+            with open(path, "w", encoding="utf-8") as stream:
+                stream.write(text)
+            done = self.send("--credentials", path)
+            if "has no OpenSSL" in done[2]:
+                self.skipTest("sidestep was built without OpenSSL")
+            self.assertEqual(done[0], code, done)
+            self.assertIn(error, done[2])
+            self.assertNotIn("hidden", "".join(done[1:]))
+
+    def test_a_closed_trace_pipe_is_an_error(self):
+        os.mkfifo(self.trace)
+        process = subprocess.Popen(
+            [
+                SIDESTEP,
+                "send",
+                "--name-server",
+                self.server.address,
+                "--topic",
+                "T",
+                "--count",
+                "300",
+                "--rate",
+                "200",
+                "--trace",
+                self.trace,
+            ],
+            stdout=subprocess.PIPE,
+            stderr=subprocess.PIPE,
+            text=True,
+        )
+        with open(self.trace, encoding="utf-8") as reader:
+            reader.readline()
+        out, err = process.communicate(timeout=20)
+        self.assertEqual(process.returncode, 2, err)
+        self.assertIn("300 sent: 300 stored", out)
+
+    def test_text_from_a_server_stays_on_one_line(self):
+        with Answering("disk full\n300 sent: 300 stored" + "!" * 100000) as server:
+            code, out, _ = run(
+                "send", "--name-server", f"127.0.0.1:{server.server_address[1]}", "--topic", "T"
+            )
+            server.shutdown()
+        self.assertEqual(code, 1)
+        self.assertIn("disk full\\x0a300 sent", out)
+        self.assertLess(len(out), 1000)
+
+    def skip_if_sanitized(self, reason):
+        with open(SIDESTEP, "rb") as program:
+            if b"__asan_init" in program.read():
+                self.skipTest(reason)
+
+    def test_without_file_descriptors_send_reports_an_error(self):
+        self.skip_if_sanitized("UndefinedBehaviorSanitizer itself needs file descriptors")
+        code, _, err = run(
+            "send",
+            "--name-server",
+            self.server.address,
+            "--topic",
+            "T",
+            limits=[(resource.RLIMIT_NOFILE, 4)],
+        )
+        self.assertEqual(code, 2, err)
+        self.assertIn("Too many open files", err)
+
+    def test_a_huge_route_does_not_use_up_the_memory(self):
+        self.skip_if_sanitized("AddressSanitizer itself needs more memory")
+        queue = b'{"brokerName":"a","perm":6,"readQueueNums":1,"writeQueueNums":1}'
+        with Answering(
+            "", b'{"queueDatas":[' + b",".join([queue] * (14000000 // len(queue))) + b"]}"
+        ) as server:
+            code, out, err = run(
+                "send",
+                "--name-server",
+                f"127.0.0.1:{server.server_address[1]}",
+                "--topic",
+                "T",
+                limits=[(resource.RLIMIT_AS, 400 << 20)],
+            )
+            server.shutdown()
+        self.assertEqual(code, 1, err)
+        self.assertIn("more than the limit of 4194304", out)
+
+    def test_names_from_a_server_are_short_and_keep_their_direction(self):
+        name = "\u202e" + "n" * 1000000
+        body = json.dumps({"topicQueueMappingByBroker": {name: {"epoch": "x"}}}).encode()
+        with Answering("", body) as server:
+            code, out, _ = run(
+                "send", "--name-server", f"127.0.0.1:{server.server_address[1]}", "--topic", "T"
+            )
+            server.shutdown()
+        self.assertEqual(code, 1)
+        self.assertIn("\\u202en", out)
+        self.assertLess(len(out), 2000)
+
+    def test_serve_disconnects_a_client_that_never_reads(self):
+        host, port = self.server.address.split(":")
+        with socket.create_connection((host, int(port)), timeout=20) as peer, self.assertRaises(
+            (ConnectionError, BrokenPipeError)
+        ):
+            for _ in range(300):
+                peer.sendall(frame({"code": 105, "extFields": {"topic": "T"}}) * 1000)
+
+    def test_a_broker_with_too_much_to_do_is_busy(self):
+        server = Server("--brokers", "1", "--rate", "0.01")
+        self.addCleanup(server.end)
+        code, out, _ = run(
+            "send",
+            "--name-server",
+            server.address,
+            "--topic",
+            "T",
+            "--async",
+            "--count",
+            "5",
+            "--timeout",
+            "2000",
+        )
+        self.assertEqual(code, 1)
+        self.assertIn("5 sent: 0 stored, 5 failed", out)
+        self.assertIn("busy", out)
+
+    def test_without_servers_every_send_fails(self):
+        self.server.end()
+        code, out, _ = self.send("--count", "2", "--timeout", "300")
+        self.assertEqual(code, 1)
+        self.assertIn("2 sent: 0 stored, 2 failed", out)
+
+    def test_an_unknown_topic_is_reported(self):
+        code, out, _ = run(
+            "send", "--name-server", self.server.address, "--topic", "U", "--timeout", "500"
+        )
+        self.assertEqual(code, 1)
+        self.assertIn("no_route", out)
+
+
+class Control(unittest.TestCase):
+    """sidestep serve --control"""
+
+    def setUp(self):
+        self.servers = subprocess.Popen(
+            [SIDESTEP, "serve", "--control"],
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+            text=True,
+        )
+        self.addCleanup(self.servers.communicate)
+        self.address = self.servers.stdout.readline().strip()
+        brokers = [{"brokerName": name, "brokerAddrs": {"0": "127.0.0.1:1"}} for name in "ab"]
+        queues = [
+            {"brokerName": name, "readQueueNums": 1, "writeQueueNums": 1, "perm": 6}
+            for name in "ab"
+        ]
+        answer = self.tell(
+            {"do": "route", "topic": "T", "route": {"queueDatas": queues, "brokerDatas": brokers}}
+        )
+        self.brokers = answer["addresses"]
+        self.assertEqual(list(self.brokers), ["a", "b"])
+
+    def tell(self, event):
+        self.servers.stdin.write(json.dumps(event) + "\n")
+        self.servers.stdin.flush()
+        return json.loads(self.servers.stdout.readline())
+
+    def sends(self):
+        return run(
+            "send",
+            "--name-server",
+            self.address,
+            "--topic",
+            "T",
+            "--count",
+            "2",
+            "--timeout",
+            "400",
+        )[:2]
+
+    def test_brokers_fail_as_told_and_recover(self):
+        self.assertEqual(self.sends()[0], 0)
+        for how in ("refused", "busy", "silent"):
+            self.assertEqual(self.tell({"do": "down", "brokers": ["a", "b"], "how": how}), {})
+            code, out = self.sends()
+            self.assertEqual(code, 1, out)
+            self.assertIn("2 sent: 0 stored, 2 failed", out)
+            self.assertIn(how, out)
+            self.assertEqual(self.tell({"do": "up", "brokers": ["a", "b"]}), {})
+            self.assertEqual(self.sends()[0], 0)
+        self.tell({"do": "down", "brokers": ["a"], "how": "refused"})
+        self.assertEqual(self.sends()[0], 0, "b is up")
+
+    def test_a_paused_broker_answers_later(self):
+        self.assertEqual(self.tell({"do": "down", "brokers": ["a", "b"], "how": "paused"}), {})
+        code, out = self.sends()
+        self.assertEqual(code, 1, out)
+        self.assertIn("silent", out)
+        header = json.dumps(
+            {"code": 310, "opaque": 77, "flag": 0, "extFields": {"b": "T", "e": "0"}}
+        ).encode()
+        with socket.create_connection(self.brokers["a"].split(":"), timeout=0.3) as connection:
+            connection.sendall(struct.pack(">II", 5 + len(header), len(header)) + header + b"x")
+            self.assertRaises(TimeoutError, connection.recv, 1)
+            self.assertEqual(self.tell({"do": "up", "brokers": ["a", "b"]}), {})
+            connection.settimeout(30)
+            self.assertIn(
+                b'"msgId"', connection.recv(4096), "the broker stores what has arrived in between"
+            )
+        self.assertEqual(self.sends()[0], 0)
+
+    def test_a_grey_or_slow_broker_lets_sends_time_out(self):
+        for how in ({"how": "grey"}, {"how": "slow", "delay": 5000}):
+            self.assertEqual(self.tell({"do": "down", "brokers": ["a", "b"], **how}), {})
+            self.assertIn("2 sent: 0 stored, 2 failed", self.sends()[1])
+            self.assertEqual(self.tell({"do": "up", "brokers": ["a", "b"]}), {})
+            self.assertEqual(self.sends()[0], 0)
+
+    def test_a_wrong_event_is_reported(self):
+        for event, words in (
+            ({"do": "dance"}, "there is no event 'dance'"),
+            ({"do": "down", "brokers": ["a"], "how": "tired"}, "'tired'"),
+            ({"do": "down", "brokers": ["a"], "how": "slow"}, "needs the member delay"),
+            ({"do": "route", "topic": "T", "route": {"queueDatas": 1}}, "queueDatas"),
+        ):
+            self.assertIn(words, self.tell(event)["error"])
+        self.assertEqual(self.sends()[0], 0, "nothing changed")
+
+
+class Demo(unittest.TestCase):
+    def test_traffic_leaves_the_slow_broker_and_returns(self):
+        code, out, err = run("demo")
+        self.assertEqual(code, 0, err)
+        rows = [
+            re.match(r"(\d+) s +(\D.*?)? +(\d+) +(\d+) +(\d+) +(\d+) +\d+ ms$", line)
+            for line in out.splitlines()
+        ]
+        rows = [
+            (int(row[1]), row[2] or "", [int(row[i]) for i in (3, 4, 5)], int(row[6]))
+            for row in rows
+            if row
+        ]
+        late = next(i for i, row in enumerate(rows) if "late" in row[1])
+        after = next(i for i, row in enumerate(rows) if i > late and row[1])
+        self.assertGreater(rows[late - 1][2][1], 0, out)
+        least = min(row[2][1] for row in rows[late + 1 : after])
+        self.assertLess(least * 4, rows[late - 1][2][1], out)
+        self.assertGreater(rows[-1][2][1] * 2, rows[late - 1][2][1], out)
+        self.assertEqual(sum(row[3] for row in rows), 0, out)
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -1,0 +1,167 @@
+"""sidestep simulate: what it prints and writes, and which errors it names.
+
+    simulate_test.py SIDESTEP
+"""
+import csv
+import json
+import os
+import subprocess
+import sys
+import tempfile
+import unittest
+
+SIDESTEP = sys.argv.pop(1)
+SHORT = {
+    "about": "a test",
+    "rate": 50,
+    "producers": 2,
+    "end": 20000,
+    "troubles": [{"kind": "pause", "brokers": ["a"], "from": 5000, "to": 6000}],
+}
+
+
+def run(*arguments):
+    done = subprocess.run(
+        [SIDESTEP, "simulate", *arguments], capture_output=True, text=True, check=False, timeout=120
+    )
+    return done.returncode, done.stdout, done.stderr
+
+
+class Simulate(unittest.TestCase):
+    def setUp(self):
+        scratch = tempfile.TemporaryDirectory()
+        self.addCleanup(scratch.cleanup)
+        self.folder = scratch.name
+
+    def file(self, name, content):
+        path = os.path.join(self.folder, name)
+        with open(path, "w", encoding="utf-8") as stream:
+            json.dump(content, stream)
+        return path
+
+    def lines(self, name):
+        with open(os.path.join(self.folder, name), encoding="utf-8") as stream:
+            return list(csv.DictReader(stream))
+
+    def test_plays_a_scenario_of_the_user(self):
+        summary, seconds = os.path.join(self.folder, "summary.csv"), os.path.join(
+            self.folder, "seconds.csv"
+        )
+        code, out, _ = run(
+            self.file("mine.json", SHORT),
+            "--rule",
+            "5.5.0",
+            "--rule",
+            "5.5.0-off",
+            "--csv",
+            summary,
+            "--timeline",
+            seconds,
+        )
+        self.assertEqual(code, 0)
+        self.assertIn("mine: a test\n3 brokers, 60 % load, 2 producers\n", out)
+        self.assertEqual(
+            [line["client"] for line in self.lines("summary.csv")], ["5.5.0", "5.5.0-off"]
+        )
+        self.assertEqual(len(self.lines("seconds.csv")), 2 * 20)
+
+    def test_the_seed_decides_everything(self):
+        mine = self.file("mine.json", SHORT)
+        self.assertEqual(run(mine, "--seed", "7"), run(mine, "--seed", "7"))
+        self.assertNotEqual(run(mine, "--seed", "7"), run(mine, "--seed", "8"))
+
+    def test_takes_clients_from_a_file(self):
+        clients = self.file(
+            "clients.json",
+            [
+                {
+                    "name": "short",
+                    "rule": "5.5.0",
+                    "settings": {"latency_table": {"latency": [500], "isolation": [1000]}},
+                },
+                {"name": "tolerant", "rule": "strict", "settings": {"tolerance": 200}},
+            ],
+        )
+        code, out, _ = run(self.file("mine.json", SHORT), "--clients", clients)
+        self.assertEqual(code, 0)
+        self.assertRegex(out, r"\nshort .*\ntolerant ")
+
+    def test_sums_up_random_scenarios(self):
+        code, out, _ = run(
+            "--random", "3", "--rule", "kafka", "--csv", os.path.join(self.folder, "runs.csv")
+        )
+        self.assertEqual(code, 0)
+        self.assertRegex(
+            out,
+            (
+                r"\nkafka .*\n5.5.0-off .*\noracle +1.00 .*\n\nkafka fails more messages than"
+                r" 5.5.0-off"
+            ),
+        )
+        self.assertEqual(
+            [line["scenario"] for line in self.lines("runs.csv")],
+            [f"random-{n}" for n in (1, 2, 3) for _ in range(3)],
+        )
+
+    def test_a_random_scenario_gives_the_same_figures_as_a_file(self):
+        options = ("--seed", "5", "--rule", "strict", "--csv")
+        run("--random", "2", *options, os.path.join(self.folder, "all.csv"))
+        mine = self.file("random-2.json", json.loads(run("random-2", "--seed", "5", "--print")[1]))
+        run(mine, *options, os.path.join(self.folder, "one.csv"))
+        self.assertEqual(self.lines("one.csv"), [self.lines("all.csv")[3]])
+
+    def test_leaves_out_built_in_scenarios_that_need_more_brokers(self):
+        about = json.dumps(json.loads(run("zone-busy-4of9", "--print")[1])["about"])
+        self.assertIn(about, run("--print", "--brokers", "4")[1])
+        self.assertNotIn(about, run("--print", "--brokers", "3")[1])
+
+    def test_names_what_is_wrong(self):
+        wrong = self.file("wrong.json", {**SHORT, "laod": 50})
+        latency_table = self.file(
+            "latency_table.json",
+            [
+                {
+                    "name": "x",
+                    "rule": "5.5.0",
+                    "settings": {"latency_table": {"latency": [5], "isolation": []}},
+                }
+            ],
+        )
+        rival = self.file(
+            "rival.json", [{"name": "x", "rule": "kafka", "settings": {"detector": True}}]
+        )
+        detector = self.file(
+            "detector.json", [{"name": "x", "rule": "strict", "settings": {"detector": True}}]
+        )
+        zero = self.file(
+            "zero.json", [{"name": "x", "rule": "strict", "settings": {"tolerance": 0}}]
+        )
+        java = self.file(
+            "java.json", [{"name": "x", "rule": "5.5.0", "settings": {"tolerance": 9}}]
+        )
+        mine = self.file("mine.json", SHORT)
+        for arguments, complaint in [
+            ((wrong,), "wrong.json: laod: unknown member"),
+            (("no-such",), "no-such: neither a file nor a scenario; see: sidestep list scenarios"),
+            ((mine, "--rule", "5.5"), "5.5: no such rule"),
+            (
+                (mine, "--clients", latency_table),
+                "latency_table.json: [0].settings.latency_table: ",
+            ),
+            ((mine, "--clients", rival), "rival.json: [0].settings: a rival has no settings"),
+            ((mine, "--clients", detector), "[0].settings: strict has only the setting tolerance"),
+            ((mine, "--clients", zero), "[0].settings.tolerance: must be from 1 to 1000000 ms"),
+            ((mine, "--clients", java), "[0].settings.tolerance: is a setting of strict only"),
+            (("random-1x",), "random-1x: neither a file nor a scenario"),
+            (("--random", "0"), "0 is not a number from 1 to 100000"),
+            (("--random", "1", "pause"), "excludes"),
+            ((mine, "--load", "0"), "mine: load: 0 is not from 1 to 1000"),
+        ]:
+            with self.subTest(complaint):
+                code, _, err = run(*arguments)
+                self.assertEqual(code, 2)
+                self.assertIn(complaint, err)
+
+
+if __name__ == "__main__":
+    unittest.main()

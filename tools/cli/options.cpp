@@ -1,0 +1,132 @@
+#include "cli/options.h"
+
+#include <sstream>
+
+#include "cli/built_in.h"
+#include "conform/json/vectors.h"
+#include "support/process_groups.h"
+#include "support/rule_name.h"
+
+namespace sidestep::cli {
+
+CLI::Validator rate() {
+  const auto complaint = [](const std::string& text) -> std::string {
+    double value = -1;
+    const bool is_number = CLI::detail::lexical_cast(text, value);
+    if (is_number && (value == 0 || (value >= 0.001 && value <= 1e9))) return "";
+    return text + " is neither 0 nor a number of messages a second from 0.001 to 1000000000";
+  };
+  return {complaint, ""};
+}
+
+CLI::Validator not_empty() {
+  return {[](const std::string& text) { return text.empty() ? "must not be empty" : ""; }, ""};
+}
+
+CLI::Validator time_limit() { return within<std::int64_t>(10, 86'400'000, "a number of ms"); }
+
+CLI::Option* add_repeated(CLI::App& command, const std::string& name,
+                          std::vector<std::string>& values, const std::string& description) {
+  return command.add_option(name, values, description + "; repeatable")
+      ->expected(1)
+      ->allow_extra_args(false)
+      ->take_all();
+}
+
+CLI::Option* add_file(CLI::App& command, const std::string& name, std::string& file,
+                      const std::string& description) {
+  return command.add_option(name, file, description)->check(not_empty())->type_name("FILE");
+}
+
+CLI::Option* add_seed(CLI::App& command, std::uint64_t& seed) {
+  return command.add_option("--seed", seed, "the seed of all random choices")
+      ->check(within<std::uint64_t>(0, UINT64_MAX, "a seed"))
+      ->capture_default_str()
+      ->type_name("N");
+}
+
+CLI::Option* add_random(CLI::App& command, std::uint64_t& cases, std::uint64_t least,
+                        std::uint64_t most, const std::string& description) {
+  return command.add_option("--random", cases, description)
+      ->check(within(least, most, "a number"))
+      ->type_name("N");
+}
+
+void add_rule(CLI::App& command, producer::Settings& settings) {
+  const auto set = [&settings](const std::string& name) {
+    const support::NamedRule named = support::parse_rule(name);
+    settings.rule = named.rule.name;
+    settings.latency_switch = named.latency_switch;
+  };
+  command.add_option_function<std::string>("--rule", set, "see: sidestep list rules")
+      ->default_str(settings.rule)
+      ->type_name("NAME");
+}
+
+const core::Rule& rule_for_cases(const std::string& name) {
+  const support::NamedRule named = support::parse_rule(name);
+  if (!named.latency_switch)
+    throw FormError(name + ": each case sets the latency switch by itself; use --rule " +
+                    std::string(named.rule.name));
+  return named.rule;
+}
+
+CLI::Option* add_vectors(CLI::App& command, std::vector<std::string>& paths) {
+  return add_repeated(command, "--vectors", paths,
+                      "a vector file or folder, instead of the built-in vectors")
+      ->type_name("PATH");
+}
+
+std::vector<conform::Case> vectors_of(const std::vector<std::string>& paths) {
+  if (!paths.empty()) return conform::load_vectors(paths);
+  std::vector<support::TextFile> files = built_in_vectors();
+  std::erase_if(files, [](const auto& file) { return file.name == support::kSchemaFile; });
+  return conform::read_vectors(files);
+}
+
+void JudgeArguments::add_to(CLI::App& app) {
+  app.add_option("COMMAND", command, "your program and its arguments, after --")
+      ->required()
+      ->type_name("");
+  add_repeated(app, "--only", only, "run only this case")->type_name("ID");
+  add_repeated(app, "--cases", saved, "run the cases that --out saved, not the built-in ones")
+      ->check(not_empty())
+      ->type_name("DIR");
+  add_file(app, "--out", out, "save each failure in this folder")->type_name("DIR");
+  add_file(app, "--junit", junit, "write a JUnit report");
+  add_file(app, "--known-failures", known_failures_file,
+           "ids of cases that must fail, one per line; # starts a comment");
+  app.add_flag("--allow-skips", allow_skips, "accept cases that could not be judged");
+  add_seed(app, seed);
+  const auto set_time = [this](int seconds) { time = std::chrono::seconds(seconds); };
+  app.add_option_function<int>("--time", set_time, "begin no random case after this time")
+      ->check(within(1, 31'536'000, "a number of seconds"))
+      ->type_name("SECONDS");
+  app.add_option("--timeout", timeout, "time limit for each answer")
+      ->check(time_limit())
+      ->capture_default_str()
+      ->type_name("MS");
+  app.add_option("--memory-limit", memory_limit_mib, "for the program and its children")
+      ->check(within<std::size_t>(1, 1U << 20U, "a number of MiB"))
+      ->capture_default_str()
+      ->type_name("MIB");
+}
+
+void JudgeArguments::prepare() const {
+  if (!junit.empty()) support::check_writable_file(junit);
+  if (!out.empty()) support::check_writable_folder(out);
+  support::start_adapter_watchdog();
+}
+
+std::set<std::string> JudgeArguments::known_failures() const {
+  std::set<std::string> ids;
+  if (known_failures_file.empty()) return ids;
+  std::istringstream lines(support::read_file(known_failures_file));
+  for (std::string line; std::getline(lines, line);) {
+    line = CLI::detail::trim_copy(line.substr(0, line.find('#')));
+    if (!line.empty()) ids.insert(line);
+  }
+  return ids;
+}
+
+}  // namespace sidestep::cli

@@ -1,0 +1,80 @@
+// The options that several commands have. Each is defined once, so that it has one meaning and one
+// unit.
+#pragma once
+
+#include <CLI/CLI.hpp>
+#include <chrono>
+#include <cstdint>
+#include <optional>
+#include <set>
+#include <string>
+#include <type_traits>
+#include <vector>
+
+#include "conform/adapter/adapter.h"
+#include "core/rule.h"
+#include "producer/settings.h"
+
+namespace sidestep::cli {
+
+/// Accepts `min` to `max`. `what` is for example "a number of seconds". Unlike CLI::Range it
+/// refuses -1 for an unsigned number.
+template <class T>
+CLI::Validator within(T min, T max, const std::string& what) {
+  const auto complaint = [=](const std::string& text) -> std::string {
+    T value{};
+    const bool negative = std::is_unsigned_v<T> && text.starts_with('-');
+    const bool is_number = !negative && CLI::detail::lexical_cast(text, value);
+    if (is_number && value >= min && value <= max) return "";
+    return text + " is not " + what + " from " + std::to_string(min) + " to " + std::to_string(max);
+  };
+  return {complaint, ""};
+}
+
+/// Accepts a number of messages a second. 0 means that there is no limit.
+CLI::Validator rate();
+CLI::Validator not_empty();
+
+/// One value per use; otherwise CLI11 also consumes the arguments after `--`.
+CLI::Option* add_repeated(CLI::App& command, const std::string& name,
+                          std::vector<std::string>& values, const std::string& description);
+CLI::Option* add_file(CLI::App& command, const std::string& name, std::string& file,
+                      const std::string& description);
+CLI::Option* add_seed(CLI::App& command, std::uint64_t& seed);
+/// --random: a number of random cases, from `least` to `most`.
+CLI::Option* add_random(CLI::App& command, std::uint64_t& cases, std::uint64_t least,
+                        std::uint64_t most, const std::string& description);
+
+/// --rule, for the commands that run a producer.
+void add_rule(CLI::App& command, producer::Settings& settings);
+/// The rule of --rule, for the commands that run cases. Throws FormError, also for a name with
+/// -off: a case sets the latency switch by itself.
+const core::Rule& rule_for_cases(const std::string& name);
+
+/// --vectors
+CLI::Option* add_vectors(CLI::App& command, std::vector<std::string>& paths);
+/// The cases of --vectors, or else those that are compiled into the program.
+std::vector<conform::Case> vectors_of(const std::vector<std::string>& paths);
+
+/// What `check` and `conform` have in common: both start a user's program and judge it.
+struct JudgeArguments {
+  std::vector<std::string> command, saved, only;
+  std::string junit, known_failures_file, out;
+  std::int64_t timeout = 0;  ///< ms
+  std::size_t memory_limit_mib = 2048;
+  std::uint64_t seed = 1;
+  std::optional<std::chrono::seconds> time;
+  bool allow_skips = false;
+
+  /// The values that the members have now are shown as the defaults.
+  void add_to(CLI::App& app);
+  /// Reports an unwritable file before the run, so that no result is lost. From now on a watchdog
+  /// ends the user's program together with this one. Throws FormError.
+  void prepare() const;
+  std::set<std::string> known_failures() const;
+};
+
+/// Accepts a time limit in ms.
+CLI::Validator time_limit();
+
+}  // namespace sidestep::cli

@@ -1,0 +1,18 @@
+// Finds the simulator's scenarios by their names. simulate_command.cpp has the definitions.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "simulator/simulate.h"
+
+namespace sidestep::cli {
+
+/// The scenarios that are compiled into the program.
+std::vector<simulator::NamedScenario> all_scenarios();
+/// One of these, or `random-N` of the seed. nullopt: there is none with this name.
+std::optional<simulator::NamedScenario> find_scenario(const std::string& name, std::uint64_t seed);
+
+}  // namespace sidestep::cli

@@ -1,0 +1,77 @@
+#include "cli/terminal.h"
+
+#include <csignal>
+#include <iostream>
+
+#include "protocol/json/printable.h"
+
+namespace sidestep::cli {
+
+namespace {
+
+volatile std::sig_atomic_t noted = 0;
+
+extern "C" void note(int) {
+  noted = 1;
+  for (const int signal : {SIGINT, SIGTERM}) std::signal(signal, SIG_DFL);
+}
+
+}  // namespace
+
+void catch_interrupts() {
+  for (const int signal : {SIGINT, SIGTERM}) std::signal(signal, note);
+}
+
+bool interrupted() { return noted != 0; }
+
+bool Progress::due() {
+  const auto now = std::chrono::steady_clock::now();
+  if (now - last_ < std::chrono::seconds(2)) return false;
+  last_ = now;
+  return true;
+}
+
+void Progress::at(const std::string& what, std::size_t done, std::size_t all) {
+  if (due()) std::cerr << what << ": " << done << " of " << all << "\n";
+}
+
+void Progress::print(const std::function<std::string()>& words) {
+  if (due()) std::cerr << words() << "\n";
+}
+
+void PrintableStream::write_through(std::size_t size) {
+  const std::string text = printable(std::string_view(pending_).substr(0, size));
+  pending_.erase(0, size);
+  if (original_->sputn(text.data(), static_cast<std::streamsize>(text.size())) !=
+      static_cast<std::streamsize>(text.size()))
+    good_ = false;
+}
+
+bool PrintableStream::finish() {
+  write_through(pending_.size());
+  if (original_->pubsync() != 0) good_ = false;
+  return good_;
+}
+
+std::streambuf::int_type PrintableStream::overflow(int_type c) {
+  if (traits_type::eq_int_type(c, traits_type::eof())) return traits_type::not_eof(c);
+  const char one = traits_type::to_char_type(c);
+  xsputn(&one, 1);
+  return c;
+}
+
+std::streamsize PrintableStream::xsputn(const char* text, std::streamsize size) {
+  pending_.append(text, static_cast<std::size_t>(size));
+  // A line feed is never part of a multi-byte character, so a whole line can be converted by
+  // itself.
+  if (const std::size_t end = pending_.rfind('\n'); end != std::string::npos)
+    write_through(end + 1);
+  return size;
+}
+
+int PrintableStream::sync() {
+  if (original_->pubsync() != 0) good_ = false;
+  return good_ ? 0 : -1;
+}
+
+}  // namespace sidestep::cli

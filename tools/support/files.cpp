@@ -1,0 +1,98 @@
+#include "support/files.h"
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <cstring>
+#include <filesystem>
+#include <fstream>
+
+namespace sidestep::support {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+std::vector<std::string> json_files(const std::string& path) {
+  std::error_code error;
+  if (!fs::is_directory(path, error)) return {path};
+  std::vector<std::string> files;
+  for (const fs::directory_entry& entry : fs::directory_iterator(path, error))
+    if (entry.path().extension() == ".json" && entry.path().filename() != kSchemaFile)
+      files.push_back(entry.path().string());
+  if (error) throw FormError(path + ": can't be read: " + error.message());
+  if (files.empty()) throw FormError(path + ": contains no file with cases (*.json)");
+  std::ranges::sort(files);
+  return files;
+}
+
+}  // namespace
+
+std::string read_file(const std::string& file) {
+  constexpr std::size_t kMaxBytes = std::size_t{1} << 30U;
+  std::error_code ignored;
+  const auto status = fs::status(file, ignored);
+  if (fs::exists(status) && !fs::is_regular_file(status))
+    throw FormError(file + ": not a regular file");
+  std::ifstream in(file, std::ios::binary);
+  std::string text;
+  for (std::array<char, 65536> chunk{}; in;
+       text.append(chunk.data(), static_cast<std::size_t>(in.gcount()))) {
+    in.read(chunk.data(), chunk.size());
+    if (text.size() > kMaxBytes)
+      throw FormError(file + ": has more than " + std::to_string(kMaxBytes >> 20U) + " MiB");
+  }
+  if (!in.eof() || in.bad()) throw FormError(file + ": can't be read");
+  return text;
+}
+
+std::vector<TextFile> read_json_files(const std::vector<std::string>& paths) {
+  std::vector<TextFile> files;
+  for (const std::string& path : paths)
+    for (const std::string& file : json_files(path)) files.push_back({file, read_file(file)});
+  return files;
+}
+
+void write_file(const std::string& file, const std::string& text) {
+  std::ofstream out(file, std::ios::binary);
+  out << text;
+  if (!out.flush()) throw FormError(file + ": can't be written");
+}
+
+void check_writable_file(const std::string& file) {
+  std::error_code error;
+  if (fs::is_directory(file, error)) throw FormError(file + ": is a folder, not a file to write");
+  const bool existed = fs::exists(file, error);
+  // a pipe or a device: opening it may block
+  if (existed && !fs::is_regular_file(file, error)) return;
+  errno = 0;
+  const bool opened = std::ofstream(file, std::ios::app).is_open();
+  const int reason = errno;
+  if (!opened) throw FormError(file + ": can't be written: " + std::strerror(reason));
+  if (!existed) fs::remove(file, error);
+}
+
+void check_writable_folder(const std::string& folder) {
+  std::error_code error;
+  fs::path there = fs::absolute(folder, error);
+  while (!fs::exists(there, error) && there.has_parent_path() && there != there.parent_path())
+    there = there.parent_path();
+  if (!fs::is_directory(there, error))
+    throw FormError(folder + ": can't be written: " + there.string() + " is not a folder");
+  fs::path probe = there / ".sidestep-writable";
+  while (fs::exists(probe, error)) probe += "_";
+  try {
+    check_writable_file(probe.string());
+  } catch (const FormError&) {
+    throw FormError(folder + ": can't be written: no file can be created in " + there.string());
+  }
+}
+
+bool same_file(const std::string& one, const std::string& other) {
+  std::error_code error;
+  if (fs::equivalent(one, other, error)) return true;
+  return fs::weakly_canonical(fs::absolute(one, error), error) ==
+         fs::weakly_canonical(fs::absolute(other, error), error);
+}
+
+}  // namespace sidestep::support
