@@ -7,16 +7,18 @@ cd "$1"
 
 key() { openssl genpkey -quiet -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out "$1.key"; }
 
-# signed NAME DAYS: a certificate for 127.0.0.1 that is valid for DAYS from now on.
+# signed NAME OPTION…: a certificate for 127.0.0.1. The options say when it is valid.
 signed() {
-  key "$1"
-  openssl req -new -key "$1.key" -subj "/CN=$1" -addext subjectAltName=IP:127.0.0.1 -out "$1.csr"
-  openssl x509 -req -in "$1.csr" -CA ca.pem -CAkey ca.key -copy_extensions copy -days "$2" -out "$1.pem" 2>/dev/null
+  name=$1; shift
+  key "$name"
+  openssl req -new -key "$name.key" -subj "/CN=$name" -addext subjectAltName=IP:127.0.0.1 -out "$name.csr"
+  openssl x509 -req -in "$name.csr" -CA ca.pem -CAkey ca.key -copy_extensions copy "$@" -out "$name.pem" 2>/dev/null
 }
 
 key ca
 openssl req -x509 -key ca.key -subj "/CN=test authority" -days 30 -out ca.pem
-signed server 30
-signed expired -1
-signed client 30
+signed server -days 30
+# OpenSSL 3.0 has no options for dates, and OpenSSL 3.5 refuses a negative number of days.
+signed expired -days -1 || signed expired -not_before 20200101000000Z -not_after 20200102000000Z
+signed client -days 30
 openssl pkey -in client.key -aes128 -passout pass:opensesame -out locked.key

@@ -6,7 +6,8 @@ set(vectors_dir ${CMAKE_INSTALL_DATADIR}/sidestep/vectors)
 # Each library has its own export, so that a user of the core needs no Boost.
 foreach(name core protocol producer)
   if(TARGET sidestep_${name})
-    install(TARGETS sidestep_${name} EXPORT sidestep-${name} FILE_SET HEADERS)
+    install(TARGETS sidestep_${name} EXPORT sidestep-${name} FILE_SET HEADERS
+      INCLUDES DESTINATION ${CMAKE_INSTALL_INCLUDEDIR})
     install(EXPORT sidestep-${name} NAMESPACE sidestep:: DESTINATION ${package_dir})
   endif()
 endforeach()
