@@ -1,6 +1,7 @@
 """Runs `sidestep`, the first argument of the test, on adapters and small vector files."""
 import json
 import os
+import resource
 import subprocess
 import sys
 import tempfile
@@ -17,9 +18,20 @@ JAVA = os.path.join(os.path.dirname(SIDESTEP), "core_adapter")
 BROKEN = os.path.join(ROOT, "tests", "broken_ports")
 
 
-def run(*arguments):
+def run(*arguments, limits=()):
+    """(exit code, stdout, stderr). `limits`: pairs of a resource and its limit."""
+
+    def limit():
+        for what, most in limits:
+            resource.setrlimit(what, (most, most))
+
     done = subprocess.run(
-        [SIDESTEP, *arguments], capture_output=True, text=True, check=False, timeout=120
+        [SIDESTEP, *arguments],
+        capture_output=True,
+        text=True,
+        check=False,
+        timeout=120,
+        preexec_fn=limit if limits else None,
     )
     return done.returncode, done.stdout, done.stderr
 

@@ -11,33 +11,14 @@ import socket
 import socketserver
 import struct
 import subprocess
-import sys
-import tempfile
 import threading
 import time
 import unittest
 from unittest import mock
 
-SIDESTEP = sys.argv.pop(1)
+from running import SIDESTEP, Scratch, content, run
+
 ADDRESS = re.compile(r"127\.0\.0\.1:\d+")
-
-
-def run(*arguments, limits=()):
-    """`limits`: pairs of a resource and its limit."""
-
-    def limit():
-        for what, most in limits:
-            resource.setrlimit(what, (most, most))
-
-    done = subprocess.run(
-        [SIDESTEP, *arguments],
-        capture_output=True,
-        text=True,
-        check=False,
-        timeout=60,
-        preexec_fn=limit,
-    )
-    return done.returncode, done.stdout, done.stderr
 
 
 class Server:
@@ -98,16 +79,10 @@ class Answering(socketserver.ThreadingTCPServer):
                 )
 
 
-def content(path):
-    with open(path, encoding="utf-8") as stream:
-        return stream.read()
-
-
-class Sends(unittest.TestCase):
+class Sends(Scratch):
     def setUp(self):
-        folder = tempfile.TemporaryDirectory()
-        self.addCleanup(folder.cleanup)
-        self.trace = os.path.join(folder.name, "a.trace")
+        super().setUp()
+        self.trace = os.path.join(self.folder, "a.trace")
         self.server = Server("--brokers", "3", "--queues", "2")
         self.addCleanup(self.server.end)
 

@@ -5,12 +5,10 @@
 import csv
 import json
 import os
-import subprocess
-import sys
-import tempfile
 import unittest
 
-SIDESTEP = sys.argv.pop(1)
+import running
+
 SHORT = {
     "about": "a test",
     "rate": 50,
@@ -21,18 +19,10 @@ SHORT = {
 
 
 def run(*arguments):
-    done = subprocess.run(
-        [SIDESTEP, "simulate", *arguments], capture_output=True, text=True, check=False, timeout=120
-    )
-    return done.returncode, done.stdout, done.stderr
+    return running.run("simulate", *arguments)
 
 
-class Simulate(unittest.TestCase):
-    def setUp(self):
-        scratch = tempfile.TemporaryDirectory()
-        self.addCleanup(scratch.cleanup)
-        self.folder = scratch.name
-
+class Simulate(running.Scratch):
     def file(self, name, content):
         path = os.path.join(self.folder, name)
         with open(path, "w", encoding="utf-8") as stream:

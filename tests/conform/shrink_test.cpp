@@ -5,6 +5,7 @@
 
 #include <boost/json/array.hpp>
 
+#include "conform/plan.h"
 #include "conform/random/generate.h"
 #include "fixtures.h"
 
@@ -12,11 +13,6 @@ namespace sidestep::conform {
 namespace {
 
 using std::chrono::steady_clock;
-
-bool ill_formed(const core::Outcome& outcome) {
-  const auto* fault = std::get_if<core::Fault>(&outcome);
-  return fault != nullptr && fault->kind == core::FaultKind::bad_event;
-}
 
 /// Whether two rules differ on a case.
 bool differs(const Case& c, const char* one, const char* other) {
@@ -40,11 +36,7 @@ TEST(Shrink, FindsASmallCaseOfEachPlantedFault) {
     const Case found = first_that_differs(one, other);
     ASSERT_FALSE(found.events.empty())
         << one << " and " << other << " never differ on generated cases";
-    const StillFails still_fails = [&](const std::vector<Case>& all) {
-      std::vector<bool> answers;
-      for (const Case& c : all) answers.push_back(differs(c, one, other));
-      return answers;
-    };
+    const StillFails still_fails = [&](const Case& c) { return differs(c, one, other); };
     const Case small = shrink(found, still_fails, steady_clock::now() + std::chrono::seconds(30));
     EXPECT_TRUE(differs(small, one, other));
     EXPECT_LE(small.events.size(), 6U) << to_json(small, true);
@@ -59,8 +51,7 @@ TEST(Shrink, FindsASmallCaseOfEachPlantedFault) {
 TEST(Shrink, StopsAtItsDeadline) {
   const Case c = first_that_differs("5.2.0", "strict");
   const Case same = shrink(
-      c, [](const std::vector<Case>& all) { return std::vector<bool>(all.size(), true); },
-      steady_clock::now());
+      c, [](const Case&) { return true; }, steady_clock::now());
   EXPECT_EQ(same.events, c.events);
 }
 

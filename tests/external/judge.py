@@ -115,16 +115,17 @@ def main():
     )
     parser.add_argument("what", choices=("tour", "rows", "all"))
     parser.add_argument("cases", metavar="CASES", type=int, nargs="?", default=TOUR_CASES)
+    parser.add_argument("--fetch-only", action="store_true", help="only download the clients")
     args = parser.parse_args()
     os.chdir(ROOT)
     REPORT.mkdir(parents=True, exist_ok=True)
     thorough = args.what != "tour"
-    releases = {
-        "tour": ["4.2.0", "4.9.8", published()[-1]],
-        "rows": one_for_each_row(published()),
-        "all": published(),
-    }[args.what]
+    releases = published() if thorough else ["4.2.0", "4.9.8", published()[-1]]
+    if args.what == "rows":
+        releases = one_for_each_row(releases)
     output_of(f"{JAVA}/build.sh", *releases)
+    if args.fetch_only:
+        return 0
     ports = [SAMPLE_PORT]
     if thorough:
         output_of("ports/java/build.sh")

@@ -14,8 +14,10 @@
 namespace sidestep::conform {
 namespace {
 
-std::vector<core::Outcome> core_outcomes(const core::Rule& rules, const Case& c) {
-  return core::run(rules, c.settings, c.events);
+constexpr std::chrono::seconds kShrinkTime{60};
+
+std::vector<core::Outcome> core_outcomes(const core::Rule& rule, const Case& c) {
+  return core::run(rule, c.settings, c.events);
 }
 
 /// The Java client's updateFaultItem needs both flags.
@@ -25,8 +27,8 @@ bool lacks_flags(const core::Event& event) {
 }
 
 /// Adds the core's outcomes as the expectation, so that the case is judged like a vector.
-Case with_expectation(const core::Rule& rules, Case c) {
-  c.expect = {Expectation{{std::string(rules.name)}, core_outcomes(rules, c)}};
+Case with_expectation(const core::Rule& rule, Case c) {
+  c.expect = {Expectation{{std::string(rule.name)}, core_outcomes(rule, c)}};
   return c;
 }
 
@@ -129,22 +131,15 @@ class DifferRun {
   }
 
   void report(const Trial& first) {
-    std::optional<Trial> smallest;  // as it was sent last
-    const auto still_differ = [&](const std::vector<Case>& candidates) {
-      std::vector<bool> answers;
-      for (const Case& c : candidates) {  // up to the first that fails in the same way
-        std::optional<Trial> trial = well_formed(c)
-                                         ? std::optional(execute(std::get<PlannedCase>(plan_of(c))))
-                                         : std::nullopt;
-        answers.push_back(trial && trial->differs() && trial->result.kind == first.result.kind);
-        if (!answers.back()) continue;
-        smallest = std::move(trial);
-        break;
-      }
-      return answers;
+    Trial last = first;  // the smallest so far, as it was sent
+    const auto fails_in_the_same_way = [&](const Case& c) {
+      if (!well_formed(c)) return false;
+      Trial trial = execute(std::get<PlannedCase>(plan_of(c)));
+      if (!trial.differs() || trial.result.kind != first.result.kind) return false;
+      last = std::move(trial);
+      return true;
     };
-    shrink(first.sent, still_differ, std::chrono::steady_clock::now() + options_.shrink_time);
-    const Trial& last = smallest ? *smallest : first;
+    shrink(first.sent, fails_in_the_same_way, std::chrono::steady_clock::now() + kShrinkTime);
     ShrunkFailure found{result_.next - 1, first.sent.events.size(), last.sent, last.difference,
                         last.result.detail};
     describe_case(found);

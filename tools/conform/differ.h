@@ -26,7 +26,6 @@ struct DifferOptions {
   std::set<std::string> without;             ///< words of events to leave out
   std::optional<std::chrono::seconds> time;  ///< stop after this time
   std::size_t failures = 1;                  ///< stop after so many different ones
-  std::chrono::seconds shrink_time{60};
   std::function<void(std::uint64_t done)> progress;
 };
 

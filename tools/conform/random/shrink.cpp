@@ -17,21 +17,16 @@ using Deadline = std::chrono::steady_clock::time_point;
 
 bool expired(Deadline deadline) { return std::chrono::steady_clock::now() >= deadline; }
 
-/// Replaces `c` by the first candidate that still fails. False: there is none.
-bool take_first(Case& c, const std::vector<Case>& candidates, const StillFails& still_fails) {
-  if (candidates.empty()) return false;
-  const std::vector<bool> fails = still_fails(candidates);
-  const auto found = std::ranges::find(fails, true);
-  if (found == fails.end()) return false;
-  c = candidates[static_cast<std::size_t>(found - fails.begin())];
-  return true;
-}
-
 bool delete_events(Case& c, const StillFails& still_fails, Deadline deadline) {
   const auto rest_fails = [&](const std::vector<std::vector<core::Event>>& rests) {
-    std::vector<Case> candidates(rests.size(), c);
-    for (std::size_t i = 0; i < rests.size(); ++i) candidates[i].events = rests[i];
-    return still_fails(candidates);
+    Case candidate = c;
+    std::vector<bool> fails;
+    for (const std::vector<core::Event>& rest : rests) {
+      candidate.events = rest;
+      fails.push_back(still_fails(candidate));
+      if (fails.back()) break;  // only the first one is taken
+    }
+    return fails;
   };
   return support::delete_parts(c.events, rest_fails, deadline);
 }
@@ -65,7 +60,13 @@ std::vector<Case> simplified(const Case& c) {
 
 bool simplify_values(Case& c, const StillFails& still_fails, Deadline deadline) {
   bool any = false;
-  while (!expired(deadline) && take_first(c, simplified(c), still_fails)) any = true;
+  while (!expired(deadline)) {
+    const std::vector<Case> candidates = simplified(c);
+    const auto found = std::ranges::find_if(candidates, still_fails);
+    if (found == candidates.end()) break;
+    c = *found;
+    any = true;
+  }
   return any;
 }
 

@@ -9,8 +9,7 @@
 
 namespace sidestep::conform {
 
-/// Whether each candidate still fails. The result may be shorter: missing answers count as false.
-using StillFails = std::function<std::vector<bool>(const std::vector<Case>& candidates)>;
+using StillFails = std::function<bool(const Case& candidate)>;
 
 /// The smallest failing case found until `deadline`. Deletes events, first in chunks, and
 /// simplifies values. Drops the expectations.
