@@ -59,8 +59,9 @@ def published():
 
 
 def one_for_each_row(releases):
-    """The newest release of each combination of rows."""
-    return list({tuple(rows()[release].values()): release for release in releases}.values())
+    """The newest release of each combination of the two tables that the adapter drives."""
+    newest = {(rows()[name]["selection"], rows()[name]["validation"]): name for name in releases}
+    return list(newest.values())
 
 
 def neighbour(release):

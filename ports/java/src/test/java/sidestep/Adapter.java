@@ -42,8 +42,9 @@ public final class Adapter {
                 object("protocol", 1, "name", "sidestep Java library", "version", "0.1.0", "rule",
                         "strict", "edition", Rule.EDITION, "exposes",
                         Arrays.asList("queues", "cursor", "items"), "events",
-                        "clock entropy cursor switch route select observe remove pick detect"
-                                + " begin timer state".split(" "),
+                        ("clock entropy cursor switch route select observe remove pick detect"
+                                + " begin timer state")
+                                .split(" "),
                         "lacks",
                         Arrays.asList("route_conversion", "validation", "named_queue", "handed_off",
                                 "closed_fresh")));
