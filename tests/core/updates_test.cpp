@@ -8,13 +8,13 @@ namespace {
 
 struct ExpectedUpdate {
   ObservationKind what;
-  bool records, isolation, reachable;
+  bool updates, isolation, reachable;
 };
 void expect_table(const SendChoices& choices, Mode mode, bool detector,
                   const std::vector<ExpectedUpdate>& table) {
   for (const ExpectedUpdate& line : table) {
     const UpdateFlags update = update_flags(line.what, mode, 0, choices, detector);
-    EXPECT_EQ(update.records, line.records) << static_cast<int>(line.what);
+    EXPECT_EQ(update.updates, line.updates) << static_cast<int>(line.what);
     EXPECT_EQ(update.isolation, line.isolation) << static_cast<int>(line.what);
     EXPECT_EQ(update.reachable, line.reachable) << static_cast<int>(line.what);
   }
@@ -80,7 +80,7 @@ TEST(Updates, OfClosedConnectionsBeginWith512) {  // [SL-26]
   for (const ObservationKind what :
        {ObservationKind::closed_fresh, ObservationKind::closed_reused}) {
     for (const Mode mode : {Mode::sync, Mode::async}) {
-      EXPECT_FALSE(update_flags(what, mode, 0, send_choices("4.9.3"), false).records);
+      EXPECT_FALSE(update_flags(what, mode, 0, send_choices("4.9.3"), false).updates);
       EXPECT_TRUE(update_flags(what, mode, 0, send_choices("5.1.2"), false).isolation);
     }
   }
@@ -88,10 +88,10 @@ TEST(Updates, OfClosedConnectionsBeginWith512) {  // [SL-26]
 
 TEST(Updates, OfNamedQueuesExistOnlyForAsyncSends) {  // [SL-53]
   const SendChoices& choices = send_choices("5.4.0");
-  EXPECT_FALSE(update_flags(ObservationKind::answer, Mode::sync, 0, choices, false, true).records);
+  EXPECT_FALSE(update_flags(ObservationKind::answer, Mode::sync, 0, choices, false, true).updates);
   EXPECT_FALSE(
-      update_flags(ObservationKind::handed_off, Mode::oneway, 0, choices, false, true).records);
-  EXPECT_TRUE(update_flags(ObservationKind::answer, Mode::async, 0, choices, false, true).records);
+      update_flags(ObservationKind::handed_off, Mode::oneway, 0, choices, false, true).updates);
+  EXPECT_TRUE(update_flags(ObservationKind::answer, Mode::async, 0, choices, false, true).updates);
 }
 
 }  // namespace

@@ -41,11 +41,11 @@ const char* invalid_setting(const Settings& settings, const Rule& rule) {
     return settings.tolerance < 1 || settings.tolerance > kMaxCost ? "tolerance" : nullptr;
   if (!settings.latency_table) return nullptr;
   const LatencyTable& latency_table = *settings.latency_table;
-  const bool valid = latency_table.latency.size() == latency_table.isolation.size() &&
-                     std::ranges::is_sorted(latency_table.latency) &&
-                     std::ranges::all_of(latency_table.latency, is_valid_time) &&
-                     std::ranges::all_of(latency_table.isolation, is_valid_time);
-  return valid ? nullptr : "latency_table";
+  const bool has_steps = latency_table.latency.size() == latency_table.isolation.size() &&
+                         std::ranges::is_sorted(latency_table.latency);
+  const bool is_in_range = std::ranges::all_of(latency_table.latency, is_valid_time) &&
+                           std::ranges::all_of(latency_table.isolation, is_valid_time);
+  return has_steps && is_in_range ? nullptr : "latency_table";
 }
 
 Refresh refresh(const KnownRoute& known, const RouteData& route, bool from_template,

@@ -1,8 +1,6 @@
-// Chooses for each operation between the rule (core/strict) and the code for the Java releases
-// (core/releases).
+// Chooses for each operation between `strict` (core/strict) and the Java releases (core/releases).
 // No other file of the core checks whether a rule is `strict`.
-// Java: MQFaultStrategy. Its methods are select_queue() and observe_broker() here, and World holds
-// its state.
+// Java: MQFaultStrategy. Its methods are select_queue() and observe_broker() here.
 #pragma once
 
 #include <variant>
@@ -18,8 +16,8 @@ namespace sidestep::core {
 
 /// Java: MQFaultStrategy.selectOneMessageQueue. `notes` receives each probe and each step.
 Outcome select_queue(World& world, const Select& event, std::vector<ProbeNote>& notes);
-/// Updates the fault table after an observation that belongs to no send. Java:
-/// MQFaultStrategy.updateFaultItem.
+/// Updates the fault table after an observation that belongs to no send.
+/// Java: MQFaultStrategy.updateFaultItem.
 Outcome observe_broker(World& world, const Observe& event);
 Outcome detect_round(World& world, const Detect& event);
 Outcome pick_broker(World& world);

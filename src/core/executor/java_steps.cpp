@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <set>
 
-#include "core/executor/notes.h"
 #include "core/executor/steps.h"
 #include "core/releases/select.h"
 #include "core/releases/send_update.h"
@@ -12,6 +11,54 @@
 namespace sidestep::core {
 
 namespace {
+
+/// A reason in words, with its requirement.
+const char* describe_reason(JavaReason reason) {
+  switch (reason) {
+    case JavaReason::taken: return "taken (SE-3)";
+    case JavaReason::taken_other: return "taken: another broker than the last (SE-5)";
+    case JavaReason::taken_walk: return "taken: available (SE-8)";
+    case JavaReason::taken_pass: return "taken (SE-17)";
+    case JavaReason::is_last: return "passed over: the last broker (SE-5)";
+    case JavaReason::is_last_of_walk: return "passed over: the last broker (SE-8)";
+    case JavaReason::is_last_of_pass: return "passed over: the last broker (SE-17)";
+    case JavaReason::not_last: return "passed over: a retry stays on the last broker (SE-8)";
+    case JavaReason::isolated: return "passed over: isolated (FT-9)";
+    case JavaReason::cut_off:
+      return "passed over: its isolation is over, but it was unreachable (FT-10)";
+    case JavaReason::unreachable: return "passed over: unreachable (SE-18)";
+    case JavaReason::out_of_range:
+      return "index fault: the copy of the index wrapped below zero (SE-10)";
+    case JavaReason::plain: return "plain round robin, whatever the health (SE-3)";
+    case JavaReason::picked:
+      return "nothing available: a broker is picked from the fault table of all topics (SE-11)";
+    case JavaReason::picked_none: return "nothing to pick: the fault table is empty (SE-16)";
+    case JavaReason::pick_fault: return "pick fails at a negative index (FT-24)";
+    case JavaReason::evicted:
+      return "the picked broker has no write queue in this topic: its fault item is removed "
+             "(SE-15)";
+    case JavaReason::overwritten:
+      return "the shared list entry is overwritten with the picked broker (SE-12)";
+    case JavaReason::copied: return "a new queue is made for the picked broker (SE-14)";
+    case JavaReason::null_error:
+      return "null error in the search for the write queue number (SE-21)";
+    case JavaReason::empty_list: return "the list is empty (SE-4)";
+    case JavaReason::reset: return "the counter is reset for a retry (SE-20)";
+    case JavaReason::second_pass:
+    default: return "none is available: a second pass takes what is reachable (SE-18)";
+  }
+}
+
+/// Notes each probe and each step of a selection, for `sidestep explain`.
+struct NotesTrace {
+  std::vector<ProbeNote>* notes = nullptr;
+  void probe(std::int32_t index, std::uint32_t position, JavaReason reason) const {
+    notes->push_back({index, position, describe_reason(reason)});
+  }
+  void rule(JavaReason reason) const {
+    notes->push_back({0, kNoPosition, describe_reason(reason)});
+  }
+};
 
 /// What a selection needs for pick, apart from the fault items.
 struct PickInputs {
@@ -27,8 +74,8 @@ bool may_pick(World& world, const ActivePublishInfo& from, BrokerId last) {
   const auto is_available = [&](const Queue& queue) {
     return available(world.java_items.at(queue.broker), world.now, choices.availability);
   };
-  return last != kNoBroker || from.list.empty() ||
-         !std::all_of(from.list.begin(), from.list.end(), is_available);
+  if (last != kNoBroker || from.list.empty()) return true;
+  return !std::ranges::all_of(from.list, is_available);
 }
 
 PickInputs pick_inputs(const World& world, const PublishInfo& info) {
@@ -62,9 +109,10 @@ Fault fault_of(JavaFault fault) {
 JavaLatencyTable latency_table_java(const SelectionChoices& choices, const Settings& settings) {
   const JavaLatencyTable& standard =
       choices.short_latency_table ? kJavaShortLatencyTable : kJavaLongLatencyTable;
-  const LatencySteps steps =
-      latency_table_steps(settings, {standard.latency, standard.isolation, standard.size});
-  return {steps.latency, steps.isolation, steps.size, standard.error_latency};
+  if (!settings.latency_table) return standard;
+  const LatencyTable& configured = *settings.latency_table;
+  return {configured.latency.data(), configured.isolation.data(),
+          static_cast<std::uint32_t>(configured.latency.size()), standard.error_latency};
 }
 
 void apply_update(World& world, const Update& update) {
@@ -79,6 +127,7 @@ void apply_update(World& world, const Update& update) {
 JavaSelectionResult select_in_java(World& world, ActivePublishInfo& from, std::int32_t slot,
                                    BrokerId last, bool reset, std::vector<ProbeNote>& notes) {
   if (world.isolated) *world.isolated = unavailable_brokers(world);
+  // Ordering the table is slow and allocates, so it is done only if the selection may need it.
   const PickInputs pick =
       may_pick(world, from, last) ? pick_inputs(world, from.info) : PickInputs{};
   const JavaSelectionView view{
@@ -119,7 +168,8 @@ Outcome observe_broker_java(World& world, const Observe& event) {
   const UpdateFlags update =
       update_flags(event.what, Mode::sync, event.code, world.rule->send->choices,
                    world.settings.detector, event.explicit_queue);
-  if (!update.records && !event.isolation) return Done{};
+  // An event with `isolation` is a direct call of updateFaultItem, which always updates.
+  if (!update.updates && !event.isolation) return Done{};
   apply_update(world, {world.names.id(*event.broker), world.now - event.sent,
                        event.isolation.value_or(update.isolation),
                        event.reachable.value_or(update.reachable)});
@@ -128,7 +178,7 @@ Outcome observe_broker_java(World& world, const Observe& event) {
 
 Outcome detect_round_java(World& world, const Detect& event) {
   Detected detected;
-  // [DT-1]
+  // [DT-1] The release must have a detector, and the user must have turned it on.
   if (!world.rule->selection->choices.detector || !world.settings.detector) return detected;
   const std::set<std::string_view> resolved(event.resolved.begin(), event.resolved.end());
   const std::set<std::string_view> alive(event.alive.begin(), event.alive.end());

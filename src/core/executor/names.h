@@ -5,6 +5,7 @@
 #include <iterator>
 #include <map>
 #include <numeric>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -17,20 +18,25 @@ namespace sidestep::core {
 class BrokerNames {
  public:
   /// The number of a name. A new name gets the smallest free number.
-  BrokerId id(const std::string& name) {
-    const auto known = ids_.find(name);
-    if (known != ids_.end()) return known->second;
+  BrokerId id(std::string_view name) {
+    if (const std::optional<BrokerId> known = find(name)) return *known;
     const BrokerId id = free_.extract(free_.begin()).value();
     names_.resize(std::max<std::size_t>(names_.size(), id + 1));
     free_.insert(static_cast<BrokerId>(names_.size()));
     names_[id] = name;
-    return ids_[name] = id;
+    return ids_[names_[id]] = id;
+  }
+  /// The number of a name; nullopt for a new name.
+  std::optional<BrokerId> find(std::string_view name) const {
+    const auto known = ids_.find(name);
+    return known == ids_.end() ? std::nullopt : std::optional(known->second);
   }
   const std::string& name(BrokerId id) const { return names_[id]; }
   /// All numbers are smaller than this.
   std::size_t size() const { return names_.size(); }
 
-  /// Whether the number of names has doubled since the last keep().
+  /// Whether the number of names has doubled since the last keep(). Releasing names only then
+  /// keeps the cost for each name constant.
   bool has_doubled() const { return ids_.size() >= 2 * kept_; }
   /// Forgets the names whose element is false. Their numbers are free again.
   void keep(const std::vector<bool>& used) {
@@ -43,7 +49,7 @@ class BrokerNames {
   }
 
  private:
-  std::map<std::string, BrokerId> ids_;
+  std::map<std::string, BrokerId, std::less<>> ids_;
   std::vector<std::string> names_;  ///< by number; a free number may have an old name
   std::set<BrokerId> free_{0};      ///< the free numbers, and the first one after all others
   std::size_t kept_ = 0;            ///< the number of names after the last keep()

@@ -10,6 +10,7 @@ namespace sidestep::core {
 namespace {
 
 void install(World& world, TopicEntry& topic, PublishInfo info, bool keeps_cursors) {
+  // A new object, because a send of a Java release keeps selecting from the old one [SL-19].
   const auto active = std::make_shared<ActivePublishInfo>();
   active->list.reserve(info.queues.size());
   for (std::size_t i = 0; i < info.queues.size(); ++i) {
@@ -65,7 +66,7 @@ bool route_is_unchanged(const World& world, const SetRoute& event) {
 
 Outcome set_route(World& world, const SetRoute& event) {
   if (event.route.has_value() == event.failure.has_value()) return bad_event("route");
-  if (!event.route) return Done{};  // [RT-9]
+  if (!event.route) return Done{};  // [RT-9]: an old route is better than none
   const bool is_template = event.default_queue_nums.has_value();
   RouteData route =
       is_template ? from_template(*event.route, *event.default_queue_nums) : *event.route;
@@ -74,6 +75,7 @@ Outcome set_route(World& world, const SetRoute& event) {
   const TopicEntry& before = found == world.topics.end() ? unknown : found->second;
   const KnownRoute known{before.active->info, before.route ? &*before.route : nullptr};
   Refresh refresh = core::refresh(known, route, is_template, *world.rule);
+  // [RT-13] Old releases install the publish info before they fail, so the fault comes second.
   if (refresh.info)
     install(world, world.topics[event.topic], std::move(*refresh.info), refresh.keeps_cursors);
   if (refresh.fault) return *refresh.fault;

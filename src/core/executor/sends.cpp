@@ -108,7 +108,7 @@ Outcome drive(World& world, SendInProgress& send, SendState& state, const SendEv
 Queue select_for(World& world, SendInProgress& send, const JavaSelect& select,
                  std::vector<ProbeNote>& notes) {
   if (select.named) return select.queue;
-  // its list is not empty, so the selection finds a queue
+  // The send gets here only with a list that is not empty, so the selection finds a queue.
   if (!send.info) send.info = world.topics[send.topic].active;
   return select_in_java(world, *send.info, send.counter_slot, select.last, select.reset, notes)
       .queue;
@@ -124,7 +124,7 @@ Outcome drive(World& world, SendInProgress& send, JavaSendState& state, const Se
     const JavaSendStep step = JavaSend{state, choices, world.now, {}}.step(next);
     state = step.state;
     action = step.action;
-    // [SL-2]
+    // [SL-2] The updates come first, because the next selection must see them.
     for (std::uint32_t i = 0; i < action.updates.size; ++i)
       apply_update(world, action.updates.data[i]);
     if (action.kind != SendActionKind::select) break;

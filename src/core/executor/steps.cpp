@@ -67,13 +67,6 @@ Outcome validate_message(const World& world, const Validate& event) {
   return Fault{verdict.kind, "", verdict.code};
 }
 
-LatencySteps latency_table_steps(const Settings& settings, LatencySteps standard) {
-  if (!settings.latency_table) return standard;
-  const LatencyTable& configured = *settings.latency_table;
-  return {configured.latency.data(), configured.isolation.data(),
-          static_cast<std::uint32_t>(configured.latency.size())};
-}
-
 Counter counter_of(const std::map<std::int32_t, Counter>& counters, std::int32_t slot) {
   const auto found = counters.find(slot);
   return found == counters.end() ? Counter{} : found->second;

@@ -37,16 +37,6 @@ Fault bad_event(std::string part);
 
 constexpr bool is_valid_time(std::int64_t t) { return t >= 0 && t < kTimeEnd; }
 
-/// The two tables of a latency table, in ms.
-struct LatencySteps {
-  const Millis* latency = nullptr;
-  const Millis* isolation = nullptr;
-  std::uint32_t size = 0;
-};
-/// The steps of the configured latency table, or else `standard`. The result may point into
-/// `settings`.
-LatencySteps latency_table_steps(const Settings& settings, LatencySteps standard);
-
 /// The counter of a caller slot. It is not set if the slot has none yet.
 Counter counter_of(const std::map<std::int32_t, Counter>& counters, std::int32_t slot);
 

@@ -16,11 +16,13 @@ void TurnTable::build(const std::vector<Queue>& list) {
     brokers_[seat].id = id;
     entries_.push_back({seat, brokers_[seat].queues++, position});
   }
+  // The order needs each broker's number of queues, which is known only now.
   std::ranges::sort(entries_,
                     [turn = view()](TurnEntry a, TurnEntry b) { return comes_before(turn, a, b); });
   places_.resize(numbers.size());
   for (std::uint32_t place = 0; place < entries_.size(); ++place)
     places_[entries_[place].seat].push_back(place);
+  // The pointers come last, because a vector moves its elements while it grows.
   for (std::size_t seat = 0; seat < brokers_.size(); ++seat)
     brokers_[seat].places = places_[seat].data();
 }

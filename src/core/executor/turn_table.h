@@ -1,5 +1,5 @@
-// Builds the turn of a queue list, and owns its memory. Spec: spec/strict/selection.md. Not part of
-// the public interface.
+// Builds the turn of a queue list, and owns its memory.
+// Spec: spec/strict/selection.md. Not part of the public interface.
 #pragma once
 
 #include <vector>

@@ -45,10 +45,12 @@ std::vector<BrokerId> FaultItemTable::by_name(const BrokerNames& names) const {
 
 std::vector<BrokerId> FaultItemTable::in_table_order(const BrokerNames& names) const {
   std::vector<BrokerId> present = by_name(names);
+  // ConcurrentHashMap(16) has 32 buckets, and doubles them when it is three quarters full.
   std::size_t buckets = 32;
   while (max_present_ >= buckets / 4 * 3) buckets *= 2;
   const auto sort_key = [&](BrokerId b) {
     const std::uint32_t hash = java_hash(names.name(b));
+    // The map mixes the high bits of a hash into the low ones, which choose the bucket.
     return std::tuple((hash ^ (hash >> 16U)) & (buckets - 1), insertion_order_[b]);
   };
   std::sort(present.begin(), present.end(),
@@ -70,6 +72,7 @@ void World::remove_fault_item(const std::string& name) {
 std::vector<BrokerId> World::pick_order(bool shuffles) const {
   std::vector<BrokerId> order = java_items.in_table_order(names);
   if (!shuffles) return order;
+  // The caller has supplied the result of the shuffle. Brokers that it does not name come last.
   const auto rank = [&](BrokerId b) {
     return std::find(shuffle.begin(), shuffle.end(), names.name(b)) - shuffle.begin();
   };

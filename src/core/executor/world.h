@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "../event.h"
+#include "../releases/counter.h"
 #include "../releases/fault_table.h"
-#include "../releases/random_numbers.h"
 #include "../routes/route.h"
 #include "../rule.h"
 #include "names.h"

@@ -1,5 +1,5 @@
-// What differs between Java releases in selection and fault table. Spec: spec/releases/rows.md. The
-// choices of each release: selection_rows.h.
+// What differs between Java releases in selection and fault table.
+// Spec: spec/releases/rows.md. The choices of each release: selection_rows.h.
 #pragma once
 
 #include "../strict/types.h"
@@ -8,11 +8,11 @@ namespace sidestep::core {
 
 /// How an index counter starts and steps (IX-1 .. IX-6).
 enum class CounterKind : std::uint8_t {
-  abs_or_zero,
-  abs_stored,
-  abs_returned,
-  masked,
-  masked_any_start
+  abs_or_zero,       ///< stores the absolute value, and 0 after the largest int32
+  abs_stored,        ///< stores the absolute value, and gets stuck at the overflow
+  abs_returned,      ///< returns the absolute value, so it counts down after the overflow
+  masked,            ///< returns the value without its sign bit
+  masked_any_start,  ///< the same, but it may start below 0
 };
 
 /// How an index becomes a position (IX-7).

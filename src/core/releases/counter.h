@@ -1,11 +1,23 @@
-// The counter of a caller slot in the Java releases, and the positions that its index means. Spec:
-// spec/releases/counter.md (IX).
+// The counter of a caller slot in the Java releases, and the positions that its index means.
+// Spec: spec/releases/counter.md (IX).
 #pragma once
 
 #include "choices.h"
-#include "random_numbers.h"
 
 namespace sidestep::core {
+
+/// The stored value of a counter. `strict` keeps its cursor in one, too.
+struct Counter {
+  std::int32_t value = 0;  ///< the position in the queue list follows from this number
+  bool set = false;  ///< false: not used yet, so that the first selection starts at a random number
+};
+
+/// Random numbers, taken first to last. After the last one every random number is 0.
+struct RandomNumbers {
+  const std::int32_t* data = nullptr;
+  std::uint32_t size = 0;
+  constexpr std::int32_t at(std::uint32_t i) const { return i < size ? data[i] : 0; }
+};
 
 inline constexpr std::int32_t kIntMax = 0x7FFFFFFF;
 
@@ -37,7 +49,7 @@ constexpr CounterStep next_index(Counter counter, CounterKind kind, std::int32_t
   step.drawn = counter.set ? 0 : 1;
   std::int32_t value = wrap_add(counter.set ? counter.value : first_value(kind, random_number), 1);
   switch (kind) {
-    case CounterKind::abs_or_zero:  // [IX-2]
+    case CounterKind::abs_or_zero:  // [IX-2]: only the least int32 stays negative, and becomes 0
       value = wrap_abs(value);
       value = value < 0 ? 0 : value;
       step.index = value;

@@ -1,8 +1,7 @@
-// Pick: the Java releases choose a broker from the fault table (pickOneAtLeast). Spec:
-// spec/releases/fault-table.md (FT-20 .. FT-25).
+// Pick: the Java releases choose a broker from the fault table (pickOneAtLeast).
+// Spec: spec/releases/fault-table.md (FT-20 .. FT-25).
 #pragma once
 
-#include "counter.h"
 #include "selection.h"
 
 namespace sidestep::core {
@@ -34,15 +33,16 @@ constexpr BrokerId broker_at_rank(JavaFaultTable table, TableOrder order, std::u
     for (std::uint32_t j = 0; j < order.size; ++j) {
       const JavaFaultItem& item = table.data[order.data[i]];
       const JavaFaultItem& other = table.data[order.data[j]];
-      if (sorts_before(other, item, now) || (j < i && !sorts_before(item, other, now))) ++before;
+      const bool wins_a_tie = j < i && !sorts_before(item, other, now);
+      if (sorts_before(other, item, now) || wins_a_tie) ++before;
     }
     if (before == rank) found = order.data[i];
   }
   return found;
 }
 
-/// Picks a broker. `counter` is the counter of pick that belongs to the caller slot. Java:
-/// LatencyFaultTolerance.pickOneAtLeast.
+/// Picks a broker. `counter` is the counter of pick that belongs to the caller slot.
+/// Java: LatencyFaultTolerance.pickOneAtLeast.
 constexpr PickResult pick(JavaFaultTable table, TableOrder order, Counter counter,
                           RandomNumbers random_numbers, Millis now,
                           const SelectionChoices& choices) {
@@ -66,7 +66,7 @@ constexpr PickResult pick(JavaFaultTable table, TableOrder order, Counter counte
     result.drawn = step.drawn;
     rank = step.index % half;
   }
-  if (rank < 0) {  // [FT-24]
+  if (rank < 0) {  // [FT-24]: some counters give a negative index when they overflow
     result.fault = JavaFault::index;
     return result;
   }

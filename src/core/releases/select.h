@@ -1,5 +1,5 @@
-// Selection in the Java releases, with their defects. Spec: spec/releases/selection.md (SE-3 ..
-// SE-22).
+// Selection in the Java releases, with their defects.
+// Spec: spec/releases/selection.md (SE-3 .. SE-22).
 #pragma once
 
 #include "pick.h"
@@ -35,8 +35,8 @@ struct JavaSelection {
   }
 };
 
-/// [SE-3] [SE-4] Takes the next queue in turn, whatever the health of its broker. Java:
-/// TopicPublishInfo.selectOneMessageQueue().
+/// [SE-3] [SE-4] Takes the next queue in turn, whatever the health of its broker.
+/// Java: TopicPublishInfo.selectOneMessageQueue().
 template <class Trace>
 constexpr void select_plain(JavaSelection<Trace>& selection) {
   selection.trace.rule(JavaReason::plain);
@@ -75,35 +75,34 @@ constexpr void select_other(JavaSelection<Trace>& selection) {
 template <class Trace>
 constexpr JavaReason walk_reason(const JavaSelection<Trace>& selection, BrokerId broker) {
   if (!selection.is_available(broker)) return JavaReason::isolated;
-  if (selection.choices.last == LastBroker::required && selection.request.last != kNoBroker &&
-      broker != selection.request.last)
-    return JavaReason::not_last;
-  if (selection.choices.last == LastBroker::avoided && broker == selection.request.last)
-    return JavaReason::is_last_of_walk;
+  if (selection.request.last == kNoBroker) return JavaReason::taken_walk;
+  const bool is_last = broker == selection.request.last;
+  if (selection.choices.last == LastBroker::required && !is_last) return JavaReason::not_last;
+  if (selection.choices.last == LastBroker::avoided && is_last) return JavaReason::is_last_of_walk;
   return JavaReason::taken_walk;
 }
 
-/// [SE-7] The walk looks for an available broker in the list. Returns true if it took a queue, or
-/// if an index fault ended it (`index_fault`).
+enum class WalkEnd : std::uint8_t { taken, index_fault, nothing_found };
+
+/// [SE-7] The walk looks for an available broker in the list.
 template <class Trace>
-constexpr bool walk(JavaSelection<Trace>& selection, bool& index_fault) {
+constexpr WalkEnd walk(JavaSelection<Trace>& selection) {
   std::int32_t index = selection.next();
   for (std::int32_t k = 0; k < selection.size(); ++k) {
     const std::int32_t position = position_of(index, selection.size(), selection.choices.position);
-    if (position < 0) {  // [SE-10]
+    if (position < 0) {  // [SE-10]: the copy of the index has overflowed
       selection.trace.probe(index, kNoPosition, JavaReason::out_of_range);
-      index_fault = true;
-      return true;
+      return WalkEnd::index_fault;
     }
     const JavaReason reason = walk_reason(selection, selection.view.list.data[position].broker);
     selection.trace.probe(index, static_cast<std::uint32_t>(position), reason);
     if (reason == JavaReason::taken_walk) {
       selection.take(position);
-      return true;
+      return WalkEnd::taken;
     }
     index = wrap_add(index, 1);
   }
-  return false;
+  return WalkEnd::nothing_found;
 }
 
 /// [SE-12] [SE-14] Takes the next queue in turn, but with the picked broker and another queue id.
@@ -126,12 +125,10 @@ constexpr void redirect(JavaSelection<Trace>& selection, BrokerId broker, std::i
 /// if this gives a queue.
 template <class Trace>
 constexpr bool select_picked(JavaSelection<Trace>& selection) {
-  const RandomNumbers rest{selection.request.random_numbers.size > selection.result.drawn
-                               ? selection.request.random_numbers.data + selection.result.drawn
-                               : nullptr,
-                           selection.request.random_numbers.size > selection.result.drawn
-                               ? selection.request.random_numbers.size - selection.result.drawn
-                               : 0};
+  // The topic's counter may have used some of the random numbers already.
+  const RandomNumbers all = selection.request.random_numbers;
+  const std::uint32_t used = selection.result.drawn < all.size ? selection.result.drawn : all.size;
+  const RandomNumbers rest{all.data + used, all.size - used};
   const PickResult picked =
       pick(selection.view.table, selection.view.order, selection.request.pick_cursor, rest,
            selection.request.now, selection.choices);
@@ -164,12 +161,9 @@ constexpr bool select_picked(JavaSelection<Trace>& selection) {
 /// the first two.
 template <class Trace>
 constexpr void select_walk(JavaSelection<Trace>& selection) {
-  bool index_fault = false;
-  if (walk(selection, index_fault)) {
-    if (index_fault) select_plain(selection);
-    return;
-  }
-  if (select_picked(selection)) return;
+  const WalkEnd end = walk(selection);
+  if (end == WalkEnd::taken) return;
+  if (end == WalkEnd::nothing_found && select_picked(selection)) return;
   selection.result.fault = JavaFault::none;
   select_plain(selection);
 }
@@ -177,8 +171,8 @@ constexpr void select_walk(JavaSelection<Trace>& selection) {
 /// Which brokers a pass accepts. Java: TopicPublishInfo.QueueFilter.
 enum class QueueFilter : std::uint8_t { none, available, reachable };
 
-/// [SE-17] A pass, from 5.1.4. Returns true if it took a queue. Java:
-/// TopicPublishInfo.selectOneMessageQueue(QueueFilter...).
+/// [SE-17] A pass, from 5.1.4. Returns true if it took a queue.
+/// Java: TopicPublishInfo.selectOneMessageQueue(QueueFilter...).
 template <class Trace>
 constexpr bool select_filtered(JavaSelection<Trace>& selection, QueueFilter filter) {
   for (std::int32_t k = 0; k < selection.size(); ++k) {
@@ -222,8 +216,8 @@ constexpr void select_tiers(JavaSelection<Trace>& selection) {
   if (!select_filtered(selection, QueueFilter::reachable)) select_plain(selection);
 }
 
-/// [SE-1] Selects a message queue as a Java release does. Java:
-/// MQFaultStrategy.selectOneMessageQueue.
+/// [SE-1] Selects a message queue as a Java release does.
+/// Java: MQFaultStrategy.selectOneMessageQueue.
 template <class Trace>
 constexpr JavaSelectionResult select_java(const JavaSelectionView& view,
                                           const JavaSelectionRequest& request,

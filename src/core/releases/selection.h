@@ -1,9 +1,9 @@
-// What a selection of the Java releases reads and what it returns. Spec: spec/releases/selection.md
-// (SE-1, SE-2).
+// What a selection of the Java releases reads and what it returns.
+// Spec: spec/releases/selection.md (SE-1, SE-2).
 #pragma once
 
+#include "counter.h"
 #include "fault_table.h"
-#include "random_numbers.h"
 
 namespace sidestep::core {
 

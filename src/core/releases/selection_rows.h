@@ -1,5 +1,5 @@
-// The choices of the Java releases in selection and fault table, oldest first. Spec:
-// spec/releases/rows.md.
+// The choices of the Java releases in selection and fault table, oldest first.
+// Spec: spec/releases/rows.md.
 #pragma once
 
 #include "choices.h"

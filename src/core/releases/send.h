@@ -1,5 +1,5 @@
-// The send loop of the Java releases, with their defects. Spec: spec/releases/send-loop.md (SL-10
-// .. SL-53).
+// The send loop of the Java releases, with their defects.
+// Spec: spec/releases/send-loop.md (SL-10 .. SL-53).
 #pragma once
 
 #include "../strict/codes.h"
@@ -10,7 +10,7 @@ namespace sidestep::core {
 
 /// [SL-27] how late the timeout of an async request is noticed, in ms
 inline constexpr Millis kTimeoutScanDelay = 1000;
-/// [SL-42] the latency that is recorded for the previous broker, in ms
+/// [SL-42] the latency of the update for the previous broker, in ms
 inline constexpr Millis kPreviousBrokerLatency = 3000;
 
 /// [SL-30] [SL-31] Whether a sync send tries again after the error code.
@@ -133,10 +133,10 @@ struct JavaSend {
     state.limit = limit;
     state.handed = false;
     state.resent = false;
-    // [SL-24]
-    if (state.request.mode == Mode::sync && choices.zero_limit_fails && limit <= 0)
-      return observed_in_call(ObservationKind::no_time, 0);
-    // [SL-44]
+    // [SL-24] These releases check the time before they write a sync request.
+    const bool checks_first = state.request.mode == Mode::sync && choices.zero_limit_fails;
+    if (checks_first && limit <= 0) return observed_in_call(ObservationKind::no_time, 0);
+    // [SL-44] An async retry fails only below 0; with 0 ms its request still leaves.
     if (state.in_callback && limit < 0) return observed_async(ObservationKind::no_time, 0);
     hand_over(limit);
   }
@@ -153,18 +153,23 @@ struct JavaSend {
     hand_over(state.limit - (now - state.attempt_started));
   }
 
-  constexpr void record(ObservationKind what, std::int32_t code, Millis latency) {
+  /// [SL-52] Older releases start the clock of an async attempt only at the hand-over.
+  constexpr Millis async_latency() const {
+    return now - (choices.late_latency ? state.sent : state.attempt_started);
+  }
+
+  constexpr void add_update(ObservationKind what, std::int32_t code, Millis latency) {
     const UpdateFlags update = update_flags(what, state.request.mode, code, choices, state.detector,
                                             state.request.explicit_queue);
-    if (!update.records) return;
+    if (!update.updates) return;
     action.updates.add({state.queue.broker, latency, update.isolation, update.reachable});
   }
 
-  /// Records the first hand-over of an async send, if that is still to be done [SL-41].
-  constexpr void record_hand_over() {
-    if (state.unrecorded_broker == kNoBroker) return;
-    action.updates.add({state.unrecorded_broker, now - state.unrecorded_since, false, true});
-    state.unrecorded_broker = kNoBroker;
+  /// [SL-41] Makes the update for the first hand-over of an async send, if that is still pending.
+  constexpr void update_for_hand_over() {
+    if (state.pending_broker == kNoBroker) return;
+    action.updates.add({state.pending_broker, now - state.pending_since, false, true});
+    state.pending_broker = kNoBroker;
   }
 
   constexpr void end(Ending ending, std::int32_t code) {
@@ -173,9 +178,9 @@ struct JavaSend {
     action.end.ending = ending;
     action.end.code = code;
     action.end.attempts = state.attempts;
-    // [SL-40]
-    const bool thrown =
-        state.request.mode == Mode::async && !state.in_callback && !choices.async_on_executor;
+    // [SL-40] Without an executor, an early error reaches the caller of send(), not the callback.
+    const bool is_early = state.request.mode == Mode::async && !state.in_callback;
+    const bool thrown = is_early && !choices.async_on_executor;
     action.callbacks = thrown ? 0 : state.callbacks + 1;
   }
 

@@ -1,5 +1,5 @@
-// The send loop of the Java releases: before the first attempt, and the rounds. Spec:
-// spec/releases/send-loop.md (SL-10 .. SL-36).
+// The send loop of the Java releases: before the first attempt, and the rounds.
+// Spec: spec/releases/send-loop.md (SL-10 .. SL-36).
 #pragma once
 
 #include "send.h"
@@ -12,18 +12,18 @@ constexpr void JavaSend::begin(const SendRequest& request) {
   const bool async = request.mode == Mode::async;
   const bool loops = request.mode == Mode::sync && !request.explicit_queue;
   state.total = loops ? std::int64_t{1} + request.retries : 1;  // [SL-20]
-  // [SL-49]
-  if (async && choices.async_on_executor && request.service == ServiceState::shut_down)
-    return throw_after_shutdown();
-  const bool async_late = async && choices.async_on_executor && request.timeout <= 0;
+  // [SL-49] The executor gets the send before any check, and refuses it after a shutdown.
+  const bool on_executor = async && choices.async_on_executor;
+  if (on_executor && request.service == ServiceState::shut_down) return throw_after_shutdown();
+  const bool async_late = on_executor && request.timeout <= 0;
   if (async_late && !request.explicit_queue) return end(Ending::call_timeout, 0);    // [SL-47]
   if (request.service != ServiceState::running) return end(Ending::not_running, 0);  // [SL-10]
   if (!request.verdict.ok) {                                                         // [SL-11]
     end(Ending::invalid, request.verdict.code);
     return set_fault(request.verdict.kind);
   }
-  const bool late =
-      async_late || (!async && choices.budget == Budget::total && request.timeout < 0);
+  const bool sync_late = !async && choices.budget == Budget::total && request.timeout < 0;
+  const bool late = async_late || sync_late;
   if (request.explicit_queue && late) return end(Ending::call_timeout, 0);   // [SL-48]
   if (request.explicit_queue) return start(request.queue, request.timeout);  // [SL-12]
   if (request.cached == Cached::queues) return enter_loop();                 // [SL-13]
@@ -33,7 +33,7 @@ constexpr void JavaSend::begin(const SendRequest& request) {
 constexpr void JavaSend::looked_up(const SendEvent& event) {
   const bool first = state.phase == JavaSendPhase::looking_up;
   if (event.route_query == RouteQueryResult::queues) return enter_loop();
-  // [SL-17]
+  // [SL-17] The topic exists, but has no writable queue. So the template topic is not asked.
   if (event.route_query == RouteQueryResult::empty)
     return end(Ending::client_error, kClientNoRoute);
   const bool unknown = event.route_query == RouteQueryResult::failed &&
@@ -62,24 +62,22 @@ constexpr void JavaSend::selected(const SendEvent& event) {
     limit -= elapsed;
   }
   const bool last_round = state.tries + 1 >= state.total;
-  // [SL-23]
-  if (choices.per_request_cap && state.request.cap > -1 && !last_round && limit > state.request.cap)
-    limit = state.request.cap;
+  // [SL-23] The cap leaves time for a retry, so the last round needs none.
+  const bool has_cap = choices.per_request_cap && state.request.cap > -1;
+  if (has_cap && !last_round) limit = min(limit, state.request.cap);
   if (state.request.mode == Mode::async) {
-    state.unrecorded_broker = event.queue.broker;
-    state.unrecorded_since = now;
+    state.pending_broker = event.queue.broker;
+    state.pending_since = now;
   }
   start(event.queue, limit);
 }
 
 constexpr void JavaSend::observed(ObservationKind what, std::int32_t code) {
-  const bool closed =
-      what == ObservationKind::closed_fresh || what == ObservationKind::closed_reused;
-  if (closed && !choices.closed_fails) return wait();  // [SL-26]
+  // [SL-26] These releases do not notice a closed connection, and wait for the timeout.
+  if (is_closed(what) && !choices.closed_fails) return wait();
   if (what == ObservationKind::handed_off) return handed_off();
-  // [SL-33]
-  if (what == ObservationKind::broker_error && code == kGoAway &&
-      choices.go_away != GoAway::error) {
+  // [SL-33] The broker asks for a new connection. The transport does that once, below the loop.
+  if (is_go_away(what, code) && choices.go_away != GoAway::error) {
     if (!state.resent) return resend();                                              // [SL-34]
     if (choices.go_away == GoAway::send_error) what = ObservationKind::send_failed;  // [SL-35]
   }
@@ -96,7 +94,7 @@ constexpr void JavaSend::timer() {
 }
 
 constexpr void JavaSend::enter_loop() {
-  if (state.total < 0) return end(Ending::unchecked, 0);  // [SL-20]
+  if (state.total < 0) return end(Ending::unchecked, 0);  // [SL-20]: an array of negative size
   if (state.total == 0) return end_loop();
   select();
 }
@@ -105,12 +103,12 @@ constexpr void JavaSend::observed_in_call(ObservationKind what, std::int32_t cod
   const bool oneway = state.request.mode == Mode::oneway;
   const bool fails_after_hand_over =
       is_connect_failure(what) || what == ObservationKind::flow_control;
-  // [SL-43]
+  // [SL-43] These releases connect in the background, so a oneway send never learns of this.
   if (oneway && choices.dispatch == Dispatch::deferred && fails_after_hand_over)
     return handed_off();
   if (what == ObservationKind::undecodable) return end_with(FaultKind::null);  // [SL-29]
   if (state.request.explicit_queue) return end_with_raw_error(what, code);     // [SL-53]
-  record(what, code, now - state.attempt_started);
+  add_update(what, code, now - state.attempt_started);
   switch (what) {
     case ObservationKind::answer:
       if (code == kSuccess || !state.request.retry_not_ok) return end(Ending::answered, code);
@@ -157,10 +155,10 @@ constexpr void JavaSend::handed_off() {
   state.handed = true;
   if (state.request.mode == Mode::sync) return wait();
   if (state.request.mode == Mode::oneway) {
-    record(ObservationKind::handed_off, 0, now - state.attempt_started);
+    add_update(ObservationKind::handed_off, 0, now - state.attempt_started);
     return end(Ending::handed_over, 0);
   }
-  record_hand_over();
+  update_for_hand_over();
   state.in_callback = true;
   wait();
 }

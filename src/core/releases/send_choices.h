@@ -1,5 +1,5 @@
-// What differs between Java releases in the send loop. Spec: spec/releases/send-loop.md. The
-// choices of each release: send_rows.h.
+// What differs between Java releases in the send loop.
+// Spec: spec/releases/send-loop.md. The choices of each release: send_rows.h.
 #pragma once
 
 #include "../strict/types.h"
@@ -64,7 +64,7 @@ struct SendChoices {
   /// a closed connection fails its requests at once; false: at their timeout (SL-26)
   bool closed_fails = true;
   bool client_error_isolates = false;  ///< no address and a bad argument isolate the broker (SL-50)
-  bool reachable_flag = true;          ///< a update says whether the broker is reachable (SL-50)
+  bool reachable_flag = true;          ///< an update says whether the broker is reachable (SL-50)
   /// with the detector on, a failure makes the broker unreachable (SL-50)
   bool detector_flag = true;
   /// the latency of an async send counts from the hand-over, not from the attempt's start (SL-52)

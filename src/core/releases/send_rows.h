@@ -1,5 +1,5 @@
-// The choices of the Java releases in the send loop, oldest first. Spec:
-// spec/releases/send-loop.md.
+// The choices of the Java releases in the send loop, oldest first.
+// Spec: spec/releases/send-loop.md.
 //
 // Each later row starts from an earlier one and sets what differs. rule.cpp makes a table of them.
 #pragma once

@@ -1,5 +1,5 @@
-// The state and the actions of the send loop in the Java releases. Spec: spec/releases/send-loop.md
-// (SL-10 .. SL-53).
+// The state and the actions of the send loop in the Java releases.
+// Spec: spec/releases/send-loop.md (SL-10 .. SL-53).
 #pragma once
 
 #include "../strict/send_events.h"
@@ -55,10 +55,10 @@ struct JavaSendState {
   BrokerId previous = kNoBroker;  ///< the broker of the attempt before the latest one
   /// async: the first hand-over has ended, so that errors reach the callback
   bool in_callback = false;
-  /// async: the broker of the first hand-over, until that is recorded
-  BrokerId unrecorded_broker = kNoBroker;
-  Millis unrecorded_since = 0;  ///< when that hand-over started
-  std::int32_t callbacks = 0;   ///< how often the callback was called before the end
+  /// async: the broker of the first hand-over, until its update is made
+  BrokerId pending_broker = kNoBroker;
+  Millis pending_since = 0;    ///< when that hand-over started
+  std::int32_t callbacks = 0;  ///< how often the callback was called before the end
 };
 
 /// Whether the event `looked_up` fits the send.

@@ -1,5 +1,5 @@
-// How the Java releases record an observation of a send. Spec: spec/releases/send-loop.md (SL-50 ..
-// SL-53).
+// Which update of the fault table the Java releases make for an observation.
+// Spec: spec/releases/send-loop.md (SL-50 .. SL-53).
 #pragma once
 
 #include "../strict/codes.h"
@@ -10,10 +10,17 @@ namespace sidestep::core {
 
 /// The arguments of an update for an observation.
 struct UpdateFlags {
-  bool records = false;  ///< false: nothing is recorded
+  bool updates = false;  ///< false: there is no update
   bool isolation = false;
   bool reachable = true;
 };
+
+constexpr bool is_closed(ObservationKind what) {
+  return what == ObservationKind::closed_fresh || what == ObservationKind::closed_reused;
+}
+constexpr bool is_go_away(ObservationKind what, std::int32_t code) {
+  return what == ObservationKind::broker_error && code == kGoAway;
+}
 
 /// [SL-50] Sync and oneway sends, and the first hand-over of an async send.
 constexpr UpdateFlags update_flags_in_loop(ObservationKind what, Mode mode,
@@ -55,19 +62,16 @@ constexpr UpdateFlags update_flags_async(ObservationKind what, const SendChoices
   }
 }
 
-/// How an observation is recorded. `explicit_queue`: the user named the queue. The caller adds the
+/// The update for an observation. `explicit_queue`: the user named the queue. The caller adds the
 /// latency.
 constexpr UpdateFlags update_flags(ObservationKind what, Mode mode, std::int32_t code,
                                    const SendChoices& choices, bool detector,
                                    bool explicit_queue = false) {
-  // [SL-35]
-  if (what == ObservationKind::broker_error && code == kGoAway &&
-      choices.go_away == GoAway::send_error)
+  // [SL-35] The transport turns this answer into an exception, so the loop never sees its code.
+  if (is_go_away(what, code) && choices.go_away == GoAway::send_error)
     what = ObservationKind::send_failed;
-  const bool closed =
-      what == ObservationKind::closed_fresh || what == ObservationKind::closed_reused;
-  if (closed && !choices.closed_fails) return {};        // [SL-26]: the client does not notice
-  if (explicit_queue && mode != Mode::async) return {};  // [SL-53]
+  if (is_closed(what) && !choices.closed_fails) return {};  // [SL-26]: the client does not notice
+  if (explicit_queue && mode != Mode::async) return {};     // [SL-53]: it bypasses the loop
   UpdateFlags update = mode == Mode::async ? update_flags_async(what, choices, detector)
                                            : update_flags_in_loop(what, mode, choices, detector);
   if (!choices.reachable_flag) update.reachable = true;

@@ -6,8 +6,7 @@
 namespace sidestep::core {
 
 inline constexpr ValidationRow kValidationRows[] = {
-    // name, confirmed, {longest topic, length checked first, template topic that is refused,
-    // forbidden topics}
+    // name, confirmed, {longest topic, length first, refused template topic, forbidden topics}
     {"4.0.0", true, {255, false, TemplateConflict::tbw102, ForbiddenTopics::none}},
     {"4.3.0", true, {255, false, TemplateConflict::auto_create_topic_key, ForbiddenTopics::none}},
     {"4.3.1", true, {255, false, TemplateConflict::tbw102, ForbiddenTopics::none}},

@@ -18,9 +18,9 @@ Fault as_fault(RouteError error) { return {error.kind, std::move(error.java_part
 /// it is compared with nothing.
 bool is_sortable(const RouteData& route) {
   const auto named = [](const auto& list) {
-    return !list || list->size() < 2 || std::all_of(list->begin(), list->end(), [](const auto& d) {
-      return d.broker_name.has_value();
-    });
+    if (!list || list->size() < 2) return true;
+    return std::ranges::all_of(*list,
+                               [](const auto& data) { return data.broker_name.has_value(); });
   };
   return named(route.queue_datas) && named(route.broker_datas);
 }
@@ -70,13 +70,13 @@ Refresh refresh_java(const KnownRoute& known, const RouteData& route, bool from_
                      const SelectionChoices& choices) {
   if (from_template && !route.queue_datas) return {std::nullopt, kNull};  // [RT-12]
   if (known.route != nullptr) {
-    // [RT-10]
+    // [RT-10] Java sorts both routes to compare them, and a missing name makes the sort throw.
     if (!is_sortable(*known.route) || !is_sortable(route)) return {std::nullopt, kNull};
     const bool changed = normalised(*known.route, choices) != normalised(route, choices);
-    if (!changed && !known.info.queues.empty()) return {};  // [RT-6]
+    if (!changed && !known.info.queues.empty()) return {};  // [RT-6]: an empty list is rebuilt
   }
   auto built = build_java(route, choices);
-  // [RT-7]
+  // [RT-7] Broken route data leave the previous publish info in use.
   if (Fault* fault = std::get_if<Fault>(&built)) return {std::nullopt, std::move(*fault)};
   Refresh refresh;
   refresh.info = std::get<PublishInfo>(std::move(built));

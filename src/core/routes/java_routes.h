@@ -1,5 +1,5 @@
-// How the Java releases apply new route data. Spec: spec/route.md (RT-6 .. RT-13),
-// spec/releases/selection.md (SE-21, SE-22).
+// How the Java releases apply new route data.
+// Spec: spec/route.md (RT-6 .. RT-13), spec/releases/selection.md (SE-21, SE-22).
 #pragma once
 
 #include <string_view>

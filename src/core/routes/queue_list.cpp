@@ -58,7 +58,7 @@ std::optional<std::int32_t> parse_int(std::string_view text) {
   return value;
 }
 
-/// [QL-1] [QL-2]
+/// [QL-1] [QL-2] The list of an order configuration, such as `a:4;b:8`.
 QueueListResult from_order_conf(const RouteData& route, bool skip_bad_entries) {
   PublishInfo info{{}, true, route.queue_datas};
   const std::vector<std::string_view> entries = split(*route.order_topic_conf, ';');
@@ -108,6 +108,7 @@ StaticTopicScope read_scope(const std::vector<const MappingEntry*>& entries) {
     }
     for (const auto& [id, local] : *mapping.curr_id_map) {
       const QueueMapping*& current = scope.owners[id];
+      // A queue that has moved is in two entries. The newer epoch names its owner.
       if (current == nullptr || current->epoch <= mapping.epoch) current = &mapping;
     }
   }
@@ -191,7 +192,7 @@ QueueListResult from_queue_datas(const RouteData& route) {
     if (!with_master) with_master = masters(*route.broker_datas);
     const auto broker = with_master->find(data.broker_name);
     if (broker == with_master->end() || !broker->second) continue;
-    // [QL-13]
+    // [QL-13] Only the write queues count, because a producer never reads.
     if (!append(info, *data.broker_name, data.write_queue_nums))
       return too_many(path_of("queueDatas", i, "writeQueueNums"));
   }
@@ -209,8 +210,9 @@ std::string path_of(std::string_view list, std::size_t i, std::string_view membe
 ListSource source_of(const RouteData& route, bool static_topics) {
   const std::optional<std::string>& conf = route.order_topic_conf;
   if (conf && !conf->empty()) return ListSource::order_conf;
-  const bool mapped =
-      static_topics && !conf && route.topic_queue_mapping && !route.topic_queue_mapping->empty();
+  // As in Java, even an empty order configuration hides the mapping.
+  if (!static_topics || conf) return ListSource::queue_datas;
+  const bool mapped = route.topic_queue_mapping && !route.topic_queue_mapping->empty();
   return mapped ? ListSource::mapping : ListSource::queue_datas;
 }
 

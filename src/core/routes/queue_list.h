@@ -1,5 +1,5 @@
-// Builds the queue list from route data. Spec: spec/route.md (QL). Not part of the public
-// interface.
+// Builds the queue list from route data.
+// Spec: spec/route.md (QL). Not part of the public interface.
 #pragma once
 
 #include <string>

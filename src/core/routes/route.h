@@ -25,8 +25,8 @@ struct PublishInfo {
   std::vector<std::string> owners{};
   /// `strict`: the bad entries of the order configuration that were left out [QL-15]
   std::vector<std::string> skipped{};
-  /// Java releases: like `owners`, but only for the address of a request. Java:
-  /// topicEndPointsTable.
+  /// Java releases: like `owners`, but only for the address of a request.
+  /// Java: topicEndPointsTable.
   std::vector<std::string> endpoints{};
 };
 

@@ -62,7 +62,7 @@ std::variant<PublishInfo, Fault> build_strict(const RouteData& route) {
     return Fault{FaultKind::too_many_queues, std::move(error->path), std::nullopt};
   }
   PublishInfo& info = std::get<PublishInfo>(built);
-  // [QL-15]
+  // [QL-15] If all entries are bad, the previous list serves better than an empty one.
   if (info.queues.empty() && !info.skipped.empty())
     return Fault{FaultKind::bad_route, info.skipped.front(), std::nullopt};
   return std::move(info);
@@ -70,7 +70,7 @@ std::variant<PublishInfo, Fault> build_strict(const RouteData& route) {
 
 namespace {
 
-/// [RT-6]
+/// [RT-6] Whether both send the same messages to the same places. Other route data do not matter.
 bool same(const PublishInfo& a, const PublishInfo& b) {
   return a.queues == b.queues && a.owners == b.owners && a.order == b.order;
 }
@@ -86,7 +86,6 @@ Refresh refresh_strict(const KnownRoute& known, const RouteData& route) {
   }
   PublishInfo& info = std::get<PublishInfo>(built);
   refresh.skipped = info.skipped;
-  // [RT-6]
   if (known.route == nullptr || !same(info, known.info)) refresh.info = std::move(info);
   refresh.keeps_cursors = true;         // [ST-13]
   refresh.removes_lost_brokers = true;  // [ST-6]

@@ -1,5 +1,5 @@
-// How `strict` applies new route data. Spec: spec/route.md (RT-6, RT-7). Not part of the public
-// interface.
+// How `strict` applies new route data.
+// Spec: spec/route.md (RT-6, RT-7). Not part of the public interface.
 #pragma once
 
 #include <variant>

@@ -32,7 +32,7 @@ std::u16string to_utf16(std::string_view utf8) {
     const char32_t code = decode(sequence);
     if (code < 0x10000U) {
       out.push_back(static_cast<char16_t>(code));
-    } else {
+    } else {  // a surrogate pair, with ten bits in each unit
       const char32_t rest = code - 0x10000U;
       out.push_back(static_cast<char16_t>(0xD800U + (rest >> 10U)));
       out.push_back(static_cast<char16_t>(0xDC00U + (rest & 0x3FFU)));

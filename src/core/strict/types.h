@@ -5,7 +5,7 @@
 // memory.
 //
 // The proofs translate fault table, selection and send into Coq, so these use only the plain C++
-// that formal/strict/translate.py lists.
+// that formal/common/translate.py lists.
 #pragma once
 
 #include <cstddef>
