@@ -4,7 +4,7 @@ file(GLOB_RECURSE core RELATIVE ${PROJECT_SOURCE_DIR}/src CONFIGURE_DEPENDS ${PR
 # sidestep_changed_core(NAME RUNNER OUTPUT SCRIPT INPUT…): the program sidestep_NAME. SCRIPT makes the copy, and writes the file OUTPUT.
 function(sidestep_changed_core name runner output script)
   set(changed ${PROJECT_BINARY_DIR}/${name})
-  get_target_property(sources sidestep_core SOURCES)
+  get_target_property(sources sidestep_core SOURCES_IN_CORE)
   list(TRANSFORM sources PREPEND ${changed}/core/)
   list(TRANSFORM core PREPEND ${changed}/ OUTPUT_VARIABLE copies)  # also the headers: or else a change of one needs a second build
   list(TRANSFORM core PREPEND ${PROJECT_SOURCE_DIR}/src/)

@@ -85,6 +85,4 @@ std::span<const SelectionRow> selection_rows() { return kSelectionRows; }
 
 std::span<const SendRow> send_rows() { return kSendRows; }
 
-const Rule* find_rule(std::string_view name) { return row_named(kRules, name); }
-
 }  // namespace sidestep::core

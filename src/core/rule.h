@@ -3,7 +3,9 @@
 
 #include <cstdint>
 #include <span>
+#include <string>
 #include <string_view>
+#include <vector>
 
 #include "releases/choices.h"
 #include "releases/send_choices.h"
@@ -43,7 +45,13 @@ std::span<const Rule> rules();
 std::span<const SelectionRow> selection_rows();
 /// The rows of the send loop, oldest first.
 std::span<const SendRow> send_rows();
-/// The rule with this name; nullptr if there is none.
+
+/// The rule for `strict`, for `classic`, or for a published release; otherwise nullptr. Several
+/// names may mean one rule: `classic` gives 4.2.0, and 5.5.1 gives 5.5.0.
 const Rule* find_rule(std::string_view name);
+/// Every published release of the Java client, oldest first.
+std::vector<std::string_view> published_releases();
+/// Says that find_rule() does not know this name, and names the nearest releases.
+std::string unknown_rule_message(std::string_view name);
 
 }  // namespace sidestep::core

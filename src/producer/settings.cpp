@@ -52,12 +52,7 @@ void check_credentials(const Credentials& credentials) {
 
 void check_rule(const Settings& settings) {
   const core::Rule* rule = core::find_rule(settings.rule);
-  if (rule == nullptr) {
-    std::string names;
-    for (const core::Rule& known : core::rules())
-      names += (names.empty() ? "" : ", ") + std::string(known.name);
-    throw SettingsError("rule", "'" + settings.rule + "' is unknown; use one of " + names);
-  }
+  if (rule == nullptr) throw SettingsError("rule", core::unknown_rule_message(settings.rule));
   if (settings.detector && (rule->strict() || !rule->selection->choices.detector))
     throw SettingsError(
         "detector",

@@ -3,7 +3,7 @@ The reports go to build/report.
 
     judge.py tour         the sample port, and the Java clients 4.2.0, 4.9.8 and the newest
     judge.py rows CASES   a Java client for each row of releases, and the two ports of strict
-    judge.py all CASES    every Java client that the adapter can drive, and the two ports
+    judge.py all CASES    every published Java client, and the two ports
 
 CASES is the number of random cases after the vectors. Exit code 1: a port does not conform.
 """
@@ -14,7 +14,6 @@ import functools
 import json
 import os
 import pathlib
-import re
 import subprocess
 import sys
 import xml.etree.ElementTree
@@ -53,9 +52,8 @@ def rows():
 
 
 def published():
-    """The releases that the Java adapter can drive, the oldest first."""
-    script = pathlib.Path(JAVA, "build.sh").read_text(encoding="utf-8")
-    return re.search(r'^all="([^"]+)"', script, re.MULTILINE)[1].split()
+    """The published releases, the oldest first."""
+    return [name for name in rows() if name[0].isdigit()]
 
 
 def one_for_each_row(releases):
@@ -66,7 +64,7 @@ def one_for_each_row(releases):
 
 def neighbour(release):
     """The nearest release with another row of the selection, an older one if there is one."""
-    names = [name for name in rows() if name[0].isdigit()]
+    names = published()
     at = names.index(release)
     row = rows()[release]["selection"]
     return next(name for name in names[at::-1] + names[at:] if rows()[name]["selection"] != row)
@@ -131,7 +129,9 @@ def main():
     if thorough:
         output_of("ports/java/build.sh")
         ports.append(JAVA_LIBRARY)
-    ports += [Port(f"Java client {name}", name, [f"{JAVA}/run.sh", name]) for name in releases]
+    for name in releases:
+        rule = rows()[name]["same_as"] or name
+        ports.append(Port(f"Java client {name}", rule, [f"{JAVA}/run.sh", name]))
     print(LINE.format("port", "rule", "vectors", "skipped", "random cases", "verdict"), flush=True)
     all_conform = True
     with concurrent.futures.ThreadPoolExecutor(int(os.environ.get("JOBS", os.cpu_count()))) as pool:

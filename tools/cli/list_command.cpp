@@ -24,14 +24,19 @@ using TextTable = std::vector<std::vector<std::string>>;
 
 constexpr const char* kRulesNote = R"(
 A Java release is one row of each of three tables (spec/releases/rows.md). It runs with
-sendLatencyFaultEnable on; add -off for Java's default, as in 4.9.8-off.
+sendLatencyFaultEnable on; add -off for Java's default, as in 4.9.8-off. Vectors and reports
+call a rule by the name in the last column, if it has one.
 `sidestep simulate` also takes these rivals: )";
 
 TextTable rules_table() {
-  TextTable rows{{"rule", "selection", "send_loop", "validation"}};
-  for (const core::Rule& r : core::rules())
-    rows.push_back({std::string(r.name), std::string(r.selection_name()),
-                    std::string(r.send_name()), std::string(r.validation->name)});
+  TextTable rows{{"rule", "selection", "send_loop", "validation", "same_as"}};
+  std::vector<std::string_view> names = core::published_releases();
+  names.insert(names.end(), {"classic", "strict"});
+  for (const std::string_view name : names) {
+    const core::Rule& r = *core::find_rule(name);
+    rows.push_back({std::string(name), std::string(r.selection_name()), std::string(r.send_name()),
+                    std::string(r.validation->name), std::string(r.name == name ? "" : r.name)});
+  }
   return rows;
 }
 

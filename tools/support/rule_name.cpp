@@ -9,7 +9,8 @@ NamedRule parse_rule(const std::string& name) {
   const bool off = name.ends_with(kOff);
   const std::string base = off ? name.substr(0, name.size() - kOff.size()) : name;
   const core::Rule* rule = core::find_rule(base);
-  if (rule == nullptr) throw FormError(name + ": no such rule; see: sidestep list rules");
+  if (rule == nullptr)
+    throw FormError(core::unknown_rule_message(base) + "; see: sidestep list rules");
   if (off && rule->strict())
     throw FormError(name +
                     ": strict has no latency switch; name a Java release, such as 5.5.0-off");

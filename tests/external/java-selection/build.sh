@@ -4,7 +4,8 @@ set -euo pipefail
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 out=$(cd "$here/../../.." && pwd)/build/java
-all="4.2.0 4.3.0 4.3.1 4.6.1 4.7.1 4.8.0 4.9.0 4.9.3 4.9.7 4.9.8 5.0.0 5.1.0 5.1.1 5.1.3 5.1.4 5.2.0 5.3.0 5.3.1 5.3.2 5.3.3 5.4.0 5.5.0"
+# The core has the only list of the published releases.
+all=$(grep -ohP '(Release|OtherName)\{"\K[0-9.]+(?=")' "$here"/../../../src/core/rule{,_names}.cpp | sort -V | paste -sd ' ')
 retry_for=${RETRY_SECONDS:-300}
 
 usage() {
@@ -53,11 +54,12 @@ JARS
 }
 
 jars_of() {
-  local version=$1 part
-  for part in client common remoting; do echo "org.apache.rocketmq rocketmq-$part $version jars/$version"; done
+  local version=$1 part published=$1
+  case $version in 4.[01].0) published=$version-incubating ;; esac
+  for part in client common remoting; do echo "org.apache.rocketmq rocketmq-$part $published jars/$version"; done
   case $version in 5.5.*) echo "com.alibaba.fastjson2 fastjson2 2.0.59 jars/$version" ;; esac  # sending needs a newer one than the shared jar
   case $version in
-    4.2.0) ;;                                                                                    # uses slf4j directly
+    4.[012].0) ;;                                                                                # uses slf4j directly
     4.* | 5.0.*) echo "org.apache.rocketmq rocketmq-logging $version jars/$version" ;;
     *) echo "io.github.aliyunmq rocketmq-slf4j-api 1.0.1 jars/$version" ;;                       # without a backend: logs nothing
   esac

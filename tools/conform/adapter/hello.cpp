@@ -5,6 +5,7 @@
 #include "conform/adapter/adapter.h"
 #include "conform/json/json_form.h"
 #include "conform/json/words.h"
+#include "core/rule.h"
 #include "protocol/json/printable.h"
 #include "support/form.h"
 
@@ -57,6 +58,8 @@ Hello hello_from_json(const json::value& value) {
   hello.name = short_text(fields, "name");
   hello.version = short_text(fields, "version");
   hello.rule = short_text(fields, "rule");
+  // The vectors know each rule by only one of its names.
+  if (const core::Rule* rule = core::find_rule(hello.rule)) hello.rule = rule->name;
   if (const json::value* edition = fields.find("edition"))
     hello.edition = Form<std::int64_t>::read(*edition, "hello.edition");
   if (fields.find("lacks") != nullptr) hello.lacks = words_of(fields, "lacks", kLacks);

@@ -110,14 +110,16 @@ public final class Main {
         if (asked.integer("protocol") != 1) {
             throw asked.error("protocol", "only protocol 1 is supported");
         }
-        if (!asked.string("rule", version).equals(version)) {
-            throw asked.error("rule", "only " + version + " is supported");
+        // A release may behave like an earlier one, so it can be compared with any Java rule.
+        String rule = asked.string("rule", version);
+        if (rule.equals("strict")) {
+            throw asked.error("rule", "only Java releases are supported");
         }
         JsonObject hello = new JsonObject();
         hello.addProperty("protocol", 1);
         hello.addProperty("name", "Apache RocketMQ Java client");
         hello.addProperty("version", version);
-        hello.addProperty("rule", version);
+        hello.addProperty("rule", rule);
         JsonArray events = new JsonArray();
         World.eventNames().forEach(events::add);
         hello.add("events", events);
