@@ -72,12 +72,13 @@ def print_version(ours, version, row, java):
     print(f"\nJava client {version} (row {row}), ns per call")
     print(
         f"{'':50} {'Java':>9} {'row ' + row:>11} {'strict':>9} {'Java/row':>11} {'Java/strict':>11}"
+        f" {'by name':>9}"
     )
     for world, ns in java.items():
         same, strict = ours.get((row, world)), ours.get(("strict", world))
         print(
             f"{world:50} {nanoseconds(ns)} {nanoseconds(same):>11} {nanoseconds(strict)} "
-            f"{cell(same, ns)} {cell(strict, ns)}"
+            f"{cell(same, ns)} {cell(strict, ns)} {nanoseconds(ours.get((row + ' by name', world)))}"
         )
 
 

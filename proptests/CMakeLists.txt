@@ -23,6 +23,16 @@ target_link_libraries(sidestep_proptests PRIVATE sidestep::differential sidestep
 add_test(NAME proptests.properties COMMAND sidestep_proptests --gtest_filter=Property.*)
 add_test(NAME proptests.model COMMAND sidestep_proptests --gtest_filter=-Property.*)
 
+# These two need none of the tools.
+add_executable(sidestep_classic_proptests classic_test.cpp fault_strategy_test.cpp)
+target_include_directories(sidestep_classic_proptests PRIVATE ${PROJECT_SOURCE_DIR})
+target_link_libraries(sidestep_classic_proptests PRIVATE sidestep::model rapidcheck GTest::gtest_main sidestep_warnings)
+add_test(NAME proptests.classic COMMAND sidestep_classic_proptests --gtest_filter=Classic.*)
+add_test(NAME proptests.fault_strategy COMMAND sidestep_classic_proptests --gtest_filter=FaultStrategy.*)
+# Of two values in RC_PARAMS, RapidCheck takes the last. So the caller's value counts.
+set_tests_properties(proptests.classic PROPERTIES ENVIRONMENT_MODIFICATION "RC_PARAMS=string_prepend:max_success=10000 ")
+set_tests_properties(proptests.fault_strategy PROPERTIES ENVIRONMENT_MODIFICATION "RC_PARAMS=string_prepend:max_success=500 ")
+
 add_executable(sidestep_property_table property_table.cpp)
 target_link_libraries(sidestep_property_table PRIVATE sidestep_stories sidestep_warnings)
 if(NOT SIDESTEP_SANITIZE)

@@ -12,7 +12,7 @@ INCLUDE = re.compile(r'^\s*#\s*include\s+(?:"([^"]+)"|<([^>]+)>)', re.MULTILINE)
 
 # The headers of src/core that need no standard library. They include <cstdint>, <cstddef> and each
 # other.
-INNERMOST = re.compile(r"src/core/(?:endings|strict/\w+|releases/\w+)\.h")
+INNERMOST = re.compile(r"src/core/(?:classic|endings|strict/\w+|releases/\w+)\.h")
 INNERMOST_STANDARD = {"cstdint", "cstddef"}
 
 # What the Java releases share with the rule. So the rest of the rule can change without a change in
@@ -32,6 +32,7 @@ MODEL_MAY_READ = re.compile(
 LIBRARY = ("src/core", "src/protocol", "src/producer")
 ALLOWED = {
     "src/core": (LIBRARY[:1], ()),
+    "src/fault_strategy": (("src/core", "src/fault_strategy"), ()),
     "src/protocol": (LIBRARY[:2], ("boost/", "zlib.h")),
     "src/producer": (
         LIBRARY,
@@ -122,7 +123,8 @@ def check_own(root, file, name):
         ]
     if INNERMOST.fullmatch(file) and not INNERMOST.fullmatch(target):
         return [f"{file}: an innermost header includes {target}"]
-    if rule is not None and not target.startswith(tuple(f + "/" for f in rule[0])):
+    # A folder may have a header of its own name beside it.
+    if rule is not None and not target.startswith(tuple(f + e for f in rule[0] for e in "/.")):
         return [f"{file}: may not include {target}"]
     if (
         file.startswith("model/")

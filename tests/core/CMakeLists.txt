@@ -3,6 +3,7 @@
 
 add_executable(core_tests
   constants_test.cpp
+  fault_strategy_test.cpp
   route_test.cpp
   select_strict_test.cpp)
 target_compile_definitions(core_tests PRIVATE SPEC_PAGES="${PROJECT_SOURCE_DIR}/spec")
@@ -26,7 +27,7 @@ add_executable(vectors_test vectors_test.cpp)
 gtest_discover_tests(vectors_test)
 
 # The same with the core's files compiled for coverage: ./dev test --coverage. Exceptions are off since they add branches, and the core throws none.
-get_target_property(core_files sidestep_core SOURCES)
+get_target_property(core_files sidestep_core SOURCES_IN_CORE)
 list(TRANSFORM core_files PREPEND ${PROJECT_SOURCE_DIR}/src/core/)
 add_executable(vectors_cover EXCLUDE_FROM_ALL ${core_files} vectors_test.cpp)
 set_source_files_properties(${core_files} PROPERTIES COMPILE_OPTIONS "-O0;--coverage;-fprofile-abs-path;-fprofile-update=atomic;-fno-exceptions")

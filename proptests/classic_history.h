@@ -1,0 +1,180 @@
+// Histories of the classic algorithm, chosen by bytes. The property tests, the fuzzer and the
+// comparison with the translation to Coq all play them.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <random>
+#include <span>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/classic.h"
+
+namespace sidestep::proptests {
+
+/// A fault between a test and the code, to show that the test can fail.
+enum class ClassicFault : std::uint8_t {
+  none,
+  clock_runs_ahead,
+  counter_steps_twice,
+  last_broker_is_lost,
+  latency_is_lower,
+  write_queues_are_fewer,
+  pick_sees_no_isolation,
+};
+
+/// Owns the memory of classic.h, so that a copy is independent.
+struct Classic {
+  std::vector<core::classic::FaultItem> items;
+  std::vector<std::uint32_t> lots;
+  std::vector<core::Queue> list;
+  std::vector<std::int32_t> write_queue_nums;
+  std::vector<core::Millis> latency_max, not_available_duration;
+  std::int32_t counter = 0, pick_counter = 0;
+  bool is_on = false;
+  core::Millis now = 0;
+  ClassicFault fault = ClassicFault::none;
+
+  core::BrokerId brokers() const { return static_cast<core::BrokerId>(items.size()); }
+  std::int32_t size() const { return static_cast<std::int32_t>(list.size()); }
+
+  core::classic::MQFaultStrategy view() {
+    return {{items.data(), lots.data(), brokers(), {pick_counter}},
+            {list.data(), size(), write_queue_nums.data(), {counter}},
+            is_on,
+            latency_max.data(),
+            not_available_duration.data(),
+            static_cast<std::int32_t>(latency_max.size())};
+  }
+
+  bool is_available(core::BrokerId broker, core::Millis time) {
+    return view().latency_fault_tolerance.is_available(broker, time);
+  }
+
+  /// Returns the position in the list.
+  std::size_t select(core::BrokerId last) {
+    core::classic::MQFaultStrategy strategy = view();
+    std::vector<std::int32_t> fewer;
+    if (fault == ClassicFault::write_queues_are_fewer) {
+      for (const std::int32_t nums : write_queue_nums) fewer.push_back(nums - 1);
+      strategy.tp_info.write_queue_nums = fewer.data();
+    }
+    if (fault == ClassicFault::counter_steps_twice) strategy.tp_info.select_one_message_queue();
+    if (fault == ClassicFault::last_broker_is_lost) last = core::kNoBroker;
+    const core::Millis time = fault == ClassicFault::clock_runs_ahead ? now + 1 : now;
+    const std::int32_t position = strategy.select_one_message_queue(last, time);
+    counter = strategy.tp_info.send_which_queue.value;
+    pick_counter = strategy.latency_fault_tolerance.which_item_worst.value;
+    return static_cast<std::size_t>(position);
+  }
+
+  void update(core::BrokerId broker, core::Millis latency, bool isolation) {
+    if (fault == ClassicFault::latency_is_lower) --latency;
+    view().update_fault_item(broker, latency, isolation, now);
+  }
+
+  core::BrokerId pick() {
+    core::classic::LatencyFaultTolerance table = view().latency_fault_tolerance;
+    const core::BrokerId broker =
+        table.pick_one_at_least(fault == ClassicFault::pick_sees_no_isolation ? 0 : now);
+    pick_counter = table.which_item_worst.value;
+    return broker;
+  }
+
+  std::string in_words() const {
+    std::string text = std::string("switch ") + (is_on ? "on" : "off") + ", now " +
+                       std::to_string(now) + ", counters " + std::to_string(counter) + " and " +
+                       std::to_string(pick_counter) + "\nbrokers of the list:";
+    for (const core::Queue& queue : list) text += " " + std::to_string(queue.broker);
+    for (core::BrokerId b = 0; b < brokers(); ++b) {
+      if (!items[b].present) continue;
+      text += "\nbroker " + std::to_string(b) + ": latency " +
+              std::to_string(items[b].current_latency) + ", available from " +
+              std::to_string(items[b].start_timestamp);
+    }
+    return text;
+  }
+};
+
+/// The arguments with which a test probes a state.
+struct ClassicCall {
+  core::BrokerId broker = 0;
+  core::Millis latency = 0;
+  bool isolation = false;
+};
+
+using FourBytes = std::array<std::uint8_t, 4>;
+
+/// The bytes of a history of 40 steps.
+inline std::vector<FourBytes> random_bytes(std::mt19937_64& random) {
+  std::vector<FourBytes> bytes(41);
+  for (FourBytes& step : bytes)
+    for (std::uint8_t& byte : step) byte = static_cast<std::uint8_t>(random());
+  return bytes;
+}
+
+/// Up to 12 brokers with up to 4 queues each. Some brokers belong only to other topics.
+inline Classic classic_start(FourBytes bytes) {
+  Classic state;
+  const core::BrokerId brokers = 1U + bytes[0] % 12U;
+  for (core::BrokerId broker = 0; broker < brokers; ++broker) {
+    const auto mixed = static_cast<std::int32_t>((bytes[1] >> broker % 8) + bytes[2] * broker);
+    const std::int32_t queues = broker == 0 ? 1 + mixed % 4 : mixed % 6 - 1;
+    state.write_queue_nums.push_back(queues);
+    for (std::int32_t id = 0; id < queues; ++id) state.list.push_back({broker, id});
+    state.lots.push_back(broker);
+  }
+  state.items.resize(brokers);
+  state.is_on = bytes[3] % 4 != 0;
+  state.now = (bytes[3] & 4) == 0 ? 0 : core::kTimeEnd / 2;
+  if (bytes[3] < 192) {
+    const core::classic::MQFaultStrategy java;
+    state.latency_max.assign(java.latency_max, java.latency_max + java.levels);
+    state.not_available_duration.assign(java.not_available_duration,
+                                        java.not_available_duration + java.levels);
+  }
+  // Tables of the user's own. They may be empty, and their durations need not grow.
+  for (int level = 0; bytes[3] >= 192 && level < bytes[2] % 10; ++level) {
+    state.latency_max.push_back(50 * level * level);
+    state.not_available_duration.push_back((level + bytes[1]) % 3 * 30000);
+  }
+  return state;
+}
+
+/// Calls `probe(state, call)` before each step. The first four bytes decide the start.
+template <class Probe>
+void play_classic(std::span<const FourBytes> bytes, Probe probe) {
+  // Both sides of each limit.
+  static constexpr core::Millis kLatencies[] = {-1,   0,    49,   50,   100,  549,   550,   999,
+                                                1000, 1999, 2000, 2999, 3000, 14999, 15000, 30000};
+  static constexpr core::Millis kWaits[] = {1, 29999, 30000, 59999, 60000, 599999, 600000, -1};
+  const auto counter_of = [](std::uint8_t where, std::int32_t offset) {
+    const std::int32_t values[] = {offset, offset, -offset, core::classic::kIntMax - offset % 32,
+                                   core::classic::kIntMin + offset % 4};
+    return values[where % std::size(values)];
+  };
+  if (bytes.empty()) return;
+  Classic state = classic_start(bytes.front());
+  for (const auto& [kind, target, x, y] : bytes.subspan(1)) {
+    const ClassicCall call{target % state.brokers(), kLatencies[x % 16], y % 4 == 0};
+    probe(std::as_const(state), call);
+    switch (kind % 16) {
+      case 0:
+      case 1: state.select(core::kNoBroker); break;
+      case 2:
+      case 3: state.select(call.broker); break;
+      case 4:
+      case 5: state.now = core::max(0, state.now + kWaits[x % 8]); break;
+      case 6: state.pick(); break;
+      case 7: state.view().latency_fault_tolerance.remove(call.broker); break;
+      case 8: state.is_on = x % 3 != 0; break;
+      case 9: std::swap(state.lots[call.broker], state.lots[x % state.brokers()]); break;
+      case 10: (target % 2 == 0 ? state.counter : state.pick_counter) = counter_of(x, y); break;
+      default: state.update(call.broker, call.latency, call.isolation); break;
+    }
+  }
+}
+
+}  // namespace sidestep::proptests
