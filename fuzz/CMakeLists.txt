@@ -34,6 +34,7 @@ function(sidestep_fuzz subject faults library)
   endif()
 endfunction()
 
+sidestep_fuzz(classic 6 sidestep::core classic_fuzz.cpp)
 sidestep_fuzz(properties 4 sidestep_story properties_fuzz.cpp)
 sidestep_fuzz(model 3 sidestep::differential model_fuzz.cpp)
 sidestep_fuzz(protocol 3 sidestep::protocol protocol_fuzz.cpp protocol_parts.cpp ${PROJECT_SOURCE_DIR}/tests/protocol/largest_allocation.cpp)
@@ -68,7 +69,7 @@ endif()
 # What the fuzzer needs to see new paths. The model only judges, so its paths do not count.
 # The caller of build.sh may have set it for the whole build.
 if(SIDESTEP_SANITIZE AND CMAKE_CXX_COMPILER_ID MATCHES Clang)
-  foreach(library sidestep_core sidestep_protocol sidestep_producer sidestep_conform sidestep_properties_harness sidestep_model_harness
+  foreach(library sidestep_core sidestep_protocol sidestep_producer sidestep_conform sidestep_classic_harness sidestep_properties_harness sidestep_model_harness
       sidestep_protocol_harness sidestep_session_harness sidestep_sockets_harness sidestep_conform_harness)
     target_compile_options(${library} PRIVATE -fsanitize=fuzzer-no-link -ffunction-sections)
   endforeach()

@@ -23,6 +23,7 @@ HERE = pathlib.Path(__file__).resolve().parent
 # By harness: the number of faults that it can plant, and within how many runs the fuzzer must find
 # each.
 BUDGETS = {
+    "classic": (6, 100_000),
     "properties": (4, 100_000),
     "model": (3, 50_000),
     "protocol": (3, 300_000),
@@ -33,6 +34,7 @@ BUDGETS = {
 # The fewest runs in a second of processor time, not counting the corpus. A slow machine makes about
 # ten times as many.
 SLOWEST = {
+    "classic": 300,
     "properties": 300,
     "model": 250,
     "protocol": 100,

@@ -1,0 +1,78 @@
+#!/usr/bin/env bash
+# Translates the C++ source of a RULE, strict or classic, to Coq, in FOLDER. Then:
+#   build.sh RULE prove FOLDER                     checks the proofs, and fails if a theorem rests on an axiom
+#   build.sh RULE compare FOLDER CALLS SEQUENCES   repeats the calls of the program CALLS (RULE/compare/calls.cpp) with the translation
+set -euo pipefail
+formal=$(dirname "$(readlink -f "$0")")
+root=$formal/..
+say() { printf '%s\n' "== $*" >&2; }
+die() { printf '%s\n' "$0: $*" >&2; exit 1; }
+
+compile() { coqc -q -w -all -Q . Sidestep "$1"; }
+
+# fresh_copy FILE…: no theorem may rest on a file that was deleted.
+fresh_copy() { rm -f ./*.v ./*.vo; cp "$@" .; }
+
+compile_all() { local file; for file in $(coqdep -Q . Sidestep -sort "$@"); do compile "$file"; done; }
+
+# theorems FILE…: name and file of every theorem in these files.
+theorems() {
+  local file
+  for file; do sed -n "s/^ *\(Theorem\|Example\) \([A-Za-z0-9_]*\).*/\2\t$(basename "$file" .v)/p" "$file"; done
+}
+
+# closed LIST: succeeds if nothing in a list like that of `theorems` rests on an axiom.
+closed() {
+  cut -f2 <<<"$1" | sort -u | sed "s/.*/From Sidestep Require &./" >Assumptions.v
+  echo "Definition everything := (tt$(awk '{ printf ", @%s.%s", $2, $1 }' <<<"$1")). Print Assumptions everything." >>Assumptions.v
+  compile Assumptions.v >assumptions.txt || die "Assumptions.v does not compile"
+  [ "$(cat assumptions.txt)" = "Closed under the global context" ]
+}
+
+# check_assumptions LIST
+check_assumptions() {
+  local planted name
+  closed "$1" || { cat assumptions.txt >&2; die "a theorem rests on an axiom or on an unfinished proof"; }
+  for planted in "$formal"/planted/*.v; do  # the check itself must work
+    cp "$planted" .
+    name=$(basename "$planted")
+    compile "$name"
+    if closed "$(theorems "$name")"; then die "the check for axioms accepted $name"; fi
+    rm "$name" "${name}o"
+  done
+  say "$rule: $(wc -l <theorems.tsv) theorems and examples, none rests on an axiom"
+}
+
+# The names of the properties that the tests check. Each must be a theorem, too.
+tested() {
+  case $rule in
+    strict) sed -n 's/^Finding \([a-z_]*\)(.*/\1/p' "$root/tools/conform/properties.h" ;;
+    classic) sed -n 's/^inline Holds \([a-z_]*\)(.*/\1/p' "$root/proptests/classic_statements.h" ;;
+  esac
+}
+
+[[ "${1:-} ${2:-} $#" =~ ^(strict|classic)\ (prove\ 3|compare\ 5)$ ]] \
+  || die "usage: build.sh RULE prove FOLDER, or build.sh RULE compare FOLDER CALLS SEQUENCES"
+command -v coqc >/dev/null || die "coqc is not installed; the Debian package is coq"
+rule=$1
+[ "$2" = prove ] || calls=$(readlink -f "$4")
+mkdir -p "$3"
+cd "$3"
+fresh_copy "$formal"/{common,"$rule"}/*.v "$formal/$rule/compare/Extract.v"
+python3 -B "$formal/common/translate.py" "$root/src" "$rule" >Source.v
+
+if [ "$2" = prove ]; then
+  compile_all Examples.v Theorems.v
+  theorems Theorems.v Examples.v >theorems.tsv
+  for name in $(tested) no_undefined_behaviour; do
+    grep -q "^$name\s" theorems.tsv || die "Theorems.v has no theorem $name"
+  done
+  check_assumptions "$(cat theorems.tsv)"
+else
+  compile_all Extract.v
+  cp "$formal/$rule/compare/functions.ml" "$formal/common/compare.ml" .
+  ocamlfind ocamlopt -w -a rule.mli rule.ml functions.ml compare.ml -o compare
+  seed=${SIDESTEP_SEED:-$SRANDOM}
+  say "running the translated $rule beside the compiled one: $5 random sequences with SIDESTEP_SEED=$seed"
+  if [ "$rule" = strict ]; then "$calls" "$root/spec/vectors" "$5" "$seed"; else "$calls" "$5" "$seed"; fi | ./compare
+fi

@@ -1,0 +1,101 @@
+(* What is claimed about src/core/classic.h, for lists and tables of any size.
+   `gives code Q` says: the C++ code ends without undefined behaviour, and its result has the property Q.
+   The result of a method that changes its object is a pair: the returned value, and the object afterwards. *)
+From Sidestep Require Export Logic Source.
+
+Module S := MQFaultStrategy.
+Module T := TopicPublishInfo.
+Module L := LatencyFaultTolerance.
+Notation select := MQFaultStrategy_select_one_message_queue.
+Notation none := 4294967295 (only parsing).  (* kNoBroker *)
+Notation int_max := 2147483647 (only parsing).
+Notation is_on := S.send_latency_fault_enable.
+Notation table := S.latency_fault_tolerance.
+Notation size s := (T.size (S.tp_info s)).
+Notation counter t := (ThreadLocalIndex.value (T.send_which_queue t)).
+Notation broker_at t pos := (Queue.broker (get (T.message_queue_list t) pos)).
+Notation item f b := (get (L.fault_item_table f) b).
+Notation has_item f b := (FaultItem.present (item f b)).
+Notation available f b now := (value (LatencyFaultTolerance_is_available f b now)).
+Definition count n (test : Z -> bool) := loop 0 n (fun i k => if test i then k + 1 else k) 0.
+
+(* ---- Conditions ---- *)
+
+(* The arrays have the sizes that the structs say, and the list is not empty. The counters may have any value. *)
+Definition table_ok f :=
+  0 <= L.brokers f <= none /\ size_of (L.fault_item_table f) = L.brokers f /\ size_of (L.lots f) = L.brokers f /\
+  is_i32 (ThreadLocalIndex.value (L.which_item_worst f)).
+Definition topic_ok brokers t :=
+  0 < T.size t <= int_max /\ size_of (T.message_queue_list t) = T.size t /\ is_i32 (counter t) /\
+  size_of (T.write_queue_nums t) = brokers /\ forall pos, 0 <= pos < T.size t -> 0 <= broker_at t pos < brokers.
+Definition levels_ok s :=
+  0 <= S.levels s <= int_max /\ size_of (S.latency_max s) = S.levels s /\ size_of (S.not_available_duration s) = S.levels s /\
+  forall i, 0 <= i < S.levels s -> is_time (get (S.not_available_duration s) i).
+Definition ok s := table_ok (table s) /\ topic_ok (L.brokers (table s)) (S.tp_info s) /\ levels_ok s.
+
+Definition far_from_overflow t := 0 <= counter t <= int_max - T.size t.
+Definition some_queue t (P : Z -> Prop) := exists pos, 0 <= pos < T.size t /\ P (broker_at t pos).
+
+(* ---- 1. With the switch on, a first attempt goes to an available broker if the list has a queue of one. ---- *)
+
+Definition first_attempts_avoid_isolated_brokers := forall s now,
+  ok s -> is_on s = true -> far_from_overflow (S.tp_info s) ->
+  some_queue (S.tp_info s) (fun b => available (table s) b now = true) ->
+  gives (select s none now) (fun '(pos, s') => available (table s) (broker_at (S.tp_info s') pos) now = true).
+
+(* ---- 2. With the switch off, n first attempts in a row take n different positions of a list of n, so each once. ---- *)
+
+Definition first_attempt (time : Z -> Z) s k :=
+  value (select (loop 0 k (fun i s => snd (value (select s none (time i)))) s) none (time k)).
+Definition first_attempts_take_turns := forall time s j k,
+  ok s -> is_on s = false -> far_from_overflow (S.tp_info s) -> 0 <= j < k -> k < size s ->
+  fst (first_attempt time s j) <> fst (first_attempt time s k).
+
+(* A retry avoids the last broker if the list has another one. *)
+Definition retries_avoid_the_last_broker := forall s last now,
+  ok s -> is_on s = false -> far_from_overflow (S.tp_info s) -> last <> none ->
+  some_queue (S.tp_info s) (fun b => b <> last) ->
+  gives (select s last now) (fun '(pos, s') => broker_at (S.tp_info s') pos <> last).
+
+(* ---- 3. With the switch on, an update isolates a broker for exactly the time that the two tables give. ---- *)
+
+(* The duration is that of the last level that the latency reaches, or 0. *)
+Definition earns s latency duration := exists i, -1 <= i < S.levels s /\
+  (forall j, i < j < S.levels s -> latency < get (S.latency_max s) j) /\
+  if i <? 0 then duration = 0 else get (S.latency_max s) i <= latency /\ duration = get (S.not_available_duration s) i.
+Definition updates_isolate_as_the_tables_say := forall s b latency isolation now,
+  ok s -> 0 <= b < L.brokers (table s) -> is_time now ->
+  gives (MQFaultStrategy_update_fault_item s b latency isolation now) (fun s' => ok s' /\
+    if is_on s then
+      (forall other, other <> b -> item (table s') other = item (table s) other) /\
+      exists duration, earns s (if isolation then 30000 else latency) duration /\
+        forall time, available (table s') b time = false <-> time < now + duration
+    else s' = s).
+
+(* That holds until the item is updated or removed: a selection leaves it alone, unless the topic is not on this broker. *)
+Definition keeps_items s s' := forall b, item (table s') b = item (table s) b \/
+  has_item (table s') b = false /\ get (T.write_queue_nums (S.tp_info s)) b <= 0.
+Definition selections_only_remove_items := forall s last now, ok s -> gives (select s last now) (fun '(_, s') => keeps_items s s').
+
+(* ---- 4. pick_one_at_least returns a broker of the better half, the only broker, or none for an empty table. ---- *)
+
+Definition is_better f now a b :=
+  let x := item f a in let y := item f b in
+  if eqb (available f a now) (available f b now) then
+    (FaultItem.current_latency x <? FaultItem.current_latency y) ||
+    (FaultItem.current_latency x =? FaultItem.current_latency y) && (FaultItem.start_timestamp x <? FaultItem.start_timestamp y)
+  else available f a now.
+Definition picks_from_the_better_half := forall f now, table_ok f ->
+  let items := count (L.brokers f) (fun b => has_item f b) in
+  gives (LatencyFaultTolerance_pick_one_at_least f now) (fun '(b, f') => table_ok f' /\
+    if items =? 0 then b = none
+    else 0 <= b < L.brokers f /\ has_item f b = true /\
+      count (L.brokers f) (fun a => has_item f a && is_better f now a b) < Z.max 1 (items / 2)).
+
+(* ---- 5. No undefined behaviour, with any counter. 3 and 4 say so for an update and a pick. ---- *)
+
+(* Each function keeps the state in order, so the statements hold at every step of every history. *)
+Definition no_undefined_behaviour :=
+  (forall s last now, ok s -> gives (select s last now) (fun '(pos, s') => ok s' /\ 0 <= pos < size s')) /\
+  (forall f b now, table_ok f -> 0 <= b < L.brokers f ->
+    safe (LatencyFaultTolerance_is_available f b now) /\ gives (LatencyFaultTolerance_remove f b) table_ok).
