@@ -32,6 +32,7 @@ markdown_extensions:
 
 nav:
   - Start: README.md
+  - Use the core: docs/use-the-core.md
   - The rule:
       - docs/rule.md
       - spec/strict/fault-table.md
@@ -76,6 +77,7 @@ nav:
       - CHANGELOG.md
   - How it is checked:
       - docs/testing.md
+      - formal/classic/README.md
       - formal/strict/README.md
       - docs/conversations.md
       - Test programs:

@@ -41,12 +41,12 @@ def first_missing(shown, output):
     )
 
 
-def run(root, path, commands, fails):
+def run(folder, path, commands, fails):
     """(output, complaints)"""
     environment = dict(os.environ, PATH=path + os.pathsep + os.environ["PATH"])
     done = subprocess.run(
         ["bash", "-euo", "pipefail", "-c", commands],
-        cwd=root,
+        cwd=folder,
         env=environment,
         stdin=subprocess.DEVNULL,
         stdout=subprocess.PIPE,
@@ -75,21 +75,22 @@ def is_file(root, marks, content):
     return not_indented(content) in not_indented(text) if part else text == content
 
 
-def check(root, path, page):
+def check(root, path, folder, page):
     complaints, commands, output = [], None, None
     for info, content in FENCE.findall(page):
         kind, *marks = info.split() or [""]
+        names_file = kind in LANGUAGES or (kind == "cmake" and marks)
         if kind == "sh":
             commands, output = content, None
             if "slow" not in marks:
-                output, wrong = run(root, path, commands, "fails" in marks)
+                output, wrong = run(folder, path, commands, "fails" in marks)
                 complaints += wrong
         elif kind == "text" and commands:
             missing = first_missing(content, output) if output is not None else None
             complaints += (
                 [f"does not print '{missing}' there:\n{commands}{output}"] if missing else []
             )
-        elif kind in LANGUAGES and not is_file(root, marks, content):
+        elif names_file and not is_file(root, marks, content):
             complaints.append(
                 f"a block of {kind} that is not the file {' '.join(marks)}: {content.strip()[:60]}"
             )
@@ -114,9 +115,12 @@ def main():
         help="the folder of the programs that the commands name",
     )
     parser.add_argument("--page", metavar="FILE", default="README.md", help="default: README.md")
+    parser.add_argument("--cwd", metavar="FOLDER", help="where the commands run; default: ROOT")
     args = parser.parse_args()
     with open(os.path.join(args.root, args.page), encoding="utf-8") as stream:
-        complaints = check(args.root, os.path.abspath(args.bin), stream.read())
+        complaints = check(
+            args.root, os.path.abspath(args.bin), args.cwd or args.root, stream.read()
+        )
     print("\n".join(complaints))
     print(f"readme: {len(complaints)} complaints")
     sys.exit(1 if complaints else 0)

@@ -33,3 +33,21 @@ add_test(NAME consumer.example COMMAND ${CMAKE_CTEST_COMMAND}
   --build-options -DCMAKE_PREFIX_PATH=${work}/prefix ${compiler}
   --test-command ${CMAKE_COMMAND} -E env python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/run_example.py $<TARGET_FILE:sidestep> ${work}/example)
 set_tests_properties(consumer.example PROPERTIES FIXTURES_REQUIRED installed LABELS consumer)
+
+# docs/use-the-core.md, as on a machine without Boost: the core is built alone and installed, or fetched. The page's commands then run.
+set(bare ${compiler} ${without} -DCMAKE_DISABLE_FIND_PACKAGE_Boost=ON -DCMAKE_DISABLE_FIND_PACKAGE_ZLIB=ON)
+add_test(NAME consumer.core_install COMMAND ${CMAKE_CTEST_COMMAND}
+  --build-and-test ${PROJECT_SOURCE_DIR} ${work}/core --build-generator ${CMAKE_GENERATOR} --build-target install
+  --build-options -DSIDESTEP_PRODUCER=OFF -DCMAKE_INSTALL_PREFIX=${work}/core_prefix ${bare})
+add_test(NAME consumer.core_page COMMAND ${CMAKE_CTEST_COMMAND}
+  --build-and-test ${PROJECT_SOURCE_DIR}/examples/core ${work}/core_page --build-generator ${CMAKE_GENERATOR}
+  --build-options -DCMAKE_PREFIX_PATH=${work}/core_prefix ${compiler} -DCMAKE_DISABLE_FIND_PACKAGE_Boost=ON
+  --test-command ${CMAKE_COMMAND} -E env python3 -B ${PROJECT_SOURCE_DIR}/scripts/lint/readme.py ${PROJECT_SOURCE_DIR}
+    --page docs/use-the-core.md --cwd ${work}/core_page)
+add_test(NAME consumer.core_fetch_content COMMAND ${CMAKE_CTEST_COMMAND}
+  --build-and-test ${PROJECT_SOURCE_DIR}/examples/core/fetch_content ${work}/core_fetched --build-generator ${CMAKE_GENERATOR}
+  --build-options -DSIDESTEP_SOURCE=${PROJECT_SOURCE_DIR} ${bare}
+  --test-command app)
+set_tests_properties(consumer.core_install PROPERTIES FIXTURES_SETUP core_installed LABELS consumer)
+set_tests_properties(consumer.core_page PROPERTIES FIXTURES_REQUIRED core_installed LABELS consumer)
+set_tests_properties(consumer.core_fetch_content PROPERTIES PASS_REGULAR_EXPRESSION "at 29999 ms:( broker-b/[01])+\n" LABELS consumer)

@@ -1,0 +1,15 @@
+# The programs of docs/use-the-core.md, as a project of its own. It needs no Boost.
+cmake_minimum_required(VERSION 3.25)
+project(app LANGUAGES CXX)
+find_package(sidestep 0.1 CONFIG REQUIRED)
+add_executable(app first.cpp)
+target_link_libraries(app PRIVATE sidestep::core)
+
+foreach(name defects pure strict)
+  add_executable(${name} ${name}.cpp)
+  target_link_libraries(${name} PRIVATE sidestep::core)
+endforeach()
+
+find_package(rapidcheck CONFIG REQUIRED)
+add_executable(invariant invariant.cpp)
+target_link_libraries(invariant PRIVATE sidestep::core rapidcheck)
