@@ -52,8 +52,8 @@ def rows():
 
 
 def published():
-    """The published releases, the oldest first."""
-    return [name for name in rows() if name[0].isdigit()]
+    """The published releases, the oldest first. The tour asks before `sidestep` is built."""
+    return output_of(f"{JAVA}/build.sh", "--list").split()
 
 
 def one_for_each_row(releases):

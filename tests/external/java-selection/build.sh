@@ -10,10 +10,11 @@ retry_for=${RETRY_SECONDS:-300}
 
 usage() {
   cat <<TEXT
-usage: tests/external/java-selection/build.sh [VERSION…]
+usage: tests/external/java-selection/build.sh [--list | VERSION…]
 
 Compiles the Java adapter and fetches the published jars of these releases with Maven. Default: all releases:
 $all
+--list only prints these names.
 
 All output goes to build/java. Jars that are already there are not fetched again. If Maven cannot fetch all jars in one run, the script
 tries each release separately. build/java/versions lists the requested releases, one per line.
@@ -26,6 +27,7 @@ complain() { printf '%s\n' "tests/external/java-selection: $*" >&2; }
 
 case ${1:-} in
   -h | --help) usage; exit 0 ;;
+  --list) echo "$all"; exit 0 ;;
   -*) complain "unknown option $1"; usage >&2; exit 2 ;;
 esac
 versions=${*:-$all}
