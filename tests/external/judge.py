@@ -14,6 +14,7 @@ import functools
 import json
 import os
 import pathlib
+import re
 import subprocess
 import sys
 import xml.etree.ElementTree
