@@ -21,13 +21,13 @@ constexpr std::array kSelectionRows{
 };
 
 constexpr std::array kSendRows{
-    SendRow{"4.0.0", false, send_row::r4_0_0()}, SendRow{"4.1.0", true, send_row::r4_1_0()},
-    SendRow{"4.3.0", false, send_row::r4_3_0()}, SendRow{"4.3.1", false, send_row::r4_3_1()},
-    SendRow{"4.6.0", false, send_row::r4_6_0()}, SendRow{"4.7.0", true, send_row::r4_7_0()},
-    SendRow{"4.9.3", true, send_row::r4_9_3()},  SendRow{"5.1.2", false, send_row::r5_1_2()},
-    SendRow{"5.1.4", true, send_row::r5_1_4()},  SendRow{"5.2.0", true, send_row::r5_2_0()},
-    SendRow{"5.3.0", false, send_row::r5_3_0()}, SendRow{"5.3.1", true, send_row::r5_3_1()},
-    SendRow{"5.3.2", false, send_row::r5_3_2()}, SendRow{"5.3.3", true, send_row::r5_3_3()},
+    SendRow{"4.0.0", true, send_row::r4_0_0()}, SendRow{"4.1.0", true, send_row::r4_1_0()},
+    SendRow{"4.3.0", true, send_row::r4_3_0()}, SendRow{"4.3.1", true, send_row::r4_3_1()},
+    SendRow{"4.6.0", true, send_row::r4_6_0()}, SendRow{"4.7.0", true, send_row::r4_7_0()},
+    SendRow{"4.9.3", true, send_row::r4_9_3()}, SendRow{"5.1.3", true, send_row::r5_1_3()},
+    SendRow{"5.1.4", true, send_row::r5_1_4()}, SendRow{"5.2.0", true, send_row::r5_2_0()},
+    SendRow{"5.3.0", true, send_row::r5_3_0()}, SendRow{"5.3.1", true, send_row::r5_3_1()},
+    SendRow{"5.3.2", true, send_row::r5_3_2()}, SendRow{"5.3.3", true, send_row::r5_3_3()},
     SendRow{"5.4.0", true, send_row::r5_4_0()},
 };
 
@@ -46,8 +46,8 @@ constexpr std::array kReleases{
     Release{"4.9.3", "4.9.3", "4.9.3", "4.9.3"}, Release{"4.9.4", "4.9.4", "4.9.3", "4.9.4"},
     Release{"4.9.7", "4.9.4", "4.9.3", "4.9.4"}, Release{"4.9.8", "4.9.8", "4.9.3", "4.9.4"},
     Release{"5.0.0", "5.0.0", "4.9.3", "4.9.4"}, Release{"5.1.0", "5.1.0", "4.9.3", "4.9.4"},
-    Release{"5.1.1", "5.1.1", "4.9.3", "4.9.4"}, Release{"5.1.2", "5.1.1", "5.1.2", "4.9.4"},
-    Release{"5.1.3", "5.1.1", "5.1.2", "4.9.4"}, Release{"5.1.4", "5.1.4", "5.1.4", "4.9.4"},
+    Release{"5.1.1", "5.1.1", "4.9.3", "4.9.4"}, Release{"5.1.2", "5.1.1", "4.9.3", "4.9.4"},
+    Release{"5.1.3", "5.1.1", "5.1.3", "4.9.4"}, Release{"5.1.4", "5.1.4", "5.1.4", "4.9.4"},
     Release{"5.2.0", "5.2.0", "5.2.0", "4.9.4"}, Release{"5.3.0", "5.2.0", "5.3.0", "4.9.4"},
     Release{"5.3.1", "5.2.0", "5.3.1", "4.9.4"}, Release{"5.3.2", "5.2.0", "5.3.2", "4.9.4"},
     Release{"5.3.3", "5.2.0", "5.3.3", "4.9.4"}, Release{"5.4.0", "5.2.0", "5.4.0", "5.4.0"},

@@ -15,13 +15,13 @@ class Explain(Scratch):
         return json.loads(run("list", "--json", *arguments)[1])
 
     def test_lists_the_rules_with_their_rows(self):
-        self.assertRegex(run("list")[1], r"\n5.1.3 +5.1.1 +5.1.2 +4.9.4 *\n")
+        self.assertRegex(run("list")[1], r"\n5.1.3 +5.1.1 +5.1.3 +4.9.4 *\n")
         self.assertRegex(run("list")[1], r"\nclassic +4.0.0 +4.1.0 +4.0.0 +4.2.0\n")
         self.assertIn(
             {
                 "rule": "5.1.3",
                 "selection": "5.1.1",
-                "send_loop": "5.1.2",
+                "send_loop": "5.1.3",
                 "validation": "4.9.4",
                 "same_as": "",
             },

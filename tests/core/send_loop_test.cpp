@@ -95,7 +95,7 @@ TEST(SendBudget, CapLimitsEveryAttemptButTheLastFrom533) {  // [SL-23]
 }
 
 TEST(SendBudget, WithoutTimeAnAttemptFailsUnsentFrom514) {  // [SL-24]
-  for (const SendRow* row : rows_between("4.3.0", "5.1.2")) {
+  for (const SendRow* row : rows_between("4.3.0", "5.1.3")) {
     SendDriver send(row->choices);
     send.begin_and_select(request_with_route(), a0);
     send.now = 3000;
@@ -125,7 +125,7 @@ TEST(SendBudget, DoesNotEndAOnewaySendThatConnects) {  // [SL-25]
   EXPECT_EQ(send.timer().kind, SendActionKind::wait);
 }
 
-TEST(SendFailures, AClosedConnectionFailsAtOnceFrom512) {  // [SL-26]
+TEST(SendFailures, AClosedConnectionFailsAtOnceFrom513) {  // [SL-26]
   for (const ObservationKind what :
        {ObservationKind::closed_fresh, ObservationKind::closed_reused}) {
     for (const SendRow* row : rows_between("4.0.0", "4.9.3")) {
@@ -135,7 +135,7 @@ TEST(SendFailures, AClosedConnectionFailsAtOnceFrom512) {  // [SL-26]
       EXPECT_EQ(action.kind, SendActionKind::wait);
       EXPECT_EQ(action.updates.size, 0U);
     }
-    for (const SendRow* row : rows_between("5.1.2", "5.4.0")) {
+    for (const SendRow* row : rows_between("5.1.3", "5.4.0")) {
       SendDriver send(row->choices);
       send.begin_and_select(request_with_route(), a0);
       send.fail_and_select(what, b0);

@@ -81,7 +81,7 @@ TEST(Updates, OfClosedConnectionsBeginWith512) {  // [SL-26]
        {ObservationKind::closed_fresh, ObservationKind::closed_reused}) {
     for (const Mode mode : {Mode::sync, Mode::async}) {
       EXPECT_FALSE(update_flags(what, mode, 0, send_choices("4.9.3"), false).updates);
-      EXPECT_TRUE(update_flags(what, mode, 0, send_choices("5.1.2"), false).isolation);
+      EXPECT_TRUE(update_flags(what, mode, 0, send_choices("5.1.3"), false).isolation);
     }
   }
 }

@@ -61,13 +61,13 @@ constexpr SendChoices r4_9_3() {
   choices.dispatch = Dispatch::caught;
   return choices;
 }
-constexpr SendChoices r5_1_2() {
+constexpr SendChoices r5_1_3() {
   SendChoices choices = r4_9_3();
   choices.closed_fails = true;
   return choices;
 }
 constexpr SendChoices r5_1_4() {
-  SendChoices choices = r5_1_2();
+  SendChoices choices = r5_1_3();
   choices.zero_limit_fails = true;
   choices.client_error_isolates = false;
   choices.reachable_flag = true;

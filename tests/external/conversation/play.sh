@@ -2,7 +2,7 @@
 # Compares published Java producers with the core's send loop: tests/external/conversation/play.sh --help
 set -euo pipefail
 
-all="4.2.0 4.7.1 4.9.3 4.9.7 5.1.1 5.1.4 5.2.0 5.3.1 5.3.3 5.5.1"
+all="4.0.0 4.2.0 4.3.0 4.3.1 4.6.1 4.7.1 4.9.3 4.9.7 5.1.1 5.1.3 5.1.4 5.2.0 5.3.0 5.3.1 5.3.2 5.3.3 5.5.1"
 few="4.9.7 5.5.1"
 
 usage() {
