@@ -35,7 +35,11 @@ cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../../.."
 talks=build/report/conversation
 
 # The neighbour in the list of releases, which the scenarios must distinguish from this one: the previous release, for the first one the next.
-unlike() { awk -v version="$1" '{ for (i = 1; i <= NF; ++i) if ($i == version) print $(i > 1 ? i - 1 : 2) }' <<<"$all"; }
+# 4.3.1 differs from 4.3.0 only in the name of the template topic. The name server checks that, because it knows only the release's own.
+unlike() {
+  if [ "$1" = 4.3.1 ]; then echo 4.2.0; return; fi
+  awk -v version="$1" '{ for (i = 1; i <= NF; ++i) if ($i == version) print $(i > 1 ? i - 1 : 2) }' <<<"$all"
+}
 
 # converse VERSION [OPTION…]: plays all scenarios with one release.
 converse() {
