@@ -13,6 +13,7 @@ namespace {
 
 constexpr std::int64_t kLongestSpan = 1000000;        // [ST-1]
 constexpr std::int64_t kPenalty = 500;                // [ST-4]
+constexpr std::int32_t kDeclinesOfRefusal = 8;        // [ST-4]
 constexpr std::int64_t kBusyWindow = 10000;           // [ST-7]
 constexpr std::int64_t kLongestIsolation = 30000;     // [ST-9]
 constexpr std::int64_t kLongestAfterRefusal = 2000;   // [ST-9]
@@ -22,12 +23,24 @@ std::int64_t silence(const World& world, const StrictItem& item) {
   return item.silent_since ? std::min(world.since(*item.silent_since), kLongestSpan) : 0;
 }
 
+bool is_failing_or_busy(const World& world, const std::string& broker) {
+  return is_failing(world, broker) || strict_item(world, broker).last == Result::busy;
+}
+
+/// [ST-7]
+bool is_steady(const World& world, const std::string& broker) {
+  const StrictItem item = strict_item(world, broker);
+  if (item.last != Result::stored && item.last != Result::unsafe) return false;
+  if (item.declines > 0 || was_busy(world, broker)) return false;
+  return silence(world, item) <= 2 * item.latest + world.settings.tolerance;
+}
+
 /// [ST-9]
 std::int64_t duration_of_isolation(const World& world, const std::string& broker,
                                    std::int64_t threshold) {
   const StrictItem item = strict_item(world, broker);
   const std::int64_t cost =
-      current_cost(world, broker) + (is_failing(world, broker) ? threshold : 0);
+      current_cost(world, broker) + (is_failing_or_busy(world, broker) ? threshold : 0);
   const bool only_refused = item.last == Result::refused && !item.silent_since;
   return std::clamp<std::int64_t>(cost * (cost - threshold) / threshold, 0,
                                   only_refused ? kLongestAfterRefusal : kLongestIsolation);
@@ -81,13 +94,17 @@ void record_result(World& world, const std::string& broker, Result result, std::
   if (result == Result::rejected && (item.last == Result::rejected || is_failing(world, broker))) {
     result = Result::failed;
   }
+  if (result == Result::declined) {
+    item.declines = std::min(item.declines + 1, kDeclinesOfRefusal);
+    if (item.declines == kDeclinesOfRefusal) result = Result::refused;
+  }
   const std::int64_t previous = item.latest;
   switch (result) {
     case Result::stored:
     case Result::unsafe:
       item.latest = latency + (result == Result::unsafe ? kPenalty : 0);
       item.cost = std::min(previous, item.latest);
-      item.declines = false;
+      item.declines = 0;
       break;
     case Result::busy:
     case Result::failed:
@@ -98,7 +115,7 @@ void record_result(World& world, const std::string& broker, Result result, std::
       item.latest = std::max(item.latest, ended_silence);
       item.cost = std::max(item.cost, ended_silence);
       break;
-    case Result::declined: item.declines = true; return;
+    case Result::declined:
     case Result::neutral: return;
   }
   item.last = result;
@@ -121,6 +138,11 @@ bool is_failing(const World& world, const std::string& broker) {
   return last == Result::failed || last == Result::refused || last == Result::unreached;
 }
 
+bool was_busy(const World& world, const std::string& broker) {
+  const std::optional<std::int64_t> busy_at = strict_item(world, broker).busy_at;
+  return busy_at && world.since(*busy_at) < kBusyWindow;
+}
+
 std::int64_t current_cost(const World& world, const std::string& broker) {
   const StrictItem item = strict_item(world, broker);
   return std::max(item.cost, silence(world, item));
@@ -134,12 +156,15 @@ std::int64_t expected_cost(const World& world, const std::string& broker) {
 /// [ST-7]
 std::optional<std::int64_t> threshold_of(const World& world,
                                          const std::vector<std::string>& brokers) {
+  const bool one_is_steady = std::ranges::any_of(
+      brokers, [&](const std::string& broker) { return is_steady(world, broker); });
   std::vector<std::int64_t> costs;
   for (const std::string& broker : brokers) {
-    if (is_failing(world, broker) || strict_item(world, broker).declines) continue;
-    const std::optional<std::int64_t> busy_at = strict_item(world, broker).busy_at;
-    const bool was_busy = busy_at && world.since(*busy_at) < kBusyWindow;
-    costs.push_back(std::max(expected_cost(world, broker), was_busy ? kPenalty : 0));
+    if (is_failing_or_busy(world, broker) || strict_item(world, broker).declines > 0) continue;
+    if (!was_busy(world, broker))
+      costs.push_back(expected_cost(world, broker));
+    else if (!one_is_steady)
+      costs.push_back(std::max(expected_cost(world, broker), kPenalty));
   }
   if (costs.empty()) return std::nullopt;
   return 2 * *std::min_element(costs.begin(), costs.end()) + world.settings.tolerance;

@@ -14,8 +14,9 @@ using namespace core;
 
 namespace {
 
-constexpr std::int64_t kLeastTime = 10;     // [ST-18]
-constexpr std::int64_t kLatestEvent = 100;  // [ST-26]
+constexpr std::int64_t kLeastTime = 10;              // [ST-18]
+constexpr std::int64_t kLatestEvent = 100;           // [ST-26]
+constexpr std::int64_t kLongestUsualWait = 1000000;  // [ST-36]
 
 // ---- Time and attempts ----
 
@@ -76,7 +77,11 @@ void close_attempt(World& world, Send& send, std::size_t number, Result result) 
     if (result == Result::neutral) return;
     record_start(world, broker, attempt.waits_since);
   }
-  record_result(world, broker, result, attempt.held_up ? 0 : wait_of(world, attempt));
+  const std::int64_t latency = attempt.held_up ? 0 : wait_of(world, attempt);
+  record_result(world, broker, result, latency);
+  // [ST-36]
+  if (result == Result::stored || result == Result::unsafe)
+    world.usual_wait = std::min(latency, kLongestUsualWait);
 }
 
 // ---- Actions ----
@@ -95,6 +100,10 @@ Outcome fail(World& world, Send& send) {
   const bool unanswered = newest_open(world, send) != nullptr && !send.strict.error_is_final;
   const LastError error =
       unanswered ? error_of(ObservationKind::silent, 0) : LastError{send.error, send.error_code};
+  // [ST-36]
+  const bool ends_with_client_error = error.ending == Ending::client_error && !send.stored_status;
+  if (newest_open(world, send) != nullptr && ends_with_client_error)
+    world.usual_wait = std::min(send.begin.timeout, kLongestUsualWait);
   give_up_open_attempts(world, send);
   return finish_unless_stored(world, send, error.ending, error.code);
 }
@@ -149,6 +158,7 @@ Outcome query_fresh_route(World& world, Send& send) {
 
 /// [ST-32]
 Outcome pause(World& world, Send& send) {
+  if (send.begin.retries <= 0) return fail(world, send);
   StrictSendState& strict = send.strict;
   strict.last_pause = std::clamp<std::int64_t>(2 * strict.last_pause, 100, 1000);
   strict.attempts_before_pause = strict.attempts.size();
@@ -157,7 +167,8 @@ Outcome pause(World& world, Send& send) {
 
 /// [ST-23]
 Outcome select_again_later(World& world, Send& send) {
-  return wait_for(world, send, std::max(cap_of(send.begin) / 10, kLeastTime));
+  const std::int64_t tenth = std::min(cap_of(send.begin), left(world, send)) / 10;
+  return wait_for(world, send, std::max(tenth, kLeastTime));
 }
 
 // ---- The steps after an event ----
@@ -166,12 +177,17 @@ Outcome select_again_later(World& world, Send& send) {
 bool is_much_faster(const World& world, const Send& send, const std::string& broker,
                     std::int64_t wait) {
   const StrictItem item = strict_item(world, broker);
-  if (item.last && wait > 2 * expected_cost(world, broker) + world.settings.tolerance) return true;
-  const bool was_attempted = item.attempted_at && world.now - *item.attempted_at < wait;
-  const bool is_known = item.last == Result::stored || item.last == Result::unsafe ||
-                        item.silent_since || was_attempted;
+  if (wait <= 2 * world.usual_wait + world.settings.tolerance) return false;
+  const auto was_attempted_within = [&](std::int64_t span) {
+    return item.attempted_at && world.now - *item.attempted_at < span;
+  };
+  const bool was_quick =
+      item.last && wait > 2 * expected_cost(world, broker) + world.settings.tolerance;
   const bool is_late = wait >= 3 * cap_of(send.begin) || wait >= 3 * left(world, send);
-  return !is_known && is_late;
+  if (!is_late) return was_quick && was_attempted_within(2 * wait) && !was_busy(world, broker);
+  const bool is_known = item.last == Result::stored || item.last == Result::unsafe ||
+                        item.silent_since || was_attempted_within(wait);
+  return was_quick || !is_known;
 }
 
 /// The route query [ST-31] or the pause [ST-32] that comes instead of an attempt at a broker, if

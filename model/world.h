@@ -71,7 +71,7 @@ enum class Result {
 /// `strict`: the fault item of one broker [ST-1].
 struct StrictItem {
   std::optional<Result> last;
-  bool declines = false;
+  std::int32_t declines = 0;
   std::int64_t latest = 0;
   std::int64_t cost = 0;
   std::optional<std::int64_t> attempted_at;
@@ -95,6 +95,7 @@ struct World {
   std::size_t max_items = 0;                       ///< Java: the largest number of items so far
   std::map<std::string, StrictItem> strict_items;  ///< `strict`: the fault table, by broker
   std::int64_t selections = 0;  ///< `strict`: how many selections were used [ST-15]
+  std::int64_t usual_wait = 0;  ///< `strict` [ST-36]
   std::map<std::int32_t, std::int32_t> pick_counters;  ///< by caller slot
   std::map<std::int32_t, Send> sends;  ///< by caller slot; a send that has ended is removed
 
@@ -148,6 +149,7 @@ void record_start(World& world, const std::string& broker, std::int64_t started)
 void record_result(World& world, const std::string& broker, Result result, std::int64_t latency);
 void record_hand_over(World& world, const std::string& broker);
 bool is_failing(const World& world, const std::string& broker);
+bool was_busy(const World& world, const std::string& broker);
 std::int64_t current_cost(const World& world, const std::string& broker);
 std::int64_t expected_cost(const World& world, const std::string& broker);
 /// The threshold of a topic with these brokers; nullopt if all of them are failing.

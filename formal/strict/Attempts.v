@@ -23,16 +23,16 @@ Qed.
 Section WithSizes.
 Variables (brokers_ tolerance_ room : Z).
 
-Definition table_ok (t : FaultTable.t) (known : Z -> broker) counted :=
+Definition table_ok (t : FaultTable.t) (known : Z -> broker) counted usual :=
   size_of (FaultTable.items t) = brokers_ /\ FaultTable.tolerance t = tolerance_ /\ FaultTable.selections t = counted /\
-    0 <= counted < i64_end /\
+    (0 <= counted < i64_end /\ FaultTable.usual_wait t = usual /\ 0 <= usual <= 1000000) /\
   forall b, item_ok counted (get (FaultTable.items t) b) (known b).
 
 Definition same_attempt cap i (x : A.t) (a : attempt) :=
   Queue.broker (A.queue x) = target a /\ A.since x = since a /\ A.open x = is_open a /\ A.held_up x = held_up a /\
     A.returns x = returns a /\
   negb (A.repeats x =? 0) = is_resend a /\ 0 <= target a < brokers_ /\ is_time (since a) /\ 0 <= A.limit x <= cap /\
-  (i = 0 -> A.limit x = Z.min cap (time_at_start a)).
+  A.limit x = own_time cap i a.
 
 Definition same_attempts cap open n (made : Z -> A.t) (noted : Z -> attempt) :=
   open = how_many n (fun i => is_open (noted i)) /\ forall i, 0 <= i < n -> same_attempt cap i (made i) (noted i).
@@ -43,7 +43,7 @@ Definition send_ok (st : S.t) made (s : send) :=
 
 Definition tracks time (this : StrictSend.t) (n : notes) :=
   StrictSend.now this = time /\ is_time time /\ size_of (StrictSend.attempts this) = room /\ count (log (the_send n)) <= room /\
-  table_ok (StrictSend.table this) (brokers n) (selections n) /\
+  table_ok (StrictSend.table this) (brokers n) (selections n) (usual_wait n) /\
     send_ok (StrictSend.state this) (get (StrictSend.attempts this)) (the_send n).
 End WithSizes.
 
@@ -104,24 +104,30 @@ Proof.
 Qed.
 
 (* The rule's result for what the producer saw, before it looks at the attempt. *)
-Definition classifies what code result := forall a now r,
+Definition classifies what code result :=
+  (result =? R.stored) || (result =? R.unsafe) = (what =? ObservationKind.answer) /\
+  forall a now r,
   r = (if (result =? R.rejected) && returns a || (result =? R.unanswered) && held_up a then R.neutral else result) ->
     means (news_of a what code now) a now r.
 
-Ltac classify := intros a time r ->; unfold news_of, broken_connection; cbn [no_connection]; decide_ifs; cbn; try lia.
+Ltac classify := split; [cbn; arithmetic|]; intros a time r ->; unfold news_of, broken_connection; cbn [no_connection]; decide_ifs; cbn; try lia.
 Lemma result_of_spec what code : what <> ObservationKind.cancelled -> what <> ObservationKind.interrupted -> gives (result_of what code) (classifies what code).
 Proof. intros. enter. execute; classify; arithmetic. Qed.
 Lemma giving_up_classifies : classifies ObservationKind.silent 0 R.unanswered. Proof. classify. Qed.
 Lemma hand_over_classifies : classifies ObservationKind.handed_off 0 R.neutral. Proof. classify. Qed.
 
-Lemma table_changes {brokers_ tolerance_} table known counted b (item : FaultItem.t) (seen : broker) items :
-  table_ok brokers_ tolerance_ table known counted -> size_of items = brokers_ -> get items b = item -> item_ok counted item seen ->
+(* One item of the table changes, and perhaps the usual wait. *)
+Lemma table_changes {brokers_ tolerance_} table known counted usual b (item : FaultItem.t) (seen : broker)
+                    items wait usual' :
+  table_ok brokers_ tolerance_ table known counted usual ->
+  size_of items = brokers_ -> get items b = item -> item_ok counted item seen ->
   (forall other, other <> b -> get items other = get (FaultTable.items table) other) ->
-  table_ok brokers_ tolerance_ (FaultTable.make items (FaultTable.selections table) (FaultTable.tolerance table)) (update known b seen)
-    counted.
+  (FaultTable.usual_wait table = usual /\ 0 <= usual <= 1000000 -> wait = usual' /\ 0 <= usual' <= 1000000) ->
+  table_ok brokers_ tolerance_ (FaultTable.make items (FaultTable.selections table) (FaultTable.tolerance table) wait)
+           (update known b seen) counted usual'.
 Proof.
-  intros (_ & ? & ? & ? & All) ? <- ? Others. repeat (split; [assumption|]). intros other. cbn. unfold update.
-  destruct (Z.eqb_spec other b) as [->|]; [|rewrite Others]; auto.
+  intros (_ & ? & ? & [? ?] & All) ? <- ? Others ?. do 3 (split; [assumption|]). split; [auto|].
+  intros other. cbn. unfold update. destruct (Z.eqb_spec other b) as [->|]; [|rewrite Others]; auto.
 Qed.
 
 Definition find_open s number :=
@@ -145,8 +151,8 @@ Lemma close_spec this n i what code result :
     StrictSend.state next = S.set_open (StrictSend.state this) (S.open (StrictSend.state this) - 1) /\
       follows next (end_attempt i what code time n)).
 Proof.
-  intros Tracks I Opened Classifies. open_send Tracks. open_attempt i. clear Tracks SomeOpen. set (a := attempts (the_send n) i) in *.
-  specialize (Classifies a time _ eq_refl). destruct table as [items counted tol]. pose proof Table as (Size & _ & Counted & _ & Items).
+  intros Tracks I Opened [Confirms Classifies]. open_send Tracks. open_attempt i. clear Tracks SomeOpen. set (a := attempts (the_send n) i) in *.
+  specialize (Classifies a time _ eq_refl). destruct table as [items counted tol usual]. pose proof Table as (Size & _ & Counted & _ & Items).
   cbn in Size, Counted, Items. subst counted.
   destruct (record_attempt_ok _ _ _ _ (Items (target a)) SinceTime) as [StartSafe Begun].
   assert (Shut : forall x, same_attempt brokers_ cap i x (changed a (since a) false (held_up a)) ->
@@ -161,8 +167,8 @@ Proof.
       [revert Classifies; by_cases; auto; exfalso; lia|cbn; arithmetic|]; try assumption end.
   all: split; [reflexivity|]; unfold tracks, send_ok; cbn; fold a; splits; try assumption; try reflexivity; try lia.
   all: try solve [destruct Repeats, FirstLimit; apply Shut; repeat (split; [assumption || reflexivity|]); assumption].
-  all: eapply (table_changes _ _ _ _ _ _ _ Table); [assumption|simplify; reflexivity| |intros other ?; cbn; unfold update; by_cases; auto;
-    lia].
+  all: eapply (table_changes _ _ _ _ _ _ _ _ _ _ Table);
+    [assumption|simplify; reflexivity| |intros other ?; cbn; unfold update; by_cases; auto; lia|cbn; arithmetic].
   all: unfold note_end; destruct (SendRequest.mode (request (the_send n)) =? Mode.oneway) eqn:Mode; try (exfalso; lia); try assumption.
   all: destruct (news_of a what code time) as [[]| | |]; try assumption; try apply Items; exfalso; cbn in Classifies; revert Classifies;
     by_cases; lia.
@@ -173,19 +179,29 @@ Lemma finish_spec this n ending code : follows this n ->
   gives (StrictSend_finish this ending code) (fun '(action, next) =>
     SendAction.kind action = SendActionKind.finish /\ SendEnd.ending (SendAction.end_ action) = ending /\
       SendEnd.code (SendAction.end_ action) = code /\
-    S.phase (StrictSend.state next) = SendPhase.done /\ follows next (give_up_attempts time n)).
+    S.phase (StrictSend.state next) = SendPhase.done /\ follows next (note_finish ending time n)).
 Proof.
-  intros Tracks. pose proof Tracks as (_ & _ & _ & _ & _ & _ & Made & Count & _). enter. execute. rewrite Made. unfold give_up_attempts.
+  intros Tracks. pose proof Tracks as (_ & _ & _ & _ & _ & _ & Made & Count & Opened & _).
+  pose proof (proj2 (how_many_range _ (fun i => is_open (attempts (the_send n) i)) (proj1 Count))) as Some.
+  rewrite <- Opened in Some. clear Opened. apply aside in Some.
+  enter. execute. rewrite Made. unfold note_finish, give_up_attempts.
   set (give_up := fun (i : Z) (n : notes) => _).
-  apply gives_for with (I := fun i this => follows this (loop 0 i give_up n) /\ log (the_send (loop 0 i give_up n)) = log (the_send n));
+  apply gives_for with (I := fun i this => follows this (loop 0 i give_up n) /\ log (the_send (loop 0 i give_up n)) = log (the_send n) /\
+    request (the_send (loop 0 i give_up n)) = request (the_send n));
     [lia|now split| |].
-  - clear Tracks Made Count this. intros i this I [Tracks Log]. rewrite loop_last by lia. set (k := loop 0 i give_up n) in *. clearbody k.
+  - clear Tracks Made Count Some this. intros i this I (Tracks & Log & Asked). rewrite loop_last by lia. set (k := loop 0 i give_up n) in *. clearbody k.
     unfold give_up. rewrite <- Log in *.
     pose proof (close_spec this k i ObservationKind.silent 0 R.unanswered Tracks I) as Close. open_send Tracks. open_attempt i. rewrite <- IsOpen in *.
     execute; rewrite Branch; [|now split].
     eapply gives_then; [apply Close; [assumption|apply giving_up_classifies]|]. intros next [State Next].
     execute; [now rewrite State|now split].
-  - intros [st ? ? ?] [Next _]. execute. splits; try reflexivity. exact Next.
+  - generalize (loop 0 (count (log (the_send n))) give_up n). intros k [st ? [] ?] (Next & _ & Asked).
+    destruct Some as [Some]. unfold some_attempt. rewrite <- Some, <- Asked.
+    pose proof Next as (? & ? & ? & ? & (? & ? & ? & Usual & ?) & Send). pose proof Send as [Request _].
+    cbn in Request, Usual. rewrite <- Request.
+    execute; splits; try reflexivity; cbv zeta; decide_ifs; [|exact Next].
+    do 4 (split; [assumption|]). split; [|exact Send]. do 3 (split; [assumption|]).
+    split; [simplify; lia|assumption].
 Qed.
 #[global] Arguments StrictSend_finish : simpl never.
 
@@ -248,15 +264,15 @@ Lemma start_spec this n counting x resent :
 Proof.
   intros st s broker after a Tracks -> Limits New Numbers. subst st s.
   assert (selections n <= selections after) as More by (cbn; arithmetic).
-  open_send Tracks. destruct table as [items counted tol], Table as (Size & Tolerance & _ & Counted & Items).
-  cbn in Size, Tolerance, Items, Numbers. clear Tracks SomeOpen.
+  open_send Tracks. destruct table as [items counted tol usual], Table as (Size & Tolerance & _ & Counted & Items).
+  cbn in Size, Tolerance, Counted, Items, Numbers. clear Tracks SomeOpen.
   assert (Later : forall b, item_ok (selections after) (get items b) (brokers n b)) by eauto using item_ok_later.
   destruct (record_attempt_ok _ _ _ _ (Later broker) Time) as [StartSafe Begun].
   assert (A : a = Build_attempt broker time (time_left (the_send n) time) true (is_resend a) (returns a) false)
     by (subst a; simplify; reflexivity).
   assert (After : after = Build_notes (if is_oneway (the_send n) then brokers n
     else update (brokers n) broker (note_start time (selections after) (brokers n broker)))
-    (selections after) (note (Started (is_resend a)) (with_attempts (update (attempts (the_send n)) (count (log (the_send n))) a)
+    (selections after) (usual_wait n) (note (Started (is_resend a)) (with_attempts (update (attempts (the_send n)) (count (log (the_send n))) a)
       (the_send n)))) by (subst a; simplify; reflexivity).
   clearbody a after. rewrite After. revert More Limits Later StartSafe Begun. generalize (selections after). intros later ? ? ? ? ?.
   subst broker. clear After.
@@ -271,7 +287,8 @@ Proof.
                etransitivity; [apply (how_many_changes _ (fun i => is_open (attempts (the_send n) i)) _ (-1));
                  [lia|intros; unfold update; by_cases; auto; lia]|cbn; arithmetic]|].
   all: intros i I; unfold update; destruct (Z.eqb_spec i (count (log (the_send n)))); [|apply Attempts; lia].
-  all: rewrite A; unfold same_attempt; cbn; splits; try tauto; arithmetic.
+  all: rewrite A; unfold same_attempt, own_time; subst i; cbn; rewrite <- (proj1 Numbers).
+  all: splits; try tauto; arithmetic.
 Qed.
 #[global] Arguments StrictSend_start : simpl never.
 End Functions.

@@ -25,22 +25,38 @@ Definition beside seat := value (threshold_beside (item (id_at seat)) time (V.to
 Definition threshold := value (threshold_of view).
 #[global] Arguments threshold : simpl never. #[global] Arguments threshold_of : simpl never.
 
-Lemma beside_spec seat : gives (threshold_beside (item (id_at seat)) time (V.tolerance view)) (fun t =>
-  let i := item (id_at seat) in
-  (failing (FaultItem.last i) || FaultItem.declines i = true /\ t = time_end) \/
-  (failing (FaultItem.last i) || FaultItem.declines i = false /\ 2 * expected i time + V.tolerance view <= t <= 5000000 /\
-   (FaultItem.busy_at i = -1 \/ time - FaultItem.busy_at i >= 10000 -> t = 2 * expected i time + V.tolerance view))).
+Lemma beside_spec seat :
+  gives (threshold_beside (item (id_at seat)) time (V.tolerance view))
+        (is_beside (item (id_at seat)) time (V.tolerance view)).
 Proof. pose proof (has_ranges Ok). eapply threshold_beside_spec; [apply Ok|lia..]. Qed.
 
-Definition is_lowest n t := (forall s, 0 <= s < n -> t <= beside s) /\ (t = time_end \/ exists s, 0 <= s < n /\ t = beside s).
+(* The search for a steady broker stays within the table. *)
+Lemma has_steady_broker_safe : gives (has_steady_broker view) (fun _ => True).
+Proof.
+  pose proof (has_ranges Ok). pose proof (sizes (has_turn Ok)). enter. execute.
+  apply gives_for with (I := fun _ _ => True); [lia|exact I| |intros; now execute].
+  intros s found S _. pose proof (of_seat (has_turn Ok) s S).
+  destruct (is_steady_safe _ _ time (V.tolerance view) (has_items Ok (id_at s))); [lia..|]. now execute.
+Qed.
+#[global] Arguments has_steady_broker : simpl never.
+
+(* The threshold is that beside some broker. It is the lowest one, apart from brokers that were busy. *)
+Definition is_lowest n t :=
+  (forall s, 0 <= s < n -> busy_lately (item (id_at s)) time = false -> t <= beside s) /\
+  (t = time_end \/ exists s, 0 <= s < n /\ t = beside s).
 
 Lemma threshold_spec : gives (threshold_of view) (is_lowest (Turn.seats turn)).
 Proof.
-  pose proof (has_ranges Ok). pose proof (sizes (has_turn Ok)). enter. execute.
+  pose proof (has_ranges Ok). pose proof (sizes (has_turn Ok)). pose proof (proj1 has_steady_broker_safe).
+  enter. execute.
   apply gives_for with (I := is_lowest); [lia|split; [lia|auto]| |intros; now execute].
-  intros s t S [Below Found]. pose proof (of_seat (has_turn Ok) s S). pose proof (proj1 (beside_spec s)). execute. fold (beside s). split.
-  - intros r R. destruct (Z.eq_dec r s) as [->|]; [|specialize (Below r)]; lia.
-  - destruct (Z_le_gt_dec (beside s) t); [right; exists s; lia|]. destruct Found as [|(r & ? & ?)]; [left|right; exists r]; lia.
+  intros s t S [Below Found]. pose proof (of_seat (has_turn Ok) s S). pose proof (proj1 (beside_spec s)).
+  pose proof (has_items Ok (id_at s)) as Range. unfold in_range in Range.
+  execute; fold (beside s); clear Range; split.
+  1, 3: intros r R; destruct (Z.eq_dec r s) as [->|]; [|specialize (Below r)]; lia.
+  - destruct Found as [|(r & ? & ?)]; [left|right; exists r]; lia.
+  - destruct (Z_le_gt_dec (beside s) t); [right; exists s; lia|].
+    destruct Found as [|(r & ? & ?)]; [left|right; exists r]; lia.
 Qed.
 
 Lemma threshold_range : threshold = time_end \/ V.tolerance view <= threshold <= 5000000.
@@ -60,7 +76,7 @@ Proof.
 Qed.
 
 Lemma cheap_is_not_isolated b :
-  threshold = time_end \/ failing (FaultItem.last (item b)) = false /\ current (item b) time <= threshold -> isolated_in view b = false.
+  threshold = time_end \/ failing_or_busy (FaultItem.last (item b)) = false /\ current (item b) time <= threshold -> isolated_in view b = false.
 Proof.
   intros Cheap. destruct (isolated_spec b) as (_ & d & (_ & Zero & _) & Isolated). unfold isolated_in. fold threshold.
   rewrite Isolated, (Zero Cheap).

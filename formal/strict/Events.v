@@ -48,7 +48,7 @@ Lemma finish_early m this ending code : tracks brokers_ (tolerance m) room (now 
 Proof.
   intros Tracks (Fits & Event & Status & Count & Stuck) Ending. eapply gives_then; [exact (finish_spec _ _ _ _ Tracks)|].
   intros [action next] (Kind & Ends & _ & Phase & Next) other ? ?. left.
-  apply finishes_well; [exact Fits|congruence|exact Phase|exact Next|rewrite Status, Event; lia|right; right; unfold some_attempt;
+  apply finishes_well; [exact Fits|congruence|exact Phase|now rewrite H0, Ends|rewrite Status, Event; lia|right; right; unfold some_attempt;
     now rewrite Count].
 Qed.
 Ltac end_early Tracks :=
@@ -61,13 +61,13 @@ Ltac end_early Tracks :=
 
 Lemma begin_spec attempts_ table e n : let r := SendEvent.request e in
   SendEvent.kind e = SendEventKind.begin -> has_room n -> is_time time -> size_of attempts_ = room ->
-    table_ok brokers_ tolerance_ table (brokers n) (selections n) ->
+    table_ok brokers_ tolerance_ table (brokers n) (selections n) (usual_wait n) ->
   request (the_send n) = r -> began (the_send n) = time -> log (the_send n) = [] ->
   - time_end < SendRequest.timeout r < time_end /\ SendRequest.cap r < time_end /\ -2147483648 <= SendRequest.retries r < i32_end /\
   (SendRequest.explicit_queue r = true -> 0 <= Queue.broker (SendRequest.queue r) < brokers_) ->
   gives (StrictSend_begin (StrictSend.make S.default attempts_ table time) r) (steps_well (hears e n)).
 Proof.
-  intros r Kind Room Time Size Table. destruct n as [known counted [? ? noted ?]]. cbn. intros -> -> -> Request. hear.
+  intros r Kind Room Time Size Table. destruct n as [known counted usual [? ? noted ?]]. cbn. intros -> -> -> Request. hear.
   pose proof (allowed_range r ltac:(lia)) as Allowed.
   assert (gives (strict_attempts (SendRequest.mode r) (SendRequest.retries r)) (eq (allowed r))) as [? Attempts]
     by (enter; execute; unfold allowed; arithmetic).
@@ -130,7 +130,7 @@ Proof.
     pose proof (how_many_range _ (fun i => is_open (attempts (the_send n) i)) (proj1 Count)) as [_ Some].
     rewrite <- (proj1 Attempts), (proj2 (any_true _ _)) in Some by eauto. unfold allowed in Left. clear - Unsafe Some Left Numbers Branch.
     by_cases; auto; lia. }
-  clear Handed Tracks Stories Records Numbers. set (ended := end_attempt _ _ _ _ _). intros [st closed [items counted tol] clock] [_ Next].
+  clear Handed Tracks Stories Records Numbers. set (ended := end_attempt _ _ _ _ _). intros [st closed [items counted tol usual] clock] [_ Next].
   pose proof Next as (Clock & _ & Size & Fit & Recorded & Send). cbn [StrictSend.now] in Clock. subst clock.
   cbn [StrictSend.attempts] in Size.
   assert (Queue.broker (A.queue (get closed i)) = target a) as Target
@@ -140,10 +140,10 @@ Proof.
   eapply gives_then; [apply (finish_spec (brokers_ := brokers_) (tolerance_ := tolerance_) (room := room) (time :=
     time) _ (on_broker (target a) note_hand_over ended))|].
   - repeat (split; [assumption || reflexivity|]). split; [|exact Send].
-    eapply (table_changes _ _ _ _ _ _ _ Recorded); [assumption|now simplify|exact Item|intros other ?; cbn; unfold update; by_cases; auto;
-      lia].
+    eapply (table_changes _ _ _ _ _ _ _ _ _ _ Recorded);
+      [assumption|now simplify|exact Item|intros other ?; cbn; unfold update; by_cases; auto; lia|auto].
   - intros [action next] (Kind & Ends & _ & Phase & Done). left.
-    apply finishes_well; [reflexivity|exact Kind|exact Phase|exact Done|cbn; rewrite Status|]; lia.
+    apply finishes_well; [reflexivity|exact Kind|exact Phase|rewrite Ends; exact Done|cbn; rewrite Status|]; lia.
 Qed.
 
 Lemma note_failure_spec this n i what code : follows this n -> 0 <= i < count (log (the_send n)) -> let st := state this in
@@ -200,7 +200,7 @@ Proof.
             (if again then Some a else None) passed SendAction.default Queue.default (fun _ => false))) as Calm by calm.
   apply aside in Kind, Branch, Branch0. execute.
   { eapply gives_then; [exact (finish_spec _ heard _ _ Next)|]. intros [action next] (Finish & Ends & Code & Phase & Done). left.
-    apply finishes_well; [reflexivity|exact Finish|exact Phase|exact Done|cbn; now replace (SendEvent.what e =? ObservationKind.answer) with true
+    apply finishes_well; [reflexivity|exact Finish|exact Phase|rewrite Ends; exact Done|cbn; now replace (SendEvent.what e =? ObservationKind.answer) with true
       by lia|lia]. }
   { replace again with true in * by (subst again; lia). assert (SendEvent.what e = ObservationKind.broker_error /\
       SendEvent.code e = 1500) as [What Code] by lia. clear Branch1. destruct Returns as [Returns].

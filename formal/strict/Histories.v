@@ -183,7 +183,7 @@ Definition caller_ok brokers_ (c : caller) :=
   end.
 Definition topic_ok brokers_ t := turn_ok brokers_ (turn_of t) /\ is_due (turn_of t) (passed t) (cursor_of t).
 Definition world_ok brokers_ tolerance w :=
-  table_ok brokers_ tolerance (table_of w) (known w) (counted w) /\ (forall name, topic_ok brokers_ (topics w name)) /\
+  table_ok brokers_ tolerance (table_of w) (known w) (counted w) (usual w) /\ (forall name, topic_ok brokers_ (topics w name)) /\
     forall id, caller_ok brokers_ (callers w id).
 
 Lemma notes_delay e time n : has_noted_delay time (the_send (note_event e time (on_send (note_delay time) n))).
@@ -205,7 +205,7 @@ Lemma drive_spec brokers_ w id name time e : let c := callers w id in let t := t
     made c |} (table_of w) time) (turn_of t) (cursor_of t) e) (fun r =>
     let m := moment_of w c t time e r in let n := note_action m in
     (keeps_properties m /\ is_due (turn_of t) (passed_over_now m) (next_cursor r)) /\
-      table_ok brokers_ tol (StrictSend.table (stepped r)) (brokers n) (selections n) /\
+      table_ok brokers_ tol (StrictSend.table (stepped r)) (brokers n) (selections n) (usual_wait n) /\
     caller_ok brokers_ (Build_caller (StrictSend.state (stepped r)) (get (StrictSend.attempts (stepped r))) (if fits m
       then Some (the_send n) else watched c))).
 Proof.
@@ -218,7 +218,7 @@ Proof.
   apply aside in Formed. set (room := S.attempts (state_of c) + 1) in *. set (this := StrictSend.make _ _ _ _).
   set (Q := fun r : reply => _).
   set (nobody := fun _ : Z => Build_attempt 0 0 0 false false false false).
-  set (start := fun r => Build_notes (known w) (counted w) match watched c with Some s => s | None => Build_send r time nobody [] end).
+  set (start := fun r => Build_notes (known w) (counted w) (usual w) match watched c with Some s => s | None => Build_send r time nobody [] end).
   set (m := hears (tolerance_ := tol) (time := time) (turn_of t) (passed t) e (on_send (note_delay time) (start (SendEvent.request e)))).
   assert (Tracks : tracks brokers_ tol room time this (start SendRequest.default)).
   { unfold caller_ok in Callers. subst this start room. unfold tracks. cbn.
@@ -256,7 +256,7 @@ Proof.
     - destruct Callers as [(_ & Made & _) [[_ Done]|[Records [Busy _]]]]; [rewrite Done in *; cbn in Fitting; lia|].
       pose proof Records as ((_ & _ & Timer & _ & _ & _ & _ & _ & Range & _ & _ & _ & _ & _ & _ & Phase) & Stories).
       replace (_ || _) with false in Fitting by lia.
-      assert (Room : has_room (tolerance_ := tol) (room := room) (Build_notes (known w) (counted w) s)) by (unfold has_room; cbn; lia).
+      assert (Room : has_room (tolerance_ := tol) (room := room) (Build_notes (known w) (counted w) (usual w) s)) by (unfold has_room; cbn; lia).
       split; [intros; cbn; replace (has_finished (log s)) with false by (symmetry; apply Stories); lia|].
       apply (step_spec _ _ _ _ Tracks Takes Timer Range Kind). unfold on_send. cbn [brokers selections the_send].
       destruct (delay_keeps time s) as (noted & -> & Subject).
@@ -265,7 +265,7 @@ Proof.
       + apply observed_spec; try assumption. cbn [the_send]. rewrite Subject. lia.
       + now apply timer_spec.
     - rewrite Callers in Fitting. cbn in Fitting. assert (Room : has_room (tolerance_ := tol) (room :=
-        room) (Build_notes (known w) (counted w) (Build_send (SendEvent.request e) time nobody [])))
+        room) (Build_notes (known w) (counted w) (usual w) (Build_send (SendEvent.request e) time nobody [])))
         by (unfold has_room; subst room; rewrite Callers; cbn; lia).
       split; [now intros|]. apply (step_spec _ _ _ _ Tracks Takes); cbn [this StrictSend.state]; rewrite ?Callers;
         [reflexivity|cbn; lia|exact Kind|].
@@ -317,8 +317,8 @@ Proof.
     by_cases; [|apply Topics].
     cbn in Formed. rewrite (proj1 Table) in Formed. apply andb_prop in Formed as [Turn%is_turn_ok Cursor]. split; [exact Turn|].
     apply new_topic_is_due; [apply Turn|cbn; lia].
-  - execute. split; [|constructor]. split; [|now split]. eapply (table_changes _ _ _ _ _ _ _ Table);
-      [apply Table|now simplify|apply new_item_ok, Table|intros other ?; cbn; unfold update; by_cases; auto; lia].
+  - execute. split; [|constructor]. split; [|now split]. eapply (table_changes _ _ _ _ _ _ _ _ _ _ Table);
+      [apply Table|now simplify|apply new_item_ok, Table|intros other ?; cbn; unfold update; by_cases; auto; lia|auto].
   - destruct Table as (_ & <- & _). cbv zeta. statement.
     destruct (drive_spec _ _ _ _ _ _ Tolerance World Formed) as (Safe & (Properties & Due) & Table & Caller). split; [exact Safe|]. execute.
     split; [|constructor; [split; [exact Properties|apply (begin_looks_up brokers_), Callers]|constructor]]. split; [exact Table|].

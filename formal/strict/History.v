@@ -10,13 +10,14 @@ Record history := { broker_count : Z; tolerance_setting : Z; happenings : list h
 
 Record topic := { turn_of : Turn.t; cursor_of : Z; passed : reason -> Z -> Z }.
 Record caller := { state_of : SendState.t; made : Z -> AttemptState.t; watched : option send }.
-Record world := { table_of : FaultTable.t; known : Z -> broker; counted : Z; topics : Z -> topic; callers : Z -> caller }.
+Record world := { table_of : FaultTable.t; known : Z -> broker; counted : Z; usual : Z;
+                  topics : Z -> topic; callers : Z -> caller }.
 
 Definition no_queues := Turn.make (Build_array _ 0 (fun _ => TurnEntry.default)) 0
                                   (Build_array _ 0 (fun _ => TurnBroker.make 0 0 (Build_array _ 0 (fun _ => 0)))) 0.
 Definition new_world h :=
-  {| table_of := FaultTable.make {| size_of := broker_count h; get _ := FaultItem.default |} 0 (tolerance_setting h);
-     known _ := new_broker; counted := 0;
+  {| table_of := FaultTable.make {| size_of := broker_count h; get _ := FaultItem.default |} 0 (tolerance_setting h) 0;
+     known _ := new_broker; counted := 0; usual := 0;
      topics _ := Build_topic no_queues 0 (fun _ _ => 0);
      callers _ := Build_caller SendState.default (fun _ => AttemptState.default) None |}.
 
@@ -52,7 +53,7 @@ Definition resent_by s e :=
 Definition moment_of w (c : caller) (t : topic) time e (r : reply) :=
   let s := match watched c with Some s => s | None =>
     Build_send (SendEvent.request e) time (fun _ => Build_attempt 0 0 0 false false false false) [] end in
-  let before := Build_notes (known w) (counted w) s in
+  let before := Build_notes (known w) (counted w) (usual w) s in
   let delayed := on_send (note_delay time) before in
   let fits := must_take (watched c) e (next_action r) in
   {| now := time; tolerance := FaultTable.tolerance (table_of w); topic_list := turn_of t; event := e; fits := fits;
@@ -64,10 +65,10 @@ Definition happen w x : checked (world * list moment) :=
   if negb (is_well_formed w x) then ret (w, []) else
   match x with
   | Route name turn cursor =>
-    ret (Build_world (table_of w) (known w) (counted w) (update (topics w) name (Build_topic turn cursor (fun _ _ => 0))) (callers w), [])
+    ret (Build_world (table_of w) (known w) (counted w) (usual w) (update (topics w) name (Build_topic turn cursor (fun _ _ => 0))) (callers w), [])
   | Forget b =>
     ret (Build_world (FaultTable.set_items (table_of w) (put (FaultTable.items (table_of w)) b FaultItem.default))
-                     (update (known w) b new_broker) (counted w) (topics w) (callers w), [])
+                     (update (known w) b new_broker) (counted w) (usual w) (topics w) (callers w), [])
   | Event id name time e =>
     let c := callers w id in
     let t := topics w name in
@@ -77,7 +78,7 @@ Definition happen w x : checked (world * list moment) :=
     let n := note_action m in
     let c := Build_caller (StrictSend.state (stepped r)) (get (StrictSend.attempts (stepped r))) (if fits m then Some (the_send n)
       else watched c) in
-    ret (Build_world (StrictSend.table (stepped r)) (brokers n) (selections n)
+    ret (Build_world (StrictSend.table (stepped r)) (brokers n) (selections n) (usual_wait n)
                      (update (topics w) name (Build_topic (turn_of t) (next_cursor r) (passed_over_now m))) (update (callers w) id c), [m])
   end.
 

@@ -3,6 +3,8 @@ From Sidestep Require Import Basics.
 
 Module R := AttemptResult.
 Notation failing l := ((l =? R.refused) || (l =? R.unreached) || (l =? R.failed)).
+Notation failing_or_busy l := (failing l || (l =? R.busy)).
+Notation busy_lately i now := (negb (FaultItem.busy_at i =? -1) && (now - FaultItem.busy_at i <? 10000)).
 
 Definition silent_for since now := if since =? -1 then 0 else waited since now.
 Lemma silent_for_range since now : 0 <= silent_for since now <= 1000000. Proof. unfold silent_for. cbn. arithmetic. Qed.
@@ -15,7 +17,8 @@ Proof. intros. unfold silence. by_cases; safety. Qed.
 
 Definition in_range count (i : FaultItem.t) :=
   0 <= FaultItem.cost i <= FaultItem.latest i /\ FaultItem.latest i <= 2000000 /\ 0 <= FaultItem.selections i <= count /\
-  -1 <= FaultItem.attempted_at i < time_end /\ -1 <= FaultItem.silent_since i < time_end /\ -1 <= FaultItem.busy_at i < time_end.
+  -1 <= FaultItem.attempted_at i < time_end /\ -1 <= FaultItem.silent_since i < time_end /\ -1 <= FaultItem.busy_at i < time_end /\
+  0 <= FaultItem.declines i <= 8.
 
 Definition fits_last (r : result) l latest :=
   match r with
@@ -46,7 +49,7 @@ Definition item_ok count (i : FaultItem.t) (b : broker) :=
   (tried_at b = FaultItem.attempted_at i /\ tried_after b = FaultItem.selections i /\ asked_at b = FaultItem.silent_since i /\
    busy_at b = FaultItem.busy_at i) /\
   (failing (FaultItem.last i) = true -> 500 <= FaultItem.cost i) /\
-  (FaultItem.last i = R.stored -> has_declined b = false -> FaultItem.declines i = false) /\
+  declines b = FaultItem.declines i /\
   fits_last (last b) (FaultItem.last i) (FaultItem.latest i) /\
     fits_both (last b) (before b) (FaultItem.last i) (FaultItem.cost i) (FaultItem.latest i).
 
@@ -59,12 +62,12 @@ Proof. intros [Range Rest] ?. split; [clear Rest; unfold in_range in *; lia|exac
 Ltac open_item :=
   match goal with H : item_ok _ ?i ?b |- _ =>
     destruct i, b as [newer older ? ? ? ? ?]; unfold item_ok, in_range in H; cbn in H;
-    destruct H as (Range & (? & ? & ? & ?) & Failing & Declines & Last & Both); subst
+    destruct H as (Range & (? & ? & ? & ?) & Failing & ? & Last & Both); subst
   end.
 
 Lemma record_attempt_ok count i b time :
   item_ok count i b -> is_time time -> gives (record_attempt i (Now.make time count)) (fun i => item_ok count i (note_start time count b)).
-Proof. intros. open_item. enter. execute; unfold item_ok, in_range; cbn; splits; auto; clear Failing Declines; arithmetic. Qed.
+Proof. intros. open_item. enter. execute; unfold item_ok, in_range; cbn; splits; auto; clear Failing; arithmetic. Qed.
 
 (* The rule's word for the outsider's news. *)
 Definition means news (a : attempt) now result :=
@@ -90,7 +93,7 @@ Proof.
   open_item. pose proof (silent_for_range silent_since now).
   destruct news as [[]| | |]; cbn in Means; try tauto; unpack; try destruct Means as [?|[?|?]]; subst; cbn [note_news].
   all: try change (silence_of _ now) with (silent_for silent_since now).
-  all: enter; execute; cbn; by_cases; try (exfalso; clear Failing Declines; lia).
+  all: enter; execute; cbn; by_cases; try (exfalso; clear Failing; lia).
   all: unfold item_ok, in_range; cbn; splits; try assumption; try reflexivity; try arithmetic.
   all: destruct newer; cbn in *; try exact I; try clear Both; arithmetic.
 Qed.
@@ -108,29 +111,47 @@ Notation current i now := (Z.max (FaultItem.cost i) (silence_in i now)).
 Notation expected i now := (Z.max (FaultItem.latest i) (silence_in i now)).
 Notation is_threshold t := (t = time_end \/ 1 <= t <= 5000000).
 
+Definition is_beside i now tolerance t :=
+  let is_standard := negb (failing_or_busy (FaultItem.last i)) && (FaultItem.declines i <=? 0) in
+  (is_standard = false /\ t = time_end) \/
+  (is_standard = true /\ 2 * expected i now + tolerance <= t <= 5000000 /\
+   (busy_lately i now = false -> t = 2 * expected i now + tolerance)).
+#[global] Arguments is_beside i now tolerance t /.
+
+(* A standard allows twice its cost and the tolerance, or more if it was busy. *)
 Lemma threshold_beside_spec count i now tolerance :
   in_range count i -> is_time now -> 1 <= tolerance <= 1000000 ->
-  gives (threshold_beside i now tolerance) (fun t =>
-    (failing (FaultItem.last i) || FaultItem.declines i = true /\ t = time_end) \/
-    (failing (FaultItem.last i) || FaultItem.declines i = false /\ 2 * expected i now + tolerance <= t <= 5000000 /\
-     (FaultItem.busy_at i = -1 \/ now - FaultItem.busy_at i >= 10000 -> t = 2 * expected i now + tolerance))).
-Proof. unfold in_range. intros. pose proof (silent_for_range (FaultItem.silent_since i) now). enter. execute; simplify; arithmetic. Qed.
+  gives (threshold_beside i now tolerance) (is_beside i now tolerance).
+Proof.
+  unfold in_range. intros. pose proof (silent_for_range (FaultItem.silent_since i) now).
+  enter. execute; simplify; arithmetic.
+Qed.
+
+(* No property depends on which brokers are steady, so safety is enough. *)
+Lemma is_steady_safe count i now tolerance :
+  in_range count i -> is_time now -> 1 <= tolerance <= 1000000 ->
+  gives (is_steady i now tolerance) (fun _ => True).
+Proof.
+  unfold in_range. intros. pose proof (silent_for_range (FaultItem.silent_since i) now).
+  enter. now execute.
+Qed.
+#[global] Arguments is_steady : simpl never.
 
 (* What a duration of the isolation is at least, and when it is 0. *)
 Definition is_duration i t now d :=
-  0 <= d <= longest_rest /\ (t = time_end \/ failing (FaultItem.last i) = false /\ current i now <= t -> d = 0) /\
+  0 <= d <= longest_rest /\ (t = time_end \/ failing_or_busy (FaultItem.last i) = false /\ current i now <= t -> d = 0) /\
   (t <> time_end -> failing (FaultItem.last i) = true -> 500 <= FaultItem.cost i -> short_rest <= d) /\
   (t <> time_end -> Z.max 500 (5 * t) <= current i now -> long_rest <= d).
 
 Lemma isolation_spec count i t now : in_range count i -> is_time now -> is_threshold t -> gives (isolation i t now) (is_duration i t now).
 Proof.
   unfold in_range, is_duration. intros Range Now T. pose proof (silent_for_range (FaultItem.silent_since i) now).
-  set (excess := current i now - if failing (FaultItem.last i) then 0 else t).
+  set (excess := current i now - if failing_or_busy (FaultItem.last i) then 0 else t).
   assert (Growth : 0 < excess -> 1 <= t <= 5000000 -> let p := (t + excess) * excess in 0 <= p < i64_end /\ excess <= Z.quot p t /\
                    (4 * t <= excess -> 4 * (t + excess) <= Z.quot p t)).
   { assert (excess <= 2000000) as Small by (subst excess; arithmetic). clearbody excess. clear - Small. intros.
     splits; try apply Z.quot_le_lower_bound; nia. }
-  assert (Excess : excess = current i now - if failing (FaultItem.last i) then 0 else t) by reflexivity. clearbody excess.
+  assert (Excess : excess = current i now - if failing_or_busy (FaultItem.last i) then 0 else t) by reflexivity. clearbody excess.
   cbv zeta in Growth.
   enter. execute; simplify.
   all: try match goal with |- context [(?a + ?b) * ?c] => set (p := (a + b) * c) | |- context [?c * (?a + ?b)] =>

@@ -48,28 +48,31 @@ Inductive result :=
 | Unsafe                   (* stored with another status *)
 | Rejected                 (* the code 1 *)
 | Busy                     (* the code 2 *)
-| Failed                   (* the code 14, no connection, or a broken one *)
+| Failed                   (* the code 14, no connection, a broken one, or 8 declined messages in a row *)
 | GivenUp (silence : Z)    (* the broker had answered nothing for so long *)
 | Unknown.
 
 Record broker := {
   last : result; before : result;  (* its two latest results *)
-  has_declined : bool;             (* since then it has given an error code that is about a message or a topic *)
+  declines : Z;                    (* its error codes about a message or a topic, since it stored one; at most 8 *)
   busy_at : Z;
   tried_at : Z; tried_after : Z;   (* its latest attempt: the time, and the number of selections until then *)
   asked_at : Z }.                  (* the start of the first attempt since an attempt has ended *)
 
-Definition new_broker := Build_broker Untried Untried false never never 0 never.
+Definition new_broker := Build_broker Untried Untried 0 never never 0 never.
+Definition has_declined b := declines b >? 0.
+Definition was_busy_at now b := negb (busy_at b =? never) && (now - busy_at b <? 10000).
 Definition is_new b := match last b with Untried => (tried_at b =? never) && (asked_at b =? never) | _ => false end.
 Definition silence_of b now := if asked_at b =? never then 0 else waited (asked_at b) now.
 
 Definition note_start time selections b :=
-  Build_broker (last b) (before b) (has_declined b) (busy_at b) (Z.max (tried_at b) time) selections
+  Build_broker (last b) (before b) (declines b) (busy_at b) (Z.max (tried_at b) time) selections
                (if asked_at b =? never then time else asked_at b).
 Definition note_result r now b :=
-  Build_broker r (last b) false (match r with Busy => now | _ => busy_at b end) (tried_at b) (tried_after b) never.
-Definition note_no_result (declined : bool) b :=
-  Build_broker (last b) (before b) (has_declined b || declined) (busy_at b) (tried_at b) (tried_after b) never.
+  Build_broker r (last b) (match r with Stored _ _ | Unsafe => 0 | _ => declines b end)
+               (match r with Busy => now | _ => busy_at b end) (tried_at b) (tried_after b) never.
+Definition note_no_result declines b :=
+  Build_broker (last b) (before b) declines (busy_at b) (tried_at b) (tried_after b) never.
 
 Definition no_connection what := (what =? ObservationKind.connect_refused) || (what =? ObservationKind.connect_timed_out) || (what =? ObservationKind.name_not_resolved).
 Definition broken_connection what := (what =? ObservationKind.send_failed) || (what =? ObservationKind.undecodable) || (what =? ObservationKind.closed_fresh).
@@ -89,10 +92,11 @@ Definition news_of (a : attempt) what code now :=
 Definition note_news news (a : attempt) now b :=
   match news with
   | Result r => note_result r now b
-  | Declined => note_no_result true b
+  | Declined => if declines b <? 7 then note_no_result (declines b + 1) b
+                else note_result Failed now (note_no_result 8 b)
   | Unanswered => if silence_of b now <? waited (since a) now then b  (* it has answered others: only one answer is lost *)
                   else note_result (GivenUp (silence_of b now)) now b
-  | Nothing => note_no_result false b
+  | Nothing => note_no_result (declines b) b
   end.
 
 (* A oneway attempt expects no answer, so it counts only if it ends with news. *)
@@ -103,13 +107,14 @@ Definition note_end (oneway : bool) news a now selections b :=
 (* After a oneway hand-over, nobody knows whether a broker still fails. *)
 Definition note_hand_over b :=
   match last b with
-  | Failed => Build_broker Unknown Unknown (has_declined b) (busy_at b) (tried_at b) (tried_after b) (asked_at b)
+  | Failed => Build_broker Unknown Unknown (declines b) (busy_at b) (tried_at b) (tried_after b) (asked_at b)
   | _ => b
   end.
 
 (* ---- One event of a send, and the action that follows ---- *)
 
-Record notes := { brokers : Z -> broker; selections : Z; the_send : send }.
+(* `usual_wait`: how long the producer's latest confirmation took, or the timeout of a send that got none. *)
+Record notes := { brokers : Z -> broker; selections : Z; usual_wait : Z; the_send : send }.
 
 Definition aborts e :=
   (SendEvent.kind e =? SendEventKind.observed) && ((SendEvent.what e =? ObservationKind.cancelled) || (SendEvent.what e =? ObservationKind.interrupted)).
@@ -127,11 +132,13 @@ Definition end_attempt i what code now (n : notes) :=
   {| brokers := update (brokers n) (target a)
                        (note_end (is_oneway s) (news_of a what code now) a now (selections n) (brokers n (target a)));
      selections := selections n;
+     usual_wait := if what =? ObservationKind.answer then (if held_up a then 0 else waited (since a) now)
+                   else usual_wait n;
      the_send := with_attempts (update (attempts s) i (changed a (since a) false (held_up a))) s |}.
 
-Definition on_send f (n : notes) := {| brokers := brokers n; selections := selections n; the_send := f (the_send n) |}.
+Definition on_send f (n : notes) := Build_notes (brokers n) (selections n) (usual_wait n) (f (the_send n)).
 Definition on_broker b f (n : notes) :=
-  {| brokers := update (brokers n) b (f (brokers n b)); selections := selections n; the_send := the_send n |}.
+  Build_notes (update (brokers n) b (f (brokers n b))) (selections n) (usual_wait n) (the_send n).
 
 Definition note_delay now s :=
   if now - timer_due (log s) >? 100 then with_attempts (fun i => let a := attempts s i in changed a (since a) (is_open a) true) s else s.
@@ -156,10 +163,19 @@ Definition start_attempt broker (resent : option attempt) now (n : notes) :=
   let a := Build_attempt broker now (time_left s now) true is_resend returns false in
   {| brokers := if is_oneway s then brokers n else update (brokers n) broker (note_start now selections (brokers n broker));
      selections := selections;
+     usual_wait := usual_wait n;
      the_send := note (Started is_resend) (with_attempts (update (attempts s) (count (log s)) a) s) |}.
 
 Definition give_up_attempts now (n : notes) :=
   loop 0 (count (log (the_send n))) (fun i n => if is_open (attempts (the_send n) i) then end_attempt i ObservationKind.silent 0 now n else n) n.
+
+(* A send that ends with a client error while an attempt is open has timed out. *)
+Definition note_finish ending now (n : notes) :=
+  let after := give_up_attempts now n in
+  let timeout := Z.min (Z.max (SendRequest.timeout (request (the_send n))) 0) 1000000 in
+  let is_timed_out := some_attempt (the_send n) is_open && (ending =? Ending.client_error) in
+  Build_notes (brokers after) (selections after) (if is_timed_out then timeout else usual_wait after)
+              (the_send after).
 
 (* A queue is named by its place in the topic's list, 0 .. queues - 1. *)
 Definition queues (list : Turn.t) := Turn.size list.
@@ -189,7 +205,8 @@ Definition has_untried_broker m := some_broker (topic_list m) (fun b => negb (ha
 Definition note_action m :=
   let due := now m + SendAction.limit (action m) in
   let timer := on_send (note (TimerDue due)) in
-  if does m SendActionKind.finish then on_send (note Finished) (give_up_attempts (now m) (noted m))
+  if does m SendActionKind.finish then
+    on_send (note Finished) (note_finish (SendEnd.ending (SendAction.end_ (action m))) (now m) (noted m))
   else if does m SendActionKind.attempt then timer (start_attempt (Queue.broker (queue m)) (resent m) (now m) (noted m))
   else if does m SendActionKind.route_query then timer (on_send (note (LooksUpUntil due)) (noted m))
   else if does m SendActionKind.wait then timer (if has_untried_broker m then noted m else on_send (note WaitsWithAllTried) (noted m))

@@ -30,7 +30,7 @@ Definition isolated_broker_is_never_chosen :=
 (* How long the broker takes, if it is known to work: its latest result is OK, it declines nothing, and was not busy within 10 s. *)
 Definition working_delay b :=
   match last b with
-  | Stored _ most => if has_declined b || (negb (busy_at b =? never) && (now m - busy_at b <? 10000)) then None
+  | Stored _ most => if has_declined b || was_busy_at (now m) b then None
                      else Some (Z.max most (silence_of b (now m)))
   | _ => None
   end.
@@ -100,6 +100,9 @@ Definition no_harm := keeps_share Unharmed.
 Definition allowed r := if (SendRequest.mode r =? Mode.oneway) || (SendRequest.retries r <? 0) then 1 else 1 + SendRequest.retries r.
 Definition cap_of r := Z.max 10 (if SendRequest.cap r >? 0 then SendRequest.cap r else Z.quot (SendRequest.timeout r) (allowed r)).
 Let cap := cap_of (request s).
+(* The time that attempt number i has for itself. *)
+Definition own_time cap i a :=
+  Z.min cap (if i =? 0 then time_at_start a else Z.quot (3 * time_at_start a) 4).
 (* The attempts that may have reached a broker. *)
 Fixpoint reached log :=
   match log with
@@ -164,11 +167,25 @@ Definition can_try_another_broker :=
 Definition beside_prompt_broker test :=
   every_broker (fun b => has_tried s b || if_working b (fun delay => (delay <=? about_as_fast) ==> test delay)).
 Definition others_are_new := every_broker (fun b => has_tried s b || is_new (broker b)).
-(* Beyond its cap, an open attempt is a reason for a time of `patience`, in short steps. *)
+(* Each untried broker has room, and has had an attempt within twice the cap. *)
+Definition is_fresh b :=
+  negb (tried_at b =? never) && (now m - tried_at b <? 2 * cap) && negb (was_busy_at (now m) b).
+Definition others_are_fresh := every_broker (fun b => has_tried s b || is_fresh (broker b)).
+Definition measure := Z.min cap (time_left s (now m)).
+(* How long a send may wait beside a prompt broker with this delay. *)
+Definition patience_beside delay :=
+  Z.max (if others_are_fresh then cap else 3 * measure) (4 * delay + 3 * tolerance m).
+(* Beyond its own time, an open attempt is a reason for a time of `patience`, in short steps.
+   So it is while its wait is usual for this producer. *)
 Definition has_reason_to_wait patience :=
   had_tried_all (log s) || (now m + limit <=? looks_up_until (log s)) ||
-  some_attempt s (fun a => let wait := passed_since (since a) (now m) in
-                           is_open a && ((wait + limit <=? cap) || ((wait <=? patience) && (limit <=? Z.max 10 (Z.quot cap 10))))).
+  any (count (log s)) (fun i =>
+    let a := attempts s i in
+    let wait := passed_since (since a) (now m) in
+    is_open a &&
+    ((wait + limit <=? own_time cap i a) ||
+     ((wait <=? Z.max patience (2 * usual_wait (noted m) + tolerance m)) &&
+      (limit <=? Z.max 10 (Z.quot measure 10))))).
 
 Definition looks_up_first :=
   fits m && (SendEvent.kind (event m) =? SendEventKind.begin) && is_valid && negb (SendRequest.cached (request s) =? Cached.queues) &&
@@ -181,8 +198,8 @@ Definition keeps_trying :=
                   (is_first || beside_prompt_broker (fun _ => match last (broker chosen) with Stored _ _ => true | _ => false end))) &&
      (does m SendActionKind.route_query ==> doubts_route (log s) && (2 * limit <=? time_left s (now m))) &&
      (does m SendActionKind.wait ==>
-        has_reason_to_wait (2 ^ 61) && beside_prompt_broker (fun delay => has_reason_to_wait (4 * delay + 3 * tolerance m)) &&
-        (others_are_new ==> has_reason_to_wait (3 * Z.min cap (time_left s (now m)))))).
+        has_reason_to_wait (2 ^ 61) && beside_prompt_broker (fun delay => has_reason_to_wait (patience_beside delay)) &&
+        (others_are_new ==> has_reason_to_wait (3 * measure)))).
 
 Definition delivery := looks_up_first && keeps_trying.
 

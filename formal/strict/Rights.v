@@ -25,6 +25,9 @@ Definition suits m (item : FaultItem.t) b tried :=
   0 <= tried /\ (tried >? 0) = has_tried (send_at m) b /\ (has_untried_broker m = true -> tried = 0) /\
   (tried = 0 -> others_are_new m = true ->
      FaultItem.last item = R.none /\ FaultItem.attempted_at item = -1 /\ FaultItem.silent_since item = -1) /\
+  (tried = 0 -> others_are_fresh m = true ->
+     FaultItem.attempted_at item <> -1 /\ busy_lately item (now m) = false /\
+     now m - FaultItem.attempted_at item < 2 * cap_of (request (send_at m))) /\
   forall delay, is_prompt m delay -> 0 < count (log (send_at m)) -> FaultItem.last item = R.stored /\
     expected item (now m) <= 2 * delay + tolerance m.
 
@@ -173,12 +176,17 @@ Qed.
 
 Lemma choice_suits : suits m (get items chosen) chosen (Mark.tried (get marks chosen)).
 Proof.
-  split; [apply (has_marks _ _ Ok)|]. split; [apply (sees_marks Sees)|]. split; [|split].
+  split; [apply (has_marks _ _ Ok)|]. split; [apply (sees_marks Sees)|]. split; [|split; [|split]].
   - intros (seat & S & Untried%negb_true_iff)%any_true. now apply (beats seat).
   - intros Untried New. destruct (of_place (has_turn _ _ Ok) _ (proj1 choice_exists)) as (S & _).
     apply (proj1 (all_true _ _)) with (2 := S) in New. change (has_tried (send_at m) chosen || is_new (known chosen) = true) in New.
     rewrite <- (proj1 (sees_marks Sees chosen)), Untried in New. know (broker_of turn place). unfold is_new in New.
     destruct (last _); try discriminate. cbn in Last, New. clear - Last New Tried Asked. lia.
+  - intros Untried Fresh. destruct (of_place (has_turn _ _ Ok) _ (proj1 choice_exists)) as (S & _).
+    apply (proj1 (all_true _ _)) with (2 := S) in Fresh.
+    change (has_tried (send_at m) chosen || is_fresh m (known chosen) = true) in Fresh.
+    rewrite <- (proj1 (sees_marks Sees chosen)), Untried in Fresh. know (broker_of turn place).
+    unfold is_fresh, was_busy_at, never in Fresh. clear - Fresh Tried BusyAt. lia.
   - intros delay (seat & S & Untried & Works & Fast) Retry.
     destruct (working_is_a_standard seat delay S Works) as (Low & _ & Stored & Expected).
     pose proof about_as_fast_is_below. pose proof (has_items _ _ Ok (broker_in turn seat)) as (Cost & _). cbn in Cost.

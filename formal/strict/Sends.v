@@ -50,25 +50,35 @@ Definition with_action m action queue :=
   Build_moment (now m) (tolerance m) (topic_list m) (event m) (fits m) (noted m) (resent m) (passed_over m) action queue (isolated m).
 
 Definition is_patience m patience :=
-  patience = time_end \/ (exists delay, is_prompt m delay /\ patience = 4 * delay + 3 * tolerance m) \/
-  others_are_new m = true /\ patience = 3 * Z.min (cap_of (request (send_at m))) (time_left (send_at m) (now m)).
+  patience = time_end \/ (exists delay, is_prompt m delay /\ patience = patience_beside m delay) \/
+  others_are_new m = true /\ patience = 3 * measure m.
+Notation longest_wait m patience := (Z.max patience (2 * usual_wait (noted m) + tolerance m)).
 Definition may_wait m limit := forall patience, is_patience m patience -> let s := send_at m in
   had_tried_all (log s) = true \/ now m + limit <= looks_up_until (log s) \/
   exists i, 0 <= i < count (log s) /\ is_open (attempts s i) = true /\ let wait := passed_since (since (attempts s i)) (now m) in
-            (wait + limit <= cap_of (request s) \/ wait <= patience /\ limit <= Z.max 10 (Z.quot (cap_of (request s)) 10)).
+    (wait + limit <= own_time (cap_of (request s)) i (attempts s i) \/
+     wait <= longest_wait m patience /\ limit <= Z.max 10 (Z.quot (measure m) 10)).
 Definition first_has_waited m := let s := send_at m in let first := attempts s 0 in
   count (log s) = 1 -> is_open first = true -> Z.min (cap_of (request s)) (time_at_start first) <= passed_since (since first) (now m).
 Definition after_wait m := if has_untried_broker m then send_at m else note WaitsWithAllTried (send_at m).
 
 Lemma much_faster_safe count item wait patience time tolerance :
-  in_range count item -> is_time time -> - time_end < patience < time_end -> 1 <= tolerance <= 1000000 ->
+  in_range count item -> is_time time -> is_time wait -> - time_end < patience < time_end -> 1 <= tolerance <= 1000000 ->
     gives (is_much_faster item wait patience time tolerance) (fun _ => True).
 Proof. unfold in_range. intros. pose proof (silent_for_range (FaultItem.silent_since item) time). enter. now execute. Qed.
+(* A quick broker is much faster if the news is fresh or the wait is late. A new broker is if the wait is late. *)
+Definition seems_much_faster item wait patience time tolerance :=
+  FaultItem.last item = R.stored /\ 2 * expected item time + tolerance < wait /\
+    (3 * patience <= wait \/
+     FaultItem.attempted_at item <> -1 /\ busy_lately item time = false /\
+     time - FaultItem.attempted_at item < 2 * wait) \/
+  FaultItem.last item = R.none /\ FaultItem.attempted_at item = -1 /\ FaultItem.silent_since item = -1 /\
+    3 * patience <= wait.
+#[global] Arguments seems_much_faster item wait patience time tolerance /.
 Lemma much_faster_value item wait patience time tolerance :
-  FaultItem.last item = R.stored /\ 2 * expected item time + tolerance < wait \/
-  FaultItem.last item = R.none /\ FaultItem.attempted_at item = -1 /\ FaultItem.silent_since item = -1 /\ 3 * patience <= wait <= time ->
-    value (is_much_faster item wait patience time tolerance) = true.
-Proof. intros. unfold is_much_faster. cbn. by_cases; simplify; lia. Qed.
+  seems_much_faster item wait patience time tolerance ->
+  value (is_much_faster item wait patience time tolerance) = true.
+Proof. cbn -[is_much_faster]. intros. unfold is_much_faster. cbn. repeat (by_cases; simplify); lia. Qed.
 #[global] Arguments is_much_faster : simpl never.
 
 Section AtAMoment.
@@ -99,6 +109,8 @@ Ltac judge := unfold acts_well, copies, keeps_trying, chooses, fails, ends_as, n
   repeat change (has_untried_broker (with_action ?m _ _)) with (has_untried_broker m);
   repeat change (beside_prompt_broker (with_action ?m _ _)) with (beside_prompt_broker m);
   repeat change (others_are_new (with_action ?m _ _)) with (others_are_new m);
+  repeat change (patience_beside (with_action ?m _ _)) with (patience_beside m);
+  repeat change (measure (with_action ?m _ _)) with (measure m);
   cbn [does send_at with_action action queue noted now event fits resent].
 
 Lemma can_try_means m st : records st (send_at m) -> can_try_another_broker m = true ->
@@ -110,7 +122,7 @@ Qed.
 Lemma finishes_well selected m action next :
   let s := send_at m in let ending := SendEnd.ending (SendAction.end_ action) in
   fits m = true -> SendAction.kind action = SendActionKind.finish -> S.phase (state next) = SendPhase.done ->
-    follows m next (give_up_attempts (now m) (noted m)) ->
+    follows m next (note_finish ending (now m) (noted m)) ->
   match status (log s) with
   | Some code => ending = Ending.answered /\ SendEnd.code (SendAction.end_ action) = code
   | None => ending <> Ending.answered /\ (ending =? Ending.handed_over) = is_oneway s && is_hand_over (event m)
@@ -134,7 +146,7 @@ Lemma fail_with_spec selected m this ending code :
 Proof.
   intros Tracks [_ (Status & _)] Fits Oneway Ending Excuse. enter. execute.
   all: eapply gives_then; [exact (finish_spec _ _ _ _ Tracks)|]; intros [action next] (Kind & Ends & Code & Phase & Next).
-  all: apply finishes_well; auto; rewrite Status, Oneway, Ends; clear Excuse; arithmetic.
+  all: apply finishes_well; auto; [now rewrite Ends|..]; rewrite Status, Oneway, Ends; clear Excuse; arithmetic.
 Qed.
 #[global] Arguments StrictSend_fail_with : simpl never.
 
@@ -271,13 +283,15 @@ Qed.
 
 Lemma select_again_later_spec selected m this : is_calm m -> can_start m this -> 0 < S.open (state this) ->
   (can_try_another_broker m = true -> forall patience, is_patience m patience -> exists i, 0 <= i < count (log (send_at m)) /\
-     is_open (attempts (send_at m) i) = true /\ passed_since (since (attempts (send_at m) i)) (now m) <= patience) ->
+     is_open (attempts (send_at m) i) = true /\ passed_since (since (attempts (send_at m) i)) (now m) <= longest_wait m patience) ->
   gives (StrictSend_select_again_later this) (acts_well selected m).
 Proof.
-  intros Calm (Tracks & Records & _ & _ & Ready) Open Reason. pose proof Records as [(_ & Cap & Numbers) _]. enter. execute.
+  intros Calm (Tracks & Records & _ & _ & Ready) Open Reason. pose proof Records as [(Began & Cap & Numbers) _].
+  pose proof Tracks as (Clock & Time & _ & _ & _ & Request & _). cbn in Began, Numbers.
+  enter. execute; try (rewrite ?Request; lia).
   apply wait_spec; [exact Calm|exact Tracks|now apply records_after_wait|cbn in *; simplify; lia|]. clear Numbers.
   intros Can patience Patience. destruct (Reason Can patience Patience) as (i & ? & ? & ?). right. right. exists i. cbn in *. simplify.
-  rewrite Cap. lia.
+  rewrite Cap, Clock, Request, Began. lia.
 Qed.
 #[global] Arguments StrictSend_select_again_later : simpl never.
 
@@ -296,7 +310,7 @@ Lemma newest_is m this : follows m this (noted m) -> let s := send_at m in let x
   (0 < S.open (state this) -> safe (StrictSend_newest_open this)) /\
   exists i, S.open (state this) <= 0 \/ 0 <= i < count (log s) /\ is_open (attempts s i) = true /\ A.since x = since (attempts s i) /\
     is_time (A.since x) /\
-            0 <= A.limit x <= S.cap (state this) /\ (i = 0 -> A.limit x = Z.min (S.cap (state this)) (time_at_start (attempts s i))).
+            0 <= A.limit x <= S.cap (state this) /\ A.limit x = own_time (S.cap (state this)) i (attempts s i).
 Proof.
   intros Tracks. split; [intros; now apply (newest_open_spec _ _ Tracks)|].
   destruct (Z_le_gt_dec (S.open (state this)) 0); [exists 0; now left|].
@@ -305,6 +319,29 @@ Proof.
   destruct (Same i I) as (_ & -> & _ & _ & _ & _ & _ & ?). tauto.
 Qed.
 
+(* A send makes no copy only while its wait is usual, or the broker is not known to be much faster. *)
+Lemma worth_a_copy_spec m this broker :
+  is_calm m -> can_start m this -> 0 <= broker < brokers_ -> 0 < S.open (state this) ->
+  gives (StrictSend_is_worth_a_copy this broker) (fun is_worth => exists i,
+    let a := attempts (send_at m) i in
+    let wait := passed_since (since a) (now m) in
+    let item := get (FaultTable.items (StrictSend.table this)) broker in
+    0 <= i < count (log (send_at m)) /\ is_open a = true /\ is_time (since a) /\
+    (is_worth = false ->
+     wait <= 2 * usual_wait (noted m) + tolerance m \/ ~ seems_much_faster item wait (measure m) (now m) (tolerance m))).
+Proof.
+  intros [_ Limits] (Tracks & Records & _ & _ & Ready) Broker Some.
+  destruct (newest_is m this Tracks) as (Safe & i & [?|(I & Opened & Since & SinceTime & _)]); [lia|].
+  specialize (Safe Some). open_send Tracks. clear Attempts SomeOpen. open_records Records.
+  destruct Table as (Size & Tolerance & _ & (_ & Usual) & Items). destruct (Items broker) as [Range _].
+  cbn in Ready, Limits. enter. set (x := value (StrictSend_newest_open _)) in *. clearbody x.
+  execute; [eapply much_faster_safe; [exact Range|simplify; lia..]|].
+  exists i. cbv zeta. rewrite <- Since. do 3 (split; [assumption|]).
+  intros [Short|Slow]%andb_false_iff; [left; cbn; clear - Short Usual Tolerance; lia|right].
+  intros Faster%much_faster_value. revert Slow Faster. simplify. rewrite Tolerance, Cap. congruence.
+Qed.
+#[global] Arguments StrictSend_is_worth_a_copy : simpl never.
+
 Lemma selected_spec selected m this queue tried : let broker := Queue.broker queue in
   is_calm m -> can_start m this -> 0 <= broker < brokers_ ->
   (if is_named (send_at m) then tried = count (log (send_at m)) /\ S.open (state this) <= 0
@@ -312,24 +349,31 @@ Lemma selected_spec selected m this queue tried : let broker := Queue.broker que
   gives (StrictSend_selected this queue tried) (acts_well selected m).
 Proof.
   intros broker Calm CanStart Broker Suits. pose proof CanStart as (Tracks & Records & Resent & First & Ready). pose proof Calm as [_ Limits].
-  destruct (newest_is m this Tracks) as (NewestSafe & i & Newest). open_send Tracks. clear Attempts SomeOpen. open_records Records.
-  cbn in Ready, Limits, Suits, NewestSafe, Newest.
+  pose proof (worth_a_copy_spec m this broker Calm CanStart Broker) as Worth.
+  assert (Safe := fun Some => proj1 (Worth Some)). open_send Tracks. clear Attempts SomeOpen. open_records Records.
+  cbn in Ready, Limits, Suits. cbn [state S.open] in Worth, Safe.
   pose proof Table as (Size & Tolerance & Counted & Selections & Items). specialize (Items broker). subst broker.
   assert (0 < tried -> (is_named (send_at m) = true \/ has_untried_broker m = false) /\ 0 < count (log (send_at m))) as AllTried.
   { clear - Suits. cbn. destruct (SendRequest.explicit_queue _); [lia|]. destruct Suits as (_ & _ & Tried & ? & _). intros.
     replace (tried >? 0) with true in Tried by lia. symmetry in Tried. apply any_true in Tried as (? & Count & _). cbn in Count. lia. }
-  apply aside in AllTried. enter. statement; try solve [apply NewestSafe; lia | eapply much_faster_safe; [apply Items|lia..]]. statement.
-  { apply select_again_later_spec; [assumption..|cbn; lia|]. intros (Can & Untried & _)%(can_try_means m _ Records) patience Patience.
-    cbn in Can. rewrite Can in Suits. destruct Suits as (_ & _ & _ & Zero & New & Quick). exists i. cbn.
-    match type of Branch with context [is_much_faster ?item ?wait ?patience ?time ?tolerance] =>
-      pose proof (much_faster_value item wait patience time tolerance) as Faster end.
-    destruct Newest as [?|(I & Opened & <- & Since & _)]; [clear - Branch H; lia|]. do 2 (split; [assumption|]).
-    destruct Patience as [->|[(delay & Prompt & ->)|[Others ->]]]; [clear - Since Time; lia| |].
-    - specialize (Quick delay Prompt). cbn in Quick. clear - Quick Faster Branch Tolerance I. lia.
-    - specialize (New (Zero Untried) Others). cbn. clear - New Faster Branch Since Time Cap. lia. }
-  destruct AllTried as [AllTried].
-  clear Branch Newest NewestSafe. execute; [apply refresh_spec; auto; cbn; lia|apply pause_spec; auto; apply AllTried; lia|..];
-    clear Branch Branch0 AllTried.
+  apply aside in AllTried. enter. simple apply gives_need; [cbn [state S.open]; intros; apply Safe; lia|]. clear Safe. statement.
+  { apply select_again_later_spec; [assumption..|cbn; lia|].
+    intros (Can & Untried & _)%(can_try_means m _ Records) patience Patience.
+    cbn in Can. rewrite Can in Suits. destruct Suits as (_ & _ & _ & Zero & New & Fresh & Quick).
+    specialize (Zero Untried). destruct Worth as (_ & i & I & Opened & Since & Worth); [lia|].
+    exists i. do 2 (split; [assumption|]). clear - Worth Branch Patience New Fresh Quick Zero I Since Time.
+    apply andb_prop, proj2, negb_true_iff in Branch. specialize (Worth Branch). clear Branch.
+    destruct Patience as [->|[(delay & Prompt & ->)|[Others ->]]]; cbn in *; [lia| |].
+    - specialize (Quick delay Prompt). unfold patience_beside. cbn. clear New.
+      destruct (others_are_fresh m); lia.
+    - specialize (New Zero Others). clear Quick Fresh. lia. }
+  destruct AllTried as [AllTried]. clear Branch Worth.
+  execute; [apply refresh_spec; auto; cbn; lia|apply pause_spec; auto; apply AllTried; lia| |..].
+  { apply fail_spec; [assumption..| |].
+    - cbn. unfold allowed in Left. clear - Left Numbers Ready Branch1. arithmetic.
+    - pose proof (can_try_means m _ Records) as Can. cbn in Can, AllTried.
+      clear - Can AllTried Numbers Branch0. lia. }
+  all: clear Branch Branch0 AllTried.
   all: destruct (SendRequest.explicit_queue (request (the_send (noted m)))) eqn:Named; try discriminate.
   all: eapply gives_then; [eapply (start_spec _ (noted m) _ _ None Tracks); simplify; rewrite ?Named; cbn; try lia|].
   all: try solve [destruct table; cbn in *; f_equal; lia | destruct Suits as (_ & _ & Tried & _); cbn in Tried; clear - Tried; lia].
@@ -337,7 +381,7 @@ Proof.
   all: eapply attempts_well; rewrite ?Resent, ?Queue;
     [exact Calm|exact Stories|exact Kind|cbn; lia|exact Next|exact First| |rewrite State; split; [keep_records Stories|cbn; lia]].
   all: cbn; (split; [lia|]); rewrite Named; try discriminate; intros _.
-  destruct Suits as (Selected & _ & Tried & Untried & _ & Quick). split; [exact Selected|].
+  destruct Suits as (Selected & _ & Tried & Untried & _ & _ & Quick). split; [exact Selected|].
   split; [cbn in Tried; clear - Tried Untried; lia|].
   intros Retry delay Prompt. destruct (Quick delay Prompt) as [Stored _]; [cbn; lia|]. destruct Items as (_ & _ & _ & _ & Last & _).
   clear - Stored Last. destruct (last _); cbn in Last; lia.
@@ -372,14 +416,15 @@ Proof.
   all: try lazymatch goal with
        | |- resent _ = None => destruct Resent as [[?|?]]; [assumption|exfalso; lia]
        | |- first_has_waited _ => destruct FirstOpen as [FirstOpen], Newest as [Newest]; unfold first_has_waited; cbn; intros One Opened;
-                                  specialize (FirstOpen One Opened); assert (i = 0) as -> by lia; arithmetic
+                                  specialize (FirstOpen One Opened); assert (i = 0) as -> by lia; unfold own_time in Newest; cbn in Newest;
+                                  arithmetic
        | |- can_try_another_broker _ = false => destruct Can as [Can]; arithmetic
        | |- may_wait _ _ => destruct Can as [Can]; specialize (Can Could); try (exfalso; arithmetic)
        end.
   all: try solve [simplify; arithmetic].
   all: pose proof Stories as (_ & _ & Looking & _ & _ & Idle & Refreshing & Pausing & _); cbn in Looking, Idle, Refreshing, Pausing;
     try solve [simplify; arithmetic].
-  all: intros patience _; simplify; destruct Newest as [Newest].
+  all: intros patience _; simplify; rewrite <- Cap; destruct Newest as [Newest].
   all: first [apply or_assoc; left; lia | right; right; exists i; clear Looking Idle Refreshing Pausing; arithmetic].
 Qed.
 #[global] Arguments StrictSend_next : simpl never.

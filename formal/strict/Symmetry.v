@@ -81,7 +81,9 @@ Proof.
   assert (Moved : now + later = moved_time now) by (unfold moved_time; arithmetic). rewrite Moved. destruct i, Times as (? & ? & ?).
   repeat match goal with |- context [result =? ?k] => destruct (Z.eqb_spec result k) as [->|_] | |- context [?k =? result] =>
     destruct (Z.eqb_spec k result) as [<-|_] end.
-  all: cbn; repeat (by_cases; cbn); (split; [reflexivity|repeat split; cbn; try assumption; clear - Now; lia]).
+  all: cbn; repeat (match goal with |- context [if ?c then _ else _] =>
+         lazymatch c with context [if _ then _ else _] => fail | _ => destruct c end end; cbn).
+  all: (split; [reflexivity|repeat split; cbn; try assumption; clear - Now; lia]).
 Qed.
 Lemma hand_over_moves i now : has_times i ->
   items_alike (value (record_hand_over i now)) (value (record_hand_over (moved_item i) (now + later))).
@@ -89,13 +91,18 @@ Proof. both_items record_hand_over. Qed.
 Lemma same_beside i now tolerance : has_times i ->
   value (threshold_beside (moved_item i) (now + later) tolerance) = value (threshold_beside i now tolerance).
 Proof. both_items threshold_beside. Qed.
+Lemma same_steady i now tolerance : has_times i ->
+  value (is_steady (moved_item i) (now + later) tolerance) = value (is_steady i now tolerance).
+Proof. both_items is_steady. Qed.
+Lemma same_busy i now : has_times i -> value (was_busy (moved_item i) (now + later)) = value (was_busy i now).
+Proof. both_items was_busy. Qed.
 Lemma same_isolation i t now : has_times i -> value (isolation (moved_item i) t (now + later)) = value (isolation i t now).
 Proof. both_items isolation. Qed.
 Lemma same_isolated i t now count : has_times i ->
   value (is_isolated (moved_item i) t (Now.make (now + later) count)) = value (is_isolated i t (Now.make now count)).
 Proof. intros Times. unfold is_isolated. cbn [value need bind ret Now.time]. rewrite (same_isolation _ _ _ Times). destruct Times. simplify.
 unfold moved_time. arithmetic. Qed.
-Lemma same_faster i wait patience now tolerance : has_times i -> wait <= now ->
+Lemma same_faster i wait patience now tolerance : has_times i ->
   value (is_much_faster (moved_item i) wait patience (now + later) tolerance) = value (is_much_faster i wait patience now tolerance).
 Proof. both_items is_much_faster. Qed.
 Arguments moved_item : simpl never. Arguments is_much_faster : simpl never.
@@ -119,7 +126,10 @@ Proof.
     by (intros; apply same_silence, Times).
   set (view' := SelectionView.make _ items' _ _ _ _). set (view := SelectionView.make _ items _ _ _ _).
   assert (Threshold : value (threshold_of view') = value (threshold_of view)).
-  { unfold threshold_of. cbn. apply for_value. intros. cbn. now rewrite Items, same_beside. }
+  { assert (Steady : value (has_steady_broker view') = value (has_steady_broker view)).
+    { unfold has_steady_broker. cbn. apply for_value. intros. cbn. now rewrite Items, same_steady. }
+    unfold threshold_of. cbn -[was_busy]. apply for_value. intros. cbn -[was_busy].
+    rewrite Steady, Items, same_busy by auto. by_cases; [reflexivity|]. cbn. now rewrite same_beside. }
   assert (Rank : forall t seat, value (rank_of view' cursor t (get (Turn.brokers (moved_turn rename turn)) seat)) =
     value (rank_of view cursor t (get (Turn.brokers turn) seat))).
   { intros. unfold rank_of. simplify. rewrite Items, Marks, same_isolated by auto.
@@ -155,7 +165,8 @@ Definition alike begun (this this' : StrictSend.t) :=
   sends_alike begun (StrictSend.state this) (get (StrictSend.attempts this)) (StrictSend.state this') (get (StrictSend.attempts this')) /\
   tables_alike (get (FaultTable.items (StrictSend.table this))) (get (FaultTable.items (StrictSend.table this'))) /\
   FaultTable.selections (StrictSend.table this') = FaultTable.selections (StrictSend.table this) /\
-  FaultTable.tolerance (StrictSend.table this') = FaultTable.tolerance (StrictSend.table this) /\
+  (FaultTable.tolerance (StrictSend.table this') = FaultTable.tolerance (StrictSend.table this) /\
+   FaultTable.usual_wait (StrictSend.table this') = FaultTable.usual_wait (StrictSend.table this)) /\
   StrictSend.now this' = StrictSend.now this + later /\ 0 <= StrictSend.now this.
 
 Definition same_result (r r' : SendAction.t * StrictSend.t) :=
@@ -163,10 +174,10 @@ Definition same_result (r r' : SendAction.t * StrictSend.t) :=
 
 Ltac open_both Alike :=
   lazymatch type of Alike with alike _ ?this ?this' =>
-    destruct this as [[] [? made] [[? items] ? ?] now], this' as [? [? made'] [[? items'] ? ?] ?];
+    destruct this as [[] [? made] [[? items] ? ? ?] now], this' as [? [? made'] [[? items'] ? ? ?] ?];
     let State := fresh in let Begun := fresh in let Counted := fresh in let Tolerance := fresh in let Clock := fresh in
     pose proof Alike as ((? & ? & ? & ? & State & Begun & Attempts & Numbers) & Tables & Counted & Tolerance & Clock & Time);
-    cbn in State, Begun, Attempts, Numbers, Tables, Counted, Tolerance, Clock, Time;
+    cbn in State, Begun, Attempts, Numbers, Tables, Counted, Tolerance, Clock, Time; destruct Tolerance;
       try (lazymatch type of Begun with _ /\ _ => destruct Begun end); subst
   end.
 
@@ -194,7 +205,7 @@ Ltac same_attempts := first [eassumption | eapply attempts_change; [same_attempt
 Ltac still_alike :=
   unfold alike, sends_alike; cbn; split;
     [do 4 eexists; split; [reflexivity|]; split; [try (split; [reflexivity|lia]); constructor|split; [same_attempts|simplify; lia]]|];
-  split; [try assumption|splits; try reflexivity; lia].
+  split; [try assumption|splits; try reflexivity; translate; arithmetic].
 
 Lemma open_attempt_alike begun this this' number : alike begun this this' ->
   value (StrictSend_open_attempt this' number) = value (StrictSend_open_attempt this number) /\
@@ -237,13 +248,15 @@ Lemma finish_alike this this' ending code : alike true this this' ->
   both (StrictSend_finish this ending code) (StrictSend_finish this' ending code) same_result.
 Proof.
   intros Alike. assert (attempts_made this' = attempts_made this /\ 0 <= attempts_made this) as [Made ?] by (open_both Alike; cbn; lia).
+  assert (Open : S.open (StrictSend.state this') = S.open (StrictSend.state this)) by now open_both Alike.
   unfold attempts_made in Made.
-  enter_both. side_by_side. rewrite Made. eapply both_then; [apply both_for with (Q := goes_on_alike this); [assumption|now split|]|].
+  enter_both. side_by_side. rewrite Made, Open. clear Open. eapply both_then; [apply both_for with (Q := goes_on_alike this); [assumption|now split|]|].
   - intros i one other I [Next Count]. fold (attempts_made this) in I. rewrite <- Count in I.
     pose proof (close_alike _ _ i R.unanswered Next I) as Close.
     unfold goes_on_alike. rewrite <- Count. clear Alike Made Count H. open_both Next. cbn in I. side_by_side; [|now split].
     eapply both_then; [exact Close|]. intros. now side_by_side.
-  - clear Alike Made H. intros one other [Next _]. open_both Next. side_by_side. split; [reflexivity|split; [still_alike|discriminate]].
+  - clear Alike Made H. intros one other [Next _]. open_both Next.
+    side_by_side; (split; [reflexivity|split; [still_alike|discriminate]]).
 Qed.
 
 (* Runs to the end, into each function that has no lemma. `call` knows the lemmas. *)
@@ -264,14 +277,24 @@ Ltac learn_newest Newest :=
     let Known := fresh "Known" in pose proof (fun H => Newest (Guard H)) as Known; cbv beta in Known end;
   repeat match goal with H : context [safe _] |- _ => clear H | H : _ = true -> _ <= _ < _ |- _ => clear H end.
 
+(* Both runs find the same copies worth making. *)
+Lemma worth_a_copy_alike this this' broker : alike true this this' ->
+  both (StrictSend_is_worth_a_copy this broker) (StrictSend_is_worth_a_copy this' (rename broker))
+       (fun is_worth is_worth' => is_worth' = is_worth).
+Proof.
+  intros Alike [[Safe _] _]. destruct (newest_alike _ _ Alike Safe) as (Since & _). clear Safe.
+  unfold StrictSend_is_worth_a_copy. revert Since.
+  generalize (value (StrictSend_newest_open this)), (value (StrictSend_newest_open this')). intros x x' Since.
+  open_both Alike. translate. rewrite Since, !same_span, same_faster; [reflexivity|apply Tables].
+Qed.
+
 Lemma selected_alike this this' queue tried : alike true this this' ->
   both (StrictSend_selected this queue tried) (StrictSend_selected this' (moved_queue rename queue) tried) same_result.
 Proof.
-  intros Alike. pose proof (newest_alike _ _ Alike) as Newest. open_both Alike. clear Alike. unfold both in Newest. enter_both.
-  learn_newest Newest.
-  apply both_if; [|intros _; clear Known; follow no_lemma; record_start..].
-  translate. cbn in Known. destruct (open >? 0) eqn:Some; [|lia]. destruct Known as (-> & _ & ?); [lia|].
-  rewrite same_span, same_faster; [reflexivity|apply Tables|lia].
+  intros Alike. pose proof (worth_a_copy_alike _ _ (Queue.broker queue) Alike) as Worth. open_both Alike. clear Alike.
+  enter_both. apply both_need. intros Safe.
+  apply both_if; [|intros _; clear Worth Safe; follow no_lemma; record_start..].
+  cbn in Safe |- *. destruct (open >? 0); [|reflexivity]. cbn. f_equal. exact (Worth (Safe eq_refl)).
 Qed.
 
 Lemma next_alike this this' : alike true this this' -> both (StrictSend_next this) (StrictSend_next this') same_result.
@@ -430,7 +453,8 @@ Qed.
 
 Definition worlds_alike w w' :=
   tables_alike (get (FaultTable.items (table_of w))) (get (FaultTable.items (table_of w'))) /\
-    FaultTable.selections (table_of w') = FaultTable.selections (table_of w) /\
+  (FaultTable.selections (table_of w') = FaultTable.selections (table_of w) /\
+   FaultTable.usual_wait (table_of w') = FaultTable.usual_wait (table_of w)) /\
   (forall name, turns_alike (turn_of (topics w name)) (turn_of (topics w' name)) /\
     cursor_of (topics w' name) = cursor_of (topics w name)) /\
   forall id, let c := callers w id in let c' := callers w' id in
@@ -444,7 +468,7 @@ Lemma formed_alike w w' x : world_ok brokers_ tolerance_ w -> world_ok brokers_ 
   can_be_moved later x ->
   is_well_formed w' (moved rename later x) = is_well_formed w x.
 Proof.
-  intros ((Size & _ & Counted & _) & _) ((Size' & _ & Counted' & _) & _) (_ & Selections & _ & Callers) Can. unfold is_well_formed.
+  intros ((Size & _ & Counted & _) & _) ((Size' & _ & Counted' & _) & _) (_ & [Selections _] & _ & Callers) Can. unfold is_well_formed.
   rewrite Size, Size', <- Counted, <- Counted', Selections.
   destruct x as [name turn cursor|b|id name time e]; cbn -[within]; [|reflexivity|].
   - unfold is_turn. cbn -[within]. do 3 f_equal. apply all_ext. intros seat. now rewrite Brokers.
@@ -464,10 +488,10 @@ Proof.
     by_cases; [split; [now left|reflexivity]|apply Topics].
   - intros _. split; [|constructor]. split; [|now split]. apply tables_change; [assumption|now split].
   - destruct (Topics name) as [Turns ->]. apply both_bind. eapply both_then; [apply drive_alike; [|exact Turns]|].
-    { split; [apply Callers|]. do 2 (split; [assumption|]). destruct Ok as ((_ & Same & _) & _), Ok' as ((_ & Same' & _) & _). cbn in *.
+    { split; [apply Callers|]. split; [assumption|]. destruct Ok as ((_ & Same & _) & _), Ok' as ((_ & Same' & _) & _). cbn in *.
       lia. }
-    intros r r' ((Action & (Sends & Items & Counted & _) & Made) & Cursor) _. cbn [fst snd value ret] in *. split.
-    + do 2 (split; [assumption|]). split; intros other; cbn [topics callers]; unfold update; destruct (other =? _); auto; apply Callers.
+    intros r r' ((Action & (Sends & Items & Counted & [_ Usual] & _) & Made) & Cursor) _. cbn [fst snd value ret] in *. split.
+    + split; [assumption|]. split; [now split|]. split; intros other; cbn [topics callers]; unfold update; destruct (other =? _); auto; apply Callers.
     + repeat constructor; [exact Action|]. cbn. intros Attempt. destruct Sends as (? & ? & ? & ? & State & _ & Attempts & _).
       unfold last_queue, attempts_made in *.
       rewrite State. cbn. now rewrite (proj1 (Attempts (S.attempts (StrictSend.state (stepped r)) - 1) ltac:(lia))).
@@ -488,6 +512,6 @@ Lemma runs_alike : names_and_dates_do_not_matter.
 Proof.
   intros h rename later Tolerance Later Can Distinct Brokers.
   apply (play_alike rename later Later Distinct (broker_count h) (tolerance_setting h)); try assumption; try exact (new_world_ok h).
-  split; [now split|]. split; [reflexivity|]. split; [split; [now right|reflexivity]|]. intros id. do 4 eexists. split; [reflexivity|].
+  split; [now split|]. split; [now split|]. split; [split; [now right|reflexivity]|]. intros id. do 4 eexists. split; [reflexivity|].
   unfold attempts_alike. cbn. splits; lia.
 Qed.

@@ -35,12 +35,8 @@ UNKNOWN_CPP = [
     ("send.h", "++state.open;", "decltype(state) same = state; ++same.open;"),
     ("send.h", "++state.open;", "switch (state.phase) default: ++state.open;"),
     ("send.h", "++state.open;", "\n#ifndef NDEBUG\n++state.open;\n#endif"),
-    (
-        "send.h",
-        "if (ends_send(event.what)) return",
-        "if ((++state.open, *this).ends_send(event.what)) return",
-    ),
-    ("select.h", "bool found = false;", "thread_local bool found = false;"),
+    ("send.h", "if (ends_send(event.what))", "if ((++state.open, *this).ends_send(event.what))"),
+    ("select.h", "Rank best;", "thread_local Rank best;"),
     (
         "select.h",
         "struct Choice {",
@@ -48,7 +44,7 @@ UNKNOWN_CPP = [
     ),
     ("select.h", "found = true;", "found = true; ++seat;"),
     ("select.h", "excluded) continue;", "excluded) break;"),
-    ("select.h", "bool found = false;", "bool found;"),
+    ("select.h", "Millis threshold = kNoThreshold;", "Millis threshold;"),
     ("fault_table.h", "return 2 * cost + tolerance;", "return (cost << 1) + tolerance;"),
 ]
 

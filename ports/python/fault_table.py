@@ -10,6 +10,7 @@ TOLERANCE = 25  # [ST-8]
 # the most that a latency or a silence counts as, and the largest tolerance [ST-1] [ST-8]
 LONGEST = 1000000
 PENALTY = 500  # [ST-4]
+MOST_DECLINES = 8  # [ST-4]
 BUSY_LATELY = 10000  # [ST-7]
 LONGEST_ISOLATION, LONGEST_AFTER_REFUSAL = 30000, 2000  # [ST-9]
 TIME_PER_SELECTION = 1000  # [ST-10]
@@ -53,7 +54,7 @@ def elapsed(since, now):
 @dataclass
 class FaultItem:  # [ST-1]
     last: Optional[str] = None  # the latest result
-    declines: bool = False  # it has declined a message, and has stored none since
+    declines: int = 0  # the messages that it has declined since it stored one
     latest: int = 0  # what the latest attempt cost
     cost: int = 0  # what counts against the broker
     attempted_at: Optional[int] = None
@@ -66,6 +67,12 @@ class FaultItem:  # [ST-1]
 
     def failing(self):
         return self.last in (FAILED, REFUSED, UNREACHED)
+
+    def failing_or_busy(self):
+        return self.failing() or self.last == BUSY
+
+    def was_busy(self, now):  # [ST-7]
+        return self.busy_at is not None and elapsed(self.busy_at, now) < BUSY_LATELY
 
     def silence(self, now):
         return 0 if self.silent_since is None else min(elapsed(self.silent_since, now), LONGEST)
@@ -81,8 +88,12 @@ class FaultItem:  # [ST-1]
         if result == UNANSWERED and silence < latency:  # [ST-5]
             return
         self.silent_since = None
-        if result in (DECLINED, STORED, UNSAFE):
-            self.declines = result == DECLINED
+        if result in (STORED, UNSAFE):
+            self.declines = 0
+        if result == DECLINED:
+            self.declines = min(self.declines + 1, MOST_DECLINES)
+            if self.declines == MOST_DECLINES:
+                result = REFUSED
         if result in (NEUTRAL, DECLINED):
             return
         if result == REJECTED and (self.last == REJECTED or self.failing()):
@@ -106,7 +117,7 @@ class FaultItem:  # [ST-1]
             self.last, self.latest, self.cost = None, 0, 0
 
     def isolation(self, threshold, now):  # [ST-9]
-        cost = self.current_cost(now) + (threshold if self.failing() else 0)
+        cost = self.current_cost(now) + (threshold if self.failing_or_busy() else 0)
         longest = (
             LONGEST_AFTER_REFUSAL
             if self.last == REFUSED and self.silent_since is None
@@ -120,6 +131,7 @@ class FaultTable:
         self.tolerance = tolerance
         self.items = {}
         self.selections = 0  # of all topics [ST-15]
+        self.usual_wait = 0  # [ST-36]
 
     def item(self, broker):
         return self.items.get(broker) or FaultItem()
@@ -140,18 +152,19 @@ class FaultTable:
         """The highest cost that is not much worse than `cost`. [ST-7] [ST-23]"""
         return 2 * cost + self.tolerance
 
+    def keeps_storing(self, item, now):  # [ST-7]
+        return item.has_stored() and item.silence(now) <= self.acceptable(item.latest)
+
     def threshold(self, brokers, now):
         """The highest acceptable cost among these brokers. None: none of them is a standard.
         [ST-7]"""
-
-        def standard(item):
-            busy = item.busy_at is not None and elapsed(item.busy_at, now) < BUSY_LATELY
-            return max(item.expected_cost(now), PENALTY if busy else 0)
-
+        items = [self.item(broker) for broker in brokers]
+        standards = [item for item in items if not item.failing_or_busy() and not item.declines]
+        with_room = [item for item in standards if not item.was_busy(now)]
+        if any(self.keeps_storing(item, now) for item in with_room):
+            standards = with_room
         costs = [
-            standard(item)
-            for item in map(self.item, brokers)
-            if not item.failing() and not item.declines
+            max(item.expected_cost(now), PENALTY if item.was_busy(now) else 0) for item in standards
         ]
         return self.acceptable(min(costs)) if costs else None
 

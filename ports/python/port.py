@@ -52,7 +52,7 @@ def brokers_of(route):
 
 class Port:
     NAME, VERSION = "sidestep python port", "0.1.0"
-    EDITION = 5
+    EDITION = 6
     EXPOSES = ["queues", "cursor", "items"]
     EVENTS = [
         "clock",

@@ -4,11 +4,12 @@ A send does no I/O. Each event (begin, route_ended, observed, timer) returns the
 dict: look up a route ("route_query"), send a request ("send"), wait ("wait"), or end the send
 ("finish"). Read `next_step` first.
 """
+import math
 from dataclasses import dataclass
 
 import selection
 import validation
-from fault_table import NEUTRAL, REJECTED, UNANSWERED, elapsed, result_of
+from fault_table import LONGEST, NEUTRAL, REJECTED, STORED, UNANSWERED, UNSAFE, elapsed, result_of
 from members import TIME_END, Fault
 from route import PublishInfo
 
@@ -76,6 +77,7 @@ class Send:
         retries = event.integer("retries", 2)
         if retries > MOST_RETRIES:
             raise Fault("bad_event", "retries")
+        self.may_pause = retries > 0  # [ST-32]
         self.retry_not_ok = event.flag("retry_not_ok", False)
         self.named_queue = event.queue("queue")
         # that may reach a broker [ST-19]
@@ -200,9 +202,10 @@ class Send:
             if result == NEUTRAL:
                 return
             self.port.table.start(attempt.broker, attempt.since)
-        self.port.table.record(
-            attempt.broker, result, 0 if attempt.held_up else self.waited(attempt), self.port.now
-        )
+        latency = 0 if attempt.held_up else self.waited(attempt)
+        self.port.table.record(attempt.broker, result, latency, self.port.now)
+        if result in (STORED, UNSAFE):  # [ST-36]
+            self.port.table.usual_wait = min(latency, LONGEST)
 
     def note_failure(self, attempt, what, code):
         self.failed, attempt.what = attempt, what
@@ -299,7 +302,7 @@ class Send:
             if failed_last
             else self.failed.what in REACHED_NO_BROKER
         ):
-            return self.pause()  # [ST-32]
+            return self.pause() if self.may_pause else self.fail(self.error)  # [ST-32]
         self.attempts_left -= 1
         return self.start(
             self.named_queue or selection.use(info, self.port.table, choice),
@@ -308,14 +311,16 @@ class Send:
         )
 
     def much_faster(self, broker, waited):  # [ST-23]
-        item = self.port.table.item(broker)
-        attempted = item.attempted_at is not None and self.port.now - item.attempted_at < waited
-        known = item.has_stored() or item.silent_since is not None or attempted
-        if not known and waited >= 3 * min(self.cap, self.remaining()):
-            return True
-        return item.last is not None and waited > self.port.table.acceptable(
-            item.expected_cost(self.port.now)
-        )
+        table, now = self.port.table, self.port.now
+        if waited <= table.acceptable(table.usual_wait):
+            return False
+        item = table.item(broker)
+        age = math.inf if item.attempted_at is None else now - item.attempted_at
+        quick = item.last is not None and waited > table.acceptable(item.expected_cost(now))
+        if waited < 3 * min(self.cap, self.remaining()):
+            return quick and age < 2 * waited and not item.was_busy(now)
+        known = item.has_stored() or item.silent_since is not None or age < waited
+        return quick or not known
 
     # ---- actions ----
 
@@ -363,7 +368,7 @@ class Send:
         return self.wait(limit)
 
     def select_later(self):  # [ST-23]
-        return self.wait(max(LEAST_TIME, self.cap // 10))
+        return self.wait(max(LEAST_TIME, min(self.cap, self.remaining()) // 10))
 
     def wait(self, limit):
         return {"wait": True, **self.set_timer(min(limit, self.remaining())), **self.take_refresh()}
@@ -383,6 +388,8 @@ class Send:
 
     def finish(self, ending, code, fault=None):
         self.port.sends.pop(self.slot)
+        if self.open and ending == "client_error":  # [ST-36]
+            self.port.table.usual_wait = min(self.timeout, LONGEST)
         while self.open:
             self.close(self.open[0], UNANSWERED)  # [ST-25]
         finish = {

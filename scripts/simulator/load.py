@@ -19,6 +19,14 @@ SEEDS, EACH = (101, 102, 103), 300  # never tune the rule with these seeds
 JAVA, RIVALS = "5.5.0-off", ("round-robin", "kafka", "envoy", "peak-ewma")
 COMPARED = ("strict", JAVA, *RIVALS, "oracle")
 NOTHING_FAILS = ("healthy-16-queues", "all-slow", "storm", "storm-one", "zone-busy-4of9")
+# In these scenarios a rule can do harm by itself. The most that may fail, in % of the messages:
+MAY_FAIL = {
+    "storm-60-producers": 1,
+    "calm-300-producers": NOISE,
+    "busy-beside-slow": 0.5,
+    "no-room": 0.9,
+    "code13-far": 1,
+}
 HARD_CASES = (
     *NOTHING_FAILS,
     "zone-slow",
@@ -27,6 +35,8 @@ HARD_CASES = (
     "rare-grey",
     "rare-zone",
     "overload-costly",
+    *MAY_FAIL,
+    "spell",
 )
 
 
@@ -35,6 +45,7 @@ HARD_CASES = (
 
 def limits_of_named(sidestep):
     of = simulate(sidestep, *NOTHING_FAILS, "zone-slow", "slow-500", *named("strict"))
+    of |= simulate(sidestep, *MAY_FAIL, "oversize-1-in-10", *named("strict"))
     of |= simulate(sidestep, "threads-zone", *named("strict", "oracle"))
     of |= simulate(sidestep, "far-no-permission", *named("strict", "round-robin"))
     return {
@@ -42,6 +53,13 @@ def limits_of_named(sidestep):
             f"{name}: strict fails at most {NOISE} %": of[name, "strict"].failed <= NOISE
             for name in NOTHING_FAILS
         },
+        **{
+            f"{name}: strict fails at most {most} %": of[name, "strict"].failed <= most
+            for name, most in MAY_FAIL.items()
+        },
+        "oversize-1-in-10: the queues differ by at most 5 %": (
+            of["oversize-1-in-10", "strict"].queues_differ <= 5
+        ),
         "all-slow: strict stores at most 1 % twice": of["all-slow", "strict"].twice <= 1,
         **{
             f"{name}: the p90 of strict is below 20 ms": of[name, "strict"].p90 < 20

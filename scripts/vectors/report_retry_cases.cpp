@@ -40,6 +40,7 @@ void reported_times(std::vector<Draft>& all) {
             clock(10500),
             {timer(), refreshing(attempt("b", 0, 500, 2))},
             clock(11000),
+            answered("c", 10995),
             {timer(), attempt("c", 0, 500, 3)},
             clock(11010),
             {seen(ObservationKind::answer), stored({"a", "b", "c"})}}),

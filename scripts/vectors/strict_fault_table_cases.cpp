@@ -130,6 +130,26 @@ void spans_of_time(std::vector<Draft>& all) {
                          {"ST-1", "ST-3", "ST-9"},
                          {clock(0), failed("a", 0), a_is_avoided(), a_is_avoided(), clock(1999),
                           a_is_avoided(), clock(2000), a_is_chosen()}));
+  constexpr Millis kUnixTime = 1'790'000'000'000;
+  all.push_back(
+      beside_b("Unix time", "a moment needs more than 32 bits", {"ST-1", "ST-3", "ST-7", "ST-9"},
+               {clock(kUnixTime),
+                failed("a", kUnixTime),
+                a_is_avoided(),
+                a_is_avoided(),
+                clock(kUnixTime + 1999),
+                a_is_avoided(),
+                clock(kUnixTime + 2000),
+                a_is_chosen(),
+                cursor(0),
+                answered("a", kUnixTime + 2000),
+                answered("a", kUnixTime + 2000),
+                handed_to("a", kUnixTime + 1800),
+                handed_to("a", kUnixTime + 2000),
+                {state(), a_isolated(200)},
+                observed("b", kUnixTime + 2000, ObservationKind::broker_error, core::kSystemBusy),
+                answered("b", kUnixTime + 2000),
+                a_is_chosen()}));
   all.push_back(beside_b("busy at time 0",
                          "0 is a time like any other, and does not mean that `busy_at` is not set",
                          {"ST-1", "ST-7"},
@@ -413,12 +433,12 @@ void thresholds(std::vector<Draft>& all) {
         {{handed_to("b", kNow - 300)},
          slow("a", cost),
          {duration == 0 ? a_is_chosen() : a_is_avoided()}});
-    add("cost " + std::to_string(cost + 400) + " beside a broker that was busy",
+    add("silence of " + std::to_string(cost + 400) + " beside a broker that was busy",
         "a broker that was busy counts as 500 ms, also after a quick answer: 2 * 500 + 50 ms are "
         "acceptable",
         {{error_of("b", core::kSystemBusy), took("b", 5)},
-         slow("a", cost + 400),
-         avoided_for(duration)});
+         {handed_to("a", kNow - cost - 400), handed_to("a", kNow)},
+         {duration == 0 ? a_is_chosen() : a_is_avoided()}});
   }
   for (const Millis later : {9999, 10000}) {
     add("busy " + std::to_string(later) + " ms ago",
@@ -454,6 +474,49 @@ void thresholds(std::vector<Draft>& all) {
                                         slow("a", cost),
                                         avoided_for(cost - 25)})));
   }
+}
+
+/// A broker that stores, however slowly, is preferred to one that does not.
+void brokers_that_store_nothing(std::vector<Draft>& all) {
+  const auto add = [&](const std::string& id, const std::string& why,
+                       std::initializer_list<Steps> parts) {
+    all.push_back(beside_b(id, why, {"ST-4", "ST-7", "ST-9"}, in_order(parts)));
+  };
+  const Steps b_was_busy = {error_of("b", core::kSystemBusy), took("b", 5)};
+  for (const std::int32_t status : {core::kSuccess, core::kSlaveNotAvailable}) {
+    const Event slow_answer = took("a", 2000, ObservationKind::answer, status);
+    add("steady with the status " + std::to_string(status),
+        "beside a steady broker, a broker that was busy is no standard",
+        {b_was_busy, {slow_answer, slow_answer, neutral_at("a", kNow), a_is_chosen()}});
+  }
+  for (const Millis silence : {4050, 4051}) {
+    add("steady with a silence of " + std::to_string(silence),
+        "a broker that needed 2000 ms is steady for a silence of 2 * 2000 + 50 ms",
+        {b_was_busy,
+         slow("a", 2000),
+         {handed_to("a", kNow - silence), silence == 4050 ? a_is_chosen() : a_is_avoided()}});
+  }
+  add("not steady after a declined message", "a broker that declines messages is not steady",
+      {b_was_busy, slow("a", 2000), {error_of("a", core::kMessageIllegal), a_is_avoided()}});
+  add("not steady after busy", "a broker that was busy is not steady",
+      {b_was_busy, {error_of("a", core::kSystemBusy)}, slow("a", 2000), {a_is_avoided()}});
+  add("busy beside a slow broker",
+      "a busy broker is always worse than the threshold: 4550 * 500 / 4050 ms",
+      {slow("b", 2000), {error_of("a", core::kSystemBusy)}, avoided_for(561)});
+  add("busy broker is no standard", "if one broker is busy and the other fails, none is isolated",
+      {{failed("a", kNow, true), error_of("b", core::kSystemBusy), a_is_chosen()}});
+  const Steps declined = {error_of("a", core::kMessageIllegal)};
+  add("7 declined messages", "7 declined messages in a row isolate no broker",
+      {repeated(7, declined), avoided_for(0)});
+  for (const std::int64_t count : {8, 9}) {
+    add(std::to_string(count) + " declined messages",
+        "from the eighth in a row, a declined message counts as a refused connection",
+        {repeated(count, declined), {{state(), a_failing(500)}}, avoided_for(2000)});
+  }
+  add("declined messages around a stored one", "a stored message starts the count anew",
+      {repeated(7, declined), {took("a", 5)}, repeated(7, declined), avoided_for(0)});
+  add("declined messages around an error", "only a stored message starts the count anew",
+      {repeated(7, declined), {error_of("a", core::kSystemError)}, declined, avoided_for(2000)});
 }
 
 void tolerances(std::vector<Draft>& all) {
@@ -545,6 +608,7 @@ std::vector<Draft> strict_fault_table_cases() {
   oneway_hand_overs(all);
   lost_brokers(all);
   thresholds(all);
+  brokers_that_store_nothing(all);
   tolerances(all);
   durations(all);
   return all;

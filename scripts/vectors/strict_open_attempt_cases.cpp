@@ -90,6 +90,7 @@ void waits_of_attempts(std::vector<Draft>& all) {
        {clock(11000),
         timer(),
         clock(12000),
+        answered("c", 11995),
         timer(),
         clock(18800),
         seen_of(1, ObservationKind::broker_error, core::kGoAway),
@@ -111,6 +112,7 @@ void waits_of_attempts(std::vector<Draft>& all) {
       "once",
       {two_open(),
        {clock(12000),
+        answered("c", 11995),
         {timer(), attempt("c", 0, 750, 3)},
         clock(12750),
         {timer(), waiting(250)},
@@ -156,11 +158,11 @@ void faster_brokers(std::vector<Draft>& all) {
       "a broker without a result is tried once the wait is 3 times the remaining time",
       {begun(),
        clock(12249),
-       {timer(), refreshing(waiting(100))},
+       {timer(), refreshing(waiting(75))},
        clock(12250),
        {timer(), attempt("b", 0, 562, 2)}});
-  const Steps late = {begun(), clock(12249), {timer(), refreshing(waiting(100))}, clock(12250)};
-  const Steps tries_b = {{timer(), attempt("b", 0, 562, 2)}}, waits = {{timer(), waiting(100)}};
+  const Steps late = {begun(), clock(12249), {timer(), refreshing(waiting(75))}, clock(12250)};
+  const Steps tries_b = {{timer(), attempt("b", 0, 562, 2)}}, waits = {{timer(), waiting(75)}};
   add("broker gave no answer long ago",
       "a broker that gave no answer before this send is tried as late as a new one",
       in_order({{observed("b", 7000, ObservationKind::silent)}, late, tries_b}));
@@ -213,6 +215,93 @@ void faster_brokers(std::vector<Draft>& all) {
                    {timer(), refreshing(waiting(2000))},
                    clock(12999),
                    {seen(ObservationKind::answer), stored({"a"})}}));
+}
+
+/// When a second copy could feed an overload.
+void copies_under_load(std::vector<Draft>& all) {
+  const auto add = [&](const std::string& id, const std::string& why,
+                       std::initializer_list<Steps> parts) {
+    all.push_back(strict_send(id, why, {"ST-23", "ST-36"}, 2, in_order(parts)));
+  };
+  // The first attempt starts at a at `start`. The second one starts at b after exactly this wait.
+  const auto copies_after = [](Millis wait, Millis start = 10000) -> Steps {
+    const Millis left = 3000 - wait;
+    return {clock(start),
+            cursor(0),
+            begun(),
+            clock(start + wait - 1),
+            {timer(), refreshing(waiting(std::min<Millis>(1000, left + 1) / 10))},
+            clock(start + wait),
+            {timer(), attempt("b", 0, std::min<Millis>(1000, 3 * left / 4), 2)}};
+  };
+  add("old good news", "good news counts once the broker's age is less than twice the wait",
+      {{clock(8505), answered("b", 8500)}, copies_after(1501)});
+  add("very old good news", "old good news counts once the wait is late",
+      {{clock(5), answered("b", 0)}, copies_after(2250)});
+  add("old good news in Unix time", "a moment needs more than 32 bits",
+      {{clock(1'790'000'000'005), answered("b", 1'790'000'000'000)},
+       copies_after(1501, 1'790'000'001'500)});
+  add("good news from the time 0", "an attempt at the time 0 is news like any other",
+      {{clock(5), answered("b", 0)}, copies_after(1501, 1500)});
+  add("copy at a broker that was busy", "a broker that was busy gets a copy only late",
+      {{observed("b", 9990, ObservationKind::broker_error, core::kSystemBusy), answered("b", 9995)},
+       copies_after(2250)});
+  const Steps quick_b = {clock(10000), answered("b", 9995)};
+  const Event elsewhere{to_queue(Mode::sync, "c", 0)};
+  for (const std::int32_t status : {core::kSuccess, core::kSlaveNotAvailable}) {
+    add("usual wait after the status " + std::to_string(status),
+        "after a confirmation that took 600 ms, the wait must be more than 2 * 600 + 25 ms",
+        {{clock(9000), elsewhere, clock(9600), seen(ObservationKind::answer, status)},
+         quick_b,
+         copies_after(1226)});
+  }
+  const Steps copies_at_once = {
+      cursor(0), begun(), clock(11000), {timer(), refreshing(attempt("b", 0, 1000, 2))}};
+  add("usual wait after a quick confirmation", "only the latest confirmation counts",
+      {{clock(9000), elsewhere, clock(9600), seen(ObservationKind::answer), elsewhere,
+        seen(ObservationKind::answer)},
+       quick_b,
+       copies_at_once});
+  add("usual wait after an error", "an error does not change the usual wait",
+      {{clock(9000), elsewhere, clock(9600), seen(ObservationKind::broker_error, 13)},
+       quick_b,
+       copies_at_once});
+  add("usual wait after a cancellation", "a cancellation does not change the usual wait",
+      {{clock(9000), elsewhere, clock(9600), seen(ObservationKind::cancelled)},
+       quick_b,
+       copies_at_once});
+  core::Begin short_send = to_queue(Mode::sync, "c", 0);
+  short_send.timeout = 700;
+  add("usual wait after a timeout", "a send that times out sets the usual wait to its timeout",
+      {{clock(9000), {short_send}, clock(9700), {timer(), refreshing(timed_out({"c"}))}},
+       quick_b,
+       copies_after(1426)});
+  add("usual wait after a client error",
+      "a client error without an open attempt does not change the usual wait",
+      {{{short_send}, seen(ObservationKind::flow_control)}, quick_b, copies_at_once});
+  add("no late copy after a timeout", "while nothing is confirmed, even a late wait is usual",
+      {{clock(7000),
+        elsewhere,
+        clock(10000),
+        timer(),
+        begun(),
+        clock(12900),
+        {timer(), refreshing(waiting(10))}}});
+}
+
+/// A user who sets 0 retries wants to hear of a failure at once.
+void sends_without_retries(std::vector<Draft>& all) {
+  const Event refusal = seen(ObservationKind::connect_refused);
+  const core::Outcome failure = ended(Ending::client_error, core::kClientConnectFailed, {"a", "b"});
+  for (const std::int32_t retries : {-1, 0, 1}) {
+    all.push_back(strict_send(
+        "all refuse, " + std::to_string(retries) + " retries",
+        "a send without retries tries each broker that refuses once, and does not pause",
+        {"ST-19", "ST-32"}, 2,
+        {{limited(3000, retries)},
+         refusal,
+         {refusal, refreshing(retries > 0 ? waiting(100) : failure)}}));
+  }
 }
 
 void results_of_open_attempts(std::vector<Draft>& all) {
@@ -408,6 +497,8 @@ std::vector<Draft> strict_open_attempt_cases() {
   send_example(all);
   waits_of_attempts(all);
   faster_brokers(all);
+  copies_under_load(all);
+  sends_without_retries(all);
   results_of_open_attempts(all);
   delays_beside_an_open_attempt(all);
   records(all);

@@ -271,8 +271,8 @@ void alternatives(std::vector<Draft>& all) {
       in_order({two_down, chooses("c0 c0 c0")}));
   add("two of nine isolated", "the other seven take turns", 9,
       in_order({two_down, chooses("f0 g0 c0 h0 d0 i0 e0 f0")}));
-  add("alternative was busy", "also if the alternative was busy 2 s ago", 2,
-      in_order({{is_busy("b", 100000), clock(102000), failed("a", 102000)}, chooses("b0 b0")}));
+  add("alternative is busy", "a busy broker beside a failing one is no standard, so both get turns",
+      2, in_order({{is_busy("b", 100000), clock(102000), failed("a", 102000)}, chooses("a0 b0")}));
   add("alternative was busy, then quick",
       "also if the alternative was busy just before its latest answer", 2,
       in_order({{is_busy("b", 100000), clock(100005), answered("b", 100004), failed("a", 100005)},

@@ -37,7 +37,7 @@ struct Rule {
 };
 
 /// The edition of `strict`. CHANGELOG.md says what changed between editions.
-inline constexpr std::int64_t kStrictEdition = 5;
+inline constexpr std::int64_t kStrictEdition = 6;
 
 /// Every rule, oldest first; `strict` last.
 std::span<const Rule> rules();

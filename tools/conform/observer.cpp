@@ -55,10 +55,13 @@ void note_news(BrokerNotes& broker, BrokerNews news, Millis wait, Millis now) {
     news = {BrokerNews::result, {BrokerResult::given_up, broker.silence(now)}};
   }
   broker.asked_at = core::kNever;
-  if (news.kind == BrokerNews::declined) broker.has_declined = true;
+  if (news.kind == BrokerNews::declined) {
+    broker.declines = std::min(broker.declines + 1, 8);
+    if (broker.declines == 8) news = {BrokerNews::result, {BrokerResult::failed}};
+  }
   if (news.kind != BrokerNews::result) return;
   broker.before = std::exchange(broker.last, news.value);
-  broker.has_declined = false;
+  if (broker.last.is_confirmation()) broker.declines = 0;
   if (news.value.kind == BrokerResult::busy) broker.busy_at = now;
 }
 
@@ -135,7 +138,7 @@ std::optional<SendMoment> Observer::note_event(const core::Event& event,
   }
   SendNotes& send = sends_[*slot];
   const bool strict = rule_.strict();
-  SendMoment moment{now_, tolerance_, selections_, send, outcome, isolated, strict};
+  SendMoment moment{now_, tolerance_, selections_, usual_wait_, send, outcome, isolated, strict};
   moment.is_begin = std::holds_alternative<core::Begin>(event);
   moment.fits = strict ? waits_for(send, event, fault != nullptr)
                        : fault == nullptr && (send.is_open || moment.is_begin);
@@ -178,7 +181,9 @@ void Observer::note_action(const SendMoment& moment) {
     send.ends_before_route_query = send.ends.size();
   } else if (moment.does<core::Waiting>()) {
     send.had_tried_all = send.had_tried_all || !send.has_untried_broker();
-  } else if (moment.does<core::Finished>()) {
+  } else if (const auto* end = moment.does<core::Finished>()) {
+    if (end->ending == core::Ending::client_error && send.has_open_attempt())
+      usual_wait_ = std::clamp<Millis>(send.request.timeout, 0, kLongestWait);
     give_up_attempts(send);
     send.is_open = false;
   }
@@ -260,6 +265,8 @@ void Observer::note_observation(SendMoment& moment, const core::Observe& event) 
   AttemptNotes* const attempt = open_attempt_of(send, rule_.strict() ? event.attempt : 0);
   if (moment.aborts || attempt == nullptr) return;
   moment.is_hand_over = event.what == ObservationKind::handed_off;
+  if (event.what == ObservationKind::answer)
+    moment.usual_wait = usual_wait_ = attempt->held_up ? 0 : wait_of_attempt(*attempt, now_);
   if (!moment.is_hand_over) {
     end_attempt(send, *attempt, send.ends.emplace_back(AttemptEnd{event.what, event.code}));
     if (event.what == ObservationKind::broker_error && event.code == 1500 && !attempt->is_resend)
@@ -275,7 +282,7 @@ void Observer::note_observation(SendMoment& moment, const core::Observe& event) 
     target.last = target.before = {BrokerResult::unknown};
 }
 
-void Observer::end_attempt(const SendNotes& send, AttemptNotes& attempt, AttemptEnd end) const {
+void Observer::end_attempt(const SendNotes& send, AttemptNotes& attempt, AttemptEnd end) {
   attempt.is_open = false;
   const Millis wait = wait_of_attempt(attempt, now_);
   const BrokerNews news = news_of(attempt, end, wait);
@@ -286,7 +293,7 @@ void Observer::end_attempt(const SendNotes& send, AttemptNotes& attempt, Attempt
   note_news(*attempt.target, news, wait, now_);
 }
 
-void Observer::give_up_attempts(SendNotes& send) const {
+void Observer::give_up_attempts(SendNotes& send) {
   for (AttemptNotes& attempt : send.attempts) {
     if (attempt.is_open) end_attempt(send, attempt, {ObservationKind::silent});
   }

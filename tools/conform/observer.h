@@ -37,25 +37,29 @@ struct BrokerResult {
     unsafe,    ///< stored with another status
     rejected,  ///< the code 1
     busy,      ///< the code 2
-    failed,    ///< the code 14, no connection, or a broken one
+    failed,    ///< the code 14, no connection, a broken one, or 8 declined messages in a row
     given_up,  ///< the broker had answered nothing for the time `least`
     unknown,
   };
   Kind kind = untried;
   core::Millis least = 0, most = 0;
+
+  bool is_confirmation() const { return kind == stored || kind == unsafe; }
 };
 
 struct BrokerNotes {
   std::string name;
   BrokerResult last{}, before{};  ///< its two latest results
-  /// since then it has given an error code that is about a message or a topic
-  bool has_declined = false;
+  /// its error codes that are about a message or a topic, since it stored a message; at most 8
+  std::int32_t declines = 0;
   core::Millis busy_at = core::kNever;
   core::Millis tried_at = core::kNever;  ///< the start of its latest attempt
   std::int64_t tried_after = 0;          ///< the number of selections until then
   /// the start of the first attempt since an attempt has ended
   core::Millis asked_at = core::kNever;
 
+  bool has_declined() const { return declines > 0; }
+  bool was_busy(core::Millis now) const { return busy_at != core::kNever && now - busy_at < 10000; }
   core::Millis silence(core::Millis now) const {
     return asked_at == core::kNever ? 0 : std::min(passed_since(asked_at, now), kLongestWait);
   }
@@ -119,6 +123,7 @@ struct SendNotes {
   core::Millis time_left(core::Millis now) const {
     return request.timeout - passed_since(began, now);
   }
+  bool has_open_attempt() const { return std::ranges::any_of(attempts, &AttemptNotes::is_open); }
   bool has_tried(const BrokerNotes& broker) const {
     return std::ranges::any_of(
         attempts, [&](const AttemptNotes& attempt) { return attempt.target == &broker; });
@@ -134,6 +139,8 @@ struct SendNotes {
 struct SendMoment {
   core::Millis now = 0, tolerance = 0;
   std::int64_t selections = 0;
+  /// how long the producer's latest confirmation took, or the timeout of a send that got none
+  core::Millis usual_wait = 0;
   SendNotes& send;
   const core::Outcome& action;
   /// the brokers that were isolated at the selection; only property 1 reads this
@@ -174,13 +181,13 @@ class Observer {
   void forget_lost_brokers(const core::RouteData& old_route);
   void note_begin(SendNotes& send, const core::Begin& event);
   void note_observation(SendMoment& moment, const core::Observe& event);
-  void end_attempt(const SendNotes& send, AttemptNotes& attempt, AttemptEnd end) const;
-  void give_up_attempts(SendNotes& send) const;
+  void end_attempt(const SendNotes& send, AttemptNotes& attempt, AttemptEnd end);
+  void give_up_attempts(SendNotes& send);
   BrokerNotes& broker(const std::string& name);
   BrokerNotes& target_of(const SendMoment& moment, const core::QueueName& queue);
 
   const core::Rule& rule_;
-  core::Millis tolerance_, now_ = 0;
+  core::Millis tolerance_, now_ = 0, usual_wait_ = 0;
   std::int64_t selections_ = 0;
   std::map<std::string, BrokerNotes> brokers_;
   std::map<std::string, TopicNotes> topics_;

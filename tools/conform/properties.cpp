@@ -36,8 +36,8 @@ const BrokerNotes* some_broker(const SendMoment& m, Test test) {
 /// How long the broker takes, if it is known to work: its latest result is OK, it declines nothing,
 /// and was not busy within 10 s.
 std::optional<Millis> working_delay(const SendMoment& m, const BrokerNotes& b) {
-  const bool was_busy = b.busy_at != core::kNever && m.now - b.busy_at < 10000;
-  if (b.last.kind != BrokerResult::stored || b.has_declined || was_busy) return std::nullopt;
+  if (b.last.kind != BrokerResult::stored || b.has_declined() || b.was_busy(m.now))
+    return std::nullopt;
   return std::max(b.last.most, b.silence(m.now));
 }
 
@@ -100,11 +100,11 @@ bool has_right(const SendMoment& m, Right right, const BrokerNotes& b, Millis as
   switch (right) {
     case Right::recovered:
       return has_rested(m, b, kLongestRest, kLongestRest / 1000) ||
-             (!b.has_declined && was_within(m.tolerance, b.last));
-    case Right::as_fast: return !b.has_declined && was_within(as_fast, b.last);
+             (!b.has_declined() && was_within(m.tolerance, b.last));
+    case Right::as_fast: return !b.has_declined() && was_within(as_fast, b.last);
     case Right::unharmed:
     default:
-      return (b.has_declined && was_within(as_fast, b.last)) ||
+      return (b.has_declined() && was_within(as_fast, b.last)) ||
              ((b.last.kind == BrokerResult::rejected || b.last.kind == BrokerResult::stored) &&
               was_within(as_fast, b.before));
   }
@@ -147,7 +147,7 @@ Finding keeps_share(const SendMoment& m, Right right, const char* reason) {
                        " got none of the last " +
                        support::counted(topic.queues.size(), "first attempt") +
                        ", although its broker " + reason);
-    const bool had_trouble = b.has_declined || !is_within(b.last, m.tolerance) ||
+    const bool had_trouble = b.has_declined() || !is_within(b.last, m.tolerance) ||
                              (right == Right::recovered && !is_within(b.before, m.tolerance));
     at_stake = at_stake || (passed_over > 0 && had_trouble);
   }
@@ -220,6 +220,15 @@ bool others_are_new(const SendMoment& m) {
   });
 }
 
+/// Each untried broker has room, and has had an attempt within twice the cap.
+bool others_are_fresh(const SendMoment& m) {
+  return !some_broker(m, [&](const BrokerNotes& b) {
+    const bool is_fresh =
+        b.tried_at != core::kNever && m.now - b.tried_at < 2 * cap_of_send(m.send);
+    return !m.send.has_tried(b) && (!is_fresh || b.was_busy(m.now));
+  });
+}
+
 /// An untried broker that is known to work, is about as fast as the fastest, and whose delay passes
 /// the test.
 template <class Test>
@@ -231,15 +240,29 @@ const BrokerNotes* prompt_broker(const SendMoment& m, Test test) {
   });
 }
 
-/// Beyond its cap, an open attempt is a reason for a time of `patience`, in short steps.
+/// The cap, or the remaining time if that is less.
+Millis measure_of(const SendMoment& m) {
+  return std::min(cap_of_send(m.send), m.send.time_left(m.now));
+}
+
+/// The time that an attempt has for itself.
+Millis own_time(const SendNotes& s, const AttemptNotes& a) {
+  const bool is_first = &a == &s.attempts.front();
+  return std::min(cap_of_send(s), is_first ? a.time_at_start : 3 * a.time_at_start / 4);
+}
+
+/// Beyond its own time, an open attempt is a reason for a time of `patience`, in short steps. So it
+/// is while its wait is usual for this producer.
 bool has_reason_to_wait(const SendMoment& m, Millis patience) {
-  const Millis limit = m.limit.value_or(0), cap = cap_of_send(m.send);
+  const Millis limit = m.limit.value_or(0);
+  const Millis longest = std::max(patience, 2 * m.usual_wait + m.tolerance);
+  const bool is_short_step = limit <= std::max<Millis>(10, measure_of(m) / 10);
+  const auto is_reason = [&](const AttemptNotes& a) {
+    const Millis wait = passed_since(a.since, m.now);
+    return a.is_open && (wait + limit <= own_time(m.send, a) || (wait <= longest && is_short_step));
+  };
   return m.send.had_tried_all || m.now + limit <= m.send.looks_up_until ||
-         std::ranges::any_of(m.send.attempts, [&](const AttemptNotes& a) {
-           const Millis wait = passed_since(a.since, m.now);
-           return a.is_open && (wait + limit <= cap ||
-                                (wait <= patience && limit <= std::max<Millis>(10, cap / 10)));
-         });
+         std::ranges::any_of(m.send.attempts, is_reason);
 }
 
 Finding is_honest(const SendMoment& m, const core::Finished& end) {
@@ -357,7 +380,7 @@ Finding delivery(const SendMoment& m) {
     return broken_by("the send has no queues, and does not look up the route");
   const bool fails =
       end && end->ending != Ending::answered && end->ending != Ending::handed_over && !m.aborts;
-  if (fails && std::ranges::any_of(s.attempts, &AttemptNotes::is_open) && s.time_left(m.now) > 0)
+  if (fails && s.has_open_attempt() && s.time_left(m.now) > 0)
     return broken_by("the send fails, although it has time and an open attempt");
   if ((end && !fails) || !can_try_another_broker(m)) return {};
   if (fails)
@@ -378,11 +401,14 @@ Finding delivery(const SendMoment& m) {
     return broken_by(
         "the send waits for a route without a reason, or for more than half of its time");
   if (m.does<core::Waiting>()) {
-    if (!has_reason_to_wait(m, others_are_new(m) ? 3 * std::min(cap_of_send(s), s.time_left(m.now))
-                                                 : core::kTimeEnd))
+    const Millis late = 3 * measure_of(m);
+    if (!has_reason_to_wait(m, others_are_new(m) ? late : core::kTimeEnd))
       return broken_by("the send goes on waiting, although it could try another broker");
-    if (const BrokerNotes* const better = prompt_broker(
-            m, [&](Millis delay) { return !has_reason_to_wait(m, 4 * delay + 3 * m.tolerance); }))
+    const Millis least = others_are_fresh(m) ? cap_of_send(s) : late;
+    const auto is_waited_for_too_long = [&](Millis delay) {
+      return !has_reason_to_wait(m, std::max(least, 4 * delay + 3 * m.tolerance));
+    };
+    if (const BrokerNotes* const better = prompt_broker(m, is_waited_for_too_long))
       return broken_by("the send goes on waiting, although broker " + better->name +
                        " answers promptly");
   }

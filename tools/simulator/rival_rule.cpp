@@ -88,10 +88,11 @@ core::Outcome RivalRule::drive(Time now, Send& send, const core::SendEvent& even
 }
 
 core::SendAction RivalRule::step_loop(Time now, Send& send, const core::SendEvent& event) {
-  core::FaultTable table{items_.data()};
+  core::FaultTable table{.items = items_.data(), .usual_wait = usual_wait_};
   send.attempts.emplace_back();
   const core::SendAction action =
       core::StrictSend{send.state, send.attempts.data(), table, now / kMillisecond}.step(event);
+  usual_wait_ = table.usual_wait;
   send.attempts.resize(static_cast<std::size_t>(send.state.attempts));
   for (std::size_t i = 0; i < send.awaited_since.size(); ++i) {
     if (send.attempts[i].open || send.awaited_since[i] == kNever) continue;
@@ -115,7 +116,7 @@ core::SendAction RivalRule::select_and_step(Time now, Send& send) {
       candidates_.empty() ? std::nullopt : rival_->choose(now, candidates_);
   if (!choice) return step_loop(now, send, core::send_none_selected());
   const auto broker = static_cast<core::BrokerId>(choice->broker);
-  if (choice->forecast) trust_forecast(send, broker, *choice->forecast);
+  if (choice->forecast) trust_forecast(now, send, broker, *choice->forecast);
   Queues& queues = send.route->brokers[broker];
   const core::Queue queue{broker, queues.next % queues.count};
   const core::SendAction action =
@@ -149,9 +150,11 @@ void RivalRule::find_candidates(const Send& send) {
 
 /// The oracle must not lose by what the loop has not seen. So the forecast replaces the fault item,
 /// and the send waits for the answer.
-void RivalRule::trust_forecast(Send& send, std::size_t broker, Time forecast) {
+void RivalRule::trust_forecast(Time now, Send& send, std::size_t broker, Time forecast) {
   items_[broker] = {.last = core::AttemptResult::stored,
-                    .latest = std::min(forecast / kMillisecond, core::kMaxCost)};
+                    .latest = std::min(forecast / kMillisecond, core::kMaxCost),
+                    .attempted_at = now / kMillisecond};
+  usual_wait_ = 0;
   // a forecast is only an average
   if (forecast != kNever) send.state.cap = std::max(send.state.cap, 3 * forecast / kMillisecond);
 }

@@ -54,7 +54,7 @@ class RivalRule final : public SimulatedRule {
   core::SendAction select_and_step(Time now, Send& send);
   /// Fills `marks_` and `candidates_`.
   void find_candidates(const Send& send);
-  void trust_forecast(Send& send, std::size_t broker, Time forecast);
+  void trust_forecast(Time now, Send& send, std::size_t broker, Time forecast);
 
   const SimulationContext* context_;
   support::SeededRandom random_;
@@ -62,6 +62,7 @@ class RivalRule final : public SimulatedRule {
   std::map<std::string, Route> routes_;  ///< by topic
   std::vector<Send> sends_;              ///< by caller slot
   std::vector<core::FaultItem> items_;   ///< by broker
+  core::Millis usual_wait_ = 0;          ///< [ST-36]
   std::vector<core::Mark> marks_;        ///< by broker: a buffer for a selection
   Candidates candidates_;                ///< another one
 };

@@ -61,7 +61,8 @@ struct Send {
       brokers = std::max<std::size_t>(brokers, attempts[i].queue.broker + 1);
     const std::span room(attempts, static_cast<std::size_t>(state.attempts) + 1);
     const auto print_table = [&] {
-      print_struct(std::span(table.items, brokers), table.selections, table.tolerance);
+      print_struct(std::span(table.items, brokers), table.selections, table.tolerance,
+                   table.usual_wait);
     };
     const auto print_this = [&] { print_struct(state, room, print_table, now); };
     std::cout << "step";

@@ -42,11 +42,13 @@ Finished finished(SendInProgress& send, const SendEnd& end, const SendRequest& r
 SendAction step_strict(World& world, SendInProgress& send, SendState& state,
                        const SendEvent& event) {
   world.strict_items.resize(world.names.size());
-  FaultTable table{world.strict_items.data(), world.selections, world.settings.tolerance};
+  FaultTable table{world.strict_items.data(), world.selections, world.settings.tolerance,
+                   world.usual_wait};
   send.attempts.emplace_back();
   const SendAction action = StrictSend{state, send.attempts.data(), table, world.now}.step(event);
   send.attempts.resize(static_cast<std::size_t>(state.attempts));
   world.selections = table.selections;
+  world.usual_wait = table.usual_wait;
   return action;
 }
 

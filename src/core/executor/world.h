@@ -94,6 +94,7 @@ struct World {
   // `strict`
   std::vector<FaultItem> strict_items;  ///< by broker; may be shorter than `names`
   std::int64_t selections = 0;          ///< [ST-15]
+  Millis usual_wait = 0;                ///< [ST-36]
   /// by broker: a buffer for the marks during a selection; otherwise all are empty
   std::vector<Mark> marks;
 

@@ -1,5 +1,5 @@
-// The fault table: what an attempt costs at each broker, and which brokers are isolated. Spec:
-// spec/strict/fault-table.md.
+// The fault table: what an attempt costs at each broker, and which brokers are isolated.
+// Spec: spec/strict/fault-table.md.
 #pragma once
 
 #include "codes.h"
@@ -25,7 +25,7 @@ enum class AttemptResult : std::uint8_t {
 /// [ST-1] What the producer knows about one broker. Times are in ms.
 struct FaultItem {
   AttemptResult last = AttemptResult::none;
-  bool declines = false;         ///< the broker has declined a message, and has stored none since
+  std::int32_t declines = 0;     ///< messages declined since the last stored one; at most 8
   Millis latest = 0;             ///< what the latest attempt cost
   Millis cost = 0;               ///< what counts against the broker; at most `latest`
   Millis attempted_at = kNever;  ///< the start of the latest attempt
@@ -42,6 +42,8 @@ struct Now {
 
 inline constexpr Millis kMaxCost = 1000000;  ///< [ST-1] keeps the products below from overflowing
 inline constexpr Millis kPenalty = 500;      ///< [ST-4] what an error costs in addition to its time
+/// [ST-4] Bad messages seldom come to one broker so often in a row.
+inline constexpr std::int32_t kMostDeclines = 8;
 inline constexpr Millis kBusyMemory = 10000;       ///< [ST-7]
 inline constexpr Millis kMaxIsolation = 30000;     ///< [ST-9]
 inline constexpr Millis kRefusedIsolation = 2000;  ///< [ST-9]
@@ -70,25 +72,40 @@ constexpr AttemptResult result_of(ObservationKind what, std::int32_t code) {
   }
 }
 
+constexpr bool is_confirmation(AttemptResult result) {
+  return result == AttemptResult::stored || result == AttemptResult::unsafe;
+}
 constexpr bool is_cut_off(const FaultItem& item) {
   return item.last == AttemptResult::refused || item.last == AttemptResult::unreached;
 }
 constexpr bool is_failing(const FaultItem& item) {
   return is_cut_off(item) || item.last == AttemptResult::failed;
 }
+/// [ST-9] Such a broker stores nothing, so it is worse than the slowest broker that stores.
+constexpr bool is_failing_or_busy(const FaultItem& item) {
+  return is_failing(item) || item.last == AttemptResult::busy;
+}
+/// [ST-7] A broker without room has some room a moment later, but not for all messages.
+constexpr bool was_busy(const FaultItem& item, Millis now) {
+  return item.busy_at != kNever && now - item.busy_at < kBusyMemory;
+}
 
+/// How long the broker has answered nothing. A broker that hangs gives no other sign.
 constexpr Millis silence(const FaultItem& item, Millis now) {
   return item.silent_since == kNever ? 0 : min(elapsed(item.silent_since, now), kMaxCost);
 }
+/// What counts against the broker now. One slow answer does not.
 constexpr Millis current_cost(const FaultItem& item, Millis now) {
   return max(item.cost, silence(item, now));
 }
+/// What the next attempt will probably cost. One slow answer counts here.
 constexpr Millis expected_cost(const FaultItem& item, Millis now) {
   return max(item.latest, silence(item, now));
 }
 
 /// [ST-3] Returns the fault item after the start of an attempt.
 constexpr FaultItem record_attempt(FaultItem item, Now start) {
+  // A oneway attempt is recorded at its end, so a later attempt may have been recorded first.
   item.attempted_at = max(item.attempted_at, start.time);
   item.selections = start.selections;
   if (item.silent_since == kNever) item.silent_since = start.time;
@@ -100,22 +117,30 @@ constexpr FaultItem record_attempt(FaultItem item, Now start) {
 constexpr FaultItem record_result(FaultItem item, AttemptResult result, Millis wait, Millis now) {
   const Millis latency = min(wait, kMaxCost);
   const Millis silent_for = silence(item, now);
-  if (result == AttemptResult::unanswered && silent_for < latency) return item;  // [ST-5]
+  // [ST-5] A broker that has answered others meanwhile has only lost this one answer.
+  if (result == AttemptResult::unanswered && silent_for < latency) return item;
   item.silent_since = kNever;
-  const bool is_stored = result == AttemptResult::stored || result == AttemptResult::unsafe;
-  item.declines = result == AttemptResult::declined || (item.declines && !is_stored);
-  if (result == AttemptResult::neutral || result == AttemptResult::declined) return item;
-  if (result == AttemptResult::rejected &&
-      (item.last == AttemptResult::rejected || is_failing(item)))
-    result = AttemptResult::failed;
+  if (result == AttemptResult::neutral) return item;
+  if (result == AttemptResult::declined) {
+    // The cause probably lies in the message, unless the broker declines every message.
+    if (item.declines < kMostDeclines) ++item.declines;
+    if (item.declines < kMostDeclines) return item;
+    result = AttemptResult::refused;
+  }
+  if (is_confirmation(result)) item.declines = 0;
+  // The code 1 may be about the message, too. So it counts only after other bad news.
+  const bool had_trouble = item.last == AttemptResult::rejected || is_failing(item);
+  if (result == AttemptResult::rejected && had_trouble) result = AttemptResult::failed;
   item.last = result;
   if (result == AttemptResult::busy) item.busy_at = now;
   if (result == AttemptResult::unanswered) {
+    // The answer would have taken at least this long, so the costs can only rise.
     item.cost = max(item.cost, silent_for);
     item.latest = max(item.latest, silent_for);
   } else if (result != AttemptResult::rejected) {
     const Millis cost = result == AttemptResult::stored ? latency : latency + kPenalty;
-    item.cost = is_stored ? min(cost, item.latest) : cost;  // one slow answer may be chance
+    // One slow answer may be chance, so the lower of the last two costs counts.
+    item.cost = is_confirmation(result) ? min(cost, item.latest) : cost;
     item.latest = cost;
   }
   return item;
@@ -125,8 +150,9 @@ constexpr FaultItem record_result(FaultItem item, AttemptResult result, Millis w
 /// connection works, so it cuts no isolation short. But a producer that never gets an answer must
 /// not regard a broker as failing for ever.
 constexpr FaultItem record_hand_over(FaultItem item, Millis now) {
-  if (!is_cut_off(item) || (item.attempted_at != kNever && now - item.attempted_at < kMaxIsolation))
-    return item;
+  const bool may_be_isolated =
+      item.attempted_at != kNever && now - item.attempted_at < kMaxIsolation;
+  if (!is_cut_off(item) || may_be_isolated) return item;
   item.last = AttemptResult::none;
   item.latest = 0;
   item.cost = 0;
@@ -136,21 +162,29 @@ constexpr FaultItem record_hand_over(FaultItem item, Millis now) {
 /// [ST-7] A cost above this one is much worse than `cost`. `tolerance`: 1 .. kMaxCost ms [ST-8].
 constexpr Millis much_more_than(Millis cost, Millis tolerance) { return 2 * cost + tolerance; }
 
-/// [ST-7] The highest cost that is acceptable beside this broker. The threshold of a topic is the
-/// lowest of these.
+/// [ST-7] The highest cost that is acceptable beside this broker.
 constexpr Millis threshold_beside(const FaultItem& item, Millis now, Millis tolerance) {
-  if (is_failing(item) || item.declines) return kNoThreshold;
-  const bool was_busy = item.busy_at != kNever && now - item.busy_at < kBusyMemory;
-  return much_more_than(max(expected_cost(item, now), was_busy ? kPenalty : 0), tolerance);
+  // Quick errors must not isolate the brokers that work.
+  if (is_failing_or_busy(item) || item.declines > 0) return kNoThreshold;
+  const Millis least = was_busy(item, now) ? kPenalty : 0;
+  return much_more_than(max(expected_cost(item, now), least), tolerance);
 }
 
-/// [ST-9] The duration of the isolation in ms, 0 .. kMaxIsolation. Java:
-/// computeNotAvailableDuration.
+/// [ST-7] Whether the broker has room, and stores messages at its usual speed, however slow.
+constexpr bool is_steady(const FaultItem& item, Millis now, Millis tolerance) {
+  const bool stores = is_confirmation(item.last) && item.declines == 0 && !was_busy(item, now);
+  return stores && silence(item, now) <= much_more_than(item.latest, tolerance);
+}
+
+/// [ST-9] The duration of the isolation in ms, 0 .. kMaxIsolation.
+/// Java: computeNotAvailableDuration.
 constexpr Millis isolation(const FaultItem& item, Millis threshold, Millis now) {
   if (threshold == kNoThreshold) return 0;
-  const Millis excess = current_cost(item, now) - (is_failing(item) ? 0 : threshold);
+  const Millis excess = current_cost(item, now) - (is_failing_or_busy(item) ? 0 : threshold);
   if (excess <= 0) return 0;
+  // A refusal costs a send almost no time, so the broker may be tried again soon.
   const bool refuses_at_once = item.last == AttemptResult::refused && item.silent_since == kNever;
+  // The duration grows from zero. A jump would move a loaded cluster's traffic back and forth.
   return min((threshold + excess) * excess / threshold,
              refuses_at_once ? kRefusedIsolation : kMaxIsolation);
 }
@@ -161,7 +195,9 @@ constexpr bool is_isolated(const FaultItem& item, Millis threshold, Now now) {
   const Millis duration = isolation(item, threshold, now.time);
   const bool is_recent =
       item.attempted_at != kNever && elapsed(item.attempted_at, now.time) < duration;
-  return is_recent || now.selections - item.selections < duration / kTimePerSelection;
+  // For a producer that sends rarely, the time alone would be over before the broker's next turn.
+  const bool had_few_selections = now.selections - item.selections < duration / kTimePerSelection;
+  return is_recent || had_few_selections;
 }
 
 }  // namespace sidestep::core

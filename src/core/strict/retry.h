@@ -1,5 +1,5 @@
-// How often a send tries, how long it waits, and what an error means for it. Spec:
-// spec/strict/send.md.
+// How often a send tries, how long it waits, and what an error means for it.
+// Spec: spec/strict/send.md.
 #pragma once
 
 #include "fault_table.h"
@@ -18,11 +18,11 @@ constexpr bool refuses_message(std::int32_t code) {
          code == kNotInCurrentUnit;
 }
 
-/// [ST-30] [ST-31] Whether the error code may come from a route that is out of date, and whether it
-/// mostly has other causes.
+/// [ST-30] A broker gives these codes for a queue that is gone, but seldom for that reason.
 constexpr bool mostly_has_other_causes(std::int32_t code) {
   return code == kSystemError || code == kSystemBusy;
 }
+/// [ST-31] Whether the error code may come from a route that is out of date.
 constexpr bool may_mean_stale_route(std::int32_t code) {
   return mostly_has_other_causes(code) || code == kServiceNotAvailable || code == kNoPermission ||
          code == kTopicNotExist || code == kInvalidParameter;
@@ -30,8 +30,9 @@ constexpr bool may_mean_stale_route(std::int32_t code) {
 
 /// [ST-28] Whether the send tries again after the error code.
 constexpr bool is_retried(std::int32_t code, bool explicit_queue) {
-  return may_mean_stale_route(code) || code == kFlowControl || code == kGoAway ||
-         (refuses_message(code) && !explicit_queue);
+  const bool may_pass = code == kFlowControl || code == kGoAway;
+  const bool another_broker_may_help = refuses_message(code) && !explicit_queue;
+  return may_mean_stale_route(code) || may_pass || another_broker_may_help;
 }
 
 constexpr bool connect_failed(ObservationKind what) {
@@ -59,10 +60,17 @@ constexpr Millis strict_cap(Mode mode, std::int32_t retries, Millis cap, Millis 
 /// `patience`: the cap or the remaining time.
 constexpr bool is_much_faster(const FaultItem& item, Millis wait, Millis patience, Millis now,
                               Millis tolerance) {
-  const bool has_stored = item.last == AttemptResult::stored || item.last == AttemptResult::unsafe;
+  const bool is_late = wait >= 3 * patience;
+  const bool was_attempted = item.attempted_at != kNever;
+  const bool was_asked_meanwhile = was_attempted && now - item.attempted_at < wait;
   const bool is_unknown =
-      !has_stored && item.silent_since == kNever && now - item.attempted_at >= wait;
-  if (is_unknown && wait >= 3 * patience) return true;
+      !is_confirmation(item.last) && item.silent_since == kNever && !was_asked_meanwhile;
+  // An unknown broker may be just as slow. So the send tries it late, but still in time.
+  if (is_unknown && is_late) return true;
+  // Old news may date from before an overload, and a copy would make the overload worse.
+  const bool is_news_fresh = was_attempted && now - item.attempted_at < 2 * wait;
+  const bool has_room = is_news_fresh && !was_busy(item, now);
+  if (!has_room && !is_late) return false;
   return item.last != AttemptResult::none &&
          wait > much_more_than(expected_cost(item, now), tolerance);
 }

@@ -26,7 +26,8 @@ struct Turn {
   std::uint32_t seats = 0;
 };
 
-/// [ST-11] The seat of broker number `i` of the list's `n` brokers.
+/// [ST-11] The seat of broker number `i` of the list's `n` brokers. Brokers with neighbouring names
+/// are often in one zone, so the two halves of the list take turns.
 constexpr std::uint32_t seat_of(std::uint32_t i, std::uint32_t n) {
   const std::uint32_t half = (n + 1) / 2;
   if (n <= 3) return i;
@@ -38,6 +39,7 @@ constexpr std::int64_t key_of(const Turn& turn, TurnEntry entry) {
   return std::int64_t{entry.index} * turn.seats + entry.seat;
 }
 
+/// [ST-12] Compares the two fractions by cross-multiplication, so that nothing is rounded.
 constexpr bool comes_before(const Turn& turn, TurnEntry a, TurnEntry b) {
   const std::int64_t difference =
       key_of(turn, a) * turn.brokers[b.seat].queues - key_of(turn, b) * turn.brokers[a.seat].queues;
@@ -52,6 +54,7 @@ constexpr std::uint32_t distance_to(const Turn& turn, std::uint32_t cursor,
   std::int64_t index =
       key_of(turn, from) * broker.queues / turn.seats / turn.brokers[from.seat].queues;
   if (broker.places[index] < cursor) ++index;
+  // After the broker's last queue comes its first one, in the next round.
   return index < broker.queues ? broker.places[index] - cursor
                                : broker.places[0] + turn.size - cursor;
 }
@@ -72,12 +75,25 @@ struct SelectionView {
   Millis tolerance = kDefaultTolerance;
 };
 
+constexpr bool has_steady_broker(const SelectionView& view) {
+  bool found = false;
+  for (std::uint32_t seat = 0; seat < view.turn.seats; ++seat) {
+    const FaultItem& item = view.table[view.turn.brokers[seat].id];
+    found = found || is_steady(item, view.now.time, view.tolerance);
+  }
+  return found;
+}
+
 /// [ST-7] The highest cost that is acceptable in the topic, in ms, or kNoThreshold.
 constexpr Millis threshold_of(const SelectionView& view) {
+  // A quick broker without room must not isolate a slow broker that has room.
+  const bool ignores_busy = has_steady_broker(view);
   Millis threshold = kNoThreshold;
-  for (std::uint32_t seat = 0; seat < view.turn.seats; ++seat)
-    threshold = min(threshold, threshold_beside(view.table[view.turn.brokers[seat].id],
-                                                view.now.time, view.tolerance));
+  for (std::uint32_t seat = 0; seat < view.turn.seats; ++seat) {
+    const FaultItem& item = view.table[view.turn.brokers[seat].id];
+    if (ignores_busy && was_busy(item, view.now.time)) continue;
+    threshold = min(threshold, threshold_beside(item, view.now.time, view.tolerance));
+  }
   return threshold;
 }
 
@@ -107,8 +123,9 @@ constexpr Rank rank_of(const SelectionView& view, std::uint32_t cursor, Millis t
   if (is_isolated(item, threshold, view.now))
     return {tried, Health::isolated, current_cost(item, view.now.time), distance};
   const Millis expected = expected_cost(item, view.now.time);
-  if (view.is_retry && (item.last != AttemptResult::stored || expected > threshold))
-    return {tried, Health::doubtful, expected, distance};
+  // First attempts find out whether a broker has recovered. A retry can't afford to.
+  const bool stores_promptly = item.last == AttemptResult::stored && expected <= threshold;
+  if (view.is_retry && !stores_promptly) return {tried, Health::doubtful, expected, distance};
   return {tried, Health::good, 0, distance};
 }
 
@@ -123,8 +140,9 @@ struct Choice {
 /// Java: selectOneMessageQueue; criterion 2 does the work of pickOneAtLeast.
 constexpr Choice select_strict(const SelectionView& view, std::uint32_t cursor) {
   const BrokerId next = view.turn.brokers[view.turn.entries[cursor].seat].id;
+  // No threshold is below the tolerance, so the usual case need not look at the other brokers.
   const bool is_below_any_threshold =
-      !is_failing(view.table[next]) &&
+      !is_failing_or_busy(view.table[next]) &&
       current_cost(view.table[next], view.now.time) <= view.tolerance;
   const bool is_usual_case = !view.is_retry && !view.marks[next].excluded && is_below_any_threshold;
   if (is_usual_case) return {cursor, (cursor + 1) % view.turn.size};  // in constant time
@@ -139,16 +157,18 @@ constexpr Choice select_strict(const SelectionView& view, std::uint32_t cursor) 
     if (view.marks[broker.id].excluded) continue;
     const Rank rank = rank_of(view, cursor, threshold, broker);
     if (!found || is_better(rank, best)) best = rank;
-    if (rank.tried == 0 && rank.health != Health::isolated && rank.distance < to_alternative)
-      to_alternative = rank.distance;
+    const bool is_alternative = rank.tried == 0 && rank.health != Health::isolated;
+    if (is_alternative && rank.distance < to_alternative) to_alternative = rank.distance;
     found = true;
   }
   if (!found) return {};
   const std::uint32_t place = (cursor + best.distance) % view.turn.size;
   const FaultItem& chosen = view.table[view.turn.brokers[view.turn.entries[place].seat].id];
-  // [ST-15]
-  const bool stays =
-      to_alternative < best.distance || (view.is_retry && chosen.last == AttemptResult::unanswered);
+  // [ST-15] Only a first attempt shows whether a doubtful broker has recovered, or how long an
+  // unanswered broker really takes. So a retry leaves them their turn.
+  const bool skips_alternative = to_alternative < best.distance;
+  const bool retries_unanswered = view.is_retry && chosen.last == AttemptResult::unanswered;
+  const bool stays = skips_alternative || retries_unanswered;
   return {place, stays ? cursor : (place + 1) % view.turn.size};
 }
 

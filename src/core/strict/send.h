@@ -86,6 +86,8 @@ struct FaultTable {
   FaultItem* items = nullptr;
   std::int64_t selections = 0;  ///< [ST-15]
   Millis tolerance = kDefaultTolerance;
+  /// [ST-36] how long the producer's latest confirmation took, at any broker; 0 .. kMaxCost ms
+  Millis usual_wait = 0;
 };
 
 /// [ST-14] The mark of a broker whose last attempt has this number. Only the last attempt at a
@@ -104,7 +106,8 @@ struct StrictSend {
 
   constexpr SendAction step(const SendEvent& event) {
     if (!fits(event)) return {};
-    if (now - state.timer_at > kLateTimer) mark_held_up();  // [ST-26]
+    // [ST-26] A client that was paused must not blame the brokers whose answers it did not read.
+    if (now - state.timer_at > kLateTimer) mark_held_up();
     switch (event.kind) {
       case SendEventKind::begin: return begin(event.request);
       case SendEventKind::looked_up: return looked_up(event);
@@ -139,16 +142,16 @@ struct StrictSend {
     if (!request.verdict.ok)
       return finish_with_fault(Ending::invalid, request.verdict.code, request.verdict.kind);
     // [ST-17]
-    return request.explicit_queue || request.cached == Cached::queues
-               ? next()
-               : query_route(SendPhase::looking_up);
+    const bool has_queue = request.explicit_queue || request.cached == Cached::queues;
+    return has_queue ? next() : query_route(SendPhase::looking_up);
   }
 
   constexpr SendAction looked_up(const SendEvent& event) {
     if (event.route_query != RouteQueryResult::queues && is_looking_up(state))
       return found_no_queue(event);
     if (event.route_query == RouteQueryResult::queues) {
-      for (std::int32_t i = 0; i < state.attempts; ++i) attempts[i].refused = false;  // [ST-29]
+      // [ST-29] The refusals may have come from the old route.
+      for (std::int32_t i = 0; i < state.attempts; ++i) attempts[i].refused = false;
     }
     state.phase = SendPhase::sending;
     return next();
@@ -159,33 +162,46 @@ struct StrictSend {
     if (event.route_query == RouteQueryResult::fault)
       return finish_with_fault(Ending::client_error, kClientNoRoute, event.fault);
     const bool failed = event.route_query == RouteQueryResult::failed;
-    if (failed && event.failure == RouteQueryFailure::unknown_topic &&
-        state.phase == SendPhase::looking_up)
+    const bool is_unknown = failed && event.failure == RouteQueryFailure::unknown_topic;
+    // A broker may create an unknown topic. The route of the template topic says which ones do.
+    if (is_unknown && state.phase == SendPhase::looking_up)
       return query_route(SendPhase::looking_up_template);
-    return finish(Ending::client_error, failed && event.failure == RouteQueryFailure::no_name_server
-                                            ? kClientNoNameServer
-                                            : kClientNoRoute);
+    const bool has_no_server = failed && event.failure == RouteQueryFailure::no_name_server;
+    return finish(Ending::client_error, has_no_server ? kClientNoNameServer : kClientNoRoute);
   }
 
   /// Makes an attempt at `queue`, unless the send must wait. `tried`: the number of its last
   /// attempt at this broker; 0: none.
   constexpr SendAction selected(Queue queue, std::int32_t tried) {
-    if (state.open > 0 && !is_much_faster(table.items[queue.broker], wait_of(newest_open()),
-                                          min(state.cap, remaining()), now, table.tolerance))
-      return select_again_later();  // [ST-23]
+    if (state.open > 0 && !is_worth_a_copy(queue.broker)) return select_again_later();
+    // [ST-31] With an old route, the same broker would give the same error. And the last attempt
+    // must not go to a queue that is gone; "busy" hardly ever means that.
     const bool failed_last = tried == state.failed_last;
     const bool is_last_chance = state.attempts_left == 1 && state.error == Ending::broker_error &&
                                 state.error_code != kSystemBusy;
-    if (state.stale && (failed_last || is_last_chance)) return refresh();  // [ST-31]
+    if (state.stale && (failed_last || is_last_chance)) return refresh();
+    // [ST-32] A broker needs time to recover, unless only an old connection was closed. Attempts
+    // that reach no broker do not count, so without a pause the send would spin among them.
     const bool needs_pause = failed_last ? state.failure != ObservationKind::closed_reused
                                          : !may_have_arrived(state.failure);
-    if (needs_pause && tried > state.paused_after) return pause();  // [ST-32]
-    if (!state.request.explicit_queue) ++table.selections;          // [ST-15]
+    // A user who wants no retries wants to hear of a failure at once.
+    if (needs_pause && tried > state.paused_after)
+      return state.request.retries > 0 ? pause() : fail();
+    if (!state.request.explicit_queue) ++table.selections;  // [ST-15]
     return start({.queue = queue, .returns = tried > 0});
   }
 
+  /// [ST-23] Whether the send tries this broker beside its open attempts. Each may store a copy.
+  constexpr bool is_worth_a_copy(BrokerId broker) const {
+    const Millis waited = wait_of(newest_open());
+    // If all attempts of the producer take long, the cluster is overloaded. Copies would feed that.
+    const bool is_unusual = waited > much_more_than(table.usual_wait, table.tolerance);
+    return is_unusual &&
+           is_much_faster(table.items[broker], waited, patience(), now, table.tolerance);
+  }
+
   constexpr SendAction none_selected() {
-    if (state.stale) return refresh();  // [ST-31]
+    if (state.stale) return refresh();  // [ST-31] a fresh route may have a candidate
     return state.open > 0 ? select_again_later() : fail();
   }
 
@@ -198,23 +214,27 @@ struct StrictSend {
     if (event.what == ObservationKind::handed_off) return handed_over(number - 1);
     const AttemptState attempt = attempts[number - 1];
     close(number - 1, result_of(event.what, event.code));
-    if (event.what == ObservationKind::answer &&
-        (event.code == kSuccess || !state.request.retry_not_ok))
-      return finish(Ending::answered, event.code);  // [ST-27]
+    // [ST-27]
+    const bool is_good_enough = event.code == kSuccess || !state.request.retry_not_ok;
+    if (event.what == ObservationKind::answer && is_good_enough)
+      return finish(Ending::answered, event.code);
+    // [ST-33] The broker wants a new connection, and has stored nothing. That costs no retry, but
+    // only once: a broker that always says so must not keep the send for ever.
     const bool go_away = event.what == ObservationKind::broker_error && event.code == kGoAway;
-    // [ST-33]
-    if (go_away && attempt.repeats == 0 && !state.is_final && remaining() >= kLeastTime) {
+    const bool may_repeat = attempt.repeats == 0 && !state.is_final && remaining() >= kLeastTime;
+    if (go_away && may_repeat) {
       ++state.attempts_left;
       return start({.queue = attempt.queue, .repeats = number, .returns = attempt.returns});
     }
-    if (!may_have_arrived(event.what)) ++state.attempts_left;  // [ST-19]
+    // [ST-19] Retries limit the copies. An attempt that never left can't have made one.
+    if (!may_have_arrived(event.what)) ++state.attempts_left;
     state.failed_last = number;
     state.failure = event.what;
     note_failure(number - 1, event.what, event.code);
     return next();
   }
 
-  /// [ST-22]
+  /// [ST-22] The time in the client's own queue is not the broker's fault, so the wait starts anew.
   constexpr SendAction handed_over(std::int32_t index) {
     attempts[index].since = now;
     if (state.request.mode != Mode::oneway) return next();
@@ -238,7 +258,7 @@ struct StrictSend {
       note_stale_route(false);
     } else if (connect_failed(what)) {
       note_error(Ending::client_error, kClientConnectFailed, false);
-      state.refresh_now = true;  // [ST-30]
+      state.refresh_now = true;  // [ST-30] the broker may have a new address
     } else if (what == ObservationKind::bad_argument || what == ObservationKind::flow_control) {
       note_error(Ending::client_error, kClientBrokerNotExist, true);
     } else if (what == ObservationKind::no_time) {
@@ -249,7 +269,7 @@ struct StrictSend {
     }
   }
 
-  /// [ST-28]
+  /// [ST-28] A final error is the reason why the send stops, so no later error replaces it.
   constexpr void note_error(Ending ending, std::int32_t code, bool is_final) {
     if (state.is_final) return;
     state.error = ending;
@@ -273,19 +293,24 @@ struct StrictSend {
     if (is_looking_up(state))
       return remaining() < kLeastTime ? fail() : wait(time_to_query_route());
     const Millis until_overdue = state.open > 0 ? newest_open().limit - wait_of(newest_open()) : 0;
-    if (state.open > 0 && until_overdue <= 0 && !state.was_overdue) {  // [ST-30]
+    // [ST-30] A silent broker may have been replaced. One refresh for each send is enough.
+    const bool is_overdue = state.open > 0 && until_overdue <= 0;
+    if (is_overdue && !state.was_overdue) {
       state.was_overdue = true;
       state.refresh_now = true;
     }
     // [ST-18] [ST-19] [ST-28]
     const bool may_start = state.attempts_left > 0 && !state.is_final && remaining() >= kLeastTime;
-    if (state.open > 0 ? remaining() <= 0 : !may_start) return fail();  // [ST-34]
-    if (state.phase != SendPhase::sending && now < state.resume_at)
-      return wait(state.resume_at - now);
+    // [ST-34] An open attempt may be confirmed until the very end.
+    const bool is_hopeless = state.open > 0 ? remaining() <= 0 : !may_start;
+    if (is_hopeless) return fail();
+    const bool is_delayed = state.phase != SendPhase::sending && now < state.resume_at;
+    if (is_delayed) return wait(state.resume_at - now);
     state.phase = SendPhase::sending;
     if (until_overdue > 0) return wait(until_overdue);  // [ST-23]
-    // [ST-24]
-    if (!may_start || (state.request.explicit_queue && state.open > 0)) return wait(remaining());
+    // [ST-24] Users name a queue to keep an order. A late copy could overtake the next message.
+    const bool keeps_order = state.request.explicit_queue && state.open > 0;
+    if (!may_start || keeps_order) return wait(remaining());
     if (state.request.explicit_queue) return selected(state.request.queue, state.attempts);
     return {.kind = SendActionKind::select, .end = {}};
   }
@@ -296,7 +321,7 @@ struct StrictSend {
     return ask_for_route(time_to_query_route());
   }
 
-  /// [ST-31]
+  /// [ST-31] Waits for a fresh route. Half of the time is kept for the attempt.
   constexpr SendAction refresh() {
     state.stale = false;
     state.refresh_at_end = false;  // [ST-30]
@@ -305,7 +330,7 @@ struct StrictSend {
     return ask_for_route(state.resume_at - now);
   }
 
-  /// [ST-32]
+  /// [ST-32] Half of the time is kept for the attempt.
   constexpr SendAction pause() {
     state.phase = SendPhase::pausing;
     state.resume_at = now + min(state.next_pause, remaining() / 2);
@@ -316,9 +341,10 @@ struct StrictSend {
 
   constexpr SendAction start(AttemptState attempt) {
     attempt.since = now;
-    // [ST-21]
+    // [ST-21] Later limits shrink, so that time remains for one more broker.
     attempt.limit = min(state.cap, state.attempts == 0 ? remaining() : 3 * remaining() / 4);
-    if (state.request.mode != Mode::oneway) record_start(attempt);  // [ST-25]
+    // [ST-25] A oneway attempt gets no answer, so it must start no silence.
+    if (state.request.mode != Mode::oneway) record_start(attempt);
     attempts[state.attempts] = attempt;
     ++state.attempts;
     ++state.open;
@@ -341,9 +367,12 @@ struct StrictSend {
 
   /// [ST-16]
   constexpr SendAction finish(Ending ending, std::int32_t code) {
+    // [ST-36] In a deep overload no confirmation comes in time, so a timeout must count, too.
+    const bool is_timed_out = state.open > 0 && ending == Ending::client_error;
     for (std::int32_t i = 0; i < state.attempts; ++i) {
       if (attempts[i].open) close(i, AttemptResult::unanswered);  // [ST-25]
     }
+    if (is_timed_out) table.usual_wait = min(max(state.request.timeout, 0), kMaxCost);
     state.phase = SendPhase::done;
     return {.kind = SendActionKind::finish,
             .refresh = state.refresh_now || state.refresh_at_end,
@@ -364,7 +393,7 @@ struct StrictSend {
   }
 
   /// [ST-23] Another broker may turn out to be much faster at any time.
-  constexpr SendAction select_again_later() { return wait(max(state.cap / 10, kLeastTime)); }
+  constexpr SendAction select_again_later() { return wait(max(patience() / 10, kLeastTime)); }
 
   constexpr SendAction wait(Millis limit) {
     return act(SendActionKind::wait, min(limit, remaining()));
@@ -384,17 +413,19 @@ struct StrictSend {
     attempts[index].open = false;
     --state.open;
     const AttemptState attempt = attempts[index];
+    // One bad message must not count twice against a broker.
     if (result == AttemptResult::rejected && attempt.returns) result = AttemptResult::neutral;
-    // [ST-26]
+    // [ST-26] The answer may have come while the client was held up.
     if (result == AttemptResult::unanswered && attempt.held_up) result = AttemptResult::neutral;
     if (state.request.mode == Mode::oneway) {
+      // Only a failure says anything about the broker, and its start was not recorded.
       if (result == AttemptResult::neutral) return;
       record_start(attempt);
     }
     const BrokerId broker = attempt.queue.broker;
-    // [ST-26]
-    table.items[broker] =
-        record_result(table.items[broker], result, attempt.held_up ? 0 : wait_of(attempt), now);
+    const Millis latency = attempt.held_up ? 0 : wait_of(attempt);  // [ST-26]
+    table.items[broker] = record_result(table.items[broker], result, latency, now);
+    if (is_confirmation(result)) table.usual_wait = min(latency, kMaxCost);  // [ST-36]
   }
 
   constexpr void record_start(const AttemptState& attempt) {
@@ -416,7 +447,7 @@ struct StrictSend {
     return found;
   }
 
-  /// [ST-22] An attempt must be open.
+  /// [ST-22] The open attempt with the shortest wait. An attempt must be open.
   constexpr AttemptState newest_open() const {
     std::int32_t newest = open_attempt(0) - 1;
     for (std::int32_t i = 0; i < state.attempts; ++i) {
@@ -432,6 +463,8 @@ struct StrictSend {
     return elapsed(attempt.since, now);
   }
   constexpr Millis remaining() const { return state.request.timeout - elapsed(state.started, now); }
+  /// [ST-23] The measure of a wait beyond the limit. It shrinks as the timeout comes nearer.
+  constexpr Millis patience() const { return min(state.cap, remaining()); }
   /// [ST-18] The time until less than kLeastTime is left.
   constexpr Millis time_to_query_route() const { return remaining() - kLeastTime + 1; }
 };

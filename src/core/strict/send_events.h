@@ -1,5 +1,5 @@
-// The events of a send loop, and the parts of its actions. Spec: spec/strict/send.md,
-// spec/releases/send-loop.md.
+// The events of a send loop, and the parts of its actions.
+// Spec: spec/strict/send.md, spec/releases/send-loop.md.
 //
 // The send loop does no I/O: it receives events and returns actions, and its caller carries them
 // out. The caller also numbers the brokers, and keeps the queue list, the cursor and the marks of

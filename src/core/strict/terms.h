@@ -1,5 +1,5 @@
-// The words that the rule and its events share: modes, route queries and observations. Spec:
-// spec/vocabulary.md.
+// The words that the rule and its events share: modes, route queries and observations.
+// Spec: spec/vocabulary.md.
 #pragma once
 
 #include "../endings.h"

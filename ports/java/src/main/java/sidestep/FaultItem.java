@@ -16,13 +16,15 @@ final class FaultItem {
     }
 
     static final long NEVER = -1;
-    private static final long PENALTY = 500, MAX_COST = 1_000_000, BUSY_MEMORY = 10_000,
-                              MAX_ISOLATION = 30_000, REFUSED_ISOLATION = 2000;
+    static final long MAX_COST = 1_000_000;
+    private static final long PENALTY = 500, BUSY_MEMORY = 10_000, MAX_ISOLATION = 30_000,
+                              REFUSED_ISOLATION = 2000;
+    private static final int MOST_DECLINES = 8;
 
     Result last;
     long attemptedAt = NEVER, silentSince = NEVER;
     private long busyAt = NEVER, latest, cost, selections;
-    private boolean declines;
+    private int declines;
 
     static long span(long from, long to) {
         return Math.max(0, to - from);
@@ -40,7 +42,10 @@ final class FaultItem {
         long latency = Math.min(wait, MAX_COST), silence = silence(now);
         if (result == Result.UNANSWERED && silence < latency) return; // [ST-5]
         silentSince = NEVER;
-        if (result == Result.DECLINED) declines = true;
+        if (result == Result.DECLINED) {
+            declines = Math.min(declines + 1, MOST_DECLINES);
+            if (declines == MOST_DECLINES) result = Result.REFUSED;
+        }
         if (result == Result.DECLINED || result == Result.NEUTRAL) return;
         last = result == Result.REJECTED && (last == Result.REJECTED || failing()) ? Result.FAILED
                                                                                    : result;
@@ -49,7 +54,7 @@ final class FaultItem {
             long before = latest;
             latest = latency + (last == Result.UNSAFE ? PENALTY : 0);
             cost = Math.min(before, latest);
-            declines = false;
+            declines = 0;
         } else if (last == Result.UNANSWERED) {
             latest = Math.max(latest, silence);
             cost = Math.max(cost, silence);
@@ -75,6 +80,21 @@ final class FaultItem {
         return last == Result.FAILED || last == Result.REFUSED || last == Result.UNREACHED;
     }
 
+    private boolean failingOrBusy() {
+        return failing() || last == Result.BUSY;
+    }
+
+    /** [ST-7] */
+    boolean wasBusy(long now) {
+        return busyAt != NEVER && span(busyAt, now) < BUSY_MEMORY;
+    }
+
+    /** Whether the broker has room, and stores messages at its usual speed [ST-7]. */
+    boolean steady(long tolerance, long now) {
+        boolean stores = confirmed() && declines == 0 && !wasBusy(now);
+        return stores && silence(now) <= 2 * latest + tolerance;
+    }
+
     private long silence(long now) {
         return silentSince == NEVER ? 0 : Math.min(span(silentSince, now), MAX_COST);
     }
@@ -89,15 +109,14 @@ final class FaultItem {
 
     /** The cost with which this broker is a standard for the others, or Long.MAX_VALUE [ST-7]. */
     long standard(long now) {
-        if (failing() || declines) return Long.MAX_VALUE;
-        return Math.max(expectedCost(now),
-                busyAt != NEVER && span(busyAt, now) < BUSY_MEMORY ? PENALTY : 0);
+        if (failingOrBusy() || declines > 0) return Long.MAX_VALUE;
+        return Math.max(expectedCost(now), wasBusy(now) ? PENALTY : 0);
     }
 
     /** [ST-9, ST-10] */
     boolean isolated(long threshold, long now, long selectionCount) {
         if (threshold == Rule.NO_THRESHOLD) return false;
-        long c = currentCost(now) + (failing() ? threshold : 0);
+        long c = currentCost(now) + (failingOrBusy() ? threshold : 0);
         long longest =
                 last == Result.REFUSED && silentSince == NEVER ? REFUSED_ISOLATION : MAX_ISOLATION;
         long duration = Math.min(Math.max(0, c * (c - threshold) / threshold), longest);
@@ -107,9 +126,11 @@ final class FaultItem {
 
     /** Whether a second attempt at this broker is better than waiting for the first one [ST-23]. */
     boolean muchFaster(long wait, long patience, long tolerance, long now) {
-        if (last != null && wait > 2 * expectedCost(now) + tolerance) return true;
-        boolean unknown = !confirmed() && silentSince == NEVER
-                && (attemptedAt == NEVER || span(attemptedAt, now) >= wait);
-        return unknown && wait / 3 >= patience;
+        long age = attemptedAt == NEVER ? Long.MAX_VALUE : span(attemptedAt, now);
+        boolean quick = last != null && wait > 2 * expectedCost(now) + tolerance;
+        boolean late = wait / 3 >= patience;
+        if (!late) return quick && age < 2 * wait && !wasBusy(now);
+        boolean unknown = !confirmed() && silentSince == NEVER && age >= wait;
+        return quick || unknown;
     }
 }

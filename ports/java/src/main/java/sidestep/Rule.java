@@ -12,7 +12,7 @@ import java.util.function.IntSupplier;
  * Spec: spec/strict/selection.md.
  */
 final class Rule {
-    static final int EDITION = 5;
+    static final int EDITION = 6;
     static final long NO_THRESHOLD = Long.MAX_VALUE;
     private static final FaultItem UNKNOWN = new FaultItem();
 
@@ -25,6 +25,8 @@ final class Rule {
     final Map<String, FaultItem> items = new HashMap<>();
     final Map<String, Topic> topics = new HashMap<>();
     long tolerance = 25, selections;
+    /** How long the latest confirmation took, at any broker, in ms [ST-36]. */
+    long usualWait;
     private final IntSupplier random;
 
     Rule(IntSupplier random) {
@@ -65,7 +67,12 @@ final class Rule {
     /** [ST-7] */
     long threshold(Topic topic, long now) {
         long best = Long.MAX_VALUE;
-        for (String broker : topic.brokers) best = Math.min(best, known(broker).standard(now));
+        boolean oneIsSteady = false;
+        for (String broker : topic.brokers) oneIsSteady |= known(broker).steady(tolerance, now);
+        for (String broker : topic.brokers) {
+            FaultItem item = known(broker);
+            if (!oneIsSteady || !item.wasBusy(now)) best = Math.min(best, item.standard(now));
+        }
         return best == Long.MAX_VALUE ? NO_THRESHOLD : 2 * best + tolerance;
     }
 

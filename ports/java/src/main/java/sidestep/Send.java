@@ -42,7 +42,7 @@ final class Send {
 
     private final Rule rule;
     private final Topic topic;
-    private final boolean oneway, retryNotOk;
+    private final boolean oneway, retryNotOk, mayPause;
     private final long timeout, cap, allowed;
     private final Set<String> refused = new HashSet<>();
     private long now, due, resumeAt, pause = FIRST_PAUSE;
@@ -59,6 +59,7 @@ final class Send {
         this.oneway = oneway;
         this.retryNotOk = retryNotOk;
         this.timeout = timeout;
+        mayPause = retries > 0; // [ST-32]
         end = start + timeout; // [ST-18]
         allowed = oneway ? 1 : 1L + Math.max(0, retries); // [ST-19]
         cap = Math.max(MIN_TIME, userCap > 0 ? userCap : timeout / allowed); // [ST-20]
@@ -140,7 +141,11 @@ final class Send {
         if (oneway && result == Result.NEUTRAL) return;
         FaultItem item = rule.item(attempt.place.broker);
         if (oneway) item.start(attempt.start, rule.selections);
-        item.record(result, attempt.heldUp ? 0 : span(attempt.start, now), now);
+        long latency = attempt.heldUp ? 0 : span(attempt.start, now);
+        item.record(result, latency, now);
+        // [ST-36]
+        if (result == Result.STORED || result == Result.UNSAFE)
+            rule.usualWait = Math.min(latency, FaultItem.MAX_COST);
     }
 
     private void noteError(Attempt attempt, Seen seen, int code) {
@@ -191,11 +196,8 @@ final class Send {
         Rule.Choice choice = rule.select(topic, tried, excluded, now);
         if (choice == null && stale) return freshRoute();
         if (choice == null && newest == null) return fail();
-        if (choice == null
-                || newest != null
-                        && !rule.known(choice.place.broker)
-                                    .muchFaster(wait, Math.min(cap, left()), rule.tolerance, now)) {
-            return waitFor(Math.max(MIN_TIME, cap / 10)); // [ST-23]
+        if (choice == null || newest != null && !worthACopy(choice.place.broker, wait)) {
+            return waitFor(Math.max(MIN_TIME, Math.min(cap, left()) / 10)); // [ST-23]
         }
         int previous = tried.lastIndexOf(choice.place.broker);
         boolean again = previous >= 0 && attempts.get(previous) == failedLast;
@@ -203,9 +205,15 @@ final class Send {
             return freshRoute();
         if (previous >= attemptsBeforePause
                 && (again ? !closedLast : failedLast != null && !failedLast.counts))
-            return pause();
+            return mayPause ? pause() : fail();
         rule.use(topic, choice);
         return attempt(choice.place, null);
+    }
+
+    /** [ST-23] */
+    private boolean worthACopy(String broker, long wait) {
+        if (wait <= 2 * rule.usualWait + rule.tolerance) return false;
+        return rule.known(broker).muchFaster(wait, Math.min(cap, left()), rule.tolerance, now);
     }
 
     private long left() {
@@ -295,7 +303,11 @@ final class Send {
 
     private Action finish(Kind ending, int code) {
         for (Attempt attempt : attempts) {
-            if (attempt.open) close(attempt, Result.UNANSWERED); // [ST-25]
+            if (!attempt.open) continue;
+            close(attempt, Result.UNANSWERED); // [ST-25]
+            // [ST-36]
+            if (ending == Kind.CLIENT_ERROR && status == null)
+                rule.usualWait = Math.min(timeout, FaultItem.MAX_COST);
         }
         refresh |= refreshAtEnd;
         Action action = act(status != null ? Kind.ANSWERED : ending, 0); // [ST-27]
