@@ -173,9 +173,19 @@ Outcome select_again_later(World& world, Send& send) {
 
 // ---- The steps after an event ----
 
-/// [ST-23] `wait`: that of the newest open attempt.
+/// [ST-23]
+bool hangs(const World& world, const Send& send, const StrictAttempt& attempt) {
+  const auto index = static_cast<std::size_t>(&attempt - send.strict.attempts.data());
+  const std::string& broker = send.brokers[index];
+  const std::optional<Result> last = strict_item(world, broker).last;
+  if (last == Result::stored || last == Result::unsafe) return false;
+  return expected_cost(world, broker) >= 2 * std::min(cap_of(send.begin), left(world, send));
+}
+
+/// [ST-23] `open`: the newest open attempt.
 bool is_much_faster(const World& world, const Send& send, const std::string& broker,
-                    std::int64_t wait) {
+                    const StrictAttempt& open) {
+  const std::int64_t wait = wait_of(world, open);
   const StrictItem item = strict_item(world, broker);
   if (wait <= 2 * world.usual_wait + world.settings.tolerance) return false;
   const auto was_attempted_within = [&](std::int64_t span) {
@@ -184,7 +194,8 @@ bool is_much_faster(const World& world, const Send& send, const std::string& bro
   const bool was_quick =
       item.last && wait > 2 * expected_cost(world, broker) + world.settings.tolerance;
   const bool is_late = wait >= 3 * cap_of(send.begin) || wait >= 3 * left(world, send);
-  if (!is_late) return was_quick && was_attempted_within(2 * wait) && !was_busy(world, broker);
+  const bool is_spared = was_busy(world, broker) && !hangs(world, send, open);
+  if (!is_late) return was_quick && was_attempted_within(2 * wait) && !is_spared;
   const bool is_known = item.last == Result::stored || item.last == Result::unsafe ||
                         item.silent_since || was_attempted_within(wait);
   return was_quick || !is_known;
@@ -221,7 +232,7 @@ Outcome select_and_attempt(World& world, Send& send) {
     if (open != nullptr) return select_again_later(world, send);
     return fail(world, send);
   }
-  if (open != nullptr && !is_much_faster(world, send, choice->broker, wait_of(world, *open)))
+  if (open != nullptr && !is_much_faster(world, send, choice->broker, *open))
     return select_again_later(world, send);
   if (const auto delay =
           delay_before_attempt(world, send, last_attempt_at(send.brokers, choice->broker)))

@@ -62,9 +62,9 @@ Definition first_has_waited m := let s := send_at m in let first := attempts s 0
   count (log s) = 1 -> is_open first = true -> Z.min (cap_of (request s)) (time_at_start first) <= passed_since (since first) (now m).
 Definition after_wait m := if has_untried_broker m then send_at m else note WaitsWithAllTried (send_at m).
 
-Lemma much_faster_safe count item wait patience time tolerance :
+Lemma much_faster_safe count item hangs wait patience time tolerance :
   in_range count item -> is_time time -> is_time wait -> - time_end < patience < time_end -> 1 <= tolerance <= 1000000 ->
-    gives (is_much_faster item wait patience time tolerance) (fun _ => True).
+    gives (is_much_faster item hangs wait patience time tolerance) (fun _ => True).
 Proof. unfold in_range. intros. pose proof (silent_for_range (FaultItem.silent_since item) time). enter. now execute. Qed.
 (* A quick broker is much faster if the news is fresh or the wait is late. A new broker is if the wait is late. *)
 Definition seems_much_faster item wait patience time tolerance :=
@@ -75,11 +75,18 @@ Definition seems_much_faster item wait patience time tolerance :=
   FaultItem.last item = R.none /\ FaultItem.attempted_at item = -1 /\ FaultItem.silent_since item = -1 /\
     3 * patience <= wait.
 #[global] Arguments seems_much_faster item wait patience time tolerance /.
-Lemma much_faster_value item wait patience time tolerance :
+Lemma much_faster_value item hangs wait patience time tolerance :
   seems_much_faster item wait patience time tolerance ->
-  value (is_much_faster item wait patience time tolerance) = true.
+  value (is_much_faster item hangs wait patience time tolerance) = true.
 Proof. cbn -[is_much_faster]. intros. unfold is_much_faster. cbn. repeat (by_cases; simplify); lia. Qed.
 #[global] Arguments is_much_faster : simpl never.
+
+(* No proved property depends on whether a broker seems to hang, so safety is enough. *)
+Lemma seems_to_hang_safe count item patience time :
+  in_range count item -> is_time time -> - time_end < patience < time_end ->
+  gives (seems_to_hang item patience time) (fun _ => True).
+Proof. unfold in_range. intros. pose proof (silent_for_range (FaultItem.silent_since item) time). enter. now execute. Qed.
+#[global] Arguments seems_to_hang : simpl never.
 
 Section AtAMoment.
 Context {brokers_ room : Z}.
@@ -332,13 +339,19 @@ Lemma worth_a_copy_spec m this broker :
 Proof.
   intros [_ Limits] (Tracks & Records & _ & _ & Ready) Broker Some.
   destruct (newest_is m this Tracks) as (Safe & i & [?|(I & Opened & Since & SinceTime & _)]); [lia|].
+  assert (Waiting : 0 <= Queue.broker (A.queue (value (StrictSend_newest_open this))) < brokers_).
+  { destruct (newest_open_spec _ _ Tracks Some) as (_ & j & Newest). pose proof Tracks as (_ & _ & _ & _ & _ & _ & _ & _ & _ & Same).
+    assert (0 <= j < count (log (send_at m)) /\ value (StrictSend_newest_open this) = get (StrictSend.attempts this) j)
+      as [J ->] by (split; apply Newest).
+    destruct (Same j J) as (-> & Rest). apply Rest. }
   specialize (Safe Some). open_send Tracks. clear Attempts SomeOpen. open_records Records.
   destruct Table as (Size & Tolerance & _ & (_ & Usual) & Items). destruct (Items broker) as [Range _].
   cbn in Ready, Limits. enter. set (x := value (StrictSend_newest_open _)) in *. clearbody x.
-  execute; [eapply much_faster_safe; [exact Range|simplify; lia..]|].
+  execute; [eapply seems_to_hang_safe; [apply Items|simplify; lia..]
+           |eapply much_faster_safe; [exact Range|simplify; lia..]|].
   exists i. cbv zeta. rewrite <- Since. do 3 (split; [assumption|]).
   intros [Short|Slow]%andb_false_iff; [left; cbn; clear - Short Usual Tolerance; lia|right].
-  intros Faster%much_faster_value. revert Slow Faster. simplify. rewrite Tolerance, Cap. congruence.
+  intros Faster. revert Slow. simplify. rewrite Tolerance, Cap. now rewrite much_faster_value.
 Qed.
 #[global] Arguments StrictSend_is_worth_a_copy : simpl never.
 

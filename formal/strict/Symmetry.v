@@ -102,10 +102,13 @@ Lemma same_isolated i t now count : has_times i ->
   value (is_isolated (moved_item i) t (Now.make (now + later) count)) = value (is_isolated i t (Now.make now count)).
 Proof. intros Times. unfold is_isolated. cbn [value need bind ret Now.time]. rewrite (same_isolation _ _ _ Times). destruct Times. simplify.
 unfold moved_time. arithmetic. Qed.
-Lemma same_faster i wait patience now tolerance : has_times i ->
-  value (is_much_faster (moved_item i) wait patience (now + later) tolerance) = value (is_much_faster i wait patience now tolerance).
+Lemma same_hanging i patience now : has_times i ->
+  value (seems_to_hang (moved_item i) patience (now + later)) = value (seems_to_hang i patience now).
+Proof. both_items seems_to_hang. Qed.
+Lemma same_faster i hangs wait patience now tolerance : has_times i ->
+  value (is_much_faster (moved_item i) hangs wait patience (now + later) tolerance) = value (is_much_faster i hangs wait patience now tolerance).
 Proof. both_items is_much_faster. Qed.
-Arguments moved_item : simpl never. Arguments is_much_faster : simpl never.
+Arguments moved_item : simpl never. Arguments is_much_faster : simpl never. Arguments seems_to_hang : simpl never.
 
 Definition tables_alike (items items' : Z -> FaultItem.t) := forall b, items_alike (items b) (items' (rename b)).
 Lemma update_renamed {A} (f : Z -> A) key a b : update f (rename key) a (rename b) = if b =? key then a else f (rename b).
@@ -219,7 +222,7 @@ Qed.
 
 Lemma newest_alike this this' : alike true this this' ->
   both (StrictSend_newest_open this) (StrictSend_newest_open this') (fun x x' => A.since x' = A.since x + later /\ A.limit x' = A.limit x /\
-    0 <= A.since x).
+    0 <= A.since x /\ A.queue x' = moved_queue rename (A.queue x)).
 Proof.
   intros Alike. destruct (open_attempt_alike _ _ _ 0 Alike) as [Same Below]. enter_both. rewrite Same. clear Same. open_both Alike.
   cbn in Below. side_by_side.
@@ -282,10 +285,11 @@ Lemma worth_a_copy_alike this this' broker : alike true this this' ->
   both (StrictSend_is_worth_a_copy this broker) (StrictSend_is_worth_a_copy this' (rename broker))
        (fun is_worth is_worth' => is_worth' = is_worth).
 Proof.
-  intros Alike [[Safe _] _]. destruct (newest_alike _ _ Alike Safe) as (Since & _). clear Safe.
-  unfold StrictSend_is_worth_a_copy. revert Since.
-  generalize (value (StrictSend_newest_open this)), (value (StrictSend_newest_open this')). intros x x' Since.
-  open_both Alike. translate. rewrite Since, !same_span, same_faster; [reflexivity|apply Tables].
+  intros Alike [Safe _]. destruct (newest_alike _ _ Alike Safe) as (Since & _ & _ & Queue). clear Safe.
+  unfold StrictSend_is_worth_a_copy. revert Since Queue.
+  generalize (value (StrictSend_newest_open this)), (value (StrictSend_newest_open this')). intros x x' Since Queue.
+  open_both Alike. simplify. rewrite Queue. translate.
+  rewrite Since, !same_span, same_hanging, same_faster; [reflexivity|apply Tables..].
 Qed.
 
 Lemma selected_alike this this' queue tried : alike true this this' ->

@@ -287,7 +287,7 @@ class Send:
             last_attempt = max(
                 (number for number, name in enumerate(self.tried, 1) if name == broker), default=0
             )
-        if newest is not None and not self.much_faster(broker, self.waited(newest)):
+        if newest is not None and not self.much_faster(broker, newest):
             return self.select_later()
         failed_last = self.failed is not None and self.failed.number == last_attempt
         last_chance = (
@@ -310,15 +310,18 @@ class Send:
             returns=last_attempt > 0,
         )
 
-    def much_faster(self, broker, waited):  # [ST-23]
-        table, now = self.port.table, self.port.now
+    def much_faster(self, broker, newest):  # [ST-23]
+        table, now, waited = self.port.table, self.port.now, self.waited(newest)
         if waited <= table.acceptable(table.usual_wait):
             return False
         item = table.item(broker)
         age = math.inf if item.attempted_at is None else now - item.attempted_at
         quick = item.last is not None and waited > table.acceptable(item.expected_cost(now))
-        if waited < 3 * min(self.cap, self.remaining()):
-            return quick and age < 2 * waited and not item.was_busy(now)
+        patience = min(self.cap, self.remaining())
+        if waited < 3 * patience:
+            other = table.item(newest.broker)
+            other_hangs = not other.has_stored() and other.expected_cost(now) >= 2 * patience
+            return quick and age < 2 * waited and (other_hangs or not item.was_busy(now))
         known = item.has_stored() or item.silent_since is not None or age < waited
         return quick or not known
 

@@ -246,6 +246,22 @@ void copies_under_load(std::vector<Draft>& all) {
   add("copy at a broker that was busy", "a broker that was busy gets a copy only late",
       {{observed("b", 9990, ObservationKind::broker_error, core::kSystemBusy), answered("b", 9995)},
        copies_after(2250)});
+  for (const Millis silence : {1999, 2000}) {
+    const Steps b_was_busy = {observed("b", 9990, ObservationKind::broker_error, core::kSystemBusy),
+                              answered("b", 9995)};
+    const core::Outcome action = silence == 2000 ? attempt("b", 0, 1000, 2) : waiting(100);
+    add("copy beside a broker with a cost of " + std::to_string(silence),
+        "a broker that was busy gets an early copy if the other one has been silent for two caps",
+        {{begun(), observed("a", 10000, ObservationKind::closed_reused),
+          observed("a", 10000 - silence, ObservationKind::silent)},
+         b_was_busy,
+         {clock(11000), {timer(), refreshing(action)}}});
+    add("copy beside a broker that stored after " + std::to_string(silence),
+        "a broker whose last result is stored does not hang",
+        {{begun(), answered("a", 10000 - silence)},
+         b_was_busy,
+         {clock(11000), {timer(), refreshing(waiting(100))}}});
+  }
   const Steps quick_b = {clock(10000), answered("b", 9995)};
   const Event elsewhere{to_queue(Mode::sync, "c", 0)};
   for (const std::int32_t status : {core::kSuccess, core::kSlaveNotAvailable}) {

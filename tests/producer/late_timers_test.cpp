@@ -17,7 +17,8 @@ SendResult send_with_late_timer(Millis delay) {
   sim.environment.set_random_numbers({0});
   sim.start();
   sim.warm_up();
-  sim.environment.run_for(1500);  // all sends share one timer, which the first sends have set
+  // All sends share one timer, which the first sends have set. Their news must stay fresh [ST-23].
+  sim.environment.run_for(1050);
   sim.environment.delay_timers([](Millis span) { return span == 1000 ? 100 : 0; });
   sim.broker(0).react(
       [delay](const protocol::Command&) { return test_cluster::Reaction{.delay = delay}; });

@@ -21,7 +21,7 @@ TEST(Deadline, CoversRouteQueryConnectingAndAllAttempts) {
   sim.environment.inject([](IoStep step, std::size_t, const Address& peer) {
     const bool stuck = step == IoStep::connect && peer.host == "host-a";
     return stuck                                              ? IoFault{IoFault::Kind::silence}
-           : step == IoStep::connect && peer.host == "host-b" ? IoFault{IoFault::Kind::late, 400}
+           : step == IoStep::connect && peer.host == "host-b" ? IoFault{IoFault::Kind::late, 500}
                                                               : IoFault{};
   });
   for (std::size_t i = 1; i < 3; ++i) sim.broker(i).freeze(true);
@@ -34,12 +34,12 @@ TEST(Deadline, CoversRouteQueryConnectingAndAllAttempts) {
   EXPECT_EQ(result.time.looking_up, 700);
   EXPECT_EQ(result.attempts[0].what, core::ObservationKind::silent)
       << "connecting took the attempt's whole time";
-  EXPECT_EQ(result.attempts[1].connected, 2500 + 400)
+  EXPECT_EQ(result.attempts[1].connected, 2467 + 500)
       << "an unknown broker is tried after three times the remaining time [ST-23]";
-  EXPECT_EQ(result.attempts[2].started, 2500 + 375)
-      << "three quarters of the remaining time [ST-21]";
-  EXPECT_EQ(result.time.connecting, 2300 + 400);
-  EXPECT_EQ(result.time.in_flight, 100 + 125);
+  EXPECT_EQ(result.attempts[2].started, 2467 + 399 + 13)
+      << "three quarters of the remaining time [ST-21], and a tenth of the rest [ST-23]";
+  EXPECT_EQ(result.time.connecting, 2300 + 500);
+  EXPECT_EQ(result.time.in_flight, 33 + 121);
 }
 
 TEST(Deadline, Report_4839_TimeOnABusyThreadCounts) {

@@ -62,7 +62,9 @@ TEST(Routes, PollsAKnownTopicEveryThirtySeconds) {
 // [PR-15]
 TEST(Routes, RefreshesEarlyAtMostOnceASecond) {
   SimCluster sim;
-  sim.broker(0).react([](const protocol::Command&) {
+  // A broker that declines 8 messages in a row would be isolated, and get no more of them [ST-4].
+  sim.broker(0).react([count = 0](const protocol::Command&) mutable {
+    if (++count % 7 == 0) return Reaction{};
     return Reaction{.kind = Reaction::Kind::refuse, .code = kNoPermission};
   });
   sim.start();

@@ -56,10 +56,16 @@ constexpr Millis strict_cap(Mode mode, std::int32_t retries, Millis cap, Millis 
   return max(cap > 0 ? cap : timeout / strict_attempts(mode, retries), kLeastTime);
 }
 
+/// [ST-23] Whether the broker is not merely slow: it has stopped storing, and has long been silent.
+constexpr bool seems_to_hang(const FaultItem& item, Millis patience, Millis now) {
+  return !is_confirmation(item.last) && expected_cost(item, now) >= 2 * patience;
+}
+
 /// [ST-23] Whether a send may try this broker beside an attempt that has waited for `wait` ms.
-/// `patience`: the cap or the remaining time.
-constexpr bool is_much_faster(const FaultItem& item, Millis wait, Millis patience, Millis now,
-                              Millis tolerance) {
+/// `patience`: the cap or the remaining time. `other_hangs`: seems_to_hang() for that attempt's
+/// broker.
+constexpr bool is_much_faster(const FaultItem& item, bool other_hangs, Millis wait, Millis patience,
+                              Millis now, Millis tolerance) {
   const bool is_late = wait >= 3 * patience;
   const bool was_attempted = item.attempted_at != kNever;
   const bool was_asked_meanwhile = was_attempted && now - item.attempted_at < wait;
@@ -69,8 +75,10 @@ constexpr bool is_much_faster(const FaultItem& item, Millis wait, Millis patienc
   if (is_unknown && is_late) return true;
   // Old news may date from before an overload, and a copy would make the overload worse.
   const bool is_news_fresh = was_attempted && now - item.attempted_at < 2 * wait;
-  const bool has_room = is_news_fresh && !was_busy(item, now);
-  if (!has_room && !is_late) return false;
+  // A broker that was busy needs its room for messages that no other broker is storing.
+  const bool may_take_copy = other_hangs || !was_busy(item, now);
+  const bool may_be_early = is_news_fresh && may_take_copy;
+  if (!may_be_early && !is_late) return false;
   return item.last != AttemptResult::none &&
          wait > much_more_than(expected_cost(item, now), tolerance);
 }

@@ -193,11 +193,13 @@ struct StrictSend {
 
   /// [ST-23] Whether the send tries this broker beside its open attempts. Each may store a copy.
   constexpr bool is_worth_a_copy(BrokerId broker) const {
-    const Millis waited = wait_of(newest_open());
+    const AttemptState newest = newest_open();
+    const Millis waited = wait_of(newest);
+    const bool hangs = seems_to_hang(table.items[newest.queue.broker], patience(), now);
     // If all attempts of the producer take long, the cluster is overloaded. Copies would feed that.
     const bool is_unusual = waited > much_more_than(table.usual_wait, table.tolerance);
     return is_unusual &&
-           is_much_faster(table.items[broker], waited, patience(), now, table.tolerance);
+           is_much_faster(table.items[broker], hangs, waited, patience(), now, table.tolerance);
   }
 
   constexpr SendAction none_selected() {

@@ -125,11 +125,12 @@ final class FaultItem {
     }
 
     /** Whether a second attempt at this broker is better than waiting for the first one [ST-23]. */
-    boolean muchFaster(long wait, long patience, long tolerance, long now) {
+    boolean muchFaster(FaultItem other, long wait, long patience, long tolerance, long now) {
         long age = attemptedAt == NEVER ? Long.MAX_VALUE : span(attemptedAt, now);
         boolean quick = last != null && wait > 2 * expectedCost(now) + tolerance;
         boolean late = wait / 3 >= patience;
-        if (!late) return quick && age < 2 * wait && !wasBusy(now);
+        boolean otherHangs = !other.confirmed() && other.expectedCost(now) >= 2 * patience;
+        if (!late) return quick && age < 2 * wait && (otherHangs || !wasBusy(now));
         boolean unknown = !confirmed() && silentSince == NEVER && age >= wait;
         return quick || unknown;
     }

@@ -196,7 +196,7 @@ final class Send {
         Rule.Choice choice = rule.select(topic, tried, excluded, now);
         if (choice == null && stale) return freshRoute();
         if (choice == null && newest == null) return fail();
-        if (choice == null || newest != null && !worthACopy(choice.place.broker, wait)) {
+        if (choice == null || newest != null && !worthACopy(choice.place.broker, newest)) {
             return waitFor(Math.max(MIN_TIME, Math.min(cap, left()) / 10)); // [ST-23]
         }
         int previous = tried.lastIndexOf(choice.place.broker);
@@ -211,9 +211,11 @@ final class Send {
     }
 
     /** [ST-23] */
-    private boolean worthACopy(String broker, long wait) {
+    private boolean worthACopy(String broker, Attempt newest) {
+        long wait = span(newest.start, now);
         if (wait <= 2 * rule.usualWait + rule.tolerance) return false;
-        return rule.known(broker).muchFaster(wait, Math.min(cap, left()), rule.tolerance, now);
+        return rule.known(broker).muchFaster(
+                rule.known(newest.place.broker), wait, Math.min(cap, left()), rule.tolerance, now);
     }
 
     private long left() {
