@@ -39,15 +39,15 @@ const CaseCounts kPinned = {
     {"not played: a hand-over is repeated", 12},
     {"not played: a oneway message gets no answer", 4},
     {"not played: a producer begins no such send", 6},
-    {"not played: a producer never reports this observation", 85},
+    {"not played: a producer never reports this observation", 86},
     {"not played: a request is handed over, and then fails to be sent", 59},
-    {"not played: a timer comes before the rule needs it", 6},
+    {"not played: a timer comes before the rule needs it", 8},
     {"not played: several sends at a time", 2},
-    {"not played: the clock goes backwards", 10},
+    {"not played: the clock goes backwards", 20},
     {"not played: the code of an answer does not fit its kind", 3},
     {"not played: the producer refuses the route before the rule gets it", 1},
     {"not played: the scripted name server always answers", 22},
-    {"played", 501},
+    {"played", 508},
 };
 
 TEST(Vectors, HoldForTheRealProducer) {
