@@ -244,7 +244,8 @@ void copies_under_load(std::vector<Draft>& all) {
   add("good news from the time 0", "an attempt at the time 0 is news like any other",
       {{clock(5), answered("b", 0)}, copies_after(1501, 1500)});
   add("copy at a broker that was busy", "a broker that was busy gets a copy only late",
-      {{observed("b", 9990, ObservationKind::broker_error, core::kSystemBusy), answered("b", 9995), answered("a", 9995)},
+      {{observed("b", 9990, ObservationKind::broker_error, core::kSystemBusy), answered("b", 9995),
+        answered("a", 9995)},
        copies_after(2250)});
   for (const Millis silence : {1999, 2000}) {
     const Steps b_was_busy = {observed("b", 9990, ObservationKind::broker_error, core::kSystemBusy),
