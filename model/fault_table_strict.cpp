@@ -3,7 +3,7 @@
 
 #include "model/codes.h"
 #include "model/names.h"
-#include "model/world.h"
+#include "model/producer_state.h"
 
 namespace sidestep::model {
 
@@ -19,28 +19,28 @@ constexpr std::int64_t kLongestIsolation = 30000;     // [ST-9]
 constexpr std::int64_t kLongestAfterRefusal = 2000;   // [ST-9]
 constexpr std::int64_t kDurationPerSelection = 1000;  // [ST-10]
 
-std::int64_t silence(const World& world, const StrictItem& item) {
-  return item.silent_since ? std::min(world.since(*item.silent_since), kLongestSpan) : 0;
+std::int64_t silence(const ProducerState& producer, const StrictItem& item) {
+  return item.silent_since ? std::min(producer.since(*item.silent_since), kLongestSpan) : 0;
 }
 
-bool is_failing_or_busy(const World& world, const std::string& broker) {
-  return is_failing(world, broker) || strict_item(world, broker).last == Result::busy;
+bool is_failing_or_busy(const ProducerState& producer, const std::string& broker) {
+  return is_failing(producer, broker) || strict_item(producer, broker).last == Result::busy;
 }
 
 /// [ST-7]
-bool is_steady(const World& world, const std::string& broker) {
-  const StrictItem item = strict_item(world, broker);
+bool is_steady(const ProducerState& producer, const std::string& broker) {
+  const StrictItem item = strict_item(producer, broker);
   if (item.last != Result::stored && item.last != Result::unsafe) return false;
-  if (item.declines > 0 || was_busy(world, broker)) return false;
-  return silence(world, item) <= 2 * item.latest + world.settings.tolerance;
+  if (item.declines > 0 || was_busy(producer, broker)) return false;
+  return silence(producer, item) <= 2 * item.latest + producer.settings.tolerance;
 }
 
 /// [ST-9]
-std::int64_t duration_of_isolation(const World& world, const std::string& broker,
+std::int64_t duration_of_isolation(const ProducerState& producer, const std::string& broker,
                                    std::int64_t threshold) {
-  const StrictItem item = strict_item(world, broker);
+  const StrictItem item = strict_item(producer, broker);
   const std::int64_t cost =
-      current_cost(world, broker) + (is_failing_or_busy(world, broker) ? threshold : 0);
+      current_cost(producer, broker) + (is_failing_or_busy(producer, broker) ? threshold : 0);
   const bool only_refused = item.last == Result::refused && !item.silent_since;
   return std::clamp<std::int64_t>(cost * (cost - threshold) / threshold, 0,
                                   only_refused ? kLongestAfterRefusal : kLongestIsolation);
@@ -50,8 +50,8 @@ std::int64_t duration_of_isolation(const World& world, const std::string& broker
 
 // ---- What the producer remembers ----
 
-StrictItem strict_item(const World& world, const std::string& broker) {
-  return world.strict_items.contains(broker) ? world.strict_items.at(broker) : StrictItem{};
+StrictItem strict_item(const ProducerState& producer, const std::string& broker) {
+  return producer.strict_items.contains(broker) ? producer.strict_items.at(broker) : StrictItem{};
 }
 
 /// [ST-2]
@@ -76,22 +76,24 @@ Result result_of(ObservationKind what, std::int32_t code) {
 }
 
 /// [ST-3]
-void record_start(World& world, const std::string& broker, std::int64_t started) {
-  StrictItem& item = world.strict_items[broker];
+void record_start(ProducerState& producer, const std::string& broker, std::int64_t started) {
+  StrictItem& item = producer.strict_items[broker];
   item.attempted_at = std::max(item.attempted_at.value_or(started), started);
-  item.selections = world.selections;
+  item.selections = producer.selections;
   if (!item.silent_since) item.silent_since = started;
 }
 
 /// [ST-4]
-void record_result(World& world, const std::string& broker, Result result, std::int64_t latency) {
-  StrictItem& item = world.strict_items[broker];
+void record_result(ProducerState& producer, const std::string& broker, Result result,
+                   std::int64_t latency) {
+  StrictItem& item = producer.strict_items[broker];
   latency = std::min(latency, kLongestSpan);
-  const std::int64_t ended_silence = silence(world, item);
+  const std::int64_t ended_silence = silence(producer, item);
   // [ST-5]
   if (result == Result::unanswered && ended_silence < latency) return;
   item.silent_since.reset();
-  if (result == Result::rejected && (item.last == Result::rejected || is_failing(world, broker))) {
+  if (result == Result::rejected &&
+      (item.last == Result::rejected || is_failing(producer, broker))) {
     result = Result::failed;
   }
   if (result == Result::declined) {
@@ -119,79 +121,82 @@ void record_result(World& world, const std::string& broker, Result result, std::
     case Result::neutral: return;
   }
   item.last = result;
-  if (result == Result::busy) item.busy_at = world.now;
+  if (result == Result::busy) item.busy_at = producer.now;
 }
 
 /// [ST-25]
-void record_hand_over(World& world, const std::string& broker) {
-  StrictItem& item = world.strict_items[broker];
+void record_hand_over(ProducerState& producer, const std::string& broker) {
+  StrictItem& item = producer.strict_items[broker];
   if (item.last != Result::refused && item.last != Result::unreached) return;
-  if (item.attempted_at && world.since(*item.attempted_at) < kLongestIsolation) return;
+  if (item.attempted_at && producer.since(*item.attempted_at) < kLongestIsolation) return;
   item.last.reset();
   item.latest = item.cost = 0;
 }
 
 // ---- Isolation ----
 
-bool is_failing(const World& world, const std::string& broker) {
-  const std::optional<Result> last = strict_item(world, broker).last;
+bool is_failing(const ProducerState& producer, const std::string& broker) {
+  const std::optional<Result> last = strict_item(producer, broker).last;
   return last == Result::failed || last == Result::refused || last == Result::unreached;
 }
 
-bool was_busy(const World& world, const std::string& broker) {
-  const std::optional<std::int64_t> busy_at = strict_item(world, broker).busy_at;
-  return busy_at && world.since(*busy_at) < kBusyWindow;
+bool was_busy(const ProducerState& producer, const std::string& broker) {
+  const std::optional<std::int64_t> busy_at = strict_item(producer, broker).busy_at;
+  return busy_at && producer.since(*busy_at) < kBusyWindow;
 }
 
-std::int64_t current_cost(const World& world, const std::string& broker) {
-  const StrictItem item = strict_item(world, broker);
-  return std::max(item.cost, silence(world, item));
+std::int64_t current_cost(const ProducerState& producer, const std::string& broker) {
+  const StrictItem item = strict_item(producer, broker);
+  return std::max(item.cost, silence(producer, item));
 }
 
-std::int64_t expected_cost(const World& world, const std::string& broker) {
-  const StrictItem item = strict_item(world, broker);
-  return std::max(item.latest, silence(world, item));
+std::int64_t expected_cost(const ProducerState& producer, const std::string& broker) {
+  const StrictItem item = strict_item(producer, broker);
+  return std::max(item.latest, silence(producer, item));
 }
 
 /// [ST-7]
-std::optional<std::int64_t> threshold_of(const World& world,
+std::optional<std::int64_t> threshold_of(const ProducerState& producer,
                                          const std::vector<std::string>& brokers) {
   const bool one_is_steady = std::ranges::any_of(
-      brokers, [&](const std::string& broker) { return is_steady(world, broker); });
+      brokers, [&](const std::string& broker) { return is_steady(producer, broker); });
   std::vector<std::int64_t> costs;
   for (const std::string& broker : brokers) {
-    if (is_failing_or_busy(world, broker) || strict_item(world, broker).declines > 0) continue;
-    if (!was_busy(world, broker))
-      costs.push_back(expected_cost(world, broker));
+    if (is_failing_or_busy(producer, broker) || strict_item(producer, broker).declines > 0)
+      continue;
+    if (!was_busy(producer, broker))
+      costs.push_back(expected_cost(producer, broker));
     else if (!one_is_steady)
-      costs.push_back(std::max(expected_cost(world, broker), kPenalty));
+      costs.push_back(std::max(expected_cost(producer, broker), kPenalty));
   }
   if (costs.empty()) return std::nullopt;
-  return 2 * *std::min_element(costs.begin(), costs.end()) + world.settings.tolerance;
+  return 2 * *std::min_element(costs.begin(), costs.end()) + producer.settings.tolerance;
 }
 
 /// [ST-10]
-bool is_isolated(World& world, const std::string& broker, std::optional<std::int64_t> threshold) {
+bool is_isolated(ProducerState& producer, const std::string& broker,
+                 std::optional<std::int64_t> threshold) {
   if (!threshold) return false;
-  const StrictItem item = strict_item(world, broker);
-  const std::int64_t duration = duration_of_isolation(world, broker, *threshold);
-  const bool by_time = item.attempted_at && world.since(*item.attempted_at) < duration;
-  const bool by_selections = world.selections - item.selections < duration / kDurationPerSelection;
+  const StrictItem item = strict_item(producer, broker);
+  const std::int64_t duration = duration_of_isolation(producer, broker, *threshold);
+  const bool by_time = item.attempted_at && producer.since(*item.attempted_at) < duration;
+  const bool by_selections =
+      producer.selections - item.selections < duration / kDurationPerSelection;
   return by_time || by_selections;
 }
 
-std::map<std::string, core::ItemState> strict_item_states(World& world) {
+std::map<std::string, core::ItemState> strict_item_states(ProducerState& producer) {
   std::map<std::string, core::ItemState> states;
-  for (const auto& [broker, item] : world.strict_items) {
+  for (const auto& [broker, item] : producer.strict_items) {
     if (!item.last && !item.silent_since) continue;
-    states[broker].latency = current_cost(world, broker);
-    states[broker].reachable = !is_failing(world, broker);
+    states[broker].latency = current_cost(producer, broker);
+    states[broker].reachable = !is_failing(producer, broker);
   }
-  for (const auto& [name, topic] : world.topics) {
+  for (const auto& [name, topic] : producer.topics) {
     const std::vector<std::string> brokers = brokers_in(*topic.info);
-    const std::optional<std::int64_t> threshold = threshold_of(world, brokers);
+    const std::optional<std::int64_t> threshold = threshold_of(producer, brokers);
     for (auto& [broker, state] : states) {
-      if (contains(brokers, broker) && is_isolated(world, broker, threshold))
+      if (contains(brokers, broker) && is_isolated(producer, broker, threshold))
         state.available = false;
     }
   }

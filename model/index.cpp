@@ -1,6 +1,6 @@
 // Counters and positions (spec/releases/counter.md). Sums are int64, and `wrap` cuts them to the 32
 // bits of Java's int.
-#include "model/world.h"
+#include "model/producer_state.h"
 
 namespace sidestep::model {
 namespace {
@@ -51,31 +51,31 @@ std::int32_t step(CounterKind kind, std::int32_t& value) {
 
 }  // namespace
 
-std::int32_t World::random_number() {
+std::int32_t ProducerState::random_number() {
   if (random_numbers.empty()) return 0;
   const std::int32_t first = random_numbers.front();
   random_numbers.pop_front();
   return first;
 }
 
-std::int32_t next_index(World& world, std::map<std::int32_t, std::int32_t>& counters,
+std::int32_t next_index(ProducerState& producer, std::map<std::int32_t, std::int32_t>& counters,
                         std::int32_t slot) {
   if (!counters.contains(slot))
-    counters[slot] = first_value(world.choices.counter, world.random_number());
-  return step(world.choices.counter, counters[slot]);
+    counters[slot] = first_value(producer.choices.counter, producer.random_number());
+  return step(producer.choices.counter, counters[slot]);
 }
 
-void reset_index(World& world, PublishInfo& info, std::int32_t slot) {
+void reset_index(ProducerState& producer, PublishInfo& info, std::int32_t slot) {
   const std::int64_t all_but_the_largest = 2147483647;
   info.cursors[slot] =
-      static_cast<std::int32_t>(masked(world.random_number()) % all_but_the_largest);
+      static_cast<std::int32_t>(masked(producer.random_number()) % all_but_the_largest);
 }
 
-std::size_t position_of(World& world, std::int32_t index, std::size_t size) {
+std::size_t position_of(ProducerState& producer, std::int32_t index, std::size_t size) {
   if (size == 0) throw JavaError{FaultKind::arithmetic};
   const auto n = static_cast<std::int32_t>(size);
   std::int32_t position = 0;
-  switch (world.choices.position) {
+  switch (producer.choices.position) {
     case PositionKind::abs_clamped:
       position = java_abs(index) % n;
       position = not_negative(position);

@@ -70,14 +70,14 @@ std::optional<Entry> read_valid_entry(const std::string& text) {
   }
 }
 
-std::vector<QueueName> from_order_conf(World& world, const std::string& conf) {
+std::vector<QueueName> from_order_conf(ProducerState& producer, const std::string& conf) {
   std::vector<QueueName> queues;
   std::optional<std::string> first_bad;
   const std::vector<std::string> entries = java_split(conf, ';');
   for (std::size_t i = 0; i < entries.size(); ++i) {
     const std::string part = "orderTopicConf[" + std::to_string(i) + "]";
     const std::optional<Entry> entry =
-        world.rule->strict() ? read_valid_entry(entries[i]) : read_entry(entries[i], part);
+        producer.rule->strict() ? read_valid_entry(entries[i]) : read_entry(entries[i], part);
     if (!entry && !first_bad) first_bad = part;
     if (!entry) continue;
     add_queues(queues, entry->broker, entry->count, part);
@@ -165,15 +165,16 @@ void add_queues(std::vector<QueueName>& queues, const std::string& broker, std::
   for (std::int32_t id = 0; id < count; ++id) queues.push_back({broker, id});
 }
 
-PublishInfo to_publish_info(World& world, const RouteData& route) {
-  const bool strict = world.rule->strict();
+PublishInfo to_publish_info(ProducerState& producer, const RouteData& route) {
+  const bool strict = producer.rule->strict();
   PublishInfo info;
   info.queue_datas = route.queue_datas;
   const bool has_mappings = route.topic_queue_mapping && !route.topic_queue_mapping->empty();
   if (route.order_topic_conf && !route.order_topic_conf->empty()) {
     info.order = true;
-    info.queues = from_order_conf(world, *route.order_topic_conf);
-  } else if ((strict || world.choices.static_topics) && !route.order_topic_conf && has_mappings) {
+    info.queues = from_order_conf(producer, *route.order_topic_conf);
+  } else if ((strict || producer.choices.static_topics) && !route.order_topic_conf &&
+             has_mappings) {
     info = from_mappings(*route.topic_queue_mapping, strict);
     info.queue_datas = route.queue_datas;
   } else {

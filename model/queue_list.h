@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "model/world.h"
+#include "model/producer_state.h"
 
 namespace sidestep::model {
 
@@ -16,7 +16,7 @@ struct BadRoute {
 };
 
 /// Converts route data to publish info. Throws BadRoute.
-PublishInfo to_publish_info(World& world, const core::RouteData& route);
+PublishInfo to_publish_info(ProducerState& producer, const core::RouteData& route);
 
 /// Adds the queues 0 to count - 1 of a broker to the list. `part` is the part of the route that has
 /// the count. Throws BadRoute if the list gets too long [QL-14].

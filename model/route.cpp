@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "model/java_text.h"
+#include "model/producer_state.h"
 #include "model/queue_list.h"
-#include "model/world.h"
 
 namespace sidestep::model {
 namespace {
@@ -75,16 +75,16 @@ bool is_change(const TopicEntry& topic, const RouteData& route,
 }
 
 /// Java: a route that is a change gives a new publish info with new counters.
-core::Outcome java_refresh(World& world, const std::string& name, RouteData route) {
-  const auto known = world.topics.find(name);
-  if (known != world.topics.end() && !is_change(known->second, route, world.choices))
+core::Outcome java_refresh(ProducerState& producer, const std::string& name, RouteData route) {
+  const auto known = producer.topics.find(name);
+  if (known != producer.topics.end() && !is_change(known->second, route, producer.choices))
     return published(*known->second.info, false);
-  check_addresses(route, world.choices);
-  auto info = std::make_shared<PublishInfo>(to_publish_info(world, route));
-  TopicEntry& topic = world.topics[name];
+  check_addresses(route, producer.choices);
+  auto info = std::make_shared<PublishInfo>(to_publish_info(producer, route));
+  TopicEntry& topic = producer.topics[name];
   topic.info = info;
   topic.published = true;
-  if (world.choices.installs_first && !route.queue_datas) throw BadRoute{FaultKind::null, ""};
+  if (producer.choices.installs_first && !route.queue_datas) throw BadRoute{FaultKind::null, ""};
   topic.route = std::move(route);
   return published(*info, true);
 }
@@ -99,19 +99,20 @@ std::set<std::string> brokers_of(const std::optional<RouteData>& route) {
 }
 
 /// `strict`: removes the fault items of the brokers that no route has any more [ST-6].
-void remove_items_of_lost_brokers(World& world, const std::set<std::string>& brokers_before) {
+void remove_items_of_lost_brokers(ProducerState& producer,
+                                  const std::set<std::string>& brokers_before) {
   std::set<std::string> brokers;
-  for (const auto& [name, topic] : world.topics) brokers.merge(brokers_of(topic.route));
+  for (const auto& [name, topic] : producer.topics) brokers.merge(brokers_of(topic.route));
   for (const std::string& broker : brokers_before) {
     if (brokers.contains(broker)) continue;
-    remove_item(world, broker);
+    remove_item(producer, broker);
   }
 }
 
 /// `strict`: the cursor stays.
-core::Outcome strict_refresh(World& world, const std::string& topic, RouteData route) {
-  PublishInfo info = to_publish_info(world, route);
-  TopicEntry& known = world.topics[topic];
+core::Outcome strict_refresh(ProducerState& producer, const std::string& topic, RouteData route) {
+  PublishInfo info = to_publish_info(producer, route);
+  TopicEntry& known = producer.topics[topic];
   const PublishInfo& old = *known.info;
   const bool changed = !known.route || old.queues != info.queues || old.owners != info.owners ||
                        old.order != info.order;
@@ -120,20 +121,21 @@ core::Outcome strict_refresh(World& world, const std::string& topic, RouteData r
   known.route = std::move(route);
   known.published = true;
   *known.info = std::move(info);
-  remove_items_of_lost_brokers(world, brokers_before);
+  remove_items_of_lost_brokers(producer, brokers_before);
   return published(*known.info, changed);
 }
 
 }  // namespace
 
-core::Outcome apply_route(World& world, const std::string& topic, RouteData route,
+core::Outcome apply_route(ProducerState& producer, const std::string& topic, RouteData route,
                           std::optional<std::int32_t> default_queue_nums) {
   try {
-    if (default_queue_nums) adapt_template_route(route, *default_queue_nums, world.rule->strict());
-    return world.rule->strict() ? strict_refresh(world, topic, std::move(route))
-                                : java_refresh(world, topic, std::move(route));
+    if (default_queue_nums)
+      adapt_template_route(route, *default_queue_nums, producer.rule->strict());
+    return producer.rule->strict() ? strict_refresh(producer, topic, std::move(route))
+                                   : java_refresh(producer, topic, std::move(route));
   } catch (const BadRoute& bad) {
-    return as_fault(bad, world.rule->strict());
+    return as_fault(bad, producer.rule->strict());
   }
 }
 

@@ -3,7 +3,7 @@
 #include <tuple>
 
 #include "model/names.h"
-#include "model/world.h"
+#include "model/producer_state.h"
 
 namespace sidestep::model {
 namespace {
@@ -52,15 +52,15 @@ enum class Standing { good, doubtful, isolated };
 using Rank = std::tuple<std::size_t, Standing, std::int64_t>;
 
 /// [ST-14]
-Rank rank_of(World& world, const std::string& broker, const std::vector<std::string>& tried,
-             std::optional<std::int64_t> threshold) {
+Rank rank_of(ProducerState& producer, const std::string& broker,
+             const std::vector<std::string>& tried, std::optional<std::int64_t> threshold) {
   const std::size_t attempt = last_attempt_at(tried, broker);
-  if (is_isolated(world, broker, threshold))
-    return {attempt, Standing::isolated, current_cost(world, broker)};
-  const bool works = strict_item(world, broker).last == Result::stored &&
-                     (!threshold || expected_cost(world, broker) <= *threshold);
+  if (is_isolated(producer, broker, threshold))
+    return {attempt, Standing::isolated, current_cost(producer, broker)};
+  const bool works = strict_item(producer, broker).last == Result::stored &&
+                     (!threshold || expected_cost(producer, broker) <= *threshold);
   if (tried.empty() || works) return {attempt, Standing::good, 0};
-  return {attempt, Standing::doubtful, expected_cost(world, broker)};
+  return {attempt, Standing::doubtful, expected_cost(producer, broker)};
 }
 
 }  // namespace
@@ -77,15 +77,15 @@ std::size_t last_attempt_at(const std::vector<std::string>& tried, const std::st
   return static_cast<std::size_t>(tried.rend() - std::find(tried.rbegin(), tried.rend(), broker));
 }
 
-std::optional<StrictChoice> select_strict(World& world, PublishInfo& info,
+std::optional<StrictChoice> select_strict(ProducerState& producer, PublishInfo& info,
                                           const std::vector<std::string>& tried,
                                           const std::vector<std::string>& no_candidates) {
   const std::vector<Place> turn = turn_of(info);
   const auto length = std::ssize(turn);
   // [ST-13]
   if (length > 0 && !info.cursors.contains(0))
-    info.cursors[0] = static_cast<std::int32_t>(mod(world.random_number(), length));
-  const std::optional<std::int64_t> threshold = threshold_of(world, brokers_in(info));
+    info.cursors[0] = static_cast<std::int32_t>(mod(producer.random_number(), length));
+  const std::optional<std::int64_t> threshold = threshold_of(producer, brokers_in(info));
 
   std::optional<Rank> best;
   std::optional<StrictChoice> choice;
@@ -95,11 +95,11 @@ std::optional<StrictChoice> select_strict(World& world, PublishInfo& info,
     const QueueName& queue = turn[static_cast<std::size_t>(place)].queue;
     const std::string broker = owner_of(info, queue);
     if (contains(no_candidates, broker)) continue;
-    const Rank rank = rank_of(world, broker, tried, threshold);
+    const Rank rank = rank_of(producer, broker, tried, threshold);
     if (!best || rank < *best) {
       best = rank;
       const bool retries_unanswered =
-          !tried.empty() && strict_item(world, broker).last == Result::unanswered;
+          !tried.empty() && strict_item(producer, broker).last == Result::unanswered;
       // [ST-15]
       const std::int64_t next_place =
           mod(passed_alternative || retries_unanswered ? info.cursors[0] : place + 1, length);
@@ -112,9 +112,9 @@ std::optional<StrictChoice> select_strict(World& world, PublishInfo& info,
 }
 
 /// [ST-15]
-void use_choice(World& world, PublishInfo& info, const StrictChoice& choice) {
+void use_choice(ProducerState& producer, PublishInfo& info, const StrictChoice& choice) {
   info.cursors[0] = choice.next_place;
-  ++world.selections;
+  ++producer.selections;
 }
 
 }  // namespace sidestep::model

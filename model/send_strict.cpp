@@ -5,8 +5,8 @@
 
 #include "model/codes.h"
 #include "model/names.h"
+#include "model/producer_state.h"
 #include "model/retry_strict.h"
-#include "model/world.h"
 
 namespace sidestep::model {
 
@@ -21,20 +21,21 @@ constexpr std::int64_t kLongestUsualWait = 1000000;  // [ST-36]
 // ---- Time and attempts ----
 
 /// The remaining time in ms [ST-18].
-std::int64_t left(const World& world, const Send& send) {
-  return send.begin.timeout - world.since(send.started);
+std::int64_t left(const ProducerState& producer, const Send& send) {
+  return send.begin.timeout - producer.since(send.started);
 }
 
 /// [ST-22]
-std::int64_t wait_of(const World& world, const StrictAttempt& attempt) {
-  return world.since(attempt.waits_since);
+std::int64_t wait_of(const ProducerState& producer, const StrictAttempt& attempt) {
+  return producer.since(attempt.waits_since);
 }
 
 /// The newest open attempt; nullptr if none is open [ST-22].
-const StrictAttempt* newest_open(const World& world, const Send& send) {
+const StrictAttempt* newest_open(const ProducerState& producer, const Send& send) {
   const StrictAttempt* newest = nullptr;
   for (const StrictAttempt& attempt : send.strict.attempts) {
-    if (attempt.open && (newest == nullptr || wait_of(world, attempt) <= wait_of(world, *newest)))
+    if (attempt.open &&
+        (newest == nullptr || wait_of(producer, attempt) <= wait_of(producer, *newest)))
       newest = &attempt;
   }
   return newest;
@@ -46,28 +47,29 @@ std::int64_t attempts_left(const Send& send) {
          std::ranges::count(send.strict.attempts, true, &StrictAttempt::counts);
 }
 
-bool can_start_attempt(const World& world, const Send& send) {
-  if (send.named() && newest_open(world, send) != nullptr) return false;  // [ST-24]
-  return left(world, send) >= kLeastTime && attempts_left(send) > 0 && !send.strict.error_is_final;
+bool can_start_attempt(const ProducerState& producer, const Send& send) {
+  if (send.named() && newest_open(producer, send) != nullptr) return false;  // [ST-24]
+  return left(producer, send) >= kLeastTime && attempts_left(send) > 0 &&
+         !send.strict.error_is_final;
 }
 
 /// [ST-26] Returns the limit of an action. No wait outlasts the timeout.
-std::int64_t set_timer(const World& world, Send& send, std::int64_t ms) {
-  const std::int64_t limit = std::min(ms, left(world, send));
-  send.strict.timer_at = world.now + limit;
+std::int64_t set_timer(const ProducerState& producer, Send& send, std::int64_t ms) {
+  const std::int64_t limit = std::min(ms, left(producer, send));
+  send.strict.timer_at = producer.now + limit;
   return limit;
 }
 
 /// [ST-26]
-void notice_hold_up(World& world, Send& send) {
-  if (world.now - send.strict.timer_at <= kLatestEvent) return;
+void notice_hold_up(ProducerState& producer, Send& send) {
+  if (producer.now - send.strict.timer_at <= kLatestEvent) return;
   for (StrictAttempt& attempt : send.strict.attempts) {
     attempt.held_up = true;
   }
 }
 
 /// [ST-25] Ends the attempt with this number, and records its result.
-void close_attempt(World& world, Send& send, std::size_t number, Result result) {
+void close_attempt(ProducerState& producer, Send& send, std::size_t number, Result result) {
   StrictAttempt& attempt = send.strict.attempts[number - 1];
   const std::string& broker = send.brokers[number - 1];
   attempt.open = false;
@@ -75,126 +77,129 @@ void close_attempt(World& world, Send& send, std::size_t number, Result result) 
   if (result == Result::unanswered && attempt.held_up) result = Result::neutral;  // [ST-26]
   if (send.begin.mode == Mode::oneway) {
     if (result == Result::neutral) return;
-    record_start(world, broker, attempt.waits_since);
+    record_start(producer, broker, attempt.waits_since);
   }
-  const std::int64_t latency = attempt.held_up ? 0 : wait_of(world, attempt);
-  record_result(world, broker, result, latency);
+  const std::int64_t latency = attempt.held_up ? 0 : wait_of(producer, attempt);
+  record_result(producer, broker, result, latency);
   // [ST-36]
   if (result == Result::stored || result == Result::unsafe)
-    world.usual_wait = std::min(latency, kLongestUsualWait);
+    producer.usual_wait = std::min(latency, kLongestUsualWait);
 }
 
 // ---- Actions ----
 
 /// [ST-25]
-void give_up_open_attempts(World& world, Send& send) {
+void give_up_open_attempts(ProducerState& producer, Send& send) {
   for (std::size_t number = 1; number <= send.strict.attempts.size(); ++number) {
     if (send.strict.attempts[number - 1].open)
-      close_attempt(world, send, number, Result::unanswered);
+      close_attempt(producer, send, number, Result::unanswered);
   }
 }
 
 /// [ST-35]
-Outcome fail(World& world, Send& send) {
-  if (send.attempts == 0) return finish(world, send, Ending::call_timeout, 0);  // [ST-18]
-  const bool unanswered = newest_open(world, send) != nullptr && !send.strict.error_is_final;
+Outcome fail(ProducerState& producer, Send& send) {
+  if (send.attempts == 0) return finish(producer, send, Ending::call_timeout, 0);  // [ST-18]
+  const bool unanswered = newest_open(producer, send) != nullptr && !send.strict.error_is_final;
   const LastError error =
       unanswered ? error_of(ObservationKind::silent, 0) : LastError{send.error, send.error_code};
   // [ST-36]
   const bool ends_with_client_error = error.ending == Ending::client_error && !send.stored_status;
-  if (newest_open(world, send) != nullptr && ends_with_client_error)
-    world.usual_wait = std::min(send.begin.timeout, kLongestUsualWait);
-  give_up_open_attempts(world, send);
-  return finish_unless_stored(world, send, error.ending, error.code);
+  if (newest_open(producer, send) != nullptr && ends_with_client_error)
+    producer.usual_wait = std::min(send.begin.timeout, kLongestUsualWait);
+  give_up_open_attempts(producer, send);
+  return finish_unless_stored(producer, send, error.ending, error.code);
 }
 
-Outcome wait_for(const World& world, Send& send, std::int64_t ms) {
-  return Waiting{set_timer(world, send, ms), std::exchange(send.refresh, false)};
+Outcome wait_for(const ProducerState& producer, Send& send, std::int64_t ms) {
+  return Waiting{set_timer(producer, send, ms), std::exchange(send.refresh, false)};
 }
 
-Outcome attempt_at(World& world, Send& send, const QueueName& queue, const std::string& broker) {
+Outcome attempt_at(ProducerState& producer, Send& send, const QueueName& queue,
+                   const std::string& broker) {
   // [ST-21]
-  const std::int64_t share = send.attempts == 0 ? left(world, send) : 3 * left(world, send) / 4;
-  const std::int64_t limit = set_timer(world, send, std::min(cap_of(send.begin), share));
-  if (send.begin.mode != Mode::oneway) record_start(world, broker, world.now);  // [ST-25]
+  const std::int64_t share =
+      send.attempts == 0 ? left(producer, send) : 3 * left(producer, send) / 4;
+  const std::int64_t limit = set_timer(producer, send, std::min(cap_of(send.begin), share));
+  if (send.begin.mode != Mode::oneway) record_start(producer, broker, producer.now);  // [ST-25]
   // [ST-24]
   const bool tried_before = send.named() ? send.attempts > 0 : contains(send.brokers, broker);
-  send.strict.attempts.push_back({queue, world.now, limit, tried_before});
+  send.strict.attempts.push_back({queue, producer.now, limit, tried_before});
   send.brokers.push_back(broker);
   return Attempt{queue, limit, ++send.attempts, std::exchange(send.refresh, false)};
 }
 
 /// [ST-18] How long a route query before the first attempt may still take, in ms.
-std::int64_t time_for_first_route(const World& world, const Send& send) {
-  return left(world, send) - (kLeastTime - 1);
+std::int64_t time_for_first_route(const ProducerState& producer, const Send& send) {
+  return left(producer, send) - (kLeastTime - 1);
 }
 
 /// [ST-17]
-Outcome query_first_route(World& world, Send& send, SendPhase phase) {
-  if (left(world, send) < kLeastTime) return fail(world, send);
+Outcome query_first_route(ProducerState& producer, Send& send, SendPhase phase) {
+  if (left(producer, send) < kLeastTime) return fail(producer, send);
   send.phase = phase;
   const bool from_template = phase == SendPhase::template_route;
-  return RouteQuery{from_template ? template_topic(world) : *send.begin.message.topic,
-                    from_template, set_timer(world, send, time_for_first_route(world, send))};
+  return RouteQuery{from_template ? template_topic(producer) : *send.begin.message.topic,
+                    from_template, set_timer(producer, send, time_for_first_route(producer, send))};
 }
 
 /// Starts a pause, or the wait for a fresh route, of at most half of the remaining time. Returns
 /// its length in ms.
-std::int64_t start_delay(const World& world, Send& send, SendPhase phase, std::int64_t longest) {
+std::int64_t start_delay(const ProducerState& producer, Send& send, SendPhase phase,
+                         std::int64_t longest) {
   send.phase = phase;
-  const std::int64_t length = std::min(longest, left(world, send) / 2);
-  send.strict.delayed_until = world.now + length;
+  const std::int64_t length = std::min(longest, left(producer, send) / 2);
+  send.strict.delayed_until = producer.now + length;
   return length;
 }
 
 /// [ST-31]
-Outcome query_fresh_route(World& world, Send& send) {
+Outcome query_fresh_route(ProducerState& producer, Send& send) {
   send.strict.route_is_stale = false;
   send.refresh = send.strict.refresh_at_end = false;  // [ST-30]
   return RouteQuery{
       *send.begin.message.topic, false,
-      set_timer(world, send, start_delay(world, send, SendPhase::fresh_route, kEndOfTime))};
+      set_timer(producer, send, start_delay(producer, send, SendPhase::fresh_route, kEndOfTime))};
 }
 
 /// [ST-32]
-Outcome pause(World& world, Send& send) {
-  if (send.begin.retries <= 0) return fail(world, send);
+Outcome pause(ProducerState& producer, Send& send) {
+  if (send.begin.retries <= 0) return fail(producer, send);
   StrictSendState& strict = send.strict;
   strict.last_pause = std::clamp<std::int64_t>(2 * strict.last_pause, 100, 1000);
   strict.attempts_before_pause = strict.attempts.size();
-  return wait_for(world, send, start_delay(world, send, SendPhase::pause, strict.last_pause));
+  return wait_for(producer, send, start_delay(producer, send, SendPhase::pause, strict.last_pause));
 }
 
 /// [ST-23]
-Outcome select_again_later(World& world, Send& send) {
-  const std::int64_t tenth = std::min(cap_of(send.begin), left(world, send)) / 10;
-  return wait_for(world, send, std::max(tenth, kLeastTime));
+Outcome select_again_later(ProducerState& producer, Send& send) {
+  const std::int64_t tenth = std::min(cap_of(send.begin), left(producer, send)) / 10;
+  return wait_for(producer, send, std::max(tenth, kLeastTime));
 }
 
 // ---- The steps after an event ----
 
 /// [ST-23]
-bool hangs(const World& world, const Send& send, const StrictAttempt& attempt) {
+bool hangs(const ProducerState& producer, const Send& send, const StrictAttempt& attempt) {
   const auto index = static_cast<std::size_t>(&attempt - send.strict.attempts.data());
   const std::string& broker = send.brokers[index];
-  const std::optional<Result> last = strict_item(world, broker).last;
+  const std::optional<Result> last = strict_item(producer, broker).last;
   if (last == Result::stored || last == Result::unsafe) return false;
-  return expected_cost(world, broker) >= 2 * std::min(cap_of(send.begin), left(world, send));
+  return expected_cost(producer, broker) >= 2 * std::min(cap_of(send.begin), left(producer, send));
 }
 
 /// [ST-23] `open`: the newest open attempt.
-bool is_much_faster(const World& world, const Send& send, const std::string& broker,
+bool is_much_faster(const ProducerState& producer, const Send& send, const std::string& broker,
                     const StrictAttempt& open) {
-  const std::int64_t wait = wait_of(world, open);
-  const StrictItem item = strict_item(world, broker);
-  if (wait <= 2 * world.usual_wait + world.settings.tolerance) return false;
+  const std::int64_t wait = wait_of(producer, open);
+  const StrictItem item = strict_item(producer, broker);
+  if (wait <= 2 * producer.usual_wait + producer.settings.tolerance) return false;
   const auto was_attempted_within = [&](std::int64_t span) {
-    return item.attempted_at && world.now - *item.attempted_at < span;
+    return item.attempted_at && producer.now - *item.attempted_at < span;
   };
   const bool was_quick =
-      item.last && wait > 2 * expected_cost(world, broker) + world.settings.tolerance;
-  const bool is_late = wait >= 3 * cap_of(send.begin) || wait >= 3 * left(world, send);
-  const bool is_spared = was_busy(world, broker) && !hangs(world, send, open);
+      item.last && wait > 2 * expected_cost(producer, broker) + producer.settings.tolerance;
+  const bool is_late = wait >= 3 * cap_of(send.begin) || wait >= 3 * left(producer, send);
+  const bool is_spared = was_busy(producer, broker) && !hangs(producer, send, open);
   if (!is_late) return was_quick && was_attempted_within(2 * wait) && !is_spared;
   const bool is_known = item.last == Result::stored || item.last == Result::unsafe ||
                         item.silent_since || was_attempted_within(wait);
@@ -203,67 +208,69 @@ bool is_much_faster(const World& world, const Send& send, const std::string& bro
 
 /// The route query [ST-31] or the pause [ST-32] that comes instead of an attempt at a broker, if
 /// any. `last_attempt`: the number of the send's last attempt at this broker; 0: none.
-std::optional<Outcome> delay_before_attempt(World& world, Send& send, std::size_t last_attempt) {
+std::optional<Outcome> delay_before_attempt(ProducerState& producer, Send& send,
+                                            std::size_t last_attempt) {
   const StrictSendState& strict = send.strict;
   if (strict.failed_last == 0) return std::nullopt;
   const bool failed_last = last_attempt == strict.failed_last;
   const bool doubts_route = send.error == Ending::broker_error && send.error_code != kSystemBusy;
-  if (strict.route_is_stale && failed_last) return query_fresh_route(world, send);
+  if (strict.route_is_stale && failed_last) return query_fresh_route(producer, send);
   if (strict.route_is_stale && attempts_left(send) == 1 && doubts_route)
-    return query_fresh_route(world, send);
+    return query_fresh_route(producer, send);
   if (last_attempt <= strict.attempts_before_pause) return std::nullopt;
-  if (failed_last && strict.failure != ObservationKind::closed_reused) return pause(world, send);
-  if (!failed_last && reached_no_broker(strict.failure)) return pause(world, send);
+  if (failed_last && strict.failure != ObservationKind::closed_reused) return pause(producer, send);
+  if (!failed_last && reached_no_broker(strict.failure)) return pause(producer, send);
   return std::nullopt;
 }
 
 /// The steps 5 and 6.
-Outcome select_and_attempt(World& world, Send& send) {
-  PublishInfo& info = *world.topics[*send.begin.message.topic].info;
+Outcome select_and_attempt(ProducerState& producer, Send& send) {
+  PublishInfo& info = *producer.topics[*send.begin.message.topic].info;
   std::vector<std::string> no_candidates = send.strict.refused;  // [ST-14]
   for (std::size_t i = 0; i < send.brokers.size(); ++i) {
     if (send.strict.attempts[i].open) no_candidates.push_back(send.brokers[i]);
   }
   const std::optional<StrictChoice> choice =
-      select_strict(world, info, send.brokers, no_candidates);
-  const StrictAttempt* open = newest_open(world, send);
+      select_strict(producer, info, send.brokers, no_candidates);
+  const StrictAttempt* open = newest_open(producer, send);
   if (!choice) {
-    if (send.strict.route_is_stale) return query_fresh_route(world, send);
-    if (open != nullptr) return select_again_later(world, send);
-    return fail(world, send);
+    if (send.strict.route_is_stale) return query_fresh_route(producer, send);
+    if (open != nullptr) return select_again_later(producer, send);
+    return fail(producer, send);
   }
-  if (open != nullptr && !is_much_faster(world, send, choice->broker, *open))
-    return select_again_later(world, send);
+  if (open != nullptr && !is_much_faster(producer, send, choice->broker, *open))
+    return select_again_later(producer, send);
   if (const auto delay =
-          delay_before_attempt(world, send, last_attempt_at(send.brokers, choice->broker)))
+          delay_before_attempt(producer, send, last_attempt_at(send.brokers, choice->broker)))
     return *delay;
-  use_choice(world, info, *choice);
-  return attempt_at(world, send, choice->queue, choice->broker);
+  use_choice(producer, info, *choice);
+  return attempt_at(producer, send, choice->queue, choice->broker);
 }
 
 /// The steps at the end of the page.
-Outcome continue_send(World& world, Send& send) {
+Outcome continue_send(ProducerState& producer, Send& send) {
   StrictSendState& strict = send.strict;
-  const StrictAttempt* open = newest_open(world, send);
-  const bool is_overdue = open != nullptr && wait_of(world, *open) >= open->limit;
+  const StrictAttempt* open = newest_open(producer, send);
+  const bool is_overdue = open != nullptr && wait_of(producer, *open) >= open->limit;
   if (is_overdue && !std::exchange(strict.was_overdue, true)) send.refresh = true;  // [ST-30]
 
   // [ST-34]
-  if (left(world, send) <= 0 || (open == nullptr && !can_start_attempt(world, send)))
-    return fail(world, send);
+  if (left(producer, send) <= 0 || (open == nullptr && !can_start_attempt(producer, send)))
+    return fail(producer, send);
   if (send.phase == SendPhase::pause || send.phase == SendPhase::fresh_route) {
-    if (world.now < strict.delayed_until)
-      return wait_for(world, send, strict.delayed_until - world.now);
+    if (producer.now < strict.delayed_until)
+      return wait_for(producer, send, strict.delayed_until - producer.now);
   }
   send.phase = SendPhase::answer;
   if (open != nullptr && !is_overdue)
-    return wait_for(world, send, open->limit - wait_of(world, *open));
-  if (!can_start_attempt(world, send)) return wait_for(world, send, left(world, send));
-  if (!send.named()) return select_and_attempt(world, send);
+    return wait_for(producer, send, open->limit - wait_of(producer, *open));
+  if (!can_start_attempt(producer, send)) return wait_for(producer, send, left(producer, send));
+  if (!send.named()) return select_and_attempt(producer, send);
   // [ST-24]
-  if (const auto delay = delay_before_attempt(world, send, strict.attempts.size())) return *delay;
-  return attempt_at(world, send, *send.begin.queue,
-                    owner_of(world, *send.begin.message.topic, *send.begin.queue));
+  if (const auto delay = delay_before_attempt(producer, send, strict.attempts.size()))
+    return *delay;
+  return attempt_at(producer, send, *send.begin.queue,
+                    owner_of(producer, *send.begin.message.topic, *send.begin.queue));
 }
 
 // ---- Results ----
@@ -279,11 +286,11 @@ std::size_t observed_attempt(const Send& send, const Observe& seen) {
 }
 
 /// [ST-33]
-Outcome repeat(World& world, Send& send, std::size_t number) {
+Outcome repeat(ProducerState& producer, Send& send, std::size_t number) {
   send.strict.attempts[number - 1].counts = false;
   const QueueName queue = send.strict.attempts[number - 1].queue;
   const std::string broker = send.brokers[number - 1];
-  const Outcome repetition = attempt_at(world, send, queue, broker);
+  const Outcome repetition = attempt_at(producer, send, queue, broker);
   send.strict.attempts.back().is_repetition = true;
   send.strict.attempts.back().tried_before = send.strict.attempts[number - 1].tried_before;
   return repetition;
@@ -312,72 +319,74 @@ void remember_failure(Send& send, std::size_t number, ObservationKind what, std:
 
 }  // namespace
 
-Outcome strict_begin(World& world, Send& send) {
+Outcome strict_begin(ProducerState& producer, Send& send) {
   const std::string& topic = *send.begin.message.topic;
-  const bool has_list = world.topics.contains(topic) && !world.topics[topic].info->queues.empty();
-  if (send.named() || has_list) return continue_send(world, send);  // [ST-17]
-  return query_first_route(world, send, SendPhase::route);
+  const bool has_list =
+      producer.topics.contains(topic) && !producer.topics[topic].info->queues.empty();
+  if (send.named() || has_list) return continue_send(producer, send);  // [ST-17]
+  return query_first_route(producer, send, SendPhase::route);
 }
 
-Outcome strict_looked_up(World& world, Send& send, const SetRoute& answer) {
-  notice_hold_up(world, send);
+Outcome strict_looked_up(ProducerState& producer, Send& send, const SetRoute& answer) {
+  notice_hold_up(producer, send);
   const Outcome route_outcome =
-      answer.route ? apply_route(world, answer.topic, *answer.route, answer.default_queue_nums)
+      answer.route ? apply_route(producer, answer.topic, *answer.route, answer.default_queue_nums)
                    : Done{};
   const auto* published = std::get_if<Published>(&route_outcome);
   const bool has_queues = published != nullptr && !published->queues.empty();
   if (send.phase == SendPhase::fresh_route) {
     if (has_queues) send.strict.refused.clear();  // [ST-29]
     send.phase = SendPhase::answer;
-    return continue_send(world, send);
+    return continue_send(producer, send);
   }
   send.route_query_failure = answer.failure;
-  if (has_queues) return continue_send(world, send);
+  if (has_queues) return continue_send(producer, send);
   if (answer.failure == RouteQueryFailure::unknown_topic && send.phase == SendPhase::route)
-    return query_first_route(world, send, SendPhase::template_route);
+    return query_first_route(producer, send, SendPhase::template_route);
   const std::int32_t code =
       answer.failure == RouteQueryFailure::no_name_server ? kClientNoNameServer : kClientNoRoute;
   const auto* fault = std::get_if<Fault>(&route_outcome);
   // [ST-17]
-  return finish(world, send, Ending::client_error, code,
+  return finish(producer, send, Ending::client_error, code,
                 fault == nullptr ? std::nullopt : std::optional(*fault));
 }
 
-Outcome strict_observed(World& world, Send& send, const Observe& seen) {
+Outcome strict_observed(ProducerState& producer, Send& send, const Observe& seen) {
   const std::size_t number = observed_attempt(send, seen);
   const std::optional<Ending> aborted = ending_if_aborted(seen.what);
   if (number == 0 && !aborted) return bad_event("slot");
-  notice_hold_up(world, send);
+  notice_hold_up(producer, send);
   if (aborted) {  // [ST-34]
-    give_up_open_attempts(world, send);
-    return finish_unless_stored(world, send, *aborted, 0);
+    give_up_open_attempts(producer, send);
+    return finish_unless_stored(producer, send, *aborted, 0);
   }
   if (seen.what == ObservationKind::handed_off) {  // [ST-22]
     if (send.begin.mode == Mode::oneway) {
-      record_hand_over(world, send.brokers[number - 1]);
-      return finish(world, send, Ending::handed_over, 0);
+      record_hand_over(producer, send.brokers[number - 1]);
+      return finish(producer, send, Ending::handed_over, 0);
     }
-    send.strict.attempts[number - 1].waits_since = world.now;
-    return continue_send(world, send);
+    send.strict.attempts[number - 1].waits_since = producer.now;
+    return continue_send(producer, send);
   }
-  close_attempt(world, send, number, result_of(seen.what, seen.code));
+  close_attempt(producer, send, number, result_of(seen.what, seen.code));
   // [ST-27]
   if (seen.what == ObservationKind::answer && (seen.code == kSuccess || !send.begin.retry_not_ok)) {
-    give_up_open_attempts(world, send);
-    return finish(world, send, Ending::answered, seen.code);
+    give_up_open_attempts(producer, send);
+    return finish(producer, send, Ending::answered, seen.code);
   }
   const bool may_repeat = !send.strict.attempts[number - 1].is_repetition &&
-                          !send.strict.error_is_final && left(world, send) >= kLeastTime;
-  if (is_go_away(seen.what, seen.code) && may_repeat) return repeat(world, send, number);
+                          !send.strict.error_is_final && left(producer, send) >= kLeastTime;
+  if (is_go_away(seen.what, seen.code) && may_repeat) return repeat(producer, send, number);
   remember_failure(send, number, seen.what, seen.code);
-  return continue_send(world, send);
+  return continue_send(producer, send);
 }
 
-Outcome strict_timer(World& world, Send& send) {
-  notice_hold_up(world, send);
-  if (send.attempts > 0) return continue_send(world, send);
-  return left(world, send) < kLeastTime ? fail(world, send)
-                                        : wait_for(world, send, time_for_first_route(world, send));
+Outcome strict_timer(ProducerState& producer, Send& send) {
+  notice_hold_up(producer, send);
+  if (send.attempts > 0) return continue_send(producer, send);
+  return left(producer, send) < kLeastTime
+             ? fail(producer, send)
+             : wait_for(producer, send, time_for_first_route(producer, send));
 }
 
 }  // namespace sidestep::model

@@ -86,9 +86,10 @@ std::string owner_of(const PublishInfo& info, const QueueName& queue) {
   return owner == info.owners.end() ? queue.broker : owner->second;
 }
 
-std::string owner_of(const World& world, const std::string& topic, const QueueName& queue) {
-  const auto known = world.topics.find(topic);
-  return known == world.topics.end() ? queue.broker : owner_of(*known->second.info, queue);
+std::string owner_of(const ProducerState& producer, const std::string& topic,
+                     const QueueName& queue) {
+  const auto known = producer.topics.find(topic);
+  return known == producer.topics.end() ? queue.broker : owner_of(*known->second.info, queue);
 }
 
 }  // namespace sidestep::model

@@ -4,7 +4,7 @@
 
 #include "model/codes.h"
 #include "model/java_text.h"
-#include "model/world.h"
+#include "model/producer_state.h"
 
 namespace sidestep::model {
 namespace {
@@ -95,9 +95,9 @@ std::optional<FaultKind> body_fault(const std::optional<std::int64_t>& size,
 
 }  // namespace
 
-std::optional<Fault> validate(const World& world, const core::Validate& message) {
+std::optional<Fault> validate(const ProducerState& producer, const core::Validate& message) {
   if (!message.message) return Fault{FaultKind::message_null, "", kMessageIllegal};
-  if (const auto kind = topic_fault(world.rule->validation->choices, message.topic))
+  if (const auto kind = topic_fault(producer.rule->validation->choices, message.topic))
     return Fault{*kind, "", kNoCode};
   if (const auto kind = body_fault(message.body_size, message.max_message_size))
     return Fault{*kind, "", kMessageIllegal};

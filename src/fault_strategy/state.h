@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "../core/classic.h"
-#include "../core/executor/world.h"
+#include "../core/executor/producer_state.h"
 #include "../core/releases/send_types.h"
 
 namespace sidestep::fault_strategy {
@@ -44,9 +44,9 @@ class State : public std::enable_shared_from_this<State> {
  public:
   State(const core::Rule& rule, core::Settings settings, std::uint32_t seed);
 
-  const core::Rule& rule() const { return *world_.rule; }
-  const core::Settings& settings() const { return world_.settings; }
-  void set_switch(bool on) { world_.settings.latency_switch = on; }
+  const core::Rule& rule() const { return *producer_.rule; }
+  const core::Settings& settings() const { return producer_.settings; }
+  void set_switch(bool on) { producer_.settings.latency_switch = on; }
 
   void set_route(Topic& topic, core::RouteData route);
   std::vector<core::QueueName> queues_of(const Topic& topic) const;
@@ -74,7 +74,7 @@ class State : public std::enable_shared_from_this<State> {
   std::int32_t value_of(const core::Counter& counter, std::uint32_t drawn_before) const;
   void store(core::Counter& counter, std::int32_t value);
 
-  core::World world_;
+  core::ProducerState producer_;
   std::uint64_t topics_made_ = 0;
   std::mt19937 numbers_;       ///< for the counters
   std::minstd_rand shuffler_;  ///< apart, so that a seed gives the counters documented numbers

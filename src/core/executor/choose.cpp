@@ -10,30 +10,30 @@
 
 namespace sidestep::core {
 
-Outcome select_queue(World& world, const Select& event, std::vector<ProbeNote>& notes) {
+Outcome select_queue(ProducerState& producer, const Select& event, std::vector<ProbeNote>& notes) {
   if (event.slot < 0) return bad_event("slot");
-  return world.rule->strict() ? select_queue_strict(world, event, notes)
-                              : select_queue_java(world, event, notes);
+  return producer.rule->strict() ? select_queue_strict(producer, event, notes)
+                                 : select_queue_java(producer, event, notes);
 }
 
-Outcome observe_broker(World& world, const Observe& event) {
+Outcome observe_broker(ProducerState& producer, const Observe& event) {
   if (!is_valid_time(event.sent)) return bad_event("sent");
-  return world.rule->strict() ? observe_broker_strict(world, event)
-                              : observe_broker_java(world, event);
+  return producer.rule->strict() ? observe_broker_strict(producer, event)
+                                 : observe_broker_java(producer, event);
 }
 
-Outcome detect_round(World& world, const Detect& event) {
-  return world.rule->strict() ? Outcome{Detected{}} : detect_round_java(world, event);
+Outcome detect_round(ProducerState& producer, const Detect& event) {
+  return producer.rule->strict() ? Outcome{Detected{}} : detect_round_java(producer, event);
 }
 
-Outcome pick_broker(World& world) {
-  if (world.rule->strict()) return None{};
-  return pick_broker_java(world);
+Outcome pick_broker(ProducerState& producer) {
+  if (producer.rule->strict()) return None{};
+  return pick_broker_java(producer);
 }
 
-void show_fault_items(World& world, Snapshot& snapshot) {
-  return world.rule->strict() ? show_fault_items_strict(world, snapshot)
-                              : show_fault_items_java(world, snapshot);
+void show_fault_items(ProducerState& producer, Snapshot& snapshot) {
+  return producer.rule->strict() ? show_fault_items_strict(producer, snapshot)
+                                 : show_fault_items_java(producer, snapshot);
 }
 
 const char* invalid_setting(const Settings& settings, const Rule& rule) {

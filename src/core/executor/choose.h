@@ -10,19 +10,19 @@
 #include "../releases/send_types.h"
 #include "../rule.h"
 #include "../strict/send.h"
-#include "world.h"
+#include "producer_state.h"
 
 namespace sidestep::core {
 
 /// Java: MQFaultStrategy.selectOneMessageQueue. `notes` receives each probe and each step.
-Outcome select_queue(World& world, const Select& event, std::vector<ProbeNote>& notes);
+Outcome select_queue(ProducerState& producer, const Select& event, std::vector<ProbeNote>& notes);
 /// Updates the fault table after an observation that belongs to no send.
 /// Java: MQFaultStrategy.updateFaultItem.
-Outcome observe_broker(World& world, const Observe& event);
-Outcome detect_round(World& world, const Detect& event);
-Outcome pick_broker(World& world);
+Outcome observe_broker(ProducerState& producer, const Observe& event);
+Outcome detect_round(ProducerState& producer, const Detect& event);
+Outcome pick_broker(ProducerState& producer);
 /// Adds the fault items to a snapshot.
-void show_fault_items(World& world, Snapshot& snapshot);
+void show_fault_items(ProducerState& producer, Snapshot& snapshot);
 
 /// [ST-13] The caller slot whose cursor counts. In `strict` all sends of a topic share one.
 constexpr std::int32_t cursor_slot(std::int32_t slot, const Rule& rule) {

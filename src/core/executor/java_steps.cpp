@@ -68,33 +68,33 @@ struct PickInputs {
 
 /// Whether a selection may fall back to pick. If all brokers of the list are available, a first
 /// selection takes the first queue that it sees.
-bool may_pick(World& world, const ActivePublishInfo& from, BrokerId last) {
-  const SelectionChoices& choices = world.rule->selection->choices;
-  if (choices.fallback == Fallback::tiers || !world.settings.latency_switch) return false;
+bool may_pick(ProducerState& producer, const ActivePublishInfo& from, BrokerId last) {
+  const SelectionChoices& choices = producer.rule->selection->choices;
+  if (choices.fallback == Fallback::tiers || !producer.settings.latency_switch) return false;
   const auto is_available = [&](const Queue& queue) {
-    return available(world.java_items.at(queue.broker), world.now, choices.availability);
+    return available(producer.java_items.at(queue.broker), producer.now, choices.availability);
   };
   if (last != kNoBroker || from.list.empty()) return true;
   return !std::ranges::all_of(from.list, is_available);
 }
 
-PickInputs pick_inputs(const World& world, const PublishInfo& info) {
-  const SelectionChoices& choices = world.rule->selection->choices;
-  PickInputs inputs{world.pick_order(choices.pick_shuffles), {}};
-  inputs.write_nums.reserve(world.names.size());
-  for (BrokerId b = 0; b < world.names.size(); ++b) {
-    const WriteQueueNums found = write_queue_nums_of(info, world.names.name(b), choices);
+PickInputs pick_inputs(const ProducerState& producer, const PublishInfo& info) {
+  const SelectionChoices& choices = producer.rule->selection->choices;
+  PickInputs inputs{producer.pick_order(choices.pick_shuffles), {}};
+  inputs.write_nums.reserve(producer.names.size());
+  for (BrokerId b = 0; b < producer.names.size(); ++b) {
+    const WriteQueueNums found = write_queue_nums_of(info, producer.names.name(b), choices);
     inputs.write_nums.push_back(found.null_error ? kWriteNumsNull : std::max(found.value, -1));
   }
   return inputs;
 }
 
-std::vector<std::string> unavailable_brokers(World& world) {
+std::vector<std::string> unavailable_brokers(ProducerState& producer) {
   std::vector<std::string> names;
-  for (const BrokerId broker : world.java_items.by_name(world.names)) {
-    if (!available(world.java_items.at(broker), world.now,
-                   world.rule->selection->choices.availability))
-      names.push_back(world.names.name(broker));
+  for (const BrokerId broker : producer.java_items.by_name(producer.names)) {
+    if (!available(producer.java_items.at(broker), producer.now,
+                   producer.rule->selection->choices.availability))
+      names.push_back(producer.names.name(broker));
   }
   return names;
 }
@@ -115,110 +115,112 @@ JavaLatencyTable latency_table_java(const SelectionChoices& choices, const Setti
           static_cast<std::uint32_t>(configured.latency.size()), standard.error_latency};
 }
 
-void apply_update(World& world, const Update& update) {
-  if (!world.settings.latency_switch) return;  // [FT-5]
-  const SelectionChoices& choices = world.rule->selection->choices;
-  const JavaUpdate arguments{world.now, update.latency, update.isolation, update.reachable};
-  world.java_items.put(update.broker,
-                       update_java(world.java_items.at(update.broker), arguments,
-                                   latency_table_java(choices, world.settings), choices.update));
+void apply_update(ProducerState& producer, const Update& update) {
+  if (!producer.settings.latency_switch) return;  // [FT-5]
+  const SelectionChoices& choices = producer.rule->selection->choices;
+  const JavaUpdate arguments{producer.now, update.latency, update.isolation, update.reachable};
+  producer.java_items.put(
+      update.broker, update_java(producer.java_items.at(update.broker), arguments,
+                                 latency_table_java(choices, producer.settings), choices.update));
 }
 
-JavaSelectionResult select_in_java(World& world, ActivePublishInfo& from, std::int32_t slot,
-                                   BrokerId last, bool reset, std::vector<ProbeNote>& notes) {
-  if (world.isolated) *world.isolated = unavailable_brokers(world);
+JavaSelectionResult select_in_java(ProducerState& producer, ActivePublishInfo& from,
+                                   std::int32_t slot, BrokerId last, bool reset,
+                                   std::vector<ProbeNote>& notes) {
+  if (producer.isolated) *producer.isolated = unavailable_brokers(producer);
   // Ordering the table is slow and allocates, so it is done only if the selection may need it.
   const PickInputs pick =
-      may_pick(world, from, last) ? pick_inputs(world, from.info) : PickInputs{};
+      may_pick(producer, from, last) ? pick_inputs(producer, from.info) : PickInputs{};
   const JavaSelectionView view{
       .list = {from.list.data(), static_cast<std::uint32_t>(from.list.size())},
-      .table = world.java_items.table(world.names.size()),
+      .table = producer.java_items.table(producer.names.size()),
       .order = {pick.order.data(), static_cast<std::uint32_t>(pick.order.size())},
       .write_nums = pick.write_nums.data(),
   };
   const JavaSelectionRequest request{
-      .now = world.now,
+      .now = producer.now,
       .cursor = counter_of(from.cursors, slot),
-      .pick_cursor = counter_of(world.pick_cursors, slot),
-      .random_numbers = world.entropy.view(),
+      .pick_cursor = counter_of(producer.pick_cursors, slot),
+      .random_numbers = producer.entropy.view(),
       .last = last,
       .reset = reset,
-      .latency_switch = world.settings.latency_switch,
+      .latency_switch = producer.settings.latency_switch,
   };
   NotesTrace trace{&notes};
   const JavaSelectionResult selection =
-      select_java(view, request, world.rule->selection->choices, trace);
+      select_java(view, request, producer.rule->selection->choices, trace);
   from.cursors[slot] = selection.cursor;  // [SE-2]
-  if (selection.pick_cursor.set) world.pick_cursors[slot] = selection.pick_cursor;
-  world.entropy.take(selection.drawn);
+  if (selection.pick_cursor.set) producer.pick_cursors[slot] = selection.pick_cursor;
+  producer.entropy.take(selection.drawn);
   if (selection.overwritten != kNoPosition) from.list[selection.overwritten] = selection.queue;
-  if (selection.evicted != kNoBroker) world.java_items.remove(selection.evicted);
+  if (selection.evicted != kNoBroker) producer.java_items.remove(selection.evicted);
   return selection;
 }
 
-Outcome select_queue_java(World& world, const Select& event, std::vector<ProbeNote>& notes) {
-  const BrokerId last = event.last ? world.names.id(*event.last) : kNoBroker;
-  const JavaSelectionResult selection = select_in_java(world, *world.topics[event.topic].active,
-                                                       event.slot, last, event.reset, notes);
+Outcome select_queue_java(ProducerState& producer, const Select& event,
+                          std::vector<ProbeNote>& notes) {
+  const BrokerId last = event.last ? producer.names.id(*event.last) : kNoBroker;
+  const JavaSelectionResult selection = select_in_java(
+      producer, *producer.topics[event.topic].active, event.slot, last, event.reset, notes);
   if (selection.fault != JavaFault::none) return fault_of(selection.fault);
-  return Chosen{{world.names.name(selection.queue.broker), selection.queue.id}};
+  return Chosen{{producer.names.name(selection.queue.broker), selection.queue.id}};
 }
 
-Outcome observe_broker_java(World& world, const Observe& event) {
+Outcome observe_broker_java(ProducerState& producer, const Observe& event) {
   const UpdateFlags update =
-      update_flags(event.what, Mode::sync, event.code, world.rule->send->choices,
-                   world.settings.detector, event.explicit_queue);
+      update_flags(event.what, Mode::sync, event.code, producer.rule->send->choices,
+                   producer.settings.detector, event.explicit_queue);
   // An event with `isolation` is a direct call of updateFaultItem, which always updates.
   if (!update.updates && !event.isolation) return Done{};
-  apply_update(world, {world.names.id(*event.broker), world.now - event.sent,
-                       event.isolation.value_or(update.isolation),
-                       event.reachable.value_or(update.reachable)});
+  apply_update(producer, {producer.names.id(*event.broker), producer.now - event.sent,
+                          event.isolation.value_or(update.isolation),
+                          event.reachable.value_or(update.reachable)});
   return Done{};
 }
 
-Outcome detect_round_java(World& world, const Detect& event) {
+Outcome detect_round_java(ProducerState& producer, const Detect& event) {
   Detected detected;
   // [DT-1] The release must have a detector, and the user must have turned it on.
-  if (!world.rule->selection->choices.detector || !world.settings.detector) return detected;
+  if (!producer.rule->selection->choices.detector || !producer.settings.detector) return detected;
   const std::set<std::string_view> resolved(event.resolved.begin(), event.resolved.end());
   const std::set<std::string_view> alive(event.alive.begin(), event.alive.end());
-  for (const BrokerId broker : world.java_items.by_name(world.names)) {
-    const std::string& name = world.names.name(broker);
-    const JavaDetection detection = detect_java(world.java_items.at(broker), world.now,
+  for (const BrokerId broker : producer.java_items.by_name(producer.names)) {
+    const std::string& name = producer.names.name(broker);
+    const JavaDetection detection = detect_java(producer.java_items.at(broker), producer.now,
                                                 resolved.contains(name), alive.contains(name));
     if (detection.probed) detected.probed.push_back(name);
     if (detection.removed) detected.removed.push_back(name);
-    world.java_items.put(broker, detection.item);
+    producer.java_items.put(broker, detection.item);
   }
   return detected;
 }
 
-Outcome pick_broker_java(World& world) {
-  const SelectionChoices& choices = world.rule->selection->choices;
-  const std::vector<BrokerId> order = world.pick_order(choices.pick_shuffles);
+Outcome pick_broker_java(ProducerState& producer) {
+  const SelectionChoices& choices = producer.rule->selection->choices;
+  const std::vector<BrokerId> order = producer.pick_order(choices.pick_shuffles);
   const TableOrder view{order.data(), static_cast<std::uint32_t>(order.size())};
-  Counter& cursor = world.pick_cursors[0];
-  const PickResult picked = pick(world.java_items.table(world.names.size()), view, cursor,
-                                 world.entropy.view(), world.now, choices);
+  Counter& cursor = producer.pick_cursors[0];
+  const PickResult picked = pick(producer.java_items.table(producer.names.size()), view, cursor,
+                                 producer.entropy.view(), producer.now, choices);
   cursor = picked.counter;
-  world.entropy.take(picked.drawn);
+  producer.entropy.take(picked.drawn);
   if (picked.fault != JavaFault::none) return fault_of(picked.fault);
   if (picked.broker == kNoBroker) return None{};
-  return Picked{world.names.name(picked.broker)};
+  return Picked{producer.names.name(picked.broker)};
 }
 
-void show_fault_items_java(World& world, Snapshot& snapshot) {
-  const Availability availability = world.rule->selection->choices.availability;
-  for (const BrokerId broker : world.java_items.by_name(world.names)) {
-    const JavaFaultItem& item = world.java_items.at(broker);
-    snapshot.items[world.names.name(broker)] = {
+void show_fault_items_java(ProducerState& producer, Snapshot& snapshot) {
+  const Availability availability = producer.rule->selection->choices.availability;
+  for (const BrokerId broker : producer.java_items.by_name(producer.names)) {
+    const JavaFaultItem& item = producer.java_items.at(broker);
+    snapshot.items[producer.names.name(broker)] = {
         .until = item.isolated_until,
         .latency = item.latency,
         .next_check = item.next_check,
         .reachable = item.reachable,
-        .available = available(item, world.now, availability)};
+        .available = available(item, producer.now, availability)};
   }
-  if (const Counter counter = counter_of(world.pick_cursors, 0); counter.set)
+  if (const Counter counter = counter_of(producer.pick_cursors, 0); counter.set)
     snapshot.pick_cursor = counter.value;
 }
 

@@ -6,7 +6,7 @@
 
 #include "../releases/selection.h"
 #include "../releases/send_types.h"
-#include "world.h"
+#include "producer_state.h"
 
 namespace sidestep::core {
 
@@ -16,18 +16,20 @@ namespace sidestep::core {
 JavaLatencyTable latency_table_java(const SelectionChoices& choices, const Settings& settings);
 
 /// Updates the fault table, unless the latency switch is off [FT-5].
-void apply_update(World& world, const Update& update);
+void apply_update(ProducerState& producer, const Update& update);
 
 /// Selects a queue from a publish info with the counters of a caller slot, and applies the effects
 /// of the selection.
-JavaSelectionResult select_in_java(World& world, ActivePublishInfo& from, std::int32_t slot,
-                                   BrokerId last, bool reset, std::vector<ProbeNote>& notes);
+JavaSelectionResult select_in_java(ProducerState& producer, ActivePublishInfo& from,
+                                   std::int32_t slot, BrokerId last, bool reset,
+                                   std::vector<ProbeNote>& notes);
 
-Outcome select_queue_java(World& world, const Select& event, std::vector<ProbeNote>& notes);
-Outcome observe_broker_java(World& world, const Observe& event);
-Outcome detect_round_java(World& world, const Detect& event);
-Outcome pick_broker_java(World& world);
+Outcome select_queue_java(ProducerState& producer, const Select& event,
+                          std::vector<ProbeNote>& notes);
+Outcome observe_broker_java(ProducerState& producer, const Observe& event);
+Outcome detect_round_java(ProducerState& producer, const Detect& event);
+Outcome pick_broker_java(ProducerState& producer);
 /// Also shows the counter of pick.
-void show_fault_items_java(World& world, Snapshot& snapshot);
+void show_fault_items_java(ProducerState& producer, Snapshot& snapshot);
 
 }  // namespace sidestep::core

@@ -35,13 +35,13 @@ using SendsBySlot = std::map<std::int32_t, SendInProgress>;
 
 /// Each function returns the next action of the send. The outcome is bad_event if the slot has no
 /// send, or if the event does not fit it.
-Outcome begin_send(World& world, SendsBySlot& sends, const Begin& event,
+Outcome begin_send(ProducerState& producer, SendsBySlot& sends, const Begin& event,
                    std::vector<ProbeNote>& notes);
-Outcome resume_with_route(World& world, SendsBySlot& sends, const SetRoute& event,
+Outcome resume_with_route(ProducerState& producer, SendsBySlot& sends, const SetRoute& event,
                           std::vector<ProbeNote>& notes);
-Outcome resume_with_observation(World& world, SendsBySlot& sends, const Observe& event,
+Outcome resume_with_observation(ProducerState& producer, SendsBySlot& sends, const Observe& event,
                                 std::vector<ProbeNote>& notes);
-Outcome resume_with_timer(World& world, SendsBySlot& sends, const Timer& event,
+Outcome resume_with_timer(ProducerState& producer, SendsBySlot& sends, const Timer& event,
                           std::vector<ProbeNote>& notes);
 
 }  // namespace sidestep::core

@@ -7,17 +7,18 @@
 
 namespace sidestep::core {
 
-QueueName queue_name_of(const World& world, const ActivePublishInfo& from, Queue queue,
+QueueName queue_name_of(const ProducerState& producer, const ActivePublishInfo& from, Queue queue,
                         std::size_t position) {
-  return from.info.owners.empty() ? QueueName{world.names.name(queue.broker), queue.id}
+  return from.info.owners.empty() ? QueueName{producer.names.name(queue.broker), queue.id}
                                   : from.info.queues[position];
 }
 
-std::vector<QueueName> queue_names_of(const World& world, const ActivePublishInfo& from) {
+std::vector<QueueName> queue_names_of(const ProducerState& producer,
+                                      const ActivePublishInfo& from) {
   std::vector<QueueName> list;
   list.reserve(from.list.size());
   for (std::size_t i = 0; i < from.list.size(); ++i)
-    list.push_back(queue_name_of(world, from, from.list[i], i));
+    list.push_back(queue_name_of(producer, from, from.list[i], i));
   return list;
 }
 
@@ -25,29 +26,29 @@ Fault bad_event(std::string part) {
   return Fault{FaultKind::bad_event, std::move(part), std::nullopt};
 }
 
-Outcome set_clock(World& world, const SetClock& event) {
+Outcome set_clock(ProducerState& producer, const SetClock& event) {
   if (!is_valid_time(event.now)) return bad_event("now");
-  world.now = event.now;
+  producer.now = event.now;
   return Done{};
 }
 
-Outcome supply_entropy(World& world, const SupplyEntropy& event) {
-  world.entropy.supply(event.random_numbers);
-  if (event.shuffle) world.shuffle = *event.shuffle;
+Outcome supply_entropy(ProducerState& producer, const SupplyEntropy& event) {
+  producer.entropy.supply(event.random_numbers);
+  if (event.shuffle) producer.shuffle = *event.shuffle;
   return Done{};
 }
 
-Outcome set_cursor(World& world, const SetCursor& event) {
+Outcome set_cursor(ProducerState& producer, const SetCursor& event) {
   if (event.slot < 0) return bad_event("slot");
-  const std::int32_t slot = cursor_slot(event.slot, *world.rule);
-  Counter& counter =
-      event.topic ? world.topics[*event.topic].active->cursors[slot] : world.pick_cursors[slot];
+  const std::int32_t slot = cursor_slot(event.slot, *producer.rule);
+  Counter& counter = event.topic ? producer.topics[*event.topic].active->cursors[slot]
+                                 : producer.pick_cursors[slot];
   counter = Counter{event.value, true};
   return Done{};
 }
 
-Outcome turn_switch(World& world, const TurnSwitch& event) {
-  world.settings.latency_switch = event.on;
+Outcome turn_switch(ProducerState& producer, const TurnSwitch& event) {
+  producer.settings.latency_switch = event.on;
   return Done{};
 }
 
@@ -61,8 +62,8 @@ MessageFacts facts_of(const Validate& message) {
           message.max_message_size};
 }
 
-Outcome validate_message(const World& world, const Validate& event) {
-  const Verdict verdict = validate(facts_of(event), world.rule->validation->choices);
+Outcome validate_message(const ProducerState& producer, const Validate& event) {
+  const Verdict verdict = validate(facts_of(event), producer.rule->validation->choices);
   if (verdict.ok) return Done{};
   return Fault{verdict.kind, "", verdict.code};
 }
@@ -72,21 +73,21 @@ Counter counter_of(const std::map<std::int32_t, Counter>& counters, std::int32_t
   return found == counters.end() ? Counter{} : found->second;
 }
 
-Outcome remove_item(World& world, const Remove& event) {
-  world.remove_fault_item(event.broker);
+Outcome remove_item(ProducerState& producer, const Remove& event) {
+  producer.remove_fault_item(event.broker);
   return Done{};
 }
 
-Outcome snapshot(World& world) {
+Outcome snapshot(ProducerState& producer) {
   Snapshot result;
-  for (const auto& [name, topic] : world.topics) {
+  for (const auto& [name, topic] : producer.topics) {
     TopicState& state = result.topics[name];
-    state.queues = queue_names_of(world, *topic.active);
+    state.queues = queue_names_of(producer, *topic.active);
     for (const auto& [slot, cursor] : topic.active->cursors) {
       state.cursors[slot] = cursor.value;
     }
   }
-  show_fault_items(world, result);
+  show_fault_items(producer, result);
   return result;
 }
 

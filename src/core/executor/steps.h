@@ -6,31 +6,31 @@
 
 #include "../event.h"
 #include "../strict/validate.h"
-#include "world.h"
+#include "producer_state.h"
 
 namespace sidestep::core {
 
-Outcome set_clock(World& world, const SetClock& event);
-Outcome supply_entropy(World& world, const SupplyEntropy& event);
-Outcome set_cursor(World& world, const SetCursor& event);
-Outcome turn_switch(World& world, const TurnSwitch& event);
-Outcome set_route(World& world, const SetRoute& event);
-Outcome validate_message(const World& world, const Validate& event);
-Outcome remove_item(World& world, const Remove& event);
-Outcome snapshot(World& world);
+Outcome set_clock(ProducerState& producer, const SetClock& event);
+Outcome supply_entropy(ProducerState& producer, const SupplyEntropy& event);
+Outcome set_cursor(ProducerState& producer, const SetCursor& event);
+Outcome turn_switch(ProducerState& producer, const TurnSwitch& event);
+Outcome set_route(ProducerState& producer, const SetRoute& event);
+Outcome validate_message(const ProducerState& producer, const Validate& event);
+Outcome remove_item(ProducerState& producer, const Remove& event);
+Outcome snapshot(ProducerState& producer);
 
 /// Whether set_route() can be left out for these route data. Thousands of sends may bring the same
 /// route of a large topic [PR-49].
-bool route_is_unchanged(const World& world, const SetRoute& event);
+bool route_is_unchanged(const ProducerState& producer, const SetRoute& event);
 
 /// The input of validate(). It points into `message`.
 MessageFacts facts_of(const Validate& message);
 
 /// A queue as users see it. `position`: where it is in the list; not used unless the topic is
 /// static.
-QueueName queue_name_of(const World& world, const ActivePublishInfo& from, Queue queue,
+QueueName queue_name_of(const ProducerState& producer, const ActivePublishInfo& from, Queue queue,
                         std::size_t position);
-std::vector<QueueName> queue_names_of(const World& world, const ActivePublishInfo& from);
+std::vector<QueueName> queue_names_of(const ProducerState& producer, const ActivePublishInfo& from);
 
 /// The outcome of an ill-formed event. `part` names the member that is wrong.
 Fault bad_event(std::string part);

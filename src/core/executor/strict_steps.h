@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "world.h"
+#include "producer_state.h"
 
 namespace sidestep::core {
 
@@ -13,14 +13,15 @@ constexpr bool is_present(const FaultItem& item) {
   return item.last != AttemptResult::none || item.silent_since != kNever;
 }
 
-/// Selects from the topic's turn. Reads `world.marks`.
-Choice select_in_strict(World& world, ActivePublishInfo& from, bool is_retry,
+/// Selects from the topic's turn. Reads `producer.marks`.
+Choice select_in_strict(ProducerState& producer, ActivePublishInfo& from, bool is_retry,
                         std::vector<ProbeNote>& notes);
 /// [ST-15] Moves the cursor, and returns the chosen queue.
-QueueName take_place(const World& world, ActivePublishInfo& from, Choice choice);
+QueueName take_place(const ProducerState& producer, ActivePublishInfo& from, Choice choice);
 
-Outcome select_queue_strict(World& world, const Select& event, std::vector<ProbeNote>& notes);
-Outcome observe_broker_strict(World& world, const Observe& event);
-void show_fault_items_strict(World& world, Snapshot& snapshot);
+Outcome select_queue_strict(ProducerState& producer, const Select& event,
+                            std::vector<ProbeNote>& notes);
+Outcome observe_broker_strict(ProducerState& producer, const Observe& event);
+void show_fault_items_strict(ProducerState& producer, Snapshot& snapshot);
 
 }  // namespace sidestep::core

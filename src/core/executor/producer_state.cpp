@@ -1,4 +1,4 @@
-#include "core/executor/world.h"
+#include "core/executor/producer_state.h"
 
 #include <tuple>
 
@@ -58,18 +58,18 @@ std::vector<BrokerId> FaultItemTable::in_table_order(const BrokerNames& names) c
   return present;
 }
 
-FaultItem& World::strict_item(BrokerId broker) {
+FaultItem& ProducerState::strict_item(BrokerId broker) {
   strict_items.resize(names.size());
   return strict_items[broker];
 }
 
-void World::remove_fault_item(const std::string& name) {
+void ProducerState::remove_fault_item(const std::string& name) {
   const BrokerId broker = names.id(name);
   strict_item(broker) = {};
   java_items.remove(broker);
 }
 
-std::vector<BrokerId> World::pick_order(bool shuffles) const {
+std::vector<BrokerId> ProducerState::pick_order(bool shuffles) const {
   std::vector<BrokerId> order = java_items.in_table_order(names);
   if (!shuffles) return order;
   // The caller has supplied the result of the shuffle. Brokers that it does not name come last.

@@ -83,7 +83,7 @@ struct StrictItem {
 /// The end of time: every moment is earlier.
 inline constexpr std::int64_t kEndOfTime = std::int64_t{1} << 61;
 
-struct World {
+struct ProducerState {
   const core::Rule* rule = nullptr;
   core::SelectionChoices choices;  ///< the choices of a Java release
   core::Settings settings;
@@ -107,60 +107,63 @@ struct World {
 
 // ---- index.cpp ----
 /// Steps the counter of a caller slot and returns its index.
-std::int32_t next_index(World& world, std::map<std::int32_t, std::int32_t>& counters,
+std::int32_t next_index(ProducerState& producer, std::map<std::int32_t, std::int32_t>& counters,
                         std::int32_t slot);
 /// Gives the counter of a caller slot a new random value.
-void reset_index(World& world, PublishInfo& info, std::int32_t slot);
+void reset_index(ProducerState& producer, PublishInfo& info, std::int32_t slot);
 /// The position that an index means in a list of `size` queues. Throws JavaError: arithmetic if the
 /// list is empty, index if the position is negative.
-std::size_t position_of(World& world, std::int32_t index, std::size_t size);
+std::size_t position_of(ProducerState& producer, std::int32_t index, std::size_t size);
 /// The non-negative remainder.
 std::int64_t mod(std::int64_t value, std::int64_t size);
 
 // ---- route.cpp ----
 /// Installs a route. If the route data are bad, returns the fault.
-core::Outcome apply_route(World& world, const std::string& topic, core::RouteData route,
+core::Outcome apply_route(ProducerState& producer, const std::string& topic, core::RouteData route,
                           std::optional<std::int32_t> default_queue_nums);
 // ---- static_topic.cpp ----
 /// The broker that has a queue. A queue of a static topic names another broker [QL-16].
 std::string owner_of(const PublishInfo& info, const core::QueueName& queue);
 /// The same for a queue of a topic. A topic without publish info has no owners.
-std::string owner_of(const World& world, const std::string& topic, const core::QueueName& queue);
+std::string owner_of(const ProducerState& producer, const std::string& topic,
+                     const core::QueueName& queue);
 
 // ---- fault_table.cpp ----
-void remove_item(World& world, const std::string& broker);
-bool is_available(const World& world, const FaultItem& item);
-bool is_available(World& world, const std::string& broker);
-bool is_reachable(World& world, const std::string& broker);
+void remove_item(ProducerState& producer, const std::string& broker);
+bool is_available(const ProducerState& producer, const FaultItem& item);
+bool is_available(ProducerState& producer, const std::string& broker);
+bool is_reachable(ProducerState& producer, const std::string& broker);
 /// Java's updateFaultItem. The latency is in ms. Does nothing while the latency switch is off.
-void update_item(World& world, const std::string& broker, std::int64_t latency, bool isolation,
-                 bool reachable);
+void update_item(ProducerState& producer, const std::string& broker, std::int64_t latency,
+                 bool isolation, bool reachable);
 /// The fault items in the order of Java's hash table.
-std::vector<FaultItem> items_in_table_order(const World& world);
+std::vector<FaultItem> items_in_table_order(const ProducerState& producer);
 /// Java's pickOneAtLeast. Returns nullopt if there is no broker to pick. Throws JavaError index if
 /// the index is negative.
-std::optional<std::string> pick(World& world, std::int32_t slot);
+std::optional<std::string> pick(ProducerState& producer, std::int32_t slot);
 
 // ---- fault_table_strict.cpp ----
 /// The fault item of the broker, or a new one.
-StrictItem strict_item(const World& world, const std::string& broker);
+StrictItem strict_item(const ProducerState& producer, const std::string& broker);
 Result result_of(core::ObservationKind what, std::int32_t code);
-void record_start(World& world, const std::string& broker, std::int64_t started);
-void record_result(World& world, const std::string& broker, Result result, std::int64_t latency);
-void record_hand_over(World& world, const std::string& broker);
-bool is_failing(const World& world, const std::string& broker);
-bool was_busy(const World& world, const std::string& broker);
-std::int64_t current_cost(const World& world, const std::string& broker);
-std::int64_t expected_cost(const World& world, const std::string& broker);
+void record_start(ProducerState& producer, const std::string& broker, std::int64_t started);
+void record_result(ProducerState& producer, const std::string& broker, Result result,
+                   std::int64_t latency);
+void record_hand_over(ProducerState& producer, const std::string& broker);
+bool is_failing(const ProducerState& producer, const std::string& broker);
+bool was_busy(const ProducerState& producer, const std::string& broker);
+std::int64_t current_cost(const ProducerState& producer, const std::string& broker);
+std::int64_t expected_cost(const ProducerState& producer, const std::string& broker);
 /// The threshold of a topic with these brokers; nullopt if all of them are failing.
-std::optional<std::int64_t> threshold_of(const World& world,
+std::optional<std::int64_t> threshold_of(const ProducerState& producer,
                                          const std::vector<std::string>& brokers);
-bool is_isolated(World& world, const std::string& broker, std::optional<std::int64_t> threshold);
+bool is_isolated(ProducerState& producer, const std::string& broker,
+                 std::optional<std::int64_t> threshold);
 /// The fault items as a snapshot shows them.
-std::map<std::string, core::ItemState> strict_item_states(World& world);
+std::map<std::string, core::ItemState> strict_item_states(ProducerState& producer);
 
 // ---- detector.cpp ----
-core::Detected detect(World& world, const core::Detect& round);
+core::Detected detect(ProducerState& producer, const core::Detect& round);
 
 // ---- selection.cpp ----
 /// The arguments of a selection in Java.
@@ -176,7 +179,7 @@ struct Selected {
   std::optional<std::size_t> element;
 };
 /// Selects a queue as Java does. Throws JavaError.
-Selected select(World& world, PublishInfo& info, const SelectionRequest& request);
+Selected select(ProducerState& producer, PublishInfo& info, const SelectionRequest& request);
 
 // ---- selection_strict.cpp ----
 /// The brokers of the list, in the order in which they first occur.
@@ -190,16 +193,16 @@ struct StrictChoice {
   std::int32_t next_place = 0;  ///< the place after the queue in the turn
 };
 /// Chooses a queue, but does not use it yet. Returns nullopt if there is no candidate.
-std::optional<StrictChoice> select_strict(World& world, PublishInfo& info,
+std::optional<StrictChoice> select_strict(ProducerState& producer, PublishInfo& info,
                                           const std::vector<std::string>& tried,
                                           const std::vector<std::string>& no_candidates);
-void use_choice(World& world, PublishInfo& info, const StrictChoice& choice);
+void use_choice(ProducerState& producer, PublishInfo& info, const StrictChoice& choice);
 
 // ---- validation.cpp ----
 /// Returns nullopt if the message is valid.
-std::optional<core::Fault> validate(const World& world, const core::Validate& message);
+std::optional<core::Fault> validate(const ProducerState& producer, const core::Validate& message);
 /// The template topic: its route is used for an unknown topic.
-std::string template_topic(const World& world);
+std::string template_topic(const ProducerState& producer);
 
 /// The outcome of an event that is not possible; `part` is the member that is wrong.
 inline core::Fault bad_event(const std::string& part) {

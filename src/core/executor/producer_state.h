@@ -82,7 +82,7 @@ class Entropy {
 };
 
 /// The state of one producer, except its sends.
-struct World {
+struct ProducerState {
   const Rule* rule = nullptr;
   Settings settings;
   Millis now = 0;
