@@ -3,7 +3,7 @@
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 
-[ -d build/java/jars/5.5.0 ] || tests/external/java-selection/build.sh 4.9.8 5.3.2 5.5.0
+[ -d build/java/jars/5.5.1 ] || tests/external/java-selection/build.sh 5.5.1
 rm -rf build/java/port
-javac -J-XX:TieredStopAtLevel=1 --release 8 -Xlint:all,-options,-path -Werror -d build/java/port -cp 'build/java/jars/5.5.0/*:build/java/jars/shared/*:build/java/lib/*' \
-  ports/java/src/main/java/sidestep/*.java ports/java/src/test/java/sidestep/{Adapter,Play}.java ports/java/examples/Send*.java
+javac -J-XX:TieredStopAtLevel=1 --release 8 -Xlint:all,-options,-path -Werror -d build/java/port -cp 'build/java/jars/5.5.1/*:build/java/jars/shared/*:build/java/lib/*' \
+  ports/java/library/src/main/java/sidestep/*.java ports/java/library/src/test/java/sidestep/{Adapter,Play}.java ports/java/examples/Send*.java

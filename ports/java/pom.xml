@@ -1,30 +1,45 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+<project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>sidestep</groupId>
-  <artifactId>sidestep-rocketmq</artifactId>
+  <artifactId>sidestep-parent</artifactId>
   <version>0.1.0</version>
-  <description>A DefaultMQProducer that avoids slow and failed brokers</description>
+  <packaging>pom</packaging>
   <licenses><license><name>Apache-2.0</name></license></licenses>
+  <modules><module>library</module><module>spring-boot-starter</module></modules>
   <properties>
     <maven.compiler.source>8</maven.compiler.source>
     <maven.compiler.target>8</maven.compiler.target>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <repository.root>${project.basedir}/../../..</repository.root>
   </properties>
   <dependencies>
-    <!-- The application chooses the release. The jar is compiled with 5.5.0, and also runs with 4.9.8 and 5.3.2. -->
-    <dependency><groupId>org.apache.rocketmq</groupId><artifactId>rocketmq-client</artifactId><version>5.5.0</version><scope>provided</scope></dependency>
-    <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.10.1</version><scope>test</scope></dependency>
     <dependency><groupId>junit</groupId><artifactId>junit</artifactId><version>4.13.2</version><scope>test</scope></dependency>
   </dependencies>
   <build>
+    <resources>
+      <resource><directory>src/main/resources</directory></resource>
+      <resource><directory>${repository.root}</directory><includes><include>LICENSE</include></includes><targetPath>META-INF</targetPath></resource>
+    </resources>
     <plugins>
       <plugin><artifactId>maven-compiler-plugin</artifactId><version>3.11.0</version></plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId><version>3.2.5</version>
         <!-- The client writes its logs to the home folder. -->
-        <configuration><argLine>-Duser.home=${project.build.directory}</argLine></configuration>
+        <configuration><argLine>-XX:TieredStopAtLevel=1 -Duser.home="${project.build.directory}" -Dsidestep.page="${repository.root}/docs/java.md"</argLine></configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId><version>3.4.2</version>
+        <configuration><archive><manifestEntries><Automatic-Module-Name>${module.name}</Automatic-Module-Name></manifestEntries></archive></configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-source-plugin</artifactId><version>3.3.1</version>
+        <executions><execution><goals><goal>jar-no-fork</goal></goals></execution></executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-javadoc-plugin</artifactId><version>3.10.1</version>
+        <configuration><doclint>all,-missing</doclint><source>8</source><legacyMode>true</legacyMode><detectJavaApiLink>false</detectJavaApiLink><detectOfflineLinks>false</detectOfflineLinks><quiet>true</quiet></configuration>
+        <executions><execution><goals><goal>jar</goal></goals></execution></executions>
       </plugin>
     </plugins>
   </build>

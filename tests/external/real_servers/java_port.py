@@ -19,7 +19,8 @@ import tables
 ROOT = pathlib.Path(__file__).resolve().parents[3]
 PAGE, PORT, JARS = ROOT / "docs/java.md", ROOT / "ports/java", ROOT / "build/java/jars"
 BUILD = pathlib.Path(releases.BUILD) / "java-port"
-CLIENTS, SERVERS, STARTER = ("4.9.8", "5.3.2", "5.5.0"), "5.4.0", "2.3.4"
+CLIENTS = ("4.9.3", "4.9.8", "5.1.4", "5.3.2", "5.5.1")
+SERVERS, STARTER, BOOT = "5.4.0", "2.3.4", "3.3.5"
 TOPIC = "interop_java_port"
 HEALTHY, FROZEN, KILLED = 5, 15, 10  # s
 TABLE = re.compile(r"(?:^\|.*\n)+", re.MULTILINE)
@@ -50,8 +51,8 @@ def java(home, class_path, *arguments):
 
 
 def with_client(version):
-    (jar,) = (PORT / "target").glob("*.jar")
-    return f"{jar}:{PORT}/target/test-classes:{JARS}/{version}/*:{JARS}/shared/*:{BUILD}/junit/*"
+    jars = f"{PORT}/library/target/*"  # the library, and its tests
+    return f"{jars}:{JARS}/{version}/*:{JARS}/shared/*:{BUILD}/junit/*"
 
 
 def install_and_test():
@@ -68,7 +69,7 @@ def install_and_test():
             "-B",
             "-q",
             "-f",
-            PORT / "pom.xml",
+            PORT / "library/pom.xml",
             "dependency:copy-dependencies",
             "-DincludeArtifactIds=junit,hamcrest-core",
             f"-DoutputDirectory={BUILD}/junit",
@@ -86,12 +87,27 @@ def install_and_test():
             java(
                 BUILD,
                 with_client(version),
+                f"-Dsidestep.page={PAGE}",
                 "org.junit.runner.JUnitCore",
+                "sidestep.SameBehaviourTest",
                 "sidestep.StrictProducerTest",
             ),
             600,
             f"a test fails with {version}",
         )
+    releases.run(
+        [
+            "mvn",
+            "-B",
+            "-q",
+            "-f",
+            PORT / "spring-boot-starter/pom.xml",
+            f"-Dboot.version={BOOT}",
+            "test",
+        ],
+        600,
+        f"a test of the starter fails with Spring Boot {BOOT}",
+    )
 
 
 def build_spring_application():
@@ -102,13 +118,9 @@ def build_spring_application():
     pom = (
         (sources / "pom.xml")
         .read_text(encoding="utf-8")
-        .replace("</dependencies>", shown("xml", "<dependency>") + "</dependencies>")
+        .replace("</dependencies>", shown("xml", "spring-boot-starter") + "</dependencies>")
     )
     (folder / "pom.xml").write_text(pom, encoding="utf-8")
-    (folder / "ProducerConfiguration.java").write_text(shown("java", "@Bean"), encoding="utf-8")
-    (folder / "application.properties").write_text(
-        shown("properties", "rocketmq"), encoding="utf-8"
-    )
     releases.fetch(
         folder / "pom.xml", f"-Dstarter.version={STARTER}", folder / "lib", "rocketmq-spring"
     )
@@ -121,10 +133,9 @@ def build_spring_application():
             "-cp",
             f"{folder}/lib/*",
             sources / "Application.java",
-            folder / "ProducerConfiguration.java",
         ],
         300,
-        "the Spring bean of docs/java.md does not compile",
+        "the Spring application does not compile",
     )
     return f"{folder}:{folder}/lib/*"
 
@@ -179,6 +190,7 @@ def measure(release, spring, folder):
             "Application",
             TOPIC,
             f"--rocketmq.name-server={address}",
+            "--rocketmq.producer.group=spring",
             "--logging.level.root=off",
         )
         return under_trouble([trouble, application], servers.brokers[0]), throughput
@@ -204,7 +216,7 @@ def complaints_about(trouble, throughput):
     return found + (
         []
         if len(strict) == 3
-        else [f"StrictProducer has {len(strict)} rows instead of 3. Is the Spring bean used?"]
+        else [f"StrictProducer has {len(strict)} rows instead of 3. Is the starter used?"]
     )
 
 

@@ -4,7 +4,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.messaging.MessagingException;
 
 /**
- * Sends through RocketMQTemplate, with the class ProducerConfiguration of docs/java.md. It talks
+ * Sends through RocketMQTemplate, with the starter of docs/java.md. It talks
  * to java_port.py as `Measure trouble` does.
  */
 @EnableAutoConfiguration
@@ -14,9 +14,8 @@ public class Application {
             error.printStackTrace();
             Runtime.getRuntime().halt(1); // the client's threads would go on
         });
-        Class<?>[] sources = {Application.class, ProducerConfiguration.class};
         RocketMQTemplate template =
-                SpringApplication.run(sources, arguments).getBean(RocketMQTemplate.class);
+                SpringApplication.run(Application.class, arguments).getBean(RocketMQTemplate.class);
         String topic = arguments[0];
         for (int i = 0; i < 24; i++) {
             try {

@@ -14,7 +14,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadLocalRandom;
@@ -22,11 +21,13 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.stream.Collectors;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.client.exception.MQClientException;
+import org.apache.rocketmq.client.impl.factory.MQClientInstance;
 import org.apache.rocketmq.client.impl.producer.DefaultMQProducerImpl;
 import org.apache.rocketmq.client.impl.producer.TopicPublishInfo;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.SendCallback;
 import org.apache.rocketmq.client.producer.SendResult;
+import org.apache.rocketmq.common.MQVersion;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.common.ThreadFactoryImpl;
 import org.apache.rocketmq.common.message.Message;
@@ -48,36 +49,61 @@ import sidestep.Send.RouteQueryFailure;
  * threads end, so nothing needs a shutdown.
  */
 final class Client {
-    private static final long ORIGIN = System.nanoTime(), REFRESH_INTERVAL = 1000,
-                              CHECK_TIMEOUT = 3000, LOCK_TIMEOUT = 3000;
-    // RequestCode has another package in 4.9.8
+    /** Such clients lead their sends through DefaultMQProducer.sendDirect(). */
+    static final boolean HAS_AUTO_BATCH = isAtLeast("V5_1_4");
+    /** Older clients block the thread of an async request while they connect, for up to 3 s. */
+    static final boolean CONNECTS_IN_BACKGROUND = isAtLeast("V5_3_0");
+    /** Such clients try again even after an async send has used up its timeout. */
+    static final boolean RETRIES_WITHOUT_TIME = !isAtLeast("V5_3_0");
+    private static final CompletableFuture<Void> CONNECTED =
+            CompletableFuture.completedFuture(null);
+    private static final long ORIGIN = System.nanoTime();
+    private static final long REFRESH_INTERVAL = 1000, CHECK_TIMEOUT = 3000, LOCK_TIMEOUT = 3000;
+    // RequestCode has another package in 4.x
     private static final int CHECK_CLIENT_CONFIG = 46;
 
+    private final Map<String, ExecutorService> threads = new ConcurrentHashMap<>();
     final Rule rule = new Rule(() -> ThreadLocalRandom.current().nextInt());
+    final Monitor monitor = new Monitor(rule, thread("log"));
+    final OpenSends open;
+    final DefaultMQProducer producer;
+    volatile boolean backpressure;
 
-    private final DefaultMQProducer producer;
     private final DefaultMQProducerImpl impl;
+    private final ExecutorService defaultSenders;
+    private volatile ExecutorService senders;
+    /**
+     * What the library does with the next task that the client gives its executor on this thread.
+     */
+    private final ThreadLocal<Executor> takesNextTask = new ThreadLocal<>();
     private final ThreadLocal<Boolean> inAttempt = ThreadLocal.withInitial(() -> false);
     private final ScheduledThreadPoolExecutor timers =
             endingWhenIdle(new ScheduledThreadPoolExecutor(1, daemons("timer")));
-    private final Map<String, Executor> threads = new ConcurrentHashMap<>();
+    private final Map<String, CompletableFuture<Void>> connections = new ConcurrentHashMap<>();
     private final Map<String, CompletableFuture<RouteQueryFailure>> waitingRouteQueries =
             new ConcurrentHashMap<>();
     private final Map<String, Long> refreshedAt = new ConcurrentHashMap<>();
     private final Set<String> checking = ConcurrentHashMap.newKeySet();
 
-    Client(DefaultMQProducer producer, DefaultMQProducerImpl impl) {
+    Client(DefaultMQProducer producer, DefaultMQProducerImpl impl, OpenSends open) {
         this.producer = producer;
         this.impl = impl;
+        this.open = open;
         timers.setRemoveOnCancelPolicy(true);
-        try {
-            impl.getMqClientFactory();
-        } catch (NoSuchMethodError e) { // later it would only end a thread of ours
-            throw new IllegalStateException(
-                    "This rocketmq-client is too old for StrictProducer. Use 4.9.8, 5.3.2 or"
-                            + " 5.5.0.",
-                    e);
-        }
+        senders = defaultSenders = impl.getAsyncSenderExecutor();
+        impl.setAsyncSenderExecutor(
+                new ThreadPoolExecutor(0, 1, 0, SECONDS, new LinkedBlockingQueue<>()) {
+                    @Override
+                    public void execute(Runnable task) {
+                        Executor taker = takesNextTask.get();
+                        takesNextTask.set(null);
+                        (taker == null ? senders : taker).execute(task);
+                    }
+                });
+    }
+
+    private static boolean isAtLeast(String release) {
+        return MQVersion.getVersionDesc(MQVersion.CURRENT_VERSION).compareTo(release) >= 0;
     }
 
     // ---- time and threads ----
@@ -90,7 +116,7 @@ final class Client {
         return timers.schedule(task, ms, MILLISECONDS);
     }
 
-    Executor thread(String name) {
+    ExecutorService thread(String name) {
         return threads.computeIfAbsent(name,
                 key
                 -> endingWhenIdle(new ThreadPoolExecutor(
@@ -101,45 +127,34 @@ final class Client {
         return new ThreadFactoryImpl("sidestep-" + name + "-", true);
     }
 
-    private static <T extends ThreadPoolExecutor> T endingWhenIdle(T pool) {
+    static <T extends ThreadPoolExecutor> T endingWhenIdle(T pool) {
         pool.setKeepAliveTime(10, SECONDS);
         pool.allowCoreThreadTimeOut(true);
         return pool;
     }
 
-    /**
-     * SEND_OK comes on the client's thread for callbacks. Other outcomes may come on the timer,
-     * which the user must not block.
-     */
-    void callBack(SendCallback callback, SendResult result, Throwable error) {
-        Runnable task = error == null ? ()
-                -> callback.onSuccess(result)
-                : () -> callback.onException(error);
-        if (error != null || codeOf(result) != 0 || inAttempt()) {
-            try {
-                remoting().getCallbackExecutor().submit(task);
-                return;
-            } catch (RejectedExecutionException e) {
-                // The executor is full or shut down. The client, too, then uses the current thread.
-            }
-        }
-        task.run();
+    /** The executor on which async sends start. */
+    ExecutorService senders() {
+        return senders;
     }
 
-    /**
-     * Attempts skip the queue of the client's executor: a wait there would count against the
-     * broker.
-     */
-    ExecutorService bypassedByAttempts(ExecutorService executor) {
-        return new ThreadPoolExecutor(0, 1, 0, SECONDS, new LinkedBlockingQueue<>()) {
-            @Override
-            public void execute(Runnable task) {
-                if (inAttempt())
-                    task.run();
-                else
-                    executor.execute(task);
-            }
-        };
+    void setSenders(ExecutorService executor) {
+        senders = executor == null ? defaultSenders : executor;
+    }
+
+    /** Blocks while the client's backpressure has no room for the message. */
+    @SuppressWarnings("deprecation") // the only async send with a timeout
+    Permits takePermits(Message message, long timeout)
+            throws MQClientException, RemotingException, InterruptedException {
+        if (!backpressure) return Permits.NONE;
+        Permits permits = new Permits();
+        takesNextTask.set(permits::holdBack);
+        try {
+            impl.send(new Message(null, message.getBody()), permits, timeout);
+        } finally {
+            takesNextTask.set(null);
+        }
+        return permits;
     }
 
     boolean inAttempt() {
@@ -148,12 +163,17 @@ final class Client {
 
     // ---- attempts ----
 
-    /** The client changes a message while it sends it, and two attempts may be open at once. */
-    static Message copy(Message message, String topic) {
+    static boolean isTimerMessage(Message message) {
+        // MessageConst lacks these names in 4.x
+        return message.getProperty("TIMER_DELIVER_MS") != null
+                || message.getProperty("TIMER_DELAY_MS") != null
+                || message.getProperty("TIMER_DELAY_SEC") != null;
+    }
+
+    static Message copy(Message message) {
         Message copy = message instanceof MessageBatch
                 ? MessageBatch.generateFromList(partsOf(message))
                 : new Message();
-        copy.setTopic(topic);
         copy.setFlag(message.getFlag());
         copy.setBody(message.getBody());
         copy.setTransactionId(message.getTransactionId());
@@ -190,6 +210,8 @@ final class Client {
             SendCallback callback) {
         boolean inHook = inAttempt(); // a hook of the user may send, too
         inAttempt.set(true);
+        // The request skips the queue of the executor: a wait there would count against the broker.
+        if (!oneway) takesNextTask.set(Runnable::run);
         try {
             if (oneway)
                 impl.sendOneway(message, queue);
@@ -200,6 +222,7 @@ final class Client {
                 MQClientException | RemotingException | InterruptedException | RuntimeException e) {
             callback.onException(e);
         } finally {
+            takesNextTask.set(null);
             inAttempt.set(inHook);
         }
     }
@@ -214,13 +237,15 @@ final class Client {
     }
 
     /**
-     * The client wraps most errors of async sends, and 4.9.8 names some of them only in the text.
+     * The client wraps most errors of async sends, and 4.x names some of them only in the text.
      */
-    static Seen seenIn(Throwable error) {
+    Seen seenIn(Throwable error) {
         if (error instanceof MQBrokerException) return Seen.BROKER_ERROR;
         if (error instanceof RemotingConnectException) return Seen.CONNECT_REFUSED;
         if (error instanceof RemotingTimeoutException) return Seen.SILENT;
         if (error instanceof RemotingTooMuchRequestException) return Seen.NO_TIME;
+        // No answer is read on this thread, so a hook of the application has thrown.
+        if (error instanceof RuntimeException && inAttempt()) return Seen.BAD_ARGUMENT;
         if (error instanceof RemotingCommandException || error instanceof RuntimeException)
             return Seen.UNDECODABLE;
         if (!(error instanceof MQClientException)) return Seen.CLOSED_REUSED;
@@ -232,23 +257,51 @@ final class Client {
         return text.startsWith("The broker[") ? Seen.NO_ADDRESS : Seen.BAD_ARGUMENT;
     }
 
+    // ---- connections ----
+
+    /** Completes when a request to the broker would not block its thread for a connect. */
+    CompletableFuture<Void> connect(String broker) {
+        if (CONNECTS_IN_BACKGROUND) return CONNECTED;
+        return connections.computeIfAbsent(broker, name -> {
+            CompletableFuture<Void> connection = new CompletableFuture<>();
+            thread("send-" + broker).execute(() -> {
+                try {
+                    String address = addressOf(broker);
+                    if (address != null) remoting().invokeOneway(address, probe(), CHECK_TIMEOUT);
+                } catch (RemotingConnectException e) {
+                    forgetConnection(broker);
+                    connection.completeExceptionally(e);
+                } catch (RemotingException | InterruptedException | RuntimeException e) {
+                    // The request itself meets this error, too, and reports it.
+                }
+                connection.complete(null);
+            });
+            return connection;
+        });
+    }
+
+    void forgetConnection(String broker) {
+        connections.remove(broker);
+    }
+
     /**
      * Replaces a dead connection [DL-17]: the client closes a connection only if a sync request
-     * times out. The caller holds the rule's lock.
+     * times out. That also ends all other sends on the connection. So the probe is risked only
+     * after the broker has answered on a second connection, and a mere pause ends no send.
+     * The caller holds the rule's lock.
      */
-    void checkIfUnanswered(String broker) {
+    void checkConnection(String broker) {
         if (rule.known(broker).last != FaultItem.Result.UNANSWERED || !checking.add(broker)) return;
+        forgetConnection(broker);
         thread("check-" + broker).execute(() -> {
-            RemotingCommand request =
-                    RemotingCommand.createRequestCommand(CHECK_CLIENT_CONFIG, null);
-            request.setBody(new byte[] {'{', '}'});
             try {
-                String address = impl.getMqClientFactory().findBrokerAddressInPublish(broker);
-                if (address != null)
-                    remoting().invokeSync(
-                            MixAll.brokerVIPChannel(producer.isVipChannelEnabled(), address),
-                            request, CHECK_TIMEOUT);
-            } catch (RemotingException | InterruptedException e) {
+                String address = addressOf(broker);
+                if (address == null) return;
+                // The client keeps one connection for each spelling of an address.
+                remoting().invokeSync(
+                        address.replaceFirst(":(\\d+)$", ":0$1"), probe(), CHECK_TIMEOUT);
+                remoting().invokeSync(address, probe(), CHECK_TIMEOUT);
+            } catch (RemotingException | InterruptedException | RuntimeException e) {
                 // The client has logged the error, and has closed the connection.
             } finally {
                 checking.remove(broker);
@@ -256,10 +309,26 @@ final class Client {
         });
     }
 
+    /** A request that changes nothing. */
+    private static RemotingCommand probe() {
+        RemotingCommand request = RemotingCommand.createRequestCommand(CHECK_CLIENT_CONFIG, null);
+        request.setBody(new byte[] {'{', '}'});
+        return request;
+    }
+
+    private String addressOf(String broker) {
+        String address = instance().findBrokerAddressInPublish(broker);
+        if (address == null) return null;
+        return MixAll.brokerVIPChannel(producer.isSendMessageWithVIPChannel(), address);
+    }
+
+    @SuppressWarnings("deprecation") // 4.9.3 has only this spelling
+    private MQClientInstance instance() {
+        return impl.getmQClientFactory();
+    }
+
     private NettyRemotingClient remoting() {
-        return (NettyRemotingClient) impl.getMqClientFactory()
-                .getMQClientAPIImpl()
-                .getRemotingClient();
+        return (NettyRemotingClient) instance().getMQClientAPIImpl().getRemotingClient();
     }
 
     // ---- routes ----
@@ -270,14 +339,14 @@ final class Client {
         Topic topic = rule.topic(name);
         if (info == null || info.getMessageQueueList() == topic.queues) return;
         topic.setQueues(info.getMessageQueueList(), this::ownerOf);
-        // the class of the broker data has another package in 4.9.8
+        // the class of the broker data has another package in 4.x
         rule.setMembers(topic, topic.brokers);
     }
 
     /** Only the clients 5.x have static topics, and the method that names their brokers [QL-16]. */
     private String ownerOf(MessageQueue queue) {
         String owner = queue.getBrokerName().startsWith("__syslo")
-                ? impl.getMqClientFactory().getBrokerNameFromMessageQueue(queue)
+                ? instance().getBrokerNameFromMessageQueue(queue)
                 : null;
         return owner != null ? owner : queue.getBrokerName();
     }
@@ -291,7 +360,7 @@ final class Client {
 
     /**
      * Sends share a route query that has not begun yet [PR-14, PR-27]. The result is null if a
-     * route came.
+     * route came. If no name server can be reached, the future has the exception of the client.
      */
     CompletableFuture<RouteQueryFailure> queryRoute(String topic, boolean template) {
         String key = template + " " + topic;
@@ -300,24 +369,23 @@ final class Client {
         if (shared != null) return shared;
         thread("routes").execute(() -> {
             waitingRouteQueries.remove(key);
-            mine.complete(askNameServer(topic, template));
+            try {
+                mine.complete(askNameServer(topic, template));
+            } catch (RuntimeException e) {
+                mine.completeExceptionally(e);
+            }
         });
         return mine;
     }
 
     private RouteQueryFailure askNameServer(String topic, boolean template) {
-        List<String> nameServers = remoting().getNameServerAddressList();
-        if (nameServers == null || nameServers.isEmpty()) return RouteQueryFailure.NO_NAME_SERVER;
         // from now on the client refreshes this topic
         impl.getTopicPublishInfoTable().putIfAbsent(topic, new TopicPublishInfo());
         long start = now();
-        try {
-            impl.getMqClientFactory().updateTopicRouteInfoFromNameServer(
-                    topic, template, template ? producer : null);
-        } catch (RuntimeException e) {
-            return RouteQueryFailure.CONNECT_FAILED;
-        }
+        instance().updateTopicRouteInfoFromNameServer(topic, template, template ? producer : null);
         if (impl.getTopicPublishInfoTable().get(topic).isHaveTopicRouterInfo()) return null;
+        List<String> nameServers = remoting().getNameServerAddressList();
+        if (nameServers == null || nameServers.isEmpty()) return RouteQueryFailure.NO_NAME_SERVER;
         // The client also returns without a route, and without an error, if another route query
         // holds its lock for too long.
         return now() - start < LOCK_TIMEOUT ? RouteQueryFailure.UNKNOWN_TOPIC

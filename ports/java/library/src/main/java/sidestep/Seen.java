@@ -23,6 +23,15 @@ enum Seen {
         return this == CONNECT_REFUSED || this == CONNECT_TIMED_OUT || this == NAME_NOT_RESOLVED;
     }
 
+    /** Whether the broker may have stored the message, although no answer says so. */
+    boolean mayHaveArrived() {
+        return this == UNDECODABLE || this == CLOSED_REUSED || this == SILENT;
+    }
+
+    boolean endsConnection() {
+        return noConnection() || this == CLOSED_REUSED;
+    }
+
     /** [ST-2] */
     FaultItem.Result result(int code) {
         switch (this) {

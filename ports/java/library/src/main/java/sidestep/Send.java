@@ -65,6 +65,11 @@ final class Send {
         cap = Math.max(MIN_TIME, userCap > 0 ? userCap : timeout / allowed); // [ST-20]
     }
 
+    /** Whether a broker's error code leads to another attempt [ST-28]. */
+    static boolean isRetried(int code) {
+        return RETRIED.contains(code);
+    }
+
     // ---- events ----
 
     Action begin(long time) {
@@ -78,7 +83,7 @@ final class Send {
     }
 
     /** The topic already has the new route. `failure` is null if a route came. */
-    Action lookedUp(RouteQueryFailure failure, long time) {
+    Action routeQueryEnded(RouteQueryFailure failure, long time) {
         advance(time);
         boolean ownRoute = routeQuery == Kind.QUERY_ROUTE;
         routeQuery = null;
@@ -163,8 +168,8 @@ final class Send {
         error = seen;
         errorCode = code;
         // [ST-28]
-        finalError = coded ? !RETRIED.contains(code)
-                           : seen == Seen.BAD_ARGUMENT || seen == Seen.FLOW_CONTROL;
+        finalError =
+                coded ? !isRetried(code) : seen == Seen.BAD_ARGUMENT || seen == Seen.FLOW_CONTROL;
     }
 
     // ---- the next action: the six steps of the specification ----

@@ -1,13 +1,14 @@
 package sidestep;
 
 import java.util.Collection;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.List;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.RejectedExecutionException;
 import org.apache.rocketmq.client.Validators;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.client.exception.MQClientException;
+import org.apache.rocketmq.client.impl.CommunicationMode;
+import org.apache.rocketmq.client.producer.MessageQueueSelector;
 import org.apache.rocketmq.client.producer.SendCallback;
 import org.apache.rocketmq.client.producer.SendResult;
 import org.apache.rocketmq.client.producer.TransactionMQProducer;
@@ -21,42 +22,89 @@ import org.apache.rocketmq.remoting.RPCHook;
 import org.apache.rocketmq.remoting.exception.RemotingException;
 
 /**
- * A DefaultMQProducer that chooses queues and retries by the rule `strict`. It is safe for many
- * threads. Sends to a named queue or with a selector, transactions and requests remain those of the
+ * A DefaultMQProducer that chooses queues and retries by the rule {@code strict}. It is safe for
+ * many threads. Constructors, arguments and exceptions are those of DefaultMQProducer.
+ *
+ * <p>Sends to a named queue or with a selector, transactions and requests remain those of the
  * client. The base class is TransactionMQProducer because rocketmq-spring needs that for
  * transactions.
  */
-@SuppressWarnings("deprecation") // 4.9.8 has only the older constructors and namespaces
+@SuppressWarnings("deprecation") // 4.x has only the older constructors and namespaces
 public class StrictProducer extends TransactionMQProducer {
-    // the size of the client's queue, which these sends bypass
-    private static final int MAX_OPEN_ASYNC_SENDS = 50_000;
+    /** The rule starts no attempt in its last 10 ms. So the client makes sends with less time. */
+    private static final long SHORTEST_TIMEOUT = 20;
 
-    private final Client client = new Client(this, defaultMQProducerImpl);
-    private final ExecutorService defaultExecutor = defaultMQProducerImpl.getAsyncSenderExecutor();
-    private final Semaphore room = new Semaphore(MAX_OPEN_ASYNC_SENDS);
+    private final Client client;
+    private final Callbacks callbacks = new Callbacks();
     private volatile long attemptCap;
-    private volatile boolean batching;
 
     public StrictProducer() {
         this(MixAll.DEFAULT_PRODUCER_GROUP);
     }
 
+    public StrictProducer(RPCHook hook) {
+        this(MixAll.DEFAULT_PRODUCER_GROUP, hook);
+    }
+
     public StrictProducer(String group) {
-        this(group, null);
+        this(group, (RPCHook) null);
     }
 
-    public StrictProducer(String group, RPCHook credentials) {
-        this(group, credentials, false, null);
+    public StrictProducer(String group, RPCHook hook) {
+        this(group, hook, false, null);
     }
 
-    public StrictProducer(String group, RPCHook credentials, boolean trace, String traceTopic) {
-        super(null, group, credentials, trace, traceTopic);
-        setAsyncSenderExecutor(null);
+    /** Needs a client that has this constructor, too. */
+    public StrictProducer(String group, RPCHook hook, List<String> topics) {
+        this(group, hook, topics, false, null);
     }
+
+    public StrictProducer(String group, boolean trace) {
+        this(group, trace, null);
+    }
+
+    public StrictProducer(String group, boolean trace, String traceTopic) {
+        this(group, null, trace, traceTopic);
+    }
+
+    public StrictProducer(String group, RPCHook hook, boolean trace, String traceTopic) {
+        this(null, group, hook, trace, traceTopic);
+    }
+
+    /** Needs a client that has this constructor, too. */
+    public StrictProducer(
+            String group, RPCHook hook, List<String> topics, boolean trace, String traceTopic) {
+        this(group, hook, trace, traceTopic);
+        super.setTopics(topics);
+    }
+
+    public StrictProducer(String namespace, String group) {
+        this(namespace, group, null);
+    }
+
+    public StrictProducer(String namespace, String group, RPCHook hook) {
+        this(namespace, group, hook, false, null);
+    }
+
+    public StrictProducer(
+            String namespace, String group, RPCHook hook, boolean trace, String traceTopic) {
+        this(new OpenSends(), namespace, group, hook, trace, traceTopic);
+    }
+
+    private StrictProducer(OpenSends open, String namespace, String group, RPCHook hook,
+            boolean trace, String traceTopic) {
+        super(namespace, group, open.watched(hook), trace, traceTopic);
+        client = new Client(this, defaultMQProducerImpl, open);
+    }
+
+    // ---- what the library adds ----
 
     /**
      * A broker is isolated while it needs more than twice the time of the best broker plus this
-     * tolerance. Default: 25 ms.
+     * tolerance [ST-8].
+     *
+     * @param ms from 1 to 1000000; default: 25
+     * @throws IllegalArgumentException for another value
      */
     public void setTolerance(long ms) {
         synchronized (client.rule) {
@@ -64,115 +112,238 @@ public class StrictProducer extends TransactionMQProducer {
         }
     }
 
+    /** Returns the tolerance, in ms. */
+    public long getTolerance() {
+        synchronized (client.rule) {
+            return client.rule.tolerance;
+        }
+    }
+
     /**
-     * After this time without an answer, a send may try a much faster broker. Default, or 0:
-     * timeout / (1 + retries).
+     * After this time without an answer, a send may try a much faster broker [ST-20].
+     *
+     * @param ms 0 or more; the default, 0, means timeout / (1 + retries)
+     * @throws IllegalArgumentException for a negative value
      */
     public void setAttemptCap(long ms) {
+        if (ms < 0) throw new IllegalArgumentException("The attempt cap is negative: " + ms);
         attemptCap = ms;
+    }
+
+    /** Returns the attempt cap, in ms. 0 means timeout / (1 + retries). */
+    public long getAttemptCap() {
+        return attemptCap;
+    }
+
+    /** Returns the present state of each broker, and the counters since the start. */
+    public Statistics statistics() {
+        return client.monitor.statistics();
+    }
+
+    /**
+     * Says whether a broker may have stored the message of a failed send. Then consumers may get
+     * the message twice if you send it again.
+     *
+     * @param error the exception of the send, or one that wraps it
+     * @return false only if no broker has the message. For a send that remains with the client, the
+     *         library can't know that.
+     */
+    public static boolean mayBeStored(Throwable error) {
+        return !NotStored.marks(error);
     }
 
     // ---- sends whose queue the rule chooses ----
 
+    /** Sends by the rule, and waits for the result for at most {@code getSendMsgTimeout()} ms. */
     @Override
     public SendResult send(Message message)
             throws MQClientException, RemotingException, MQBrokerException, InterruptedException {
-        return batching ? super.send(message) : send(message, getSendMsgTimeout());
+        return Client.HAS_AUTO_BATCH ? super.send(message) : send(message, getSendMsgTimeout());
     }
 
+    /** Sends by the rule, and waits for the result for at most {@code timeout} ms. */
     @Override
     public SendResult send(Message message, long timeout)
             throws MQClientException, RemotingException, MQBrokerException, InterruptedException {
-        return accepts(message) ? await(message, false, timeout) : super.send(message, timeout);
+        if (!isForTheRule(timeout)) return super.send(message, timeout);
+        return call(message, CommunicationMode.SYNC, timeout).runToTheEnd();
     }
 
+    /** Sends by the rule. The callback gets the result after at most the producer's timeout. */
     @Override
     public void send(Message message, SendCallback callback)
             throws MQClientException, RemotingException, InterruptedException {
-        if (batching)
+        if (Client.HAS_AUTO_BATCH)
             super.send(message, callback);
         else
             send(message, callback, getSendMsgTimeout());
     }
 
+    /** Sends by the rule. The callback gets the result after at most {@code timeout} ms. */
     @Override
     public void send(Message message, SendCallback callback, long timeout)
             throws MQClientException, RemotingException, InterruptedException {
-        if (!accepts(message)) {
-            super.send(message, callback, timeout);
+        if (!isForTheRule(timeout)) {
+            leaveToClient(callback, timeout, own -> super.send(message, own, timeout));
             return;
         }
-        Call call = call(message, false, timeout, super.getRetryTimesWhenSendAsyncFailed());
-        if (!room.tryAcquire())
-            throw new MQClientException(
-                    MAX_OPEN_ASYNC_SENDS + " async sends are open. Wait for their callbacks.",
-                    null);
-        call.outcome.whenComplete((result, error) -> {
-            room.release();
-            if (callback != null) client.callBack(callback, result, error);
-        });
-        call.begin();
+        Call call = call(message, CommunicationMode.ASYNC, timeout);
+        Permits permits = client.takePermits(message, timeout);
+        if (permits.refusal != null) {
+            call.refuse(permits.refusal);
+            if (callback != null) callback.onException(permits.refusal);
+            return;
+        }
+        Runnable start = () -> callbacks.start(call, permits, callback);
+        client.open.add(call);
+        try {
+            client.senders().submit(start);
+        } catch (RejectedExecutionException e) {
+            // The client, too, slows the caller down with backpressure, and throws without it.
+            if (permits != Permits.NONE) {
+                start.run();
+                return;
+            }
+            MQClientException refusal = new MQClientException("executor rejected ", e);
+            call.refuse(refusal);
+            throw refusal;
+        }
     }
 
+    /** Sends to a broker that is not isolated, and asks for no answer. */
     @Override
     public void sendOneway(Message message)
             throws MQClientException, RemotingException, InterruptedException {
+        if (!isForTheRule(getSendMsgTimeout())) {
+            super.sendOneway(message);
+            return;
+        }
         try {
-            if (accepts(message))
-                await(message, true, getSendMsgTimeout());
-            else
-                super.sendOneway(message);
+            call(message, CommunicationMode.ONEWAY, getSendMsgTimeout()).runToTheEnd();
         } catch (MQBrokerException e) {
             throw new MQClientException("A oneway send got an answer.", e);
         }
     }
 
+    /** Like {@link #send(Message)}, for a batch. */
     @Override
     public SendResult send(Collection<Message> messages)
             throws MQClientException, RemotingException, MQBrokerException, InterruptedException {
         return send(messages, getSendMsgTimeout());
     }
 
+    /** Like {@link #send(Message, long)}, for a batch. */
     @Override
     public SendResult send(Collection<Message> messages, long timeout)
             throws MQClientException, RemotingException, MQBrokerException, InterruptedException {
         return send(toBatch(messages), timeout);
     }
 
+    /** Like {@link #send(Message, SendCallback)}, for a batch. */
     @Override
     public void send(Collection<Message> messages, SendCallback callback)
             throws MQClientException, RemotingException, InterruptedException {
         send(messages, callback, getSendMsgTimeout());
     }
 
+    /** Like {@link #send(Message, SendCallback, long)}, for a batch. */
     @Override
     public void send(Collection<Message> messages, SendCallback callback, long timeout)
             throws MQClientException, RemotingException, InterruptedException {
         send(toBatch(messages), callback, timeout);
     }
 
-    /** The clients 5.x send their automatic batches through this method. */
+    /** From 5.1.4 the client's own methods lead here, also with its automatic batches. */
     @Override
     public SendResult sendDirect(Message message, MessageQueue queue, SendCallback callback)
             throws MQClientException, RemotingException, InterruptedException, MQBrokerException {
-        if (queue != null) return super.sendDirect(message, queue, callback);
-        if (callback == null) return send(message, getSendMsgTimeout());
-        send(message, callback, getSendMsgTimeout());
+        long timeout = getSendMsgTimeout();
+        if (callback == null)
+            return queue == null ? send(message, timeout) : super.sendDirect(message, queue, null);
+        if (queue == null)
+            send(message, callback, timeout);
+        else
+            send(message, queue, callback, timeout);
         return null;
     }
 
-    // ---- settings of the client that the rule must know of ----
+    // ---- async sends that remain with the client: only their callbacks move ----
 
     @Override
-    public void setAutoBatch(boolean on) {
-        super.setAutoBatch(on);
-        batching = on; // 4.9.8 has no getAutoBatch()
+    public void send(Message message, MessageQueue queue, SendCallback callback)
+            throws MQClientException, RemotingException, InterruptedException {
+        if (Client.HAS_AUTO_BATCH)
+            super.send(message, queue, callback);
+        else
+            send(message, queue, callback, getSendMsgTimeout());
+    }
+
+    @Override
+    public void send(Message message, MessageQueue queue, SendCallback callback, long timeout)
+            throws MQClientException, RemotingException, InterruptedException {
+        leaveToClient(callback, timeout, own -> super.send(message, queue, own, timeout));
+    }
+
+    @Override
+    public void send(
+            Message message, MessageQueueSelector selector, Object key, SendCallback callback)
+            throws MQClientException, RemotingException, InterruptedException {
+        leaveToClient(
+                callback, getSendMsgTimeout(), own -> super.send(message, selector, key, own));
+    }
+
+    @Override
+    public void send(Message message, MessageQueueSelector selector, Object key,
+            SendCallback callback, long timeout)
+            throws MQClientException, RemotingException, InterruptedException {
+        leaveToClient(callback, timeout, own -> super.send(message, selector, key, own, timeout));
+    }
+
+    @Override
+    public void send(Collection<Message> messages, MessageQueue queue, SendCallback callback)
+            throws MQClientException, RemotingException, InterruptedException {
+        send(messages, queue, callback, getSendMsgTimeout());
+    }
+
+    @Override
+    public void send(Collection<Message> messages, MessageQueue queue, SendCallback callback,
+            long timeout) throws MQClientException, RemotingException, InterruptedException {
+        send(toBatch(messages), queue, callback, timeout);
+    }
+
+    // ---- what the library must know of the client ----
+
+    /** Waits until the open sends have ended, at most until their timeouts. Then shuts down. */
+    @Override
+    public void shutdown() {
+        client.open.await();
+        super.shutdown();
+        callbacks.letThreadsEnd();
+    }
+
+    /** Callbacks run on this executor. The answers of brokers never wait for it. */
+    @Override
+    public void setCallbackExecutor(ExecutorService executor) {
+        // One thread reads the answers, so that the callbacks keep their order.
+        super.setCallbackExecutor(executor == null ? null : client.thread("answers"));
+        callbacks.setExecutor(executor);
     }
 
     @Override
     public void setAsyncSenderExecutor(ExecutorService executor) {
-        super.setAsyncSenderExecutor(
-                client.bypassedByAttempts(executor == null ? defaultExecutor : executor));
+        client.setSenders(executor);
+    }
+
+    @Override
+    public void setEnableBackpressureForAsyncMode(boolean on) {
+        super.setEnableBackpressureForAsyncMode(on);
+        client.backpressure = on; // 4.x has no getter
+    }
+
+    /** Within an attempt this is false, because the send as a whole has the permits. */
+    @Override
+    public boolean isEnableBackpressureForAsyncMode() {
+        return !client.inAttempt() && super.isEnableBackpressureForAsyncMode();
     }
 
     /** Within an attempt this is 0, because the client would retry at the same broker. */
@@ -181,45 +352,39 @@ public class StrictProducer extends TransactionMQProducer {
         return client.inAttempt() ? 0 : super.getRetryTimesWhenSendAsyncFailed();
     }
 
-    /** If not, the client refuses the send with its usual error [ST-16]. */
-    private boolean accepts(Message message) {
-        try {
-            Validators.checkMessage(message, this);
-            return defaultMQProducerImpl.getServiceState() == ServiceState.RUNNING;
-        } catch (MQClientException e) {
-            return false;
+    /** A producer that is not running leaves the send to the client, which refuses it [ST-16]. */
+    private boolean isForTheRule(long timeout) {
+        boolean isRunning = defaultMQProducerImpl.getServiceState() == ServiceState.RUNNING;
+        return isRunning && timeout >= SHORTEST_TIMEOUT;
+    }
+
+    private Call call(Message message, CommunicationMode mode, long timeout) {
+        int retries = mode == CommunicationMode.ASYNC ? super.getRetryTimesWhenSendAsyncFailed()
+                                                      : getRetryTimesWhenSendFailed();
+        message.setTopic(withNamespace(message.getTopic()));
+        return new Call(client, message, mode, timeout, retries, attemptCap);
+    }
+
+    private interface AsyncSend {
+        void start(SendCallback callback)
+                throws MQClientException, RemotingException, InterruptedException;
+    }
+
+    /** Its callback must not delay other answers, and a shutdown must wait for it. */
+    private void leaveToClient(SendCallback callback, long timeout, AsyncSend send)
+            throws MQClientException, RemotingException, InterruptedException {
+        if (callback == null) {
+            send.start(null);
+            return;
         }
-    }
-
-    private Call call(Message message, boolean oneway, long timeout, int retries) {
-        // all copies get one id, so that consumers can recognize them
-        MessageClientIDSetter.setUniqID(message);
-        return new Call(client, message, withNamespace(message.getTopic()), oneway,
-                topic
-                -> new Send(client.rule, topic, oneway, Client.now(),
-                        Math.min(timeout, Integer.MAX_VALUE), retries,
-                        isRetryAnotherBrokerWhenNotStoreOK(), attemptCap));
-    }
-
-    private SendResult await(Message message, boolean oneway, long timeout)
-            throws MQClientException, RemotingException, MQBrokerException, InterruptedException {
-        Call call = call(message, oneway, timeout, getRetryTimesWhenSendFailed());
-        CompletableFuture<SendResult> outcome = call.outcome;
-        call.begin();
+        OpenSends.Entry entry = new OpenSends.Entry(timeout);
+        client.open.add(entry);
         try {
-            return outcome.get();
-        } catch (InterruptedException e) {
-            call.interrupt();
-            if (!outcome.isDone() || outcome.isCompletedExceptionally()) throw e;
-            Thread.currentThread().interrupt();
-            return outcome.join(); // the message is stored [ST-27]
-        } catch (ExecutionException e) {
-            // shows the caller instead of a thread of the client
-            Throwable error = e.getCause().fillInStackTrace();
-            if (error instanceof MQBrokerException) throw (MQBrokerException) error;
-            if (error instanceof RemotingException) throw (RemotingException) error;
-            if (error instanceof InterruptedException) throw (InterruptedException) error;
-            throw (MQClientException) error;
+            send.start(callbacks.detached(entry, callback));
+        } catch (
+                MQClientException | RemotingException | InterruptedException | RuntimeException e) {
+            client.open.remove(entry);
+            throw e;
         }
     }
 
@@ -232,11 +397,12 @@ public class StrictProducer extends TransactionMQProducer {
                 MessageClientIDSetter.setUniqID(message);
                 message.setTopic(withNamespace(message.getTopic()));
             }
+            MessageClientIDSetter.setUniqID(batch);
             batch.setBody(batch.encode());
             return batch;
         } catch (MQClientException | RuntimeException e) {
-            throw new MQClientException(
-                    "These messages can't be sent as a batch. The cause says why.", e);
+            throw NotStored.mark(new MQClientException(
+                    "These messages can't be sent as a batch. The cause says why.", e));
         }
     }
 }

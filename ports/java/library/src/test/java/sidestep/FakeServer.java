@@ -7,6 +7,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -14,6 +15,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.apache.rocketmq.common.ThreadFactoryImpl;
 import org.apache.rocketmq.remoting.exception.RemotingCommandException;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 
@@ -25,19 +30,29 @@ final class FakeServer implements AutoCloseable {
     private static final int ROUTE = 105, SEND = 310, SEND_BATCH = 320, CHECK = 46,
                              TOPIC_NOT_EXIST = 17;
 
-    final Map<String, String> routes = new ConcurrentHashMap<>();
+    private static final ScheduledExecutorService DELAYS =
+            Executors.newSingleThreadScheduledExecutor(new ThreadFactoryImpl("delays-", true));
+
+    private final String name;
+    private final List<Socket> dropped = new CopyOnWriteArrayList<>();
+    private final Map<String, String> routes = new ConcurrentHashMap<>();
     final Queue<RemotingCommand> messages = new ConcurrentLinkedQueue<>(),
                                  routeQueries = new ConcurrentLinkedQueue<>(),
                                  checks = new ConcurrentLinkedQueue<>();
     /** The answer to each message. */
     volatile int code;
+    /** So many ms pass before the answer to a message. */
+    volatile long delay;
+    /** The server reads no request until this future is complete. */
+    volatile CompletableFuture<Void> pause = CompletableFuture.completedFuture(null);
     /** Route queries get no answer until this future is complete. */
     volatile CompletableFuture<Void> thaw = CompletableFuture.completedFuture(null);
 
     private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final List<Socket> connections = new CopyOnWriteArrayList<>();
 
-    FakeServer() throws IOException {
+    FakeServer(String name) throws IOException {
+        this.name = name;
         new Thread(() -> {
             try {
                 while (true) {
@@ -51,6 +66,23 @@ final class FakeServer implements AutoCloseable {
         }).start();
     }
 
+    /** The present connections stay open but carry nothing, as after a NAT has forgotten them. */
+    void dropConnections() {
+        dropped.addAll(connections);
+    }
+
+    /** Makes this name server offer two queues of the topic on each broker. */
+    void route(String topic, FakeServer... brokers) {
+        List<String> queues = new ArrayList<>(), addresses = new ArrayList<>();
+        for (FakeServer broker : brokers) {
+            String named = "{'brokerName':'" + broker.name + "',";
+            queues.add(named + "'readQueueNums':2,'writeQueueNums':2,'perm':7}");
+            addresses.add(named + "'cluster':'c','brokerAddrs':{0:'" + broker.address() + "'}}");
+        }
+        String route = "{'queueDatas':" + queues + ",'brokerDatas':" + addresses;
+        routes.put(topic, (route + ",'filterServerTable':{}}").replace('\'', '"'));
+    }
+
     String address() {
         return "127.0.0.1:" + listener.getLocalPort();
     }
@@ -61,16 +93,28 @@ final class FakeServer implements AutoCloseable {
             while (true) {
                 byte[] frame = new byte[in.readInt()];
                 in.readFully(frame);
+                pause.join();
+                if (dropped.contains(connection)) continue;
                 RemotingCommand request = RemotingCommand.decode(frame), answer = answer(request);
                 if (answer.getCode() == RESET) return;
                 if (answer.getCode() == SILENT || request.isOnewayRPC()) continue;
                 answer.setOpaque(request.getOpaque());
-                ByteBuffer bytes = answer.encode();
-                connection.getOutputStream().write(bytes.array(), 0, bytes.limit());
+                if (delay > 0 && request.getCode() != CHECK)
+                    DELAYS.schedule(() -> write(connection, answer), delay, TimeUnit.MILLISECONDS);
+                else
+                    write(connection, answer);
             }
         } catch (IOException | RemotingCommandException e) {
             // the connection has ended
         }
+    }
+
+    private static Void write(Socket connection, RemotingCommand answer) throws IOException {
+        ByteBuffer bytes = answer.encode();
+        synchronized (connection) {
+            connection.getOutputStream().write(bytes.array(), 0, bytes.limit());
+        }
+        return null;
     }
 
     private RemotingCommand answer(RemotingCommand request) {
@@ -99,6 +143,7 @@ final class FakeServer implements AutoCloseable {
     @Override
     public void close() throws IOException {
         thaw.complete(null);
+        pause.complete(null);
         listener.close();
         for (Socket connection : connections) connection.close();
     }

@@ -140,6 +140,7 @@ public final class Measure {
             error.printStackTrace();
             Runtime.getRuntime().halt(1); // the client's threads would go on
         });
+        Monitor.LOG.setUseParentHandlers(false);
         nameServer = arguments[1];
         topic = arguments[2];
         if (arguments[0].equals("trouble")) {

@@ -93,7 +93,7 @@ final class Play {
         if (forSend && !text("topic").equals(topicOfSend.get(slot()))) return bad("topic");
         if (has("route") == has("failure")) return bad("route");
         Object published = has("route") ? publish(text("topic")) : object();
-        return forSend ? shown(send.lookedUp(
+        return forSend ? shown(send.routeQueryEnded(
                        has("route") ? null : word(Send.RouteQueryFailure.class, "failure"), now))
                        : published;
     }

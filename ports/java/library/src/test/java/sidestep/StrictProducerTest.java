@@ -17,17 +17,20 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
+import java.util.logging.Handler;
+import java.util.logging.LogRecord;
+import java.util.logging.Level;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.exception.RequestTimeoutException;
 import org.apache.rocketmq.client.hook.CheckForbiddenContext;
 import org.apache.rocketmq.client.hook.CheckForbiddenHook;
-import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.LocalTransactionState;
 import org.apache.rocketmq.client.producer.SendCallback;
 import org.apache.rocketmq.client.producer.SendResult;
@@ -35,6 +38,7 @@ import org.apache.rocketmq.client.producer.SendStatus;
 import org.apache.rocketmq.client.producer.TransactionListener;
 import org.apache.rocketmq.common.UtilAll;
 import org.apache.rocketmq.common.message.Message;
+import org.apache.rocketmq.common.message.MessageAccessor;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.common.message.MessageQueue;
 import org.apache.rocketmq.remoting.exception.RemotingTooMuchRequestException;
@@ -42,6 +46,7 @@ import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.junit.After;
 import org.junit.Before;
 import org.junit.Test;
+import org.junit.function.ThrowingRunnable;
 
 /**
  * Tests the producer with a published client, over sockets. `sidestep conform --rule strict` tests
@@ -51,26 +56,13 @@ public class StrictProducerTest {
     private final StrictProducer producer = new StrictProducer("test");
     private FakeServer nameServer, a, b;
 
-    private static final class Outcome
-            extends CompletableFuture<SendResult> implements SendCallback {
-        @Override
-        public void onSuccess(SendResult result) {
-            complete(result);
-        }
-
-        @Override
-        public void onException(Throwable error) {
-            completeExceptionally(error);
-        }
-    }
-
     @Before
     @SuppressWarnings("deprecation")
     public void start() throws Exception {
-        nameServer = new FakeServer();
-        a = new FakeServer();
-        b = new FakeServer();
-        route("space%T", "a", "b");
+        nameServer = new FakeServer("nameServer");
+        a = new FakeServer("a");
+        b = new FakeServer("b");
+        nameServer.route("space%T", a, b);
         producer.setNamespace("space");
         producer.setNamesrvAddr(nameServer.address());
         producer.setInstanceName(UUID.randomUUID().toString());
@@ -88,20 +80,6 @@ public class StrictProducerTest {
     public void stop() throws IOException {
         producer.shutdown();
         for (FakeServer server : Arrays.asList(nameServer, a, b)) server.close();
-    }
-
-    private void route(String topic, String... brokers) {
-        List<String> queues = new ArrayList<>(), addresses = new ArrayList<>();
-        for (String name : brokers) {
-            queues.add(
-                    "{'brokerName':'" + name + "','readQueueNums':2,'writeQueueNums':2,'perm':7}");
-            addresses.add("{'cluster':'c','brokerName':'" + name + "','brokerAddrs':{0:'"
-                    + (name.equals("a") ? a : b).address() + "'}}");
-        }
-        nameServer.routes.put(topic,
-                ("{'queueDatas':" + queues + ",'brokerDatas':" + addresses
-                        + ",'filterServerTable':{}}")
-                        .replace('\'', '"'));
     }
 
     private static Message message() {
@@ -213,7 +191,7 @@ public class StrictProducerTest {
         byte[] body = new byte[10_000];
         Message message = new Message("T", "tag", "key", 7, body, true);
         assertEquals(14,
-                assertThrows(MQBrokerException.class, () -> producer.send(message))
+                assertThrows(MQClientException.class, () -> producer.send(message))
                         .getResponseCode());
         assertEquals(3, a.messages.size() + b.messages.size());
         RemotingCommand one = a.messages.peek(), other = b.messages.peek();
@@ -251,8 +229,7 @@ public class StrictProducerTest {
 
     @Test
     public void automaticBatchesFollowTheRule() throws Exception {
-        assumeTrue(Arrays.stream(DefaultMQProducer.class.getMethods())
-                           .anyMatch(method -> method.getName().equals("setAutoBatch")));
+        assumeTrue(Client.HAS_AUTO_BATCH);
         producer.setAutoBatch(true);
         a.code = 2;
         for (int i = 0; i < 4; i++)
@@ -305,9 +282,9 @@ public class StrictProducerTest {
 
     @Test
     public void aSendFollowsAMovedTopic() throws Exception {
-        route("space%Moved", "a");
+        nameServer.route("space%Moved", a);
         producer.send(new Message("Moved", new byte[] {1}));
-        route("space%Moved", "b");
+        nameServer.route("space%Moved", b);
         a.code = 17;
         assertEquals("b", broker(producer.send(new Message("Moved", new byte[] {1}))));
     }
@@ -318,18 +295,19 @@ public class StrictProducerTest {
         assertEquals(10005,
                 assertThrows(MQClientException.class, () -> producer.send(message))
                         .getResponseCode());
-        route("TBW102", "b");
+        nameServer.route("TBW102", b);
         assertEquals("b", broker(producer.send(message)));
     }
 
     @Test
+    @SuppressWarnings("deprecation")
     public void aSendWaitsWhileAnotherRouteQueryHoldsTheLock() throws Exception {
-        route("space%New", "b");
+        nameServer.route("space%New", b);
         nameServer.routeQueries.clear();
         nameServer.thaw = new CompletableFuture<>();
         new Thread(()
                            -> producer.getDefaultMQProducerImpl()
-                                      .getMqClientFactory()
+                                      .getmQClientFactory()
                                       .updateTopicRouteInfoFromNameServer("Other"))
                 .start();
         await(() -> !nameServer.routeQueries.isEmpty());
@@ -351,22 +329,7 @@ public class StrictProducerTest {
         assertSays("topic is unknown",
                 assertThrows(MQClientException.class, () -> producer.send(message)));
         nameServer.close();
-        assertSays(
-                "name server", assertThrows(Exception.class, () -> producer.send(message, 3000)));
-    }
-
-    @Test
-    public void openAsyncSendsAreLimited() throws Exception {
-        nameServer.thaw = new CompletableFuture<>();
-        Message message = new Message("New", new byte[] {1});
-        Outcome outcome = new Outcome();
-        assertThrows(MQClientException.class, () -> {
-            for (int i = 0; i <= 50_000; i++) producer.send(message, outcome);
-        });
-        assertEquals(SendStatus.SEND_OK, producer.send(message()).getSendStatus());
-        nameServer.thaw.complete(null);
-        assertThrows(ExecutionException.class, () -> outcome.get(60, SECONDS));
-        assertEquals(SendStatus.SEND_OK, sendAsync(message()).getSendStatus());
+        assertThrows(IllegalStateException.class, () -> producer.send(message, 10_000));
     }
 
     @Test
@@ -417,9 +380,7 @@ public class StrictProducerTest {
     @Test
     public void silenceEndsAtTheTimeoutOrByAnInterruption() {
         a.code = b.code = FakeServer.SILENT;
-        assertEquals(10002,
-                assertThrows(MQClientException.class, () -> producer.send(message(), 1000))
-                        .getResponseCode());
+        assertThrows(RemotingTooMuchRequestException.class, () -> producer.send(message(), 1000));
         Thread.currentThread().interrupt();
         assertThrows(InterruptedException.class, () -> producer.send(message()));
     }
@@ -465,5 +426,124 @@ public class StrictProducerTest {
         // nobody replies
         assertThrows(RequestTimeoutException.class, () -> producer.request(message(), 3000));
         assertEquals(2, a.messages.size() + b.messages.size());
+    }
+
+    @Test
+    public void withTheLatencySwitchRequestsAvoidABrokerThatFailedOtherSends() throws Exception {
+        producer.setSendLatencyFaultEnable(true);
+        a.code = 14;
+        while (a.messages.isEmpty()) producer.send(message());
+        a.messages.clear();
+        for (int i = 0; i < 4; i++)
+            assertThrows(Exception.class, () -> producer.request(message(), 100));
+        assertEquals(0, a.messages.size());
+    }
+
+    @Test
+    public void aDeadConnectionIsReplaced() throws Exception {
+        a.dropConnections();
+        producer.setTolerance(25);
+        long end = Client.now() + 60_000;
+        while (a.messages.isEmpty() && Client.now() < end) {
+            producer.send(message());
+            producer.setTolerance(Client.now() < end - 55_000 ? 25 : 1_000_000);
+            Thread.sleep(20);
+        }
+        assertFalse(a.messages.isEmpty());
+    }
+
+    @Test
+    public void aTimerMessageGetsNoSecondCopyAfterSilence() throws Exception {
+        producer.setTolerance(25);
+        a.delay = 1500;
+        while (a.messages.isEmpty()) {
+            b.messages.clear();
+            Message timer = message();
+            MessageAccessor.putProperty(timer, "TIMER_DELAY_SEC", "60");
+            producer.send(timer);
+        }
+        assertEquals(Arrays.asList(1, 0), Arrays.asList(a.messages.size(), b.messages.size()));
+    }
+
+    @Test
+    public void theCallerLearnsWhetherAFailedMessageMayBeStored() {
+        a.code = b.code = 14;
+        assertFalse(mayBeStored(() -> producer.send(message())));
+        assertFalse(mayBeStored(() -> sendAsync(message())));
+        assertFalse(mayBeStored(() -> producer.send(new Message("T", new byte[0]))));
+        a.code = FakeServer.SILENT;
+        assertTrue(mayBeStored(() -> producer.send(message(), 2000)));
+    }
+
+    private static boolean mayBeStored(ThrowingRunnable send) {
+        return StrictProducer.mayBeStored(assertThrows(Exception.class, send));
+    }
+
+    @Test
+    public void theStatisticsCountWhatTheBrokersSaw() throws Exception {
+        Statistics before = producer.statistics();
+        producer.setTolerance(25);
+        producer.setAttemptCap(1000);
+        a.code = FakeServer.SILENT;
+        while (a.messages.isEmpty()) producer.send(message());
+        Statistics after = producer.statistics();
+        assertTrue(after.toString(), after.getBrokers().get("a").isIsolated());
+        assertFalse(after.toString(), after.getBrokers().get("b").isIsolated());
+        assertEquals(1 + b.messages.size(), after.getAttempts() - before.getAttempts());
+        assertEquals(1, after.getRetries() - before.getRetries());
+        assertEquals(1, after.getSecondCopies() - before.getSecondCopies());
+        assertEquals(1, after.getFailedAttempts() - before.getFailedAttempts());
+        b.code = 13;
+        assertThrows(Exception.class, () -> producer.send(message(), 2000));
+        assertEquals(1, producer.statistics().getFailures() - before.getFailures());
+    }
+
+    @Test
+    public void aFlappingBrokerCostsFewLinesOfTheLog() throws Exception {
+        List<LogRecord> lines = new CopyOnWriteArrayList<>();
+        Handler handler = new Handler() {
+            @Override
+            public void publish(LogRecord line) {
+                if (line.getMessage().matches("a .*|.* at a .*")) lines.add(line);
+            }
+
+            @Override
+            public void flush() {}
+
+            @Override
+            public void close() {}
+        };
+        Monitor.LOG.addHandler(handler);
+        Monitor.LOG.setLevel(Level.FINE);
+        try {
+            a.code = 14;
+            for (int flap = 0; flap < 20; flap++) {
+                producer.setTolerance(1_000_000); // the isolation ends at once
+                a.messages.clear();
+                while (a.messages.isEmpty()) producer.send(message());
+                producer.setTolerance(25);
+                for (int i = 0; i < 5; i++, Thread.sleep(20)) producer.send(message());
+            }
+            a.code = 0;
+            producer.setTolerance(1_000_000);
+            for (int i = 0; i < 600 && count(lines, Level.INFO, "no longer") == 0; i++) {
+                producer.send(message());
+                Thread.sleep(50);
+            }
+        } finally {
+            Monitor.LOG.setLevel(null);
+            Monitor.LOG.removeHandler(handler);
+        }
+        assertEquals(1, count(lines, Level.WARNING, "a is isolated"));
+        assertEquals(1, count(lines, Level.INFO, "a is no longer isolated"));
+        long warnings = count(lines, Level.WARNING, "CODE: 14");
+        assertTrue(warnings + " warnings", warnings == 1 || warnings == 2);
+        assertTrue(warnings + count(lines, Level.FINE, "CODE: 14") >= 20);
+    }
+
+    private static long count(List<LogRecord> lines, Level level, String text) {
+        return lines.stream()
+                .filter(line -> line.getLevel() == level && line.getMessage().contains(text))
+                .count();
     }
 }
