@@ -15,7 +15,9 @@
 // never takes an isolated broker while an alternative exists. A call says which rules have it.
 //
 // Time. Nothing here reads a clock, sleeps or does I/O. You pass `now` as the time since any fixed
-// moment, best from a steady clock. Each time and each duration is 0 <= t < 2^61 ms.
+// moment, best from a steady clock. Each time and each duration is 0 <= t < 2^61 ms. The time may
+// go back, but a Java rule may then isolate even a quick broker until the time of its last update.
+// So threads should read the clock after they have locked the mutex.
 //
 // Errors. A bad argument, and a setting or call that the rule lacks, throw FaultStrategyError and
 // change nothing. A broker's name is any text that is not empty.
@@ -56,7 +58,7 @@ using ObservationKind = core::ObservationKind;
 
 struct MessageQueue {
   std::string broker_name;
-  std::int32_t queue_id = 0;
+  std::int32_t queue_id = 0;  ///< 4.8.0 to 4.9.3: may be negative after an overflow [SE-13]
   auto operator<=>(const MessageQueue&) const = default;
 };
 
@@ -112,8 +114,10 @@ class MQFaultStrategy {
   /// From 5.1.4. `reset_index`: with the switch on, the search starts at a random queue [SE-20].
   MessageQueue select_one_message_queue(TopicPublishInfo& topic, std::string_view last_broker_name,
                                         bool reset_index, Milliseconds now);
-  /// Where Java passes null, leave the argument out.
+  /// Where Java passes null, call the selection for a first attempt.
   MessageQueue select_one_message_queue(TopicPublishInfo&, std::nullptr_t, Milliseconds) = delete;
+  MessageQueue select_one_message_queue(TopicPublishInfo&, std::nullptr_t, bool,
+                                        Milliseconds) = delete;
 
   /// Isolates the broker from `now` on, for as long as the two tables say [FT-4]. `isolation`: the
   /// attempt has failed, which counts as a latency of 30 s, from 5.1.4 of 10 s.

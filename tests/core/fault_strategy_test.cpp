@@ -148,6 +148,18 @@ TEST(FaultStrategy, RefusesBadArguments) {
   EXPECT_ERROR(strategy.report_result("a", silent, 0ms, 1ms, 2), "bad code");
 }
 
+template <class... Arguments>
+constexpr bool kSelectsWith = requires(MQFaultStrategy strategy, TopicPublishInfo topic) {
+  strategy.select_one_message_queue(topic, Arguments{}..., 0ms);
+};
+
+// Java passes null for a first attempt. As a std::string_view, that would crash.
+TEST(FaultStrategy, NullAsTheLastBrokerDoesNotCompile) {
+  EXPECT_TRUE((kSelectsWith<std::string, bool>));
+  EXPECT_FALSE((kSelectsWith<std::nullptr_t>));
+  EXPECT_FALSE((kSelectsWith<std::nullptr_t, bool>));
+}
+
 TEST(FaultStrategy, ClassicRefusesTheCallsOfLaterRules) {
   MQFaultStrategy strategy;
   TopicPublishInfo topic(strategy, {{"a", 1}});
