@@ -44,10 +44,14 @@ add_test(NAME consumer.core_page COMMAND ${CMAKE_CTEST_COMMAND}
   --build-options -DCMAKE_PREFIX_PATH=${work}/core_prefix ${compiler} -DCMAKE_DISABLE_FIND_PACKAGE_Boost=ON
   --test-command ${CMAKE_COMMAND} -E env python3 -B ${PROJECT_SOURCE_DIR}/scripts/lint/readme.py ${PROJECT_SOURCE_DIR}
     --page docs/use-the-core.md --cwd ${work}/core_page)
+add_test(NAME consumer.core_without_rapidcheck COMMAND ${CMAKE_COMMAND} --fresh
+  -S ${PROJECT_SOURCE_DIR}/examples/core -B ${work}/core_without_rapidcheck -G ${CMAKE_GENERATOR}
+  -DCMAKE_PREFIX_PATH=${work}/core_prefix ${compiler} -DCMAKE_DISABLE_FIND_PACKAGE_rapidcheck=ON)
 add_test(NAME consumer.core_fetch_content COMMAND ${CMAKE_CTEST_COMMAND}
   --build-and-test ${PROJECT_SOURCE_DIR}/examples/core/fetch_content ${work}/core_fetched --build-generator ${CMAKE_GENERATOR}
   --build-options -DSIDESTEP_SOURCE=${PROJECT_SOURCE_DIR} ${bare}
   --test-command app)
 set_tests_properties(consumer.core_install PROPERTIES FIXTURES_SETUP core_installed LABELS consumer)
-set_tests_properties(consumer.core_page PROPERTIES FIXTURES_REQUIRED core_installed LABELS consumer)
+set_tests_properties(consumer.core_page consumer.core_without_rapidcheck
+  PROPERTIES FIXTURES_REQUIRED core_installed LABELS consumer)
 set_tests_properties(consumer.core_fetch_content PROPERTIES PASS_REGULAR_EXPRESSION "at 29999 ms:( broker-b/[01])+\n" LABELS consumer)
