@@ -76,9 +76,10 @@ def print_version(ours, version, row, java):
     )
     for world, ns in java.items():
         same, strict = ours.get((row, world)), ours.get(("strict", world))
+        by_name = ours.get((row + " by name", world))
         print(
             f"{world:50} {nanoseconds(ns)} {nanoseconds(same):>11} {nanoseconds(strict)} "
-            f"{cell(same, ns)} {cell(strict, ns)} {nanoseconds(ours.get((row + ' by name', world)))}"
+            f"{cell(same, ns)} {cell(strict, ns)} {nanoseconds(by_name)}"
         )
 
 
