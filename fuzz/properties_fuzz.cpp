@@ -37,7 +37,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     if (runs_twice) events.push_back(event);
     return outcome;
   };
-  proptests::play(story, strict, std::ref(step), kShortStory);
+  const bool is_long = story.queues >= 224;  // one story in eight
+  proptests::play(story, strict, std::ref(step), is_long ? kLongStory : kShortStory);
   if (!properties.first_broken().empty()) throw PropertyViolation(properties.first_broken());
   if (!runs_twice) return 0;
   const conform::Finding finding =

@@ -9,6 +9,8 @@ namespace sidestep::fuzz {
 
 /// A fuzzer finds more with many short runs than with a few long ones.
 inline constexpr proptests::StoryLimits kShortStory{.events = 32, .brokers = 4, .queues = 16};
+/// Enough for property 3, which needs 30 messages after a trouble.
+inline constexpr proptests::StoryLimits kLongStory{.events = 400, .brokers = 4, .queues = 16};
 
 /// The first four bytes decide the start, and each further four are one step.
 inline proptests::Story story_of(InputReader bytes) {

@@ -20,7 +20,7 @@ namespace {
 constexpr const char* kCasesFile = "formal/counterexamples/properties/java.json";
 constexpr const char* kPageFile = "docs/property-table.md";
 constexpr std::size_t kSearched = 2000, kSearchedByCheck = 100;
-constexpr std::size_t kColumns = conform::kProperties.size() + 1;
+constexpr std::size_t kColumns = conform::kPropertiesOfReleases + 1;
 
 std::string property_of_column(std::size_t column) {
   return std::string(column + 1 < kColumns ? conform::kProperties[column].name : kNamesAndDates);
@@ -93,10 +93,11 @@ class TableMaker {
     const core::Rule& rule = *row.rule;
     std::array<std::vector<conform::Case>, kColumns> found;
     for (std::size_t k = 0; k < stories_.size(); ++k) {
-      const std::vector<conform::Finding> findings = findings_in(stories_[k], row);
+      const auto findings = findings_in(stories_[k], rule, row.latency_switch);
       for (std::size_t column = 0; column < kColumns; ++column) {
-        if (findings[column].kind != conform::Finding::broken)
-          row.cells[column] = std::max(row.cells[column], findings[column].kind);
+        const conform::Finding::Kind finding = findings.at(property_of_column(column));
+        if (finding != conform::Finding::broken)
+          row.cells[column] = std::max(row.cells[column], finding);
         else if (row.cells[column] != conform::Finding::broken && found[column].size() < 10)
           found[column].push_back(
               shrunk_case(fixed_story(k), property_of_column(column), rule, row.latency_switch));
@@ -111,20 +112,6 @@ class TableMaker {
       c.expect = {{{}, core::run(rule, c.settings, c.events)}};
       enter(saved_.emplace_back(c), row, column);
     }
-  }
-
-  /// By column.
-  static std::vector<conform::Finding> findings_in(const Story& story, const TableRow& row) {
-    const core::Settings settings = settings_of(story, *row.rule, row.latency_switch);
-    CheckedCore checked(*row.rule, settings);
-    std::vector<core::Event> events;
-    play(story, *row.rule,
-         [&](const core::Event& event) { return checked(events.emplace_back(event)); });
-    std::vector<conform::Finding> findings(checked.check().findings().begin(),
-                                           checked.check().findings().end());
-    findings.push_back(
-        conform::properties::names_and_dates_do_not_matter(*row.rule, settings, events));
-    return findings;
   }
 
   std::vector<conform::Case> saved_, cases_;

@@ -68,6 +68,7 @@ constexpr Millis kCaps[] = {-1, 1000, 100, 2000, 5000, 10, 5, 0};
 constexpr RouteQueryFailure kRouteQueryFailures[] = {RouteQueryFailure::timed_out,
                                                      RouteQueryFailure::unknown_topic,
                                                      RouteQueryFailure::no_name_server};
+constexpr Millis kUnixTime = 1'790'000'000'000;
 constexpr std::int32_t kSlots = 4;
 constexpr std::size_t kMostBrokers = StoryLimits{}.brokers;
 
@@ -105,6 +106,8 @@ class Stage {
     // Java has no tolerance. Its real timers are a little late, and that matters [SL-22]
     if (!strict_) timer_delay_ = story.tolerance % 2;
     give(route_of_topic(topics_[0]));  // the second topic needs a route query
+    // Half of the stories of `strict` have times that need more than 32 bits.
+    if (strict_ && story.delay / std::size(kFirstDelays) % 2 == 1) set_clock(kUnixTime);
   }
 
   void take(StoryStep step) {
@@ -373,6 +376,20 @@ conform::Case case_of(const Story& story, const Rule& rule, bool latency_switch)
   Executor core(rule, c.settings);
   play(story, rule, [&](const Event& event) { return core.step(c.events.emplace_back(event)); });
   return c;
+}
+
+std::map<std::string_view, conform::Finding::Kind> findings_in(const Story& story, const Rule& rule,
+                                                               bool latency_switch) {
+  const Settings settings = settings_of(story, rule, latency_switch);
+  CheckedCore checked(rule, settings);
+  std::vector<Event> events;
+  play(story, rule, [&](const Event& event) { return checked(events.emplace_back(event)); });
+  std::map<std::string_view, conform::Finding::Kind> findings;
+  for (std::size_t i = 0; i < conform::kProperties.size(); ++i)
+    findings[conform::kProperties[i].name] = checked.check().findings()[i].kind;
+  findings[kNamesAndDates] =
+      conform::properties::names_and_dates_do_not_matter(rule, settings, events).kind;
+  return findings;
 }
 
 conform::Finding finding_of(std::string_view property, const Rule& rule, const conform::Case& c) {

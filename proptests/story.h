@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -84,6 +85,11 @@ conform::Case case_of(const Story& story, const core::Rule& rule, bool latency_s
 
 /// The name of the property that conform::kProperties lacks, because it compares two runs.
 inline constexpr std::string_view kNamesAndDates = "names_and_dates_do_not_matter";
+
+/// What each property says about the core in this story, by the name of the property.
+std::map<std::string_view, conform::Finding::Kind> findings_in(const Story& story,
+                                                               const core::Rule& rule,
+                                                               bool latency_switch = true);
 
 /// What the property with this name says about the core in this case.
 conform::Finding finding_of(std::string_view property, const core::Rule& rule,

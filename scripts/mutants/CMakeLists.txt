@@ -25,5 +25,5 @@ endfunction()
 sidestep_changed_core(mutants score/runner.cpp mutants.tsv switches.py header.py)
 set_target_properties(sidestep_mutants PROPERTIES EXCLUDE_FROM_ALL ON)
 
-sidestep_changed_core(wrong_rules wrong_rules.cpp planted wrong_rules.py wrong_rules.json)
+sidestep_changed_core(wrong_rules "wrong_rules.cpp;verdicts.cpp" planted wrong_rules.py wrong_rules.json)
 add_test(NAME proptests.wrong_rules_are_caught COMMAND sidestep_wrong_rules --check ${PROJECT_SOURCE_DIR})

@@ -1,15 +1,18 @@
-// The properties alone must catch each rule of wrong_rules.json, without model and vectors:
-// sidestep_wrong_rules [--check] ROOT
+// The properties alone must catch each rule of wrong_rules.json, without model and vectors.
+// usage: sidestep_wrong_rules [--check | --verdicts] ROOT
 //
-// The program searches a fixed series of stories, and replays the saved counterexample of each
-// wrong rule. Where that one no longer works, it saves a new, shrunk one. With --check it fails
-// instead.
+// The program searches a fixed series of stories. For each wrong rule that Coq refutes, it also
+// replays the saved counterexample. Where that one no longer works, it saves a new, shrunk one.
+// With
+// --check it fails instead. With --verdicts it prints stories for
+// formal/strict/compare/verdicts.ml.
 #include <algorithm>
 #include <iostream>
 #include <stdexcept>
 
 #include "proptests/stories.h"
 #include "scripts/mutants/score/switches.h"
+#include "scripts/mutants/verdicts.h"
 #include "support/delete_parts.h"
 #include "support/files.h"
 #include "support/json_document.h"
@@ -19,6 +22,7 @@ namespace {
 using namespace sidestep;
 
 constexpr std::size_t kMostStories = 10000;
+constexpr std::size_t kComparedStories = 100;  ///< for each rule
 
 int planted_rule = 0;  ///< from 1; 0: the right rule
 
@@ -65,17 +69,31 @@ bool tells_apart(const conform::Case& c, const std::string& property) {
   return !breaks_right_rule && breaks(property, c);
 }
 
+boost::json::array wrong_rules(const std::string& root) {
+  const std::string file = root + "/scripts/mutants/wrong_rules.json";
+  return support::parse_document(support::read_file(file)).as_array();
+}
+
+/// The right rule breaks no property, so most stories are played with a wrong one.
+void print_all_verdicts(const std::string& root) {
+  const int last_rule = static_cast<int>(wrong_rules(root).size());
+  std::size_t story = 0;
+  for (planted_rule = 0; planted_rule <= last_rule; ++planted_rule) {
+    for (std::size_t i = 0; i < kComparedStories; ++i)
+      mutants::print_verdicts(proptests::fixed_story(story++).value(), std::cout);
+  }
+}
+
 void catch_wrong_rules(const std::string& root, bool only_checks) {
   const std::string file = root + "/formal/counterexamples/properties/wrong-rules.json";
   const std::vector<conform::Case> saved = conform::load_cases(file);
   std::vector<conform::Case> cases;
-  const boost::json::value rules =
-      support::parse_document(support::read_file(root + "/scripts/mutants/wrong_rules.json"));
-  for (const boost::json::value& rule : rules.as_array()) {
+  for (const boost::json::value& rule : wrong_rules(root)) {
     ++planted_rule;
     const std::string name(rule.at("name").as_string()), property(rule.at("property").as_string());
     const std::size_t story = first_story_against(name, property);
     std::cout << name << " breaks " << property << " in story " << story + 1 << std::endl;
+    if (!rule.as_object().contains("refuted")) continue;
     const auto known = std::ranges::find(saved, name, &conform::Case::id);
     const bool is_saved = known != saved.end() && tells_apart(*known, property);
     if (!is_saved && only_checks)
@@ -94,10 +112,13 @@ bool mutants::is_on(int mutant) { return mutant == planted_rule; }
 
 int main(int argc, char** argv) {
   try {
-    const bool only_checks = argc == 3 && std::string_view(argv[1]) == "--check";
-    if (argc != 2 && !only_checks)
-      throw std::runtime_error("usage: sidestep_wrong_rules [--check] ROOT");
-    catch_wrong_rules(argv[argc - 1], only_checks);
+    const std::string_view option = argc == 3 ? argv[1] : "";
+    if (argc != 2 && option != "--check" && option != "--verdicts")
+      throw std::runtime_error("usage: sidestep_wrong_rules [--check | --verdicts] ROOT");
+    if (option == "--verdicts")
+      print_all_verdicts(argv[2]);
+    else
+      catch_wrong_rules(argv[argc - 1], option == "--check");
     return 0;
   } catch (const std::exception& error) {
     std::cerr << error.what() << "\n";

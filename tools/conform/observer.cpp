@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "core/executor/choose.h"
+#include "core/executor/steps.h"
 
 namespace sidestep::conform {
 namespace {
@@ -32,9 +33,9 @@ BrokerNews news_of(const AttemptNotes& attempt, AttemptEnd end, Millis wait) {
   };
   switch (end.what) {
     case ObservationKind::answer:
-      return end.code == 0 ? BrokerNews{BrokerNews::result,
-                                        {BrokerResult::stored, attempt.held_up ? 0 : wait, wait}}
-                           : result(BrokerResult::unsafe);
+      return {BrokerNews::result,
+              {end.code == 0 ? BrokerResult::stored : BrokerResult::unsafe,
+               attempt.held_up ? 0 : wait, wait}};
     case ObservationKind::broker_error:
       // the same message again says nothing
       if (end.code == 1) return attempt.returns ? BrokerNews{} : result(BrokerResult::rejected);
@@ -150,7 +151,8 @@ std::optional<SendMoment> Observer::note_event(const core::Event& event,
   if (moment.is_begin) note_begin(send, std::get<core::Begin>(event));
   if (const auto* seen = std::get_if<core::Observe>(&event)) note_observation(moment, *seen);
   if (const auto* route = std::get_if<core::SetRoute>(&event)) {
-    if (note_route(*route) && !send.topic->queues.empty()) send.had_queues = true;
+    moment.brings_no_queues = !note_route(*route) || send.topic->queues.empty();
+    if (!moment.brings_no_queues) send.had_queues = true;
     send.looks_up_until = core::kNever;
   }
   moment.is_timer = std::holds_alternative<core::Timer>(event);
@@ -169,6 +171,7 @@ void Observer::note_action(const SendMoment& moment) {
   if (const auto* attempt = moment.does<core::Attempt>()) {
     const bool was_tried = send.request.queue ? !moment.is_first() : send.has_tried(*moment.chosen);
     if (moment.chooses()) ++selections_;
+    if (send.has_open_attempt()) send.had_two_open = true;
     if (!send.is_oneway()) note_start(*moment.chosen, now_, selections_);
     send.attempts.push_back({.target = moment.chosen,
                              .queue = attempt->queue,
@@ -257,6 +260,10 @@ void Observer::note_begin(SendNotes& send, const core::Begin& event) {
           .began = now_,
           .is_open = true,
           .had_queues = !topic.queues.empty()};
+  send.has_valid_message =
+      core::validate(core::facts_of(event.message), rule_.validation->choices).ok;
+  for (const ListedBroker& listed : topic.brokers) send.first_brokers.push_back(listed.notes);
+  send.promising = send.first_brokers;
 }
 
 void Observer::note_observation(SendMoment& moment, const core::Observe& event) {

@@ -34,7 +34,7 @@ struct BrokerResult {
   enum Kind : std::uint8_t {
     untried,
     stored,    ///< with the status OK; the answer took between `least` and `most`
-    unsafe,    ///< stored with another status
+    unsafe,    ///< stored with another status; the same holds
     rejected,  ///< the code 1
     busy,      ///< the code 2
     failed,    ///< the code 14, no connection, a broken one, or 8 declined messages in a row
@@ -91,6 +91,7 @@ struct ListedBroker {
   struct QueueNotes {
     std::int32_t id = 0;
     std::int64_t chosen_in = 0;  ///< the round of its latest attempt
+    std::int64_t first_in = 0;   ///< the round of its latest first attempt; 0: none
   };
   BrokerNotes* notes = nullptr;
   std::vector<QueueNotes> queues{};  ///< the one that has waited longest comes first
@@ -104,6 +105,8 @@ struct TopicNotes {
   std::vector<std::string> owners;  ///< of each queue of a static topic [QL-16]
   std::vector<ListedBroker> brokers;
   std::int64_t round = 0;
+  /// the round in which the queue of the latest first attempt had its previous one; 0: none
+  std::int64_t previous_round = 0;
 };
 
 struct SendNotes {
@@ -115,7 +118,13 @@ struct SendNotes {
   std::vector<AttemptNotes> attempts{};
   std::vector<AttemptEnd> ends{};           ///< in the order in which they came
   std::size_t ends_before_route_query = 0;  ///< how many of them came before the latest route query
+  /// the brokers of the list when the send began
+  std::vector<const BrokerNotes*> first_brokers{};
+  /// those of them for which the conditions of property 10 have held at each moment
+  std::vector<const BrokerNotes*> promising{};
   bool is_open = false;
+  bool has_valid_message = false;
+  bool had_two_open = false;   ///< two of its attempts were open at the same time
   bool had_queues = false;     ///< at its start, or after a route query
   bool had_tried_all = false;  ///< it has waited when the list had no untried broker
 
@@ -148,6 +157,7 @@ struct SendMoment {
   bool is_strict = true;
   bool fits = false;  ///< the send waits for this event
   bool is_begin = false, is_timer = false, is_hand_over = false, aborts = false;
+  bool brings_no_queues = false;  ///< the event ends a route query, which has found no queue
   /// the event is the code 1500 for this attempt, which is no resend itself
   std::optional<AttemptNotes> resent{};
   BrokerNotes* chosen = nullptr;  ///< where the action goes, if it is an attempt

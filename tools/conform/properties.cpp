@@ -2,6 +2,8 @@
 // rule would change its own test.
 #include "conform/properties.h"
 
+#include <utility>
+
 #include "conform/report/describe.h"
 #include "core/executor.h"
 #include "support/text.h"
@@ -127,6 +129,7 @@ void count_passed_over(const SendMoment& m) {
                                          &ListedBroker::QueueNotes::id);
     if (queue == listed.queues.end()) continue;
     queue->chosen_in = topic.round;
+    if (m.is_first()) topic.previous_round = std::exchange(queue->first_in, topic.round);
     std::rotate(queue, queue + 1, listed.queues.end());
   }
 }
@@ -183,10 +186,27 @@ std::optional<std::int32_t> store_status(const SendNotes& s) {
   return answer == s.ends.rend() ? std::nullopt : std::optional(answer->code);
 }
 
-bool is_final_error(AttemptEnd end) {
-  constexpr std::array kRetried{1, 2, 14, 16, 17, 29, 204, 205, 215, 1500};
-  return end.what == ObservationKind::bad_argument || end.what == ObservationKind::flow_control ||
-         (end.what == ObservationKind::broker_error && std::ranges::count(kRetried, end.code) == 0);
+/// The codes 204 and 205 are retried only at another broker.
+bool had_final_error(const SendNotes& s) {
+  return std::ranges::any_of(s.ends, [&](AttemptEnd end) {
+    constexpr std::array kRetried{1, 2, 14, 16, 17, 29, 215, 1500};
+    if (end.what != ObservationKind::broker_error)
+      return end.what == ObservationKind::bad_argument || end.what == ObservationKind::flow_control;
+    if (end.code == 204 || end.code == 205) return s.request.queue.has_value();
+    return std::ranges::count(kRetried, end.code) == 0;
+  });
+}
+
+/// The broker can't take this message at all.
+bool is_refusal(AttemptEnd end) {
+  constexpr std::array kRefusing{16, 17, 204, 205};
+  return end.what == ObservationKind::no_address ||
+         (end.what == ObservationKind::broker_error && std::ranges::count(kRefusing, end.code) > 0);
+}
+
+bool fails(const SendMoment& m) {
+  const auto* end = m.does<core::Finished>();
+  return end && end->ending != Ending::answered && end->ending != Ending::handed_over && !m.aborts;
 }
 
 /// An error code, or a missing address, since the latest route query.
@@ -198,17 +218,18 @@ bool doubts_route(const SendNotes& s) {
                      });
 }
 
-/// The rule must find a queue for this send. Whether its message is valid is the business of
-/// spec/validation.md.
-bool is_valid_send(const SendMoment& m) {
-  const auto* end = m.does<core::Finished>();
-  return m.send.request.service == core::ServiceState::running &&
-         !(end && end->ending == Ending::invalid && m.is_begin) && !m.send.request.queue;
+/// The producer must take this send. The rule's own verdict is not asked, or else a rule could
+/// refuse every message. Validation has its own requirements, in spec/validation.md.
+bool is_acceptable(const SendMoment& m) {
+  return m.send.request.service == core::ServiceState::running && m.send.has_valid_message;
 }
+
+/// The rule must find a queue for this send.
+bool is_valid_send(const SendMoment& m) { return is_acceptable(m) && !m.send.request.queue; }
 
 bool can_try_another_broker(const SendMoment& m) {
   const SendNotes& s = m.send;
-  return is_valid_send(m) && s.had_queues && std::ranges::none_of(s.ends, is_final_error) &&
+  return is_valid_send(m) && s.had_queues && !had_final_error(s) &&
          reached_attempts(s) < allowed_attempts(s) && s.time_left(m.now) >= 10 &&
          s.has_untried_broker();
 }
@@ -263,6 +284,89 @@ bool has_reason_to_wait(const SendMoment& m, Millis patience) {
   };
   return m.send.had_tried_all || m.now + limit <= m.send.looks_up_until ||
          std::ranges::any_of(m.send.attempts, is_reason);
+}
+
+/// The wait of the newest open attempt. An attempt must be open.
+Millis shortest_wait(const SendMoment& m) {
+  Millis shortest = core::kTimeEnd;
+  for (const AttemptNotes& a : m.send.attempts) {
+    if (a.is_open) shortest = std::min(shortest, passed_since(a.since, m.now));
+  }
+  return shortest;
+}
+
+/// The open attempt with the shortest wait has had its own time.
+bool has_waited(const SendMoment& m) {
+  const Millis shortest = shortest_wait(m);
+  return std::ranges::any_of(m.send.attempts, [&](const AttemptNotes& a) {
+    return a.is_open && passed_since(a.since, m.now) == shortest && own_time(m.send, a) <= shortest;
+  });
+}
+
+bool has_reason_to_fail(const SendMoment& m) {
+  const SendNotes& s = m.send;
+  if (!is_acceptable(m) || s.time_left(m.now) < 10) return true;
+  if (reached_attempts(s) >= allowed_attempts(s) || had_final_error(s)) return true;
+  if (m.is_first() && m.brings_no_queues) return true;
+  if (!s.request.queue && s.topic->brokers.empty()) return true;
+  const bool has_nowhere_else = s.request.queue || !s.has_untried_broker();
+  const bool wants_no_pause = !m.is_first() && s.request.retries <= 0;
+  return has_nowhere_else && (wants_no_pause || std::ranges::any_of(s.ends, is_refusal));
+}
+
+// ---- A whole send ----
+
+bool has_usual_settings(const SendMoment& m) {
+  const SendNotes& s = m.send;
+  const bool has_attempt_for_each =
+      std::ssize(s.first_brokers) <= std::min<std::int64_t>(3, allowed_attempts(s));
+  const bool has_time = s.request.timeout >= 3000 && 4 * cap_of_send(s) <= 3 * s.request.timeout;
+  return is_valid_send(m) && !s.is_oneway() && has_attempt_for_each && has_time &&
+         m.tolerance <= 25;
+}
+
+/// No timer is late, and a request is handed over at once.
+bool is_punctual(const SendMoment& m) {
+  const SendNotes& s = m.send;
+  if (m.now < s.began || (!m.is_first() && m.now > s.timer_due)) return false;
+  return std::ranges::all_of(s.attempts, [&](const AttemptNotes& a) {
+    return a.time_at_start == s.began + s.request.timeout - a.since;
+  });
+}
+
+/// The list keeps the good broker, and gets no new one.
+bool keeps_list(const SendMoment& m, const BrokerNotes& good) {
+  const auto is_new = [&](const BrokerNotes& b) {
+    return std::ranges::count(m.send.first_brokers, &b) == 0;
+  };
+  return some_broker(m, [&](const BrokerNotes& b) { return &b == &good; }) &&
+         !some_broker(m, is_new);
+}
+
+/// The good broker confirms an attempt of this send within 25 ms.
+bool stores_promptly(const SendMoment& m, const BrokerNotes& good) {
+  return store_status(m.send) == 0 ||
+         std::ranges::all_of(m.send.attempts, [&](const AttemptNotes& a) {
+           return a.target != &good || (a.is_open && m.now - a.since <= 25);
+         });
+}
+
+/// Until the send tries the good broker, the producer has seen nothing that speaks against a copy.
+bool has_seen_no_overload(const SendMoment& m, const BrokerNotes& good) {
+  if (m.is_first() || m.send.has_tried(good)) return true;
+  const std::optional<Millis> delay = working_delay(m, good);
+  const bool is_quick = delay && *delay <= std::min<Millis>(25, about_as_fast(m));
+  return m.usual_wait <= 100 && (is_quick || others_are_new(m));
+}
+
+/// Drops the brokers for which this moment misses a condition of property 10.
+void keep_promising(const SendMoment& m) {
+  if (m.send.promising.empty()) return;
+  const bool is_undisturbed = !m.aborts && !had_final_error(m.send) && !m.resent;
+  if (!has_usual_settings(m) || !is_punctual(m) || !is_undisturbed) m.send.promising.clear();
+  std::erase_if(m.send.promising, [&](const BrokerNotes* good) {
+    return !keeps_list(m, *good) || !stores_promptly(m, *good) || !has_seen_no_overload(m, *good);
+  });
 }
 
 Finding is_honest(const SendMoment& m, const core::Finished& end) {
@@ -347,10 +451,13 @@ Finding avoidance(const SendMoment& m) {
   }
   if (!best) return {};
   const auto must_rest = [&](const BrokerNotes& b) {
-    const bool is_much_worse =
-        lateness(m, b) >= std::max<Millis>(500, 5 * (2 * *best + m.tolerance));
-    return (has_failed(b) && !has_rested(m, b, kShortRest, 0)) ||
-           (is_much_worse && !has_rested(m, b, kLongRest, kLongRest / 1000));
+    const Millis late = lateness(m, b), acceptable = 2 * *best + m.tolerance;
+    if (has_failed(b) && !has_rested(m, b, kShortRest, 0)) return true;
+    const bool is_much_worse = late >= std::max<Millis>(500, 5 * acceptable);
+    if (is_much_worse && !has_rested(m, b, kLongRest, kLongRest / 1000)) return true;
+    const Millis growing_rest = std::min(3 * late, kLongestRest);
+    const bool is_slow = !has_failed(b) && late >= 4 * acceptable;
+    return is_slow && !has_rested(m, b, growing_rest, growing_rest / 1000);
   };
   if (!must_rest(*m.chosen)) return holds_if_at_stake(some_broker(m, must_rest) != nullptr);
   return broken_by("broker " + m.chosen->name +
@@ -378,12 +485,10 @@ Finding delivery(const SendMoment& m) {
   if (m.is_begin && is_valid_send(m) && !s.had_queues && s.request.timeout >= 10 &&
       !m.does<core::RouteQuery>())
     return broken_by("the send has no queues, and does not look up the route");
-  const bool fails =
-      end && end->ending != Ending::answered && end->ending != Ending::handed_over && !m.aborts;
-  if (fails && s.has_open_attempt() && s.time_left(m.now) > 0)
+  if (fails(m) && s.has_open_attempt() && s.time_left(m.now) > 0)
     return broken_by("the send fails, although it has time and an open attempt");
-  if ((end && !fails) || !can_try_another_broker(m)) return {};
-  if (fails)
+  if ((end && !fails(m)) || !can_try_another_broker(m)) return {};
+  if (fails(m))
     return broken_by(
         "the send fails, although it has attempts and time left for an untried broker");
   if (m.chooses() && s.has_tried(*m.chosen))
@@ -393,9 +498,11 @@ Finding delivery(const SendMoment& m) {
       return broken_by("the retry goes to broker " + m.chosen->name + ", although only broker " +
                        better->name + " is known to work");
   }
-  if (m.is_strict && m.chooses() &&
-      m.limit > cap_of_send(s))  // in a Java release, the limit is no timer
-    return broken_by("the attempt gets more time than its cap, although others are untried");
+  const Millis left = s.time_left(m.now);
+  const Millis own_limit = std::min(cap_of_send(s), m.is_first() ? left : 3 * left / 4);
+  // In a Java release, the limit is no timer.
+  if (m.is_strict && m.chooses() && m.limit > own_limit)
+    return broken_by("the attempt gets more than its own time, although others are untried");
   if (m.does<core::RouteQuery>() &&
       (!doubts_route(s) || 2 * m.limit.value_or(0) > s.time_left(m.now)))
     return broken_by(
@@ -404,7 +511,7 @@ Finding delivery(const SendMoment& m) {
     const Millis late = 3 * measure_of(m);
     if (!has_reason_to_wait(m, others_are_new(m) ? late : core::kTimeEnd))
       return broken_by("the send goes on waiting, although it could try another broker");
-    const Millis least = others_are_fresh(m) ? cap_of_send(s) : late;
+    const Millis least = others_are_fresh(m) ? std::min(cap_of_send(s), late) : late;
     const auto is_waited_for_too_long = [&](Millis delay) {
       return !has_reason_to_wait(m, std::max(least, 4 * delay + 3 * m.tolerance));
     };
@@ -426,10 +533,10 @@ Finding copies(const SendMoment& m) {
                      support::counted(static_cast<std::size_t>(allowed_attempts(s)), "attempt") +
                      " may reach a broker");
   if (store_status(s) == 0) return broken_by("an attempt follows a confirmation");
-  const AttemptNotes& first = s.attempts.front();
-  if (s.attempts.size() == 1 && first.is_open &&
-      passed_since(first.since, m.now) < std::min(cap_of_send(s), first.time_at_start))
-    return broken_by("a second attempt starts before the first has waited for its cap");
+  // Java has other final errors, and only one open attempt.
+  if (m.is_strict && had_final_error(s)) return broken_by("an attempt follows a final error");
+  if (!m.resent && s.has_open_attempt() && !has_waited(m))
+    return broken_by("another attempt starts before the open one has had its own time");
   return {Finding::holds};
 }
 
@@ -465,6 +572,123 @@ Finding chosen_queue_exists(const SendMoment& m) {
   return broken_by("the topic's list has no queue " + describe(queue));
 }
 
+// [ST-34]
+Finding fails_for_a_reason(const SendMoment& m) {
+  if (!m.fits || !fails(m)) return {};
+  if (has_reason_to_fail(m)) return {Finding::holds};
+  return broken_by("the send fails, although it has time, an attempt and a broker left");
+}
+
+// [ST-15]
+Finding no_double_share(const SendMoment& m) {
+  if (!m.chooses() || !m.is_first() || m.send.topic->previous_round == 0) return {};
+  const TopicNotes& topic = *m.send.topic;
+  for (const ListedBroker& listed : topic.brokers) {
+    const ListedBroker::QueueNotes& queue = listed.queues.front();
+    const std::int64_t owed_since = listed.owed_since[static_cast<std::size_t>(Right::as_fast)];
+    if (std::max(owed_since, queue.chosen_in) < topic.previous_round)
+      return broken_by("queue " + describe(m.does<core::Attempt>()->queue) +
+                       " gets a second first attempt before queue " +
+                       describe(core::QueueName{listed.notes->name, queue.id}) +
+                       " gets one, whose broker is about as fast as the fastest");
+  }
+  return {Finding::holds};
+}
+
+// [ST-24]
+Finding named_queue_is_kept(const SendMoment& m) {
+  if (m.chosen == nullptr || !m.send.request.queue) return {};
+  const core::QueueName& queue = m.does<core::Attempt>()->queue;
+  const core::QueueName& wanted = m.resent ? m.resent->queue : *m.send.request.queue;
+  if (queue.broker == wanted.broker && queue.id == wanted.id) return {Finding::holds};
+  return broken_by("the attempt goes to queue " + describe(queue) + ", not to the named one");
+}
+
+Finding stored_beside_a_prompt_broker(const SendMoment& m) {
+  const auto* end = m.does<core::Finished>();
+  if (!m.fits || end == nullptr || m.send.promising.empty()) return {};
+  if (end->ending == Ending::answered) return holds_if_at_stake(m.send.attempts.size() > 1);
+  return broken_by("the send fails, although nothing speaks against broker " +
+                   m.send.promising.front()->name);
+}
+
+// [ST-7] [ST-9]
+Finding failed_broker_rests(const SendMoment& m) {
+  if (!m.chooses() || !m.is_first()) return {};
+  const auto may_work = [](const BrokerNotes& b) {
+    return (b.last.kind == BrokerResult::untried || b.last.is_confirmation()) && !b.has_declined();
+  };
+  const auto must_rest = [&](const BrokerNotes& b) {
+    const bool stores_nothing = has_failed(b) || b.last.kind == BrokerResult::busy;
+    return stores_nothing && !has_rested(m, b, kShortRest, 0);
+  };
+  const BrokerNotes* const better = some_broker(m, may_work);
+  if (better == nullptr) return {};
+  if (!must_rest(*m.chosen)) return holds_if_at_stake(some_broker(m, must_rest) != nullptr);
+  return broken_by("broker " + m.chosen->name + " stores nothing, but gets a first attempt " +
+                   in_ms(passed_since(m.chosen->tried_at, m.now)) +
+                   " after its last attempt. Nothing speaks against broker " + better->name);
+}
+
+// [ST-23]
+Finding any_stored_message_counts(const SendMoment& m) {
+  if (!m.fits || !m.does<core::Waiting>() || !can_try_another_broker(m)) return {};
+  Millis slowest = 0;
+  for (const ListedBroker& listed : m.send.topic->brokers) {
+    const BrokerNotes& b = *listed.notes;
+    if (m.send.has_tried(b)) continue;
+    if (!b.last.is_confirmation()) return {};
+    const Millis penalty = b.last.kind == BrokerResult::unsafe ? 500 : 0;
+    slowest = std::max({slowest, b.last.most + penalty, b.silence(m.now)});
+  }
+  if (has_reason_to_wait(m, std::max(3 * measure_of(m), 2 * slowest + m.tolerance)))
+    return {Finding::holds};
+  return broken_by("the send goes on waiting, although each untried broker stores much sooner");
+}
+
+// [ST-23] [ST-36]
+Finding no_needless_copy(const SendMoment& m) {
+  if (!m.chooses() || !m.send.has_open_attempt()) return {};
+  const Millis wait = shortest_wait(m);
+  const BrokerNotes& b = *m.chosen;
+  const std::string copy =
+      "after " + in_ms(wait) + " a copy goes to broker " + b.name + ", although ";
+  if (wait <= 2 * m.usual_wait + m.tolerance)
+    return broken_by(copy + "the producer's usual wait is " + in_ms(m.usual_wait));
+  const Millis needed = std::max(b.last.is_confirmation() ? b.last.least : 0, b.silence(m.now));
+  if (needed > 0 && wait <= 2 * needed + m.tolerance)
+    return broken_by(copy + "that broker needs " + in_ms(needed));
+  if (wait >= 3 * measure_of(m)) return {Finding::holds};
+  const bool may_hang = std::ranges::any_of(m.send.attempts, [](const AttemptNotes& a) {
+    return a.is_open && !a.target->last.is_confirmation();
+  });
+  if (b.was_busy(m.now) && !may_hang) return broken_by(copy + "that broker was busy");
+  if (b.last.kind == BrokerResult::untried || m.now - b.tried_at >= 2 * wait)
+    return broken_by(copy + "the producer has no fresh news of that broker");
+  return {Finding::holds};
+}
+
+// [ST-32]
+Finding retry_pauses(const SendMoment& m) {
+  const SendNotes& s = m.send;
+  if (m.chosen == nullptr || m.is_first() || m.resent || s.had_two_open || s.has_open_attempt())
+    return {};
+  const bool was_only_closed = s.ends.back().what == ObservationKind::closed_reused;
+  if (m.chosen != s.attempts.back().target || was_only_closed) return {};
+  // Only a timer ends a pause.
+  if (m.is_timer) return {Finding::holds};
+  return broken_by("the retry goes back to broker " + m.chosen->name + " without a pause");
+}
+
+// [ST-34]
+Finding hopeless_send_ends(const SendMoment& m) {
+  const SendNotes& s = m.send;
+  if (!m.fits || m.resent || s.has_open_attempt()) return {};
+  if (reached_attempts(s) < allowed_attempts(s) && !had_final_error(s)) return {};
+  if (m.does<core::Finished>()) return holds_if_at_stake(fails(m));
+  return broken_by("the send goes on, although no attempt is open and none may start");
+}
+
 Finding names_and_dates_do_not_matter(const core::Rule& rule, const core::Settings& settings,
                                       const std::vector<core::Event>& events) {
   core::Executor one(rule, settings), other(rule, settings);
@@ -490,7 +714,9 @@ void PropertyCheck::step(const core::Event& event, const core::Outcome& outcome,
   const std::optional<SendMoment> moment = observer_.note_event(event, outcome, isolated);
   if (!moment) return;
   if (moment->chooses()) count_passed_over(*moment);
-  for (std::size_t i = 0; i < kProperties.size(); ++i) {
+  if (moment->fits) keep_promising(*moment);
+  const std::size_t checked = moment->is_strict ? kProperties.size() : kPropertiesOfReleases;
+  for (std::size_t i = 0; i < checked; ++i) {
     Finding finding = kProperties[i].check(*moment);
     if (finding.kind <= findings_[i].kind) continue;
     finding.event = events_;

@@ -1,5 +1,5 @@
-// The properties that users can rely on, each as one function. Property tests, fuzzers and
-// `sidestep explain` call these functions. formal/strict/Properties.v has the same ones under the
+// The properties that users can rely on, each as one or more functions. Property tests, fuzzers and
+// `sidestep explain` call these functions. formal/strict/Properties.v has the proved ones under the
 // same names, and docs/properties.md has them in words.
 #pragma once
 
@@ -31,7 +31,7 @@ namespace properties {
 /// tried.
 Finding isolated_broker_is_never_chosen(const SendMoment& m);
 /// 2. Beside a broker that works, a broker that has failed rests for 0.5 s between first attempts,
-/// and a much worse one for 2 s.
+/// and a much worse one for 2 s. The rest of a slow broker grows with its delay.
 Finding avoidance(const SendMoment& m);
 /// 3. A broker that has rested for 30 s and 30 selections, or that answers within the tolerance,
 /// gets its turn.
@@ -45,13 +45,35 @@ Finding equal_shares(const SendMoment& m);
 /// 6. A broker keeps its turn after one slow answer, after one rejection, and after errors that are
 /// about a message or a topic.
 Finding no_harm(const SendMoment& m);
-/// 7. At most 1 + retries attempts may reach a broker. None follows a confirmation, and the first
-/// has its cap for itself.
+/// 7. At most 1 + retries attempts may reach a broker. None follows a confirmation or a final
+/// error, and each has its own time before another one starts.
 Finding copies(const SendMoment& m);
 /// 8. A send ends once and in time. It reports "stored" if and only if a confirmation has arrived.
 Finding one_honest_result(const SendMoment& m);
 /// 9. The chosen queue is in the topic's list.
 Finding chosen_queue_exists(const SendMoment& m);
+/// 4. A send fails only if it lacks time, an attempt, a route or a broker, or after a final error.
+Finding fails_for_a_reason(const SendMoment& m);
+/// 5. No queue gets a second first attempt while a queue that is about as fast has had none.
+Finding no_double_share(const SendMoment& m);
+/// 9. Each attempt of a send to a named queue goes to this queue.
+Finding named_queue_is_kept(const SendMoment& m);
+/// 10. With usual settings and up to three brokers, a send is stored if one broker stores promptly.
+Finding stored_beside_a_prompt_broker(const SendMoment& m);
+
+// These five are tested and fuzzed, but not proved.
+
+/// 2. A broker that has failed or is busy rests for 0.5 s beside any broker that is new or stores.
+Finding failed_broker_rests(const SendMoment& m);
+/// 4. A send does not wait on if each untried broker stores much sooner, with whatever status.
+Finding any_stored_message_counts(const SendMoment& m);
+/// 7. A copy goes only to a broker that may be much faster, and not while all attempts take long.
+Finding no_needless_copy(const SendMoment& m);
+/// 7. A send pauses before it tries again at the broker that has just failed.
+Finding retry_pauses(const SendMoment& m);
+/// 8. A send ends at once when no attempt is open and none may start.
+Finding hopeless_send_ends(const SendMoment& m);
+
 /// 9. A second run, at a later date and with other broker names in the same order, has the same
 /// actions.
 /// The events are those of sends, the clock, cursors, removals, and routes with plain queue data.
@@ -67,7 +89,7 @@ struct Property {
 };
 
 /// The properties of one run.
-inline constexpr std::array<Property, 9> kProperties{
+inline constexpr std::array<Property, 18> kProperties{
     {{1, "isolated_broker_is_never_chosen", properties::isolated_broker_is_never_chosen},
      {2, "avoidance", properties::avoidance},
      {3, "return_", properties::return_},
@@ -76,7 +98,18 @@ inline constexpr std::array<Property, 9> kProperties{
      {6, "no_harm", properties::no_harm},
      {7, "copies", properties::copies},
      {8, "one_honest_result", properties::one_honest_result},
-     {9, "chosen_queue_exists", properties::chosen_queue_exists}}};
+     {9, "chosen_queue_exists", properties::chosen_queue_exists},
+     {4, "fails_for_a_reason", properties::fails_for_a_reason},
+     {5, "no_double_share", properties::no_double_share},
+     {9, "named_queue_is_kept", properties::named_queue_is_kept},
+     {10, "stored_beside_a_prompt_broker", properties::stored_beside_a_prompt_broker},
+     {2, "failed_broker_rests", properties::failed_broker_rests},
+     {4, "any_stored_message_counts", properties::any_stored_message_counts},
+     {7, "no_needless_copy", properties::no_needless_copy},
+     {7, "retry_pauses", properties::retry_pauses},
+     {8, "hopeless_send_ends", properties::hopeless_send_ends}}};
+/// So many of kProperties, the first ones, are also checked for the Java releases.
+inline constexpr std::size_t kPropertiesOfReleases = 9;
 
 /// Checks kProperties on the history of one producer.
 class PropertyCheck {

@@ -1,0 +1,14 @@
+// The verdicts of the properties in C++, for the comparison with their wording in Coq.
+#pragma once
+
+#include <iosfwd>
+
+#include "proptests/story.h"
+
+namespace sidestep::mutants {
+
+/// Plays the story on `strict`. Prints what happens, and which properties are broken
+/// so far. formal/strict/compare/verdicts.ml describes the lines.
+void print_verdicts(const proptests::Story& story, std::ostream& out);
+
+}  // namespace sidestep::mutants
