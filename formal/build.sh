@@ -2,6 +2,7 @@
 # Translates the C++ source of a RULE, strict or classic, to Coq, in FOLDER. Then:
 #   build.sh RULE prove FOLDER                     checks the proofs, and fails if a theorem rests on an axiom
 #   build.sh RULE compare FOLDER CALLS SEQUENCES   repeats the calls of the program CALLS (RULE/compare/calls.cpp) with the translation
+#   build.sh strict wording FOLDER WRONG_RULES     compares the verdicts of the properties in Coq with those that the program prints
 set -euo pipefail
 formal=$(dirname "$(readlink -f "$0")")
 root=$formal/..
@@ -46,19 +47,19 @@ check_assumptions() {
 # The names of the properties that the tests check. Each must be a theorem, too.
 tested() {
   case $rule in
-    strict) sed -n 's/^Finding \([a-z_]*\)(.*/\1/p' "$root/tools/conform/properties.h" ;;
+    strict) sed -n '/but not proved/,/^\/\/\/ 9/d; s/^Finding \([a-z_]*\)(.*/\1/p' "$root/tools/conform/properties.h" ;;
     classic) sed -n 's/^inline Holds \([a-z_]*\)(.*/\1/p' "$root/proptests/classic_statements.h" ;;
   esac
 }
 
-[[ "${1:-} ${2:-} $#" =~ ^(strict|classic)\ (prove\ 3|compare\ 5)$ ]] \
-  || die "usage: build.sh RULE prove FOLDER, or build.sh RULE compare FOLDER CALLS SEQUENCES"
+[[ "${1:-} ${2:-} $#" =~ ^(strict|classic)\ (prove\ 3|compare\ 5)$|^strict\ wording\ 4$ ]] \
+  || die "usage: build.sh RULE prove FOLDER, or build.sh RULE compare FOLDER CALLS SEQUENCES, or build.sh strict wording FOLDER WRONG_RULES"
 command -v coqc >/dev/null || die "coqc is not installed; the Debian package is coq"
 rule=$1
 [ "$2" = prove ] || calls=$(readlink -f "$4")
 mkdir -p "$3"
 cd "$3"
-fresh_copy "$formal"/{common,"$rule"}/*.v "$formal/$rule/compare/Extract.v"
+fresh_copy "$formal"/{common,"$rule"}/*.v "$formal/$rule"/compare/*.v
 python3 -B "$formal/common/translate.py" "$root/src" "$rule" >Source.v
 
 if [ "$2" = prove ]; then
@@ -68,6 +69,12 @@ if [ "$2" = prove ]; then
     grep -q "^$name\s" theorems.tsv || die "Theorems.v has no theorem $name"
   done
   check_assumptions "$(cat theorems.tsv)"
+elif [ "$2" = wording ]; then
+  compile_all Verdicts.v
+  cp "$formal/strict/compare/verdicts.ml" .
+  ocamlfind ocamlopt -w -a wording.mli wording.ml verdicts.ml -o verdicts
+  say "asking the properties in C++ and in Coq about the same stories"
+  "$calls" --verdicts "$root" | ./verdicts
 else
   compile_all Extract.v
   cp "$formal/$rule/compare/functions.ml" "$formal/common/compare.ml" .

@@ -32,7 +32,9 @@ Definition same_attempt cap i (x : A.t) (a : attempt) :=
   Queue.broker (A.queue x) = target a /\ A.since x = since a /\ A.open x = is_open a /\ A.held_up x = held_up a /\
     A.returns x = returns a /\
   negb (A.repeats x =? 0) = is_resend a /\ 0 <= target a < brokers_ /\ is_time (since a) /\ 0 <= A.limit x <= cap /\
-  A.limit x = own_time cap i a.
+  A.limit x = own_time cap i a /\
+  Queue.id (A.queue x) = queue_id a /\
+  (A.refused x = true -> has_refused a = true).
 
 Definition same_attempts cap open n (made : Z -> A.t) (noted : Z -> attempt) :=
   open = how_many n (fun i => is_open (noted i)) /\ forall i, 0 <= i < n -> same_attempt cap i (made i) (noted i).
@@ -155,9 +157,9 @@ Proof.
   specialize (Classifies a time _ eq_refl). destruct table as [items counted tol usual]. pose proof Table as (Size & _ & Counted & _ & Items).
   cbn in Size, Counted, Items. subst counted.
   destruct (record_attempt_ok _ _ _ _ (Items (target a)) SinceTime) as [StartSafe Begun].
-  assert (Shut : forall x, same_attempt brokers_ cap i x (changed a (since a) false (held_up a)) ->
+  assert (Shut : forall x, same_attempt brokers_ cap i x (closed a (is_refusal what code)) ->
     same_attempts brokers_ cap (open - 1) (count (log (the_send n)))
-                   (update (get attempts_) i x) (update (attempts (the_send n)) i (changed a (since a) false (held_up a)))).
+                   (update (get attempts_) i x) (update (attempts (the_send n)) i (closed a (is_refusal what code)))).
   { intros. eapply one_attempt_changes; [exact Attempts|exact I|others|now simplify|simplify; fold a; rewrite Opened; cbn; lia]. }
   apply aside in Repeats, FirstLimit. clear IsOpen Opened.
   enter. execute; try (enter; execute); try (exfalso; lia); rewrite ?Target, ?Since, ?Held in *; try assumption.
@@ -166,7 +168,8 @@ Proof.
     destruct (record_result_ok _ item _ (news_of a what code time) a time r wait Before Time) as [? After];
       [revert Classifies; by_cases; auto; exfalso; lia|cbn; arithmetic|]; try assumption end.
   all: split; [reflexivity|]; unfold tracks, send_ok; cbn; fold a; splits; try assumption; try reflexivity; try lia.
-  all: try solve [destruct Repeats, FirstLimit; apply Shut; repeat (split; [assumption || reflexivity|]); assumption].
+  all: try solve [destruct Repeats, FirstLimit as [(? & ? & Refused)]; apply Shut;
+                   repeat (split; [assumption || reflexivity|]); cbn; clear - Refused; lia].
   all: eapply (table_changes _ _ _ _ _ _ _ _ _ _ Table);
     [assumption|simplify; reflexivity| |intros other ?; cbn; unfold update; by_cases; auto; lia|cbn; arithmetic].
   all: unfold note_end; destruct (SendRequest.mode (request (the_send n)) =? Mode.oneway) eqn:Mode; try (exfalso; lia); try assumption.
@@ -228,33 +231,44 @@ Proof.
 Qed.
 #[global] Arguments StrictSend_open_attempt : simpl never.
 
+(* Attempt i is open, and none of the first n attempts is open with a shorter wait. *)
+Definition is_newest s now n i :=
+  0 <= i < count (log s) /\ is_open (attempts s i) = true /\
+  forall j, 0 <= j < n -> is_open (attempts s j) = true ->
+    passed_since (since (attempts s i)) now <= passed_since (since (attempts s j)) now.
+
 Lemma newest_open_spec this n : follows this n -> 0 < S.open (StrictSend.state this) ->
-  gives (StrictSend_newest_open this) (fun x => exists i, 0 <= i < count (log (the_send n)) /\ is_open (attempts (the_send n) i) = true /\
-    x = get (StrictSend.attempts this) i).
+  gives (StrictSend_newest_open this) (fun x => exists i,
+    is_newest (the_send n) time (count (log (the_send n))) i /\ x = get (StrictSend.attempts this) i).
 Proof.
   intros Tracks Some. destruct (open_attempt_spec this n 0 Tracks) as [Safe Value]. open_send Tracks.
   pose proof (find_open_spec (the_send n) 0 (proj1 Count)) as Found.
   unfold some_attempt in Found. cbn in Some, Found. enter. execute.
-  apply gives_for with (I := fun _ i => 0 <= i < count (log (the_send n)) /\ is_open (attempts (the_send n) i) = true); [apply Count| | |].
-  - replace (_ - 1) with (find_open (the_send n) 0) by lia. lia.
-  - clear Found Value. cbn. intros i newest I [Newest ?]. pose proof (proj2 Attempts newest Newest) as (_ & ? & _ & _ & _ & _ & _ & ? & _).
-    open_attempt i. execute; lia.
-  - intros i []. execute. eauto.
+  apply gives_for with (I := is_newest (the_send n) time); [apply Count| | |].
+  - replace (_ - 1) with (find_open (the_send n) 0) by lia. split; [lia|]. split; [lia|]. intros. lia.
+  - clear Found Value. cbn. intros i newest I (Newest & ? & Shortest).
+    pose proof (proj2 Attempts newest Newest) as (_ & ? & _ & _ & _ & _ & _ & ? & _).
+    open_attempt i. clear FirstLimit. execute; (split; [lia|]); (split; [lia|]); intros j J Opened.
+    all: destruct (Z.eq_dec j i) as [->|]; [|specialize (Shortest j ltac:(lia) Opened)]; cbn in *; lia.
+  - intros i Newest. pose proof (proj1 Newest). execute. exists i. now split.
 Qed.
 #[global] Arguments StrictSend_newest_open : simpl never.
 
 (* `counting` is the table with this selection counted. *)
 Lemma start_spec this n counting x resent :
   let st := StrictSend.state this in let s := the_send n in let broker := Queue.broker (A.queue x) in let after :=
-    start_attempt broker resent time n in
+    start_attempt (A.queue x) resent time n in
   let a := attempts (the_send after) (count (log s)) in
   follows this n -> counting = FaultTable.set_selections (StrictSend.table this) (selections after) ->
   selections after < i64_end /\ count (log s) < room /\ count (log s) + 1 < i32_end /\ 0 <= broker < brokers_ ->
-  A.open x = true /\ A.held_up x = false /\ A.returns x = returns a /\ negb (A.repeats x =? 0) = is_resend a ->
+  A.open x = true /\ A.held_up x = false /\ A.refused x = false /\ A.returns x = returns a /\ negb (A.repeats x =? 0) = is_resend a ->
   S.started st = began s /\ is_time (began s) /\ 10 <= time_left s time /\ SendRequest.timeout (request s) < time_end /\ 10 <= S.cap st /\
     0 <= S.attempts_left st < 4611686018427387904 ->
   gives (StrictSend_start (StrictSend.set_table this counting) x) (fun '(action, next) =>
-    SendAction.kind action = SendActionKind.attempt /\ 0 < SendAction.limit action <= Z.min (S.cap st) (time_left s time) /\
+    SendAction.kind action = SendActionKind.attempt /\
+    (0 < SendAction.limit action <= time_left s time /\
+     SendAction.limit action <= Z.min (S.cap st) (if count (log s) =? 0 then time_left s time
+                                                 else Z.quot (3 * time_left s time) 4)) /\
       last_queue next = A.queue x /\
       follows next after /\
     StrictSend.state next =
@@ -268,7 +282,8 @@ Proof.
   cbn in Size, Tolerance, Counted, Items, Numbers. clear Tracks SomeOpen.
   assert (Later : forall b, item_ok (selections after) (get items b) (brokers n b)) by eauto using item_ok_later.
   destruct (record_attempt_ok _ _ _ _ (Later broker) Time) as [StartSafe Begun].
-  assert (A : a = Build_attempt broker time (time_left (the_send n) time) true (is_resend a) (returns a) false)
+  assert (A : a = Build_attempt broker time (time_left (the_send n) time) true (is_resend a) (returns a) false
+                                (Queue.id (A.queue x)) false)
     by (subst a; simplify; reflexivity).
   assert (After : after = Build_notes (if is_oneway (the_send n) then brokers n
     else update (brokers n) broker (note_start time (selections after) (brokers n broker)))
@@ -282,6 +297,7 @@ Proof.
   enter. execute; repeat (enter; execute); unfold last_queue, attempts_made, tracks, send_ok, table_ok; simplify;
     rewrite ?Z.add_simpl_r, ?update_same.
   all: splits; try assumption; try reflexivity; try arithmetic; try solve [f_equal; lia].
+  all: try solve [rewrite <- (proj1 Numbers); arithmetic].
   all: try solve [destruct (SendRequest.mode _ =? _) eqn:?; try (exfalso; lia); unfold update; by_cases; auto].
   all: split; [unfold how_many; rewrite loop_last, update_same, A by lia; cbn; f_equal; rewrite (proj1 Attempts); symmetry;
                etransitivity; [apply (how_many_changes _ (fun i => is_open (attempts (the_send n) i)) _ (-1));

@@ -163,7 +163,8 @@ Definition is_choice choice :=
      tried chosen = 0 /\
      (isolated_in view b = false ->
         isolated_in view chosen = false /\ (V.is_retry view = true -> works b -> works chosen) /\
-        (q <> place -> steps size (Choice.next_cursor choice) q + (if V.is_retry view then 0 else 1) <= steps size cursor q))).
+        (q <> place -> steps size (Choice.next_cursor choice) q + (if V.is_retry view then 0 else 1) <= steps size cursor q) /\
+        (V.is_retry view = false -> steps size (Choice.next_cursor choice) place = size - 1))).
 
 Lemma best_is_choice best nearest :
   is_best (Turn.seats turn) true best -> is_nearest (Turn.seats turn) nearest ->
@@ -182,13 +183,15 @@ Proof.
     Better.
   all: pose proof (has_marks Ok (id_at s)) as [Marks _]; unfold works in *.
   1-3: clear Next Found Distance Least; lia.
-  assert (nearest <= Rank.distance (rank (seat_at turn q))) as Near
+  all: assert (nearest <= Rank.distance (rank (seat_at turn q))) as Near
     by (apply Nearest; [now split|unfold is_alternative; clear - Tried' Health' H1 H2; lia]).
-  assert (V.is_retry view = false -> Rank.distance (rank s) <= nearest) as First.
-  { intros Retry. destruct Found as [->|(r & C & [A A'] & ->)]; [clear - Distance P Cursor; unfold steps in *; arithmetic|].
-    pose proof (Best r C) as Better'. destruct (rank_spec r (proj1 C)) as (_ & _ & _ & Health''). fold (rank r) in *.
-    clear - Retry A A' Better' Health Health'' Marks Tried. unfold no_worse, works in *. lia. }
-  clear - First Near Least Next Distance P Q Cursor H3. unfold steps in *. arithmetic.
+  all: assert (V.is_retry view = false -> Rank.distance (rank s) <= nearest) as First.
+  1, 3: intros Retry; destruct Found as [->|(r & C & [A A'] & ->)];
+    [clear - Distance P Cursor; unfold steps in *; arithmetic|].
+  1, 2: pose proof (Best r C) as Better'; destruct (rank_spec r (proj1 C)) as (_ & _ & _ & Health'').
+  1, 2: fold (rank r) in *; clear - Retry A A' Better' Health Health'' Marks Tried.
+  1, 2: unfold no_worse, works in *; lia.
+  all: clear - First Near Least Next Distance P Q Cursor H3; unfold steps in *; arithmetic.
 Qed.
 
 Lemma select_strict_spec : gives (select_strict view cursor) is_choice.

@@ -2,7 +2,7 @@
 From Sidestep Require Import Basics History Items Turns Choices Rights Attempts Sends.
 
 #[local] Arguments aborts e /. #[local] Arguments is_about_attempt e /. #[local] Arguments is_hand_over e /.
-#[local] Arguments is_final what code /.
+#[local] Arguments is_final named what code /.
 
 Section AnEvent.
 Context {brokers_ tolerance_ room time : Z} (turn : Turn.t) (passed : reason -> Z -> Z).
@@ -34,12 +34,13 @@ Proof.
   intros Calm Tracks Records Unrouted. rename phase into new_phase. open_send Tracks. clear Attempts SomeOpen. open_records Records.
   cbn in Unrouted.
   assert (can_try_another_broker m = false) by (unfold can_try_another_broker; cbn; clear - Unrouted; lia).
-  enter. execute; apply gives_left; [apply fail_spec; auto; cbn; lia|].
+  enter. execute; apply gives_left;
+    [apply fail_spec; auto; [|split; [assumption|unfold has_reason_to_fail]]; cbn; lia|].
   apply ask_for_route_spec; [exact Calm|exact Tracks|keep_records Stories|simplify; lia|congruence].
 Qed.
 
 Definition ends_early m := fits m = true /\ is_hand_over (event m) = false /\ status (log (send_at m)) = None /\
-  count (log (send_at m)) = 0 /\ can_try_another_broker m = false.
+  count (log (send_at m)) = 0 /\ can_try_another_broker m = false /\ has_reason_to_fail m = true.
 
 Lemma finish_early m this ending code : tracks brokers_ (tolerance m) room (now m) this (noted m) -> ends_early m ->
   Ending.handed_over < ending ->
@@ -54,7 +55,8 @@ Qed.
 Ltac end_early Tracks :=
   try lazymatch goal with |- gives (StrictSend_finish_with_fault _ _ _ _) _ => enter; execute end;
   lazymatch goal with |- gives (StrictSend_finish _ _ _) ?Q => lazymatch Q with context [Sends.steps_well ?m] =>
-    eapply gives_then; [apply (finish_early m); [exact Tracks|unfold ends_early, can_try_another_broker; cbn; splits; try assumption;
+    eapply gives_then; [apply (finish_early m); [exact Tracks|unfold ends_early, can_try_another_broker,
+      has_reason_to_fail, finds_no_route; cbn; splits; try assumption;
       try reflexivity; lia|lia]|];
     let Well := fresh in intros [? ?] Well; execute; apply Well; reflexivity
   end end.
@@ -96,7 +98,8 @@ Proof.
     execute.
     apply next_spec; [calm| |keep_records Stories|now left]. unfold tracks, send_ok. cbn in *.
     splits; try assumption; try reflexivity; try lia.
-    eapply each_attempt_changes; [lia|exact Attempts|]. intros i I. now rewrite Each.
+    eapply each_attempt_changes; [lia|exact Attempts|]. intros i I. rewrite Each by exact I.
+    unfold same_attempt. cbn. intuition discriminate.
   - apply next_spec; [calm|exact Tracks|keep_records Stories|now left].
 Qed.
 
@@ -146,23 +149,27 @@ Proof.
     apply finishes_well; [reflexivity|exact Kind|exact Phase|rewrite Ends; exact Done|cbn; rewrite Status|]; lia.
 Qed.
 
-Lemma note_failure_spec this n i what code : follows this n -> 0 <= i < count (log (the_send n)) -> let st := state this in
+Lemma note_failure_spec this n i what code : follows this n -> 0 <= i < count (log (the_send n)) ->
+  (is_refusal what code = true -> has_refused (attempts (the_send n) i) = true) -> let st := state this in
   gives (StrictSend_note_failure this i what code) (fun next => follows next n /\ exists stale now later final error error_code unsafe,
     state next = S.set_unsafe_status (S.set_error_code (S.set_error (S.set_is_final (S.set_refresh_at_end (S.set_refresh_now (S.set_stale st
                    stale) now) later) final) error) error_code) unsafe /\
     unsafe = (if what =? ObservationKind.answer then code else S.unsafe_status st) /\
       (Ending.handed_over < S.error st -> Ending.handed_over < error) /\
     (S.is_final st = true -> final = true) /\
-    (final = true -> is_named (the_send n) = false -> S.is_final st || is_final what code = true) /\
+    final = S.is_final st || is_final (is_named (the_send n)) what code /\
     (stale = true -> S.stale st || (what =? ObservationKind.broker_error) || (what =? ObservationKind.no_address) = true)).
 Proof.
-  intros Tracks I st. subst st.
-  assert (Refused : forall refused,
+  intros Tracks I Refusal st. subst st.
+  assert (Refused : forall refused, (refused = true -> is_refusal what code = true) ->
     follows (StrictSend.set_attempts this (put (StrictSend.attempts this) i (A.set_refused (get (StrictSend.attempts this) i) refused))) n).
-  { intros. open_send Tracks. exact (attempt_changes _ _ _ _ i (A.set_refused (get attempts_ i) refused) _ Tracks I (fun _ _ =>
-      eq_refl) (proj2 Attempts i I) eq_refl). }
+  { intros. open_send Tracks.
+    refine (attempt_changes _ _ _ _ i (A.set_refused (get attempts_ i) refused) _ Tracks I (fun _ _ => eq_refl) _ eq_refl).
+    pose proof (proj2 Attempts i I) as Same. unfold same_attempt in *. cbn. tauto. }
+  clear Refusal. unfold is_refusal in Refused.
   open_send Tracks. clear SomeOpen. repeat (enter; execute).
-  all: split; [lazymatch goal with |- context [put _ _ (A.make _ _ _ _ _ _ ?refused _)] => exact (Refused refused) | _ =>
+  all: split; [lazymatch goal with |- context [put _ _ (A.make _ _ _ _ _ _ ?refused _)] =>
+    apply (Refused refused); clear Refused Tracks; cbn; lia | _ =>
     exact Tracks end|].
   all: clear Tracks Refused Time Room Fits Table Count Attempts Open I; do 7 eexists; (split; [reflexivity|]); cbn; arithmetic.
 Qed.
@@ -193,8 +200,8 @@ Proof.
     replace (is_hand_over e) with false by (cbn; lia). now rewrite Kind. }
   clear Hears. clearbody i. open_send Tracks. open_records Records. open_attempt i. fold a in Target, Returns, Repeats, Exists.
   assert (0 < open) by (rewrite (proj2 (any_true _ _)) in SomeOpen by eauto; lia).
-  clear SomeOpen Since IsOpen Held SinceTime Limit FirstLimit Tracks Table Attempts Records Classifies.
-  apply aside in Returns. execute. eapply gives_then; [exact Close|]. clear Close. intros [st closed recorded clock] [State Next].
+  clear SomeOpen Since IsOpen Held SinceTime Limit Tracks Table Attempts Records Classifies.
+  destruct FirstLimit as (_ & Id & _). fold a in Id. apply aside in Returns, Id. execute. eapply gives_then; [exact Close|]. clear Close. intros [st closed recorded clock] [State Next].
   pose proof Next as (Clock & _). cbn in State, Clock. subst clock st.
   assert (is_calm (room := room) (Build_moment time tolerance_ turn e true heard
             (if again then Some a else None) passed SendAction.default Queue.default (fun _ => false))) as Calm by calm.
@@ -210,23 +217,24 @@ Proof.
     intros [action next] (Attempt & Limit & Queue & After & State). cbn in Queue, Limit. left.
     assert (phase <> SendPhase.idle) by (clear - Stories I; destruct Stories as (_ & _ & _ & _ & _ & Idle & _); cbn in Idle; lia).
     lazymatch type of Stories with stories _ ?st _ => apply (attempts_well _ _ st) end; rewrite ?Queue;
-      [exact Calm| |exact Attempt|cbn; lia|exact After| |exact Target|].
+      [exact Calm| |exact Attempt|cbn; rewrite <- Cap; lia|exact After|cbn; lia|destruct Id; now split|].
     + revert Stories. unfold stories. cbn. rewrite What, Code. cbn. rewrite Z.sub_0_r.
       repeat (simple apply each; [try first [exact (fun H => H)|intros; lia]|]). exact (fun H => H).
-    + unfold first_has_waited. cbn. intros One. replace i with 0 by lia. now simplify.
     + rewrite State. subst heard. rewrite What, Code. split; [keep_records Stories|cbn; lia]. }
-  all: eapply gives_then; [apply (note_failure_spec _ ended); [exact Next|exact I]|].
+  all: eapply gives_then; [apply (note_failure_spec _ ended); [exact Next|exact I|]|].
+  1, 3: intros Refusal; simplify; rewrite Refusal; apply orb_true_r.
   all: intros [st ? ? ?] (Noted & stale' & ? & ? & final' & error' & ? & unsafe' & State & Unsafe & Error & Stays & Final & Stale).
   all: cbn in State, Unsafe, Error, Stays, Final, Stale; subst st; clear Next; specialize (Error ltac:(lia)).
   all: apply next_spec; [exact Calm|exact Noted| |cbn; destruct again eqn:Again;
     [right; subst again; clear Final Stale Unsafe; lia|now left]].
-  all: clear Repeats Branch2 Stays; apply aside in Final, Stale, Unsafe; keep_records Stories.
-  all: destruct Final as [Final], Stale as [Stale], Unsafe as [Unsafe].
+  all: assert (final' = had_final_error (is_named (the_send heard)) (log (the_send heard))) as ->
+    by (destruct Stories as (_ & _ & _ & Before & _); cbn in Before; rewrite Final, Before; apply orb_comm).
+  all: clear Repeats Branch2 Stays Final Noted; apply aside in Stale, Unsafe; keep_records Stories.
+  all: destruct Stale as [Stale], Unsafe as [Unsafe].
   all: lazymatch goal with
        | |- status _ = _ -> _ => intros ->; subst unsafe'; clear - Branch1; by_cases; try reflexivity; exfalso; lia
-       | |- (_ -> _ -> had_final_error _ = true) -> _ => clear - Final; lia
        | |- (_ -> doubts_route _ = true /\ _) -> _ => clear - Stale I; lia
-       | _ => clear Final Stale; arithmetic
+       | _ => clear Stale; arithmetic
        end.
 Qed.
 End AnEvent.

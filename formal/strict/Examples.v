@@ -40,6 +40,34 @@ now vm_compute. Qed.
 Example no_copy_within_the_cap : forbids copies (attempt_at b) [begins 1 0; Event 1 0 999 (value send_timer)]. Proof. now vm_compute. Qed.
 Example confirmation_is_reported : forbids one_honest_result (ends_with Ending.client_error) (stored 1 0 5). Proof. now vm_compute. Qed.
 Example third_queue_does_not_exist : forbids chosen_queue_exists (attempt_at 2) [begins 1 0]. Proof. now vm_compute. Qed.
+Example send_has_no_reason_to_fail : forbids fails_for_a_reason (ends_with Ending.broker_error) (firstn 2 a_fails).
+Proof. now vm_compute. Qed.
+Example queue_gets_no_second_turn : forbids no_double_share (attempt_at a) (stored 1 0 5 ++ [begins 2 5]).
+Proof. now vm_compute. Qed.
+Example named_queue_is_not_left :
+  let request := SendRequest.set_queue (SendRequest.set_explicit_queue SendRequest.default true) (Queue.make a 0) in
+  forbids named_queue_is_kept (attempt_at b) [Event 1 0 0 (value (send_begin request))].
+Proof. now vm_compute. Qed.
+
+(* Property 10 covers default settings and quick earlier sends. Then a and b fall silent, and the timers come in time. *)
+Notation c := 2.
+Definition three_brokers :=
+  Turn.make (array_of (TurnEntry.make 0 0 0) [TurnEntry.make 1 0 1; TurnEntry.make 2 0 2]) 3
+            (array_of (TurnBroker.make a 1 (array_of 0 []))
+                      [TurnBroker.make b 1 (array_of 1 []); TurnBroker.make c 1 (array_of 2 [])]) 3.
+Definition promises_c events :=
+  let history := Route 0 three_brokers 0 :: stored 1 0 5 ++ stored 2 5 5 ++ stored 3 10 5 ++ begins 4 15 :: events in
+  let moments := moments_of 4 (new_world (Build_history 3 25 [])) history in
+  forallb (fun m => is_promising m three_brokers c) moments &&
+  existsb (fun m => does m SendActionKind.finish && (count (log (send_at m)) =? 3)) moments = true.
+Definition timer time := Event 4 0 time (value send_timer).
+Example two_of_three_are_silent : promises_c [timer 1015; timer 2015; timer 2115; sees 4 2120 ObservationKind.answer 0].
+Proof. now vm_compute. Qed.
+Example two_of_three_are_dead :
+  promises_c [sees 4 16 ObservationKind.connect_refused 0; sees 4 17 ObservationKind.connect_refused 0;
+              sees 4 22 ObservationKind.answer 0].
+Proof. now vm_compute. Qed.
+
 Example safety_is_a_demand : ~ safe (elapsed (-1) (2 ^ 63 - 1)). Proof. intros [[[_ Overflow] _] _]. discriminate. Qed.
 
 (* The two brokers swap their numbers, a year later. *)

@@ -3,22 +3,30 @@ From Sidestep Require Import Basics History Items Turns Choices Rights Attempts 
 
 Definition keeps_properties m :=
   (isolated_broker_is_never_chosen m = true /\ avoidance m = true /\ chosen_queue_exists m = true) /\
-    (forall why, keeps_share m why = true) /\
-  copies m = true /\ one_honest_result m = true /\ keeps_trying m = true.
+  ((forall why, keeps_share m why = true) /\ no_double_share m = true) /\
+  copies m = true /\ one_honest_result m = true /\ keeps_trying m = true /\
+  named_queue_is_kept m = true /\ fails_for_a_reason m = true.
 
 Lemma due_keeps_share m cursor why : Turn.size (topic_list m) <= 65536 -> is_due (topic_list m) (passed_over_now m) cursor ->
   keeps_share m why = true.
 Proof.
-  intros Size [Cursor Due]. unfold keeps_share, queues. apply orb_true_iff. right. apply all_true. intros q Q. specialize (Due why q Q).
+  intros Size [Cursor Due]. unfold keeps_share, queues. apply orb_true_iff. right. apply all_true. intros q Q.
+  specialize (Due why q Q). apply proj1 in Due.
   destruct (place_of_spec cursor (Turn.size (topic_list m))) as (_ & Place & _); [lia..|]. unfold steps in Due. arithmetic.
 Qed.
 
-Lemma without_a_choice m cursor : chooses m = false -> copies m = true /\ one_honest_result m = true /\ keeps_trying m = true ->
+Lemma without_a_choice m cursor : chooses m = false ->
+  copies m = true /\ one_honest_result m = true /\ keeps_trying m = true /\
+  named_queue_is_kept m = true /\ fails_for_a_reason m = true ->
   is_due (topic_list m) (passed_over m) cursor -> keeps_properties m /\ is_due (topic_list m) (passed_over_now m) cursor.
 Proof.
   intros Chooses Others Due. unfold keeps_properties, isolated_broker_is_never_chosen, avoidance, chosen_queue_exists, keeps_share,
-    passed_over_now. rewrite Chooses. now cbn.
+    no_double_share, passed_over_now. rewrite Chooses. now cbn.
 Qed.
+
+(* Two facts about the same code. *)
+Lemma gives_both {A} (code : checked A) P Q : gives code P -> gives code Q -> gives code (fun a => P a /\ Q a).
+Proof. firstorder. Qed.
 
 Section AStep.
 Context {brokers_ tolerance_ room time : Z}.
@@ -80,6 +88,18 @@ Proof.
   unfold any, update in *.
   rewrite loop_last by lia. cbn in *. rewrite Target. clear - Before I. by_cases; cbn; lia.
 Qed.
+
+(* A broker is no candidate only because of an attempt that is open, or that it has refused. *)
+Lemma marks_exclude this n : follows this n -> gives (marks_of this) (fun marks => forall b,
+  Mark.excluded (marks b) = true ->
+  some_attempt (the_send n) is_open = true \/ some_attempt (the_send n) has_refused = true).
+Proof.
+  intros Tracks. open_send Tracks. clear SomeOpen. unfold marks_of, attempts_made. cbn [StrictSend.state S.attempts].
+  set (Q := fun marks : Z -> Mark.t => _). apply gives_for with (I := fun _ => Q); [lia|now intros ?| |auto].
+  intros i marks I Before. open_attempt i. destruct FirstLimit as (_ & _ & Refused). execute. enter. execute.
+  intros b. unfold update. destruct (b =? _); [|apply Before]. cbn.
+  intros [Opened|Refusal]%orb_prop; [left|right]; apply any_true; exists i; split; auto; congruence.
+Qed.
 End AStep.
 #[local] Arguments StrictSend_step : simpl never.
 
@@ -108,7 +128,7 @@ Lemma acts_without_a_choice m result cursor isolated : acts_well (brokers_ := br
   is_due (topic_list m) (passed_over m) cursor ->
   replies_well m (Build_reply (fst result) (snd result) cursor isolated).
 Proof.
-  intros (Copies & Honest & Delivery & Chooses & GoesOn) Due. split; [exact GoesOn|].
+  intros (Copies & Honest & Delivery & Chooses & [Named Reason] & GoesOn) Due. split; [exact GoesOn|].
   apply (without_a_choice (with_reply m _)); [|now splits|exact Due].
   apply not_true_is_false. intros Yes. discriminate (Chooses Yes).
 Qed.
@@ -127,7 +147,7 @@ Proof.
     (if SendEvent.selection e =? SelectResult.queue
      then let b := Queue.broker (SendEvent.queue e) in 0 <= b < brokers_ /\ selected = Some (SendEvent.queue e) /\
        suits m (get (FaultTable.items (StrictSend.table this)) b) b (SendEvent.tried e)
-     else has_untried_broker m = false) -> gives (StrictSend_step this e) (acts_well (brokers_ := brokers_) (room := room) selected m)).
+     else has_no_candidate m) -> gives (StrictSend_step this e) (acts_well (brokers_ := brokers_) (room := room) selected m)).
   { intros selected e Kind Fitting. apply (step_spec this (noted m) e _ Tracks);
       [unfold takes, is_over, is_about_attempt; now rewrite Phase, Kind|exact Timer|exact Range|lia|].
     intros marked this' Marked%(no_new_delay _ _ _ _ Delay).
@@ -135,7 +155,9 @@ Proof.
     splits; try lia; destruct (Z.eqb_spec (SendEvent.selection e) SelectResult.queue); try contradiction.
     - apply selected_spec; [assumption..|apply Fitting|rewrite Named; apply Fitting].
     - now apply none_selected_spec. }
-  unfold select_and_step. statement. eapply gives_then; [exact (marks_spec _ _ Tracks)|]. intros marks Marks. cbv beta zeta.
+  unfold select_and_step. statement.
+  eapply gives_then; [exact (gives_both _ _ _ (marks_spec _ _ Tracks) (marks_exclude _ _ Tracks))|].
+  intros marks [Marks Excludes]. cbv beta zeta.
   set (items := FaultTable.items (StrictSend.table this)) in *. set (array := {| size_of := size_of items; get := marks |}).
   replace (view_of this (topic_list m) marks) with (view_at m items array)
     by (unfold view_of, view_at, attempts_made; cbn; now rewrite Made, Clock, Counted, Tol).
@@ -149,7 +171,12 @@ Proof.
     destruct (place_of_spec cursor (Turn.size (topic_list m))) as (Safe & Place & _); [apply Due|lia|].
     split; [exact Safe|]. now apply (select_strict_spec _ _ (is_view _ _ _ _ Sees)). }
   intros choice Choice. execute; enter; execute.
-  - eapply gives_then; [apply (Step None); [reflexivity|apply (no_choice _ _ _ _ Sees _ _ Choice); lia]|]. intros [action next] Acts.
+  - assert (Nobody : has_no_candidate m).
+    { split; [apply (no_choice _ _ _ _ Sees _ _ Choice); lia|].
+      destruct (Z.eq_dec (Turn.seats (topic_list m)) 0) as [|Some]; [now left|right].
+      destruct Choice as [[_ None]|[? _]]; [|cbn in *; lia]. apply (Excludes (broker_in (topic_list m) 0)).
+      apply not_false_is_true. intros Free. apply (None 0). split; [cbn; lia|exact Free]. }
+    eapply gives_then; [apply (Step None); [reflexivity|exact Nobody]|]. intros [action next] Acts.
     execute.
     replace (SendAction.kind action =? SendActionKind.attempt) with false; [exact (acts_without_a_choice m _ _ _ Acts Due)|].
     destruct Acts as (_ & _ & _ & Chooses & _). unfold chooses in Chooses. cbn in Chooses, Named. rewrite Named, Resent in Chooses.
@@ -157,7 +184,7 @@ Proof.
   - assert (Found : Choice.place choice <> 4294967295) by lia.
     eapply gives_then; [eapply Step; [reflexivity|cbn; split;
       [apply (choice_exists _ _ _ _ Sees _ _ Choice Found)|split; [reflexivity|apply (choice_suits _ _ _ _ Sees _ _ Choice Found)]]]|].
-    intros [action next] (Copies & Honest & Delivery & Chosen & GoesOn). execute. split; [exact GoesOn|]. set (m' := with_reply m _).
+    intros [action next] (Copies & Honest & Delivery & Chosen & [Kept Reason] & GoesOn). execute. split; [exact GoesOn|]. set (m' := with_reply m _).
     assert (Chooses : chooses m' = (SendAction.kind action =? SendActionKind.attempt))
       by (unfold chooses; cbn in *; now rewrite Named, Resent, !andb_true_r).
     cbn [next_cursor]. destruct (SendAction.kind action =? SendActionKind.attempt) in Chooses |- *;
@@ -166,9 +193,9 @@ Proof.
     assert (Uses : chooses m' = true /\ queue m' = Queue.make (broker_of (topic_list m') (Choice.place choice)) (Choice.place choice) /\
       isolated m' = isolated_in (view_at m' items array))
       by (splits; [exact Chooses|now injection (Chosen Chooses)|reflexivity]).
-    pose proof (choice_keeps_turns _ _ _ _ Sees' _ _ Choice Found Uses cursor (proj1 Count) eq_refl Due) as Still. split; [|exact Still].
+    pose proof (choice_keeps_turns _ _ _ _ Sees' _ _ Choice Found Uses cursor (proj1 Count) eq_refl Due) as [Still Single]. split; [|exact Still].
     split; [exact (choice_is_right _ _ _ _ Sees' _ _ Choice Found Uses)|].
-    split; [intros; eapply due_keeps_share; [apply Sizes|exact Still]|now splits].
+    split; [split; [intros; eapply due_keeps_share; [apply Sizes|exact Still]|exact Single]|now splits].
 Qed.
 End AReply.
 
@@ -217,7 +244,7 @@ Proof.
     S.attempts (state_of c) + 1 < i32_end /\ counted w + 1 < i64_end) as (Time & Kind & Inner & Limits) by lia.
   apply aside in Formed. set (room := S.attempts (state_of c) + 1) in *. set (this := StrictSend.make _ _ _ _).
   set (Q := fun r : reply => _).
-  set (nobody := fun _ : Z => Build_attempt 0 0 0 false false false false).
+  set (nobody := fun _ : Z => no_attempt).
   set (start := fun r => Build_notes (known w) (counted w) (usual w) match watched c with Some s => s | None => Build_send r time nobody [] end).
   set (m := hears (tolerance_ := tol) (time := time) (turn_of t) (passed t) e (on_send (note_delay time) (start (SendEvent.request e)))).
   assert (Tracks : tracks brokers_ tol room time this (start SendRequest.default)).
@@ -230,7 +257,7 @@ Proof.
     cbn [next_action stepped next_cursor does Observer.action fits noted]. rewrite Must, Ignore. cbn [Z.eqb].
     split; [|split; [exact Table|now destruct c]]. apply (without_a_choice (Build_moment _ _ _ _ _ _ _ _ _ _ _));
       [unfold chooses; cbn; now rewrite Ignore| |exact Due].
-    unfold copies, one_honest_result, keeps_trying, fails, chooses. cbn. rewrite Ignore. cbn. now rewrite orb_true_r. }
+    unfold copies, one_honest_result, keeps_trying, named_queue_is_kept, fails_for_a_reason, fails, chooses. cbn. rewrite Ignore. cbn. now rewrite orb_true_r. }
   assert (Taken : (forall action, SendAction.kind action <> SendActionKind.ignore -> must_take (watched c) e action = true) ->
                   forall r, replies_well (brokers_ := brokers_) (room := room) m r -> Q r).
   { intros Must r ((Next & Phase) & Properties). subst Q. cbv beta zeta. replace (moment_of w c t time e r) with (with_reply m r).
@@ -305,13 +332,14 @@ Qed.
 Definition is_right m := keeps_properties m /\ looks_up_first m = true.
 
 Lemma new_topic_is_due turn cursor : Turn.size turn <= 65536 -> -2147483648 <= cursor < i32_end -> is_due turn (fun _ _ => 0) cursor.
-Proof. intros Size Cursor. split; [exact Cursor|]. intros _ q Q. destruct (place_of_spec cursor (Turn.size turn)) as (_ & Place & _);
+Proof. intros Size Cursor. split; [exact Cursor|]. cbv zeta. intros why q Q. split; [|easy].
+  destruct (place_of_spec cursor (Turn.size turn)) as (_ & Place & _);
   [lia..|]. unfold steps. arithmetic. Qed.
 
 Lemma happen_spec brokers_ tolerance w x : 1 <= tolerance <= 1000000 -> world_ok brokers_ tolerance w ->
   gives (happen w x) (fun '(w, moments) => world_ok brokers_ tolerance w /\ Forall is_right moments).
 Proof.
-  intros Tolerance World. pose proof World as (Table & Topics & Callers). unfold happen.
+  intros Tolerance World. pose proof World as (Table & Topics & Callers). unfold happen, after_reply.
   destruct (is_well_formed w x) eqn:Formed; cbn [negb]; [destruct x as [name turn cursor|b|id name time e]|now execute].
   - execute. split; [|constructor]. split; [exact Table|split; [|exact Callers]]. intros other. cbn. unfold update.
     by_cases; [|apply Topics].

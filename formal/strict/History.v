@@ -52,13 +52,25 @@ Definition resent_by s e :=
 
 Definition moment_of w (c : caller) (t : topic) time e (r : reply) :=
   let s := match watched c with Some s => s | None =>
-    Build_send (SendEvent.request e) time (fun _ => Build_attempt 0 0 0 false false false false) [] end in
+    Build_send (SendEvent.request e) time (fun _ => no_attempt) [] end in
   let before := Build_notes (known w) (counted w) (usual w) s in
   let delayed := on_send (note_delay time) before in
   let fits := must_take (watched c) e (next_action r) in
   {| now := time; tolerance := FaultTable.tolerance (table_of w); topic_list := turn_of t; event := e; fits := fits;
      noted := if fits then note_event e time delayed else before; resent := resent_by (the_send delayed) e; passed_over := passed t;
      action := next_action r; queue := last_queue (stepped r); isolated := was_isolated r |}.
+
+(* The world after the rule's reply to an event, and the moment before this reply. *)
+Definition after_reply w id name time e r :=
+  let c := callers w id in
+  let t := topics w name in
+  let m := moment_of w c t time e r in
+  let n := note_action m in
+  let t := Build_topic (turn_of t) (next_cursor r) (passed_over_now m) in
+  let c := Build_caller (StrictSend.state (stepped r)) (get (StrictSend.attempts (stepped r)))
+                        (if fits m then Some (the_send n) else watched c) in
+  (Build_world (StrictSend.table (stepped r)) (brokers n) (selections n) (usual_wait n)
+               (update (topics w) name t) (update (callers w) id c), [m]).
 
 (* The world after a happening, and its moment, if it has one. *)
 Definition happen w x : checked (world * list moment) :=
@@ -74,12 +86,7 @@ Definition happen w x : checked (world * list moment) :=
     let t := topics w name in
     let attempts := {| size_of := SendState.attempts (state_of c) + 1; get := made c |} in
     do r <- drive (StrictSend.make (state_of c) attempts (table_of w) time) (turn_of t) (cursor_of t) e;
-    let m := moment_of w c t time e r in
-    let n := note_action m in
-    let c := Build_caller (StrictSend.state (stepped r)) (get (StrictSend.attempts (stepped r))) (if fits m then Some (the_send n)
-      else watched c) in
-    ret (Build_world (StrictSend.table (stepped r)) (brokers n) (selections n) (usual_wait n)
-                     (update (topics w) name (Build_topic (turn_of t) (next_cursor r) (passed_over_now m))) (update (callers w) id c), [m])
+    ret (after_reply w id name time e r)
   end.
 
 Fixpoint play w xs : checked (list moment) :=
@@ -92,6 +99,22 @@ Definition run h := play (new_world h) (happenings h).
 Definition has_valid_tolerance h := 1 <= tolerance_setting h <= 1000000.
 Definition holds_in (property : moment -> bool) h := forallb property (value (run h)).
 Definition always property := forall h, has_valid_tolerance h -> holds_in property h = true.
+
+(* ---- Property 10 is about all moments of one send ---- *)
+
+Definition is_event_of id x := match x with Event send _ _ _ => send =? id | _ => false end.
+
+(* The moments of the events that the send with this id waits for. *)
+Fixpoint moments_of id w xs :=
+  match xs with
+  | [] => []
+  | x :: rest =>
+    let (next, moments) := value (happen w x) in
+    (if is_event_of id x then filter fits moments else []) ++ moments_of id next rest
+  end.
+
+Definition for_every_send (property : list moment -> bool) :=
+  forall h id, has_valid_tolerance h -> property (moments_of id (new_world h) (happenings h)) = true.
 
 (* ---- The second half of property 9 compares two histories ---- *)
 

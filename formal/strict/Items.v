@@ -141,14 +141,17 @@ Qed.
 Definition is_duration i t now d :=
   0 <= d <= longest_rest /\ (t = time_end \/ failing_or_busy (FaultItem.last i) = false /\ current i now <= t -> d = 0) /\
   (t <> time_end -> failing (FaultItem.last i) = true -> 500 <= FaultItem.cost i -> short_rest <= d) /\
-  (t <> time_end -> Z.max 500 (5 * t) <= current i now -> long_rest <= d).
+  (t <> time_end -> Z.max 500 (5 * t) <= current i now -> long_rest <= d) /\
+  (t <> time_end -> 4 * t <= current i now -> FaultItem.last i <> R.refused \/ FaultItem.silent_since i <> -1 ->
+   Z.min (3 * current i now) longest_rest <= d).
 
 Lemma isolation_spec count i t now : in_range count i -> is_time now -> is_threshold t -> gives (isolation i t now) (is_duration i t now).
 Proof.
   unfold in_range, is_duration. intros Range Now T. pose proof (silent_for_range (FaultItem.silent_since i) now).
   set (excess := current i now - if failing_or_busy (FaultItem.last i) then 0 else t).
   assert (Growth : 0 < excess -> 1 <= t <= 5000000 -> let p := (t + excess) * excess in 0 <= p < i64_end /\ excess <= Z.quot p t /\
-                   (4 * t <= excess -> 4 * (t + excess) <= Z.quot p t)).
+                   (4 * t <= excess -> 4 * (t + excess) <= Z.quot p t) /\
+                   (3 * t <= excess -> 3 * (t + excess) <= Z.quot p t)).
   { assert (excess <= 2000000) as Small by (subst excess; arithmetic). clearbody excess. clear - Small. intros.
     splits; try apply Z.quot_le_lower_bound; nia. }
   assert (Excess : excess = current i now - if failing_or_busy (FaultItem.last i) then 0 else t) by reflexivity. clearbody excess.

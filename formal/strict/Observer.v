@@ -16,7 +16,11 @@ Record attempt := {
   is_open : bool;
   is_resend : bool;   (* it follows the code 1500 *)
   returns : bool;     (* the send had tried this broker before *)
-  held_up : bool }.   (* an event came more than 100 ms after the timer was due, so the client itself was slow *)
+  held_up : bool;     (* an event came more than 100 ms after the timer was due, so the client itself was slow *)
+  queue_id : Z;
+  has_refused : bool }.  (* it has ended because the broker can't take this message at all *)
+
+Definition no_attempt := Build_attempt 0 0 0 false false false false 0 false.
 
 Inductive entry :=
 | Started (resend : bool) | Ended (what code : Z) | Routed (has_queues : bool)
@@ -28,7 +32,11 @@ Record send := { request : SendRequest.t; began : Z; attempts : Z -> attempt; lo
 Definition note e s := {| request := request s; began := began s; attempts := attempts s; log := e :: log s |}.
 Definition with_attempts f s := {| request := request s; began := began s; attempts := f; log := log s |}.
 Definition changed (a : attempt) since is_open held_up :=
-  Build_attempt (target a) since (time_at_start a) is_open (is_resend a) (returns a) held_up.
+  Build_attempt (target a) since (time_at_start a) is_open (is_resend a) (returns a) held_up
+                (queue_id a) (has_refused a).
+Definition closed (a : attempt) refused :=
+  Build_attempt (target a) (since a) (time_at_start a) false (is_resend a) (returns a) (held_up a)
+                (queue_id a) (has_refused a || refused).
 
 Fixpoint count log := match log with [] => 0 | Started _ :: l => count l + 1 | _ :: l => count l end.
 Fixpoint timer_due log := match log with [] => 0 | TimerDue time :: _ => time | _ :: l => timer_due l end.
@@ -76,6 +84,10 @@ Definition note_no_result declines b :=
 
 Definition no_connection what := (what =? ObservationKind.connect_refused) || (what =? ObservationKind.connect_timed_out) || (what =? ObservationKind.name_not_resolved).
 Definition broken_connection what := (what =? ObservationKind.send_failed) || (what =? ObservationKind.undecodable) || (what =? ObservationKind.closed_fresh).
+
+Definition is_refusal what code :=
+  (what =? ObservationKind.no_address) ||
+  ((what =? ObservationKind.broker_error) && ((code =? 16) || (code =? 17) || (code =? 204) || (code =? 205))).
 
 Inductive news := Result (r : result) | Declined | Unanswered | Nothing.
 
@@ -134,7 +146,7 @@ Definition end_attempt i what code now (n : notes) :=
      selections := selections n;
      usual_wait := if what =? ObservationKind.answer then (if held_up a then 0 else waited (since a) now)
                    else usual_wait n;
-     the_send := with_attempts (update (attempts s) i (changed a (since a) false (held_up a))) s |}.
+     the_send := with_attempts (update (attempts s) i (closed a (is_refusal what code))) s |}.
 
 Definition on_send f (n : notes) := Build_notes (brokers n) (selections n) (usual_wait n) (f (the_send n)).
 Definition on_broker b f (n : notes) :=
@@ -155,12 +167,13 @@ Definition note_event e now (n : notes) :=
   else n.
 
 (* `resent`: the attempt that this one repeats after the code 1500. *)
-Definition start_attempt broker (resent : option attempt) now (n : notes) :=
+Definition start_attempt queue (resent : option attempt) now (n : notes) :=
+  let broker := Queue.broker queue in
   let s := the_send n in
   let is_resend := match resent with Some _ => true | None => false end in
   let returns := match resent with Some a => returns a | None => if is_named s then count (log s) >? 0 else has_tried s broker end in
   let selections := if is_resend || is_named s then selections n else selections n + 1 in
-  let a := Build_attempt broker now (time_left s now) true is_resend returns false in
+  let a := Build_attempt broker now (time_left s now) true is_resend returns false (Queue.id queue) false in
   {| brokers := if is_oneway s then brokers n else update (brokers n) broker (note_start now selections (brokers n broker));
      selections := selections;
      usual_wait := usual_wait n;
@@ -183,8 +196,9 @@ Definition broker_in (list : Turn.t) seat := TurnBroker.id (get (Turn.brokers li
 Definition broker_of (list : Turn.t) queue := broker_in list (TurnEntry.seat (get (Turn.entries list) queue)).
 Definition some_broker (list : Turn.t) (test : Z -> bool) := any (Turn.seats list) (fun seat => test (broker_in list seat)).
 
-(* The three reasons for which a broker has a right to its share: properties 3, 5 and 6. *)
-Inductive reason := Recovered | AsFast | Unharmed.
+(* The three reasons for which a broker has a right to its share: properties 3, 5 and 6.
+   `AsFastAfter` is `AsFast`, but only since the latest first attempt at another queue. *)
+Inductive reason := Recovered | AsFast | Unharmed | AsFastAfter (queue : Z).
 
 (* The moment between an event of a send and its action. *)
 Record moment := {
@@ -207,7 +221,7 @@ Definition note_action m :=
   let timer := on_send (note (TimerDue due)) in
   if does m SendActionKind.finish then
     on_send (note Finished) (note_finish (SendEnd.ending (SendAction.end_ (action m))) (now m) (noted m))
-  else if does m SendActionKind.attempt then timer (start_attempt (Queue.broker (queue m)) (resent m) (now m) (noted m))
+  else if does m SendActionKind.attempt then timer (start_attempt (queue m) (resent m) (now m) (noted m))
   else if does m SendActionKind.route_query then timer (on_send (note (LooksUpUntil due)) (noted m))
   else if does m SendActionKind.wait then timer (if has_untried_broker m then noted m else on_send (note WaitsWithAllTried) (noted m))
   else noted m.

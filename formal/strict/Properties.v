@@ -50,11 +50,18 @@ Definition lateness b :=
 Definition has_rested b time number :=
   ((tried_at b =? never) || (passed_since (tried_at b) (now m) >=? time)) && (selections (noted m) - tried_after b >=? number).
 
+(* Whether the chosen broker has rested for long enough beside a broker that works with this delay. *)
+Definition has_rested_beside delay b :=
+  let acceptable := 2 * delay + tolerance m in
+  let growing_rest := Z.min (3 * lateness b) longest_rest in
+  (has_failed b ==> has_rested b short_rest 0) &&
+  ((lateness b >=? Z.max 500 (5 * acceptable)) ==> has_rested b long_rest (Z.quot long_rest 1000)) &&
+  (negb (has_failed b) && (lateness b >=? 4 * acceptable) ==>
+     has_rested b growing_rest (Z.quot growing_rest 1000)).
+
 Definition avoidance :=
-  chooses && is_first ==> every_broker (fun other => if_working other (fun delay =>
-    (has_failed (broker chosen) ==> has_rested (broker chosen) short_rest 0) &&
-    ((lateness (broker chosen) >=? Z.max 500 (5 * (2 * delay + tolerance m))) ==>
-      has_rested (broker chosen) long_rest (Z.quot long_rest 1000)))).
+  chooses && is_first ==>
+    every_broker (fun other => if_working other (fun delay => has_rested_beside delay (broker chosen))).
 
 (* ---- 3, 5 and 6 ---- *)
 
@@ -77,23 +84,33 @@ Definition was_within bound b (r : result) :=
 Definition has_right why b :=
   match why with
   | Recovered => has_rested b longest_rest (Z.quot longest_rest 1000) || (negb (has_declined b) && was_within (tolerance m) b (last b))
-  | AsFast => negb (has_declined b) && was_within about_as_fast b (last b)
+  | AsFast | AsFastAfter _ => negb (has_declined b) && was_within about_as_fast b (last b)
   | Unharmed => (has_declined b && was_within about_as_fast b (last b)) ||
                 match last b with Rejected | Stored _ _ => was_within about_as_fast b (before b) | _ => false end
   end.
 
 (* How many first attempts in a row have ignored the right of a queue, after this action.
-   A retry owes nothing to a broker that its send has tried. *)
+   For `AsFastAfter` only the attempt at the other queue counts. A retry owes nothing to a broker that its send has tried. *)
 Definition passed_over_now why q :=
   let owner := broker_of (topic_list m) q in
   if negb chooses then passed_over m why q
   else if (q =? Queue.id (queue m)) || has_tried s owner || negb (has_right why (broker owner)) then 0
-  else passed_over m why q + (if is_first then 1 else 0).
+  else match why with
+       | AsFastAfter other => if is_first && (other =? Queue.id (queue m)) then 1 else passed_over m why q
+       | _ => passed_over m why q + (if is_first then 1 else 0)
+       end.
 Definition keeps_share why := chooses ==> all (queues (topic_list m)) (fun q => passed_over_now why q <? queues (topic_list m)).
 
 Definition return_ := keeps_share Recovered.
 Definition equal_shares := keeps_share AsFast.
 Definition no_harm := keeps_share Unharmed.
+
+(* No queue gets a second first attempt while a queue that is about as fast as the fastest has had none. *)
+Definition no_double_share :=
+  chooses && is_first ==> all (queues (topic_list m)) (fun q =>
+    (q =? Queue.id (queue m)) ||
+    negb (has_right AsFast (broker (broker_of (topic_list m) q))) ||
+    (passed_over m (AsFastAfter (Queue.id (queue m))) q =? 0)).
 
 (* ---- 7 ---- *)
 
@@ -115,12 +132,35 @@ Fixpoint reached log :=
 Fixpoint status log :=
   match log with [] => None | Ended what code :: l => if what =? ObservationKind.answer then Some code else status l | _ :: l => status l end.
 
+(* The codes 204 and 205 are retried only at another broker. *)
+Definition is_final (named : bool) what code :=
+  (what =? ObservationKind.bad_argument) || (what =? ObservationKind.flow_control) ||
+  ((what =? ObservationKind.broker_error) &&
+   negb (existsb (Z.eqb code) [1; 2; 14; 16; 17; 29; 215; 1500]) &&
+   (named || negb ((code =? 204) || (code =? 205)))).
+Fixpoint had_final_error named log :=
+  match log with
+  | [] => false
+  | Ended what code :: l => is_final named what code || had_final_error named l
+  | _ :: l => had_final_error named l
+  end.
+
+(* The open attempt with the shortest wait has had its own time. *)
+Definition has_waited :=
+  let wait i := passed_since (since (attempts s i)) (now m) in
+  some_attempt s is_open ==> any (count (log s)) (fun i =>
+    is_open (attempts s i) &&
+    (own_time cap i (attempts s i) <=? wait i) &&
+    all (count (log s)) (fun j => is_open (attempts s j) ==> (wait i <=? wait j))).
+
 Definition copies :=
-  let first := attempts s 0 in
   does m SendActionKind.attempt ==>
-    match resent m with None => reached (log s) <? allowed (request s) | Some a => chosen =? target a end &&
+    match resent m with
+    | None => (reached (log s) <? allowed (request s)) && has_waited
+    | Some a => chosen =? target a
+    end &&
     match status (log s) with Some 0 => false | _ => true end &&
-    ((count (log s) =? 1) && is_open first ==> (passed_since (since first) (now m) >=? Z.min cap (time_at_start first))).
+    negb (had_final_error (is_named s) (log s)).
 
 (* ---- 8 ---- *)
 
@@ -141,11 +181,6 @@ Definition one_honest_result :=
 
 (* ---- 4 ---- *)
 
-Definition is_final what code :=
-  (what =? ObservationKind.bad_argument) || (what =? ObservationKind.flow_control) ||
-  ((what =? ObservationKind.broker_error) && negb (existsb (Z.eqb code) [1; 2; 14; 16; 17; 29; 204; 205; 215; 1500])).
-Fixpoint had_final_error log :=
-  match log with [] => false | Ended what code :: l => is_final what code || had_final_error l | _ :: l => had_final_error l end.
 Fixpoint was_routed log := match log with [] => false | Routed queues :: l => queues || was_routed l | _ :: l => was_routed l end.
 Fixpoint had_tried_all log := match log with [] => false | WaitsWithAllTried :: _ => true | _ :: l => had_tried_all l end.
 Fixpoint looks_up_until log := match log with [] | Routed _ :: _ => never | LooksUpUntil time :: _ => time | _ :: l => looks_up_until l end.
@@ -161,7 +196,7 @@ Definition fails := does m SendActionKind.finish && negb (ends_as Ending.answere
 Definition is_valid :=
   (SendRequest.service (request s) =? ServiceState.running) && Verdict.ok (SendRequest.verdict (request s)) && negb (is_named s).
 Definition can_try_another_broker :=
-  is_valid && ((SendRequest.cached (request s) =? Cached.queues) || was_routed (log s)) && negb (had_final_error (log s)) &&
+  is_valid && ((SendRequest.cached (request s) =? Cached.queues) || was_routed (log s)) && negb (had_final_error (is_named s) (log s)) &&
   (reached (log s) <? allowed (request s)) && (time_left s (now m) >=? 10) && has_untried_broker m.
 (* The test holds for the delay of each untried broker that is known to work, and is about as fast as the fastest. *)
 Definition beside_prompt_broker test :=
@@ -174,7 +209,7 @@ Definition others_are_fresh := every_broker (fun b => has_tried s b || is_fresh 
 Definition measure := Z.min cap (time_left s (now m)).
 (* How long a send may wait beside a prompt broker with this delay. *)
 Definition patience_beside delay :=
-  Z.max (if others_are_fresh then cap else 3 * measure) (4 * delay + 3 * tolerance m).
+  Z.max (if others_are_fresh then Z.min cap (3 * measure) else 3 * measure) (4 * delay + 3 * tolerance m).
 (* Beyond its own time, an open attempt is a reason for a time of `patience`, in short steps.
    So it is while its wait is usual for this producer. *)
 Definition has_reason_to_wait patience :=
@@ -190,11 +225,14 @@ Definition has_reason_to_wait patience :=
 Definition looks_up_first :=
   fits m && (SendEvent.kind (event m) =? SendEventKind.begin) && is_valid && negb (SendRequest.cached (request s) =? Cached.queues) &&
   (SendRequest.timeout (request s) >=? 10) ==> does m SendActionKind.route_query.
+(* The own time of an attempt that starts now. *)
+Definition own_limit :=
+  Z.min cap (if is_first then time_left s (now m) else Z.quot (3 * time_left s (now m)) 4).
 Definition keeps_trying :=
   (fails && some_attempt s is_open ==> (time_left s (now m) <=? 0)) &&
   (can_try_another_broker ==>
      negb fails &&
-     (chooses ==> negb (has_tried s chosen) && (limit <=? cap) &&
+     (chooses ==> negb (has_tried s chosen) && (limit <=? own_limit) &&
                   (is_first || beside_prompt_broker (fun _ => match last (broker chosen) with Stored _ _ => true | _ => false end))) &&
      (does m SendActionKind.route_query ==> doubts_route (log s) && (2 * limit <=? time_left s (now m))) &&
      (does m SendActionKind.wait ==>
@@ -203,10 +241,95 @@ Definition keeps_trying :=
 
 Definition delivery := looks_up_first && keeps_trying.
 
+Definition has_nowhere_else := is_named s || negb (has_untried_broker m).
+Definition finds_no_route :=
+  is_first && (SendEvent.kind (event m) =? SendEventKind.looked_up) &&
+  negb (SendEvent.route_query (event m) =? RouteQueryResult.queues).
+Definition has_reason_to_fail :=
+  negb (SendRequest.service (request s) =? ServiceState.running) ||
+  negb (Verdict.ok (SendRequest.verdict (request s))) ||
+  (time_left s (now m) <? 10) ||
+  (reached (log s) >=? allowed (request s)) ||
+  had_final_error (is_named s) (log s) ||
+  finds_no_route ||
+  (negb (is_named s) && (Turn.seats (topic_list m) =? 0)) ||
+  (has_nowhere_else && some_attempt s has_refused) ||
+  (has_nowhere_else && negb is_first && (SendRequest.retries (request s) <=? 0)).
+Definition fails_for_a_reason := fails ==> has_reason_to_fail.
+
 (* ---- 9 ---- *)
+
+(* A resend goes to the queue of the attempt that it repeats, so it stays there, too. *)
+Definition named_queue_is_kept :=
+  let wanted := match resent m with
+                | Some a => Queue.make (target a) (queue_id a)
+                | None => SendRequest.queue (request s)
+                end in
+  does m SendActionKind.attempt && is_named s ==>
+    (chosen =? Queue.broker wanted) && (Queue.id (queue m) =? Queue.id wanted).
 
 Definition chosen_queue_exists :=
   chooses ==> (0 <=? Queue.id (queue m)) && (Queue.id (queue m) <? queues (topic_list m)) &&
               (chosen =? broker_of (topic_list m) (Queue.id (queue m))).
 
+(* ---- 10 ---- *)
+
+Definition has_usual_settings (first_list : Turn.t) :=
+  is_valid && negb (is_oneway s) &&
+  (SendRequest.cached (request s) =? Cached.queues) &&
+  (Turn.seats first_list <=? Z.min 3 (allowed (request s))) &&
+  (3000 <=? SendRequest.timeout (request s)) &&
+  (4 * cap <=? 3 * SendRequest.timeout (request s)) &&
+  (tolerance m <=? 25).
+
+(* No timer is late, and a request is handed over at once. *)
+Definition is_punctual :=
+  (began s <=? now m) &&
+  (is_first || (now m <=? timer_due (log s))) &&
+  all (count (log s)) (fun i =>
+    time_at_start (attempts s i) =? began s + SendRequest.timeout (request s) - since (attempts s i)).
+
+(* The other brokers may do anything else. *)
+Definition is_undisturbed :=
+  negb (aborts (event m)) &&
+  negb (had_final_error (is_named s) (log s)) &&
+  match resent m with None => true | Some _ => false end.
+
+(* The list keeps the good broker, and gets no new one. *)
+Definition keeps_list first_list good :=
+  some_broker (topic_list m) (Z.eqb good) &&
+  every_broker (fun b => some_broker first_list (Z.eqb b)).
+
+(* The good broker confirms an attempt of this send within 25 ms. *)
+Definition stores_promptly good :=
+  match status (log s) with
+  | Some 0 => true
+  | _ => all (count (log s)) (fun i =>
+           let a := attempts s i in
+           (target a =? good) ==> is_open a && (now m - since a <=? 25))
+  end.
+
+(* Until the send tries the good broker, the producer has seen nothing that speaks against a copy. *)
+Definition has_seen_no_overload good :=
+  let is_quick := match working_delay (broker good) with
+                  | Some delay => delay <=? Z.min 25 about_as_fast
+                  | None => false
+                  end in
+  is_first || has_tried s good || ((usual_wait (noted m) <=? 100) && (is_quick || others_are_new)).
+
+Definition is_promising first_list good :=
+  has_usual_settings first_list && is_punctual && is_undisturbed &&
+  keeps_list first_list good && stores_promptly good && has_seen_no_overload good.
+
+Definition ends_only_as_stored := does m SendActionKind.finish ==> ends_as Ending.answered.
+
 End AtAMoment.
+
+(* `moments`: those of one send. By property 8 the send ends in time, so it ends as stored. *)
+Definition stored_beside_a_prompt_broker moments :=
+  match moments with
+  | [] => true
+  | first :: _ => every_broker first (fun good =>
+      forallb (fun m => is_promising m (topic_list first) good) moments ==>
+      forallb ends_only_as_stored moments)
+  end.

@@ -31,11 +31,15 @@ Definition suits m (item : FaultItem.t) b tried :=
   forall delay, is_prompt m delay -> 0 < count (log (send_at m)) -> FaultItem.last item = R.stored /\
     expected item (now m) <= 2 * delay + tolerance m.
 
-(* No queue has been passed over so often that the cursor can't reach it in time. *)
+(* No queue has been passed over so often that the cursor can't reach it in time.
+   And a queue that has waited since the first attempt at another queue comes before that queue. *)
 Definition is_due (turn : Turn.t) (passed : reason -> Z -> Z) cursor :=
   -2147483648 <= cursor < i32_end /\
+  let ahead := steps (Turn.size turn) (value (place_of cursor (Turn.size turn))) in
   forall why q, 0 <= q < Turn.size turn ->
-    passed why q + steps (Turn.size turn) (value (place_of cursor (Turn.size turn))) q < Turn.size turn.
+    passed why q + ahead q < Turn.size turn /\
+    forall other, why = AsFastAfter other -> 0 <= other < Turn.size turn -> passed why q <> 0 ->
+      ahead q < ahead other.
 
 Section AtASelection.
 Set Default Proof Using "All".
@@ -115,7 +119,7 @@ Proof.
     clear Failing Declines Both.
     destruct (last _); cbn in Last; lia. }
   pose proof (Latest (tolerance m) ltac:(lia) ltac:(lia)) as Prompt. specialize (Latest (about_as_fast m) ltac:(lia) ltac:(lia)).
-  destruct why; cbn [has_right]; rewrite ?orb_true_iff, ?andb_true_iff; [intros [Rested|[]]|intros []|intros [[]|Before]]; auto;
+  destruct why; cbn [has_right]; rewrite ?orb_true_iff, ?andb_true_iff; [intros [Rested|[]]|intros []|intros [[]|Before]|intros []]; auto;
     clear Latest Prompt Failing Declines.
   - destruct (isolated_spec _ _ Ok b) as (_ & d & (D & _) & Isolated). unfold isolated_in. fold T. rewrite Isolated.
     unfold has_rested in Rested. cbn in *.
@@ -125,14 +129,11 @@ Proof.
 Qed.
 
 Lemma rests b seat : is_seat seat -> isolated_in view b = false ->
-  if_working m (broker_in turn seat) (fun delay =>
-    (has_failed (known b) ==> has_rested m (known b) short_rest 0) &&
-    ((lateness m (known b) >=? Z.max 500 (5 * (2 * delay + tolerance m))) ==> has_rested m (known b) long_rest (Z.quot long_rest 1000))) =
-      true.
+  if_working m (broker_in turn seat) (fun delay => has_rested_beside m delay (known b)) = true.
 Proof.
   intros S. unfold if_working. destruct (working_delay _ _) as [delay|] eqn:Works; [|auto].
   destruct (working_is_a_standard seat delay S Works) as (Low & Exists & _).
-  destruct (isolated_spec _ _ Ok b) as (_ & d & (D & _ & Half & Two) & Isolated). unfold isolated_in. fold T. rewrite Isolated.
+  destruct (isolated_spec _ _ Ok b) as (_ & d & (D & _ & Half & Two & Grows) & Isolated). unfold isolated_in. fold T. rewrite Isolated.
   clear Isolated Works.
   know b. specialize (Half Exists). specialize (Two Exists). cbn in Half, Two.
   assert ((has_failed (known b) = true -> failing (FaultItem.last (get items b)) = true) /\
@@ -141,7 +142,17 @@ Proof.
       Last, Both; lia. }
   assert (has_failed (known b) = true -> short_rest <= d) as One by auto.
   assert (Z.max 500 (5 * (2 * delay + tolerance m)) <= lateness m (known b) -> long_rest <= d) as Other by (clear - Two Late Low; lia).
-  unfold has_rested. rewrite Tried, After. cbn. clear - One Other D. Z.quot_rem_to_equations. lia.
+  assert (has_failed (known b) = false -> 0 < lateness m (known b) ->
+          FaultItem.last (get items b) <> R.refused \/ FaultItem.silent_since (get items b) <> -1) as NoRefusal.
+  { unfold lateness, has_failed. rewrite Silent. unfold silent_for. clear - Last Both.
+    destruct (last _); try destruct (before _); cbn in Last, Both; arithmetic. }
+  assert (has_failed (known b) = false -> 4 * (2 * delay + tolerance m) <= lateness m (known b) ->
+          Z.min (3 * lateness m (known b)) longest_rest <= d) as Third.
+  { pose proof (threshold_range _ _ Ok) as Least. pose proof (has_ranges _ _ Ok) as (_ & _ & _ & _ & Tolerance).
+    specialize (Grows Exists). cbn in Grows, Least, Tolerance. clear - Grows NoRefusal Late Low Least Tolerance Exists. lia. }
+  unfold has_rested_beside, has_rested. rewrite Tried, After. cbn. clear - One Other Third D.
+  rewrite !andb_true_iff. splits; [clear Third Other|clear Third One|clear One Other];
+    Z.quot_rem_to_equations; lia.
 Qed.
 
 Variables (cursor : Z) (choice : Choice.t).
@@ -216,20 +227,53 @@ Proof.
   - pose proof choice_exists. unfold queues. lia.
 Qed.
 
-Lemma choice_keeps_turns stored :
-  0 <= count (log (send_at m)) -> cursor = value (place_of stored (Turn.size turn)) -> is_due turn (passed_over m) stored ->
-  is_due turn (passed_over_now m) (Choice.next_cursor choice).
+(* The cursor passes no queue that has a right to its share, and a first attempt leaves its own queue last. *)
+Lemma cursor_comes_nearer why q :
+  0 <= q < Turn.size turn -> q <> place ->
+  has_tried (send_at m) (broker_of turn q) = false ->
+  has_right m why (known (broker_of turn q)) = true ->
+  let is_retry := count (log (send_at m)) >? 0 in
+  let ahead := steps (Turn.size turn) (Choice.next_cursor choice) in
+  ahead q + (if is_retry then 0 else 1) <= steps (Turn.size turn) cursor q /\
+  (is_retry = false -> ahead place = Turn.size turn - 1).
 Proof.
-  intros Count Cursor [_ Due]. destruct Uses as (Chooses & Queue & _). destruct choice_exists as (_ & Next & _).
-  pose proof (sizes (has_turn _ _ Ok)) as (_ & Size & _). cbn in Size. split; [lia|]. intros why q Q. specialize (Due why q Q).
-  rewrite <- Cursor in Due.
-  destruct (place_of_spec (Choice.next_cursor choice) (Turn.size turn)) as (_ & _ & ->); try lia.
-  unfold passed_over_now. rewrite Chooses, Queue. cbn [negb Queue.id].
-  destruct (_ || _) eqn:Owes; [clear - Q Next; unfold steps; arithmetic|].
-  rewrite !orb_false_iff, negb_false_iff in Owes. destruct Owes as [[Other Untried] Right].
-  destruct (untried _ Untried) as [Tried Excluded].
+  intros Q Other Untried Right. destruct (untried _ Untried) as [Tried Excluded].
   destruct Chosen as [[? _]|(_ & _ & All)]; [tauto|].
-  destruct (proj2 (All q Q Excluded Tried) (right_is_not_isolated _ _ Right)) as (_ & _ & Nearer).
-  clear - Nearer Other Due Count. cbn in *. arithmetic.
+  destruct (proj2 (All q Q Excluded Tried) (right_is_not_isolated _ _ Right)) as (_ & _ & Nearer & Last).
+  split; [exact (Nearer Other)|exact Last].
+Qed.
+
+(* After the choice, each queue is still reached in time and in order. *)
+Lemma choice_keeps_turns stored :
+  0 <= count (log (send_at m)) ->
+  cursor = value (place_of stored (Turn.size turn)) ->
+  is_due turn (passed_over m) stored ->
+  is_due turn (passed_over_now m) (Choice.next_cursor choice) /\ no_double_share m = true.
+Proof.
+  intros Count Cursor [Stored Due]. destruct Uses as (Chooses & Queue & _).
+  destruct choice_exists as (Place & Next & _). cbv zeta in Due. rewrite <- Cursor in Due.
+  pose proof (sizes (has_turn _ _ Ok)) as (_ & Size & _). cbn in Size, Count.
+  destruct (place_of_spec stored (Turn.size turn)) as (_ & From & _); [lia..|]. rewrite <- Cursor in From.
+  split; [split; [lia|]|].
+  - cbv zeta. intros why q Q. destruct (Due why q Q) as [InTime InOrder]. clear Due.
+    destruct (place_of_spec (Choice.next_cursor choice) (Turn.size turn)) as (_ & _ & ->); try lia.
+    unfold passed_over_now. rewrite Chooses, Queue. cbn [negb Queue.id].
+    destruct (_ || _) eqn:Owes; [clear - Q Next; split; [unfold steps; arithmetic|easy]|].
+    rewrite !orb_false_iff, negb_false_iff in Owes. destruct Owes as [[Other%Z.eqb_neq Untried] Right].
+    destruct (cursor_comes_nearer why q Q Other Untried Right) as [Nearer Last]. cbn in Nearer, Last.
+    clear - Nearer Last Other InTime InOrder Count Q Next Place From.
+    destruct why as [| | |other]; cbn; (split; [|try discriminate]).
+    1-3: clear - Nearer InTime Count; arithmetic.
+    + clear InOrder. unfold steps in *. arithmetic.
+    + intros ? [= <-] Range. specialize (InOrder other eq_refl Range). clear InTime.
+      destruct (_ && _) eqn:First; [clear InOrder Nearer|clear Last]; unfold steps in *; arithmetic.
+  - unfold no_double_share. rewrite Chooses, Queue. cbn [andb Queue.id].
+    destruct (is_first m) eqn:First; [|reflexivity]. apply all_true. intros q Q.
+    destruct (Z.eqb_spec q place) as [|Other]; [reflexivity|].
+    destruct (has_right _ _ _) eqn:Right; [|reflexivity].
+    destruct (cursor_comes_nearer AsFast q Q Other (first_has_tried_none _ First) Right) as [Nearer Last].
+    pose proof (proj2 (Due (AsFastAfter place) q Q) place eq_refl Place) as InOrder.
+    unfold queues in Q. cbn in First, Nearer, Last |- *.
+    clear - Nearer Last InOrder First Q Next Place From. unfold steps in *. arithmetic.
 Qed.
 End AtASelection.

@@ -20,7 +20,7 @@ Definition stories brokers_ (st : S.t) (s : send) :=
   (S.unsafe_status st <> 0 -> SendRequest.retry_not_ok (request s) = true /\ S.open st < reached (log s)) /\
   (SendPhase.looking_up <= S.phase st <= SendPhase.looking_up_template ->
      count (log s) = 0 /\ is_named s = false /\ SendRequest.cached (request s) <> Cached.queues /\ was_routed (log s) = false) /\
-  (S.is_final st = true -> is_named s = false -> had_final_error (log s) = true) /\
+  S.is_final st = had_final_error (is_named s) (log s) /\
   (S.stale st = true -> doubts_route (log s) = true /\ 0 < count (log s)) /\
   (S.phase st = SendPhase.idle -> S.resume_at st = 0 /\ count (log s) = 0) /\
   (S.phase st = SendPhase.refreshing -> S.resume_at st = looks_up_until (log s) /\ 0 < count (log s)) /\
@@ -41,7 +41,7 @@ Ltac open_records Records :=
 Lemma each (A A' B B' : Prop) : (A -> A') -> (B -> B') -> A /\ B -> A' /\ B'. Proof. tauto. Qed.
 Ltac keep_records Stories :=
   split; [unfold numbers; simplify; try arithmetic|
-          revert Stories; unfold stories; simplify; repeat (simple apply each; [try first [exact (fun H => H)|intros; arithmetic]|]);
+          revert Stories; unfold stories; simplify; repeat (simple apply each; [try first [exact (fun H => H)|exact (fun _ => eq_refl)|intros; arithmetic]|]);
             try exact (fun H => H)].
 
 (* ---- What an action must be ---- *)
@@ -58,8 +58,6 @@ Definition may_wait m limit := forall patience, is_patience m patience -> let s 
   exists i, 0 <= i < count (log s) /\ is_open (attempts s i) = true /\ let wait := passed_since (since (attempts s i)) (now m) in
     (wait + limit <= own_time (cap_of (request s)) i (attempts s i) \/
      wait <= longest_wait m patience /\ limit <= Z.max 10 (Z.quot (measure m) 10)).
-Definition first_has_waited m := let s := send_at m in let first := attempts s 0 in
-  count (log s) = 1 -> is_open first = true -> Z.min (cap_of (request s)) (time_at_start first) <= passed_since (since first) (now m).
 Definition after_wait m := if has_untried_broker m then send_at m else note WaitsWithAllTried (send_at m).
 
 Lemma much_faster_safe count item hangs wait patience time tolerance :
@@ -103,7 +101,7 @@ Definition goes_on m this (n : notes) :=
 Definition acts_well selected m (result : SendAction.t * StrictSend.t) :=
   let m' := with_action m (fst result) (last_queue (snd result)) in
   copies m' = true /\ one_honest_result m' = true /\ keeps_trying m' = true /\ (chooses m' = true -> selected = Some (queue m')) /\
-    goes_on m (snd result) (note_action m').
+    (named_queue_is_kept m' = true /\ fails_for_a_reason m' = true) /\ goes_on m (snd result) (note_action m').
 
 (* The event fits, and does not end the send by itself. *)
 Definition is_calm m :=
@@ -111,12 +109,14 @@ Definition is_calm m :=
   count (log (send_at m)) < room /\ count (log (send_at m)) + 1 < i32_end /\ selections (noted m) + 1 < i64_end /\
     1 <= tolerance m <= 1000000.
 
-Ltac judge := unfold acts_well, copies, keeps_trying, chooses, fails, ends_as, note_action; cbv zeta; cbn [fst snd];
+Ltac judge := unfold acts_well, copies, keeps_trying, named_queue_is_kept, fails_for_a_reason, chooses, fails, ends_as, note_action; cbv zeta; cbn [fst snd];
   repeat change (can_try_another_broker (with_action ?m _ _)) with (can_try_another_broker m);
   repeat change (has_untried_broker (with_action ?m _ _)) with (has_untried_broker m);
   repeat change (beside_prompt_broker (with_action ?m _ _)) with (beside_prompt_broker m);
   repeat change (others_are_new (with_action ?m _ _)) with (others_are_new m);
   repeat change (patience_beside (with_action ?m _ _)) with (patience_beside m);
+  repeat change (has_waited (with_action ?m _ _)) with (has_waited m);
+  repeat change (has_reason_to_fail (with_action ?m _ _)) with (has_reason_to_fail m);
   repeat change (measure (with_action ?m _ _)) with (measure m);
   cbn [does send_at with_action action queue noted now event fits resent].
 
@@ -125,6 +125,9 @@ Lemma can_try_means m st : records st (send_at m) -> can_try_another_broker m = 
   ~ SendPhase.looking_up <= S.phase st <= SendPhase.looking_up_template.
 Proof. intros [(_ & _ & _ & Left & _) (_ & _ & Looking & Final & _)]. unfold can_try_another_broker, is_valid. rewrite !andb_true_iff. lia.
 Qed.
+
+(* The send can't go on, for a reason that the properties accept. *)
+Notation is_stuck m := (can_try_another_broker m = false /\ has_reason_to_fail m = true).
 
 Lemma finishes_well selected m action next :
   let s := send_at m in let ending := SendEnd.ending (SendAction.end_ action) in
@@ -135,12 +138,13 @@ Lemma finishes_well selected m action next :
   | None => ending <> Ending.answered /\ (ending =? Ending.handed_over) = is_oneway s && is_hand_over (event m)
   end ->
   (Ending.answered <= ending <= Ending.handed_over \/ aborts (event m) = true \/ (some_attempt s is_open = true -> time_left_at m <= 0) /\
-    can_try_another_broker m = false) ->
+    is_stuck m) ->
   acts_well selected m (action, next).
 Proof.
   cbn. intros Fits Kind Phase Tracks Honest Excuse. judge. unfold one_honest_result, ends_as. cbn. rewrite Fits, Kind. cbn.
   splits; try easy.
   - destruct (status _); [lia|]. destruct Honest as [? ->]. rewrite eqb_reflx. lia.
+  - clear Honest. lia.
   - clear Honest. lia.
   - split; [exact Tracks|now left].
 Qed.
@@ -148,7 +152,7 @@ Qed.
 Lemma fail_with_spec selected m this ending code :
   follows m this (noted m) -> records (state this) (send_at m) -> fits m = true -> is_oneway (send_at m) && is_hand_over (event m) = false ->
     Ending.handed_over < ending ->
-  (aborts (event m) = true \/ (some_attempt (send_at m) is_open = true -> time_left_at m <= 0) /\ can_try_another_broker m = false) ->
+  (aborts (event m) = true \/ (some_attempt (send_at m) is_open = true -> time_left_at m <= 0) /\ is_stuck m) ->
   gives (StrictSend_fail_with this ending code) (acts_well selected m).
 Proof.
   intros Tracks [_ (Status & _)] Fits Oneway Ending Excuse. enter. execute.
@@ -159,7 +163,7 @@ Qed.
 
 Lemma fail_spec selected m this :
   is_calm m -> follows m this (noted m) -> records (state this) (send_at m) -> (0 < S.open (state this) -> time_left_at m <= 0) ->
-    can_try_another_broker m = false ->
+    is_stuck m ->
   gives (StrictSend_fail this) (acts_well selected m).
 Proof.
   intros [(Fit & _ & Oneway) _] Tracks Records Over Stuck. open_send Tracks. open_records Records. cbn in Over.
@@ -226,40 +230,54 @@ Proof.
 Qed.
 #[global] Arguments StrictSend_ask_for_route : simpl never.
 
+(* What an attempt must be. *)
 Lemma attempts_well selected m st action next :
-  let s := send_at m in let broker := Queue.broker (last_queue next) in let after := start_attempt broker (resent m) (now m) (noted m) in
+  let s := send_at m in let broker := Queue.broker (last_queue next) in
+  let after := start_attempt (last_queue next) (resent m) (now m) (noted m) in
   is_calm m -> stories brokers_ st s -> SendAction.kind action = SendActionKind.attempt ->
-  0 < SendAction.limit action <= Z.min (cap_of (request s)) (time_left_at m) -> follows m next after ->
-  first_has_waited m ->
+  0 < SendAction.limit action <= time_left_at m /\ SendAction.limit action <= own_limit m ->
+  follows m next after ->
+  S.is_final st = false ->
   match resent m with
-  | Some a => broker = target a
-  | None => reached (log s) < allowed (request s) /\
-            (is_named s = false -> selected = Some (last_queue next) /\ (has_untried_broker m = true -> has_tried s broker = false) /\
-               (count (log s) <> 0 -> forall delay, is_prompt m delay -> match last (brokers (noted m) broker) with Stored _ _ =>
-                 true | _ => false end = true))
+  | Some a => broker = target a /\ Queue.id (last_queue next) = queue_id a
+  | None =>
+    (reached (log s) < allowed (request s) /\ has_waited m = true /\
+     (is_named s = true -> last_queue next = SendRequest.queue (request s))) /\
+    (is_named s = false ->
+     selected = Some (last_queue next) /\
+     (has_untried_broker m = true -> has_tried s broker = false) /\
+     (count (log s) <> 0 -> forall delay, is_prompt m delay ->
+      match last (brokers (noted m) broker) with Stored _ _ => true | _ => false end = true))
   end ->
-  records (state next) (note (TimerDue (now m + SendAction.limit action)) (the_send after)) /\ is_under_way (state next) (the_send after) ->
-    acts_well selected m (action, next).
+  records (state next) (note (TimerDue (now m + SendAction.limit action)) (the_send after)) /\
+  is_under_way (state next) (the_send after) ->
+  acts_well selected m (action, next).
 Proof.
-  cbv zeta. intros Calm Stories Kind Limit Tracks First Right Records.
+  cbv zeta. intros Calm Stories Kind Limit Tracks Final Right Records.
   destruct (is_honest m st action (last_queue next) Calm) as [Honest Unconfirmed]; [auto|cbn; auto|lia|].
-  unfold acts_well. split; [|split; [exact Honest|]]; clear Honest; judge; rewrite Kind; unfold first_has_waited in First; cbn in
-    First, Right, Unconfirmed.
+  destruct Stories as (_ & _ & _ & Finals & _). rewrite Finals in Final. clear Finals.
+  unfold acts_well. split; [|split; [exact Honest|]]; clear Honest; judge; rewrite Kind;
+    cbn in Final, Right, Unconfirmed.
   - replace (match status _ with Some 0 => false | _ => true end) with true
       by (destruct (status _) as [[]|]; auto; now destruct Unconfirmed).
-    cbn. clear - First Right. destruct (resent m); [|apply proj1 in Right]; lia.
-  - split; [|split; [|split; [exact Tracks|now right]]]; cbn;
+    cbn. clear - Final Right. destruct (resent m); [|destruct Right as [(? & ? & _) _]]; lia.
+  - split; [|split; [|split; [split; [|reflexivity]|split; [exact Tracks|now right]]]]; cbn;
       destruct (resent m), (SendRequest.explicit_queue (request (the_send (noted m)))).
-    all: cbn; rewrite ?orb_true_r; auto; try discriminate; destruct (proj2 Right eq_refl) as (? & Untried & Stored); auto.
-    destruct (can_try_another_broker m) eqn:Can; [|reflexivity]. apply andb_prop, proj2 in Can. rewrite (Untried Can).
-    replace (SendAction.limit action <=? _) with true by (cbn in Limit; clear - Limit; lia). cbn.
-    destruct (Z.eqb_spec (count (log (the_send (noted m)))) 0); [reflexivity|]. cbn. now rewrite beside_prompt_true by (now apply Stored).
+    all: cbn; rewrite ?orb_true_r; auto; try discriminate.
+    3: clear - Right; lia.
+    3: destruct Right as [(_ & _ & ->) _]; [clear; lia|reflexivity].
+    all: destruct (proj2 Right eq_refl) as (? & Untried & Stored); auto.
+    destruct (can_try_another_broker m) eqn:Can; [|reflexivity]. apply andb_prop, proj2 in Can.
+    rewrite (Untried Can). replace (SendAction.limit action <=? _) with true by (cbn in Limit; clear - Limit; lia).
+    cbn. destruct (Z.eqb_spec (count (log (the_send (noted m)))) 0); [reflexivity|]. cbn.
+    now rewrite beside_prompt_true by (now apply Stored).
 Qed.
 
 (* The send has come to step 5 of the specification. *)
 Definition can_start m this :=
-  follows m this (noted m) /\ records (state this) (send_at m) /\ resent m = None /\ first_has_waited m /\
-  S.phase (state this) = SendPhase.sending /\ 0 < S.attempts_left (state this) /\ 10 <= time_left_at m.
+  follows m this (noted m) /\ records (state this) (send_at m) /\ resent m = None /\ has_waited m = true /\
+  S.phase (state this) = SendPhase.sending /\ (0 < S.attempts_left (state this) /\ S.is_final (state this) = false) /\
+  10 <= time_left_at m.
 
 Lemma refresh_spec selected m this : is_calm m -> can_start m this -> S.stale (state this) = true ->
   gives (StrictSend_refresh this) (acts_well selected m).
@@ -302,13 +320,22 @@ Proof.
 Qed.
 #[global] Arguments StrictSend_select_again_later : simpl never.
 
+(* Each broker of the list has an open attempt, or has refused the message. *)
+Definition has_no_candidate m :=
+  has_untried_broker m = false /\
+  (Turn.seats (topic_list m) = 0 \/ some_attempt (send_at m) is_open = true \/
+   some_attempt (send_at m) has_refused = true).
+
 Lemma none_selected_spec selected m this :
-  is_calm m -> can_start m this -> has_untried_broker m = false -> gives (StrictSend_none_selected this) (acts_well selected m).
+  is_calm m -> can_start m this -> is_named (send_at m) = false -> has_no_candidate m ->
+  gives (StrictSend_none_selected this) (acts_well selected m).
 Proof.
-  intros Calm Ready AllTried.
+  intros Calm Ready Named [AllTried Why].
   assert (can_try_another_broker m = false) by (unfold can_try_another_broker; rewrite AllTried; apply andb_false_r).
-  enter. execute; [now apply refresh_spec|apply select_again_later_spec; [assumption..|lia|congruence]|apply fail_spec; auto;
-    try apply Ready; lia].
+  enter. execute; [now apply refresh_spec|apply select_again_later_spec; [assumption..|lia|congruence]|].
+  apply fail_spec; [exact Calm|apply Ready|apply Ready|lia|split; [assumption|]].
+  pose proof (proj1 Ready) as Tracks. open_send Tracks. unfold has_reason_to_fail, has_nowhere_else.
+  unfold some_attempt in *. cbn in Branch0, Why, Named |- *. clear - Why AllTried Named SomeOpen Branch0. lia.
 Qed.
 #[global] Arguments StrictSend_none_selected : simpl never.
 
@@ -317,11 +344,13 @@ Lemma newest_is m this : follows m this (noted m) -> let s := send_at m in let x
   (0 < S.open (state this) -> safe (StrictSend_newest_open this)) /\
   exists i, S.open (state this) <= 0 \/ 0 <= i < count (log s) /\ is_open (attempts s i) = true /\ A.since x = since (attempts s i) /\
     is_time (A.since x) /\
-            0 <= A.limit x <= S.cap (state this) /\ A.limit x = own_time (S.cap (state this)) i (attempts s i).
+            0 <= A.limit x <= S.cap (state this) /\ A.limit x = own_time (S.cap (state this)) i (attempts s i) /\
+            kept_aside (is_newest s (now m) (count (log s)) i).
 Proof.
   intros Tracks. split; [intros; now apply (newest_open_spec _ _ Tracks)|].
   destruct (Z_le_gt_dec (S.open (state this)) 0); [exists 0; now left|].
-  destruct (newest_open_spec _ _ Tracks) as (_ & i & I & ? & ->); [lia|]. exists i. right.
+  destruct (newest_open_spec _ _ Tracks) as (_ & i & Newest & ->); [lia|]. exists i. right.
+  pose proof Newest as (I & ? & _). apply aside in Newest.
   destruct Tracks as (_ & _ & _ & _ & _ & _ & _ & _ & _ & Same).
   destruct (Same i I) as (_ & -> & _ & _ & _ & _ & _ & ?). tauto.
 Qed.
@@ -357,7 +386,8 @@ Qed.
 
 Lemma selected_spec selected m this queue tried : let broker := Queue.broker queue in
   is_calm m -> can_start m this -> 0 <= broker < brokers_ ->
-  (if is_named (send_at m) then tried = count (log (send_at m)) /\ S.open (state this) <= 0
+  (if is_named (send_at m)
+   then tried = count (log (send_at m)) /\ S.open (state this) <= 0 /\ queue = SendRequest.queue (request (send_at m))
    else selected = Some queue /\ suits m (get (FaultTable.items (StrictSend.table this)) broker) broker tried) ->
   gives (StrictSend_selected this queue tried) (acts_well selected m).
 Proof.
@@ -385,15 +415,16 @@ Proof.
   { apply fail_spec; [assumption..| |].
     - cbn. unfold allowed in Left. clear - Left Numbers Ready Branch1. arithmetic.
     - pose proof (can_try_means m _ Records) as Can. cbn in Can, AllTried.
-      clear - Can AllTried Numbers Branch0. lia. }
+      unfold has_reason_to_fail, has_nowhere_else. cbn. clear - Can AllTried Numbers Branch0 Branch1. lia. }
   all: clear Branch Branch0 AllTried.
   all: destruct (SendRequest.explicit_queue (request (the_send (noted m)))) eqn:Named; try discriminate.
   all: eapply gives_then; [eapply (start_spec _ (noted m) _ _ None Tracks); simplify; rewrite ?Named; cbn; try lia|].
   all: try solve [destruct table; cbn in *; f_equal; lia | destruct Suits as (_ & _ & Tried & _); cbn in Tried; clear - Tried; lia].
   all: intros [action next] (Kind & Limit & Queue & Next & State); cbn in Queue, Limit.
   all: eapply attempts_well; rewrite ?Resent, ?Queue;
-    [exact Calm|exact Stories|exact Kind|cbn; lia|exact Next|exact First| |rewrite State; split; [keep_records Stories|cbn; lia]].
-  all: cbn; (split; [lia|]); rewrite Named; try discriminate; intros _.
+    [exact Calm|exact Stories|exact Kind|cbn; rewrite <- Cap; lia|exact Next|apply Ready| |rewrite State; split; [keep_records Stories|cbn; lia]].
+  all: cbn; rewrite Named; (split; [splits; [lia|exact First|try discriminate; apply Suits]|]).
+  all: try discriminate; intros _.
   destruct Suits as (Selected & _ & Tried & Untried & _ & _ & Quick). split; [exact Selected|].
   split; [cbn in Tried; clear - Tried Untried; lia|].
   intros Retry delay Prompt. destruct (Quick delay Prompt) as [Stored _]; [cbn; lia|]. destruct Items as (_ & _ & _ & _ & Last & _).
@@ -405,15 +436,30 @@ Definition selects m (result : SendAction.t * StrictSend.t) :=
   SendAction.kind (fst result) = SendActionKind.select /\ is_calm m /\ is_named (send_at m) = false /\ can_start m (snd result).
 Definition steps_well m result := acts_well None m result \/ selects m result.
 
+(* Without an open attempt, a send need not wait. *)
+Lemma no_wait_is_due m : some_attempt (send_at m) is_open = false -> has_waited m = true.
+Proof. unfold has_waited. now intros ->. Qed.
+
+(* It is enough that the newest open attempt has had its own time. *)
+Lemma newest_has_waited m i : let s := send_at m in
+  is_newest s (now m) (count (log s)) i ->
+  own_time (cap_of (request s)) i (attempts s i) <= passed_since (since (attempts s i)) (now m) ->
+  has_waited m = true.
+Proof.
+  intros s (I & Opened & Shortest) Waited. apply orb_true_iff. right. apply any_true. exists i.
+  split; [exact I|]. fold s. rewrite Opened, (proj2 (all_true _ _)); [lia|].
+  intros j J. specialize (Shortest j J). lia.
+Qed.
+
 Lemma next_spec m this : is_calm m -> follows m this (noted m) -> records (state this) (send_at m) ->
   resent m = None \/ S.is_final (state this) = true \/ time_left_at m < 10 -> gives (StrictSend_next this) (steps_well m).
 Proof.
   intros Calm Tracks Records Resent. pose proof (can_try_means m _ Records) as Can.
   destruct (newest_is m this Tracks) as (NewestSafe & i & Newest).
   open_send Tracks. clear Attempts Table. open_records Records. cbn in Can, Resent, NewestSafe, Newest.
-  assert (count (log (the_send (noted m))) = 1 -> is_open (attempts (the_send (noted m)) 0) = true -> 0 < open) as FirstOpen.
-  { intros One Opened. rewrite (proj2 (any_true _ _)) in SomeOpen; [lia|]. exists 0. split; [lia|exact Opened]. }
-  clear SomeOpen. apply aside in Can, Resent, FirstOpen. set (x := value (StrictSend_newest_open _)) in *.
+  assert (Excuse : final = true \/ attempts_left <= 0 \/ time_left_at m < 10 -> has_reason_to_fail m = true).
+  { destruct Stories as (_ & _ & _ & Final & _). unfold has_reason_to_fail. cbn in Final |- *. clear - Final Left. lia. }
+  cbn in Excuse. apply aside in Can, Resent, SomeOpen, Excuse. set (x := value (StrictSend_newest_open _)) in *.
   assert (open <= 0 \/ is_time (A.since x) /\ 0 <= A.limit x <= cap) as Ranges by (clear - Newest; lia). apply aside in Newest.
   enter. fold x. clearbody x. execute; try (apply NewestSafe; lia); clear NewestSafe.
   all: try lazymatch goal with
@@ -428,10 +474,15 @@ Proof.
   all: try lazymatch goal with |- can_start _ _ => split; [exact Tracks|split; [keep_records Stories|split; [|split]]] end.
   all: try lazymatch goal with
        | |- resent _ = None => destruct Resent as [[?|?]]; [assumption|exfalso; lia]
-       | |- first_has_waited _ => destruct FirstOpen as [FirstOpen], Newest as [Newest]; unfold first_has_waited; cbn; intros One Opened;
-                                  specialize (FirstOpen One Opened); assert (i = 0) as -> by lia; unfold own_time in Newest; cbn in Newest;
-                                  arithmetic
-       | |- can_try_another_broker _ = false => destruct Can as [Can]; arithmetic
+       | |- has_waited _ = true =>
+         destruct SomeOpen as [SomeOpen], Newest as [[None|(_ & _ & Since & _ & _ & Own & [Newest])]];
+           [apply no_wait_is_due; clear - SomeOpen None; cbn; unfold some_attempt; lia|];
+         destruct (Z_le_gt_dec open 0) as [None|]; [apply no_wait_is_due; clear - SomeOpen None; cbn; unfold some_attempt; lia|];
+         apply (newest_has_waited _ _ Newest); cbn; rewrite <- Cap, <- Own, <- Since; arithmetic
+       | |- can_try_another_broker _ = false /\ _ =>
+         destruct Can as [Can], Excuse as [Excuse]; split; [clear Excuse|clear Can; apply Excuse; clear Excuse]; arithmetic
+       | |- if is_named _ then _ else _ =>
+         cbn; replace (SendRequest.explicit_queue _) with true by lia; splits; [arithmetic..|reflexivity]
        | |- may_wait _ _ => destruct Can as [Can]; specialize (Can Could); try (exfalso; arithmetic)
        end.
   all: try solve [simplify; arithmetic].

@@ -485,7 +485,7 @@ Lemma happen_alike w w' x : world_ok brokers_ tolerance_ w -> world_ok brokers_ 
   both (happen w x) (happen w' (moved rename later x)) (fun r r' => worlds_alike (fst r) (fst r') /\
     Forall2 (acts_alike rename) (snd r) (snd r')).
 Proof.
-  intros Ok Ok' Worlds Can. unfold happen. rewrite (formed_alike w w' x) by assumption.
+  intros Ok Ok' Worlds Can. unfold happen, after_reply. rewrite (formed_alike w w' x) by assumption.
   destruct (is_well_formed w x); cbn [negb]; [|intros _; split; [exact Worlds|constructor]].
   destruct Worlds as (Tables & Selections & Topics & Callers). destruct x as [name turn cursor|b|id name time e]; cbn [moved]; cbv zeta.
   - intros _. split; [|constructor]. do 2 (split; [assumption|]). split; [|exact Callers]. intros other. cbn. unfold update.

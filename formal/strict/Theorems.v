@@ -1,7 +1,7 @@
 (* What is proved about the C++ source of the rule. Properties.v has the properties, and History.v says what `always` means:
    at every moment of every history, with any number of brokers, queues, topics, sends and events. *)
 From Sidestep Require Import Machine Source Producer Properties History.
-From Sidestep Require Turns Histories Symmetry.  (* not imported, so the proofs can't change the meaning of a word *)
+From Sidestep Require Turns Histories Symmetry WholeSend.  (* not imported, so the proofs can't change the meaning of a word *)
 
 Ltac by_induction := apply Histories.is_kept; intros m Kept; try (apply andb_true_iff; split; apply Kept); apply Kept.
 
@@ -14,6 +14,11 @@ Theorem no_harm : always Properties.no_harm.                                    
 Theorem copies : always Properties.copies.                                                    Proof. by_induction. Qed.
 Theorem one_honest_result : always Properties.one_honest_result.                              Proof. by_induction. Qed.
 Theorem chosen_queue_exists : always Properties.chosen_queue_exists.                          Proof. by_induction. Qed.
+Theorem fails_for_a_reason : always Properties.fails_for_a_reason.                            Proof. by_induction. Qed.
+Theorem no_double_share : always Properties.no_double_share.                                  Proof. by_induction. Qed.
+Theorem named_queue_is_kept : always Properties.named_queue_is_kept.                          Proof. by_induction. Qed.
+Theorem stored_beside_a_prompt_broker : for_every_send Properties.stored_beside_a_prompt_broker.
+Proof. exact WholeSend.is_stored. Qed.
 Theorem names_and_dates_do_not_matter : History.names_and_dates_do_not_matter.                Proof. exact Symmetry.runs_alike. Qed.
 
 (* No overflow, no division by 0 and no bad index. So the compiled code computes what the other theorems speak of. *)

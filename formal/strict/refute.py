@@ -2,8 +2,8 @@
 
 usage: refute.py FOLDER
 
-For each wrong rule, Coq proves that a theorem of Theorems.v is false, with the counterexample that
-the property tests have found.
+For each wrong rule that is marked `refuted`, Coq proves that a theorem of Theorems.v is false. It
+uses the counterexample that the property tests have found.
 So no repair of the proofs could let this rule pass. The translator must refuse each piece of C++
 that it would get wrong.
 """
@@ -100,22 +100,29 @@ def turn_of(route):
 
 
 def history_of(case):
-    """The case as a history in Coq. It must have one topic, whose route comes first and never
-    changes."""
-    route, time, sends = case["events"][0]["route"], 0, {}
+    """The case as a history in Coq. It must have one topic, whose route never changes."""
+    route = next(event["route"] for event in case["events"] if "route" in event)
+    names = sorted(data["brokerName"] for data in route["queueDatas"])
+    time, sends, cached = 0, {}, "nothing"
     happenings = [f"Route 0 {turn_of(route)} 0"]
-    for number, event in enumerate(case["events"][1:]):
+    for number, event in enumerate(case["events"]):
         kind, slot = event["do"], event.get("slot", 0)
+        if event.get("route") == route:
+            cached = "queues"
+            if not event.get("for_send"):
+                continue
         if kind == "clock":
             time = event["now"]
             continue
         if kind == "begin":
-            sends[slot], request = (
-                number,
-                "SendRequest.set_cached SendRequest.default Cached.queues",
-            )
+            sends[slot] = number
+            request = f"SendRequest.set_cached SendRequest.default Cached.{cached}"
             for name in sorted(event.keys() & {"timeout", "retries", "retry_not_ok", "cap"}):
                 request = f"SendRequest.set_{name} ({request}) ({json.dumps(event[name])})"
+            if "queue" in event:
+                queue = f"Queue.make {names.index(event['queue'][0])} {event['queue'][1]}"
+                request = f"SendRequest.set_explicit_queue ({request}) true"
+                request = f"SendRequest.set_queue ({request}) ({queue})"
             call = f"send_begin ({request})"
         elif kind == "observe":
             call = (
@@ -137,20 +144,37 @@ def history_of(case):
     )
 
 
+def claim_of(rule, case):
+    """The theorem, and the arguments for which it is false."""
+    arguments = f"({history_of(case)})"
+    if rule["property"] != "stored_beside_a_prompt_broker":
+        return f"always {rule['property']}", arguments
+    # The send that fails is the one of the last event. Its id is the number of its first event.
+    events = case["events"]
+    send = max(
+        number
+        for number, event in enumerate(events)
+        if event["do"] == "begin" and event.get("slot", 0) == events[-1].get("slot", 0)
+    )
+    return f"for_every_send {rule['property']}", f"{arguments} {send}"
+
+
 def refute(folder, rule, case):
-    translation = translate(folder, rule["file"], rule["old"], rule["new"])
+    after = rule.get("followed_by", "")
+    translation = translate(folder, rule["file"], rule["old"] + after, f"({rule['new']}){after}")
     if translation.returncode != 0:
         sys.exit(f"refute.py: {rule['name']}: {translation.stderr}")
     texts = [
         translation.stdout if name == "Source" else (HERE / f"{name}.v").read_text()
         for name in DEFINITIONS[1:]
     ]
+    claim, arguments = claim_of(rule, case)
     (folder / "Refuted.v").write_text(
         "From Sidestep Require Import Machine.\n"
         + re.sub(r"From Sidestep .*", "", "\n".join(texts))
         + f"""
-        Theorem refuted : ~ always {rule['property']}.
-        Proof. intros Holds. specialize (Holds ({history_of(case)}) ltac:(now cbv)).
+        Theorem refuted : ~ {claim}.
+        Proof. intros Holds. specialize (Holds {arguments} ltac:(now cbv)).
           vm_compute in Holds. discriminate. Qed."""
     )
     if (
@@ -180,6 +204,8 @@ def main(folder):
         )["cases"]
     }
     for rule in json.loads((ROOT / "scripts/mutants/wrong_rules.json").read_text()):
+        if not rule.get("refuted"):
+            continue
         refute(folder, rule, cases[rule["name"]])
         print(
             f"the wrong rule {rule['name']} makes the theorem {rule['property']} false", flush=True

@@ -1,0 +1,368 @@
+(* Property 10 follows from the properties 4 and 8. This file reads no function of the rule.
+
+   While the send looks for the good broker, it keeps enough time. Each attempt may use up three quarters
+   of the remaining time, and each route query half. There is at most one route query for each attempt. *)
+From Sidestep Require Import Basics History Attempts Histories.
+
+Fixpoint queries log := match log with [] => 0 | LooksUpUntil _ :: l => queries l + 1 | _ :: l => queries l end.
+Fixpoint ends log := match log with [] => 0 | Ended _ _ :: l => ends l + 1 | _ :: l => ends l end.
+
+(* The numbers of a log are not negative, and only an attempt that has started can reach a broker. *)
+Lemma log_ranges log : 0 <= queries log /\ 0 <= ends log /\ 0 <= count log /\ reached log <= count log.
+Proof. induction log as [|[[]| | | | | |] log IH]; cbn; arithmetic. Qed.
+
+(* The time in ms that the send keeps after so many attempts and route queries. *)
+Definition reserve attempts queries :=
+  if attempts <=? 1 then (if queries =? 0 then 660 else 330)
+  else if queries =? 0 then 140 else if queries =? 1 then 70 else 35.
+
+Definition deadline s := began s + SendRequest.timeout (request s).
+#[local] Arguments deadline s /.
+
+Section OneSend.
+Variables (first_list : Turn.t) (good : Z).
+
+Definition is_listed b := some_broker first_list (Z.eqb b) = true.
+Definition is_other b := is_listed b /\ b <> good.
+
+(* The send has started an attempt at the good broker in time. *)
+Definition has_found s :=
+  exists i, 0 <= i < count (log s) /\ target (attempts s i) = good /\ 30 <= time_at_start (attempts s i).
+
+(* The send has tried only other brokers, each once. *)
+Definition tried_others s :=
+  count (log s) <= 2 /\
+  (0 < count (log s) -> is_other (target (attempts s 0))) /\
+  (1 < count (log s) -> is_other (target (attempts s 1)) /\ target (attempts s 1) <> target (attempts s 0)).
+
+(* The send still has its reserve at this time. *)
+Definition keeps_time s time :=
+  let n := count (log s) in
+  let asked := queries (log s) in
+  had_tried_all (log s) = false /\
+  asked + Z.b2z (doubts_route (log s)) <= ends (log s) /\
+  ends (log s) + Z.b2z ((0 <? n) && is_open (attempts s 0)) + Z.b2z ((1 <? n) && is_open (attempts s 1)) <= n /\
+  (n = 0 -> time = began s /\ looks_up_until (log s) = -1) /\
+  (0 < n -> 3000 <= time_at_start (attempts s 0) /\ 4 * cap_of (request s) <= 3 * time_at_start (attempts s 0)) /\
+  (1 < n -> reserve 1 asked <= time_at_start (attempts s 1)) /\
+  (0 < n -> time + reserve n asked <= deadline s) /\
+  (0 < n -> looks_up_until (log s) + reserve n asked <= deadline s).
+
+Definition is_on_course s time := has_found s \/ tried_others s /\ keeps_time s time.
+
+(* ---- The brokers of the list ---- *)
+
+(* Different brokers of the list have different seats. *)
+Lemma few_brokers s : is_listed good -> tried_others s ->
+  count (log s) < Turn.seats first_list /\
+  forall b, is_other b -> has_tried s b = false -> count (log s) + 1 < Turn.seats first_list.
+Proof.
+  assert (Seat : forall b, is_listed b -> exists seat, 0 <= seat < Turn.seats first_list /\ b = broker_in first_list seat)
+    by (intros b (seat & ? & ?%Z.eqb_eq)%any_true; eauto).
+  assert (Apart : forall x y, broker_in first_list x <> broker_in first_list y -> x <> y) by congruence.
+  intros (g & G & Good)%Seat (Two & First & Second). unfold is_other in *. rewrite Good in *.
+  split; [|intros b [(z & ? & ->)%Seat ?%Apart] Untried; pose proof (proj1 (any_false _ _) Untried) as New].
+  all: destruct (Z_lt_le_dec 0 (count (log s))) as [One|]; [|lia].
+  all: destruct (First One) as [(x & ? & X)%Seat Other]; rewrite X in *; apply Apart in Other.
+  2: assert (x <> z) by (apply Apart; specialize (New 0); cbn in New; lia).
+  all: destruct (Z_lt_le_dec 1 (count (log s))) as [More|]; [|lia].
+  all: destruct (Second More) as [[(y & ? & Y)%Seat Other'] Differs]; rewrite Y in *; apply Apart in Other', Differs.
+  2: assert (y <> z) by (apply Apart; specialize (New 1); cbn in New; lia).
+  all: lia.
+Qed.
+
+(* The send has not tried the good broker yet. *)
+Lemma good_is_untried s : tried_others s -> has_tried s good = false.
+Proof.
+  intros (Two & First & Second). apply any_false. intros i I.
+  assert (i = 0 \/ i = 1) as [->| ->] by lia; [destruct First|destruct Second as [[] _]]; lia.
+Qed.
+
+(* ---- An event ---- *)
+
+(* What an event leaves as it is. *)
+Definition is_same_send s next :=
+  request next = request s /\ began next = began s /\
+  count (log next) = count (log s) /\ timer_due (log next) = timer_due (log s) /\
+  forall i, target (attempts next i) = target (attempts s i) /\
+            time_at_start (attempts next i) = time_at_start (attempts s i).
+
+(* An event starts no attempt. *)
+Lemma event_keeps_attempts e time n : is_same_send (the_send n) (the_send (note_event e time n)).
+Proof.
+  unfold note_event, is_same_send. cbv zeta. generalize (subject (the_send n) e). intros k.
+  by_cases; cbn; do 4 (split; [reflexivity|]); intros i; unfold update; rewrite ?Z.eqb_refl; auto.
+  all: destruct (Z.eqb_spec i k) as [->|]; auto.
+Qed.
+
+(* An event that comes before the timer is due uses up no reserve. *)
+Lemma event_keeps_time e time n : let s := the_send n in
+  0 < count (log s) <= 2 -> time <= timer_due (log s) -> 0 <= time -> is_oneway s = false ->
+  (is_about_attempt e = true -> 0 <= subject s e) ->
+  keeps_time s (timer_due (log s)) -> keeps_time (the_send (note_event e time n)) time.
+Proof.
+  intros s Count Punctual Time Oneway Fits Keeps. subst s.
+  pose proof (find_open_spec (the_send n) (SendEvent.attempt e) ltac:(lia)) as Found.
+  change (find_open (the_send n) (SendEvent.attempt e)) with (subject (the_send n) e) in Found.
+  unfold note_event, is_hand_over. cbv zeta in *. revert Fits Found. generalize (subject (the_send n) e).
+  intros k Fits Found. change (is_oneway (the_send (on_send _ n))) with (is_oneway (the_send n)). rewrite Oneway.
+  unfold keeps_time in *. cbn in Keeps.
+  destruct (SendEvent.kind e =? _); [cbn; lia|]. destruct (is_about_attempt e); [|cbn; lia].
+  assert (k = 0 \/ k = 1) as [->| ->] by lia; destruct (SendEvent.what e =? _); cbn; unfold update; cbn; lia.
+Qed.
+
+(* ---- An action ---- *)
+
+Section AtAMoment.
+Variable m : moment.
+Notation s := (the_send (noted m)).
+Notation after := (the_send (note_action m)).
+Notation limit := (SendAction.limit (action m)).
+Hypothesis Fits : fits m = true.
+Hypothesis Honest : one_honest_result m = true.
+Hypothesis Trying : keeps_trying m = true.
+Hypothesis Exists : chosen_queue_exists m = true.
+Hypothesis Promising : is_promising m first_list good = true.
+Hypothesis Seated : forall q, 0 <= q < queues (topic_list m) ->
+  0 <= TurnEntry.seat (get (Turn.entries (topic_list m)) q) < Turn.seats (topic_list m).
+Set Default Proof Using "All".
+
+Ltac open_promise :=
+  pose proof Promising as Promise; unfold is_promising in Promise; rewrite !andb_true_iff in Promise;
+  destruct Promise as (((((Settings & Punctual) & Calm) & Listed) & Prompt) & Seen);
+  unfold has_usual_settings in Settings; cbn in Settings;
+  apply andb_prop in Punctual as [Punctual Starts]; cbn in Punctual; rewrite all_true in Starts;
+  apply andb_prop in Listed as [Stays Listed].
+
+(* A send that does not fail ends only as stored. *)
+Lemma is_stored_unless_it_fails : fails m = false -> ends_only_as_stored m = true.
+Proof.
+  open_promise. unfold one_honest_result in Honest. rewrite Fits in Honest.
+  unfold is_undisturbed in Calm. unfold fails, ends_only_as_stored, ends_as in *. clear - Honest Settings Calm.
+  cbn in *. destruct (_ =? SendActionKind.finish); [|reflexivity].
+  destruct (status _); [lia|]. apply andb_prop in Honest as [_ ?%eqb_prop]. lia.
+Qed.
+
+(* The attempt at the good broker is confirmed before the time is over. *)
+Lemma found_is_stored : has_found s -> ends_only_as_stored m = true.
+Proof.
+  intros (i & I & Good & Early). open_promise. specialize (Starts i I). unfold stores_promptly in Prompt.
+  cbn [send_at] in Prompt. destruct (status (log s)) as [code|] eqn:Status.
+  - unfold one_honest_result in Honest. rewrite Fits in Honest. cbn in Honest. rewrite Status in Honest.
+    unfold ends_only_as_stored. cbn. clear - Honest. destruct (_ =? SendActionKind.finish); lia.
+  - apply is_stored_unless_it_fails. apply (proj1 (all_true _ _)) with (2 := I) in Prompt. cbn in Prompt, Starts.
+    apply andb_prop, proj1 in Trying. unfold some_attempt in Trying. cbn in Trying.
+    rewrite (proj2 (any_true _ _)) in Trying by (exists i; split; [exact I|lia]).
+    clear - Trying Prompt Starts Good Early Punctual. lia.
+Qed.
+
+(* No action but the finish changes an attempt. *)
+Lemma found_stays_found : has_found s -> does m SendActionKind.finish = false -> has_found after.
+Proof.
+  intros (i & I & Found) GoesOn. exists i. unfold note_action. rewrite GoesOn. cbv zeta.
+  by_cases; cbn; try tauto. unfold update. replace (i =? _) with false by lia. split; [lia|exact Found].
+Qed.
+
+Hypothesis Others : tried_others s.
+Hypothesis Keeps : keeps_time s (now m).
+
+(* The good broker is a broker of the first list. *)
+Lemma good_is_listed : is_listed good.
+Proof.
+  open_promise. apply any_true in Stays as (seat & Seat & ->%Z.eqb_eq).
+  exact (proj1 (all_true _ _) Listed seat Seat).
+Qed.
+
+(* So the conditions of property 4 are met. *)
+Lemma can_try_good : can_try_another_broker m = true /\ has_untried_broker m = true.
+Proof.
+  open_promise. assert (Untried : has_untried_broker m = true).
+  { apply any_true in Stays as (seat & Seat & Good%Z.eqb_eq). apply any_true. exists seat.
+    split; [exact Seat|]. rewrite <- Good. cbn. now rewrite good_is_untried. }
+  split; [|exact Untried]. unfold can_try_another_broker. rewrite Untried.
+  pose proof (proj1 (few_brokers _ good_is_listed Others)) as Few. pose proof (log_ranges (log s)) as Ranges.
+  destruct Keeps as (_ & _ & _ & Start & _ & _ & Time & _). unfold is_undisturbed, reserve in *.
+  clear - Few Ranges Start Time Settings Calm Punctual. cbn in *. arithmetic.
+Qed.
+
+(* A wait beside the good broker leaves the reserve. *)
+Lemma wait_leaves_reserve : does m SendActionKind.wait = true -> 0 <= now m -> 0 < limit ->
+  0 < count (log s) /\ now m + limit + reserve (count (log s)) (queries (log s)) <= deadline s.
+Proof.
+  intros Waits Time Limit. open_promise. pose proof Trying as Delivery. unfold keeps_trying in Delivery.
+  rewrite (proj1 can_try_good), Waits in Delivery. cbn [negb orb] in Delivery. rewrite !andb_true_iff in Delivery.
+  destruct Delivery as (_ & _ & (Any & Beside) & New).
+  destruct Keeps as (AllTried & Asked & Ended & Start & First & Second & _ & Route).
+  pose proof (log_ranges (log s)) as Ranges. pose proof (proj1 Others) as Two.
+  assert (Some : 0 < count (log s)).
+  { unfold has_reason_to_wait in Any. cbn in Any. rewrite !orb_true_iff, any_true in Any.
+    destruct Any as [|(i & ? & _)]; lia. }
+  split; [exact Some|]. unfold has_seen_no_overload in Seen. cbn [send_at] in Seen. rewrite good_is_untried in Seen by exact Others.
+  replace (is_first m) with false in Seen by (cbn; lia). apply andb_prop in Seen as [Usual Seen].
+  assert (exists patience, patience <= Z.max (3 * measure m) 175 /\ has_reason_to_wait m patience = true)
+    as (patience & Patience & Reason).
+  { apply orb_prop in Seen as [Quick|AllNew]; [|rewrite AllNew in New; exists (3 * measure m); split; [lia|exact New]].
+    apply any_true in Stays as (seat & Seat & Good%Z.eqb_eq). apply (proj1 (all_true _ _)) with (2 := Seat) in Beside.
+    rewrite <- Good in Beside. cbn [send_at] in Beside. rewrite good_is_untried in Beside by exact Others.
+    unfold if_working in Beside. destruct (working_delay _ _) as [delay|]; [|discriminate].
+    exists (patience_beside m delay). split; [unfold patience_beside; clear - Quick Settings; arithmetic|].
+    clear - Quick Beside. lia. }
+  unfold has_reason_to_wait in Reason. cbn in Reason. rewrite !orb_true_iff, any_true in Reason.
+  destruct Reason as [|(i & I & Reason)]; [lia|]. specialize (Starts i I). apply andb_prop, proj2 in Reason.
+  assert (tolerance m <= 25 /\ began s <= now m) as Small by lia.
+  clear - Reason Starts Patience Usual First Second I Two Small Ranges Limit. unfold own_time, reserve in *. cbn in *.
+  assert (i = 0 \/ i = 1) as [->| ->] by lia; cbn in Reason; by_cases; Z.quot_rem_to_equations; lia.
+Qed.
+
+(* An attempt goes to the good broker, or to another untried broker with time to spare. *)
+Lemma attempt_keeps_course : does m SendActionKind.attempt = true -> 0 <= began s ->
+  is_on_course after (timer_due (log after)).
+Proof.
+  intros Attempts Began. open_promise. unfold is_undisturbed in Calm.
+  destruct (resent m) eqn:Resent; [lia|].
+  assert (Chooses : chooses m = true) by (unfold chooses; rewrite Attempts, Resent; cbn; lia).
+  pose proof Trying as Delivery. unfold keeps_trying in Delivery.
+  rewrite (proj1 can_try_good), Chooses in Delivery. cbn [negb orb] in Delivery. rewrite !andb_true_iff in Delivery.
+  destruct Delivery as (_ & ((_ & (Untried%negb_true_iff & Limit) & _) & _) & _).
+  pose proof (log_ranges (log s)) as Ranges. pose proof Keeps as (_ & _ & _ & Start & _ & _ & Time & _).
+  unfold note_action. rewrite Attempts, Resent. replace (does m SendActionKind.finish) with false by (cbn in *; lia).
+  destruct (Z.eq_dec (Queue.broker (queue m)) good) as [Good|Other].
+  { left. exists (count (log s)). simplify. unfold reserve in Time. cbn in Time.
+    clear - Good Ranges Start Time Settings Punctual. cbn. arithmetic. }
+  assert (Another : is_other (Queue.broker (queue m))).
+  { split; [|exact Other]. unfold chosen_queue_exists in Exists. rewrite Chooses in Exists.
+    replace (Queue.broker (queue m)) with (broker_of (topic_list m) (Queue.id (queue m))) by lia.
+    apply (proj1 (all_true _ _) Listed), Seated. lia. }
+  pose proof (proj2 (few_brokers _ good_is_listed Others) _ Another Untried) as Few.
+  assert (count (log s) = 0 \/ count (log s) = 1) as Count by lia.
+  assert (3000 <= SendRequest.timeout (request s) /\ 4 * cap_of (request s) <= 3 * SendRequest.timeout (request s) /\
+          began s <= now m) as Usual by lia.
+  pose proof (proj1 (any_false _ _) Untried 0) as Differs. destruct Others as (_ & First & _).
+  clear - Count Keeps Usual Limit Another Differs First Ranges Began. right. unfold tried_others, keeps_time, reserve in *.
+  cbn in *. destruct Count as [Count|Count]; rewrite Count in *; unfold update; cbn in *.
+  all: split; [splits; try tauto; try lia; apply First; lia|clear First Another Differs].
+  all: change (0 + 1) with 1; change (1 + 1) with 2; by_cases; Z.quot_rem_to_equations; lia.
+Qed.
+
+(* Each action of a send that looks for the good broker keeps it on course. *)
+Lemma action_keeps_course : 0 <= began s ->
+  fails m = false /\
+  (does m SendActionKind.finish = false -> 0 < count (log after) /\ is_on_course after (timer_due (log after))).
+Proof.
+  intros Began. open_promise. pose proof Trying as Delivery. unfold keeps_trying in Delivery.
+  rewrite (proj1 can_try_good) in Delivery. cbn [negb orb] in Delivery. rewrite !andb_true_iff in Delivery.
+  destruct Delivery as (_ & ((Fails%negb_true_iff & _) & Query) & _). split; [exact Fails|]. intros GoesOn.
+  pose proof Honest as Acts. unfold one_honest_result in Acts. rewrite Fits, GoesOn in Acts. cbn [negb] in Acts.
+  rewrite !andb_true_iff in Acts. destruct Acts as (((((Kind & Limit) & _) & _) & _) & _).
+  pose proof (log_ranges (log s)) as Ranges. pose proof (proj1 Others) as Two.
+  destruct (does m SendActionKind.attempt) eqn:Attempts.
+  { split; [|now apply attempt_keeps_course]. unfold note_action. rewrite GoesOn, Attempts. cbn. lia. }
+  unfold note_action. rewrite GoesOn, Attempts, (proj2 can_try_good).
+  destruct (does m SendActionKind.route_query).
+  - assert (began s <= now m) as Now by lia. clear - Query Keeps Others Ranges Two Now Limit.
+    unfold is_on_course, keeps_time, reserve in *. cbn in *.
+    split; [lia|]. right. split; [exact Others|]. clear Others. arithmetic.
+  - rewrite !orb_false_r in Kind. rewrite Kind. destruct (wait_leaves_reserve Kind) as [Some Reserve]; [lia..|].
+    split; [exact Some|]. right. split; [exact Others|]. clear - Keeps Some Reserve.
+    unfold keeps_time in *. cbn in *. lia.
+Qed.
+End AtAMoment.
+
+(* ---- From one moment to the next ---- *)
+
+(* What holds of a send between two of its moments. *)
+Definition is_watched_well (watched : option send) :=
+  match watched with
+  | None => True
+  | Some s => has_finished (log s) = true \/
+              0 <= began s /\ 0 < count (log s) /\ is_on_course s (timer_due (log s))
+  end.
+
+(* The event of a promising moment leaves the send on course. *)
+Lemma event_keeps_course w c t time e r : let m := moment_of w c t time e r in
+  0 <= time -> is_watched_well (watched c) -> fits m = true -> is_promising m first_list good = true ->
+  0 <= began (send_at m) /\ is_on_course (send_at m) time.
+Proof.
+  intros m Time Well Fits Promise. unfold is_promising in Promise. rewrite !andb_true_iff in Promise.
+  destruct Promise as (((((Settings & Punctual) & _) & _) & _) & _). apply andb_prop, proj1 in Punctual.
+  assert (Oneway : is_oneway (send_at m) = false) by (unfold has_usual_settings in Settings; lia). clear Settings.
+  subst m. unfold moment_of in *. cbn [fits send_at noted now is_first] in *. rewrite Fits in *.
+  destruct (watched c) as [s|]; cbn [must_take] in Fits.
+  - destruct Well as [|(Began & Some & Course)]; [lia|].
+    set (n := on_send _ _) in *. destruct (event_keeps_attempts e time n) as (Request & Start & Count & Timer & Same).
+    assert (time <= timer_due (log s)) as InTime.
+    { rewrite Count, Timer in Punctual. subst n. cbn in Punctual. unfold note_delay in Punctual.
+      destruct (_ >? 100); cbn in Punctual; lia. }
+    assert (Itself : the_send n = s) by (subst n; cbn; unfold note_delay; now decide_ifs).
+    clearbody n. subst s. split; [lia|]. destruct Course as [(i & Found)|[Others Keeps]]; [left; exists i|right].
+    + now rewrite Count, (proj1 (Same i)), (proj2 (Same i)).
+    + split; [unfold tried_others; now rewrite Count, (proj1 (Same 0)), (proj1 (Same 1))|].
+      apply event_keeps_time; try assumption; [split; [exact Some|apply Others]| |lia].
+      unfold is_oneway in *. now rewrite <- Request.
+  - apply Z.eqb_eq in Fits. unfold note_event, is_hand_over, is_about_attempt. rewrite Fits. cbn.
+    unfold note_delay. by_cases; (split; [exact Time|right; unfold tried_others, keeps_time; cbn; splits; lia]).
+Qed.
+
+(* No action changes when the send began, and only the finish ends it. *)
+Lemma action_keeps_start m : does m SendActionKind.finish = false ->
+  began (the_send (note_action m)) = began (send_at m).
+Proof. intros GoesOn. unfold note_action. rewrite GoesOn. cbv zeta. now by_cases. Qed.
+
+(* A promising moment does not end the send as failed, and leaves it well. *)
+Lemma moment_is_well brokers_ w c t time e r : let m := moment_of w c t time e r in
+  0 <= time -> topic_ok brokers_ t -> is_right m -> is_watched_well (watched c) ->
+  fits m = true -> is_promising m first_list good = true ->
+  ends_only_as_stored m = true /\ is_watched_well (Some (the_send (note_action m))).
+Proof.
+  intros m Time [Turn _] [((_ & _ & Exists) & _ & _ & Honest & Trying & _) _] Well Fits Promise.
+  destruct (event_keeps_course w c t time e r Time Well Fits Promise) as [Began Course]. fold m in Began, Course.
+  assert (Seated : forall q, 0 <= q < queues (topic_list m) ->
+                   0 <= TurnEntry.seat (get (Turn.entries (topic_list m)) q) < Turn.seats (topic_list m))
+    by (intros q Q; apply (Turns.of_place Turn q Q)).
+  change time with (now m) in Course. clearbody m.
+  assert (ends_only_as_stored m = true /\
+          (does m SendActionKind.finish = false -> let after := the_send (note_action m) in
+           0 < count (log after) /\ is_on_course after (timer_due (log after)))) as [Stored GoesOn].
+  { destruct Course as [Found|[Others Keeps]].
+    - split; [now apply found_is_stored|]. intros GoesOn.
+      pose proof (found_stays_found m Fits Honest Trying Exists Promise Seated Found GoesOn) as Still.
+      split; [destruct Still as (? & ? & _); lia|now left].
+    - destruct (action_keeps_course m Fits Honest Trying Exists Promise Seated Others Keeps Began).
+      split; [now apply is_stored_unless_it_fails|assumption]. }
+  split; [exact Stored|]. cbn [is_watched_well]. destruct (does m SendActionKind.finish) eqn:Ends.
+  - left. unfold note_action. now rewrite Ends.
+  - right. rewrite action_keeps_start by exact Ends. split; [exact Began|exact (GoesOn eq_refl)].
+Qed.
+
+(* The induction over a history. *)
+Lemma moments_are_well brokers_ tolerance id xs : 1 <= tolerance <= 1000000 -> forall w,
+  world_ok brokers_ tolerance w -> is_watched_well (watched (callers w id)) ->
+  forallb (fun m => is_promising m first_list good) (moments_of id w xs) = true ->
+  forallb ends_only_as_stored (moments_of id w xs) = true.
+Proof.
+  intros Tolerance. induction xs as [|x xs IH]; intros w World Well; [reflexivity|]. cbn [moments_of].
+  destruct (happen_spec _ _ w x Tolerance World) as [_ Next]. revert Next. unfold happen.
+  destruct (is_well_formed w x) eqn:Formed; cbn [negb].
+  2: { cbn [value ret filter]. intros _. destruct (is_event_of id x); now apply IH. }
+  destruct x as [| |sender name time e]; [intros [Next _]; exact (IH _ Next Well)..|].
+  cbv zeta. cbn [value bind need ret is_event_of]. generalize (value (drive (StrictSend.make (state_of (callers w sender))
+    {| size_of := S.attempts (state_of (callers w sender)) + 1; get := made (callers w sender) |} (table_of w) time)
+    (turn_of (topics w name)) (cursor_of (topics w name)) e)).
+  intros r. unfold after_reply. cbv zeta. set (m := moment_of _ _ _ _ _ _). intros [Next Right%Forall_inv].
+  specialize (IH _ Next). cbn [callers] in IH. unfold update at 1 in IH. rewrite (Z.eqb_sym id) in IH.
+  destruct (Z.eqb_spec sender id) as [->|]; [|exact (IH Well)]. cbn [watched filter] in IH |- *.
+  destruct (fits m) eqn:Fits; [|exact (IH Well)]. cbn [app forallb]. intros [Promise Later]%andb_prop.
+  assert (Time : 0 <= time) by (unfold is_well_formed in Formed; cbn in Formed; lia).
+  destruct (moment_is_well brokers_ w _ _ time e r Time (proj1 (proj2 World) name) Right Well Fits Promise) as [Stored Still].
+  apply andb_true_intro. split; [exact Stored|exact (IH Still Later)].
+Qed.
+End OneSend.
+
+(* Property 10. *)
+Lemma is_stored : for_every_send stored_beside_a_prompt_broker.
+Proof.
+  intros h id Tolerance. unfold stored_beside_a_prompt_broker.
+  destruct (moments_of _ _ _) as [|first later] eqn:Moments; [reflexivity|]. rewrite <- Moments.
+  apply all_true. intros seat _. destruct (forallb (fun m => _) _) eqn:Promise; [|reflexivity].
+  exact (moments_are_well _ _ _ _ id _ Tolerance _ (new_world_ok h) I Promise).
+Qed.

@@ -1,0 +1,36 @@
+(* The properties as OCaml, for verdicts.ml. They watch actions that the compiled code has made. *)
+From Coq Require Import Extraction ExtrOcamlBasic.
+From Sidestep Require Import Machine Source Producer Observer Properties History.
+
+Definition start tolerance := new_world (Build_history 0 tolerance []).
+Definition forget w broker := fst (value (happen w (Forget broker))).
+
+(* `brokers`: by seat. `seats`: by queue. The properties read nothing else of a list. *)
+Definition set_list w name (brokers seats : list Z) :=
+  let array {A} (make : Z -> A) numbers :=
+    {| size_of := Z.of_nat (length numbers); get i := make (nth (Z.to_nat i) numbers 0) |} in
+  let entries := array (fun seat => TurnEntry.make seat 0 0) seats in
+  let seated := array (fun id => TurnBroker.make id 1 (array_of 0 [])) brokers in
+  let topic := Build_topic (Turn.make entries (size_of entries) seated (size_of seated)) 0 (fun _ _ => 0) in
+  Build_world (table_of w) (known w) (counted w) (usual w) (update (topics w) name topic) (callers w).
+
+Definition request_of mode service ok timeout retries retry_not_ok cap named broker id cached :=
+  SendRequest.make mode service (Verdict.set_ok Verdict.default ok) timeout retries retry_not_ok cap
+                   named (Queue.make broker id) cached.
+
+Definition event_of request kind route_query what code attempt :=
+  let e := SendEvent.set_request (SendEvent.set_kind SendEvent.default kind) request in
+  let e := SendEvent.set_what (SendEvent.set_route_query e route_query) what in
+  SendEvent.set_attempt (SendEvent.set_code e code) attempt.
+
+(* `first` and `second`: the queue of an attempt, or the ending and the code of a finish. *)
+Definition reply_of w kind limit first second (isolated : list Z) :=
+  let ending := SendEnd.set_code (SendEnd.set_ending SendEnd.default first) second in
+  let action := SendAction.set_limit (SendAction.set_kind SendAction.default kind) limit in
+  let attempt := AttemptState.set_queue AttemptState.default (Queue.make first second) in
+  let stepped := StrictSend.make SendState.default (array_of attempt []) (table_of w) 0 in
+  Build_reply (SendAction.set_end_ action ending) stepped 0 (fun b => existsb (Z.eqb b) isolated).
+
+Extraction "wording.ml" start forget set_list request_of event_of reply_of after_reply
+  isolated_broker_is_never_chosen avoidance return_ delivery equal_shares no_harm copies one_honest_result
+  chosen_queue_exists fails_for_a_reason no_double_share named_queue_is_kept stored_beside_a_prompt_broker.

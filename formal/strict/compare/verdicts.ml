@@ -1,0 +1,94 @@
+(* Reads stories with the verdicts of the properties in C++ (scripts/mutants/verdicts.cpp), and asks the
+   properties in Coq about the same moments. Fails at the first difference. The lines are:
+
+     story TOLERANCE              a new producer
+     list TOPIC BROKER…           the broker of each queue
+     forget BROKER
+     request …                    of the send that begins next: the arguments of request_of
+     action KIND LIMIT A B        the answer to the next event: the arguments of reply_of
+     isolated BROKER…             at the selection for this action
+     broken PROPERTY…             what the story has broken so far, with this action, in C++
+     event SEND TOPIC TIME …      the further arguments are those of event_of *)
+open Wording
+
+let rec positive n =
+  if n = 1 then XH else if n land 1 = 0 then XO (positive (n lsr 1)) else XI (positive (n lsr 1))
+let number word =
+  let n = int_of_string word in
+  if n = 0 then Z0 else if n > 0 then Zpos (positive n) else Zneg (positive (-n))
+
+(* Each property gets the moments of one send, the latest first. *)
+let at_latest property moments = property (List.hd moments)
+let properties = [
+  ("isolated_broker_is_never_chosen", at_latest isolated_broker_is_never_chosen);
+  ("avoidance", at_latest avoidance);
+  ("return_", at_latest return_);
+  ("delivery", at_latest delivery);
+  ("equal_shares", at_latest equal_shares);
+  ("no_harm", at_latest no_harm);
+  ("copies", at_latest copies);
+  ("one_honest_result", at_latest one_honest_result);
+  ("chosen_queue_exists", at_latest chosen_queue_exists);
+  ("fails_for_a_reason", at_latest fails_for_a_reason);
+  ("no_double_share", at_latest no_double_share);
+  ("named_queue_is_kept", at_latest named_queue_is_kept);
+  ("stored_beside_a_prompt_broker",
+   fun moments -> stored_beside_a_prompt_broker (List.rev (List.filter (fun m -> m.fits) moments))) ]
+
+let world = ref (start Z0)
+let latest = Hashtbl.create 8  (* by the first word of a line: the other words *)
+let moments = Hashtbl.create 64  (* by send *)
+let broken = Hashtbl.create 8  (* the properties that this story has broken before *)
+let breaks = List.map (fun (name, _) -> (name, ref 0)) properties
+let stories = ref 0
+let events = ref 0
+
+let take_list topic owners =
+  let brokers = List.sort_uniq compare owners in
+  let seat owner = number (string_of_int (List.length (List.filter (fun b -> b < owner) brokers))) in
+  world := set_list !world topic (List.map number brokers) (List.map seat owners)
+
+let latest_request () =
+  let n = Array.of_list (List.map number (Hashtbl.find latest "request")) in
+  let is i = n.(i) <> Z0 in
+  request_of n.(0) n.(1) (is 2) n.(3) n.(4) (is 5) n.(6) (is 7) n.(8) n.(9) n.(10)
+
+let latest_reply () =
+  let n = Array.of_list (List.map number (Hashtbl.find latest "action")) in
+  reply_of !world n.(0) n.(1) n.(2) n.(3) (List.map number (Hashtbl.find latest "isolated"))
+
+let judge line words =
+  let n = Array.of_list (List.map number words) in
+  let event = event_of (latest_request ()) n.(3) n.(4) n.(5) n.(6) n.(7) in
+  let next, moment = after_reply !world n.(0) n.(1) n.(2) event (latest_reply ()) in
+  let of_send = moment @ Option.value (Hashtbl.find_opt moments n.(0)) ~default:[] in
+  world := next;
+  Hashtbl.replace moments n.(0) of_send;
+  incr events;
+  List.iter (fun (name, holds) ->
+    let is_broken = List.mem name (Hashtbl.find latest "broken") in
+    if is_broken then (incr (List.assoc name breaks); Hashtbl.replace broken name ());
+    if holds of_send = is_broken then begin
+      Printf.eprintf "story %d, `%s`: only the wording in %s says that %s is broken\n"
+        !stories line (if is_broken then "C++" else "Coq") name;
+      exit 1
+    end) (List.filter (fun (name, _) -> not (Hashtbl.mem broken name)) properties)
+
+let take line =
+  match String.split_on_char ' ' line with
+  | [ "story"; tolerance ] ->
+    world := start (number tolerance);
+    Hashtbl.reset moments;
+    Hashtbl.reset broken;
+    incr stories
+  | [ "forget"; broker ] -> world := forget !world (number broker)
+  | "list" :: topic :: owners -> take_list (number topic) owners
+  | "event" :: words -> judge line words
+  | word :: words -> Hashtbl.replace latest word words
+  | [] -> ()
+
+let () =
+  (try while true do take (input_line stdin) done with End_of_file -> ());
+  if List.for_all (fun (_, count) -> !count = 0) breaks then failwith "no story breaks a property";
+  Printf.printf "the two wordings agree on %d events of %d stories\n" !events !stories;
+  List.iter (fun (name, count) -> Printf.printf "%9d of them break %s\n" !count name) breaks
