@@ -496,6 +496,10 @@ void brokers_that_store_nothing(std::vector<Draft>& all) {
          slow("a", 2000),
          {handed_to("a", kNow - silence), silence == 4050 ? a_is_chosen() : a_is_avoided()}});
   }
+  add("second broker is steady", "any broker of the list may be the steady one",
+      {{error_of("a", core::kSystemBusy), took("a", 5)},
+       slow("b", 2000),
+       {cursor(1), {select(), q("b", 0)}}});
   add("not steady after a declined message", "a broker that declines messages is not steady",
       {b_was_busy, slow("a", 2000), {error_of("a", core::kMessageIllegal), a_is_avoided()}});
   add("not steady after busy", "a broker that was busy is not steady",

@@ -179,6 +179,9 @@ void faster_brokers(std::vector<Draft>& all) {
       in_order({late, {observed("b", 10001, ObservationKind::silent)}, waits}));
   add("new broker is silent", "a broker without a result is not tried while it is silent itself",
       in_order({{observed("b", 9000, ObservationKind::handed_off)}, late, waits}));
+  add("new broker was just asked",
+      "a broker without a result is not quick, however short its silence",
+      in_order({late, {observed("b", 12240, ObservationKind::handed_off)}, waits}));
   for (const auto& [cap, again] : {std::pair<Millis, Millis>{99, 10}, {109, 10}, {110, 11}}) {
     all.push_back(strict_send(
         "no other broker, cap " + std::to_string(cap),
@@ -296,6 +299,26 @@ void copies_under_load(std::vector<Draft>& all) {
   add("usual wait after a client error",
       "a client error without an open attempt does not change the usual wait",
       {{{short_send}, seen(ObservationKind::flow_control)}, quick_b, copies_at_once});
+  add("good news without an attempt",
+      "without `attempted_at` the age is endless, also near the time 0",
+      {{clock(0),
+        {to_queue(Mode::sync, "b", 0)},
+        route(brokers(1, 1)),
+        seen(ObservationKind::answer),
+        route(brokers(2, 1)),
+        cursor(0),
+        begun(),
+        clock(1000),
+        {timer(), refreshing(waiting(100))}}});
+  for (const bool is_confirmed : {false, true}) {
+    core::Begin long_send = to_queue(Mode::sync, "c", 0);
+    long_send.timeout = is_confirmed ? 10'000'000 : 1'500'000;
+    add(is_confirmed ? "longest usual wait" : "longest usual wait after a timeout",
+        "the usual wait is at most 1000000 ms",
+        {{{long_send}, clock(1'510'000), is_confirmed ? seen(ObservationKind::answer) : timer()},
+         {{limited(10'000'000, 2, 1000)}, clock(3'510'025), {timer(), refreshing(waiting(100))}},
+         {clock(3'510'026), {timer(), attempt("b", 0, 1000, 2)}}});
+  }
   add("no late copy after a timeout", "while nothing is confirmed, even a late wait is usual",
       {{clock(7000),
         elsewhere,
