@@ -51,8 +51,8 @@ void expect_no_counterexample() {
   const std::string property = testing::UnitTest::GetInstance()->current_test_info()->name();
   const Tally& tally = kTallies.at(property);
   std::cout << tally.at_stake << " of " << tally.stories << " stories meet the condition\n";
-  // Each condition is met in more than 5 % of the stories. With 2000 of them, chance gives less
-  // than 2 % not once in a billion runs.
+  // Each condition is met in more than 4 % of the stories. With 2000 of them, chance gives less
+  // than 2 % not once in a million runs.
   EXPECT_TRUE(tally.stories < 2000 || 50 * tally.at_stake >= tally.stories)
       << "only " << tally.at_stake << " of " << tally.stories
       << " stories meet the condition; change the weights in proptests/stories.cpp";

@@ -41,13 +41,13 @@ const CaseCounts kPinned = {
     {"not played: a producer begins no such send", 6},
     {"not played: a producer never reports this observation", 86},
     {"not played: a request is handed over, and then fails to be sent", 59},
-    {"not played: a timer comes before the rule needs it", 8},
+    {"not played: a timer comes before the rule needs it", 10},
     {"not played: several sends at a time", 2},
-    {"not played: the clock goes backwards", 20},
+    {"not played: the clock goes backwards", 21},
     {"not played: the code of an answer does not fit its kind", 3},
     {"not played: the producer refuses the route before the rule gets it", 1},
     {"not played: the scripted name server always answers", 22},
-    {"played", 508},
+    {"played", 509},
 };
 
 TEST(Vectors, HoldForTheRealProducer) {
