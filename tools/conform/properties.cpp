@@ -671,6 +671,11 @@ Finding no_needless_copy(const SendMoment& m) {
 // [ST-32]
 Finding retry_pauses(const SendMoment& m) {
   const SendNotes& s = m.send;
+  // A timer may come early, and the send then waits for the rest of a pause that began before.
+  const bool was_waiting = m.is_timer || s.had_tried_all || s.looks_up_until != core::kNever;
+  const bool pauses = m.does<core::Waiting>() && !m.is_first() && !s.has_open_attempt();
+  if (pauses && !was_waiting && 2 * m.limit.value_or(0) > s.time_left(m.now))
+    return broken_by("the send pauses for more than half of its time");
   if (m.chosen == nullptr || m.is_first() || m.resent || s.had_two_open || s.has_open_attempt())
     return {};
   const bool was_only_closed = s.ends.back().what == ObservationKind::closed_reused;

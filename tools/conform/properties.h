@@ -69,7 +69,8 @@ Finding failed_broker_rests(const SendMoment& m);
 Finding any_stored_message_counts(const SendMoment& m);
 /// 7. A copy goes only to a broker that may be much faster, and not while all attempts take long.
 Finding no_needless_copy(const SendMoment& m);
-/// 7. A send pauses before it tries again at the broker that has just failed.
+/// 7. A send pauses before it tries again at the broker that has just failed, but for half of its
+/// time at most.
 Finding retry_pauses(const SendMoment& m);
 /// 8. A send ends at once when no attempt is open and none may start.
 Finding hopeless_send_ends(const SendMoment& m);
