@@ -2,10 +2,11 @@
 simulator.
 
     load.py SIDESTEP                    the named scenarios; the exit code is 1 if a limit is missed
-    load.py SIDESTEP --random FOLDER    also 900 random scenarios. FOLDER gets their results;
-                                        results that it has already are used again load.py … --write
-                                        also updates the tables of docs/simulator.md: with --random
-                                        that of the random scenarios, else the others
+    load.py SIDESTEP --random FOLDER    also 900 random scenarios with all rivals, and 3,000 with
+                                        Java's default. FOLDER gets their results; results that it
+                                        has already are used again
+    load.py … --write                   also updates the tables of docs/simulator.md: with --random
+                                        those of the random scenarios, else the others
 """
 import argparse
 import json
@@ -16,7 +17,11 @@ import sys
 from results import NOISE, ROOT, markdown, named, output, read, simulate, verdict, write
 
 SEEDS, EACH = (101, 102, 103), 300  # never tune the rule with these seeds
+TAIL_SEED, TAIL, PIECE = 104, 3000, 500  # rare losses need many scenarios; nor tune with this seed
+BAD_LOSS = 5  # points of failed messages, beyond those of Java
 JAVA, RIVALS = "5.5.0-off", ("round-robin", "kafka", "envoy", "peak-ewma")
+# Why `strict` loses badly in a scenario of TAIL_SEED, by its number.
+CAUSES = {}
 COMPARED = ("strict", JAVA, *RIVALS, "oracle")
 NOTHING_FAILS = ("healthy-16-queues", "all-slow", "storm", "storm-one", "zone-busy-4of9")
 # In these scenarios a rule can do harm by itself. The most that may fail, in % of the messages:
@@ -210,6 +215,38 @@ def play_random(sidestep, folder):
             yield Played(seed, f"random-{number}", json.loads(line), results)
 
 
+def bad_losses(sidestep, folder):
+    """The number, the scenario, and the results of `strict` and Java, for each bad loss."""
+    scenarios = output(sidestep, "--random", TAIL, "--seed", TAIL_SEED, "--print").splitlines()
+    for first in range(1, TAIL + 1, PIECE):
+        path = os.path.join(folder, f"load-{TAIL_SEED}-{first}.csv")
+        numbers = range(first, first + PIECE)
+        if not os.path.exists(path):
+            names = [f"random-{number}" for number in numbers]
+            output(sidestep, *names, "--seed", TAIL_SEED, *named("strict", JAVA), "--csv", path)
+        results = read(path)
+        for number in numbers:
+            ours, java = (results[f"random-{number}", client] for client in ("strict", JAVA))
+            if ours.failed - java.failed > BAD_LOSS:
+                yield number, json.loads(scenarios[number - 1]), ours, java
+
+
+def losses_table(losses):
+    return markdown(
+        ("scenario", "what happens", "strict", JAVA, "cause"),
+        [
+            (
+                f"`random-{number}`",
+                scenario["about"],
+                f"{ours.failed:.1f}",
+                f"{java.failed:.1f}",
+                CAUSES.get(number, "unknown"),
+            )
+            for number, scenario, ours, java in losses
+        ],
+    )
+
+
 def limits_of_random(of):
     strict = of["strict"]
     return {
@@ -234,7 +271,7 @@ def limits_of_random(of):
     }
 
 
-def random_tables(of):
+def standings_table(of):
     standings = [
         (
             f"`{client}`",
@@ -246,30 +283,15 @@ def random_tables(of):
         )
         for client, one in of.items()
     ]
-    losses = [
-        (
-            str(one.seed),
-            f"`{one.name}`",
-            "threads" if one.threads else f"{one.load} %",
-            one.scenario["about"],
-            *(f"{one.of[client].failed:.1f}" for client in ("strict", JAVA, "oracle")),
-        )
-        for one in of["strict"].losses
-    ]
-    return [
-        markdown(
-            (
-                "client",
-                "time × oracle",
-                "failed %",
-                "stored twice %",
-                f"fails more than {JAVA}",
-                "queues differ %",
-            ),
-            standings,
-        ),
-        markdown(("seed", "scenario", "load", "what happens", "strict", JAVA, "oracle"), losses),
-    ]
+    head = (
+        "client",
+        "time × oracle",
+        "failed %",
+        "stored twice %",
+        f"fails more than {JAVA}",
+        "queues differ %",
+    )
+    return markdown(head, standings)
 
 
 def main():
@@ -285,7 +307,10 @@ def main():
         played = list(play_random(args.sidestep, args.random))
         standings = {client: Standing(client, played) for client in COMPARED}
         held |= limits_of_random(standings)
-        tables = random_tables(standings)
+        losses = list(bad_losses(args.sidestep, args.random))
+        explained = {number for number, *_ in losses} == CAUSES.keys()
+        held[f"CAUSES explains just the losses of over {BAD_LOSS} points"] = explained
+        tables = [standings_table(standings), losses_table(losses)]
         print(*tables, sep="\n")
         if args.write:
             write("./dev slow load --write", tables)

@@ -141,9 +141,9 @@ TEST(RandomScenario, CoversSizesSendsAndTroubles) {
   std::string all;
   for (std::uint64_t number = 1; number <= 300; ++number)
     all += write_scenario(random_scenario(1, number));
-  for (const char* part :
-       {R"("brokers":2,)", R"("brokers":16,)", R"("producers":300,)", R"("threads":8,)",
-        R"("mode":"oneway")", R"("topics":[{},{"brokers")", R"("period")", "no trouble"})
+  for (const char* part : {R"("brokers":2,)", R"("brokers":16,)", R"("producers":300,)",
+                           R"("threads":8,)", R"("mode":"oneway")", R"("topics":[{},{"brokers")",
+                           R"("period")", "no trouble", " far", "error 13", R"("retries":0)"})
     EXPECT_NE(all.find(part), std::string::npos) << part;
   for (const std::string kind : {"slow", "grey", "mute", "down", "pause", "busy", "error", "weak",
                                  "refused_messages", "client_pause", "surge"})

@@ -37,7 +37,8 @@ void draw_settings(support::Random& random, Scenario& scenario) {
   scenario.round_trip_us = random.of({300, 300, 2000, 10'000, 40'000});
   scenario.spread = random.of({0, 50, 100});
   if (random.percent(30)) scenario.busy_after = random.of({500, 1000, 3000});
-  if (random.percent(30)) scenario.retries = random.of({0, 1, 4});
+  // Few retries hide no bad choice.
+  if (random.percent(40)) scenario.retries = random.of({0, 0, 1, 1, 4});
   if (random.percent(25)) scenario.timeout = random.of({1000, 10'000});
 }
 
@@ -89,12 +90,13 @@ void draw_strength(support::Random& random, const Scenario& scenario, Trouble& t
       if (random.percent(50)) trouble.one_in = random.of({2, 10, 100});
       break;
     case TroubleKind::error:
-      trouble.code = random.of(
-          {core::kSystemError, core::kSystemError, core::kSystemBusy, core::kServiceNotAvailable});
+      trouble.code = random.of({core::kSystemError, core::kSystemError, core::kSystemBusy,
+                                core::kServiceNotAvailable, core::kMessageIllegal});
       if (trouble.code == core::kSystemError) trouble.one_in = random.of({1, 2, 10});
+      if (trouble.code == core::kMessageIllegal) trouble.one_in = random.of({1, 1, 2});
       break;
     case TroubleKind::refused_messages:
-      trouble.code = core::kSystemError;
+      trouble.code = random.of({core::kSystemError, core::kMessageIllegal});
       trouble.one_in = random.of({50, 1000});
       break;
     case TroubleKind::weak: trouble.rate = scenario.rate * random.between(10, 70) / 100; break;
@@ -120,6 +122,13 @@ Trouble draw_trouble(support::Random& random, const Scenario& scenario) {
   return trouble;
 }
 
+/// Up to half of the brokers are further away, for the whole time.
+Trouble draw_zone(support::Random& random, const Scenario& scenario) {
+  return {.kind = TroubleKind::slow,
+          .brokers = draw_brokers(random, scenario, random.between(1, scenario.brokers / 2)),
+          .delay = random.of({10, 30, 80, 200})};
+}
+
 /// "2 of 8 slow, 1 of 8 down (flapping), surge".
 std::string describe(const Scenario& scenario) {
   std::vector<std::string> parts;
@@ -129,8 +138,9 @@ std::string describe(const Scenario& scenario) {
     const std::string who = of_producers(trouble.kind) ? ""
                                                        : std::to_string(brokers) + " of " +
                                                              std::to_string(scenario.brokers) + " ";
-    parts.push_back(who + std::string(sidestep::word(trouble.kind)) +
-                    (trouble.period ? " (flapping)" : ""));
+    const std::string what(trouble.from == 0 ? "far" : sidestep::word(trouble.kind));
+    const std::string code = trouble.code ? " " + std::to_string(*trouble.code) : "";
+    parts.push_back(who + what + code + (trouble.period ? " (flapping)" : ""));
   }
   return parts.empty() ? "no trouble" : support::join(parts, ", ");
 }
@@ -145,6 +155,7 @@ Scenario random_scenario(std::uint64_t seed, std::uint64_t number) {
   draw_topics(random, scenario);
   for (int left = random.of({0, 1, 1, 1, 1, 2, 2, 3}); left > 0; --left)
     scenario.troubles.push_back(draw_trouble(random, scenario));
+  if (random.percent(15)) scenario.troubles.push_back(draw_zone(random, scenario));
   scenario.about = describe(scenario);
   return scenario;
 }
