@@ -24,7 +24,7 @@ void report(const SendResult& result) {
 
 /// Returns the number of messages that failed.
 int send_in_bulk(Settings settings, const std::string& topic) {
-  settings.wait_for_room = true;  // async_send() waits while the brokers are behind
+  settings.wait_for_room = true;  // async_send() waits while the queue is full
   settings.linger = 5;            // messages within 5 ms share a request
   Producer producer(settings);
   producer.start();

@@ -31,7 +31,7 @@ std::string variable(const char* name) {
 
 sidestep::producer::Settings settings_for(const char* name_servers) {
   sidestep::producer::Settings settings{
-      .name_servers = name_servers, .group = "orders", .timeout = 10000};
+      .name_servers = name_servers, .group = "orders", .async_timeout = 10000};
   settings.log = [](const std::string& line) { std::cerr << line << "\n"; };
   if (!variable("SECRET_KEY").empty())
     settings.credentials = {.access_key = variable("ACCESS_KEY"),

@@ -9,9 +9,9 @@ sidestep_library(producer
   io/connection.cpp
   io/connection_checks.cpp
   io/connections.cpp
-  io/forks.cpp
   io/host_resolver.cpp
   io/origin.cpp
+  io/process.cpp
   message.cpp
   message_ref.cpp
   producer.cpp
@@ -21,15 +21,14 @@ sidestep_library(producer
   routes/templates.cpp
   rule_runner.cpp
   secure/signer.cpp
-  sends/gate.cpp
   sends/java.cpp
-  sends/lines.cpp
   sends/name_space.cpp
   sends/outcome.cpp
   sends/prepare.cpp
   sends/reserved.cpp
+  sends/send_queue.cpp
   sends/sends.cpp
-  sends/words.cpp
+  sends/windows.cpp
   settings.cpp)
 if(SIDESTEP_TLS)
   target_sources(sidestep_producer PRIVATE secure/hmac.cpp secure/tls_context.cpp secure/tls_stream.cpp)

@@ -42,11 +42,11 @@ Settings normalized(Settings settings) {
 
 }  // namespace
 
-ClientInstance::ClientInstance(Environment& environment, Gate& gate, Settings settings,
+ClientInstance::ClientInstance(Environment& environment, SendQueue& queue, Settings settings,
                                protocol::ClientOrigin origin)
     : environment_(&environment),
       settings_(normalized(std::move(settings))),
-      gate_(&gate),
+      queue_(&queue),
       client_id_(client_id(settings_, origin)),
       rule_(environment, settings_),
       brokers_(settings_.broker_addresses),
@@ -57,7 +57,7 @@ ClientInstance::ClientInstance(Environment& environment, Gate& gate, Settings se
       name_servers_(environment, connections_, {}, settings_.name_server_timeout,
                     settings_.timeout),
       routes_(environment, rule_, brokers_, name_servers_, signer_, {.poll = settings_.poll}),
-      sends_({environment, settings_, gate, preparer_, rule_, routes_, brokers_, connections_,
+      sends_({environment, settings_, queue, preparer_, rule_, routes_, brokers_, connections_,
               checks_, signer_}),
       detector_(environment, rule_, brokers_, connections_, settings_.detect,
                 probe_timeout(settings_), {client_id_, {settings_.group}}) {}
@@ -69,6 +69,7 @@ void ClientInstance::start(std::vector<Address> name_servers,
   connections_.encrypt(std::move(tls));
   connections_.set_log(settings_.log);
   routes_.set_log(settings_.log);
+  routes_.on_move([this] { sends_.follow_moved_brokers(); });
   if (settings_.detector) detector_.start();
   isolated_timer_ = environment_->after(kIsolatedInterval, [this] { update_isolated(); });
   periodic_timer_ = environment_->after(kFirstHeartbeatDelay, [this] { run_periodic_tasks(); });
@@ -98,7 +99,7 @@ void ClientInstance::update_isolated() {
   const std::set<std::string> before = std::exchange(
       isolated_,
       rule_.isolated([this](const std::string& broker) { return brokers_.has(broker); }));
-  gate_->set_isolated(isolated_);
+  queue_->set_isolated(isolated_);
   if (!settings_.log) return;
   for (const std::string& broker : isolated_) {
     if (!before.contains(broker)) settings_.log("isolated: broker " + broker);

@@ -17,8 +17,8 @@ namespace sidestep::producer {
 
 class ClientInstance {
  public:
-  /// `environment` and `gate` must outlive this object.
-  ClientInstance(Environment& environment, Gate& gate, Settings settings,
+  /// `environment` and `queue` must outlive this object.
+  ClientInstance(Environment& environment, SendQueue& queue, Settings settings,
                  protocol::ClientOrigin origin);
   ClientInstance(const ClientInstance&) = delete;
   ClientInstance& operator=(const ClientInstance&) = delete;
@@ -50,7 +50,7 @@ class ClientInstance {
 
   Environment* environment_;
   Settings settings_;
-  Gate* gate_;
+  SendQueue* queue_;
   bool is_started_ = false, was_shut_down_ = false;
   std::string client_id_;
   RuleRunner rule_;
@@ -68,10 +68,8 @@ class ClientInstance {
   std::unique_ptr<Timer> periodic_timer_;
   Millis next_heartbeat_ = 0;
   std::unique_ptr<Timer> unregister_timer_;
-  std::weak_ptr<ShutdownCallbacks>
-      /// for the shutdown in progress; owned by its timer, because the callbacks may own this
-      /// object
-      shutdown_callbacks_;
+  /// For the shutdown in progress. Its timer owns them, because they may own this object.
+  std::weak_ptr<ShutdownCallbacks> shutdown_callbacks_;
 };
 
 }  // namespace sidestep::producer

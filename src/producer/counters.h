@@ -17,15 +17,19 @@ struct Counters {
   static constexpr std::array<Millis, 12> kBounds{1,   2,   5,   10,   20,   50,
                                                   100, 200, 500, 1000, 2000, 5000};
 
-  std::uint64_t sent = 0;                           ///< sends without an error
-  std::map<SendErrorKind, std::uint64_t> failed{};  ///< sends with an error, by its kind
-  /// of all sends, retries included; with `linger`, sends share requests
+  /// The sends without an error.
+  std::uint64_t sent = 0;
+  /// The sends with an error, by its kind.
+  std::map<SendErrorKind, std::uint64_t> failed{};
+  /// The attempts of all sends, retries included. With `linger`, sends share requests.
   std::uint64_t attempts = 0;
-  std::size_t in_flight = 0;  ///< sends without an outcome
-  /// sends without an error that took at most kBounds[i] ms
+  /// The sends without an outcome.
+  std::size_t in_flight = 0;
+  /// The sends without an error that took at most kBounds[i] ms.
   std::array<std::uint64_t, kBounds.size()> took{};
-  Millis total_time = 0;  ///< of all sends without an error, in ms
-  /// brokers that get no messages for now, updated once a second
+  /// The time of all sends without an error, in ms.
+  Millis total_time = 0;
+  /// The brokers that get no messages for now. The set is updated once a second.
   std::set<std::string> isolated{};
 };
 

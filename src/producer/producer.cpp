@@ -11,7 +11,7 @@ namespace {
 /// What the caller of a blocking send waits for. If the context is destroyed, so are the promises,
 /// which ends the wait.
 struct BlockingSend {
-  /// set while the caller waits for its turn to run the selector [PR-43]
+  /// Set while the caller waits for its turn to run the selector [PR-43].
   std::optional<std::promise<UserWork>> selector;
   std::promise<SendResult> outcome;
 
@@ -23,23 +23,16 @@ struct BlockingSend {
 }  // namespace
 
 Producer::Producer(Settings settings) {
-  auto thread = std::make_shared<Impl::OwnThread>();
-  auto environment = std::make_unique<AsioEnvironment>(thread->context);
-  Environment& environment_ref = *environment;
-  impl_ = std::make_shared<Impl>(std::move(thread), std::move(environment), environment_ref,
-                                 std::move(settings));
-  impl_->start_thread();
+  const auto own = std::make_shared<Impl::OwnThread>();
+  impl_ = std::make_shared<Impl>(own, &own->context, nullptr, std::move(settings));
+  impl_->start_own_thread();
 }
 
-Producer::Producer(boost::asio::io_context& context, Settings settings) {
-  auto environment = std::make_unique<AsioEnvironment>(context);
-  Environment& environment_ref = *environment;
-  impl_ =
-      std::make_shared<Impl>(nullptr, std::move(environment), environment_ref, std::move(settings));
-}
+Producer::Producer(boost::asio::io_context& context, Settings settings)
+    : impl_(std::make_shared<Impl>(nullptr, &context, nullptr, std::move(settings))) {}
 
 Producer::Producer(Environment& environment, Settings settings)
-    : impl_(std::make_shared<Impl>(nullptr, nullptr, environment, std::move(settings))) {}
+    : impl_(std::make_shared<Impl>(nullptr, nullptr, &environment, std::move(settings))) {}
 
 Producer::~Producer() {
   if (impl_->is_in_child()) {
@@ -47,17 +40,13 @@ Producer::~Producer() {
     impl_->leak();
     return;
   }
-  try {
-    if (!impl_->has_ended()) {
-      if (!impl_->has_own_thread() || impl_->running_in_this_thread())
-        begin_shutdown(kLongest, [] {});
-      else
-        shutdown();
-    }
-    impl_->stop_thread();
-  } catch (const std::bad_alloc&) {
-    impl_->abandon();
+  if (!impl_->has_ended()) {
+    if (!impl_->has_own_thread() || impl_->running_in_this_thread())
+      begin_shutdown(kLongest, [] {});
+    else
+      shutdown();
   }
+  impl_->stop_thread();
 }
 
 void Producer::start() {
@@ -119,7 +108,7 @@ SharedSend Producer::make_send(Call&& call) { return std::make_shared<Send>(std:
 
 std::function<void()> Producer::make_canceller(const SharedSend& send) {
   return [impl = std::weak_ptr(impl_), weak = std::weak_ptr(send)] {
-    Impl::continue_send(impl, weak, &Sends::cancel);
+    Impl::cancel(impl, weak);
   };
 }
 

@@ -6,9 +6,8 @@
 //   const auto result = producer.send({.topic = "T", .body = "hello"});
 //
 // All member functions may be called from any thread. Every send has exactly one outcome, also
-// during a shutdown. There are two exceptions. If your io_context is destroyed first, the callbacks
-// of pending async sends are destroyed without being called. If the destructor runs out of memory,
-// they may not be called either [PR-53].
+// during a shutdown. There is one exception. If your io_context is destroyed first, the callbacks
+// of pending async sends are destroyed without being called.
 //
 // A producer does not work in a child process after fork(): every send ends at once with `forked`,
 // on the calling thread. The destructor returns at once, too, and leaves memory and sockets as they
@@ -80,9 +79,9 @@ class Producer {
   /// use_awaitable. A function is called on the producer's thread, so it must not block. It must
   /// not throw either: an exception ends the process.
   ///
-  /// A send without room ends with `too_much_in_flight`, and its function runs on your thread,
-  /// inside async_send() [PR-20]. With Settings::wait_for_room, async_send() first waits for room
-  /// [PR-62].
+  /// If the queue is full, the send ends with `too_much_in_flight`, and its function runs on your
+  /// thread, inside async_send() [PR-20]. With Settings::wait_for_room, async_send() first waits
+  /// [PR-62]. After any error, SendResult::messages has the message.
   ///
   /// Asio's cancellation ends the send with `cancelled`: `co_await (producer.async_send(…) ||
   /// timer.async_wait(…))`. It needs Boost 1.77.

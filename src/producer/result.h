@@ -6,11 +6,12 @@
 #include <string>
 #include <vector>
 
-#include "../core/declarations.h"
+#include "message.h"
 
 namespace sidestep::producer {
 
 using core::Millis;
+using core::ObservationKind;
 
 /// How safely the message is stored; the numbers are the broker's codes.
 enum class SendStatus : std::int32_t {
@@ -25,8 +26,7 @@ enum class SendErrorKind : std::uint8_t {
   shut_down,
   invalid_message,  ///< the message or an option is invalid: the text begins with `part`
   refused_by_hook,  ///< Settings::validate refused the message
-  /// the producer had no room for the send, and has not sent it: see Settings::wait_for_room
-  too_much_in_flight,
+  too_much_in_flight,  ///< the queue was full, and the message was not sent
   no_name_server,  ///< no name server is set, or none gave a usable answer
   no_route,        ///< the topic is unknown, or has no writable message queue
   bad_route,       ///< the name server's route data is invalid: see `part`
@@ -38,14 +38,13 @@ enum class SendErrorKind : std::uint8_t {
   timed_out,        ///< the send reached its timeout before its first attempt
   cancelled,        ///< the caller cancelled the send, or a shutdown reached its limit
   forked,           ///< this is a child process of the one that created the producer
-  out_of_memory,    ///< the producer ran out of memory, and gave up all sends
 };
 
 /// The name of a kind: `no_route`.
 const char* text(SendErrorKind kind);
 
-/// Says how an attempt ended: AttemptRecord::what.
-const char* text(core::ObservationKind what);
+/// Says how an attempt ended: AttemptRecord::observation.
+const char* text(ObservationKind observation);
 
 struct SendError {
   SendErrorKind kind = SendErrorKind::cancelled;
@@ -59,11 +58,10 @@ struct AttemptRecord {
   core::QueueName queue;
   Millis started = 0;
   std::optional<Millis> connected{};  ///< absent if there was no connection
-  /// when the request was handed to the socket; absent if it never was
-  std::optional<Millis> sent{};
+  std::optional<Millis> sent{};  ///< when the socket took the request; absent if it never did
   Millis ended = 0;
-  /// how it ended; if the send ended first, `silent`, or `cancelled` before its limit
-  core::ObservationKind what = core::ObservationKind::silent;
+  /// How the attempt ended. If the send ended first: `silent`, or `cancelled` before the limit.
+  ObservationKind observation = ObservationKind::silent;
   std::int32_t code = 0;  ///< the broker's response code
 };
 
@@ -71,8 +69,7 @@ struct AttemptRecord {
 /// Pauses between attempts have no member.
 struct TimeSpent {
   Millis total = 0;
-  /// waiting for the topic's route, before the first attempt or between two
-  Millis looking_up = 0;
+  Millis route_query = 0;  ///< waiting for the topic's route, before or between attempts
   Millis connecting = 0;
   Millis in_flight = 0;  ///< from handing the request to the socket until the attempt ended
 };
@@ -81,9 +78,11 @@ struct TimeSpent {
 /// handed to the socket.
 struct SendResult {
   std::optional<SendError> error{};
-  /// with an error: an attempt reached a broker and got no valid answer, so the message may be
-  /// stored [PR-31]
+  /// After an error: an attempt reached a broker and got no valid answer [PR-31].
   bool may_be_stored = false;
+  /// After an error: the message of the call, or those of its batch, for another send [PR-68].
+  std::vector<Message> messages{};
+
   SendStatus status = SendStatus::ok;
   std::string message_id{};         ///< the unique id that the producer generated
   std::string offset_message_id{};  ///< the id that the broker generated; empty for a oneway send
@@ -91,8 +90,10 @@ struct SendResult {
   std::int64_t queue_offset = 0;
   std::string transaction_id{};
   std::string region{};
-  /// with timed delivery: a broker from 5.3 on takes the message back if it gets this handle
+  
+  /// With timed delivery, a broker from 5.3 on takes the message back if it gets this handle.
   std::string recall_handle{};
+
   std::vector<AttemptRecord> attempts{};
   TimeSpent time{};
   bool ok() const { return !error; }

@@ -14,7 +14,12 @@ constexpr std::size_t kMaxNameLength = 255;
 constexpr std::int64_t kMaxBodySize = 16777216;  ///< the size of the largest frame
 /// a broker adds bytes to each message, and refuses a batch that then exceeds 4 MiB
 constexpr std::int64_t kMaxBatchSize = 1048576;
-constexpr Millis kLongestLinger = 500;  ///< messages that linger take room from the others [PR-61]
+constexpr Millis kLongestLinger = 500;
+constexpr Millis kAsyncTimeout = 30000, kLongestAsyncCap = 1000;
+/// Busy brokers refuse a part of a burst again and again, so an async send needs many attempts.
+constexpr std::int32_t kAsyncRetries = 30, kJavaAsyncRetries = 2;
+
+bool is_strict(const Settings& settings) { return settings.rule == std::string_view("strict"); }
 
 void check_range(const char* name, std::int64_t value, std::int64_t min, std::int64_t max) {
   if (value < min || value > max)
@@ -75,8 +80,27 @@ void check_rule(const Settings& settings) {
 
 }  // namespace
 
+Millis timeout_of(const Settings& settings, bool blocks) {
+  if (blocks) return settings.timeout;
+  return settings.async_timeout.value_or(is_strict(settings) ? kAsyncTimeout : settings.timeout);
+}
+
+std::int32_t retries_of(const Settings& settings, core::Mode mode) {
+  if (mode != core::Mode::async) return settings.retries;
+  return settings.async_retries.value_or(is_strict(settings) ? kAsyncRetries : kJavaAsyncRetries);
+}
+
+/// [PR-1] The cap is a share of the whole timeout, even if a part of it has passed. Otherwise a
+/// second copy would start too early.
+Millis cap_of(const Settings& settings, core::Mode mode, Millis timeout) {
+  if (!is_strict(settings)) return settings.attempt_cap;
+  const bool has_default = mode == core::Mode::async && settings.attempt_cap <= 0;
+  const Millis cap = has_default ? std::min(timeout / 3, kLongestAsyncCap) : settings.attempt_cap;
+  return core::strict_cap(mode, settings.retries, cap, timeout);
+}
+
 core::Settings rule_settings(const Settings& settings) {
-  return {.latency_switch = settings.rule == "strict" || settings.latency_switch,
+  return {.latency_switch = is_strict(settings) || settings.latency_switch,
           .detector = settings.detector,
           .latency_table = settings.latency_table,
           .tolerance = settings.tolerance.value_or(core::kDefaultTolerance)};
@@ -103,7 +127,8 @@ std::vector<Address> check(const Settings& settings) {
   check_name("instance", settings.instance);
   check_range("timeout", settings.timeout, core::kLeastTime, kLongest);
   check_range("retries", settings.retries, 0, core::kMaxRetries);
-  check_range("async_retries", settings.async_retries, 0, core::kMaxRetries);
+  check_range("async_timeout", timeout_of(settings, false), core::kLeastTime, kLongest);
+  check_range("async_retries", retries_of(settings, core::Mode::async), 0, core::kMaxRetries);
   check_range("attempt_cap", settings.attempt_cap, -1, kLongest);
   check_range("max_message_size", settings.max_message_size, 1, kMaxBodySize);
   check_range("compress_above", settings.compress_above, 0, kLongest);

@@ -26,7 +26,7 @@ using core::Millis;
 /// <sidestep/core/event.h> to use it.
 using Watch = std::function<void(const core::Event&, const core::Outcome&)>;
 
-/// the largest value for any time span, in ms
+/// The largest value for any time span, in ms.
 inline constexpr std::int64_t kLongest = std::int64_t{1} << 40;
 
 /// A setting is invalid.
@@ -44,12 +44,19 @@ struct Settings {
 
   std::string name_space{};  ///< of the topics and the group; empty: none
 
-  Millis timeout = 3000;     ///< for a whole send, from the call on; at least 10
-  std::int32_t retries = 2;  ///< for a sync send; attempts that reach no broker do not count
-  std::int32_t async_retries = 2;
-  /// also retry if the broker stored the message, but not as safely as wanted
+  /// For a whole blocking send, from the call on; at least 10.
+  Millis timeout = 3000;
+  /// The same for an async send, with its wait in the queue. Absent: 30000, or `timeout` with a
+  /// Java release [PR-70].
+  std::optional<Millis> async_timeout{};
+  /// Further attempts of a blocking send. Attempts that reach no broker do not count.
+  std::int32_t retries = 2;
+  /// The same for an async send. Absent: 30, or 2 with a Java release.
+  std::optional<std::int32_t> async_retries{};
+  /// Also retry if the broker has stored the message, but not as safely as wanted.
   bool retry_not_ok = false;
-  /// wait after which a much faster broker gets the message, too; -1: the timeout / the attempts
+  /// After this wait, a much faster broker gets the message, too. With -1, a blocking send divides
+  /// its timeout by its attempts. An async send waits for a third of its timeout, at most 1000.
   Millis attempt_cap = -1;
 
   /// "strict", or a release of the Java client, such as "4.9.8". A release also decides about
@@ -58,9 +65,10 @@ struct Settings {
   /// `strict`: a broker is isolated if it costs more than twice the best broker plus this time;
   /// absent: 25 [ST-8].
   std::optional<Millis> tolerance{};
-  /// Java releases: sendLatencyFaultEnable. `strict` always isolates brokers
+  /// Java releases: sendLatencyFaultEnable. `strict` always isolates brokers.
   bool latency_switch = false;
-  bool detector = false;  ///< Java releases from 5.1.4 on: startDetectorEnable
+  /// Java releases from 5.1.4 on: startDetectorEnable.
+  bool detector = false;
   /// Java releases: latencyMax and notAvailableDuration, which map latencies to isolation times;
   /// absent: those of the release.
   std::optional<core::LatencyTable> latency_table{};
@@ -70,28 +78,26 @@ struct Settings {
   int compression_level = 5;
   std::int32_t default_queue_nums = 4;  ///< number of message queues if a broker creates the topic
 
-  /// limit for async sends that have not ended; slow brokers lower it [PR-61]
+  /// The queue is full if so many async sends have not ended [PR-61].
   std::size_t max_in_flight = 65536;
-  /// limit for the total size of their bodies, tags, keys and properties
+  /// The queue is also full if their bodies, tags, keys and properties take so much memory.
   std::size_t max_bytes_in_flight = 268435456;
-  /// async sends to one topic that are sent before an answer comes; the others wait [PR-55]
+  /// So many async sends to one topic are sent before an answer comes. The others wait [PR-55].
   std::size_t window = 1024;
-  /// An async send without room blocks its caller, for at most two thirds of its timeout. It never
-  /// blocks the producer's thread [PR-62].
+  /// If the queue is full, an async send blocks its caller, for at most two thirds of its timeout.
+  /// It never blocks the producer's thread [PR-62].
   bool wait_for_room = false;
 
-  /// from 0 to 500: async messages wait so long for others, and go as one batch; 0: no batches
-  /// [PR-63]
+  /// Async messages wait so long for others, and go as one batch [PR-63]. 0: no batches; at most 500.
   Millis linger = 0;
-  /// from 1 to 1048576: the largest such batch; a full batch does not wait
+  /// The largest such batch, from 1 to 1048576. A full batch does not wait.
   std::size_t batch_size = 65536;
 
-  Millis poll = 30000;       ///< time between two route queries of a topic's route
+  Millis poll = 30000;       ///< time between two route queries for a topic
   Millis heartbeat = 30000;  ///< time between two heartbeats to the brokers
   Millis detect = 1000;      ///< Java releases: time between two rounds of the detector
   Millis connect_timeout = 3000;
-  /// for one route query; the name servers that are asked in turn share this time
-  Millis name_server_timeout = 3000;
+  Millis name_server_timeout = 3000;  ///< for one route query, over all name servers
 
   std::optional<Credentials> credentials{};  ///< for servers with access control
   std::optional<Tls> tls{};                  ///< absent: connections are not encrypted
@@ -104,8 +110,8 @@ struct Settings {
   std::optional<protocol::ClientOrigin> origin{};
 
   /// Your own check of each message before a send. Return what is wrong, or nullopt. An exception
-  /// also refuses the message. The check runs on the caller's thread, or on a helper thread if the
-  /// caller's thread also runs the producer. Several threads may call the check at the same time.
+  /// also refuses the message. The check runs inside the call of the send, so several threads may call
+  /// it at the same time.
   std::function<std::optional<std::string>(const Message&)> validate{};
   /// Gets a line for each connection, route query and isolation. Called on the producer's thread,
   /// so it must be quick.
@@ -121,6 +127,11 @@ std::vector<Address> check_name_servers(const std::string& list);
 
 /// Adds `FROM=TO` to Settings::broker_addresses. Returns false if the text has another form.
 bool map_broker_address(Settings& settings, const std::string& mapping);
+
+/// What the settings mean for one send [PR-70]. `blocks`: its caller waits for the result.
+Millis timeout_of(const Settings& settings, bool blocks);
+std::int32_t retries_of(const Settings& settings, core::Mode mode);
+Millis cap_of(const Settings& settings, core::Mode mode, Millis timeout);
 
 /// The part of the settings that the rule needs.
 core::Settings rule_settings(const Settings& settings);

@@ -23,6 +23,8 @@ Result<std::string> write_batch(const std::vector<BatchMessage>& messages);
 
 /// The bytes that a message takes in a batch, apart from its body and its properties.
 inline constexpr std::size_t kBatchOverhead = 22;
+/// Where a message's body begins, in bytes from the start of that message in a batch.
+inline constexpr std::size_t kBatchBodyOffset = 20;
 /// Appends one message to a batch, without checks: the properties must have at most 32767 bytes,
 /// and the message less than 2 GiB.
 void append_to_batch(std::string& batch, std::int32_t flag, std::string_view body,

@@ -62,9 +62,9 @@ TEST(Backlog, AnOverloadCostsOnlyTheMessagesThatAreTooMany) {
   EXPECT_EQ(fixture.stored(), fixture.successes());
   for (const SendResult& result : fixture.results) {
     if (result.ok()) continue;
-    ASSERT_EQ(result.error->kind, SendErrorKind::too_much_in_flight);
+    ASSERT_EQ(result.error->kind, SendErrorKind::timed_out);
     ASSERT_FALSE(result.may_be_stored);
-    ASSERT_EQ(result.time.total, 0);
+    ASSERT_EQ(result.time.total, 200);
   }
 }
 
@@ -78,7 +78,7 @@ TEST(Backlog, ASendWaitsForTwoThirdsOfItsTimeoutAtMost) {
   EXPECT_EQ(fixture.stored(), fixture.successes());
   for (const SendResult& result : fixture.results) {
     if (result.ok()) continue;
-    ASSERT_EQ(result.error->kind, SendErrorKind::too_much_in_flight);
+    ASSERT_EQ(result.error->kind, SendErrorKind::timed_out);
     ASSERT_FALSE(result.may_be_stored);
     ASSERT_EQ(result.time.total, 60);
   }

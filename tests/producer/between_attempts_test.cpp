@@ -41,7 +41,7 @@ TEST(BetweenAttempts, TheTimesOfASendAddUp) {
   EXPECT_EQ(result.attempts[0].ended, 10);
   EXPECT_EQ(result.attempts[1].started, 10 + 10 + core::kFirstPause)
       << "an attempt, a route query and a pause";
-  EXPECT_EQ(result.time.looking_up, 10);
+  EXPECT_EQ(result.time.route_query, 10);
   EXPECT_EQ(result.time.in_flight, 20);
   EXPECT_EQ(result.time.total, 30 + core::kFirstPause);
 }
@@ -62,9 +62,9 @@ TEST(BetweenAttempts, AShutdownEndsASendThatPausesOrWaitsForARoute) {
     ASSERT_EQ(results.size(), 1U);
     EXPECT_EQ(results[0].error->kind, SendErrorKind::cancelled);
     EXPECT_EQ(results[0].time.total, 50);
-    EXPECT_EQ(results[0].time.looking_up, pauses ? 0 : 50);
+    EXPECT_EQ(results[0].time.route_query, pauses ? 0 : 50);
     ASSERT_EQ(results[0].attempts.size(), 1U);
-    EXPECT_EQ(results[0].attempts[0].what, ObservationKind::broker_error);
+    EXPECT_EQ(results[0].attempts[0].observation, ObservationKind::broker_error);
     fixture.sim.environment.run_for(10000);
     EXPECT_EQ(results.size(), 1U);
     EXPECT_EQ(fixture.sim.producer->pending(), 0U);
@@ -87,7 +87,7 @@ TEST(BetweenAttempts, AnOpenAttemptEndsASendThatPausesOrWaitsForARoute) {
     const SendResult result = sim.send();
     ASSERT_TRUE(result.ok()) << result.error->text;
     EXPECT_EQ(result.time.total, 1050);
-    EXPECT_EQ(result.time.looking_up, pauses ? 0 : 50);
+    EXPECT_EQ(result.time.route_query, pauses ? 0 : 50);
     EXPECT_EQ(brokers_tried(result), "a b");
     EXPECT_EQ(result.offset_message_id, "a-1");
   }
@@ -156,7 +156,7 @@ TEST(BetweenAttempts, ASlowNameServerLeavesTimeForFurtherAttempts) {
   fixture.sim.name_server.react([](const protocol::Command&) { return Reaction{.delay = 1550}; });
   const SendResult result = fixture.sim.send();
   ASSERT_TRUE(result.ok());
-  EXPECT_EQ(result.time.looking_up, 1500) << "half of the timeout";
+  EXPECT_EQ(result.time.route_query, 1500) << "half of the timeout";
   EXPECT_EQ(result.time.total, 1500 + core::kFirstPause);
 }
 

@@ -55,21 +55,17 @@ TEST(Cancellation, EndsASendThatWaitsForItsSelector) {
 }
 
 // [PR-43]
-TEST(Cancellation, NoFunctionOfTheUserBeginsAfterItsSendHasEnded) {
+TEST(Cancellation, NoSelectorBeginsAfterItsSendHasEnded) {
   int calls = 0;
-  SimCluster checking, selecting;
-  checking.start(
-      {.validate = [&calls](const producer::Message&) { return ++calls, std::nullopt; }});
-  selecting.start();
+  SimCluster sim;
+  sim.start();
+  sim.name_server.react([](const protocol::Command&) { return test_cluster::Reaction{.delay = 500}; });
   const producer::Selector selector = [&calls](std::span<const core::QueueName>) {
     return ++calls, std::size_t{0};
   };
-  for (SimCluster* sim : {&checking, &selecting}) {
-    sim->environment.delay_helpers(5000);
-    EXPECT_EQ(sim->send({.topic = "T", .body = "x"}, {.selector = selector}).error.value().kind,
-              SendErrorKind::timed_out);
-    sim->environment.run_for(5000);
-  }
+  const auto result = sim.send({.topic = "T", .body = "x"}, {.timeout = 100, .selector = selector});
+  EXPECT_EQ(result.error.value().kind, SendErrorKind::timed_out);
+  sim.environment.run_for(5000);
   EXPECT_EQ(calls, 0);
 }
 

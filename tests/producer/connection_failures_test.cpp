@@ -66,7 +66,7 @@ TEST(ConnectionFailures, Report_10289_DoesNotBlameABrokerThatClosesAnIdleConnect
     const SendResult result = fixture.send();
     EXPECT_TRUE(result.ok());
     for (const auto& attempt : result.attempts)
-      lost += attempt.what == ObservationKind::closed_reused ? 1 : 0;
+      lost += attempt.observation == ObservationKind::closed_reused ? 1 : 0;
   }
   EXPECT_EQ(lost, 1);
   EXPECT_TRUE(fixture.shadow.avoided().empty());

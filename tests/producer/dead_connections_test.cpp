@@ -35,7 +35,7 @@ TEST(DeadConnection, ToTheOnlyBrokerCostsOneAttempt) {
   const producer::SendResult result = fixture.send();
   ASSERT_TRUE(result.ok());
   ASSERT_EQ(result.attempts.size(), 2U);
-  EXPECT_EQ(result.attempts[0].what, ObservationKind::closed_reused);
+  EXPECT_EQ(result.attempts[0].observation, ObservationKind::closed_reused);
   EXPECT_EQ(result.time.total, 1200) << "the limit of the attempt, and two steps of the check";
   EXPECT_EQ(fixture.connects_to(fixture.broker(0).address()), 3)
       << "the dead connection, that of the check, and a new one";
@@ -239,6 +239,52 @@ TEST(GoAway, EachRequestHasAVersionThatBrokersSendItTo) {
   sim.producer->async_shutdown([] {});
   sim.environment.run_for(1000);
   EXPECT_EQ(seen, (std::set<std::pair<std::int32_t, bool>>{{34, true}, {35, true}, {310, true}}));
+}
+
+// [PR-7]
+TEST(DeadConnection, SeveralAtOnceCostNoSend) {
+  WatchedCluster fixture({}, 1, 3);
+  fixture.sim.warm_up();
+  fixture.sim.environment.run_for(1500);
+  fixture.faults = [dead = std::set<Address>()](IoStep step, std::size_t, const Address& to) mutable {
+    const bool is_first_write = step == IoStep::write && dead.insert(to).second;
+    return is_first_write ? IoFault{IoFault::Kind::silence} : IoFault{};
+  };
+  for (int i = 0; i < 3; ++i) EXPECT_TRUE(fixture.send().ok());
+}
+
+// [PR-9]
+TEST(DeadConnection, AnAnswerWithAWrongIdIsNoSignOfLife) {
+  WatchedCluster fixture({}, 1, 1);
+  fixture.sim.warm_up();
+  fixture.sim.environment.run_for(1500);
+  // The check sends its first heartbeat over the old connection, before it opens a second one.
+  fixture.broker(0).react([&fixture](const protocol::Command&) {
+    if (fixture.connects_to(fixture.broker(0).address()) > 1) return Reaction{};
+    return Reaction{.damage = [](std::string& frame) {
+      frame[frame.find("\"opaque\":") + 9] = '9';
+    }};
+  });
+  EXPECT_TRUE(fixture.send().ok());
+}
+
+// [PR-19]
+TEST(DeadConnection, ASendFollowsABrokerThatMoves) {
+  for (const bool is_connected : {true, false}) {
+    WatchedCluster fixture({}, 1, 1);
+    test_cluster::Broker moved(fixture.sim.environment, "a", {"new-host", 10911});
+    fixture.faults = [is_connected](IoStep step, std::size_t, const Address& to) {
+      const bool hangs = to.host == "host-a" && step == (is_connected ? IoStep::write : IoStep::connect);
+      return hangs ? IoFault{IoFault::Kind::silence} : IoFault{};
+    };
+    const auto move = fixture.sim.environment.after(500, [&] {
+      fixture.sim.name_server.set_route("T", test_cluster::make_route({{"a", moved.address()}}, 1));
+    });
+    const producer::SendResult result =
+        fixture.sim.send({.topic = "T", .body = "x"}, {.queue = {{"a", 0}}});
+    EXPECT_EQ(result.time.total, 1000) << "the limit of the attempt brings a fresh route";
+    EXPECT_EQ(moved.count(), 1U);
+  }
 }
 
 }  // namespace

@@ -12,9 +12,9 @@ class DirectClient {
                std::vector<producer::Address> name_servers)
       : environment_(&environment),
         timeout_(settings.timeout),
-        gate_(settings),
-        instance_(environment, gate_, settings, {{10, 0, 0, 1}, 7, 42}) {
-    gate_.open();
+        queue_(settings, [] {}),
+        instance_(environment, queue_, settings, {{10, 0, 0, 1}, 7, 42}) {
+    queue_.open();
     set_name_servers(std::move(name_servers));
   }
 
@@ -23,8 +23,8 @@ class DirectClient {
     send->done = std::move(done);
     send->began = environment_->now();
     send->timeout = send->options.timeout.value_or(timeout_);
-    gate_.admit(send);
-    for (const producer::SharedSend& taken : gate_.take(producer::Gate::kAll).sends)
+    queue_.push(send);
+    for (const producer::SharedSend& taken : queue_.take(producer::SendQueue::kAll))
       instance_.sends().start(*taken);
     return send;
   }
@@ -38,12 +38,12 @@ class DirectClient {
     instance_.shut_down([] {});
   }
   /// The sends, requests and probes that have not ended.
-  std::size_t pending() const { return gate_.pending() + instance_.open_requests(); }
+  std::size_t pending() const { return queue_.pending() + instance_.open_requests(); }
 
  private:
   producer::Environment* environment_;
   producer::Millis timeout_;
-  producer::Gate gate_;
+  producer::SendQueue queue_;
   producer::ClientInstance instance_;
 };
 

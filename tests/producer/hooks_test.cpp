@@ -1,13 +1,9 @@
-// The user's own code may block: it delays only its own message.
+// Where the user's checks and selectors run. On the caller's thread they may block.
 #include <gtest/gtest.h>
 
-#include <boost/asio/bind_cancellation_slot.hpp>
-#include <boost/asio/io_context.hpp>
-#include <boost/asio/use_future.hpp>
 #include <future>
 #include <thread>
 
-#include "producer/io/asio_environment.h"
 #include "producer/producer.h"
 #include "test_cluster/cluster.h"
 
@@ -57,15 +53,15 @@ struct SlowHookFixture {
 constexpr producer::Millis kLongTimeout = 60000;
 
 // [PR-43]
-TEST(Hooks, ASlowSelectorDelaysOnlyItsOwnMessage) {
+TEST(Hooks, ASlowSelectorOfABlockingSendDelaysOnlyItsOwnMessage) {
   SlowHookFixture fixture;
   const producer::Selector selector = [&fixture](std::span<const core::QueueName>) {
     fixture.slow.block();
     return std::size_t{0};
   };
-  fixture.expect_no_delay(fixture.producer->async_send(
-      {.topic = "T", .body = "first"}, {.timeout = kLongTimeout, .selector = selector},
-      boost::asio::use_future));
+  fixture.expect_no_delay(std::async(std::launch::async, [&] {
+    return fixture.producer->send({.topic = "T", .body = "first"}, {.timeout = kLongTimeout, .selector = selector});
+  }));
 }
 
 // [PR-43]
@@ -77,136 +73,37 @@ TEST(Hooks, ASlowCheckDelaysOnlyItsOwnMessage) {
   }));
 }
 
-// [PR-43]
-TEST(Hooks, ASlowCheckOfAMessageSentByACallbackDelaysOnlyThatMessage) {
-  SlowHookFixture fixture;
-  const producer::Message first{.topic = "T", .body = "first", .tags = "checked slowly"};
-  std::promise<SendResult> outcome;
-  std::promise<void> begun;
-  fixture.producer->async_send({.topic = "T", .body = "x"}, {}, [&](const SendResult&) {
-    fixture.producer->async_send(first, {.timeout = kLongTimeout}, [&outcome](SendResult result) {
-      outcome.set_value(std::move(result));
-    });
-    begun.set_value();
-  });
-  begun.get_future().wait();
-  fixture.expect_no_delay(outcome.get_future());
-}
-
-/// User code that hangs until the end of the test.
-struct HangingHookFixture {
-  std::promise<void> end;
-  std::shared_future<void> over = end.get_future().share();
-  test_cluster::Cluster servers{1};
-  std::unique_ptr<producer::Producer> producer;
-
-  HangingHookFixture() {
-    servers.with([](test_cluster::Cluster& cluster) { cluster.publish("T", 1); });
-    producer::Settings settings{.name_servers = servers.name_servers()};
-    settings.validate = [over = over](const producer::Message& message) {
-      if (message.tags == "hangs") over.wait();
-      return std::nullopt;
-    };
-    producer = std::make_unique<producer::Producer>(settings);
-    producer->start();
-  }
-  /// Sends from a callback, so that the check hangs on a helper thread.
-  std::future<SendResult> send(producer::Millis timeout, boost::asio::cancellation_slot slot = {}) {
-    const auto begin = [&] {
-      return producer->async_send(
-          {.topic = "T", .body = "x", .tags = "hangs"}, {.timeout = timeout},
-          boost::asio::bind_cancellation_slot(slot, boost::asio::use_future));
-    };
-    return producer->async_flush(boost::asio::use_future(begin)).get();
-  }
-  ~HangingHookFixture() {
-    end.set_value();
-    producer.reset();
-  }
-};
-
-// [PR-43]
-TEST(Hooks, ASendEndsAtItsTimeoutEvenIfItsCheckHangs) {
-  HangingHookFixture fixture;
-  const SendResult result = fixture.send(50).get();
-  ASSERT_FALSE(result.ok());
-  EXPECT_EQ(result.error->kind, producer::SendErrorKind::timed_out);
-  EXPECT_GE(result.time.total, 50);
-  EXPECT_FALSE(result.may_be_stored);
-  EXPECT_TRUE(fixture.producer->send({.topic = "T", .body = "x"}).ok());
-  fixture.servers.with(
-      [](test_cluster::Cluster& cluster) { EXPECT_EQ(cluster.broker(0).count(), 1U); });
-}
-
-// [PR-43]
-TEST(Hooks, AnAsyncSendEndsAtItsTimeoutEvenIfItsCheckHangs) {
-  HangingHookFixture fixture;
-  std::promise<SendResult> outcome;
-  std::thread caller([&] {
-    fixture.producer->async_send(
-        {.topic = "T", .body = "x", .tags = "hangs"}, {.timeout = 50},
-        [&outcome](SendResult result) { outcome.set_value(std::move(result)); });
-  });
-  EXPECT_EQ(outcome.get_future().get().error->kind, producer::SendErrorKind::timed_out);
-  fixture.end.set_value();
-  caller.join();
-  fixture.end = {};
-}
-
 // [PR-23] [PR-43]
-TEST(Hooks, AShutdownDoesNotWaitForAHangingCheck) {
-  HangingHookFixture fixture;
-  auto first = fixture.send(kLongTimeout);
-  fixture.producer->shutdown(50);
-  const auto kind = first.get().error->kind;
-  EXPECT_TRUE(kind == producer::SendErrorKind::cancelled ||
-              kind == producer::SendErrorKind::shut_down);
-}
-
-TEST(Hooks, TheEnvironmentLeavesAHangingFunctionBehind) {
-  std::promise<void> begun, end, ended;
-  boost::asio::io_context context;
-  auto environment = std::make_unique<producer::AsioEnvironment>(context, 1);
-  bool was_called = false;
-  environment->run_blocking([&]() -> std::function<void()> {
-    begun.set_value();
-    end.get_future().wait();
-    return [&was_called, on_destroy = std::shared_ptr<void>(nullptr, [&ended](void*) {
-                           ended.set_value();
-                         })] { was_called = true; };
-  });
-  begun.get_future().wait();
-  environment.reset();
-  end.set_value();
-  ended.get_future().wait();
-  context.run();
-  EXPECT_FALSE(was_called);
-}
-
-// [PR-23]
-TEST(Hooks, AShutdownWaitsForASendThatIsBeingChecked) {
+TEST(Hooks, AShutdownDoesNotWaitForACheck) {
   SlowHookFixture fixture;
   const producer::Message checked{.topic = "T", .body = "first", .tags = "checked slowly"};
-  auto first = std::async(std::launch::async, [&] {
-    return fixture.producer->send(checked, {.timeout = kLongTimeout});
-  });
+  auto first = std::async(std::launch::async, [&] { return fixture.producer->send(checked); });
   while (!fixture.slow.has_begun) std::this_thread::yield();
-  fixture.producer->async_shutdown([] {});
-  EXPECT_EQ(fixture.producer->send({.topic = "T", .body = "late"}).error.value().kind,
-            producer::SendErrorKind::shut_down);
+  fixture.producer->shutdown();
   fixture.slow.second_was_sent.set_value();
-  EXPECT_TRUE(first.get().ok());
+  EXPECT_EQ(first.get().error.value().kind, producer::SendErrorKind::shut_down);
+  EXPECT_TRUE(fixture.slow.in_time);
 }
 
-// [PR-48]
-TEST(Hooks, ASendCanBeCancelledWhileItsCheckHangs) {
-  boost::asio::cancellation_signal signal;
-  HangingHookFixture fixture;
-  auto outcome = fixture.send(10000, signal.slot());
-  fixture.producer->async_send({.topic = "T", .body = "x"}, {}, [&signal](const SendResult&) {
-    signal.emit(boost::asio::cancellation_type::terminal);
-  });
-  EXPECT_EQ(outcome.get().error.value().kind, producer::SendErrorKind::cancelled);
+// [PR-43]
+TEST(Hooks, AnAsyncSendIsCheckedInsideTheCallAndSelectsOnTheProducersThread) {
+  std::thread::id checks, selects, calls_back;
+  SlowHookFixture fixture;
+  producer::Producer producer({.name_servers = fixture.servers.name_servers(),
+                               .validate = [&](const producer::Message&) {
+                                 checks = std::this_thread::get_id();
+                                 return std::nullopt;
+                               }});
+  producer.start();
+  const producer::Selector selector = [&](std::span<const core::QueueName>) {
+    selects = std::this_thread::get_id();
+    return std::size_t{0};
+  };
+  producer.async_send({.topic = "T", .body = "x"}, {.selector = selector},
+                      [&](const SendResult&) { calls_back = std::this_thread::get_id(); });
+  EXPECT_EQ(checks, std::this_thread::get_id());
+  producer.shutdown();
+  EXPECT_EQ(selects, calls_back);
 }
 
 // [PR-43]

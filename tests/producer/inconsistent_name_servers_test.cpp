@@ -174,7 +174,7 @@ TEST(NameServers, ANewTopicWaitsOnlyOnceForASilentServer) {
   fixture.second.freeze(true);
   const SendResult result = fixture.sim.send({.topic = "new", .body = "x"});
   ASSERT_TRUE(result.ok());
-  EXPECT_EQ(result.time.looking_up, 300)
+  EXPECT_EQ(result.time.route_query, 300)
       << "a tenth of 3000 ms for the topic, no wait for the template";
 }
 
@@ -335,6 +335,20 @@ TEST(NameServers, AnUnknownTopicIsLookedUpFourTimesASecond) {
   fixture.sim.environment.run_for(60000);
   EXPECT_EQ(unknown, 1000);
   EXPECT_LE(fixture.second.requests(), 2U * 10) << "the topic and the template";
+}
+
+// [PR-66]
+TEST(NameServers, SendsToAnUnknownTopicFailAtOnce) {
+  SimCluster sim;
+  sim.start();
+  const Millis start = sim.environment.now();
+  for (int i = 0; i < 100; ++i)
+    ASSERT_EQ(sim.send({.topic = "U", .body = "x"}).error.value().kind, SendErrorKind::no_route);
+  EXPECT_EQ(sim.environment.now(), start);
+  EXPECT_EQ(sim.name_server.requests(), 2U) << "the topic and the template";
+  sim.publish("U", 1);
+  sim.environment.run_for(250);
+  EXPECT_TRUE(sim.send({.topic = "U", .body = "x"}).ok());
 }
 
 // [PR-16]

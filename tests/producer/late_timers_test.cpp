@@ -34,7 +34,7 @@ TEST(Deadline, ALateTimerStillAcceptsAnAnswerThatHasArrived) {
   const SendResult later = send_with_late_timer(1101);
   ASSERT_TRUE(later.ok());
   ASSERT_EQ(later.attempts.size(), 2U);
-  EXPECT_EQ(later.attempts[0].what, core::ObservationKind::silent);
+  EXPECT_EQ(later.attempts[0].observation, core::ObservationKind::silent);
   EXPECT_EQ(later.attempts[0].ended, 1100);
 }
 
@@ -51,7 +51,7 @@ TEST(Deadline, ARequestThatWasWrittenAtTheLimitMayBeStored) {
   sim.start({.timeout = 1000, .retries = 0, .async_retries = 0});
   const SendResult result = sim.send();
   sim.environment.run_for(1000);
-  ASSERT_EQ(result.attempts.at(0).what, core::ObservationKind::silent);
+  ASSERT_EQ(result.attempts.at(0).observation, core::ObservationKind::silent);
   EXPECT_EQ(sim.broker(0).count(), 1U);
   EXPECT_TRUE(result.may_be_stored);
 }

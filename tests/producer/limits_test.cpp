@@ -31,8 +31,8 @@ TEST(Deadline, CoversRouteQueryConnectingAndAllAttempts) {
   EXPECT_EQ(result.error->kind, SendErrorKind::no_answer);
   ASSERT_EQ(brokers_tried(result), "a b c");
   EXPECT_EQ(result.time.total, 3000);
-  EXPECT_EQ(result.time.looking_up, 700);
-  EXPECT_EQ(result.attempts[0].what, core::ObservationKind::silent)
+  EXPECT_EQ(result.time.route_query, 700);
+  EXPECT_EQ(result.attempts[0].observation, core::ObservationKind::silent)
       << "connecting took the attempt's whole time";
   EXPECT_EQ(result.attempts[1].connected, 2467 + 500)
       << "an unknown broker is tried after three times the remaining time [ST-23]";
@@ -200,6 +200,37 @@ TEST(InFlight, IsLimitedByBytes) {
       << "properties count, too";
 }
 
+// [PR-68]
+TEST(InFlight, AFailedSendGivesItsMessagesBack) {
+  SimCluster sim;
+  sim.start({.max_in_flight = 6, .linger = 5});
+  for (std::size_t i = 0; i < 2; ++i) sim.broker(i).freeze(true);
+  int results = 0;
+  const auto expect_back = [&results](std::string body, std::size_t count) {
+    return [&results, body, count](const SendResult& result) {
+      ++results;
+      ASSERT_EQ(result.messages.size(), count);
+      for (const producer::Message& back : result.messages)
+        EXPECT_EQ(back.topic + back.tags + back.body, "Tred" + body);
+    };
+  };
+  const auto send = [&](const std::string& body, Millis timeout) {
+    sim.producer->async_send({.topic = "T", .body = body, .tags = "red"}, {.timeout = timeout}, expect_back(body, 1));
+  };
+  send("in a batch", 3000);
+  send("ends before its batch", 100);
+  send("also in the batch", 3000);
+  send(std::string(5000, 'c'), 3000);  // is compressed
+  send("too late for a batch", 0);
+  const producer::Message own{.topic = "T", .body = "own batch", .tags = "red"};
+  sim.producer->async_send_batch({own, own}, {}, expect_back(own.body, 2));
+  send("refused", 3000);
+  sim.environment.run_for(3000);
+  EXPECT_EQ(results, 7);
+  for (std::size_t i = 0; i < 2; ++i) sim.broker(i).freeze(false);
+  EXPECT_TRUE(sim.send().messages.empty()) << "a stored message is not given back";
+}
+
 // ---- Isolation ----
 
 // [ST-9] [ST-10]
@@ -282,6 +313,7 @@ TEST(Settings, ErrorsNameTheInvalidSetting) {
   EXPECT_EQ(part([](producer::Settings& s) { s.group = std::string(256, 'g'); }), "group");
   EXPECT_EQ(part([](producer::Settings& s) { s.instance = "\xff"; }), "instance");
   EXPECT_EQ(part([](producer::Settings& s) { s.timeout = 9; }), "timeout");
+  EXPECT_EQ(part([](producer::Settings& s) { s.async_timeout = 9; }), "async_timeout");
   EXPECT_EQ(part([](producer::Settings& s) { s.retries = -1; }), "retries");
   EXPECT_EQ(part([](producer::Settings& s) { s.async_retries = 1001; }), "async_retries");
   EXPECT_EQ(part([](producer::Settings& s) { s.attempt_cap = -2; }), "attempt_cap");

@@ -214,6 +214,34 @@ TEST(Linger, TheErrorOfABatchIsThatOfEachMessage) {
   }
 }
 
+TEST(Linger, ABatchThatIsTooLargeIsSplitUntilOnlyOversizedMessagesFail) {
+  const std::pair<std::int32_t, std::string> refusals[] = {
+      {1, "java.lang.RuntimeException: message body size exceeded"}, {1, "no"}, {kMessageIllegal, ""}};
+  for (const auto& refusal : refusals) {
+    Lingering fixture({.async_timeout = 30000, .async_retries = 30, .linger = 5});
+    fixture.sim.broker(0).react([&refusal](const protocol::Command& request) {
+      if (request.body.size() <= 2000) return test_cluster::Reaction{};
+      const bool is_batch = protocol::read_send_request(request)->batch;
+      return test_cluster::Reaction{.kind = test_cluster::Reaction::Kind::refuse,
+                                    .code = is_batch ? refusal.first : kMessageIllegal,
+                                    .remark = refusal.second};
+    });
+    std::string expected;
+    for (int i = 0; i < 100; ++i) {
+      const bool is_oversized = i % 20 == 7;
+      const std::string body = std::to_string(i) + std::string(is_oversized ? 3000 : 0, 'x');
+      fixture.send(body.c_str(), {.selector = producer::by_key("k")});
+      if (!is_oversized) expected += (expected.empty() ? "" : " ") + body;
+    }
+    fixture.sim.environment.run_for(30000);
+    ASSERT_EQ(fixture.results.size(), 100U);
+    for (const auto& [body, result] : fixture.results) EXPECT_EQ(result.ok(), body.size() < 3000);
+    std::string stored = fixture.requests();
+    std::erase_if(stored, [](char c) { return c == '[' || c == ']'; });
+    EXPECT_EQ(stored, expected) << "each message once, and in order";
+  }
+}
+
 // [PR-48] [PR-23]
 TEST(Linger, ACancelledMessageLeavesTheOthersAlone) {
   boost::asio::cancellation_signal before, during;

@@ -7,7 +7,6 @@
 #include <cstdlib>
 #include <new>
 
-#include "producer/io/host_resolver.h"
 #include "test_cluster/cluster.h"
 #include "tests/producer/sim_cluster.h"
 
@@ -15,14 +14,13 @@ namespace {
 
 thread_local std::size_t allocated = 0;  ///< in bytes
 thread_local int fails_in = 0;  ///< 1: the next allocation of this thread fails; 0: none does
-std::atomic<bool> is_exhausted = false;  ///< all allocations of all threads fail
 
 }  // namespace
 
 [[gnu::noinline]] void* operator new(std::size_t bytes) {
   allocated += bytes;
   void* const memory =
-      is_exhausted || (fails_in > 0 && --fails_in == 0) ? nullptr : std::malloc(bytes);
+      fails_in > 0 && --fails_in == 0 ? nullptr : std::malloc(bytes);
   return memory != nullptr ? memory : throw std::bad_alloc();
 }
 [[gnu::noinline]] void operator delete(void* memory) noexcept { std::free(memory); }
@@ -158,67 +156,13 @@ TEST(Memory, ACallerWithoutMemoryLeavesNoSendPending) {
 }
 
 // [PR-53]
-TEST(Memory, ASendEndsWhicheverAllocationOfTheProducerFails) {
-  std::size_t lost = 0;
-  for (int failing = 1; failing <= 150; ++failing) {
-    RunningProducer running(failing);
+TEST(MemoryDeathTest, ALackOfMemoryOnTheProducersThreadEndsTheProcess) {
+  const auto send_without_memory = [] {
+    RunningProducer running(1);
     running.send();
-    ASSERT_TRUE(running.producer.flush(20000)) << "allocation " << failing;
-    EXPECT_EQ(running.outcomes, 1);
-    lost += running.producer.counters().failed[producer::SendErrorKind::out_of_memory];
-  }
-  EXPECT_GT(lost, 0U);
-}
-
-// [PR-53]
-TEST(Memory, TheDestructorReturnsWithoutMemory) {
-  std::optional<producer::Producer> producer(
-      std::in_place,
-      producer::Settings{
-          .name_servers = "127.0.0.1:1", .rule = "5.5.0", .detector = true, .detect = 10});
-  producer->start();
-  is_exhausted = true;
-  producer.reset();  // the detector's timer makes the producer's thread run out of memory, too
-  is_exhausted = false;
-}
-
-// [PR-53]
-TEST(Memory, ADestructorWithoutMemoryStillWaitsForASelector) {
-  test_cluster::Cluster servers{1};
-  servers.with([](test_cluster::Cluster& cluster) { cluster.publish("T", 1); });
-  boost::asio::io_context context;
-  std::optional<producer::Producer> producer(
-      std::in_place, context,
-      producer::Settings{.name_servers = servers.name_servers(), .timeout = 20000});
-  producer->start();
-  const auto steps = std::make_shared<std::atomic<int>>(0);
-  const auto slow = [steps](std::span<const core::QueueName>) {
-    ++*steps;
-    std::this_thread::sleep_for(std::chrono::milliseconds(300));
-    ++*steps;
-    return std::size_t{0};
+    running.producer.flush(20000);
   };
-  producer->async_send({.topic = "T", .body = "x"}, {.selector = slow}, [](const SendResult&) {});
-  while (*steps == 0) context.run_for(std::chrono::milliseconds(1));
-  fails_in = 1;
-  producer.reset();
-  EXPECT_EQ(std::exchange(fails_in, 0), 0) << "no allocation has failed";
-  EXPECT_EQ(*steps, 2) << "the selector could return after the end of the context";
-}
-
-// [PR-53]
-TEST(Memory, ARouteQueryOfAHostEndsIfItsThreadHasNoMemory) {
-  boost::asio::io_context context;
-  const auto guard = boost::asio::make_work_guard(context);
-  producer::HostResolver resolver(boost::asio::make_strand(context),
-                                  [](const std::string&) -> producer::ResolveResult {
-                                    fails_in = 1;
-                                    return producer::IoError::not_resolved;
-                                  });
-  resolver.resolve("a-name-whose-copy-needs-memory",
-                   [&context](const producer::ResolveResult&) { context.stop(); });
-  context.run_for(std::chrono::seconds(20));
-  EXPECT_TRUE(context.stopped());
+  EXPECT_DEATH(send_without_memory(), "bad_alloc");
 }
 
 }  // namespace

@@ -85,7 +85,7 @@ TEST(NameServers, ASilentServerLeavesTimeForTheNext) {
       });
     const SendResult result = fixture.sim.send();
     ASSERT_TRUE(result.ok());
-    EXPECT_EQ(result.time.looking_up, 300) << "a tenth of 3000 ms";
+    EXPECT_EQ(result.time.route_query, 300) << "a tenth of 3000 ms";
   }
 }
 
@@ -95,7 +95,7 @@ TEST(NameServers, ASilentServerCostsLittleOfAShortSend) {
   fixture.servers[0]->freeze(true);
   const SendResult result = fixture.sim.send();
   ASSERT_TRUE(result.ok());
-  EXPECT_EQ(result.time.looking_up, 20);
+  EXPECT_EQ(result.time.route_query, 20);
 }
 
 // [PR-12]
@@ -108,7 +108,7 @@ TEST(NameServers, ASilentServerCostsLittleOfTheTimeoutOfACall) {
     fixture.sim.environment.run_for(10);
     const SendResult result = fixture.sim.send({.topic = "T", .body = "x"}, {.timeout = 200});
     ASSERT_TRUE(result.ok());
-    EXPECT_EQ(result.time.looking_up, 20);
+    EXPECT_EQ(result.time.route_query, 20);
     fixture.servers[1]->react([](const protocol::Command&) { return Reaction{.delay = 100}; });
     fixture.sim.environment.run_for(5000);
     EXPECT_EQ(fixture.requests()[2], 0U) << "later route queries wait as long as before";
@@ -120,7 +120,7 @@ TEST(NameServers, LaterSendsDoNotProlongTheWaitForASilentServer) {
   fixture.servers[0]->freeze(true);
   fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {}, [](const SendResult&) {});
   fixture.sim.environment.run_for(290);
-  EXPECT_EQ(fixture.sim.send({.topic = "T", .body = "x"}, {.timeout = 2900}).time.looking_up, 10);
+  EXPECT_EQ(fixture.sim.send({.topic = "T", .body = "x"}, {.timeout = 2900}).time.route_query, 10);
 }
 
 TEST(NameServers, AShortSendThatHasItsRouteShortensNoTimeout) {
@@ -180,7 +180,7 @@ TEST(NameServers, ASlowServerStillHasTimeToAnswerIfTheOthersAreSilent) {
   for (const std::size_t i : {1U, 2U}) fixture.servers[i]->freeze(true);
   const SendResult result = fixture.sim.send();
   ASSERT_TRUE(result.ok());
-  EXPECT_EQ(result.time.looking_up, 3 * 300 + 500);
+  EXPECT_EQ(result.time.route_query, 3 * 300 + 500);
 }
 
 // [PR-13]
@@ -314,7 +314,7 @@ TEST(NameServers, ALateTimerStillAcceptsAnAnswerThatHasArrived) {
   sim.start({.name_server_timeout = 1500});
   const SendResult result = sim.send();
   ASSERT_TRUE(result.ok());
-  EXPECT_EQ(result.time.looking_up, 1600);
+  EXPECT_EQ(result.time.route_query, 1600);
 }
 
 TEST(NameServers, AShutdownEndsARouteQueryWithoutAskingFurtherServers) {

@@ -16,7 +16,6 @@ using producer::SendResult;
 /// Two brokers that store `rate` messages a second each, and never answer "busy".
 struct Flood {
   std::size_t refused = 0, stored = 0, failed = 0;  ///< `failed`: admitted, but not stored
-  std::string topic = "T";
   SimCluster sim;
 
   explicit Flood(double rate, producer::Settings settings = {}) {
@@ -24,12 +23,13 @@ struct Flood {
       broker->limit(rate, 1000000);
       broker->discard_messages(true);
     }
+    sim.has_async_defaults = true;
     sim.start(std::move(settings));
   }
   void send(std::size_t count, const producer::SendOptions& options = {}, std::size_t size = 1) {
     for (std::size_t i = 0; i < count; ++i) {
       const auto is_in_call = std::make_shared<bool>(true);
-      sim.producer->async_send({.topic = topic, .body = std::string(size, 'x')}, options,
+      sim.producer->async_send({.topic = "T", .body = std::string(size, 'x')}, options,
                                [this, is_in_call](const SendResult& result) {
                                  ++(result.ok() ? stored : *is_in_call ? refused : failed);
                                });
@@ -38,92 +38,72 @@ struct Flood {
   }
 };
 
-TEST(Overload, EachAdmittedSendOfAFloodIsStored) {
-  for (const int rate : {1100, 8000}) {
-    Flood flood(rate);
-    for (int step = 0; step < 50; ++step) {
-      flood.send(5000);
-      flood.sim.environment.run_for(100);
-    }
-    EXPECT_GT(flood.stored, 2U * 5 * static_cast<std::size_t>(rate) * 9 / 10)
-        << "the brokers stay busy";
-    flood.sim.environment.run_for(5000);
-    EXPECT_EQ(flood.failed, 0U) << rate;
-    EXPECT_EQ(flood.refused + flood.stored, 250000U);
-    EXPECT_EQ(flood.sim.broker(0).count() + flood.sim.broker(1).count(), flood.stored);
+TEST(Overload, OnlyAFullQueueRefuses) {
+  Flood flood(8000);
+  flood.send(70000);
+  flood.sim.environment.run_for(30000);
+  EXPECT_EQ(flood.stored, 65536U);
+  EXPECT_EQ(flood.refused, 70000U - 65536);
+  EXPECT_EQ(flood.sim.broker(0).count() + flood.sim.broker(1).count(), flood.stored);
+}
+
+TEST(Overload, ABurstOfKeysWithLingerIsStored) {
+  Flood flood(0, {.linger = 5});
+  for (int key = 0; key < 1000; ++key)
+    flood.send(1, {.selector = producer::by_key(std::to_string(key))}, 4000);
+  flood.sim.environment.run_for(1000);
+  EXPECT_EQ(flood.stored, 1000U);
+}
+
+// [PR-70]
+TEST(Overload, ABurstToBusyBrokersIsStoredOnce) {
+  Flood flood(0);
+  for (const auto& broker : flood.sim.brokers) broker->limit(500, 200);
+  flood.send(4000);
+  flood.sim.environment.run_for(30000);
+  EXPECT_EQ(flood.stored, 4000U);
+  EXPECT_EQ(flood.sim.broker(0).count() + flood.sim.broker(1).count(), 4000U);
+}
+
+// [PR-70]
+TEST(Overload, BrokersMayPauseForFiveSeconds) {
+  Flood flood(0);
+  for (int step = 0; step < 800; ++step) {
+    for (const auto& broker : flood.sim.brokers) broker->freeze(step >= 100 && step < 600);
+    flood.send(10);
+    flood.sim.environment.run_for(10);
+  }
+  EXPECT_EQ(flood.stored, 8000U);
+}
+
+// [PR-70]
+TEST(Overload, OnlyTheAsyncSendsOfStrictHaveLongDefaults) {
+  for (const std::string rule : {"strict", "5.5.0"}) {
+    Flood flood(0, {.rule = rule});
+    for (const auto& broker : flood.sim.brokers) broker->freeze(true);
+    const Millis took = flood.sim.send().time.total;
+    EXPECT_TRUE(rule == "strict" ? took == 30000 : took <= 4000) << rule << " took " << took;
+    EXPECT_EQ(flood.sim.send_sync().time.total, 3000) << rule;
   }
 }
 
-/// Each ms, offers more than the brokers can store. Returns how many sends were stored.
-std::size_t flood_for_ten_seconds(Flood& flood, const std::function<void()>& offer) {
-  for (int ms = 0; ms < 10000; ++ms) {
-    offer();
-    flood.sim.environment.run_for(1);
-  }
-  const std::size_t stored = flood.stored;
-  flood.sim.environment.run_for(5000);
-  return stored;
-}
-
-TEST(Overload, ASmallWindowAdmitsOnlyWhatSlowBrokersStore) {
-  Flood flood(100, {.window = 16});
-  flood.send(2000);
-  EXPECT_GE(flood_for_ten_seconds(flood, [&flood] { flood.send(1); }), 1900U);
-  EXPECT_EQ(flood.failed, 0U);
-}
-
-TEST(Overload, KeysWhoseMessagesGoAloneAdmitOnlyWhatTheirQueuesStore) {
-  for (const std::size_t keys : {1U, 100U}) {
-    Flood flood(0, {.compress_above = 100, .linger = 5});
-    flood.sim.publish("T", 8);
-    for (const auto& broker : flood.sim.brokers) broker->slow_down(5);
-    std::size_t count = 0;
-    const auto offer = [&] {  // one key has a sixth of the messages
-      for (int i = 0; i < 3; ++i, ++count)
-        flood.send(1, {.selector = producer::by_key(std::to_string(count % 6 ? count % keys : 0))},
-                   200);
-    };
-    EXPECT_GE(flood_for_ten_seconds(flood, offer), keys == 1 ? 1900U : 5000U);
-    EXPECT_EQ(flood.failed, 0U) << keys;
-  }
+// [PR-70]
+TEST(Overload, AnAsyncSendLeavesASilentBrokerAfterASecond) {
+  Flood flood(0);
+  flood.sim.warm_up();
+  flood.sim.broker(0).freeze(true);
+  const Millis first = flood.sim.send().time.total;
+  EXPECT_EQ(first + flood.sim.send().time.total, 1000);
 }
 
 TEST(Overload, DistantBrokersKeepAFullWindow) {
   Flood flood(0);
   for (const auto& broker : flood.sim.brokers) broker->slow_down(700);
-  EXPECT_GE(flood_for_ten_seconds(flood, [&flood] { flood.send(5); }), 13U * 1024);
-  EXPECT_EQ(flood.failed, 0U);
-}
-
-TEST(Overload, ABurstGetsCreditAgainAfterAPause) {
-  Flood flood(100, {.window = 16});
-  for (std::size_t burst = 1; burst <= 3; ++burst) {
-    flood.send(300);
-    flood.sim.environment.run_for(2500);
-    EXPECT_EQ(flood.stored, burst * 256);
-  }
-}
-
-TEST(Overload, ABurstGetsCreditByTimeoutAndSize) {
-  const auto admitted = [](Millis timeout, std::size_t size) {
-    Flood flood(0, {.timeout = timeout, .compress_above = 1000000});
-    flood.send(size > 1 ? 3000 : 10000, {}, size);
-    return flood.sim.producer->pending();
-  };
-  EXPECT_EQ(admitted(3000, 1), 4096U);
-  EXPECT_EQ(admitted(6000, 1), 8192U);
-  EXPECT_EQ(admitted(3000, 16384), 2048U);
-}
-
-TEST(Overload, FastBrokersMayPauseWithoutARefusal) {
-  Flood flood(0);
-  for (int step = 0; step < 140; ++step) {
-    if (step == 100) flood.sim.broker(0).freeze(true), flood.sim.broker(1).freeze(true);
-    flood.send(200);
-    flood.sim.environment.run_for(10);
-  }
-  EXPECT_EQ(flood.sim.producer->pending(), 8000U);
-  EXPECT_EQ(flood.refused, 0U);
+  flood.send(20000);
+  flood.sim.environment.run_for(10000);
+  EXPECT_GE(flood.stored, 13U * 1024);
+  flood.sim.environment.run_for(5000);
+  EXPECT_EQ(flood.stored, 20000U);
 }
 
 TEST(Overload, SendsToASilentBrokerLeaveRoomForTheOthers) {
@@ -135,18 +115,6 @@ TEST(Overload, SendsToASilentBrokerLeaveRoomForTheOthers) {
     flood.sim.environment.run_for(10);
   }
   EXPECT_EQ(flood.stored, 4000U);
-}
-
-TEST(Overload, ATopicThatWaitsBehindAnotherOneKeepsItsLimit) {
-  Flood flood(1100, {.window = 2000});
-  flood.sim.publish("U", 2);
-  flood.send(2000);
-  flood.sim.environment.run_for(10);
-  flood.topic = "U";
-  flood.send(1);
-  flood.sim.environment.run_for(550);
-  flood_for_ten_seconds(flood, [&flood] { flood.send(30); });
-  EXPECT_EQ(flood.failed, 0U);
 }
 
 TEST(Overload, AnswersAreReadWhileTheSendsOfABurstAreTaken) {
@@ -201,13 +169,11 @@ TEST(Overload, SendsFromTheCallbacksOfRefusalsDoNotPileUp) {
 }
 
 // [PR-53]
-TEST(Overload, ASendDoesNotRelyOnAWakeUpThatFailsForAnotherCaller) {
+TEST(Overload, ASendDoesNotRelyOnAWakeUpThatHasFailed) {
   Flood flood(0);
-  flood.sim.environment.before_next_post([&flood] {
-    flood.send(1);  // as another thread might
-    throw std::bad_alloc();
-  });
+  flood.sim.environment.before_next_post([] { throw std::bad_alloc(); });
   EXPECT_THROW(flood.send(1), std::bad_alloc);
+  flood.send(1);
   flood.sim.environment.run_for(100);
   EXPECT_EQ(flood.stored, 1U);
 }

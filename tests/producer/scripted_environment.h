@@ -37,7 +37,7 @@ struct ScriptedPeer {
       for (const producer::Bytes& piece : pieces) peer->received.feed(*piece);
       peer->writer = std::move(done);
     }
-    producer::SendQueue send_queue() const override { return {}; }
+    producer::SocketQueue socket_queue() const override { return {}; }
 
     ScriptedPeer* peer;
   };
@@ -111,9 +111,6 @@ class ScriptedEnvironment final : public producer::Environment {
   bool running_in_this_thread() const override { return true; }
   std::size_t address_count(const std::string&) const override { return 1; }
   void rotate_addresses(const std::string&) override {}
-  void run_blocking(std::function<std::function<void()>()>) override {
-    throw std::logic_error("a script has no helper threads");
-  }
   std::unique_ptr<producer::Listener> listen(
       const producer::Address&, std::function<void(std::unique_ptr<producer::Stream>)>) override {
     throw std::logic_error("a script has no listeners");

@@ -293,7 +293,7 @@ TEST(SendKinds, ReportsTheSameErrorsWithAndWithoutASelector) {
     fixture.sim.environment.set_latency(5);
     const SendResult good = fixture.sim.send({.topic = "T", .body = "x"}, options);
     EXPECT_TRUE(good.ok());
-    EXPECT_GE(good.time.looking_up, 10) << selects;
+    EXPECT_GE(good.time.route_query, 10) << selects;
   }
 }
 
@@ -320,7 +320,7 @@ TEST(SendKinds, ASendThatEndsDuringTheRouteQueryReportsItsIdAndTimes) {
     ASSERT_TRUE(outcome.has_value());
     EXPECT_FALSE(outcome->message_id.empty());
     EXPECT_EQ(outcome->time.total, shuts_down ? 400 : 700);
-    EXPECT_EQ(outcome->time.looking_up, outcome->time.total);
+    EXPECT_EQ(outcome->time.route_query, outcome->time.total);
   }
 }
 
@@ -331,7 +331,7 @@ TEST(SendKinds, TimesOfAttemptsCountFromTheCall) {
   const SendResult result =
       fixture.sim.send({.topic = "T", .body = "x"}, {.selector = producer::by_key("k")});
   ASSERT_TRUE(result.ok());
-  EXPECT_EQ(result.time.looking_up, 300);
+  EXPECT_EQ(result.time.route_query, 300);
   EXPECT_EQ(result.attempts.at(0).started, 300);
   EXPECT_EQ(result.attempts.at(0).ended, result.time.total);
 }
@@ -396,9 +396,9 @@ TEST(Oneway, CountsNoTimeTwice) {
                                   [&](SendResult r) { result = std::move(r); });
   sim.environment.run_for(1000);
   ASSERT_TRUE(result.ok());
-  EXPECT_GT(result.time.looking_up, 0);
+  EXPECT_GT(result.time.route_query, 0);
   EXPECT_EQ(result.time.in_flight, 0);
-  EXPECT_EQ(result.time.looking_up + result.time.connecting, result.time.total);
+  EXPECT_EQ(result.time.route_query + result.time.connecting, result.time.total);
 }
 
 }  // namespace

@@ -49,10 +49,7 @@ class SimEnvironment final : public producer::Environment {
   std::int32_t random_number() override;
   /// Another thread may call this only while the test's thread waits for posts() to change.
   void post(std::function<void()> work) override;
-  void run_blocking(std::function<std::function<void()>()> work) override {
-    at(now_ + helper_delay_, [work = std::move(work)] { work()(); });
-  }
-  bool running_in_this_thread() const override { return helper_delay_ > 0; }
+  bool running_in_this_thread() const override { return false; }
   std::unique_ptr<producer::Timer> after(Millis delay, std::function<void()> work) override;
   std::unique_ptr<producer::Connecting> connect(const Address& to,
                                                 std::shared_ptr<const producer::TlsContext> tls,
@@ -93,9 +90,6 @@ class SimEnvironment final : public producer::Environment {
   void delay_posts(Millis delay) { post_delay_ = delay; }
   /// The next post() calls `fault` first, which may throw.
   void before_next_post(std::function<void()> fault) { before_post_ = std::move(fault); }
-  /// Simulates busy helper threads: the user's functions wait for `delay` ms. The test counts as
-  /// the producer's thread, so checks wait, too.
-  void delay_helpers(Millis delay) { helper_delay_ = delay; }
   /// The number of posts so far. May be read while another thread posts.
   std::size_t posts() const { return posts_; }
   /// The largest number of pieces that a write has had.
@@ -136,7 +130,6 @@ class SimEnvironment final : public producer::Environment {
   std::optional<std::vector<std::int32_t>> random_numbers_;
   std::function<void()> before_post_;
   Millis post_delay_ = 0;
-  Millis helper_delay_ = 0;
   Millis written_delay_ = 0;
   std::atomic<std::size_t> posts_{0};
   std::size_t steps_ = 0;

@@ -106,7 +106,7 @@ class SimStream final : public producer::Stream {
                      });
   }
 
-  producer::SendQueue send_queue() const override {
+  producer::SocketQueue socket_queue() const override {
     const std::size_t unsent =
         stuck_ + static_cast<std::size_t>(core::elapsed(environment_->now(), sent_at_) *
                                           environment_->link_rate());

@@ -1,12 +1,15 @@
 // What remains of a producer after its end: nothing, also in a child process.
+#include <fcntl.h>
 #include <gtest/gtest.h>
+#include <netinet/in.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>
+#include <csignal>
 #include <future>
-#include <new>
+#include <set>
 #include <thread>
 
 #include "producer/io/asio_environment.h"
@@ -119,30 +122,38 @@ TEST(Teardown, InAChildProcessSendsFailAndTheDestructorReturns) {
   EXPECT_TRUE(producer->send({.topic = "T", .body = "x"}).ok()) << "the parent's producer goes on";
 }
 
-// [PR-53]
-TEST(Teardown, ALackOfMemoryEndsTheSendsAndNotTheProcess) {
+// [PR-69]
+TEST(Process, AChildProgramInheritsNoSocketOfTheProducer) {
   OneBroker servers;
-  std::size_t lost = 0;
-  for (int at = 0; at < 40; ++at) {
-    int events = 0;
-    producer::Settings settings = servers.settings();
-    settings.watch = [&events, at](const core::Event&, const core::Outcome&) {
-      if (events++ == at) throw std::bad_alloc();
-    };
-    producer::Producer producer(settings);
-    producer.start();
-    std::atomic<int> outcomes = 0;
-    for (int i = 0; i < 3; ++i)
-      producer.async_send({.topic = "T", .body = "x"}, {},
-                          [&outcomes](const SendResult&) { ++outcomes; });
-    ASSERT_TRUE(producer.flush(60000)) << "at event " << at;
-    EXPECT_EQ(outcomes, 3);
-    producer.send({.topic = "T", .body = "x"});  // may be the one that is lost
-    EXPECT_TRUE(producer.send({.topic = "T", .body = "x"}).ok() || events <= at + 1)
-        << "at event " << at;
-    lost += producer.counters().failed[SendErrorKind::out_of_memory];
+  std::set<std::uint16_t> ports{producer::parse_address(servers.name_servers()).port};
+  servers.with([&](test_cluster::Cluster& cluster) { ports.insert(cluster.broker(0).address().port); });
+  producer::Producer producer(servers.settings());
+  producer.start();
+  ASSERT_TRUE(producer.send({.topic = "T", .body = "x"}).ok());
+  for (int descriptor = 0; descriptor < 1024; ++descriptor) {
+    sockaddr_in peer{};
+    socklen_t size = sizeof peer;
+    if (getpeername(descriptor, reinterpret_cast<sockaddr*>(&peer), &size) != 0) continue;
+    if (ports.erase(ntohs(peer.sin_port)) == 0) continue;
+    EXPECT_NE(fcntl(descriptor, F_GETFD) & FD_CLOEXEC, 0);
   }
-  EXPECT_GT(lost, 0U);
+  EXPECT_TRUE(ports.empty()) << "a socket was not found";
+}
+
+// [PR-69]
+TEST(Process, OnlyTheSignalOfACrashReachesTheProducersThread) {
+  const auto blocks = [](int signal) {
+    sigset_t mask;
+    pthread_sigmask(SIG_BLOCK, nullptr, &mask);
+    return sigismember(&mask, signal) == 1;
+  };
+  producer::Producer producer({.name_servers = "127.0.0.1:1"});
+  EXPECT_FALSE(blocks(SIGTERM)) << "the caller keeps its mask";
+  producer.async_flush([&blocks] {
+    EXPECT_TRUE(blocks(SIGTERM));
+    EXPECT_FALSE(blocks(SIGSEGV));
+  });
+  producer.shutdown();
 }
 
 // [PR-23] [PR-41]

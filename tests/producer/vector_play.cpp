@@ -93,7 +93,7 @@ class CasePlayer {
         expected_(expected),
         rule_(environment_, {.tolerance = test_case.settings.tolerance,
                              .watch = std::bind_front(&CasePlayer::watch, this)}),
-        sends_({environment_, settings_, gate_, preparer_, rule_, routes_, brokers_, connections_,
+        sends_({environment_, settings_, queue_, preparer_, rule_, routes_, brokers_, connections_,
                 checks_, signer_}) {
     settings_.default_queue_nums = default_queue_nums();
     for (std::size_t i = 0; i < events_.size(); ++i) plan(i);
@@ -207,27 +207,29 @@ class CasePlayer {
 
   /// No send waits for the event. The rule must not hear of a late route.
   void drop_late_event() {
-    if (std::holds_alternative<core::SetRoute>(events_[index_]) && gate_.pending() == 0)
+    if (std::holds_alternative<core::SetRoute>(events_[index_]) && queue_.pending() == 0)
       answer_route_query({});
     require(std::exchange(reported_, {}).empty(), "the rule gets a late event");
   }
 
   void cause(const core::Begin& begin) {
-    if (gate_.pending() > 0) throw Unplayable{"several sends at a time"};
+    if (queue_.pending() > 0) throw Unplayable{"several sends at a time"};
     begin_ = begin;
     began_ = environment_.clock;
     results_.clear();
     of_the_send_.clear();
-    settings_.retries = settings_.async_retries = begin.retries;
+    settings_.async_retries = settings_.retries = begin.retries;
     settings_.retry_not_ok = begin.retry_not_ok;
-    settings_.attempt_cap = begin.cap;
+    // The producer's async sends have another default than the rule.
+    const bool is_strict_async = begin.mode == core::Mode::async && settings_.rule == "strict";
+    settings_.attempt_cap = is_strict_async ? core::strict_cap(begin.mode, begin.retries, begin.cap, begin.timeout) : begin.cap;
     const auto send = std::make_shared<producer::Send>(
-        producer::Call{{}, false, begin.mode, {.queue = begin.queue}});
+        producer::Call{{producer::Message{}}, false, begin.mode, {.queue = begin.queue}});
     send->done = [this](producer::SendResult&& result) { results_.push_back(std::move(result)); };
     send->began = began_;
     send->timeout = begin.timeout;
-    gate_.admit(send);
-    gate_.take(1);
+    queue_.push(send);
+    queue_.take(1);
     send->service = begin.service;
     send->facts = begin.message;
     send->body = "x";
@@ -329,7 +331,7 @@ class CasePlayer {
       const PlannedAttempt& planned = *of_the_send_[i];
       const producer::AttemptRecord& record = result.attempts[i];
       require(record.queue == planned.attempt.queue, "a record has another queue");
-      require(!planned.end || record.what == planned.end, "a record has another end");
+      require(!planned.end || record.observation == planned.end, "a record has another end");
       require(began_ + record.ended == (planned.end ? planned.ended : environment_.clock),
               "a record has another time");
       had_no_socket = had_no_socket || planned.end == ObservationKind::bad_argument;
@@ -366,7 +368,7 @@ class CasePlayer {
   producer::Brokers brokers_;
   producer::Signer signer_{std::nullopt};
   producer::Settings settings_;
-  producer::Gate gate_{settings_};
+  producer::SendQueue queue_{settings_, [] {}};
   producer::Preparer preparer_{settings_, signer_, {}};
   producer::Connections connections_{environment_, {}};
   producer::ConnectionChecks checks_{environment_, connections_, signer_, {"client", {"group"}}};

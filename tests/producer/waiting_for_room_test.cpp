@@ -20,7 +20,7 @@ using producer::SendResult;
 struct FullProducer {
   test_cluster::Cluster servers{1};
   producer::Producer producer{{.name_servers = servers.name_servers(),
-                               .timeout = 600000,
+                               .async_timeout = 600000,
                                .max_in_flight = 1,
                                .wait_for_room = true}};
 
@@ -45,7 +45,7 @@ TEST(WaitingForRoom, EachSendOfSeveralThreadsIsStoredWithinTheLimit) {
     test_cluster::Cluster servers(2);
     servers.with([](test_cluster::Cluster& cluster) { cluster.publish("T", 2); });
     producer::Producer producer({.name_servers = servers.name_servers(),
-                                 .timeout = 600000,
+                                 .async_timeout = 600000,
                                  .max_in_flight = 50,
                                  .wait_for_room = true,
                                  .linger = linger});
@@ -118,22 +118,9 @@ TEST(WaitingForRoom, ManyTopicsOnSlowBrokersLoseNoSend) {
   EXPECT_EQ(waiting.send(1000), 1000U);
 }
 
-TEST(WaitingForRoom, TheStartAllowsTwoRequests) {
-  for (const auto& [linger, size, count] :
-       {std::tuple(5, 100U, 1000U), std::tuple(0, 600000U, 2U)}) {
-    WaitingProducer waiting({.timeout = 30000, .compress_above = 1000000, .linger = linger},
-                            [](test_cluster::Broker& broker) { broker.freeze(true); });
-    for (std::size_t i = 1; i <= count; ++i) {
-      waiting.producer->async_send({.topic = "T", .body = std::string(size, 'x')}, {},
-                                   [](const SendResult&) {});
-      ASSERT_EQ(waiting.producer->pending(), i) << "the only request could go to a frozen broker";
-    }
-  }
-}
-
 TEST(WaitingForRoom, DistantBrokersGetAFullWindow) {
   std::size_t most = 0;
-  WaitingProducer waiting({.timeout = 30000, .window = 512},
+  WaitingProducer waiting({.async_timeout = 30000, .window = 512},
                           [](test_cluster::Broker& broker) { broker.slow_down(100); });
   for (int i = 0; i < 2000; ++i) {
     waiting.producer->async_send({.topic = "T", .body = "x"}, {}, [](const SendResult&) {});
@@ -149,10 +136,10 @@ TEST(WaitingForRoom, AKeyWhoseMessagesGoAloneLosesNoSend) {
 }
 
 TEST(WaitingForRoom, CallbacksThatSendAgainLeaveRoomForTheCaller) {
-  for (const std::size_t limit : {65536U, 1500U}) {
+  for (const std::size_t limit : {3000U, 1500U}) {
     std::function<void(const SendResult&)> again;
     std::promise<void> begun;
-    WaitingProducer waiting({.timeout = 15000, .max_in_flight = limit},
+    WaitingProducer waiting({.async_timeout = 15000, .max_in_flight = limit},
                             [](test_cluster::Broker& broker) { broker.slow_down(100); });
     again = [&](const SendResult& result) {
       if (result.ok()) waiting.producer->async_send({.topic = "T", .body = "x"}, {}, again);
@@ -166,23 +153,15 @@ TEST(WaitingForRoom, CallbacksThatSendAgainLeaveRoomForTheCaller) {
   }
 }
 
-TEST(WaitingForRoom, ASilentBrokerOfANamedQueueDelaysOnlyItsOwnCallers) {
-  WaitingProducer waiting({.timeout = 600000}, [](test_cluster::Broker&) {});
+TEST(WaitingForRoom, ASilentBrokerOfANamedQueueDelaysNoOtherSend) {
+  WaitingProducer waiting({.async_timeout = 600000}, [](test_cluster::Broker&) {});
   const core::QueueName silent = waiting.producer->send({.topic = "T", .body = "x"}).queue;
   const core::QueueName healthy = waiting.producer->send({.topic = "T", .body = "x"}).queue;
   waiting.servers.with([&](test_cluster::Cluster& cluster) {
     cluster.broker(cluster.broker(0).name() == silent.broker ? 0 : 1).freeze(true);
   });
-  const std::jthread other([&] { waiting.send(1100, {.queue = silent}); });
-  while (waiting.producer->pending() < 32) std::this_thread::yield();
-  // fills the limit for all flows
-  waiting.producer->async_send(
-      {.topic = "T", .body = "x"}, {.queue = healthy}, [&](const SendResult&) {
-        for (int i = 0; i < 1024; ++i)
-          waiting.producer->async_send({.topic = "T", .body = "x"}, {.queue = silent},
-                                       [](const SendResult&) {});
-      });
-  while (waiting.producer->pending() < 32 + 1024) std::this_thread::yield();
+  for (int i = 0; i < 5000; ++i)
+    waiting.producer->async_send({.topic = "T", .body = "x"}, {.queue = silent}, [](const SendResult&) {});
   EXPECT_EQ(waiting.send(2, {.timeout = 6000, .queue = healthy}), 2U);
   waiting.producer->shutdown(0);
 }

@@ -96,6 +96,7 @@ int run_send(SendArguments& arguments) {
           "example, --rule 5.5.0");
     arguments.settings.latency_table = arguments.latency_table;
   }
+  arguments.settings.timeout = arguments.settings.async_timeout.value_or(arguments.settings.timeout);
   arguments.settings.wait_for_room = true;
   producer::check(arguments.settings);  // before the trace file is created
   std::optional<conform::TraceWriter> trace;
@@ -169,8 +170,9 @@ void add_send(CLI::App& app, int& exit_code) {
       ->add_option("--namespace", arguments->settings.name_space,
                    "the namespace of topic and group")
       ->type_name("NAME");
-  command->add_option("--timeout", arguments->settings.timeout, "time limit of a send, in ms")
-      ->capture_default_str()
+  command
+      ->add_option("--timeout", arguments->settings.async_timeout,
+                   "time limit of a send, in ms: 3000, or 30000 with --async and strict")
       ->type_name("MS");
   const auto async = command->add_flag("--async", arguments->async,
                                        "do not wait for an answer before the next send");

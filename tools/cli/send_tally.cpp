@@ -12,13 +12,13 @@ namespace sidestep::cli {
 namespace {
 
 bool is_success(const producer::AttemptRecord& attempt) {
-  return attempt.what == core::ObservationKind::answer ||
-         attempt.what == core::ObservationKind::handed_off;
+  return attempt.observation == core::ObservationKind::answer ||
+         attempt.observation == core::ObservationKind::handed_off;
 }
 
 std::string describe_attempt(const producer::AttemptRecord& attempt) {
-  const std::string word(conform::word(attempt.what));
-  return attempt.what == core::ObservationKind::broker_error
+  const std::string word(conform::word(attempt.observation));
+  return attempt.observation == core::ObservationKind::broker_error
              ? word + " " + std::to_string(attempt.code)
              : word;
 }

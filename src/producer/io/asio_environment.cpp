@@ -2,12 +2,6 @@
 
 #include <boost/asio/post.hpp>
 #include <chrono>
-#include <condition_variable>
-#include <deque>
-#include <mutex>
-#include <new>
-#include <system_error>
-#include <thread>
 
 #include "producer/io/asio_streams.h"
 #include "producer/io/host_resolver.h"
@@ -64,85 +58,15 @@ const char* text(IoError error) {
   }
 }
 
-/// Runs the user's functions on threads that nobody joins, because a function may hang. The threads
-/// share ownership of this object.
-struct AsioEnvironment::HelperPool {
-  using Work = std::function<std::function<void()>()>;
-
-  static constexpr std::size_t kMaxThreads = 256;  ///< how many functions may run at a time
-  /// how long a thread waits for the next function
-  static constexpr std::chrono::seconds kIdleTimeout{5};
-
-  explicit HelperPool(const Strand& owner_strand) : strand(&owner_strand) {}
-
-  /// The work of a thread.
-  void run() {
-    std::unique_lock lock(mutex);
-    const auto has_work = [this] { return !queue.empty() || strand == nullptr; };
-    for (++idle; changed.wait_for(lock, kIdleTimeout, has_work) && !queue.empty();) {
-      Work work = std::move(queue.front());
-      queue.pop_front();
-      --idle;
-      lock.unlock();
-      perform(std::exchange(work, nullptr));
-      lock.lock();
-      ++idle;
-      changed.notify_all();
-    }
-    --idle;
-    --threads;
-  }
-  void perform(Work work) {
-    try {
-      std::function<void()> continuation = work();
-      const std::lock_guard lock(mutex);
-      if (strand) asio::post(*strand, std::move(continuation));
-    } catch (const std::bad_alloc&) {  // the user's send ends at its time limit
-    }
-  }
-
-  std::mutex mutex;
-  std::condition_variable changed;
-  std::deque<Work> queue;
-  std::size_t threads = 0, idle = 0;
-  const Strand* strand;  ///< nullptr: the environment was destroyed
-};
-
-AsioEnvironment::AsioEnvironment(asio::io_context& context, Millis helper_timeout)
+AsioEnvironment::AsioEnvironment(asio::io_context& context)
     : strand_(asio::make_strand(context)),
       random_(std::random_device{}()),
-      resolver_(std::make_unique<HostResolver>(strand_)),
-      helper_timeout_(helper_timeout),
-      helpers_(std::make_shared<HelperPool>(strand_)) {
-  // otherwise the first timer would throw, on a thread that catches no exceptions [PR-53]
+      resolver_(std::make_unique<HostResolver>(strand_)) {
+  // Otherwise the first timer would throw, on a thread that catches no exceptions [PR-53].
   StrandTimer opens_descriptors(strand_);
 }
 
-AsioEnvironment::~AsioEnvironment() { detach_helpers(); }
-
-void AsioEnvironment::detach_helpers() {
-  std::unique_lock lock(helpers_->mutex);
-  helpers_->changed.wait_for(lock, std::chrono::milliseconds(helper_timeout_), [this] {
-    return helpers_->queue.empty() && helpers_->idle == helpers_->threads;
-  });
-  helpers_->strand = nullptr;
-  helpers_->queue.clear();
-  helpers_->changed.notify_all();
-}
-
-void AsioEnvironment::run_blocking(std::function<std::function<void()>()> work) {
-  const std::lock_guard lock(helpers_->mutex);
-  helpers_->queue.push_back(std::move(work));
-  helpers_->changed.notify_all();
-  if (helpers_->queue.size() <= helpers_->idle || helpers_->threads == HelperPool::kMaxThreads)
-    return;
-  try {
-    std::thread([held = helpers_] { held->run(); }).detach();
-    ++helpers_->threads;
-  } catch (const std::system_error&) {  // the system has no thread left: the work waits, and its
-                                        // send ends at its time limit
-  }
-}
+AsioEnvironment::~AsioEnvironment() = default;
 
 Millis AsioEnvironment::now() const { return since_epoch<std::chrono::steady_clock>(); }
 Millis AsioEnvironment::wall_clock() const { return since_epoch<std::chrono::system_clock>(); }

@@ -61,7 +61,7 @@ class AsioStream final : public Stream {
         });
   }
 
-  SendQueue send_queue() const override { return send_queue_of(*socket_, socket_->unwritten); }
+  SocketQueue socket_queue() const override { return socket_queue_of(*socket_, socket_->unwritten); }
 
  private:
   struct WritingSocket : Socket {
@@ -117,6 +117,13 @@ class AsioConnecting final : public Connecting {
         [this, alive = alive_.watch(), attempt = ++attempt_](error_code error) {
           if (!error && !alive.expired() && attempt == attempt_) failed(IoError::timed_out);
         });
+    // Asio would open a socket that child programs inherit [PR-69].
+    const int descriptor = ::socket(endpoint.protocol().family(), SOCK_STREAM | SOCK_CLOEXEC, 0);
+    if (descriptor >= 0) {
+      error_code ignored;  // after any failure, async_connect() tries again and reports the error
+      socket_.assign(endpoint.protocol(), descriptor, ignored);
+      if (!socket_.is_open()) ::close(descriptor);
+    }
     socket_.async_connect(endpoint, [this, alive = alive_.watch(), attempt = attempt_,
                                      endpoint](error_code error) {
       if (alive.expired() || attempt != attempt_) return;
@@ -218,7 +225,7 @@ class AsioListener final : public Listener {
 
 }  // namespace
 
-SendQueue send_queue_of([[maybe_unused]] Socket& socket, std::size_t rest) {
+SocketQueue socket_queue_of([[maybe_unused]] Socket& socket, std::size_t rest) {
   int unsent = 0, unacknowledged = 0;  // a call that fails leaves its number alone
 #ifdef __linux__
   ioctl(socket.native_handle(), SIOCOUTQNSD, &unsent);

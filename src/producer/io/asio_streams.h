@@ -49,7 +49,7 @@ void write_pieces(AsyncStream& stream, std::vector<Bytes> pieces, std::size_t& r
 }
 
 /// The send queue of the system for a socket, plus `rest` bytes that the socket has not taken yet.
-SendQueue send_queue_of(Socket& socket, std::size_t rest);
+SocketQueue socket_queue_of(Socket& socket, std::size_t rest);
 
 class HostResolver;
 

@@ -15,6 +15,7 @@ constexpr std::size_t kMaxUnreadAnswers = 16384;
 constexpr std::size_t kMaxUnreadBytes = 33554432;  ///< … and so do more bytes
 constexpr std::size_t kWriteSize = 262144;  ///< bytes after which a write takes no further request
 constexpr std::size_t kMaxCopiedBody = 8192;  ///< a larger body is written from its own buffer
+constexpr std::size_t kMaxExpected = 65536;  ///< a server may never answer
 constexpr Millis kProgressInterval = 100;     ///< [PR-28]
 
 }  // namespace
@@ -49,7 +50,13 @@ void Connection::send(Head head, Bytes body, RequestCallbacks request) {
                     std::move(body)};
   if (request.leaving && !progress_timer_) watch_progress();
   if (outgoing.has_callback) pending_.insert_or_assign(head.opaque, Pending{std::move(request)});
+  if (!outgoing.has_callback && callbacks_.is_producer) expect_answer(head.opaque);
   enqueue(std::move(outgoing));
+}
+
+void Connection::expect_answer(std::int32_t opaque) {
+  if (expected_.size() == kMaxExpected) expected_.erase(expected_.begin());
+  expected_.insert(opaque);
 }
 
 void Connection::answer(const protocol::Command& answer) {
@@ -82,6 +89,7 @@ void Connection::enqueue(Outgoing&& request) {
 /// make up half of it, which takes amortised constant time.
 void Connection::cancel(std::int32_t opaque) {
   if (pending_.erase(opaque) == 0) return;
+  expect_answer(opaque);
   if (++cancelled_ * 2 > queued_.size()) {
     std::erase_if(queued_, [this](const Outgoing& request) {
       return request.has_callback && !pending_.contains(request.opaque);
@@ -104,11 +112,11 @@ void Connection::report_timeout(Millis queued_at) {
 
 void Connection::give_up() {
   close_reason_ = "no answer came in time";
-  return stream_->send_queue().unacknowledged > 0 ? close() : retire();
+  return has_wrong_ids_ || stream_->socket_queue().unacknowledged > 0 ? close() : retire();
 }
 
 std::uint64_t Connection::bytes_sent() const {
-  return bytes_written_ - std::min<std::uint64_t>(stream_->send_queue().unsent, bytes_written_);
+  return bytes_written_ - std::min<std::uint64_t>(stream_->socket_queue().unsent, bytes_written_);
 }
 
 void Connection::watch_progress() {
@@ -173,8 +181,6 @@ void Connection::on_read(std::optional<IoError> error, std::size_t size) {
     }
     if (!*next) break;
     last_used_ = now;
-    if ((*next)->response) last_answered_ = now;
-    answers_ += (*next)->response ? 1U : 0U;
     dispatch(std::move(**next));
     if (!is_open()) return;
   }
@@ -191,8 +197,14 @@ std::string Connection::reason(IoError error) const {
 
 void Connection::dispatch(protocol::Command&& command) {
   if (!command.response) return callbacks_.on_request(*this, command);
+  if (!pending_.contains(command.opaque) && expected_.erase(command.opaque) == 0) {
+    has_wrong_ids_ = true;  // [PR-9]
+    return;
+  }
+  last_answered_ = last_used_;
+  ++answers_;
   // The answer may arrive before the write reports its end: then the request counts as handed over
-  // now. Unexpected answers are dropped.
+  // now.
   if (!mark_written(command.opaque)) return;
   if (callbacks_.signer && command.remark) callbacks_.signer->redact_token(*command.remark);
   const auto done = std::move(pending_.extract(command.opaque).mapped().request.done);

@@ -5,6 +5,7 @@
 #include <functional>
 #include <limits>
 #include <memory>
+#include <set>
 #include <unordered_map>
 
 #include "producer/io/environment.h"
@@ -81,7 +82,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   /// has arrived since then, the server may have disappeared, and the connection retires [PR-7].
   void report_timeout(Millis queued_at);
   /// [PR-7] Gives up a connection that brings no answers. Pending requests fail only if the other
-  /// machine does not confirm their bytes.
+  /// machine does not confirm their bytes, or if it has answered requests that nobody made.
   void give_up();
   bool takes_requests() const { return is_open() && !retired_; }
   const Address& peer() const { return peer_; }
@@ -93,8 +94,8 @@ class Connection : public std::enable_shared_from_this<Connection> {
   protocol::AnswerFields& answer_fields() { return answer_fields_; }
   /// How many times data has arrived.
   std::uint64_t reads() const { return reads_; }
-  /// How many whole answers have arrived, and when the last one did. Single bytes do not show that
-  /// a connection is of use [PR-7].
+  /// How many whole answers to our requests have arrived, and when the last one did. Neither single
+  /// bytes nor answers with a wrong id show that a connection is of use [PR-7].
   std::uint64_t answers() const { return answers_; }
   Millis last_answered() const { return last_answered_; }
   /// How many bytes have left this machine. The connection must be open.
@@ -127,6 +128,8 @@ class Connection : public std::enable_shared_from_this<Connection> {
   /// Calls `written`, unless this has happened before. Returns whether the request is still
   /// pending.
   bool mark_written(std::int32_t opaque);
+  /// Remembers a request whose answer nobody waits for.
+  void expect_answer(std::int32_t opaque);
   void read();
   void on_read(std::optional<IoError> error, std::size_t size);
   std::string reason(IoError error) const;
@@ -145,6 +148,8 @@ class Connection : public std::enable_shared_from_this<Connection> {
   protocol::Decoder decoder_;
   protocol::AnswerFields answer_fields_;
   std::unordered_map<std::int32_t, Pending> pending_;
+  std::set<std::int32_t> expected_;  ///< see expect_answer()
+  bool has_wrong_ids_ = false;
   std::deque<Outgoing> queued_;      ///< for the next writes
   std::size_t untracked_ = 0;        ///< number of queued entries without done() …
   std::size_t untracked_bytes_ = 0;  ///< … and their bytes

@@ -36,8 +36,8 @@ ConnectionChecks::~ConnectionChecks() = default;
 
 void ConnectionChecks::stop() { checks_.clear(); }
 
-void ConnectionChecks::suspect(const std::shared_ptr<Connection>& connection, Millis since) {
-  if (connection->last_answered() <= since) begin(connection, kCheckStep);
+bool ConnectionChecks::suspect(const std::shared_ptr<Connection>& connection, Millis since) {
+  return connection->last_answered() <= since && begin(connection, kCheckStep);
 }
 
 void ConnectionChecks::send_heartbeat(const std::shared_ptr<Connection>& connection) {
@@ -51,12 +51,12 @@ void ConnectionChecks::note_oneway(const std::shared_ptr<Connection>& connection
 }
 
 /// A check replaces an earlier one that has got its answer, or that is more patient.
-void ConnectionChecks::begin(const std::shared_ptr<Connection>& connection, Millis patience) {
-  if (!connection->takes_requests()) return;
+bool ConnectionChecks::begin(const std::shared_ptr<Connection>& connection, Millis patience) {
+  if (!connection->takes_requests()) return false;
   std::unique_ptr<Check>& current = checks_[connection.get()];
   if (current && current->answers == connection->answers() &&
       (current->second || current->patience <= patience))
-    return;
+    return false;
   Check& check = *(current = std::make_unique<Check>());
   check.connection = connection;
   check.began = environment_->now();
@@ -64,6 +64,7 @@ void ConnectionChecks::begin(const std::shared_ptr<Connection>& connection, Mill
   check.answers = connection->answers();
   ask(*connection, {});
   check.timer = environment_->after(patience, [this, &check] { step(check); });
+  return true;
 }
 
 void ConnectionChecks::step(Check& check) {

@@ -20,8 +20,8 @@ class ConnectionChecks {
   ~ConnectionChecks();
 
   /// Reports that a request has waited in vain since `since`. Starts a check, unless the connection
-  /// has brought an answer meanwhile.
-  void suspect(const std::shared_ptr<Connection>& connection, Millis since);
+  /// has brought an answer meanwhile. Returns whether a new check has begun.
+  bool suspect(const std::shared_ptr<Connection>& connection, Millis since);
   /// [PR-24] Sends a heartbeat. Without an answer within a second, the check goes on.
   void send_heartbeat(const std::shared_ptr<Connection>& connection);
   /// [PR-64] Reports a oneway request, which would get no answer on a dead connection either.
@@ -32,7 +32,7 @@ class ConnectionChecks {
   struct Check;
 
   /// `patience`: ms until the first step.
-  void begin(const std::shared_ptr<Connection>& connection, Millis patience);
+  bool begin(const std::shared_ptr<Connection>& connection, Millis patience);
   void step(Check& check);
   void ask(Connection& connection, RequestCallbacks request);
   void ask_on_second_connection(Check& check);

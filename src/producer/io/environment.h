@@ -47,7 +47,7 @@ const char* text(IoError error);
 
 /// What is left of a stream's writes, in bytes. The numbers include the send queue of the system,
 /// if the system shows that queue.
-struct SendQueue {
+struct SocketQueue {
   std::size_t unsent = 0;          ///< they have not left this machine
   std::size_t unacknowledged = 0;  ///< the other machine has not confirmed them; includes `unsent`
 };
@@ -63,7 +63,7 @@ class Stream {
   /// Writes all pieces. Only one write at a time is allowed.
   virtual void write(std::vector<Bytes> pieces,
                      std::function<void(std::optional<IoError>)> done) = 0;
-  virtual SendQueue send_queue() const = 0;
+  virtual SocketQueue socket_queue() const = 0;
 };
 
 class Timer {
@@ -97,9 +97,6 @@ class Environment {
   virtual std::int32_t random_number() = 0;
   /// Runs `work` soon. May be called from any thread.
   virtual void post(std::function<void()> work) = 0;
-  /// Runs the user's code, which may block, on another thread. Then posts the function that it
-  /// returned. May be called from any thread.
-  virtual void run_blocking(std::function<std::function<void()>()> work) = 0;
   /// Whether the calling thread currently runs callbacks of this environment. Only such a thread
   /// may call the functions below.
   virtual bool running_in_this_thread() const = 0;

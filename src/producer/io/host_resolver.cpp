@@ -7,11 +7,11 @@
 #include <deque>
 #include <map>
 #include <mutex>
-#include <new>
 #include <optional>
 #include <system_error>
-#include <thread>
 #include <utility>
+
+#include "producer/io/process.h"
 
 namespace sidestep::producer {
 
@@ -121,7 +121,7 @@ void HostResolver::resolve(const std::string& host,
   };
   if (!state_->add(host, std::move(ordered)) || !state_->begin(host)) return;
   try {
-    std::thread([state = state_, resolve_host = resolve_host_, host] {
+    start_thread([state = state_, resolve_host = resolve_host_, host] {
       run_worker(state, resolve_host, host);
     }).detach();
   } catch (const std::system_error&) {  // the system has no thread left
@@ -138,15 +138,7 @@ void HostResolver::run_worker(const std::shared_ptr<SharedState>& state,
       result = resolve_host(*host);
     } catch (const std::exception&) {  // out of memory or file descriptors
     }
-    for (bool is_posted = false; !is_posted;) {
-      try {
-        SharedState::post_result(state, *host, result);
-        is_posted = true;
-      } catch (const std::bad_alloc&) {  // [PR-53] without a result, this name would never be
-                                         // looked up again
-        std::this_thread::sleep_for(std::chrono::milliseconds(10));
-      }
-    }
+    SharedState::post_result(state, *host, result);
   }
 }
 

@@ -16,7 +16,8 @@ std::optional<std::string> master_address(const core::BrokerData& broker) {
 
 }  // namespace
 
-void Brokers::update(const std::string& topic, const core::RouteData& route) {
+bool Brokers::update(const std::string& topic, const core::RouteData& route) {
+  bool has_moved = false;
   for (auto& [name, broker] : brokers_) broker.topics.erase(topic);
   if (route.broker_datas) {
     for (const core::BrokerData& data : *route.broker_datas) {
@@ -24,10 +25,13 @@ void Brokers::update(const std::string& topic, const core::RouteData& route) {
       Broker& broker = brokers_[*data.broker_name];
       broker.topics.insert(topic);
       const auto address = master_address(data);
+      const std::optional<Address> before = broker.master;
       broker.set_master(address ? std::optional(mapped(*address)) : std::nullopt);
+      has_moved = has_moved || broker.master != before;
     }
   }
   std::erase_if(brokers_, [](const auto& entry) { return entry.second.topics.empty(); });
+  return has_moved;
 }
 
 std::string Brokers::mapped(const std::string& address) const {

@@ -20,8 +20,8 @@ class Brokers {
 
   /// Takes the brokers' addresses from a topic's route. If the route names a broker without a
   /// master or with an invalid address, that broker has no address. A broker that no topic's route
-  /// names any more is removed [PR-19].
-  void update(const std::string& topic, const core::RouteData& route);
+  /// names any more is removed [PR-19]. Returns whether a master has got a new address.
+  bool update(const std::string& topic, const core::RouteData& route);
   /// Whether some topic's route names this broker.
   bool has(const std::string& broker) const { return brokers_.contains(broker); }
   /// The address of a broker's master (broker id 0); nullopt if there is none.

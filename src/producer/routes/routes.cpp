@@ -104,6 +104,12 @@ Routes::Routes(Environment& environment, RuleRunner& rule, Brokers& brokers,
 
 void Routes::query_route(const std::string& topic, RouteCallback done) {
   TopicState& entry = topics_[topic];
+  if (entry.is_unknown && environment_->now() - entry.answered_at < intervals_.min_unknown) {
+    return environment_->post([alive = std::weak_ptr(alive_), done = std::move(done)] {
+      RouteResult unknown = core::RouteQueryFailure::unknown_topic;  // [PR-66]
+      if (!alive.expired()) done(unknown);
+    });
+  }
   entry.waiting.push_back(std::move(done));
   if (!entry.in_flight) start_for_sends(topic, entry);
 }
@@ -111,8 +117,8 @@ void Routes::query_route(const std::string& topic, RouteCallback done) {
 void Routes::query_again(const std::string& topic, RouteCallback done) {
   TopicState& entry = topics_[topic];
   entry.is_doubted = true;
-  if (!entry.in_flight) return query_route(topic, std::move(done));
-  entry.waiting_for_next.push_back(std::move(done));
+  (entry.in_flight ? entry.waiting_for_next : entry.waiting).push_back(std::move(done));
+  if (!entry.in_flight) start_for_sends(topic, entry);
 }
 
 void Routes::queues(const std::string& topic, const Template& fallback,
@@ -209,8 +215,7 @@ void Routes::schedule_next(const std::string& topic, TopicState& entry) {
     start_for_sends(topic, entry);
   else if (entry.polled)
     schedule(topic, entry, intervals_.poll);
-  else if (entry.is_unknown &&
-           !stopped_)  // [PR-66] the entry remembers the time of the route query
+  else if (entry.is_unknown && !stopped_)  // [PR-66] the entry remembers the answer
     entry.next =
         environment_->after(intervals_.min_unknown, [this, topic] { topics_.erase(topic); });
   else
@@ -235,6 +240,7 @@ void Routes::on_answer(const std::string& topic, const NameServerResult& answer,
   RouteResult found = to_route_result(answer);
   TopicState& entry = topics_[topic];
   entry.in_flight = false;
+  entry.answered_at = environment_->now();
   const auto* command = std::get_if<protocol::Command>(&answer);
   const std::size_t before =
       std::exchange(entry.fingerprint, command ? std::hash<std::string>()(command->body) : 0);
@@ -272,12 +278,10 @@ bool Routes::apply(const std::string& topic, TopicState& entry, const RouteResul
     event.route = *route;
     if (!publish(event)) return false;
     entry.polled = true;
-    brokers_->update(topic, *route);
-    if (const auto fallback = std::exchange(entry.fallback, std::nullopt))
-      drop_template(fallback->topic);
-    return true;
-  }
-  brokers_->update(topic, *route);
+    }
+  if (brokers_->update(topic, *route) && moved_) moved_();
+  if (const auto fallback = std::exchange(entry.fallback, std::nullopt))
+    drop_template(fallback->topic);
   return true;
 }
 

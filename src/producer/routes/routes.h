@@ -54,9 +54,12 @@ class Routes {
          const Signer& signer, Intervals intervals);
 
   void set_log(Log log) { log_ = std::move(log); }
+  /// `moved` is called after a route has changed the address of a master.
+  void on_move(std::function<void()> moved) { moved_ = std::move(moved); }
   /// Looks up a topic's route for a send. Calls `done` once, never from within this function. A
   /// topic has at most one route query in progress, and all callers share its result [PR-14]. The
-  /// rule gets a found route before `done` is called. From then on, the topic is polled.
+  /// rule gets a found route before `done` is called. From then on, the topic is polled. A topic that
+  /// was unknown a moment ago is not looked up again [PR-66].
   void query_route(const std::string& topic, RouteCallback done);
   /// Does the same for a send whose route may be out of date. A route query that is already in
   /// progress may bring the outdated route, so the send waits for the next route query [PR-27].
@@ -100,6 +103,7 @@ class Routes {
     bool in_flight = false;
     bool polled = false;
     bool is_unknown = false;  ///< the latest route query did not find the topic
+    Millis answered_at = 0;   ///< the end of the latest route query
     /// a send has asked for a fresh route since the latest route query began
     bool is_doubted = false;
     /// the latest route query was for such a send, and brought the same route again
@@ -158,6 +162,9 @@ class Routes {
   std::map<std::string, std::vector<std::function<void(const QueuesResult&)>>> queue_waiters_;
   bool stopped_ = false;
   Log log_;
+  std::function<void()> moved_;
+  /// Posted work holds a weak pointer to this, because the work may run after the destructor.
+  std::shared_ptr<bool> alive_ = std::make_shared<bool>();
 };
 
 }  // namespace sidestep::producer

@@ -110,8 +110,8 @@ class TlsStream final : public Stream {
   }
 
   /// The system counts encrypted bytes, which are slightly more.
-  SendQueue send_queue() const override {
-    return send_queue_of(socket_->stream.next_layer(), socket_->unwritten);
+  SocketQueue socket_queue() const override {
+    return socket_queue_of(socket_->stream.next_layer(), socket_->unwritten);
   }
 
  private:

@@ -10,18 +10,18 @@ namespace sidestep::producer {
 /// [PR-58] The release decides when an attempt times out. It has no limit for a route query or a
 /// oneway attempt.
 void Sends::java_timer(Send& send) {
-  if (send.is_looking_up) return give_up_java_route_query(send, core::Ending::call_timeout);
+  if (send.waits_for_route) return give_up_java_route_query(send, core::Ending::call_timeout);
   const OpenAttempt& attempt = send.open.front();
   core::Outcome outcome = rule_.step(core::Timer{send.slot});
   if (const auto* waiting = std::get_if<core::Waiting>(&outcome)) {
     if (waiting->left > 0) return arm(send, rule_.now() + waiting->left);
     core::Observe stuck;
     stuck.slot = send.slot;
-    stuck.what = attempt.connection ? core::ObservationKind::silent
-                                    : core::ObservationKind::connect_timed_out;
+    stuck.what = attempt.connection ? ObservationKind::silent
+                                    : ObservationKind::connect_timed_out;
     outcome = rule_.step(stuck);
   }
-  end_attempt(attempt, core::ObservationKind::silent);
+  end_attempt(attempt, ObservationKind::silent);
   perform(send, outcome);
 }
 
@@ -51,7 +51,7 @@ core::Finished Sends::real_ending(const Send& send, core::Finished finished) {
   };
   const std::vector<AttemptRecord>& attempts = send.result.attempts;
   const auto stored = std::ranges::find(attempts.rbegin(), attempts.rend(),
-                                        core::ObservationKind::answer, &AttemptRecord::what);
+                                        ObservationKind::answer, &AttemptRecord::observation);
   if (stored != attempts.rend()) return ends_as(Ending::answered, stored->code);
   if (finished.ending == Ending::invalid || finished.ending == Ending::not_running ||
       finished.ending == Ending::cancelled)
@@ -66,9 +66,9 @@ core::Finished Sends::real_ending(const Send& send, core::Finished finished) {
   finished.fault.reset();
   const AttemptRecord& last = attempts.back();
   if (finished.ending == Ending::handed_over && last.sent) return finished;
-  if (last.what == core::ObservationKind::broker_error)
+  if (last.observation == ObservationKind::broker_error)
     return ends_as(Ending::broker_error, last.code);
-  return ends_as(Ending::client_error, core::java_error_code(last.what));
+  return ends_as(Ending::client_error, core::java_error_code(last.observation));
 }
 
 }  // namespace sidestep::producer

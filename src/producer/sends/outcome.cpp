@@ -11,22 +11,24 @@ namespace {
 
 SendErrorKind kind_of(core::RouteQueryFailure why) {
   switch (why) {
-    case core::RouteQueryFailure::no_name_server:
-    case core::RouteQueryFailure::connect_failed:
-    case core::RouteQueryFailure::timed_out:
-    case core::RouteQueryFailure::bad_answer: return SendErrorKind::no_name_server;
-    case core::RouteQueryFailure::unknown_topic:
+    using enum core::RouteQueryFailure;
+    case no_name_server:
+    case connect_failed:
+    case timed_out:
+    case bad_answer: return SendErrorKind::no_name_server;
+    case unknown_topic:
     default: return SendErrorKind::no_route;
   }
 }
 
 const char* cause(core::RouteQueryFailure why) {
   switch (why) {
-    case core::RouteQueryFailure::no_name_server: return "no name server is set";
-    case core::RouteQueryFailure::connect_failed: return "could not connect to any name server";
-    case core::RouteQueryFailure::timed_out: return "no name server answered in time";
-    case core::RouteQueryFailure::bad_answer: return "no name server gave a usable answer";
-    case core::RouteQueryFailure::unknown_topic:
+    using enum core::RouteQueryFailure;
+    case no_name_server: return "no name server is set";
+    case connect_failed: return "could not connect to any name server";
+    case timed_out: return "no name server answered in time";
+    case bad_answer: return "no name server gave a usable answer";
+    case unknown_topic:
     default:
       return "no name server knows the topic or the template topic; create the topic, or start its "
              "brokers";
@@ -75,11 +77,11 @@ SendError error_of_attempt(Send& send, const core::Finished& finished) {
   std::ranges::stable_sort(send.remarks, {}, [](const auto& remark) { return remark.first; });
   for (const auto& [index, remark] : send.remarks) {
     const AttemptRecord& attempt = send.result.attempts[index];
-    if ((attempt.what == core::ObservationKind::broker_error) != is_brokers) continue;
-    if ((is_brokers ? attempt.code : core::java_error_code(attempt.what)) != finished.code)
+    if ((attempt.observation == ObservationKind::broker_error) != is_brokers) continue;
+    if ((is_brokers ? attempt.code : core::java_error_code(attempt.observation)) != finished.code)
       continue;
     error.text = remark;
-    if (attempt.what == core::ObservationKind::bad_argument)
+    if (attempt.observation == ObservationKind::bad_argument)
       error.kind =
           attempt.connected ? SendErrorKind::invalid_message : SendErrorKind::connect_failed;
   }
@@ -88,28 +90,30 @@ SendError error_of_attempt(Send& send, const core::Finished& finished) {
 
 const char* part_of(core::FaultKind kind) {
   switch (kind) {
-    case core::FaultKind::topic_blank:
-    case core::FaultKind::topic_too_long:
-    case core::FaultKind::topic_characters:
-    case core::FaultKind::topic_forbidden:
-    case core::FaultKind::topic_conflict: return "topic";
-    case core::FaultKind::body_null:
-    case core::FaultKind::body_empty:
-    case core::FaultKind::body_too_large: return "body";
+    using enum core::FaultKind;
+    case topic_blank:
+    case topic_too_long:
+    case topic_characters:
+    case topic_forbidden:
+    case topic_conflict: return "topic";
+    case body_null:
+    case body_empty:
+    case body_too_large: return "body";
     default: return "message";
   }
 }
 
 std::string complaint(core::FaultKind kind, std::int64_t max_message_size) {
   switch (kind) {
-    case core::FaultKind::topic_blank: return "must not be blank";
-    case core::FaultKind::topic_too_long: return "must have at most 127 characters";
-    case core::FaultKind::topic_characters:
+    using enum core::FaultKind;
+    case topic_blank: return "must not be blank";
+    case topic_too_long: return "must have at most 127 characters";
+    case topic_characters:
       return "contains a character that topic names may not have";
-    case core::FaultKind::topic_forbidden: return "is reserved for RocketMQ itself";
-    case core::FaultKind::topic_conflict: return "is the template topic, which takes no messages";
-    case core::FaultKind::body_empty: return "must not be empty";
-    case core::FaultKind::body_too_large:
+    case topic_forbidden: return "is reserved for RocketMQ itself";
+    case topic_conflict: return "is the template topic, which takes no messages";
+    case body_empty: return "must not be empty";
+    case body_too_large:
       return "is larger than Settings::max_message_size, " + std::to_string(max_message_size) +
              " bytes";
     default: return "can't be sent";
@@ -144,14 +148,15 @@ SendError error_of_ending(Send& send, const core::Finished& finished,
 /// A broker that was connected may have received the whole request, even if the producer does not
 /// know it.
 bool may_have_stored(const AttemptRecord& attempt) {
-  switch (attempt.what) {
-    case core::ObservationKind::silent:
-    case core::ObservationKind::send_failed:
-    case core::ObservationKind::undecodable:
-    case core::ObservationKind::closed_fresh:
-    case core::ObservationKind::closed_reused:
-    case core::ObservationKind::interrupted:
-    case core::ObservationKind::cancelled: return attempt.connected.has_value();
+  switch (attempt.observation) {
+    using enum core::ObservationKind;
+    case silent:
+    case send_failed:
+    case undecodable:
+    case closed_fresh:
+    case closed_reused:
+    case interrupted:
+    case cancelled: return attempt.connected.has_value();
     default: return false;
   }
 }
@@ -160,24 +165,48 @@ bool may_have_stored(const AttemptRecord& attempt) {
 
 const char* text(SendErrorKind kind) {
   switch (kind) {
-    case SendErrorKind::not_started: return "not_started";
-    case SendErrorKind::shut_down: return "shut_down";
-    case SendErrorKind::invalid_message: return "invalid_message";
-    case SendErrorKind::refused_by_hook: return "refused_by_hook";
-    case SendErrorKind::too_much_in_flight: return "too_much_in_flight";
-    case SendErrorKind::no_name_server: return "no_name_server";
-    case SendErrorKind::no_route: return "no_route";
-    case SendErrorKind::bad_route: return "bad_route";
-    case SendErrorKind::broker_error: return "broker_error";
-    case SendErrorKind::connect_failed: return "connect_failed";
-    case SendErrorKind::no_answer: return "no_answer";
-    case SendErrorKind::connection_lost: return "connection_lost";
-    case SendErrorKind::no_address: return "no_address";
-    case SendErrorKind::timed_out: return "timed_out";
-    case SendErrorKind::forked: return "forked";
-    case SendErrorKind::out_of_memory: return "out_of_memory";
-    case SendErrorKind::cancelled:
+    using enum SendErrorKind;
+    case not_started: return "not_started";
+    case shut_down: return "shut_down";
+    case invalid_message: return "invalid_message";
+    case refused_by_hook: return "refused_by_hook";
+    case too_much_in_flight: return "too_much_in_flight";
+    case no_name_server: return "no_name_server";
+    case no_route: return "no_route";
+    case bad_route: return "bad_route";
+    case broker_error: return "broker_error";
+    case connect_failed: return "connect_failed";
+    case no_answer: return "no_answer";
+    case connection_lost: return "connection_lost";
+    case no_address: return "no_address";
+    case timed_out: return "timed_out";
+    case forked: return "forked";
+    case cancelled:
     default: return "cancelled";
+  }
+}
+
+const char* text(ObservationKind what) {
+  switch (what) {
+    using enum core::ObservationKind;
+    case answer: return "the broker stored the message";
+    case broker_error: return "the broker answered with an error";
+    case connect_refused: return "connection refused";
+    case connect_timed_out: return "connecting timed out";
+    case name_not_resolved: return "host not found";
+    case send_failed: return "the request could not be written";
+    case undecodable: return "the answer is invalid";
+    case closed_fresh:
+    case closed_reused: return "connection closed";
+    case silent: return "no answer in time";
+    case no_address: return "the broker has no address";
+    case no_time: return "no time was left to send";
+    case flow_control: return "too many requests are in flight";
+    case handed_off: return "the request was handed to the socket";
+    case interrupted:
+    case cancelled: return "cancelled";
+    case bad_argument:
+    default: return "the request could not be sent from this machine";
   }
 }
 
@@ -203,26 +232,26 @@ std::optional<SendError> no_queues(const QueuesResult* found, const NameServerSt
   return std::nullopt;
 }
 
-core::ObservationKind seen(IoError connecting) {
+ObservationKind seen(IoError connecting) {
   switch (connecting) {
-    case IoError::timed_out: return core::ObservationKind::connect_timed_out;
-    case IoError::not_resolved: return core::ObservationKind::name_not_resolved;
+    case IoError::timed_out: return ObservationKind::connect_timed_out;
+    case IoError::not_resolved: return ObservationKind::name_not_resolved;
     // the producer itself stopped connecting
-    case IoError::closed: return core::ObservationKind::cancelled;
+    case IoError::closed: return ObservationKind::cancelled;
     // the broker was not contacted: this machine has no socket or port left
-    case IoError::failed: return core::ObservationKind::bad_argument;
+    case IoError::failed: return ObservationKind::bad_argument;
     case IoError::refused:
-    default: return core::ObservationKind::connect_refused;
+    default: return ObservationKind::connect_refused;
   }
 }
 
-core::ObservationKind seen(RequestError why, bool fresh) {
+ObservationKind seen(RequestError why, bool fresh) {
   switch (why) {
-    case RequestError::send_failed: return core::ObservationKind::send_failed;
-    case RequestError::undecodable: return core::ObservationKind::undecodable;
+    case RequestError::send_failed: return ObservationKind::send_failed;
+    case RequestError::undecodable: return ObservationKind::undecodable;
     case RequestError::closed:
     default:
-      return fresh ? core::ObservationKind::closed_fresh : core::ObservationKind::closed_reused;
+      return fresh ? ObservationKind::closed_fresh : ObservationKind::closed_reused;
   }
 }
 
@@ -254,8 +283,9 @@ void settle(Send& send, const core::Finished& finished, const Routes& routes) {
     result.queue = result.attempts.back().queue;
   } else if (finished.ending == core::Ending::answered) {
     result.status = static_cast<SendStatus>(finished.code);
+    result.may_be_stored = false;
   } else {
-    result.may_be_stored = std::ranges::any_of(result.attempts, may_have_stored);
+    result.may_be_stored |= std::ranges::any_of(result.attempts, may_have_stored);
     result.error = error_of_ending(send, finished, routes.name_server_status());
     const std::string left_out = finished.attempts > 0 ? routes.skipped_entries(send.topic()) : "";
     if (!left_out.empty())  // [PR-29]

@@ -13,9 +13,9 @@
 namespace sidestep::producer {
 
 /// Translates a failed connect for the rule.
-core::ObservationKind seen(IoError connecting);
+ObservationKind seen(IoError connecting);
 /// Translates a failed request for the rule. `fresh`: the connection was opened for this request.
-core::ObservationKind seen(RequestError why, bool fresh);
+ObservationKind seen(RequestError why, bool fresh);
 
 /// The user's error if the send was ended early: by its caller or by a shutdown.
 SendError cancelled(bool by_caller, bool may_be_stored);

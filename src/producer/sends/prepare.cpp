@@ -224,19 +224,18 @@ void Preparer::prepare_one(Send& send, Millis now) {
   send.fields.properties = properties_of(message, send.result.message_id, sharding_key(send), {});
   send.fields.flag = message.flag;
   send.facts.body_size = std::ssize(message.body);
-  std::string original = std::move(message.body);
-  if (send.fields.sys_flag == 0) send.body = std::move(original);
+  if (send.fields.sys_flag == 0) send.body.swap(message.body);
 }
 
 /// A batch is not compressed, because brokers split it without decompressing.
 void Preparer::prepare_batch(Send& send, Millis now) {
   check_batch(send.messages);
   std::vector<protocol::BatchMessage> parts;
-  for (Message& message : send.messages) {
+  for (const Message& message : send.messages) {
     const std::string& id = next_id(now);
     const std::string where = "messages[" + std::to_string(parts.size()) + "].";
     send.result.message_id += (parts.empty() ? "" : ",") + id;
-    parts.push_back({message.flag, std::move(message.body),
+    parts.push_back({message.flag, message.body,
                      properties_of(message, id, sharding_key(send), where)});
   }
   send.body = value(protocol::write_batch(parts), "");
@@ -258,15 +257,12 @@ std::size_t size_in_batch(const Send& send) {
   return protocol::kBatchOverhead + send.body.size() + send.fields.properties.size();
 }
 
-bool may_suit_batch(const Send& send) {
-  if (send.mode != core::Mode::async || send.as_batch || send.fields.sys_flag != 0) return false;
-  const Message& message = send.messages.front();
-  return message.delay_level == 0 && message.delay == 0 && message.deliver_at == 0;
-}
-
 /// The properties of the request may repeat the key, and count for the limit of each message.
 bool suits_batch(const Send& send) {
-  return may_suit_batch(send) && !send.body.empty() && !send.topic().starts_with("%RETRY%") &&
+  if (send.mode != core::Mode::async || send.as_batch || send.fields.sys_flag != 0) return false;
+  const Message& message = send.messages.front();
+  if (message.delay_level != 0 || message.delay != 0 || message.deliver_at != 0) return false;
+  return !send.body.empty() && !send.topic().starts_with("%RETRY%") &&
          send.fields.properties.size() <= kMostProperties / 2;
 }
 
@@ -279,6 +275,7 @@ SharedSend join(std::vector<SharedSend> parts, std::size_t bytes) {
   batch->body.reserve(bytes);
   std::string_view key = sharding_key(first);
   for (const SharedSend& part : parts) {
+    part->body_at = static_cast<std::uint32_t>(batch->body.size() + protocol::kBatchBodyOffset);
     protocol::append_to_batch(batch->body, part->fields.flag, std::exchange(part->body, {}),
                               part->fields.properties);
     if (!key.empty() && key != sharding_key(*part)) key = {};

@@ -23,8 +23,6 @@ std::optional<SendError> ask_hook(const Settings& settings, std::span<const Mess
 /// [PR-63] Whether brokers take the message of a prepared send in a batch, and how many bytes it
 /// has there.
 bool suits_batch(const Send& send);
-/// The part of that which is known before the send is prepared.
-bool may_suit_batch(const Send& send);
 std::size_t size_in_batch(const Send& send);
 /// Makes one prepared send of several that suit a batch. `bytes`: the sum of their sizes.
 SharedSend join(std::vector<SharedSend> parts, std::size_t bytes);
@@ -35,8 +33,8 @@ class Preparer {
   Preparer(const Settings& settings, const Signer& signer, protocol::ClientOrigin origin)
       : settings_(&settings), signer_(&signer), origin_(std::move(origin)) {}
 
-  /// Prepares the send's message, or its messages as one batch [PR-22]. Moves the bodies out of the
-  /// messages. `now`: the time of day in ms since 1970. Errors: `invalid_message`, naming the part
+  /// Prepares the send's message, or its messages as one batch [PR-22]. Moves a body that is sent
+  /// as it is out of its message. `now`: the time of day in ms since 1970. Errors: `invalid_message`, naming the part
   /// (`properties.KEYS`, `messages[1].topic`).
   std::optional<SendError> prepare(Send& send, Millis now);
   /// The part of an attempt's frame before the body. Errors: as protocol::encode_head().
@@ -44,7 +42,7 @@ class Preparer {
                                      std::int32_t queue, std::int32_t opaque);
 
  private:
-  /// by queue id, batch and oneway
+  /// By queue id, batch and oneway.
   using Heads = ByTarget<protocol::SendHead, std::int32_t, bool, bool>::Map;
 
   void prepare_one(Send& send, Millis now);

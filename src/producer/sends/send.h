@@ -1,8 +1,8 @@
 // The one record of a send, from the call to the result. Private to producer.h.
 //
-// gate.cpp admits a send on the caller's thread, and gives the caller its result. sends.cpp does
-// everything in between, on the producer's thread. Only a send that must wait behind others, or for
-// a batch, also passes through lines.cpp.
+// send_queue.cpp accepts a send on the caller's thread, and gives the caller its result. sends.cpp
+// does everything in between, on the producer's thread. Only a send that must wait for others, or
+// for a batch, also passes through windows.cpp.
 #pragma once
 
 #include <boost/intrusive/list_hook.hpp>
@@ -20,9 +20,8 @@
 
 namespace sidestep::producer {
 
-struct Flow;
-struct Line;
 struct Send;
+struct Window;
 using SharedSend = std::shared_ptr<Send>;
 
 /// A map whose keys are tuples of `Parts`, a broker and a topic. A search may give the names as
@@ -38,19 +37,17 @@ struct ByTarget {
   using Map = std::map<Key, Value, Less>;
 };
 
-/// Runs a function of the user, and returns what the producer's thread has to do next.
+/// Runs the user's selector, and returns what the producer's thread has to do next.
 using UserWork = std::function<std::function<void()>()>;
 
 /// What a send waits for.
 enum class Stage : std::uint8_t {
   admitted,   ///< the producer's thread
-  checking,   ///< Settings::validate
   routing,    ///< the topic's queues, before the rule is asked
-  selecting,  ///< the user's selector
-  waiting,    ///< its turn in a line
+  selecting,  ///< the selector of a blocking send
+  waiting,    ///< its turn in a window
   batched,    ///< the result of its batch
   sending,    ///< whatever the rule has decided
-  lost,       ///< its error, after a lack of memory [PR-53]
   ended,
 };
 
@@ -72,7 +69,7 @@ struct OpenAttempt {
   }
 };
 
-/// The hooks put it into a line and into the queue of deadlines.
+/// The hooks put it into a window and into the queue of deadlines.
 struct Send : Call,
               std::enable_shared_from_this<Send>,
               boost::intrusive::list_base_hook<>,
@@ -84,24 +81,19 @@ struct Send : Call,
 
   // The caller's thread sets these.
   SendCallback done;
-  /// hands the selector to a caller who waits; null if nobody waits
+  /// Hands the selector to a caller who waits; null if nobody waits.
   std::function<void(UserWork)> run_on_caller;
   Millis began = 0;  ///< the time of the call
   Millis timeout = 0;
   bool blocks = false;            ///< the caller waits for the result
-  bool may_wait = false;          ///< the caller may wait for room
+  bool may_wait = false;          ///< the caller waits if the queue is full
   bool is_from_producer = false;  ///< the caller's thread runs the producer
-  bool is_unchecked = false;      ///< Settings::validate has not returned yet
 
-  // The gate sets these, under its lock.
+  // The queue sets these, under its lock.
   core::ServiceState service = core::ServiceState::running;  ///< at the call
-  bool has_room = false;
-  std::uint64_t number = 0;  ///< later sends have higher numbers; 0: not admitted
-  std::size_t bytes = 0, load = 0;
-  std::size_t width = 1;  ///< so many sends like this one fill the window of its line
-  /// the limit for a caller that waits, while the brokers have shown no pace
-  std::size_t first_load = 0;
-  std::shared_ptr<Flow> flow;
+  bool is_refused = false;   ///< it is in the queue only for its callback
+  std::uint64_t number = 0;  ///< later sends have higher numbers; 0: not in the queue
+  std::size_t bytes = 0;
   std::list<SharedSend>::iterator place;
 
   // What all attempts share: see prepare.h.
@@ -116,21 +108,20 @@ struct Send : Call,
   std::int32_t slot = 0;      ///< in the rule
   Millis wakes_at = 0;        ///< its key in the queue of deadlines
   LateTimerGrace grace;
-  Line* line = nullptr;  ///< null unless it waits in a line, or is in the line's window
-  Millis lined_up_at = 0;
-  std::size_t ahead = 0;  ///< the sends that waited in the line at that time
-  /// how long the last send of the line would wait, as it seemed when this one began
-  Millis forecast = 0;
+  Window* window = nullptr;  ///< null unless it is in a window, or waits for a place there
   std::uint32_t route_queries = 0;  ///< how many it has begun
-  bool is_looking_up = false;
-  /// why the latest route query failed
+  bool waits_for_route = false;
+  /// Why the latest route query failed.
   std::optional<core::RouteQueryFailure> route_query_failure;
   Millis route_query_began = 0, route_query_limit = 0;
   std::list<OpenAttempt> open;
-  /// describe the errors, each with the index of its attempt
+  /// The texts of the errors, each with the index of its attempt
   std::vector<std::pair<std::size_t, std::string>> remarks;
   std::vector<SharedSend> parts;  ///< of an automatic batch, which has no caller of its own
   std::weak_ptr<Send> batch;      ///< in the stage `batched`
+  std::uint32_t body_at = 0;      ///< where that batch has the message's body
+  /// The most messages that a batch with this one may have. It shrinks if a broker refuses a batch.
+  std::uint32_t max_parts = UINT32_MAX;
   SendResult result;
 };
 

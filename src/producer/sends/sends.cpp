@@ -5,7 +5,6 @@
 #include <exception>
 #include <utility>
 
-#include "core/strict/retry.h"
 #include "producer/sends/outcome.h"
 #include "protocol/answers.h"
 
@@ -21,7 +20,7 @@ auto during_route_query(Send& send, F act) {
   return [weak = send.weak_from_this(), number = send.route_queries,
           act = std::move(act)](auto& found) {
     if (const SharedSend held = weak.lock();
-        held && held->is_looking_up && held->route_queries == number)
+        held && held->waits_for_route && held->route_queries == number)
       act(*held, found);
   };
 }
@@ -56,14 +55,14 @@ std::variant<core::QueueName, SendError> call_selector(const Selector& selector,
 }  // namespace
 
 Sends::~Sends() {
-  for (Send& send : deadlines_) send.is_looking_up = false;
+  for (Send& send : deadlines_) send.waits_for_route = false;
   for (const SharedSend& send : slots_) {
     if (!send) continue;
     for (const OpenAttempt& attempt : send->open) {
       if (attempt.connection) attempt.connection->cancel(attempt.opaque);
     }
     send->open.clear();
-    send->is_looking_up = false;
+    send->waits_for_route = false;
   }
 }
 
@@ -73,10 +72,6 @@ void Sends::start(Send& send) {
   if (send.result.error) return end(send, environment_.now());
   if (send.service != core::ServiceState::running) return begin(send);  // the rule refuses
   if (send.is_cancelled) return give_up(send, cancelled(true, false));
-  if (send.is_unchecked) {
-    send.stage = Stage::checking;
-    return arm(send, send.deadline());  // [PR-43] the check may never return
-  }
   if (auto error = preparer_.prepare(send, environment_.wall_clock()))
     return give_up(send, std::move(*error));
   routes_.expect_send(send.topic(), send.timeout);
@@ -84,16 +79,9 @@ void Sends::start(Send& send) {
   const bool needs_route =
       send.options.selector ||
       (queue ? !brokers_.master(queue->broker) : routes_.is_awaited(send.topic()));  // [PR-49]
-  if (!needs_route) return line_up(send);
+  if (!needs_route) return enqueue(send);
   // [PR-21] the rule refuses an invalid message without a route query
   is_valid(send) ? find_queue(send) : begin(send);
-}
-
-void Sends::checked(Send& send, const std::optional<SendError>& error) {
-  if (send.stage != Stage::admitted && send.stage != Stage::checking) return;
-  send.is_unchecked = false;
-  send.result.error = error;
-  if (send.stage == Stage::checking) start(send);
 }
 
 /// Looks up the topic's route first: for a selector, or to find the broker of the queue that the
@@ -107,39 +95,37 @@ void Sends::find_queue(Send& send) {
                  }));
 }
 
-/// [PR-43] The user's selector may take long, so it runs on another thread. by_key() is quick, and
-/// must keep the order of the sends.
+/// [PR-43] A caller that waits runs its own selector. by_key() needs no such detour, and so keeps its
+/// place among the async sends.
 void Sends::on_queues(Send& send, const QueuesResult* found) {
   end_route_query(send);
   const Selector& selector = send.options.selector;
   const auto* queues = found != nullptr ? std::get_if<SharedQueues>(found) : nullptr;
   // a queue that the user named need not be in the list [ST-17]
-  if (!selector && queues) return line_up(send);
+  if (!selector && queues) return enqueue(send);
   if (auto error = no_queues(found, routes_.name_server_status()))
     return give_up(send, std::move(*error));
-  if (selector.target<KeySelector>()) return selected(send, call_selector(selector, *queues->list));
+  if (!send.run_on_caller || selector.target<KeySelector>()) return selected(send, call_selector(selector, *queues->list));
   send.stage = Stage::selecting;
-  UserWork work = [this, selector, list = queues->list,
+  send.run_on_caller([this, selector, list = queues->list,
                    weak = send.weak_from_this()]() -> std::function<void()> {
     if (weak.expired()) return [] {};  // the send has ended meanwhile
     return [this, weak, choice = call_selector(selector, *list)] {
       if (const SharedSend held = weak.lock(); held && held->stage == Stage::selecting)
         selected(*held, choice);
     };
-  };
-  if (send.run_on_caller) return send.run_on_caller(std::move(work));
-  environment_.run_blocking(std::move(work));
+  });
 }
 
 void Sends::selected(Send& send, std::variant<core::QueueName, SendError> choice) {
   if (auto* error = std::get_if<SendError>(&choice)) return give_up(send, std::move(*error));
   send.options.queue = std::get<core::QueueName>(std::move(choice));
-  line_up(send);
+  enqueue(send);
 }
 
 // ---- With the rule ----
 
-void Sends::begin(Send& send, Line* line) {
+void Sends::begin(Send& send, Window* window) {
   if (free_slots_.empty()) {
     slots_.emplace_back();
     free_slots_.push_back(static_cast<std::int32_t>(slots_.size() - 1));
@@ -148,15 +134,8 @@ void Sends::begin(Send& send, Line* line) {
   free_slots_.pop_back();
   slots_[static_cast<std::size_t>(send.slot)] = send.shared_from_this();
   send.stage = Stage::sending;
-  send.line = line;
-  if (line != nullptr) line->window.push_back(send);
-  const std::int32_t retries =
-      send.mode == core::Mode::async ? settings_.async_retries : settings_.retries;
-  // [PR-1] The cap is a share of the whole timeout, even if part of it has passed. Otherwise a
-  // second copy would start too early.
-  const Millis cap =
-      rule_.is_java() ? settings_.attempt_cap
-                      : core::strict_cap(send.mode, retries, settings_.attempt_cap, send.timeout);
+  send.window = window;
+  if (window != nullptr) window->active.push_back(send);
   perform(send,
           rule_.step(core::Begin{
               .slot = send.slot,
@@ -164,15 +143,15 @@ void Sends::begin(Send& send, Line* line) {
               .mode = send.mode,
               .service = send.service,
               .timeout = send.deadline() - environment_.now(),
-              .retries = retries,
+              .retries = retries_of(settings_, send.mode),
               .retry_not_ok = settings_.retry_not_ok,
-              .cap = cap,
+              .cap = cap_of(settings_, send.mode, send.timeout),
               .queue = send.options.queue,
               .counter_slot = rule_.is_java() ? std::optional(0) : std::nullopt}));  // [PR-57]
 }
 
 void Sends::perform(Send& send, const core::Outcome& outcome) {
-  if (send.is_looking_up && rule_.now() >= send.route_query_limit) end_route_query(send);
+  if (send.waits_for_route && rule_.now() >= send.route_query_limit) end_route_query(send);
   if (const auto* next = std::get_if<core::Attempt>(&outcome)) return start_attempt(send, *next);
   if (const auto* route_query = std::get_if<core::RouteQuery>(&outcome))
     return query_route(send, *route_query);
@@ -238,16 +217,16 @@ void Sends::take_route(Send& send, RouteResult& found, bool stands_in) {
 void Sends::begin_route_query(Send& send, Millis limit) {
   end_route_query(send);
   ++send.route_queries;
-  send.is_looking_up = true;
+  send.waits_for_route = true;
   send.route_query_began = environment_.now();
   send.route_query_limit = limit;
   arm(send, limit);
 }
 
 void Sends::end_route_query(Send& send) {
-  if (send.is_looking_up)
-    send.result.time.looking_up += environment_.now() - send.route_query_began;
-  send.is_looking_up = false;
+  if (send.waits_for_route)
+    send.result.time.route_query += environment_.now() - send.route_query_began;
+  send.waits_for_route = false;
 }
 
 void Sends::start_attempt(Send& send, const core::Attempt& next) {
@@ -258,7 +237,7 @@ void Sends::start_attempt(Send& send, const core::Attempt& next) {
   if (next.refresh) routes_.refresh(send.topic());
   arm(send, attempt.since + next.limit);
   if (!attempt.address)
-    return fail_soon(attempt, core::ObservationKind::no_address, brokers_.address_error(broker));
+    return fail_soon(attempt, ObservationKind::no_address, brokers_.address_error(broker));
   if (auto connection = connections_.find(*attempt.address))
     return send_request(attempt, {std::move(connection), false});
   connections_.get(*attempt.address,
@@ -281,7 +260,7 @@ void Sends::send_request(OpenAttempt& attempt, OpenConnection opened) {
     return fail_soon(attempt, seen(RequestError::closed, opened.fresh), text(IoError::closed));
   auto head = preparer_.head(send, attempt.broker, record.queue.id, attempt.opaque);
   if (!head)
-    return fail_soon(attempt, core::ObservationKind::bad_argument,
+    return fail_soon(attempt, ObservationKind::bad_argument,
                      protocol::describe(head.error()));
   const bool oneway = send.mode == core::Mode::oneway;
   RequestCallbacks callbacks{
@@ -289,7 +268,7 @@ void Sends::send_request(OpenAttempt& attempt, OpenConnection opened) {
       .done = [this, &attempt](const ResponseOrError& reply) { answered(attempt, reply); }};
   // [PR-28]
   if (!oneway && !rule_.is_java())
-    callbacks.leaving = [this, &attempt] { observe(attempt, core::ObservationKind::handed_off); };
+    callbacks.leaving = [this, &attempt] { observe(attempt, ObservationKind::handed_off); };
   attempt.connection->send({std::move(head), attempt.opaque, oneway},
                            Bytes(send.shared_from_this(), &send.body), std::move(callbacks));
   if (oneway) checks_.note_oneway(attempt.connection);
@@ -297,7 +276,7 @@ void Sends::send_request(OpenAttempt& attempt, OpenConnection opened) {
 
 void Sends::handed_over(OpenAttempt& attempt) {
   attempt.send.result.attempts[attempt.index].sent = environment_.now() - attempt.send.began;
-  observe(attempt, core::ObservationKind::handed_off);
+  observe(attempt, ObservationKind::handed_off);
 }
 
 void Sends::answered(OpenAttempt& attempt, const ResponseOrError& reply) {
@@ -310,10 +289,12 @@ void Sends::answered(OpenAttempt& attempt, const ResponseOrError& reply) {
   if (!answer) {
     const protocol::Error& error = answer.error();
     if (!error.code)
-      return fail(attempt, core::ObservationKind::undecodable, protocol::describe(error));
+      return fail(attempt, ObservationKind::undecodable, protocol::describe(error));
     attempt.send.remarks.emplace_back(
         attempt.index, signer_.explain(error.text).value_or(explain_proxy(error.text)));
-    return observe(attempt, core::ObservationKind::broker_error, command.code);
+    const bool is_automatic_batch = !attempt.send.parts.empty();
+    return observe(attempt, ObservationKind::broker_error,
+                   is_automatic_batch ? code_for_batch(attempt.send, command.code, error.text) : command.code);
   }
   // the message is stored, so the send will succeed [ST-27] [PR-59]
   SendResult& result = attempt.send.result;
@@ -323,20 +304,20 @@ void Sends::answered(OpenAttempt& attempt, const ResponseOrError& reply) {
   result.transaction_id = std::move(answer->transaction_id);
   result.region = std::move(answer->region);
   result.recall_handle = std::move(answer->recall_handle);
-  observe(attempt, core::ObservationKind::answer, command.code);
+  observe(attempt, ObservationKind::answer, command.code);
 }
 
-void Sends::fail(OpenAttempt& attempt, core::ObservationKind what, const std::string& remark) {
+void Sends::fail(OpenAttempt& attempt, ObservationKind what, const std::string& remark) {
   attempt.send.remarks.emplace_back(attempt.index, attempt.describe(remark));
   observe(attempt, what);
 }
 
-void Sends::fail_soon(OpenAttempt& attempt, core::ObservationKind what, const std::string& remark) {
+void Sends::fail_soon(OpenAttempt& attempt, ObservationKind what, const std::string& remark) {
   environment_.post(
       during(attempt, [this, what, remark](OpenAttempt& open) { fail(open, what, remark); }));
 }
 
-void Sends::observe(OpenAttempt& attempt, core::ObservationKind what, std::int32_t code) {
+void Sends::observe(OpenAttempt& attempt, ObservationKind what, std::int32_t code) {
   Send& send = attempt.send;
   core::Observe event;
   event.slot = send.slot;
@@ -344,7 +325,7 @@ void Sends::observe(OpenAttempt& attempt, core::ObservationKind what, std::int32
   event.code = code;
   if (!rule_.is_java()) event.attempt = static_cast<std::int32_t>(attempt.index) + 1;
   const core::Outcome outcome = rule_.step(std::move(event));
-  if (what == core::ObservationKind::handed_off && send.mode != core::Mode::oneway)
+  if (what == ObservationKind::handed_off && send.mode != core::Mode::oneway)
     attempt.since = rule_.now();
   else if (!rule_.is_java() ||
            !std::holds_alternative<core::Waiting>(outcome))  // old releases miss a close [SL-26]
@@ -352,22 +333,22 @@ void Sends::observe(OpenAttempt& attempt, core::ObservationKind what, std::int32
   perform(send, outcome);
 }
 
-void Sends::end_attempt(const OpenAttempt& attempt, core::ObservationKind what, std::int32_t code) {
+void Sends::end_attempt(const OpenAttempt& attempt, ObservationKind what, std::int32_t code) {
   Send& send = attempt.send;
   AttemptRecord& record = send.result.attempts[attempt.index];
   record.ended = rule_.now() - send.began;
-  record.what = what;
+  record.observation = what;
   record.code = code;
   send.result.time.connecting += record.connected.value_or(record.ended) - record.started;
   if (record.sent) send.result.time.in_flight += record.ended - *record.sent;
-  if (what == core::ObservationKind::silent) {
+  if (what == ObservationKind::silent) {
     const std::string wait = std::to_string(record.ended - record.started) + " ms";
     send.remarks.emplace_back(
         attempt.index,
         attempt.describe((record.connected ? "no answer within " : "no connection within ") +
                          wait));
   }
-  if (what != core::ObservationKind::answer && !brokers_.has(attempt.broker))
+  if (what != ObservationKind::answer && !brokers_.has(attempt.broker))
     rule_.note_stray(attempt.broker);
   // otherwise the request might still be sent
   if (attempt.connection) attempt.connection->cancel(attempt.opaque);
@@ -381,8 +362,8 @@ void Sends::finish(Send& send, const core::Finished& finished) {
       finished.ending == core::Ending::answered || finished.ending == core::Ending::cancelled;
   while (!send.open.empty())
     end_attempt(send.open.back(), is_cut_short && !send.open.back().is_overdue(rule_.now())
-                                      ? core::ObservationKind::cancelled
-                                      : core::ObservationKind::silent);
+                                      ? ObservationKind::cancelled
+                                      : ObservationKind::silent);
   if (finished.refresh) routes_.refresh(send.topic());
   settle(send, finished, routes_);
   free_slots_.push_back(send.slot);
@@ -408,15 +389,15 @@ void Sends::cancel_all() {
 }
 
 void Sends::stop(Send& send) {
-  if (send.stage == Stage::admitted || send.stage == Stage::lost || send.stage == Stage::ended)
+  if (send.stage == Stage::admitted  || send.stage == Stage::ended)
     return;
   if (send.stage == Stage::batched) return end_part_early(send, cancelled(true, true));
-  if (send.stage != Stage::sending) return give_up(send, cancelled(send.is_cancelled, false));
-  if (rule_.is_java() && send.is_looking_up)
+  if (send.stage != Stage::sending) return give_up(send, cancelled(send.is_cancelled, send.result.may_be_stored));
+  if (rule_.is_java() && send.waits_for_route)
     return give_up_java_route_query(send, core::Ending::cancelled);
   core::Observe event;
   event.slot = send.slot;
-  event.what = core::ObservationKind::cancelled;
+  event.what = ObservationKind::cancelled;
   perform(send, rule_.step(event));
 }
 
@@ -429,8 +410,8 @@ void Sends::end(Send& send, Millis now) {
   disarm(send);
   end_route_query(send);
   send.result.time.total = now - send.began;
-  leave_line(send, send.result.ok() && send.mode != core::Mode::oneway, now);
-  send.parts.empty() ? gate_.end(send) : end_parts(send, now);
+  leave_window(send, send.result.ok() && send.mode != core::Mode::oneway);
+  send.parts.empty() ? queue_.end(send) : end_parts(send, now);
 }
 
 // ---- The queue of deadlines ----
@@ -479,9 +460,6 @@ void Sends::on_timer() {
 
 void Sends::expire(Send& send) {
   switch (send.stage) {
-    case Stage::checking:
-      return give_up(send, {SendErrorKind::timed_out, 0, "",
-                            "the send timed out before Settings::validate returned"});
     case Stage::routing: return on_queues(send, nullptr);
     case Stage::selecting:
       return give_up(send, {SendErrorKind::timed_out, 0, "selector",
@@ -489,8 +467,8 @@ void Sends::expire(Send& send) {
     case Stage::waiting:
       return give_up(
           send,
-          {SendErrorKind::too_much_in_flight, 0, "",
-           "the message was not sent, because the brokers did not answer the earlier ones in time; "
+          {SendErrorKind::timed_out, 0, "",
+           "the send timed out in the queue, because the brokers did not answer the earlier ones in time; "
            "send more slowly, raise the timeout, or raise Settings::window for distant brokers"});
     case Stage::batched:
       if (send.wakes_at < send.deadline()) return wait_for_batch(send);
@@ -498,12 +476,39 @@ void Sends::expire(Send& send) {
                                    "no broker confirmed the message's batch in time"});
     default: break;
   }
+  if (OpenAttempt* attempt = left_behind(send))
+    return fail(*attempt, ObservationKind::closed_reused, "the broker has a new address");
   for (const OpenAttempt& attempt : send.open) {
-    if (attempt.connection && attempt.is_overdue(environment_.now()))
-      checks_.suspect(attempt.connection, attempt.since);
+    if (attempt.connection && attempt.is_overdue(environment_.now())) check_connections(attempt);
   }
   if (rule_.is_java()) return java_timer(send);
   perform(send, rule_.step(core::Timer{send.slot}));
+}
+
+/// [PR-7] Connections often die together, as when a NAT forgets them. If they were found one after
+/// the other, each would cost the send an attempt.
+void Sends::check_connections(const OpenAttempt& overdue) {
+  if (!checks_.suspect(overdue.connection, overdue.since)) return;
+  for (const Address& master : brokers_.masters()) {
+    if (const auto other = connections_.find(master)) checks_.suspect(other, overdue.since);
+  }
+}
+
+/// The old master may still answer. So a request that has reached it waits for its limit.
+OpenAttempt* Sends::left_behind(Send& send) const {
+  if (rule_.is_java()) return nullptr;
+  for (OpenAttempt& attempt : send.open) {
+    const std::optional<Address> master = brokers_.master(attempt.broker);
+    if (!master || !attempt.address || master == attempt.address) continue;
+    if (!attempt.connection || attempt.is_overdue(environment_.now())) return &attempt;
+  }
+  return nullptr;
+}
+
+void Sends::follow_moved_brokers() {
+  for (const SharedSend& send : slots_) {
+    if (send && left_behind(*send)) arm(*send, environment_.now());
+  }
 }
 
 }  // namespace sidestep::producer

@@ -7,22 +7,20 @@
 
 #include "producer/io/connection_checks.h"
 #include "producer/routes/routes.h"
-#include "producer/sends/gate.h"
+#include "producer/sends/send_queue.h"
 #include "producer/sends/prepare.h"
 
 namespace sidestep::producer {
 
 /// [PR-55] The sends to one target. In a socket their wait would count against the broker.
-struct Line {
-  using Target = ByTarget<Line, std::int32_t>::Key;  ///< see Sends::line_of()
+struct Window {
+  using Target = ByTarget<Window, std::int32_t>::Key;  ///< see Sends::window_of()
   static constexpr Millis kNotDue = std::numeric_limits<Millis>::max();
 
   const Target* target = nullptr;
-  std::size_t width = 1;  ///< of the window
-  /// of the latest send that a broker confirmed; before that, the line's creation
-  Millis confirmed_at = 0;
-  /// the sends that have begun, have not ended, and were not overtaken
-  boost::intrusive::list<Send> window;
+  std::size_t width = 1;  ///< the limit for `active`
+  /// The sends that have begun, have not ended, and were not overtaken.
+  boost::intrusive::list<Send> active;
   boost::intrusive::list<Send> waiting;
   std::size_t bytes = 0;        ///< of the waiting sends, as a batch
   Millis due = kNotDue;         ///< from then on, the waiting sends do not wait for a fuller batch
@@ -34,7 +32,7 @@ struct Line {
 struct SendTools {
   Environment& environment_;
   const Settings& settings_;
-  Gate& gate_;
+  SendQueue& queue_;
   Preparer& preparer_;
   RuleRunner& rule_;
   Routes& routes_;
@@ -48,23 +46,23 @@ struct SendTools {
 class Sends : SendTools {
  public:
   explicit Sends(const SendTools& tools) : SendTools(tools) {}
-  /// Drops all sends without a result. The gate still has them.
+  /// Drops all sends without a result. The queue still has them.
   ~Sends();
   Sends(const Sends&) = delete;
   Sends& operator=(const Sends&) = delete;
 
-  /// Takes over a send from the gate.
+  /// Takes over a send from the queue.
   void start(Send& send);
-  /// Settings::validate has returned.
-  void checked(Send& send, const std::optional<SendError>& error);
-  /// Gives a prepared send to the rule, and puts the send into the window of `line`.
-  void begin(Send& send, Line* line = nullptr);
+  /// Gives a prepared send to the rule, and puts the send into `window`.
+  void begin(Send& send, Window* window = nullptr);
   /// [PR-48] The caller has cancelled the send.
   void cancel(Send& send);
   /// [PR-23] Ends every send that start() has got with `cancelled`.
   void cancel_all();
   /// [PR-63] The sends up to this number no longer wait for a fuller batch.
   void hurry(std::uint64_t number);
+  /// [PR-19] A master has a new address. Attempts that wait in vain at an old one end soon.
+  void follow_moved_brokers();
 
  private:
   void find_queue(Send& send);
@@ -86,14 +84,14 @@ class Sends : SendTools {
   void send_request(OpenAttempt& attempt, OpenConnection opened);
   void handed_over(OpenAttempt& attempt);
   void answered(OpenAttempt& attempt, const ResponseOrError& reply);
-  void fail(OpenAttempt& attempt, core::ObservationKind what, const std::string& remark);
+  void fail(OpenAttempt& attempt, ObservationKind what, const std::string& remark);
   /// Does the same, but not at once: if many attempts fail before they begin, the calls would nest
   /// too deeply.
-  void fail_soon(OpenAttempt& attempt, core::ObservationKind what, const std::string& remark);
+  void fail_soon(OpenAttempt& attempt, ObservationKind what, const std::string& remark);
   /// Reports to the rule what happened to the attempt.
-  void observe(OpenAttempt& attempt, core::ObservationKind what, std::int32_t code = 0);
+  void observe(OpenAttempt& attempt, ObservationKind what, std::int32_t code = 0);
   /// Completes the attempt's record, drops its request, and destroys it.
-  void end_attempt(const OpenAttempt& attempt, core::ObservationKind what, std::int32_t code = 0);
+  void end_attempt(const OpenAttempt& attempt, ObservationKind what, std::int32_t code = 0);
   void finish(Send& send, const core::Finished& finished);
   void stop(Send& send);
   /// Ends a send that the rule does not have.
@@ -106,19 +104,28 @@ class Sends : SendTools {
   void set_timer();
   void on_timer();
   void expire(Send& send);
+  /// The open attempt that waits in vain at an old address of its broker; null if there is none.
+  OpenAttempt* left_behind(Send& send) const;
+  void check_connections(const OpenAttempt& overdue);
 
-  // lines.cpp
+  // windows.cpp
   /// Begins a send now, or when its turn has come.
-  void line_up(Send& send);
-  Line& line_of(const Send& send, Millis now);
-  void leave_line(Send& send, bool is_confirmed, Millis now);
-  /// Call this after a change of the line, which may not exist afterwards.
-  void go_on(Line& line);
-  void fill_window(Line& line);
-  /// Takes the first waiting send out of the line, or several as one batch.
-  SharedSend take_next(Line& line);
-  /// Replaces the limit that a message had in its line.
+  void enqueue(Send& send);
+  Window& window_of(const Send& send);
+  /// Lets a send wait for its turn: as the last one, or as the first one if it had its turn before.
+  void wait_in(Window& window, Send& send);
+  void leave_window(Send& send, bool is_confirmed);
+  /// Call this after a change of the window, which may not exist afterwards.
+  void schedule(Window& window);
+  void fill_window(Window& window);
+  /// Takes the first waiting send out of the window, or several as one batch.
+  SharedSend take_next(Window& window);
+  /// Replaces the limit that a message had in its window.
   void wait_for_batch(Send& part);
+  /// The code that the rule gets for the error that a broker has answered to a batch.
+  static std::int32_t code_for_batch(const Send& batch, std::int32_t code, std::string_view remark);
+  /// Lets the messages of a refused batch wait again, for batches of half the size.
+  void split(Send& batch);
   /// Gives each message of a batch its result.
   void end_parts(Send& batch, Millis now);
   /// Ends a message before its batch has ended.
@@ -140,10 +147,9 @@ class Sends : SendTools {
   boost::intrusive::multiset<Send, boost::intrusive::compare<WakesEarlier>> deadlines_;
   std::unique_ptr<Timer> timer_;  ///< runs at …
   Millis timer_at_ = 0;           ///< … this time, which is never after the first deadline
-  ByTarget<Line, std::int32_t>::Map lines_;  ///< none is empty, except `filling_`
-  const Line* filling_ = nullptr;
+  ByTarget<Window, std::int32_t>::Map windows_;  ///< none is empty, except `filling_`
+  const Window* filling_ = nullptr;
   std::uint64_t hurried_ = 0;     ///< see hurry()
-  Millis confirmed_sent_at_ = 0;  ///< when the latest confirmed request of all lines left
 };
 
 }  // namespace sidestep::producer

@@ -1,5 +1,8 @@
-// Notices fork().
+// The process around the producer: its forks and its signals.
 #pragma once
+
+#include <functional>
+#include <thread>
 
 namespace sidestep::producer {
 
@@ -7,5 +10,8 @@ namespace sidestep::producer {
 /// producer remembers the number: if it has changed, this is a child process, in which the
 /// producer's thread does not exist. [PR-42]
 unsigned forks();
+
+/// Starts a thread that leaves all signals to the threads of the program. [PR-69]
+std::thread start_thread(std::function<void()> work);
 
 }  // namespace sidestep::producer

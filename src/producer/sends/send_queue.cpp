@@ -1,0 +1,245 @@
+#include "producer/sends/send_queue.h"
+
+#include <algorithm>
+#include <exception>
+#include <utility>
+
+#include "producer/completion.h"
+#include "producer/sends/outcome.h"
+#include "protocol/json/printable.h"
+
+namespace sidestep::producer {
+
+namespace {
+
+/// Servers choose a part of an error's text, so its bytes are limited [PR-54].
+constexpr std::size_t kMaxErrorText = 4000;
+/// [PR-20] The limit for refused sends that wait for the producer's thread, and the least size that
+/// each of them counts with.
+constexpr std::size_t kMaxRefusedBytes = 33554432, kLeastRefusedBytes = 2048;
+
+/// Not null during the callback of a refusal: the refused sends whose callbacks this thread calls
+/// afterwards.
+thread_local std::list<SharedSend>* next_refusals = nullptr;
+
+/// Sets the bytes that a send counts with, and returns the size of its messages. The send keeps its
+/// messages for the result, so whatever the request holds in another form counts twice.
+std::size_t measure(Send& send) {
+  std::size_t bodies = 0, properties = 0;
+  for (const Message& message : send.messages) {
+    bodies += message.body.size();
+    properties += message.tags.size();
+    for (const std::string& key : message.keys) properties += key.size();
+    for (const auto& [name, value] : message.properties) properties += name.size() + value.size();
+  }
+  send.bytes = bodies + 2 * properties + (send.as_batch ? bodies : send.body.size());
+  return bodies + properties;
+}
+
+/// Calls the callback. A failed send gives its messages back [PR-68].
+void deliver(Send& send) {
+  if (std::optional<SendError>& error = send.result.error) {
+    error->part = in_brief(error->part);
+    error->text = in_brief(error->text, kMaxErrorText);
+    // The body is copied, because a socket may still be writing it.
+    if (!send.as_batch && send.messages.front().body.empty()) send.messages.front().body = send.body;
+    send.result.messages = std::move(send.messages);
+  }
+  send.stage = Stage::ended;
+  std::exchange(send.done, nullptr)(std::move(send.result));
+}
+
+}  // namespace
+
+bool completion::is_refusing() { return next_refusals != nullptr; }
+
+SendQueue::SendQueue(const Settings& settings, std::function<void()> wake)
+    : max_count_(settings.max_in_flight),
+      max_bytes_(settings.max_bytes_in_flight),
+      full_text_("the message was not sent: the pending async sends have reached max_in_flight (" +
+                 std::to_string(max_count_) + ") or max_bytes_in_flight (" +
+                 std::to_string(max_bytes_) + "); " +
+                 (settings.wait_for_room ? "check the brokers, or raise the timeout"
+                                         : "send more slowly, or set Settings::wait_for_room")),
+      wake_(std::move(wake)) {}
+
+void SendQueue::open() {
+  const std::lock_guard lock(mutex_);
+  if (service_ == core::ServiceState::not_started) service_ = core::ServiceState::running;
+}
+
+void SendQueue::close() {
+  const std::lock_guard lock(mutex_);
+  service_ = core::ServiceState::shut_down;
+  admitted_.notify_all();
+}
+
+// ---- From the caller to the producer's thread ----
+
+void SendQueue::push(const SharedSend& send) {
+  const bool is_too_large = measure(*send) > max_bytes_;
+  SendList node;
+  send->place = node.insert(node.end(), send);
+  std::unique_lock lock(mutex_);
+  if (send->blocks) return enter(node, *send);
+  if (!is_too_large) {
+    if (blocked_.empty() && fits(*send)) return enter(node, *send);
+    if (send->may_wait) wait_for_room(lock, node, *send);
+    if (node.empty()) return;
+  }
+  SendError error = refusal(is_too_large);
+  if (next_refusals == nullptr) {
+    lock.unlock();
+    return refuse(*send, std::move(error));
+  }
+  // The callback of a refusal has sent again. Another callback inside this call could nest without
+  // an end, so the producer's thread calls it.
+  send->result.error = std::move(error);
+  send->is_refused = true;
+  send->bytes = std::max(send->bytes, kLeastRefusedBytes);
+  if (send->is_from_producer || refused_bytes_ < kMaxRefusedBytes) return enter(node, *send);
+  count(send->result);
+  next_refusals->splice(next_refusals->end(), node);
+}
+
+bool SendQueue::fits(const Send& send) const {
+  if (counters_.in_flight == 0) return true;
+  return counters_.in_flight < max_count_ && bytes_ + send.bytes <= max_bytes_;
+}
+
+/// Only the wake-up can throw, and it comes first. So a caller without memory leaves nothing behind
+/// [PR-53].
+void SendQueue::enter(SendList& from, Send& send) {
+  if (next_ == sends_.end()) {
+    wake_();
+    next_ = send.place;
+  }
+  sends_.splice(sends_.end(), from, send.place);
+  send.number = ++last_number_;
+  send.service = service_;
+  (send.is_refused ? refused_bytes_ : bytes_) += send.bytes;
+  if (!send.is_refused) ++counters_.in_flight;
+}
+
+/// [PR-62] A third of the time is kept for the answer. If the wait is in vain, the send returns to
+/// `from`.
+void SendQueue::wait_for_room(std::unique_lock<std::mutex>& lock, SendList& from, Send& send) {
+  blocked_.splice(blocked_.end(), from);
+  const auto start = std::chrono::steady_clock::now();
+  admitted_.wait_for(lock, std::chrono::milliseconds(send.timeout * 2 / 3),
+                     [&] { return send.number > 0 || service_ == core::ServiceState::shut_down; });
+  if (send.number > 0) return;
+  send.result.time.total =
+      (std::chrono::steady_clock::now() - start) / std::chrono::milliseconds(1);
+  from.splice(from.end(), blocked_, send.place);
+  admit_blocked();  // a smaller send may have waited for this one
+}
+
+/// Whoever frees a place gives it to the first blocked caller, so that no caller starves.
+void SendQueue::admit_blocked() {
+  while (!blocked_.empty() && fits(*blocked_.front())) {
+    enter(blocked_, *blocked_.front());
+    admitted_.notify_all();
+  }
+}
+
+SendError SendQueue::refusal(bool is_too_large) const {
+  if (service_ == core::ServiceState::shut_down) return shut_down_error();
+  if (is_too_large)
+    return invalid("body", "is larger than Settings::max_bytes_in_flight, " +
+                               std::to_string(max_bytes_) + " bytes");
+  return {SendErrorKind::too_much_in_flight, 0, "", full_text_};
+}
+
+void SendQueue::refuse(Send& send, SendError error) {
+  send.result.error = std::move(error);
+  {
+    const std::lock_guard lock(mutex_);
+    count(send.result);
+  }
+  struct Refusing {
+    SendList next;
+    SendList* before = std::exchange(next_refusals, &next);
+    ~Refusing() { next_refusals = before; }
+  } refusing;
+  deliver(send);
+  for (; !refusing.next.empty(); refusing.next.pop_front()) deliver(*refusing.next.front());
+}
+
+std::vector<SharedSend> SendQueue::take(std::size_t most) {
+  std::vector<SharedSend> taken;
+  const std::lock_guard lock(mutex_);
+  for (; next_ != sends_.end() && taken.size() < most; ++next_) taken.push_back(*next_);
+  if (next_ != sends_.end()) wake_();
+  return taken;
+}
+
+// ---- Back to the caller ----
+
+void SendQueue::count(const SendResult& result) {
+  counters_.attempts += result.attempts.size();
+  if (result.error) {
+    ++counters_.failed[result.error->kind];
+    return;
+  }
+  ++counters_.sent;
+  counters_.total_time += result.time.total;
+  for (std::size_t i = 0; i < Counters::kBounds.size(); ++i)
+    counters_.took[i] += result.time.total <= Counters::kBounds[i] ? 1 : 0;
+}
+
+/// The callback may use the place of its send. A flush ends only after the callback.
+void SendQueue::end(Send& send) {
+  SendList ended;  // the user's functions in the send are destroyed without the lock
+  std::unique_lock lock(mutex_);
+  count(send.result);
+  (send.is_refused ? refused_bytes_ : bytes_) -= send.bytes;
+  if (!send.is_refused) --counters_.in_flight;
+  admit_blocked();
+  lock.unlock();
+  std::exception_ptr thrown;
+  try {
+    deliver(send);
+  } catch (...) {  // the send must still be removed, or a shutdown would wait for ever
+    thrown = std::current_exception();
+  }
+  lock.lock();
+  ended.splice(ended.end(), sends_, send.place);
+  Flushes ready;
+  while (!flushes_.empty() && (sends_.empty() || sends_.front()->number > flushes_.front().first))
+    ready.splice(ready.end(), flushes_, flushes_.begin());
+  lock.unlock();
+  for (const auto& [last, done] : ready) done();
+  if (thrown) std::rethrow_exception(thrown);
+}
+
+// ---- Numbers ----
+
+void SendQueue::on_all_ended(std::function<void()> done) {
+  std::unique_lock lock(mutex_);
+  if (!sends_.empty()) return flushes_.push_back({last_number_, std::move(done)});
+  lock.unlock();
+  done();
+}
+
+std::uint64_t SendQueue::last_number() const {
+  const std::lock_guard lock(mutex_);
+  return last_number_;
+}
+
+std::size_t SendQueue::pending() const {
+  const std::lock_guard lock(mutex_);
+  return counters_.in_flight;
+}
+
+Counters SendQueue::counters() const {
+  const std::lock_guard lock(mutex_);
+  return counters_;
+}
+
+void SendQueue::set_isolated(std::set<std::string> brokers) {
+  const std::lock_guard lock(mutex_);
+  counters_.isolated = std::move(brokers);
+}
+
+}  // namespace sidestep::producer

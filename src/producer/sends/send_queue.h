@@ -1,0 +1,73 @@
+// The one bounded queue between the callers and the producer's thread [PR-61]. A send is in it from
+// its call until its callback has returned. Any thread may use the queue.
+#pragma once
+
+#include <condition_variable>
+#include <limits>
+#include <mutex>
+
+#include "producer/counters.h"
+#include "producer/sends/send.h"
+#include "producer/settings.h"
+
+namespace sidestep::producer {
+
+class SendQueue {
+ public:
+  static constexpr std::size_t kAll = std::numeric_limits<std::size_t>::max();
+
+  /// `wake` must make the producer's thread call take() soon. It runs under the queue's lock.
+  SendQueue(const Settings& settings, std::function<void()> wake);
+
+  /// Sends may be sent between open() and close(). close() also ends the waits of callers.
+  void open();
+  void close();
+
+  /// Adds a send, or refuses it if the queue is full [PR-20]. The caller may wait first [PR-62].
+  void push(const SharedSend& send);
+  /// Ends a send that is not in the queue, on the calling thread.
+  void refuse(Send& send, SendError error);
+  /// Gives the next new sends to the producer's thread. Wakes that thread again if more are left.
+  std::vector<SharedSend> take(std::size_t most);
+  /// Gives the caller the result of a send that was taken. The send may not exist afterwards.
+  void end(Send& send);
+
+  /// [PR-41] Calls `done` once every send that has begun by now has ended: at once if there is
+  /// none, else on the thread that ends the last.
+  void on_all_ended(std::function<void()> done);
+  std::uint64_t last_number() const;
+  /// The number of accepted sends without an outcome.
+  std::size_t pending() const;
+  Counters counters() const;
+  void set_isolated(std::set<std::string> brokers);
+
+ private:
+  using SendList = std::list<SharedSend>;
+  /// Each flush has the number of the last send that it waits for.
+  using Flushes = std::list<std::pair<std::uint64_t, std::function<void()>>>;
+
+  // These functions need the lock.
+  bool fits(const Send& send) const;
+  void enter(SendList& from, Send& send);
+  void wait_for_room(std::unique_lock<std::mutex>& lock, SendList& from, Send& send);
+  void admit_blocked();
+  SendError refusal(bool is_too_large) const;
+  void count(const SendResult& result);
+
+  const std::size_t max_count_, max_bytes_;
+  const std::string full_text_;
+  const std::function<void()> wake_;
+  mutable std::mutex mutex_;
+  std::condition_variable admitted_;
+  core::ServiceState service_ = core::ServiceState::not_started;
+  SendList sends_;                          ///< by number
+  SendList::iterator next_ = sends_.end();  ///< the first send that was not taken
+  SendList blocked_;                        ///< their callers wait until these sends fit
+  std::uint64_t last_number_ = 0;
+  std::size_t bytes_ = 0;          ///< of the accepted sends; `counters_` has their number
+  std::size_t refused_bytes_ = 0;  ///< of the refused sends that wait for their callbacks
+  Flushes flushes_;
+  Counters counters_;
+};
+
+}  // namespace sidestep::producer

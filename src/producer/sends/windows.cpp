@@ -1,0 +1,242 @@
+// Decides when a send goes to the rule: after the earlier sends of a burst [PR-55], and alone or in
+// a batch [PR-63].
+#include <algorithm>
+#include <utility>
+
+#include "core/strict/codes.h"
+#include "producer/sends/sends.h"
+
+namespace sidestep::producer {
+
+namespace {
+
+constexpr std::size_t kSendsPerBatch = 32;  ///< a batch takes so many places in a window
+
+std::size_t largest_batch(const Settings& settings) {
+  return std::min(settings.batch_size, static_cast<std::size_t>(settings.max_message_size));
+}
+
+/// Takes a message out of its batch. The batch has held the only copy of the body.
+void take_back(const Send& batch, Send& part) {
+  part.body = batch.body.substr(part.body_at, static_cast<std::size_t>(*part.facts.body_size));
+  part.batch.reset();
+}
+
+/// Gives a message the attempts of its batch, with times that count from the message's own call.
+void copy_attempts(const Send& batch, Send& part) {
+  const Millis shift = batch.began - part.began;
+  part.result.attempts = batch.result.attempts;
+  for (AttemptRecord& attempt : part.result.attempts) {
+    attempt.started += shift;
+    attempt.ended += shift;
+    if (attempt.connected) *attempt.connected += shift;
+    if (attempt.sent) *attempt.sent += shift;
+  }
+  part.result.time.route_query += batch.result.time.route_query;
+  part.result.time.connecting = batch.result.time.connecting;
+  part.result.time.in_flight = batch.result.time.in_flight;
+}
+
+}  // namespace
+
+void Sends::enqueue(Send& send) {
+  if (send.mode != core::Mode::async && !send.options.queue) return begin(send);
+  const Millis left = send.deadline() - environment_.now();
+  send.may_join = settings_.linger > 0 && left > 0 && suits_batch(send) &&
+                  size_in_batch(send) <= largest_batch(settings_);
+  Window& window = window_of(send);
+  if (!send.may_join && window.waiting.empty() && window.active.size() < window.width)
+    return begin(send, &window);
+  // the rule says why it can't be sent
+  if (!send.may_join && (left <= 0 || !is_valid(send))) return begin(send);
+  wait_in(window, send);
+}
+
+/// A third of the time is kept for the answer. Otherwise all sends would start too late while an
+/// overload lasts.
+void Sends::wait_in(Window& window, Send& send) {
+  const bool had_turn = std::exchange(send.stage, Stage::waiting) == Stage::batched;
+  send.window = &window;
+  window.waiting.insert(had_turn ? window.waiting.begin() : window.waiting.end(), send);
+  window.bytes += size_in_batch(send);
+  const bool lingers = send.may_join && !had_turn && send.number > hurried_;
+  window.due =
+      std::min(window.due, lingers ? send.began + std::min(settings_.linger, send.timeout / 3) : 0);
+  const Millis now = environment_.now();
+  arm(send, now + (send.deadline() - now) * 2 / 3);
+  schedule(window);
+}
+
+/// With batches, each named queue has a window of its own, and one request at a time. So neither a
+/// retry nor a broker changes the order. The other messages of a topic have two windows, so that a
+/// message that goes alone cuts no batch short.
+Window& Sends::window_of(const Send& send) {
+  const std::optional<core::QueueName>& queue = send.options.queue;
+  const bool is_ordered = queue && settings_.linger > 0;
+  const std::int32_t kind = is_ordered ? queue->id : send.may_join ? 1 : 0;
+  const std::tuple target(kind, queue ? std::string_view(queue->broker) : std::string_view(),
+                          std::string_view(send.topic()));
+  if (const auto known = windows_.find(target); known != windows_.end()) return known->second;
+  auto& [key, window] = *windows_.try_emplace(Window::Target(target)).first;
+  window.target = &key;
+  window.width = is_ordered ? 1
+                          : std::max<std::size_t>(
+                                settings_.window / (send.may_join ? kSendsPerBatch : 1), 1);
+  return window;
+}
+
+/// A stored message takes all earlier sends out of the window. So a silent broker does not stop the
+/// sends to the others.
+void Sends::leave_window(Send& send, bool is_confirmed) {
+  if (send.window == nullptr) return;
+  Window& window = *std::exchange(send.window, nullptr);
+  if (send.stage == Stage::waiting) {
+    window.waiting.erase(window.waiting.iterator_to(send));
+    window.bytes -= size_in_batch(send);
+  } else {
+    const auto place = window.active.iterator_to(send);
+    window.active.erase_and_dispose(is_confirmed ? window.active.begin() : place, std::next(place),
+                                  [](Send* gone) { gone->window = nullptr; });
+  }
+  schedule(window);
+}
+
+void Sends::hurry(std::uint64_t number) {
+  hurried_ = std::max(hurried_, number);
+  for (auto& [target, window] : windows_) {
+    if (window.waiting.empty()) continue;
+    window.due = 0;
+    schedule(window);
+  }
+}
+
+/// The next sends begin from a timer, because they may end at once, and the calls would nest too
+/// deeply.
+void Sends::schedule(Window& window) {
+  if (&window == filling_) return;
+  if (window.waiting.empty()) {
+    window.due = Window::kNotDue;
+    if (window.active.empty()) windows_.erase(windows_.find(*window.target));
+    return;
+  }
+  const Millis at = window.bytes >= largest_batch(settings_) ? 0 : window.due;
+  if (window.active.size() >= window.width || (window.next && window.next_at <= at)) return;
+  window.next_at = at;
+  window.next = environment_.after(std::max<Millis>(at - environment_.now(), 0),
+                                 [this, &window] { fill_window(window); });
+}
+
+void Sends::fill_window(Window& window) {
+  window.next.reset();
+  filling_ = &window;
+  const bool is_due = window.due <= environment_.now();
+  while (!window.waiting.empty() && window.active.size() < window.width &&
+         (is_due || window.bytes >= largest_batch(settings_)))
+    begin(*take_next(window), &window);
+  filling_ = nullptr;
+  schedule(window);
+}
+
+/// A batch ends at the latest deadline of its messages, and has the cap of the longest timeout. A
+/// shorter cap would copy them all.
+SharedSend Sends::take_next(Window& window) {
+  Send& first = window.waiting.front();
+  std::vector<SharedSend> parts;
+  std::size_t bytes = 0, max_parts = first.max_parts;
+  Millis timeout = first.timeout, deadline = first.deadline();
+  for (Send& send : window.waiting) {
+    const bool joins = first.may_join && send.may_join &&
+                       send.messages.front().wait_stored == first.messages.front().wait_stored;
+    max_parts = std::min<std::size_t>(max_parts, send.max_parts);
+    const bool fits = parts.size() < max_parts && bytes + size_in_batch(send) <= largest_batch(settings_);
+    if (!parts.empty() && !(joins && fits)) break;
+    parts.push_back(send.shared_from_this());
+    bytes += size_in_batch(send);
+    timeout = std::max(timeout, send.timeout);
+    deadline = std::max(deadline, send.deadline());
+  }
+  SharedSend next = parts.size() == 1 ? parts.front() : join(std::move(parts), bytes);
+  window.bytes -= bytes;
+  if (next->parts.empty()) {
+    window.waiting.pop_front();
+    return next;
+  }
+  next->timeout = timeout;
+  next->began = deadline - timeout;
+  for (const SharedSend& part : next->parts) {
+    window.waiting.pop_front();
+    part->window = nullptr;
+    part->stage = Stage::batched;
+    part->batch = next;
+  }
+  return next;
+}
+
+/// A message whose timeout ends with that of its batch needs no limit of its own.
+void Sends::wait_for_batch(Send& part) {
+  if (const SharedSend batch = part.batch.lock(); !batch || part.deadline() < batch->deadline())
+    arm(part, part.deadline());
+}
+
+/// [PR-63] Brokers answer the code 1 to a batch that is too large, but also if they are broken. The
+/// rule would try the same batch again and again. So it gets the code for an illegal message if the
+/// remark names the size, or if the batch has got the code 1 before.
+std::int32_t Sends::code_for_batch(const Send& batch, std::int32_t code, std::string_view remark) {
+  if (code != core::kSystemError) return code;
+  const bool is_repeated = std::ranges::count(batch.result.attempts, code, &AttemptRecord::code) > 0;
+  return is_repeated || remark.find("size exceeded") != remark.npos ? core::kMessageIllegal : code;
+}
+
+/// The halves go first and in their order. In the end, a message that is to blame fails alone.
+void Sends::split(Send& batch) {
+  const auto half = static_cast<std::uint32_t>(batch.parts.size() + 1) / 2;
+  for (auto next = batch.parts.rbegin(); next != batch.parts.rend(); ++next) {
+    Send& part = **next;
+    if (part.stage != Stage::batched) continue;
+    take_back(batch, part);
+    part.max_parts = half;
+    part.result.may_be_stored |= batch.result.may_be_stored;
+    wait_in(window_of(part), part);
+  }
+}
+
+/// Brokers answer with the first offset, and with one id for each message.
+void Sends::end_parts(Send& batch, Millis now) {
+  batch.stage = Stage::ended;
+  const SendResult& whole = batch.result;
+  const std::int32_t code = whole.error ? whole.error->code : 0;
+  if (code == core::kMessageIllegal || code == core::kSystemError) return split(batch);
+  std::string_view ids = whole.offset_message_id;
+  auto offset = static_cast<std::uint64_t>(whole.queue_offset);  // a server may send any number
+  for (const SharedSend& part : std::exchange(batch.parts, {})) {
+    const std::string_view id = ids.substr(0, ids.find(','));
+    if (id.size() < ids.size()) ids.remove_prefix(id.size() + 1);
+    const auto own_offset = static_cast<std::int64_t>(whole.ok() ? offset++ : 0);
+    if (part->stage != Stage::batched) continue;
+    SendResult& result = part->result;
+    result.error = whole.error;
+    result.may_be_stored = whole.error && (result.may_be_stored || whole.may_be_stored);
+    if (whole.error) take_back(batch, *part);
+    result.status = whole.status;
+    result.offset_message_id = id;
+    result.queue = whole.queue;
+    result.queue_offset = own_offset;
+    result.region = whole.region;
+    copy_attempts(batch, *part);
+    end(*part, now);
+  }
+}
+
+/// The batch goes on, so a broker may still store the message.
+void Sends::end_part_early(Send& part, SendError error) {
+  if (const SharedSend batch = part.batch.lock()) {
+    take_back(*batch, part);
+    copy_attempts(*batch, part);
+    for (const OpenAttempt& attempt : batch->open)
+      part.result.attempts[attempt.index].ended = environment_.now() - part.began;
+  }
+  part.result.may_be_stored = true;
+  give_up(part, std::move(error));
+}
+
+}  // namespace sidestep::producer
