@@ -10,15 +10,13 @@ sidestep_library(producer
   io/connection_checks.cpp
   io/connections.cpp
   io/host_resolver.cpp
-  io/origin.cpp
   io/process.cpp
+  io/request.cpp
   message.cpp
-  message_ref.cpp
   producer.cpp
   routes/brokers.cpp
   routes/name_servers.cpp
   routes/routes.cpp
-  routes/templates.cpp
   rule_runner.cpp
   secure/signer.cpp
   sends/java.cpp

@@ -85,13 +85,8 @@ void ClientInstance::shut_down(std::function<void()> done) {
   routes_.stop();
   name_servers_.stop();
   sends_.cancel_all();
-  const auto in_progress = shutdown_callbacks_.lock();
-  if (in_progress && !in_progress->empty()) return in_progress->push_back(std::move(done));
   if (!was_running) return done();
-  unregister([this, done = std::move(done)] {
-    connections_.close_all();
-    done();
-  });
+  unregister(std::move(done));
 }
 
 void ClientInstance::update_isolated() {
@@ -139,20 +134,20 @@ std::vector<std::shared_ptr<Connection>> ClientInstance::broker_connections() co
   return open;
 }
 
-void ClientInstance::unregister(const std::function<void()>& done) {
+/// Only the timer owns `done`, because `done` may own this object.
+void ClientInstance::unregister(std::function<void()> done) {
   const auto brokers = broker_connections();
   const auto remaining = std::make_shared<std::size_t>(brokers.size());
-  const auto callbacks = std::make_shared<ShutdownCallbacks>(1, done);
-  const auto finish = [this](const std::shared_ptr<ShutdownCallbacks>& waiting) {
+  const auto finish = std::make_shared<std::function<void()>>([this, done] {
     unregister_timer_.reset();
-    for (const auto& end : std::exchange(*waiting, {})) end();
+    connections_.close_all();
+    done();
+  });
+  const auto finish_once = [](auto held) {
+    if (held && *held) std::exchange(*held, nullptr)();
   };
-  shutdown_callbacks_ = callbacks;
-  const auto count_answer = [remaining, finish,
-                             weak = shutdown_callbacks_](const ResponseOrError&) {
-    if (--*remaining > 0) return;
-    // otherwise this object may not exist any more
-    if (const auto waiting = weak.lock()) finish(waiting);
+  const auto count_answer = [=, weak = std::weak_ptr(finish)](const ResponseOrError&) {
+    if (--*remaining == 0) finish_once(weak.lock());
   };
   protocol::Command request =
       protocol::to_command(protocol::UnregisterRequest{client_id_, settings_.group});
@@ -161,7 +156,7 @@ void ClientInstance::unregister(const std::function<void()>& done) {
     connection->send(request, nullptr, {.done = count_answer});
   }
   unregister_timer_ = environment_->after(*remaining == 0 ? 0 : kUnregisterTimeout,
-                                          [finish, callbacks] { finish(callbacks); });
+                                          [=] { finish_once(finish); });
 }
 
 }  // namespace sidestep::producer

@@ -2,12 +2,6 @@
 // sends. Private to producer.h.
 #pragma once
 
-#include <functional>
-#include <memory>
-#include <set>
-#include <string>
-#include <vector>
-
 #include "producer/detector.h"
 #include "producer/routes/name_servers.h"
 #include "producer/sends/sends.h"
@@ -35,16 +29,13 @@ class ClientInstance {
   std::size_t open_requests() const { return connections_.pending() + detector_.in_flight(); }
 
  private:
-  /// callbacks for the end of a shutdown
-  using ShutdownCallbacks = std::vector<std::function<void()>>;
-
   void update_isolated();
   void run_periodic_tasks();
   /// [PR-52] Closes the connections to servers that neither a route nor the list of name servers
   /// names any more.
   void close_unused_connections();
   void send_heartbeats();
-  void unregister(const std::function<void()>& done);
+  void unregister(std::function<void()> done);
   /// The connections to brokers that take requests.
   std::vector<std::shared_ptr<Connection>> broker_connections() const;
 
@@ -68,8 +59,6 @@ class ClientInstance {
   std::unique_ptr<Timer> periodic_timer_;
   Millis next_heartbeat_ = 0;
   std::unique_ptr<Timer> unregister_timer_;
-  /// For the shutdown in progress. Its timer owns them, because they may own this object.
-  std::weak_ptr<ShutdownCallbacks> shutdown_callbacks_;
-};
+  };
 
 }  // namespace sidestep::producer

@@ -1,19 +1,10 @@
 #include "producer/detector.h"
 
-#include <utility>
 
-#include "producer/io/late_timer_grace.h"
+
 #include "protocol/codes.h"
 
 namespace sidestep::producer {
-
-struct Detector::Probe {
-  Millis queued_at = 0;  ///< when the request was handed to the connection
-  std::unique_ptr<Timer> timer;
-  LateTimerGrace grace;
-  std::shared_ptr<Connection> connection;
-  std::int32_t opaque = 0;
-};
 
 Detector::Detector(Environment& environment, RuleRunner& rule, const Brokers& brokers,
                    Connections& connections, Millis interval, Millis timeout,
@@ -35,15 +26,12 @@ void Detector::start() {
 
 void Detector::stop() {
   round_timer_.reset();
-  const auto probes = std::exchange(probes_, {});
-  for (const auto& [broker, probe] : probes) {
-    if (probe->connection) probe->connection->cancel(probe->opaque);
-  }
+  probes_.clear();
 }
 
 void Detector::begin_round() {
   for (const std::string& broker : rule_->due_for_probe()) {
-    if (brokers_->master(broker)) probe(broker);
+    if (const auto master = brokers_->master(broker)) probe(broker, *master);
   }
   end_round();
 }
@@ -52,53 +40,17 @@ void Detector::end_round() {
   if (probes_.empty()) rule_->step(core::Detect{brokers_->reachable(), std::exchange(alive_, {})});
 }
 
-void Detector::probe(const std::string& broker) {
-  const auto probe = probes_[broker] = std::make_shared<Probe>();
-  probe->grace = LateTimerGrace(environment_->now() + timeout_);
-  set_timer(broker, *probe, timeout_);
-  connections_->get(*brokers_->master(broker),
-                    [this, broker, weak = std::weak_ptr(probe)](const ConnectionOrError& result) {
-                      const auto pending = weak.lock();
-                      if (!pending) return;
-                      if (std::holds_alternative<IoError>(result)) return finish(broker, false);
-                      send_probe(broker, pending, std::get<OpenConnection>(result));
-                    });
-}
-
-void Detector::set_timer(const std::string& broker, Probe& probe, Millis delay) {
-  probe.timer = environment_->after(delay, [this, broker, &probe] {
-    if (probe.grace.should_keep_reading(probe.connection.get(), environment_->now()))
-      return set_timer(broker, probe, 0);
-    if (probe.connection) probe.connection->report_timeout(probe.queued_at);
-    finish(broker, false);
-  });
-}
-
-void Detector::send_probe(const std::string& broker, const std::shared_ptr<Probe>& probe,
-                          const OpenConnection& opened) {
-  probe->connection = opened.connection;
-  probe->queued_at = environment_->now();
-  probe->opaque = connections_->next_opaque();
-  protocol::Command command = protocol::to_command(heartbeat_);
-  command.opaque = probe->opaque;
-  const auto body = std::make_shared<const std::string>(std::exchange(command.body, {}));
-  RequestCallbacks request;
-  request.done = [this, broker, weak = std::weak_ptr(probe)](const ResponseOrError& reply) {
-    const auto pending = weak.lock();
-    if (!pending) return;
-    const auto* answer = std::get_if<protocol::Command>(&reply);
-    if (answer && answer->code == protocol::to_int(protocol::ResponseCode::go_away))
-      pending->connection->retire();
-    finish(broker, answer && answer->code == protocol::to_int(protocol::ResponseCode::success));
+void Detector::probe(const std::string& broker, const Address& master) {
+  const auto done = [this, broker](const Request::Result& result) {
+    const auto* answer = std::get_if<protocol::Command>(&result);
+    if (answer && answer->code == protocol::to_int(protocol::ResponseCode::success))
+      alive_.push_back(broker);
+    probes_.erase(broker);
+    end_round();
   };
-  opened.connection->send(command, body, std::move(request));
-}
-
-void Detector::finish(const std::string& broker, bool is_alive) {
-  const auto probe = probes_.extract(broker).mapped();
-  if (probe->connection) probe->connection->cancel(probe->opaque);
-  if (is_alive) alive_.push_back(broker);
-  end_round();
+  Request& request = probes_.try_emplace(broker, *environment_, done).first->second;
+  request.set_limit(timeout_);
+  request.send(*connections_, master, protocol::to_command(heartbeat_));
 }
 
 }  // namespace sidestep::producer

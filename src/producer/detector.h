@@ -2,12 +2,7 @@
 // rule.
 #pragma once
 
-#include <map>
-#include <memory>
-#include <string>
-#include <vector>
-
-#include "producer/io/connections.h"
+#include "producer/io/request.h"
 #include "producer/routes/brokers.h"
 #include "producer/rule_runner.h"
 #include "protocol/requests.h"
@@ -28,17 +23,13 @@ class Detector {
   std::size_t in_flight() const { return probes_.size(); }
 
  private:
-  struct Probe;
+  
 
   /// [PR-60] A Java release takes the answers as a part of its round. So the probes come first, and
   /// the last one ends the round.
   void begin_round();
   void end_round();
-  void probe(const std::string& broker);
-  void set_timer(const std::string& broker, Probe& probe, Millis delay);
-  void send_probe(const std::string& broker, const std::shared_ptr<Probe>& probe,
-                  const OpenConnection& opened);
-  void finish(const std::string& broker, bool is_alive);
+  void probe(const std::string& broker, const Address& master);
 
   Environment* environment_;
   RuleRunner* rule_;
@@ -47,7 +38,7 @@ class Detector {
   Millis interval_, timeout_;
   protocol::Heartbeat heartbeat_;
   std::unique_ptr<Timer> round_timer_;
-  std::map<std::string, std::shared_ptr<Probe>> probes_;
+  std::map<std::string, Request> probes_;
   std::vector<std::string> alive_;  ///< the brokers that have answered in this round
 };
 

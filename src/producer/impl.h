@@ -13,7 +13,6 @@
 #include "producer/client_instance.h"
 #include "producer/io/asio_environment.h"
 #include "producer/io/process.h"
-#include "producer/io/origin.h"
 #include "producer/producer.h"
 #include "producer/secure/openssl.h"
 #include "producer/sends/outcome.h"
@@ -106,9 +105,7 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
     environment_.post([self = shared_from_this(), limit, done = std::move(done)] {
       self->take_sends(SendQueue::kAll);
       self->client_->sends().hurry(SendQueue::kAll);
-      self->drain(std::min(limit, kLongest), [self, done] {
-        self->client_->shut_down([self, done] { self->end(done); });
-        });
+      self->drain(std::min(limit, kLongest), done);
     });
   }
 
@@ -211,38 +208,41 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
     client_->start(std::move(addresses), std::move(tls));
   }
   
-  using SharedCallback = std::shared_ptr<std::function<void()>>;
-  struct Drain {
-    std::unique_ptr<Timer> limit;  ///< owns `next`, which owns this object
-    std::weak_ptr<SharedCallback::element_type> next;
+  /// All calls of a shutdown share one. The timers of their limits own it, so that the callbacks are
+  /// destroyed with the context.
+  struct Shutdown {
+    std::shared_ptr<Impl> self;
+    std::vector<std::function<void()>> callbacks{};
+    bool is_stopping = false;
   };
-  static void run_once(const SharedCallback& next) {
-    if (const auto callback = std::exchange(*next, nullptr)) callback();
+  /// Stops the client when every send has ended, or after `limit` ms.
+  void drain(Millis limit, const std::function<void()>& done) {
+    std::shared_ptr<Shutdown> shutdown = shutdown_.lock();
+    if (!shutdown) shutdown_ = shutdown = std::make_shared<Shutdown>(Shutdown{shared_from_this()});
+    shutdown->callbacks.push_back(done);
+    if (limit <= 0) return stop(shutdown);
+    limits_.push_back(environment_.after(limit, [this, shutdown] { stop(shutdown); }));
+    queue_->on_all_ended([this, weak = shutdown_] {
+      if (const auto held = weak.lock(); held && !held->is_stopping)
+        environment_.post([this, held] { stop(held); });
+    });
   }
-  /// Calls `done` when every send has ended, or after `limit` ms.
-  void drain(Millis limit, std::function<void()> done) {
-    if (limit <= 0) return done();
-    const SharedCallback next = std::make_shared<std::function<void()>>(std::move(done));
-    drains_.push_back({environment_.after(limit, [next] { run_once(next); }), next});
-    queue_->on_all_ended([&environment = environment_, weak = std::weak_ptr(next)] {
-      if (const SharedCallback held = weak.lock()) environment.post([held] { run_once(held); });
+  /// In the end a new client replaces the old one, so that nothing uses the environment any more.
+  /// That is deferred with post(): the client that reports its end is still on the call stack.
+  void stop(const std::shared_ptr<Shutdown>& shutdown) {
+    if (std::exchange(shutdown->is_stopping, true)) return;
+    client_->shut_down([this, shutdown] {
+      environment_.post([this, shutdown] {
+        make_client();
+        client_->shut_down([] {});
+        limits_.clear();
+        shutdown_.reset();
+        has_ended_ = true;
+        for (const auto& done : std::exchange(shutdown->callbacks, {})) done();
+      });
     });
   }
   void make_client() { client_.emplace(environment_, *queue_, settings_, origin_); }
-  /// Replaces the client instance, so that nothing uses the environment any more. Then calls
-  /// `done`. This is deferred with post(): the instance that reports its end is still on the call
-  /// stack.
-  void end(const std::function<void()>& done) {
-    environment_.post([self = shared_from_this(), done] {
-      self->make_client();
-      self->client_->shut_down([] {});
-      self->has_ended_ = true;
-      for (const Drain& other : std::exchange(self->drains_, {})) {
-        if (const SharedCallback next = other.next.lock()) run_once(next);
-      }
-      done();
-    });
-  }
 
   unsigned forks_ = forks();
   std::shared_ptr<OwnThread> own_thread_;
@@ -257,7 +257,8 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
   std::atomic<bool> was_shut_down_{false}, has_ended_{false};
   protocol::ClientOrigin origin_;
   std::optional<ClientInstance> client_;  ///< always present; a shutdown replaces it
-  std::vector<Drain> drains_;             ///< the shutdowns that wait for sends
+  std::weak_ptr<Shutdown> shutdown_;
+  std::vector<std::unique_ptr<Timer>> limits_;
   std::thread thread_;
   /// see leak(): this object, and the one that was leaked before
   std::pair<std::shared_ptr<Impl>, Impl*> leaked_{};

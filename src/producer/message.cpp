@@ -1,8 +1,9 @@
 #include "producer/message.h"
 
-#include <string_view>
+
 
 #include "core/routes/utf16.h"
+#include "producer/message_ref.h"
 
 namespace sidestep::producer {
 
@@ -15,6 +16,20 @@ Selector by_key(std::string_view key) {
 std::size_t KeySelector::operator()(std::span<const core::QueueName> queues) const {
   const auto remainder = std::int64_t{hash} % std::ssize(queues);
   return static_cast<std::size_t>(remainder < 0 ? -remainder : remainder);
+}
+
+Message MessageRef::copy() const {
+  return {topic, body, tags, keys, delay_level, delay, deliver_at, wait_stored, flag, properties};
+}
+
+std::optional<core::QueueName> QueueRef::copy() const {
+  return is_set_ ? std::optional(core::QueueName{std::string(broker_), id_}) : std::nullopt;
+}
+
+SendOptions OptionsRef::copy() const { return {timeout, queue.copy(), selector}; }
+
+SendOptions::operator OptionsRef() const {
+  return {timeout, queue ? QueueRef(*queue) : QueueRef(), selector};
 }
 
 }  // namespace sidestep::producer

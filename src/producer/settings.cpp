@@ -52,7 +52,7 @@ void check_credentials(const Credentials& credentials) {
   check_name("credentials.access_key", credentials.access_key);
   if (!protocol::is_utf8(credentials.security_token))
     throw SettingsError("credentials.security_token", "must be valid UTF-8");
-  hmac_sha1(credentials.secret_key, "");  // throws if this build cannot sign
+  hmac_sha1(credentials.secret_key);  // throws if this build cannot sign
 }
 
 void check_rule(const Settings& settings) {

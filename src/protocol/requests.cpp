@@ -7,6 +7,7 @@
 #include "protocol/ext_reader.h"
 #include "protocol/frame.h"
 #include "protocol/header.h"
+#include "protocol/signature.h"
 
 namespace sidestep::protocol {
 namespace {
@@ -121,11 +122,32 @@ Result<SendHead> SendHead::prepare(const Command& request) {
   head.start_ = frame->substr(0, own) + R"(,"f":")";
   head.middle_ = frame->substr(shared, opaque - shared) + R"(,"opaque":)";
   head.end_ = frame->substr(frame->find(',', opaque + 1));
+  for (const auto& [name, value] : request.ext) {
+    if (name == access::kSignature) {
+      const std::string member = '"' + name + R"(":")";
+      head.signature_at_ = frame->find(member) + member.size();
+      head.signature_size_ = frame->find('"', head.signature_at_) - head.signature_at_;
+    } else if (name < kShortNames.sys_flag) {
+      head.signed_start_ += value;
+    } else if (name > kShortNames.properties) {
+      head.signed_end_ += value;
+    }
+  }
   return head;
 }
 
+std::string SendHead::signed_bytes(const SendFields& own, std::string_view body) const {
+  char numbers[60];
+  const char* end = put_number(put_number(put_number(numbers, own.sys_flag, {}), own.born, {}), own.flag, {});
+  std::string bytes;
+  bytes.reserve(signed_start_.size() + sizeof numbers + own.properties.size() + signed_end_.size() + body.size());
+  bytes.append(signed_start_).append(std::string_view(numbers, end)).append(own.properties);
+  bytes.append(signed_end_).append(body);
+  return bytes;
+}
+
 Result<std::string> SendHead::encode(const SendFields& own, std::int32_t opaque,
-                                     std::size_t body_size) const {
+                                     std::size_t body_size, std::string_view signature) const {
   return attempt([&] {
     require_utf8(own.properties, "header.extFields.i");
     char numbers[96];
@@ -135,7 +157,9 @@ Result<std::string> SendHead::encode(const SendFields& own, std::int32_t opaque,
     std::string head;
     head.reserve(start_.size() + sizeof numbers + own.properties.size() + middle_.size() +
                  end_.size());
-    put_text(head.append(start_).append(std::string_view(numbers, end)), own.properties);
+    head.append(start_);
+    if (signature_at_ > 0) head.replace(signature_at_, signature_size_, signature);
+    put_text(head.append(std::string_view(numbers, end)), own.properties);
     end = put_number(numbers, opaque, {});
     write_frame_prefix(head.append(middle_).append(std::string_view(numbers, end)).append(end_),
                        HeaderForm::json, body_size, kFrameLimit);

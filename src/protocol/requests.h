@@ -53,13 +53,17 @@ class SendHead {
   /// `request` must come from to_command(SendRequest), and have the JSON form. Errors: as
   /// encode_head().
   static Result<SendHead> prepare(const Command& request);
-  /// Encodes the part of a frame before a body of `body_size` bytes. Errors: as encode_head().
-  Result<std::string> encode(const SendFields& own, std::int32_t opaque,
-                             std::size_t body_size) const;
+  /// Encodes the part of a frame before a body of `body_size` bytes. If the request was signed,
+  /// `signature` replaces its signature. Errors: as encode_head().
+  Result<std::string> encode(const SendFields& own, std::int32_t opaque, std::size_t body_size, std::string_view signature = {}) const;
+  /// The same as signed_bytes() of signature.h, for the request with these fields.
+  std::string signed_bytes(const SendFields& own, std::string_view body) const;
 
  private:
-  /// before the own fields, between them and the request id, after the request id
+  /// The frame before the own fields, between them and the request id, and after the request id.
   std::string start_, middle_, end_;
+  std::size_t signature_at_ = 0, signature_size_ = 0;  ///< in `start_`
+  std::string signed_start_, signed_end_;  ///< the signed bytes before and after the own fields
 };
 
 struct RouteRequest {

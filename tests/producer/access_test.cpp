@@ -70,7 +70,7 @@ struct SignatureChecker {
     if (signature == request.ext.end()) return {.kind = Reaction::Kind::refuse};
     EXPECT_EQ(
         signature->second,
-        producer::hmac_sha1(kAccount.secret_key, protocol::signed_bytes(request.ext, request.body)))
+        producer::hmac_sha1(kAccount.secret_key)(protocol::signed_bytes(request.ext, request.body)))
         << request.code;
     ++(*counts)[request.code];
     return {};

@@ -97,12 +97,12 @@ class AsioConnecting final : public Connecting {
     resolver.resolve(to_.host, [this, alive = alive_.watch()](const ResolveResult& found) {
       if (alive.expired() || !done_) return;
       if (const IoError* error = std::get_if<IoError>(&found)) return end(*error);
-      try_addresses(std::get<std::vector<asio::ip::address>>(found));
+      try_addresses(std::get<IpAddresses>(found));
     });
   }
 
  private:
-  void try_addresses(const std::vector<asio::ip::address>& addresses) {
+  void try_addresses(const IpAddresses& addresses) {
     remaining_.assign(addresses.rbegin(), addresses.rend());
     try_next();
   }
@@ -171,7 +171,7 @@ class AsioConnecting final : public Connecting {
   Connected done_;
   Address to_;
   std::shared_ptr<const TlsContext> tls_;
-  std::vector<asio::ip::address> remaining_;  ///< addresses still to try; the next one is last
+  IpAddresses remaining_;  ///< addresses still to try; the next one is last
   std::optional<IoError> best_error_;
   unsigned attempt_ = 0;  ///< counts the addresses tried; callbacks of an earlier one are ignored
   Socket socket_;

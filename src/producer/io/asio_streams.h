@@ -19,15 +19,6 @@ using StrandTimer =
     boost::asio::basic_waitable_timer<std::chrono::steady_clock,
                                       boost::asio::wait_traits<std::chrono::steady_clock>, Strand>;
 
-/// Every callback first checks watch().expired(): its owner may have been destroyed.
-class LifetimeToken {
- public:
-  std::weak_ptr<bool> watch() const { return alive_; }
-
- private:
-  std::shared_ptr<bool> alive_ = std::make_shared<bool>();
-};
-
 /// Writes all pieces to a socket or a TLS stream. Meanwhile `rest` has the bytes that the stream
 /// has not taken yet. `done` must own both.
 template <class AsyncStream, class Done>

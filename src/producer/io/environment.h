@@ -66,6 +66,15 @@ class Stream {
   virtual SocketQueue socket_queue() const = 0;
 };
 
+/// Every callback first checks watch().expired(): its owner may have been destroyed.
+class LifetimeToken {
+ public:
+  std::weak_ptr<bool> watch() const { return alive_; }
+
+ private:
+  std::shared_ptr<bool> alive_ = std::make_shared<bool>();
+};
+
 class Timer {
  public:
   virtual ~Timer() = default;

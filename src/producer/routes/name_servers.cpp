@@ -1,10 +1,7 @@
 #include "producer/routes/name_servers.h"
 
 #include <algorithm>
-#include <map>
-#include <utility>
 
-#include "producer/io/late_timer_grace.h"
 #include "protocol/codes.h"
 #include "protocol/json/printable.h"
 
@@ -30,13 +27,8 @@ struct NameServers::Query {
   std::map<Address, std::vector<std::size_t>> failed;
   /// by server: those of them that are in `timed_out_servers`
   std::multimap<Address, std::size_t> timed_out_addresses;
-  /// counts the steps of the query; callbacks of an earlier step are ignored
-  std::uint32_t generation = 0;
-  std::unique_ptr<Timer> timer;
-  LateTimerGrace grace;
-  std::shared_ptr<Connection> connection;
-  bool fresh = false;    ///< whether the connection was opened for this query
-  Millis queued_at = 0;  ///< when the request was handed to the connection
+  std::unique_ptr<Timer> start;
+  std::optional<Request> current;  ///< to `server`; absent before the first try
   std::string errors;    ///< what was wrong with each server so far
   /// an answer of a server that knows no queue of the topic …
   std::optional<protocol::Command> fallback_answer;
@@ -63,10 +55,6 @@ std::size_t random_index(std::size_t size, Environment& environment) {
   return size == 0 ? 0 : static_cast<std::uint32_t>(environment.random_number()) % size;
 }
 
-NameServerError name_server_error(IoError error) {
-  return error == IoError::timed_out ? NameServerError::timed_out : NameServerError::connect_failed;
-}
-
 }  // namespace
 
 NameServers::NameServers(Environment& environment, Connections& connections,
@@ -78,14 +66,16 @@ NameServers::NameServers(Environment& environment, Connections& connections,
       limit_(limit),
       quick_timeout_(std::min(limit, send_timeout) / kQuickTryDivisor) {}
 
+NameServers::~NameServers() = default;
+
 void NameServers::replace(std::vector<Address> list) {
   // Stay with the current server if it is in the new list.
   const Address before = list_.empty() ? Address{} : list_[current_];
   const std::vector<Address> old = std::exchange(list_, std::move(list));
-  const auto same = std::find(list_.begin(), list_.end(), before);
+  const auto same = std::ranges::find(list_, before);
   current_ = same == list_.end() ? random_index(list_.size(), *environment_)
                                  : static_cast<std::size_t>(same - list_.begin());
-  for (const auto& query : std::vector(queries_)) switch_to_new_list(*query);
+  for (Query& query : queries_) switch_to_new_list(query);
   for (const Address& server : old) {
     if (std::ranges::find(list_, server) == list_.end()) connections_->retire(server);
   }
@@ -101,37 +91,21 @@ void NameServers::move_on() {
 void NameServers::switch_to_new_list(Query& query) {
   query.remaining = servers_in_order();
   query.timed_out_servers.clear();
-  if (std::erase(query.remaining, query.server) > 0 || query.generation == 0)
-    return;  // the current server may answer, or none was asked yet
-  if (query.connection) query.connection->cancel(query.request.opaque);
-  query.connection.reset();
-  ask_next(query);
-}
-
-template <class F>
-auto NameServers::guarded(Query& query, F callback) {
-  const auto held = std::find_if(queries_.begin(), queries_.end(),
-                                 [&](const auto& current) { return current.get() == &query; });
-  return [weak = std::weak_ptr(*held), generation = query.generation,
-          callback = std::move(callback)](auto&&... result) {
-    const auto pending = weak.lock();
-    if (pending && pending->generation == generation)
-      callback(*pending, std::forward<decltype(result)>(result)...);
-  };
+  // The current server may still answer if the new list has it.
+  if (query.current && std::erase(query.remaining, query.server) == 0) ask_next(query);
 }
 
 void NameServers::ask(protocol::Command request, Classifier classify,
                       std::function<void(NameServerResult)> done) {
   if (list_.empty() || stopped_)
-    return environment_->post([done = std::move(done)] { done(NameServerError::no_name_server); });
-  Query& query = *queries_.emplace_back(std::make_shared<Query>());
+    return environment_->post([done = std::move(done)] { done(core::RouteQueryFailure::no_name_server); });
+  Query& query = queries_.emplace_back();
   query.request = std::move(request);
   query.classify = std::move(classify);
   query.done = std::move(done);
   query.deadline = environment_->now() + limit_;
   query.remaining = servers_in_order();
-  query.timer =
-      environment_->after(0, guarded(query, [this](Query& current) { ask_next(current); }));
+  query.start = environment_->after(0, [this, &query] { ask_next(query); });
 }
 
 std::vector<Address> NameServers::servers_in_order() const {
@@ -160,10 +134,9 @@ void NameServers::shorten_timeouts(Millis send_timeout) {
   if (timeout < 1 || timeout >= quick_timeout_ || timeout > current_quick_timeout()) return;
   short_timeout_ = timeout;
   short_timeout_until_ = environment_->now() + send_timeout;
-  for (const auto& query : queries_) {
-    if (query->is_quick_try && !query->is_retry_round &&
-        environment_->now() + timeout < query->grace.due())
-      start_timeout(*query);
+  for (Query& query : queries_) {
+    if (!query.current || !query.is_quick_try || query.is_retry_round) continue;
+    if (environment_->now() + timeout < query.current->due()) start_timeout(query);
   }
 }
 
@@ -175,8 +148,7 @@ void NameServers::start_timeout(Query& query) {
   query.timeout = std::max<Millis>(1, query.is_quick_try
                                           ? quick_timeout
                                           : rest / static_cast<Millis>(query.remaining.size() + 1));
-  query.grace = LateTimerGrace(environment_->now() + query.timeout);
-  set_timer(query, query.timeout);
+  query.current->set_limit(query.timeout);
 }
 
 void NameServers::ask_next(Query& query) {
@@ -190,66 +162,29 @@ void NameServers::ask_next(Query& query) {
   query.remaining.pop_back();
   if (query.is_retry_round) return_to_timed_out_address(query);
   query.address = address_index_[query.server.host];
-  ++query.generation;
+  query.current.emplace(*environment_, [this, &query](Request::Result result) { on_result(query, std::move(result)); });
   start_timeout(query);
-  connections_->get(query.server,
-                    guarded(query, [this](Query& current, const ConnectionOrError& result) {
-                      if (const IoError* error = std::get_if<IoError>(&result)) {
-                        current.add_error(producer::text(*error));
-                        return finish_try(current, name_server_error(*error));
-                      }
-                      // Connecting may have shown that the host has several addresses.
-                      if (!current.is_quick_try && is_quick_try(current)) start_timeout(current);
-                      current.fresh = std::get<OpenConnection>(result).fresh;
-                      send(current, std::get<OpenConnection>(result).connection);
-                    }));
+  query.current->send(*connections_, query.server, query.request, [this, &query] {
+    // Connecting may have shown that the host has several addresses.
+    if (!query.is_quick_try && is_quick_try(query)) start_timeout(query);
+  });
 }
 
-void NameServers::send(Query& query, const std::shared_ptr<Connection>& connection) {
-  query.connection = connection;
-  query.queued_at = environment_->now();
-  query.request.opaque = connections_->next_opaque();
-  connection->send(query.request, nullptr,
-                   {{}, guarded(query, [this](Query& current, ResponseOrError reply) {
-                      if (auto* command = std::get_if<protocol::Command>(&reply))
-                        return on_answer(current, std::move(*command));
-                      on_request_error(current, std::get<RequestError>(reply));
-                    })});
-}
-
-void NameServers::set_timer(Query& query, Millis delay) {
-  query.timer =
-      environment_->after(delay, guarded(query, [this](Query& current) { on_timeout(current); }));
-}
-
-void NameServers::on_timeout(Query& query) {
-  if (query.grace.should_keep_reading(query.connection.get(), environment_->now()))
-    return set_timer(query, 0);
-  if (query.connection) query.connection->report_timeout(query.queued_at);
-  query.add_error((query.connection ? "no answer within " : "no connection within ") +
-                  std::to_string(query.timeout) + " ms");
-  if (query.is_quick_try) {
+void NameServers::on_result(Query& query, Request::Result result) {
+  query.current.reset();
+  if (auto* answer = std::get_if<protocol::Command>(&result)) {
+    if (answer->code == protocol::to_int(protocol::ResponseCode::go_away)) query.reconnect_once();
+    return finish_try(query, std::move(*answer));
+  }
+  const auto& failure = std::get<Request::Failure>(result);
+  query.add_error(failure.text);
+  if (failure.was_reused) query.reconnect_once();  // the server may have closed it as idle
+  if (failure.is_at_limit && query.is_quick_try) {
     if (!query.is_retry_round && query.timeout < quick_timeout_) query.had_short_timeout = true;
     query.timed_out_servers.push_back(query.server);
     query.timed_out_addresses.emplace(query.server, query.address);
   }
-  finish_try(query, NameServerError::timed_out);
-}
-
-/// The server may have closed a used connection because it was idle. Then the server is asked
-/// again.
-void NameServers::on_request_error(Query& query, RequestError reason) {
-  query.add_error(describe(reason, *query.connection));
-  if (reason != RequestError::undecodable && !query.fresh) query.reconnect_once();
-  finish_try(query, NameServerError::bad_answer);
-}
-
-void NameServers::on_answer(Query& query, protocol::Command answer) {
-  if (answer.code == protocol::to_int(protocol::ResponseCode::go_away)) {
-    query.connection->retire();
-    query.reconnect_once();
-  }
-  finish_try(query, std::move(answer));
+  finish_try(query, failure.kind);
 }
 
 /// Returns whether the answer is good. Other answers are kept in case no server gives a good one.
@@ -300,9 +235,6 @@ void NameServers::ask_other_address(Query& query) {
 
 void NameServers::finish_try(Query& query, NameServerResult answer) {
   const protocol::Command* command = std::get_if<protocol::Command>(&answer);
-  if (!command && query.connection) query.connection->cancel(query.request.opaque);
-  query.connection.reset();
-  ++query.generation;
   const bool is_good = command && accept(query, *command);
   if (!is_good) ask_other_address(query);
   const bool is_last =
@@ -320,14 +252,14 @@ void NameServers::finish_try(Query& query, NameServerResult answer) {
     if (query.invalid_answer) answer = std::move(*query.invalid_answer);
   }
   const auto done = std::move(query.done);
-  std::erase_if(queries_, [&](const auto& current) { return current.get() == &query; });
+  std::erase_if(queries_, [&](const Query& other) { return &other == &query; });
   done(std::move(answer));
 }
 
 /// Begins the next query with the server `offset` places after this one. The list may have changed
 /// in the meantime.
 void NameServers::set_current(const Address& server, std::size_t offset) {
-  const auto found = std::find(list_.begin(), list_.end(), server);
+  const auto found = std::ranges::find(list_, server);
   if (found != list_.end())
     current_ = (static_cast<std::size_t>(found - list_.begin()) + offset) % list_.size();
 }

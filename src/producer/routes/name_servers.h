@@ -1,25 +1,11 @@
 // Sends requests to name servers, one server at a time. Stays with a server that works.
 #pragma once
 
-#include <functional>
-#include <map>
-#include <memory>
-#include <span>
-#include <string>
-#include <string_view>
-#include <vector>
+#include <list>
 
-#include "producer/io/connections.h"
+#include "producer/io/request.h"
 
 namespace sidestep::producer {
-
-/// Why no name server answered.
-enum class NameServerError : std::uint8_t {
-  no_name_server,  ///< the list is empty
-  connect_failed,
-  timed_out,
-  bad_answer,  ///< the connection was closed, or the answer was invalid
-};
 
 /// The name servers, for error messages. Valid until the list changes or a route query ends.
 struct NameServerStatus {
@@ -27,7 +13,7 @@ struct NameServerStatus {
   std::string_view errors;  ///< see NameServers::errors()
 };
 
-using NameServerResult = std::variant<protocol::Command, NameServerError>;
+using NameServerResult = std::variant<protocol::Command, core::RouteQueryFailure>;
 
 /// What a name server's answer says about a topic. Unless the answer is good, another server may
 /// know more.
@@ -47,6 +33,7 @@ class NameServers {
   /// send usually has. `connections` must outlive this object.
   NameServers(Environment& environment, Connections& connections, std::vector<Address> list,
               Millis limit, Millis send_timeout);
+  ~NameServers();
 
   struct Classification {
     RouteAnswer kind = RouteAnswer::good;
@@ -84,32 +71,25 @@ class NameServers {
   Millis current_quick_timeout() const;
   void start_timeout(Query& query);
   void ask_next(Query& query);
-  void send(Query& query, const std::shared_ptr<Connection>& connection);
-  void on_answer(Query& query, protocol::Command answer);
-  void set_timer(Query& query, Millis delay);
-  void on_timeout(Query& query);
-  void on_request_error(Query& query, RequestError reason);
+  void on_result(Query& query, Request::Result result);
   void rotate_addresses(const std::string& host);
   void return_to_timed_out_address(Query& query);
   void ask_other_address(Query& query);
   static bool accept(Query& query, const protocol::Command& answer);
   void finish_try(Query& query, NameServerResult answer);
   void set_current(const Address& server, std::size_t offset);
-  /// Wraps a callback. It is ignored once the query no longer waits for its current server.
-  template <class F>
-  auto guarded(Query& query, F callback);
-
+  
   Environment* environment_;
   Connections* connections_;
   std::vector<Address> list_;
   std::size_t current_ = 0;
-  /// by host: the number of the address in use, modulo the number of addresses
+  /// By host: the number of the address in use, modulo the number of addresses
   std::map<std::string, std::size_t> address_index_;
   Millis limit_;
   Millis quick_timeout_;            ///< ms to wait for a server before the next one is asked
   Millis short_timeout_ = 0;        ///< replaces `quick_timeout_` …
   Millis short_timeout_until_ = 0;  ///< … until this time
-  std::vector<std::shared_ptr<Query>> queries_;
+  std::list<Query> queries_;
   std::string errors_;
   bool stopped_ = false;
 };

@@ -71,19 +71,8 @@ NameServers::Classifier make_classifier(bool has_queues, const Signer& signer) {
   };
 }
 
-core::RouteQueryFailure failure_of(NameServerError reason) {
-  switch (reason) {
-    case NameServerError::no_name_server: return core::RouteQueryFailure::no_name_server;
-    case NameServerError::connect_failed: return core::RouteQueryFailure::connect_failed;
-    case NameServerError::timed_out: return core::RouteQueryFailure::timed_out;
-    case NameServerError::bad_answer:
-    default: return core::RouteQueryFailure::bad_answer;
-  }
-}
-
 RouteResult to_route_result(const NameServerResult& answer) {
-  if (const NameServerError* reason = std::get_if<NameServerError>(&answer))
-    return failure_of(*reason);
+  if (const auto* failure = std::get_if<core::RouteQueryFailure>(&answer)) return *failure;
   auto route = protocol::read_route_answer(std::get<protocol::Command>(answer));
   if (route) return std::move(*route);
   const bool unknown =
@@ -105,7 +94,7 @@ Routes::Routes(Environment& environment, RuleRunner& rule, Brokers& brokers,
 void Routes::query_route(const std::string& topic, RouteCallback done) {
   TopicState& entry = topics_[topic];
   if (entry.is_unknown && environment_->now() - entry.answered_at < intervals_.min_unknown) {
-    return environment_->post([alive = std::weak_ptr(alive_), done = std::move(done)] {
+    return environment_->post([alive = alive_.watch(), done = std::move(done)] {
       RouteResult unknown = core::RouteQueryFailure::unknown_topic;  // [PR-66]
       if (!alive.expired()) done(unknown);
     });
@@ -122,7 +111,7 @@ void Routes::query_again(const std::string& topic, RouteCallback done) {
 }
 
 void Routes::queues(const std::string& topic, const Template& fallback,
-                    std::function<void(const QueuesResult&)> done) {
+                    QueuesCallback done) {
   if (has_queues(topic) && !queue_waiters_.contains(topic)) return done(queue_lists_[topic]);
   auto& waiters = queue_waiters_[topic];
   waiters.push_back(std::move(done));
@@ -134,7 +123,7 @@ void Routes::queues(const std::string& topic, const Template& fallback,
 }
 
 void Routes::find_queues(const std::string& topic, const Template& fallback,
-                         std::function<void(const QueuesResult&)> done) {
+                         QueuesCallback done) {
   query_route(topic, [this, topic, fallback, done = std::move(done)](const RouteResult& found) {
     const auto* failure = std::get_if<core::RouteQueryFailure>(&found);
     if (!failure) return done(queue_lists_[topic]);
@@ -152,7 +141,7 @@ bool Routes::has_queues(const std::string& topic) const {
   const auto known = queue_lists_.find(topic);
   const auto* queues =
       known == queue_lists_.end() ? nullptr : std::get_if<SharedQueues>(&known->second);
-  return queues && !queues->list->empty();
+  return queues && *queues && !(*queues)->empty();
 }
 
 bool Routes::is_awaited(const std::string& topic) const {
@@ -166,7 +155,7 @@ bool Routes::publish(const core::SetRoute& event) {
   if (published) skipped_entries_[event.topic] = published->skipped;
   QueuesResult& latest = queue_lists_[event.topic];
   if (published)
-    latest = SharedQueues{std::make_shared<const std::vector<core::QueueName>>(published->queues)};
+    latest = std::make_shared<SharedQueues::element_type>(published->queues);
   else if (!has_queues(event.topic))
     latest = std::get<core::Fault>(outcome);
   return published != nullptr;
@@ -319,6 +308,51 @@ void Routes::drop(const std::string& topic, TopicState& entry) {
 void Routes::schedule(const std::string& topic, TopicState& entry, Millis delay) {
   if (!stopped_)
     entry.next = environment_->after(delay, [this, topic] { ask(topic, topics_[topic]); });
+}
+
+// ---- The template topic, whose route replaces that of an unknown topic ----
+
+void Routes::query_template(const std::string& topic, RouteCallback done) {
+  topics_[topic].is_template = true;
+  query_route(topic, std::move(done));
+}
+
+void Routes::use_template(const std::string& topic, const Template& fallback,
+                          RouteCallback done) {
+  query_template(fallback.topic,
+                 [this, topic, fallback, done = std::move(done)](RouteResult& found) {
+ core::SetRoute event;
+                   event.topic = topic;
+                   event.default_queue_nums = fallback.queue_nums;
+                   if (const auto* route = std::get_if<core::RouteData>(&found))
+                     event.route = *route;
+                   if (event.route && !has_queues(topic)) publish(event);
+                   done(found);
+                 });
+}
+
+std::optional<Template> Routes::template_of(const std::string& topic) const {
+  const auto found = topics_.find(topic);
+  return found == topics_.end() ? std::nullopt : found->second.fallback;
+}
+
+/// Handles the route query of a template after a poll did not find the topic itself.
+void Routes::on_template_result(const std::string& topic, const RouteResult& found) {
+  const auto known = topics_.find(topic);
+  // the topic has its own route by now
+  if (known == topics_.end() || !known->second.fallback) return;
+  TopicState& entry = known->second;
+  count_miss(entry, found);
+  if (!is_deleted(entry)) return;
+  drop(topic, entry);
+  if (!entry.in_flight) schedule_next(topic, entry);
+}
+
+void Routes::drop_template(const std::string& topic) {
+  const bool is_used = std::ranges::any_of(topics_, [&](const auto& item) {
+    return item.second.fallback && item.second.fallback->topic == topic;
+  });
+  if (!is_used) brokers_->update(topic, {});
 }
 
 }  // namespace sidestep::producer

@@ -1,14 +1,6 @@
 // Looks up the routes of topics, and keeps them up to date.
 #pragma once
 
-#include <functional>
-#include <map>
-#include <memory>
-#include <optional>
-#include <string>
-#include <variant>
-#include <vector>
-
 #include "core/event.h"
 #include "producer/routes/brokers.h"
 #include "producer/routes/name_servers.h"
@@ -20,12 +12,9 @@ namespace sidestep::producer {
 using RouteResult = std::variant<core::RouteData, core::RouteQueryFailure>;
 
 /// [PR-49] A queue list that many sends and their selectors can hold without copying it.
-struct SharedQueues {
-  std::shared_ptr<const std::vector<core::QueueName>> list =
-      std::make_shared<const std::vector<core::QueueName>>();
-};
+using SharedQueues = std::shared_ptr<const std::vector<core::QueueName>>;
 
-/// The message queues of a topic, or why there are none. A fault means that the rule refused the
+/// The message queues of a topic, or why there are none. The pointer is null if nothing is known. A fault means that the rule refused the
 /// route data.
 using QueuesResult = std::variant<SharedQueues, core::RouteQueryFailure, core::Fault>;
 
@@ -41,6 +30,7 @@ class Routes {
   /// All callers that wait for a route query get the same result. Each may borrow the route data,
   /// and must put them back [PR-49].
   using RouteCallback = std::function<void(RouteResult&)>;
+  using QueuesCallback = std::function<void(const QueuesResult&)>;
 
   struct Intervals {
     Millis poll = 30000;  ///< ms between two route queries of a known topic [PR-15]
@@ -71,7 +61,7 @@ class Routes {
   /// at once. Otherwise the topic is looked up, and the template replaces an unknown topic [PR-25].
   /// The callers get their results in the order of their calls [PR-43].
   void queues(const std::string& topic, const Template& fallback,
-              std::function<void(const QueuesResult&)> done);
+              QueuesCallback done);
   bool has_queues(const std::string& topic) const;
   /// Whether sends wait for the first route of this topic.
   bool is_awaited(const std::string& topic) const;
@@ -118,7 +108,7 @@ class Routes {
   };
 
   void find_queues(const std::string& topic, const Template& fallback,
-                   std::function<void(const QueuesResult&)> done);
+                   QueuesCallback done);
   void ask(const std::string& topic, TopicState& entry);
   /// Begins a route query for the sends that wait, as soon as the minimum interval allows.
   void start_for_sends(const std::string& topic, TopicState& entry);
@@ -132,7 +122,7 @@ class Routes {
   bool publish(const core::SetRoute& event);
   /// Looks up a template, and uses its route for the topic.
   void use_template(const std::string& topic, const Template& fallback,
-                    std::function<void(const RouteResult&)> done);
+                    RouteCallback done);
   void on_answer(const std::string& topic, const NameServerResult& answer, bool was_doubted);
   void on_template_result(const std::string& topic, const RouteResult& found);
   /// Returns whether a route was found and accepted.
@@ -159,12 +149,11 @@ class Routes {
   /// by topic: see skipped_entries()
   std::map<std::string, std::vector<std::string>> skipped_entries_;
   /// By topic: the callers of queues() that wait.
-  std::map<std::string, std::vector<std::function<void(const QueuesResult&)>>> queue_waiters_;
+  std::map<std::string, std::vector<QueuesCallback>> queue_waiters_;
   bool stopped_ = false;
   Log log_;
   std::function<void()> moved_;
-  /// Posted work holds a weak pointer to this, because the work may run after the destructor.
-  std::shared_ptr<bool> alive_ = std::make_shared<bool>();
+  LifetimeToken alive_;
 };
 
 }  // namespace sidestep::producer

@@ -1,3 +1,5 @@
+// OpenSSL 1.1 lacks the successor of HMAC_CTX.
+#define OPENSSL_SUPPRESS_DEPRECATED
 #include <openssl/crypto.h>
 #include <openssl/evp.h>
 #include <openssl/hmac.h>
@@ -19,15 +21,21 @@ namespace {
 
 }  // namespace
 
-std::string hmac_sha1(std::string_view key, std::string_view text) {
-  std::array<unsigned char, EVP_MAX_MD_SIZE> code{};
-  unsigned size = 0;
-  if (!HMAC(EVP_sha1(), key.data(), static_cast<int>(key.size()),
-            reinterpret_cast<const unsigned char*>(text.data()), text.size(), code.data(), &size))
+/// Setting up the key costs more than signing a small message, so the function keeps its context.
+Hmac hmac_sha1(std::string_view key) {
+  const std::shared_ptr<HMAC_CTX> context(HMAC_CTX_new(), HMAC_CTX_free);
+  if (!context || !HMAC_Init_ex(context.get(), key.data(), static_cast<int>(key.size()), EVP_sha1(), nullptr))
     throw std::bad_alloc();
-  std::array<unsigned char, 4 * EVP_MAX_MD_SIZE / 3 + 4> encoded{};
-  const int length = EVP_EncodeBlock(encoded.data(), code.data(), static_cast<int>(size));
-  return {reinterpret_cast<const char*>(encoded.data()), static_cast<std::size_t>(length)};
+  return [context](std::string_view text) {
+    std::array<unsigned char, 20> code{};
+    std::array<unsigned char, 29> encoded{};
+    if (!HMAC_Init_ex(context.get(), nullptr, 0, nullptr, nullptr) ||
+        !HMAC_Update(context.get(), reinterpret_cast<const unsigned char*>(text.data()), text.size()) ||
+        !HMAC_Final(context.get(), code.data(), nullptr))
+      throw std::bad_alloc();
+    EVP_EncodeBlock(encoded.data(), code.data(), code.size());
+    return std::string(reinterpret_cast<const char*>(encoded.data()));
+  };
 }
 
 }  // namespace sidestep::producer

@@ -2,18 +2,14 @@
 // load_tls() throw SettingsError. Private to producer.h.
 #pragma once
 
-#include <memory>
-#include <optional>
-#include <string>
-#include <string_view>
-
 #include "producer/io/environment.h"
 #include "producer/secure/tls.h"
 
 namespace sidestep::producer {
 
-/// Returns the HMAC-SHA1 of `text` in Base64.
-std::string hmac_sha1(std::string_view key, std::string_view text);
+/// Returns a function that gives the HMAC-SHA1 of a text in Base64. One thread at a time may call it.
+using Hmac = std::function<std::string(std::string_view)>;
+Hmac hmac_sha1(std::string_view key);
 
 /// Loads the certificates and the key. Throws SettingsError for the first invalid file. Returns
 /// null if `tls` is absent.

@@ -2,7 +2,6 @@
 
 #include <boost/algorithm/string/replace.hpp>
 
-#include "producer/secure/openssl.h"
 #include "protocol/signature.h"
 
 namespace sidestep::producer {
@@ -15,7 +14,12 @@ void Signer::sign(protocol::Command& request, std::string_view body) const {
                                  credentials_->security_token);
   request.ext.insert_or_assign(
       std::string(protocol::access::kSignature),
-      hmac_sha1(credentials_->secret_key, protocol::signed_bytes(request.ext, body)));
+      signature(protocol::signed_bytes(request.ext, body)));
+}
+
+std::string Signer::signature(std::string_view bytes) const {
+  if (!hmac_) hmac_ = hmac_sha1(credentials_->secret_key);
+  return hmac_(bytes);
 }
 
 void Signer::redact_token(std::string& remark) const {

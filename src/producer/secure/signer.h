@@ -1,10 +1,8 @@
 // Signs requests for servers with access control. Private to producer.h.
 #pragma once
 
-#include <optional>
-#include <string_view>
-
 #include "producer/secure/credentials.h"
+#include "producer/secure/openssl.h"
 #include "protocol/command.h"
 
 namespace sidestep::producer {
@@ -17,6 +15,8 @@ class Signer {
   /// Adds the fields `AccessKey`, `SecurityToken` and `Signature`. `body` is the request's body;
   /// `request.body` is ignored.
   void sign(protocol::Command& request, std::string_view body) const;
+  /// The signature of these bytes. There must be credentials.
+  std::string signature(std::string_view bytes) const;
   bool signs() const { return credentials_.has_value(); }
   /// Replaces the security token in a server's remark, because errors and log lines quote remarks.
   /// Servers never get the secret key.
@@ -27,6 +27,7 @@ class Signer {
 
  private:
   std::optional<Credentials> credentials_;
+  mutable Hmac hmac_;  ///< empty until its first use, because only start() checks the credentials
 };
 
 }  // namespace sidestep::producer

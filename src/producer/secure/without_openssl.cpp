@@ -18,7 +18,7 @@ namespace {
 
 class TlsContext {};
 
-std::string hmac_sha1(std::string_view, std::string_view) { throw_no_openssl("credentials"); }
+Hmac hmac_sha1(std::string_view) { throw_no_openssl("credentials"); }
 
 std::shared_ptr<const TlsContext> load_tls(const std::optional<Tls>& tls) {
   if (tls) throw_no_openssl("tls");

@@ -9,18 +9,6 @@ namespace sidestep::producer {
 
 namespace {
 
-SendErrorKind kind_of(core::RouteQueryFailure why) {
-  switch (why) {
-    using enum core::RouteQueryFailure;
-    case no_name_server:
-    case connect_failed:
-    case timed_out:
-    case bad_answer: return SendErrorKind::no_name_server;
-    case unknown_topic:
-    default: return SendErrorKind::no_route;
-  }
-}
-
 const char* cause(core::RouteQueryFailure why) {
   switch (why) {
     using enum core::RouteQueryFailure;
@@ -218,7 +206,8 @@ SendError cancelled(bool by_caller, bool may_be_stored) {
 }
 
 SendError error_of(core::RouteQueryFailure why, const NameServerStatus& asked) {
-  return {kind_of(why), 0, why == core::RouteQueryFailure::unknown_topic ? "topic" : "name_servers",
+  const bool is_unknown = why == core::RouteQueryFailure::unknown_topic;
+  return {is_unknown ? SendErrorKind::no_route : SendErrorKind::no_name_server, 0, is_unknown ? "topic" : "name_servers",
           cause(why) + asked_of(asked) +
               (asked.errors.empty() ? "" : " (" + std::string(asked.errors) + ")")};
 }
@@ -228,7 +217,7 @@ std::optional<SendError> no_queues(const QueuesResult* found, const NameServerSt
   if (const auto* failure = std::get_if<core::RouteQueryFailure>(found))
     return error_of(*failure, asked);
   if (const auto* fault = std::get_if<core::Fault>(found)) return error_of_route(*fault);
-  if (std::get<SharedQueues>(*found).list->empty()) return nothing_to_write_to();
+  if (const auto& queues = std::get<SharedQueues>(*found); !queues || queues->empty()) return nothing_to_write_to();
   return std::nullopt;
 }
 

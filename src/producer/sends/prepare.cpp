@@ -9,7 +9,6 @@
 #include "producer/sends/reserved.h"
 #include "protocol/batch.h"
 #include "protocol/compression.h"
-#include "protocol/frame.h"
 #include "protocol/utf8.h"
 
 namespace sidestep::producer {
@@ -288,40 +287,30 @@ SharedSend join(std::vector<SharedSend> parts, std::size_t bytes) {
 
 protocol::Result<std::string> Preparer::head(const Send& send, const std::string& broker,
                                              std::int32_t queue, std::int32_t opaque) {
-  const auto request = [&](const protocol::SendFields& own) {
+  const bool oneway = send.mode == core::Mode::oneway;
+  const std::tuple key(queue, send.as_batch, oneway, std::string_view(broker), std::string_view(send.topic()));
+  auto known = heads_.find(key);
+  if (known == heads_.end()) {
     protocol::Command command = protocol::to_command(
         protocol::SendRequest{.group = settings_->group,
                               .topic = send.topic(),
                               .default_topic = core::kTemplateTopic,
                               .default_queue_nums = settings_->default_queue_nums,
                               .queue_id = queue,
-                              .sys_flag = own.sys_flag,
-                              .born = own.born,
-                              .flag = own.flag,
-                              .properties = own.properties,
                               .batch = send.as_batch,
                               .broker_name = broker});
     command.language = protocol::Language::cpp;
     command.version = protocol::kVersion;  // [PR-8]
-    command.opaque = opaque;
-    command.oneway = send.mode == core::Mode::oneway;
-    return command;
-  };
-  if (signer_->signs()) {  // the signature covers all fields, and comes before them
-    protocol::Command command = request(send.fields);
-    signer_->sign(command, send.body);
-    return protocol::encode_head(command, send.body.size());
-  }
-  const std::tuple key(queue, send.as_batch, send.mode == core::Mode::oneway,
-                       std::string_view(broker), std::string_view(send.topic()));
-  auto known = heads_.find(key);
-  if (known == heads_.end()) {
-    auto prepared = protocol::SendHead::prepare(request({}));
+    command.oneway = oneway;
+    signer_->sign(command, {});  // each request replaces the signature
+    auto prepared = protocol::SendHead::prepare(command);
     if (!prepared) return prepared.error();
     if (heads_.size() >= kMostHeads) heads_.clear();
     known = heads_.emplace(Heads::key_type(key), std::move(*prepared)).first;
   }
-  return known->second.encode(send.fields, opaque, send.body.size());
+  const protocol::SendHead& head = known->second;
+  const std::string signature = signer_->signs() ? signer_->signature(head.signed_bytes(send.fields, send.body)) : "";
+  return head.encode(send.fields, opaque, send.body.size(), signature);
 }
 
 }  // namespace sidestep::producer

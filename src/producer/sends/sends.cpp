@@ -105,9 +105,9 @@ void Sends::on_queues(Send& send, const QueuesResult* found) {
   if (!selector && queues) return enqueue(send);
   if (auto error = no_queues(found, routes_.name_server_status()))
     return give_up(send, std::move(*error));
-  if (!send.run_on_caller || selector.target<KeySelector>()) return selected(send, call_selector(selector, *queues->list));
+  if (!send.run_on_caller || selector.target<KeySelector>()) return selected(send, call_selector(selector, **queues));
   send.stage = Stage::selecting;
-  send.run_on_caller([this, selector, list = queues->list,
+  send.run_on_caller([this, selector, list = *queues,
                    weak = send.weak_from_this()]() -> std::function<void()> {
     if (weak.expired()) return [] {};  // the send has ended meanwhile
     return [this, weak, choice = call_selector(selector, *list)] {
