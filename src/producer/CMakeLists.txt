@@ -29,8 +29,8 @@ sidestep_library(producer
   sends/windows.cpp
   settings.cpp)
 if(SIDESTEP_TLS)
-  target_sources(sidestep_producer PRIVATE secure/hmac.cpp secure/tls_context.cpp secure/tls_stream.cpp)
-  set_source_files_properties(secure/hmac.cpp secure/tls_context.cpp secure/tls_stream.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+  target_sources(sidestep_producer PRIVATE secure/hmac.cpp secure/tls.cpp)
+  set_source_files_properties(secure/hmac.cpp secure/tls.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
   target_link_libraries(sidestep_producer PRIVATE OpenSSL::SSL OpenSSL::Crypto)
 else()
   target_sources(sidestep_producer PRIVATE secure/without_openssl.cpp)

@@ -18,12 +18,6 @@ constexpr Millis kIdleCheckInterval = 30000;
 /// how long a shutdown waits for the brokers' answers [PR-24]
 constexpr Millis kUnregisterTimeout = 500;
 
-/// A probe waits as long for its answer as an attempt of a send.
-Millis probe_timeout(const Settings& settings) {
-  return core::strict_cap(core::Mode::sync, settings.retries, settings.attempt_cap,
-                          settings.timeout);
-}
-
 std::string client_id(const Settings& settings, const protocol::ClientOrigin& origin) {
   std::string id;
   for (const std::uint8_t byte : origin.address)
@@ -44,9 +38,9 @@ Settings normalized(Settings settings) {
 
 ClientInstance::ClientInstance(Environment& environment, SendQueue& queue, Settings settings,
                                protocol::ClientOrigin origin)
-    : environment_(&environment),
+    : environment_(environment),
       settings_(normalized(std::move(settings))),
-      queue_(&queue),
+      queue_(queue),
       client_id_(client_id(settings_, origin)),
       rule_(environment, settings_),
       brokers_(settings_.broker_addresses),
@@ -56,11 +50,11 @@ ClientInstance::ClientInstance(Environment& environment, SendQueue& queue, Setti
       checks_(environment, connections_, signer_, {client_id_, {settings_.group}}),
       name_servers_(environment, connections_, {}, settings_.name_server_timeout,
                     settings_.timeout),
-      routes_(environment, rule_, brokers_, name_servers_, signer_, {.poll = settings_.poll}),
+      routes_(environment, rule_, brokers_, name_servers_, signer_, {.poll = settings_.poll}, settings_.default_queue_nums),
       sends_({environment, settings_, queue, preparer_, rule_, routes_, brokers_, connections_,
               checks_, signer_}),
       detector_(environment, rule_, brokers_, connections_, settings_.detect,
-                probe_timeout(settings_), {client_id_, {settings_.group}}) {}
+                core::strict_cap(core::Mode::sync, settings_.retries, settings_.attempt_cap, settings_.timeout), {client_id_, {settings_.group}}) {}
 
 void ClientInstance::start(std::vector<Address> name_servers,
                            std::shared_ptr<const TlsContext> tls) {
@@ -71,8 +65,8 @@ void ClientInstance::start(std::vector<Address> name_servers,
   routes_.set_log(settings_.log);
   routes_.on_move([this] { sends_.follow_moved_brokers(); });
   if (settings_.detector) detector_.start();
-  isolated_timer_ = environment_->after(kIsolatedInterval, [this] { update_isolated(); });
-  periodic_timer_ = environment_->after(kFirstHeartbeatDelay, [this] { run_periodic_tasks(); });
+  isolated_timer_ = environment_.after(kIsolatedInterval, [this] { update_isolated(); });
+  periodic_timer_ = environment_.after(kFirstHeartbeatDelay, [this] { run_periodic_tasks(); });
 }
 
 void ClientInstance::shut_down(std::function<void()> done) {
@@ -90,11 +84,11 @@ void ClientInstance::shut_down(std::function<void()> done) {
 }
 
 void ClientInstance::update_isolated() {
-  isolated_timer_ = environment_->after(kIsolatedInterval, [this] { update_isolated(); });
+  isolated_timer_ = environment_.after(kIsolatedInterval, [this] { update_isolated(); });
   const std::set<std::string> before = std::exchange(
       isolated_,
-      rule_.isolated([this](const std::string& broker) { return brokers_.has(broker); }));
-  queue_->set_isolated(isolated_);
+      rule_.isolated(brokers_));
+  queue_.set_isolated(isolated_);
   if (!settings_.log) return;
   for (const std::string& broker : isolated_) {
     if (!before.contains(broker)) settings_.log("isolated: broker " + broker);
@@ -107,9 +101,9 @@ void ClientInstance::update_isolated() {
 void ClientInstance::run_periodic_tasks() {
   connections_.close_idle();
   close_unused_connections();
-  if (environment_->now() >= next_heartbeat_) send_heartbeats();
+  if (environment_.now() >= next_heartbeat_) send_heartbeats();
   periodic_timer_ =
-      environment_->after(std::min(kIdleCheckInterval, next_heartbeat_ - environment_->now()),
+      environment_.after(std::min(kIdleCheckInterval, next_heartbeat_ - environment_.now()),
                           [this] { run_periodic_tasks(); });
 }
 
@@ -123,7 +117,7 @@ void ClientInstance::close_unused_connections() {
 
 void ClientInstance::send_heartbeats() {
   for (const auto& connection : broker_connections()) checks_.send_heartbeat(connection);
-  next_heartbeat_ = environment_->now() + settings_.heartbeat;
+  next_heartbeat_ = environment_.now() + settings_.heartbeat;
 }
 
 std::vector<std::shared_ptr<Connection>> ClientInstance::broker_connections() const {
@@ -155,7 +149,7 @@ void ClientInstance::unregister(std::function<void()> done) {
     request.opaque = connections_.next_opaque();
     connection->send(request, nullptr, {.done = count_answer});
   }
-  unregister_timer_ = environment_->after(*remaining == 0 ? 0 : kUnregisterTimeout,
+  unregister_timer_ = environment_.after(*remaining == 0 ? 0 : kUnregisterTimeout,
                                           [=] { finish_once(finish); });
 }
 

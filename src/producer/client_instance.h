@@ -39,9 +39,9 @@ class ClientInstance {
   /// The connections to brokers that take requests.
   std::vector<std::shared_ptr<Connection>> broker_connections() const;
 
-  Environment* environment_;
+  Environment& environment_;
   Settings settings_;
-  SendQueue* queue_;
+  SendQueue& queue_;
   bool is_started_ = false, was_shut_down_ = false;
   std::string client_id_;
   RuleRunner rule_;

@@ -31,10 +31,10 @@ class Detector {
   void end_round();
   void probe(const std::string& broker, const Address& master);
 
-  Environment* environment_;
-  RuleRunner* rule_;
-  const Brokers* brokers_;
-  Connections* connections_;
+  Environment& environment_;
+  RuleRunner& rule_;
+  const Brokers& brokers_;
+  Connections& connections_;
   Millis interval_, timeout_;
   protocol::Heartbeat heartbeat_;
   std::unique_ptr<Timer> round_timer_;

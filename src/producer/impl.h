@@ -90,7 +90,7 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
     send->is_from_producer = environment_.running_in_this_thread();
     send->may_wait = settings_.wait_for_room && !send->is_from_producer;
     // The user's context may have stopped.
-    if (blocks && was_shut_down_ && uses_user_context())
+    if (blocks && was_shut_down_ && own_environment_ && !own_thread_)
       return queue_->refuse(*send, shut_down_error());
     if (!was_shut_down_) send->result.error = ask_hook(settings_, send->messages);  // [PR-43]
     compress(*send, settings_);
@@ -124,15 +124,11 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
   /// producer, the thread ends after the shutdown.
   void stop_thread() {
     if (!own_thread_) return;
-    if (running_in_this_thread()) {
-      thread_.detach();
-      own_thread_->guard.reset();
-    } else {
-      own_thread_->guard.reset();
+    own_thread_->guard.reset();
+    if (running_in_this_thread()) return thread_.detach();
       if (own_thread_->ended.get_future().wait_for(kCallbackGrace) != std::future_status::ready)
         own_thread_->context.stop();
       thread_.join();
-    }
   }
 
   /// Prevents the destruction of this object, without a lock. A static list
@@ -144,12 +140,15 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
 
   /// The latest list wins, also before start().
   void set_name_servers(const std::string& list) {
+    if (is_in_child()) throw std::logic_error(kForkedMessage);
     check_name_servers(list);
     const std::lock_guard lock(setup_mutex_);
     name_servers_ = list;
     post(&Impl::set_up_client);
   }
   void start() {
+    if (is_in_child()) throw std::logic_error(kForkedMessage);
+    if (was_shut_down_) throw std::logic_error("this producer was shut down; create a new one");
     const std::lock_guard lock(setup_mutex_);
     Settings settings = settings_;
     settings.name_servers = name_servers_;
@@ -159,7 +158,6 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
     queue_->open();
   }
 
-  bool was_shut_down() const { return was_shut_down_; }
   /// Whether a shutdown has ended. From then on, nothing uses the environment, which may end before
   /// this object.
   bool has_ended() const { return has_ended_; }
@@ -174,7 +172,6 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
   std::size_t pending() const { return is_in_child() ? 0 : queue_->pending(); }
 
  private:
-  bool uses_user_context() const { return own_environment_ && !own_thread_; }
   template <class F>
   void post(F work) {
     environment_.post([self = shared_from_this(), work] { std::invoke(work, *self); });

@@ -49,12 +49,7 @@ Producer::~Producer() {
   impl_->stop_thread();
 }
 
-void Producer::start() {
-  if (impl_->is_in_child()) throw std::logic_error(kForkedMessage);
-  if (impl_->was_shut_down())
-    throw std::logic_error("this producer was shut down; create a new one");
-  impl_->start();
-}
+void Producer::start() { impl_->start(); }
 
 void Producer::shutdown(Millis limit) {
   if (impl_->running_in_this_thread())
@@ -79,7 +74,7 @@ bool Producer::flush(Millis limit) {
 }
 
 void Producer::set_name_servers(const std::string& list) {
-  if (impl_->is_in_child()) throw std::logic_error(kForkedMessage);
+  
   impl_->set_name_servers(list);
 }
 

@@ -19,7 +19,7 @@ const core::Rule* rule_of(const Settings& settings) {
 }  // namespace
 
 RuleRunner::RuleRunner(Environment& environment, const Settings& settings)
-    : environment_(&environment),
+    : environment_(environment),
       rule_(rule_of(settings)),
       executor_(*rule_, rule_settings(settings)),
       watch_(settings.watch),
@@ -31,7 +31,7 @@ RuleRunner::RuleRunner(Environment& environment, const Settings& settings)
                                              : 0)) {}
 
 void RuleRunner::set_clock() {
-  const Millis now = environment_->now();
+  const Millis now = environment_.now();
   if (now != clock_) perform(core::SetClock{now});
   clock_ = now;
 }
@@ -41,21 +41,21 @@ core::Outcome RuleRunner::step(const core::Event& event) {
   if (executor_.random_numbers() < random_numbers_per_event_) {
     core::SupplyEntropy entropy;
     for (std::size_t i = 0; i < 8 * random_numbers_per_event_; ++i)
-      entropy.random_numbers.push_back(environment_->random_number());
+      entropy.random_numbers.push_back(environment_.random_number());
     perform(entropy);
   }
   return perform(event);
 }
 
 std::set<std::string> RuleRunner::isolated(
-    const std::function<bool(const std::string&)>& has_route) {
+    const Brokers& routed) {
   std::set<std::string> brokers;
   for (const auto& [name, item] : inspect().items) {
-    if (!has_route(name)) note_stray(name);
-    if (has_route(name) && !item.available) brokers.insert(name);
+    if (!routed.has(name)) note_stray(name);
+    if (routed.has(name) && !item.available) brokers.insert(name);
   }
   for (const std::string& name : std::exchange(strays_, {})) {
-    if (!has_route(name)) step(core::Remove{name});
+    if (!routed.has(name)) step(core::Remove{name});
   }
   return brokers;
 }
@@ -63,7 +63,7 @@ std::set<std::string> RuleRunner::isolated(
 std::vector<std::string> RuleRunner::due_for_probe() {
   std::vector<std::string> brokers;
   for (const auto& [name, item] : inspect().items) {
-    if (!item.reachable && item.next_check <= environment_->now()) brokers.push_back(name);
+    if (!item.reachable && item.next_check <= environment_.now()) brokers.push_back(name);
   }
   return brokers;
 }

@@ -2,13 +2,9 @@
 // numbers. The executor alone owns the fault table, the publish info and the cursors.
 #pragma once
 
-#include <functional>
-#include <set>
-#include <string>
-#include <vector>
-
 #include "../core/executor.h"
 #include "io/environment.h"
+#include "routes/brokers.h"
 #include "settings.h"
 
 namespace sidestep::producer {
@@ -29,7 +25,7 @@ class RuleRunner {
   /// The brokers that have a route, but get no messages for now. `strict` removes the fault items
   /// of the brokers without a route: an open attempt may have created them after the last route
   /// that named the broker [PR-52].
-  std::set<std::string> isolated(const std::function<bool(const std::string&)>& has_route);
+  std::set<std::string> isolated(const Brokers& routed);
   /// [PR-52] An attempt went to a broker without a route. isolated() removes its fault item, even
   /// if the item holds no result.
   void note_stray(const std::string& broker) {
@@ -43,7 +39,7 @@ class RuleRunner {
   core::Snapshot inspect();
   core::Outcome perform(const core::Event& event);
 
-  Environment* environment_;
+  Environment& environment_;
   const core::Rule* rule_;
   core::Executor executor_;
   Watch watch_;

@@ -214,7 +214,7 @@ struct RequestingServer {
   }
 
   std::shared_ptr<producer::Connection> connection;
-  std::unique_ptr<producer::Listener> listener;
+  std::unique_ptr<test_cluster::Listener> listener;
   Connections connections;
 };
 

@@ -12,7 +12,7 @@
 #include <new>
 #include <thread>
 
-#include "producer/io/asio_environment.h"
+#include "test_cluster/asio_environment.h"
 #include "producer/io/host_resolver.h"
 #include "test_cluster/cluster.h"
 
@@ -29,7 +29,7 @@ using namespace std::chrono_literals;
 /// Connects, and returns the result as text.
 std::string connect_result(const Address& to) {
   boost::asio::io_context context;
-  producer::AsioEnvironment environment(context);
+  test_cluster::AsioEnvironment environment(context);
   std::string ended;
   const auto pending = environment.connect(to, nullptr, 5000, [&](auto result) {
     const auto* error = std::get_if<producer::IoError>(&result);
@@ -41,13 +41,13 @@ std::string connect_result(const Address& to) {
 
 TEST(RealSockets, ResolvesNamesAndConnectsOverIpv6) {
   boost::asio::io_context context;
-  producer::AsioEnvironment environment(context);
+  test_cluster::AsioEnvironment environment(context);
   const auto accept = [](std::unique_ptr<producer::Stream>) {};
   const auto v4 = environment.listen({"127.0.0.1", 0}, accept);
   EXPECT_EQ(connect_result({"localhost", v4->address().port}), "connected");
   EXPECT_EQ(connect_result({"no-such-host.invalid", 1}), "host not found");
   EXPECT_EQ(connect_result({"127.0.0.1", 1}), "connection refused");
-  std::unique_ptr<producer::Listener> v6;
+  std::unique_ptr<test_cluster::Listener> v6;
   try {
     v6 = environment.listen({"::1", 0}, accept);
   } catch (const std::system_error&) {
@@ -79,7 +79,7 @@ struct Peer {
 TEST(RealSockets, AStreamMayBeDestroyedDuringAWrite) {
   Peer peer;
   boost::asio::io_context context;
-  producer::AsioEnvironment environment(context);
+  test_cluster::AsioEnvironment environment(context);
   std::unique_ptr<producer::Stream> stream;
   std::unique_ptr<producer::Timer> later;
   bool called = false;
@@ -110,7 +110,7 @@ TEST(RealSockets, AStreamMayBeDestroyedDuringAWrite) {
 TEST(RealSockets, ConnectingMayBeCancelledBetweenTwoSteps) {
   Peer peer;
   boost::asio::io_context context;
-  producer::AsioEnvironment environment(context);
+  test_cluster::AsioEnvironment environment(context);
   bool called = false;
   auto pending = environment.connect(peer.address(), nullptr, 5000, [&](auto) { called = true; });
   const std::function<void()> poll = [&] {
@@ -212,7 +212,7 @@ TEST(RealSockets, RunningOutOfFileDescriptorsIsNotTheHostsFault) {
 #endif
   for (const char* host : {"localhost", "127.0.0.1"}) {
     boost::asio::io_context context;
-    producer::AsioEnvironment environment(context);
+    test_cluster::AsioEnvironment environment(context);
     const auto first = environment.after(0, [] {});
     context.run();  // now the context has opened its own descriptors
     context.restart();
@@ -234,7 +234,7 @@ TEST(RealSockets, RunningOutOfFileDescriptorsIsNotTheHostsFault) {
 TEST(RealSockets, TestServersCloseSilentConnections) {
   const test_cluster::Cluster servers(0, 0, 20);
   boost::asio::io_context context;
-  producer::AsioEnvironment environment(context);
+  test_cluster::AsioEnvironment environment(context);
   std::unique_ptr<producer::Stream> stream;
   std::array<char, 1> buffer{};
   std::optional<producer::IoError> ended;

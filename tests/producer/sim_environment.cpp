@@ -26,7 +26,7 @@ class SimConnecting final : public producer::Connecting {
   std::shared_ptr<producer::Connected> done;
 };
 
-class SimListener final : public producer::Listener {
+class SimListener final : public test_cluster::Listener {
  public:
   SimListener(SimEnvironment& environment, Address at)
       : environment_(&environment), at_(std::move(at)) {}
@@ -107,7 +107,7 @@ void SimEnvironment::complete_connect(const Address& named, const producer::Conn
   done(std::move(client));
 }
 
-std::unique_ptr<producer::Listener> SimEnvironment::listen(
+std::unique_ptr<test_cluster::Listener> SimEnvironment::listen(
     const Address& at, std::function<void(std::unique_ptr<producer::Stream>)> accepted) {
   const Address bound{at.host, at.port == 0 ? next_port_++ : at.port};
   listeners_[bound] =

@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "producer/io/environment.h"
+#include "test_cluster/environment.h"
 
 namespace sidestep::test {
 
@@ -39,7 +39,7 @@ struct IoFault {
   Millis delay = 0;
 };
 
-class SimEnvironment final : public producer::Environment {
+class SimEnvironment final : public test_cluster::Environment {
  public:
   SimEnvironment();
   ~SimEnvironment() override;
@@ -62,7 +62,7 @@ class SimEnvironment final : public producer::Environment {
   void set_host(const std::string& name, std::vector<std::string> hosts) {
     hosts_[name] = std::move(hosts);
   }
-  std::unique_ptr<producer::Listener> listen(
+  std::unique_ptr<test_cluster::Listener> listen(
       const Address& at, std::function<void(std::unique_ptr<producer::Stream>)> accepted) override;
 
   /// Runs all events up to `moment`, in order. Then the clock shows `moment`.

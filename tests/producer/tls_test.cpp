@@ -10,7 +10,7 @@
 #include <filesystem>
 #include <thread>
 
-#include "producer/io/asio_environment.h"
+#include "test_cluster/asio_environment.h"
 #include "producer/producer.h"
 #include "test_cluster/broker.h"
 #include "test_cluster/name_server.h"
@@ -57,7 +57,7 @@ struct TlsCluster {
   boost::asio::io_context context;
   boost::asio::executor_work_guard<boost::asio::io_context::executor_type> guard{
       context.get_executor()};
-  producer::AsioEnvironment environment{context};
+  test_cluster::AsioEnvironment environment{context};
   test_cluster::NameServer names{environment, {"127.0.0.1", 0}};
   test_cluster::Broker broker{environment, "a", {"127.0.0.1", 0}};
   TlsProxy names_proxy, broker_proxy;

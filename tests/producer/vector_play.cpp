@@ -380,7 +380,8 @@ class CasePlayer {
       brokers_,
       name_servers_,
       signer_,
-      {.poll = core::kTimeEnd, .min_between = 0, .min_for_sends = 0, .min_unknown = 0}};
+      {.poll = core::kTimeEnd, .min_between = 0, .min_for_sends = 0, .min_unknown = 0},
+      settings_.default_queue_nums};
   producer::Sends sends_;
 };
 

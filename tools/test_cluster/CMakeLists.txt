@@ -1,5 +1,6 @@
 # Brokers and a name server that run inside a program, for tests and demonstrations.
 add_library(sidestep_test_cluster STATIC
+  asio_environment.cpp
   broker.cpp
   cluster.cpp
   name_server.cpp

@@ -9,7 +9,7 @@
 #include <thread>
 #include <vector>
 
-#include "producer/io/asio_environment.h"
+#include "test_cluster/asio_environment.h"
 #include "test_cluster/broker.h"
 #include "test_cluster/name_server.h"
 
@@ -49,7 +49,7 @@ class Cluster {
   boost::asio::io_context context_;
   boost::asio::executor_work_guard<boost::asio::io_context::executor_type> guard_{
       context_.get_executor()};
-  producer::AsioEnvironment environment_{context_};
+  AsioEnvironment environment_{context_};
   NameServer name_server_;
   std::vector<std::unique_ptr<Broker>> brokers_;
   double rate_ = 0;

@@ -7,13 +7,11 @@
 #include <set>
 
 #include "producer/io/connection.h"
-#include "producer/io/environment.h"
 #include "protocol/codes.h"
+#include "test_cluster/environment.h"
 
 namespace sidestep::test_cluster {
 
-using producer::Address;
-using producer::Environment;
 using producer::Millis;
 
 /// How a server reacts to a request.
@@ -82,7 +80,7 @@ class Server {
 
   Environment* environment_;
   Address address_;
-  std::unique_ptr<producer::Listener> listener_;
+  std::unique_ptr<Listener> listener_;
   std::set<Session> sessions_;
   React react_;
   bool frozen_ = false;

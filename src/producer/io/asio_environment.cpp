@@ -37,21 +37,22 @@ Millis since_epoch() {
 
 const char* text(IoError error) {
   switch (error) {
-    case IoError::refused: return "connection refused";
-    case IoError::timed_out: return "connecting timed out";
-    case IoError::not_resolved: return "host not found";
-    case IoError::closed: return "connection closed";
-    case IoError::no_tls:
+    using enum IoError;
+    case refused: return "connection refused";
+    case timed_out: return "connecting timed out";
+    case not_resolved: return "host not found";
+    case closed: return "connection closed";
+    case no_tls:
       return "the TLS handshake failed; if the server does not use TLS, unset Settings::tls";
-    case IoError::certificate_expired:
+    case certificate_expired:
       return "the server's certificate has expired, or is not valid yet";
-    case IoError::certificate_not_trusted:
+    case certificate_not_trusted:
       return "no trusted authority has signed the server's certificate; see Tls::ca_file";
-    case IoError::certificate_of_another_host:
+    case certificate_of_another_host:
       return "the server's certificate is for another host; see Tls::server_name";
-    case IoError::certificate_required:
+    case certificate_required:
       return "the server wants a client certificate that it trusts; see Tls::certificate_file";
-    case IoError::failed:
+    case failed:
     default:
       return "this process has run out of file descriptors, ports, threads or memory; check its "
              "limits";
@@ -91,10 +92,5 @@ std::size_t AsioEnvironment::address_count(const std::string& host) const {
   return resolver_->address_count(host);
 }
 void AsioEnvironment::rotate_addresses(const std::string& host) { resolver_->rotate(host); }
-
-std::unique_ptr<Listener> AsioEnvironment::listen(
-    const Address& at, std::function<void(std::unique_ptr<Stream>)> accepted) {
-  return asio_listen(strand_, at, std::move(accepted));
-}
 
 }  // namespace sidestep::producer

@@ -13,7 +13,7 @@ namespace sidestep::producer {
 
 class HostResolver;
 
-class AsioEnvironment final : public Environment {
+class AsioEnvironment    : public virtual Environment {
  public:
   /// `context` must outlive the environment. The caller must run it.
   /// Throws boost::system::system_error if this process has no file descriptor left.
@@ -30,13 +30,11 @@ class AsioEnvironment final : public Environment {
                                       Millis limit, Connected done) override;
   std::size_t address_count(const std::string& host) const override;
   void rotate_addresses(const std::string& host) override;
-  std::unique_ptr<Listener> listen(const Address& at,
-                                   std::function<void(std::unique_ptr<Stream>)> accepted) override;
+  
+ protected:
+  boost::asio::strand<boost::asio::io_context::executor_type> strand_;
 
  private:
-  
-
-  boost::asio::strand<boost::asio::io_context::executor_type> strand_;
   std::mt19937 random_;
   std::unique_ptr<HostResolver> resolver_;
 };

@@ -1,8 +1,5 @@
 #include "producer/io/asio_streams.h"
 
-#include <boost/system/system_error.hpp>
-#include <system_error>
-
 #include "producer/io/host_resolver.h"
 #include "producer/secure/tls_stream.h"
 
@@ -15,14 +12,8 @@ namespace sidestep::producer {
 
 namespace asio = boost::asio;
 using boost::system::error_code;
-using Acceptor = asio::basic_socket_acceptor<asio::ip::tcp, Strand>;
-using Resolver = asio::ip::basic_resolver<asio::ip::tcp, Strand>;
 
 namespace {
-
-/// The pause after a failed accept. It keeps the listener from spinning while the process is out of
-/// file descriptors.
-constexpr std::chrono::milliseconds kAcceptPause{100};
 
 bool is_close(error_code error) {
   return error == asio::error::eof || error == asio::error::connection_reset ||
@@ -83,11 +74,9 @@ class AsioConnecting final : public Connecting {
         to_(std::move(to)),
         tls_(std::move(tls)),
         socket_(strand),
-        total_timer_(strand, std::chrono::milliseconds(limit)),
-        address_timer_(strand) {
-    total_timer_.async_wait([this, alive = alive_.watch()](error_code error) {
-      if (!error && !alive.expired()) end(best_error_.value_or(IoError::timed_out));
-    });
+        deadline_(std::chrono::steady_clock::now() + std::chrono::milliseconds(limit)),
+        timer_(strand) {
+    limit_step(1);  // resolving may take all the time
     error_code not_numeric;
     const auto address = asio::ip::make_address(to_.host, not_numeric);
     if (!not_numeric) {
@@ -101,7 +90,15 @@ class AsioConnecting final : public Connecting {
     });
   }
 
- private:
+  private:
+  /// The next step gets an equal share of the time that is left for so many steps.
+  void limit_step(std::size_t steps) {
+    timer_.expires_after((deadline_ - std::chrono::steady_clock::now()) / static_cast<int>(steps));
+    timer_.async_wait([this, alive = alive_.watch(), attempt = ++attempt_](error_code error) {
+      if (!error && !alive.expired() && attempt == attempt_) failed(IoError::timed_out);
+    });
+  }
+
   void try_addresses(const IpAddresses& addresses) {
     remaining_.assign(addresses.rbegin(), addresses.rend());
     try_next();
@@ -110,13 +107,8 @@ class AsioConnecting final : public Connecting {
   void try_next() {
     if (remaining_.empty()) return end(best_error_.value_or(IoError::failed));
     const asio::ip::tcp::endpoint endpoint(remaining_.back(), to_.port);
-    address_timer_.expires_after((total_timer_.expiry() - std::chrono::steady_clock::now()) /
-                                 static_cast<int>(remaining_.size()));
+    limit_step(remaining_.size());
     remaining_.pop_back();
-    address_timer_.async_wait(
-        [this, alive = alive_.watch(), attempt = ++attempt_](error_code error) {
-          if (!error && !alive.expired() && attempt == attempt_) failed(IoError::timed_out);
-        });
     // Asio would open a socket that child programs inherit [PR-69].
     const int descriptor = ::socket(endpoint.protocol().family(), SOCK_STREAM | SOCK_CLOEXEC, 0);
     if (descriptor >= 0) {
@@ -134,7 +126,7 @@ class AsioConnecting final : public Connecting {
   }
 
   void connected() {
-    if (!tls_) return end(std::make_unique<AsioStream>(std::move(socket_)));
+    if (!tls_) return end(make_stream(std::move(socket_)));
     handshake_ = start_handshake(std::move(socket_), *tls_, to_.host,
                                  [this](auto result) { end(std::move(result)); });
   }
@@ -160,8 +152,7 @@ class AsioConnecting final : public Connecting {
   void end(std::variant<IoError, std::unique_ptr<Stream>> result) {
     if (!done_) return;
     ++attempt_;
-    total_timer_.cancel();
-    address_timer_.cancel();
+    timer_.cancel();
     error_code ignored;
     socket_.close(ignored);
     std::exchange(done_, nullptr)(std::move(result));
@@ -176,51 +167,8 @@ class AsioConnecting final : public Connecting {
   unsigned attempt_ = 0;  ///< counts the addresses tried; callbacks of an earlier one are ignored
   Socket socket_;
   std::unique_ptr<Connecting> handshake_;
-  StrandTimer total_timer_;
-  StrandTimer address_timer_;
-};
-
-class AsioListener final : public Listener {
- public:
-  AsioListener(const Strand& strand, const Address& at,
-               std::function<void(std::unique_ptr<Stream>)> accepted)
-      : accepted_(std::move(accepted)), acceptor_(strand), pause_(strand) {
-    Resolver resolver(strand);
-    const asio::ip::tcp::endpoint endpoint =
-        *resolver.resolve(at.host, std::to_string(at.port)).begin();
-    acceptor_.open(endpoint.protocol());
-    acceptor_.set_option(asio::socket_base::reuse_address(true));
-    acceptor_.bind(endpoint);
-    acceptor_.listen();
-    accept();
-  }
-
-  Address address() const override {
-    const auto endpoint = acceptor_.local_endpoint();
-    return {endpoint.address().to_string(), endpoint.port()};
-  }
-
- private:
-  void accept() {
-    acceptor_.async_accept([this, alive = alive_.watch()](error_code error, Socket socket) {
-      if (alive.expired() || error == asio::error::operation_aborted) return;
-      if (error) return pause();
-      accepted_(std::make_unique<AsioStream>(std::move(socket)));
-      if (!alive.expired()) accept();
-    });
-  }
-
-  void pause() {
-    pause_.expires_after(kAcceptPause);
-    pause_.async_wait([this, alive = alive_.watch()](error_code) {
-      if (!alive.expired()) accept();
-    });
-  }
-
-  LifetimeToken alive_;
-  std::function<void(std::unique_ptr<Stream>)> accepted_;
-  Acceptor acceptor_;
-  StrandTimer pause_;
+  std::chrono::steady_clock::time_point deadline_;
+  StrandTimer timer_;
 };
 
 }  // namespace
@@ -252,13 +200,8 @@ std::unique_ptr<Connecting> asio_connect(const Strand& strand, HostResolver& res
                                           std::move(done));
 }
 
-std::unique_ptr<Listener> asio_listen(const Strand& strand, const Address& at,
-                                      std::function<void(std::unique_ptr<Stream>)> accepted) {
-  try {
-    return std::make_unique<AsioListener>(strand, at, std::move(accepted));
-  } catch (const boost::system::system_error& error) {
-    throw std::system_error(error.code(), producer::text(at));
-  }
+std::unique_ptr<Stream> make_stream(Socket socket) {
+  return std::make_unique<AsioStream>(std::move(socket));
 }
 
 }  // namespace sidestep::producer

@@ -53,7 +53,7 @@ std::optional<IoError> io_error(boost::system::error_code error);
 std::unique_ptr<Connecting> asio_connect(const Strand& strand, HostResolver& resolver,
                                          const Address& to, std::shared_ptr<const TlsContext> tls,
                                          Millis limit, Connected done);
-std::unique_ptr<Listener> asio_listen(const Strand& strand, const Address& at,
-                                      std::function<void(std::unique_ptr<Stream>)> accepted);
+/// `socket` must be connected.
+std::unique_ptr<Stream> make_stream(Socket socket);
 
 }  // namespace sidestep::producer

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/strict/codes.h"
 #include "protocol/frame.h"
 
 namespace sidestep::producer {
@@ -22,7 +23,7 @@ constexpr Millis kProgressInterval = 100;     ///< [PR-28]
 
 Connection::Connection(Environment& environment, Address peer, std::unique_ptr<Stream> stream,
                        Callbacks callbacks)
-    : environment_(&environment),
+    : environment_(environment),
       peer_(std::move(peer)),
       stream_(std::move(stream)),
       callbacks_(std::move(callbacks)),
@@ -41,11 +42,11 @@ void Connection::send(protocol::Command head, Bytes body, RequestCallbacks reque
 
 void Connection::send(Head head, Bytes body, RequestCallbacks request) {
   const auto fail_request = [this, &request](RequestError error) {
-    if (request.done) environment_->post([done = std::move(request.done), error] { done(error); });
+    if (request.done) environment_.post([done = std::move(request.done), error] { done(error); });
   };
   if (!is_open()) return fail_request(RequestError::closed);
   if (!head.bytes) return fail_request(RequestError::send_failed);
-  last_used_ = environment_->now();
+  last_used_ = environment_.now();
   Outgoing outgoing{head.opaque, request.done != nullptr, head.oneway, std::move(*head.bytes),
                     std::move(body)};
   if (request.leaving && !progress_timer_) watch_progress();
@@ -120,7 +121,7 @@ std::uint64_t Connection::bytes_sent() const {
 }
 
 void Connection::watch_progress() {
-  progress_timer_ = environment_->after(kProgressInterval, [this] { report_progress(); });
+  progress_timer_ = environment_.after(kProgressInterval, [this] { report_progress(); });
 }
 
 void Connection::report_progress() {
@@ -143,7 +144,7 @@ void Connection::report_progress() {
 /// Deferred with post(): this connection may be on the call stack.
 void Connection::close_if_retired() {
   if (!retired_ || !pending_.empty() || !is_open()) return;
-  environment_->post([weak = weak_from_this()] {
+  environment_.post([weak = weak_from_this()] {
     if (const auto self = weak.lock(); self && self->pending_.empty()) self->close();
   });
 }
@@ -170,7 +171,7 @@ void Connection::on_read(std::optional<IoError> error, std::size_t size) {
     return fail(RequestError::closed);
   }
   const auto self = shared_from_this();  // a callback may release the last other owner
-  const Millis now = environment_->now();
+  const Millis now = environment_.now();
   ++reads_;
   decoder_.commit(size);
   for (;;) {
@@ -206,6 +207,7 @@ void Connection::dispatch(protocol::Command&& command) {
   // The answer may arrive before the write reports its end: then the request counts as handed over
   // now.
   if (!mark_written(command.opaque)) return;
+  if (command.code == core::kGoAway) retire();  // [PR-8]
   if (callbacks_.signer && command.remark) callbacks_.signer->redact_token(*command.remark);
   const auto done = std::move(pending_.extract(command.opaque).mapped().request.done);
   done(std::move(command));

@@ -141,7 +141,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   void fail(RequestError error);
   void close_if_retired();
 
-  Environment* environment_;
+  Environment& environment_;
   Address peer_;
   std::unique_ptr<Stream> stream_;
   Callbacks callbacks_;

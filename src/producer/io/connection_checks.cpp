@@ -26,8 +26,8 @@ struct ConnectionChecks::Check {
 
 ConnectionChecks::ConnectionChecks(Environment& environment, Connections& connections,
                                    const Signer& signer, const protocol::Heartbeat& heartbeat)
-    : environment_(&environment),
-      connections_(&connections),
+    : environment_(environment),
+      connections_(connections),
       signer_(&signer),
       heartbeat_(protocol::to_command(heartbeat)),
       heartbeat_body_(std::make_shared<const std::string>(std::exchange(heartbeat_.body, {}))) {}
@@ -46,7 +46,7 @@ void ConnectionChecks::send_heartbeat(const std::shared_ptr<Connection>& connect
 
 void ConnectionChecks::note_oneway(const std::shared_ptr<Connection>& connection) {
   if (connection->answers() == 0 ||
-      environment_->now() - connection->last_answered() >= kOnewayTrust)
+      environment_.now() - connection->last_answered() >= kOnewayTrust)
     send_heartbeat(connection);
 }
 
@@ -59,17 +59,17 @@ bool ConnectionChecks::begin(const std::shared_ptr<Connection>& connection, Mill
     return false;
   Check& check = *(current = std::make_unique<Check>());
   check.connection = connection;
-  check.began = environment_->now();
+  check.began = environment_.now();
   check.patience = patience;
   check.answers = connection->answers();
   ask(*connection, {});
-  check.timer = environment_->after(patience, [this, &check] { step(check); });
+  check.timer = environment_.after(patience, [this, &check] { step(check); });
   return true;
 }
 
 void ConnectionChecks::step(Check& check) {
   const std::shared_ptr<Connection> connection = check.connection;
-  const Millis now = environment_->now();
+  const Millis now = environment_.now();
   if (!connection->is_open() || connection->answers() != check.answers ||
       now - check.began >= kLongestCheck) {
     checks_.erase(connection.get());
@@ -84,24 +84,24 @@ void ConnectionChecks::step(Check& check) {
     return connection->give_up();
   }
   if (!check.second) ask_on_second_connection(check);
-  check.timer = environment_->after(kCheckStep, [this, &check] { step(check); });
+  check.timer = environment_.after(kCheckStep, [this, &check] { step(check); });
 }
 
 void ConnectionChecks::ask(Connection& connection, RequestCallbacks request) {
-  heartbeat_.opaque = connections_->next_opaque();
+  heartbeat_.opaque = connections_.next_opaque();
   connection.send(heartbeat_, heartbeat_body_, std::move(request));
 }
 
 /// The end of the check closes the second connection, so its callbacks must not use the check after
 /// an error.
 void ConnectionChecks::ask_on_second_connection(Check& check) {
-  check.second.emplace(*environment_, Connections::Limits{}, signer_);
-  check.second->encrypt(connections_->tls());
+  check.second.emplace(environment_, Connections::Limits{}, signer_);
+  check.second->encrypt(connections_.tls());
   check.second->get(check.connection->peer(), [this, &check](const ConnectionOrError& result) {
     const auto* opened = std::get_if<OpenConnection>(&result);
     if (opened == nullptr) return;
     ask(*opened->connection, {.done = [this, &check](const ResponseOrError& reply) {
-      if (std::holds_alternative<protocol::Command>(reply)) check.answered_at = environment_->now();
+      if (std::holds_alternative<protocol::Command>(reply)) check.answered_at = environment_.now();
     }});
   });
 }

@@ -37,8 +37,8 @@ class ConnectionChecks {
   void ask(Connection& connection, RequestCallbacks request);
   void ask_on_second_connection(Check& check);
 
-  Environment* environment_;
-  Connections* connections_;
+  Environment& environment_;
+  Connections& connections_;
   const Signer* signer_;
   protocol::Command heartbeat_;
   Bytes heartbeat_body_;

@@ -9,22 +9,18 @@
 namespace sidestep::producer {
 
 Connections::Connections(Environment& environment, Limits limits, const Signer* signer)
-    : environment_(&environment), limits_(limits), signer_(signer) {}
+    : environment_(environment), limits_(limits), signer_(signer) {}
 
 Connections::~Connections() { close_all(); }
 
 void Connections::get(const Address& to, std::function<void(ConnectionOrError)> done) {
-  const auto found = open_.find(to);
-  if (found != open_.end() && found->second->takes_requests())
-    return done(OpenConnection{found->second, false});
-  if (found != open_.end()) {
-    retired_.push_back(std::move(found->second));  // closes itself when no request is pending
-    open_.erase(found);
-  }
+  if (const auto open = find(to)) return done(OpenConnection{open, false});
+  // A connection that takes no requests closes itself when none is pending.
+  if (const auto old = open_.extract(to)) retired_.push_back(old.mapped());
   PendingConnect& waiting = connecting_[to];
   waiting.waiters.push_back(std::move(done));
   if (waiting.connecting) return;
-  waiting.connecting = environment_->connect(
+  waiting.connecting = environment_.connect(
       to, tls_, limits_.connect, [this, to](auto result) { connected(to, std::move(result)); });
 }
 
@@ -43,7 +39,7 @@ void Connections::connected(const Address& to,
     return;
   }
   const auto connection = std::make_shared<Connection>(
-      *environment_, to, std::move(std::get<std::unique_ptr<Stream>>(result)),
+      environment_, to, std::move(std::get<std::unique_ptr<Stream>>(result)),
       Connection::Callbacks{std::bind_front(&Connections::on_close, this),
                             std::bind_front(&Connections::on_request, this), signer_,
                             tls_ != nullptr, true});
@@ -63,7 +59,7 @@ void Connections::retire(const Address& to) {
 
 void Connections::close_idle() {
   std::vector<std::shared_ptr<Connection>> idle;
-  const Millis now = environment_->now();
+  const Millis now = environment_.now();
   for (const auto& [address, connection] : open_) {
     if (connection->pending() == 0 && now - connection->last_used() >= limits_.idle)
       idle.push_back(connection);

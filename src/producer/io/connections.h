@@ -63,7 +63,7 @@ class Connections {
   void on_request(Connection& connection, const protocol::Command& request);
   void on_close(Connection& connection);
 
-  Environment* environment_;
+  Environment& environment_;
   Limits limits_;
   const Signer* signer_;
   std::shared_ptr<const TlsContext> tls_;  ///< null: connections are not encrypted

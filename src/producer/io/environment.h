@@ -2,7 +2,7 @@
 // the environment, and so run the whole producer with simulated time and a simulated network.
 //
 // An environment runs one callback at a time, and never from within the call that requested the
-// callback. After a Timer, Stream, Connecting or Listener was destroyed, none of its callbacks runs
+// callback. After a Timer, Stream or Connecting was destroyed, none of its callbacks runs
 // any more.
 #pragma once
 
@@ -86,13 +86,6 @@ class Connecting {
   virtual ~Connecting() = default;
 };
 
-class Listener {
- public:
-  virtual ~Listener() = default;
-  /// The address of the listener. If port 0 was requested, this is the port that the system chose.
-  virtual Address address() const = 0;
-};
-
 using Connected = std::function<void(std::variant<IoError, std::unique_ptr<Stream>>)>;
 
 class Environment {
@@ -119,9 +112,6 @@ class Environment {
   virtual std::size_t address_count(const std::string& host) const = 0;
   /// From now on, connects to this host begin with its next address.
   virtual void rotate_addresses(const std::string& host) = 0;
-  /// Accepts connections at an address. Throws std::system_error if this fails.
-  virtual std::unique_ptr<Listener> listen(
-      const Address& at, std::function<void(std::unique_ptr<Stream>)> accepted) = 0;
-};
+  };
 
 }  // namespace sidestep::producer

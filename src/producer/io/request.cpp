@@ -1,10 +1,10 @@
 #include "producer/io/request.h"
 
-#include "protocol/codes.h"
+
 
 namespace sidestep::producer {
 
-using core::RouteQueryFailure;
+
 
 Request::~Request() {
   if (connection_) connection_->cancel(opaque_);
@@ -42,9 +42,7 @@ void Request::on_reply(ResponseOrError&& reply, bool is_fresh) {
     return finish(Failure{.kind = RouteQueryFailure::bad_answer,
                           .text = describe(*error, *connection_),
                           .was_reused = !is_fresh && *error != RequestError::undecodable});
-  auto& answer = std::get<protocol::Command>(reply);
-  if (answer.code == protocol::to_int(protocol::ResponseCode::go_away)) connection_->retire();
-  finish(std::move(answer));
+  finish(std::get<protocol::Command>(std::move(reply)));
 }
 
 void Request::on_timer() {

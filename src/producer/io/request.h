@@ -7,11 +7,13 @@
 
 namespace sidestep::producer {
 
+using core::RouteQueryFailure;
+
 /// The destructor cancels the request.
 class Request {
  public:
   struct Failure {
-    core::RouteQueryFailure kind;
+    RouteQueryFailure kind;
     std::string text;
     bool is_at_limit = false;  ///< the time of set_limit() has passed
     bool was_reused = false;   ///< the server has closed a connection that was open before

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "protocol/codes.h"
+#include "core/strict/codes.h"
 #include "protocol/json/printable.h"
 
 namespace sidestep::producer {
@@ -59,8 +59,8 @@ std::size_t random_index(std::size_t size, Environment& environment) {
 
 NameServers::NameServers(Environment& environment, Connections& connections,
                          std::vector<Address> list, Millis limit, Millis send_timeout)
-    : environment_(&environment),
-      connections_(&connections),
+    : environment_(environment),
+      connections_(connections),
       list_(std::move(list)),
       current_(random_index(list_.size(), environment)),
       limit_(limit),
@@ -73,17 +73,17 @@ void NameServers::replace(std::vector<Address> list) {
   const Address before = list_.empty() ? Address{} : list_[current_];
   const std::vector<Address> old = std::exchange(list_, std::move(list));
   const auto same = std::ranges::find(list_, before);
-  current_ = same == list_.end() ? random_index(list_.size(), *environment_)
+  current_ = same == list_.end() ? random_index(list_.size(), environment_)
                                  : static_cast<std::size_t>(same - list_.begin());
   for (Query& query : queries_) switch_to_new_list(query);
   for (const Address& server : old) {
-    if (std::ranges::find(list_, server) == list_.end()) connections_->retire(server);
+    if (std::ranges::find(list_, server) == list_.end()) connections_.retire(server);
   }
 }
 
 void NameServers::move_on() {
   if (list_.empty()) return;
-  if (environment_->address_count(list_[current_].host) > 1) rotate_addresses(list_[current_].host);
+  if (environment_.address_count(list_[current_].host) > 1) rotate_addresses(list_[current_].host);
   current_ = (current_ + 1) % list_.size();
 }
 
@@ -98,14 +98,14 @@ void NameServers::switch_to_new_list(Query& query) {
 void NameServers::ask(protocol::Command request, Classifier classify,
                       std::function<void(NameServerResult)> done) {
   if (list_.empty() || stopped_)
-    return environment_->post([done = std::move(done)] { done(core::RouteQueryFailure::no_name_server); });
+    return environment_.post([done = std::move(done)] { done(RouteQueryFailure::no_name_server); });
   Query& query = queries_.emplace_back();
   query.request = std::move(request);
   query.classify = std::move(classify);
   query.done = std::move(done);
-  query.deadline = environment_->now() + limit_;
+  query.deadline = environment_.now() + limit_;
   query.remaining = servers_in_order();
-  query.start = environment_->after(0, [this, &query] { ask_next(query); });
+  query.start = environment_.after(0, [this, &query] { ask_next(query); });
 }
 
 std::vector<Address> NameServers::servers_in_order() const {
@@ -119,30 +119,30 @@ std::vector<Address> NameServers::servers_in_order() const {
 /// server answers, the silent ones may only be slow: they share the rest.
 bool NameServers::is_quick_try(Query& query) const {
   const bool has_others =
-      query.failed[query.server].size() + 1 < environment_->address_count(query.server.host);
+      query.failed[query.server].size() + 1 < environment_.address_count(query.server.host);
   const bool is_last_candidate = query.remaining.empty() && query.timed_out_servers.empty() &&
                                  !query.may_skip_retries && !has_others;
   return !query.is_last_round && !is_last_candidate;
 }
 
 Millis NameServers::current_quick_timeout() const {
-  return environment_->now() < short_timeout_until_ ? short_timeout_ : quick_timeout_;
+  return environment_.now() < short_timeout_until_ ? short_timeout_ : quick_timeout_;
 }
 
 void NameServers::shorten_timeouts(Millis send_timeout) {
   const Millis timeout = send_timeout / kQuickTryDivisor;
   if (timeout < 1 || timeout >= quick_timeout_ || timeout > current_quick_timeout()) return;
   short_timeout_ = timeout;
-  short_timeout_until_ = environment_->now() + send_timeout;
+  short_timeout_until_ = environment_.now() + send_timeout;
   for (Query& query : queries_) {
     if (!query.current || !query.is_quick_try || query.is_retry_round) continue;
-    if (environment_->now() + timeout < query.current->due()) start_timeout(query);
+    if (environment_.now() + timeout < query.current->due()) start_timeout(query);
   }
 }
 
 void NameServers::start_timeout(Query& query) {
   query.is_quick_try = is_quick_try(query);
-  const Millis rest = query.deadline - environment_->now();
+  const Millis rest = query.deadline - environment_.now();
   const Millis quick_timeout =
       query.is_retry_round ? std::min(quick_timeout_, rest) : current_quick_timeout();
   query.timeout = std::max<Millis>(1, query.is_quick_try
@@ -162,9 +162,9 @@ void NameServers::ask_next(Query& query) {
   query.remaining.pop_back();
   if (query.is_retry_round) return_to_timed_out_address(query);
   query.address = address_index_[query.server.host];
-  query.current.emplace(*environment_, [this, &query](Request::Result result) { on_result(query, std::move(result)); });
+  query.current.emplace(environment_, [this, &query](Request::Result result) { on_result(query, std::move(result)); });
   start_timeout(query);
-  query.current->send(*connections_, query.server, query.request, [this, &query] {
+  query.current->send(connections_, query.server, query.request, [this, &query] {
     // Connecting may have shown that the host has several addresses.
     if (!query.is_quick_try && is_quick_try(query)) start_timeout(query);
   });
@@ -173,7 +173,7 @@ void NameServers::ask_next(Query& query) {
 void NameServers::on_result(Query& query, Request::Result result) {
   query.current.reset();
   if (auto* answer = std::get_if<protocol::Command>(&result)) {
-    if (answer->code == protocol::to_int(protocol::ResponseCode::go_away)) query.reconnect_once();
+    if (answer->code == core::kGoAway) query.reconnect_once();
     return finish_try(query, std::move(*answer));
   }
   const auto& failure = std::get<Request::Failure>(result);
@@ -206,9 +206,9 @@ bool NameServers::accept(Query& query, const protocol::Command& answer) {
 
 void NameServers::rotate_addresses(const std::string& host) {
   ++address_index_[host];
-  environment_->rotate_addresses(host);
+  environment_.rotate_addresses(host);
   for (const Address& server : list_) {
-    if (server.host == host) connections_->retire(server);
+    if (server.host == host) connections_.retire(server);
   }
 }
 
@@ -216,7 +216,7 @@ void NameServers::rotate_addresses(const std::string& host) {
 void NameServers::return_to_timed_out_address(Query& query) {
   const auto timed_out = query.timed_out_addresses.extract(query.server);
   const std::string& host = query.server.host;
-  const std::size_t count = environment_->address_count(host);
+  const std::size_t count = environment_.address_count(host);
   while (timed_out && address_index_[host] % count != timed_out.mapped() % count)
     rotate_addresses(host);
 }
@@ -224,7 +224,7 @@ void NameServers::return_to_timed_out_address(Query& query) {
 /// [PR-50] One host name may stand for several name servers. Another query may already have moved
 /// on to the next address.
 void NameServers::ask_other_address(Query& query) {
-  const std::size_t count = environment_->address_count(query.server.host);
+  const std::size_t count = environment_.address_count(query.server.host);
   std::vector<std::size_t>& failed = query.failed[query.server];
   failed.push_back(query.address % count);
   if (failed.size() >= count) return;

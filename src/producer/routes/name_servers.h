@@ -13,7 +13,7 @@ struct NameServerStatus {
   std::string_view errors;  ///< see NameServers::errors()
 };
 
-using NameServerResult = std::variant<protocol::Command, core::RouteQueryFailure>;
+using NameServerResult = std::variant<protocol::Command, RouteQueryFailure>;
 
 /// What a name server's answer says about a topic. Unless the answer is good, another server may
 /// know more.
@@ -79,8 +79,8 @@ class NameServers {
   void finish_try(Query& query, NameServerResult answer);
   void set_current(const Address& server, std::size_t offset);
   
-  Environment* environment_;
-  Connections* connections_;
+  Environment& environment_;
+  Connections& connections_;
   std::vector<Address> list_;
   std::size_t current_ = 0;
   /// By host: the number of the address in use, modulo the number of addresses

@@ -57,7 +57,7 @@ bool has_empty_order(const core::RouteData& route) {
 /// just restarted may know too little about them [PR-47].
 NameServers::Classifier make_classifier(bool has_queues, const Signer& signer) {
   return [has_queues, &signer](const protocol::Command& answer) -> NameServers::Classification {
-    if (answer.code == protocol::to_int(protocol::ResponseCode::topic_not_exist))
+    if (answer.code == core::kTopicNotExist)
       return {RouteAnswer::topic_not_found, ""};
     const auto route = protocol::read_route_answer(answer);
     if (!route) {
@@ -72,66 +72,72 @@ NameServers::Classifier make_classifier(bool has_queues, const Signer& signer) {
 }
 
 RouteResult to_route_result(const NameServerResult& answer) {
-  if (const auto* failure = std::get_if<core::RouteQueryFailure>(&answer)) return *failure;
+  if (const auto* failure = std::get_if<RouteQueryFailure>(&answer)) return *failure;
   auto route = protocol::read_route_answer(std::get<protocol::Command>(answer));
   if (route) return std::move(*route);
   const bool unknown =
-      route.error().code == protocol::to_int(protocol::ResponseCode::topic_not_exist);
-  return unknown ? core::RouteQueryFailure::unknown_topic : core::RouteQueryFailure::bad_answer;
+      route.error().code == core::kTopicNotExist;
+  return unknown ? RouteQueryFailure::unknown_topic : RouteQueryFailure::bad_answer;
 }
 
 }  // namespace
 
 Routes::Routes(Environment& environment, RuleRunner& rule, Brokers& brokers,
-               NameServers& name_servers, const Signer& signer, Intervals intervals)
-    : environment_(&environment),
-      rule_(&rule),
-      brokers_(&brokers),
-      name_servers_(&name_servers),
-      signer_(&signer),
-      intervals_(intervals) {}
+               NameServers& name_servers, const Signer& signer, Intervals intervals, std::int32_t template_queues)
+    : environment_(environment),
+      rule_(rule),
+      brokers_(brokers),
+      name_servers_(name_servers),
+      signer_(signer),
+      intervals_(intervals), template_queues_(template_queues) {}
+
+Routes::TopicState& Routes::state_of(const std::string& topic) {
+  TopicState& entry = topics_[topic];
+  entry.topic = topic;
+  return entry;
+}
 
 void Routes::query_route(const std::string& topic, RouteCallback done) {
-  TopicState& entry = topics_[topic];
-  if (entry.is_unknown && environment_->now() - entry.answered_at < intervals_.min_unknown) {
-    return environment_->post([alive = alive_.watch(), done = std::move(done)] {
-      RouteResult unknown = core::RouteQueryFailure::unknown_topic;  // [PR-66]
+  TopicState& entry = state_of(topic);
+  if (entry.is_unknown && environment_.now() - entry.answered_at < intervals_.min_unknown) {
+    return environment_.post([alive = alive_.watch(), done = std::move(done)] {
+      RouteResult unknown = RouteQueryFailure::unknown_topic;  // [PR-66]
       if (!alive.expired()) done(unknown);
     });
   }
   entry.waiting.push_back(std::move(done));
-  if (!entry.in_flight) start_for_sends(topic, entry);
+  if (!entry.in_flight) start_for_sends(entry);
 }
 
 void Routes::query_again(const std::string& topic, RouteCallback done) {
-  TopicState& entry = topics_[topic];
+  TopicState& entry = state_of(topic);
   entry.is_doubted = true;
   (entry.in_flight ? entry.waiting_for_next : entry.waiting).push_back(std::move(done));
-  if (!entry.in_flight) start_for_sends(topic, entry);
+  if (!entry.in_flight) start_for_sends(entry);
 }
 
-void Routes::queues(const std::string& topic, const Template& fallback,
+void Routes::queues(const std::string& topic,
                     QueuesCallback done) {
   if (has_queues(topic) && !queue_waiters_.contains(topic)) return done(queue_lists_[topic]);
   auto& waiters = queue_waiters_[topic];
   waiters.push_back(std::move(done));
   if (waiters.size() > 1) return;
-  find_queues(topic, fallback, [this, topic](const QueuesResult& found) {
+  find_queues(topic, [this, topic](const QueuesResult& found) {
     const auto waiting = queue_waiters_.extract(topic);
     for (const auto& next : waiting.mapped()) next(has_queues(topic) ? queue_lists_[topic] : found);
   });
 }
 
-void Routes::find_queues(const std::string& topic, const Template& fallback,
+void Routes::find_queues(const std::string& topic,
                          QueuesCallback done) {
-  query_route(topic, [this, topic, fallback, done = std::move(done)](const RouteResult& found) {
-    const auto* failure = std::get_if<core::RouteQueryFailure>(&found);
+  query_route(topic, [this, topic, done = std::move(done)](const RouteResult& found) {
+    const auto* failure = std::get_if<RouteQueryFailure>(&found);
     if (!failure) return done(queue_lists_[topic]);
-    if (*failure != core::RouteQueryFailure::unknown_topic) return done(*failure);
-    use_template(topic, fallback, [this, topic, fallback, done](const RouteResult& template_route) {
-      if (const auto* none = std::get_if<core::RouteQueryFailure>(&template_route))
+    if (*failure != RouteQueryFailure::unknown_topic) return done(*failure);
+    use_template(topic, core::kTemplateTopic, [this, topic, done](const RouteResult& template_route) {
+      if (const auto* none = std::get_if<RouteQueryFailure>(&template_route))
         return done(*none);
-      poll_with_template(topic, fallback);
+      poll_with_template(topic, core::kTemplateTopic);
       done(queue_lists_[topic]);
     });
   });
@@ -150,7 +156,7 @@ bool Routes::is_awaited(const std::string& topic) const {
 }
 
 bool Routes::publish(const core::SetRoute& event) {
-  const core::Outcome outcome = rule_->step(event);
+  const core::Outcome outcome = rule_.step(event);
   const auto* published = std::get_if<core::Published>(&outcome);
   if (published) skipped_entries_[event.topic] = published->skipped;
   QueuesResult& latest = queue_lists_[event.topic];
@@ -161,19 +167,19 @@ bool Routes::publish(const core::SetRoute& event) {
   return published != nullptr;
 }
 
-void Routes::poll_with_template(const std::string& topic, const Template& fallback) {
-  TopicState& entry = topics_[topic];
+void Routes::poll_with_template(const std::string& topic, const std::string& fallback) {
+  TopicState& entry = state_of(topic);
   const bool was_polled = std::exchange(entry.polled, true);
   entry.fallback = fallback;
   if (!entry.in_flight && entry.waiting.empty() && (!was_polled || !entry.next))
-    schedule(topic, entry, intervals_.poll);
+    schedule(entry, intervals_.poll);
 }
 
 void Routes::refresh(const std::string& topic) {
   const auto found = topics_.find(topic);
   if (found == topics_.end() || found->second.in_flight || !found->second.waiting.empty()) return;
   found->second.is_doubted = true;
-  schedule(topic, found->second, delay_until_next(found->second, intervals_.min_between));
+  schedule(found->second, delay_until_next(found->second, intervals_.min_between));
 }
 
 std::string Routes::skipped_entries(const std::string& topic) const {
@@ -188,142 +194,139 @@ void Routes::stop() {
 
 Millis Routes::delay_until_next(const TopicState& entry, Millis min_interval) const {
   return entry.last_route_query
-             ? std::max<Millis>(0, *entry.last_route_query + min_interval - environment_->now())
+             ? std::max<Millis>(0, *entry.last_route_query + min_interval - environment_.now())
              : 0;
 }
 
-void Routes::start_for_sends(const std::string& topic, TopicState& entry) {
+void Routes::start_for_sends(TopicState& entry) {
   const Millis wait =
       delay_until_next(entry, entry.is_unknown ? intervals_.min_unknown : intervals_.min_for_sends);
-  if (wait == 0) return ask(topic, entry);
-  schedule(topic, entry, wait);
+  if (wait == 0) return ask(entry);
+  schedule(entry, wait);
 }
 
-void Routes::schedule_next(const std::string& topic, TopicState& entry) {
+void Routes::schedule_next(TopicState& entry) {
   if (!entry.waiting.empty())
-    start_for_sends(topic, entry);
+    start_for_sends(entry);
   else if (entry.polled)
-    schedule(topic, entry, intervals_.poll);
+    schedule(entry, intervals_.poll);
   else if (entry.is_unknown && !stopped_)  // [PR-66] the entry remembers the answer
     entry.next =
-        environment_->after(intervals_.min_unknown, [this, topic] { topics_.erase(topic); });
+        environment_.after(intervals_.min_unknown, [this, topic = entry.topic] { topics_.erase(topic); });
   else
-    topics_.erase(topic);
+    topics_.erase(topics_.find(entry.topic));
 }
 
-void Routes::ask(const std::string& topic, TopicState& entry) {
+void Routes::ask(TopicState& entry) {
   if (stopped_) return;
   entry.in_flight = true;
-  entry.last_route_query = environment_->now();
+  entry.last_route_query = environment_.now();
   entry.next.reset();
   const bool was_doubted = std::exchange(entry.is_doubted, false);
-  if (was_doubted && entry.was_in_vain) name_servers_->move_on();  // [PR-65]
-  name_servers_->ask(protocol::to_command(protocol::RouteRequest{topic}),
-                     make_classifier(has_queues(topic), *signer_),
-                     [this, topic, was_doubted](const NameServerResult& answer) {
+  if (was_doubted && entry.was_in_vain) name_servers_.move_on();  // [PR-65]
+  name_servers_.ask(protocol::to_command(protocol::RouteRequest{entry.topic}), make_classifier(has_queues(entry.topic), signer_), [this, topic = entry.topic, was_doubted](const NameServerResult& answer) {
                        on_answer(topic, answer, was_doubted);
                      });
 }
 
 void Routes::on_answer(const std::string& topic, const NameServerResult& answer, bool was_doubted) {
   RouteResult found = to_route_result(answer);
-  TopicState& entry = topics_[topic];
+  TopicState& entry = state_of(topic);
   entry.in_flight = false;
-  entry.answered_at = environment_->now();
+  entry.answered_at = environment_.now();
   const auto* command = std::get_if<protocol::Command>(&answer);
   const std::size_t before =
       std::exchange(entry.fingerprint, command ? std::hash<std::string>()(command->body) : 0);
   entry.was_in_vain = was_doubted && command && entry.fingerprint == before;
-  const bool is_applied = apply(topic, entry, found);
-  const auto* failure = std::get_if<core::RouteQueryFailure>(&found);
+  const bool is_applied = apply(entry, found);
+  const auto* failure = std::get_if<RouteQueryFailure>(&found);
   if (log_)
     log_("looked up topic " + topic + ": " +
          (failure ? error_of(*failure, name_server_status()).text : "found"));
-  entry.is_unknown = failure && *failure == core::RouteQueryFailure::unknown_topic;
+  entry.is_unknown = failure && *failure == RouteQueryFailure::unknown_topic;
   if (entry.fallback && entry.is_unknown)
     use_template(topic, *entry.fallback, [this, topic](const RouteResult& template_route) {
       on_template_result(topic, template_route);
     });
   if (entry.polled && !entry.fallback && !entry.is_template) count_miss(entry, found);
-  if (is_deleted(entry)) drop(topic, entry);
+  if (is_deleted(entry)) drop(entry);
   const auto waiting = std::exchange(entry.waiting, std::exchange(entry.waiting_for_next, {}));
   const bool is_template = entry.is_template;
-  schedule_next(topic, entry);
+  schedule_next(entry);
   // or each send would check it again [PR-49]
-  if (!failure && !is_applied && has_queues(topic)) found = core::RouteQueryFailure::bad_answer;
+  if (!failure && !is_applied && has_queues(topic)) found = RouteQueryFailure::bad_answer;
   for (const auto& done : waiting) done(found);
   // the send that needed the template may have ended in the meantime
   if (is_template) drop_template(topic);
 }
 
 /// An invalid answer changes nothing, and neither does route data that the rule refuses [PR-16].
-bool Routes::apply(const std::string& topic, TopicState& entry, const RouteResult& found) {
+bool Routes::apply(TopicState& entry, const RouteResult& found) {
   const core::RouteData* route = std::get_if<core::RouteData>(&found);
   if (!route) return false;
   if (!entry.is_template) {
-    if (has_queues(topic) && has_empty_order(*route)) return false;
+    if (has_queues(entry.topic) && has_empty_order(*route)) return false;
     core::SetRoute event;
-    event.topic = topic;
+    event.topic = entry.topic;
     event.route = *route;
     if (!publish(event)) return false;
     entry.polled = true;
     }
-  if (brokers_->update(topic, *route) && moved_) moved_();
+  if (brokers_.update(entry.topic, *route) && moved_) moved_();
   if (const auto fallback = std::exchange(entry.fallback, std::nullopt))
-    drop_template(fallback->topic);
+    drop_template(*fallback);
   return true;
 }
 
 void Routes::count_miss(TopicState& entry, const RouteResult& found) const {
-  const auto* failure = std::get_if<core::RouteQueryFailure>(&found);
-  const bool all_agree = failure && *failure == core::RouteQueryFailure::unknown_topic &&
-                         name_servers_->errors().empty();
+  const auto* failure = std::get_if<RouteQueryFailure>(&found);
+  const bool all_agree = failure && *failure == RouteQueryFailure::unknown_topic &&
+                         name_servers_.errors().empty();
   if (!failure) {
     entry.misses = 0;
   } else if (all_agree && entry.misses++ == 0) {
-    entry.first_miss = environment_->now();
+    entry.first_miss = environment_.now();
   }
 }
 
 bool Routes::is_deleted(const TopicState& entry) const {
   return entry.misses >= kMissesUntilDeleted &&
-         environment_->now() - entry.first_miss >= 2 * intervals_.poll;
+         environment_.now() - entry.first_miss >= 2 * intervals_.poll;
 }
 
-void Routes::drop(const std::string& topic, TopicState& entry) {
+void Routes::drop(TopicState& entry) {
   core::SetRoute empty_route;
-  empty_route.topic = topic;
+  empty_route.topic = entry.topic;
   empty_route.route = core::RouteData{std::nullopt, std::vector<core::QueueData>(),
                                       std::vector<core::BrokerData>(), std::nullopt};
   publish(empty_route);
-  queue_lists_.erase(topic);
-  skipped_entries_.erase(topic);
-  brokers_->update(topic, *empty_route.route);
+  queue_lists_.erase(entry.topic);
+  skipped_entries_.erase(entry.topic);
+  brokers_.update(entry.topic, *empty_route.route);
   entry.polled = false;
   entry.misses = 0;
   entry.next.reset();
   entry.fallback.reset();
 }
 
-void Routes::schedule(const std::string& topic, TopicState& entry, Millis delay) {
+void Routes::schedule(TopicState& entry, Millis delay) {
   if (!stopped_)
-    entry.next = environment_->after(delay, [this, topic] { ask(topic, topics_[topic]); });
+    entry.next = environment_.after(delay, [this, &entry] { ask(entry); });
 }
 
 // ---- The template topic, whose route replaces that of an unknown topic ----
 
 void Routes::query_template(const std::string& topic, RouteCallback done) {
-  topics_[topic].is_template = true;
+  state_of(topic).is_template = true;
   query_route(topic, std::move(done));
 }
 
-void Routes::use_template(const std::string& topic, const Template& fallback,
+void Routes::use_template(const std::string& topic, const std::string& fallback,
                           RouteCallback done) {
-  query_template(fallback.topic,
-                 [this, topic, fallback, done = std::move(done)](RouteResult& found) {
+  query_template(fallback, [this, topic, done = std::move(done)](RouteResult& found) {
  core::SetRoute event;
                    event.topic = topic;
-                   event.default_queue_nums = fallback.queue_nums;
+                   event.default_queue_nums = template_queues_;
                    if (const auto* route = std::get_if<core::RouteData>(&found))
                      event.route = *route;
                    if (event.route && !has_queues(topic)) publish(event);
@@ -331,7 +334,7 @@ void Routes::use_template(const std::string& topic, const Template& fallback,
                  });
 }
 
-std::optional<Template> Routes::template_of(const std::string& topic) const {
+std::optional<std::string> Routes::template_of(const std::string& topic) const {
   const auto found = topics_.find(topic);
   return found == topics_.end() ? std::nullopt : found->second.fallback;
 }
@@ -344,15 +347,15 @@ void Routes::on_template_result(const std::string& topic, const RouteResult& fou
   TopicState& entry = known->second;
   count_miss(entry, found);
   if (!is_deleted(entry)) return;
-  drop(topic, entry);
-  if (!entry.in_flight) schedule_next(topic, entry);
+  drop(entry);
+  if (!entry.in_flight) schedule_next(entry);
 }
 
 void Routes::drop_template(const std::string& topic) {
   const bool is_used = std::ranges::any_of(topics_, [&](const auto& item) {
-    return item.second.fallback && item.second.fallback->topic == topic;
+    return item.second.fallback == topic;
   });
-  if (!is_used) brokers_->update(topic, {});
+  if (!is_used) brokers_.update(topic, {});
 }
 
 }  // namespace sidestep::producer

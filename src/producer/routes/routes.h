@@ -9,21 +9,14 @@
 namespace sidestep::producer {
 
 /// The result of a route query.
-using RouteResult = std::variant<core::RouteData, core::RouteQueryFailure>;
+using RouteResult = std::variant<core::RouteData, RouteQueryFailure>;
 
 /// [PR-49] A queue list that many sends and their selectors can hold without copying it.
 using SharedQueues = std::shared_ptr<const std::vector<core::QueueName>>;
 
 /// The message queues of a topic, or why there are none. The pointer is null if nothing is known. A fault means that the rule refused the
 /// route data.
-using QueuesResult = std::variant<SharedQueues, core::RouteQueryFailure, core::Fault>;
-
-/// The template topic: its route replaces the route of an unknown topic, with at most `queue_nums`
-/// message queues on each broker.
-struct Template {
-  std::string topic = core::kTemplateTopic;
-  std::int32_t queue_nums = 4;
-};
+using QueuesResult = std::variant<SharedQueues, RouteQueryFailure, core::Fault>;
 
 class Routes {
  public:
@@ -40,8 +33,10 @@ class Routes {
     Millis min_unknown = 250;    ///< … and if the topic is unknown [PR-66]
   };
 
+  /// A template's route replaces that of an unknown topic, with at most `template_queues` message
+  /// queues on each broker.
   Routes(Environment& environment, RuleRunner& rule, Brokers& brokers, NameServers& name_servers,
-         const Signer& signer, Intervals intervals);
+         const Signer& signer, Intervals intervals, std::int32_t template_queues);
 
   void set_log(Log log) { log_ = std::move(log); }
   /// `moved` is called after a route has changed the address of a master.
@@ -60,25 +55,25 @@ class Routes {
   /// Passes a topic's message queues to `done`, for a user who chooses one. Known queues are passed
   /// at once. Otherwise the topic is looked up, and the template replaces an unknown topic [PR-25].
   /// The callers get their results in the order of their calls [PR-43].
-  void queues(const std::string& topic, const Template& fallback,
+  void queues(const std::string& topic,
               QueuesCallback done);
   bool has_queues(const std::string& topic) const;
   /// Whether sends wait for the first route of this topic.
   bool is_awaited(const std::string& topic) const;
   /// Polls a topic that uses the template's route, because a broker will soon create the topic.
   /// Until then, the template is polled, too, because its brokers may change [PR-17].
-  void poll_with_template(const std::string& topic, const Template& fallback);
+  void poll_with_template(const std::string& topic, const std::string& fallback);
   /// The template whose route the topic uses, if it uses one.
-  std::optional<Template> template_of(const std::string& topic) const;
+  std::optional<std::string> template_of(const std::string& topic) const;
   /// Requests an early route query of a topic. No send waits for the result.
   void refresh(const std::string& topic);
   /// [PR-12] A send with a timeout of so many ms begins, and may need a route query.
   void expect_send(const std::string& topic, Millis timeout) {
-    if (!has_queues(topic)) name_servers_->shorten_timeouts(timeout);
+    if (!has_queues(topic)) name_servers_.shorten_timeouts(timeout);
   }
   /// The name servers, and what was wrong with them during the last route query.
   NameServerStatus name_server_status() const {
-    return {name_servers_->list(), name_servers_->errors()};
+    return {name_servers_.list(), name_servers_.errors()};
   }
   /// The entries of the topic's order configuration that the rule left out because they are
   /// invalid, or an empty text [QL-15].
@@ -88,6 +83,7 @@ class Routes {
 
  private:
   struct TopicState {
+    std::string topic;
     std::vector<RouteCallback> waiting;  ///< for the route query in progress, or for the next one
     std::vector<RouteCallback> waiting_for_next;  ///< for the route query after the one in progress
     bool in_flight = false;
@@ -100,20 +96,21 @@ class Routes {
     bool was_in_vain = false;
     std::size_t fingerprint = 0;               ///< of the latest answer
     bool is_template = false;                  ///< this is a template topic
-    std::optional<Template> fallback;          ///< the template whose route this topic uses
+    std::optional<std::string> fallback;          ///< the template whose route this topic uses
     std::optional<Millis> last_route_query{};  ///< when the latest route query began
     int misses = 0;         ///< number of route queries in a row that did not find the topic …
     Millis first_miss = 0;  ///< … and the time of the first one
     std::unique_ptr<Timer> next;  ///< for the next route query
   };
 
-  void find_queues(const std::string& topic, const Template& fallback,
+  TopicState& state_of(const std::string& topic);
+  void find_queues(const std::string& topic,
                    QueuesCallback done);
-  void ask(const std::string& topic, TopicState& entry);
+  void ask(TopicState& entry);
   /// Begins a route query for the sends that wait, as soon as the minimum interval allows.
-  void start_for_sends(const std::string& topic, TopicState& entry);
+  void start_for_sends(TopicState& entry);
   /// Decides after a route query when the next one begins. Forgets the topic if there will be none.
-  void schedule_next(const std::string& topic, TopicState& entry);
+  void schedule_next(TopicState& entry);
   /// How long the topic's next route query has to wait, if two route queries are at least
   /// `min_interval` ms apart.
   Millis delay_until_next(const TopicState& entry, Millis min_interval) const;
@@ -121,28 +118,29 @@ class Routes {
   /// one.
   bool publish(const core::SetRoute& event);
   /// Looks up a template, and uses its route for the topic.
-  void use_template(const std::string& topic, const Template& fallback,
+  void use_template(const std::string& topic, const std::string& fallback,
                     RouteCallback done);
   void on_answer(const std::string& topic, const NameServerResult& answer, bool was_doubted);
   void on_template_result(const std::string& topic, const RouteResult& found);
   /// Returns whether a route was found and accepted.
-  bool apply(const std::string& topic, TopicState& entry, const RouteResult& found);
+  bool apply(TopicState& entry, const RouteResult& found);
   /// Whether a known topic was deleted. One route query is not enough to know, because a name
   /// server that was just started knows no topics yet. [PR-18]
   bool is_deleted(const TopicState& entry) const;
   void count_miss(TopicState& entry, const RouteResult& found) const;
   /// Forgets a topic. The next send looks it up again.
-  void drop(const std::string& topic, TopicState& entry);
+  void drop(TopicState& entry);
   /// Forgets a template's brokers, unless a topic still uses the template.
   void drop_template(const std::string& topic);
-  void schedule(const std::string& topic, TopicState& entry, Millis delay);
+  void schedule(TopicState& entry, Millis delay);
 
-  Environment* environment_;
-  RuleRunner* rule_;
-  Brokers* brokers_;
-  NameServers* name_servers_;
-  const Signer* signer_;
+  Environment& environment_;
+  RuleRunner& rule_;
+  Brokers& brokers_;
+  NameServers& name_servers_;
+  const Signer& signer_;
   Intervals intervals_;
+  std::int32_t template_queues_;
   std::map<std::string, TopicState> topics_;
   /// by topic: the rule's queue list, or why the rule refused the latest route
   std::map<std::string, QueuesResult> queue_lists_;

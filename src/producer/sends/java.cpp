@@ -15,11 +15,8 @@ void Sends::java_timer(Send& send) {
   core::Outcome outcome = rule_.step(core::Timer{send.slot});
   if (const auto* waiting = std::get_if<core::Waiting>(&outcome)) {
     if (waiting->left > 0) return arm(send, rule_.now() + waiting->left);
-    core::Observe stuck;
-    stuck.slot = send.slot;
-    stuck.what = attempt.connection ? ObservationKind::silent
-                                    : ObservationKind::connect_timed_out;
-    outcome = rule_.step(stuck);
+    const auto stuck = attempt.connection ? ObservationKind::silent : ObservationKind::connect_timed_out;
+    outcome = report(send, stuck);
   }
   end_attempt(attempt, ObservationKind::silent);
   perform(send, outcome);
@@ -32,7 +29,7 @@ void Sends::give_up_java_route_query(Send& send, core::Ending ending) {
   failed.topic = send.topic();
   failed.slot = send.slot;
   failed.for_send = true;
-  failed.failure = core::RouteQueryFailure::timed_out;
+  failed.failure = RouteQueryFailure::timed_out;
   if (std::holds_alternative<core::RouteQuery>(rule_.step(failed))) rule_.step(failed);
   core::Finished finished;
   finished.ending = ending;

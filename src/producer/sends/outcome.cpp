@@ -9,7 +9,7 @@ namespace sidestep::producer {
 
 namespace {
 
-const char* cause(core::RouteQueryFailure why) {
+const char* cause(RouteQueryFailure why) {
   switch (why) {
     using enum core::RouteQueryFailure;
     case no_name_server: return "no name server is set";
@@ -76,35 +76,18 @@ SendError error_of_attempt(Send& send, const core::Finished& finished) {
   return error;
 }
 
-const char* part_of(core::FaultKind kind) {
+SendError error_of_validation(core::FaultKind kind, std::int64_t max_message_size) {
   switch (kind) {
     using enum core::FaultKind;
-    case topic_blank:
-    case topic_too_long:
-    case topic_characters:
-    case topic_forbidden:
-    case topic_conflict: return "topic";
-    case body_null:
-    case body_empty:
-    case body_too_large: return "body";
-    default: return "message";
-  }
-}
-
-std::string complaint(core::FaultKind kind, std::int64_t max_message_size) {
-  switch (kind) {
-    using enum core::FaultKind;
-    case topic_blank: return "must not be blank";
-    case topic_too_long: return "must have at most 127 characters";
-    case topic_characters:
-      return "contains a character that topic names may not have";
-    case topic_forbidden: return "is reserved for RocketMQ itself";
-    case topic_conflict: return "is the template topic, which takes no messages";
-    case body_empty: return "must not be empty";
+    case topic_blank: return invalid("topic", "must not be blank");
+    case topic_too_long: return invalid("topic", "must have at most 127 characters");
+    case topic_characters: return invalid("topic", "contains a character that topic names may not have");
+    case topic_forbidden: return invalid("topic", "is reserved for RocketMQ itself");
+    case topic_conflict: return invalid("topic", "is the template topic, which takes no messages");
+    case body_empty: return invalid("body", "must not be empty");
     case body_too_large:
-      return "is larger than Settings::max_message_size, " + std::to_string(max_message_size) +
-             " bytes";
-    default: return "can't be sent";
+      return invalid("body", "is larger than Settings::max_message_size, " + std::to_string(max_message_size) + " bytes");
+    default: return invalid("message", "can't be sent");
   }
 }
 
@@ -123,7 +106,7 @@ SendError error_of_ending(Send& send, const core::Finished& finished,
           finished.fault ? finished.fault->kind : core::FaultKind::bad_event;
       if (kind == core::FaultKind::bad_event)
         return invalid(finished.fault ? finished.fault->part : "message", "is out of range");
-      return invalid(part_of(kind), complaint(kind, send.facts.max_message_size));
+      return error_of_validation(kind, send.facts.max_message_size);
     }
     case core::Ending::not_running:
       if (send.service == core::ServiceState::not_started)
@@ -205,8 +188,8 @@ SendError cancelled(bool by_caller, bool may_be_stored) {
           cause + (may_be_stored ? "; the message may be stored" : "; the message was not sent")};
 }
 
-SendError error_of(core::RouteQueryFailure why, const NameServerStatus& asked) {
-  const bool is_unknown = why == core::RouteQueryFailure::unknown_topic;
+SendError error_of(RouteQueryFailure why, const NameServerStatus& asked) {
+  const bool is_unknown = why == RouteQueryFailure::unknown_topic;
   return {is_unknown ? SendErrorKind::no_route : SendErrorKind::no_name_server, 0, is_unknown ? "topic" : "name_servers",
           cause(why) + asked_of(asked) +
               (asked.errors.empty() ? "" : " (" + std::string(asked.errors) + ")")};
@@ -214,7 +197,7 @@ SendError error_of(core::RouteQueryFailure why, const NameServerStatus& asked) {
 
 std::optional<SendError> no_queues(const QueuesResult* found, const NameServerStatus& asked) {
   if (found == nullptr) return out_of_time(asked);
-  if (const auto* failure = std::get_if<core::RouteQueryFailure>(found))
+  if (const auto* failure = std::get_if<RouteQueryFailure>(found))
     return error_of(*failure, asked);
   if (const auto* fault = std::get_if<core::Fault>(found)) return error_of_route(*fault);
   if (const auto& queues = std::get<SharedQueues>(*found); !queues || queues->empty()) return nothing_to_write_to();

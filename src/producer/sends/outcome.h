@@ -20,7 +20,7 @@ ObservationKind seen(RequestError why, bool fresh);
 /// The user's error if the send was ended early: by its caller or by a shutdown.
 SendError cancelled(bool by_caller, bool may_be_stored);
 /// The user's error if a route query failed.
-SendError error_of(core::RouteQueryFailure why, const NameServerStatus& asked);
+SendError error_of(RouteQueryFailure why, const NameServerStatus& asked);
 /// The user's error if there is no message queue to choose from; nullopt if there is one. `found`
 /// is nullptr if the route query took too long.
 std::optional<SendError> no_queues(const QueuesResult* found, const NameServerStatus& asked);

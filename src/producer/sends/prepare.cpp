@@ -163,12 +163,12 @@ void check_batch(std::span<const Message> messages) {
     if (messages[i].wait_stored != messages[0].wait_stored)
       refuse(where + "wait_stored", "must be the same for all messages of a batch");
     if (messages[i].body.empty()) refuse(where + "body", "must not be empty");
-    if (messages[i].delay_level != 0)
-      refuse(where + "delay_level", "must be 0: messages of a batch can't be delayed");
-    if (messages[i].delay != 0)
-      refuse(where + "delay", "must be 0: messages of a batch can't be delayed");
-    if (messages[i].deliver_at != 0)
-      refuse(where + "deliver_at", "must be 0: messages of a batch can't be delayed");
+    const auto refuse_delay = [&where](const char* member, std::int64_t amount) {
+      if (amount != 0) refuse(where + member, "must be 0: messages of a batch can't be delayed");
+    };
+    refuse_delay("delay_level", messages[i].delay_level);
+    refuse_delay("delay", messages[i].delay);
+    refuse_delay("deliver_at", messages[i].deliver_at);
   }
 }
 
@@ -211,8 +211,8 @@ std::optional<SendError> Preparer::prepare(Send& send, Millis now) {
     send.result.message_id.clear();
     return std::move(refused.error);
   }
-  send.facts.topic = in_namespace(settings_->name_space, send.messages.front().topic);
-  send.facts.max_message_size = settings_->max_message_size;
+  send.facts.topic = in_namespace(settings_.name_space, send.messages.front().topic);
+  send.facts.max_message_size = settings_.max_message_size;
   send.fields.born = now;
   return std::nullopt;
 }
@@ -292,24 +292,24 @@ protocol::Result<std::string> Preparer::head(const Send& send, const std::string
   auto known = heads_.find(key);
   if (known == heads_.end()) {
     protocol::Command command = protocol::to_command(
-        protocol::SendRequest{.group = settings_->group,
+        protocol::SendRequest{.group = settings_.group,
                               .topic = send.topic(),
                               .default_topic = core::kTemplateTopic,
-                              .default_queue_nums = settings_->default_queue_nums,
+                              .default_queue_nums = settings_.default_queue_nums,
                               .queue_id = queue,
                               .batch = send.as_batch,
                               .broker_name = broker});
     command.language = protocol::Language::cpp;
     command.version = protocol::kVersion;  // [PR-8]
     command.oneway = oneway;
-    signer_->sign(command, {});  // each request replaces the signature
+    signer_.sign(command, {});  // each request replaces the signature
     auto prepared = protocol::SendHead::prepare(command);
     if (!prepared) return prepared.error();
     if (heads_.size() >= kMostHeads) heads_.clear();
     known = heads_.emplace(Heads::key_type(key), std::move(*prepared)).first;
   }
   const protocol::SendHead& head = known->second;
-  const std::string signature = signer_->signs() ? signer_->signature(head.signed_bytes(send.fields, send.body)) : "";
+  const std::string signature = signer_.signs() ? signer_.signature(head.signed_bytes(send.fields, send.body)) : "";
   return head.encode(send.fields, opaque, send.body.size(), signature);
 }
 

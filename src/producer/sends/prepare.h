@@ -31,7 +31,7 @@ class Preparer {
  public:
   /// `settings` and `signer` must outlive this object.
   Preparer(const Settings& settings, const Signer& signer, protocol::ClientOrigin origin)
-      : settings_(&settings), signer_(&signer), origin_(std::move(origin)) {}
+      : settings_(settings), signer_(signer), origin_(std::move(origin)) {}
 
   /// Prepares the send's message, or its messages as one batch [PR-22]. Moves a body that is sent
   /// as it is out of its message. `now`: the time of day in ms since 1970. Errors: `invalid_message`, naming the part
@@ -49,8 +49,8 @@ class Preparer {
   void prepare_batch(Send& send, Millis now);
   const std::string& next_id(Millis now);
 
-  const Settings* settings_;
-  const Signer* signer_;
+  const Settings& settings_;
+  const Signer& signer_;
   protocol::ClientOrigin origin_;
   std::uint16_t counter_ = 0;
   std::string id_;      ///< the latest message id …

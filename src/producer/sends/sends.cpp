@@ -69,7 +69,7 @@ Sends::~Sends() {
 // ---- Before the rule ----
 
 void Sends::start(Send& send) {
-  if (send.result.error) return end(send, environment_.now());
+  if (send.result.error) return end(send, now());
   if (send.service != core::ServiceState::running) return begin(send);  // the rule refuses
   if (send.is_cancelled) return give_up(send, cancelled(true, false));
   if (auto error = preparer_.prepare(send, environment_.wall_clock()))
@@ -89,7 +89,7 @@ void Sends::start(Send& send) {
 void Sends::find_queue(Send& send) {
   send.stage = Stage::routing;
   begin_route_query(send, send.deadline());
-  routes_.queues(send.topic(), {core::kTemplateTopic, settings_.default_queue_nums},
+  routes_.queues(send.topic(), 
                  during_route_query(send, [this](Send& waiting, const QueuesResult& found) {
                    on_queues(waiting, &found);
                  }));
@@ -142,7 +142,7 @@ void Sends::begin(Send& send, Window* window) {
               .message = send.facts,
               .mode = send.mode,
               .service = send.service,
-              .timeout = send.deadline() - environment_.now(),
+              .timeout = send.deadline() - now(),
               .retries = retries_of(settings_, send.mode),
               .retry_not_ok = settings_.retry_not_ok,
               .cap = cap_of(settings_, send.mode, send.timeout),
@@ -175,20 +175,20 @@ void Sends::query_route(Send& send, const core::RouteQuery& route_query) {
   if (!send.result.attempts.empty()) {  // [ST-31] [PR-17]
     return routes_.query_again(
         send.topic(), during_route_query(send, [this](Send& waiting, RouteResult& found) {
-          const auto* failure = std::get_if<core::RouteQueryFailure>(&found);
-          const std::optional<Template> from = routes_.template_of(waiting.topic());
-          if (!from || !failure || *failure != core::RouteQueryFailure::unknown_topic)
+          const auto* failure = std::get_if<RouteQueryFailure>(&found);
+          const auto from = routes_.template_of(waiting.topic());
+          if (!from || !failure || *failure != RouteQueryFailure::unknown_topic)
             return take_route(waiting, found, false);
           const auto take_template = [this](Send& same, RouteResult& route) {
             take_route(same, route, true);
           };
-          routes_.query_template(from->topic, during_route_query(waiting, take_template));
+          routes_.query_template(*from, during_route_query(waiting, take_template));
         }));
   }
   auto take = during_route_query(send, [this, route_query](Send& waiting, RouteResult& found) {
     if (route_query.from_template && std::holds_alternative<core::RouteData>(found))
       routes_.poll_with_template(waiting.topic(),
-                                 {route_query.topic, settings_.default_queue_nums});
+                                 route_query.topic);
     take_route(waiting, found, route_query.from_template);
   });
   if (route_query.from_template) return routes_.query_template(route_query.topic, std::move(take));
@@ -203,7 +203,7 @@ void Sends::take_route(Send& send, RouteResult& found, bool stands_in) {
   looked_up.topic = send.topic();
   looked_up.slot = send.slot;
   looked_up.for_send = true;
-  if (const auto* failure = std::get_if<core::RouteQueryFailure>(&found))
+  if (const auto* failure = std::get_if<RouteQueryFailure>(&found))
     looked_up.failure = *failure;
   send.route_query_failure = looked_up.failure;
   if (auto* route = std::get_if<core::RouteData>(&found)) looked_up.route = std::move(*route);
@@ -218,14 +218,14 @@ void Sends::begin_route_query(Send& send, Millis limit) {
   end_route_query(send);
   ++send.route_queries;
   send.waits_for_route = true;
-  send.route_query_began = environment_.now();
+  send.route_query_began = now();
   send.route_query_limit = limit;
   arm(send, limit);
 }
 
 void Sends::end_route_query(Send& send) {
   if (send.waits_for_route)
-    send.result.time.route_query += environment_.now() - send.route_query_began;
+    send.result.time.route_query += now() - send.route_query_began;
   send.waits_for_route = false;
 }
 
@@ -252,7 +252,7 @@ void Sends::start_attempt(Send& send, const core::Attempt& next) {
 void Sends::send_request(OpenAttempt& attempt, OpenConnection opened) {
   Send& send = attempt.send;
   AttemptRecord& record = send.result.attempts[attempt.index];
-  record.connected = opened.fresh ? environment_.now() - send.began : record.started;
+  record.connected = opened.fresh ? now() - send.began : record.started;
   attempt.connection = std::move(opened.connection);
   attempt.fresh = opened.fresh;
   attempt.opaque = connections_.next_opaque();  // [PR-9]
@@ -275,7 +275,7 @@ void Sends::send_request(OpenAttempt& attempt, OpenConnection opened) {
 }
 
 void Sends::handed_over(OpenAttempt& attempt) {
-  attempt.send.result.attempts[attempt.index].sent = environment_.now() - attempt.send.began;
+  attempt.send.result.attempts[attempt.index].sent = now() - attempt.send.began;
   observe(attempt, ObservationKind::handed_off);
 }
 
@@ -283,8 +283,6 @@ void Sends::answered(OpenAttempt& attempt, const ResponseOrError& reply) {
   if (const auto* lost = std::get_if<RequestError>(&reply))
     return fail(attempt, seen(*lost, attempt.fresh), describe(*lost, *attempt.connection));
   const auto& command = std::get<protocol::Command>(reply);
-  if (command.code == protocol::to_int(protocol::ResponseCode::go_away))
-    attempt.connection->retire();
   auto answer = protocol::read_send_answer(command, std::move(attempt.connection->answer_fields()));
   if (!answer) {
     const protocol::Error& error = answer.error();
@@ -317,14 +315,18 @@ void Sends::fail_soon(OpenAttempt& attempt, ObservationKind what, const std::str
       during(attempt, [this, what, remark](OpenAttempt& open) { fail(open, what, remark); }));
 }
 
-void Sends::observe(OpenAttempt& attempt, ObservationKind what, std::int32_t code) {
-  Send& send = attempt.send;
+core::Outcome Sends::report(const Send& send, ObservationKind what, std::int32_t code, std::size_t attempt) {
   core::Observe event;
   event.slot = send.slot;
   event.what = what;
   event.code = code;
-  if (!rule_.is_java()) event.attempt = static_cast<std::int32_t>(attempt.index) + 1;
-  const core::Outcome outcome = rule_.step(std::move(event));
+  event.attempt = static_cast<std::int32_t>(attempt);
+  return rule_.step(std::move(event));
+}
+
+void Sends::observe(OpenAttempt& attempt, ObservationKind what, std::int32_t code) {
+  Send& send = attempt.send;
+  const core::Outcome outcome = report(send, what, code, rule_.is_java() ? 0 : attempt.index + 1);
   if (what == ObservationKind::handed_off && send.mode != core::Mode::oneway)
     attempt.since = rule_.now();
   else if (!rule_.is_java() ||
@@ -395,23 +397,20 @@ void Sends::stop(Send& send) {
   if (send.stage != Stage::sending) return give_up(send, cancelled(send.is_cancelled, send.result.may_be_stored));
   if (rule_.is_java() && send.waits_for_route)
     return give_up_java_route_query(send, core::Ending::cancelled);
-  core::Observe event;
-  event.slot = send.slot;
-  event.what = ObservationKind::cancelled;
-  perform(send, rule_.step(event));
+  perform(send, report(send, ObservationKind::cancelled));
 }
 
 void Sends::give_up(Send& send, SendError error) {
   send.result.error = std::move(error);
-  end(send, environment_.now());
+  end(send, now());
 }
 
-void Sends::end(Send& send, Millis now) {
+void Sends::end(Send& send, Millis at) {
   disarm(send);
   end_route_query(send);
-  send.result.time.total = now - send.began;
+  send.result.time.total = at - send.began;
   leave_window(send, send.result.ok() && send.mode != core::Mode::oneway);
-  send.parts.empty() ? queue_.end(send) : end_parts(send, now);
+  send.parts.empty() ? queue_.end(send) : end_parts(send, at);
 }
 
 // ---- The queue of deadlines ----
@@ -433,26 +432,26 @@ void Sends::disarm(Send& send) {
 void Sends::set_timer() {
   if (deadlines_.empty() || (timer_ && timer_at_ <= deadlines_.begin()->wakes_at)) return;
   timer_at_ = deadlines_.begin()->wakes_at;
-  timer_ = environment_.after(std::max<Millis>(timer_at_ - environment_.now(), 0),
+  timer_ = environment_.after(std::max<Millis>(timer_at_ - now(), 0),
                               [this] { on_timer(); });
 }
 
 void Sends::on_timer() {
   timer_.reset();
   set_timer();
-  const Millis now = environment_.now();
+  const Millis time = now();
   std::vector<SharedSend> due;
-  for (auto send = deadlines_.begin(); send != deadlines_.end() && send->wakes_at <= now; ++send)
+  for (auto send = deadlines_.begin(); send != deadlines_.end() && send->wakes_at <= time; ++send)
     due.push_back(send->shared_from_this());
   for (const SharedSend& send : due) {
     // an earlier send has changed that
-    if (!send->DeadlineHook::is_linked() || send->wakes_at > now) continue;
+    if (!send->DeadlineHook::is_linked() || send->wakes_at > time) continue;
     const bool waits_for_answer = send->stage == Stage::sending || send->stage == Stage::batched;
     std::uint64_t reads = 0;
     const SharedSend batch = send->batch.lock();
     for (const OpenAttempt& attempt : (batch ? batch : send)->open)
       reads += attempt.connection ? attempt.connection->reads() : 0;
-    if (waits_for_answer && send->grace.should_keep_reading(reads, now)) continue;  // [PR-26]
+    if (waits_for_answer && send->grace.should_keep_reading(reads, time)) continue;  // [PR-26]
     disarm(*send);
     expire(*send);
   }
@@ -479,7 +478,7 @@ void Sends::expire(Send& send) {
   if (OpenAttempt* attempt = left_behind(send))
     return fail(*attempt, ObservationKind::closed_reused, "the broker has a new address");
   for (const OpenAttempt& attempt : send.open) {
-    if (attempt.connection && attempt.is_overdue(environment_.now())) check_connections(attempt);
+    if (attempt.connection && attempt.is_overdue(now())) check_connections(attempt);
   }
   if (rule_.is_java()) return java_timer(send);
   perform(send, rule_.step(core::Timer{send.slot}));
@@ -500,14 +499,14 @@ OpenAttempt* Sends::left_behind(Send& send) const {
   for (OpenAttempt& attempt : send.open) {
     const std::optional<Address> master = brokers_.master(attempt.broker);
     if (!master || !attempt.address || master == attempt.address) continue;
-    if (!attempt.connection || attempt.is_overdue(environment_.now())) return &attempt;
+    if (!attempt.connection || attempt.is_overdue(now())) return &attempt;
   }
   return nullptr;
 }
 
 void Sends::follow_moved_brokers() {
   for (const SharedSend& send : slots_) {
-    if (send && left_behind(*send)) arm(*send, environment_.now());
+    if (send && left_behind(*send)) arm(*send, now());
   }
 }
 

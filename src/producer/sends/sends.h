@@ -64,7 +64,8 @@ class Sends : SendTools {
   /// [PR-19] A master has a new address. Attempts that wait in vain at an old one end soon.
   void follow_moved_brokers();
 
- private:
+  private:
+  Millis now() const { return environment_.now(); }
   void find_queue(Send& send);
   /// `found` is null if the send has timed out.
   void on_queues(Send& send, const QueuesResult* found);
@@ -88,7 +89,9 @@ class Sends : SendTools {
   /// Does the same, but not at once: if many attempts fail before they begin, the calls would nest
   /// too deeply.
   void fail_soon(OpenAttempt& attempt, ObservationKind what, const std::string& remark);
-  /// Reports to the rule what happened to the attempt.
+  /// Gives an observation to the rule. `attempt` counts from 1; 0: the last open one.
+  core::Outcome report(const Send& send, ObservationKind what, std::int32_t code = 0, std::size_t attempt = 0);
+  /// Reports to the rule what happened to the attempt, and goes on with the send.
   void observe(OpenAttempt& attempt, ObservationKind what, std::int32_t code = 0);
   /// Completes the attempt's record, drops its request, and destroys it.
   void end_attempt(const OpenAttempt& attempt, ObservationKind what, std::int32_t code = 0);
@@ -96,7 +99,7 @@ class Sends : SendTools {
   void stop(Send& send);
   /// Ends a send that the rule does not have.
   void give_up(Send& send, SendError error);
-  void end(Send& send, Millis now);
+  void end(Send& send, Millis at);
 
   /// expire() gets the send at this time.
   void arm(Send& send, Millis due);
@@ -127,7 +130,7 @@ class Sends : SendTools {
   /// Lets the messages of a refused batch wait again, for batches of half the size.
   void split(Send& batch);
   /// Gives each message of a batch its result.
-  void end_parts(Send& batch, Millis now);
+  void end_parts(Send& batch, Millis at);
   /// Ends a message before its batch has ended.
   void end_part_early(Send& part, SendError error);
 

@@ -41,7 +41,7 @@ void copy_attempts(const Send& batch, Send& part) {
 
 void Sends::enqueue(Send& send) {
   if (send.mode != core::Mode::async && !send.options.queue) return begin(send);
-  const Millis left = send.deadline() - environment_.now();
+  const Millis left = send.deadline() - now();
   send.may_join = settings_.linger > 0 && left > 0 && suits_batch(send) &&
                   size_in_batch(send) <= largest_batch(settings_);
   Window& window = window_of(send);
@@ -62,8 +62,7 @@ void Sends::wait_in(Window& window, Send& send) {
   const bool lingers = send.may_join && !had_turn && send.number > hurried_;
   window.due =
       std::min(window.due, lingers ? send.began + std::min(settings_.linger, send.timeout / 3) : 0);
-  const Millis now = environment_.now();
-  arm(send, now + (send.deadline() - now) * 2 / 3);
+  arm(send, send.deadline() - (send.deadline() - now() + 2) / 3);
   schedule(window);
 }
 
@@ -122,14 +121,14 @@ void Sends::schedule(Window& window) {
   const Millis at = window.bytes >= largest_batch(settings_) ? 0 : window.due;
   if (window.active.size() >= window.width || (window.next && window.next_at <= at)) return;
   window.next_at = at;
-  window.next = environment_.after(std::max<Millis>(at - environment_.now(), 0),
+  window.next = environment_.after(std::max<Millis>(at - now(), 0),
                                  [this, &window] { fill_window(window); });
 }
 
 void Sends::fill_window(Window& window) {
   window.next.reset();
   filling_ = &window;
-  const bool is_due = window.due <= environment_.now();
+  const bool is_due = window.due <= now();
   while (!window.waiting.empty() && window.active.size() < window.width &&
          (is_due || window.bytes >= largest_batch(settings_)))
     begin(*take_next(window), &window);
@@ -201,7 +200,7 @@ void Sends::split(Send& batch) {
 }
 
 /// Brokers answer with the first offset, and with one id for each message.
-void Sends::end_parts(Send& batch, Millis now) {
+void Sends::end_parts(Send& batch, Millis at) {
   batch.stage = Stage::ended;
   const SendResult& whole = batch.result;
   const std::int32_t code = whole.error ? whole.error->code : 0;
@@ -223,7 +222,7 @@ void Sends::end_parts(Send& batch, Millis now) {
     result.queue_offset = own_offset;
     result.region = whole.region;
     copy_attempts(batch, *part);
-    end(*part, now);
+    end(*part, at);
   }
 }
 
@@ -233,7 +232,7 @@ void Sends::end_part_early(Send& part, SendError error) {
     take_back(*batch, part);
     copy_attempts(*batch, part);
     for (const OpenAttempt& attempt : batch->open)
-      part.result.attempts[attempt.index].ended = environment_.now() - part.began;
+      part.result.attempts[attempt.index].ended = now() - part.began;
   }
   part.result.may_be_stored = true;
   give_up(part, std::move(error));
