@@ -50,11 +50,14 @@ ClientInstance::ClientInstance(Environment& environment, SendQueue& queue, Setti
       checks_(environment, connections_, signer_, {client_id_, {settings_.group}}),
       name_servers_(environment, connections_, {}, settings_.name_server_timeout,
                     settings_.timeout),
-      routes_(environment, rule_, brokers_, name_servers_, signer_, {.poll = settings_.poll}, settings_.default_queue_nums),
+      routes_(environment, rule_, brokers_, name_servers_, signer_, {.poll = settings_.poll},
+              settings_.default_queue_nums),
       sends_({environment, settings_, queue, preparer_, rule_, routes_, brokers_, connections_,
               checks_, signer_}),
       detector_(environment, rule_, brokers_, connections_, settings_.detect,
-                core::strict_cap(core::Mode::sync, settings_.retries, settings_.attempt_cap, settings_.timeout), {client_id_, {settings_.group}}) {}
+                core::strict_cap(core::Mode::sync, settings_.retries, settings_.attempt_cap,
+                                 settings_.timeout),
+                {client_id_, {settings_.group}}) {}
 
 void ClientInstance::start(std::vector<Address> name_servers,
                            std::shared_ptr<const TlsContext> tls) {
@@ -85,9 +88,7 @@ void ClientInstance::shut_down(std::function<void()> done) {
 
 void ClientInstance::update_isolated() {
   isolated_timer_ = environment_.after(kIsolatedInterval, [this] { update_isolated(); });
-  const std::set<std::string> before = std::exchange(
-      isolated_,
-      rule_.isolated(brokers_));
+  const std::set<std::string> before = std::exchange(isolated_, rule_.isolated(brokers_));
   queue_.set_isolated(isolated_);
   if (!settings_.log) return;
   for (const std::string& broker : isolated_) {
@@ -104,7 +105,7 @@ void ClientInstance::run_periodic_tasks() {
   if (environment_.now() >= next_heartbeat_) send_heartbeats();
   periodic_timer_ =
       environment_.after(std::min(kIdleCheckInterval, next_heartbeat_ - environment_.now()),
-                          [this] { run_periodic_tasks(); });
+                         [this] { run_periodic_tasks(); });
 }
 
 void ClientInstance::close_unused_connections() {
@@ -149,8 +150,8 @@ void ClientInstance::unregister(std::function<void()> done) {
     request.opaque = connections_.next_opaque();
     connection->send(request, nullptr, {.done = count_answer});
   }
-  unregister_timer_ = environment_.after(*remaining == 0 ? 0 : kUnregisterTimeout,
-                                          [=] { finish_once(finish); });
+  unregister_timer_ =
+      environment_.after(*remaining == 0 ? 0 : kUnregisterTimeout, [=] { finish_once(finish); });
 }
 
 }  // namespace sidestep::producer

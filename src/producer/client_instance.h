@@ -59,6 +59,6 @@ class ClientInstance {
   std::unique_ptr<Timer> periodic_timer_;
   Millis next_heartbeat_ = 0;
   std::unique_ptr<Timer> unregister_timer_;
-  };
+};
 
 }  // namespace sidestep::producer

@@ -1,7 +1,5 @@
 #include "producer/detector.h"
 
-
-
 #include "core/strict/codes.h"
 
 namespace sidestep::producer {
@@ -43,8 +41,7 @@ void Detector::end_round() {
 void Detector::probe(const std::string& broker, const Address& master) {
   const auto done = [this, broker](const Request::Result& result) {
     const auto* answer = std::get_if<protocol::Command>(&result);
-    if (answer && answer->code == core::kSuccess)
-      alive_.push_back(broker);
+    if (answer && answer->code == core::kSuccess) alive_.push_back(broker);
     probes_.erase(broker);
     end_round();
   };

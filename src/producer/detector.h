@@ -23,8 +23,6 @@ class Detector {
   std::size_t in_flight() const { return probes_.size(); }
 
  private:
-  
-
   /// [PR-60] A Java release takes the answers as a part of its round. So the probes come first, and
   /// the last one ends the round.
   void begin_round();

@@ -126,9 +126,9 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
     if (!own_thread_) return;
     own_thread_->guard.reset();
     if (running_in_this_thread()) return thread_.detach();
-      if (own_thread_->ended.get_future().wait_for(kCallbackGrace) != std::future_status::ready)
-        own_thread_->context.stop();
-      thread_.join();
+    if (own_thread_->ended.get_future().wait_for(kCallbackGrace) != std::future_status::ready)
+      own_thread_->context.stop();
+    thread_.join();
   }
 
   /// Prevents the destruction of this object, without a lock. A static list
@@ -176,7 +176,7 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
   void post(F work) {
     environment_.post([self = shared_from_this(), work] { std::invoke(work, *self); });
   }
-  
+
   /// The posted work must not own this object, which owns the context: work that never runs would
   /// leave a reference cycle.
   void wake() {
@@ -204,9 +204,9 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
     lock.unlock();
     client_->start(std::move(addresses), std::move(tls));
   }
-  
-  /// All calls of a shutdown share one. The timers of their limits own it, so that the callbacks are
-  /// destroyed with the context.
+
+  /// All calls of a shutdown share one. The timers of their limits own it, so that the callbacks
+  /// are destroyed with the context.
   struct Shutdown {
     std::shared_ptr<Impl> self;
     std::vector<std::function<void()>> callbacks{};

@@ -1,7 +1,5 @@
 #include "producer/message.h"
 
-
-
 #include "core/routes/utf16.h"
 #include "producer/message_ref.h"
 

@@ -19,7 +19,7 @@ struct Message {
   std::string body;
   std::string tags{};               ///< one word
   std::vector<std::string> keys{};  ///< search keys; each is one word
-  
+
   // Set at most one of these three. Brokers before 5.0 know only the first.
   std::int32_t delay_level = 0;  ///< 0: no delay; from 1 on: one of the broker's delay levels
   std::int64_t delay = 0;        ///< ms until consumers get the message

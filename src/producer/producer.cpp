@@ -73,10 +73,7 @@ bool Producer::flush(Millis limit) {
          std::future_status::ready;
 }
 
-void Producer::set_name_servers(const std::string& list) {
-  
-  impl_->set_name_servers(list);
-}
+void Producer::set_name_servers(const std::string& list) { impl_->set_name_servers(list); }
 
 SendResult Producer::send(Message message, SendOptions options) {
   return wait_for(make_call(std::move(message), core::Mode::sync, std::move(options)));
@@ -102,9 +99,7 @@ Call Producer::make_call(Message message, core::Mode mode, SendOptions options) 
 SharedSend Producer::make_send(Call&& call) { return std::make_shared<Send>(std::move(call)); }
 
 std::function<void()> Producer::make_canceller(const SharedSend& send) {
-  return [impl = std::weak_ptr(impl_), weak = std::weak_ptr(send)] {
-    Impl::cancel(impl, weak);
-  };
+  return [impl = std::weak_ptr(impl_), weak = std::weak_ptr(send)] { Impl::cancel(impl, weak); };
 }
 
 void Producer::begin(SharedSend send, SendCallback done) {

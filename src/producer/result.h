@@ -24,13 +24,13 @@ enum class SendStatus : std::int32_t {
 enum class SendErrorKind : std::uint8_t {
   not_started,
   shut_down,
-  invalid_message,  ///< the message or an option is invalid: the text begins with `part`
-  refused_by_hook,  ///< Settings::validate refused the message
+  invalid_message,     ///< the message or an option is invalid: the text begins with `part`
+  refused_by_hook,     ///< Settings::validate refused the message
   too_much_in_flight,  ///< the queue was full, and the message was not sent
-  no_name_server,  ///< no name server is set, or none gave a usable answer
-  no_route,        ///< the topic is unknown, or has no writable message queue
-  bad_route,       ///< the name server's route data is invalid: see `part`
-  broker_error,    ///< the broker answered with an error: see `code`
+  no_name_server,      ///< no name server is set, or none gave a usable answer
+  no_route,            ///< the topic is unknown, or has no writable message queue
+  bad_route,           ///< the name server's route data is invalid: see `part`
+  broker_error,        ///< the broker answered with an error: see `code`
   connect_failed,
   no_answer,        ///< no broker answered within the timeout
   connection_lost,  ///< the connection was closed, or the answer was invalid
@@ -58,7 +58,7 @@ struct AttemptRecord {
   core::QueueName queue;
   Millis started = 0;
   std::optional<Millis> connected{};  ///< absent if there was no connection
-  std::optional<Millis> sent{};  ///< when the socket took the request; absent if it never did
+  std::optional<Millis> sent{};       ///< when the socket took the request; absent if it never did
   Millis ended = 0;
   /// How the attempt ended. If the send ended first: `silent`, or `cancelled` before the limit.
   ObservationKind observation = ObservationKind::silent;
@@ -90,7 +90,7 @@ struct SendResult {
   std::int64_t queue_offset = 0;
   std::string transaction_id{};
   std::string region{};
-  
+
   /// With timed delivery, a broker from 5.3 on takes the message back if it gets this handle.
   std::string recall_handle{};
 

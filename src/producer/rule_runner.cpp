@@ -47,8 +47,7 @@ core::Outcome RuleRunner::step(const core::Event& event) {
   return perform(event);
 }
 
-std::set<std::string> RuleRunner::isolated(
-    const Brokers& routed) {
+std::set<std::string> RuleRunner::isolated(const Brokers& routed) {
   std::set<std::string> brokers;
   for (const auto& [name, item] : inspect().items) {
     if (!routed.has(name)) note_stray(name);

@@ -88,7 +88,8 @@ struct Settings {
   /// It never blocks the producer's thread [PR-62].
   bool wait_for_room = false;
 
-  /// Async messages wait so long for others, and go as one batch [PR-63]. 0: no batches; at most 500.
+  /// Async messages wait so long for others, and go as one batch [PR-63]. 0: no batches; at most
+  /// 500.
   Millis linger = 0;
   /// The largest such batch, from 1 to 1048576. A full batch does not wait.
   std::size_t batch_size = 65536;
@@ -110,8 +111,8 @@ struct Settings {
   std::optional<protocol::ClientOrigin> origin{};
 
   /// Your own check of each message before a send. Return what is wrong, or nullopt. An exception
-  /// also refuses the message. The check runs inside the call of the send, so several threads may call
-  /// it at the same time.
+  /// also refuses the message. The check runs inside the call of the send, so several threads may
+  /// call it at the same time.
   std::function<std::optional<std::string>(const Message&)> validate{};
   /// Gets a line for each connection, route query and isolation. Called on the producer's thread,
   /// so it must be quick.

@@ -138,9 +138,11 @@ Result<SendHead> SendHead::prepare(const Command& request) {
 
 std::string SendHead::signed_bytes(const SendFields& own, std::string_view body) const {
   char numbers[60];
-  const char* end = put_number(put_number(put_number(numbers, own.sys_flag, {}), own.born, {}), own.flag, {});
+  const char* end =
+      put_number(put_number(put_number(numbers, own.sys_flag, {}), own.born, {}), own.flag, {});
   std::string bytes;
-  bytes.reserve(signed_start_.size() + sizeof numbers + own.properties.size() + signed_end_.size() + body.size());
+  bytes.reserve(signed_start_.size() + sizeof numbers + own.properties.size() + signed_end_.size() +
+                body.size());
   bytes.append(signed_start_).append(std::string_view(numbers, end)).append(own.properties);
   bytes.append(signed_end_).append(body);
   return bytes;

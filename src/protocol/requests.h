@@ -55,7 +55,8 @@ class SendHead {
   static Result<SendHead> prepare(const Command& request);
   /// Encodes the part of a frame before a body of `body_size` bytes. If the request was signed,
   /// `signature` replaces its signature. Errors: as encode_head().
-  Result<std::string> encode(const SendFields& own, std::int32_t opaque, std::size_t body_size, std::string_view signature = {}) const;
+  Result<std::string> encode(const SendFields& own, std::int32_t opaque, std::size_t body_size,
+                             std::string_view signature = {}) const;
   /// The same as signed_bytes() of signature.h, for the request with these fields.
   std::string signed_bytes(const SendFields& own, std::string_view body) const;
 

@@ -68,9 +68,8 @@ struct SignatureChecker {
     const auto signature = request.ext.find("Signature");
     EXPECT_NE(signature, request.ext.end()) << "unsigned request " << request.code;
     if (signature == request.ext.end()) return {.kind = Reaction::Kind::refuse};
-    EXPECT_EQ(
-        signature->second,
-        producer::hmac_sha1(kAccount.secret_key)(protocol::signed_bytes(request.ext, request.body)))
+    EXPECT_EQ(signature->second, producer::hmac_sha1(kAccount.secret_key)(
+                                     protocol::signed_bytes(request.ext, request.body)))
         << request.code;
     ++(*counts)[request.code];
     return {};

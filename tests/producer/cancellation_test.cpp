@@ -59,7 +59,8 @@ TEST(Cancellation, NoSelectorBeginsAfterItsSendHasEnded) {
   int calls = 0;
   SimCluster sim;
   sim.start();
-  sim.name_server.react([](const protocol::Command&) { return test_cluster::Reaction{.delay = 500}; });
+  sim.name_server.react(
+      [](const protocol::Command&) { return test_cluster::Reaction{.delay = 500}; });
   const producer::Selector selector = [&calls](std::span<const core::QueueName>) {
     return ++calls, std::size_t{0};
   };

@@ -246,7 +246,8 @@ TEST(DeadConnection, SeveralAtOnceCostNoSend) {
   WatchedCluster fixture({}, 1, 3);
   fixture.sim.warm_up();
   fixture.sim.environment.run_for(1500);
-  fixture.faults = [dead = std::set<Address>()](IoStep step, std::size_t, const Address& to) mutable {
+  fixture.faults = [dead = std::set<Address>()](IoStep step, std::size_t,
+                                                const Address& to) mutable {
     const bool is_first_write = step == IoStep::write && dead.insert(to).second;
     return is_first_write ? IoFault{IoFault::Kind::silence} : IoFault{};
   };
@@ -261,9 +262,8 @@ TEST(DeadConnection, AnAnswerWithAWrongIdIsNoSignOfLife) {
   // The check sends its first heartbeat over the old connection, before it opens a second one.
   fixture.broker(0).react([&fixture](const protocol::Command&) {
     if (fixture.connects_to(fixture.broker(0).address()) > 1) return Reaction{};
-    return Reaction{.damage = [](std::string& frame) {
-      frame[frame.find("\"opaque\":") + 9] = '9';
-    }};
+    return Reaction{
+        .damage = [](std::string& frame) { frame[frame.find("\"opaque\":") + 9] = '9'; }};
   });
   EXPECT_TRUE(fixture.send().ok());
 }
@@ -274,7 +274,8 @@ TEST(DeadConnection, ASendFollowsABrokerThatMoves) {
     WatchedCluster fixture({}, 1, 1);
     test_cluster::Broker moved(fixture.sim.environment, "a", {"new-host", 10911});
     fixture.faults = [is_connected](IoStep step, std::size_t, const Address& to) {
-      const bool hangs = to.host == "host-a" && step == (is_connected ? IoStep::write : IoStep::connect);
+      const bool hangs =
+          to.host == "host-a" && step == (is_connected ? IoStep::write : IoStep::connect);
       return hangs ? IoFault{IoFault::Kind::silence} : IoFault{};
     };
     const auto move = fixture.sim.environment.after(500, [&] {

@@ -60,7 +60,8 @@ TEST(Hooks, ASlowSelectorOfABlockingSendDelaysOnlyItsOwnMessage) {
     return std::size_t{0};
   };
   fixture.expect_no_delay(std::async(std::launch::async, [&] {
-    return fixture.producer->send({.topic = "T", .body = "first"}, {.timeout = kLongTimeout, .selector = selector});
+    return fixture.producer->send({.topic = "T", .body = "first"},
+                                  {.timeout = kLongTimeout, .selector = selector});
   }));
 }
 
@@ -89,11 +90,11 @@ TEST(Hooks, AShutdownDoesNotWaitForACheck) {
 TEST(Hooks, AnAsyncSendIsCheckedInsideTheCallAndSelectsOnTheProducersThread) {
   std::thread::id checks, selects, calls_back;
   SlowHookFixture fixture;
-  producer::Producer producer({.name_servers = fixture.servers.name_servers(),
-                               .validate = [&](const producer::Message&) {
-                                 checks = std::this_thread::get_id();
-                                 return std::nullopt;
-                               }});
+  producer::Producer producer(
+      {.name_servers = fixture.servers.name_servers(), .validate = [&](const producer::Message&) {
+         checks = std::this_thread::get_id();
+         return std::nullopt;
+       }});
   producer.start();
   const producer::Selector selector = [&](std::span<const core::QueueName>) {
     selects = std::this_thread::get_id();

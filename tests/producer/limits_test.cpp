@@ -215,7 +215,8 @@ TEST(InFlight, AFailedSendGivesItsMessagesBack) {
     };
   };
   const auto send = [&](const std::string& body, Millis timeout) {
-    sim.producer->async_send({.topic = "T", .body = body, .tags = "red"}, {.timeout = timeout}, expect_back(body, 1));
+    sim.producer->async_send({.topic = "T", .body = body, .tags = "red"}, {.timeout = timeout},
+                             expect_back(body, 1));
   };
   send("in a batch", 3000);
   send("ends before its batch", 100);

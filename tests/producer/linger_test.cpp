@@ -216,7 +216,9 @@ TEST(Linger, TheErrorOfABatchIsThatOfEachMessage) {
 
 TEST(Linger, ABatchThatIsTooLargeIsSplitUntilOnlyOversizedMessagesFail) {
   const std::pair<std::int32_t, std::string> refusals[] = {
-      {1, "java.lang.RuntimeException: message body size exceeded"}, {1, "no"}, {kMessageIllegal, ""}};
+      {1, "java.lang.RuntimeException: message body size exceeded"},
+      {1, "no"},
+      {kMessageIllegal, ""}};
   for (const auto& refusal : refusals) {
     Lingering fixture({.async_timeout = 30000, .async_retries = 30, .linger = 5});
     fixture.sim.broker(0).react([&refusal](const protocol::Command& request) {

@@ -19,8 +19,7 @@ thread_local int fails_in = 0;  ///< 1: the next allocation of this thread fails
 
 [[gnu::noinline]] void* operator new(std::size_t bytes) {
   allocated += bytes;
-  void* const memory =
-      fails_in > 0 && --fails_in == 0 ? nullptr : std::malloc(bytes);
+  void* const memory = fails_in > 0 && --fails_in == 0 ? nullptr : std::malloc(bytes);
   return memory != nullptr ? memory : throw std::bad_alloc();
 }
 [[gnu::noinline]] void operator delete(void* memory) noexcept { std::free(memory); }

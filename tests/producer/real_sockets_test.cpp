@@ -12,8 +12,8 @@
 #include <new>
 #include <thread>
 
-#include "test_cluster/asio_environment.h"
 #include "producer/io/host_resolver.h"
+#include "test_cluster/asio_environment.h"
 #include "test_cluster/cluster.h"
 
 namespace sidestep::test {

@@ -111,7 +111,7 @@ class ScriptedEnvironment final : public producer::Environment {
   bool running_in_this_thread() const override { return true; }
   std::size_t address_count(const std::string&) const override { return 1; }
   void rotate_addresses(const std::string&) override {}
-  
+
  private:
   template <class Handle, class Callback>
   struct Owner final : Handle {

@@ -126,7 +126,8 @@ TEST(Teardown, InAChildProcessSendsFailAndTheDestructorReturns) {
 TEST(Process, AChildProgramInheritsNoSocketOfTheProducer) {
   OneBroker servers;
   std::set<std::uint16_t> ports{producer::parse_address(servers.name_servers()).port};
-  servers.with([&](test_cluster::Cluster& cluster) { ports.insert(cluster.broker(0).address().port); });
+  servers.with(
+      [&](test_cluster::Cluster& cluster) { ports.insert(cluster.broker(0).address().port); });
   producer::Producer producer(servers.settings());
   producer.start();
   ASSERT_TRUE(producer.send({.topic = "T", .body = "x"}).ok());

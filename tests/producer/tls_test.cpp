@@ -10,8 +10,8 @@
 #include <filesystem>
 #include <thread>
 
-#include "test_cluster/asio_environment.h"
 #include "producer/producer.h"
+#include "test_cluster/asio_environment.h"
 #include "test_cluster/broker.h"
 #include "test_cluster/name_server.h"
 #include "tests/producer/tls_proxy.h"

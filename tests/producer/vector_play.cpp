@@ -222,7 +222,9 @@ class CasePlayer {
     settings_.retry_not_ok = begin.retry_not_ok;
     // The producer's async sends have another default than the rule.
     const bool is_strict_async = begin.mode == core::Mode::async && settings_.rule == "strict";
-    settings_.attempt_cap = is_strict_async ? core::strict_cap(begin.mode, begin.retries, begin.cap, begin.timeout) : begin.cap;
+    settings_.attempt_cap =
+        is_strict_async ? core::strict_cap(begin.mode, begin.retries, begin.cap, begin.timeout)
+                        : begin.cap;
     const auto send = std::make_shared<producer::Send>(
         producer::Call{{producer::Message{}}, false, begin.mode, {.queue = begin.queue}});
     send->done = [this](producer::SendResult&& result) { results_.push_back(std::move(result)); };

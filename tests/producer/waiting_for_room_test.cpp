@@ -161,7 +161,8 @@ TEST(WaitingForRoom, ASilentBrokerOfANamedQueueDelaysNoOtherSend) {
     cluster.broker(cluster.broker(0).name() == silent.broker ? 0 : 1).freeze(true);
   });
   for (int i = 0; i < 5000; ++i)
-    waiting.producer->async_send({.topic = "T", .body = "x"}, {.queue = silent}, [](const SendResult&) {});
+    waiting.producer->async_send({.topic = "T", .body = "x"}, {.queue = silent},
+                                 [](const SendResult&) {});
   EXPECT_EQ(waiting.send(2, {.timeout = 6000, .queue = healthy}), 2U);
   waiting.producer->shutdown(0);
 }

@@ -96,7 +96,8 @@ int run_send(SendArguments& arguments) {
           "example, --rule 5.5.0");
     arguments.settings.latency_table = arguments.latency_table;
   }
-  arguments.settings.timeout = arguments.settings.async_timeout.value_or(arguments.settings.timeout);
+  arguments.settings.timeout =
+      arguments.settings.async_timeout.value_or(arguments.settings.timeout);
   arguments.settings.wait_for_room = true;
   producer::check(arguments.settings);  // before the trace file is created
   std::optional<conform::TraceWriter> trace;

@@ -19,8 +19,7 @@ constexpr std::chrono::milliseconds kAcceptPause{100};
 
 class AsioListener final : public Listener {
  public:
-  AsioListener(const Strand& strand, const Address& at,
-               Accepted accepted)
+  AsioListener(const Strand& strand, const Address& at, Accepted accepted)
       : accepted_(std::move(accepted)), acceptor_(strand), pause_(strand) {
     asio::ip::tcp::resolver resolver(strand);
     const asio::ip::tcp::endpoint endpoint =
@@ -39,12 +38,13 @@ class AsioListener final : public Listener {
 
  private:
   void accept() {
-    acceptor_.async_accept([this, alive = alive_.watch()](error_code error, producer::Socket socket) {
-      if (alive.expired() || error == asio::error::operation_aborted) return;
-      if (error) return pause();
-      accepted_(producer::make_stream(std::move(socket)));
-      if (!alive.expired()) accept();
-    });
+    acceptor_.async_accept(
+        [this, alive = alive_.watch()](error_code error, producer::Socket socket) {
+          if (alive.expired() || error == asio::error::operation_aborted) return;
+          if (error) return pause();
+          accepted_(producer::make_stream(std::move(socket)));
+          if (!alive.expired()) accept();
+        });
   }
 
   void pause() {

@@ -13,7 +13,7 @@ namespace sidestep::producer {
 
 class HostResolver;
 
-class AsioEnvironment    : public virtual Environment {
+class AsioEnvironment : public virtual Environment {
  public:
   /// `context` must outlive the environment. The caller must run it.
   /// Throws boost::system::system_error if this process has no file descriptor left.
@@ -30,7 +30,7 @@ class AsioEnvironment    : public virtual Environment {
                                       Millis limit, Connected done) override;
   std::size_t address_count(const std::string& host) const override;
   void rotate_addresses(const std::string& host) override;
-  
+
  protected:
   boost::asio::strand<boost::asio::io_context::executor_type> strand_;
 

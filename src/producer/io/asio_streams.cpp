@@ -52,7 +52,9 @@ class AsioStream final : public Stream {
         });
   }
 
-  SocketQueue socket_queue() const override { return socket_queue_of(*socket_, socket_->unwritten); }
+  SocketQueue socket_queue() const override {
+    return socket_queue_of(*socket_, socket_->unwritten);
+  }
 
  private:
   struct WritingSocket : Socket {
@@ -90,7 +92,7 @@ class AsioConnecting final : public Connecting {
     });
   }
 
-  private:
+ private:
   /// The next step gets an equal share of the time that is left for so many steps.
   void limit_step(std::size_t steps) {
     timer_.expires_after((deadline_ - std::chrono::steady_clock::now()) / static_cast<int>(steps));

@@ -16,7 +16,7 @@ constexpr std::size_t kMaxUnreadAnswers = 16384;
 constexpr std::size_t kMaxUnreadBytes = 33554432;  ///< … and so do more bytes
 constexpr std::size_t kWriteSize = 262144;  ///< bytes after which a write takes no further request
 constexpr std::size_t kMaxCopiedBody = 8192;  ///< a larger body is written from its own buffer
-constexpr std::size_t kMaxExpected = 65536;  ///< a server may never answer
+constexpr std::size_t kMaxExpected = 65536;   ///< a server may never answer
 constexpr Millis kProgressInterval = 100;     ///< [PR-28]
 
 }  // namespace

@@ -112,6 +112,6 @@ class Environment {
   virtual std::size_t address_count(const std::string& host) const = 0;
   /// From now on, connects to this host begin with its next address.
   virtual void rotate_addresses(const std::string& host) = 0;
-  };
+};
 
 }  // namespace sidestep::producer

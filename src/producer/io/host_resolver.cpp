@@ -26,8 +26,7 @@ std::size_t HostResolver::address_count(const std::string& host) const {
 }
 
 /// The system may return the same addresses in another order each time. [PR-50]
-void HostResolver::apply_rotation(const std::string& host,
-                                  IpAddresses& addresses) {
+void HostResolver::apply_rotation(const std::string& host, IpAddresses& addresses) {
   if (addresses.size() < 2) {
     rotations_.erase(host);
     return;

@@ -14,9 +14,10 @@ using IpAddresses = std::vector<boost::asio::ip::address>;
 /// lacks a resource.
 using ResolveResult = std::variant<IoError, IpAddresses>;
 
-/// Resolves names with the system's resolver, which may block for a long time. Asio's own resolver has
-/// one thread for all names. Here each look-up runs on its own thread, which is never joined: a silent DNS server delays neither other names nor the
-/// producer's shutdown. Callers that wait for the same name share one look-up. [PR-4]
+/// Resolves names with the system's resolver, which may block for a long time. Asio's own resolver
+/// has one thread for all names. Here each look-up runs on its own thread, which is never joined: a
+/// silent DNS server delays neither other names nor the producer's shutdown. Callers that wait for
+/// the same name share one look-up. [PR-4]
 class HostResolver {
  public:
   using ResolveFunction = std::function<ResolveResult(const std::string& host)>;

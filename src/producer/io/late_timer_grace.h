@@ -15,9 +15,9 @@ class LateTimerGrace {
   explicit LateTimerGrace(Millis due = 0) : due_(due) {}
   Millis due() const { return due_; }
 
-  /// Call this when the timer runs. `reads`: how many times data has arrived so far. Returns true if
-  /// the timer is late and something may still be waiting to be read. Then set the timer again, for
-  /// 0 ms. A peer that never stops sending delays the timer by at most 200 ms.
+  /// Call this when the timer runs. `reads`: how many times data has arrived so far. Returns true
+  /// if the timer is late and something may still be waiting to be read. Then set the timer again,
+  /// for 0 ms. A peer that never stops sending delays the timer by at most 200 ms.
   bool should_keep_reading(std::uint64_t reads, Millis now) {
     if (now - due_ < kMinLateness) return false;
     if (!first_poll_) first_poll_ = now;

@@ -1,10 +1,6 @@
 #include "producer/io/request.h"
 
-
-
 namespace sidestep::producer {
-
-
 
 Request::~Request() {
   if (connection_) connection_->cancel(opaque_);
@@ -24,7 +20,9 @@ void Request::send(Connections& connections, const Address& to, protocol::Comman
     if (alive.expired()) return;
     if (const auto* error = std::get_if<IoError>(&result)) {
       const bool is_late = *error == IoError::timed_out;
-      return finish(Failure{is_late ? RouteQueryFailure::timed_out : RouteQueryFailure::connect_failed, text(*error)});
+      return finish(
+          Failure{is_late ? RouteQueryFailure::timed_out : RouteQueryFailure::connect_failed,
+                  text(*error)});
     }
     connected();
     const auto& opened = std::get<OpenConnection>(result);

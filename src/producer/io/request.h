@@ -31,8 +31,9 @@ class Request {
   void set_limit(Millis limit);
   Millis due() const { return grace_.due(); }
   /// Connects if necessary, calls `connected`, and sends the command.
-  void send(Connections& connections, const Address& to, protocol::Command command,
-            std::function<void()> connected = [] {});
+  void send(
+      Connections& connections, const Address& to, protocol::Command command,
+      std::function<void()> connected = [] {});
 
  private:
   void on_reply(ResponseOrError&& reply, bool is_fresh);

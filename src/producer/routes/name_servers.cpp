@@ -29,7 +29,7 @@ struct NameServers::Query {
   std::multimap<Address, std::size_t> timed_out_addresses;
   std::unique_ptr<Timer> start;
   std::optional<Request> current;  ///< to `server`; absent before the first try
-  std::string errors;    ///< what was wrong with each server so far
+  std::string errors;              ///< what was wrong with each server so far
   /// an answer of a server that knows no queue of the topic …
   std::optional<protocol::Command> fallback_answer;
   Address fallback_server;  ///< … and the address of that server
@@ -162,7 +162,9 @@ void NameServers::ask_next(Query& query) {
   query.remaining.pop_back();
   if (query.is_retry_round) return_to_timed_out_address(query);
   query.address = address_index_[query.server.host];
-  query.current.emplace(environment_, [this, &query](Request::Result result) { on_result(query, std::move(result)); });
+  query.current.emplace(environment_, [this, &query](Request::Result result) {
+    on_result(query, std::move(result));
+  });
   start_timeout(query);
   query.current->send(connections_, query.server, query.request, [this, &query] {
     // Connecting may have shown that the host has several addresses.

@@ -78,7 +78,7 @@ class NameServers {
   static bool accept(Query& query, const protocol::Command& answer);
   void finish_try(Query& query, NameServerResult answer);
   void set_current(const Address& server, std::size_t offset);
-  
+
   Environment& environment_;
   Connections& connections_;
   std::vector<Address> list_;

@@ -57,8 +57,7 @@ bool has_empty_order(const core::RouteData& route) {
 /// just restarted may know too little about them [PR-47].
 NameServers::Classifier make_classifier(bool has_queues, const Signer& signer) {
   return [has_queues, &signer](const protocol::Command& answer) -> NameServers::Classification {
-    if (answer.code == core::kTopicNotExist)
-      return {RouteAnswer::topic_not_found, ""};
+    if (answer.code == core::kTopicNotExist) return {RouteAnswer::topic_not_found, ""};
     const auto route = protocol::read_route_answer(answer);
     if (!route) {
       // a proxy checks the keys of route queries [PR-67]
@@ -75,21 +74,22 @@ RouteResult to_route_result(const NameServerResult& answer) {
   if (const auto* failure = std::get_if<RouteQueryFailure>(&answer)) return *failure;
   auto route = protocol::read_route_answer(std::get<protocol::Command>(answer));
   if (route) return std::move(*route);
-  const bool unknown =
-      route.error().code == core::kTopicNotExist;
+  const bool unknown = route.error().code == core::kTopicNotExist;
   return unknown ? RouteQueryFailure::unknown_topic : RouteQueryFailure::bad_answer;
 }
 
 }  // namespace
 
 Routes::Routes(Environment& environment, RuleRunner& rule, Brokers& brokers,
-               NameServers& name_servers, const Signer& signer, Intervals intervals, std::int32_t template_queues)
+               NameServers& name_servers, const Signer& signer, Intervals intervals,
+               std::int32_t template_queues)
     : environment_(environment),
       rule_(rule),
       brokers_(brokers),
       name_servers_(name_servers),
       signer_(signer),
-      intervals_(intervals), template_queues_(template_queues) {}
+      intervals_(intervals),
+      template_queues_(template_queues) {}
 
 Routes::TopicState& Routes::state_of(const std::string& topic) {
   TopicState& entry = topics_[topic];
@@ -116,8 +116,7 @@ void Routes::query_again(const std::string& topic, RouteCallback done) {
   if (!entry.in_flight) start_for_sends(entry);
 }
 
-void Routes::queues(const std::string& topic,
-                    QueuesCallback done) {
+void Routes::queues(const std::string& topic, QueuesCallback done) {
   if (has_queues(topic) && !queue_waiters_.contains(topic)) return done(queue_lists_[topic]);
   auto& waiters = queue_waiters_[topic];
   waiters.push_back(std::move(done));
@@ -128,18 +127,18 @@ void Routes::queues(const std::string& topic,
   });
 }
 
-void Routes::find_queues(const std::string& topic,
-                         QueuesCallback done) {
+void Routes::find_queues(const std::string& topic, QueuesCallback done) {
   query_route(topic, [this, topic, done = std::move(done)](const RouteResult& found) {
     const auto* failure = std::get_if<RouteQueryFailure>(&found);
     if (!failure) return done(queue_lists_[topic]);
     if (*failure != RouteQueryFailure::unknown_topic) return done(*failure);
-    use_template(topic, core::kTemplateTopic, [this, topic, done](const RouteResult& template_route) {
-      if (const auto* none = std::get_if<RouteQueryFailure>(&template_route))
-        return done(*none);
-      poll_with_template(topic, core::kTemplateTopic);
-      done(queue_lists_[topic]);
-    });
+    use_template(topic, core::kTemplateTopic,
+                 [this, topic, done](const RouteResult& template_route) {
+                   if (const auto* none = std::get_if<RouteQueryFailure>(&template_route))
+                     return done(*none);
+                   poll_with_template(topic, core::kTemplateTopic);
+                   done(queue_lists_[topic]);
+                 });
   });
 }
 
@@ -211,8 +210,8 @@ void Routes::schedule_next(TopicState& entry) {
   else if (entry.polled)
     schedule(entry, intervals_.poll);
   else if (entry.is_unknown && !stopped_)  // [PR-66] the entry remembers the answer
-    entry.next =
-        environment_.after(intervals_.min_unknown, [this, topic = entry.topic] { topics_.erase(topic); });
+    entry.next = environment_.after(intervals_.min_unknown,
+                                    [this, topic = entry.topic] { topics_.erase(topic); });
   else
     topics_.erase(topics_.find(entry.topic));
 }
@@ -224,9 +223,11 @@ void Routes::ask(TopicState& entry) {
   entry.next.reset();
   const bool was_doubted = std::exchange(entry.is_doubted, false);
   if (was_doubted && entry.was_in_vain) name_servers_.move_on();  // [PR-65]
-  name_servers_.ask(protocol::to_command(protocol::RouteRequest{entry.topic}), make_classifier(has_queues(entry.topic), signer_), [this, topic = entry.topic, was_doubted](const NameServerResult& answer) {
-                       on_answer(topic, answer, was_doubted);
-                     });
+  name_servers_.ask(protocol::to_command(protocol::RouteRequest{entry.topic}),
+                    make_classifier(has_queues(entry.topic), signer_),
+                    [this, topic = entry.topic, was_doubted](const NameServerResult& answer) {
+                      on_answer(topic, answer, was_doubted);
+                    });
 }
 
 void Routes::on_answer(const std::string& topic, const NameServerResult& answer, bool was_doubted) {
@@ -271,17 +272,16 @@ bool Routes::apply(TopicState& entry, const RouteResult& found) {
     event.route = *route;
     if (!publish(event)) return false;
     entry.polled = true;
-    }
+  }
   if (brokers_.update(entry.topic, *route) && moved_) moved_();
-  if (const auto fallback = std::exchange(entry.fallback, std::nullopt))
-    drop_template(*fallback);
+  if (const auto fallback = std::exchange(entry.fallback, std::nullopt)) drop_template(*fallback);
   return true;
 }
 
 void Routes::count_miss(TopicState& entry, const RouteResult& found) const {
   const auto* failure = std::get_if<RouteQueryFailure>(&found);
-  const bool all_agree = failure && *failure == RouteQueryFailure::unknown_topic &&
-                         name_servers_.errors().empty();
+  const bool all_agree =
+      failure && *failure == RouteQueryFailure::unknown_topic && name_servers_.errors().empty();
   if (!failure) {
     entry.misses = 0;
   } else if (all_agree && entry.misses++ == 0) {
@@ -310,8 +310,7 @@ void Routes::drop(TopicState& entry) {
 }
 
 void Routes::schedule(TopicState& entry, Millis delay) {
-  if (!stopped_)
-    entry.next = environment_.after(delay, [this, &entry] { ask(entry); });
+  if (!stopped_) entry.next = environment_.after(delay, [this, &entry] { ask(entry); });
 }
 
 // ---- The template topic, whose route replaces that of an unknown topic ----
@@ -324,14 +323,13 @@ void Routes::query_template(const std::string& topic, RouteCallback done) {
 void Routes::use_template(const std::string& topic, const std::string& fallback,
                           RouteCallback done) {
   query_template(fallback, [this, topic, done = std::move(done)](RouteResult& found) {
- core::SetRoute event;
-                   event.topic = topic;
-                   event.default_queue_nums = template_queues_;
-                   if (const auto* route = std::get_if<core::RouteData>(&found))
-                     event.route = *route;
-                   if (event.route && !has_queues(topic)) publish(event);
-                   done(found);
-                 });
+    core::SetRoute event;
+    event.topic = topic;
+    event.default_queue_nums = template_queues_;
+    if (const auto* route = std::get_if<core::RouteData>(&found)) event.route = *route;
+    if (event.route && !has_queues(topic)) publish(event);
+    done(found);
+  });
 }
 
 std::optional<std::string> Routes::template_of(const std::string& topic) const {
@@ -352,9 +350,8 @@ void Routes::on_template_result(const std::string& topic, const RouteResult& fou
 }
 
 void Routes::drop_template(const std::string& topic) {
-  const bool is_used = std::ranges::any_of(topics_, [&](const auto& item) {
-    return item.second.fallback == topic;
-  });
+  const bool is_used =
+      std::ranges::any_of(topics_, [&](const auto& item) { return item.second.fallback == topic; });
   if (!is_used) brokers_.update(topic, {});
 }
 

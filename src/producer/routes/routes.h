@@ -14,8 +14,8 @@ using RouteResult = std::variant<core::RouteData, RouteQueryFailure>;
 /// [PR-49] A queue list that many sends and their selectors can hold without copying it.
 using SharedQueues = std::shared_ptr<const std::vector<core::QueueName>>;
 
-/// The message queues of a topic, or why there are none. The pointer is null if nothing is known. A fault means that the rule refused the
-/// route data.
+/// The message queues of a topic, or why there are none. The pointer is null if nothing is known. A
+/// fault means that the rule refused the route data.
 using QueuesResult = std::variant<SharedQueues, RouteQueryFailure, core::Fault>;
 
 class Routes {
@@ -43,8 +43,8 @@ class Routes {
   void on_move(std::function<void()> moved) { moved_ = std::move(moved); }
   /// Looks up a topic's route for a send. Calls `done` once, never from within this function. A
   /// topic has at most one route query in progress, and all callers share its result [PR-14]. The
-  /// rule gets a found route before `done` is called. From then on, the topic is polled. A topic that
-  /// was unknown a moment ago is not looked up again [PR-66].
+  /// rule gets a found route before `done` is called. From then on, the topic is polled. A topic
+  /// that was unknown a moment ago is not looked up again [PR-66].
   void query_route(const std::string& topic, RouteCallback done);
   /// Does the same for a send whose route may be out of date. A route query that is already in
   /// progress may bring the outdated route, so the send waits for the next route query [PR-27].
@@ -55,8 +55,7 @@ class Routes {
   /// Passes a topic's message queues to `done`, for a user who chooses one. Known queues are passed
   /// at once. Otherwise the topic is looked up, and the template replaces an unknown topic [PR-25].
   /// The callers get their results in the order of their calls [PR-43].
-  void queues(const std::string& topic,
-              QueuesCallback done);
+  void queues(const std::string& topic, QueuesCallback done);
   bool has_queues(const std::string& topic) const;
   /// Whether sends wait for the first route of this topic.
   bool is_awaited(const std::string& topic) const;
@@ -96,7 +95,7 @@ class Routes {
     bool was_in_vain = false;
     std::size_t fingerprint = 0;               ///< of the latest answer
     bool is_template = false;                  ///< this is a template topic
-    std::optional<std::string> fallback;          ///< the template whose route this topic uses
+    std::optional<std::string> fallback;       ///< the template whose route this topic uses
     std::optional<Millis> last_route_query{};  ///< when the latest route query began
     int misses = 0;         ///< number of route queries in a row that did not find the topic …
     Millis first_miss = 0;  ///< … and the time of the first one
@@ -104,8 +103,7 @@ class Routes {
   };
 
   TopicState& state_of(const std::string& topic);
-  void find_queues(const std::string& topic,
-                   QueuesCallback done);
+  void find_queues(const std::string& topic, QueuesCallback done);
   void ask(TopicState& entry);
   /// Begins a route query for the sends that wait, as soon as the minimum interval allows.
   void start_for_sends(TopicState& entry);
@@ -118,8 +116,7 @@ class Routes {
   /// one.
   bool publish(const core::SetRoute& event);
   /// Looks up a template, and uses its route for the topic.
-  void use_template(const std::string& topic, const std::string& fallback,
-                    RouteCallback done);
+  void use_template(const std::string& topic, const std::string& fallback, RouteCallback done);
   void on_answer(const std::string& topic, const NameServerResult& answer, bool was_doubted);
   void on_template_result(const std::string& topic, const RouteResult& found);
   /// Returns whether a route was found and accepted.

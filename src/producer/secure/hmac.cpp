@@ -24,13 +24,15 @@ namespace {
 /// Setting up the key costs more than signing a small message, so the function keeps its context.
 Hmac hmac_sha1(std::string_view key) {
   const std::shared_ptr<HMAC_CTX> context(HMAC_CTX_new(), HMAC_CTX_free);
-  if (!context || !HMAC_Init_ex(context.get(), key.data(), static_cast<int>(key.size()), EVP_sha1(), nullptr))
+  if (!context ||
+      !HMAC_Init_ex(context.get(), key.data(), static_cast<int>(key.size()), EVP_sha1(), nullptr))
     throw std::bad_alloc();
   return [context](std::string_view text) {
     std::array<unsigned char, 20> code{};
     std::array<unsigned char, 29> encoded{};
     if (!HMAC_Init_ex(context.get(), nullptr, 0, nullptr, nullptr) ||
-        !HMAC_Update(context.get(), reinterpret_cast<const unsigned char*>(text.data()), text.size()) ||
+        !HMAC_Update(context.get(), reinterpret_cast<const unsigned char*>(text.data()),
+                     text.size()) ||
         !HMAC_Final(context.get(), code.data(), nullptr))
       throw std::bad_alloc();
     EVP_EncodeBlock(encoded.data(), code.data(), code.size());

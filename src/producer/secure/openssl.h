@@ -7,7 +7,8 @@
 
 namespace sidestep::producer {
 
-/// Returns a function that gives the HMAC-SHA1 of a text in Base64. One thread at a time may call it.
+/// Returns a function that gives the HMAC-SHA1 of a text in Base64. One thread at a time may call
+/// it.
 using Hmac = std::function<std::string(std::string_view)>;
 Hmac hmac_sha1(std::string_view key);
 

@@ -12,9 +12,8 @@ void Signer::sign(protocol::Command& request, std::string_view body) const {
   if (!credentials_->security_token.empty())
     request.ext.insert_or_assign(std::string(protocol::access::kSecurityToken),
                                  credentials_->security_token);
-  request.ext.insert_or_assign(
-      std::string(protocol::access::kSignature),
-      signature(protocol::signed_bytes(request.ext, body)));
+  request.ext.insert_or_assign(std::string(protocol::access::kSignature),
+                               signature(protocol::signed_bytes(request.ext, body)));
 }
 
 std::string Signer::signature(std::string_view bytes) const {

@@ -15,7 +15,8 @@ void Sends::java_timer(Send& send) {
   core::Outcome outcome = rule_.step(core::Timer{send.slot});
   if (const auto* waiting = std::get_if<core::Waiting>(&outcome)) {
     if (waiting->left > 0) return arm(send, rule_.now() + waiting->left);
-    const auto stuck = attempt.connection ? ObservationKind::silent : ObservationKind::connect_timed_out;
+    const auto stuck =
+        attempt.connection ? ObservationKind::silent : ObservationKind::connect_timed_out;
     outcome = report(send, stuck);
   }
   end_attempt(attempt, ObservationKind::silent);
@@ -47,8 +48,8 @@ core::Finished Sends::real_ending(const Send& send, core::Finished finished) {
     return finished;
   };
   const std::vector<AttemptRecord>& attempts = send.result.attempts;
-  const auto stored = std::ranges::find(attempts.rbegin(), attempts.rend(),
-                                        ObservationKind::answer, &AttemptRecord::observation);
+  const auto stored = std::ranges::find(attempts.rbegin(), attempts.rend(), ObservationKind::answer,
+                                        &AttemptRecord::observation);
   if (stored != attempts.rend()) return ends_as(Ending::answered, stored->code);
   if (finished.ending == Ending::invalid || finished.ending == Ending::not_running ||
       finished.ending == Ending::cancelled)

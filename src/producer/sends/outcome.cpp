@@ -81,12 +81,14 @@ SendError error_of_validation(core::FaultKind kind, std::int64_t max_message_siz
     using enum core::FaultKind;
     case topic_blank: return invalid("topic", "must not be blank");
     case topic_too_long: return invalid("topic", "must have at most 127 characters");
-    case topic_characters: return invalid("topic", "contains a character that topic names may not have");
+    case topic_characters:
+      return invalid("topic", "contains a character that topic names may not have");
     case topic_forbidden: return invalid("topic", "is reserved for RocketMQ itself");
     case topic_conflict: return invalid("topic", "is the template topic, which takes no messages");
     case body_empty: return invalid("body", "must not be empty");
     case body_too_large:
-      return invalid("body", "is larger than Settings::max_message_size, " + std::to_string(max_message_size) + " bytes");
+      return invalid("body", "is larger than Settings::max_message_size, " +
+                                 std::to_string(max_message_size) + " bytes");
     default: return invalid("message", "can't be sent");
   }
 }
@@ -190,17 +192,18 @@ SendError cancelled(bool by_caller, bool may_be_stored) {
 
 SendError error_of(RouteQueryFailure why, const NameServerStatus& asked) {
   const bool is_unknown = why == RouteQueryFailure::unknown_topic;
-  return {is_unknown ? SendErrorKind::no_route : SendErrorKind::no_name_server, 0, is_unknown ? "topic" : "name_servers",
+  return {is_unknown ? SendErrorKind::no_route : SendErrorKind::no_name_server, 0,
+          is_unknown ? "topic" : "name_servers",
           cause(why) + asked_of(asked) +
               (asked.errors.empty() ? "" : " (" + std::string(asked.errors) + ")")};
 }
 
 std::optional<SendError> no_queues(const QueuesResult* found, const NameServerStatus& asked) {
   if (found == nullptr) return out_of_time(asked);
-  if (const auto* failure = std::get_if<RouteQueryFailure>(found))
-    return error_of(*failure, asked);
+  if (const auto* failure = std::get_if<RouteQueryFailure>(found)) return error_of(*failure, asked);
   if (const auto* fault = std::get_if<core::Fault>(found)) return error_of_route(*fault);
-  if (const auto& queues = std::get<SharedQueues>(*found); !queues || queues->empty()) return nothing_to_write_to();
+  if (const auto& queues = std::get<SharedQueues>(*found); !queues || queues->empty())
+    return nothing_to_write_to();
   return std::nullopt;
 }
 
@@ -222,8 +225,7 @@ ObservationKind seen(RequestError why, bool fresh) {
     case RequestError::send_failed: return ObservationKind::send_failed;
     case RequestError::undecodable: return ObservationKind::undecodable;
     case RequestError::closed:
-    default:
-      return fresh ? ObservationKind::closed_fresh : ObservationKind::closed_reused;
+    default: return fresh ? ObservationKind::closed_fresh : ObservationKind::closed_reused;
   }
 }
 

@@ -234,8 +234,8 @@ void Preparer::prepare_batch(Send& send, Millis now) {
     const std::string& id = next_id(now);
     const std::string where = "messages[" + std::to_string(parts.size()) + "].";
     send.result.message_id += (parts.empty() ? "" : ",") + id;
-    parts.push_back({message.flag, message.body,
-                     properties_of(message, id, sharding_key(send), where)});
+    parts.push_back(
+        {message.flag, message.body, properties_of(message, id, sharding_key(send), where)});
   }
   send.body = value(protocol::write_batch(parts), "");
   send.fields.properties = batch_properties(send.messages.front(), sharding_key(send));
@@ -288,7 +288,8 @@ SharedSend join(std::vector<SharedSend> parts, std::size_t bytes) {
 protocol::Result<std::string> Preparer::head(const Send& send, const std::string& broker,
                                              std::int32_t queue, std::int32_t opaque) {
   const bool oneway = send.mode == core::Mode::oneway;
-  const std::tuple key(queue, send.as_batch, oneway, std::string_view(broker), std::string_view(send.topic()));
+  const std::tuple key(queue, send.as_batch, oneway, std::string_view(broker),
+                       std::string_view(send.topic()));
   auto known = heads_.find(key);
   if (known == heads_.end()) {
     protocol::Command command = protocol::to_command(
@@ -309,7 +310,8 @@ protocol::Result<std::string> Preparer::head(const Send& send, const std::string
     known = heads_.emplace(Heads::key_type(key), std::move(*prepared)).first;
   }
   const protocol::SendHead& head = known->second;
-  const std::string signature = signer_.signs() ? signer_.signature(head.signed_bytes(send.fields, send.body)) : "";
+  const std::string signature =
+      signer_.signs() ? signer_.signature(head.signed_bytes(send.fields, send.body)) : "";
   return head.encode(send.fields, opaque, send.body.size(), signature);
 }
 

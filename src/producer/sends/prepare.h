@@ -34,7 +34,8 @@ class Preparer {
       : settings_(settings), signer_(signer), origin_(std::move(origin)) {}
 
   /// Prepares the send's message, or its messages as one batch [PR-22]. Moves a body that is sent
-  /// as it is out of its message. `now`: the time of day in ms since 1970. Errors: `invalid_message`, naming the part
+  /// as it is out of its message. `now`: the time of day in ms since 1970. Errors:
+  /// `invalid_message`, naming the part
   /// (`properties.KEYS`, `messages[1].topic`).
   std::optional<SendError> prepare(Send& send, Millis now);
   /// The part of an attempt's frame before the body. Errors: as protocol::encode_head().

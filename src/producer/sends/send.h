@@ -108,7 +108,7 @@ struct Send : Call,
   std::int32_t slot = 0;      ///< in the rule
   Millis wakes_at = 0;        ///< its key in the queue of deadlines
   LateTimerGrace grace;
-  Window* window = nullptr;  ///< null unless it is in a window, or waits for a place there
+  Window* window = nullptr;         ///< null unless it is in a window, or waits for a place there
   std::uint32_t route_queries = 0;  ///< how many it has begun
   bool waits_for_route = false;
   /// Why the latest route query failed.

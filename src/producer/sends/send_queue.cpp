@@ -42,7 +42,8 @@ void deliver(Send& send) {
     error->part = in_brief(error->part);
     error->text = in_brief(error->text, kMaxErrorText);
     // The body is copied, because a socket may still be writing it.
-    if (!send.as_batch && send.messages.front().body.empty()) send.messages.front().body = send.body;
+    if (!send.as_batch && send.messages.front().body.empty())
+      send.messages.front().body = send.body;
     send.result.messages = std::move(send.messages);
   }
   send.stage = Stage::ended;

@@ -89,14 +89,14 @@ void Sends::start(Send& send) {
 void Sends::find_queue(Send& send) {
   send.stage = Stage::routing;
   begin_route_query(send, send.deadline());
-  routes_.queues(send.topic(), 
+  routes_.queues(send.topic(),
                  during_route_query(send, [this](Send& waiting, const QueuesResult& found) {
                    on_queues(waiting, &found);
                  }));
 }
 
-/// [PR-43] A caller that waits runs its own selector. by_key() needs no such detour, and so keeps its
-/// place among the async sends.
+/// [PR-43] A caller that waits runs its own selector. by_key() needs no such detour, and so keeps
+/// its place among the async sends.
 void Sends::on_queues(Send& send, const QueuesResult* found) {
   end_route_query(send);
   const Selector& selector = send.options.selector;
@@ -105,16 +105,17 @@ void Sends::on_queues(Send& send, const QueuesResult* found) {
   if (!selector && queues) return enqueue(send);
   if (auto error = no_queues(found, routes_.name_server_status()))
     return give_up(send, std::move(*error));
-  if (!send.run_on_caller || selector.target<KeySelector>()) return selected(send, call_selector(selector, **queues));
+  if (!send.run_on_caller || selector.target<KeySelector>())
+    return selected(send, call_selector(selector, **queues));
   send.stage = Stage::selecting;
-  send.run_on_caller([this, selector, list = *queues,
-                   weak = send.weak_from_this()]() -> std::function<void()> {
-    if (weak.expired()) return [] {};  // the send has ended meanwhile
-    return [this, weak, choice = call_selector(selector, *list)] {
-      if (const SharedSend held = weak.lock(); held && held->stage == Stage::selecting)
-        selected(*held, choice);
-    };
-  });
+  send.run_on_caller(
+      [this, selector, list = *queues, weak = send.weak_from_this()]() -> std::function<void()> {
+        if (weak.expired()) return [] {};  // the send has ended meanwhile
+        return [this, weak, choice = call_selector(selector, *list)] {
+          if (const SharedSend held = weak.lock(); held && held->stage == Stage::selecting)
+            selected(*held, choice);
+        };
+      });
 }
 
 void Sends::selected(Send& send, std::variant<core::QueueName, SendError> choice) {
@@ -187,8 +188,7 @@ void Sends::query_route(Send& send, const core::RouteQuery& route_query) {
   }
   auto take = during_route_query(send, [this, route_query](Send& waiting, RouteResult& found) {
     if (route_query.from_template && std::holds_alternative<core::RouteData>(found))
-      routes_.poll_with_template(waiting.topic(),
-                                 route_query.topic);
+      routes_.poll_with_template(waiting.topic(), route_query.topic);
     take_route(waiting, found, route_query.from_template);
   });
   if (route_query.from_template) return routes_.query_template(route_query.topic, std::move(take));
@@ -203,8 +203,7 @@ void Sends::take_route(Send& send, RouteResult& found, bool stands_in) {
   looked_up.topic = send.topic();
   looked_up.slot = send.slot;
   looked_up.for_send = true;
-  if (const auto* failure = std::get_if<RouteQueryFailure>(&found))
-    looked_up.failure = *failure;
+  if (const auto* failure = std::get_if<RouteQueryFailure>(&found)) looked_up.failure = *failure;
   send.route_query_failure = looked_up.failure;
   if (auto* route = std::get_if<core::RouteData>(&found)) looked_up.route = std::move(*route);
   if (looked_up.route && stands_in) looked_up.default_queue_nums = settings_.default_queue_nums;
@@ -224,8 +223,7 @@ void Sends::begin_route_query(Send& send, Millis limit) {
 }
 
 void Sends::end_route_query(Send& send) {
-  if (send.waits_for_route)
-    send.result.time.route_query += now() - send.route_query_began;
+  if (send.waits_for_route) send.result.time.route_query += now() - send.route_query_began;
   send.waits_for_route = false;
 }
 
@@ -260,8 +258,7 @@ void Sends::send_request(OpenAttempt& attempt, OpenConnection opened) {
     return fail_soon(attempt, seen(RequestError::closed, opened.fresh), text(IoError::closed));
   auto head = preparer_.head(send, attempt.broker, record.queue.id, attempt.opaque);
   if (!head)
-    return fail_soon(attempt, ObservationKind::bad_argument,
-                     protocol::describe(head.error()));
+    return fail_soon(attempt, ObservationKind::bad_argument, protocol::describe(head.error()));
   const bool oneway = send.mode == core::Mode::oneway;
   RequestCallbacks callbacks{
       .written = [this, &attempt] { handed_over(attempt); },
@@ -286,13 +283,13 @@ void Sends::answered(OpenAttempt& attempt, const ResponseOrError& reply) {
   auto answer = protocol::read_send_answer(command, std::move(attempt.connection->answer_fields()));
   if (!answer) {
     const protocol::Error& error = answer.error();
-    if (!error.code)
-      return fail(attempt, ObservationKind::undecodable, protocol::describe(error));
+    if (!error.code) return fail(attempt, ObservationKind::undecodable, protocol::describe(error));
     attempt.send.remarks.emplace_back(
         attempt.index, signer_.explain(error.text).value_or(explain_proxy(error.text)));
     const bool is_automatic_batch = !attempt.send.parts.empty();
-    return observe(attempt, ObservationKind::broker_error,
-                   is_automatic_batch ? code_for_batch(attempt.send, command.code, error.text) : command.code);
+    return observe(
+        attempt, ObservationKind::broker_error,
+        is_automatic_batch ? code_for_batch(attempt.send, command.code, error.text) : command.code);
   }
   // the message is stored, so the send will succeed [ST-27] [PR-59]
   SendResult& result = attempt.send.result;
@@ -315,7 +312,8 @@ void Sends::fail_soon(OpenAttempt& attempt, ObservationKind what, const std::str
       during(attempt, [this, what, remark](OpenAttempt& open) { fail(open, what, remark); }));
 }
 
-core::Outcome Sends::report(const Send& send, ObservationKind what, std::int32_t code, std::size_t attempt) {
+core::Outcome Sends::report(const Send& send, ObservationKind what, std::int32_t code,
+                            std::size_t attempt) {
   core::Observe event;
   event.slot = send.slot;
   event.what = what;
@@ -391,10 +389,10 @@ void Sends::cancel_all() {
 }
 
 void Sends::stop(Send& send) {
-  if (send.stage == Stage::admitted  || send.stage == Stage::ended)
-    return;
+  if (send.stage == Stage::admitted || send.stage == Stage::ended) return;
   if (send.stage == Stage::batched) return end_part_early(send, cancelled(true, true));
-  if (send.stage != Stage::sending) return give_up(send, cancelled(send.is_cancelled, send.result.may_be_stored));
+  if (send.stage != Stage::sending)
+    return give_up(send, cancelled(send.is_cancelled, send.result.may_be_stored));
   if (rule_.is_java() && send.waits_for_route)
     return give_up_java_route_query(send, core::Ending::cancelled);
   perform(send, report(send, ObservationKind::cancelled));
@@ -432,8 +430,7 @@ void Sends::disarm(Send& send) {
 void Sends::set_timer() {
   if (deadlines_.empty() || (timer_ && timer_at_ <= deadlines_.begin()->wakes_at)) return;
   timer_at_ = deadlines_.begin()->wakes_at;
-  timer_ = environment_.after(std::max<Millis>(timer_at_ - now(), 0),
-                              [this] { on_timer(); });
+  timer_ = environment_.after(std::max<Millis>(timer_at_ - now(), 0), [this] { on_timer(); });
 }
 
 void Sends::on_timer() {
@@ -467,7 +464,8 @@ void Sends::expire(Send& send) {
       return give_up(
           send,
           {SendErrorKind::timed_out, 0, "",
-           "the send timed out in the queue, because the brokers did not answer the earlier ones in time; "
+           "the send timed out in the queue, because the brokers did not answer the earlier ones "
+           "in time; "
            "send more slowly, raise the timeout, or raise Settings::window for distant brokers"});
     case Stage::batched:
       if (send.wakes_at < send.deadline()) return wait_for_batch(send);

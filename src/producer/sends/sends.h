@@ -7,8 +7,8 @@
 
 #include "producer/io/connection_checks.h"
 #include "producer/routes/routes.h"
-#include "producer/sends/send_queue.h"
 #include "producer/sends/prepare.h"
+#include "producer/sends/send_queue.h"
 
 namespace sidestep::producer {
 
@@ -64,7 +64,7 @@ class Sends : SendTools {
   /// [PR-19] A master has a new address. Attempts that wait in vain at an old one end soon.
   void follow_moved_brokers();
 
-  private:
+ private:
   Millis now() const { return environment_.now(); }
   void find_queue(Send& send);
   /// `found` is null if the send has timed out.
@@ -90,7 +90,8 @@ class Sends : SendTools {
   /// too deeply.
   void fail_soon(OpenAttempt& attempt, ObservationKind what, const std::string& remark);
   /// Gives an observation to the rule. `attempt` counts from 1; 0: the last open one.
-  core::Outcome report(const Send& send, ObservationKind what, std::int32_t code = 0, std::size_t attempt = 0);
+  core::Outcome report(const Send& send, ObservationKind what, std::int32_t code = 0,
+                       std::size_t attempt = 0);
   /// Reports to the rule what happened to the attempt, and goes on with the send.
   void observe(OpenAttempt& attempt, ObservationKind what, std::int32_t code = 0);
   /// Completes the attempt's record, drops its request, and destroys it.
@@ -152,7 +153,7 @@ class Sends : SendTools {
   Millis timer_at_ = 0;           ///< … this time, which is never after the first deadline
   ByTarget<Window, std::int32_t>::Map windows_;  ///< none is empty, except `filling_`
   const Window* filling_ = nullptr;
-  std::uint64_t hurried_ = 0;     ///< see hurry()
+  std::uint64_t hurried_ = 0;  ///< see hurry()
 };
 
 }  // namespace sidestep::producer

@@ -79,8 +79,8 @@ Window& Sends::window_of(const Send& send) {
   auto& [key, window] = *windows_.try_emplace(Window::Target(target)).first;
   window.target = &key;
   window.width = is_ordered ? 1
-                          : std::max<std::size_t>(
-                                settings_.window / (send.may_join ? kSendsPerBatch : 1), 1);
+                            : std::max<std::size_t>(
+                                  settings_.window / (send.may_join ? kSendsPerBatch : 1), 1);
   return window;
 }
 
@@ -95,7 +95,7 @@ void Sends::leave_window(Send& send, bool is_confirmed) {
   } else {
     const auto place = window.active.iterator_to(send);
     window.active.erase_and_dispose(is_confirmed ? window.active.begin() : place, std::next(place),
-                                  [](Send* gone) { gone->window = nullptr; });
+                                    [](Send* gone) { gone->window = nullptr; });
   }
   schedule(window);
 }
@@ -121,8 +121,8 @@ void Sends::schedule(Window& window) {
   const Millis at = window.bytes >= largest_batch(settings_) ? 0 : window.due;
   if (window.active.size() >= window.width || (window.next && window.next_at <= at)) return;
   window.next_at = at;
-  window.next = environment_.after(std::max<Millis>(at - now(), 0),
-                                 [this, &window] { fill_window(window); });
+  window.next =
+      environment_.after(std::max<Millis>(at - now(), 0), [this, &window] { fill_window(window); });
 }
 
 void Sends::fill_window(Window& window) {
@@ -147,7 +147,8 @@ SharedSend Sends::take_next(Window& window) {
     const bool joins = first.may_join && send.may_join &&
                        send.messages.front().wait_stored == first.messages.front().wait_stored;
     max_parts = std::min<std::size_t>(max_parts, send.max_parts);
-    const bool fits = parts.size() < max_parts && bytes + size_in_batch(send) <= largest_batch(settings_);
+    const bool fits =
+        parts.size() < max_parts && bytes + size_in_batch(send) <= largest_batch(settings_);
     if (!parts.empty() && !(joins && fits)) break;
     parts.push_back(send.shared_from_this());
     bytes += size_in_batch(send);
@@ -182,7 +183,8 @@ void Sends::wait_for_batch(Send& part) {
 /// remark names the size, or if the batch has got the code 1 before.
 std::int32_t Sends::code_for_batch(const Send& batch, std::int32_t code, std::string_view remark) {
   if (code != core::kSystemError) return code;
-  const bool is_repeated = std::ranges::count(batch.result.attempts, code, &AttemptRecord::code) > 0;
+  const bool is_repeated =
+      std::ranges::count(batch.result.attempts, code, &AttemptRecord::code) > 0;
   return is_repeated || remark.find("size exceeded") != remark.npos ? core::kMessageIllegal : code;
 }
 
