@@ -1,20 +1,13 @@
 // The implementation of Producer. Private to producer.cpp.
 #pragma once
 
-#include <algorithm>
 #include <atomic>
-#include <boost/asio/executor_work_guard.hpp>
-#include <boost/asio/io_context.hpp>
 #include <future>
-#include <mutex>
-#include <optional>
-#include <thread>
 
 #include "producer/client_instance.h"
 #include "producer/io/asio_environment.h"
 #include "producer/io/process.h"
 #include "producer/producer.h"
-#include "producer/secure/openssl.h"
 #include "producer/sends/outcome.h"
 
 namespace sidestep::producer {

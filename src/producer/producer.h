@@ -15,12 +15,6 @@
 #pragma once
 
 #include <boost/asio/async_result.hpp>
-#include <boost/version.hpp>
-#include <functional>
-#include <memory>
-#include <string>
-#include <utility>
-#include <vector>
 
 #include "call.h"
 #include "completion.h"

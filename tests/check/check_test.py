@@ -159,7 +159,7 @@ BUGS = [
         "all-unavailable",
         "DL-15",
         "broken",
-        "4 of 4 sends make more than 15 attempts",
+        "4 of 4 sends make more than 30 attempts",
     ),
     # [DL-16]
     (

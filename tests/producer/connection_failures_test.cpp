@@ -132,7 +132,7 @@ TEST(ConnectionFailures, Report_6784_ErrorNamesTheOtherProtocol) {
   names.set_route("T", test_cluster::make_route({{"a", {"web", 80}}}, 1));
   producer::Settings settings;
   settings.name_servers = "names:9876";
-  settings.retries = 0;
+  settings.async_retries = 0;
   producer::Producer producer(environment, settings);
   producer.start();
   std::optional<SendResult> outcome;

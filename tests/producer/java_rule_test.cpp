@@ -235,6 +235,7 @@ TEST(JavaRule, TheErrorNamesTheRealCause) {
     EXPECT_EQ(error("unknown").kind, SendErrorKind::no_route) << release;
     EXPECT_EQ(error("a b").kind, SendErrorKind::invalid_message) << release;
     java.sim.name_server.stop();
+    java.sim.environment.run_for(250);  // the producer remembers the unknown template for so long
     EXPECT_EQ(error("other").kind, SendErrorKind::no_name_server) << release;
   }
 }

@@ -48,7 +48,7 @@ TEST(Deadline, ARequestThatWasWrittenAtTheLimitMayBeStored) {
   sim.environment.delay_timers([](Millis delay) { return delay > 900 ? 100 : 0; });
   sim.broker(0).react(
       [](const protocol::Command&) { return test_cluster::Reaction{.delay = 500}; });
-  sim.start({.timeout = 1000, .retries = 0, .async_retries = 0});
+  sim.start({.timeout = 1000, .retries = 0, .async_retries = 0, .attempt_cap = 1000});
   const SendResult result = sim.send();
   sim.environment.run_for(1000);
   ASSERT_EQ(result.attempts.at(0).observation, core::ObservationKind::silent);

@@ -200,6 +200,13 @@ TEST(InFlight, IsLimitedByBytes) {
       << "properties count, too";
 }
 
+// [PR-61]
+TEST(InFlight, ManySendsAlsoCountWithTheirRecords) {
+  SimCluster sim;
+  sim.start({.max_bytes_in_flight = 20000 + 100 * 4096});
+  EXPECT_EQ(refused(sim, 17000, 1), 17000 - 16384 - 101);
+}
+
 // [PR-68]
 TEST(InFlight, AFailedSendGivesItsMessagesBack) {
   SimCluster sim;

@@ -243,6 +243,7 @@ TEST(NameServers, Report_278_ErrorsNameTheCauseAndTheServers) {
             "brokers; name servers: names:9876");
   sim.name_server.react(
       [](const protocol::Command&) { return Reaction{.kind = Reaction::Kind::refuse}; });
+  sim.environment.run_for(250);  // the producer remembers an unknown topic for so long
   const SendResult refused = sim.send();
   EXPECT_EQ(refused.error->kind, SendErrorKind::no_name_server);
   EXPECT_EQ(refused.error->text,

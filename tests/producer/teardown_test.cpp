@@ -83,6 +83,7 @@ TEST(Teardown, AFlushWaitsAtMostAsLongAsItsLimit) {
   servers.with([](test_cluster::Cluster& cluster) { cluster.broker(0).freeze(true); });
   producer.async_send({.topic = "T", .body = "x"}, {}, end);
   EXPECT_FALSE(producer.flush(50));
+  producer.shutdown(0);
 }
 
 /// Runs `test` in a child process. Returns its result, or false if the child takes longer than 10

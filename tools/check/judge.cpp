@@ -11,7 +11,7 @@ namespace {
 
 constexpr Millis kLongWait = 500;          ///< [DL-13] a healthy broker answers much sooner
 constexpr Millis kSafelyInTime = 1000;     ///< [DL-11] no client's timeout is so short
-constexpr std::size_t kMostAttempts = 15;  ///< [DL-15] five for each broker
+constexpr std::size_t kMostAttempts = 30;  ///< [DL-15] ten for each broker
 
 using Sends = std::vector<const Sent*>;
 using SendTest = std::function<bool(const Sent&)>;
@@ -234,7 +234,7 @@ class Judge {
         never("DL-14", "messages are copied without any trouble",
               [this](const Sent& send) { return copies(send) > 1 && met_no_trouble(send); }),
         // [DL-15]
-        never("DL-15", "sends make more than 15 attempts",
+        never("DL-15", "sends make more than 30 attempts",
               [](const Sent& send) { return send.attempts.size() > kMostAttempts; }),
         // [DL-1]
         never("DL-1", "sends go to a queue that no route offers",

@@ -37,7 +37,7 @@ Address parse_address(std::string_view text) {
   if (host.starts_with('[') && host.ends_with(']')) host = host.substr(1, host.size() - 2);
   if (host.empty())
     throw AddressError{std::string(text), "expected host:port, but the host is missing"};
-  if (!std::all_of(host.begin(), host.end(), is_host_character))
+  if (!std::ranges::all_of(host, is_host_character))
     throw AddressError{std::string(text), "the host contains an invalid character"};
   boost::system::error_code v6_error;
   if (host.find(':') != std::string_view::npos) boost::asio::ip::make_address_v6(host, v6_error);
@@ -55,8 +55,7 @@ std::vector<Address> parse_addresses(std::string_view list) {
     boost::algorithm::trim(part);
     if (part.empty()) continue;
     const Address address = parse_address(part);
-    if (std::find(addresses.begin(), addresses.end(), address) == addresses.end())
-      addresses.push_back(address);
+    if (std::ranges::count(addresses, address) == 0) addresses.push_back(address);
   }
   if (addresses.empty())
     throw AddressError{std::string(list),

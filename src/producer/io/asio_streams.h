@@ -6,8 +6,6 @@
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/strand.hpp>
 #include <boost/asio/write.hpp>
-#include <boost/system/error_code.hpp>
-#include <chrono>
 
 #include "producer/io/environment.h"
 

@@ -2,15 +2,12 @@
 #pragma once
 
 #include <deque>
-#include <functional>
 #include <limits>
-#include <memory>
 #include <set>
 #include <unordered_map>
 
 #include "producer/io/environment.h"
 #include "producer/secure/signer.h"
-#include "protocol/command.h"
 #include "protocol/decoder.h"
 
 namespace sidestep::producer {

@@ -81,6 +81,10 @@ void ConnectionChecks::step(Check& check) {
                             check.bytes_sent != sent_before;
   if (check.answered_at && now - *check.answered_at >= kCheckStep && !is_slow_link) {
     checks_.erase(connection.get());
+    // Otherwise the retries could go to connections that the next steps will give up, too.
+    for (const auto& [key, other] : checks_) {
+      if (other->answered_at && key->answers() == other->answers) other->connection->retire();
+    }
     return connection->give_up();
   }
   if (!check.second) ask_on_second_connection(check);

@@ -1,9 +1,6 @@
 // Tells a dead connection from a slow broker. [PR-7]
 #pragma once
 
-#include <map>
-#include <memory>
-
 #include "producer/io/connections.h"
 #include "protocol/requests.h"
 

@@ -58,13 +58,10 @@ void Connections::retire(const Address& to) {
 }
 
 void Connections::close_idle() {
-  std::vector<std::shared_ptr<Connection>> idle;
-  const Millis now = environment_.now();
-  for (const auto& [address, connection] : open_) {
-    if (connection->pending() == 0 && now - connection->last_used() >= limits_.idle)
-      idle.push_back(connection);
+  for (const auto& [address, connection] : std::map(open_)) {  // closing changes `open_`
+    if (connection->pending() == 0 && environment_.now() - connection->last_used() >= limits_.idle)
+      connection->close();
   }
-  for (const auto& connection : idle) connection->close();
 }
 
 void Connections::close_all() {

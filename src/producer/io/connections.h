@@ -2,8 +2,6 @@
 #pragma once
 
 #include <map>
-#include <memory>
-#include <vector>
 
 #include "producer/io/connection.h"
 #include "producer/io/log.h"

@@ -6,12 +6,10 @@ namespace sidestep::producer {
 
 namespace {
 
-constexpr std::int64_t kMasterId = 0;
-
 std::optional<std::string> master_address(const core::BrokerData& broker) {
-  if (!broker.broker_addrs) return std::nullopt;
-  const auto found = broker.broker_addrs->find(kMasterId);
-  return found == broker.broker_addrs->end() ? std::nullopt : found->second;
+  constexpr std::int64_t kMasterId = 0;
+  if (!broker.broker_addrs || !broker.broker_addrs->contains(kMasterId)) return std::nullopt;
+  return broker.broker_addrs->at(kMasterId);
 }
 
 }  // namespace

@@ -1,11 +1,7 @@
 // The addresses of the brokers, by name. The latest route that names a broker counts.
 #pragma once
 
-#include <map>
-#include <optional>
 #include <set>
-#include <string>
-#include <vector>
 
 #include "core/event.h"
 #include "producer/io/address.h"

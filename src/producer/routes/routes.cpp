@@ -244,7 +244,7 @@ void Routes::on_answer(const std::string& topic, const NameServerResult& answer,
   if (log_)
     log_("looked up topic " + topic + ": " +
          (failure ? error_of(*failure, name_server_status()).text : "found"));
-  entry.is_unknown = failure && *failure == RouteQueryFailure::unknown_topic;
+  entry.is_unknown = is_unknown_topic(found);
   if (entry.fallback && entry.is_unknown)
     use_template(topic, *entry.fallback, [this, topic](const RouteResult& template_route) {
       on_template_result(topic, template_route);
@@ -279,10 +279,8 @@ bool Routes::apply(TopicState& entry, const RouteResult& found) {
 }
 
 void Routes::count_miss(TopicState& entry, const RouteResult& found) const {
-  const auto* failure = std::get_if<RouteQueryFailure>(&found);
-  const bool all_agree =
-      failure && *failure == RouteQueryFailure::unknown_topic && name_servers_.errors().empty();
-  if (!failure) {
+  const bool all_agree = is_unknown_topic(found) && name_servers_.errors().empty();
+  if (std::holds_alternative<core::RouteData>(found)) {
     entry.misses = 0;
   } else if (all_agree && entry.misses++ == 0) {
     entry.first_miss = environment_.now();

@@ -11,6 +11,11 @@ namespace sidestep::producer {
 /// The result of a route query.
 using RouteResult = std::variant<core::RouteData, RouteQueryFailure>;
 
+inline bool is_unknown_topic(const RouteResult& found) {
+  const auto* failure = std::get_if<RouteQueryFailure>(&found);
+  return failure && *failure == RouteQueryFailure::unknown_topic;
+}
+
 /// [PR-49] A queue list that many sends and their selectors can hold without copying it.
 using SharedQueues = std::shared_ptr<const std::vector<core::QueueName>>;
 

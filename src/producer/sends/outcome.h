@@ -2,11 +2,6 @@
 // user's.
 #pragma once
 
-#include <optional>
-#include <string>
-
-#include "producer/io/connection.h"
-#include "producer/result.h"
 #include "producer/routes/routes.h"
 #include "producer/sends/send.h"
 

@@ -1,8 +1,6 @@
 #include "producer/sends/prepare.h"
 
 #include <boost/algorithm/string/join.hpp>
-#include <exception>
-#include <utility>
 
 #include "producer/sends/name_space.h"
 #include "producer/sends/outcome.h"

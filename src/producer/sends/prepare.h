@@ -1,14 +1,9 @@
 // Turns a user's messages into a send request. Everything that all attempts share is prepared once.
 #pragma once
 
-#include <optional>
-#include <span>
-#include <string>
-
 #include "producer/secure/signer.h"
 #include "producer/sends/send.h"
 #include "producer/settings.h"
-#include "protocol/message_id.h"
 
 namespace sidestep::producer {
 

@@ -60,9 +60,12 @@ struct OpenAttempt {
   Millis limit;
   std::shared_ptr<Connection> connection{};  ///< null while connecting
   bool fresh = false;
+  bool has_moved = false;  ///< a later route has another address for the broker
   std::int32_t opaque = 0;
 
   bool is_overdue(Millis now) const { return now - since >= limit; }
+  /// [PR-19] The old master may still answer. So a request that has reached it waits for its limit.
+  bool is_left_behind(Millis now) const { return has_moved && (!connection || is_overdue(now)); }
   /// Describes an error of this attempt, with its broker.
   std::string describe(const std::string& seen) const {
     return seen + ": broker " + broker + (address ? " at " + producer::text(*address) : "");

@@ -18,6 +18,12 @@ constexpr std::size_t kMaxErrorText = 4000;
 /// each of them counts with.
 constexpr std::size_t kMaxRefusedBytes = 33554432, kLeastRefusedBytes = 2048;
 
+/// [PR-61] The producer needs up to so many bytes for a send, besides its messages. The first sends
+/// get them for free, so that a small limit still means the size of the messages.
+constexpr std::size_t kRecordBytes = 4096, kFreeRecords = 16384;
+/// Waking a blocked caller for each free place would cost more than the send.
+constexpr std::size_t kPlacesPerWake = 256;
+
 /// Not null during the callback of a refusal: the refused sends whose callbacks this thread calls
 /// afterwards.
 thread_local std::list<SharedSend>* next_refusals = nullptr;
@@ -48,6 +54,7 @@ void deliver(Send& send) {
   }
   send.stage = Stage::ended;
   std::exchange(send.done, nullptr)(std::move(send.result));
+  send.result.messages.clear();  // a socket may keep the send alive
 }
 
 }  // namespace
@@ -84,6 +91,7 @@ void SendQueue::push(const SharedSend& send) {
   std::unique_lock lock(mutex_);
   if (send->blocks) return enter(node, *send);
   if (!is_too_large) {
+    admit_blocked();
     if (blocked_.empty() && fits(*send)) return enter(node, *send);
     if (send->may_wait) wait_for_room(lock, node, *send);
     if (node.empty()) return;
@@ -103,9 +111,10 @@ void SendQueue::push(const SharedSend& send) {
   next_refusals->splice(next_refusals->end(), node);
 }
 
-bool SendQueue::fits(const Send& send) const {
-  if (counters_.in_flight == 0) return true;
-  return counters_.in_flight < max_count_ && bytes_ + send.bytes <= max_bytes_;
+bool SendQueue::fits(const Send& send, std::size_t spare) const {
+  const std::size_t count = counters_.in_flight;
+  const std::size_t records = (count - std::min(count, kFreeRecords)) * kRecordBytes;
+  return count == 0 || (count + spare < max_count_ && bytes_ + records + send.bytes <= max_bytes_);
 }
 
 /// Only the wake-up can throw, and it comes first. So a caller without memory leaves nothing behind
@@ -129,6 +138,7 @@ void SendQueue::wait_for_room(std::unique_lock<std::mutex>& lock, SendList& from
   const auto start = std::chrono::steady_clock::now();
   admitted_.wait_for(lock, std::chrono::milliseconds(send.timeout * 2 / 3),
                      [&] { return send.number > 0 || service_ == core::ServiceState::shut_down; });
+  if (service_ != core::ServiceState::shut_down) admit_blocked();
   if (send.number > 0) return;
   send.result.time.total =
       (std::chrono::steady_clock::now() - start) / std::chrono::milliseconds(1);
@@ -137,8 +147,8 @@ void SendQueue::wait_for_room(std::unique_lock<std::mutex>& lock, SendList& from
 }
 
 /// Whoever frees a place gives it to the first blocked caller, so that no caller starves.
-void SendQueue::admit_blocked() {
-  while (!blocked_.empty() && fits(*blocked_.front())) {
+void SendQueue::admit_blocked(std::size_t spare) {
+  while (!blocked_.empty() && fits(*blocked_.front(), spare)) {
     enter(blocked_, *blocked_.front());
     admitted_.notify_all();
   }
@@ -196,7 +206,7 @@ void SendQueue::end(Send& send) {
   count(send.result);
   (send.is_refused ? refused_bytes_ : bytes_) -= send.bytes;
   if (!send.is_refused) --counters_.in_flight;
-  admit_blocked();
+  admit_blocked(std::min(kPlacesPerWake, max_count_ / 64));
   lock.unlock();
   std::exception_ptr thrown;
   try {

@@ -47,10 +47,11 @@ class SendQueue {
   using Flushes = std::list<std::pair<std::uint64_t, std::function<void()>>>;
 
   // These functions need the lock.
-  bool fits(const Send& send) const;
+  /// `spare`: so many further places must be free.
+  bool fits(const Send& send, std::size_t spare = 0) const;
   void enter(SendList& from, Send& send);
   void wait_for_room(std::unique_lock<std::mutex>& lock, SendList& from, Send& send);
-  void admit_blocked();
+  void admit_blocked(std::size_t spare = 0);
   SendError refusal(bool is_too_large) const;
   void count(const SendResult& result);
 

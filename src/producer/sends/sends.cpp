@@ -2,8 +2,6 @@
 #include "producer/sends/sends.h"
 
 #include <algorithm>
-#include <exception>
-#include <utility>
 
 #include "producer/sends/outcome.h"
 #include "protocol/answers.h"
@@ -176,10 +174,8 @@ void Sends::query_route(Send& send, const core::RouteQuery& route_query) {
   if (!send.result.attempts.empty()) {  // [ST-31] [PR-17]
     return routes_.query_again(
         send.topic(), during_route_query(send, [this](Send& waiting, RouteResult& found) {
-          const auto* failure = std::get_if<RouteQueryFailure>(&found);
           const auto from = routes_.template_of(waiting.topic());
-          if (!from || !failure || *failure != RouteQueryFailure::unknown_topic)
-            return take_route(waiting, found, false);
+          if (!from || !is_unknown_topic(found)) return take_route(waiting, found, false);
           const auto take_template = [this](Send& same, RouteResult& route) {
             take_route(same, route, true);
           };
@@ -473,9 +469,9 @@ void Sends::expire(Send& send) {
                                    "no broker confirmed the message's batch in time"});
     default: break;
   }
-  if (OpenAttempt* attempt = left_behind(send))
-    return fail(*attempt, ObservationKind::closed_reused, "the broker has a new address");
-  for (const OpenAttempt& attempt : send.open) {
+  for (OpenAttempt& attempt : send.open) {
+    if (attempt.is_left_behind(now()))
+      return fail(attempt, ObservationKind::closed_reused, "the broker has a new address");
     if (attempt.connection && attempt.is_overdue(now())) check_connections(attempt);
   }
   if (rule_.is_java()) return java_timer(send);
@@ -491,20 +487,14 @@ void Sends::check_connections(const OpenAttempt& overdue) {
   }
 }
 
-/// The old master may still answer. So a request that has reached it waits for its limit.
-OpenAttempt* Sends::left_behind(Send& send) const {
-  if (rule_.is_java()) return nullptr;
-  for (OpenAttempt& attempt : send.open) {
-    const std::optional<Address> master = brokers_.master(attempt.broker);
-    if (!master || !attempt.address || master == attempt.address) continue;
-    if (!attempt.connection || attempt.is_overdue(now())) return &attempt;
-  }
-  return nullptr;
-}
-
 void Sends::follow_moved_brokers() {
   for (const SharedSend& send : slots_) {
-    if (send && left_behind(*send)) arm(*send, now());
+    if (!send || rule_.is_java()) continue;
+    for (OpenAttempt& attempt : send->open) {
+      const std::optional<Address> master = brokers_.master(attempt.broker);
+      attempt.has_moved = master && attempt.address && master != attempt.address;
+      if (attempt.is_left_behind(now())) arm(*send, now());
+    }
   }
 }
 

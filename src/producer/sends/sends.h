@@ -108,8 +108,6 @@ class Sends : SendTools {
   void set_timer();
   void on_timer();
   void expire(Send& send);
-  /// The open attempt that waits in vain at an old address of its broker; null if there is none.
-  OpenAttempt* left_behind(Send& send) const;
   void check_connections(const OpenAttempt& overdue);
 
   // windows.cpp

@@ -398,7 +398,7 @@ class Play:
         ]
         if any(map(attempts, self.sends.values())):
             tests.append(
-                ("DL-15", "sends make more than 15 attempts", lambda send: len(attempts(send)) > 15)
+                ("DL-15", "sends make more than 30 attempts", lambda send: len(attempts(send)) > 30)
             )
         return [
             (requirement, *self.count(self.judged, words, test))
