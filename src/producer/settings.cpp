@@ -17,7 +17,7 @@ constexpr std::int64_t kMaxBatchSize = 1048576;
 constexpr Millis kLongestLinger = 500;
 constexpr Millis kAsyncTimeout = 30000, kLongestAsyncCap = 1000;
 /// Busy brokers refuse a part of a burst again and again, so an async send needs many attempts.
-constexpr std::int32_t kAsyncRetries = 24, kJavaAsyncRetries = 2;
+constexpr std::int32_t kAsyncRetries = 20, kJavaAsyncRetries = 2;
 
 bool is_strict(const Settings& settings) { return settings.rule == std::string_view("strict"); }
 

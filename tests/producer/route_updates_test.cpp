@@ -177,7 +177,6 @@ TEST(RouteUpdates, Report_8025_ReportsTheBrokersErrorForADeletedTopic) {
   EXPECT_EQ(result.attempts.size(), 2U);
   fixture.set_route("T", {2});
   fixture.sim.environment.run_for(31000);
-  fixture.sim.environment.run_for(250);  // the producer remembers an unknown topic for so long
   EXPECT_EQ(fixture.send(3), 0) << "the topic was created again on another broker";
   EXPECT_EQ(fixture.stored, (Shares{{"c", 3}}));
 }
@@ -212,6 +211,7 @@ TEST(RouteUpdates, Report_8025_ForgetsATopicThatStaysDeleted) {
   EXPECT_EQ(fixture.sim.broker(0).heartbeats(), heartbeats);
   EXPECT_EQ(fixture.sim.send().error->kind, SendErrorKind::no_route);
   fixture.set_route("T", {2});
+  fixture.sim.environment.run_for(250);  // the producer remembers an unknown topic for so long
   EXPECT_EQ(fixture.send(3), 0) << "the topic was created again";
 }
 

@@ -28,8 +28,7 @@ class AsioStream final : public Stream {
     error_code ignored;
     socket_->set_option(asio::ip::tcp::no_delay(true), ignored);
   }
-  AsioStream(const AsioStream&) = delete;
-  AsioStream& operator=(const AsioStream&) = delete;
+  AsioStream(AsioStream&&) = delete;
   ~AsioStream() override {
     error_code ignored;
     socket_->close(ignored);

@@ -1,6 +1,5 @@
 #include "producer/io/connections.h"
 
-#include <algorithm>
 #include <functional>
 #include <limits>
 

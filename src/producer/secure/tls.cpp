@@ -92,8 +92,7 @@ std::optional<IoError> certificate_error(error_code error, SSL* session) {
 class TlsStream final : public Stream {
  public:
   explicit TlsStream(std::shared_ptr<TlsSocket> socket) : socket_(std::move(socket)) {}
-  TlsStream(const TlsStream&) = delete;
-  TlsStream& operator=(const TlsStream&) = delete;
+  TlsStream(TlsStream&&) = delete;
   ~TlsStream() override { socket_->close(); }
 
   /// Reads into a buffer of its own, because a last step may run after `into` was destroyed.
@@ -148,8 +147,7 @@ class Handshake final : public Connecting {
           done(std::make_unique<TlsStream>(std::move(socket_)));
         });
   }
-  Handshake(const Handshake&) = delete;
-  Handshake& operator=(const Handshake&) = delete;
+  Handshake(Handshake&&) = delete;
   ~Handshake() override {
     if (socket_) socket_->close();
   }

@@ -7,6 +7,8 @@
 
 namespace sidestep::producer {
 
+using core::Ending;
+
 namespace {
 
 const char* cause(RouteQueryFailure why) {
@@ -16,7 +18,6 @@ const char* cause(RouteQueryFailure why) {
     case connect_failed: return "could not connect to any name server";
     case timed_out: return "no name server answered in time";
     case bad_answer: return "no name server gave a usable answer";
-    case unknown_topic:
     default:
       return "no name server knows the topic or the template topic; create the topic, or start its "
              "brokers";
@@ -59,7 +60,7 @@ SendError out_of_time(const NameServerStatus& asked) {
 /// [ST-35] Describes the last attempt that had the send's error. Later attempts may have had other
 /// errors.
 SendError error_of_attempt(Send& send, const core::Finished& finished) {
-  const bool is_brokers = finished.ending == core::Ending::broker_error;
+  const bool is_brokers = finished.ending == Ending::broker_error;
   SendError error{is_brokers ? SendErrorKind::broker_error : kind_of_client_error(finished.code),
                   is_brokers ? finished.code : 0, "", ""};
   std::ranges::stable_sort(send.remarks, {}, [](const auto& remark) { return remark.first; });
@@ -96,21 +97,21 @@ SendError error_of_validation(core::FaultKind kind, std::int64_t max_message_siz
 SendError error_of_ending(Send& send, const core::Finished& finished,
                           const NameServerStatus& asked) {
   switch (finished.ending) {
-    case core::Ending::client_error:
+    case Ending::client_error:
       if (finished.fault) return error_of_route(*finished.fault);
       if (finished.route_query) return error_of(*finished.route_query, asked);
       return finished.code == core::kClientNoRoute ? nothing_to_write_to()
                                                    : error_of_attempt(send, finished);
-    case core::Ending::broker_error: return error_of_attempt(send, finished);
-    case core::Ending::call_timeout: return out_of_time(asked);
-    case core::Ending::invalid: {
+    case Ending::broker_error: return error_of_attempt(send, finished);
+    case Ending::call_timeout: return out_of_time(asked);
+    case Ending::invalid: {
       const core::FaultKind kind =
           finished.fault ? finished.fault->kind : core::FaultKind::bad_event;
       if (kind == core::FaultKind::bad_event)
         return invalid(finished.fault ? finished.fault->part : "message", "is out of range");
       return error_of_validation(kind, send.facts.max_message_size);
     }
-    case core::Ending::not_running:
+    case Ending::not_running:
       if (send.service == core::ServiceState::not_started)
         return {SendErrorKind::not_started, 0, "", "call start() first"};
       return shut_down_error();
@@ -215,7 +216,6 @@ ObservationKind seen(IoError connecting) {
     case IoError::closed: return ObservationKind::cancelled;
     // the broker was not contacted: this machine has no socket or port left
     case IoError::failed: return ObservationKind::bad_argument;
-    case IoError::refused:
     default: return ObservationKind::connect_refused;
   }
 }
@@ -224,7 +224,6 @@ ObservationKind seen(RequestError why, bool fresh) {
   switch (why) {
     case RequestError::send_failed: return ObservationKind::send_failed;
     case RequestError::undecodable: return ObservationKind::undecodable;
-    case RequestError::closed:
     default: return fresh ? ObservationKind::closed_fresh : ObservationKind::closed_reused;
   }
 }
@@ -253,9 +252,9 @@ std::string explain_proxy(const std::string& remark) {
 
 void settle(Send& send, const core::Finished& finished, const Routes& routes) {
   SendResult& result = send.result;
-  if (finished.ending == core::Ending::handed_over) {
+  if (finished.ending == Ending::handed_over) {
     result.queue = result.attempts.back().queue;
-  } else if (finished.ending == core::Ending::answered) {
+  } else if (finished.ending == Ending::answered) {
     result.status = static_cast<SendStatus>(finished.code);
     result.may_be_stored = false;
   } else {

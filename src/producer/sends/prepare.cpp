@@ -13,6 +13,8 @@ namespace sidestep::producer {
 
 namespace {
 
+namespace property = protocol::property;
+
 constexpr std::string_view kTimerTopic = "rmq_sys_wheel_timer";
 constexpr std::size_t kMostProperties = 32767;  ///< [PR-46] brokers store the length in two bytes
 /// with more queues, the prepared heads are dropped [PR-52]
@@ -95,9 +97,9 @@ void add_delay(protocol::Properties& properties, const Message& message, const s
   };
   if (message.delay_level < 0)
     refuse(where + "delay_level", "must be 0 (no delay) or a level from 1 on");
-  const int set = add("delay_level", message.delay_level, protocol::property::kDelay) +
-                  add("delay", message.delay, protocol::property::kDelayMs) +
-                  add("deliver_at", message.deliver_at, protocol::property::kDeliverAt);
+  const int set = add("delay_level", message.delay_level, property::kDelay) +
+                  add("delay", message.delay, property::kDelayMs) +
+                  add("deliver_at", message.deliver_at, property::kDeliverAt);
   if (set > 1) refuse(where + "delay", "set only one of delay_level, delay and deliver_at");
 }
 
@@ -111,19 +113,19 @@ std::string properties_of(const Message& message, std::string_view id, std::stri
   check_words(message, where);
   protocol::Properties all = own_properties(message.properties, where);
   if (!message.keys.empty())
-    all.emplace(protocol::property::kKeys, boost::algorithm::join(message.keys, " "));
-  if (!message.tags.empty()) all.emplace(protocol::property::kTags, message.tags);
+    all.emplace(property::kKeys, boost::algorithm::join(message.keys, " "));
+  if (!message.tags.empty()) all.emplace(property::kTags, message.tags);
   add_delay(all, message, where);
   if (!key.empty()) {
     need_utf8(key, "", "selector, the key");
-    if (!all.emplace(protocol::property::kShardingKey, key).second)
-      refuse(where + "properties." + std::string(protocol::property::kShardingKey),
+    if (!all.emplace(property::kShardingKey, key).second)
+      refuse(where + "properties." + std::string(property::kShardingKey),
              "is set by by_key(); leave it out");
   }
   std::string text = all.empty() ? std::string() : value(protocol::write_properties(all), where);
   text.reserve(text.size() + id.size() + sizeof "UNIQ_KEY  WAIT false ");
-  protocol::append_property(text, protocol::property::kUniqueKey, id);
-  protocol::append_property(text, protocol::property::kWait, wait_text(message));
+  protocol::append_property(text, property::kUniqueKey, id);
+  protocol::append_property(text, property::kWait, wait_text(message));
   if (text.size() > kMostProperties)
     refuse(where + "properties",
            "take " + std::to_string(text.size()) +
@@ -143,8 +145,8 @@ std::string_view sharding_key(const Send& send) {
 /// [PR-67].
 std::string batch_properties(const Message& first, std::string_view key) {
   std::string text;
-  protocol::append_property(text, protocol::property::kWait, wait_text(first));
-  if (!key.empty()) protocol::append_property(text, protocol::property::kShardingKey, key);
+  protocol::append_property(text, property::kWait, wait_text(first));
+  if (!key.empty()) protocol::append_property(text, property::kShardingKey, key);
   return text;
 }
 
