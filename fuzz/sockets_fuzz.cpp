@@ -61,7 +61,7 @@ producer::Settings settings_of(const InputRecord& record, const std::string& nam
                               : "localhost" + name_servers.substr(name_servers.find(':'));
   // these servers do not encrypt
   if (record.target >= 240) settings.tls = producer::Tls{.verify = false};
-  settings.retries = record.y % 4;
+  settings.async_retries = settings.retries = record.y % 4;
   return settings;
 }
 
