@@ -16,8 +16,9 @@ constexpr std::int64_t kMaxBodySize = 16777216;  ///< the size of the largest fr
 constexpr std::int64_t kMaxBatchSize = 1048576;
 constexpr Millis kLongestLinger = 500;
 constexpr Millis kAsyncTimeout = 30000, kLongestAsyncCap = 1000;
-/// Busy brokers refuse a part of a burst again and again, so an async send needs many attempts.
-constexpr std::int32_t kAsyncRetries = 20, kJavaAsyncRetries = 2;
+/// Busy brokers refuse a part of a burst again and again, so an async send needs many retries. They
+/// must fit into its timeout, or the last one would end without an answer, and hide the cause.
+constexpr Millis kTimePerRetry = 1500;
 
 bool is_strict(const Settings& settings) { return settings.rule == std::string_view("strict"); }
 
@@ -87,7 +88,8 @@ Millis timeout_of(const Settings& settings, bool blocks) {
 
 std::int32_t retries_of(const Settings& settings, core::Mode mode) {
   if (mode != core::Mode::async) return settings.retries;
-  return settings.async_retries.value_or(is_strict(settings) ? kAsyncRetries : kJavaAsyncRetries);
+  const Millis fitting = is_strict(settings) ? timeout_of(settings, false) / kTimePerRetry : 0;
+  return settings.async_retries.value_or(std::clamp<Millis>(fitting, 2, 20));
 }
 
 /// [PR-1] The cap is a share of the whole timeout, even if a part of it has passed. Otherwise a

@@ -51,7 +51,7 @@ struct Settings {
   std::optional<Millis> async_timeout{};
   /// Further attempts of a blocking send. Attempts that reach no broker do not count.
   std::int32_t retries = 2;
-  /// The same for an async send. Absent: 20, or 2 with a Java release.
+  /// The same for an async send. Absent: async_timeout / 1500, from 2 to 20; 2 with a Java release.
   std::optional<std::int32_t> async_retries{};
   /// Also retry if the broker has stored the message, but not as safely as wanted.
   bool retry_not_ok = false;

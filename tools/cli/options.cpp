@@ -19,19 +19,7 @@ CLI::Validator rate() {
   return {complaint, ""};
 }
 
-CLI::Validator not_empty() {
-  return {[](const std::string& text) { return text.empty() ? "must not be empty" : ""; }, ""};
-}
-
 CLI::Validator time_limit() { return within<std::int64_t>(10, 86'400'000, "a number of ms"); }
-
-CLI::Option* add_repeated(CLI::App& command, const std::string& name,
-                          std::vector<std::string>& values, const std::string& description) {
-  return command.add_option(name, values, description + "; repeatable")
-      ->expected(1)
-      ->allow_extra_args(false)
-      ->take_all();
-}
 
 CLI::Option* add_file(CLI::App& command, const std::string& name, std::string& file,
                       const std::string& description) {

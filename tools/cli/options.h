@@ -33,11 +33,18 @@ CLI::Validator within(T min, T max, const std::string& what) {
 
 /// Accepts a number of messages a second. 0 means that there is no limit.
 CLI::Validator rate();
-CLI::Validator not_empty();
+inline CLI::Validator not_empty() {
+  return {[](const std::string& text) { return text.empty() ? "must not be empty" : ""; }, ""};
+}
 
 /// One value per use; otherwise CLI11 also consumes the arguments after `--`.
-CLI::Option* add_repeated(CLI::App& command, const std::string& name,
-                          std::vector<std::string>& values, const std::string& description);
+inline CLI::Option* add_repeated(CLI::App& command, const std::string& name,
+                                 std::vector<std::string>& values, const std::string& description) {
+  return command.add_option(name, values, description + "; repeatable")
+      ->expected(1)
+      ->allow_extra_args(false)
+      ->take_all();
+}
 CLI::Option* add_file(CLI::App& command, const std::string& name, std::string& file,
                       const std::string& description);
 CLI::Option* add_seed(CLI::App& command, std::uint64_t& seed);
