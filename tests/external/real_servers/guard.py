@@ -4,7 +4,7 @@ import os
 
 import release as releases
 
-CERTIFICATES = os.path.join(os.path.dirname(releases.HERE), "certificates.sh")
+CERTIFICATES = os.path.join(releases.HERE, "../../certificates.sh")
 ACCESS_KEY, SECRET_KEY = "interop-producer", "interop-secret"
 ENVIRONMENT = {"SIDESTEP_ACCESS_KEY": ACCESS_KEY, "SIDESTEP_SECRET_KEY": SECRET_KEY}
 
