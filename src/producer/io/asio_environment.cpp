@@ -51,7 +51,6 @@ const char* text(IoError error) {
       return "the server's certificate is for another host; see Tls::server_name";
     case certificate_required:
       return "the server wants a client certificate that it trusts; see Tls::certificate_file";
-    case failed:
     default:
       return "this process has run out of file descriptors, ports, threads or memory; check its "
              "limits";

@@ -258,8 +258,12 @@ void Connection::on_write(std::optional<IoError> error) {
   const auto requests = std::exchange(writing_, {});
   if (error)
     return fail(*error == IoError::closed ? RequestError::closed : RequestError::send_failed);
-  for (const auto& [opaque, oneway] : requests)
-    if (mark_written(opaque) && oneway) pending_.erase(opaque);
+  for (const auto& [opaque, oneway] : requests) {
+    mark_written(opaque);
+    if (!oneway) continue;
+    pending_.erase(opaque);
+    expected_.erase(opaque);  // no answer will come
+  }
   close_if_retired();
   if (is_open() && !is_writing_ && !queued_.empty()) write();
 }
@@ -285,7 +289,6 @@ std::string describe(RequestError error, const Connection& connection) {
     case RequestError::send_failed: return "the request could not be written";
     case RequestError::undecodable:
       return "the answer is invalid (" + connection.close_reason() + ")";
-    case RequestError::closed:
     default:
       return connection.close_reason().empty() ? text(IoError::closed) : connection.close_reason();
   }

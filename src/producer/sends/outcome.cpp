@@ -155,7 +155,6 @@ const char* text(SendErrorKind kind) {
     case no_address: return "no_address";
     case timed_out: return "timed_out";
     case forked: return "forked";
-    case cancelled:
     default: return "cancelled";
   }
 }
@@ -179,7 +178,6 @@ const char* text(ObservationKind what) {
     case handed_off: return "the request was handed to the socket";
     case interrupted:
     case cancelled: return "cancelled";
-    case bad_argument:
     default: return "the request could not be sent from this machine";
   }
 }
