@@ -42,6 +42,7 @@ struct Session {
   std::string topic;                 ///< of the messages, as the servers call it
   std::set<std::string> faulty;      ///< the brokers that gave a reason to avoid them
   std::set<std::string> corrupting;  ///< the brokers that have damaged answers
+  std::set<std::string> refusing;    ///< the brokers that were told to answer with an error
   /// a damaged route may give a healthy broker a wrong address
   bool routes_may_be_corrupt = false;
   test::ShadowExecutor shadow;

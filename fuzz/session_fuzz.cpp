@@ -30,6 +30,7 @@ void change_reaction(Session& session, const InputRecord& record) {
                             reaction.code == core::kServiceNotAvailable;
   if (reaction.delay > 20 || (refuses && is_own_fault) || !(refuses || serves))
     session.faulty.insert(session.brokers[target]->name());
+  if (refuses) session.refusing.insert(session.brokers[target]->name());
   session.brokers[target]->react([reaction](const protocol::Command&) { return reaction; });
 }
 
@@ -63,6 +64,11 @@ void check_results(Session& session) {
   require(session.producer->pending() == 0, "a send does not end");
   require(planted == 1 || session.shadow.same(),
           "the core's outcomes differ when it replays the trace");
+  for (const auto& broker : session.brokers) {
+    // The eighth declined message in a row is a reason, too [ST-4].
+    if (session.refusing.contains(broker->name()) && broker->requests() >= 8)
+      session.faulty.insert(broker->name());
+  }
   for (const std::string& name : session.shadow.avoided())
     require(session.routes_may_be_corrupt || session.faulty.contains(name),
             "a broker is avoided without a reason");

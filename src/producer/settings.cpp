@@ -86,9 +86,9 @@ Millis timeout_of(const Settings& settings, bool blocks) {
   return settings.async_timeout.value_or(is_strict(settings) ? kAsyncTimeout : settings.timeout);
 }
 
-std::int32_t retries_of(const Settings& settings, core::Mode mode) {
+std::int32_t retries_of(const Settings& settings, core::Mode mode, Millis timeout) {
   if (mode != core::Mode::async) return settings.retries;
-  const Millis fitting = is_strict(settings) ? timeout_of(settings, false) / kTimePerRetry : 0;
+  const Millis fitting = is_strict(settings) ? timeout / kTimePerRetry : 0;
   return settings.async_retries.value_or(std::clamp<Millis>(fitting, 2, 20));
 }
 
@@ -130,7 +130,7 @@ std::vector<Address> check(const Settings& settings) {
   check_range("timeout", settings.timeout, core::kLeastTime, kLongest);
   check_range("retries", settings.retries, 0, core::kMaxRetries);
   check_range("async_timeout", timeout_of(settings, false), core::kLeastTime, kLongest);
-  check_range("async_retries", retries_of(settings, core::Mode::async), 0, core::kMaxRetries);
+  check_range("async_retries", settings.async_retries.value_or(0), 0, core::kMaxRetries);
   check_range("attempt_cap", settings.attempt_cap, -1, kLongest);
   check_range("max_message_size", settings.max_message_size, 1, kMaxBodySize);
   check_range("compress_above", settings.compress_above, 0, kLongest);

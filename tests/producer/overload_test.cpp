@@ -96,6 +96,18 @@ TEST(Overload, AnAsyncSendLeavesASilentBrokerAfterASecond) {
   EXPECT_EQ(first + flood.sim.send().time.total, 1000);
 }
 
+// [PR-70]
+TEST(Overload, TheRetriesOfAnAsyncSendFitIntoItsTimeout) {
+  for (const auto& [timeout, attempts] : {std::pair(3000, 3U), {9000, 7U}, {30000, 21U}}) {
+    Flood flood(0);
+    for (const auto& broker : flood.sim.brokers)
+      broker->react([](const protocol::Command&) { return test_cluster::busy(200); });
+    const SendResult result = flood.sim.send({.topic = "T", .body = "x"}, {.timeout = timeout});
+    EXPECT_EQ(result.attempts.size(), attempts);
+    EXPECT_FALSE(result.may_be_stored) << "the last attempt has got its answer";
+  }
+}
+
 TEST(Overload, DistantBrokersKeepAFullWindow) {
   Flood flood(0);
   for (const auto& broker : flood.sim.brokers) broker->slow_down(700);

@@ -142,7 +142,7 @@ void Sends::begin(Send& send, Window* window) {
               .mode = send.mode,
               .service = send.service,
               .timeout = send.deadline() - now(),
-              .retries = retries_of(settings_, send.mode),
+              .retries = retries_of(settings_, send.mode, send.timeout),
               .retry_not_ok = settings_.retry_not_ok,
               .cap = cap_of(settings_, send.mode, send.timeout),
               .queue = send.options.queue,
