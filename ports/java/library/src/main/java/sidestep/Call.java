@@ -29,6 +29,9 @@ final class Call extends OpenSends.Entry {
     /** A code that the rule retries, and that says nothing about the broker or its route. */
     private static final int ANY_RETRIED_CODE = 215;
 
+    /** After so many ms, the answer to a sync send may be stuck behind the hooks of others. */
+    private static final long PATIENCE = 20;
+
     private final Client client;
     private final Message message;
     private final String topic;
@@ -46,6 +49,7 @@ final class Call extends OpenSends.Entry {
     private volatile String id;
     private long due;
     private Future<?> timer;
+    private Runnable removeAnswerThread;
     private volatile Action ending;
     private SendResult confirmation;
     private Throwable lastError;
@@ -75,7 +79,9 @@ final class Call extends OpenSends.Entry {
         } catch (MQClientException | RuntimeException | Error e) {
             error = fail(e);
         }
+        if (removeAnswerThread != null) removeAnswerThread.run();
         complete(confirmation);
+        reported.complete(null);
         if (error == null) return confirmation;
         if (error instanceof MQClientException) throw (MQClientException) error;
         if (error instanceof MQBrokerException) throw (MQBrokerException) error;
@@ -128,7 +134,8 @@ final class Call extends OpenSends.Entry {
     /** Waits for work, and is the timer meanwhile. Returns null when the owner is free. */
     private synchronized Runnable nextTask() throws InterruptedException {
         while (ending == null) {
-            if (Thread.interrupted()) throw new InterruptedException();
+            // As in the client, an interrupted thread still makes one request.
+            if (hasRequested && Thread.interrupted()) throw new InterruptedException();
             if (!tasksOfOwner.isEmpty()) return tasksOfOwner.remove();
             if (mode == CommunicationMode.ASYNC && hasRequested) {
                 hasOwner = false;
@@ -137,7 +144,11 @@ final class Call extends OpenSends.Entry {
             }
             long left = due - Client.now();
             if (left <= 0) return () -> step(send::timer);
-            wait(left);
+            boolean mayWaitForHook =
+                    hasRequested && removeAnswerThread == null && client.hasSendMessageHook();
+            if (mayWaitForHook && Client.now() - start >= PATIENCE)
+                return () -> removeAnswerThread = client.addAnswerThread();
+            wait(mayWaitForHook ? Math.min(left, PATIENCE) : left);
         }
         return null;
     }

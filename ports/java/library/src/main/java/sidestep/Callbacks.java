@@ -27,10 +27,16 @@ final class Callbacks {
             Client.endingWhenIdle(new ThreadPoolExecutor(THREADS, THREADS, 0, MILLISECONDS,
                     new LinkedBlockingQueue<>(), new ThreadFactoryImpl("sidestep-callback-")));
     private final Semaphore waiting = new Semaphore(MOST_WAITING);
+    private final ThreadLocal<Boolean> runningHere = ThreadLocal.withInitial(() -> false);
     private volatile ExecutorService executor = own;
 
     void setExecutor(ExecutorService ofApplication) {
         executor = ofApplication == null ? own : ofApplication;
+    }
+
+    /** A callback that shuts the producer down can't wait for itself. */
+    boolean isRunningHere() {
+        return runningHere.get();
     }
 
     void letThreadsEnd() {
@@ -41,10 +47,8 @@ final class Callbacks {
     void start(Call call, Permits permits, SendCallback callback) {
         boolean isAdmitted = admit(call);
         call.whenComplete((result, error) -> run(() -> {
-            // As in the client, slow callbacks hold the senders back.
-            permits.release();
             if (isAdmitted) waiting.release();
-            if (callback != null) report(callback, result, error);
+            report(call, permits, callback, result, error);
         }));
         if (isAdmitted)
             call.runToTheFirstRequest();
@@ -54,8 +58,9 @@ final class Callbacks {
     }
 
     /** Returns a callback for the client, which ends `send` and then runs `callback` here. */
-    SendCallback detached(OpenSends.Entry send, SendCallback callback) {
-        send.whenComplete((result, error) -> run(() -> report(callback, result, error)));
+    SendCallback detached(OpenSends.Entry send, Permits permits, SendCallback callback) {
+        send.whenComplete(
+                (result, error) -> run(() -> report(send, permits, callback, result, error)));
         return new SendCallback() {
             @Override
             public void onSuccess(SendResult result) {
@@ -87,14 +92,21 @@ final class Callbacks {
         }
     }
 
-    private static void report(SendCallback callback, SendResult result, Throwable error) {
+    private void report(OpenSends.Entry send, Permits permits, SendCallback callback,
+            SendResult result, Throwable error) {
+        permits.release(); // as in the client, slow callbacks hold the senders back
+        runningHere.set(true);
         try {
+            if (callback == null) return;
             if (error == null)
                 callback.onSuccess(result);
             else
                 callback.onException(error);
         } catch (RuntimeException | Error e) {
             Monitor.LOG.log(Level.WARNING, "A SendCallback has thrown an exception.", e);
+        } finally {
+            runningHere.set(false);
+            send.reported.complete(null);
         }
     }
 }

@@ -14,6 +14,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadLocalRandom;
@@ -77,6 +78,7 @@ final class Client {
      */
     private final ThreadLocal<Executor> takesNextTask = new ThreadLocal<>();
     private final ThreadLocal<Boolean> inAttempt = ThreadLocal.withInitial(() -> false);
+    private final ThreadLocal<Boolean> hasPermits = ThreadLocal.withInitial(() -> false);
     private final ScheduledThreadPoolExecutor timers =
             endingWhenIdle(new ScheduledThreadPoolExecutor(1, daemons("timer")));
     private final Map<String, CompletableFuture<Void>> connections = new ConcurrentHashMap<>();
@@ -157,238 +159,290 @@ final class Client {
         return permits;
     }
 
-    boolean inAttempt() {
-        return inAttempt.get();
+    interface AsyncSend {
+        void start(SendCallback callback)
+                throws MQClientException, RemotingException, InterruptedException;
     }
 
-    // ---- attempts ----
-
-    static boolean isTimerMessage(Message message) {
-        // MessageConst lacks these names in 4.x
-        return message.getProperty("TIMER_DELIVER_MS") != null
-                || message.getProperty("TIMER_DELAY_MS") != null
-                || message.getProperty("TIMER_DELAY_SEC") != null;
-    }
-
-    static Message copy(Message message) {
-        Message copy = message instanceof MessageBatch
-                ? MessageBatch.generateFromList(partsOf(message))
-                : new Message();
-        copy.setFlag(message.getFlag());
-        copy.setBody(message.getBody());
-        copy.setTransactionId(message.getTransactionId());
-        MessageAccessor.setProperties(copy, new HashMap<>(message.getProperties()));
-        return copy;
-    }
-
-    /**
-     * With a namespace, the client forgets that an async message is a batch, and reports one id
-     * instead of the id of each part.
-     */
-    static void restoreIds(Message message, SendResult result) {
-        if (!(message instanceof MessageBatch)) return;
-        List<Message> parts = partsOf(message);
-        // the broker stored the batch as one message
-        if (String.valueOf(result.getOffsetMsgId()).split(",").length != parts.size()) return;
-        result.setMsgId(parts.stream()
-                                .map(MessageClientIDSetter::getUniqID)
-                                .collect(Collectors.joining(",")));
-    }
-
-    private static List<Message> partsOf(Message batch) {
-        List<Message> parts = new ArrayList<>();
-        ((MessageBatch) batch).forEach(parts::add);
-        return parts;
-    }
-
-    /**
-     * One request. It is async for the client, so that it can stay open while the next attempt
-     * starts [ST-23].
-     */
-    @SuppressWarnings("deprecation") // the only async send with a queue and a timeout
-    void send(Message message, MessageQueue queue, boolean oneway, long timeout,
-            SendCallback callback) {
-        boolean inHook = inAttempt(); // a hook of the user may send, too
-        inAttempt.set(true);
-        // The request skips the queue of the executor: a wait there would count against the broker.
-        if (!oneway) takesNextTask.set(Runnable::run);
+    /** Starts a send of the client without letting it take permits a second time. */
+    void withPermits(Permits permits, AsyncSend send, SendCallback callback)
+            throws MQClientException, RemotingException, InterruptedException {
+        if (permits == Permits.NONE) {
+            send.start(callback);
+            return;
+        }
+        hasPermits.set(true);
+        takesNextTask.set(task -> {
+            hasPermits.set(false);
+            try {
+                senders.execute(task);
+            } catch (RejectedExecutionException e) {
+                task.run(); // as the client does with backpressure
+            }
+        });
         try {
-            if (oneway)
-                impl.sendOneway(message, queue);
-            else
-                impl.send(message, queue, callback, timeout);
-            if (oneway) callback.onSuccess(null);
-        } catch (
-                MQClientException | RemotingException | InterruptedException | RuntimeException e) {
-            callback.onException(e);
+            send.start(callback);
         } finally {
             takesNextTask.set(null);
-            inAttempt.set(inHook);
+            hasPermits.set(false);
         }
     }
 
-    static int codeOf(SendResult result) {
-        switch (result.getSendStatus()) {
-            case SEND_OK: return 0;
-            case FLUSH_DISK_TIMEOUT: return 10;
-            case SLAVE_NOT_AVAILABLE: return 11;
-            default: return 12;
+    boolean hasPermits() {
+        return inAttempt() || hasPermits.get();
+    }
+
+    /**
+     * The threads that read answers also run the application's sendMessageAfter(), which the plain
+     * client runs on each sync caller. So a caller that waits for them adds a thread while it
+     * waits. Returns the task that takes the thread away again.
+     */
+    Runnable addAnswerThread() {
+        ExecutorService executor = remoting().getCallbackExecutor();
+        if (!(executor instanceof ThreadPoolExecutor)) return () -> {};
+        ThreadPoolExecutor pool = (ThreadPoolExecutor) executor;
+        synchronized (pool) {
+            pool.setMaximumPoolSize(pool.getMaximumPoolSize() + 1);
+            pool.setCorePoolSize(pool.getCorePoolSize() + 1);
         }
+        return () -> {synchronized (pool){pool.setCorePoolSize(pool.getCorePoolSize() - 1);
+        pool.setMaximumPoolSize(pool.getMaximumPoolSize() - 1);
     }
+};
+}
 
-    /**
-     * The client wraps most errors of async sends, and 4.x names some of them only in the text.
-     */
-    Seen seenIn(Throwable error) {
-        if (error instanceof MQBrokerException) return Seen.BROKER_ERROR;
-        if (error instanceof RemotingConnectException) return Seen.CONNECT_REFUSED;
-        if (error instanceof RemotingTimeoutException) return Seen.SILENT;
-        if (error instanceof RemotingTooMuchRequestException) return Seen.NO_TIME;
-        // No answer is read on this thread, so a hook of the application has thrown.
-        if (error instanceof RuntimeException && inAttempt()) return Seen.BAD_ARGUMENT;
-        if (error instanceof RemotingCommandException || error instanceof RuntimeException)
-            return Seen.UNDECODABLE;
-        if (!(error instanceof MQClientException)) return Seen.CLOSED_REUSED;
-        if (error.getCause() instanceof RemotingException) return seenIn(error.getCause());
-        String text = String.valueOf(error.getMessage());
-        if (text.startsWith("wait response timeout")) return Seen.SILENT;
-        if (text.startsWith("send request failed") || text.startsWith("unknow"))
-            return Seen.CLOSED_REUSED;
-        return text.startsWith("The broker[") ? Seen.NO_ADDRESS : Seen.BAD_ARGUMENT;
+boolean hasSendMessageHook() {
+    return impl.hasSendMessageHook();
+}
+
+boolean inAttempt() {
+    return inAttempt.get();
+}
+
+// ---- attempts ----
+
+static boolean isTimerMessage(Message message) {
+    // MessageConst lacks these names in 4.x
+    return message.getProperty("TIMER_DELIVER_MS") != null
+            || message.getProperty("TIMER_DELAY_MS") != null
+            || message.getProperty("TIMER_DELAY_SEC") != null;
+}
+
+static Message copy(Message message) {
+    Message copy = message instanceof MessageBatch ? MessageBatch.generateFromList(partsOf(message))
+                                                   : new Message();
+    copy.setFlag(message.getFlag());
+    copy.setBody(message.getBody());
+    copy.setTransactionId(message.getTransactionId());
+    MessageAccessor.setProperties(copy, new HashMap<>(message.getProperties()));
+    return copy;
+}
+
+/**
+ * With a namespace, the client forgets that an async message is a batch, and reports one id
+ * instead of the id of each part.
+ */
+static void restoreIds(Message message, SendResult result) {
+    if (!(message instanceof MessageBatch)) return;
+    List<Message> parts = partsOf(message);
+    // the broker stored the batch as one message
+    if (String.valueOf(result.getOffsetMsgId()).split(",").length != parts.size()) return;
+    result.setMsgId(
+            parts.stream().map(MessageClientIDSetter::getUniqID).collect(Collectors.joining(",")));
+}
+
+private static List<Message> partsOf(Message batch) {
+    List<Message> parts = new ArrayList<>();
+    ((MessageBatch) batch).forEach(parts::add);
+    return parts;
+}
+
+/**
+ * One request. It is async for the client, so that it can stay open while the next attempt
+ * starts [ST-23].
+ */
+@SuppressWarnings("deprecation") // the only async send with a queue and a timeout
+void send(
+        Message message, MessageQueue queue, boolean oneway, long timeout, SendCallback callback) {
+    boolean inHook = inAttempt(); // a hook of the user may send, too
+    inAttempt.set(true);
+    // The request skips the queue of the executor: a wait there would count against the broker.
+    if (!oneway) takesNextTask.set(Runnable::run);
+    try {
+        if (oneway)
+            impl.sendOneway(message, queue);
+        else
+            impl.send(message, queue, callback, timeout);
+        if (oneway) callback.onSuccess(null);
+    } catch (MQClientException | RemotingException | InterruptedException | RuntimeException e) {
+        callback.onException(e);
+    } finally {
+        takesNextTask.set(null);
+        inAttempt.set(inHook);
     }
+}
 
-    // ---- connections ----
-
-    /** Completes when a request to the broker would not block its thread for a connect. */
-    CompletableFuture<Void> connect(String broker) {
-        if (CONNECTS_IN_BACKGROUND) return CONNECTED;
-        return connections.computeIfAbsent(broker, name -> {
-            CompletableFuture<Void> connection = new CompletableFuture<>();
-            thread("send-" + broker).execute(() -> {
-                try {
-                    String address = addressOf(broker);
-                    if (address != null) remoting().invokeOneway(address, probe(), CHECK_TIMEOUT);
-                } catch (RemotingConnectException e) {
-                    forgetConnection(broker);
-                    connection.completeExceptionally(e);
-                } catch (RemotingException | InterruptedException | RuntimeException e) {
-                    // The request itself meets this error, too, and reports it.
-                }
-                connection.complete(null);
-            });
-            return connection;
-        });
+static int codeOf(SendResult result) {
+    switch (result.getSendStatus()) {
+        case SEND_OK: return 0;
+        case FLUSH_DISK_TIMEOUT: return 10;
+        case SLAVE_NOT_AVAILABLE: return 11;
+        default: return 12;
     }
+}
 
-    void forgetConnection(String broker) {
-        connections.remove(broker);
-    }
+/**
+ * The client wraps most errors of async sends, and 4.x names some of them only in the text.
+ */
+Seen seenIn(Throwable error) {
+    if (error instanceof MQBrokerException) return Seen.BROKER_ERROR;
+    if (error instanceof RemotingConnectException) return Seen.CONNECT_REFUSED;
+    if (error instanceof RemotingTimeoutException) return Seen.SILENT;
+    if (error instanceof RemotingTooMuchRequestException) return Seen.NO_TIME;
+    // No answer is read on this thread, so a hook of the application has thrown.
+    if (error instanceof RuntimeException && inAttempt()) return Seen.BAD_ARGUMENT;
+    if (error instanceof RemotingCommandException || error instanceof RuntimeException)
+        return Seen.UNDECODABLE;
+    if (!(error instanceof MQClientException)) return Seen.CLOSED_REUSED;
+    if (error.getCause() instanceof RemotingException) return seenIn(error.getCause());
+    String text = String.valueOf(error.getMessage());
+    if (text.startsWith("wait response timeout")) return Seen.SILENT;
+    if (text.startsWith("send request failed") || text.startsWith("unknow"))
+        return Seen.CLOSED_REUSED;
+    return text.startsWith("The broker[") ? Seen.NO_ADDRESS : Seen.BAD_ARGUMENT;
+}
 
-    /**
-     * Replaces a dead connection [DL-17]: the client closes a connection only if a sync request
-     * times out. That also ends all other sends on the connection. So the probe is risked only
-     * after the broker has answered on a second connection, and a mere pause ends no send.
-     * The caller holds the rule's lock.
-     */
-    void checkConnection(String broker) {
-        if (rule.known(broker).last != FaultItem.Result.UNANSWERED || !checking.add(broker)) return;
-        forgetConnection(broker);
-        thread("check-" + broker).execute(() -> {
+// ---- connections ----
+
+/** Completes when a request to the broker would not block its thread for a connect. */
+CompletableFuture<Void> connect(String broker) {
+    if (CONNECTS_IN_BACKGROUND) return CONNECTED;
+    return connections.computeIfAbsent(broker, name -> {
+        CompletableFuture<Void> connection = new CompletableFuture<>();
+        thread("send-" + broker).execute(() -> {
             try {
                 String address = addressOf(broker);
-                if (address == null) return;
-                // The client keeps one connection for each spelling of an address.
-                remoting().invokeSync(
-                        address.replaceFirst(":(\\d+)$", ":0$1"), probe(), CHECK_TIMEOUT);
-                remoting().invokeSync(address, probe(), CHECK_TIMEOUT);
+                if (address != null) remoting().invokeOneway(address, probe(), CHECK_TIMEOUT);
+            } catch (RemotingConnectException e) {
+                forgetConnection(broker);
+                connection.completeExceptionally(e);
             } catch (RemotingException | InterruptedException | RuntimeException e) {
-                // The client has logged the error, and has closed the connection.
-            } finally {
-                checking.remove(broker);
+                // The request itself meets this error, too, and reports it.
             }
+            connection.complete(null);
         });
-    }
+        return connection;
+    });
+}
 
-    /** A request that changes nothing. */
-    private static RemotingCommand probe() {
-        RemotingCommand request = RemotingCommand.createRequestCommand(CHECK_CLIENT_CONFIG, null);
-        request.setBody(new byte[] {'{', '}'});
-        return request;
-    }
+void forgetConnection(String broker) {
+    connections.remove(broker);
+}
 
-    private String addressOf(String broker) {
-        String address = instance().findBrokerAddressInPublish(broker);
-        if (address == null) return null;
-        return MixAll.brokerVIPChannel(producer.isSendMessageWithVIPChannel(), address);
-    }
+/**
+ * Replaces a dead connection [DL-17]: the client closes a connection only if a sync request
+ * times out. That also ends all other sends on the connection. So the probe is risked only
+ * after the broker has answered on a second connection, and a mere pause ends no send.
+ * The caller holds the rule's lock.
+ */
+void checkConnection(String broker) {
+    if (rule.known(broker).last != FaultItem.Result.UNANSWERED || !checking.add(broker)) return;
+    forgetConnection(broker);
+    thread("check-" + broker).execute(() -> {
+        try {
+            String address = addressOf(broker);
+            if (address == null) return;
+            // The client keeps one connection for each spelling of an address.
+            remoting().invokeSync(address.replaceFirst(":(\\d+)$", ":0$1"), probe(), CHECK_TIMEOUT);
+            remoting().invokeSync(address, probe(), CHECK_TIMEOUT);
+        } catch (RemotingException | InterruptedException | RuntimeException e) {
+            // The client has logged the error, and has closed the connection.
+        } finally {
+            checking.remove(broker);
+        }
+    });
+}
 
-    @SuppressWarnings("deprecation") // 4.9.3 has only this spelling
-    private MQClientInstance instance() {
-        return impl.getmQClientFactory();
-    }
+/** A request that changes nothing. */
+private static RemotingCommand probe() {
+    RemotingCommand request = RemotingCommand.createRequestCommand(CHECK_CLIENT_CONFIG, null);
+    request.setBody(new byte[] {'{', '}'});
+    return request;
+}
 
-    private NettyRemotingClient remoting() {
-        return (NettyRemotingClient) instance().getMQClientAPIImpl().getRemotingClient();
-    }
+private String addressOf(String broker) {
+    String address = instance().findBrokerAddressInPublish(broker);
+    if (address == null) return null;
+    return MixAll.brokerVIPChannel(producer.isSendMessageWithVIPChannel(), address);
+}
 
-    // ---- routes ----
+@SuppressWarnings("deprecation") // 4.9.3 has only this spelling
+private MQClientInstance instance() {
+    return impl.getmQClientFactory();
+}
 
-    /** Gives the rule the client's latest queue list. The caller holds the rule's lock. */
-    void readRoute(String name) {
-        TopicPublishInfo info = impl.getTopicPublishInfoTable().get(name);
-        Topic topic = rule.topic(name);
-        if (info == null || info.getMessageQueueList() == topic.queues) return;
-        topic.setQueues(info.getMessageQueueList(), this::ownerOf);
-        // the class of the broker data has another package in 4.x
-        rule.setMembers(topic, topic.brokers);
-    }
+private NettyRemotingClient remoting() {
+    return (NettyRemotingClient) instance().getMQClientAPIImpl().getRemotingClient();
+}
 
-    /** Only the clients 5.x have static topics, and the method that names their brokers [QL-16]. */
-    private String ownerOf(MessageQueue queue) {
-        String owner = queue.getBrokerName().startsWith("__syslo")
-                ? instance().getBrokerNameFromMessageQueue(queue)
-                : null;
-        return owner != null ? owner : queue.getBrokerName();
-    }
+// ---- routes ----
 
-    /** [ST-30, PR-15] */
-    void refresh(String topic) {
-        if (refreshedAt.getOrDefault(topic, -REFRESH_INTERVAL) + REFRESH_INTERVAL > now()) return;
-        refreshedAt.put(topic, now());
-        queryRoute(topic, false);
-    }
+/** Gives the rule the client's latest queue list. The caller holds the rule's lock. */
+void readRoute(String name) {
+    TopicPublishInfo info = impl.getTopicPublishInfoTable().get(name);
+    Topic topic = rule.topic(name);
+    if (info == null || info.getMessageQueueList() == topic.queues) return;
+    topic.setQueues(info.getMessageQueueList(), this::ownerOf);
+    // the class of the broker data has another package in 4.x
+    rule.setMembers(topic, topic.brokers);
+}
 
-    /**
-     * Sends share a route query that has not begun yet [PR-14, PR-27]. The result is null if a
-     * route came. If no name server can be reached, the future has the exception of the client.
-     */
-    CompletableFuture<RouteQueryFailure> queryRoute(String topic, boolean template) {
-        String key = template + " " + topic;
-        CompletableFuture<RouteQueryFailure> mine = new CompletableFuture<>(),
-                                             shared = waitingRouteQueries.putIfAbsent(key, mine);
-        if (shared != null) return shared;
-        thread("routes").execute(() -> {
-            waitingRouteQueries.remove(key);
-            try {
-                mine.complete(askNameServer(topic, template));
-            } catch (RuntimeException e) {
-                mine.completeExceptionally(e);
-            }
-        });
-        return mine;
-    }
+/** Only the clients 5.x have static topics, and the method that names their brokers [QL-16]. */
+private String ownerOf(MessageQueue queue) {
+    String owner = queue.getBrokerName().startsWith("__syslo")
+            ? instance().getBrokerNameFromMessageQueue(queue)
+            : null;
+    return owner != null ? owner : queue.getBrokerName();
+}
 
-    private RouteQueryFailure askNameServer(String topic, boolean template) {
-        // from now on the client refreshes this topic
-        impl.getTopicPublishInfoTable().putIfAbsent(topic, new TopicPublishInfo());
-        long start = now();
-        instance().updateTopicRouteInfoFromNameServer(topic, template, template ? producer : null);
-        if (impl.getTopicPublishInfoTable().get(topic).isHaveTopicRouterInfo()) return null;
-        List<String> nameServers = remoting().getNameServerAddressList();
-        if (nameServers == null || nameServers.isEmpty()) return RouteQueryFailure.NO_NAME_SERVER;
-        // The client also returns without a route, and without an error, if another route query
-        // holds its lock for too long.
-        return now() - start < LOCK_TIMEOUT ? RouteQueryFailure.UNKNOWN_TOPIC
-                                            : RouteQueryFailure.TIMED_OUT;
-    }
+/** [ST-30, PR-15] */
+void refresh(String topic) {
+    if (refreshedAt.getOrDefault(topic, -REFRESH_INTERVAL) + REFRESH_INTERVAL > now()) return;
+    refreshedAt.put(topic, now());
+    queryRoute(topic, false);
+}
+
+/**
+ * Sends share a route query that has not begun yet [PR-14, PR-27]. The result is null if a
+ * route came. If no name server can be reached, the future has the exception of the client.
+ */
+CompletableFuture<RouteQueryFailure> queryRoute(String topic, boolean template) {
+    String key = template + " " + topic;
+    CompletableFuture<RouteQueryFailure> mine = new CompletableFuture<>(),
+                                         shared = waitingRouteQueries.putIfAbsent(key, mine);
+    if (shared != null) return shared;
+    thread("routes").execute(() -> {
+        waitingRouteQueries.remove(key);
+        try {
+            mine.complete(askNameServer(topic, template));
+        } catch (RuntimeException e) {
+            mine.completeExceptionally(e);
+        }
+    });
+    return mine;
+}
+
+private RouteQueryFailure askNameServer(String topic, boolean template) {
+    // from now on the client refreshes this topic
+    impl.getTopicPublishInfoTable().putIfAbsent(topic, new TopicPublishInfo());
+    long start = now();
+    instance().updateTopicRouteInfoFromNameServer(topic, template, template ? producer : null);
+    if (impl.getTopicPublishInfoTable().get(topic).isHaveTopicRouterInfo()) return null;
+    List<String> nameServers = remoting().getNameServerAddressList();
+    if (nameServers == null || nameServers.isEmpty()) return RouteQueryFailure.NO_NAME_SERVER;
+    // The client also returns without a route, and without an error, if another route query
+    // holds its lock for too long.
+    return now() - start < LOCK_TIMEOUT ? RouteQueryFailure.UNKNOWN_TOPIC
+                                        : RouteQueryFailure.TIMED_OUT;
+}
 }

@@ -7,17 +7,20 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import org.apache.rocketmq.client.producer.SendResult;
 import org.apache.rocketmq.remoting.RPCHook;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 
-/** The sends of a producer that have no outcome yet. */
+/** The sends of a producer that have not been reported yet. */
 final class OpenSends {
     /** The outcome of one send. */
     static class Entry extends CompletableFuture<SendResult> {
         final long start = Client.now();
         final long deadline;
+        /** Complete when the application has the outcome: its callback has run, if it has one. */
+        final CompletableFuture<Void> reported = new CompletableFuture<>();
 
         Entry(long timeout) {
             deadline = start + Math.min(timeout, Integer.MAX_VALUE);
@@ -32,21 +35,18 @@ final class OpenSends {
 
     private final Set<Entry> entries = ConcurrentHashMap.newKeySet();
 
-    /** The entry leaves by itself when it completes. */
+    /** The entry leaves by itself when it is reported. */
     void add(Entry entry) {
         entries.add(entry);
-        entry.whenComplete((result, error) -> remove(entry));
-    }
-
-    void remove(Entry entry) {
-        entries.remove(entry);
+        entry.reported.thenRun(() -> entries.remove(entry));
     }
 
     /** Waits for the sends that are open now. Later ones could delay a shutdown for ever. */
-    void await() {
+    void await(boolean withCallbacks) {
         for (Entry entry : new ArrayList<>(entries)) {
             try {
-                entry.get(entry.deadline + GRACE - Client.now(), MILLISECONDS);
+                Future<?> end = withCallbacks ? entry.reported : entry;
+                end.get(entry.deadline + GRACE - Client.now(), MILLISECONDS);
             } catch (ExecutionException | TimeoutException e) {
                 // The caller of the send gets its failure.
             } catch (InterruptedException e) {

@@ -158,15 +158,14 @@ public class StrictProducer extends TransactionMQProducer {
     @Override
     public SendResult send(Message message)
             throws MQClientException, RemotingException, MQBrokerException, InterruptedException {
-        return Client.HAS_AUTO_BATCH ? super.send(message) : send(message, getSendMsgTimeout());
+        return Client.HAS_AUTO_BATCH ? super.send(message) : sendSync(message, getSendMsgTimeout());
     }
 
     /** Sends by the rule, and waits for the result for at most {@code timeout} ms. */
     @Override
     public SendResult send(Message message, long timeout)
             throws MQClientException, RemotingException, MQBrokerException, InterruptedException {
-        if (!isForTheRule(timeout)) return super.send(message, timeout);
-        return call(message, CommunicationMode.SYNC, timeout).runToTheEnd();
+        return sendSync(message, timeout);
     }
 
     /** Sends by the rule. The callback gets the result after at most the producer's timeout. */
@@ -176,38 +175,14 @@ public class StrictProducer extends TransactionMQProducer {
         if (Client.HAS_AUTO_BATCH)
             super.send(message, callback);
         else
-            send(message, callback, getSendMsgTimeout());
+            sendAsync(message, callback, getSendMsgTimeout());
     }
 
     /** Sends by the rule. The callback gets the result after at most {@code timeout} ms. */
     @Override
     public void send(Message message, SendCallback callback, long timeout)
             throws MQClientException, RemotingException, InterruptedException {
-        if (!isForTheRule(timeout)) {
-            leaveToClient(callback, timeout, own -> super.send(message, own, timeout));
-            return;
-        }
-        Call call = call(message, CommunicationMode.ASYNC, timeout);
-        Permits permits = client.takePermits(message, timeout);
-        if (permits.refusal != null) {
-            call.refuse(permits.refusal);
-            if (callback != null) callback.onException(permits.refusal);
-            return;
-        }
-        Runnable start = () -> callbacks.start(call, permits, callback);
-        client.open.add(call);
-        try {
-            client.senders().submit(start);
-        } catch (RejectedExecutionException e) {
-            // The client, too, slows the caller down with backpressure, and throws without it.
-            if (permits != Permits.NONE) {
-                start.run();
-                return;
-            }
-            MQClientException refusal = new MQClientException("executor rejected ", e);
-            call.refuse(refusal);
-            throw refusal;
-        }
+        sendAsync(message, callback, timeout);
     }
 
     /** Sends to a broker that is not isolated, and asks for no answer. */
@@ -229,28 +204,28 @@ public class StrictProducer extends TransactionMQProducer {
     @Override
     public SendResult send(Collection<Message> messages)
             throws MQClientException, RemotingException, MQBrokerException, InterruptedException {
-        return send(messages, getSendMsgTimeout());
+        return sendSync(toBatch(messages), getSendMsgTimeout());
     }
 
     /** Like {@link #send(Message, long)}, for a batch. */
     @Override
     public SendResult send(Collection<Message> messages, long timeout)
             throws MQClientException, RemotingException, MQBrokerException, InterruptedException {
-        return send(toBatch(messages), timeout);
+        return sendSync(toBatch(messages), timeout);
     }
 
     /** Like {@link #send(Message, SendCallback)}, for a batch. */
     @Override
     public void send(Collection<Message> messages, SendCallback callback)
             throws MQClientException, RemotingException, InterruptedException {
-        send(messages, callback, getSendMsgTimeout());
+        sendAsync(toBatch(messages), callback, getSendMsgTimeout());
     }
 
     /** Like {@link #send(Message, SendCallback, long)}, for a batch. */
     @Override
     public void send(Collection<Message> messages, SendCallback callback, long timeout)
             throws MQClientException, RemotingException, InterruptedException {
-        send(toBatch(messages), callback, timeout);
+        sendAsync(toBatch(messages), callback, timeout);
     }
 
     /** From 5.1.4 the client's own methods lead here, also with its automatic batches. */
@@ -259,11 +234,12 @@ public class StrictProducer extends TransactionMQProducer {
             throws MQClientException, RemotingException, InterruptedException, MQBrokerException {
         long timeout = getSendMsgTimeout();
         if (callback == null)
-            return queue == null ? send(message, timeout) : super.sendDirect(message, queue, null);
+            return queue == null ? sendSync(message, timeout)
+                                 : super.sendDirect(message, queue, null);
         if (queue == null)
-            send(message, callback, timeout);
+            sendAsync(message, callback, timeout);
         else
-            send(message, queue, callback, timeout);
+            sendToQueue(message, queue, callback, timeout);
         return null;
     }
 
@@ -275,48 +251,51 @@ public class StrictProducer extends TransactionMQProducer {
         if (Client.HAS_AUTO_BATCH)
             super.send(message, queue, callback);
         else
-            send(message, queue, callback, getSendMsgTimeout());
+            sendToQueue(message, queue, callback, getSendMsgTimeout());
     }
 
     @Override
     public void send(Message message, MessageQueue queue, SendCallback callback, long timeout)
             throws MQClientException, RemotingException, InterruptedException {
-        leaveToClient(callback, timeout, own -> super.send(message, queue, own, timeout));
+        sendToQueue(message, queue, callback, timeout);
     }
 
     @Override
     public void send(
             Message message, MessageQueueSelector selector, Object key, SendCallback callback)
             throws MQClientException, RemotingException, InterruptedException {
-        leaveToClient(
-                callback, getSendMsgTimeout(), own -> super.send(message, selector, key, own));
+        leaveToClient(message, callback, getSendMsgTimeout(),
+                own -> super.send(message, selector, key, own));
     }
 
     @Override
     public void send(Message message, MessageQueueSelector selector, Object key,
             SendCallback callback, long timeout)
             throws MQClientException, RemotingException, InterruptedException {
-        leaveToClient(callback, timeout, own -> super.send(message, selector, key, own, timeout));
+        leaveToClient(message, callback, timeout,
+                own -> super.send(message, selector, key, own, timeout));
     }
 
     @Override
     public void send(Collection<Message> messages, MessageQueue queue, SendCallback callback)
             throws MQClientException, RemotingException, InterruptedException {
-        send(messages, queue, callback, getSendMsgTimeout());
+        sendToQueue(toBatch(messages), queue, callback, getSendMsgTimeout());
     }
 
     @Override
     public void send(Collection<Message> messages, MessageQueue queue, SendCallback callback,
             long timeout) throws MQClientException, RemotingException, InterruptedException {
-        send(toBatch(messages), queue, callback, timeout);
+        sendToQueue(toBatch(messages), queue, callback, timeout);
     }
 
     // ---- what the library must know of the client ----
 
-    /** Waits until the open sends have ended, at most until their timeouts. Then shuts down. */
+    /**
+     * Waits for the open sends and their callbacks, at most until their timeouts. Then shuts down.
+     */
     @Override
     public void shutdown() {
-        client.open.await();
+        client.open.await(!callbacks.isRunningHere());
         super.shutdown();
         callbacks.letThreadsEnd();
     }
@@ -340,16 +319,60 @@ public class StrictProducer extends TransactionMQProducer {
         client.backpressure = on; // 4.x has no getter
     }
 
-    /** Within an attempt this is false, because the send as a whole has the permits. */
+    /** False while the library gives the client a send that already has its permits. */
     @Override
     public boolean isEnableBackpressureForAsyncMode() {
-        return !client.inAttempt() && super.isEnableBackpressureForAsyncMode();
+        return !client.hasPermits() && super.isEnableBackpressureForAsyncMode();
     }
 
     /** Within an attempt this is 0, because the client would retry at the same broker. */
     @Override
     public int getRetryTimesWhenSendAsyncFailed() {
         return client.inAttempt() ? 0 : super.getRetryTimesWhenSendAsyncFailed();
+    }
+
+    // ---- the sends themselves. They are private, because a subclass may let overloads call each
+    // other. ----
+
+    private SendResult sendSync(Message message, long timeout)
+            throws MQClientException, RemotingException, MQBrokerException, InterruptedException {
+        if (!isForTheRule(timeout)) return super.send(message, timeout);
+        return call(message, CommunicationMode.SYNC, timeout).runToTheEnd();
+    }
+
+    private void sendAsync(Message message, SendCallback callback, long timeout)
+            throws MQClientException, RemotingException, InterruptedException {
+        if (!isForTheRule(timeout)) {
+            leaveToClient(message, callback, timeout, own -> super.send(message, own, timeout));
+            return;
+        }
+        Call call = call(message, CommunicationMode.ASYNC, timeout);
+        Permits permits = client.takePermits(message, timeout);
+        if (permits.refusal != null) {
+            call.refuse(permits.refusal);
+            if (callback != null) callback.onException(permits.refusal);
+            return;
+        }
+        Runnable start = () -> callbacks.start(call, permits, callback);
+        client.open.add(call);
+        try {
+            client.senders().submit(start);
+        } catch (RejectedExecutionException e) {
+            // The client, too, slows the caller down with backpressure, and throws without it.
+            if (permits != Permits.NONE) {
+                start.run();
+                return;
+            }
+            MQClientException refusal = new MQClientException("executor rejected ", e);
+            call.refuse(refusal);
+            call.reported.complete(null);
+            throw refusal;
+        }
+    }
+
+    private void sendToQueue(Message message, MessageQueue queue, SendCallback callback,
+            long timeout) throws MQClientException, RemotingException, InterruptedException {
+        leaveToClient(message, callback, timeout, own -> super.send(message, queue, own, timeout));
     }
 
     /** A producer that is not running leaves the send to the client, which refuses it [ST-16]. */
@@ -365,25 +388,28 @@ public class StrictProducer extends TransactionMQProducer {
         return new Call(client, message, mode, timeout, retries, attemptCap);
     }
 
-    private interface AsyncSend {
-        void start(SendCallback callback)
-                throws MQClientException, RemotingException, InterruptedException;
-    }
-
     /** Its callback must not delay other answers, and a shutdown must wait for it. */
-    private void leaveToClient(SendCallback callback, long timeout, AsyncSend send)
+    private void leaveToClient(
+            Message message, SendCallback callback, long timeout, Client.AsyncSend send)
             throws MQClientException, RemotingException, InterruptedException {
         if (callback == null) {
             send.start(null);
             return;
         }
         OpenSends.Entry entry = new OpenSends.Entry(timeout);
+        // The client would give its permits back before the callback has its turn.
+        Permits permits = client.takePermits(message, timeout);
+        if (permits.refusal != null) {
+            callback.onException(permits.refusal);
+            return;
+        }
         client.open.add(entry);
         try {
-            send.start(callbacks.detached(entry, callback));
+            client.withPermits(permits, send, callbacks.detached(entry, permits, callback));
         } catch (
                 MQClientException | RemotingException | InterruptedException | RuntimeException e) {
-            client.open.remove(entry);
+            permits.release();
+            entry.reported.complete(null);
             throw e;
         }
     }

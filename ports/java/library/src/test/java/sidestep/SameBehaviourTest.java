@@ -14,15 +14,18 @@ import java.nio.file.Files;
 import java.nio.file.Paths;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
@@ -382,6 +385,36 @@ public class SameBehaviourTest {
         });
     }
 
+    @Test
+    public void manyCallersWithASlowHookAfterTheAnswer() throws Exception {
+        same(application -> {
+            application.warmUp();
+            application.hook(before -> {}, after -> sleep(after.getSendResult() == null ? 0 : 500));
+            int callers = 30 * Runtime.getRuntime().availableProcessors();
+            ExecutorService threads = Executors.newFixedThreadPool(callers);
+            Callable<String> send = () -> seen(() -> application.producer.send(message(), 10_000));
+            Set<String> all = new TreeSet<>();
+            for (Future<String> one : threads.invokeAll(Collections.nCopies(callers, send)))
+                all.add(one.get());
+            threads.shutdown();
+            return all + ", copies: " + (application.requests().size() - callers);
+        });
+    }
+
+    @Test
+    public void aOnewaySendOfAnInterruptedThread() throws Exception {
+        same(application -> {
+            application.warmUp();
+            Thread.currentThread().interrupt();
+            String seen = seen(() -> {
+                application.producer.sendOneway(message());
+                return new SendResult();
+            });
+            Thread.interrupted();
+            return seen;
+        });
+    }
+
     // ---- executors and callbacks ----
 
     @Test
@@ -512,6 +545,27 @@ public class SameBehaviourTest {
         }
     }
 
+    @Test
+    public void backpressureAlsoHoldsTheSendersBackWhileCallbacksWait() throws Exception {
+        assumeTrue(Client.HAS_AUTO_BATCH);
+        for (MessageQueue queue : Arrays.asList(null, QUEUE_OF_A)) {
+            same(application -> {
+                application.producer.setEnableBackpressureForAsyncMode(true);
+                application.producer.setBackPressureForAsyncSendNum(10);
+                application.warmUp();
+                application.producer.setCallbackExecutor(oneThread("callbacks"));
+                AtomicInteger reported = new AtomicInteger();
+                for (int i = 0; i < 60; i++) {
+                    after(() -> {
+                        sleep(30);
+                        reported.incrementAndGet();
+                    }, application, message(), queue);
+                }
+                return reported.get() >= 45;
+            });
+        }
+    }
+
     // ---- other sends, and the end ----
 
     @Test
@@ -536,9 +590,9 @@ public class SameBehaviourTest {
             application.a.delay = application.b.delay = 500;
             List<Outcome> outcomes = new ArrayList<>();
             for (int i = 0; i < 20; i++)
-                outcomes.add(after(() -> {}, application, message(), i < 5 ? QUEUE_OF_A : null));
+                outcomes.add(
+                        after(() -> sleep(50), application, message(), i < 5 ? QUEUE_OF_A : null));
             application.producer.shutdown();
-            sleep(1000);
             outcomes.forEach(outcome -> outcome.onException(new Exception("no callback")));
             return seen(outcomes);
         });

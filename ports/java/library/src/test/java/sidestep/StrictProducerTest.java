@@ -440,6 +440,23 @@ public class StrictProducerTest {
     }
 
     @Test
+    public void aSubclassMayLetOneOverloadCallAnother() throws Exception {
+        StrictProducer subclass = new StrictProducer("subclass") {
+            @Override
+            public SendResult send(Message message, long timeout) {
+                throw new AssertionError("another overload has called this one");
+            }
+        };
+        subclass.setNamesrvAddr(nameServer.address());
+        subclass.setSendMsgTimeout(30_000);
+        nameServer.route("T", a);
+        subclass.start();
+        assertEquals("a", broker(subclass.send(message())));
+        assertEquals("a", broker(subclass.send(Arrays.asList(message(), message()))));
+        subclass.shutdown();
+    }
+
+    @Test
     public void aDeadConnectionIsReplaced() throws Exception {
         a.dropConnections();
         producer.setTolerance(25);
