@@ -30,7 +30,7 @@ constexpr int kUnnoticed = 0, kNoticed = 1;  ///< the exit codes of a mutant's p
 /// seconds of processor time, in case that an endless loop passes no switch
 constexpr unsigned kPatience = 120;
 
-constexpr std::size_t kStories = 2000;  ///< as many as ./dev test gives to each property
+constexpr std::size_t kStories = 2000;  ///< each mutant that no property notices plays them all
 
 /// A story, or the expectation of a case for one rule.
 struct Step {
