@@ -55,15 +55,14 @@ bool refuses_to_send() {
 }
 
 #if BOOST_VERSION >= 107700
-/// A wrapped handler keeps its executor, although this file includes none of Asio's executors.
+/// producer.h includes enough of Asio that a wrapped handler keeps its executor.
 struct OwnHandler {
   struct executor_type {};
   executor_type get_executor() const { return {}; }
 };
 using Wrapped = boost::asio::cancellation_slot_binder<OwnHandler, boost::asio::cancellation_slot>;
 static_assert(
-    std::is_same_v<decltype(sidestep::producer::completion::executor_of(std::declval<Wrapped>())),
-                   OwnHandler::executor_type>);
+    std::is_same_v<boost::asio::associated_executor_t<Wrapped>, OwnHandler::executor_type>);
 #endif
 
 }  // namespace
