@@ -121,17 +121,22 @@ class TableMaker {
 std::string table_page(const std::vector<TableRow>& rows) {
   std::string page = R"(# Which release has which property
 
-`./dev update` writes this page. [properties.md](properties.md) explains the properties. The switch is `sendLatencyFaultEnable`.
+`./dev update` writes this page. [properties.md](properties.md) explains the properties. )"
+                     R"(The switch is `sendLatencyFaultEnable`.
 
-The stories run on our reproduction of each release, in `src/core/releases`. They were not replayed on the published clients.
+The stories run on our reproduction of each release, in `src/core/releases`. They were not )"
+                     R"(replayed on the published clients.
 
-- **fails** links to a shrunk counterexample for the first release of the line. `./dev test` replays one for each row of releases.
+- **fails** links to a shrunk counterexample for the first release of the line. `./dev )"
+                     R"(test` replays one for each row of releases.
 - **holds**: none of 2,000 random stories breaks the property. That is a test, and no proof.
 - A dash means that no story meets the condition of the property.
 
-To read a counterexample, type: `sidestep explain --vectors formal/counterexamples/properties/java.json CASE`
+To read a counterexample, type: `sidestep explain --vectors )"
+                     R"(formal/counterexamples/properties/java.json CASE`
 
-| release | switch | 1 isolated | 2 avoidance | 3 return | 4 delivery | 5 equal shares | 6 no harm | 7 copies | 8 honest result | 9 queue exists | 9 names, dates |
+| release | switch | 1 isolated | 2 avoidance | 3 return | 4 delivery | 5 equal shares | 6 )"
+                     R"(no harm | 7 copies | 8 honest result | 9 queue exists | 9 names, dates |
 |---|---|---|---|---|---|---|---|---|---|---|---|
 )";
   for (auto row = rows.begin(); row != rows.end();) {
