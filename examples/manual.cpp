@@ -26,9 +26,9 @@ void report(const SendResult& result) {
 int send_in_bulk(Settings settings, const std::string& topic) {
   settings.wait_for_room = true;  // async_send() waits while the queue is full
   settings.linger = 5;            // messages within 5 ms share a request
+  std::atomic<int> failed = 0;    // before the producer, so that it outlives all callbacks
   Producer producer(settings);
   producer.start();
-  std::atomic<int> failed = 0;
   for (int i = 0; i < 10000; ++i)
     producer.async_send({.topic = topic, .body = "hello"}, {},
                         [&failed](const SendResult& result) { failed += result.ok() ? 0 : 1; });

@@ -108,7 +108,7 @@ void add_serve(CLI::App& app, int& exit_code) {
       ->type_name("PORT");
   command
       ->add_option("--rate", arguments->rate,
-                   "messages per second that each broker stores; 0: no limit")
+                   "sends a second that each broker stores; a batch is one. 0: no limit")
       ->capture_default_str()
       ->check(rate())
       ->type_name("R");
