@@ -1,5 +1,7 @@
 #include "producer/settings.h"
 
+#include <algorithm>
+
 #include "core/executor.h"
 #include "core/strict/send.h"
 #include "producer/io/address.h"
