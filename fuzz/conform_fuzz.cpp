@@ -1,5 +1,5 @@
 // What tools/conform reads: vector files, traces and the answers of adapters. A bad text gives a
-// FormError or a JsonError and nothing else. What can be read stays the same when it is written and
+// FormError or a JsonError and nothing else. A valid text keeps its value when it is written and
 // read again. The core executes any events of such a text.
 #include <sys/mman.h>
 #include <unistd.h>

@@ -1,5 +1,5 @@
-// Plans how an adapter is checked on a case: what is sent, and which outcomes are right. What an
-// adapter does not have is left out if the rest of the case does not depend on it.
+// Plans the check of an adapter on one case: the events to send, and the right outcomes. The plan
+// leaves out a feature that the adapter lacks, if the rest of the case does not depend on it.
 // Spec: spec/adapter.md, "hello".
 #pragma once
 
