@@ -1,9 +1,8 @@
 package sidestep;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.LongFunction;
 import org.apache.rocketmq.client.Validators;
@@ -16,22 +15,28 @@ import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageClientIDSetter;
 import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.apache.rocketmq.remoting.exception.RemotingTooMuchRequestException;
+import sidestep.Request.Stage;
 
 /**
  * One call of the application. It gives the events of the client to a Send, and carries out the
  * actions. Events come from any thread.
  *
  * <p>The thread on which the client would send is the call's <i>owner</i>: the caller, or for an
- * async send a thread of the executor. The owner makes the requests, so hooks see its context, and
- * an executor with one thread keeps the order. An async send frees its owner after one request.
+ * async send a thread of the executor. The owner makes the plain client's call, in the same mode,
+ * to the queue that the rule chose. So hooks see what they see without the library. An async send
+ * frees its owner after one request.
+ *
+ * <p>A sync request blocks its owner. If it outlives its cap, the timer lets a helper thread send
+ * the second copy. When the send ends, it releases each thread that still waits for an answer.
  */
 final class Call extends OpenSends.Entry {
     /** A code that the rule retries, and that says nothing about the broker or its route. */
     private static final int ANY_RETRIED_CODE = 215;
 
-    /** After so many ms, the answer to a sync send may be stuck behind the hooks of others. */
-    private static final long PATIENCE = 20;
+    /** While hooks hold an overdue request, the timer looks again after so many ms. */
+    private static final long HOOK_INTERVAL = 20;
 
+    final Hooks.Keys keys = new Hooks.Keys();
     private final Client client;
     private final Message message;
     private final String topic;
@@ -43,13 +48,15 @@ final class Call extends OpenSends.Entry {
 
     // The lock of the call guards the rest.
     private Send send;
-    private final Queue<Runnable> tasksOfOwner = new ArrayDeque<>();
     private final List<Send.Attempt> unanswered = new ArrayList<>();
-    private boolean hasOwner = true, hasRequested, mayBeStored;
-    private volatile String id;
-    private long due;
-    private Future<?> timer;
-    private Runnable removeAnswerThread;
+    /** The requests that are inside the client. */
+    private final List<Request> requests = new ArrayList<>();
+    private Request ofOwner, nextOfOwner;
+    private boolean isOwnerFree = true, hasRequested, wasInterrupted, mayBeStored;
+    private String id;
+    /** The client compresses the message in place, until its sync call returns. */
+    private byte[] body;
+    private Future<?> timer, queuedAnswers;
     private volatile Action ending;
     private SendResult confirmation;
     private Throwable lastError;
@@ -79,7 +86,6 @@ final class Call extends OpenSends.Entry {
         } catch (MQClientException | RuntimeException | Error e) {
             error = fail(e);
         }
-        if (removeAnswerThread != null) removeAnswerThread.run();
         complete(confirmation);
         reported.complete(null);
         if (error == null) return confirmation;
@@ -109,58 +115,72 @@ final class Call extends OpenSends.Entry {
         // All copies get one id, so that consumers can recognize them.
         MessageClientIDSetter.setUniqID(message);
         id = MessageClientIDSetter.getUniqID(message);
+        body = message.getBody();
         step(now -> {
             send = new Send(client.rule, client.rule.topic(topic), mode == CommunicationMode.ONEWAY,
                     start, deadline - start, retries,
                     client.producer.isRetryAnotherBrokerWhenNotStoreOK(), cap);
+            send.reportsHandOvers = true;
             return send.begin(now);
         });
-        boolean wasInterrupted = false;
-        while (true) {
-            try {
-                Runnable task = nextTask();
-                if (task == null) break;
-                task.run();
-            } catch (InterruptedException e) {
-                wasInterrupted = true;
-                interrupt();
-            }
+        for (Request request = awaitRequest(); request != null; request = awaitRequest()) {
+            make(request, message);
+            if (mode == CommunicationMode.ASYNC) break;
         }
-        // The message is stored [ST-27], so no exception reports the interruption.
-        if (wasInterrupted && ending.kind != Action.Kind.INTERRUPTED)
-            Thread.currentThread().interrupt();
+        synchronized (this) {
+            // The message is stored [ST-27], so no exception reports the interruption.
+            if (wasInterrupted && ending.kind != Action.Kind.INTERRUPTED)
+                Thread.currentThread().interrupt();
+        }
     }
 
-    /** Waits for work, and is the timer meanwhile. Returns null when the owner is free. */
-    private synchronized Runnable nextTask() throws InterruptedException {
-        while (ending == null) {
-            // As in the client, an interrupted thread still makes one request.
-            if (hasRequested && Thread.interrupted()) throw new InterruptedException();
-            if (!tasksOfOwner.isEmpty()) return tasksOfOwner.remove();
-            if (mode == CommunicationMode.ASYNC && hasRequested) {
-                hasOwner = false;
-                startTimer();
-                break;
+    /** Returns the owner's next request, or null when the send has ended. */
+    private Request awaitRequest() {
+        try {
+            synchronized (this) {
+                while (ending == null && nextOfOwner == null) wait();
+                Request request = ending == null ? nextOfOwner : null;
+                nextOfOwner = null;
+                return request;
             }
-            long left = due - Client.now();
-            if (left <= 0) return () -> step(send::timer);
-            boolean mayWaitForHook =
-                    hasRequested && removeAnswerThread == null && client.hasSendMessageHook();
-            if (mayWaitForHook && Client.now() - start >= PATIENCE)
-                return () -> removeAnswerThread = client.addAnswerThread();
-            wait(mayWaitForHook ? Math.min(left, PATIENCE) : left);
+        } catch (InterruptedException e) {
+            interrupt();
+            return null;
         }
-        return null;
-    }
-
-    private void startTimer() {
-        timer = client.after(due - Client.now(), () -> step(send::timer));
     }
 
     // ---- events and actions ----
 
     private void interrupt() {
+        synchronized (this) {
+            wasInterrupted = true;
+        }
         step(now -> send.stop(Action.Kind.INTERRUPTED, now));
+    }
+
+    private void setTimer(long ms) {
+        if (timer != null) timer.cancel(false);
+        timer = client.after(ms, () -> step(this::onTimer));
+    }
+
+    /** The time of hooks starts no copy. */
+    private Action onTimer(long now) {
+        if (now < send.due)
+            setTimer(send.due - now); // a hand-over has moved the time
+        else if (isHeldByHooks(now))
+            setTimer(HOOK_INTERVAL);
+        else
+            return send.timer(now);
+        return null;
+    }
+
+    private boolean isHeldByHooks(long now) {
+        if (requests.isEmpty()) return false;
+        if (requests.stream().anyMatch(request -> request.isInHooks(client, now))) return true;
+        if (mode == CommunicationMode.SYNC && !Client.QUEUES_SYNC_ANSWERS) return false;
+        // The answer may have arrived, and wait for a thread that runs the hooks of other sends.
+        if (queuedAnswers == null) queuedAnswers = client.afterQueuedAnswers();
+        return !queuedAnswers.isDone();
     }
 
     /**
@@ -177,18 +197,19 @@ final class Call extends OpenSends.Entry {
                 action = event.apply(now);
                 if (action == null) return;
                 count(action, now);
-                boolean mustWait = isTimerMessage && !unanswered.isEmpty();
-                due = mustWait ? deadline : now + action.limit;
             }
-            if (timer != null) timer.cancel(false);
-            if (action.ends())
+            queuedAnswers = null;
+            if (action.ends()) {
                 ending = action;
-            else if (!hasOwner)
-                startTimer();
-            notifyAll();
+                if (timer != null) timer.cancel(false);
+                notifyAll();
+            } else {
+                setTimer(action.limit);
+            }
         }
         if (action.refresh) client.refresh(topic);
         if (action.ends()) {
+            cleanUp();
             if (mode == CommunicationMode.ASYNC) completeAsync();
         } else if (action.kind == Action.Kind.ATTEMPT) {
             connect(action.attempt);
@@ -234,58 +255,125 @@ final class Call extends OpenSends.Entry {
                 });
     }
 
+    // ---- requests ----
+
     private void connect(Send.Attempt attempt) {
-        client.connect(attempt.place.broker).whenComplete((connected, error) -> {
-            if (error != null) {
+        // A thread that connects can't be released, so another thread does that first.
+        boolean wouldBlock = mode == CommunicationMode.SYNC || !Client.CONNECTS_IN_BACKGROUND;
+        if (!wouldBlock) {
+            assign(attempt);
+            return;
+        }
+        CompletableFuture<Void> connection = client.connect(attempt.place.broker);
+        if (!connection.isDone()) beginWait(attempt);
+        connection.whenComplete((connected, error) -> {
+            if (error == null)
+                assign(attempt);
+            else
                 observe(attempt, Seen.CONNECT_REFUSED, null, error);
-                return;
-            }
-            synchronized (this) {
-                if (hasOwner) {
-                    tasksOfOwner.add(() -> request(attempt, message));
-                    notifyAll();
-                    return;
-                }
-            }
-            // The client changes a message while it sends it, and two such retries may overlap.
-            client.thread("send-" + attempt.place.broker)
-                    .execute(() -> request(attempt, Client.copy(message)));
         });
     }
 
-    private void request(Send.Attempt attempt, Message sent) {
+    private synchronized void assign(Send.Attempt attempt) {
+        if (ending != null) return;
+        Request request = new Request(this, attempt);
+        requests.add(request);
+        if (isOwnerFree) {
+            isOwnerFree = false;
+            ofOwner = nextOfOwner = request;
+            notifyAll();
+            return;
+        }
+        // The client changes a message while it sends it, and the requests may overlap.
+        Message copy = Client.copy(message, body);
+        Runnable task = () -> make(request, copy);
+        if (mode == CommunicationMode.SYNC)
+            client.onHelperThread(task);
+        else
+            client.thread("send-" + attempt.place.broker).execute(task);
+    }
+
+    private void make(Request request, Message sent) {
         synchronized (this) {
             if (ending != null) return;
             hasRequested = true;
+            request.hasBegun = true;
         }
-        boolean oneway = mode == CommunicationMode.ONEWAY;
         sent.setTopic(topic); // each attempt takes the namespace away
-        client.send(sent, attempt.place.queue, oneway, deadline - Client.now(), new SendCallback() {
+        boolean isAsync = mode == CommunicationMode.ASYNC;
+        if (isAsync) keys.add(id, request);
+        client.send(request, sent, mode, deadline - Client.now(), new SendCallback() {
             @Override
             public void onSuccess(SendResult result) {
-                if (!oneway) Client.restoreIds(sent, result);
-                observe(attempt, oneway ? Seen.HANDED_OFF : Seen.ANSWER, result, null);
+                if (isAsync) Client.restoreIds(sent, result);
+                returned(request, result, null);
             }
 
             @Override
             public void onException(Throwable error) {
-                if (error instanceof InterruptedException)
-                    interrupt();
-                else
-                    observe(attempt, client.seenIn(error), null, error);
+                returned(request, null, error);
             }
         });
+        synchronized (this) {
+            // From 5.3 an async request reaches the RPCHook only when its connection is open.
+            if (request.stage == Stage.PREPARING) handedOver(request);
+        }
     }
 
-    @Override
-    void hookThrew(String fields, RuntimeException error) {
-        if (id == null || !fields.contains(id)) return;
-        Send.Attempt newest;
-        synchronized (this) {
-            if (unanswered.isEmpty()) return;
-            newest = unanswered.get(unanswered.size() - 1);
+    synchronized void enteredRpcHook(Request request) {
+        if (request.stage != Stage.RETURNED) request.stage = Stage.IN_RPC_HOOK;
+    }
+
+    synchronized void handedOver(Request request) {
+        if (request.stage == Stage.RETURNED) return;
+        request.stage = Stage.WAITING;
+        beginWait(request.attempt);
+    }
+
+    private synchronized void beginWait(Send.Attempt attempt) {
+        if (ending != null || mode == CommunicationMode.ONEWAY) return;
+        synchronized (client.rule) {
+            // The rule would give a retry only three quarters of the remaining time.
+            if (isTimerMessage) attempt.limit = cap;
+            send.handedOver(attempt, Client.now());
         }
-        observe(newest, Seen.BAD_ARGUMENT, null, error);
+    }
+
+    synchronized void answered(Request request) {
+        if (request.stage == Stage.ANSWERED || request.stage == Stage.RETURNED) return;
+        request.stage = Stage.ANSWERED;
+        if (ending != null) return;
+        synchronized (client.rule) {
+            send.answerArrived(request.attempt, Client.now());
+        }
+    }
+
+    /** The client has finished with the request. A oneway request has neither result nor error. */
+    void returned(Request request, SendResult result, Throwable error) {
+        boolean wasAnswered;
+        synchronized (this) {
+            wasAnswered = request.stage == Stage.ANSWERED;
+            request.stage = Stage.RETURNED;
+            requests.remove(request);
+            if (request == ofOwner && mode != CommunicationMode.ASYNC) isOwnerFree = true;
+            // A hook that throws after the answer hides whether the broker has the message.
+            mayBeStored |= wasAnswered && request.hookError != null;
+        }
+        if (error instanceof InterruptedException) {
+            interrupt();
+        } else if (error == null) {
+            observe(request.attempt, result == null ? Seen.HANDED_OFF : Seen.ANSWER, result, null);
+        } else {
+            // Before the answer, only a hook throws an unchecked exception on the request's thread.
+            boolean isBeforeAnswer = !wasAnswered && Hooks.CURRENT.get() == request;
+            boolean isOfHook = error == request.hookError || isUnchecked(error) && isBeforeAnswer;
+            Seen seen = isOfHook ? Seen.BAD_ARGUMENT : Client.seenIn(error);
+            observe(request.attempt, seen, null, error);
+        }
+    }
+
+    private static boolean isUnchecked(Throwable error) {
+        return error instanceof RuntimeException || error instanceof Error;
     }
 
     private void observe(Send.Attempt attempt, Seen seen, SendResult result, Throwable error) {
@@ -317,6 +405,17 @@ final class Call extends OpenSends.Entry {
     }
 
     // ---- the end ----
+
+    private void cleanUp() {
+        keys.close();
+        if (mode != CommunicationMode.SYNC) return;
+        List<Request> waiting;
+        synchronized (this) {
+            waiting = new ArrayList<>(requests);
+            waiting.removeIf(request -> !request.hasBegun);
+        }
+        waiting.forEach(client::release);
+    }
 
     private void completeAsync() {
         Throwable error = errorOfEnding();
@@ -370,7 +469,7 @@ final class Call extends OpenSends.Entry {
         }
         // The client passes on unchecked exceptions, and to a callback also transport errors.
         boolean isTransportError = lastError != null && ending.code != 10003;
-        if (lastError instanceof RuntimeException || isAsync && isTransportError) return lastError;
+        if (isUnchecked(lastError) || isAsync && isTransportError) return lastError;
         String why = "The last error was " + lastError + "." + tried;
         if (ending.code == 10004) why = "The producer has no name server. Call setNamesrvAddr().";
         if (ending.code == 10005)

@@ -46,7 +46,7 @@ final class Callbacks {
     /** Starts an async send on this thread, which is one of the client's executor. */
     void start(Call call, Permits permits, SendCallback callback) {
         boolean isAdmitted = admit(call);
-        call.whenComplete((result, error) -> run(() -> {
+        call.whenComplete((result, error) -> run(call, () -> {
             if (isAdmitted) waiting.release();
             report(call, permits, callback, result, error);
         }));
@@ -60,7 +60,7 @@ final class Callbacks {
     /** Returns a callback for the client, which ends `send` and then runs `callback` here. */
     SendCallback detached(OpenSends.Entry send, Permits permits, SendCallback callback) {
         send.whenComplete(
-                (result, error) -> run(() -> report(send, permits, callback, result, error)));
+                (result, error) -> run(send, () -> report(send, permits, callback, result, error)));
         return new SendCallback() {
             @Override
             public void onSuccess(SendResult result) {
@@ -83,9 +83,9 @@ final class Callbacks {
         }
     }
 
-    private void run(Runnable task) {
+    private void run(OpenSends.Entry send, Runnable task) {
         try {
-            executor.execute(task);
+            send.execute(executor, task);
         } catch (RejectedExecutionException e) {
             // The executor is full or shut down. The client, too, then uses the current thread.
             task.run();

@@ -16,12 +16,14 @@ import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.stream.Collectors;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.client.exception.MQClientException;
+import org.apache.rocketmq.client.impl.CommunicationMode;
 import org.apache.rocketmq.client.impl.factory.MQClientInstance;
 import org.apache.rocketmq.client.impl.producer.DefaultMQProducerImpl;
 import org.apache.rocketmq.client.impl.producer.TopicPublishInfo;
@@ -46,8 +48,7 @@ import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import sidestep.Send.RouteQueryFailure;
 
 /**
- * Everything that the rule needs from the published client: requests, routes and threads. Idle
- * threads end, so nothing needs a shutdown.
+ * Everything that the rule needs from the published client: requests, routes and threads.
  */
 final class Client {
     /** Such clients lead their sends through DefaultMQProducer.sendDirect(). */
@@ -56,17 +57,20 @@ final class Client {
     static final boolean CONNECTS_IN_BACKGROUND = isAtLeast("V5_3_0");
     /** Such clients try again even after an async send has used up its timeout. */
     static final boolean RETRIES_WITHOUT_TIME = !isAtLeast("V5_3_0");
-    private static final CompletableFuture<Void> CONNECTED =
-            CompletableFuture.completedFuture(null);
+    /** Such clients pass the answer to a sync request through their callback executor, too. */
+    static final boolean QUEUES_SYNC_ANSWERS = isAtLeast("V5_2_0");
+    /** Older clients have another method to update their own fault table. */
+    static final boolean SHARES_FAULTS = isAtLeast("V5_1_4");
     private static final long ORIGIN = System.nanoTime();
     private static final long REFRESH_INTERVAL = 1000, CHECK_TIMEOUT = 3000, LOCK_TIMEOUT = 3000;
+    private static final long TICK = 100, RELEASE_INTERVAL = 50;
     // RequestCode has another package in 4.x
     private static final int CHECK_CLIENT_CONFIG = 46;
 
     private final Map<String, ExecutorService> threads = new ConcurrentHashMap<>();
     final Rule rule = new Rule(() -> ThreadLocalRandom.current().nextInt());
     final Monitor monitor = new Monitor(rule, thread("log"));
-    final OpenSends open;
+    final OpenSends open = new OpenSends();
     final DefaultMQProducer producer;
     volatile boolean backpressure;
 
@@ -81,17 +85,20 @@ final class Client {
     private final ThreadLocal<Boolean> hasPermits = ThreadLocal.withInitial(() -> false);
     private final ScheduledThreadPoolExecutor timers =
             endingWhenIdle(new ScheduledThreadPoolExecutor(1, daemons("timer")));
+    private volatile long nextTick;
+    private final ExecutorService helpers = new ThreadPoolExecutor(
+            0, Integer.MAX_VALUE, 10, SECONDS, new SynchronousQueue<>(), daemons("copy"));
     private final Map<String, CompletableFuture<Void>> connections = new ConcurrentHashMap<>();
     private final Map<String, CompletableFuture<RouteQueryFailure>> waitingRouteQueries =
             new ConcurrentHashMap<>();
     private final Map<String, Long> refreshedAt = new ConcurrentHashMap<>();
     private final Set<String> checking = ConcurrentHashMap.newKeySet();
 
-    Client(DefaultMQProducer producer, DefaultMQProducerImpl impl, OpenSends open) {
+    Client(DefaultMQProducer producer, DefaultMQProducerImpl impl) {
         this.producer = producer;
         this.impl = impl;
-        this.open = open;
         timers.setRemoveOnCancelPolicy(true);
+        impl.registerSendMessageHook(new Hooks(null));
         senders = defaultSenders = impl.getAsyncSenderExecutor();
         impl.setAsyncSenderExecutor(
                 new ThreadPoolExecutor(0, 1, 0, SECONDS, new LinkedBlockingQueue<>()) {
@@ -108,6 +115,20 @@ final class Client {
         return MQVersion.getVersionDesc(MQVersion.CURRENT_VERSION).compareTo(release) >= 0;
     }
 
+    /** Follows the start of the producer. */
+    void start() {
+        // Another client with the same instanceName may have made the connections, without Hooks.
+        remoting().registerRPCHook(new Hooks(null));
+        // See onHelperThread().
+        timers.allowCoreThreadTimeOut(false);
+        timers.prestartCoreThread();
+    }
+
+    /** All other threads end by themselves when they are idle. */
+    void letTimerEnd() {
+        timers.allowCoreThreadTimeOut(true);
+    }
+
     // ---- time and threads ----
 
     static long now() {
@@ -115,7 +136,21 @@ final class Client {
     }
 
     Future<?> after(long ms, Runnable task) {
+        // A task at the head of the queue wakes the timer's thread, which would slow each sync
+        // send down. An empty task takes that place.
+        if (now() >= nextTick) {
+            nextTick = now() + TICK;
+            timers.schedule(() -> {}, TICK, MILLISECONDS);
+        }
         return timers.schedule(task, ms, MILLISECONDS);
+    }
+
+    /**
+     * Only the timer creates helpers, and start() has created the timer. So no helper inherits the
+     * InheritableThreadLocals of some caller.
+     */
+    void onHelperThread(Runnable task) {
+        timers.execute(() -> helpers.execute(task));
     }
 
     ExecutorService thread(String name) {
@@ -133,6 +168,19 @@ final class Client {
         pool.setKeepAliveTime(10, SECONDS);
         pool.allowCoreThreadTimeOut(true);
         return pool;
+    }
+
+    /** Is done when the client has begun to read each answer that has arrived so far. */
+    Future<?> afterQueuedAnswers() {
+        ExecutorService readers = remoting().getCallbackExecutor();
+        boolean hasQueue = readers instanceof ThreadPoolExecutor
+                && !((ThreadPoolExecutor) readers).getQueue().isEmpty();
+        try {
+            if (hasQueue) return readers.submit(() -> {});
+        } catch (RejectedExecutionException e) {
+            // The client has shut down.
+        }
+        return CompletableFuture.completedFuture(null);
     }
 
     /** The executor on which async sends start. */
@@ -165,18 +213,15 @@ final class Client {
     }
 
     /** Starts a send of the client without letting it take permits a second time. */
-    void withPermits(Permits permits, AsyncSend send, SendCallback callback)
+    void start(OpenSends.Entry entry, Permits permits, AsyncSend send, SendCallback callback)
             throws MQClientException, RemotingException, InterruptedException {
-        if (permits == Permits.NONE) {
-            send.start(callback);
-            return;
-        }
-        hasPermits.set(true);
+        hasPermits.set(permits != Permits.NONE);
         takesNextTask.set(task -> {
             hasPermits.set(false);
             try {
-                senders.execute(task);
+                entry.execute(senders, task);
             } catch (RejectedExecutionException e) {
+                if (permits == Permits.NONE) throw e;
                 task.run(); // as the client does with backpressure
             }
         });
@@ -192,257 +237,290 @@ final class Client {
         return inAttempt() || hasPermits.get();
     }
 
+    boolean inAttempt() {
+        return inAttempt.get();
+    }
+
+    // ---- attempts ----
+
+    static boolean isTimerMessage(Message message) {
+        // MessageConst lacks these names in 4.x
+        return message.getProperty("TIMER_DELIVER_MS") != null
+                || message.getProperty("TIMER_DELAY_MS") != null
+                || message.getProperty("TIMER_DELAY_SEC") != null;
+    }
+
+    /** Hooks on another thread lack the caller's context, so they can't overwrite a property. */
+    @SuppressWarnings("serial")
+    static Message copy(Message message, byte[] body) {
+        Message copy = message instanceof MessageBatch
+                ? MessageBatch.generateFromList(partsOf(message))
+                : new Message();
+        copy.setFlag(message.getFlag());
+        copy.setBody(body);
+        copy.setTransactionId(message.getTransactionId());
+        MessageAccessor.setProperties(copy, new HashMap<String, String>(message.getProperties()) {
+            @Override
+            public String put(String name, String value) {
+                return putIfAbsent(name, value);
+            }
+        });
+        return copy;
+    }
+
     /**
-     * The threads that read answers also run the application's sendMessageAfter(), which the plain
-     * client runs on each sync caller. So a caller that waits for them adds a thread while it
-     * waits. Returns the task that takes the thread away again.
+     * With a namespace, the client forgets that an async message is a batch, and reports one id
+     * instead of the id of each part.
      */
-    Runnable addAnswerThread() {
-        ExecutorService executor = remoting().getCallbackExecutor();
-        if (!(executor instanceof ThreadPoolExecutor)) return () -> {};
-        ThreadPoolExecutor pool = (ThreadPoolExecutor) executor;
-        synchronized (pool) {
-            pool.setMaximumPoolSize(pool.getMaximumPoolSize() + 1);
-            pool.setCorePoolSize(pool.getCorePoolSize() + 1);
+    static void restoreIds(Message message, SendResult result) {
+        if (!(message instanceof MessageBatch)) return;
+        List<Message> parts = partsOf(message);
+        // the broker stored the batch as one message
+        if (String.valueOf(result.getOffsetMsgId()).split(",").length != parts.size()) return;
+        result.setMsgId(parts.stream()
+                                .map(MessageClientIDSetter::getUniqID)
+                                .collect(Collectors.joining(",")));
+    }
+
+    private static List<Message> partsOf(Message batch) {
+        List<Message> parts = new ArrayList<>();
+        ((MessageBatch) batch).forEach(parts::add);
+        return parts;
+    }
+
+    /** Makes one request in the client's own way. Unless it is async, `callback` runs here. */
+    void send(Request request, Message message, CommunicationMode mode, long timeout,
+            SendCallback callback) {
+        MessageQueue queue = request.attempt.place.queue;
+        Request outer = Hooks.CURRENT.get(); // a hook of the application may send, too
+        Hooks.CURRENT.set(request);
+        SendResult result = null;
+        try {
+            if (mode == CommunicationMode.ASYNC) {
+                sendAsync(message, queue, timeout, callback);
+                return;
+            }
+            if (mode == CommunicationMode.SYNC)
+                result = sendSync(message, request.attempt.place, timeout);
+            else
+                impl.sendOneway(message, queue);
+        } catch (MQClientException | MQBrokerException | RemotingException | InterruptedException
+                | RuntimeException | Error e) {
+            callback.onException(e);
+            return;
+        } finally {
+            Hooks.CURRENT.set(outer);
         }
-        return () -> {synchronized (pool){pool.setCorePoolSize(pool.getCorePoolSize() - 1);
-        pool.setMaximumPoolSize(pool.getMaximumPoolSize() - 1);
+        callback.onSuccess(result);
     }
-};
-}
 
-boolean hasSendMessageHook() {
-    return impl.hasSendMessageHook();
-}
+    private SendResult sendSync(Message message, Topic.Place place, long timeout)
+            throws MQClientException, MQBrokerException, RemotingException, InterruptedException {
+        long start = now();
+        boolean hasFailed = false;
+        try {
+            // The call's timer comes first. The client's own timeout would close the connection,
+            // and so end the other sends on it.
+            return impl.send(message, place.queue, timeout + OpenSends.GRACE);
+        } catch (MQBrokerException | RemotingException e) {
+            hasFailed = !Hooks.isAbandonment(e);
+            throw e;
+        } finally {
+            // Transactions and requests choose their queues by the client's own fault table.
+            if (SHARES_FAULTS) impl.updateFaultItem(place.broker, now() - start, hasFailed, true);
+        }
+    }
 
-boolean inAttempt() {
-    return inAttempt.get();
-}
-
-// ---- attempts ----
-
-static boolean isTimerMessage(Message message) {
-    // MessageConst lacks these names in 4.x
-    return message.getProperty("TIMER_DELIVER_MS") != null
-            || message.getProperty("TIMER_DELAY_MS") != null
-            || message.getProperty("TIMER_DELAY_SEC") != null;
-}
-
-static Message copy(Message message) {
-    Message copy = message instanceof MessageBatch ? MessageBatch.generateFromList(partsOf(message))
-                                                   : new Message();
-    copy.setFlag(message.getFlag());
-    copy.setBody(message.getBody());
-    copy.setTransactionId(message.getTransactionId());
-    MessageAccessor.setProperties(copy, new HashMap<>(message.getProperties()));
-    return copy;
-}
-
-/**
- * With a namespace, the client forgets that an async message is a batch, and reports one id
- * instead of the id of each part.
- */
-static void restoreIds(Message message, SendResult result) {
-    if (!(message instanceof MessageBatch)) return;
-    List<Message> parts = partsOf(message);
-    // the broker stored the batch as one message
-    if (String.valueOf(result.getOffsetMsgId()).split(",").length != parts.size()) return;
-    result.setMsgId(
-            parts.stream().map(MessageClientIDSetter::getUniqID).collect(Collectors.joining(",")));
-}
-
-private static List<Message> partsOf(Message batch) {
-    List<Message> parts = new ArrayList<>();
-    ((MessageBatch) batch).forEach(parts::add);
-    return parts;
-}
-
-/**
- * One request. It is async for the client, so that it can stay open while the next attempt
- * starts [ST-23].
- */
-@SuppressWarnings("deprecation") // the only async send with a queue and a timeout
-void send(
-        Message message, MessageQueue queue, boolean oneway, long timeout, SendCallback callback) {
-    boolean inHook = inAttempt(); // a hook of the user may send, too
-    inAttempt.set(true);
-    // The request skips the queue of the executor: a wait there would count against the broker.
-    if (!oneway) takesNextTask.set(Runnable::run);
-    try {
-        if (oneway)
-            impl.sendOneway(message, queue);
-        else
+    @SuppressWarnings("deprecation") // the only async send with a queue and a timeout
+    private void sendAsync(Message message, MessageQueue queue, long timeout, SendCallback callback)
+            throws MQClientException, RemotingException, InterruptedException {
+        boolean inHook = inAttempt();
+        inAttempt.set(true);
+        // The request skips the queue of the executor: this thread has already waited there.
+        takesNextTask.set(Runnable::run);
+        try {
             impl.send(message, queue, callback, timeout);
-        if (oneway) callback.onSuccess(null);
-    } catch (MQClientException | RemotingException | InterruptedException | RuntimeException e) {
-        callback.onException(e);
-    } finally {
-        takesNextTask.set(null);
-        inAttempt.set(inHook);
+        } finally {
+            takesNextTask.set(null);
+            inAttempt.set(inHook);
+        }
     }
-}
 
-static int codeOf(SendResult result) {
-    switch (result.getSendStatus()) {
-        case SEND_OK: return 0;
-        case FLUSH_DISK_TIMEOUT: return 10;
-        case SLAVE_NOT_AVAILABLE: return 11;
-        default: return 12;
+    /**
+     * Ends the wait of a sync request, by giving the client a response. An interrupt could hit a
+     * hook, or hide an interrupt of the application.
+     */
+    void release(Request request) {
+        if (request.stage == Request.Stage.RETURNED) return;
+        try {
+            if (request.stage == Request.Stage.WAITING)
+                remoting().processResponseCommand(null, Hooks.abandonment(request.command));
+        } catch (NullPointerException e) {
+            // The client is not waiting at this moment, and has tried to log the missing channel.
+        }
+        after(RELEASE_INTERVAL, () -> release(request));
     }
-}
 
-/**
- * The client wraps most errors of async sends, and 4.x names some of them only in the text.
- */
-Seen seenIn(Throwable error) {
-    if (error instanceof MQBrokerException) return Seen.BROKER_ERROR;
-    if (error instanceof RemotingConnectException) return Seen.CONNECT_REFUSED;
-    if (error instanceof RemotingTimeoutException) return Seen.SILENT;
-    if (error instanceof RemotingTooMuchRequestException) return Seen.NO_TIME;
-    // No answer is read on this thread, so a hook of the application has thrown.
-    if (error instanceof RuntimeException && inAttempt()) return Seen.BAD_ARGUMENT;
-    if (error instanceof RemotingCommandException || error instanceof RuntimeException)
-        return Seen.UNDECODABLE;
-    if (!(error instanceof MQClientException)) return Seen.CLOSED_REUSED;
-    if (error.getCause() instanceof RemotingException) return seenIn(error.getCause());
-    String text = String.valueOf(error.getMessage());
-    if (text.startsWith("wait response timeout")) return Seen.SILENT;
-    if (text.startsWith("send request failed") || text.startsWith("unknow"))
-        return Seen.CLOSED_REUSED;
-    return text.startsWith("The broker[") ? Seen.NO_ADDRESS : Seen.BAD_ARGUMENT;
-}
+    static int codeOf(SendResult result) {
+        switch (result.getSendStatus()) {
+            case SEND_OK: return 0;
+            case FLUSH_DISK_TIMEOUT: return 10;
+            case SLAVE_NOT_AVAILABLE: return 11;
+            default: return 12;
+        }
+    }
 
-// ---- connections ----
+    /**
+     * The client wraps most errors of async sends, and 4.x names some of them only in the text.
+     */
+    static Seen seenIn(Throwable error) {
+        if (error instanceof MQBrokerException) return Seen.BROKER_ERROR;
+        if (error instanceof RemotingConnectException) return Seen.CONNECT_REFUSED;
+        if (error instanceof RemotingTimeoutException) return Seen.SILENT;
+        if (error instanceof RemotingTooMuchRequestException) return Seen.NO_TIME;
+        if (error instanceof RemotingCommandException || error instanceof RuntimeException)
+            return Seen.UNDECODABLE;
+        if (!(error instanceof MQClientException)) return Seen.CLOSED_REUSED;
+        if (error.getCause() instanceof RemotingException) return seenIn(error.getCause());
+        String text = String.valueOf(error.getMessage());
+        if (text.startsWith("wait response timeout")) return Seen.SILENT;
+        if (text.startsWith("send request failed") || text.startsWith("unknow"))
+            return Seen.CLOSED_REUSED;
+        return text.startsWith("The broker[") ? Seen.NO_ADDRESS : Seen.BAD_ARGUMENT;
+    }
 
-/** Completes when a request to the broker would not block its thread for a connect. */
-CompletableFuture<Void> connect(String broker) {
-    if (CONNECTS_IN_BACKGROUND) return CONNECTED;
-    return connections.computeIfAbsent(broker, name -> {
-        CompletableFuture<Void> connection = new CompletableFuture<>();
-        thread("send-" + broker).execute(() -> {
+    // ---- connections ----
+
+    /** Completes when a request to the broker would not block its thread for a connect. */
+    CompletableFuture<Void> connect(String broker) {
+        return connections.computeIfAbsent(broker, name -> {
+            CompletableFuture<Void> connection = new CompletableFuture<>();
+            thread("connect-" + broker).execute(() -> {
+                try {
+                    String address = addressOf(broker);
+                    if (address != null)
+                        remoting().invokeSync(address, Hooks.onlyConnect(), Integer.MAX_VALUE);
+                } catch (RemotingConnectException e) {
+                    forgetConnection(broker);
+                    connection.completeExceptionally(e);
+                } catch (RemotingException | InterruptedException | RuntimeException e) {
+                    // Hooks has stopped this request. The attempt meets any other error itself.
+                }
+                connection.complete(null);
+            });
+            return connection;
+        });
+    }
+
+    void forgetConnection(String broker) {
+        connections.remove(broker);
+    }
+
+    /**
+     * Replaces a dead connection [DL-17]: the client closes a connection only if a sync request
+     * times out. That also ends all other sends on the connection. So the probe is risked only
+     * after the broker has answered on a second connection, and a mere pause ends no send.
+     * The caller holds the rule's lock.
+     */
+    void checkConnection(String broker) {
+        if (rule.known(broker).last != FaultItem.Result.UNANSWERED || !checking.add(broker)) return;
+        forgetConnection(broker);
+        thread("check-" + broker).execute(() -> {
             try {
                 String address = addressOf(broker);
-                if (address != null) remoting().invokeOneway(address, probe(), CHECK_TIMEOUT);
-            } catch (RemotingConnectException e) {
-                forgetConnection(broker);
-                connection.completeExceptionally(e);
+                if (address == null) return;
+                // The client keeps one connection for each spelling of an address.
+                remoting().invokeSync(
+                        address.replaceFirst(":(\\d+)$", ":0$1"), probe(), CHECK_TIMEOUT);
+                remoting().invokeSync(address, probe(), CHECK_TIMEOUT);
             } catch (RemotingException | InterruptedException | RuntimeException e) {
-                // The request itself meets this error, too, and reports it.
+                // The client has logged the error, and has closed the connection.
+            } finally {
+                checking.remove(broker);
             }
-            connection.complete(null);
         });
-        return connection;
-    });
-}
+    }
 
-void forgetConnection(String broker) {
-    connections.remove(broker);
-}
+    /** A request that changes nothing. */
+    private static RemotingCommand probe() {
+        RemotingCommand request = RemotingCommand.createRequestCommand(CHECK_CLIENT_CONFIG, null);
+        request.setBody(new byte[] {'{', '}'});
+        return request;
+    }
 
-/**
- * Replaces a dead connection [DL-17]: the client closes a connection only if a sync request
- * times out. That also ends all other sends on the connection. So the probe is risked only
- * after the broker has answered on a second connection, and a mere pause ends no send.
- * The caller holds the rule's lock.
- */
-void checkConnection(String broker) {
-    if (rule.known(broker).last != FaultItem.Result.UNANSWERED || !checking.add(broker)) return;
-    forgetConnection(broker);
-    thread("check-" + broker).execute(() -> {
-        try {
-            String address = addressOf(broker);
-            if (address == null) return;
-            // The client keeps one connection for each spelling of an address.
-            remoting().invokeSync(address.replaceFirst(":(\\d+)$", ":0$1"), probe(), CHECK_TIMEOUT);
-            remoting().invokeSync(address, probe(), CHECK_TIMEOUT);
-        } catch (RemotingException | InterruptedException | RuntimeException e) {
-            // The client has logged the error, and has closed the connection.
-        } finally {
-            checking.remove(broker);
-        }
-    });
-}
+    private String addressOf(String broker) {
+        String address = instance().findBrokerAddressInPublish(broker);
+        if (address == null) return null;
+        return MixAll.brokerVIPChannel(producer.isSendMessageWithVIPChannel(), address);
+    }
 
-/** A request that changes nothing. */
-private static RemotingCommand probe() {
-    RemotingCommand request = RemotingCommand.createRequestCommand(CHECK_CLIENT_CONFIG, null);
-    request.setBody(new byte[] {'{', '}'});
-    return request;
-}
+    @SuppressWarnings("deprecation") // 4.9.3 has only this spelling
+    private MQClientInstance instance() {
+        return impl.getmQClientFactory();
+    }
 
-private String addressOf(String broker) {
-    String address = instance().findBrokerAddressInPublish(broker);
-    if (address == null) return null;
-    return MixAll.brokerVIPChannel(producer.isSendMessageWithVIPChannel(), address);
-}
+    private NettyRemotingClient remoting() {
+        return (NettyRemotingClient) instance().getMQClientAPIImpl().getRemotingClient();
+    }
 
-@SuppressWarnings("deprecation") // 4.9.3 has only this spelling
-private MQClientInstance instance() {
-    return impl.getmQClientFactory();
-}
+    // ---- routes ----
 
-private NettyRemotingClient remoting() {
-    return (NettyRemotingClient) instance().getMQClientAPIImpl().getRemotingClient();
-}
+    /** Gives the rule the client's latest queue list. The caller holds the rule's lock. */
+    void readRoute(String name) {
+        TopicPublishInfo info = impl.getTopicPublishInfoTable().get(name);
+        Topic topic = rule.topic(name);
+        if (info == null || info.getMessageQueueList() == topic.queues) return;
+        topic.setQueues(info.getMessageQueueList(), this::ownerOf);
+        // the class of the broker data has another package in 4.x
+        rule.setMembers(topic, topic.brokers);
+    }
 
-// ---- routes ----
+    /** Only the clients 5.x have static topics, and the method that names their brokers [QL-16]. */
+    private String ownerOf(MessageQueue queue) {
+        String owner = queue.getBrokerName().startsWith("__syslo")
+                ? instance().getBrokerNameFromMessageQueue(queue)
+                : null;
+        return owner != null ? owner : queue.getBrokerName();
+    }
 
-/** Gives the rule the client's latest queue list. The caller holds the rule's lock. */
-void readRoute(String name) {
-    TopicPublishInfo info = impl.getTopicPublishInfoTable().get(name);
-    Topic topic = rule.topic(name);
-    if (info == null || info.getMessageQueueList() == topic.queues) return;
-    topic.setQueues(info.getMessageQueueList(), this::ownerOf);
-    // the class of the broker data has another package in 4.x
-    rule.setMembers(topic, topic.brokers);
-}
+    /** [ST-30, PR-15] */
+    void refresh(String topic) {
+        if (refreshedAt.getOrDefault(topic, -REFRESH_INTERVAL) + REFRESH_INTERVAL > now()) return;
+        refreshedAt.put(topic, now());
+        queryRoute(topic, false);
+    }
 
-/** Only the clients 5.x have static topics, and the method that names their brokers [QL-16]. */
-private String ownerOf(MessageQueue queue) {
-    String owner = queue.getBrokerName().startsWith("__syslo")
-            ? instance().getBrokerNameFromMessageQueue(queue)
-            : null;
-    return owner != null ? owner : queue.getBrokerName();
-}
+    /**
+     * Sends share a route query that has not begun yet [PR-14, PR-27]. The result is null if a
+     * route came. If no name server can be reached, the future has the exception of the client.
+     */
+    CompletableFuture<RouteQueryFailure> queryRoute(String topic, boolean template) {
+        String key = template + " " + topic;
+        CompletableFuture<RouteQueryFailure> mine = new CompletableFuture<>(),
+                                             shared = waitingRouteQueries.putIfAbsent(key, mine);
+        if (shared != null) return shared;
+        thread("routes").execute(() -> {
+            waitingRouteQueries.remove(key);
+            try {
+                mine.complete(askNameServer(topic, template));
+            } catch (RuntimeException e) {
+                mine.completeExceptionally(e);
+            }
+        });
+        return mine;
+    }
 
-/** [ST-30, PR-15] */
-void refresh(String topic) {
-    if (refreshedAt.getOrDefault(topic, -REFRESH_INTERVAL) + REFRESH_INTERVAL > now()) return;
-    refreshedAt.put(topic, now());
-    queryRoute(topic, false);
-}
-
-/**
- * Sends share a route query that has not begun yet [PR-14, PR-27]. The result is null if a
- * route came. If no name server can be reached, the future has the exception of the client.
- */
-CompletableFuture<RouteQueryFailure> queryRoute(String topic, boolean template) {
-    String key = template + " " + topic;
-    CompletableFuture<RouteQueryFailure> mine = new CompletableFuture<>(),
-                                         shared = waitingRouteQueries.putIfAbsent(key, mine);
-    if (shared != null) return shared;
-    thread("routes").execute(() -> {
-        waitingRouteQueries.remove(key);
-        try {
-            mine.complete(askNameServer(topic, template));
-        } catch (RuntimeException e) {
-            mine.completeExceptionally(e);
-        }
-    });
-    return mine;
-}
-
-private RouteQueryFailure askNameServer(String topic, boolean template) {
-    // from now on the client refreshes this topic
-    impl.getTopicPublishInfoTable().putIfAbsent(topic, new TopicPublishInfo());
-    long start = now();
-    instance().updateTopicRouteInfoFromNameServer(topic, template, template ? producer : null);
-    if (impl.getTopicPublishInfoTable().get(topic).isHaveTopicRouterInfo()) return null;
-    List<String> nameServers = remoting().getNameServerAddressList();
-    if (nameServers == null || nameServers.isEmpty()) return RouteQueryFailure.NO_NAME_SERVER;
-    // The client also returns without a route, and without an error, if another route query
-    // holds its lock for too long.
-    return now() - start < LOCK_TIMEOUT ? RouteQueryFailure.UNKNOWN_TOPIC
-                                        : RouteQueryFailure.TIMED_OUT;
-}
+    private RouteQueryFailure askNameServer(String topic, boolean template) {
+        // from now on the client refreshes this topic
+        impl.getTopicPublishInfoTable().putIfAbsent(topic, new TopicPublishInfo());
+        long start = now();
+        instance().updateTopicRouteInfoFromNameServer(topic, template, template ? producer : null);
+        if (impl.getTopicPublishInfoTable().get(topic).isHaveTopicRouterInfo()) return null;
+        List<String> nameServers = remoting().getNameServerAddressList();
+        if (nameServers == null || nameServers.isEmpty()) return RouteQueryFailure.NO_NAME_SERVER;
+        // The client also returns without a route, and without an error, if another route query
+        // holds its lock for too long.
+        return now() - start < LOCK_TIMEOUT ? RouteQueryFailure.UNKNOWN_TOPIC
+                                            : RouteQueryFailure.TIMED_OUT;
+    }
 }

@@ -34,6 +34,10 @@ final class FaultItem {
     void start(long now, long selectionCount) {
         attemptedAt = Math.max(attemptedAt, now);
         selections = selectionCount;
+    }
+
+    /** [ST-3] */
+    void expectAnswer(long now) {
         if (silentSince == NEVER) silentSince = now;
     }
 

@@ -20,7 +20,8 @@ final class Send {
     static final class Attempt {
         Topic.Place place;
         boolean open = true;
-        private long start, limit;
+        long limit;
+        private long start, answeredAt = FaultItem.NEVER;
         private boolean counts = true, triedBefore, repetition, heldUp;
     }
 
@@ -39,13 +40,17 @@ final class Send {
     RouteQueryFailure routeQueryFailure;
     /** The attempt whose error a failed send ends with. */
     Attempt erredLast;
+    /** When the send needs its timer. */
+    long due;
+    /** Whether handedOver() follows each attempt. Until then, the broker owes no answer. */
+    boolean reportsHandOvers;
 
     private final Rule rule;
     private final Topic topic;
     private final boolean oneway, retryNotOk, mayPause;
     private final long timeout, cap, allowed;
     private final Set<String> refused = new HashSet<>();
-    private long now, due, resumeAt, pause = FIRST_PAUSE;
+    private long now, resumeAt, pause = FIRST_PAUSE;
     private int attemptsBeforePause, errorCode;
     private Integer status;
     private Seen error;
@@ -103,6 +108,22 @@ final class Send {
         return finish(ending, 0);
     }
 
+    /** The attempt's wait begins anew [ST-22]. */
+    void handedOver(Attempt attempt, long time) {
+        attempt.start = time;
+        attempt.answeredAt = FaultItem.NEVER;
+        rule.item(attempt.place.broker).expectAnswer(time);
+        // The client may send after a hook has used up the timeout. That request gets its chance.
+        long latest = time < end ? end : time + timeout;
+        due = Math.max(due, Math.min(time + attempt.limit, latest));
+    }
+
+    /** The attempt's wait ends. observed() follows when the hooks have seen the answer. */
+    void answerArrived(Attempt attempt, long time) {
+        attempt.answeredAt = time;
+        rule.item(attempt.place.broker).silentSince = FaultItem.NEVER;
+    }
+
     Action observed(Attempt attempt, Seen seen, int code, long time) {
         advance(time);
         if (seen == Seen.HANDED_OFF) { // only of a oneway send [ST-22]
@@ -145,8 +166,12 @@ final class Send {
             result = Result.NEUTRAL;
         if (oneway && result == Result.NEUTRAL) return;
         FaultItem item = rule.item(attempt.place.broker);
-        if (oneway) item.start(attempt.start, rule.selections);
-        long latency = attempt.heldUp ? 0 : span(attempt.start, now);
+        if (oneway) {
+            item.start(attempt.start, rule.selections);
+            item.expectAnswer(attempt.start);
+        }
+        long waitedUntil = attempt.answeredAt == FaultItem.NEVER ? now : attempt.answeredAt;
+        long latency = attempt.heldUp ? 0 : span(attempt.start, waitedUntil);
         item.record(result, latency, now);
         // [ST-36]
         if (result == Result.STORED || result == Result.UNSAFE)
@@ -238,7 +263,11 @@ final class Send {
                 repeated != null ? repeated.triedBefore : tried.contains(place.broker);
         attempts.add(attempt);
         tried.add(place.broker);
-        if (!oneway) rule.item(place.broker).start(now, rule.selections);
+        if (!oneway) {
+            FaultItem item = rule.item(place.broker);
+            item.start(now, rule.selections);
+            if (!reportsHandOvers) item.expectAnswer(now);
+        }
         Action action = act(Kind.ATTEMPT, attempt.limit);
         action.attempt = attempt;
         return action;

@@ -88,13 +88,8 @@ public class StrictProducer extends TransactionMQProducer {
 
     public StrictProducer(
             String namespace, String group, RPCHook hook, boolean trace, String traceTopic) {
-        this(new OpenSends(), namespace, group, hook, trace, traceTopic);
-    }
-
-    private StrictProducer(OpenSends open, String namespace, String group, RPCHook hook,
-            boolean trace, String traceTopic) {
-        super(namespace, group, open.watched(hook), trace, traceTopic);
-        client = new Client(this, defaultMQProducerImpl, open);
+        super(namespace, group, new Hooks(hook), trace, traceTopic);
+        client = new Client(this, defaultMQProducerImpl);
     }
 
     // ---- what the library adds ----
@@ -264,8 +259,11 @@ public class StrictProducer extends TransactionMQProducer {
     public void send(
             Message message, MessageQueueSelector selector, Object key, SendCallback callback)
             throws MQClientException, RemotingException, InterruptedException {
-        leaveToClient(message, callback, getSendMsgTimeout(),
-                own -> super.send(message, selector, key, own));
+        if (Client.HAS_AUTO_BATCH && callback != null)
+            super.send(message, selector, key, callback);
+        else
+            leaveToClient(message, callback, getSendMsgTimeout(),
+                    own -> super.send(message, selector, key, own));
     }
 
     @Override
@@ -290,6 +288,12 @@ public class StrictProducer extends TransactionMQProducer {
 
     // ---- what the library must know of the client ----
 
+    @Override
+    public void start() throws MQClientException {
+        super.start();
+        client.start();
+    }
+
     /**
      * Waits for the open sends and their callbacks, at most until their timeouts. Then shuts down.
      */
@@ -298,6 +302,7 @@ public class StrictProducer extends TransactionMQProducer {
         client.open.await(!callbacks.isRunningHere());
         super.shutdown();
         callbacks.letThreadsEnd();
+        client.letTimerEnd();
     }
 
     /** Callbacks run on this executor. The answers of brokers never wait for it. */
@@ -356,7 +361,7 @@ public class StrictProducer extends TransactionMQProducer {
         Runnable start = () -> callbacks.start(call, permits, callback);
         client.open.add(call);
         try {
-            client.senders().submit(start);
+            call.execute(client.senders(), start);
         } catch (RejectedExecutionException e) {
             // The client, too, slows the caller down with backpressure, and throws without it.
             if (permits != Permits.NONE) {
@@ -405,7 +410,7 @@ public class StrictProducer extends TransactionMQProducer {
         }
         client.open.add(entry);
         try {
-            client.withPermits(permits, send, callbacks.detached(entry, permits, callback));
+            client.start(entry, permits, send, callbacks.detached(entry, permits, callback));
         } catch (
                 MQClientException | RemotingException | InterruptedException | RuntimeException e) {
             permits.release();

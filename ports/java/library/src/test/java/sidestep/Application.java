@@ -65,6 +65,11 @@ final class Application implements AutoCloseable {
         b.messages.clear();
     }
 
+    /** The plain client has no cap. */
+    void setAttemptCap(long ms) {
+        if (producer instanceof StrictProducer) ((StrictProducer) producer).setAttemptCap(ms);
+    }
+
     static Message message() {
         return message("x");
     }
@@ -80,6 +85,11 @@ final class Application implements AutoCloseable {
     }
 
     void hook(Consumer<SendMessageContext> before, Consumer<SendMessageContext> after) {
+        hook(producer, before, after);
+    }
+
+    static void hook(DefaultMQProducer producer, Consumer<SendMessageContext> before,
+            Consumer<SendMessageContext> after) {
         producer.getDefaultMQProducerImpl().registerSendMessageHook(new SendMessageHook() {
             @Override
             public String hookName() {

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ final class FakeServer implements AutoCloseable {
     private static final int ROUTE = 105, SEND = 310, SEND_BATCH = 320, CHECK = 46,
                              TOPIC_NOT_EXIST = 17;
 
-    private static final ScheduledExecutorService DELAYS =
+    static final ScheduledExecutorService DELAYS =
             Executors.newSingleThreadScheduledExecutor(new ThreadFactoryImpl("delays-", true));
 
     private final String name;
@@ -48,6 +49,7 @@ final class FakeServer implements AutoCloseable {
     /** Route queries get no answer until this future is complete. */
     volatile CompletableFuture<Void> thaw = CompletableFuture.completedFuture(null);
 
+    private volatile boolean hasVanished;
     private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final List<Socket> connections = new CopyOnWriteArrayList<>();
 
@@ -57,6 +59,7 @@ final class FakeServer implements AutoCloseable {
             try {
                 while (true) {
                     Socket connection = listener.accept();
+                    if (hasVanished) return;
                     connections.add(connection);
                     new Thread(() -> serve(connection)).start();
                 }
@@ -69,6 +72,21 @@ final class FakeServer implements AutoCloseable {
     /** The present connections stay open but carry nothing, as after a NAT has forgotten them. */
     void dropConnections() {
         dropped.addAll(connections);
+    }
+
+    /** Closes the connections. New ones then hang, because the listener's backlog is full. */
+    void vanish() throws IOException {
+        hasVanished = true;
+        for (Socket connection : connections) connection.close();
+        try {
+            while (true) {
+                Socket filler = new Socket();
+                connections.add(filler);
+                filler.connect(listener.getLocalSocketAddress(), 500);
+            }
+        } catch (SocketTimeoutException e) {
+            // the backlog is full
+        }
     }
 
     /** Makes this name server offer two queues of the topic on each broker. */

@@ -153,6 +153,7 @@ final class Play {
         if (!isMoment("sent")) return bad("sent");
         FaultItem item = rule.item(text("broker"));
         item.start(number("sent", 0), rule.selections);
+        item.expectAnswer(number("sent", 0));
         item.record(word(Seen.class, "what").result((int) number("code", 0)),
                 FaultItem.span(number("sent", 0), now), now);
         return object();

@@ -28,6 +28,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.hook.CheckForbiddenContext;
@@ -332,40 +333,77 @@ public class SameBehaviourTest {
 
     @Test
     public void theCallsOfASendMessageHookInASyncSend() throws Exception {
-        sameOr("A `SendMessageHook` sees an async send",
-                "[after, elsewhere, with a result, after, here, without a result,"
-                        + " before, here, ASYNC]",
-                application -> {
-                    application.warmUp();
-                    Thread caller = Thread.currentThread();
-                    List<String> calls = new CopyOnWriteArrayList<>();
-                    application.hook(before
-                            -> calls.add("before, " + place(caller) + ", "
-                                    + before.getCommunicationMode()),
-                            after
-                            -> calls.add("after, " + place(caller)
-                                    + (after.getSendResult() == null ? ", without" : ", with")
-                                    + " a result"));
-                    application.a.delay = application.b.delay = 300;
-                    application.producer.send(message());
-                    return calls.stream().sorted().collect(Collectors.toList());
-                });
+        same(application -> {
+            application.warmUp();
+            Thread caller = Thread.currentThread();
+            List<String> calls = new CopyOnWriteArrayList<>();
+            application.hook(before
+                    -> calls.add("before, " + place(caller) + ", " + before.getCommunicationMode()),
+                    after
+                    -> calls.add("after, " + place(caller)
+                            + (after.getSendResult() == null ? ", without" : ", with")
+                            + " a result"));
+            application.a.delay = application.b.delay = 300;
+            application.producer.send(message());
+            return calls.stream().sorted().collect(Collectors.toList());
+        });
     }
 
     @Test
     public void theCallsOfAnRpcHookInASyncSend() throws Exception {
-        Case calls = application -> {
+        same(application -> {
             application.warmUp();
             Thread caller = Thread.currentThread();
             List<String> all = new CopyOnWriteArrayList<>();
             application.beforeRequest = () -> all.add("before " + place(caller));
-            application.afterResponse = () -> all.add("after");
+            application.afterResponse = () -> all.add("after " + place(caller));
             application.producer.send(message());
-            return all;
-        };
-        sameOr("An `RPCHook` sees an async request",
-                Client.CONNECTS_IN_BACKGROUND ? "[before elsewhere, after]" : "[before here]",
-                calls);
+            return all + ", probes: " + application.a.checks.size();
+        });
+    }
+
+    @Test
+    public void anRpcHookThatThrowsAfterTheAnswer() throws Exception {
+        same(application -> {
+            application.warmUp();
+            application.afterResponse = () -> {
+                throw new SecurityException("a bad signature");
+            };
+            return seen(() -> application.producer.send(message()))
+                    + ", requests: " + application.requests().size();
+        });
+    }
+
+    @Test
+    public void eachHookMayTakeLongerThanTheAttemptCap() throws Exception {
+        for (boolean async : new boolean[] {false, true}) {
+            same(application -> {
+                application.warmUp();
+                application.setAttemptCap(200);
+                Runnable slow = () -> sleep(700);
+                application.hook(before -> slow.run(), after -> slow.run());
+                application.beforeRequest = application.afterResponse = slow;
+                String seen = async ? seen(application.sendAsync(message()))
+                                    : seen(() -> application.producer.send(message()));
+                sleep(1500); // a copy would be on its way through the hooks
+                return seen + ", requests: " + application.requests().size();
+            });
+        }
+    }
+
+    @Test
+    public void eachHookMayOutlastTheTimeoutOfASyncSend() throws Exception {
+        same(application -> {
+            application.warmUp();
+            List<String> all = new ArrayList<>();
+            int[] slow = {0};
+            IntConsumer hook = which -> sleep(which == slow[0] ? 1300 : 0);
+            application.hook(before -> hook.accept(0), after -> hook.accept(1));
+            application.beforeRequest = () -> hook.accept(2);
+            for (; slow[0] < 3; slow[0]++)
+                all.add(seen(() -> application.producer.send(message(), 1000)));
+            return all + ", requests: " + application.requests().size();
+        });
     }
 
     private static String place(Thread caller) {
@@ -386,10 +424,11 @@ public class SameBehaviourTest {
     }
 
     @Test
-    public void manyCallersWithASlowHookAfterTheAnswer() throws Exception {
+    public void manyCallersWithSlowHooks() throws Exception {
         same(application -> {
             application.warmUp();
-            application.hook(before -> {}, after -> sleep(after.getSendResult() == null ? 0 : 500));
+            application.beforeRequest = () -> sleep(300);
+            application.hook(before -> {}, after -> sleep(500));
             int callers = 30 * Runtime.getRuntime().availableProcessors();
             ExecutorService threads = Executors.newFixedThreadPool(callers);
             Callable<String> send = () -> seen(() -> application.producer.send(message(), 10_000));
@@ -398,6 +437,21 @@ public class SameBehaviourTest {
                 all.add(one.get());
             threads.shutdown();
             return all + ", copies: " + (application.requests().size() - callers);
+        });
+    }
+
+    @Test
+    public void answersThatWaitForTheHooksOfOtherAsyncSends() throws Exception {
+        same(application -> {
+            application.warmUp();
+            application.setAttemptCap(200);
+            application.producer.setSendMsgTimeout(2000);
+            application.hook(before -> {}, after -> sleep(after.getSendResult() == null ? 0 : 700));
+            application.a.delay = application.b.delay = 20;
+            List<Outcome> outcomes = new ArrayList<>();
+            for (int i = 0; i < 5 * Runtime.getRuntime().availableProcessors(); i++)
+                outcomes.add(application.sendAsync(message()));
+            return seen(outcomes) + ", requests: " + application.requests().size();
         });
     }
 
@@ -412,6 +466,16 @@ public class SameBehaviourTest {
             });
             Thread.interrupted();
             return seen;
+        });
+    }
+
+    @Test
+    public void aSyncSendOfAnInterruptedThread() throws Exception {
+        same(application -> {
+            application.warmUp();
+            application.a.delay = application.b.delay = 100;
+            Thread.currentThread().interrupt();
+            return seen(() -> application.producer.send(message())) + ", " + Thread.interrupted();
         });
     }
 
@@ -580,6 +644,26 @@ public class SameBehaviourTest {
                 application.a.pause.complete(null);
             });
             return seen(() -> application.producer.send(message(), QUEUE_OF_A));
+        });
+    }
+
+    @Test
+    public void aShutdownAfterTheExecutorsHaveDroppedTheirTasks() throws Exception {
+        same(application -> {
+            application.warmUp();
+            application.producer.setSendMsgTimeout(600_000);
+            ExecutorService senders = oneThread("sender"), callbacks = oneThread("callbacks");
+            application.producer.setAsyncSenderExecutor(senders);
+            application.producer.setCallbackExecutor(callbacks);
+            for (ExecutorService busy : Arrays.asList(callbacks, senders)) {
+                busy.execute(() -> sleep(600_000));
+                application.sendAsync(message());
+                application.producer.send(message(), QUEUE_OF_A, new Outcome());
+                application.producer.send(message(), (all, m, key) -> all.get(0), 1, new Outcome());
+                sleep(500);
+                busy.shutdownNow();
+            }
+            return CompletableFuture.runAsync(application.producer::shutdown).get(60, SECONDS);
         });
     }
 

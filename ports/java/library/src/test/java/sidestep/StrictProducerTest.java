@@ -1,5 +1,6 @@
 package sidestep;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.Assert.assertArrayEquals;
 import static org.junit.Assert.assertEquals;
@@ -22,6 +23,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
@@ -114,6 +116,90 @@ public class StrictProducerTest {
         for (int i = 0; i < 20; i++) assertEquals("b", broker(sendAsync(message())));
         assertTrue(a.messages.size() + " messages", a.messages.size() < 5);
         await(() -> !a.checks.isEmpty());
+    }
+
+    @Test
+    public void aSecondCopyReleasesTheCallerAndHasWhatItsHooksWrote() throws Exception {
+        ThreadLocal<String> tenant = new InheritableThreadLocal<>();
+        List<String> calls = new CopyOnWriteArrayList<>();
+        Application.hook(producer,
+                before
+                -> before.getMessage().putUserProperty("tenant", "" + tenant.get()),
+                after
+                -> calls.add(tenant.get() + ": "
+                        + (after.getException() == null
+                                        ? "stored"
+                                        : after.getException().getClass().getSimpleName())));
+        producer.setTolerance(25);
+        a.code = FakeServer.SILENT;
+        tenant.set("mine");
+        byte[] body = new byte[10_000];
+        long start = Client.now();
+        while (a.messages.isEmpty()) {
+            calls.clear();
+            b.messages.clear();
+            Message message = new Message("T", body);
+            assertEquals("b", broker(producer.send(message, 120_000)));
+            assertArrayEquals(body, message.getBody());
+        }
+        assertTrue(Client.now() - start < 60_000);
+        assertFalse(Thread.interrupted());
+        assertEquals(Arrays.asList("null: stored", "mine: RemotingTimeoutException"), calls);
+        assertEquals("mine", Application.propertiesOf(b.messages.peek()).get("tenant"));
+        assertArrayEquals(body, UtilAll.uncompress(b.messages.peek().getBody()));
+    }
+
+    @Test
+    public void theFirstCopyMayStillWin() throws Exception {
+        producer.setTolerance(25);
+        a.delay = 1500;
+        Application.hook(producer, before -> {
+            if (before.getMq().getBrokerName().equals("a")) b.code = FakeServer.SILENT;
+        }, after -> {});
+        while (a.messages.isEmpty()) {
+            b.messages.clear();
+            String broker = broker(producer.send(message()));
+            assertEquals(a.messages.isEmpty() ? "b" : "a", broker);
+        }
+        assertEquals(1, b.messages.size());
+    }
+
+    @Test
+    public void aSharedInstanceNameKeepsTheSecondCopy() throws Exception {
+        try (Application plain = new Application(false)) {
+            plain.warmUp();
+            StrictProducer second = new StrictProducer("second");
+            second.setInstanceName(plain.producer.getInstanceName());
+            second.setAttemptCap(300);
+            second.start();
+            while (plain.a.messages.isEmpty() || plain.b.messages.isEmpty())
+                second.send(message(), 30_000);
+            plain.a.messages.clear();
+            plain.a.code = FakeServer.SILENT;
+            while (plain.a.messages.isEmpty())
+                assertEquals("b", broker(second.send(message(), 30_000)));
+            second.shutdown();
+        }
+    }
+
+    @Test
+    public void theTimeOfHooksIsNoLatency() throws Exception {
+        Application.hook(producer,
+                before
+                -> LockSupport.parkNanos(1_000_000_000),
+                after -> LockSupport.parkNanos(1_000_000_000));
+        producer.setAttemptCap(30_000);
+        for (int i = 0; i < 4; i++) producer.send(message());
+        for (Statistics.Broker broker : producer.statistics().getBrokers().values())
+            assertTrue(broker.getCost() + " ms", broker.getCost() < 900);
+    }
+
+    @Test
+    public void aSendOutlivesAConnectThatHangs() throws Exception {
+        producer.setTolerance(25);
+        a.vanish();
+        Thread.sleep(500); // the client notices that its connection is closed
+        for (int i = 0; i < 8; i++) assertEquals("b", broker(producer.send(message(), 2500)));
     }
 
     @Test
@@ -225,6 +311,9 @@ public class StrictProducerTest {
         String ids = producer.send(Arrays.asList(one, other)).getMsgId();
         assertEquals(one.getProperty("UNIQ_KEY") + "," + other.getProperty("UNIQ_KEY"), ids);
         assertFalse(ids.contains("null"));
+        Outcome outcome = new Outcome();
+        producer.send(Arrays.asList(one, other), outcome);
+        assertEquals(ids, outcome.get(60, SECONDS).getMsgId());
     }
 
     @Test
@@ -329,6 +418,7 @@ public class StrictProducerTest {
         assertSays("topic is unknown",
                 assertThrows(MQClientException.class, () -> producer.send(message)));
         nameServer.close();
+        Thread.sleep(500); // 4.x must notice the closed connection before the next query
         assertThrows(IllegalStateException.class, () -> producer.send(message, 10_000));
     }
 
@@ -369,7 +459,8 @@ public class StrictProducerTest {
     public void anInterruptedSendMakesNoFurtherAttempt() throws Exception {
         a.code = b.code = 14;
         producer.setRetryTimesWhenSendFailed(1000);
-        Thread.currentThread().interrupt();
+        a.delay = b.delay = 200;
+        interruptSoon();
         assertThrows(InterruptedException.class, () -> producer.send(message()));
         int before = a.messages.size() + b.messages.size();
         Thread.sleep(1000);
@@ -381,8 +472,12 @@ public class StrictProducerTest {
     public void silenceEndsAtTheTimeoutOrByAnInterruption() {
         a.code = b.code = FakeServer.SILENT;
         assertThrows(RemotingTooMuchRequestException.class, () -> producer.send(message(), 1000));
-        Thread.currentThread().interrupt();
+        interruptSoon();
         assertThrows(InterruptedException.class, () -> producer.send(message()));
+    }
+
+    private static void interruptSoon() {
+        FakeServer.DELAYS.schedule(Thread.currentThread()::interrupt, 500, MILLISECONDS);
     }
 
     @Test
@@ -432,7 +527,12 @@ public class StrictProducerTest {
     public void withTheLatencySwitchRequestsAvoidABrokerThatFailedOtherSends() throws Exception {
         producer.setSendLatencyFaultEnable(true);
         a.code = 14;
-        while (a.messages.isEmpty()) producer.send(message());
+        while (a.messages.isEmpty()) {
+            if (Client.SHARES_FAULTS)
+                producer.send(message());
+            else
+                sendAsync(message());
+        }
         a.messages.clear();
         for (int i = 0; i < 4; i++)
             assertThrows(Exception.class, () -> producer.request(message(), 100));
