@@ -3,7 +3,8 @@
 #include <boost/json/serialize.hpp>
 #include <filesystem>
 
-#include "fuzz/model_input.h"
+#include "conform/random/fuzz_input.h"
+#include "fuzz/harness.h"
 #include "model/model.h"
 #include "proptests/differential.h"
 
@@ -13,7 +14,7 @@ using namespace sidestep::fuzz;
 namespace {
 
 /// Fault 2: a counter restarts at 0 after its largest value, instead of wrapping.
-void skip_wrap(proptests::EdgeCaseEvents& core, const core::Select& select) {
+void skip_wrap(conform::EdgeCaseEvents& core, const core::Select& select) {
   const auto state = std::get<core::Snapshot>(core.step(core::Inspect{}));
   const auto topic = state.topics.find(select.topic);
   if (topic == state.topics.end()) return;
@@ -24,8 +25,7 @@ void skip_wrap(proptests::EdgeCaseEvents& core, const core::Select& select) {
 
 /// Executes an event on the core. Fault 1: the core forgets which broker has just failed, so that a
 /// retry may go back to it. Fault 3: a slow answer counts as if its request had just been sent.
-core::Outcome step_with_fault(proptests::EdgeCaseEvents& core, core::Event event,
-                              std::int64_t now) {
+core::Outcome step_with_fault(conform::EdgeCaseEvents& core, core::Event event, std::int64_t now) {
   if (auto* select = std::get_if<core::Select>(&event)) {
     if (planted == 1) select->last.reset();
     if (planted == 1) select->tried.clear();
@@ -38,20 +38,10 @@ core::Outcome step_with_fault(proptests::EdgeCaseEvents& core, core::Event event
   return core.step(event);
 }
 
-/// The input as a case for `sidestep explain`.
-conform::Case case_of(const std::uint8_t* data, std::size_t size) {
-  ModelInput input{InputReader(data, size)};
-  conform::Case c;
-  c.settings = input.settings;
-  input.play([&c](const core::Event& event, const core::Outcome&) { c.events.push_back(event); });
-  c.events.emplace_back(core::Inspect{});
-  return c;
-}
-
 }  // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  ModelInput input{InputReader(data, size)};
+  conform::ModelInput input{InputReader(data, size)};
   model::Model model(input.rule, input.settings);
   proptests::CheckedCore checked(input.rule, input.settings);
   std::int64_t now = 0;
@@ -71,9 +61,10 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
                             boost::json::serialize(conform::to_json(of_core)) + ", model " +
                             boost::json::serialize(conform::to_json(of_model));
     if (planted != 0) throw PropertyViolation(why);
-    throw PropertyViolation(why + "\nsidestep explain " +
-                            proptests::write_vector(input.rule, case_of(data, size), why,
-                                                    std::filesystem::temp_directory_path()));
+    const conform::Case whole = conform::ModelInput{InputReader(data, size)}.play();
+    throw PropertyViolation(
+        why + "\nsidestep explain " +
+        proptests::write_vector(input.rule, whole, why, std::filesystem::temp_directory_path()));
   }
   return 0;
 }

@@ -1,5 +1,7 @@
 // The properties of tools/conform/properties.h hold for `strict` in every story.
-#include "fuzz/story_input.h"
+#include "conform/properties.h"
+#include "conform/random/fuzz_input.h"
+#include "fuzz/harness.h"
 
 using namespace sidestep;
 using namespace sidestep::fuzz;
@@ -22,9 +24,9 @@ core::Event with_fault(core::Event event) {
 }  // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  const proptests::Story story = story_of(InputReader(data, size));
+  const conform::Story story = conform::story_of(InputReader(data, size));
   const core::Rule& strict = core::rules().back();
-  const core::Settings settings = proptests::settings_of(story, strict);
+  const core::Settings settings = conform::settings_of(story, strict);
   core::Executor core(strict, settings);
   conform::PropertyCheck properties(strict, settings);
   std::vector<std::string> isolated;
@@ -37,8 +39,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     if (runs_twice) events.push_back(event);
     return outcome;
   };
-  const bool is_long = story.queues >= 224;  // one story in eight
-  proptests::play(story, strict, std::ref(step), is_long ? kLongStory : kShortStory);
+  conform::play(story, strict, std::ref(step), conform::fuzzed_limits(story));
   if (!properties.first_broken().empty()) throw PropertyViolation(properties.first_broken());
   if (!runs_twice) return 0;
   const conform::Finding finding =

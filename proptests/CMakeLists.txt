@@ -1,18 +1,18 @@
 # Property tests: the properties on random stories, and the core against the model on random sequences.
 # These two libraries are shared with the fuzz harnesses, so they need no RapidCheck.
-add_library(sidestep_story STATIC story.cpp)
-target_include_directories(sidestep_story PUBLIC ${PROJECT_SOURCE_DIR})
-target_link_libraries(sidestep_story PUBLIC sidestep::conform PRIVATE sidestep_warnings)
-add_library(sidestep_differential STATIC differential.cpp edge_cases.cpp)
+add_library(sidestep_findings STATIC findings.cpp)
+target_include_directories(sidestep_findings PUBLIC ${PROJECT_SOURCE_DIR})
+target_link_libraries(sidestep_findings PUBLIC sidestep::conform PRIVATE sidestep_warnings)
+add_library(sidestep_differential STATIC differential.cpp)
 add_library(sidestep::differential ALIAS sidestep_differential)
-target_link_libraries(sidestep_differential PUBLIC sidestep_story sidestep::model PRIVATE sidestep_warnings)
+target_link_libraries(sidestep_differential PUBLIC sidestep_findings sidestep::model PRIVATE sidestep_warnings)
 
 if(NOT SIDESTEP_TESTS)
   return()
 endif()
 
 add_library(sidestep_stories STATIC stories.cpp)
-target_link_libraries(sidestep_stories PUBLIC sidestep_story rapidcheck PRIVATE sidestep_warnings)
+target_link_libraries(sidestep_stories PUBLIC sidestep_findings rapidcheck PRIVATE sidestep_warnings)
 
 add_executable(sidestep_proptests
   counter_slot_test.cpp

@@ -8,19 +8,19 @@
 #include "conform/json/json_form.h"
 #include "core/executor.h"
 #include "model/model.h"
-#include "proptests/story.h"
+#include "proptests/findings.h"
 
 namespace sidestep::proptests {
 
 class Differential {
  public:
-  Differential(const core::Rule& rule, const core::Settings& settings, Subject subject);
+  Differential(const core::Rule& rule, const core::Settings& settings, conform::Subject subject);
 
   /// Executes an event on both sides and compares outcome and state. nullopt: they agree.
   std::optional<std::string> step(const core::Event& event);
 
  private:
-  Subject subject_;
+  conform::Subject subject_;
   model::Model model_;
 };
 

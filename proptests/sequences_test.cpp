@@ -10,9 +10,9 @@
 #include <string>
 #include <vector>
 
+#include "conform/random/edge_cases.h"
 #include "conform/report/describe.h"
 #include "proptests/differential.h"
-#include "proptests/edge_cases.h"
 
 namespace sidestep::proptests {
 namespace {
@@ -29,11 +29,11 @@ class RapidRandom final : public support::Random {
 struct Situation {
   Situation(const core::Rule& rule, std::uint64_t seed)
       : random(rc::Random(seed)),
-        settings(edge_case_settings(random, rule)),
+        settings(conform::edge_case_settings(random, rule)),
         events(random, rule, settings) {}
   RapidRandom random;
   core::Settings settings;
-  EdgeCaseEvents events;
+  conform::EdgeCaseEvents events;
 };
 using MachineState = std::unique_ptr<Situation>;
 
@@ -101,7 +101,7 @@ INSTANTIATE_TEST_SUITE_P(Rules, CoreAndModel,
 TEST(WrittenVector, ExpectsWhatTheCoreDoes) {
   const core::Rule& rule = *core::find_rule("5.2.0");
   support::SeededRandom random(7, 0);
-  const conform::Case original = edge_case(random, rule, 50);
+  const conform::Case original = conform::edge_case(random, rule, 50);
   const std::vector<conform::Case> cases =
       conform::load_cases(write_vector(rule, original, "a test", testing::TempDir()));
   ASSERT_EQ(cases.size(), 1U);

@@ -2,37 +2,17 @@
 
 #include <rapidcheck.h>
 
-#include <ostream>
-
-#include "support/text.h"
-
 namespace sidestep::proptests {
 
 rc::Gen<Story> stories() {
   using namespace rc::gen;
+  using conform::StoryStep;
   // The size limits only the number of steps.
-  const auto choice = resize(rc::kNominalSize, inRange<std::uint8_t>(0, kChoices));
-  const auto kind = weightedElement<StoryStep::Kind>({{24, StoryStep::send},
-                                                      {4, StoryStep::pass_time},
-                                                      {8, StoryStep::broker_works},
-                                                      {8, StoryStep::broker_fails},
-                                                      {6, StoryStep::reply_once},
-                                                      {4, StoryStep::all_work},
-                                                      {3, StoryStep::bad_message},
-                                                      {7, StoryStep::configure},
-                                                      {3, StoryStep::change_route},
-                                                      {1, StoryStep::name_server},
-                                                      {1, StoryStep::set_cursor},
-                                                      {3, StoryStep::reply_now},
-                                                      {2, StoryStep::jump_clock},
-                                                      {1, StoryStep::forget_broker}});
+  const auto choice = resize(rc::kNominalSize, inRange<std::uint8_t>(0, conform::kChoices));
+  const auto kind = weightedElement<StoryStep::Kind>(conform::kStepWeights);
   const auto step = construct<StoryStep>(kind, choice, choice, choice);
   return construct<Story>(choice, choice, choice, choice,
                           scale(0.6, container<std::vector<StoryStep>>(step)));
-}
-
-void showValue(const Story& story, std::ostream& out) {
-  out << "a story of " << support::counted(story.steps.size(), "step");
 }
 
 rc::Shrinkable<Story> fixed_story(std::size_t k) {

@@ -4,17 +4,13 @@
 #include <rapidcheck/Gen.h>
 
 #include <functional>
-#include <iosfwd>
 #include <optional>
 
-#include "proptests/story.h"
+#include "proptests/findings.h"
 
 namespace sidestep::proptests {
 
 rc::Gen<Story> stories();
-
-/// RapidCheck prints a failing story with it.
-void showValue(const Story& story, std::ostream& out);
 
 /// Story number `k` of a fixed series, for checks whose result must not depend on a seed.
 rc::Shrinkable<Story> fixed_story(std::size_t k);

@@ -13,7 +13,7 @@ namespace {
 using namespace core;
 
 /// The functions of Coq are slow on long stories and long lists.
-constexpr proptests::StoryLimits kComparedStory{.events = 300, .brokers = 5, .queues = 20};
+constexpr conform::StoryLimits kComparedStory{.events = 300, .brokers = 5, .queues = 20};
 
 /// A story names its brokers a, b, c …, and its topics T and U.
 int number_of(const std::string& name) { return name.at(0) - 'a'; }
@@ -148,8 +148,8 @@ class VerdictPrinter {
 
 void print_verdicts(const proptests::Story& story, std::ostream& out) {
   const Rule& strict = *find_rule("strict");
-  VerdictPrinter printer(strict, proptests::settings_of(story, strict), out);
-  proptests::play(story, strict, std::ref(printer), kComparedStory);
+  VerdictPrinter printer(strict, conform::settings_of(story, strict), out);
+  conform::play(story, strict, std::ref(printer), kComparedStory);
 }
 
 }  // namespace sidestep::mutants

@@ -3,7 +3,7 @@
 
 #include <iosfwd>
 
-#include "proptests/story.h"
+#include "proptests/findings.h"
 
 namespace sidestep::mutants {
 

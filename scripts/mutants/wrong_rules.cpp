@@ -35,7 +35,7 @@ bool breaks(const std::string& property, const conform::Case& c) {
 /// The number of the first story that breaks the property.
 std::size_t first_story_against(const std::string& name, const std::string& property) {
   for (std::size_t k = 0; k < kMostStories; ++k) {
-    if (breaks(property, proptests::case_of(proptests::fixed_story(k).value(), strict_rule())))
+    if (breaks(property, conform::case_of(proptests::fixed_story(k).value(), strict_rule())))
       return k;
   }
   throw std::runtime_error("no story shows that the wrong rule " + name + " breaks " + property);

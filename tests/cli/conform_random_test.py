@@ -1,21 +1,26 @@
-"""Tests `sidestep conform` on random cases, and on the cases that it saved.
+"""Tests `sidestep conform` on the fuzz corpus, on random cases, and on the cases that it saved.
 
     conform_random_test.py SIDESTEP
 """
 import json
 import os
+import re
+import shlex
 import unittest
 
-from running import BROKEN, JAVA, PORT, SMALL, Scratch, adapter, content, declaring, run
+from running import BROKEN, JAVA, PORT, ROOT, SMALL, Scratch, adapter, content, declaring, run
 
 
 def at_random(rule, cases, *arguments):
-    return run("conform", "--no-vectors", "--rule", rule, "--random", str(cases), *arguments)
+    """With a fixed seed, unless the arguments have one."""
+    seed = [] if "--seed" in arguments else ["--seed", "1"]
+    options = "--part", "random", "--rule", rule, "--random", str(cases), *seed
+    return run("conform", *options, *arguments)
 
 
 def run_saved(folder, port, rule="strict"):
     """The exit code for the cases in a folder."""
-    return run("conform", "--rule", rule, "--cases", folder, *port)[0]
+    return run("conform", "--rule", rule, "--part", "saved", "--out", folder, *port)[0]
 
 
 def changed_port(change):
@@ -34,47 +39,84 @@ class RandomCases(Scratch):
         for rule, port in ("5.2.0", JAVA), ("strict", PORT):
             code, out, _ = at_random(rule, 60, "--seed", "5", *adapter(port))
             self.assertEqual(code, 0, out)
-            self.assertIn(
-                "60 random cases, 1800 events, 0 differences; to go on: --seed 5 --from 60\n", out
-            )
+            line = r"\n60 random cases, (\d+) events, 0 differences; to go on: --seed 5 --from 60\n"
+            self.assertGreater(int(re.search(line, out)[1]), 60 * 30, "stories are longer")
 
-    def test_one_run_has_vectors_and_random_cases_and_one_verdict(self):
+    def test_each_run_has_a_new_seed(self):
+        options = "conform", "--rule=strict", "--part=random", "--random=1", *adapter(JAVA)
+        seeds = {re.search(r"--seed (\d+)", run(*options)[1])[1] for _ in range(3)}
+        self.assertEqual(len(seeds), 3)
+
+    def test_a_time_replaces_the_number_of_cases(self):
+        out = run(
+            "conform", "--rule=strict", "--part=random", "--time=1", "--events=2", *adapter(JAVA)
+        )[1]
+        self.assertRegex(out, r"\n(?!1000 )\d+ random cases")
+
+    def test_counts_each_input_of_the_corpus(self):
+        folders = [os.path.join(ROOT, "fuzz", "corpus", name) for name in ("model", "properties")]
+        inputs = sum(len(os.listdir(folder)) for folder in folders)
+        sticky = adapter(os.path.join(BROKEN, "sticky_retry.py"))
+        for rule, port, expected in [
+            ("5.2.0", adapter(JAVA), 0),
+            ("strict", declaring(lacks=["validation", "handed_off"]), 0),
+            ("strict", sticky, 1),
+        ]:
+            code, out, _ = run("conform", "--rule", rule, "--part", "corpus", *port)
+            self.assertEqual(code, expected, out)
+            counts = re.findall(r"^(?:skipped, .*: )?(\d+) (?:fuzzed )?cases?\b", out, re.MULTILINE)
+            self.assertEqual(sum(map(int, counts)), inputs, out)
+
+    def test_names_a_broken_property_first_and_none_for_a_harmless_difference(self):
+        port = adapter(os.path.join(BROKEN, "excluded_for_ever.py"))
+        out = at_random("strict", 1000, *port)[1]
+        self.assertRegex(out.split("\n\n")[1], r"^The port lacks .*\nIn case .* breaks property ")
+        harmless = changed_port("import send; send.FIRST_PAUSE = 90")
+        code, out, _ = at_random("strict", 300, *harmless)
+        self.assertEqual(code, 1)
+        self.assertIn("but it broke no property", out)
+
+    def test_one_run_has_all_parts_and_one_verdict(self):
         out = run("conform", "--rule", "5.2.0", *adapter(JAVA))[1]
-        self.assertRegex(out, r"(?s)\ntotal +[1-9].*\n1000 random cases.*\nConforms.\n$")
+        self.assertRegex(
+            out, r"(?s)\ntotal +[1-9].*\n\d+ fuzzed cases.*\n1000 random cases.*\nConforms.\n$"
+        )
         junit = os.path.join(self.folder, "report.xml")
         few = "conform", "--rule", "strict", "--vectors", SMALL, "--junit", junit
         port = adapter(os.path.join(BROKEN, "sticky_retry.py"))
         self.assertEqual(run(*few, *port)[0], 0, "these vectors miss the bug")
-        self.assertEqual(run(*few, "--random", "3000", *port)[0], 1)
-        self.assertIn('name="random" tests="1" failures="1"', content(junit))
+        self.assertEqual(run(*few, "--part=vectors", "--part=random", "--seed=1", *port)[0], 1)
+        self.assertRegex(content(junit), r'name="random" tests="(\d)" failures="\1"')
 
     def test_finds_every_broken_port_and_shrinks_it(self):
         for bug in json.loads(content(os.path.join(BROKEN, "expected.json"))):
             with self.subTest(bug["file"]):
                 port = adapter(os.path.join(BROKEN, bug["file"]))
-                code, out, err = at_random("strict", 3000, "--out", self.folder, *port)
+                saved = os.path.join(self.folder, bug["file"])
+                code, out, err = at_random("strict", 3000, "--out", saved, *port)
                 self.assertEqual(code, 1, out + err)
                 self.assertIn("expected", out)
-                file = out.split("written to ")[1].split(" (see")[0]
+                file = out.split("written to ")[-1].split(" (see")[0]
                 [case] = json.loads(content(file))["cases"]
-                self.assertLessEqual(len(case["events"]), 10)
+                is_story = (
+                    "shrunk from 30 events" not in out
+                )  # each of its sends has several events
+                self.assertLessEqual(len(case["events"]), 15 if is_story else 10)
                 self.assertEqual(run("explain", file)[0], 0)
-                self.assertEqual(run_saved(file, port), 1)
-                self.assertEqual(run_saved(file, adapter(PORT)), 0)
+                self.assertEqual(run_saved(saved, port), 1)
+                self.assertEqual(run_saved(saved, adapter(PORT)), 0)
 
     def test_saved_failures_can_be_checked_on_any_port(self):
         saved = os.path.join(self.folder, "failures")
         port = adapter(os.path.join(BROKEN, "sticky_retry.py"))
         code, out, _ = at_random("strict", 3000, "--failures", "2", "--out", saved, *port)
         self.assertEqual(code, 1)
-        self.assertEqual(out.count("written to"), 2)
-        self.assertEqual(len(os.listdir(saved)), 2)
+        self.assertEqual(out.count("written to"), len(os.listdir(saved)))
+        self.assertEqual(len([name for name in os.listdir(saved) if "property" not in name]), 2)
         self.assertEqual(run_saved(saved, port), 1)
         for rule, correct in ("5.2.0", JAVA), ("strict", PORT):
             self.assertEqual(run_saved(saved, adapter(correct), rule), 0)
-        code, _, err = run("conform", "--cases", os.path.join(self.folder, "gone"), *port)
-        self.assertEqual(code, 2)
-        self.assertIn("gone", err)
+        self.assertEqual(run_saved(os.path.join(self.folder, "gone"), port), 2, "nothing to run")
 
     def test_says_why_a_port_crashed(self):
         crashes = changed_port("port.Port.remove = lambda *_: sys.exit('out of luck')")
@@ -109,7 +151,7 @@ class RandomCases(Scratch):
         ]:
             with self.subTest(changes):
                 code, out, err = at_random("strict", 60, *declaring(**changes))
-                self.assertEqual(code, 0, out + err)  # on a slow machine err has the progress
+                self.assertEqual(code, 0, out + err)
                 self.assertIn("events left out: ", out)
                 self.assertIn(words, out)
 
@@ -124,9 +166,35 @@ class RandomCases(Scratch):
     def test_repeats_a_case_by_its_number(self):
         port = adapter(JAVA, "4.9.8")
         first = at_random("5.2.0", 1000, "--seed", "9", *port)[1]
-        number = first.split("A difference in case ")[1].split(",")[0]
+        number = first.split("A difference in case ")[1].split()[0]
         again = at_random("5.2.0", 1, "--seed", "9", "--from", number, *port)[1]
         self.assertEqual(first.split("A difference")[1], again.split("A difference")[1])
+
+
+class Recipe(Scratch):
+    """The command for continuous integration, as docs/port-the-rule.md prints it."""
+
+    def run_recipe(self, port):
+        page = content(os.path.join(ROOT, "docs", "port-the-rule.md"))
+        [recipe] = re.findall(r"^sidestep conform .* \./adapter$", page, re.MULTILINE)
+        script = os.path.join(self.folder, "adapter")
+        with open(script, "w", encoding="utf-8") as stream:
+            stream.write(f"#!/bin/sh\nexec {shlex.join(port[1:])}\n")
+        os.chmod(script, 0o755)
+        return run(*shlex.split(recipe)[1:], cwd=self.folder)[:2]
+
+    def test_fails_for_a_clock_of_32_bits_and_replays_the_failure_after_the_repair(self):
+        code, out = self.run_recipe(adapter(os.path.join(BROKEN, "clock_of_32_bits.py")))
+        self.assertEqual(code, 1, out)
+        saved = len(os.listdir(os.path.join(self.folder, "sidestep-failures")))
+        code, out = self.run_recipe(adapter(PORT))
+        self.assertEqual(code, 0, out)
+        self.assertRegex(out, rf"\nsaved +{saved} +0 +0\n")
+
+    def test_passes_for_a_correct_port_in_an_empty_folder(self):
+        code, out = self.run_recipe(adapter(JAVA, "strict"))
+        self.assertEqual(code, 0, out)
+        self.assertEqual(sorted(os.listdir(self.folder)), ["adapter", "conform.xml"])
 
 
 if __name__ == "__main__":

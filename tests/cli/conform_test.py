@@ -243,12 +243,20 @@ Does not conform.
                 expected,
                 ids,
             )
-        for unreadable in "/proc/self/mem", "/dev/zero", os.path.join(self.folder, "missing"):
+        for unreadable in "/proc/self/mem", "/dev/zero":
             code, _, err = run(
                 "conform", "--known-failures", unreadable, "--vectors", file, *misbehaving("good")
             )
             self.assertEqual(code, 2)
             self.assertIn(unreadable, err)
+
+    def test_a_list_of_known_failures_that_does_not_exist_yet_is_empty(self):
+        file = vector_file(self.folder, [clock_case(1), clock_case(666)])
+        options = "conform", "--known-failures", "missing.txt", "--vectors", file
+        code, _, err = run(*options, *misbehaving("good"))
+        self.assertEqual(code, 0)
+        self.assertIn("missing.txt does not exist yet", err)
+        self.assertEqual(run(*options, *misbehaving("wrong_outcome"))[0], 1)
 
 
 if __name__ == "__main__":

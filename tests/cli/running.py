@@ -8,7 +8,7 @@ import tempfile
 import time
 import unittest
 
-SIDESTEP = sys.argv.pop(1)
+SIDESTEP = os.path.abspath(sys.argv.pop(1))
 HERE = os.path.dirname(os.path.abspath(__file__))
 ROOT = os.path.dirname(os.path.dirname(HERE))
 SMALL = os.path.join(ROOT, "tests", "conform", "data", "small.json")
@@ -18,21 +18,24 @@ JAVA = os.path.join(os.path.dirname(SIDESTEP), "core_adapter")
 BROKEN = os.path.join(ROOT, "tests", "broken_ports")
 
 
-def run(*arguments, limits=()):
-    """(exit code, stdout, stderr). `limits`: pairs of a resource and its limit."""
+def run(*arguments, limits=(), cwd=None):
+    """(exit code, stdout, stderr). `limits`: pairs of a resource and its limit. Without `cwd` the
+    command runs in a new folder, so that it finds no failures that another test has saved."""
 
     def limit():
         for what, most in limits:
             resource.setrlimit(what, (most, most))
 
-    done = subprocess.run(
-        [SIDESTEP, *arguments],
-        capture_output=True,
-        text=True,
-        check=False,
-        timeout=120,
-        preexec_fn=limit if limits else None,
-    )
+    with tempfile.TemporaryDirectory() as empty:
+        done = subprocess.run(
+            [SIDESTEP, *arguments],
+            cwd=cwd or empty,
+            capture_output=True,
+            text=True,
+            check=False,
+            timeout=300,
+            preexec_fn=limit if limits else None,
+        )
     return done.returncode, done.stdout, done.stderr
 
 

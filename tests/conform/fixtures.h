@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "conform/adapter/adapter.h"
+#include "conform/random/generate.h"
 
 namespace sidestep::conform {
 
@@ -35,19 +36,6 @@ inline Hello hello_of(std::initializer_list<const char*> exposes) {
     hello.events.insert(word);
   for (const char* word : exposes) hello.exposes.insert(word);
   return hello;
-}
-
-/// Route data of brokers with a master and `queues` queues each.
-inline core::RouteData route_of(const std::vector<std::string>& brokers, std::int32_t queues) {
-  core::RouteData route;
-  route.queue_datas.emplace();
-  route.broker_datas.emplace();
-  for (const std::string& broker : brokers) {
-    route.queue_datas->push_back({broker, queues, queues, 6, 0});
-    route.broker_datas->push_back(
-        {broker, std::map<std::int64_t, std::optional<std::string>>{{0, "127.0.0.1:10911"}}});
-  }
-  return route;
 }
 
 }  // namespace sidestep::conform

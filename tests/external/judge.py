@@ -5,7 +5,7 @@ The reports go to build/report.
     judge.py rows CASES   a Java client for each row of releases, and the two ports of strict
     judge.py all CASES    every published Java client, and the two ports
 
-CASES is the number of random cases after the vectors. Exit code 1: a port does not conform.
+CASES is the number of random cases after the vectors and the fuzz corpus. Exit code 1: a port does not conform.
 """
 import argparse
 import concurrent.futures
@@ -73,7 +73,8 @@ def neighbour(release):
 
 def conform(port, log, *options):
     """The exit code of `sidestep conform`. Its output goes to the file `log`."""
-    command = [SIDESTEP, "conform", "--rule", port.rule, *options, "--", *port.command]
+    options = "--rule", port.rule, "--out", log.with_suffix(".failures"), *options
+    command = [SIDESTEP, "conform", *options, "--", *port.command]
     with open(log, "w", encoding="utf-8") as out:
         return subprocess.run(command, stdout=out, stderr=out, check=False).returncode
 
@@ -81,7 +82,14 @@ def conform(port, log, *options):
 def differs_from_neighbour(port):
     """Whether random cases tell a release from its neighbour. If not, agreement means little."""
     log = port.file("other.txt")
-    options = "--no-vectors", "--against", neighbour(port.rule), "--without", "validate"
+    options = (
+        "--part=random",
+        "--seed=1",
+        "--against",
+        neighbour(port.rule),
+        "--without",
+        "validate",
+    )
     conform(port, log, *options, "--random", "3000")
     return "A difference in case" in log.read_text(encoding="utf-8")
 
@@ -92,7 +100,7 @@ def judge(port, cases, thorough):
     junit.unlink(missing_ok=True)
     # The adapter for published clients does not drive the send loop, so it skips those vectors.
     is_published = port.rule != "strict"
-    options = ["--random", str(cases), "--junit", junit, "--out", REPORT]
+    options = ["--random", str(cases), "--junit", junit]
     code = conform(port, log, *options, *(["--allow-skips"] if is_published else []))
     tests = xml.etree.ElementTree.parse(junit).iter("testcase") if junit.exists() else []
     vectors = [test for test in tests if test.get("classname").startswith(port.rule + ".")]

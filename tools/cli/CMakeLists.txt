@@ -17,6 +17,8 @@ add_executable(sidestep
   simulate_command.cpp
   terminal.cpp)
 embed(sidestep built_in_vectors ${PROJECT_SOURCE_DIR}/spec/vectors/*.json)
+embed(sidestep built_in_properties_corpus ${PROJECT_SOURCE_DIR}/fuzz/corpus/properties/*)
+embed(sidestep built_in_model_corpus ${PROJECT_SOURCE_DIR}/fuzz/corpus/model/*)
 embed(sidestep built_in_scenarios ${PROJECT_SOURCE_DIR}/tools/simulator/scenarios/*.json)
 embed(sidestep built_in_check_cases ${PROJECT_SOURCE_DIR}/tools/check/cases.json)
 embed(sidestep built_in_pages ${PROJECT_SOURCE_DIR}/spec/*.md ${PROJECT_SOURCE_DIR}/spec/*/*.md)

@@ -23,6 +23,7 @@ Exit code: 0 no failure; 1 a case failed; 2 the check could not run, or could no
 busy machine.)";
 
 struct CheckArguments : JudgeArguments {
+  std::vector<std::string> saved;
   std::string html, markdown;
   std::uint64_t random = 0;
   std::size_t jobs = check::CheckOptions{}.jobs;
@@ -123,6 +124,10 @@ void add_check(CLI::App& app, int& exit_code) {
   const auto arguments = std::make_shared<CheckArguments>();
   arguments->timeout = check::ProgramOptions{}.timeout;
   arguments->add_to(*command);
+  add_repeated(*command, "--cases", arguments->saved,
+               "run the cases that --out saved, not the built-in ones")
+      ->check(not_empty())
+      ->type_name("DIR");
   add_file(*command, "--html", arguments->html, "write an HTML report");
   add_file(*command, "--markdown", arguments->markdown, "write a summary for a pull request");
   CLI::Option* random = add_random(*command, arguments->random, 1, 1'000'000,

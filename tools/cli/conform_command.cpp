@@ -1,13 +1,17 @@
-// sidestep conform: compares a port with the rule, on the vectors and on random cases.
+// sidestep conform: compares a port with the rule, on vectors, saved failures, the fuzz corpus and
+// random cases.
 #include <algorithm>
 #include <iostream>
 #include <memory>
+#include <random>
 
+#include "cli/built_in.h"
 #include "cli/commands.h"
 #include "cli/options.h"
 #include "cli/terminal.h"
 #include "conform/json/words.h"
 #include "conform/report/report.h"
+#include "support/text.h"
 
 namespace sidestep::cli {
 namespace {
@@ -16,22 +20,29 @@ using conform::CaseStatus;
 
 constexpr std::uint64_t kMaxRandomCases = 1'000'000'000'000;
 
-constexpr const char* kConformFooter =
-    R"(COMMAND is the adapter of a port (spec/adapter.md). It gets the vectors, then random cases.
-With --only, --vectors or --cases, it gets random cases only if --random asks for them.
-A random case that differs is shrunk. The seed and the number determine a random case.
+const std::vector<std::string> kParts{"vectors", "saved", "corpus", "random"};
 
-Example: sidestep conform --rule strict --out failures -- python3 my_adapter.py
+constexpr const char* kConformFooter =
+    R"(COMMAND is the adapter of a port (spec/adapter.md). It gets four parts:
+  vectors  the test cases of the specification
+  saved    the failures that earlier runs have saved in the folder of --out
+  corpus   the inputs that the fuzzers of sidestep have found
+  random   new cases for each run; the seed and the number determine a case
+A case of the last two parts that differs is shrunk and saved.
+With --only or --vectors it gets only vectors, unless --part asks for more.
+
+Example: sidestep conform --rule strict --time 60 -- python3 my_adapter.py
 
 Exit code: 0 the port conforms; 1 a case failed, or a vector was skipped without --allow-skips;
 2 the comparison could not run, or compared nothing.)";
 
 struct ConformArguments : JudgeArguments {
   std::string rule, against;
-  std::vector<std::string> vectors, without;
-  bool no_vectors = false;
+  std::vector<std::string> parts, vectors, without;
   conform::DifferOptions random;
   std::int64_t start_timeout = conform::AdapterOptions{}.start_timeout.count();
+
+  bool has_part(std::string_view part) const { return std::ranges::count(parts, part) > 0; }
 };
 
 conform::AdapterOptions adapter_options(const ConformArguments& arguments) {
@@ -44,9 +55,10 @@ conform::AdapterOptions adapter_options(const ConformArguments& arguments) {
 }
 
 std::vector<conform::Case> vectors_to_run(const ConformArguments& arguments) {
-  if (arguments.no_vectors) return {};
-  std::vector<conform::Case> cases = arguments.saved.empty() ? vectors_of(arguments.vectors)
-                                                             : conform::load_saved(arguments.saved);
+  std::vector<conform::Case> cases;
+  if (arguments.has_part("vectors")) cases = vectors_of(arguments.vectors);
+  if (arguments.has_part("saved"))
+    std::ranges::move(conform::load_saved(arguments.out), std::back_inserter(cases));
   for (const std::string& name : arguments.only) {
     const auto is_named = [&](const conform::Case& c) { return c.id == name || c.group == name; };
     if (std::ranges::none_of(cases, is_named))
@@ -56,18 +68,23 @@ std::vector<conform::Case> vectors_to_run(const ConformArguments& arguments) {
   return cases;
 }
 
-void run_random_cases(const ConformArguments& arguments, conform::Report& report) {
+void run_generated_cases(const ConformArguments& arguments, conform::Report& report) {
   conform::DifferOptions options = arguments.random;
   options.adapter = adapter_options(arguments);
   options.rule = report.hello.rule;
   options.reference = &rule_for_cases(arguments.against.empty() ? options.rule : arguments.against);
+  if (arguments.has_part("corpus"))
+    options.corpus = {built_in_properties_corpus(), built_in_model_corpus()};
+  if (!arguments.has_part("random")) options.cases = 0;
   options.seed = arguments.seed;
   options.time = arguments.time;
   options.without = {arguments.without.begin(), arguments.without.end()};
   Progress progress;
-  options.progress = [&](std::uint64_t done) { progress.at("random cases", done, options.cases); };
-  report.random = conform::differ(options);
-  std::ranges::copy(report.random.incidents, std::back_inserter(report.incidents));
+  options.progress = [&](std::uint64_t done) {
+    progress.print([&] { return support::counted(done, "random case"); });
+  };
+  report.generated = conform::differ(options);
+  std::ranges::copy(report.generated.incidents, std::back_inserter(report.incidents));
 }
 
 /// Prints the verdict, and returns the exit code.
@@ -78,7 +95,7 @@ int print_verdict(const conform::Report& report, bool allow_skips) {
   };
   if (!report.clean()) return say("Does not conform.", kExitFailure);
   const std::size_t executed = report.count(CaseStatus::passed) + report.count(CaseStatus::failed);
-  if (executed == 0 && report.random.observed == 0)
+  if (executed == 0 && report.generated.observed == 0)
     return say("Nothing was compared, so nothing is known about the port.", kExitCouldNotRun);
   if (report.missing() > 0 && !allow_skips)
     return say("No failures, but some vectors were skipped. Pass --allow-skips to accept that.",
@@ -90,6 +107,8 @@ int print_verdict(const conform::Report& report, bool allow_skips) {
 
 int run_conform(const ConformArguments& arguments) {
   arguments.prepare();
+  // At once, so that the log has the seed even if somebody ends the run.
+  if (arguments.has_part("random")) std::cerr << "seed " << arguments.seed << std::endl;
   Progress progress;
   const conform::VectorOptions options{
       .adapter = adapter_options(arguments),
@@ -99,16 +118,16 @@ int run_conform(const ConformArguments& arguments) {
       .progress = [&](std::size_t done, std::size_t all) { progress.at("vectors", done, all); }};
   const std::vector<conform::Case> vectors = vectors_to_run(arguments);
   conform::Report report = conform::run_vectors(vectors, options);
-  if (report.cases.empty() && !arguments.no_vectors)
+  if (report.cases.empty() && arguments.has_part("vectors"))
     throw FormError("no vector has an expectation for rule " + report.hello.rule +
                     "; see: sidestep list vectors");
   const bool was_given_up = report.count(CaseStatus::not_run) > 0;
-  if (arguments.random.cases > 0 && !was_given_up) run_random_cases(arguments, report);
+  const bool generates = arguments.has_part("corpus") || arguments.has_part("random");
+  if (generates && !was_given_up) run_generated_cases(arguments, report);
   std::cout << conform::report_text(report) << std::flush;
-  if (!arguments.out.empty())
-    for (const conform::ShrunkFailure& found : report.random.found)
-      std::cout << "written to " << conform::save_case(found.minimal, arguments.out)
-                << " (see: sidestep explain FILE)\n";
+  for (const conform::ShrunkFailure& found : report.generated.found)
+    std::cout << "written to " << conform::save_case(found.minimal, arguments.out)
+              << " (see: sidestep explain FILE)\n";
   const int exit_code = print_verdict(report, arguments.allow_skips);
   if (!arguments.junit.empty()) conform::write_junit(report, arguments.junit);
   return exit_code;
@@ -116,16 +135,17 @@ int run_conform(const ConformArguments& arguments) {
 
 void add_random_options(CLI::App& command, ConformArguments& arguments) {
   conform::DifferOptions& options = arguments.random;
-  add_random(command, options.cases, 0, kMaxRandomCases, "the number of random cases")
+  add_random(command, options.cases, 0, kMaxRandomCases,
+             "the number of random cases; with --time, no limit")
       ->capture_default_str();
   command.add_option("--from", options.from, "the number of the first random case")
       ->check(within<std::uint64_t>(0, kMaxRandomCases, "a number"))
       ->type_name("N");
-  command.add_option("--events", options.length, "events in each random case")
+  command.add_option("--events", options.length, "events in a random case; a story has up to 10 N")
       ->check(within<std::size_t>(2, 10000, "a number"))
       ->capture_default_str()
       ->type_name("N");
-  command.add_option("--failures", options.failures, "stop after N different random failures")
+  command.add_option("--failures", options.failures, "shrink and save up to N different failures")
       ->check(within<std::size_t>(1, 1000, "a number"))
       ->capture_default_str()
       ->type_name("N");
@@ -134,8 +154,23 @@ void add_random_options(CLI::App& command, ConformArguments& arguments) {
       ->check(CLI::IsMember(events).description(""))
       ->type_name("EVENT");
   command.add_option("--against", arguments.against, "compare random cases with this other rule")
-      ->needs("--no-vectors")
       ->type_name("NAME");
+}
+
+/// Chooses the parts if the user has not, and refuses an option that no chosen part would use.
+void choose_parts(const CLI::App& command, ConformArguments& arguments) {
+  const bool has_chosen_vectors = command.count("--only") + command.count("--vectors") > 0;
+  if (arguments.parts.empty())
+    arguments.parts = has_chosen_vectors ? std::vector<std::string>{"vectors"} : kParts;
+  for (const char* option :
+       {"--random", "--time", "--seed", "--from", "--events", "--without", "--against"})
+    if (command.count(option) > 0 && !arguments.has_part("random"))
+      throw FormError(std::string(option) + " is about random cases; add --part random");
+  if (command.count("--vectors") > 0 && !arguments.has_part("vectors"))
+    throw FormError("--vectors would not run; add --part vectors");
+  if (!arguments.against.empty() && arguments.parts.size() > 1)
+    throw FormError("--against compares only random cases; use it with --part random alone");
+  if (arguments.time && command.count("--random") == 0) arguments.random.cases = kMaxRandomCases;
 }
 
 }  // namespace
@@ -148,20 +183,23 @@ void add_conform(CLI::App& app, int& exit_code) {
       ->check(not_empty())
       ->type_name("NAME");
   arguments->timeout = conform::AdapterOptions{}.timeout.count();
+  arguments->out = "sidestep-failures";
+  arguments->seed = std::random_device()();
+  add_repeated(*command, "--part", arguments->parts, "run only this part")
+      ->check(CLI::IsMember(kParts).description(""))
+      ->type_name("PART");
   arguments->add_to(*command);
+  command->get_option("--out")->description("the folder of saved failures")->capture_default_str();
+  command->get_option("--seed")->default_str("new");
   command->get_option("--only")->description("run only this case, or this group; repeatable");
   command->add_option("--start-timeout", arguments->start_timeout, "time limit for the start")
       ->check(time_limit())
       ->capture_default_str()
       ->type_name("MS");
-  add_vectors(*command, arguments->vectors)->excludes("--cases");
-  command->add_flag("--no-vectors", arguments->no_vectors, "run only random cases")
-      ->excludes("--only", "--vectors", "--cases", "--known-failures");
+  add_vectors(*command, arguments->vectors);
   add_random_options(*command, *arguments);
   command->callback([arguments, command, &exit_code] {
-    const bool has_chosen_cases =
-        command->count("--only") + command->count("--vectors") + command->count("--cases") > 0;
-    if (has_chosen_cases && command->count("--random") == 0) arguments->random.cases = 0;
+    choose_parts(*command, *arguments);
     exit_code = run_conform(*arguments);
   });
 }

@@ -1,5 +1,7 @@
 #include "cli/options.h"
 
+#include <filesystem>
+#include <iostream>
 #include <sstream>
 
 #include "cli/built_in.h"
@@ -77,9 +79,6 @@ void JudgeArguments::add_to(CLI::App& app) {
       ->required()
       ->type_name("");
   add_repeated(app, "--only", only, "run only this case")->type_name("ID");
-  add_repeated(app, "--cases", saved, "run the cases that --out saved, not the built-in ones")
-      ->check(not_empty())
-      ->type_name("DIR");
   add_file(app, "--out", out, "save each failure in this folder")->type_name("DIR");
   add_file(app, "--junit", junit, "write a JUnit report");
   add_file(app, "--known-failures", known_failures_file,
@@ -109,6 +108,11 @@ void JudgeArguments::prepare() const {
 std::set<std::string> JudgeArguments::known_failures() const {
   std::set<std::string> ids;
   if (known_failures_file.empty()) return ids;
+  std::error_code error;
+  if (!std::filesystem::exists(known_failures_file, error) && !error) {
+    std::cerr << known_failures_file << " does not exist yet, so no failure is known\n";
+    return ids;
+  }
   std::istringstream lines(support::read_file(known_failures_file));
   for (std::string line; std::getline(lines, line);) {
     line = CLI::detail::trim_copy(line.substr(0, line.find('#')));

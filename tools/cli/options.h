@@ -65,7 +65,7 @@ std::vector<conform::Case> vectors_of(const std::vector<std::string>& paths);
 
 /// What `check` and `conform` have in common: both start a user's program and judge it.
 struct JudgeArguments {
-  std::vector<std::string> command, saved, only;
+  std::vector<std::string> command, only;
   std::string junit, known_failures_file, out;
   std::int64_t timeout = 0;  ///< ms
   std::size_t memory_limit_mib = 2048;

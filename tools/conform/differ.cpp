@@ -15,15 +15,13 @@ namespace sidestep::conform {
 namespace {
 
 constexpr std::chrono::seconds kShrinkTime{60};
+/// A case that shows the harm stays long, and shrinking it further gains little.
+constexpr std::chrono::seconds kShrinkTimeForHarm{5};
+/// After the last wanted difference, so many more cases may show whether the port does harm.
+constexpr std::uint64_t kCasesToFindHarm = 1000;
 
 std::vector<core::Outcome> core_outcomes(const core::Rule& rule, const Case& c) {
   return core::run(rule, c.settings, c.events);
-}
-
-/// The Java client's updateFaultItem needs both flags.
-bool lacks_flags(const core::Event& event) {
-  const auto* observe = std::get_if<core::Observe>(&event);
-  return observe != nullptr && observe->broker && (!observe->isolation || !observe->reachable);
 }
 
 /// Adds the core's outcomes as the expectation, so that the case is judged like a vector.
@@ -37,6 +35,7 @@ struct Trial {
   Case sent;
   CaseResult result;
   std::optional<Difference> difference;
+  std::optional<BrokenProperty> broken;
   bool differs() const { return difference || result.kind != CaseResult::Kind::outcomes; }
 };
 
@@ -82,40 +81,61 @@ class DifferRun {
     }
     generator_.rule = options.reference;
     generator_.length = options.length;
-    if (options.time) deadline_ = std::chrono::steady_clock::now() + *options.time;
   }
 
   DifferResult run() {
-    while (remaining_cases() > 0 && result_.found.size() < options_.failures &&
-           std::chrono::steady_clock::now() < deadline_)
-      run_next();
+    for (const Case& c : cases_of(options_.corpus, *options_.reference)) {
+      if (is_finished())
+        ++result_.corpus.skipped["the run has ended at a failure"];
+      else
+        run_case(c, c.id, result_.corpus);
+    }
+    run_random_cases();
     adapter_.finish();
     result_.incidents = adapter_.incidents();
     return std::move(result_);
   }
 
  private:
-  std::uint64_t remaining_cases() const { return options_.cases - (result_.next - options_.from); }
+  bool has_enough_differences() const { return differences_ >= options_.failures; }
+  bool is_finished() const { return has_enough_differences() && cases_to_find_harm_ == 0; }
 
-  /// Generates the next case and runs it, unless the adapter can't execute it.
-  void run_next() {
-    const Case c = generate(generator_, options_.seed, result_.next++);
+  void run_random_cases() {
+    const auto start = std::chrono::steady_clock::now();
+    for (std::uint64_t done = 0; done < options_.cases && !is_finished(); ++done) {
+      if (options_.time && std::chrono::steady_clock::now() - start >= *options_.time) break;
+      const std::uint64_t k = result_.next++;
+      const bool is_story = k % 4 == 3 && allows_stories(generator_);
+      run_case((is_story ? generate_story : generate)(generator_, options_.seed, k),
+               "case " + std::to_string(k) + " of seed " + std::to_string(options_.seed),
+               result_.random);
+      if (options_.progress) options_.progress(done + 1);
+    }
+  }
+
+  /// Runs a case, unless the adapter can't execute it.
+  void run_case(const Case& c, const std::string& origin, CaseTally& tally) {
+    if (has_enough_differences()) --cases_to_find_harm_;
     const Plan planned = plan_of(c);
     const auto* planned_case = std::get_if<PlannedCase>(&planned);
     if (planned_case == nullptr || planned_case->sent.events.empty()) {
       const auto* skip = std::get_if<Skip>(&planned);
-      ++result_.skipped[skip != nullptr           ? skip->reason
-                        : planned_case != nullptr ? "contains no event"
-                                                  : "does not apply to this client"];
+      ++tally.skipped[skip != nullptr           ? skip->reason
+                      : planned_case != nullptr ? "contains no event"
+                                                : "depends on an optional event"];
       return;
     }
     const Trial trial = execute(*planned_case);
-    ++result_.compared;
-    result_.events += trial.sent.events.size();
-    for (const core::Outcome& outcome : core_outcomes(*options_.reference, trial.sent))
+    ++tally.compared;
+    tally.events += trial.sent.events.size();
+    for (const core::Outcome& outcome : planned_case->expected)
       result_.observed += observable(outcome, result_.hello) ? 1U : 0U;
-    if (trial.differs()) report(trial);
-    if (options_.progress) options_.progress(result_.next - options_.from);
+    if (!trial.differs()) return;
+    ++tally.differing;
+    if (!has_enough_differences()) note_difference(trial, origin);
+    if (trial.broken && cases_to_find_harm_ > 0) note_harm(trial, origin);
+    // Each further crash or hang could take long.
+    if (!trial.difference) cases_to_find_harm_ = 0;
   }
 
   Plan plan_of(const Case& c) const {
@@ -123,43 +143,68 @@ class DifferRun {
   }
 
   Trial execute(const PlannedCase& planned_case) {
-    Trial trial{planned_case.sent, adapter_.run(planned_case.sent), std::nullopt};
-    if (trial.result.kind == CaseResult::Kind::outcomes)
-      trial.difference =
-          first_difference(planned_case.expected, trial.result.outcomes, result_.hello);
+    Trial trial{planned_case.sent, adapter_.run(planned_case.sent), std::nullopt, std::nullopt};
+    if (trial.result.kind != CaseResult::Kind::outcomes) return trial;
+    const std::vector<core::Outcome>& got = trial.result.outcomes;
+    trial.difference = first_difference(planned_case.expected, got, result_.hello);
+    if (trial.difference)
+      trial.broken = broken_property(*options_.reference, trial.sent, got, *trial.difference);
     return trial;
   }
 
-  void report(const Trial& first) {
+  /// The shortest difference is the easiest one to debug, but it seldom shows the harm.
+  void note_difference(const Trial& first, const std::string& origin) {
+    ShrunkFailure found = shrunk(first, origin, kShrinkTime, [&](const Trial& trial) {
+      return trial.differs() && trial.result.kind == first.result.kind;
+    });
+    const auto is_same = [&](const ShrunkFailure& other) { return same_failure(other, found); };
+    if (std::ranges::any_of(result_.found, is_same)) return;
+    ++differences_;
+    keep(std::move(found));
+  }
+
+  void note_harm(const Trial& first, const std::string& origin) {
+    ShrunkFailure found = shrunk(first, origin, kShrinkTimeForHarm, [&](const Trial& trial) {
+      return trial.broken && trial.broken->number == first.broken->number;
+    });
+    found.minimal.id += "-property-" + std::to_string(first.broken->number);
+    keep(std::move(found));
+  }
+
+  void keep(ShrunkFailure found) {
+    if (found.broken) cases_to_find_harm_ = 0;
+    result_.found.insert(found.broken ? result_.found.begin() : result_.found.end(),
+                         std::move(found));
+  }
+
+  ShrunkFailure shrunk(const Trial& first, const std::string& origin, std::chrono::seconds time,
+                       const std::function<bool(const Trial&)>& fails_in_the_same_way) {
     Trial last = first;  // the smallest so far, as it was sent
-    const auto fails_in_the_same_way = [&](const Case& c) {
+    const auto still_fails = [&](const Case& c) {
       if (!well_formed(c)) return false;
       Trial trial = execute(std::get<PlannedCase>(plan_of(c)));
-      if (!trial.differs() || trial.result.kind != first.result.kind) return false;
+      if (!fails_in_the_same_way(trial)) return false;
       last = std::move(trial);
       return true;
     };
-    shrink(first.sent, fails_in_the_same_way, std::chrono::steady_clock::now() + kShrinkTime);
-    ShrunkFailure found{result_.next - 1, first.sent.events.size(), last.sent, last.difference,
-                        last.result.detail};
+    shrink(first.sent, still_fails, std::chrono::steady_clock::now() + time);
+    ShrunkFailure found{
+        origin,      first.sent.events.size(), last.sent, last.difference, last.result.outcomes,
+        last.broken, last.result.detail};
     describe_case(found);
-    if (std::ranges::none_of(
-            result_.found, [&](const ShrunkFailure& other) { return same_failure(other, found); }))
-      result_.found.push_back(std::move(found));
+    return found;
   }
 
   bool well_formed(const Case& c) const {
     if (c.events.empty()) return false;  // a vector file can't contain it
-    if (!options_.reference->strict() && std::ranges::any_of(c.events, lacks_flags)) return false;
-    return std::holds_alternative<PlannedCase>(plan_of(c)) &&
-           std::ranges::none_of(core_outcomes(*options_.reference, c), ill_formed);
+    return for_adapters(c, *options_.reference).events == c.events &&
+           std::holds_alternative<PlannedCase>(plan_of(c));
   }
 
   void describe_case(ShrunkFailure& found) const {
     Case& c = found.minimal;
     c.why = result_.hello.name + " " + result_.hello.version + " (rule " + result_.hello.rule +
-            ") differs from " + std::string(options_.reference->name) + "; case " +
-            std::to_string(found.case_number) + " of seed " + std::to_string(options_.seed);
+            ") differs from " + std::string(options_.reference->name) + "; " + found.origin;
     if (found.difference)
       c.why += ": got " + describe(found.difference->got) + " at event " +
                std::to_string(found.difference->event + 1);
@@ -170,7 +215,9 @@ class DifferRun {
   Adapter adapter_;
   DifferResult result_;
   GenerateOptions generator_;
-  std::chrono::steady_clock::time_point deadline_ = std::chrono::steady_clock::time_point::max();
+  std::size_t differences_ = 0;  ///< different ones, without a case that only shows the harm
+  /// Only `strict` has the properties.
+  std::uint64_t cases_to_find_harm_ = options_.reference->strict() ? kCasesToFindHarm : 0;
 };
 
 }  // namespace
@@ -180,14 +227,15 @@ DifferResult differ(const DifferOptions& options) { return DifferRun(options).ru
 std::string save_case(const Case& c, const std::string& folder) {
   std::error_code error;
   std::filesystem::create_directories(folder, error);
-  std::string file = (std::filesystem::path(folder) / ("random-" + c.id + ".json")).string();
+  std::string file = (std::filesystem::path(folder) / (c.id + ".json")).string();
   save_cases(file, {c});
   return file;
 }
 
-std::vector<Case> load_saved(const std::vector<std::string>& paths) {
-  std::vector<Case> cases = load_vectors(paths);
+std::vector<Case> load_saved(const std::string& folder) {
+  std::vector<Case> cases = load_vectors(support::json_files_in(folder));
   for (Case& c : cases) {
+    c.group = kSavedGroup;
     for (const core::Rule& rule : core::rules()) {
       if (expectation_of(c, rule.name) != nullptr) continue;
       std::vector<core::Outcome> outcomes = core::run(rule, c.settings, c.events);

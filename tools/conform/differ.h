@@ -1,4 +1,5 @@
-// Compares an adapter with the core on random cases. Shrinks and saves those that differ.
+// Compares an adapter with the core on the fuzz corpus and on random cases. Shrinks and saves those
+// that differ.
 #pragma once
 
 #include <chrono>
@@ -11,7 +12,9 @@
 #include <vector>
 
 #include "conform/adapter/adapter.h"
+#include "conform/broken_property.h"
 #include "conform/compare.h"
+#include "conform/random/corpus.h"
 #include "core/rule.h"
 
 namespace sidestep::conform {
@@ -20,35 +23,41 @@ struct DifferOptions {
   AdapterOptions adapter;
   std::string rule;                       ///< requested from the adapter
   const core::Rule* reference = nullptr;  ///< the rule that the core executes
-  std::uint64_t seed = 1, from = 0;       ///< the first case is number `from`
-  std::uint64_t cases = 1000;
+  FuzzCorpus corpus;
+  std::uint64_t seed = 1, from = 0;          ///< the first random case is number `from`
+  std::uint64_t cases = 1000;                ///< random ones; every fourth is a story
   std::size_t length = 30;                   ///< events per case
   std::set<std::string> without;             ///< words of events to leave out
-  std::optional<std::chrono::seconds> time;  ///< stop after this time
+  std::optional<std::chrono::seconds> time;  ///< for the random cases
   std::size_t failures = 1;                  ///< stop after so many different ones
   std::function<void(std::uint64_t done)> progress;
 };
 
 /// A difference, shrunk.
 struct ShrunkFailure {
-  std::uint64_t case_number = 0;    ///< the case of the seed
+  std::string origin;               ///< such as "case 7 of seed 1"
   std::size_t original_events = 0;  ///< its size before shrinking
   Case minimal;                     ///< with the core's outcomes as its expectation
   std::optional<Difference> difference;
+  std::vector<core::Outcome> got;  ///< the outcomes of the adapter
+  std::optional<BrokenProperty> broken;
   std::string detail;  ///< how the adapter failed, if it gave no outcomes
+};
+
+/// Counts the cases of the corpus, or the random ones.
+struct CaseTally {
+  std::uint64_t compared = 0, events = 0, differing = 0;
+  std::map<std::string, std::uint64_t> skipped;  ///< by reason
 };
 
 struct DifferResult {
   Hello hello;
-  std::uint64_t compared = 0;  ///< cases
+  CaseTally corpus, random;
   std::uint64_t observed = 0;  ///< compared outcomes that the adapter could have got wrong
-  /// cases that the adapter can't execute, by reason
-  std::map<std::string, std::uint64_t> skipped;
-  /// kinds of event that were not sent, each with the reason
+  /// kinds of event that the random cases lack, each with the reason
   std::vector<std::string> omitted_events;
-  std::uint64_t events = 0;
   std::uint64_t seed = 0, next = 0;  ///< to resume with: --seed and --from
-  std::vector<ShrunkFailure> found;
+  std::vector<ShrunkFailure> found;  ///< one that breaks a property comes first
   std::vector<std::string> incidents;
 };
 
@@ -59,8 +68,11 @@ DifferResult differ(const DifferOptions& options);
 /// FormError.
 std::string save_case(const Case& c, const std::string& folder);
 
-/// The saved cases. Each gets an expectation for every rule, so that it can be checked on any port.
-/// Throws FormError.
-std::vector<Case> load_saved(const std::vector<std::string>& paths);
+/// The group of the cases of load_saved().
+inline constexpr std::string_view kSavedGroup = "saved";
+
+/// The cases of a folder, which need not exist. Each gets an expectation for every rule, so that it
+/// can be checked on any port. Throws FormError.
+std::vector<Case> load_saved(const std::string& folder);
 
 }  // namespace sidestep::conform

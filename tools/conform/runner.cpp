@@ -17,6 +17,8 @@ void judge(CaseReport& entry, const PlannedCase& planned, Adapter& adapter) {
   if (result.kind == CaseResult::Kind::outcomes) {
     difference = first_difference(planned.expected, result.outcomes, adapter.hello());
     if (!difference) return;
+    const core::Rule& rule = *core::find_rule(adapter.hello().rule);
+    entry.broken = broken_property(rule, planned.sent, result.outcomes, *difference);
   }
   entry.reason = result.detail;
   entry.kind = result.kind;
@@ -26,8 +28,8 @@ void judge(CaseReport& entry, const PlannedCase& planned, Adapter& adapter) {
   }
   entry.status = CaseStatus::failed;
   entry.events = planned.sent.events.size();
-  entry.description = describe_failure(
-      {*entry.original, adapter.hello().rule, planned.sent.events, result, difference});
+  entry.description = describe_failure({*entry.original, adapter.hello().rule, planned.sent.events,
+                                        result, difference, entry.broken});
 }
 
 /// Known failures that pass, or that no vector has.
@@ -73,7 +75,10 @@ Report run_vectors(const std::vector<Case>& cases, const VectorOptions& options)
     const bool is_named = options.only.contains(c.id) || options.only.contains(c.group);
     if (!options.only.empty() && !is_named) continue;
     const Plan planned = plan(c, report.hello.rule, report.hello);
-    if (std::holds_alternative<NotApplicable>(planned)) continue;
+    if (std::holds_alternative<NotApplicable>(planned)) {
+      ++report.not_applicable;
+      continue;
+    }
     CaseReport& entry = report.cases.emplace_back();
     entry.original = &c;
     if (const auto* skip = std::get_if<Skip>(&planned)) {

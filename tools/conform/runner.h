@@ -20,7 +20,7 @@ enum class CaseStatus {
   not_run,  ///< the adapter failed too often, so the run gave up
 };
 
-/// The result of one vector.
+/// The result of one vector, or of one saved failure.
 struct CaseReport {
   const Case* original = nullptr;
   CaseStatus status = CaseStatus::passed;
@@ -28,6 +28,7 @@ struct CaseReport {
   std::string reason;      ///< why the case was skipped or not run, or how the adapter failed
   std::size_t events = 0;  ///< failed: how many events were sent
   std::vector<std::string> description;  ///< failed: see describe_failure()
+  std::optional<BrokenProperty> broken;  ///< failed: the harm, if a property shows one
   bool known = false;                    ///< failed, and listed as a known failure
   bool left_to_client = false;           ///< skipped: see Skip
 };
@@ -35,9 +36,10 @@ struct CaseReport {
 struct Report {
   Hello hello;
   std::vector<CaseReport> cases;       ///< in the order of the vectors
+  std::size_t not_applicable = 0;      ///< cases for other rules, or about an optional event
   std::vector<std::string> incidents;  ///< failures that no case caused
   std::vector<std::string> stale;      ///< known failures that pass, or that no vector has
-  DifferResult random;                 ///< of the random cases; empty if none were asked for
+  DifferResult generated;              ///< of the fuzz corpus and the random cases
 
   std::size_t count(CaseStatus status) const;
   /// The number of failures that are not known failures.
@@ -47,7 +49,7 @@ struct Report {
   /// Every case ran, and there are only known failures.
   bool clean() const {
     return unexpected() == 0 && count(CaseStatus::not_run) == 0 && incidents.empty() &&
-           stale.empty() && random.found.empty();
+           stale.empty() && generated.found.empty();
   }
 };
 

@@ -11,22 +11,17 @@ namespace sidestep::support {
 
 namespace fs = std::filesystem;
 
-namespace {
-
-std::vector<std::string> json_files(const std::string& path) {
+std::vector<std::string> json_files_in(const std::string& folder) {
   std::error_code error;
-  if (!fs::is_directory(path, error)) return {path};
   std::vector<std::string> files;
-  for (const fs::directory_entry& entry : fs::directory_iterator(path, error))
+  for (const fs::directory_entry& entry : fs::directory_iterator(folder, error))
     if (entry.path().extension() == ".json" && entry.path().filename() != kSchemaFile)
       files.push_back(entry.path().string());
-  if (error) throw FormError(path + ": can't be read: " + error.message());
-  if (files.empty()) throw FormError(path + ": contains no file with cases (*.json)");
+  if (error && error != std::errc::no_such_file_or_directory)
+    throw FormError(folder + ": can't be read: " + error.message());
   std::ranges::sort(files);
   return files;
 }
-
-}  // namespace
 
 std::string read_file(const std::string& file) {
   constexpr std::size_t kMaxBytes = std::size_t{1} << 30U;
@@ -48,8 +43,13 @@ std::string read_file(const std::string& file) {
 
 std::vector<TextFile> read_json_files(const std::vector<std::string>& paths) {
   std::vector<TextFile> files;
-  for (const std::string& path : paths)
-    for (const std::string& file : json_files(path)) files.push_back({file, read_file(file)});
+  for (const std::string& path : paths) {
+    std::error_code error;
+    const std::vector<std::string> names =
+        fs::is_directory(path, error) ? json_files_in(path) : std::vector{path};
+    if (names.empty()) throw FormError(path + ": contains no file with cases (*.json)");
+    for (const std::string& name : names) files.push_back({name, read_file(name)});
+  }
   return files;
 }
 

@@ -17,8 +17,9 @@ inline constexpr const char* kSchemaFile = "schema.json";
 
 /// The text of a regular file of at most 1 GiB.
 std::string read_file(const std::string& file);
-/// Each path is a file, or a folder. Of a folder, the *.json files except the schema are read,
-/// sorted by name. A folder without such a file is an error.
+/// The *.json files of a folder except the schema, sorted. A folder that does not exist has none.
+std::vector<std::string> json_files_in(const std::string& folder);
+/// Each path is a file, or a folder with at least one of json_files_in().
 std::vector<TextFile> read_json_files(const std::vector<std::string>& paths);
 
 void write_file(const std::string& file, const std::string& text);

@@ -74,8 +74,8 @@ std::vector<Step> story_steps() {
   for (std::size_t k = 0; k < kStories; ++k) {
     const auto passes = [story = proptests::fixed_story(k).value()] {
       const core::Rule& strict = *core::find_rule("strict");
-      proptests::CheckedCore checked(strict, proptests::settings_of(story, strict));
-      proptests::play(story, strict, std::ref(checked));
+      proptests::CheckedCore checked(strict, conform::settings_of(story, strict));
+      conform::play(story, strict, std::ref(checked));
       return checked.check().first_broken().empty();
     };
     steps.push_back({"story " + std::to_string(k + 1), {}, passes});

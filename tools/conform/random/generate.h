@@ -23,6 +23,14 @@ struct GenerateOptions {
 /// Case `k` of `seed`. No event is ill-formed (bad_event) for the rule.
 Case generate(const GenerateOptions& options, std::uint64_t seed, std::uint64_t k);
 
+/// Like generate(), but a story of the property tests, with up to ten times as many events.
+Case generate_story(const GenerateOptions& options, std::uint64_t seed, std::uint64_t k);
+/// Whether the options allow each kind of event that a story has.
+bool allows_stories(const GenerateOptions& options);
+
+/// The case without what only the core needs to understand, such as ill-formed events.
+Case for_adapters(Case c, const core::Rule& rule);
+
 core::Settings random_settings(support::Random& random, const core::Rule& rule);
 
 /// The brokers and topics of one case.
@@ -33,6 +41,8 @@ struct NamePool {
   bool strict = false;
 };
 
+/// Route data of brokers with a master and `queues` queues each.
+core::RouteData route_of(const std::vector<std::string>& brokers, std::int32_t queues);
 /// Route data for some of the brokers: mostly valid, often unusual. Most have at most 12 queues,
 /// and a few of `strict` have 32 to 500.
 core::RouteData random_route(support::Random& random, const NamePool& names);

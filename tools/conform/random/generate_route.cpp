@@ -206,4 +206,16 @@ core::Validate random_message(support::Random& random) {
   return message;
 }
 
+core::RouteData route_of(const std::vector<std::string>& brokers, std::int32_t queues) {
+  core::RouteData route;
+  route.queue_datas.emplace();
+  route.broker_datas.emplace();
+  for (const std::string& broker : brokers) {
+    route.queue_datas->push_back({broker, queues, queues, 6, 0});
+    route.broker_datas->push_back(
+        {broker, std::map<std::int64_t, std::optional<std::string>>{{0, "127.0.0.1:10911"}}});
+  }
+  return route;
+}
+
 }  // namespace sidestep::conform

@@ -16,21 +16,35 @@ namespace {
 /// Bytes of a line that are kept.
 constexpr std::size_t kLongestLine = 4000;
 
-void add_events(const FailedCase& failure, std::vector<std::string>& lines) {
-  const std::size_t shown =
-      failure.difference ? failure.difference->event + 1 : failure.sent.size();
+/// The events up to the first difference, or up to the harm if that comes later. Each has the
+/// outcome that the adapter gave.
+void add_events(const std::vector<core::Event>& events, const std::vector<core::Outcome>& got,
+                const std::optional<Difference>& difference,
+                const std::optional<BrokenProperty>& broken, std::vector<std::string>& lines) {
+  const std::size_t last = broken ? broken->event : 0;
+  const std::size_t shown = difference ? std::max(difference->event, last) + 1 : events.size();
   for (std::size_t i = 0; i < shown; ++i) {
-    std::string line = "  " + std::to_string(i + 1) + ". " + describe(failure.sent[i]);
-    const bool show_outcome = failure.difference && i + 1 < shown &&
-                              !std::holds_alternative<core::Done>(failure.result.outcomes[i]);
-    if (show_outcome) line += "  ->  " + describe(failure.result.outcomes[i]);
+    std::string line = "  " + std::to_string(i + 1) + ". " + describe(events[i]);
+    const bool shows_outcome =
+        difference && i != difference->event && !std::holds_alternative<core::Done>(got[i]);
+    if (shows_outcome) line += "  ->  " + describe(got[i]);
     lines.push_back(in_brief(line, kLongestLine));
   }
 }
 
+/// The wrong outcome, or else how the adapter failed.
+void add_result(const std::optional<Difference>& difference, const std::string& detail,
+                std::vector<std::string>& lines) {
+  if (!difference) return lines.push_back(detail);
+  const std::string& member = difference->member;
+  lines.push_back("at event " + std::to_string(difference->event + 1) +
+                  (member.empty() ? "" : ", in " + in_brief(member, 200)) + ":");
+  for (std::string& line : difference_lines(*difference)) lines.push_back(std::move(line));
+}
+
 void sort_examples(std::vector<const CaseReport*>& cases) {
   const auto rank = [](const CaseReport* c) {
-    return std::tuple(c->known, c->events, c->original->issue.empty());
+    return std::tuple(c->known, !c->broken, c->events, c->original->issue.empty());
   };
   std::ranges::stable_sort(cases, {}, rank);
 }
@@ -75,37 +89,26 @@ std::vector<std::string> difference_lines(const Difference& difference) {
 std::vector<std::string> describe_failure(const FailedCase& failure) {
   const Case& c = failure.original;
   std::vector<std::string> lines{c.id + "  (" + c.group + ", rule " + failure.rule + ")"};
+  if (failure.broken) lines.push_back(in_brief(failure.broken->text, kLongestLine));
   if (!c.why.empty()) lines.push_back(c.why);
   const std::vector<std::string>& requirements = requirements_of(c, failure.rule);
   if (!requirements.empty()) lines.push_back("requirements: " + support::join(requirements, ", "));
   if (!c.issue.empty()) lines.push_back("public report: " + c.issue);
   if (c.settings != core::Settings{}) lines.push_back(describe(c.settings));
-  add_events(failure, lines);
-  if (!failure.difference) {
-    lines.push_back(failure.result.detail);
-    return lines;
-  }
-  const std::string& member = failure.difference->member;
-  lines.push_back("at event " + std::to_string(failure.difference->event + 1) +
-                  (member.empty() ? "" : ", in " + in_brief(member, 200)) + ":");
-  for (std::string& line : difference_lines(*failure.difference)) lines.push_back(std::move(line));
+  add_events(failure.sent, failure.result.outcomes, failure.difference, failure.broken, lines);
+  add_result(failure.difference, failure.result.detail, lines);
   return lines;
 }
 
 std::vector<std::string> describe_failure(const ShrunkFailure& found) {
   const Case& c = found.minimal;
-  std::vector<std::string> lines{"A difference in case " + std::to_string(found.case_number) +
-                                 ", shrunk from " +
+  std::vector<std::string> lines{"A difference in " + found.origin + ", shrunk from " +
                                  support::counted(found.original_events, "event") + " to " +
                                  std::to_string(c.events.size()) + ":"};
+  if (found.broken) lines.push_back(in_brief(found.broken->text, kLongestLine));
   if (c.settings != core::Settings{}) lines.push_back(describe(c.settings));
-  for (std::size_t i = 0; i < c.events.size(); ++i) {
-    lines.push_back("  " + std::to_string(i + 1) + ". " + describe(c.events[i]));
-    if (!found.difference || i != found.difference->event) continue;
-    for (const std::string& line : difference_lines(*found.difference))
-      lines.push_back("   " + line);
-  }
-  if (!found.detail.empty()) lines.push_back(found.detail);
+  add_events(c.events, found.got, found.difference, found.broken, lines);
+  add_result(found.difference, found.detail, lines);
   return lines;
 }
 

@@ -15,13 +15,14 @@ struct FailedCase {
   const std::vector<core::Event>& sent;
   const CaseResult& result;
   const std::optional<Difference>& difference;  ///< nullopt: the adapter gave no outcomes
+  const std::optional<BrokenProperty>& broken;
 };
 
 /// Describes a failing case line by line: its purpose, the events, and the first wrong outcome or
 /// how the adapter failed. Long lines are cut, because an adapter can answer anything.
 std::vector<std::string> describe_failure(const FailedCase& failure);
 
-/// The same for a random case.
+/// The same for a random case, or one of the corpus.
 std::vector<std::string> describe_failure(const ShrunkFailure& found);
 
 /// The expected and the wrong outcome, each in words and as JSON.
@@ -30,7 +31,7 @@ std::vector<std::string> difference_lines(const Difference& difference);
 /// Failing cases that break one requirement.
 struct FailureGroup {
   std::string requirement;  ///< empty: the cases name none
-  /// the best example first: not a known failure, short, with a public report
+  /// the best example first: not a known failure, harmful, short, with a public report
   std::vector<const CaseReport*> cases;
 };
 

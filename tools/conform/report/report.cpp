@@ -28,7 +28,28 @@ std::string adapter_heading(const Hello& hello) {
   for (const std::string optional : {"handed_off", "closed_fresh"})
     if (strict && hello.lacks.contains(optional))
       text += "The adapter lacks " + optional +
-              ", which is optional. Cases that depend on it are not counted.\n";
+              ", which is optional. Cases that depend on it do not apply.\n";
+  return text;
+}
+
+/// Each property that the port breaks, with one case. Such a failure harms users.
+std::string harm_text(const Report& report) {
+  std::map<int, std::string> lines;
+  bool differs = false;
+  const auto note = [&](const std::optional<BrokenProperty>& broken, const std::string& id) {
+    differs = true;
+    if (broken)
+      lines.emplace(broken->number, "In " + id + ", " + in_brief(broken->text, 500) + "\n");
+  };
+  for (const FailureGroup& group : group_failures(report))
+    for (const CaseReport* c : group.cases) note(c->broken, c->original->id);
+  for (const ShrunkFailure& found : report.generated.found)
+    if (found.difference) note(found.broken, found.origin);
+  if (!differs || report.hello.rule != "strict") return "";
+  if (lines.empty())
+    return "\nThe port differs from the rule, but it broke no property in these cases.\n";
+  std::string text = "\nThe port lacks properties that users rely on (docs/properties.md):\n";
+  for (const auto& [number, line] : lines) text += line;
   return text;
 }
 
@@ -50,6 +71,7 @@ std::string counts_table(const Report& report) {
     if (!all_ran) rows.back().push_back(cell(CaseStatus::not_run));
   };
   for (const std::string_view group : kGroups) add_row(std::string(group));
+  add_row(std::string(kSavedGroup));
   add_row("total");
   return support::table(rows, 1);
 }
@@ -128,6 +150,9 @@ std::string vectors_text(const Report& report) {
   for (const CaseReport& c : report.cases)
     if (c.status == CaseStatus::skipped) ++skips[c.reason];
   std::string text = report.cases.empty() ? "" : "\n" + counts_table(report) + skips_text(skips);
+  if (report.not_applicable > 0)
+    text +=
+        "not for this rule or this port: " + support::counted(report.not_applicable, "case") + "\n";
   for (const std::string& entry : report.stale) text += "\nstale known failure: " + entry + "\n";
   for (const auto& [requirement, cases] : group_failures(report))
     text += "\n== " + (requirement.empty() ? "" : requirement + ", ") +
@@ -143,16 +168,22 @@ std::string errors_text(const Report& report) {
          support::join(lines, "\n") + "\n" + (cases.empty() ? "" : "\n" + examples(cases));
 }
 
-std::string random_text(const DifferResult& random) {
-  if (random.compared == 0 && random.skipped.empty()) return "";
-  std::string text = "\n" + support::counted(random.compared, "random case") + ", " +
-                     support::counted(random.events, "event") + ", " +
-                     support::counted(random.found.size(), "difference") + "; to go on: --seed " +
-                     std::to_string(random.seed) + " --from " + std::to_string(random.next) + "\n";
-  if (!random.omitted_events.empty())
-    text += "events left out: " + support::join(random.omitted_events, ", ") + "\n";
-  text += skips_text(random.skipped);
-  for (const ShrunkFailure& found : random.found)
+/// `kind`: such as "random case". `more` follows the figures.
+std::string tally_text(const CaseTally& tally, const std::string& kind, const std::string& more) {
+  if (tally.compared == 0 && tally.skipped.empty()) return "";
+  return "\n" + support::counted(tally.compared, kind) + ", " +
+         support::counted(tally.events, "event") + ", " +
+         support::counted(tally.differing, "difference") + more + "\n" + skips_text(tally.skipped);
+}
+
+std::string generated_text(const DifferResult& result) {
+  std::string more = "; to go on: --seed " + std::to_string(result.seed) + " --from " +
+                     std::to_string(result.next);
+  if (!result.omitted_events.empty())
+    more += "\nevents left out: " + support::join(result.omitted_events, ", ");
+  std::string text =
+      tally_text(result.corpus, "fuzzed case", "") + tally_text(result.random, "random case", more);
+  for (const ShrunkFailure& found : result.found)
     text += "\n" + support::join(describe_failure(found), "\n") + "\n";
   return text;
 }
@@ -173,8 +204,8 @@ support::JUnitTest junit_test(const std::string& rule, const CaseReport& c) {
 }  // namespace
 
 std::string report_text(const Report& report) {
-  return printable(adapter_heading(report.hello) + vectors_text(report) + errors_text(report) +
-                   random_text(report.random));
+  return printable(adapter_heading(report.hello) + harm_text(report) + vectors_text(report) +
+                   errors_text(report) + generated_text(report.generated));
 }
 
 void write_junit(const Report& report, const std::string& file) {
@@ -189,10 +220,13 @@ void write_junit(const Report& report, const std::string& file) {
     add_failure("not run", support::counted(not_run, "case"), adapter_errors(report));
   for (const std::string& incident : report.incidents) add_failure("incident", incident, {});
   for (const std::string& entry : report.stale) add_failure("stale known failure", entry, {});
-  for (const ShrunkFailure& found : report.random.found)
-    add_failure("random", found.minimal.why, describe_failure(found));
-  if (report.random.compared > 0 && report.random.found.empty())
-    tests.push_back({"random", "random"});
+  const DifferResult& generated = report.generated;
+  for (const ShrunkFailure& found : generated.found)
+    add_failure(found.minimal.id.starts_with("random") ? "random" : "corpus", found.minimal.why,
+                describe_failure(found));
+  for (const auto& [name, tally] :
+       {std::pair("corpus", &generated.corpus), {"random", &generated.random}})
+    if (tally->compared > 0 && tally->differing == 0) tests.push_back({name, name});
   support::write_junit("sidestep conform", tests, file);
 }
 

@@ -7,8 +7,8 @@
 
 namespace sidestep::conform {
 
-/// A table of the vectors' results, their failures by requirement, the errors of the adapter, and
-/// the differences in random cases.
+/// The broken properties, a table of the vectors' results, their failures by requirement, the
+/// errors of the adapter, and the differences in the corpus and in random cases.
 std::string report_text(const Report& report);
 
 /// Has a suite for each group of vectors. Throws FormError if the file can't be written.

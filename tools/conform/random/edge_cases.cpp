@@ -1,4 +1,4 @@
-#include "proptests/edge_cases.h"
+#include "conform/random/edge_cases.h"
 
 #include <map>
 #include <string>
@@ -7,7 +7,7 @@
 
 #include "conform/json/words.h"
 
-namespace sidestep::proptests {
+namespace sidestep::conform {
 
 using namespace core;
 using support::Random;
@@ -46,7 +46,7 @@ class EventMutator {
     }
   }
   void operator()(Validate& event) {
-    event = conform::random_message(random_);
+    event = random_message(random_);
     if (random_.percent(50)) event.max_message_size = random_.of<std::int64_t>({10, 4194304});
     if (random_.percent(50))
       event.body_size = random_.of<std::int64_t>({1, 0, 10, 11, 4194304, 4194305});
@@ -152,7 +152,7 @@ class EventMutator {
   template <class E>
   static std::vector<E> all_of() {
     std::vector<E> all;
-    for (const auto& [value, text] : conform::kWords<E>) all.push_back(value);
+    for (const auto& [value, text] : kWords<E>) all.push_back(value);
     return all;
   }
   std::int64_t span() {
@@ -180,11 +180,10 @@ Event any_kind(Random& random) {
       {Pick{}, Detect{}, Observe{}, Timer{}, SetCursor{}, Inspect{}, SetRoute{}});
 }
 
-const conform::GenerateOptions& all_events(const Rule& rule) {
+const GenerateOptions& all_events(const Rule& rule) {
   static const auto kOptions = [] {
-    std::map<const Rule*, conform::GenerateOptions> all;
-    for (const Rule& each : rules())
-      all[&each] = {&each, {conform::kEventWords.begin(), conform::kEventWords.end()}};
+    std::map<const Rule*, GenerateOptions> all;
+    for (const Rule& each : rules()) all[&each] = {&each, {kEventWords.begin(), kEventWords.end()}};
     return all;
   }();
   return kOptions.at(&rule);
@@ -193,7 +192,7 @@ const conform::GenerateOptions& all_events(const Rule& rule) {
 }  // namespace
 
 Settings edge_case_settings(Random& random, const Rule& rule) {
-  Settings settings = conform::random_settings(random, rule);
+  Settings settings = random_settings(random, rule);
   if (!random.percent(25)) return settings;
   settings.latency_switch = random.percent(50);
   settings.detector = random.percent(50);
@@ -212,8 +211,8 @@ Event EdgeCaseEvents::draw() {
   return event;
 }
 
-conform::Case edge_case(Random& random, const Rule& rule, std::size_t length) {
-  conform::Case c;
+Case edge_case(Random& random, const Rule& rule, std::size_t length) {
+  Case c;
   c.settings = edge_case_settings(random, rule);
   EdgeCaseEvents source(random, rule, c.settings);
   while (c.events.size() < length) {
@@ -223,4 +222,4 @@ conform::Case edge_case(Random& random, const Rule& rule, std::size_t length) {
   return c;
 }
 
-}  // namespace sidestep::proptests
+}  // namespace sidestep::conform

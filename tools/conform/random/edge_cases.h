@@ -1,4 +1,4 @@
-// Random cases for the property tests and the fuzzer.
+// Random events for the property tests and the fuzzer, with values that no client sends.
 #pragma once
 
 #include <cstddef>
@@ -8,12 +8,12 @@
 #include "core/rule.h"
 #include "support/random.h"
 
-namespace sidestep::proptests {
+namespace sidestep::conform {
 
-/// Settings as `sidestep conform` generates them, or unusual ones.
+/// The settings of random_settings(), or unusual ones.
 core::Settings edge_case_settings(support::Random& random, const core::Rule& rule);
 
-/// Events as `sidestep conform` generates them, except that some carry values that no client sends.
+/// The events of EventSource, except that some carry values that no client sends.
 /// Some of them are ill-formed.
 class EdgeCaseEvents {
  public:
@@ -24,10 +24,10 @@ class EdgeCaseEvents {
 
  private:
   support::Random& random_;
-  conform::EventSource source_;
+  EventSource source_;
 };
 
 /// A case with `length` such events.
-conform::Case edge_case(support::Random& random, const core::Rule& rule, std::size_t length);
+Case edge_case(support::Random& random, const core::Rule& rule, std::size_t length);
 
-}  // namespace sidestep::proptests
+}  // namespace sidestep::conform

@@ -1,22 +1,20 @@
-#include "proptests/story.h"
+#include "conform/random/story.h"
 
 #include <algorithm>
 #include <array>
 #include <numeric>
 #include <optional>
-#include <stdexcept>
 
-#include "conform/plan.h"
-#include "conform/report/describe.h"
-#include "tests/conform/fixtures.h"
+#include "conform/observer.h"
+#include "conform/random/generate.h"
 
-namespace sidestep::proptests {
+namespace sidestep::conform {
 
 using namespace core;
 
 namespace {
 
-using Reply = conform::AttemptEnd;
+using Reply = AttemptEnd;
 constexpr Reply error_reply(std::int32_t code) { return {ObservationKind::broker_error, code}; }
 
 // A Java release gets only the first 12 replies, and the first 3 values of each setting. So its
@@ -82,7 +80,7 @@ std::string broker_name(std::size_t number) { return {static_cast<char>('a' + nu
 
 /// Whether the attempt ends before its request has left.
 bool is_unsent(ObservationKind what) {
-  return conform::no_connection(what) || what == ObservationKind::send_failed ||
+  return no_connection(what) || what == ObservationKind::send_failed ||
          what == ObservationKind::no_address || what == ObservationKind::no_time ||
          what == ObservationKind::bad_argument || what == ObservationKind::flow_control;
 }
@@ -189,7 +187,7 @@ class Stage {
     }
     SetRoute event;
     event.topic = topic.name;
-    event.route = conform::route_of(names, 0);
+    event.route = route_of(names, 0);
     for (QueueData& data : *event.route->queue_datas)
       data.read_queue_nums = data.write_queue_nums = topic.queues[number_of(*data.broker_name)];
     return event;
@@ -351,6 +349,16 @@ class Stage {
 
 }  // namespace
 
+Story random_story(support::Random& random) {
+  const auto choice = [&] { return static_cast<std::uint8_t>(random.below(kChoices)); };
+  std::vector<StoryStep::Kind> kinds;
+  for (const auto& [weight, kind] : kStepWeights) kinds.insert(kinds.end(), weight, kind);
+  Story story{choice(), choice(), choice(), choice(), {}};
+  story.steps.resize(1 + random.below(30));
+  for (StoryStep& step : story.steps) step = {random.of(kinds), choice(), choice(), choice()};
+  return story;
+}
+
 Settings settings_of(const Story& story, const Rule& rule, bool latency_switch) {
   Settings settings;
   settings.latency_switch = latency_switch;
@@ -363,76 +371,15 @@ void play(const Story& story, const Rule& rule, const Subject& subject, StoryLim
   for (const StoryStep step : story.steps) stage.take(step);
 }
 
-Outcome CheckedCore::operator()(const Event& event) {
-  Outcome outcome = core_.step(event, &isolated_);
-  check_.step(event, outcome, isolated_);
-  return outcome;
-}
-
-conform::Case case_of(const Story& story, const Rule& rule, bool latency_switch) {
-  conform::Case c;
+Case case_of(const Story& story, const Rule& rule, bool latency_switch, StoryLimits limits) {
+  Case c;
   c.group = "send_loop";
   c.settings = settings_of(story, rule, latency_switch);
   Executor core(rule, c.settings);
-  play(story, rule, [&](const Event& event) { return core.step(c.events.emplace_back(event)); });
+  play(
+      story, rule, [&](const Event& event) { return core.step(c.events.emplace_back(event)); },
+      limits);
   return c;
 }
 
-std::map<std::string_view, conform::Finding::Kind> findings_in(const Story& story, const Rule& rule,
-                                                               bool latency_switch) {
-  const Settings settings = settings_of(story, rule, latency_switch);
-  CheckedCore checked(rule, settings);
-  std::vector<Event> events;
-  play(story, rule, [&](const Event& event) { return checked(events.emplace_back(event)); });
-  std::map<std::string_view, conform::Finding::Kind> findings;
-  for (std::size_t i = 0; i < conform::kProperties.size(); ++i)
-    findings[conform::kProperties[i].name] = checked.check().findings()[i].kind;
-  findings[kNamesAndDates] =
-      conform::properties::names_and_dates_do_not_matter(rule, settings, events).kind;
-  return findings;
-}
-
-conform::Finding finding_of(std::string_view property, const Rule& rule, const conform::Case& c) {
-  if (property == kNamesAndDates)
-    return conform::properties::names_and_dates_do_not_matter(rule, c.settings, c.events);
-  const auto* const found =
-      std::ranges::find(conform::kProperties, property, &conform::Property::name);
-  if (found == conform::kProperties.end())
-    throw std::invalid_argument("there is no property " + std::string(property));
-  CheckedCore core(rule, c.settings);
-  for (const Event& event : c.events) core(event);
-  return core.check().findings()[static_cast<std::size_t>(found - conform::kProperties.begin())];
-}
-
-conform::Case cut_at_break(std::string_view property, const Rule& rule, conform::Case c) {
-  const conform::Finding finding = finding_of(property, rule, c);
-  c.events.resize(finding.event);
-  c.why = finding.why;
-  Executor core(rule, c.settings);
-  std::vector<Event> kept;
-  for (const Event& event : c.events) {
-    if (!conform::ill_formed(core.step(event)) || &event == &c.events.back()) kept.push_back(event);
-  }
-  c.events = std::move(kept);
-  return c;
-}
-
-std::string in_words(const Rule& rule, const conform::Case& c) {
-  Executor core(rule, c.settings);
-  std::string words = c.settings == Settings{} ? "" : conform::describe(c.settings) + "\n";
-  Millis now = 0;
-  for (const Event& event : c.events) {
-    const Outcome outcome = core.step(event);
-    if (const auto* clock = std::get_if<SetClock>(&event)) {
-      now = clock->now;
-      continue;
-    }
-    const bool says_more =
-        !std::holds_alternative<Done>(outcome) && !std::holds_alternative<Published>(outcome);
-    words += std::to_string(now) + " ms: " + conform::describe(event) +
-             (says_more ? "\n    " + conform::describe(outcome) : "") + "\n";
-  }
-  return words + "In the end " + c.why + ".\n";
-}
-
-}  // namespace sidestep::proptests
+}  // namespace sidestep::conform

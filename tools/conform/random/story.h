@@ -5,16 +5,15 @@
 
 #include <cstdint>
 #include <functional>
-#include <map>
-#include <string>
-#include <string_view>
+#include <initializer_list>
+#include <utility>
 #include <vector>
 
 #include "conform/json/json_form.h"
-#include "conform/properties.h"
 #include "core/executor.h"
+#include "support/random.h"
 
-namespace sidestep::proptests {
+namespace sidestep::conform {
 
 /// `who`, `what` and `when` choose from the tables in story.cpp. In each table the first entry is
 /// the simplest.
@@ -41,6 +40,14 @@ struct StoryStep {
   std::uint8_t who = 0, what = 0, when = 0;
 };
 
+/// How often a random story has each kind of step.
+inline const std::initializer_list<std::pair<std::size_t, StoryStep::Kind>> kStepWeights = {
+    {24, StoryStep::send},        {4, StoryStep::pass_time},    {8, StoryStep::broker_works},
+    {8, StoryStep::broker_fails}, {6, StoryStep::reply_once},   {4, StoryStep::all_work},
+    {3, StoryStep::bad_message},  {7, StoryStep::configure},    {3, StoryStep::change_route},
+    {1, StoryStep::name_server},  {1, StoryStep::set_cursor},   {3, StoryStep::reply_now},
+    {2, StoryStep::jump_clock},   {1, StoryStep::forget_broker}};
+
 /// No table has more entries.
 inline constexpr std::uint8_t kChoices = 32;
 
@@ -48,6 +55,9 @@ struct Story {
   std::uint8_t brokers = 0, queues = 0, delay = 0, tolerance = 0;  ///< choices for the start
   std::vector<StoryStep> steps;
 };
+
+/// A story of 1 to 30 steps.
+Story random_story(support::Random& random);
 
 /// Executes events.
 using Subject = std::function<core::Outcome(const core::Event&)>;
@@ -66,40 +76,8 @@ struct StoryLimits {
 void play(const Story& story, const core::Rule& rule, const Subject& subject,
           StoryLimits limits = {});
 
-/// The core, with the properties checked after each event.
-class CheckedCore {
- public:
-  CheckedCore(const core::Rule& rule, const core::Settings& settings)
-      : core_(rule, settings), check_(rule, settings) {}
-  core::Outcome operator()(const core::Event& event);
-  const conform::PropertyCheck& check() const { return check_; }
-
- private:
-  core::Executor core_;
-  conform::PropertyCheck check_;
-  std::vector<std::string> isolated_;
-};
-
 /// The events of a story on the core, without expectations.
-conform::Case case_of(const Story& story, const core::Rule& rule, bool latency_switch = true);
+Case case_of(const Story& story, const core::Rule& rule, bool latency_switch = true,
+             StoryLimits limits = {});
 
-/// The name of the property that conform::kProperties lacks, because it compares two runs.
-inline constexpr std::string_view kNamesAndDates = "names_and_dates_do_not_matter";
-
-/// What each property says about the core in this story, by the name of the property.
-std::map<std::string_view, conform::Finding::Kind> findings_in(const Story& story,
-                                                               const core::Rule& rule,
-                                                               bool latency_switch = true);
-
-/// What the property with this name says about the core in this case.
-conform::Finding finding_of(std::string_view property, const core::Rule& rule,
-                            const conform::Case& c);
-
-/// The case up to the event that breaks the property, without the events that the core ignores. Its
-/// `why` says what happened.
-conform::Case cut_at_break(std::string_view property, const core::Rule& rule, conform::Case c);
-
-/// The case in words: one line for each event and its outcome, with the time.
-std::string in_words(const core::Rule& rule, const conform::Case& c);
-
-}  // namespace sidestep::proptests
+}  // namespace sidestep::conform
