@@ -69,9 +69,9 @@ final class FaultItem {
 
     /** A oneway send gets no answer that could end an old failure to connect [ST-25]. */
     void handedOver(long now) {
-        if (last != Result.REFUSED && last != Result.UNREACHED
-                || span(attemptedAt, now) < MAX_ISOLATION)
-            return;
+        boolean isCutOff = last == Result.REFUSED || last == Result.UNREACHED;
+        boolean mayBeIsolated = attemptedAt != NEVER && span(attemptedAt, now) < MAX_ISOLATION;
+        if (!isCutOff || mayBeIsolated) return;
         last = null;
         cost = latest = 0;
     }
