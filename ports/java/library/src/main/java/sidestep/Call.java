@@ -354,7 +354,6 @@ final class Call extends OpenSends.Entry {
         synchronized (this) {
             wasAnswered = request.stage == Stage.ANSWERED;
             request.stage = Stage.RETURNED;
-            requests.remove(request);
             if (request == ofOwner && mode != CommunicationMode.ASYNC) isOwnerFree = true;
             // A hook that throws after the answer hides whether the broker has the message.
             mayBeStored |= wasAnswered && request.hookError != null;
@@ -369,6 +368,10 @@ final class Call extends OpenSends.Entry {
             boolean isOfHook = error == request.hookError || isUnchecked(error) && isBeforeAnswer;
             Seen seen = isOfHook ? Seen.BAD_ARGUMENT : Client.seenIn(error);
             observe(request.attempt, seen, null, error);
+        }
+        synchronized (this) {
+            // Until the rule has the result, the timer must not take the request for silent.
+            requests.remove(request);
         }
     }
 
