@@ -15,9 +15,9 @@ namespace sidestep::producer {
 inline constexpr const char* kForkedMessage =
     "fork() does not copy the producer's thread; create a new producer in the child process";
 
-/// How long a producer's destructor waits for callbacks that start new sends, which end at once.
-/// After that they are no longer called.
-inline constexpr std::chrono::seconds kCallbackGrace{1};
+/// How long a shutdown waits for callbacks that keep starting new sends, which end at once. The
+/// destructor waits as long again; after that they are no longer called.
+inline constexpr std::chrono::milliseconds kCallbackGrace{1000};
 
 inline constexpr std::size_t kSendsPerTurn = 256;  ///< about as many as one read brings answers
 
@@ -174,20 +174,23 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
   /// leave a reference cycle.
   void wake() {
     environment_.post([weak = weak_from_this(), queue = queue_] {
-      if (const auto self = weak.lock()) return self->take_sends(kSendsPerTurn);
+      if (const auto self = weak.lock()) return void(self->take_sends(kSendsPerTurn));
       for (const SharedSend& send : queue->take(SendQueue::kAll)) {
         send->result.error = shut_down_error();
         queue->end(*send);
       }
     });
   }
-  /// [PR-20] The environment reads the answers of brokers between two turns.
-  void take_sends(std::size_t most) {
-    for (const SharedSend& send : queue_->take(most)) {
+  /// [PR-20] The environment reads the answers of brokers between two turns. Returns the number
+  /// of sends that it has taken.
+  std::size_t take_sends(std::size_t most) {
+    const std::vector<SharedSend> taken = queue_->take(most);
+    for (const SharedSend& send : taken) {
       // This turn may have overtaken start().
       if (send->service == core::ServiceState::running && !client_->is_started()) set_up_client();
       client_->sends().start(*send);
     }
+    return taken.size();
   }
   void set_up_client() {
     std::unique_lock lock(setup_mutex_);
@@ -225,6 +228,9 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
       environment_.post([this, shutdown] {
         make_client();
         client_->shut_down([] {});
+        // A callback may have sent again. Its next call must come before the shutdown returns.
+        const Millis limit = environment_.now() + kCallbackGrace.count();
+        while (take_sends(SendQueue::kAll) > 0 && environment_.now() < limit) continue;
         limits_.clear();
         shutdown_.reset();
         has_ended_ = true;

@@ -18,9 +18,6 @@ constexpr std::int64_t kMaxBodySize = 16777216;  ///< the size of the largest fr
 constexpr std::int64_t kMaxBatchSize = 1048576;
 constexpr Millis kLongestLinger = 500;
 constexpr Millis kAsyncTimeout = 30000, kLongestAsyncCap = 1000;
-/// Busy brokers refuse a part of a burst again and again, so an async send needs many retries. They
-/// must fit into its timeout, or the last one would end without an answer, and hide the cause.
-constexpr Millis kTimePerRetry = 1500;
 
 bool is_strict(const Settings& settings) { return settings.rule == std::string_view("strict"); }
 
@@ -86,12 +83,6 @@ void check_rule(const Settings& settings) {
 Millis timeout_of(const Settings& settings, bool blocks) {
   if (blocks) return settings.timeout;
   return settings.async_timeout.value_or(is_strict(settings) ? kAsyncTimeout : settings.timeout);
-}
-
-std::int32_t retries_of(const Settings& settings, core::Mode mode, Millis timeout) {
-  if (mode != core::Mode::async) return settings.retries;
-  const Millis fitting = is_strict(settings) ? timeout / kTimePerRetry : 0;
-  return settings.async_retries.value_or(std::clamp<Millis>(fitting, 2, 20));
 }
 
 /// [PR-1] The cap is a share of the whole timeout, even if a part of it has passed. Otherwise a

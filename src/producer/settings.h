@@ -51,7 +51,8 @@ struct Settings {
   std::optional<Millis> async_timeout{};
   /// Further attempts of a blocking send. Attempts that reach no broker do not count.
   std::int32_t retries = 2;
-  /// The same for an async send. Absent: its timeout / 1500, from 2 to 20; 2 with a Java release.
+  /// The same for an async send. Absent: 2, and with `strict` the send also waits for busy brokers
+  /// until its timeout [PR-71].
   std::optional<std::int32_t> async_retries{};
   /// Also retry if the broker has stored the message, but not as safely as wanted.
   bool retry_not_ok = false;
@@ -131,7 +132,6 @@ bool map_broker_address(Settings& settings, const std::string& mapping);
 
 /// What the settings mean for one send [PR-70]. `blocks`: its caller waits for the result.
 Millis timeout_of(const Settings& settings, bool blocks);
-std::int32_t retries_of(const Settings& settings, core::Mode mode, Millis timeout);
 Millis cap_of(const Settings& settings, core::Mode mode, Millis timeout);
 
 /// The part of the settings that the rule needs.

@@ -1,9 +1,11 @@
 // Automatic batches. [PR-63]
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <boost/asio/bind_cancellation_slot.hpp>
 #include <boost/asio/cancellation_signal.hpp>
 #include <map>
+#include <random>
 
 #include "protocol/batch.h"
 #include "tests/producer/sim_cluster.h"
@@ -133,8 +135,57 @@ TEST(Linger, AKeyKeepsItsOrderAcrossLoneMessagesAndRetries) {
   fixture.send("5", keyed);
   fixture.send("6", {.selector = producer::by_key("o")});
   EXPECT_TRUE(fixture.sim.send_sync({.topic = "T", .body = "7"}, keyed).ok());
-  EXPECT_EQ(fixture.requests(), "[1 2] 3 4 [5 6] 7");
+  EXPECT_EQ(fixture.requests(), "6 [1 2] 3 4 5 7") << "only the other key does not wait";
   EXPECT_EQ(fixture.results.at("1").attempts.size(), 2U);
+}
+
+TEST(Linger, ALostRequestHoldsUpOnlyItsOwnKeys) {
+  Lingering fixture({.async_timeout = 30000, .linger = 20});
+  fixture.sim.broker(0).react([count = 0](const protocol::Command&) mutable {
+    using Kind = test_cluster::Reaction::Kind;
+    return ++count == 1 ? test_cluster::Reaction{.kind = Kind::silence} : test_cluster::Reaction{};
+  });
+  const auto send = [&fixture](const char* body) {
+    fixture.send(body, {.selector = producer::by_key(std::string(1, body[0]))});
+  };
+  for (const char* body : {"a1", "b1"}) send(body);
+  fixture.sim.environment.run_for(100);
+  for (const char* body : {"b2", "c1", "a2", "c2"}) send(body);
+  fixture.sim.environment.run_for(1000);
+  EXPECT_EQ(fixture.requests(), "[c1 c2]");
+  send("c3");
+  fixture.sim.environment.run_for(20);
+  EXPECT_EQ(fixture.requests(), "[c1 c2] c3");
+}
+
+// [PR-71]
+TEST(Linger, EachKeyKeepsItsOrderWhileTheBrokerRefusesAtRandom) {
+  SimCluster sim{1, 1};
+  sim.has_async_defaults = true;
+  sim.start({.linger = 5, .batch_size = 500});
+  sim.environment.set_latency(1);
+  std::mt19937 random(1);
+  sim.broker(0).react([&random](const protocol::Command&) {
+    return random() % 2 == 0 ? test_cluster::busy() : test_cluster::Reaction{};
+  });
+  std::map<std::size_t, std::map<int, std::int64_t>> offsets;  // by key and number of the call
+  int stored = 0;
+  for (int i = 0; i < 600; ++i) {
+    const std::size_t key = random() % 100;
+    sim.producer->async_send({.topic = "T", .body = "x", .delay = random() % 4 == 0 ? 1 : 0},
+                             {.timeout = 600000, .selector = producer::by_key(std::to_string(key))},
+                             [&, key, i](const SendResult& result) {
+                               stored += result.ok() ? 1 : 0;
+                               offsets[key][i] = result.queue_offset;
+                             });
+    sim.environment.run_for(1);
+  }
+  sim.environment.run_for(600000);
+  EXPECT_EQ(stored, 600);
+  for (const auto& [key, of_key] : offsets) {
+    EXPECT_TRUE(std::ranges::is_sorted(of_key, {}, [](const auto& call) { return call.second; }))
+        << key;
+  }
 }
 
 // [PR-67]

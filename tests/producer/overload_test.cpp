@@ -96,15 +96,100 @@ TEST(Overload, AnAsyncSendLeavesASilentBrokerAfterASecond) {
   EXPECT_EQ(first + flood.sim.send().time.total, 1000);
 }
 
-// [PR-70]
-TEST(Overload, TheRetriesOfAnAsyncSendFitIntoItsTimeout) {
-  for (const auto& [timeout, attempts] : {std::pair(3000, 3U), {9000, 7U}, {30000, 21U}}) {
+// [PR-71]
+TEST(Overload, BusyAnswersDoNotUseUpALongBurst) {
+  Flood flood(0);
+  for (const auto& broker : flood.sim.brokers) broker->limit(300, 200);
+  flood.sim.environment.set_latency(1);
+  flood.send(10000);
+  flood.sim.environment.run_for(30000);
+  EXPECT_EQ(flood.stored, 10000U);
+  EXPECT_EQ(flood.sim.broker(0).count() + flood.sim.broker(1).count(), 10000U);
+}
+
+// [PR-71]
+TEST(Overload, AnAsyncSendWaitsUntilBrokersTakeMessagesAgain) {
+  for (const std::int32_t code : {2, 14, 215}) {
+    Flood flood(0);
+    for (const auto& broker : flood.sim.brokers) {
+      broker->react([&, end = flood.sim.environment.now() + 25000](const protocol::Command&) {
+        if (flood.sim.environment.now() >= end) return test_cluster::Reaction{};
+        return test_cluster::Reaction{.kind = test_cluster::Reaction::Kind::refuse, .code = code};
+      });
+    }
+    EXPECT_EQ(flood.sim.send_sync().attempts.size(), 3U) << "a blocking send does not wait";
+    const SendResult result = flood.sim.send();
+    EXPECT_TRUE(result.ok()) << code;
+    EXPECT_LE(result.time.total, 26500) << code;
+    EXPECT_LE(result.attempts.size(), 150U) << code;
+  }
+}
+
+// [PR-71]
+TEST(Overload, TheLastRoundOfAnAsyncSendFitsIntoItsTimeout) {
+  for (const Millis timeout : {3000, 9000, 30000}) {
     Flood flood(0);
     for (const auto& broker : flood.sim.brokers)
       broker->react([](const protocol::Command&) { return test_cluster::busy(200); });
     const SendResult result = flood.sim.send({.topic = "T", .body = "x"}, {.timeout = timeout});
-    EXPECT_EQ(result.attempts.size(), attempts);
+    EXPECT_GE(result.time.total, timeout - 2000);
+    EXPECT_EQ(result.error.value().code, 2);
     EXPECT_FALSE(result.may_be_stored) << "the last attempt has got its answer";
+  }
+}
+
+// [PR-71]
+TEST(Overload, AllRoundsTogetherMakeAtMostThreeCopies) {
+  Flood flood(0);
+  int requests = 0, unanswered = 0;
+  for (const auto& broker : flood.sim.brokers) {
+    broker->react([&](const protocol::Command&) {
+      if (++requests % 4 != 1) return test_cluster::busy();
+      ++unanswered;
+      return test_cluster::Reaction{.kind = test_cluster::Reaction::Kind::close};
+    });
+  }
+  EXPECT_TRUE(flood.sim.send().may_be_stored);
+  EXPECT_EQ(unanswered, 3);
+}
+
+// [PR-71] [PR-23]
+TEST(Overload, AShutdownCancelsABatchBetweenTwoRounds) {
+  Flood flood(0, {.linger = 5});
+  for (const auto& broker : flood.sim.brokers)
+    broker->react([](const protocol::Command&) { return test_cluster::busy(); });
+  flood.send(2);
+  flood.sim.producer->async_shutdown(5000, [] {});
+  flood.sim.environment.run_for(5000);
+  EXPECT_EQ(flood.sim.producer->counters().failed[SendErrorKind::cancelled], 2U);
+}
+
+// [PR-63]
+TEST(Overload, KeysDoNotWaitForEachOther) {
+  Flood flood(0, {.linger = 5});
+  for (const auto& broker : flood.sim.brokers) broker->slow_down(100);
+  for (int i = 0; i < 4000; ++i)
+    flood.send(1, {.selector = producer::by_key(std::to_string(i / 4))}, 5000);
+  flood.sim.environment.run_for(5000);
+  EXPECT_EQ(flood.stored, 4000U);
+}
+
+// [PR-55]
+TEST(Overload, ABlockingSendWaitsOnlyForTheMessagesOfItsKey) {
+  for (const Millis linger : {0, 5}) {
+    Flood flood(0, {.window = 32, .linger = linger});
+    for (const auto& broker : flood.sim.brokers) broker->slow_down(100);
+    for (int i = 0; i < 4000; ++i)
+      flood.send(1, {.selector = producer::by_key(std::to_string(i))}, 5000);
+    SendResult earlier;
+    const producer::SendOptions keyed{.selector = producer::by_key("k")};
+    flood.sim.producer->async_send({.topic = "T", .body = "1"}, keyed,
+                                   [&earlier](SendResult result) { earlier = std::move(result); });
+    const SendResult later = flood.sim.send_sync({.topic = "T", .body = "2"}, keyed);
+    EXPECT_TRUE(later.ok()) << linger;
+    EXPECT_EQ(earlier.queue_offset + 1, later.queue_offset) << linger;
+    flood.sim.producer->async_shutdown(0, [] {});
+    flood.sim.environment.run_for(1000);
   }
 }
 

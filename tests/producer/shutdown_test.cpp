@@ -70,6 +70,21 @@ TEST(Shutdown, SaysWhetherTheMessagesOfCancelledSendsMayBeStored) {
   EXPECT_NE(fixture.results[1].may_be_stored, fixture.results[2].may_be_stored);
 }
 
+// [PR-23]
+TEST(Shutdown, WaitsForTheSendsThatCallbacksBeginMeanwhile) {
+  int results = 0, results_at_end = 0;
+  std::function<void(const SendResult&)> again;
+  SlowNetwork fixture;
+  again = [&](const SendResult&) {
+    if (++results < 100) fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {}, again);
+  };
+  fixture.sim.name_server.freeze(true);
+  fixture.sim.producer->async_send({.topic = "T", .body = "x"}, {}, again);
+  fixture.sim.producer->async_shutdown(10, [&] { results_at_end = results; });
+  fixture.sim.environment.run_for(1000);
+  EXPECT_EQ(results_at_end, 100);
+}
+
 // [PR-41]
 TEST(Flush, WaitsOnlyForTheSendsThatHaveBegun) {
   SlowNetwork fixture;

@@ -119,6 +119,8 @@ SendError error_of_ending(Send& send, const core::Finished& finished,
   }
 }
 
+}  // namespace
+
 /// A broker that was connected may have received the whole request, even if the producer does not
 /// know it.
 bool may_have_stored(const AttemptRecord& attempt) {
@@ -134,8 +136,6 @@ bool may_have_stored(const AttemptRecord& attempt) {
     default: return false;
   }
 }
-
-}  // namespace
 
 const char* text(SendErrorKind kind) {
   switch (kind) {

@@ -48,6 +48,7 @@ enum class Stage : std::uint8_t {
   waiting,    ///< its turn in a window
   batched,    ///< the result of its batch
   sending,    ///< whatever the rule has decided
+  resting,    ///< its next round with the rule [PR-71]
   ended,
 };
 
@@ -108,8 +109,14 @@ struct Send : Call,
   Stage stage = Stage::admitted;
   bool is_cancelled = false;  ///< by the caller
   bool may_join = false;      ///< it waits for a batch
+  bool goes_first = false;    ///< it waits before the other sends of its window
+  std::int32_t key = 0;       ///< the hash of by_key(); sends with equal ones keep their order
   std::int32_t slot = 0;      ///< in the rule
-  Millis wakes_at = 0;        ///< its key in the queue of deadlines
+  Millis turn_at = 0;         ///< when its wait in an ordered window ended
+  Millis rest = 0;            ///< the limit of its latest rest
+  /// How many attempts its earlier rounds have made. The rule knows only the present round.
+  std::size_t earlier_attempts = 0;
+  Millis wakes_at = 0;  ///< its key in the queue of deadlines
   LateTimerGrace grace;
   Window* window = nullptr;         ///< null unless it is in a window, or waits for a place there
   std::uint32_t route_queries = 0;  ///< how many it has begun

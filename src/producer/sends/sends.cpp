@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "core/strict/retry.h"
 #include "producer/sends/outcome.h"
 #include "protocol/answers.h"
 
@@ -11,6 +12,14 @@ namespace sidestep::producer {
 namespace {
 
 using DeadlineHook = boost::intrusive::set_base_hook<>;
+
+constexpr std::int32_t kAsyncRetries = 2;  ///< [PR-70]
+
+/// [PR-71] Whether brokers may take the same message later.
+bool is_passing(const SendError& error) {
+  return error.code == core::kSystemBusy || error.code == core::kServiceNotAvailable ||
+         error.code == core::kFlowControl || error.kind == SendErrorKind::connection_lost;
+}
 
 /// Wraps a callback, which is ignored once the route query has ended.
 template <class F>
@@ -119,12 +128,13 @@ void Sends::on_queues(Send& send, const QueuesResult* found) {
 void Sends::selected(Send& send, std::variant<core::QueueName, SendError> choice) {
   if (auto* error = std::get_if<SendError>(&choice)) return give_up(send, std::move(*error));
   send.options.queue = std::get<core::QueueName>(std::move(choice));
+  if (const auto* keyed = send.options.selector.target<KeySelector>()) send.key = keyed->hash;
   enqueue(send);
 }
 
 // ---- With the rule ----
 
-void Sends::begin(Send& send, Window* window) {
+void Sends::begin(Send& send) {
   if (free_slots_.empty()) {
     slots_.emplace_back();
     free_slots_.push_back(static_cast<std::int32_t>(slots_.size() - 1));
@@ -132,9 +142,12 @@ void Sends::begin(Send& send, Window* window) {
   send.slot = free_slots_.back();
   free_slots_.pop_back();
   slots_[static_cast<std::size_t>(send.slot)] = send.shared_from_this();
+  begin_round(send);
+}
+
+void Sends::begin_round(Send& send) {
   send.stage = Stage::sending;
-  send.window = window;
-  if (window != nullptr) window->active.push_back(send);
+  send.earlier_attempts = send.result.attempts.size();
   perform(send,
           rule_.step(core::Begin{
               .slot = send.slot,
@@ -142,7 +155,7 @@ void Sends::begin(Send& send, Window* window) {
               .mode = send.mode,
               .service = send.service,
               .timeout = send.deadline() - now(),
-              .retries = retries_of(settings_, send.mode, send.timeout),
+              .retries = retries_left(send),
               .retry_not_ok = settings_.retry_not_ok,
               .cap = cap_of(settings_, send.mode, send.timeout),
               .queue = send.options.queue,
@@ -171,7 +184,7 @@ void Sends::perform(Send& send, const core::Outcome& outcome) {
 void Sends::query_route(Send& send, const core::RouteQuery& route_query) {
   // [PR-58]
   begin_route_query(send, rule_.is_java() ? send.deadline() : rule_.now() + route_query.limit);
-  if (!send.result.attempts.empty()) {  // [ST-31] [PR-17]
+  if (send.result.attempts.size() > send.earlier_attempts) {  // [ST-31] [PR-17]
     return routes_.query_again(
         send.topic(), during_route_query(send, [this](Send& waiting, RouteResult& found) {
           const auto from = routes_.template_of(waiting.topic());
@@ -224,14 +237,14 @@ void Sends::end_route_query(Send& send) {
 }
 
 void Sends::start_attempt(Send& send, const core::Attempt& next) {
-  const std::string& broker = next.broker;
-  OpenAttempt& attempt = send.open.emplace_back(OpenAttempt{
-      send, send.result.attempts.size(), broker, brokers_.master(broker), rule_.now(), next.limit});
+  OpenAttempt& attempt =
+      send.open.emplace_back(OpenAttempt{send, send.result.attempts.size(), next.broker,
+                                         brokers_.master(next.broker), rule_.now(), next.limit});
   send.result.attempts.push_back({.queue = next.queue, .started = attempt.since - send.began});
   if (next.refresh) routes_.refresh(send.topic());
   arm(send, attempt.since + next.limit);
   if (!attempt.address)
-    return fail_soon(attempt, ObservationKind::no_address, brokers_.address_error(broker));
+    return fail_soon(attempt, ObservationKind::no_address, brokers_.address_error(next.broker));
   if (auto connection = connections_.find(*attempt.address))
     return send_request(attempt, {std::move(connection), false});
   connections_.get(*attempt.address,
@@ -320,7 +333,8 @@ core::Outcome Sends::report(const Send& send, ObservationKind what, std::int32_t
 
 void Sends::observe(OpenAttempt& attempt, ObservationKind what, std::int32_t code) {
   Send& send = attempt.send;
-  const core::Outcome outcome = report(send, what, code, rule_.is_java() ? 0 : attempt.index + 1);
+  const std::size_t number = attempt.index + 1 - send.earlier_attempts;
+  const core::Outcome outcome = report(send, what, code, rule_.is_java() ? 0 : number);
   if (what == ObservationKind::handed_off && send.mode != core::Mode::oneway)
     attempt.since = rule_.now();
   else if (!rule_.is_java() ||
@@ -362,9 +376,37 @@ void Sends::finish(Send& send, const core::Finished& finished) {
                                       : ObservationKind::silent);
   if (finished.refresh) routes_.refresh(send.topic());
   settle(send, finished, routes_);
-  free_slots_.push_back(send.slot);
-  const SharedSend held = std::move(slots_[static_cast<std::size_t>(send.slot)]);
-  end(send, rule_.now());
+  if (!rest(send)) end(send, rule_.now());
+}
+
+/// Retries limit the copies of a message. So only the attempts of earlier rounds that may have
+/// stored it use them up.
+std::int32_t Sends::retries_left(const Send& send) const {
+  if (send.mode != core::Mode::async) return settings_.retries;
+  const auto copies = std::ranges::count_if(send.result.attempts, may_have_stored);
+  return settings_.async_retries.value_or(kAsyncRetries) - static_cast<std::int32_t>(copies);
+}
+
+/// The rule goes from one busy broker to the next without a pause, so its retries are gone long
+/// before the timeout. A resting send holds a place in its window, so that it is not replaced by
+/// one more send that the brokers would refuse.
+bool Sends::rest(Send& send) {
+  if (!send.result.error || !is_passing(*send.result.error)) return false;
+  const bool has_rounds =
+      send.mode == core::Mode::async && !settings_.async_retries && !rule_.is_java();
+  if (!has_rounds || retries_left(send) < 0) return false;
+  send.rest = std::clamp(2 * send.rest, core::kFirstPause, core::kLongestPause);
+  // Sends that were refused together must not return together.
+  const Millis jitter = static_cast<std::uint32_t>(environment_.random_number()) % (send.rest / 2);
+  const Millis due = now() + send.rest - jitter;
+  // A round without time for its answers would hide the cause, and might store the message.
+  if (due + cap_of(settings_, send.mode, send.timeout) > send.deadline()) return false;
+  send.result.error.reset();
+  send.stage = Stage::resting;
+  end_route_query(send);
+  if (send.window == nullptr) occupy(window_of(send), send);
+  arm(send, due);
+  return true;
 }
 
 void Sends::cancel(Send& send) {
@@ -400,6 +442,11 @@ void Sends::give_up(Send& send, SendError error) {
 }
 
 void Sends::end(Send& send, Millis at) {
+  SharedSend held;  // only its slot owns a batch
+  if (send.stage == Stage::sending || send.stage == Stage::resting) {
+    free_slots_.push_back(send.slot);
+    held = std::move(slots_[static_cast<std::size_t>(send.slot)]);
+  }
   disarm(send);
   end_route_query(send);
   send.result.time.total = at - send.began;
@@ -457,12 +504,10 @@ void Sends::expire(Send& send) {
       return give_up(send, {SendErrorKind::timed_out, 0, "selector",
                             "the send timed out before its selector returned"});
     case Stage::waiting:
-      return give_up(
-          send,
-          {SendErrorKind::timed_out, 0, "",
-           "the send timed out in the queue, because the brokers did not answer the earlier ones "
-           "in time; "
-           "send more slowly, raise the timeout, or raise Settings::window for distant brokers"});
+      return give_up(send, {SendErrorKind::timed_out, 0, "",
+                            "the send timed out in the queue, because the brokers did not answer "
+                            "the earlier ones in time; send more slowly, or raise the timeout"});
+    case Stage::resting: return begin_round(send);
     case Stage::batched:
       if (send.wakes_at < send.deadline()) return wait_for_batch(send);
       return end_part_early(send, {SendErrorKind::no_answer, 0, "",

@@ -4,6 +4,7 @@
 
 #include <boost/intrusive/list.hpp>
 #include <boost/intrusive/set.hpp>
+#include <unordered_set>
 
 #include "producer/io/connection_checks.h"
 #include "producer/routes/routes.h"
@@ -18,7 +19,8 @@ struct Window {
   static constexpr Millis kNotDue = std::numeric_limits<Millis>::max();
 
   const Target* target = nullptr;
-  std::size_t width = 1;  ///< the limit for `active`
+  std::size_t width = 1;    ///< the limit for `active`
+  bool is_ordered = false;  ///< each key has one request at a time [PR-63]
   /// The sends that have begun, have not ended, and were not overtaken.
   boost::intrusive::list<Send> active;
   boost::intrusive::list<Send> waiting;
@@ -53,8 +55,6 @@ class Sends : SendTools {
 
   /// Takes over a send from the queue.
   void start(Send& send);
-  /// Gives a prepared send to the rule, and puts the send into `window`.
-  void begin(Send& send, Window* window = nullptr);
   /// [PR-48] The caller has cancelled the send.
   void cancel(Send& send);
   /// [PR-23] Ends every send that start() has got with `cancelled`.
@@ -74,6 +74,10 @@ class Sends : SendTools {
     return std::holds_alternative<core::Done>(rule_.step(send.facts));
   }
 
+  /// Gives a prepared send to the rule.
+  void begin(Send& send);
+  void begin_round(Send& send);
+  std::int32_t retries_left(const Send& send) const;
   void perform(Send& send, const core::Outcome& outcome);
   void query_route(Send& send, const core::RouteQuery& route_query);
   /// Gives the result of a route query to the rule. `stands_in`: it is the route of the template
@@ -97,6 +101,8 @@ class Sends : SendTools {
   /// Completes the attempt's record, drops its request, and destroys it.
   void end_attempt(const OpenAttempt& attempt, ObservationKind what, std::int32_t code = 0);
   void finish(Send& send, const core::Finished& finished);
+  /// [PR-71] Lets a failed send wait for another round, if that may help. Returns whether it does.
+  bool rest(Send& send);
   void stop(Send& send);
   /// Ends a send that the rule does not have.
   void give_up(Send& send, SendError error);
@@ -116,12 +122,15 @@ class Sends : SendTools {
   Window& window_of(const Send& send);
   /// Lets a send wait for its turn: as the last one, or as the first one if it had its turn before.
   void wait_in(Window& window, Send& send);
+  /// Gives a send a place among the active ones.
+  void occupy(Window& window, Send& send);
   void leave_window(Send& send, bool is_confirmed);
   /// Call this after a change of the window, which may not exist afterwards.
   void schedule(Window& window);
   void fill_window(Window& window);
-  /// Takes the first waiting send out of the window, or several as one batch.
-  SharedSend take_next(Window& window);
+  /// Takes the first waiting send out of the window, or several as one batch. Passes over the sends
+  /// with the keys in `busy`. Returns null if it finds no others.
+  SharedSend take_next(Window& window, const std::unordered_set<std::int32_t>& busy);
   /// Replaces the limit that a message had in its window.
   void wait_for_batch(Send& part);
   /// The code that the rule gets for the error that a broker has answered to a batch.
@@ -144,7 +153,7 @@ class Sends : SendTools {
     bool operator()(const Send& a, const Send& b) const { return a.wakes_at < b.wakes_at; }
   };
 
-  std::vector<SharedSend> slots_;  ///< the sends that the rule has; null: the slot is free
+  std::vector<SharedSend> slots_;  ///< the sends that have begun; null: the slot is free
   std::vector<std::int32_t> free_slots_;
   boost::intrusive::multiset<Send, boost::intrusive::compare<WakesEarlier>> deadlines_;
   std::unique_ptr<Timer> timer_;  ///< runs at …

@@ -11,9 +11,37 @@ namespace sidestep::producer {
 namespace {
 
 constexpr std::size_t kSendsPerBatch = 32;  ///< a batch takes so many places in a window
+/// After this time, an ordered window no longer waits for a request before it serves other keys.
+constexpr Millis kLongestWave = 1000;
+/// How many sends with busy keys a request may pass over. Without a limit, each request of a burst
+/// with one key would search the whole burst.
+constexpr std::size_t kMostPassed = 1024;
 
 std::size_t largest_batch(const Settings& settings) {
   return std::min(settings.batch_size, static_cast<std::size_t>(settings.max_message_size));
+}
+
+bool may_share_batch(const Send& a, const Send& b) {
+  return a.may_join && b.may_join &&
+         a.messages.front().wait_stored == b.messages.front().wait_stored;
+}
+
+void add_keys(const Send& request, std::unordered_set<std::int32_t>& keys) {
+  if (request.parts.empty()) keys.insert(request.key);
+  for (const SharedSend& part : request.parts) keys.insert(part->key);
+}
+
+/// [PR-55] A blocking send has too little time to wait behind a burst. It goes first, together with
+/// the earlier messages of its key.
+void move_ahead(Window& window, std::int32_t key) {
+  boost::intrusive::list<Send> first;
+  window.waiting.remove_and_dispose_if(
+      [key](const Send& send) { return send.goes_first || send.key == key; },
+      [&first](Send* send) {
+        send->goes_first = true;
+        first.push_back(*send);
+      });
+  window.waiting.splice(window.waiting.begin(), first);
 }
 
 /// Takes a message out of its batch. The batch has held the only copy of the body.
@@ -45,8 +73,11 @@ void Sends::enqueue(Send& send) {
   send.may_join = settings_.linger > 0 && left > 0 && suits_batch(send) &&
                   size_in_batch(send) <= largest_batch(settings_);
   Window& window = window_of(send);
-  if (!send.may_join && window.waiting.empty() && window.active.size() < window.width)
-    return begin(send, &window);
+  const bool has_room = window.active.size() < (window.is_ordered ? 1 : window.width);
+  if (!send.may_join && window.waiting.empty() && has_room) {
+    occupy(window, send);
+    return begin(send);
+  }
   // the rule says why it can't be sent
   if (!send.may_join && (left <= 0 || !is_valid(send))) return begin(send);
   wait_in(window, send);
@@ -58,6 +89,8 @@ void Sends::wait_in(Window& window, Send& send) {
   const bool had_turn = std::exchange(send.stage, Stage::waiting) == Stage::batched;
   send.window = &window;
   window.waiting.insert(had_turn ? window.waiting.begin() : window.waiting.end(), send);
+  send.goes_first = had_turn;
+  if (send.blocks) move_ahead(window, send.key);
   window.bytes += size_in_batch(send);
   const bool lingers = send.may_join && !had_turn && send.number > hurried_;
   window.due =
@@ -66,9 +99,9 @@ void Sends::wait_in(Window& window, Send& send) {
   schedule(window);
 }
 
-/// With batches, each named queue has a window of its own, and one request at a time. So neither a
-/// retry nor a broker changes the order. The other messages of a topic have two windows, so that a
-/// message that goes alone cuts no batch short.
+/// With batches, each named queue has a window of its own, in which each key has one request at a
+/// time. So neither a retry nor a broker changes its order. The other messages of a topic have two
+/// windows, so that a message that goes alone cuts no batch short.
 Window& Sends::window_of(const Send& send) {
   const std::optional<core::QueueName>& queue = send.options.queue;
   const bool is_ordered = queue && settings_.linger > 0;
@@ -78,14 +111,20 @@ Window& Sends::window_of(const Send& send) {
   if (const auto known = windows_.find(target); known != windows_.end()) return known->second;
   auto& [key, window] = *windows_.try_emplace(Window::Target(target)).first;
   window.target = &key;
-  window.width = is_ordered ? 1
-                            : std::max<std::size_t>(
-                                  settings_.window / (send.may_join ? kSendsPerBatch : 1), 1);
+  window.is_ordered = is_ordered;
+  const std::size_t places = is_ordered || send.may_join ? kSendsPerBatch : 1;
+  window.width = std::max<std::size_t>(settings_.window / places, 1);
   return window;
 }
 
-/// A stored message takes all earlier sends out of the window. So a silent broker does not stop the
-/// sends to the others.
+void Sends::occupy(Window& window, Send& send) {
+  send.window = &window;
+  send.turn_at = window.is_ordered ? now() : 0;
+  window.active.push_back(send);
+}
+
+/// A stored message takes the earlier sends out of the window, so that a silent broker does not
+/// stop the sends to the others. Resting sends stay, and so do those that hold a key.
 void Sends::leave_window(Send& send, bool is_confirmed) {
   if (send.window == nullptr) return;
   Window& window = *std::exchange(send.window, nullptr);
@@ -94,8 +133,14 @@ void Sends::leave_window(Send& send, bool is_confirmed) {
     window.bytes -= size_in_batch(send);
   } else {
     const auto place = window.active.iterator_to(send);
-    window.active.erase_and_dispose(is_confirmed ? window.active.begin() : place, std::next(place),
-                                    [](Send* gone) { gone->window = nullptr; });
+    const bool overtakes = is_confirmed && !window.is_ordered;
+    for (auto next = window.active.begin(); overtakes && next != place;) {
+      Send& earlier = *next++;
+      if (earlier.stage == Stage::resting) continue;
+      earlier.window = nullptr;
+      window.active.erase(window.active.iterator_to(earlier));
+    }
+    window.active.erase(place);
   }
   schedule(window);
 }
@@ -118,7 +163,11 @@ void Sends::schedule(Window& window) {
     if (window.active.empty()) windows_.erase(windows_.find(*window.target));
     return;
   }
-  const Millis at = window.bytes >= largest_batch(settings_) ? 0 : window.due;
+  Millis at = window.bytes >= largest_batch(settings_) ? 0 : window.due;
+  // Ordered requests go in waves. Otherwise, while some keys are busy, each new message of another
+  // key would go at once and alone.
+  if (window.is_ordered && !window.active.empty())
+    at = std::max(at, window.active.back().turn_at + kLongestWave);
   if (window.active.size() >= window.width || (window.next && window.next_at <= at)) return;
   window.next_at = at;
   window.next =
@@ -129,47 +178,60 @@ void Sends::fill_window(Window& window) {
   window.next.reset();
   filling_ = &window;
   const bool is_due = window.due <= now();
+  std::unordered_set<std::int32_t> busy;
+  if (window.is_ordered) {
+    for (const Send& request : window.active) add_keys(request, busy);
+  }
+  bool is_held_up = false;
   while (!window.waiting.empty() && window.active.size() < window.width &&
-         (is_due || window.bytes >= largest_batch(settings_)))
-    begin(*take_next(window), &window);
+         (is_due || window.bytes >= largest_batch(settings_))) {
+    const SharedSend request = take_next(window, busy);
+    is_held_up = !request;
+    if (is_held_up) break;
+    occupy(window, *request);
+    begin(*request);
+    if (window.is_ordered && request->stage != Stage::ended) add_keys(*request, busy);
+  }
   filling_ = nullptr;
-  schedule(window);
+  // Time frees no key. The end of a request schedules the window again.
+  if (!is_held_up) schedule(window);
 }
 
 /// A batch ends at the latest deadline of its messages, and has the cap of the longest timeout. A
 /// shorter cap would copy them all.
-SharedSend Sends::take_next(Window& window) {
-  Send& first = window.waiting.front();
+SharedSend Sends::take_next(Window& window, const std::unordered_set<std::int32_t>& busy) {
   std::vector<SharedSend> parts;
-  std::size_t bytes = 0, max_parts = first.max_parts;
-  Millis timeout = first.timeout, deadline = first.deadline();
-  for (Send& send : window.waiting) {
-    const bool joins = first.may_join && send.may_join &&
-                       send.messages.front().wait_stored == first.messages.front().wait_stored;
+  std::size_t bytes = 0, passed = 0, max_parts = SIZE_MAX;
+  Millis timeout = 0, deadline = std::numeric_limits<Millis>::min();
+  for (auto next = window.waiting.begin(); next != window.waiting.end() && passed < kMostPassed;) {
+    Send& send = *next;
+    if (busy.contains(send.key)) {
+      ++next;
+      ++passed;
+      continue;
+    }
     max_parts = std::min<std::size_t>(max_parts, send.max_parts);
     const bool fits =
         parts.size() < max_parts && bytes + size_in_batch(send) <= largest_batch(settings_);
-    if (!parts.empty() && !(joins && fits)) break;
+    if (!parts.empty() && !(fits && may_share_batch(*parts.front(), send))) break;
     parts.push_back(send.shared_from_this());
+    next = window.waiting.erase(next);
     bytes += size_in_batch(send);
     timeout = std::max(timeout, send.timeout);
     deadline = std::max(deadline, send.deadline());
   }
-  SharedSend next = parts.size() == 1 ? parts.front() : join(std::move(parts), bytes);
   window.bytes -= bytes;
-  if (next->parts.empty()) {
-    window.waiting.pop_front();
-    return next;
-  }
-  next->timeout = timeout;
-  next->began = deadline - timeout;
-  for (const SharedSend& part : next->parts) {
-    window.waiting.pop_front();
+  if (parts.size() < 2) return parts.empty() ? nullptr : parts.front();
+  SharedSend batch = join(std::move(parts), bytes);
+  batch->may_join = true;
+  batch->timeout = timeout;
+  batch->began = deadline - timeout;
+  for (const SharedSend& part : batch->parts) {
     part->window = nullptr;
     part->stage = Stage::batched;
-    part->batch = next;
+    part->batch = batch;
   }
-  return next;
+  return batch;
 }
 
 /// A message whose timeout ends with that of its batch needs no limit of its own.
