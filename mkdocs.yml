@@ -57,7 +57,6 @@ nav:
       - C++: docs/producer.md
       - docs/real-servers.md
       - docs/speed.md
-      - docs/speed-results.md
   - Reference:
       - spec/README.md
       - spec/vocabulary.md

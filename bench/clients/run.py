@@ -1,5 +1,5 @@
-"""Compares what a send costs with sidestep and with published clients, on embedded and on published
-servers. Prints a report in Markdown."""
+"""Compares what a send costs with sidestep and with published clients, on test servers and on
+published ones. Prints a report in Markdown."""
 import argparse
 import contextlib
 import json
@@ -41,18 +41,13 @@ REAL = [
     Section("sync", 128, 10_000, 10_000),
 ]
 
-HEAD = """# What a send costs
+PAGE = os.path.join(programs.ROOT, "docs", "speed.md")
+RESULTS = "## Results\n\n"  # the report replaces the page from this heading on
+HEAD = """Medians of {rounds} rounds on {machine}, with a load of {load:.1f} at the start. \
+Software: {environments}."""
+TARGETS = """### Targets
 
-`./dev bench --write` creates this page; [speed.md](speed.md) describes the method. All figures \
-are medians of {rounds} rounds of one run.
-
-Machine: {machine}, load {load:.1f} at the start. Software: {environments}.
-
-**batches** are async sends with `linger` for sidestep, and with `setAutoBatch(true)` for Java. \
-**bare** only writes prepared frames: it is the limit, not a rival."""
-TARGETS = """## Targets
-
-For the embedded servers. A ratio is sidestep's figure divided by that of the other client."""
+For the test servers. A ratio is sidestep's figure divided by that of the other client."""
 
 
 @contextlib.contextmanager
@@ -212,11 +207,11 @@ def report(clients, args, folder):
     with embedded(args.sidestep, folder) as address:
         figures = measure_all(clients, address, EMBEDDED, args.rounds, folder)
         replayed = replay_rate(args.sidestep, address, folder)
-    parts += ["## Embedded servers", table.of_servers(EMBEDDED, figures, versions)]
+    parts += ["### Test servers", table.of_servers(EMBEDDED, figures, versions)]
     parts += [TARGETS, table.targets(EMBEDDED, figures, decoder_rates(args.wire), replayed)]
     with real(folder) as address:
         figures = measure_all(clients, address, REAL, args.rounds, folder)
-    parts += [f"## Published servers {SERVERS}", table.of_servers(REAL, figures, versions)]
+    parts += [f"### Published servers {SERVERS}", table.of_servers(REAL, figures, versions)]
     return "\n\n".join(parts) + "\n"
 
 
@@ -225,7 +220,7 @@ def arguments():
     parser.add_argument("client", metavar="CLIENT", help="path of sidestep_bench_client")
     parser.add_argument("bare", metavar="BARE", help="path of sidestep_bench_bare")
     parser.add_argument(
-        "sidestep", metavar="SIDESTEP", help="path of sidestep, which runs the embedded servers"
+        "sidestep", metavar="SIDESTEP", help="path of sidestep, which runs the test servers"
     )
     parser.add_argument(
         "--rounds",
@@ -241,7 +236,7 @@ def arguments():
         help="output file of sidestep_bench, for the speed of the decoder",
     )
     parser.add_argument(
-        "--write", action="store_true", help="also write the report to docs/speed-results.md"
+        "--write", action="store_true", help="also write the report to docs/speed.md"
     )
     return parser.parse_args()
 
@@ -260,10 +255,10 @@ def main():
         shutil.rmtree(folder, ignore_errors=True)
     print(text)
     if args.write:
-        with open(
-            os.path.join(programs.HERE, "../../docs/speed-results.md"), "w", encoding="utf-8"
-        ) as stream:
-            stream.write(text)
+        with open(PAGE, encoding="utf-8") as stream:
+            method = stream.read().partition(RESULTS)[0]
+        with open(PAGE, "w", encoding="utf-8") as stream:
+            stream.write(method + RESULTS + text)
 
 
 if __name__ == "__main__":
