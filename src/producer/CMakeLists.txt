@@ -20,10 +20,8 @@ sidestep_library(producer
   rule_runner.cpp
   secure/signer.cpp
   sends/java.cpp
-  sends/name_space.cpp
   sends/outcome.cpp
   sends/prepare.cpp
-  sends/reserved.cpp
   sends/send_queue.cpp
   sends/sends.cpp
   sends/windows.cpp

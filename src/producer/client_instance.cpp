@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "core/strict/retry.h"
-#include "producer/sends/name_space.h"
 #include "protocol/json/printable.h"
+#include "protocol/names.h"
 
 namespace sidestep::producer {
 
@@ -26,7 +26,7 @@ std::string client_id(const Settings& settings, const protocol::ClientOrigin& or
 }
 
 Settings normalized(Settings settings) {
-  settings.group = in_namespace(settings.name_space, settings.group);
+  settings.group = protocol::in_namespace(settings.name_space, settings.group);
   if (settings.log)
     settings.log = [log = std::move(settings.log)](const std::string& line) {
       log(in_brief(line));

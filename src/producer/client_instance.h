@@ -14,8 +14,6 @@ class ClientInstance {
   /// `environment` and `queue` must outlive this object.
   ClientInstance(Environment& environment, SendQueue& queue, Settings settings,
                  protocol::ClientOrigin origin);
-  ClientInstance(const ClientInstance&) = delete;
-  ClientInstance& operator=(const ClientInstance&) = delete;
 
   /// Starts the timers. Connections are encrypted unless `tls` is null. Later calls only replace
   /// the list of name servers.

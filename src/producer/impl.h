@@ -106,7 +106,7 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
   /// once, or later if `deferred` is true.
   void flush(bool deferred, std::function<void()> done) {
     if (is_in_child()) return done();
-    if (settings_.linger > 0 && pending() > 0)
+    if (settings_.linger > 0 && counters().in_flight > 0)
       post([last = queue_->last_number()](Impl& self) { self.client_->sends().hurry(last); });
     if (!deferred) return queue_->on_all_ended(std::move(done));
     queue_->on_all_ended(
@@ -162,7 +162,6 @@ class Producer::Impl : public std::enable_shared_from_this<Impl> {
   }
   /// In a child process, another thread may have held the queue's mutex during the fork.
   Counters counters() const { return is_in_child() ? Counters{} : queue_->counters(); }
-  std::size_t pending() const { return is_in_child() ? 0 : queue_->pending(); }
 
  private:
   template <class F>

@@ -88,7 +88,7 @@ SendResult Producer::send_oneway(Message message, SendOptions options) {
 }
 
 Counters Producer::counters() const { return impl_->counters(); }
-std::size_t Producer::pending() const { return impl_->pending(); }
+std::size_t Producer::pending() const { return counters().in_flight; }
 
 Call Producer::make_call(Message message, core::Mode mode, SendOptions options) {
   Call call{.messages = {}, .mode = mode, .options = std::move(options)};

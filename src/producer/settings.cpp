@@ -101,13 +101,6 @@ core::Settings rule_settings(const Settings& settings) {
           .tolerance = settings.tolerance.value_or(core::kDefaultTolerance)};
 }
 
-bool map_broker_address(Settings& settings, const std::string& mapping) {
-  const std::size_t equals = mapping.find('=');
-  if (equals != std::string::npos)
-    settings.broker_addresses[mapping.substr(0, equals)] = mapping.substr(equals + 1);
-  return equals != std::string::npos;
-}
-
 std::vector<Address> check_name_servers(const std::string& list) {
   try {
     return parse_addresses(list);

@@ -127,9 +127,6 @@ std::vector<Address> check(const Settings& settings);
 /// Checks only a list of name servers, and returns their addresses.
 std::vector<Address> check_name_servers(const std::string& list);
 
-/// Adds `FROM=TO` to Settings::broker_addresses. Returns false if the text has another form.
-bool map_broker_address(Settings& settings, const std::string& mapping);
-
 /// What the settings mean for one send [PR-70]. `blocks`: its caller waits for the result.
 Millis timeout_of(const Settings& settings, bool blocks);
 Millis cap_of(const Settings& settings, core::Mode mode, Millis timeout);

@@ -15,6 +15,7 @@ sidestep_library(protocol
   json/printable.cpp
   json_header.cpp
   message_id.cpp
+  names.cpp
   other_protocols.cpp
   properties.cpp
   requests.cpp

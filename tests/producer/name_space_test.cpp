@@ -1,5 +1,5 @@
 // Clusters that several networks or users share: other addresses for the brokers, and namespaces.
-#include "producer/sends/name_space.h"
+#include "protocol/names.h"
 
 #include <gtest/gtest.h>
 
@@ -59,8 +59,8 @@ TEST(SharedCluster, NamesInANamespaceAreThoseOfTheJavaClient) {
       {"BenchmarkTest", "BenchmarkTest"},
       {"CID_RMQ_SYS_x", "CID_RMQ_SYS_x"},
       {"DEFAULT_PRODUCER", "ns%DEFAULT_PRODUCER"}};
-  for (const auto& [name, known] : names) EXPECT_EQ(producer::in_namespace("ns", name), known);
-  EXPECT_EQ(producer::in_namespace("", "T"), "T");
+  for (const auto& [name, known] : names) EXPECT_EQ(protocol::in_namespace("ns", name), known);
+  EXPECT_EQ(protocol::in_namespace("", "T"), "T");
 }
 
 // [PR-35]

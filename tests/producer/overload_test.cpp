@@ -143,7 +143,8 @@ TEST(Overload, AllRoundsTogetherMakeAtMostThreeCopies) {
   Flood flood(0);
   int requests = 0, unanswered = 0;
   for (const auto& broker : flood.sim.brokers) {
-    broker->react([&](const protocol::Command&) {
+    broker->react([&](const protocol::Command& request) {
+      if (!protocol::read_send_request(request)) return test_cluster::Reaction{};  // a heartbeat
       if (++requests % 4 != 1) return test_cluster::busy();
       ++unanswered;
       return test_cluster::Reaction{.kind = test_cluster::Reaction::Kind::close};

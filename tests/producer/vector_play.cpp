@@ -207,13 +207,13 @@ class CasePlayer {
 
   /// No send waits for the event. The rule must not hear of a late route.
   void drop_late_event() {
-    if (std::holds_alternative<core::SetRoute>(events_[index_]) && queue_.pending() == 0)
+    if (std::holds_alternative<core::SetRoute>(events_[index_]) && queue_.counters().in_flight == 0)
       answer_route_query({});
     require(std::exchange(reported_, {}).empty(), "the rule gets a late event");
   }
 
   void cause(const core::Begin& begin) {
-    if (queue_.pending() > 0) throw Unplayable{"several sends at a time"};
+    if (queue_.counters().in_flight > 0) throw Unplayable{"several sends at a time"};
     begin_ = begin;
     began_ = environment_.clock;
     results_.clear();

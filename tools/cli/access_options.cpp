@@ -53,9 +53,12 @@ void AccessArguments::apply(producer::Settings& settings) const {
     settings.credentials = from_file(credentials);
   else if (!named.access_key.empty() || !named.secret_key.empty())
     settings.credentials = named;
-  for (const std::string& mapping : broker_addresses)
-    if (!producer::map_broker_address(settings, mapping))
+  for (const std::string& mapping : broker_addresses) {
+    const std::size_t equals = mapping.find('=');
+    if (equals == std::string::npos)
       throw std::runtime_error("--broker-address: expected FROM=TO, not " + mapping);
+    settings.broker_addresses[mapping.substr(0, equals)] = mapping.substr(equals + 1);
+  }
   if (!encrypted) return;
   settings.tls = tls;
   settings.tls->verify = !insecure;

@@ -2,11 +2,10 @@
 
 #include <boost/algorithm/string/join.hpp>
 
-#include "producer/sends/name_space.h"
 #include "producer/sends/outcome.h"
-#include "producer/sends/reserved.h"
 #include "protocol/batch.h"
 #include "protocol/compression.h"
+#include "protocol/names.h"
 #include "protocol/utf8.h"
 
 namespace sidestep::producer {
@@ -19,6 +18,13 @@ constexpr std::string_view kTimerTopic = "rmq_sys_wheel_timer";
 constexpr std::size_t kMostProperties = 32767;  ///< [PR-46] brokers store the length in two bytes
 /// with more queues, the prepared heads are dropped [PR-52]
 constexpr std::size_t kMostHeads = 8192;
+
+/// The properties that members of Message set, each with its member.
+constexpr std::pair<std::string_view, const char*> kMembers[] = {
+    {property::kKeys, "keys"},         {property::kTags, "tags"},
+    {property::kDelay, "delay_level"}, {property::kDelayMs, "delay"},
+    {"TIMER_DELAY_SEC", "delay"},      {property::kDeliverAt, "deliver_at"},
+    {property::kWait, "wait_stored"}};
 
 /// Thrown inside prepare(), which returns the error.
 struct Refused {
@@ -83,7 +89,12 @@ protocol::Properties own_properties(const protocol::Properties& properties,
     need_utf8(name, where, "properties, a name");
     const std::string part = std::string(where).append("properties.").append(name);
     need_utf8(text, part, "");
-    if (const std::string reason = why_reserved(name); !reason.empty()) refuse(part, reason);
+    for (const auto& [reserved, member] : kMembers) {
+      if (name == reserved)
+        refuse(part, std::string("reserved: set Message::") + member + " instead");
+    }
+    if (protocol::is_internal_property(name))  // [PR-44]
+      refuse(part, "reserved for RocketMQ itself; if you copy a message, leave this property out");
   }
   return properties;
 }
@@ -211,7 +222,8 @@ std::optional<SendError> Preparer::prepare(Send& send, Millis now) {
     send.result.message_id.clear();
     return std::move(refused.error);
   }
-  send.facts.topic = in_namespace(settings_.name_space, send.messages.front().topic);
+  send.facts.topic =
+      protocol::in_namespace(settings_.name_space, send.messages.front().topic);  // [PR-35]
   send.facts.max_message_size = settings_.max_message_size;
   send.fields.born = now;
   return std::nullopt;

@@ -238,11 +238,6 @@ std::uint64_t SendQueue::last_number() const {
   return last_number_;
 }
 
-std::size_t SendQueue::pending() const {
-  const std::lock_guard lock(mutex_);
-  return counters_.in_flight;
-}
-
 Counters SendQueue::counters() const {
   const std::lock_guard lock(mutex_);
   return counters_;

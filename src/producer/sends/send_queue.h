@@ -36,8 +36,6 @@ class SendQueue {
   /// none, else on the thread that ends the last.
   void on_all_ended(std::function<void()> done);
   std::uint64_t last_number() const;
-  /// The number of accepted sends without an outcome.
-  std::size_t pending() const;
   Counters counters() const;
   void set_isolated(std::set<std::string> brokers);
 

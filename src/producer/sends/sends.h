@@ -55,6 +55,8 @@ class Sends : SendTools {
 
   /// Takes over a send from the queue.
   void start(Send& send);
+  /// Gives a prepared send to the rule.
+  void begin(Send& send);
   /// [PR-48] The caller has cancelled the send.
   void cancel(Send& send);
   /// [PR-23] Ends every send that start() has got with `cancelled`.
@@ -74,8 +76,7 @@ class Sends : SendTools {
     return std::holds_alternative<core::Done>(rule_.step(send.facts));
   }
 
-  /// Gives a prepared send to the rule.
-  void begin(Send& send);
+  /// [PR-71] The rule takes each round for a new send.
   void begin_round(Send& send);
   std::int32_t retries_left(const Send& send) const;
   void perform(Send& send, const core::Outcome& outcome);

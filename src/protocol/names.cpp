@@ -1,24 +1,13 @@
-#include "producer/sends/reserved.h"
+#include "protocol/names.h"
 
 #include <algorithm>
 #include <array>
 
-namespace sidestep::producer {
+#include "core/strict/validate.h"
+
+namespace sidestep::protocol {
 
 namespace {
-
-struct Member {
-  std::string_view property, member;
-};
-
-/// Properties that members of Message set.
-constexpr Member kMembers[] = {{"KEYS", "keys"},
-                               {"TAGS", "tags"},
-                               {"DELAY", "delay_level"},
-                               {"TIMER_DELAY_MS", "delay"},
-                               {"TIMER_DELAY_SEC", "delay"},
-                               {"TIMER_DELIVER_MS", "deliver_at"},
-                               {"WAIT", "wait_stored"}};
 
 /// Properties that servers and consumers write or obey. A message with one of them may be stored,
 /// but never delivered. In byte order.
@@ -82,15 +71,28 @@ constexpr std::array<std::string_view, 56> kInternal = {
 };
 static_assert(std::ranges::is_sorted(kInternal));
 
-}  // namespace
-
-std::string why_reserved(std::string_view name) {
-  const auto* set = std::ranges::find(kMembers, name, &Member::property);
-  if (set != std::end(kMembers))
-    return "reserved: set Message::" + std::string(set->member) + " instead";
-  if (!std::ranges::binary_search(kInternal, name) && !name.starts_with("__RMQ.TRANSIENT."))
-    return "";
-  return "reserved for RocketMQ itself; if you copy a message, leave this property out";
+bool belongs_to_rocketmq(std::string_view name) {
+  const auto is_name = [name](const char* reserved) { return name == reserved; };
+  return name.starts_with("rmq_sys_") || name.starts_with("CID_RMQ_SYS_") ||
+         name == core::kTemplateTopic || name == "BenchmarkTest" ||
+         std::ranges::any_of(core::kForbiddenTopics, is_name);
 }
 
-}  // namespace sidestep::producer
+}  // namespace
+
+bool is_internal_property(std::string_view name) {
+  return std::ranges::binary_search(kInternal, name) || name.starts_with("__RMQ.TRANSIENT.");
+}
+
+std::string in_namespace(const std::string& name_space, const std::string& name) {
+  if (name_space.empty() || name.empty() || belongs_to_rocketmq(name)) return name;
+  const std::string start = name_space + "%";
+  for (const char* special : {"%RETRY%", "%DLQ%"}) {
+    if (!name.starts_with(special)) continue;
+    const std::string group = name.substr(std::string_view(special).size());
+    return special + (group.starts_with(start) ? "" : start) + group;
+  }
+  return name.starts_with(start) ? name : start + name;
+}
+
+}  // namespace sidestep::protocol
