@@ -11,10 +11,19 @@ namespace {
 
 constexpr Millis kLongWait = 500;          ///< [DL-13] a healthy broker answers much sooner
 constexpr Millis kSafelyInTime = 1000;     ///< [DL-11] no client's timeout is so short
-constexpr std::size_t kMostAttempts = 30;  ///< [DL-15] ten for each broker
+constexpr std::size_t kMostAttempts = 30;  ///< [DL-15] ten for each broker …
+constexpr Millis kStormTime = 3000;        ///< … within the usual timeout
 
 using Sends = std::vector<const Sent*>;
 using SendTest = std::function<bool(const Sent&)>;
+
+/// [DL-15] A client with a long timeout may make more attempts, if it pauses between them.
+bool is_retry_storm(const Sent& send) {
+  for (std::size_t i = kMostAttempts; i < send.attempts.size(); ++i) {
+    if (send.attempts[i].at - send.attempts[i - kMostAttempts].at < kStormTime) return true;
+  }
+  return false;
+}
 
 /// The figure for one expectation, and the sends that violate it.
 struct Measure {
@@ -234,8 +243,7 @@ class Judge {
         never("DL-14", "messages are copied without any trouble",
               [this](const Sent& send) { return copies(send) > 1 && met_no_trouble(send); }),
         // [DL-15]
-        never("DL-15", "sends make more than 30 attempts",
-              [](const Sent& send) { return send.attempts.size() > kMostAttempts; }),
+        never("DL-15", "sends make more than 30 attempts", is_retry_storm),
         // [DL-1]
         never("DL-1", "sends go to a queue that no route offers",
               [](const Sent& send) {
