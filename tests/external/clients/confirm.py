@@ -36,59 +36,27 @@ UNCLEAR = re.compile(
 )
 # a crash and a hang are one kind: a Java program may end long after its exception
 FAULTS = re.compile("fails each|MiB")
+OWN_REQUIREMENTS = {"quick": "DL-13", "spread": "DL-12", "one_id": "DL-25"}
+MOVES = "messages leave their key's queue"
 UNNOTICED = "while the name server still lists the killed broker"
-
-SERVERS = (
-    f"A name server and three brokers {real_cluster.VERSION}. Each broker runs inside a proxy in"
-    " local mode, and a fourth proxy answers the route queries of gRPC clients. The brokers flush"
-    " synchronously, and the proxies keep a route for 1 s."
-)
-MEANS = {
-    "killed": (
-        "kill -9; if that shows nothing, also with a firewall that hides the kill from the name"
-        " server, as after a crash of the machine"
-    ),
-    "healthy": "restart",
-    "frozen": "SIGSTOP",
-    "grey": "strace stops the broker's call of msync, like a disk that hangs",
-    "slow": "strace delays the broker's calls of msync, like a slow disk",
-    "busy": "the disk hangs, and other sends fill the threads of the broker; not for gRPC",
-    "unavailable": "the admin protocol gives the broker the role of a slave",
-    "resets": (
-        "a firewall resets each connection that carries data; if that shows nothing, strace damages"
-        " each request, so that the broker closes the connection"
-    ),
-    "dropped": "a firewall drops the packets of the open connections",
-    "loses_answers": "a firewall drops the answers, and `ss -K` closes the connections",
-    "once": "the trouble ends before the first answer arrives",
-    "route": (
-        "the admin protocol sets queues and permissions; brokers register in the order of the route"
-    ),
-    "slave": "a slave registers, then kill -9 for its master",
-}
 
 
 def changes(case):
     return [step for step in CASES[case]["steps"] if step["do"] in ("state", "route")]
 
 
-def means(step):
-    if step["do"] == "route":
-        return [
-            "slave" if any(entry.get("role") == "slave" for entry in step["brokers"]) else "route"
-        ]
-    return [step["state"]] + ["once"] * step.get("once", False)
+def kills_a_broker(case):
+    return any(step.get("state") == "killed" and "a" in step["servers"] for step in changes(case))
 
 
-HOW = {
-    case: (
-        "; ".join(dict.fromkeys(MEANS[word] for step in changes(case) for word in means(step)))
-        or "no trouble"
-    )
-    for case in CASES
-}
-HOW["name-server-down"] = "kill -9, also for the proxy that answers route queries"
-HOW["rolling-restart"] = "kill -9 and restart; a firewall hides the kills from the name server"
+def why_unplayable(suspect):
+    """None if real servers can play the case for this client."""
+    states = {step.get("state") for step in changes(suspect["case"])}
+    if "busy" in states and suspect["grpc"]:
+        return 'we found no way to make a real proxy answer "too many requests"'
+    if "pieces" in states:
+        return "we found no way to make a real server pause within an answer"
+    return None
 
 
 @dataclasses.dataclass
@@ -100,6 +68,7 @@ class Send:
     ended: float = 0
     answers: int = 0
     error: str = None
+    order: str = ""  # of the brokers in the route
 
 
 class Fault(Exception):
@@ -120,13 +89,8 @@ class Play:
             cluster,
             suffix,
         )
-        self.process, self.sends, self.judged, self.fault, self.answered = (
-            None,
-            {},
-            [],
-            None,
-            threading.Condition(),
-        )
+        self.process, self.fault = None, None
+        self.sends, self.answered = {}, threading.Condition()
         # requirement, the words that name the symptom, figure, whether the symptom shows
         self.findings = []
         self.offered, self.of_processes = collections.defaultdict(set), []
@@ -139,7 +103,7 @@ class Play:
                         queues if self.process or step["do"] == "start" else set()
                     )
                 if step["do"] == "start":
-                    self.start(step.get("warm_up", 12))
+                    self.start(step.get("warm_up", 12), step.get("name_servers", 1))
                 elif step["do"] == "wait":
                     time.sleep(step["ms"] / 1000)
                 elif step["do"] == "send":
@@ -152,10 +116,12 @@ class Play:
             time.sleep(SETTLE)
             self.stop()
 
-    def start(self, warm_up):
+    def start(self, warm_up, name_servers):
         self.stop()
         self.of_processes.append([])
-        address = real_cluster.ENTRY if self.suspect["grpc"] else real_cluster.NAME_SERVER
+        port = real_cluster.PROXY_PORT if self.suspect["grpc"] else real_cluster.NAME_SERVER_PORT
+        hosts = list(real_cluster.NAME_SERVER_HOSTS.values())[:name_servers]
+        address = ";".join(f"{host}:{port}" for host in hosts)
         with self.turn:
             self.process = subprocess.Popen(
                 self.suspect["command"],
@@ -210,6 +176,7 @@ class Play:
             topic if topic in TOPICS else topic + self.suffix,
             key,
             time.monotonic(),
+            order=self.cluster.order,
         )
         self.sends[send.body] = send
         self.of_processes[-1].append(send)
@@ -260,11 +227,11 @@ class Play:
             ):
                 break
             sends.append(self.write(topic, key))
-            self.judged.append(sends[-1])
             if not step.get("at_once"):
                 self.wait()
                 time.sleep(step.get("pause", 20) / 1000)
         self.wait()
+        own = step.get("requirement", self.case["requirement"])
         if goal:
             what, took = "a new queue" if goal[1] else f"broker {goal[0]}", sends[-1].ended - began
             figure = (
@@ -272,11 +239,9 @@ class Play:
                 if has_reached()
                 else f"{what} gets nothing in {PATIENCE} s"
             )
-            self.findings.append((self.case["requirement"], " gets ", figure, took > SOON))
+            self.findings.append((own, " gets ", figure, took > SOON))
         for expectation in step.get("expect", []):
-            requirement = {"quick": "DL-13", "one_copy": "DL-14"}.get(
-                expectation, self.case["requirement"]
-            )
+            requirement = OWN_REQUIREMENTS.get(expectation, own)
             self.findings.append((requirement, *self.measure(expectation, sends)))
 
     @staticmethod
@@ -285,7 +250,7 @@ class Play:
         return words, f"{found} of {len(sends)} {words}{more}", found > 0
 
     def measure(self, expectation, sends):
-        """The measures of tools/check/judge.cpp, from the commit logs and the wire."""
+        """The measures of tools/check/step_findings.cpp, from the commit logs and the wire."""
         slowest, route = (
             f", slowest {max(send.ended - send.began for send in sends):.1f} s",
             self.cluster.routes.get(sends[0].topic, set()),
@@ -304,6 +269,12 @@ class Play:
             return self.count(
                 sends, "messages are stored twice", lambda send: len(self.places(send)) > 1
             )
+        if expectation == "one_id":
+            return self.count(
+                sends,
+                "messages change their id",
+                lambda send: self.places(send) and len(self.cluster.ids[send.body]) > 1,
+            )
         if expectation == "current_route":
             return self.count(
                 sends, "sends use the old route", lambda send: set(self.places(send)) - route
@@ -317,17 +288,6 @@ class Play:
                 "sends wait",
                 f"{len(waits)} of {len(sends)} sends wait, {percent} % of the throughput is lost",
                 percent > 25,
-            )
-        if expectation == "same_queue":
-            first = {
-                send.key: self.places(send)[0]
-                for send in reversed(self.judged)
-                if self.places(send)
-            }
-            return self.count(
-                sends,
-                "messages leave their key's queue",
-                lambda send: any(place != first[send.key] for place in self.places(send)),
             )
         if expectation == "other_start":
             starts = [
@@ -364,75 +324,58 @@ class Play:
         )
         return "are used", figure, used < len(usable) or share * len(usable) > 3
 
+    def moves(self, send, in_any_order):
+        """Whether a copy is in another queue than the first message with the same key."""
+        earlier = [
+            place
+            for other in self.sends.values()
+            if other.key == send.key and (in_any_order or other.order == send.order)
+            for place in self.places(other)
+        ]
+        return any(place != earlier[0] for place in self.places(send))
+
     def of_every_send(self):
-        def attempts(send):
-            return self.cluster.attempts.get(send.body, [])
+        """The measures of tools/check/send_findings.cpp that a published client has needed."""
 
         def goes_astray(send):
             offered = self.offered[send.topic]
-            return set(self.places(send)) - offered or set(attempts(send)) - {
-                broker for broker, _ in offered
-            }
+            # the wire shows the broker of an attempt that is not stored
+            tried = set(self.cluster.attempts.get(send.body, []))
+            return set(self.places(send)) - offered or tried - {broker for broker, _ in offered}
 
-        tests = [
-            (
-                "DL-11",
-                "sends say ok, but are not stored",
-                lambda send: send.answers and send.error is None and not self.places(send),
-            ),
-            (
-                "DL-11",
-                "sends fail, but were confirmed",
-                lambda send: send.error is not None
-                and any(
-                    self.cluster.states[broker] == "healthy" for broker, _ in self.places(send)
-                ),
-            ),
-            ("DL-11", "sends have several results", lambda send: send.answers > 1),
-            (
-                "DL-14",
-                "messages are copied without any trouble",
-                lambda send: len(self.places(send)) > 1,
-            ),
-            ("DL-1", "sends go to a queue that no route offers", goes_astray),
-        ]
-        if any(map(attempts, self.sends.values())):
-            tests.append(
-                ("DL-15", "sends make more than 30 attempts", lambda send: len(attempts(send)) > 30)
-            )
+        sends = list(self.sends.values())
+        keyed = [send for send in sends if send.key]
+        reordered = MOVES + " if the route has another order"
         return [
-            (requirement, *self.count(self.judged, words, test))
-            for requirement, words, test in tests
+            ("DL-1", *self.count(sends, "sends go to a queue that no route offers", goes_astray)),
+            ("DL-9", *self.count(keyed, MOVES, lambda send: self.moves(send, False))),
+            ("DL-9", *self.count(keyed, reordered, lambda send: self.moves(send, True))),
         ]
 
-    def verdict(self):
-        """Only the suspect's own symptom counts."""
-        wanted, figures = self.suspect["requirement"], [figure for _, _, figure, _ in self.findings]
-        seen = [
-            part
-            for part in self.suspect["figures"].split("; ")
-            if not re.match(r"0 of \d+ (sends|messages|errors)", part)
-        ]
-        if wanted == "DL-16":
-            kind = FAULTS.findall(self.suspect["figures"])[:1]
-            if self.fault:
-                return (
-                    "confirmed" if FAULTS.findall(self.fault)[:1] == kind else "not shown"
-                ), self.fault
-            if kind == ["MiB"]:
-                return "not shown", "memory and output are not measured on real servers"
-            return "refuted", "; ".join(["the program answers each send", *figures])
+    def verdict(self, requirement, suspicion):
+        """The status and the figure. Only the symptom of the figure `suspicion` counts."""
+        if suspicion.startswith("the program"):
+            if not self.fault:
+                return "refuted", "the program answers each send"
+            is_same = FAULTS.findall(self.fault)[:1] == FAULTS.findall(suspicion)[:1]
+            return "confirmed" if is_same else "not shown", self.fault
         same = [
-            (figure, shows)
-            for requirement, words, figure, shows in self.of_every_send() + self.findings
-            if requirement == wanted and any(words in part for part in seen)
+            (shows, figure)
+            for own, words, figure, shows in self.of_every_send() + self.findings
+            if own == requirement and words in suspicion
         ]
-        text = "; ".join(dict.fromkeys([figure for figure, _ in same] + figures))
-        if any(shows for _, shows in same):
-            return "confirmed", text
+        shows, figure = max(same, default=(False, None))
+        if shows:
+            return "confirmed", figure
         if self.fault or not same:
-            return "not shown", self.fault or "TLS hides the attempts that a broker does not store"
-        return "refuted", text
+            return "not shown", self.fault or "this is not measured on real servers"
+        return "refuted", figure
+
+    def verdicts(self):
+        return {
+            requirement: self.verdict(requirement, suspicion)
+            for requirement, suspicion in self.suspect["figures"].items()
+        }
 
 
 def play_together(cluster, suspects, suffix, other_way):
@@ -453,12 +396,17 @@ def play_together(cluster, suspects, suffix, other_way):
                 )
             elif step.get("once"):
                 timer = cluster.trouble_once(step["servers"], step["state"])
+            elif step.get("new_address"):
+                cluster.move(step["servers"])
+            elif step["servers"][0] in real_cluster.NAME_SERVER_HOSTS:
+                has_two = any("name-server-2" in each.get("servers", []) for each in script)
+                cluster.set_name_server(step["servers"][0], step["state"], has_two)
             else:
                 cluster.set_state(step["servers"], step["state"], step.get("delay", 700), other_way)
                 time.sleep(SETTLE)
     if timer:
         timer.join()
-    return [play.verdict() for play in plays]
+    return [play.verdicts() for play in plays]
 
 
 def work(folder, scenes):
@@ -479,24 +427,23 @@ def work(folder, scenes):
             except Failed as error:
                 print(f"real servers: {suspects[0]['case']}: {error}", file=sys.stderr)
                 break
-            for suspect, (status, figures) in zip(suspects, verdicts):
-                if (
-                    status == "confirmed"
-                    and is_last
-                    and HOW[suspect["case"]].startswith(MEANS["killed"])
-                ):
-                    figures += f"; {UNNOTICED}"
-                if status == "confirmed" or is_last:
-                    print(json.dumps([name_of(suspect), status, figures]), flush=True)
-                else:
+            for suspect, own in zip(suspects, verdicts):
+                for requirement, (status, figure) in own.items():
+                    if status == "confirmed" and other_way and kills_a_broker(suspect["case"]):
+                        figure += f"; {UNNOTICED}"
+                    if status == "confirmed" or is_last:
+                        name = name_of(suspect, requirement)
+                        print(json.dumps([name, status, figure]), flush=True)
+                        del suspect["figures"][requirement]
+                if suspect["figures"]:
                     again.append(suspect)
             if not (suspects := again):
                 break
         print(flush=True)  # asks for the next scene
 
 
-def name_of(suspect):
-    return f"{suspect['client']} {suspect['case']} {suspect['requirement']}"
+def name_of(suspect, requirement):
+    return f"{suspect['client']} {suspect['case']} {requirement}"
 
 
 def cached():
@@ -556,33 +503,33 @@ def play_scenes(waiting, lock):
 
 
 def confirm(suspects, afresh=False):
-    """Returns {(client, case): (status, figures)}. Plays only what the cache lacks, or everything
-    with `afresh`. Raises Failed."""
+    """Returns {(client, case, requirement): (status, figure)}. A suspect has a client, a case, and
+    the figure of each violated requirement. Plays only what the cache lacks, or everything with
+    `afresh`. Raises Failed."""
     if afresh and os.path.exists(CACHE):
         os.remove(CACHE)
+    names = {name_of(each, own): each for each in suspects for own in each["figures"]}
     unplayable = {
-        name_of(suspect): [
-            "not shown",
-            'we found no way to make a real proxy answer "too many requests"',
-        ]
-        for suspect in suspects
-        if suspect["grpc"] and any(step.get("state") == "busy" for step in changes(suspect["case"]))
+        name: ("not shown", reason)
+        for name, each in names.items()
+        if (reason := why_unplayable(each))
     }
     known = cached() | unplayable
-    if scenes := scenes_of([suspect for suspect in suspects if name_of(suspect) not in known]):
+    waiting = [
+        each for each in suspects if any(name_of(each, own) not in known for own in each["figures"])
+    ]
+    if scenes := scenes_of(waiting):
         real_cluster.jars()
         count = min(CLUSTERS, len(scenes))
         with concurrent.futures.ThreadPoolExecutor(count) as pool:
             list(pool.map(play_scenes, [iter(scenes)] * count, [threading.Lock()] * count))
     known = cached() | unplayable
-    if missing := [name_of(suspect) for suspect in suspects if name_of(suspect) not in known]:
+    if missing := [name for name in names if name not in known]:
         raise Failed(
             f"the real servers gave no verdict for: {', '.join(missing)}. Read the error above, and"
-            " run the command again."
+            " run the command again with --reuse."
         )
-    return {
-        (suspect["client"], suspect["case"]): tuple(known[name_of(suspect)]) for suspect in suspects
-    }
+    return {tuple(name.split()): tuple(known[name]) for name in names}
 
 
 if __name__ == "__main__":

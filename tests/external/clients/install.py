@@ -13,11 +13,6 @@ ROOT = HERE.parents[2]
 OUT = ROOT / "build/clients"
 SIDESTEP = ROOT / "build/release/bin/sidestep"
 CLIENTS = json.loads((HERE / "clients.json").read_text(encoding="utf-8"))
-# use features of Rust's next release
-UNSTABLE = (
-    "rocketmq_rust,rocketmq_common,rocketmq_remoting,rocketmq_client_rust,"
-    "rocketmq_runtime,rocketmq_error"
-)
 
 
 def run(command, folder, **environment):
@@ -90,7 +85,6 @@ def cargo(_client, program, out):
         CARGO_TARGET_DIR=str(OUT / "cargo"),
         CARGO_PROFILE_DEV_DEBUG="0",
         CARGO_INCREMENTAL="0",
-        RUSTC_BOOTSTRAP=UNSTABLE,
     )
     return [shutil.copy(OUT / "cargo/debug/program", out)]
 

@@ -3,48 +3,53 @@ import collections
 import os
 import re
 
-from confirm import CASES, MEANS, SERVERS
+from confirm import CASES
 from install import CLIENTS
+from real_cluster import VERSION
 
-COLUMNS = {
-    "no trouble": "healthy many-queues burst first-queue",
-    "a broker is killed": "one-killed down-at-start burst-one-killed stays-down",
-    "two are killed": "two-killed rolling-restart",
-    "a broker hangs": "one-frozen one-grey burst-one-grey",
-    "brokers are slow": "one-slow all-slow",
-    "a broker refuses messages": (
-        "one-busy one-unavailable one-resets only-broker-blips fair-shares"
-    ),
-    "no send can succeed": "no-queue all-frozen all-unavailable answer-lost",
-    "a broker is reachable again": "recovers all-down-one-back dropped-connection",
-    "routes": "new-broker more-queues new-topic read-only master-missing name-server-down",
-    "keys": "keys keys-route-order",
+# The kinds of trouble, and their requirements. The last kind has all others.
+KINDS = {
+    "a broker is killed": "DL-2 DL-4",
+    "a broker refuses messages": "DL-3",
+    "a broker is silent": "DL-22",
+    "a server is slow": "DL-13 DL-23",
+    "a broker returns": "DL-5 DL-6 DL-17",
+    "routes": "DL-1 DL-7",
+    "name servers": "DL-18 DL-24",
+    "keys": "DL-9",
+    "spread": "DL-10 DL-12",
+    "other": "",
 }
 SHORTER = {  # for the cells
     r", slowest.*|: .*|^the program ": "",
-    r".* (\d+ %) of the throughput is lost": r"−\1 throughput",
+    r".* (\d+) % of the throughput is lost": r"−\1 % throughput",
+    r"(\d+) of (\d+) ": r"\1/\2 ",
     "sends fail": "fail",
-    "^exited with.*": "the program ends",
-    r"broker \w gets nothing in": "unused for",
-    "messages leave their key's queue": "move",
+    "^(exited with|was ended).*": "the program ends",
+    "fails each of its first.*": "all fail",
+    r"(broker \w|a new queue) gets nothing in": "unused for",
+    r"(broker \w|a new queue) gets a message after (\d+)\.\d+": r"unused for \2",
+    "messages leave their key's queue.*": "move",
     "sends go to a queue that no route offers": "go astray",
+    ".* messages change their id": "a retry has a new id",
+    "sends use the old route": "go astray",
     r"\d+ new processes start at 1 queue": "same first queue",
-    r"broker \w gets a message after (\d+)\.\d+": r"unused for \1",
 }
-ORDER = " ".join(COLUMNS.values()).split()
-assert sorted(ORDER) == sorted(CASES), "put each case of cases.json into one of COLUMNS"
+RARE = "rare-keys"
 
 TEXT = """# Published producer clients
 
 What do the producers of RocketMQ clients do when brokers fail? [`sidestep \
-check`](test-your-client.md) played [{cases} cases](../spec/check.md) with each client.
-Each failure was then played again on real servers. `./dev slow clients --write` did both, and \
-wrote this page.
+check`](test-your-client.md) played [{cases} cases](../spec/check.md) with each client, and real \
+servers played each failure again. `./dev slow clients --write` wrote this page.
 
-A cell shows the worst case of its column. ✓ is good, plain text is weak, and **bold text** is \
-broken. – is not judged. † marks a failure that real servers have not shown.
-The client with the fewest broken cases comes first; then the weak cases decide. Our producer was \
-developed with these cases, and the other clients were not.
+Each column is a kind of trouble, and a cell shows its worst case. ✓ is good, and – is not judged. \
+Plain text is *weak*: users suffer. **Bold text** is *broken*: the client's own maintainers would \
+call it a bug. † marks a failure that real servers have not shown.
+
+The counts are kinds of trouble, so one missing retry does not count in every case that it spoils. \
+The client with the fewest broken kinds comes first; then the weak kinds decide. \
+Our producers were developed with these cases, and the other clients were not.
 
 {table}
 
@@ -52,123 +57,107 @@ developed with these cases, and the other clients were not.
 - A message that *moves* goes to another queue than earlier ones with its key. One that *goes \
 astray* goes to a queue that is not writable.
 - *Throughput* is that of a sender with one thread.
-- A real proxy chooses the queue. So {about_queues} cases about queues are not played for gRPC.
-- Only failures are played on real servers. A ✓ was seen only with the servers of `sidestep check`.
-- A few faults show only by chance, so another run may give another grade in a few cases.
-- Each client has its default settings, unless its section names others.
+- A *rare key* has the hash −2^31 in Java, like one key in four billion.
+- A real proxy chooses the queue, so {remoting_only} cases are not played for gRPC.
+- A ✓ was seen only with the servers of `sidestep check`. A few faults show only by chance.
 
-## Findings
+## Settings, and what is broken
 
-The real servers confirmed {confirmed} failures, and have not shown {others}. They refuted \
-{refuted}, which this page leaves out; [scorecard.tsv](../tests/external/clients/scorecard.tsv) \
-has them.
+Each client has its default settings, unless this list names others. \
+[scorecard.tsv](../tests/external/clients/scorecard.tsv) also has each weak case, and the figures \
+of the real servers.
 
 {findings}
 
 ## The real servers
 
-{servers}
+They confirmed {confirmed} failures, and have not shown {others}. They refuted {refuted}, which \
+this page leaves out.
 
-| in a case | on real servers |
-|---|---|
-{means}
+They are a name server and three brokers {version}, each inside a proxy in local mode. \
+[Signals, a firewall, strace and the admin protocol](../tests/external/clients/real_cluster.py) \
+cause the troubles. If a kill shows nothing, the firewall also hides it from the name server, as \
+after a crash of the machine.
 """
 
 
-def symptom(figures):
-    """Leaves out the figures that show nothing wrong."""
-    parts = [part for part in figures.split("; ") if not part.startswith("0 of")]
-    return "; ".join(parts) or figures
+def kind_of(requirement):
+    return next((kind for kind, own in KINDS.items() if requirement in own.split()), "other")
 
 
-def brief(figures):
-    text = symptom(figures).split("; ")[0]
+def brief(row):
+    if row.case == RARE:
+        return "rare keys fail"
+    text = row.figure
     for long, short in SHORTER.items():
         text = re.sub(long, short, text)
     return text
 
 
 def harm(row):
-    failed = re.match(r"(\d+) of \d+ fail", brief(row.figures))
-    return row.grade == "broken", row.status == "confirmed", int(failed[1]) if failed else 0
+    share = re.match(r"(\d+)/(\d+)|−(\d+)", brief(row))
+    size = 1 if not share else int(share[3]) / 100 if share[3] else int(share[1]) / int(share[2])
+    return row.grade == "broken", row.status == "confirmed", size
 
 
-def cell(cases, rows, failures):
-    if own := [row for row in failures if row.case in cases]:
-        worst = max(own, key=harm)
-        text = brief(worst.figures) + ("" if worst.status == "confirmed" else " †")
-        return f"**{text}**" if worst.grade == "broken" else text
-    return "–" if set(cases) <= {row.case for row in rows if row.grade == "not judged"} else "✓"
+def mark(row):
+    return "" if row.status == "confirmed" else " †"
 
 
-def finding(row):
-    real = (
-        f"Real servers: {symptom(row.real_figures)}"
-        if row.status == "confirmed"
-        else f"† {row.real_figures[:1].upper()}{row.real_figures[1:]}"
-    )
-    grade = "**broken**" if row.grade == "broken" else row.grade
-    return (
-        f"- {CASES[row.case]['title'].capitalize()} ({grade}): {symptom(row.figures)}. {real}."
-        .replace("<", "&lt;")
-    )
+class Score:
+    """What the page says about one client."""
 
+    def __init__(self, client, rows):
+        own = [row for row in rows if row.client == client["name"]]
+        self.client = client
+        self.failures = [row for row in own if row.requirement and row.status != "refuted"]
+        self.not_judged = {row.case for row in own if not row.requirement}
+        # the worst failure of each kind
+        self.worst = {kind_of(row.requirement): row for row in sorted(self.failures, key=harm)}
 
-def section(client, rows, failures):
-    program = os.path.normpath("../tests/external/clients/" + client["program"])
-    about = (
-        f"[The program]({program})."
-        f" {client.get('settings', '')}"
-        f"{'' if failures else ' No finding.' if rows else ' It has not been run.'}"
-    )
-    return (
-        f"### {client['title']}\n\n{' '.join(about.split())}\n\n"
-        f"{os.linesep.join(map(finding, failures))}".strip()
-    )
+    def counts(self):
+        grades = [row.grade for row in self.worst.values()]
+        return grades.count("broken"), grades.count("weak")
+
+    def cell(self, kind):
+        if row := self.worst.get(kind):
+            text = brief(row) + mark(row)
+            return f"**{text}**" if row.grade == "broken" else text
+        return "–" if kind == "keys" and "keys" in self.not_judged else "✓"
+
+    def table_row(self):
+        program = os.path.normpath("../tests/external/clients/" + self.client["program"])
+        language = self.client["language"] + (", gRPC" if self.client.get("grpc") else "")
+        link = f"[{self.client['title']}]({program})"
+        return [link, language, *map(str, self.counts()), *map(self.cell, KINDS)]
+
+    def paragraph(self):
+        """Empty if the client has its default settings, and nothing is broken."""
+        broken = [
+            f"\n    - `{row.case}`: {re.sub(', slowest.*', '', row.figure)}{mark(row)}"
+            for row in self.failures
+            if row.grade == "broken"
+        ]
+        settings = self.client.get("settings", "")
+        start = f"- **{self.client['title']}.** {settings}".strip()
+        return start + "".join(broken).replace("<", "&lt;") if settings or broken else ""
 
 
 def page(rows):
-    rows = sorted(rows, key=lambda row: (row.grade, ORDER.index(row.case)))
-    own = {
-        client["name"]: [row for row in rows if row.client == client["name"]] for client in CLIENTS
-    }
-    failures = {
-        name: [row for row in each if row.status not in ("", "refuted")]
-        for name, each in own.items()
-    }
-    counts = {
-        name: [sum(row.grade == grade for row in each) for grade in ("broken", "weak")]
-        for name, each in failures.items()
-    }
-    clients = sorted(CLIENTS, key=lambda client: (not own[client["name"]], counts[client["name"]]))
+    scores = sorted((Score(client, rows) for client in CLIENTS), key=Score.counts)
     table = [
-        ["client", "language", "broken", "weak", *COLUMNS],
-        ["---", "---", "---:", "---:", *["---"] * len(COLUMNS)],
+        ["client", "language", "broken", "weak", *KINDS],
+        ["---", "---", "---:", "---:", *["---"] * len(KINDS)],
+        *(score.table_row() for score in scores),
     ]
-    for client in clients:
-        name, anchor = client["name"], re.sub(r"[^\w -]", "", client["title"].lower()).replace(
-            " ", "-"
-        )
-        start = [
-            f"[{client['title']}](#{anchor})",
-            client["language"] + (", gRPC" if client.get("grpc") else ""),
-        ]
-        cells = [
-            *map(str, counts[name]),
-            *(cell(cases.split(), own[name], failures[name]) for cases in COLUMNS.values()),
-        ]
-        table.append(start + (cells if own[name] else ["", "", *["not run"] * len(COLUMNS)]))
     statuses = collections.Counter(row.status for row in rows if row.status)
     return TEXT.format(
         cases=len(CASES),
-        about_queues=sum("about_queues" in case for case in CASES.values()),
-        servers=SERVERS,
+        remoting_only=sum("remoting_only" in case for case in CASES.values()),
+        version=VERSION,
         confirmed=statuses.pop("confirmed", 0),
         refuted=statuses.pop("refuted", 0),
         others=statuses.total(),
         table="\n".join(f"| {' | '.join(line)} |" for line in table),
-        means="\n".join(f"| `{word}` | {how} |" for word, how in MEANS.items()),
-        findings="\n\n".join(
-            section(client, own[client["name"]], failures[client["name"]]) for client in clients
-        ),
+        findings="\n".join(filter(None, map(Score.paragraph, scores))),
     )

@@ -28,12 +28,16 @@ from admin import until
 from processes import Failed
 
 VERSION = "5.4.0"
-NAME_SERVER, ENTRY = "127.0.0.1:9876", "127.0.0.1:8081"
+# The name server and the entry listen on all addresses, so each also plays a second server.
+NAME_SERVER_HOSTS = {"name-server": "127.0.0.1", "name-server-2": "127.0.2.1"}
+NAME_SERVER_PORT, PROXY_PORT = 9876, 8081
+NAME_SERVER = f"127.0.0.1:{NAME_SERVER_PORT}"
 ADMIN = "127.0.0.99"  # no rule of the firewall touches this address
 PATIENCE = 90  # s; a busy machine is slow
 servers.START = 300
 TOPICS = ["TopicTest", "SecondTopic", "OrderedTopic"]
 BODY = re.compile(rb"msg-\d+")
+MESSAGE_ID = re.compile(rb"UNIQ_KEY\x01(\w+)")
 SEND, SET_TOPIC, SET_CONFIG, UNREGISTER, ROUTE, CLUSTER = 10, 17, 25, 104, 105, 106  # request codes
 PROXY_OK = b"\x08\xa0\x9c\x01"  # the status 20000 in protobuf
 NORMAL = {
@@ -41,13 +45,18 @@ NORMAL = {
     "enableSlaveActingMaster": "false",
     "asyncSendEnable": "true",
     "waitTimeMillsInSendQueue": 3000,
+    "syncFlushTimeout": 600000,
+    "maxMessageSize": 4 << 20,
 }
+PERMISSIONS = {"read_only": 4, "write_only": 2}
 SEND_THREADS = 4
 # What a send must meet after a change: a response code, or an exception.
 PROOF = {
     "healthy": 0,
     "slow": 0,
     "busy": 2,
+    "unflushed": 10,
+    "rejects": 13,
     "unavailable": 14,
     "killed": ConnectionRefusedError,
     "frozen": TimeoutError,
@@ -116,6 +125,7 @@ class Broker(servers.Server):
             8081 + number,
         )
         port = 10911 + 10 * number
+        self.second_host = f"127.0.3.{number + 1}"  # the firewall leads from there to the broker
         own = {
             **NORMAL,
             "brokerName": name,
@@ -124,7 +134,6 @@ class Broker(servers.Server):
             "bindAddress": self.host,
             "namesrvAddr": f"{self.uplink}:9876",
             "flushDiskType": "SYNC_FLUSH",
-            "syncFlushTimeout": 600000,
             "timerWheelEnable": "false",
             "brokerNotActiveTimeoutMillis": 120000,
             "mappedFileSizeCommitLog": 1 << 27,
@@ -176,13 +185,13 @@ class Broker(servers.Server):
         ):
             raise Failed(f"broker {self.name} refuses the settings {settings}")
 
-    def set_topic(self, topic, queues=4, perm=6):
+    def set_topic(self, topic, queues=4, perm=6, read_queues=None):
         ask(
             self.address,
             SET_TOPIC,
             topic=topic,
             defaultTopic="TBW102",
-            readQueueNums=queues,
+            readQueueNums=read_queues or queues,
             writeQueueNums=queues,
             perm=perm,
             order="false",
@@ -288,18 +297,17 @@ class Broker(servers.Server):
         self.tamper("GroupCommit", "msync", f"delay_enter={ms}ms")
 
     def new_messages(self):
-        """The body and the queue of each message that the commit log has got since the last
-        call."""
+        """The body, the queue and the client's id of each message that the commit log has got
+        since the last call."""
         for path in glob.glob(f"{self.home}/store/commitlog/{0:020}"):
             with open(path, "rb") as log:
                 log.seek(self.read_to)
                 while size := int.from_bytes(log.read(4), "big"):
                     record = log.read(size - 4)
                     self.read_to += size
-                    yield from (
-                        (body.decode(), int.from_bytes(record[8:12], "big"))
-                        for body in BODY.findall(record)[:1]
-                    )
+                    if body := BODY.search(record):
+                        queue = int.from_bytes(record[8:12], "big")
+                        yield body[0].decode(), queue, tuple(MESSAGE_ID.findall(record))
 
 
 class Cluster:
@@ -333,6 +341,8 @@ class Cluster:
         }
         self.slave = Broker(release, folder, 4, "slave", "broker-aa")
         self.states, self.rules, self.routes = dict.fromkeys("abc", "healthy"), {}, {}
+        self.order = "abc"  # of the brokers in the route
+        self.ids = {}  # body -> the ids of its copies
         self.stored, self.attempts, self.lock = {}, {}, threading.Lock()
         # a client may need a MAC address for its message ids
         shell("ip link set lo up; ip link add eth0 type veth")
@@ -341,8 +351,9 @@ class Cluster:
             "nft 'add table ip t; add chain ip t trouble { type filter hook input priority 0; };"
             "add chain ip t ports { type nat hook output priority -100; };"
             + "".join(
-                f"add rule ip t ports ip daddr {each.host} tcp dport 8081 dnat to"
-                f" {each.host}:{each.grpc_port};"
+                f"add rule ip t ports ip daddr {{ {each.host}, {each.second_host} }} tcp dport"
+                f" {PROXY_PORT} dnat to {each.host}:{each.grpc_port};"
+                f"add rule ip t ports ip daddr {each.second_host} dnat to {each.host};"
                 for each in (*self.brokers.values(), self.slave)
             )
             + "'"
@@ -375,8 +386,9 @@ class Cluster:
         """The broker and the queue of each stored copy."""
         with self.lock:
             for letter, broker in self.brokers.items():
-                for found, queue in broker.new_messages():
+                for found, queue, message_id in broker.new_messages():
                     self.stored.setdefault(found, []).append((letter, queue))
+                    self.ids.setdefault(found, set()).add(message_id)
             return self.stored.get(body, [])
 
     def firewall(self, key, *rules):
@@ -428,10 +440,11 @@ class Cluster:
         """A broker that leaves the route of the usual topics loses the name server, but still
         stores what it gets."""
         wanted = [
-            (entry["broker"], entry.get("queues", 4), 4 if entry.get("role") == "read_only" else 6)
+            (entry["broker"], entry.get("queues", 4), PERMISSIONS.get(entry.get("role"), 6))
             for entry in entries
         ]
         if topics == TOPICS:
+            self.order = "".join(entry["broker"] for entry in entries)
             stay = [
                 letter
                 for letter, *_ in self.listed(topics[0])
@@ -440,9 +453,9 @@ class Cluster:
             for letter, broker in self.brokers.items():
                 if letter not in stay or stay != [each[0] for each in wanted[: len(stay)]]:
                     self.unregister(broker)
-        for letter, queues, perm in wanted:
+        for (letter, queues, perm), entry in zip(wanted, entries):
             for topic in topics:
-                self.brokers[letter].set_topic(topic, queues, perm)
+                self.brokers[letter].set_topic(topic, queues, perm, entry.get("read_queues"))
             self.register(self.brokers[letter], topics[-1])
         until(
             PATIENCE,
@@ -463,19 +476,64 @@ class Cluster:
                     (letter, queue)
                     for (letter, queues, perm), entry in zip(wanted, entries)
                     for queue in range(queues)
-                    if entry.get("role", "master") == "master"
+                    if entry.get("role") not in ("read_only", "slave")
                 },
             )
         )
         time.sleep(2)  # the proxy's cache
 
+    def move(self, letters):
+        """The brokers register with another address, and their old one refuses connections."""
+        for broker in map(self.brokers.get, letters):
+            self.states[broker.name] = "moved"
+            self.firewall(
+                broker.host,
+                (
+                    f"meta l4proto tcp ct direction original ct original ip daddr {broker.host}"
+                    " reject with tcp reset"
+                ),
+            )
+            shell(f"ss -K -t dst {broker.host}")
+
+            def is_listed(broker=broker):
+                broker.configure(brokerIP1=broker.second_host, brokerPermission=6)
+                return broker.second_host in ask(NAME_SERVER, ROUTE, topic=TOPICS[0])[1]
+
+            until(PATIENCE, f"the new address of {broker.name}", is_listed)
+
+    def set_name_server(self, name, state, has_two):
+        """Also for the entry. Of two name servers, the firewall kills one."""
+        if has_two:
+            host = NAME_SERVER_HOSTS[name]
+            ports = f"{{ {NAME_SERVER_PORT}, {PROXY_PORT} }}"
+            refusal = f"ip daddr {host} tcp dport {ports} reject with tcp reset"
+            self.firewall(host, *[refusal] * (state == "killed"))
+            if state == "killed":
+                shell(f"ss -K -t dst {host}:{NAME_SERVER_PORT} or dst {host}:{PROXY_PORT}")
+        elif state == "healthy":
+            self.start_name_server([])
+        else:
+            for server in self.name_server, self.entry:
+                server.kill() if state == "killed" else server.signal(signal.SIGSTOP)
+
+    def start_name_server(self, later_topics):
+        self.start(self.name_server, self.entry)
+        for server in self.name_server, self.entry:
+            server.signal(signal.SIGCONT)
+        for topic in TOPICS + later_topics:
+            self.entry.set_topic(topic)
+        ask(
+            NAME_SERVER,
+            UNREGISTER,
+            clusterName="interop",
+            brokerName="entry",
+            brokerAddr=self.entry.address,
+            brokerId=0,
+        )
+
     def set_state(self, letters, state, delay=700, other_way=False):
-        """Raises Failed unless a send meets the new state. MEANS in confirm.py describes the
-        `other_way` of some states."""
-        if letters == ["name-server"]:
-            self.name_server.kill()
-            self.entry.kill()
-            return
+        """Raises Failed unless a send meets the new state. The `other_way` hides a kill from the
+        name server, and lets the broker itself reset connections."""
         brokers = [self.brokers[letter] for letter in letters]
         if state == "healthy":
             self.start(*brokers)
@@ -495,7 +553,7 @@ class Cluster:
             broker.signal(signal.SIGCONT)
             if broker.tracer:
                 processes.end(broker.tracer)
-            broker.configure(**NORMAL)
+            broker.configure(**NORMAL, brokerIP1=broker.host)
             if self.states[broker.name] == "killed":
                 broker.probe_proxy()  # the first send loads many classes
                 self.register(broker)
@@ -503,6 +561,13 @@ class Cluster:
             if other_way:
                 self.firewall(broker.uplink, f"ip daddr {broker.uplink} drop")
             broker.kill()
+        elif state == "gone":
+            self.firewall(broker.host, f"ip daddr {broker.host} drop")
+        elif state == "unflushed":
+            broker.configure(syncFlushTimeout=20)
+            broker.delay_disk(200)
+        elif state == "rejects":
+            broker.configure(maxMessageSize=1)
         elif state == "frozen":
             broker.signal(signal.SIGSTOP)
         elif state in ("grey", "slow"):
@@ -515,7 +580,7 @@ class Cluster:
             for _ in range(SEND_THREADS):
                 broker.probe(0.3)
         elif state == "unavailable":
-            broker.configure(brokerRole="SLAVE", enableSlaveActingMaster="true")
+            broker.configure(**NORMAL | {"brokerRole": "SLAVE", "enableSlaveActingMaster": "true"})
         elif state == "resets" and other_way:
             # the length of a request becomes too big
             broker.tamper("NettyServerNIO", "read", "poke_exit=@arg2=7f")
@@ -562,17 +627,7 @@ class Cluster:
             self.slave.kill()
         for key in list(self.rules):
             self.firewall(key)
-        self.start(self.name_server, self.entry)
-        for topic in TOPICS + later_topics:
-            self.entry.set_topic(topic)
-        ask(
-            NAME_SERVER,
-            UNREGISTER,
-            clusterName="interop",
-            brokerName="entry",
-            brokerAddr=self.entry.address,
-            brokerId=0,
-        )
+        self.start_name_server(later_topics)
         if sick := [letter for letter, state in self.states.items() if state != "healthy"]:
             self.set_state(sick, "healthy")
         self.set_route([{"broker": letter} for letter in "abc"], TOPICS)

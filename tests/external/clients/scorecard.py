@@ -1,113 +1,94 @@
-"""Judges published clients with `sidestep check`, lets real servers confirm each failure, and
+"""Judges published clients with `sidestep check`, lets real servers confirm each new failure, and
 compares the grades with scorecard.tsv."""
 import argparse
 import collections
+import concurrent.futures
+import json
+import os
 import subprocess
 import sys
-import xml.etree.ElementTree as xml
 
 from confirm import confirm
 from install import CLIENTS, HERE, OUT, ROOT, SIDESTEP, install
 from page import page
 
 RECORD = HERE / "scorecard.tsv"
+# A violated requirement, or a case that is not judged. Good cases have no row.
 Row = collections.namedtuple(
-    "Row", "client case grade figures status real_figures", defaults=["", ""]
+    "Row", "client case grade requirement figure status real_figure", defaults=[""] * 4
 )
 TOO_BUSY = "the machine was too busy to judge"
 REPLAYS = 3  # some faults of published clients show only by chance
 
 
-def properties(test):
-    return {each.get("name"): each.get("value") for each in test.iter("property")}
-
-
 def check(client, cases=()):
-    """Plays these cases, or all, and returns the JUnit report."""
-    file = OUT / client["name"] / "newest.xml"
-    print(f"== {client['title']}", flush=True)
-    # more JVMs would hold each other up on a small machine
-    jobs = ["--jobs=8"] if client["language"] == "Java" else []
-    command = [
-        SIDESTEP,
-        "check",
-        "--junit",
-        file,
-        *jobs,
-        *(f"--only={case}" for case in cases),
-        "--",
-        *install(client),
-    ]
-    file.unlink(missing_ok=True)
-    subprocess.run(command, stdin=subprocess.DEVNULL, check=False)
-    if not file.exists():
-        sys.exit(f"{client['name']} could not be judged, see above")
-    return xml.parse(file)
+    """Plays these cases, or all, and returns their verdicts by id."""
+    out = OUT / client["name"]
+    print(f"== {client['title']} {' '.join(cases)}", flush=True)
+    command = [SIDESTEP, "check", "--json", out / "newest.json"]
+    if client["language"] == "Java":  # more JVMs would hold each other up on a small machine
+        command.append("--jobs=16")
+    command += [*(f"--only={case}" for case in cases), "--", *install(client)]
+    (out / "newest.json").unlink(missing_ok=True)
+    with open(out / "report.txt", "a" if cases else "w", encoding="utf-8") as report:
+        subprocess.run(command, stdin=subprocess.DEVNULL, stdout=report, stderr=report, check=False)
+    if not (out / "newest.json").exists():
+        sys.exit(f"{client['name']} could not be judged, see {out / 'report.txt'}")
+    return {case["id"]: case for case in json.loads((out / "newest.json").read_bytes())["cases"]}
+
+
+def grades_of(rows):
+    """The grade of each client and case that is not good. A case has its worst row's grade."""
+    return {row[:2]: row.grade for row in sorted(rows, key=lambda row: row.grade == "broken")}
 
 
 def judge(client, reuse, expected):
-    """Returns the properties of each case. A case is played again if the machine was too busy, or
-    if its grade is not the expected one."""
-    file = OUT / client["name"] / "result.xml"
-    if not (reuse and file.exists()):
-        check(client).write(file)
-    report = xml.parse(file)
-    tests = {test.get("name"): test for test in report.iter("testcase")}
+    """Returns the client's rows. A case is played again if the machine was too busy, or if it has
+    another grade than in `expected`, which may be None."""
+    name, file = client["name"], OUT / client["name"] / "result.json"
+    verdicts = json.loads(file.read_bytes()) if reuse and file.exists() else check(client)
 
     def is_in_doubt(case):
-        result = properties(tests[case])
-        return (
-            result["figures"] == TOO_BUSY
-            or expected.get((client["name"], case), result["grade"]) != result["grade"]
+        if verdicts[case]["figures"] == TOO_BUSY:
+            return True
+        return expected is not None and verdicts[case]["grade"] != expected.get(
+            (name, case), "good"
         )
 
     for _ in range(REPLAYS):
-        if again := list(filter(is_in_doubt, tests)):
-            print(
-                f"== {client['title']}: these cases are played again: {', '.join(again)}",
-                flush=True,
-            )
-            for test in check(client, again).iter("testcase"):
-                tests[test.get("name")][:] = test
-            report.write(file)
-    return {case: properties(test) for case, test in tests.items()}
+        if again := list(filter(is_in_doubt, verdicts)):
+            verdicts |= check(client, again)
+    file.write_text(json.dumps(verdicts), encoding="utf-8")
+    rows = []
+    for case, verdict in verdicts.items():
+        if verdict["figures"] == TOO_BUSY:
+            sys.exit(f"The machine is too busy for {case}. Try again: ./dev slow clients --reuse")
+        if verdict["grade"] == "not judged":
+            rows.append(Row(name, case, "not judged"))
+        for each in verdict["violations"]:
+            rows.append(Row(name, case, each["grade"], each["requirement"], each["figure"]))
+    return rows
 
 
-def rows_of(clients, reuse, expected):
-    """A row for each case, with the verdict of real servers if the case has failed."""
-    rows, suspects = [], []
-    for client in clients:
-        for case, result in judge(client, reuse, expected).items():
-            if result["figures"] == TOO_BUSY:
-                sys.exit(
-                    f"The machine is too busy for {case}. Try again: ./dev slow clients --reuse"
-                )
-            rows.append(Row(client["name"], case, result["grade"], result["figures"]))
-            if result["grade"] in ("weak", "broken"):
-                suspects.append(
-                    {
-                        "client": client["name"],
-                        "command": install(client),
-                        "grpc": result["protocol"] == "gRPC",
-                        "case": case,
-                        "requirement": result["requirement"],
-                        "figures": result["figures"],
-                    }
-                )
-    verdicts = confirm(suspects, afresh=not reuse)
-    return [Row(*row[:4], *verdicts.get(row[:2], ())) for row in rows]
+def with_real_servers(rows, recorded, reuse):
+    """Adds the verdict of real servers to each failure. They play only what `recorded` lacks."""
+    known = {(row.client, row.case, row.requirement): row[-2:] for row in recorded}
+    clients, suspects = {client["name"]: client for client in CLIENTS}, {}
+    for row in rows:
+        if not row.requirement or (row.client, row.case, row.requirement) in known:
+            continue
+        client = clients[row.client]
+        suspect = {"client": row.client, "case": row.case, "figures": {}}
+        suspect |= {"command": install(client), "grpc": client.get("grpc", False)}
+        suspects.setdefault(row[:2], suspect)["figures"][row.requirement] = row.figure
+    known |= confirm(list(suspects.values()), afresh=not reuse)
+    return [Row(*row[:5], *known.get((row.client, row.case, row.requirement), ())) for row in rows]
 
 
 def differences(recorded, rows):
-    old, new = (
-        {
-            (row.client, row.case): row.grade + (", but refuted" if row.status == "refuted" else "")
-            for row in each
-        }
-        for each in (recorded, rows)
-    )
+    old, new = grades_of(recorded), grades_of(rows)
     return [
-        f"{' '.join(key)} is {new.get(key, 'not run')}, but was {old.get(key, 'not run')}"
+        f"{' '.join(key)} is {new.get(key, 'good')}, but was {old.get(key, 'good')}"
         for key in sorted(old | new)
         if old.get(key) != new.get(key)
     ]
@@ -143,13 +124,18 @@ def main():
     recorded = [
         Row(*line.split("\t")) for line in RECORD.read_text(encoding="utf-8").splitlines()[1:]
     ]
-    # they get no second chance
-    ours = {client["name"] for client in CLIENTS if client["title"].startswith("sidestep")}
-    rows = rows_of(
-        clients,
-        options.reuse,
-        {} if options.write else {row[:2]: row.grade for row in recorded if row.client not in ours},
-    )
+
+    def rows_of(client):
+        # our producers get no second chance
+        has_replays = not options.write and not client["title"].startswith("sidestep")
+        return judge(client, options.reuse, grades_of(recorded) if has_replays else None)
+
+    for client in clients:
+        install(client)
+    # A check mostly waits, so one for each core can run at once.
+    with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
+        rows = [row for own in pool.map(rows_of, clients) for row in own]
+    rows = with_real_servers(rows, recorded, options.reuse)
     problems = []
     if options.write:
         write(rows + [row for row in recorded if row.client not in names])

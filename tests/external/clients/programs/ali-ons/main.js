@@ -3,7 +3,7 @@ const { Message, Producer } = require('ali-ons');
 
 async function main() {
   const httpclient = {};  // the client demands one, but needs it only to find a name server
-  const producer = new Producer({ nameSrv: process.env.NAMESRV_ADDR, httpclient, producerGroup: 'example' });
+  const producer = new Producer({ nameSrv: process.env.NAMESRV_ADDR.split(';'), httpclient, producerGroup: 'example' });
   await producer.ready();
   for await (const line of createInterface({ input: process.stdin })) {
     const [topic, body, key] = line.split(' ');

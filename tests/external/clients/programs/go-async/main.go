@@ -12,7 +12,7 @@ import (
 )
 
 func main() {
-	sender, _ := producer.NewDefaultProducer(producer.WithNameServer([]string{os.Getenv("NAMESRV_ADDR")}))
+	sender, _ := producer.NewDefaultProducer(producer.WithNameServer(strings.Split(os.Getenv("NAMESRV_ADDR"), ";")))
 	sender.Start()
 	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
 		words := strings.Fields(lines.Text()) // TOPIC BODY [KEY]
@@ -24,7 +24,7 @@ func main() {
 			}
 		}
 		if len(words) > 2 {
-			fmt.Println("error", words[1], "async sends keep no order")
+			fmt.Println("unsupported", words[1], "async sends keep no order")
 		} else if err := sender.SendAsync(context.Background(), report, primitive.NewMessage(words[0], []byte(words[1]))); err != nil {
 			report(nil, nil, err)
 		}

@@ -12,7 +12,7 @@ import (
 )
 
 func main() {
-	address := producer.WithNameServer([]string{os.Getenv("NAMESRV_ADDR")})
+	address := producer.WithNameServer(strings.Split(os.Getenv("NAMESRV_ADDR"), ";"))
 	plain, _ := producer.NewDefaultProducer(address)
 	// The default selector ignores keys, so messages with a key need a producer of their own.
 	ordered, _ := producer.NewDefaultProducer(address, producer.WithInstanceName("ordered"), producer.WithQueueSelector(producer.NewHashQueueSelector()))

@@ -10,9 +10,11 @@ public class Main {
         producer.start();
         for (var lines = new Scanner(System.in); lines.hasNextLine();) {
             String[] words = lines.nextLine().split(" "); // TOPIC BODY [KEY]
+            if (words.length > 2) {
+                System.out.println("unsupported " + words[1] + " this producer keeps no order");
+                continue;
+            }
             try {
-                if (words.length > 2)
-                    throw new IllegalArgumentException("this producer keeps no order");
                 producer.send(new Message(words[0], "", words[1].getBytes()));
                 System.out.println("ok " + words[1]);
             } catch (RuntimeException error) {

@@ -5,7 +5,7 @@ use rocketmq::Producer;
 #[tokio::main]
 async fn main() -> Result<(), Box<dyn std::error::Error>> {
     let mut option = ClientOption::default();
-    option.set_access_url(std::env::var("NAMESRV_ADDR")?);
+    option.set_access_url(std::env::var("NAMESRV_ADDR")?.replace(';', ","));
     let mut producer = Producer::new(ProducerOption::default(), option).unwrap();
     producer.start().await.unwrap();
     for line in std::io::stdin().lines() {
