@@ -1,11 +1,14 @@
-"""The switches of client.py that plant a bug. delivery_test.py says which case must catch each."""
+"""The switches of client.py that plant a bug. check_test.py says which case must catch each."""
 import math
 import os
+import random
 import signal
+import socket
 import sys
 import time
+import zlib
 
-from client import BUSY, Client, Failed
+from client import BUSY, SUCCESS, Client, Failed
 
 
 def as_int32(value):
@@ -183,9 +186,34 @@ class CopiesWhenAllAreSlow(Client):
             self.store(send, self.choose(send))
 
 
-class KeepsADroppedConnection(Client):
+class ResendsAnUnflushedMessage(Client):
+    def is_success(self, code):
+        return code == SUCCESS
+
+
+class KeepsAConnectionAfterATimeout(Client):
+    """So it also takes a late answer for that of the next request."""
+
     def discard(self, address, connection):
-        self.idle[address].append(connection)
+        self.keep(address, connection)
+
+
+class ConnectsWithoutATimeout(Client):
+    def connect(self, host, port):
+        connection = socket.create_connection((host.encode(), port))
+        connection.settimeout(self.PATIENCE)
+        return connection
+
+
+class FailedSendsKeepTheirPermit(Client):
+    permits = 20
+
+    def send(self, send):
+        if self.permits == 0:
+            raise Failed("too many sends are in flight")
+        self.permits -= 1
+        super().send(send)
+        self.permits += 1
 
 
 class IsolatesForEver(Client):
@@ -241,12 +269,66 @@ class ForgetsTheRouteWithoutNameServer(Client):
         return []
 
 
+class ForgetsTheRouteOfAnUnknownTopic(Client):
+    def query_route(self, topic):
+        try:
+            return super().query_route(topic)
+        except Failed:
+            return []
+
+
+class StopsAskingAfterAFailedQuery(Client):
+    def without_name_server(self, old):
+        self.ROUTE_AGE = math.inf
+        return old
+
+
+class WaitsForAFrozenNameServer(Client):
+    def route_age(self, query_time):
+        return self.ROUTE_AGE
+
+
+class AsksOnlyTheFirstNameServer(Client):
+    def name_servers(self):
+        return super().name_servers()[:1]
+
+
+class AsksForTheRouteForEachSend(Client):
+    def route_age(self, query_time):
+        return 0
+
+
+class KeepsTheFirstAddress(Client):
+    addresses = {}
+
+    def update(self, old, new):
+        return sorted(
+            queue._replace(address=self.addresses.setdefault(queue.broker, queue.address))
+            for queue in new
+        )
+
+
+class CountsTheReadQueues(Client):
+    def queue_count(self, data):
+        return data["readQueueNums"]
+
+
+class TakesAnyAddressOfABroker(Client):
+    def master(self, addresses):
+        return random.choice(list(addresses.values()))
+
+
 class SendsToAReadOnlyBroker(Client):
     def is_writable(self, data):
         return True
 
 
-class SendsToASlave(NeverAvoidsABroker):
+class SendsToASlave(Client):
+    """It isolates the slave, so only the warm-up shows the bug."""
+
+    def isolate(self, broker, seconds):
+        super().isolate(broker, math.inf)
+
     def master(self, addresses):
         return min(addresses.values())
 
@@ -291,6 +373,21 @@ class AbsoluteValueOfTheSmallestHash(Client):
         return at_remainder(send.queues, as_int32(abs(java_hash(send.key))))
 
 
+class AllKeysShareAQueue(Client):
+    def choose_by_key(self, send):
+        return send.queues[0]
+
+
+class KeysThrow(Client):
+    def choose_by_key(self, send):
+        raise Failed("the selector has failed")
+
+
+class RetryIgnoresTheKey(Client):
+    def choose_by_key(self, send):
+        return self.choose(send) if send.made else super().choose_by_key(send)
+
+
 class OrderOfTheRouteDecidesAboutAKey(Client):
     def update(self, old, new):
         return new
@@ -322,7 +419,70 @@ class StoresTwice(Client):
         super().store(send, queue)
 
 
-# ---- Accidents with one message after the warm-up ----
+class ThreeCopiesAfterTheFirstError(Client):
+    copies = 1
+
+    def isolate(self, broker, seconds):
+        self.copies = 3
+        super().isolate(broker, seconds)
+
+    def store(self, send, queue):
+        for _ in range(self.copies):
+            super().store(send, queue)
+
+
+# ---- Messages and connections ----
+
+
+class RetryCompressesAgain(Client):
+    def encode(self, send):
+        is_compressed, body = super().encode(send)
+        is_retry = len(send.made) > 1
+        return is_compressed, zlib.compress(body) if is_compressed and is_retry else body
+
+
+class RetryAppendsToTheBody(Client):
+    def encode(self, send):
+        is_compressed, body = super().encode(send)
+        return is_compressed, body + b"\0" * (len(send.made) - 1)
+
+
+class RetryHasANewId(Client):
+    def store(self, send, queue):
+        send.id += "0"
+        super().store(send, queue)
+
+
+class AllMessagesShareAnId(Client):
+    def store(self, send, queue):
+        send.id = "0" * 32
+        super().store(send, queue)
+
+
+class KeepsTheFirstTopic(Client):
+    topic = None
+
+    def send(self, send):
+        send.topic = self.topic = self.topic or send.topic
+        super().send(send)
+
+
+class ReadsAnAnswerOnlyOnce(Client):
+    def read(self, connection, size):
+        return connection.recv(size)
+
+
+class ConnectsForEachSend(Client):
+    def keep(self, address, connection):
+        connection.close()
+
+
+class LeaksAConnectionForEachSend(Client):
+    def keep(self, address, connection):
+        super().keep("leaked", connection)
+
+
+# ---- Accidents with one message ----
 
 
 class Accident(Client):
@@ -336,15 +496,13 @@ class Accident(Client):
 
 
 class OkWithoutStoring(Accident):
-    BODY = "msg-250"  # long after the start, which may have waited for a processor
+    BODY = "msg-3"  # in the warm-up
 
     def accident(self, send):
         pass
 
 
 class TwoResults(Accident):
-    BODY = OkWithoutStoring.BODY
-
     def accident(self, send):
         super().accident(send)
         self.say(f"ok {send.body}")

@@ -29,178 +29,109 @@ TOO_BUSY = "the machine was too busy to judge"
 START, SEND = {"do": "start"}, {"do": "send", "count": 6, "expect": ["stored"]}
 REST = {"do": "wait", "ms": 2000}  # the start of a process may have waited for a processor
 
-# switch, case, requirement, grade, a part of the figures, options. The bugs that take longest come
-# first.
-BUGS = [
-    # [DL-5, DL-6, DL-7, DL-17, DL-18]
-    ("isolates-for-ever", "recovers", "DL-5", "broken", "broker a gets nothing in 65 s"),
-    ("isolates-too-long", "recovers", "DL-5", "weak", "broker a gets a message after"),
-    ("stays-on-a-dead-broker", "all-down-one-back", "DL-6", "broken", "broker b gets nothing"),
-    (
-        "gives-up-when-all-brokers-are-isolated",
-        "all-down-one-back",
-        "DL-6",
-        "broken",
-        "broker b gets nothing",
-    ),
-    ("list-is-never-replaced", "new-broker", "DL-7", "broken", "broker c gets nothing"),
-    (
-        "only-new-brokers-count-as-a-change",
-        "more-queues",
-        "DL-7",
-        "broken",
-        "a new queue gets nothing",
-    ),
-    ("remembers-that-a-topic-had-no-queue", "new-topic", "DL-7", "broken", "broker a gets nothing"),
-    ("removed-queues-stay", "new-broker", "DL-7", "broken", "8 of 24 sends use the old route"),
-    ("keeps-a-dropped-connection", "dropped-connection", "DL-17", "weak", "broker a gets nothing"),
-    ("forgets-the-route-without-name-server", "name-server-down", "DL-18", "broken", "sends fail"),
-    # [DL-13, DL-14]
-    ("never-avoids-a-slow-broker", "one-slow", "DL-13", "weak", "of the throughput is lost"),
-    ("never-avoids-a-broker", "one-grey", "DL-13", "weak", "of the throughput is lost"),
-    ("copies-when-all-are-slow", "all-slow", "DL-14", "weak", "6 of 6 messages are stored twice"),
-    ("stores-twice", "healthy", "DL-14", "broken", "288 of 288 messages are copied"),
-    # [DL-2, DL-3, DL-4]
-    ("impatient-with-slow-brokers", "all-slow", "DL-4", "weak", "6 of 6 sends fail"),
-    ("silent-broker-uses-up-the-time", "one-frozen", "DL-4", "weak", "1 of 18 sends fail"),
-    ("silent-broker-uses-up-the-time async", "burst-one-grey", "DL-4", "weak", "of 18 sends fail"),
-    ("isolated-brokers-are-no-last-resort", "rolling-restart", "DL-4", "weak", "of 16 sends fail"),
-    ("never-retries", "burst-one-killed", "DL-4", "broken", "of 36 sends fail"),
-    ("retry-takes-the-next-queue", "one-killed", "DL-4", "broken", "of 24 sends fail"),
-    ("avoids-queues-instead-of-brokers", "down-at-start", "DL-4", "broken", "of 24 sends fail"),
-    ("retry-prefers-the-failed-broker", "one-killed", "DL-4", "broken", "of 24 sends fail"),
-    ("third-attempt-returns-to-the-first-broker", "two-killed", "DL-2", "weak", "of 24 sends fail"),
-    ("one-attempt-too-few", "two-killed", "DL-2", "weak", "of 24 sends fail"),
-    ("no-retry-with-one-broker", "only-broker-blips", "DL-3", "weak", "1 of 1 sends fail"),
-    ("no-retry-after-busy", "one-busy", "DL-3", "weak", "of 24 sends fail"),
-    ("retries-only-refused-connections", "one-unavailable", "DL-3", "weak", "of 24 sends fail"),
-    ("retries-only-refused-connections", "one-resets", "DL-3", "weak", "of 18 sends fail"),
-    # [DL-1, DL-10, DL-12]
-    ("only-the-first-queue-of-each-broker", "healthy", "DL-1", "broken", "3 of 12 queues are used"),
-    ("always-the-first-queue", "healthy", "DL-1", "broken", "1 of 12 queues are used"),
-    ("one-cursor-for-all-topics", "healthy", "DL-1", "broken", "6 of 12 queues are used"),
-    ("counter-sticks", "healthy", "DL-1", "broken", "of 12 queues are used, the fullest gets 9"),
-    ("negative-position-after-the-overflow", "healthy", "DL-1", "broken", "of 288 sends fail"),
-    ("room-for-twenty-four-queues", "many-queues", "DL-1", "broken", "24 of 40 queues are used"),
-    ("retry-keeps-the-queue-id", "fair-shares", "DL-1", "broken", "a queue that no route offers"),
-    (
-        "sends-to-a-read-only-broker",
-        "read-only",
-        "DL-1",
-        "broken",
-        "12 of 36 sends go to a queue that no route offers",
-    ),
-    (
-        "sends-to-a-slave",
-        "master-missing",
-        "DL-1",
-        "broken",
-        "sends go to a queue that no route offers",
-    ),
-    (
-        "next-queue-replaces-an-isolated-broker",
-        "fair-shares",
-        "DL-12",
-        "weak",
-        "8 of 8 queues are used",
-    ),
-    (
-        "every-process-starts-at-the-first-queue",
-        "first-queue",
-        "DL-10",
-        "weak",
-        "4 new processes start at 1 queue",
-    ),
-    # [DL-9]
-    ("key-is-ignored", "keys", "DL-9", "broken", "leave their key's queue"),
-    (
-        "key-is-hashed-with-a-seed-of-the-process",
-        "keys",
-        "DL-9",
-        "broken",
-        "leave their key's queue",
-    ),
-    ("negative-hash-of-a-key", "keys", "DL-9", "broken", "of 16 sends fail"),
-    ("absolute-value-of-the-smallest-hash", "keys", "DL-9", "broken", "4 of 16 sends fail"),
-    (
-        "order-of-the-route-decides-about-a-key",
-        "keys-route-order",
-        "DL-9",
-        "weak",
-        "8 of 8 messages leave their key's queue",
-    ),
-    # [DL-8, DL-11, DL-15]
-    ("empty-list-divides-by-zero", "no-queue", "DL-8", "broken", "4 of 4 errors are unclear"),
-    ("error-has-no-text", "all-frozen", "DL-8", "weak", "1 of 1 errors are unclear"),
-    (
-        "error-is-reported-as-stored",
-        "all-unavailable",
-        "DL-11",
-        "broken",
-        "4 of 4 sends say ok, but are not stored",
-    ),
-    (
-        "stored-is-reported-as-error",
-        "answer-lost",
-        "DL-11",
-        "broken",
-        "1 of 1 sends fail, but were confirmed",
-    ),
-    (
-        "ok-without-storing",
-        "healthy",
-        "DL-11",
-        "broken",
-        "1 of 288 sends say ok, but are not stored",
-    ),
-    ("two-results", "healthy", "DL-11", "broken", "1 of 288 sends have several results"),
-    (
-        "retry-storm",
-        "all-unavailable",
-        "DL-15",
-        "broken",
-        "4 of 4 sends make more than 30 attempts",
-    ),
-    # [DL-16]
-    (
-        "never-retries always-the-first-queue never-avoids-a-broker",
-        "down-at-start",
-        "DL-16",
-        "broken",
-        "fails each of its first 6 sends",
-    ),
-    (
-        "empty-list-hangs",
-        "no-queue",
-        "DL-16",
-        "broken",
-        "gives no answer within 15.0 s",
-        "--timeout",
-        "15000",
-    ),
-    (
-        "hangs async",
-        "burst",
-        "DL-16",
-        "broken",
-        "gives no answer within 15.0 s",
-        "--timeout",
-        "15000",
-    ),
-    ("empty-list-ends-the-process", "no-queue", "DL-16", "broken", "exited with 1"),
-    ("crashes", "burst", "DL-16", "broken", "ended by signal 9"),
-    ("closes-stdout", "burst", "DL-16", "broken", "closed its stdout"),
-    ("floods", "burst", "DL-16", "broken", "wrote more than 16 MiB"),
-    (
-        "fills-the-memory",
-        "burst",
-        "DL-16",
-        "broken",
-        "used more than 80 MiB",
-        "--memory-limit",
-        "80",
-    ),
-]
+# switches | case | requirement and grade | a part of the figures | option
+# The bugs that take longest come first.
+BUGS = """
+# [DL-5, DL-6, DL-7, DL-17, DL-18, DL-24]
+isolates-for-ever | recovers | DL-5 weak | broker a gets nothing in 65 s
+isolates-too-long | recovers | DL-5 weak | broker a gets a message after
+stops-asking-after-a-failed-query | name-server-down | DL-7 weak | broker c gets nothing
+stays-on-a-dead-broker | all-down-one-back | DL-6 broken | broker b gets nothing
+gives-up-when-all-brokers-are-isolated | all-down-one-back | DL-6 broken | broker b gets nothing
+list-is-never-replaced | new-broker | DL-7 broken | broker c gets nothing
+keeps-the-first-address | new-address | DL-7 broken | broker a gets nothing
+only-new-brokers-count-as-a-change | other-queues | DL-7 broken | a new queue gets nothing
+remembers-that-a-topic-had-no-queue | new-topic | DL-7 broken | broker a gets nothing
+removed-queues-stay | turns-read-only | DL-7 weak | 16 of 48 sends use the old route
+keeps-a-connection-after-a-timeout | dropped-connection | DL-17 weak | broker a gets nothing
+forgets-the-route-without-name-server | name-server-down | DL-18 broken | sends fail
+forgets-the-route-of-an-unknown-topic | name-server-forgets | DL-18 weak | sends fail
+waits-for-a-frozen-name-server | name-server-frozen | DL-13 weak | of the throughput is lost
+asks-only-the-first-name-server | two-name-servers | DL-24 broken | each of its first 6 sends
+failed-sends-keep-their-permit | outage | DL-6 weak | 24 of 24 sends fail
+
+# [DL-13, DL-22, DL-23]
+never-avoids-a-slow-broker | one-slow | DL-13 weak | of the throughput is lost
+never-avoids-a-broker | one-grey | DL-13 weak | of the throughput is lost
+copies-when-all-are-slow | all-slow | DL-23 weak | 6 of 6 messages are stored twice
+impatient-with-slow-brokers | all-slow | DL-23 weak | 6 of 6 sends fail
+resends-an-unflushed-message | unflushed | DL-23 weak | 24 of 24 sends fail
+silent-broker-uses-up-the-time | one-frozen | DL-22 weak | 1 of 30 sends fail
+silent-broker-uses-up-the-time async | one-grey | DL-22 weak | of 12 sends fail
+
+# [DL-2, DL-3, DL-4]
+isolated-brokers-are-no-last-resort | rolling-restart | DL-2 weak | of 48 sends fail
+never-retries | one-killed | DL-4 broken | of 24 sends fail
+retry-takes-the-next-queue | one-killed | DL-4 broken | of 24 sends fail
+avoids-queues-instead-of-brokers | down-at-start | DL-4 broken | of 120 sends fail
+retry-prefers-the-failed-broker | one-killed | DL-4 broken | of 24 sends fail
+never-retries always-the-first-queue never-avoids-a-broker | down-at-start | DL-4 broken | first 6
+never-retries always-the-first-queue never-avoids-a-broker | fair-shares | DL-4 weak | 20 of 20
+third-attempt-returns-to-the-first-broker | two-killed | DL-2 weak | of 120 sends fail
+one-attempt-too-few | two-killed | DL-2 weak | of 120 sends fail
+no-retry-with-one-broker | only-broker-blips | DL-3 weak | 1 of 1 sends fail
+no-retry-after-busy | one-busy | DL-3 weak | of 120 sends fail
+retries-only-refused-connections | one-unavailable | DL-3 weak | of 120 sends fail
+retries-only-refused-connections | one-resets | DL-3 weak | of 48 sends fail
+
+# [DL-1, DL-10, DL-12, DL-21]
+only-the-first-queue-of-each-broker | healthy | DL-12 weak | 3 of 12 queues are used
+always-the-first-queue | healthy | DL-12 weak | 1 of 12 queues are used
+one-cursor-for-all-topics | healthy | DL-12 weak | 6 of 12 queues are used
+counter-sticks | healthy | DL-12 weak | of 12 queues are used, the fullest gets 9
+negative-position-after-the-overflow | healthy | DL-21 broken | of 288 sends fail
+room-for-twenty-four-queues | many-queues | DL-12 weak | 24 of 40 queues are used
+next-queue-replaces-an-isolated-broker | fair-shares | DL-12 weak | 8 of 8 queues are used
+every-process-starts-at-the-first-queue | first-queue | DL-10 weak | processes start at 1 queue
+counts-the-read-queues | many-queues | DL-1 broken | a queue that no route offers
+retry-keeps-the-queue-id | fair-shares | DL-1 broken | a queue that no route offers
+sends-to-a-read-only-broker | not-writable | DL-1 broken | of 60 sends go to a queue that no
+sends-to-a-slave | not-writable | DL-1 broken | 1 of 60 sends go to a queue that no
+takes-any-address-of-a-broker | pieces | DL-1 broken | a queue that no route offers
+
+# [DL-9]
+key-is-ignored | keys | DL-9 broken | leave their key's queue
+key-is-hashed-with-a-seed-of-the-process | keys | DL-9 broken | leave their key's queue
+negative-hash-of-a-key | keys | DL-9 broken | of 24 sends fail
+keys-throw | keys | DL-9 broken | 24 of 24 sends fail
+all-keys-share-a-queue | keys | DL-9 weak | the keys go to 1 queue
+order-of-the-route-decides-about-a-key | keys | DL-9 weak | if the route has another order
+retry-ignores-the-key | keys-one-killed | DL-9 broken | leave their key's queue
+absolute-value-of-the-smallest-hash | rare-keys | DL-9 broken | 4 of 4 sends fail
+
+# [DL-14, DL-19, DL-20, DL-25]
+retry-compresses-again | one-unavailable | DL-19 broken | arrive with another body
+retry-appends-to-the-body | only-broker-blips | DL-19 broken | 1 of 13 messages arrive with another
+retry-has-a-new-id | answer-lost | DL-25 weak | 1 of 1 messages change their id
+all-messages-share-an-id | answer-lost | DL-19 broken | 12 of 13 messages have the id of another
+keeps-the-first-topic | healthy | DL-19 broken | 144 of 500 messages go to another topic
+leaks-a-connection-for-each-send | healthy | DL-20 broken | 288 sends leave connections open
+connects-for-each-send | healthy | DL-20 weak | 288 sends open new connections
+asks-for-the-route-for-each-send | healthy | DL-20 weak | 288 sends cause route queries
+reads-an-answer-only-once | pieces | DL-14 broken | are sent again after an OK
+stores-twice | answer-lost | DL-14 broken | 13 of 13 messages are sent again after an OK
+three-copies-after-the-first-error | one-killed | DL-14 broken | are sent again after an OK
+
+# [DL-8, DL-11, DL-15]
+empty-list-divides-by-zero | no-queue | DL-8 broken | 4 of 4 errors are unclear
+error-has-no-text | outage | DL-8 weak | 4 of 4 errors are unclear
+error-is-reported-as-stored | outage | DL-11 broken | 74 of 110 sends say ok, but no broker
+keeps-a-connection-after-a-timeout | late-answers | DL-11 broken | say ok, but no broker
+stored-is-reported-as-error | answer-lost | DL-11 broken | 1 of 13 sends fail, but were confirmed
+ok-without-storing | answer-lost | DL-11 broken | 1 of 13 sends say ok, but no broker
+two-results | keys-one-killed | DL-11 broken | 1 of 48 sends have several results
+retry-storm | outage | DL-15 broken | 74 of 110 sends make more than 30 attempts
+
+# [DL-16]
+empty-list-hangs | no-queue | DL-16 broken | gives no answer within 15.0 s | --timeout=15000
+connects-without-a-timeout | one-gone | DL-16 broken | no answer within 15.0 s | --timeout=15000
+hangs async | one-killed | DL-16 broken | gives no answer within 15.0 s | --timeout=15000
+empty-list-ends-the-process | no-queue | DL-16 broken | exited with 1
+crashes | healthy | DL-16 broken | ended by signal 9
+closes-stdout | healthy | DL-16 broken | closed its stdout
+floods | healthy | DL-16 broken | wrote more than 16 MiB
+fills-the-memory | healthy | DL-16 broken | used more than 80 MiB | --memory-limit=80
+"""
 
 
 def client(*switches):
@@ -213,6 +144,11 @@ def grpc_client(*switches):
 
 def only(*cases):
     return [word for case in cases for word in ("--only", case)]
+
+
+def violations_of(verdict):
+    """For example {"DL-4 broken": "3 of 24 sends fail"}."""
+    return {f"{one['requirement']} {one['grade']}": one["figure"] for one in verdict["violations"]}
 
 
 class Checking(Scratch):
@@ -249,7 +185,7 @@ class Checking(Scratch):
         with STARTING:
             process = self.enterContext(
                 subprocess.Popen(
-                    [SIDESTEP, "check", "--junit", self.path("junit.xml"), *arguments],
+                    [SIDESTEP, "check", "--json", self.path("report.json"), *arguments],
                     text=True,
                     stdout=subprocess.PIPE,
                     stderr=subprocess.PIPE,
@@ -278,11 +214,11 @@ class Checking(Scratch):
         self.assertTrue(eventually(lambda: not self.processes()), "a process is left behind")
         return process.returncode
 
+    def report(self):
+        return json.loads(content(self.path("report.json")))
+
     def verdicts(self):
-        return {
-            case.get("name"): {one.get("name"): one.get("value") for one in case.iter("property")}
-            for case in xml.parse(self.path("junit.xml")).iter("testcase")
-        }
+        return {case["id"]: case for case in self.report()["cases"]}
 
     def check(self, code, *arguments):
         """Runs the check until the machine lets it judge, and returns the verdicts."""
@@ -295,17 +231,19 @@ class Checking(Scratch):
 
     def expect_good(self, *arguments, protocol="remoting", not_judged=()):
         verdicts = self.check(0, *arguments)
+        self.assertEqual(self.report()["protocol"], protocol)
         self.assertEqual(
-            {name: (one["grade"], one["protocol"]) for name, one in verdicts.items()},
-            {name: ("not judged" if name in not_judged else "good", protocol) for name in verdicts},
+            {name: one["grade"] for name, one in verdicts.items()},
+            {name: "not judged" if name in not_judged else "good" for name in verdicts},
             self.out,
         )
         return verdicts
 
-    def expect_caught(self, program, case, requirement, grade, figures, *options):
+    def expect_caught(self, program, case, violation, figure, *options):
         verdict = self.check(1, "--only", case, *options, *program)[case]
-        self.assertEqual((verdict["requirement"], verdict["grade"]), (requirement, grade), self.out)
-        self.assertIn(figures, verdict["figures"])
+        figures = violations_of(verdict)
+        self.assertIn(figure, figures.get(violation, ""), self.out)
+        self.assertEqual(verdict["grade"], violation.split()[1], self.out)
 
     def expect_refused(self, words, *arguments):
         self.assertEqual(self.once(*arguments), 2, self.out + self.err)
@@ -315,34 +253,20 @@ class Checking(Scratch):
 
 class Bugs(Checking):
     def test_grpc_retry_takes_the_next_queue(self):
-        self.expect_caught(
-            grpc_client("retry-takes-the-next-queue"),
-            "one-killed",
-            "DL-4",
-            "broken",
-            "of 24 sends fail",
-        )
+        program = grpc_client("retry-takes-the-next-queue")
+        self.expect_caught(program, "one-killed", "DL-4 broken", "of 24 sends fail")
 
     def test_grpc_always_one_broker(self):
-        self.expect_caught(
-            grpc_client("always-the-first-queue"),
-            "healthy",
-            "DL-1",
-            "broken",
-            "1 of 3 brokers are used",
-        )
+        program = grpc_client("always-the-first-queue")
+        self.expect_caught(program, "healthy", "DL-12 weak", "1 of 3 brokers are used")
 
     def test_grpc_with_tls_no_retry_after_busy(self):
-        self.expect_caught(
-            grpc_client("tls", "no-retry-after-busy"),
-            "one-busy",
-            "DL-3",
-            "weak",
-            "of 24 sends fail",
-        )
+        program = grpc_client("tls", "no-retry-after-busy")
+        self.expect_caught(program, "one-busy", "DL-3 weak", "of 120 sends fail")
 
 
-for number, (switches, *row) in enumerate(BUGS):
+for number, line in enumerate(line for line in BUGS.splitlines() if "|" in line):
+    switches, *row = line.split(" | ")
     setattr(
         Bugs,
         f"test_{number:02}_{switches}_in_{row[0]}".replace("-", "_").replace(" ", "_"),
@@ -382,7 +306,7 @@ class AllGood(Checking):
         self.expect_good_in_every_case(
             *grpc_client(),
             protocol="gRPC",
-            not_judged=[case["id"] for case in CASES if "about_queues" in case],
+            not_judged=[case["id"] for case in CASES if "remoting_only" in case],
         )
 
     def test_grpc_with_tls(self):
@@ -394,8 +318,10 @@ class AllGood(Checking):
     def test_tls(self):
         self.expect_good(*self.TROUBLES, *client("tls"))
 
-    def test_a_client_without_keys(self):
-        self.expect_good(*only("keys", "one-killed"), *client("no-keys"), not_judged=["keys"])
+    def test_a_client_that_lacks_features(self):
+        optional = ["keys", "two-name-servers"]
+        program = client("no-keys", "one-name-server")
+        self.expect_good(*only(*optional, "one-killed"), *program, not_judged=optional)
         self.assertIn("this client has no keys", self.out)
 
     def test_garbage_hurts_no_server(self):
@@ -413,10 +339,23 @@ class NoFalseAlarms(Checking):
                 break
         self.assertIn("once, and not again: 1 of 6 sends fail", figures)
 
-    def test_the_warm_up_is_not_judged(self):
-        self.expect_good(
-            *self.own_case(START | {"warm_up": 251}, SEND), *client("ok-without-storing")
-        )
+    def test_a_failure_in_the_warm_up_is_excused(self):
+        trouble = {"do": "state", "servers": ["a", "b", "c"], "state": "busy", "once": True}
+        self.expect_good(*self.own_case(trouble, START, REST, SEND), *client("never-retries"))
+
+    def expect_nothing_broken(self, design):
+        cases = only("healthy", "many-queues", "fair-shares", "recovers", "all-down-one-back")
+        self.check(0, "--fail-on", "broken", *cases, *client(design))
+
+    def test_a_sticky_queue_is_not_broken(self):
+        self.expect_nothing_broken("sticky")
+        self.assertEqual(self.verdicts()["healthy"]["grade"], "weak")
+
+    def test_the_better_of_two_brokers_is_not_broken(self):
+        self.expect_nothing_broken("two-choices")
+
+    def test_outlier_ejection_is_not_broken(self):
+        self.expect_nothing_broken("outlier-ejection")
 
     def test_a_program_that_waits_for_a_processor_is_not_judged(self):
         self.assertEqual(
@@ -439,7 +378,9 @@ class Command(Checking):
     def test_each_report_explains_the_failure(self):
         self.check(
             1,
-            *only("one-killed", "keys"),
+            *only("healthy", "one-killed", "no-queue"),
+            "--junit",
+            self.path("junit.xml"),
             "--markdown",
             self.path("md"),
             "--html",
@@ -448,7 +389,7 @@ class Command(Checking):
         )
         suite = xml.parse(self.path("junit.xml")).find("testsuite")
         self.assertEqual(
-            [suite.get(name) for name in ("tests", "failures", "skipped")], ["2", "1", "0"]
+            [suite.get(name) for name in ("tests", "failures", "skipped")], ["3", "1", "0"]
         )
         for report in (
             self.out,
@@ -465,14 +406,20 @@ class Command(Checking):
             ):
                 self.assertIn(words, report)
         for report in self.out, content(self.path("md")), content(self.path("html")):
-            self.assertIn("1 good, 0 weak, 1 broken", report)
-        self.assertIn("2 of 2: ", self.err)
+            self.assertIn("2 good, 0 weak, 1 broken", report)
+            self.assertLess(report.index("Connection refused"), report.index("288 sends"))
+        self.assertRegex(
+            self.out, r"For example, at [\d.]+ s: msg-\d+ was read by no broker; error"
+        )
+        self.assertIn("3 of 3: ", self.err)
 
     def test_texts_of_the_program_do_not_damage_a_report(self):
         self.check(
             1,
             "--only",
             "one-killed",
+            "--junit",
+            self.path("junit.xml"),
             "--markdown",
             self.path("md"),
             "--html",
@@ -510,15 +457,12 @@ class Command(Checking):
             {"do": "wait", "ms": 60000},
             SEND,
         )
-        self.assertEqual(
-            self.check(1, *case, "--html", self.path("html"), *client("needs-a-route-to-start"))[
-                "own"
-            ]["requirement"],
-            "DL-16",
-        )
+        self.check(1, *case, "--html", self.path("html"), *client("needs-a-route-to-start"))
+        self.assertEqual(list(violations_of(self.verdicts()["own"])), ["DL-16 broken"])
 
     def test_known_failures(self):
         known = ["--known-failures", self.write("known", "# a comment\n\n  one-busy  # why\n")]
+        known += ["--junit", self.path("junit.xml")]
         self.check(0, "--only", "one-busy", *known, *client("never-retries"))
         self.assertIn("weak (known)", self.out)
         self.assertIn("<skipped", content(self.path("junit.xml")))
@@ -527,21 +471,44 @@ class Command(Checking):
         for report in self.out, content(self.path("junit.xml")):
             self.assertIn("one-busy is good now; remove it", report)
 
+    def test_a_failure_that_shows_only_sometimes(self):
+        known = ["--known-failures", self.write("known", "one-busy sometimes")]
+        self.check(0, "--only", "one-busy", *known, *client("never-retries"))
+        self.check(0, "--only", "one-busy", *known, *client())
+
+    def test_fail_on_broken(self):
+        self.check(0, "--fail-on", "broken", "--only", "one-busy", *client("never-retries"))
+        self.check(1, "--fail-on", "broken", "--only", "one-killed", *client("never-retries"))
+
+    def test_list(self):
+        self.assertEqual(self.once("--list"), 0)
+        listed = [line.split()[0] for line in self.out.splitlines()[1:]]
+        self.assertEqual(listed, [case["id"] for case in CASES])
+        self.expect_refused("COMMAND is required")
+
+    def test_ctrl_c_gives_the_report_so_far(self):
+        process = self.start(*only("no-queue", "turns-read-only"), *client())
+        while "1 of 2: no-queue" not in process.stderr.readline():
+            self.assertIsNone(process.poll())
+        process.send_signal(signal.SIGINT)
+        out, _ = process.communicate(timeout=30)
+        self.assertEqual(process.returncode, 130)
+        self.assertIn("1 good, 0 weak, 0 broken, 1 not judged", out)
+        self.assertEqual(self.verdicts()["turns-read-only"]["figures"], "interrupted")
+
     def test_a_saved_failure_fails_until_the_bug_is_fixed(self):
         self.check(
             1,
             *only("one-busy", "keys"),
             "--out",
             self.path("saved"),
-            *client("no-retry-after-busy"),
+            *client("no-retry-after-busy", "logs-on-stdout"),
         )
-        self.assertEqual(os.listdir(self.path("saved")), ["one-busy.json"])
-        self.assertEqual(
-            self.check(1, "--cases", self.path("saved"), *client("no-retry-after-busy"))[
-                "one-busy"
-            ]["requirement"],
-            "DL-3",
-        )
+        self.assertEqual(sorted(os.listdir(self.path("saved"))), ["one-busy.json", "one-busy.log"])
+        for words in "DEBUG error msg-0 ", 'a answers "system busy"', "DEBUG error msg-131 ":
+            self.assertIn(words, content(self.path("saved/one-busy.log")))
+        verdicts = self.check(1, "--cases", self.path("saved"), *client("no-retry-after-busy"))
+        self.assertEqual(list(violations_of(verdicts["one-busy"])), ["DL-3 weak"])
         self.assertEqual(
             list(self.expect_good("--cases", self.path("saved"), *client())), ["one-busy"]
         )
@@ -559,7 +526,9 @@ class Command(Checking):
             "--jobs",
             "4",
             "--known-failures",
-            self.write("known", "\n".join(["one-frozen", "one-grey", "one-slow", *known])),
+            self.write(
+                "known", "\n".join(["one-gone", "one-frozen", "one-grey", "one-slow", *known])
+            ),
         ]
 
     def test_random_cases_find_a_bug_and_shrink_it(self):
@@ -567,8 +536,8 @@ class Command(Checking):
             1, *self.random_cases(), "--out", self.path("saved"), *self.BUSY_IS_FINAL
         ).values()
         self.assertIn("it also fails with", self.err)
-        self.assertEqual(verdict["requirement"], "DL-4")
-        [[case]] = [json.loads(content(file)) for file in glob.glob(self.path("saved/*"))]
+        self.assertEqual(list(violations_of(verdict)), ["DL-3 weak"])
+        [[case]] = [json.loads(content(file)) for file in glob.glob(self.path("saved/*.json"))]
         self.assertEqual(
             [step["state"] for step in case["steps"] if step["do"] == "state"], ["busy", "healthy"]
         )
@@ -588,12 +557,14 @@ class Command(Checking):
                 "--known-failures",
                 self.write("known", "typo"),
             ),
+            ("only the word `sometimes`", "--known-failures", self.write("often", "keys often")),
+            ("--fail-on", "--fail-on", "good"),
             ("--jobs", "--jobs", "0"),
             ("--random", "--random", "0"),
             ("--seed requires --random", "--seed", "1"),
             ("excludes", "--random", "1", "--only", "keys"),
             ("--rule", "--rule", "strict"),
-            ("name the same file", "--html", self.path("junit.xml")),
+            ("name the same file", "--html", self.path("report.json")),
             ("gone", "--cases", self.path("gone")),
             ("known", "--out", self.path("known/saved")),
         ]:
@@ -613,6 +584,7 @@ class Command(Checking):
             ("topics: needs 1 to 40 letters", SEND | {"topics": ["two words"]}),
             ("topics: must not be empty", SEND | {"topics": []}),
             ('"d" is not one of the brokers', state | {"servers": ["d"]}),
+            ("name_servers: must be from 1 to 2", START | {"name_servers": 3}),
             ("once: needs a state", state | {"once": True}),
             ("has a twice", {"do": "route", "brokers": [{"broker": "a"}] * 2}),
         ]:

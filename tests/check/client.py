@@ -2,9 +2,11 @@
 
 Without a switch it is good in every case. Each subclass is a switch: BinaryHeader is
 `binary-header`.
-The switches in this file are harmless. Those in bugs.py plant a bug.
+The switches in this file are harmless. Those in bugs.py plant a bug, and those in designs.py choose
+queues in other sound ways.
 """
 import collections
+import contextlib
 import json
 import os
 import random
@@ -19,6 +21,7 @@ import zlib
 
 GET_ROUTE, SEND = 105, 310
 SUCCESS, BUSY, NO_TOPIC = 0, 2, 17
+UNFLUSHED = (10, 11, 12)  # stored, but not flushed or copied yet
 WRITABLE = 2
 SWITCHES = {}
 
@@ -33,9 +36,14 @@ class Failed(Exception):
         self.code = code
 
 
+class Unsupported(Exception):
+    """The client lacks a feature."""
+
+
 class Send:
     def __init__(self, topic, body, key=None):
         self.topic, self.body, self.key = topic, body, key
+        self.id = os.urandom(16).hex()
         self.queues, self.made = [], []  # `made` has the queue of each attempt
 
 
@@ -49,7 +57,7 @@ class Client:
 
     def __init__(self):
         self.idle = collections.defaultdict(list)  # address -> connections
-        self.routes = {}  # topic -> (time of the route query, queues)
+        self.routes = {}  # topic -> (time of the next route query, queues)
         self.cursors = collections.defaultdict(self.first_cursor)
         self.isolated_until = collections.defaultdict(float)
 
@@ -63,6 +71,8 @@ class Client:
         try:
             self.send(send)
             self.say(f"ok {send.body}")
+        except Unsupported as error:
+            self.say(f"unsupported {send.body} {error}")
         except Exception as error:
             self.say(f"error {send.body} {error}")
 
@@ -133,14 +143,19 @@ class Client:
     # Routes
 
     def queues(self, topic):
-        read_at, queues = self.routes.get(topic, (0, []))
-        if not queues or time.monotonic() - read_at > self.ROUTE_AGE:
+        due, queues = self.routes.get(topic, (0, []))
+        began = time.monotonic()
+        if not queues or began > due:
             try:
                 queues = self.update(queues, self.query_route(topic))
             except (Failed, OSError):
                 queues = self.without_name_server(queues)
-            self.routes[topic] = time.monotonic(), queues
+            self.routes[topic] = began + self.route_age(time.monotonic() - began), queues
         return queues
+
+    def route_age(self, query_time):
+        """A send waits for the query, so a silent name server is asked rarely."""
+        return max(self.ROUTE_AGE, 8 * query_time)
 
     def update(self, old, new):
         return sorted(new)
@@ -148,14 +163,19 @@ class Client:
     def without_name_server(self, old):
         return old
 
+    def name_servers(self):
+        return os.environ["NAMESRV_ADDR"].split(";")
+
     def query_route(self, topic):
-        route = json.loads(
-            self.request(
-                os.environ["NAMESRV_ADDR"],
-                GET_ROUTE,
-                {"topic": topic, "acceptStandardJsonOnly": "true"},
-            )
-        )
+        *others, last = self.name_servers()
+        for name_server in others:
+            with contextlib.suppress(Failed, OSError):
+                return self.ask_for_route(name_server, topic)
+        return self.ask_for_route(last, topic)
+
+    def ask_for_route(self, name_server, topic):
+        fields = {"topic": topic, "acceptStandardJsonOnly": "true"}
+        route = json.loads(self.request(name_server, GET_ROUTE, fields))
         addresses = {
             data["brokerName"]: self.master(data["brokerAddrs"]) for data in route["brokerDatas"]
         }
@@ -163,11 +183,14 @@ class Client:
             Queue(data["brokerName"], number, addresses[data["brokerName"]])
             for data in route["queueDatas"]
             if self.is_writable(data) and addresses[data["brokerName"]]
-            for number in range(data["writeQueueNums"])
+            for number in range(self.queue_count(data))
         ]
 
     def master(self, addresses):
         return addresses.get("0")
+
+    def queue_count(self, data):
+        return data["writeQueueNums"]
 
     def is_writable(self, data):
         return data["perm"] & WRITABLE
@@ -175,12 +198,20 @@ class Client:
     # The wire. A connection carries one request at a time.
 
     def store(self, send, queue):
-        self.request(
-            queue.address,
-            SEND,
-            {"a": "group", "b": send.topic, "e": str(queue.id)},
-            send.body.encode(),
-        )
+        is_compressed, body = self.encode(send)
+        fields = {
+            "a": "group",
+            "b": send.topic,
+            "e": str(queue.id),
+            "f": str(int(is_compressed)),
+            "i": f"UNIQ_KEY\x01{send.id}\x02",
+        }
+        self.request(queue.address, SEND, fields, body)
+
+    def encode(self, send):
+        """Whether the body is compressed, and its bytes."""
+        body = send.body.encode()
+        return (True, zlib.compress(body)) if len(body) >= 4096 else (False, body)
 
     def request(self, address, code, fields, body=b""):
         connection = self.connection(address)
@@ -191,19 +222,28 @@ class Client:
                 + header
                 + body
             )
-            with connection.makefile("rb") as stream:
-                size, mark = struct.unpack(">II", stream.read(8))
-                frame = stream.read(size - 4)
+            size, mark = struct.unpack(">II", self.read(connection, 8))
+            frame = self.read(connection, size - 4)
         except (OSError, struct.error) as error:
             self.discard(address, connection)
             raise (
                 error if isinstance(error, OSError) else Failed(f"{address} closed the connection")
             )
-        self.idle[address].append(connection)
+        self.keep(address, connection)
         code = int.from_bytes(frame[:2], "big") if mark >> 24 else json.loads(frame[:mark])["code"]
-        if code != SUCCESS:
+        if not self.is_success(code):
             raise Failed(f"{address} answers with the code {code}", code)
         return frame[mark & 0xFFFFFF :]
+
+    def read(self, connection, size):
+        """Returns fewer bytes only if the connection is closed."""
+        received = b""
+        while len(received) < size and (more := connection.recv(size - len(received))):
+            received += more
+        return received
+
+    def is_success(self, code):
+        return code == SUCCESS or code in UNFLUSHED
 
     def header(self, code, fields):
         return (
@@ -231,6 +271,9 @@ class Client:
 
     def connect(self, host, port):
         return socket.create_connection((host.encode(), port), self.PATIENCE)
+
+    def keep(self, address, connection):
+        self.idle[address].append(connection)
 
     def discard(self, address, connection):
         connection.close()
@@ -298,11 +341,19 @@ class RandomQueues(Client):
 
 class NoKeys(Client):
     def choose_by_key(self, send):
-        raise Failed("this client has no keys")
+        raise Unsupported("this client has no keys")
+
+
+class OneNameServer(Client):
+    def name_servers(self):
+        if len(super().name_servers()) > 1:
+            raise Unsupported("this client takes one address")
+        return super().name_servers()
 
 
 def main(*bases):
-    import bugs  # registers its switches
+    import bugs  # both register their switches
+    import designs
 
     if unknown := set(sys.argv[1:]) - set(SWITCHES):
         sys.exit(f"there is no switch {unknown.pop()}. The switches are: {', '.join(SWITCHES)}")

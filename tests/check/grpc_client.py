@@ -4,7 +4,6 @@ python3-h2.
 The numbers of fields are those of the package apache.rocketmq.v2.
 """
 import collections
-import os
 import struct
 
 import h2.connection
@@ -14,11 +13,11 @@ from client import BUSY, Client, Failed, Queue, Tls, main
 
 
 class Grpc(Client):
-    def query_route(self, topic):
+    sessions = {}  # connection -> the state of HTTP/2
+
+    def ask_for_route(self, name_server, topic):
         queues = []
-        for queue in self.call(
-            os.environ["NAMESRV_ADDR"], "QueryRoute", field(1, field(2, topic.encode()))
-        )[2]:
+        for queue in self.call(name_server, "QueryRoute", field(1, field(2, topic.encode())))[2]:
             queue = fields_of(queue)
             broker, address = fields_of(queue[4][0]), fields_of(queue[4][0], 3, 2)
             if queue[3] == [4] and broker[2] in ([], [0]):  # for reading and writing, at a master
@@ -32,11 +31,9 @@ class Grpc(Client):
         return queues
 
     def store(self, send, queue):
-        self.call(
-            queue.address,
-            "SendMessage",
-            field(1, field(1, field(2, send.topic.encode())) + field(4, send.body.encode())),
-        )
+        topic, message_id = field(1, field(2, send.topic.encode())), field(3, send.id.encode())
+        message = topic + field(3, message_id) + field(4, send.body.encode())
+        self.call(queue.address, "SendMessage", field(1, message))
 
     def connect(self, host, port):
         if not isinstance(self, Tls):
@@ -48,38 +45,47 @@ class Grpc(Client):
         return connection
 
     def call(self, address, method, message):
-        with self.connection(address) as connection:
-            http = h2.connection.H2Connection()
-            http.initiate_connection()
-            http.send_headers(
-                1,
-                [
-                    (":method", "POST"),
-                    (":scheme", "http"),
-                    (":authority", address),
-                    (":path", f"/apache.rocketmq.v2.MessagingService/{method}"),
-                    ("content-type", "application/grpc"),
-                ],
-            )
-            http.send_data(1, struct.pack(">BI", 0, len(message)) + message, end_stream=True)
-            events = []
-            while not any(isinstance(event, h2.events.StreamEnded) for event in events):
-                connection.sendall(http.data_to_send())
-                if not (received := connection.recv(65536)):
-                    raise Failed(f"{address} closed the connection")
-                events += http.receive_data(received)
-        response = b"".join(
-            event.data for event in events if isinstance(event, h2.events.DataReceived)
-        )[5:]
+        connection = self.connection(address)
+        try:
+            response = self.exchange(connection, address, method, message)
+        except (Failed, OSError):
+            self.discard(address, connection)
+            raise
+        self.keep(address, connection)
         [code] = fields_of(response, 1)[1]
         if code != 20000:
             raise Failed(f"{address} answers with the code {code}", BUSY if code == 42900 else code)
         return fields_of(response)
 
+    def exchange(self, connection, address, method, message):
+        if connection not in self.sessions:
+            self.sessions[connection] = h2.connection.H2Connection()
+            self.sessions[connection].initiate_connection()
+        http = self.sessions[connection]
+        stream = http.get_next_available_stream_id()
+        headers = [
+            (":method", "POST"),
+            (":scheme", "http"),
+            (":authority", address),
+            (":path", f"/apache.rocketmq.v2.MessagingService/{method}"),
+            ("content-type", "application/grpc"),
+        ]
+        http.send_headers(stream, headers)
+        http.send_data(stream, struct.pack(">BI", 0, len(message)) + message, end_stream=True)
+        events = []
+        while not any(isinstance(event, h2.events.StreamEnded) for event in events):
+            connection.sendall(http.data_to_send())
+            if not (received := connection.recv(65536)):
+                raise Failed(f"{address} closed the connection")
+            events += http.receive_data(received)
+        data = b"".join(event.data for event in events if isinstance(event, h2.events.DataReceived))
+        http.increment_flow_control_window(len(data))
+        return data[5:]  # after the prefix of gRPC
+
 
 def field(number, content):
-    """A field of protobuf with less than 128 bytes."""
-    return bytes([number << 3 | 2, len(content)]) + content
+    """A field of protobuf with less than 16 KiB. Its length always takes two bytes."""
+    return bytes([number << 3 | 2, 128 + len(content) % 128, len(content) // 128]) + content
 
 
 def fields_of(message, *path):

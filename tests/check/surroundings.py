@@ -50,6 +50,8 @@ class NeedsARouteToStart(Client):
 class WritesGarbage(Accident):
     """Each server gets bytes that begin like each protocol, on connections of their own."""
 
+    BODY = "msg-3"  # after the warm-up, so many connections would be a failure
+
     def accident(self, send):
         noise = random.Random(1).randbytes
         frames = [

@@ -10,6 +10,8 @@ add_library(sidestep_check STATIC
   random.cpp
   report.cpp
   report_html.cpp
+  send_findings.cpp
+  step_findings.cpp
   servers/cluster.cpp
   servers/grpc.cpp
   servers/remoting.cpp

@@ -19,26 +19,32 @@ template <>
 inline constexpr auto kWords<State> = std::to_array<Word<State>>({
     {State::healthy, "healthy"},
     {State::killed, "killed"},
+    {State::gone, "gone"},
     {State::frozen, "frozen"},
     {State::dropped, "dropped"},
+    {State::pieces, "pieces"},
     {State::grey, "grey"},
     {State::slow, "slow"},
+    {State::unflushed, "unflushed"},
     {State::busy, "busy"},
     {State::unavailable, "unavailable"},
+    {State::rejects, "rejects"},
     {State::resets, "resets"},
     {State::loses_answers, "loses_answers"},
 });
 template <>
-inline constexpr auto kWords<Role> = std::to_array<Word<Role>>(
-    {{Role::master, "master"}, {Role::read_only, "read_only"}, {Role::slave, "slave"}});
+inline constexpr auto kWords<Role> = std::to_array<Word<Role>>({{Role::master, "master"},
+                                                                {Role::write_only, "write_only"},
+                                                                {Role::read_only, "read_only"},
+                                                                {Role::slave, "slave"}});
 template <>
 inline constexpr auto kWords<Expect> = std::to_array<Word<Expect>>({
     {Expect::stored, "stored"},
     {Expect::quick, "quick"},
     {Expect::one_copy, "one_copy"},
+    {Expect::one_id, "one_id"},
     {Expect::spread, "spread"},
     {Expect::current_route, "current_route"},
-    {Expect::same_queue, "same_queue"},
     {Expect::other_start, "other_start"},
     {Expect::clear_error, "clear_error"},
 });
@@ -53,12 +59,16 @@ struct Members<check::RouteEntry> {
   static void list(auto& v) {
     v.required("broker", &check::RouteEntry::broker);
     v.optional("queues", &check::RouteEntry::queues);
+    v.optional("read_queues", &check::RouteEntry::read_queues);
     v.optional("role", &check::RouteEntry::role);
   }
 };
 template <>
 struct Members<check::Start> {
-  static void list(auto& v) { v.optional("warm_up", &check::Start::warm_up); }
+  static void list(auto& v) {
+    v.optional("warm_up", &check::Start::warm_up);
+    v.optional("name_servers", &check::Start::name_servers);
+  }
 };
 template <>
 struct Members<check::SetState> {
@@ -67,6 +77,7 @@ struct Members<check::SetState> {
     v.required("state", &check::SetState::state);
     v.optional("delay", &check::SetState::delay);
     v.optional("once", &check::SetState::once);
+    v.optional("new_address", &check::SetState::new_address);
   }
 };
 template <>
@@ -91,8 +102,10 @@ struct Members<check::SendMessages> {
     v.optional("at_once", &T::at_once);
     v.optional("topics", &T::topics);
     v.optional("keys", &T::keys);
+    v.optional("size", &T::size);
     v.optional("expect", &T::expect);
     v.optional("grade", &T::grade);
+    v.optional("requirement", &T::requirement);
   }
 };
 template <>
@@ -101,7 +114,7 @@ struct Members<check::Case> {
     v.required("id", &check::Case::id);
     v.required("title", &check::Case::title);
     v.required("requirement", &check::Case::requirement);
-    v.optional("about_queues", &check::Case::about_queues);
+    v.optional("remoting_only", &check::Case::remoting_only);
     v.required("steps", &check::Case::steps);
   }
 };
@@ -131,12 +144,13 @@ void require_names(const std::vector<std::string>& names, const std::string& pat
 }
 
 void require_broker(const std::string& name, const std::string& path) {
-  if (name == kNameServer || std::ranges::count(kServers, name) == 0)
+  if (std::ranges::count(kBrokers, name) == 0)
     reject(path, "\"" + name + "\" is not one of the brokers a, b and c");
 }
 
 void validate(const Start& start, const std::string& path) {
   require_range(start.warm_up, 0, 1000, path + ".warm_up");
+  require_range(start.name_servers, 1, std::ssize(kNameServers), path + ".name_servers");
 }
 
 void validate(const Wait& wait, const std::string& path) {
@@ -146,8 +160,10 @@ void validate(const Wait& wait, const std::string& path) {
 void validate(const SetState& set, const std::string& path) {
   const bool is_about_messages = set.state >= State::grey;
   require_names(set.servers, path + ".servers");
+  const bool needs_brokers = is_about_messages || set.new_address;
   for (const std::string& server : set.servers)
-    if (server != kNameServer || is_about_messages) require_broker(server, path + ".servers");
+    if (needs_brokers || std::ranges::count(kNameServers, server) == 0)
+      require_broker(server, path + ".servers");
   require_range(set.delay, 1, 60000, path + ".delay");
   if (set.once && !is_about_messages)
     reject(path + ".once", "needs a state in which messages arrive");
@@ -161,12 +177,14 @@ void validate(const SetRoute& route, const std::string& path) {
     if (!seen.insert(entry.broker).second)
       reject(path + ".brokers", "has " + entry.broker + " twice");
     require_range(entry.queues, 1, 64, path + ".brokers.queues");
+    require_range(entry.read_queues.value_or(1), 1, 64, path + ".brokers.read_queues");
   }
 }
 
 void validate(const SendMessages& send, const std::string& path) {
   // the pipe must have room for all lines
   require_range(send.count, 1, send.at_once ? 500 : 10000, path + ".count");
+  require_range(send.size, 0, send.at_once ? 0 : 30000, path + ".size");
   require_range(send.seconds, 0, 600, path + ".seconds");
   require_range(send.pause, 1, 60000, path + ".pause");
   require_names(send.topics, path + ".topics");
@@ -191,18 +209,23 @@ Step read_step(const std::string& kind, Fields& fields) {
   }
 }
 
-std::string in_words(const Start&) { return "The program starts."; }
+std::string in_words(const Start& start) {
+  return start.name_servers == 1
+             ? "The program starts."
+             : "The program starts, with two addresses in NAMESRV_ADDR: HOST:PORT;HOST:PORT.";
+}
 
 std::string in_words(const Wait& wait) { return in_seconds(wait.ms) + " pass."; }
 
 std::string in_words(const SetState& set) {
   const std::string names = support::join(set.servers, ", ");
-  const std::string who = names == kNameServer      ? "The name server"
-                          : set.servers.size() == 1 ? "Broker " + names
-                                                    : "Each of " + names;
+  const std::string who = names == kNameServers[0]   ? "The name server"
+                          : names == kNameServers[1] ? "The second name server"
+                          : set.servers.size() == 1  ? "Broker " + names
+                                                     : "Each of " + names;
   return who + " " + describe(set.state) +
          (set.state == State::slow ? ", by " + in_seconds(set.delay) : "") +
-         (set.once ? ", for one message." : ".");
+         (set.new_address ? ", at a new address" : "") + (set.once ? ", for one message." : ".");
 }
 
 std::string in_words(const SetRoute& route) {
@@ -222,6 +245,7 @@ std::string in_words(const SendMessages& send) {
     amount = "until " + send.until->broker + " stores one" +
              (send.until->id > 0 ? " in a new queue" : "");
   return "The program sends " + amount + (send.keys.empty() ? "" : " with keys") +
+         (send.size > 0 ? " of " + std::to_string(send.size) + " bytes" : "") +
          (send.topics == SendMessages{}.topics ? ""
                                                : " to " + support::join(send.topics, " and ")) +
          ".";
@@ -284,12 +308,17 @@ std::string describe(State state) {
   switch (state) {
     case State::healthy: return "is healthy";
     case State::killed: return "is killed, and refuses connections";
+    case State::gone: return "is gone with its machine: no packet gets an answer";
     case State::frozen: return "is frozen: it accepts connections, but reads nothing";
     case State::dropped: return "loses all packets of the open connections; new connections work";
+    case State::pieces: return "writes its answers in small pieces";
     case State::grey: return "is grey: it answers everything but sends";
     case State::slow: return "confirms messages late";
+    case State::unflushed:
+      return "stores messages, but answers that they are not flushed or copied yet";
     case State::busy: return "answers \"system busy\"";
     case State::unavailable: return "answers \"service not available\"";
+    case State::rejects: return "answers \"message illegal\"";
     case State::resets: return "closes the connection instead of storing a message";
     case State::loses_answers:
       return "stores a message, and closes the connection instead of answering";
@@ -298,10 +327,13 @@ std::string describe(State state) {
 }
 
 std::string describe(const RouteEntry& entry) {
-  const char* role = entry.role == Role::read_only ? ", read-only"
-                     : entry.role == Role::slave   ? ", only a slave"
-                                                   : "";
-  return support::counted(static_cast<std::size_t>(entry.queues), "queue") + role;
+  const char* role = entry.role == Role::read_only    ? ", read-only"
+                     : entry.role == Role::write_only ? ", write-only"
+                     : entry.role == Role::slave      ? ", only a slave"
+                                                      : "";
+  return support::counted(static_cast<std::size_t>(entry.queues), "queue") +
+         (entry.read_queues ? ", " + std::to_string(*entry.read_queues) + " for reading" : "") +
+         role;
 }
 
 std::string describe(const Step& step) {

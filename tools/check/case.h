@@ -17,35 +17,43 @@ namespace sidestep::check {
 using core::Millis;
 using core::QueueName;
 
-inline const std::string kNameServer = "name-server";
-inline const std::vector<std::string> kServers{kNameServer, "a", "b", "c"};
+inline const std::vector<std::string> kNameServers{"name-server", "name-server-2"};
+inline const std::vector<std::string> kBrokers{"a", "b", "c"};
+inline bool is_name_server(const std::string& server) { return server.starts_with("name-server"); }
+/// Each broker has a slave, which is always up, and refuses messages.
+inline std::string slave_of(const std::string& broker) { return broker + "-slave"; }
+
 inline const std::string kTopic = "TopicTest", kSecondTopic = "SecondTopic";
 /// a proxy takes messages with a key only for a topic of the type FIFO
 inline const std::string kKeyTopic = "OrderedTopic";
 
-/// What a server does. describe() has the words.
+/// What a server does. describe() has the words. The states from `grey` on concern only messages.
 enum class State : std::uint8_t {
   healthy,
   killed,
+  gone,
   frozen,
   dropped,
+  pieces,
   grey,
   slow,
+  unflushed,
   busy,
   unavailable,
+  rejects,
   resets,
   loses_answers
 };
 /// How a broker appears in a route.
-enum class Role : std::uint8_t { master, read_only, slave };
-/// judge.cpp has a function for each.
+enum class Role : std::uint8_t { master, write_only, read_only, slave };
+/// step_findings.cpp has a function for each.
 enum class Expect : std::uint8_t {
   stored,
   quick,
   one_copy,
+  one_id,
   spread,
   current_route,
-  same_queue,
   other_start,
   clear_error
 };
@@ -55,19 +63,24 @@ enum class Grade : std::uint8_t { good, not_judged, weak, broken };
 struct RouteEntry {
   std::string broker;
   std::int32_t queues = 4;
+  std::optional<std::int32_t> read_queues{};  ///< absent: as many as `queues`
   Role role = Role::master;
+
+  bool is_writable() const { return role == Role::master || role == Role::write_only; }
 };
 
 /// Starts a new process of the program, and kills the previous one.
 struct Start {
-  std::int32_t warm_up = 12;  ///< sends that are not judged
+  std::int32_t warm_up = 12;      ///< sends whose times and failures are not judged
+  std::int32_t name_servers = 1;  ///< how many the program gets
 };
 
 struct SetState {
   std::vector<std::string> servers;
   State state = State::healthy;
-  Millis delay = 700;  ///< of each confirmation, if the state is `slow`
-  bool once = false;   ///< all these servers are healthy again after the first message
+  Millis delay = 700;        ///< of each confirmation, if the state is `slow`
+  bool once = false;         ///< all these servers are healthy again after the first message
+  bool new_address = false;  ///< these brokers leave their address, and the route shows the new one
 };
 
 struct SetRoute {
@@ -88,8 +101,10 @@ struct SendMessages {
   bool at_once = false;                     ///< write all lines without waiting for answers
   std::vector<std::string> topics{kTopic};  ///< in turn
   std::vector<std::string> keys{};          ///< in turn
+  std::int32_t size = 0;                    ///< bytes; shorter bodies are filled up
   std::vector<Expect> expect{};
-  Grade grade = Grade::weak;  ///< if an expectation or `until` is not met
+  Grade grade = Grade::weak;                 ///< if an expectation or `until` is not met
+  std::optional<std::string> requirement{};  ///< absent: that of the case
 };
 
 using Step = std::variant<Start, SetState, SetRoute, Wait, SendMessages>;
@@ -98,8 +113,8 @@ struct Case {
   std::string id;
   std::string title;
   std::string requirement;  ///< that the expectations stand for
-  /// a client for gRPC is not judged, because a real proxy chooses the queue
-  bool about_queues = false;
+  /// a client for gRPC is not judged: a real proxy chooses the queue, and reads the broker's status
+  bool remoting_only = false;
   std::vector<Step> steps;
 };
 

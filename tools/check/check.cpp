@@ -14,8 +14,9 @@ namespace sidestep::check {
 namespace {
 
 constexpr int kMostPlays = 4;
+const Judgement kInterrupted{Grade::not_judged, "interrupted"};
 
-/// Each play has about 25 descriptors, and the usual limit is 1,024.
+/// Each play has about 40 descriptors, and the usual limit is 1,024.
 void raise_descriptor_limit() {
   rlimit limit{};
   ::getrlimit(RLIMIT_NOFILE, &limit);
@@ -28,6 +29,14 @@ bool takes_long(const Case& c) {
     const auto* send = std::get_if<SendMessages>(&step);
     return send != nullptr && (send->until || send->seconds > 0);
   });
+}
+
+/// An estimate: the steps that send for a fixed time, one change that shows late, and the start.
+Millis longest_good_play(const Case& c) {
+  Millis time = kSoon + 8000;
+  for (const Step& step : c.steps)
+    if (const auto* send = std::get_if<SendMessages>(&step)) time += Millis{send->seconds} * 1000;
+  return time;
 }
 
 /// A play on another thread. The destructor cancels it.
@@ -55,9 +64,10 @@ Check::Check(CheckOptions options) : options_(std::move(options)) {
       {.id = "", .title = "", .requirement = "", .steps = {Start{.warm_up = 1}}}, options_.program);
   is_grpc_ = record.is_grpc;
   const Sent& last = record.sends.back();
-  if (last.is_ok && std::ranges::any_of(last.attempts, &Attempt::is_stored)) return;
-  if (record.is_fault_slowness && last.answers == 0 && was_held_up(record, last))
-    throw ProgramError("the machine is too busy: the program " + record.fault +
+  if (last.is_ok && last.copies() > 0) return;
+  const bool hangs = record.fault && record.fault->kind == Fault::Kind::hang;
+  if (hangs && was_held_up(record, last))
+    throw ProgramError("the machine is too busy: the program " + record.fault->words +
                        ". Stop other programs, or raise --timeout");
   const std::string hint = last.answers > 0 ? ""
                                             : "\nIt must read lines `TOPIC BODY [KEY]`, answer `ok "
@@ -65,28 +75,30 @@ Check::Check(CheckOptions options) : options_(std::move(options)) {
                                               "output. If it is an adapter, add --rule.";
   throw ProgramError(printable(
       "with healthy servers, the program " +
-      (last.is_ok ? "says ok, but no broker has the message" : record.fault) + "\n" +
+      (record.fault ? record.fault->words : "says ok, but no broker has the message") + "\n" +
       describe(record, last) +
       (record.route_queries.empty() ? "\nIt looked up no route at NAMESRV_ADDR." : "") + hint +
-      (record.log.empty() ? "" : "\nIts last lines:\n" + support::last_lines(record.log, 20))));
+      (record.log.empty() ? "" : "\nIt wrote:\n" + log_excerpt(record, {0, record.end}))));
 }
 
 /// A case is good at once, or after more good plays than failures. A failure needs two plays, and
 /// gets the milder grade.
 Verdict Check::decide(const Case& c) const {
-  if (c.about_queues && is_grpc_)
-    return {c, {}, {Grade::not_judged, "a real proxy chooses the queue"}};
+  if (c.remoting_only && is_grpc_)
+    return {c, {}, {Grade::not_judged, "only for remoting: with gRPC, the proxy does this"}};
   std::vector<Verdict> failures;
   std::size_t good = 0;
   std::unique_ptr<BackgroundPlay> next;
   for (int plays = 1;; ++plays) {
+    if (are_plays_interrupted()) return {c, {}, kInterrupted};
     const auto current =
         next ? std::move(next) : std::make_unique<BackgroundPlay>(c, options_.program);
     // So long a play will hardly be good. Its repetition starts now, to save time.
-    if (plays == 1 && current->record.wait_for(std::chrono::milliseconds(kSoon + 8000)) ==
-                          std::future_status::timeout)
+    const std::chrono::milliseconds usual_time(longest_good_play(c));
+    if (plays == 1 && current->record.wait_for(usual_time) == std::future_status::timeout)
       next = std::make_unique<BackgroundPlay>(c, options_.program);
     Verdict verdict{c, current->record.get()};
+    if (are_plays_interrupted()) return {c, {}, kInterrupted};
     verdict.judgement = judge(c, verdict.record);
     if (verdict.has_failed()) failures.push_back(verdict);
     if (failures.size() == 2)
@@ -125,6 +137,7 @@ std::vector<Verdict> Check::run(const std::vector<Case>& cases) const {
   in_parallel([&](std::size_t n) {
     if (n >= order.size()) return false;
     const Verdict& verdict = verdicts[order[n]] = decide(cases[order[n]]);
+    if (are_plays_interrupted()) return true;
     const std::lock_guard lock(reporting);
     options_.progress(std::to_string(++done) + " of " + std::to_string(cases.size()) + ": " +
                       verdict.played.id + " is " + word(verdict.judgement.grade));

@@ -38,7 +38,7 @@ class Check {
 
   bool is_grpc() const { return is_grpc_; }
   const CheckOptions& options() const { return options_; }
-  /// A verdict for each case, in their order.
+  /// A verdict for each case, in their order. After interrupt_plays(), open cases are not judged.
   std::vector<Verdict> run(const std::vector<Case>& cases) const;
   /// Calls `work` with 0, 1, 2, … on several threads, until each thread has got false. Passes an
   /// exception on.
@@ -51,6 +51,11 @@ class Check {
   bool is_grpc_ = false;
 };
 
+/// How often a known failure shows.
+enum class Shows : std::uint8_t { always, sometimes };
+/// By the id of the case.
+using KnownFailures = std::map<std::string, Shows>;
+
 struct RandomOptions {
   std::uint64_t seed = 1;
   std::uint64_t sequences = 0;
@@ -60,6 +65,6 @@ struct RandomOptions {
 /// Plays random sequences of troubles. Returns the shortest form of the first failure, or one
 /// verdict for all. A trouble is left out if its case `one-STATE` is in `known_failures`.
 Verdict check_at_random(const Check& check, const RandomOptions& options,
-                        const std::set<std::string>& known_failures);
+                        const KnownFailures& known_failures);
 
 }  // namespace sidestep::check

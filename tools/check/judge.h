@@ -5,12 +5,23 @@
 
 namespace sidestep::check {
 
+/// A requirement that a play has violated.
+struct Violation {
+  std::string requirement;
+  Grade grade = Grade::weak;
+  std::string figure;  ///< "3 of 24 sends fail, slowest 3.0 s"
+  /// The sends that decide the grade, as indices of Record::sends. Empty only if there was no send.
+  std::vector<std::size_t> sends{};
+};
+
 struct Judgement {
   Grade grade = Grade::good;
-  std::string figures{};  ///< "3 of 24 sends fail, slowest 3.0 s", or why the case is not judged
-  std::string requirement{};  ///< weak or broken: the one that is violated
-  std::string example{};      ///< weak or broken: a send that shows it
+  std::string figures{};  ///< of the violations, or else all; or why the case is not judged
+  std::vector<Violation> violations{};  ///< at most one for each requirement, the worst first
   bool was_too_busy = false;  ///< not judged, because the machine may have caused the failure
+
+  /// That of the worst violation; empty if there is none.
+  std::string requirement() const { return violations.empty() ? "" : violations[0].requirement; }
 };
 
 inline const Judgement kTooBusy{.grade = Grade::not_judged,
@@ -24,5 +35,9 @@ bool was_held_up(const Record& record, const Sent& send);
 
 /// "msg-17: a/2 (busy), b/0; ok after 0.1 s"
 std::string describe(const Record& record, const Sent& send);
+
+/// The lines that the program has logged within this time. Of many lines, the first and the last
+/// ones.
+std::string log_excerpt(const Record& record, const Span& time);
 
 }  // namespace sidestep::check

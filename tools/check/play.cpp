@@ -19,6 +19,8 @@ constexpr Millis kSettle = 300;
 constexpr Millis kLongestTurn = 5000;
 constexpr int kFirstSends = 6;  ///< one of them must succeed
 
+std::atomic<bool> is_interrupted = false;
+
 /// The right to start a process. A start needs a whole processor, for Java for seconds. Plays get
 /// their turns in order.
 class StartTurn {
@@ -68,9 +70,14 @@ class Player {
     stop_program();
     turn_.emplace();
     if (record_.sends.empty()) begin_record();
+    if (has_ended()) return;
     started_at_ = record_.now();
-    program_ =
-        std::make_shared<Program>(io_, options_, text(cluster_.addresses.at(kNameServer)), record_);
+    std::string addresses = text(cluster_.addresses.at(kNameServers[0]));
+    if (start.name_servers == 2) {
+      addresses += ";" + text(cluster_.addresses.at(kNameServers[1]));
+      record_.has_two_name_servers = true;
+    }
+    program_ = std::make_shared<Program>(io_, options_, addresses, record_);
     program_->start();
     ++processes_;
     if (start.warm_up == 0) return;
@@ -81,7 +88,8 @@ class Player {
     };
     for (int tries = 1; !has_ended() && !succeeds(); ++tries) {
       if (tries == kFirstSends)
-        give_up("fails each of its first " + std::to_string(kFirstSends) + " sends");
+        give_up(Fault::Kind::no_success,
+                "fails each of its first " + std::to_string(kFirstSends) + " sends");
       wait(kSettle);
     }
     for (int sends = 1; sends < start.warm_up && !has_ended(); ++sends) succeeds();
@@ -89,7 +97,10 @@ class Player {
 
   void perform(const SetState& set) {
     cluster_.apply(set);
-    for (const std::string& server : set.servers) sockets_.follow_state(server);
+    for (const std::string& server : set.servers) {
+      if (set.new_address) sockets_.move(server);
+      sockets_.follow_state(server);
+    }
     if (program_) wait(kSettle);
   }
 
@@ -99,6 +110,7 @@ class Player {
 
   void perform(const SendMessages& step) {
     const Millis began = record_.now();
+    const StepCounts before = counts();
     const auto is_done = [&](std::size_t sends) {
       if (step.until)
         return record_.now() - began > kPatience ||
@@ -108,13 +120,23 @@ class Player {
     };
     for (std::size_t n = 0; !is_done(n) && !has_ended(); ++n) {
       write({step.topics[n % step.topics.size()],
-             step.keys.empty() ? "" : step.keys[n % step.keys.size()], step_});
+             step.keys.empty() ? "" : step.keys[n % step.keys.size()], step_,
+             static_cast<std::size_t>(step.size)});
       if (step.at_once) continue;
       wait_for_answers();
       wait(step.pause);
     }
     wait_for_answers();
-    record_.usable[step_] = cluster_.usable(step.topics.front());
+    const StepCounts after = counts();
+    record_.steps[step_] = {.usable = cluster_.usable(step.topics.front()),
+                            .route_queries = after.route_queries - before.route_queries,
+                            .new_connections = after.new_connections - before.new_connections,
+                            .left_open = after.left_open - before.left_open};
+  }
+
+  /// The counts since the play began.
+  StepCounts counts() const {
+    return {{}, std::ssize(record_.route_queries), sockets_.accepted(), sockets_.open()};
   }
 
   /// The wait for the first turn is no part of the play.
@@ -136,7 +158,8 @@ class Player {
     const auto open = [this] { return std::ranges::count(record_.sends, 0, &Sent::answers); };
     for (std::ptrdiff_t before = 0; !has_ended() && (before = open()) > 0;) {
       run_until(record_.now() + options_.timeout, [&] { return open() < before; });
-      if (open() == before) give_up("gives no answer within " + in_seconds(options_.timeout));
+      if (open() == before)
+        give_up(Fault::Kind::hang, "gives no answer within " + in_seconds(options_.timeout));
     }
   }
 
@@ -154,12 +177,12 @@ class Player {
     }
   }
 
-  bool has_ended() const { return !record_.fault.empty() || is_cancelled_; }
+  bool has_ended() const {
+    return record_.fault || record_.unsupported || is_cancelled_ || is_interrupted;
+  }
 
-  void give_up(const std::string& fault) {
-    if (has_ended()) return;
-    record_.fault = fault;
-    record_.is_fault_slowness = true;
+  void give_up(Fault::Kind kind, const std::string& words) {
+    if (!has_ended()) record_.fault = {kind, words};
   }
 
   void stop_program() {
@@ -187,5 +210,9 @@ class Player {
 Record play(const Case& c, const ProgramOptions& options, const std::atomic<bool>& is_cancelled) {
   return Player(options, is_cancelled).play(c);
 }
+
+void interrupt_plays() { is_interrupted = true; }
+
+bool are_plays_interrupted() { return is_interrupted; }
 
 }  // namespace sidestep::check

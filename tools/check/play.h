@@ -19,4 +19,8 @@ struct ProgramOptions {
 Record play(const Case& c, const ProgramOptions& options,
             const std::atomic<bool>& is_cancelled = false);
 
+/// Ends all plays, also later ones. A signal handler may call it.
+void interrupt_plays();
+bool are_plays_interrupted();
+
 }  // namespace sidestep::check

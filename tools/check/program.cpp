@@ -1,7 +1,5 @@
 #include "check/program.h"
 
-#include <charconv>
-
 #include "protocol/json/printable.h"
 #include "support/usage.h"
 
@@ -11,6 +9,13 @@ namespace {
 const std::string kAddressVariable = "NAMESRV_ADDR";
 constexpr std::size_t kMostOutput = std::size_t{16} << 20U;
 constexpr Millis kInspection = 1000;
+
+/// Removes the first word from the line, and the space after it.
+std::string_view take_word(std::string_view& line) {
+  const std::string_view word = line.substr(0, line.find(' '));
+  line.remove_prefix(std::min(word.size() + 1, line.size()));
+  return word;
+}
 
 }  // namespace
 
@@ -31,7 +36,7 @@ void Program::start() {
 
 void Program::write_line() {
   const Sent& send = record_.sends.back();
-  const std::string line = send.topic + " " + body_of(record_.sends.size() - 1) +
+  const std::string line = send.topic + " " + record_.body_of(record_.sends.size() - 1) +
                            (send.key.empty() ? "" : " " + send.key) + "\n";
   boost::system::error_code ignored;  // a program that does not get the line does not answer it
   child_.in.write_some(boost::asio::buffer(line), ignored);
@@ -63,20 +68,20 @@ void Program::read(Output& output) {
 
 bool Program::take_answer(std::string_view line) {
   line = line.substr(0, line.find_last_not_of(" \r\n") + 1);
-  const bool is_ok = line.starts_with("ok ");
-  const std::string start = (is_ok ? "ok " : "error ") + std::string(kBodyPrefix);
-  if (!line.starts_with(start)) return false;
-  std::size_t number = 0;
-  const auto [rest, error] =
-      std::from_chars(line.data() + start.size(), line.data() + line.size(), number);
-  if (error != std::errc() || number >= record_.sends.size()) return false;
+  const std::string_view result = take_word(line), body = take_word(line);
+  const bool is_result = result == "ok" || result == "error" || result == "unsupported";
+  if (!is_result || !body.starts_with(kBodyPrefix)) return false;
+  const std::optional<std::size_t> number = send_named_in(body, record_);
+  if (!number) return false;
   has_answered_ = true;
-  Sent& send = record_.sends[number];
+  Sent& send = record_.sends[*number];
   if (++send.answers > 1) return true;
   send.ended = record_.now();
-  send.is_ok = is_ok;
-  line.remove_prefix(static_cast<std::size_t>(rest - line.data()));
-  if (!is_ok) send.error = in_brief(line.substr(line.starts_with(' ') ? 1 : 0), 300);
+  send.is_ok = result == "ok";
+  if (!send.is_ok) send.error = in_brief(line, 300);
+  // Every client must support the other sends, so for them this answer is an error.
+  const bool is_optional = !send.key.empty() || record_.has_two_name_servers;
+  if (result == "unsupported" && is_optional) record_.unsupported = send.error;
   return true;
 }
 
@@ -99,7 +104,7 @@ void Program::inspect() {
 }
 
 void Program::fail(const std::string& fault) {
-  if (record_.fault.empty()) record_.fault = fault;
+  if (!record_.fault) record_.fault = {Fault::Kind::crash, fault};
 }
 
 void Program::stop() {

@@ -22,18 +22,32 @@ struct Episode {
 };
 using Episodes = std::vector<Episode>;
 
+/// The requirement that a failed send violates, if one broker is in this state.
+const char* requirement_for(State state) {
+  switch (state) {
+    case State::healthy: return "DL-21";
+    case State::killed: return "DL-4";
+    case State::slow: return "DL-23";
+    case State::gone:
+    case State::frozen:
+    case State::grey: return "DL-22";
+    default: return "DL-3";
+  }
+}
+
 /// A send must succeed if one broker is in trouble. With more, only the requirements for every send
 /// hold.
 Episodes random_episodes(support::Random& random, const std::vector<State>& troubles) {
   Episodes episodes(static_cast<std::size_t>(random.between(2, 6)));
   for (Episode& episode : episodes) {
-    std::vector<std::string> brokers(kServers.begin() + 1, kServers.end());
+    std::vector<std::string> brokers = kBrokers;
     random.shuffle(brokers);
     brokers.resize(random.percent(80) ? 1 : random.of<std::size_t>({2, 3}));
     episode.trouble = {.servers = brokers, .state = random.of(troubles)};
     episode.sends = {.count = brokers.size() == 1 ? random.of({3, 12}) : 2,
                      .at_once = random.percent(30)};
     if (brokers.size() == 1) episode.sends.expect = {Expect::stored};
+    episode.sends.requirement = requirement_for(episode.trouble.state);
     episode.rest = {random.of({0, 0, 1000, 3000})};
   }
   return episodes;
@@ -59,8 +73,8 @@ Verdict shrink(const Check& check, Episodes episodes, Verdict failure) {
       return n < rests.size();
     });
     std::vector<bool> fails(rests.size());
-    const auto same = std::ranges::find(verdicts, failure.judgement.requirement,
-                                        [](const Verdict& v) { return v.judgement.requirement; });
+    const auto same = std::ranges::find(verdicts, failure.judgement.requirement(),
+                                        [](const Verdict& v) { return v.judgement.requirement(); });
     if (same == verdicts.end()) return fails;
     fails[static_cast<std::size_t>(same - verdicts.begin())] = true;
     failure = std::move(*same);
@@ -75,9 +89,9 @@ Verdict shrink(const Check& check, Episodes episodes, Verdict failure) {
 }  // namespace
 
 Verdict check_at_random(const Check& check, const RandomOptions& options,
-                        const std::set<std::string>& known_failures) {
-  std::vector<State> troubles{State::killed, State::frozen,      State::grey,  State::slow,
-                              State::busy,   State::unavailable, State::resets};
+                        const KnownFailures& known_failures) {
+  std::vector<State> troubles{State::killed, State::gone, State::frozen,      State::grey,
+                              State::slow,   State::busy, State::unavailable, State::resets};
   std::erase_if(troubles,
                 [&](State state) { return known_failures.contains("one-" + word(state)); });
   troubles.push_back(State::healthy);
@@ -93,6 +107,7 @@ Verdict check_at_random(const Check& check, const RandomOptions& options,
     const Episodes episodes = random_episodes(random, troubles);
     const Verdict verdict =
         check.decide(case_of(episodes, "random-" + std::to_string(seed) + "-" + std::to_string(n)));
+    if (are_plays_interrupted()) return false;
     const std::lock_guard lock(mutex);
     check.options().progress(verdict.played.id + " is " + word(verdict.judgement.grade));
     if (verdict.has_failed()) failures[n] = {episodes, verdict};
@@ -107,7 +122,7 @@ Verdict check_at_random(const Check& check, const RandomOptions& options,
                               std::to_string(not_judged) + " the machine was too busy";
   return {case_of({}, "random-" + std::to_string(seed)),
           {},
-          {was_too_busy ? Grade::not_judged : Grade::good, figures, "", "", was_too_busy}};
+          {was_too_busy ? Grade::not_judged : Grade::good, figures, {}, was_too_busy}};
 }
 
 }  // namespace sidestep::check

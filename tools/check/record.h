@@ -3,6 +3,7 @@
 #pragma once
 
 #include <algorithm>
+#include <charconv>
 #include <chrono>
 #include <map>
 #include <set>
@@ -17,15 +18,22 @@ struct Attempt {
   Millis at = 0;
   QueueName queue;  ///< with gRPC the id is always 0
   State met = State::healthy;
+  std::string topic;
+  std::string id{};       ///< the client's message id, if it gives one
+  bool is_intact = true;  ///< the body is the one that the program has read
   bool is_stored = false;
+  std::optional<Millis> confirmed_at{};  ///< when the broker begins to answer that it has stored it
   bool was_offered = false;  ///< a route that the client has read lets it write to this queue
   bool is_in_route = false;  ///< the current route does
+  /// The route that the client has read last, as an index of Record::routes.
+  std::optional<std::size_t> route{};
 };
 
 /// One line for the program, and what became of it.
 struct Sent {
   std::string topic, key;
   std::optional<std::size_t> step{};  ///< absent: warm-up
+  std::size_t size = 0;               ///< of the body, at least
   Millis began = 0, ended = 0;        ///< a send without an answer ends with the play
   int process = 0;                    ///< how many have started
   int answers = 0;
@@ -34,6 +42,8 @@ struct Sent {
   std::vector<Attempt> attempts{};
 
   Millis took() const { return ended - began; }
+  bool has_failed() const { return answers > 0 && !is_ok; }
+  std::ptrdiff_t copies() const { return std::ranges::count_if(attempts, &Attempt::is_stored); }
 };
 
 /// Whether the broker has stored the message, in this queue or a higher one.
@@ -44,7 +54,7 @@ inline bool has_reached(const Sent& send, const QueueName& queue) {
 }
 
 inline constexpr std::string_view kBodyPrefix = "msg-";
-inline std::string body_of(std::size_t send) {
+inline std::string name_of(std::size_t send) {
   return std::string(kBodyPrefix) + std::to_string(send);
 }
 
@@ -60,30 +70,75 @@ struct StateChange {
   std::optional<RouteEntry> entry;  ///< of a broker in the route of kTopic
 };
 
+/// What the servers have counted during one step that sends.
+struct StepCounts {
+  std::set<QueueName> usable;  ///< the writable queues of the healthy brokers
+  std::ptrdiff_t route_queries = 0, new_connections = 0;
+  std::ptrdiff_t left_open = 0;  ///< how many more connections are open than before the step
+};
+
+/// The lines that the program has written within one ms, apart from its answers.
+struct LogPart {
+  Millis at = 0;
+  std::string lines;
+};
+
+/// Why a play has ended early.
+struct Fault {
+  enum class Kind : std::uint8_t { crash, hang, no_success };
+  Kind kind = Kind::crash;
+  std::string words;  ///< completes "the program …"
+};
+
 struct Record {
   std::chrono::steady_clock::time_point origin = std::chrono::steady_clock::now();
   Millis now() const {
     return (std::chrono::steady_clock::now() - origin) / std::chrono::milliseconds(1);
   }
 
-  /// Adds to the log.
-  void note(std::string_view text) {
-    constexpr std::size_t kKept = 4096;
-    log += text;
-    if (log.size() > kKept) log.erase(0, log.size() - kKept);
+  /// Adds a line to the log.
+  void note(std::string_view line) {
+    if (line.empty()) return;
+    if (const Millis at = now(); log.empty() || log.back().at != at) log.push_back({at, ""});
+    log.back().lines += line;
+    if (!line.ends_with('\n')) log.back().lines += '\n';
+  }
+
+  std::size_t number_of(const Sent& send) const {
+    return static_cast<std::size_t>(&send - sends.data());
+  }
+
+  /// The name of the send, filled up to its size.
+  std::string body_of(std::size_t send) const {
+    std::string body = name_of(send);
+    body.resize(std::max(body.size(), sends[send].size), 'x');
+    return body;
   }
 
   bool is_grpc = false;
-  std::vector<Sent> sends;  ///< body_of() their index is their body
+  bool has_two_name_servers = false;
+  std::vector<Sent> sends;
   std::vector<StateChange> changes;
   std::vector<Millis> route_queries;
-  /// for each step that sends: the writable queues of the healthy brokers
-  std::map<std::size_t, std::set<QueueName>> usable;
-  std::vector<Span> held_up;       ///< the program or the servers waited for a processor
-  std::string fault;               ///< completes "the program …" if the play ended early
-  bool is_fault_slowness = false;  ///< a busy machine could have caused the fault
-  std::string log;                 ///< the end of the program's other output
+  /// The different routes that the client has read: their writable queues, in the route's order.
+  std::vector<std::vector<QueueName>> routes;
+  std::map<std::size_t, StepCounts> steps;  ///< by the index of the step
+  std::vector<Span> held_up;                ///< the program or the servers waited for a processor
+  std::optional<Fault> fault;
+  std::optional<std::string> unsupported;  ///< the program lacks a feature, and gives this reason
+  std::vector<LogPart> log;
   Millis end = 0;
 };
+
+/// The send whose name is in a text, if there is such a send.
+inline std::optional<std::size_t> send_named_in(std::string_view text, const Record& record) {
+  const std::size_t at = text.find(kBodyPrefix);
+  if (at == std::string_view::npos) return std::nullopt;
+  text.remove_prefix(at + kBodyPrefix.size());
+  std::size_t number = 0;
+  const std::errc error = std::from_chars(text.data(), text.data() + text.size(), number).ec;
+  if (error != std::errc() || number >= record.sends.size()) return std::nullopt;
+  return number;
+}
 
 }  // namespace sidestep::check

@@ -1,5 +1,6 @@
 #include "check/report.h"
 
+#include <boost/json/serialize.hpp>
 #include <filesystem>
 #include <sstream>
 
@@ -12,22 +13,32 @@ namespace {
 
 constexpr std::string_view kAdvice = "\n  - Instead: ";
 
-std::string grade_of(const Report& report, const Verdict& verdict) {
-  return word(verdict.judgement.grade) + (report.is_known(verdict) ? " (known)" : "");
-}
-
-std::string heading_of(const Report& report, const Verdict& failure) {
-  return grade_of(report, failure) + ": " + failure.played.title + " (" + failure.played.id + ")";
-}
-
 std::string explanation_of(const Report& report, const Verdict& failure) {
-  const std::string& id = failure.judgement.requirement;
-  return report.story(failure) + "Required by " + id + ": " + report.demand(id) +
-         "\nInstead: " + report.advice(id) + "\n";
+  std::string text = steps_of(failure.played);
+  for (const Violation& violation : failure.judgement.violations) {
+    const std::string& id = violation.requirement;
+    text += evidence_of(violation, failure.record) + "Required by " + id + ": " +
+            report.demand(id) + "\nInstead: " + report.advice(id) + "\n";
+  }
+  return text;
 }
 
-std::string stale_words(const std::string& id) {
-  return id + " is good now; remove it from the known failures";
+/// The changes of the servers, the sends and the program's log, in the order of their times.
+std::string whole_log(const Record& record) {
+  std::multimap<Millis, std::string> entries;
+  for (const StateChange& change : record.changes)
+    entries.emplace(change.at, "sidestep: " + change.server + " " + describe(change.state) + "\n");
+  for (const LogPart& part : record.log) entries.emplace(part.at, part.lines);
+  for (const Sent& send : record.sends)
+    entries.emplace(send.ended, "sidestep: " + describe(record, send) + "\n");
+  std::string text;
+  for (const auto& [at, lines] : entries) text += "[" + std::to_string(at) + " ms] " + lines;
+  return text;
+}
+
+std::string stale_words(const Verdict& verdict) {
+  const std::string& id = verdict.played.id;
+  return id + " is good now; remove it from the known failures, or write: " + id + " sometimes";
 }
 
 /// bytes; GitHub refuses a comment of more than 65,536 characters
@@ -61,26 +72,36 @@ std::string foldable(const std::string& title, const std::string& text) {
 
 }  // namespace
 
+std::vector<const Verdict*> Report::sorted() const {
+  std::vector<const Verdict*> all;
+  for (const Verdict& verdict : verdicts) all.push_back(&verdict);
+  std::ranges::stable_sort(all, std::greater(), [this](const Verdict* verdict) {
+    return std::pair(verdict->judgement.grade, !is_known(*verdict));
+  });
+  return all;
+}
+
 std::vector<const Verdict*> Report::failures() const {
-  std::vector<const Verdict*> found;
-  for (const Grade grade : {Grade::broken, Grade::weak})
-    for (const Verdict& verdict : verdicts)
-      if (verdict.judgement.grade == grade) found.push_back(&verdict);
+  std::vector<const Verdict*> found = sorted();
+  std::erase_if(found, [](const Verdict* verdict) { return !verdict->has_failed(); });
   return found;
 }
 
-std::vector<std::string> Report::stale() const {
-  std::vector<std::string> ids;
-  for (const Verdict& verdict : verdicts)
-    if (verdict.judgement.grade == Grade::good && known_failures.contains(verdict.played.id))
-      ids.push_back(verdict.played.id);
-  return ids;
+bool Report::is_stale(const Verdict& verdict) const {
+  const auto known = known_failures.find(verdict.played.id);
+  const bool must_fail = known != known_failures.end() && known->second == Shows::always;
+  return must_fail && verdict.judgement.grade == Grade::good;
 }
 
 bool Report::has_news() const {
-  return !stale().empty() || std::ranges::any_of(failures(), [this](const Verdict* failure) {
-    return !is_known(*failure);
+  return std::ranges::any_of(verdicts, [&](const Verdict& verdict) {
+    const bool is_new_failure = verdict.judgement.grade >= fail_on && !is_known(verdict);
+    return is_new_failure || is_stale(verdict);
   });
+}
+
+std::string Report::grade_of(const Verdict& verdict) const {
+  return word(verdict.judgement.grade) + (is_known(verdict) ? " (known)" : "");
 }
 
 std::string Report::summary() const {
@@ -92,16 +113,6 @@ std::string Report::summary() const {
       counts.push_back(std::to_string(count) + " " + word(grade));
   }
   return support::join(counts, ", ");
-}
-
-std::string Report::story(const Verdict& failure) const {
-  std::string text;
-  for (const Step& step : failure.played.steps) text += describe(step) + "\n";
-  text +=
-      "=> " + failure.judgement.figures + "\n=> For example, " + failure.judgement.example + "\n";
-  std::istringstream log(support::last_lines(failure.record.log, 8));
-  for (std::string line; std::getline(log, line);) text += "log: " + in_brief(line, 200) + "\n";
-  return text;
 }
 
 std::string Report::requirement(const std::string& id) const {
@@ -120,57 +131,93 @@ std::string Report::advice(const std::string& id) const {
   return at == std::string::npos ? "" : paragraph.substr(at + kAdvice.size());
 }
 
+std::string steps_of(const Case& c) {
+  std::string text;
+  for (const Step& step : c.steps) text += describe(step) + "\n";
+  return text;
+}
+
+std::string evidence_of(const Violation& violation, const Record& record) {
+  constexpr Millis kLateLines = 100;  // stderr may be read after the answer
+  const std::string figure = "=> " + violation.figure + "\n";
+  if (violation.sends.empty()) return figure + log_excerpt(record, {0, record.end});
+  const Sent& example = record.sends[violation.sends.front()];
+  return figure + "=> For example, at " + in_seconds(example.began) + ": " +
+         describe(record, example) + "\n" +
+         log_excerpt(record, {example.began, example.ended + kLateLines});
+}
+
 std::string report_text(const Report& report) {
-  std::vector<std::vector<std::string>> rows{{"grade", "case", "figures"}};
-  for (const Verdict& verdict : report.verdicts)
-    rows.push_back({grade_of(report, verdict), verdict.played.id, verdict.judgement.figures});
-  std::string text = support::table(rows, 3);
+  std::string text;
   for (const Verdict* failure : report.failures()) {
     if (report.is_known(*failure)) continue;
-    text += "\n" + heading_of(report, *failure) + "\n";
+    text += report.grade_of(*failure) + ": " + failure->played.title + " (" + failure->played.id +
+            ")\n";
     std::istringstream lines(explanation_of(report, *failure));
     for (std::string line; std::getline(lines, line);) text += "  " + line + "\n";
+    text += "\n";
   }
-  for (const std::string& id : report.stale()) text += "\n" + stale_words(id) + "\n";
-  return text + "\n" + report.summary() + "\n";
+  std::vector<std::vector<std::string>> rows{{"grade", "case", "figures"}};
+  for (const Verdict* verdict : report.sorted()) {
+    if (report.is_stale(*verdict)) text += stale_words(*verdict) + "\n\n";
+    rows.push_back({report.grade_of(*verdict), verdict->played.id, verdict->judgement.figures});
+  }
+  return text + support::table(rows, 3) + "\n" + report.summary() + "\n";
 }
 
 void write_junit(const Report& report, const std::string& file) {
   std::vector<support::JUnitTest> tests;
   for (const Verdict& verdict : report.verdicts) {
-    const Judgement& judgement = verdict.judgement;
+    const Grade grade = verdict.judgement.grade;
     support::JUnitTest test{"check", verdict.played.id};
-    test.properties = {{"title", verdict.played.title},
-                       {"grade", word(judgement.grade)},
-                       {"figures", judgement.figures},
-                       {"requirement", judgement.requirement},
-                       {"protocol", report.is_grpc ? "gRPC" : "remoting"}};
-    const std::string result = grade_of(report, verdict) + ": " + judgement.figures;
-    if (judgement.grade == Grade::not_judged || report.is_known(verdict)) {
-      test.skipped = result;
-    } else if (verdict.has_failed()) {
+    const std::string result = report.grade_of(verdict) + ": " + verdict.judgement.figures;
+    if (report.is_stale(verdict)) {
+      test.failure = stale_words(verdict);
+    } else if (grade >= report.fail_on && !report.is_known(verdict)) {
       test.failure = result;
       test.details = explanation_of(report, verdict);
-    } else if (report.known_failures.contains(verdict.played.id)) {
-      test.failure = stale_words(verdict.played.id);
+    } else if (grade != Grade::good) {
+      test.skipped = result;
     }
     tests.push_back(std::move(test));
   }
   support::write_junit("sidestep check", tests, file);
 }
 
+void write_json(const Report& report, const std::string& file) {
+  json::array cases;
+  for (const Verdict& verdict : report.verdicts) {
+    json::array violations;
+    for (const Violation& violation : verdict.judgement.violations)
+      violations.push_back(
+          json::object{{"requirement", violation.requirement},
+                       {"grade", word(violation.grade)},
+                       {"figure", violation.figure},
+                       {"evidence", printable(evidence_of(violation, verdict.record))}});
+    cases.push_back(json::object{{"id", verdict.played.id},
+                                 {"title", printable(verdict.played.title)},
+                                 {"grade", word(verdict.judgement.grade)},
+                                 {"known", report.is_known(verdict)},
+                                 {"figures", printable(verdict.judgement.figures)},
+                                 {"violations", violations}});
+  }
+  const json::object all{{"protocol", report.is_grpc ? "gRPC" : "remoting"}, {"cases", cases}};
+  support::write_file(file, json::serialize(all) + "\n");
+}
+
 void write_markdown(const Report& report, const std::string& file) {
-  std::string text = "### " + in_markdown(report.command) + ": " + report.summary() +
-                     "\n\n| grade | case | figures |\n|---|---|---|\n";
-  for (const Verdict& verdict : report.verdicts)
-    text += "| " + grade_of(report, verdict) + " | " + in_markdown(verdict.played.title) + " | " +
-            in_markdown(verdict.judgement.figures) + " |\n";
-  for (const std::string& id : report.stale()) text += "\n" + stale_words(id) + "\n";
+  std::string text = "### " + in_markdown(report.command) + ": " + report.summary() + "\n";
   for (const Verdict* failure : report.failures())
     if (!report.is_known(*failure))
       text += foldable(word(failure->judgement.grade) + ": " + failure->played.id,
                        explanation_of(report, *failure));
-  support::write_file(file, text);
+  std::string table = "\n| grade | case | figures |\n|---|---|---|\n";
+  for (const Verdict* verdict : report.sorted()) {
+    if (report.is_stale(*verdict)) text += "\n" + stale_words(*verdict) + "\n";
+    table += "| " + report.grade_of(*verdict) + " | " + in_markdown(verdict->played.title) + " | " +
+             in_markdown(verdict->judgement.figures) + " |\n";
+  }
+  support::write_file(file, text + table);
 }
 
 std::vector<std::string> save_failures(const Report& report, const std::string& folder) {
@@ -178,8 +225,9 @@ std::vector<std::string> save_failures(const Report& report, const std::string& 
   for (const Verdict* failure : report.failures()) {
     if (report.is_known(*failure)) continue;
     std::filesystem::create_directories(folder);
-    files.push_back((std::filesystem::path(folder) / (failure->played.id + ".json")).string());
-    support::write_file(files.back(), write_case(failure->played));
+    const std::string stem = (std::filesystem::path(folder) / failure->played.id).string();
+    support::write_file(files.emplace_back(stem + ".json"), write_case(failure->played));
+    support::write_file(files.emplace_back(stem + ".log"), whole_log(failure->record));
   }
   return files;
 }

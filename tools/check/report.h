@@ -1,4 +1,4 @@
-// The reports of a check: terminal, JUnit XML, Markdown and HTML.
+// The reports of a check: terminal, JUnit XML, JSON, Markdown and HTML.
 #pragma once
 
 #include "check/check.h"
@@ -9,22 +9,25 @@ struct Report {
   std::string command;
   bool is_grpc = false;
   std::vector<Verdict> verdicts;
-  std::set<std::string> known_failures;  ///< ids of cases
-  std::string specification;             ///< the pages of spec/, from which the reports quote
+  KnownFailures known_failures;
+  std::string specification;  ///< the pages of spec/, from which the reports quote
+  Grade fail_on = Grade::weak;
 
-  /// The weak and the broken cases, the worst first.
+  /// All cases, the worst first. Of equal ones, known failures come last.
+  std::vector<const Verdict*> sorted() const;
+  /// The weak and the broken cases, in the same order.
   std::vector<const Verdict*> failures() const;
   bool is_known(const Verdict& verdict) const {
     return verdict.has_failed() && known_failures.contains(verdict.played.id);
   }
-  /// The known failures that are good.
-  std::vector<std::string> stale() const;
-  /// Whether there is a failure that is not known, or a stale one.
+  /// Whether the case is good, although it is listed as always failing.
+  bool is_stale(const Verdict& verdict) const;
+  /// Whether a case is stale, or has at least the grade `fail_on` and is not known.
   bool has_news() const;
+  /// "weak (known)"
+  std::string grade_of(const Verdict& verdict) const;
   /// "30 good, 2 weak, 1 broken"
   std::string summary() const;
-  /// The steps of a failure, a send that shows it, and the end of the log.
-  std::string story(const Verdict& failure) const;
   /// The paragraph of a requirement, without its id; empty if there is no such requirement.
   std::string requirement(const std::string& id) const;
   /// What a requirement of spec/check.md demands, and what a client should do instead of violating
@@ -33,13 +36,20 @@ struct Report {
   std::string advice(const std::string& id) const;
 };
 
+/// The steps of a case, a line for each.
+std::string steps_of(const Case& c);
+/// The figure of a violation, a send that shows it, and what the program logged during that send.
+std::string evidence_of(const Violation& violation, const Record& record);
+
 std::string report_text(const Report& report);
 
 /// All throw std::runtime_error if a file can't be written.
 void write_junit(const Report& report, const std::string& file);
+void write_json(const Report& report, const std::string& file);
 void write_markdown(const Report& report, const std::string& file);
 void write_html(const Report& report, const std::string& file);
-/// Writes each failure that is not known to a file of its own. Returns the names of the files.
+/// Writes the case and the whole log of each failure that is not known. Returns the names of the
+/// files.
 std::vector<std::string> save_failures(const Report& report, const std::string& folder);
 
 }  // namespace sidestep::check

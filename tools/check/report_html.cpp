@@ -5,6 +5,7 @@
 
 #include "check/report.h"
 #include "protocol/json/printable.h"
+#include "support/text.h"
 
 namespace sidestep::check {
 namespace {
@@ -12,7 +13,8 @@ namespace {
 /// Without < > and &, which a browser does not unescape in a style sheet.
 constexpr const char* kStyle = R"(
 :root { color-scheme: light dark; --text: #1c2430; --page: #fff; --line: #cdd3dc; --good: #146c2e;
-  --bad: #a01515; --skipped: #6b5800; --up: #e4f4e8; --silent: #e3e5ea; --busy: #fdeec4; }
+  --bad: #c01818; --skipped: #6b5800; --up: #e4f4e8; --silent: #e3e5ea; --busy: #fdeec4;
+  --other: #8a93a1; }
 @media (prefers-color-scheme: dark) {
   :root { --text: #e4e8ee; --page: #14181e; --line: #414a57; --good: #7fd497; --bad: #ff9c92;
     --skipped: #e3c95b; --up: #173523; --silent: #343a44; --busy: #473a10; }
@@ -20,17 +22,15 @@ constexpr const char* kStyle = R"(
 body { font: 16px/1.5 system-ui, sans-serif; max-width: 60rem; margin: 2rem auto; padding: 0 1rem;
   color: var(--text); background: var(--page); }
 h1 { font-size: 1.6rem; } h2 { font-size: 1.2rem; margin: 2.2rem 0 .4rem; } p { margin: .4rem 0; }
-table { border-collapse: collapse; display: block; overflow-x: auto; }
-td { padding: .25rem .8rem; border-bottom: 1px solid var(--line); }
 .good { color: var(--good); } .bad { color: var(--bad); } .skipped { color: var(--skipped); }
-details { border: 1px solid var(--line); border-radius: .4rem; padding: .5rem .9rem;
+details { border: 1px solid var(--line); border-radius: .4rem; padding: .5rem .7rem;
   margin: .6rem 0; }
 summary { cursor: pointer; } a { color: inherit; }
 pre { white-space: pre-wrap; overflow-wrap: anywhere; font: 14px/1.45 ui-monospace, monospace; }
-.words { overflow-wrap: anywhere; } .scrolls { overflow-x: auto; }
-svg { width: 100%; min-width: 40rem; font-size: 13px; } svg text { fill: var(--text); }
+summary, p { overflow-wrap: anywhere; } summary span { display: block; color: var(--text); }
+svg { width: 100%; font-size: 13px; } svg text { fill: var(--text); }
 svg .lane { fill: var(--up); } svg .trouble { fill: var(--busy); }
-svg .absent { fill: var(--silent); } svg .warm-up { fill: var(--line); }
+svg .absent { fill: var(--silent); } svg .other { fill: var(--other); }
 svg .good { fill: var(--good); } svg .bad { fill: var(--bad); }
 )";
 
@@ -60,103 +60,115 @@ pugi::xml_node begin_page(pugi::xml_document& document, const std::string& title
   return body;
 }
 
-/// A lane for each server, and one for the sends.
+/// A lane for each server, and one for the sends. Places are in per cent of the width, so that the
+/// picture fits a phone, and its labels keep their size.
 class TimeLine {
  public:
-  TimeLine(pugi::xml_node parent, const Record& record)
-      : record_(record), svg_(add_text(parent, "div", "", "scrolls").append_child("svg")) {
-    svg_.append_attribute("viewBox") =
-        ("0 0 " + std::to_string(kLeft + kWidth + 20) + " " + std::to_string(6 * kLane)).c_str();
+  TimeLine(pugi::xml_node parent, const Verdict& verdict)
+      : record_(verdict.record), svg_(parent.append_child("svg")) {
+    if (record_.has_two_name_servers) servers_.push_back(kNameServers[1]);
+    servers_.insert(servers_.end(), kBrokers.begin(), kBrokers.end());
+    svg_.append_attribute("height") = (send_lane() + 1) * kLane + kLabel + 4;
     svg_.append_attribute("role") = "img";
     svg_.append_attribute("aria-label") = "time line";
-    for (int lane = 0; lane < kSendLane; ++lane) draw_server(lane);
-    for (const Millis at : record.route_queries) mark(0, {at, at}, "good", "a route query");
-    label(0, kSendLane, "sends");
-    for (const bool is_failure : {false, true})  // failures are drawn on top
-      for (const Sent& send : record.sends) draw_send(send, is_failure);
-    const Millis step = record.end > 30000 ? 10000 : record.end > 6000 ? 2000 : 500;
-    for (Millis at = 0; at <= record.end; at += step)
-      label(x_of(at) - 10, kSendLane + 1, in_seconds(at));
+    for (int lane = 0; lane < send_lane(); ++lane) draw_server(lane);
+    for (const Millis at : record_.route_queries) mark(0, {at, at}, "good", "a route query");
+    label(send_lane(), "sends");
+    for (const Sent& send : record_.sends) draw_send(send, false);
+    for (const Violation& violation : verdict.judgement.violations)  // on top of the others
+      for (const std::size_t send : violation.sends) draw_send(record_.sends[send], true);
+    label(send_lane() + 1, in_seconds(0));
+    label(send_lane() + 1, in_seconds(record_.end / 2), "50%", "middle");
+    label(send_lane() + 1, in_seconds(record_.end), "99%", "end");
   }
 
  private:
-  static constexpr int kLeft = 90, kWidth = 800, kLane = 34, kSendLane = 4;
+  static constexpr int kLane = 40, kLabel = 18;  ///< pixels; a lane begins with its label
+  static constexpr int kPlaces = 400;            ///< on the time axis
+  static constexpr int kWidestMark = 3;          ///< places for a moment
+
+  int send_lane() const { return static_cast<int>(servers_.size()); }
 
   void draw_server(int lane) {
-    const std::string& server = kServers[static_cast<std::size_t>(lane)];
-    label(0, lane, lane == 0 ? "name server" : "broker " + server);
+    const std::string& server = servers_[static_cast<std::size_t>(lane)];
     std::vector<StateChange> changes = record_.changes;
     std::erase_if(changes, [&](const StateChange& change) { return change.server != server; });
-    std::string shown;
+    std::vector<std::string> troubles;
     for (std::size_t i = 0; i < changes.size(); ++i) {
       const Span span{changes[i].at, i + 1 < changes.size() ? changes[i + 1].at : record_.end};
-      const State state = changes[i].state;
-      const std::optional<RouteEntry>& entry = changes[i].entry;
-      const bool is_writable = lane == 0 || (entry && entry->role == Role::master);
-      if (x_of(span.end) == x_of(span.begin)) continue;
-      box(span, lane * kLane, kLane - 3,
-          state != State::healthy ? "trouble"
-          : is_writable           ? "lane"
-                                  : "absent",
-          server + " " + describe(state));
-      const std::string words = state != State::healthy ? word(state)
-                                : lane == 0             ? ""
-                                : entry                 ? describe(*entry)
-                                                        : "not in the route";
-      if (x_of(span.end) - x_of(span.begin) > 7 * std::ssize(words) &&
-          std::exchange(shown, words) != words)
-        label(x_of(span.begin) + 3, lane, words);
+      if (span.begin == span.end) continue;
+      const auto [style, words] = look_of(changes[i]);
+      box(lane, span, kLane - kLabel, style, server + ": " + words);
+      if (style != "lane" && std::ranges::count(troubles, words) == 0) troubles.push_back(words);
     }
+    const std::string name = is_name_server(server) ? server : "broker " + server;
+    label(lane, troubles.empty() ? name : name + ": " + support::join(troubles, ", "));
   }
 
-  void draw_send(const Sent& send, bool is_failure) {
+  /// The style of a server's lane after this change, and its words.
+  static std::pair<std::string, std::string> look_of(const StateChange& change) {
+    if (change.state != State::healthy) return {"trouble", word(change.state)};
+    if (is_name_server(change.server)) return {"lane", "healthy"};
+    if (!change.entry) return {"absent", "not in the route"};
+    if (!change.entry->is_writable()) return {"absent", "not writable"};
+    return {"lane", describe(*change.entry)};
+  }
+
+  void draw_send(const Sent& send, bool decides) {
     const std::string words = describe(record_, send);
-    if (send.is_ok != is_failure)
-      mark(kSendLane, {send.began, send.ended},
-           !send.step   ? "warm-up"
-           : is_failure ? "bad"
-                        : "good",
-           words);
+    const auto style = [decides](bool is_good) {
+      return decides ? "bad" : is_good ? "good" : "other";
+    };
+    mark(send_lane(), {send.began, send.ended}, style(send.is_ok), words);
     for (const Attempt& attempt : send.attempts) {
-      const auto lane =
-          static_cast<int>(std::ranges::find(kServers, attempt.queue.broker) - kServers.begin());
-      if (attempt.is_stored != is_failure)
-        mark(lane, {attempt.at, attempt.at}, is_failure ? "bad" : "good", words);
+      const auto server = std::ranges::find_if(servers_, [&](const std::string& name) {
+        return attempt.queue.broker == name || attempt.queue.broker == slave_of(name);
+      });
+      mark(static_cast<int>(server - servers_.begin()), {attempt.at, attempt.at},
+           style(attempt.is_stored), words);
     }
   }
 
-  /// A failure is taller, for readers who can't tell the colours apart. Of equal marks at one
+  /// A red mark is taller, for readers who can't tell the colours apart. Of equal marks at one
   /// place, only the first is drawn.
   void mark(int lane, const Span& span, const std::string& style, const std::string& words) {
-    const int height = style == "bad" ? 15 : 8;
-    if (marks_.emplace(lane, x_of(span.begin), x_of(span.end), height).second)
-      box(span, (lane + 1) * kLane - 3 - height, height, style.c_str(), words);
+    if (marks_.emplace(lane, place_of(span.begin), place_of(span.end), style).second)
+      box(lane, span, style == "bad" ? 18 : 8, style, words);
   }
 
-  void box(const Span& span, int y, int height, const char* style, const std::string& words) {
-    pugi::xml_node rect = add_text(svg_, "rect", "", style);
-    const int x = x_of(span.begin);
-    for (const auto& [name, value] : {std::pair{"x", x},
-                                      {"y", y},
-                                      {"width", std::max(x_of(span.end) - x - 1, 2)},
-                                      {"height", height}})
-      rect.append_attribute(name) = value;
+  void box(int lane, const Span& span, int height, const std::string& style,
+           const std::string& words) {
+    const auto in_percent = [](int places) {
+      return std::to_string(100.0 * places / kPlaces) + "%";
+    };
+    const int begin = place_of(span.begin);
+    const int least = style == "bad" ? kWidestMark : 1;
+    pugi::xml_node rect = add_text(svg_, "rect", "", style.c_str());
+    rect.append_attribute("x") = in_percent(begin).c_str();
+    rect.append_attribute("width") =
+        in_percent(std::max(place_of(span.end) - begin, least)).c_str();
+    rect.append_attribute("y") = (lane + 1) * kLane - height;
+    rect.append_attribute("height") = height;
     add_text(rect, "title", words);
   }
 
-  void label(int x, int lane, const std::string& words) {
+  void label(int lane, const std::string& words, const char* x = "0",
+             const char* anchor = "start") {
     pugi::xml_node text = add_text(svg_, "text", words);
     text.append_attribute("x") = x;
-    text.append_attribute("y") = lane * kLane + (x == 0 ? 24 : 14);
+    text.append_attribute("y") = lane * kLane + kLabel - 3;
+    text.append_attribute("text-anchor") = anchor;
   }
 
-  int x_of(Millis at) const {
-    return kLeft + static_cast<int>(kWidth * at / std::max<Millis>(record_.end, 1));
+  /// Leaves room for a mark at the end.
+  int place_of(Millis at) const {
+    return static_cast<int>((kPlaces - kWidestMark - 1) * at / std::max<Millis>(record_.end, 1));
   }
 
   const Record& record_;
   pugi::xml_node svg_;
-  std::set<std::tuple<int, int, int, int>> marks_;
+  std::vector<std::string> servers_{kNameServers[0]};
+  std::set<std::tuple<int, int, int, std::string>> marks_;
 };
 
 const char* style_of(Grade grade) {
@@ -183,16 +195,20 @@ void add_case(pugi::xml_node body, const Report& report, const Verdict& verdict,
   const Judgement& judgement = verdict.judgement;
   pugi::xml_node details = body.append_child("details");
   if (verdict.has_failed()) details.append_attribute("open") = "open";
-  pugi::xml_node summary =
-      add_text(details, "summary", word(judgement.grade) + ": " + verdict.played.title,
-               style_of(judgement.grade));
+  pugi::xml_node summary = add_text(
+      details, "summary",
+      report.grade_of(verdict) + ": " + verdict.played.title + " (" + verdict.played.id + ")",
+      style_of(judgement.grade));
   summary.append_attribute("id") = verdict.played.id.c_str();
-  if (!verdict.record.sends.empty()) TimeLine(details, verdict.record);
-  add_text(details, "pre", verdict.has_failed() ? report.story(verdict) : judgement.figures);
-  if (!verdict.has_failed()) return;
-  add_text(details, "p",
-           "Required by " + judgement.requirement + ": " + report.demand(judgement.requirement));
-  add_advice(details, report.advice(judgement.requirement), cited);
+  add_text(summary, "span", judgement.figures);
+  if (!verdict.record.sends.empty()) TimeLine(details, verdict);
+  add_text(details, "pre", steps_of(verdict.played));
+  for (const Violation& violation : judgement.violations) {
+    add_text(details, "pre", evidence_of(violation, verdict.record));
+    add_text(details, "p",
+             "Required by " + violation.requirement + ": " + report.demand(violation.requirement));
+    add_advice(details, report.advice(violation.requirement), cited);
+  }
 }
 
 }  // namespace
@@ -201,25 +217,11 @@ void write_html(const Report& report, const std::string& file) {
   pugi::xml_document document;
   pugi::xml_node body = begin_page(document, report.summary());
   add_text(body, "pre", report.command + (report.is_grpc ? " (gRPC)" : " (remoting)"));
-  pugi::xml_node table = body.append_child("table");
-  for (const Verdict& verdict : report.verdicts) {
-    pugi::xml_node row = table.append_child("tr");
-    add_text(row, "td", word(verdict.judgement.grade), style_of(verdict.judgement.grade));
-    add_link(row.append_child("td"), verdict.played.title, verdict.played.id);
-    add_text(row, "td", verdict.judgement.figures, "words");
-  }
-  add_text(body, "h2", "The cases, the worst first");
   add_text(body, "p",
-           "A low green mark is a stored message, or a send that says ok. A tall red mark is a "
-           "failure. Grey sends are the warm-up. Point "
-           "at a mark to read more.");
-  add_text(body, "p",
-           "An attempt leaves no mark at a broker that is killed or frozen, or on a connection "
-           "that is dropped.");
+           "Tall red marks are the sends that decide a grade. Green marks are other successes, and "
+           "grey ones other failures. An attempt that no broker reads leaves no mark at a broker.");
   std::set<std::string> cited;
-  for (const Verdict* failure : report.failures()) add_case(body, report, *failure, cited);
-  for (const Verdict& verdict : report.verdicts)
-    if (!verdict.has_failed()) add_case(body, report, verdict, cited);
+  for (const Verdict* verdict : report.sorted()) add_case(body, report, *verdict, cited);
   if (!cited.empty()) add_text(body, "h2", "The rule of sidestep");
   for (const std::string& id : cited)
     add_text(body, "pre", id + ": " + report.requirement(id)).append_attribute("id") = id.c_str();

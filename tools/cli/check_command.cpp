@@ -1,5 +1,6 @@
 // sidestep check: judges any client from outside.
 #include <algorithm>
+#include <csignal>
 #include <iostream>
 #include <memory>
 
@@ -15,7 +16,7 @@ namespace {
 constexpr const char* kCheckFooter =
     R"(COMMAND is any client in a loop. It takes the name server's address from NAMESRV_ADDR, reads
 lines `TOPIC BODY [KEY]`, sends each, and prints `ok BODY` or `error BODY TEXT`.
-The check plays the cluster, for about two minutes.
+The check plays the cluster, for about two minutes. Ctrl-C gives the report so far.
 
 Example: sidestep check --html report.html -- python3 my_program.py
 
@@ -24,7 +25,9 @@ busy machine.)";
 
 struct CheckArguments : JudgeArguments {
   std::vector<std::string> saved;
-  std::string html, markdown;
+  std::string html, markdown, json;
+  std::string fail_on = "weak";
+  bool list = false;
   std::uint64_t random = 0;
   std::size_t jobs = check::CheckOptions{}.jobs;
 };
@@ -39,6 +42,7 @@ struct ReportFile {
 /// Throws FormError if one of the files can't be written.
 std::vector<ReportFile> report_files(const CheckArguments& arguments) {
   std::vector<ReportFile> all = {{"--junit", arguments.junit, check::write_junit},
+                                 {"--json", arguments.json, check::write_json},
                                  {"--html", arguments.html, check::write_html},
                                  {"--markdown", arguments.markdown, check::write_markdown}};
   std::erase_if(all, [](const ReportFile& target) { return target.file.empty(); });
@@ -52,9 +56,22 @@ std::vector<ReportFile> report_files(const CheckArguments& arguments) {
   return all;
 }
 
+/// A line has the id of a case, and may go on with the word `sometimes`.
+check::KnownFailures known_failures(const CheckArguments& arguments) {
+  check::KnownFailures known;
+  for (const std::string& line : arguments.known_failures()) {
+    const std::string id = line.substr(0, line.find_first_of(" \t"));
+    const std::string rest = CLI::detail::trim_copy(line.substr(id.size()));
+    if (!rest.empty() && rest != "sometimes")
+      throw FormError("--known-failures: " + line + ": only the word `sometimes` may follow an id");
+    known[id] = rest.empty() ? check::Shows::always : check::Shows::sometimes;
+  }
+  return known;
+}
+
 /// The cases of --cases, or else those of this program; of these, the ones in --only.
 std::vector<check::Case> cases_to_play(const CheckArguments& arguments,
-                                       const std::set<std::string>& known_failures) {
+                                       const check::KnownFailures& known_failures) {
   const bool built_in = arguments.saved.empty();
   std::vector<check::Case> cases = check::read_cases(
       built_in ? built_in_check_cases() : support::read_json_files(arguments.saved));
@@ -66,7 +83,7 @@ std::vector<check::Case> cases_to_play(const CheckArguments& arguments,
   };
   for (const std::string& id : arguments.only)
     if (std::ranges::count(ids, id) == 0) throw unknown("--only", id);
-  for (const std::string& id : known_failures)
+  for (const auto& [id, shows] : known_failures)
     if (built_in && std::ranges::count(ids, id) == 0 && !id.starts_with("random-"))
       throw unknown("--known-failures", id);
   std::erase_if(cases, [&](const check::Case& c) {
@@ -76,23 +93,54 @@ std::vector<check::Case> cases_to_play(const CheckArguments& arguments,
   return cases;
 }
 
+void require_advice(const check::Report& report, const check::Case& c) {
+  std::vector<std::string> ids{c.requirement};
+  for (const check::Step& step : c.steps) {
+    const auto* send = std::get_if<check::SendMessages>(&step);
+    if (send != nullptr && send->requirement) ids.push_back(*send->requirement);
+  }
+  for (const std::string& id : ids)
+    if (report.advice(id).empty())
+      throw FormError(c.id + ".requirement: " + id + " is not in spec/check.md");
+}
+
+/// The first Ctrl-C ends the plays, so that the report so far is written. The second one ends this
+/// program.
+void report_on_interrupt() {
+  struct sigaction action {};
+  ::sigaction(SIGINT, nullptr, &action);
+  if (action.sa_handler == SIG_IGN) return;
+  action.sa_handler = [](int) { check::interrupt_plays(); };
+  action.sa_flags = static_cast<int>(SA_RESETHAND | SA_RESTART);
+  ::sigaction(SIGINT, &action, nullptr);
+}
+
+int list_cases(const CheckArguments& arguments) {
+  std::vector<std::vector<std::string>> rows{{"case", "what happens"}};
+  for (const check::Case& c : cases_to_play(arguments, {})) rows.push_back({c.id, c.title});
+  std::cout << support::table(rows, 2);
+  return kExitSuccess;
+}
+
 int run_check(const CheckArguments& arguments) {
+  if (arguments.list) return list_cases(arguments);
+  if (arguments.command.empty()) throw CLI::RequiredError("COMMAND");
   arguments.prepare();
   const std::vector<ReportFile> files = report_files(arguments);
   check::Report report{support::join(arguments.command, " "),
                        false,
                        {},
-                       arguments.known_failures(),
-                       specification()};
+                       known_failures(arguments),
+                       specification(),
+                       arguments.fail_on == "weak" ? check::Grade::weak : check::Grade::broken};
   const std::vector<check::Case> cases = cases_to_play(arguments, report.known_failures);
-  for (const check::Case& c : cases)
-    if (report.advice(c.requirement).empty())
-      throw FormError(c.id + ".requirement: " + c.requirement + " is not in spec/check.md");
+  for (const check::Case& c : cases) require_advice(report, c);
   check::ProgramOptions program{.command = arguments.command,
                                 .memory = arguments.memory_limit_mib << 20U};
   program.timeout = arguments.timeout;
   const check::Check check(
       {program, arguments.jobs, [](const std::string& line) { std::cerr << line << "\n"; }});
+  report_on_interrupt();
   report.is_grpc = check.is_grpc();
   std::cerr << "The program works, and speaks " << (report.is_grpc ? "gRPC" : "remoting")
             << ". Now the cases run.\n";
@@ -112,6 +160,9 @@ int run_check(const CheckArguments& arguments) {
   if (!arguments.out.empty())
     for (const std::string& file : check::save_failures(report, arguments.out))
       std::cout << "written to " << file << "\n";
+  if (arguments.out.empty() && report.has_news())
+    std::cerr << "--out DIR saves each failure with its whole log.\n";
+  if (check::are_plays_interrupted()) return 128 + SIGINT;
   if (report.has_news()) return kExitFailure;
   return was_too_busy && !arguments.allow_skips ? kExitCouldNotRun : kExitSuccess;
 }
@@ -128,6 +179,14 @@ void add_check(CLI::App& app, int& exit_code) {
                "run the cases that --out saved, not the built-in ones")
       ->check(not_empty())
       ->type_name("DIR");
+  command->get_option("COMMAND")->required(false);  // --list needs none
+  command->add_flag("--list", arguments->list, "list the cases, and play none");
+  command
+      ->add_option("--fail-on", arguments->fail_on, "the mildest grade that gives the exit code 1")
+      ->check(CLI::IsMember({"weak", "broken"}))
+      ->capture_default_str()
+      ->type_name("GRADE");
+  add_file(*command, "--json", arguments->json, "write the grades and figures as JSON");
   add_file(*command, "--html", arguments->html, "write an HTML report");
   add_file(*command, "--markdown", arguments->markdown, "write a summary for a pull request");
   CLI::Option* random = add_random(*command, arguments->random, 1, 1'000'000,

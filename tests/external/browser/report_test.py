@@ -185,13 +185,8 @@ class Report(unittest.TestCase):
         self.assertIn("log: log <script>", found["text"])
         line = found["timeLines"]["one-busy"]
         [trouble] = [shape["box"] for shape in line["shapes"] if shape["style"] == "trouble"]
-        beside = {
-            label["words"]
-            for label in line["labels"]
-            if trouble[1] <= label["box"][1] + 8 <= trouble[3]
-        }
-        # a short warm-up has no room for its label
-        self.assertEqual(beside - {"4 queues"}, {"broker a", "busy"})
+        above = [label for label in line["labels"] if 0 < trouble[1] - label["box"][1] < 20]
+        self.assertEqual([label["words"] for label in above], ["broker a: busy"])
         refused, failed = (
             [
                 shape
@@ -207,9 +202,16 @@ class Report(unittest.TestCase):
         for shape in refused + failed:
             self.assertRegex(shape["words"], r"reached a/\d \(busy\); error after .*<script>")
         self.assertEqual(
-            {shape["style"] for shape in found["timeLines"]["keys"]["shapes"]},
-            {"lane", "good", "warm-up"},
+            {shape["style"] for shape in found["timeLines"]["keys"]["shapes"]}, {"lane", "good"}
         )
+
+    def test_a_stall_is_red_although_no_send_fails(self):
+        program = [sys.executable, "-B", "tests/check/client.py", "never-avoids-a-slow-broker"]
+        found = self.expect_good(self.report("--only", "one-slow", "--", *program))
+        red = [one for one in found["timeLines"]["one-slow"]["shapes"] if one["style"] == "bad"]
+        self.assertTrue(red)
+        for shape in red:
+            self.assertRegex(shape["words"], r"reached a/\d \(slow\); ok after")
 
 
 if __name__ == "__main__":

@@ -1,25 +1,11 @@
 #include "check/servers/cluster.h"
 
-#include <charconv>
-
 namespace sidestep::check {
-namespace {
-
-/// The number of the send. A client may wrap the body, for example in quotes.
-std::optional<std::size_t> number_in(std::string_view body) {
-  const std::size_t at = body.find(kBodyPrefix);
-  std::size_t number = 0;
-  if (at == body.npos ||
-      std::from_chars(body.data() + at + kBodyPrefix.size(), body.data() + body.size(), number)
-              .ec != std::errc())
-    return {};
-  return number;
-}
-
-}  // namespace
 
 Cluster::Cluster(Record& record) : record_(record) {
-  apply(SetState{.servers = kServers});
+  apply(SetState{.servers = kNameServers});
+  apply(SetState{.servers = kBrokers});
+  for (const std::string& broker : kBrokers) states_[slave_of(broker)] = {};
   apply(SetRoute{.brokers = {{"a"}, {"b"}, {"c"}}});
 }
 
@@ -35,7 +21,7 @@ void Cluster::apply(const SetRoute& route) {
     routes_[topic] = route.brokers;
     for (const RouteEntry& entry : route.brokers) known_[topic][entry.broker] = entry;
   }
-  for (const std::string& server : kServers) note_change(server);
+  for (const std::string& server : kBrokers) note_change(server);
 }
 
 void Cluster::note_change(const std::string& server) {
@@ -45,20 +31,21 @@ void Cluster::note_change(const std::string& server) {
                              entry == route.end() ? std::nullopt : std::optional(*entry)});
 }
 
-std::set<QueueName> Cluster::writable(const std::string& topic) const {
-  std::set<QueueName> queues;
+std::vector<QueueName> Cluster::writable(const std::string& topic) const {
+  std::vector<QueueName> queues;
   if (!routes_.contains(topic)) return queues;
-  for (const RouteEntry& entry : routes_.at(topic))
-    for (std::int32_t id = 0;
-         entry.role == Role::master && id < (record_.is_grpc ? 1 : entry.queues); ++id)
-      queues.insert({entry.broker, id});
+  for (const RouteEntry& entry : routes_.at(topic)) {
+    if (!entry.is_writable()) continue;
+    for (std::int32_t id = 0; id < (record_.is_grpc ? 1 : entry.queues); ++id)
+      queues.push_back({entry.broker, id});
+  }
   return queues;
 }
 
 std::set<QueueName> Cluster::usable(const std::string& topic) const {
-  std::set<QueueName> queues = writable(topic);
-  std::erase_if(queues,
-                [this](const QueueName& queue) { return state(queue.broker) != State::healthy; });
+  std::set<QueueName> queues;
+  for (const QueueName& queue : writable(topic))
+    if (state(queue.broker) == State::healthy) queues.insert(queue);
   return queues;
 }
 
@@ -66,44 +53,68 @@ const std::vector<RouteEntry>* Cluster::query_route(const std::string& topic) {
   record_.route_queries.push_back(record_.now());
   const auto found = routes_.find(topic);
   if (found == routes_.end() || found->second.empty()) return nullptr;
-  offered_[topic].merge(writable(topic));
+  const std::vector<QueueName> queues = writable(topic);
+  offered_[topic].insert(queues.begin(), queues.end());
+  auto route = std::ranges::find(record_.routes, queues);
+  if (route == record_.routes.end()) route = record_.routes.insert(route, queues);
+  last_read_[topic] = static_cast<std::size_t>(route - record_.routes.begin());
   return &found->second;
 }
 
 /// Like a real broker, a read-only one stores what it gets.
 Reply Cluster::decide(const std::string& topic, const QueueName& queue) const {
   const SetState& set = states_.at(queue.broker);
+  const bool is_slave = std::ranges::count(kBrokers, queue.broker) == 0;
+  if (is_slave || set.state == State::unavailable) return {Reply::Kind::unavailable};
   if (set.state == State::grey) return {Reply::Kind::silence};
   if (set.state == State::resets) return {Reply::Kind::close};
   if (set.state == State::busy) return {Reply::Kind::busy};
+  if (set.state == State::rejects) return {Reply::Kind::illegal};
   if (!known_.contains(topic) || !known_.at(topic).contains(queue.broker))
     return {Reply::Kind::no_topic};
   const RouteEntry& entry = known_.at(topic).at(queue.broker);
-  if (set.state == State::unavailable || entry.role == Role::slave)
-    return {Reply::Kind::unavailable};
-  if (queue.id >= entry.queues) return {Reply::Kind::no_queue};
-  return {Reply::Kind::confirm, set.state == State::slow ? set.delay : 0};
+  if (queue.id >= std::max(entry.queues, entry.read_queues.value_or(0)))
+    return {Reply::Kind::no_queue};
+  return {.delay = set.state == State::slow ? set.delay : 0,
+          .is_flushed = set.state != State::unflushed};
+}
+
+/// A body that names no send belongs to the oldest open one. But in an unknown topic it is a
+/// message of the client itself, such as a trace.
+std::optional<std::size_t> Cluster::send_of(const std::string& topic,
+                                            const Arrival& message) const {
+  if (const auto named = send_named_in(message.body.value_or(""), record_)) return named;
+  if (!known_.contains(topic) || record_.sends.empty()) return std::nullopt;
+  const auto open = std::ranges::find(record_.sends, 0, &Sent::answers);
+  return record_.number_of(open == record_.sends.end() ? record_.sends.back() : *open);
 }
 
 Reply Cluster::receive(const std::string& topic, const QueueName& queue,
-                       const std::vector<std::string>& bodies) {
+                       const std::vector<Arrival>& messages) {
   constexpr std::size_t kMostRecorded = 1000;  // attempts of one send
   const SetState set = states_.at(queue.broker);
   const Reply reply = decide(topic, queue);
-  const Attempt attempt{.at = record_.now(),
-                        .queue = queue,
-                        .met = set.state,
-                        .is_stored = reply.kind == Reply::Kind::confirm,
-                        .was_offered = offered_[topic].contains(queue),
-                        .is_in_route = writable(topic).contains(queue)};
-  for (const std::string& body : bodies) {
-    const std::optional<std::size_t> number = number_in(body);
-    if (number && *number < record_.sends.size() &&
-        record_.sends[*number].attempts.size() < kMostRecorded)
-      record_.sends[*number].attempts.push_back(attempt);
+  Attempt attempt{.at = record_.now(),
+                  .queue = queue,
+                  .met = set.state,
+                  .topic = topic,
+                  .is_stored = reply.kind == Reply::Kind::confirm,
+                  .was_offered = offered_[topic].contains(queue),
+                  .is_in_route = std::ranges::count(writable(topic), queue) > 0,
+                  .route = last_read_[topic]};
+  const bool loses_answer = set.state == State::loses_answers;
+  if (attempt.is_stored && !loses_answer) attempt.confirmed_at = attempt.at + reply.delay;
+  for (const Arrival& message : messages) {
+    const std::optional<std::size_t> send = send_of(topic, message);
+    if (!send || record_.sends[*send].attempts.size() >= kMostRecorded) continue;
+    const std::string body = record_.body_of(*send);
+    attempt.id = message.id;
+    // A framework may write the body as a string of JSON.
+    attempt.is_intact = !message.body || message.body == body || message.body == '"' + body + '"';
+    record_.sends[*send].attempts.push_back(attempt);
   }
   if (set.once) apply(SetState{.servers = set.servers});
-  return set.state == State::loses_answers ? Reply{Reply::Kind::close} : reply;
+  return loses_answer ? Reply{Reply::Kind::close} : reply;
 }
 
 }  // namespace sidestep::check

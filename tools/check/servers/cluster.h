@@ -8,9 +8,25 @@ namespace sidestep::check {
 
 /// What a broker does with a request that has messages.
 struct Reply {
-  enum class Kind : std::uint8_t { confirm, busy, unavailable, no_topic, no_queue, silence, close };
+  enum class Kind : std::uint8_t {
+    confirm,
+    busy,
+    unavailable,
+    illegal,
+    no_topic,
+    no_queue,
+    silence,
+    close
+  };
   Kind kind = Kind::confirm;
   Millis delay = 0;
+  bool is_flushed = true;  ///< if false, the confirmation has the status 10, 11 or 12
+};
+
+/// A message as a request carries it.
+struct Arrival {
+  std::optional<std::string> body;  ///< absent: compressed in a way that the check can't read
+  std::string id;                   ///< the client's message id; may be empty
 };
 
 class Cluster {
@@ -33,21 +49,24 @@ class Cluster {
   }
   /// Answers a client's route query. Null: there is no such topic.
   const std::vector<RouteEntry>* query_route(const std::string& topic);
-  /// `bodies` has one element, or those of a batch.
+  /// `messages` has one element, or those of a batch.
   Reply receive(const std::string& topic, const QueueName& queue,
-                const std::vector<std::string>& bodies);
+                const std::vector<Arrival>& messages);
 
   std::map<std::string, producer::Address> addresses;  ///< by server
 
  private:
   void note_change(const std::string& server);
-  std::set<QueueName> writable(const std::string& topic) const;
+  /// In the order of the route.
+  std::vector<QueueName> writable(const std::string& topic) const;
+  std::optional<std::size_t> send_of(const std::string& topic, const Arrival& message) const;
   Reply decide(const std::string& topic, const QueueName& queue) const;
 
   Record& record_;
   std::map<std::string, SetState> states_;                 ///< by server
-  std::map<std::string, std::vector<RouteEntry>> routes_;  ///< by topic, like the next two
+  std::map<std::string, std::vector<RouteEntry>> routes_;  ///< by topic, like the next three
   std::map<std::string, std::set<QueueName>> offered_;
+  std::map<std::string, std::optional<std::size_t>> last_read_;  ///< indices of Record::routes
   /// a broker keeps its queues when it leaves the route
   std::map<std::string, std::map<std::string, RouteEntry>> known_;
 };

@@ -48,10 +48,17 @@ std::string field_at(std::string message, std::initializer_list<protozero::pbf_t
   return message;
 }
 
+/// 0 if the field is absent.
+std::int64_t number_at(const std::string& message, protozero::pbf_tag_type number) {
+  protozero::pbf_reader reader(message);
+  return reader.next(number, protozero::pbf_wire_type::varint) ? reader.get_int64() : 0;
+}
+
 // ---- The calls of a producer ----
 
 enum StatusCode : std::int64_t {
   kOk = 20000,
+  kBadRequest = 40000,
   kTopicNotFound = 40402,
   kTooManyRequests = 42900,
   kInternalServerError = 50001
@@ -69,7 +76,8 @@ std::string route_response(Cluster& cluster, const std::string& request) {
   if (entries == nullptr) return status(kTopicNotFound, "No topic route info of " + topic);
   std::string response = status(kOk);
   for (const RouteEntry& entry : *entries) {
-    const producer::Address& address = cluster.addresses.at(entry.broker);
+    const producer::Address& address =
+        cluster.addresses.at(entry.role == Role::slave ? slave_of(entry.broker) : entry.broker);
     const std::string endpoints =
         field(1, kIpv4) + field(2, field(1, address.host) + field(2, address.port));
     const std::string broker =
@@ -89,9 +97,7 @@ std::string settings_response(const std::string& settings) {
   std::string backoff = field(1, field(2, 10'000'000)) + field(2, field(1, 1));
   protozero::pbf_writer(backoff).add_float(3, 2);
   const std::string publishing = field_at(settings, {5}) + field(2, 4 << 20) + field(3, 1);
-  std::string own;
-  if (protozero::pbf_reader reader(settings); reader.next(1, protozero::pbf_wire_type::varint))
-    own = field(1, reader.get_int64());
+  std::string own = field(1, number_at(settings, 1));
   for (const protozero::pbf_tag_type kept : {2U, 4U, 7U})
     for (const std::string& bytes : all_fields(settings, kept)) own += field(kept, bytes);
   return status(kOk) + field(2, own + field(3, field(1, 3) + field(2, backoff)) +
@@ -175,22 +181,25 @@ class Grpc final : public Protocol {
   }
 
   void store(std::int32_t id, const std::string& request) {
-    if (site_.server == kNameServer)
+    if (is_name_server(site_.server))
       return respond(
           id, status(kInternalServerError, "send to the endpoints of the route, not to this one"));
-    std::vector<std::string> bodies;
+    constexpr std::int64_t kGzip = 2;
+    std::vector<Arrival> messages;
     std::string stored = status(kOk);
     for (const std::string& message : all_fields(request, 1)) {
-      bodies.push_back(field_at(message, {4}));
-      // with the client's message id
-      stored += field(2, status(kOk) + field(2, field_at(message, {3, 3})));
+      Arrival arrival{.body = field_at(message, {4}), .id = field_at(message, {3, 3})};
+      if (number_at(field_at(message, {3}), 5) == kGzip) arrival.body.reset();
+      stored += field(2, status(kOk) + field(2, arrival.id));
+      messages.push_back(std::move(arrival));
     }
     const Reply reply =
-        site_.cluster.receive(field_at(request, {1, 1, 2}), {site_.server, 0}, bodies);
+        site_.cluster.receive(field_at(request, {1, 1, 2}), {site_.server, 0}, messages);
     switch (reply.kind) {
       case Reply::Kind::busy: return respond(id, status(kTooManyRequests, "broker busy"));
       case Reply::Kind::unavailable:
         return respond(id, status(kInternalServerError, "service not available now"));
+      case Reply::Kind::illegal: return respond(id, status(kBadRequest, "the message is illegal"));
       case Reply::Kind::no_topic:
       case Reply::Kind::no_queue:
         return respond(id, status(kTopicNotFound, "this broker does not have the topic"));

@@ -1,10 +1,13 @@
 // The name server and the brokers for clients of the remoting protocol, with both types of header.
+#include <array>
 #include <stdexcept>
 
 #include "check/servers/protocol.h"
 #include "protocol/batch.h"
+#include "protocol/compression.h"
 #include "protocol/decoder.h"
 #include "protocol/frame.h"
+#include "protocol/properties.h"
 #include "support/text.h"
 #include "test_cluster/broker.h"
 #include "test_cluster/name_server.h"
@@ -20,6 +23,42 @@ T value_of(protocol::Result<T> result) {
   return *std::move(result);
 }
 
+std::string id_in(const std::string& properties) {
+  auto read = protocol::read_properties(properties);
+  return read ? (*read)[std::string(protocol::property::kUniqueKey)] : "";
+}
+
+/// The body as a consumer would get it.
+std::optional<std::string> plain_body(const protocol::SendRequest& send) {
+  const std::int32_t method = send.sys_flag & protocol::sys_flag::kCompressionMask;
+  const bool is_compressed = (send.sys_flag & protocol::sys_flag::kCompressed) != 0;
+  const bool is_zlib = method == 0 || method == protocol::sys_flag::kZlib;
+  if (is_compressed && !is_zlib) return std::nullopt;
+  const auto body = protocol::decompress(send.body, send.sys_flag, protocol::kFrameLimit);
+  return body ? *body : "";
+}
+
+std::vector<Arrival> messages_of(const protocol::SendRequest& send) {
+  if (!send.batch) return {{plain_body(send), id_in(send.properties)}};
+  std::vector<Arrival> messages;
+  for (const protocol::BatchMessage& message : value_of(protocol::read_batch(send.body)))
+    messages.push_back({message.body, id_in(message.properties)});
+  return messages;
+}
+
+std::int32_t permission_of(Role role) {
+  constexpr std::int32_t kRead = 4, kWrite = 2;
+  return role == Role::read_only ? kRead : role == Role::write_only ? kWrite : kRead | kWrite;
+}
+
+/// The three statuses of a message that is stored, but not safe yet, in turn.
+ResponseCode unflushed_status(std::size_t turn) {
+  constexpr std::array kStatuses{ResponseCode::flush_disk_timeout,
+                                 ResponseCode::slave_not_available,
+                                 ResponseCode::flush_slave_timeout};
+  return kStatuses[turn % kStatuses.size()];
+}
+
 class Remoting final : public Protocol {
  public:
   Remoting(Link& link, Site site) : link_(link), site_(std::move(site)) {}
@@ -28,7 +67,7 @@ class Remoting final : public Protocol {
     decoder_.feed(bytes);
     while (const std::optional<protocol::Command> request = value_of(decoder_.next())) {
       if (is_closed_ || request->response) continue;
-      if (site_.server == kNameServer)
+      if (is_name_server(site_.server))
         answer(*request,
                test_cluster::answer_as_name_server(
                    *request, [this](const std::string& topic) { return route_of(topic); }));
@@ -46,23 +85,22 @@ class Remoting final : public Protocol {
     if (entries == nullptr) return std::nullopt;
     core::RouteData route = test_cluster::make_route({}, 0);
     for (const RouteEntry& entry : *entries) {
-      route.queue_datas->push_back(
-          {entry.broker, entry.queues, entry.queues, entry.role == Role::read_only ? 4 : 6, 0});
-      route.broker_datas->push_back({entry.broker,
-                                     {{{entry.role == Role::slave ? 1 : 0,
-                                        text(site_.cluster.addresses.at(entry.broker))}}}});
+      route.queue_datas->push_back({entry.broker, entry.read_queues.value_or(entry.queues),
+                                    entry.queues, permission_of(entry.role), 0});
+      const std::string master = text(site_.cluster.addresses.at(entry.broker));
+      const std::string slave = text(site_.cluster.addresses.at(slave_of(entry.broker)));
+      if (entry.role == Role::slave)
+        route.broker_datas->push_back({entry.broker, {{{1, slave}}}});
+      else
+        route.broker_datas->push_back({entry.broker, {{{0, master}, {1, slave}}}});
     }
     return route;
   }
 
   void store(const protocol::Command& request) {
     const protocol::SendRequest send = value_of(protocol::read_send_request(request));
-    std::vector<std::string> bodies;
-    if (!send.batch) bodies.push_back(send.body);
-    if (send.batch)
-      for (const protocol::BatchMessage& message : value_of(protocol::read_batch(send.body)))
-        bodies.push_back(message.body);
-    const Reply reply = site_.cluster.receive(send.topic, {site_.server, send.queue_id}, bodies);
+    const std::vector<Arrival> messages = messages_of(send);
+    const Reply reply = site_.cluster.receive(send.topic, {site_.server, send.queue_id}, messages);
     const auto refuse = [&](ResponseCode code, std::string remark) {
       answer(request, protocol::answer_to(request, code, std::move(remark)));
     };
@@ -70,6 +108,8 @@ class Remoting final : public Protocol {
       case Reply::Kind::busy: return refuse(ResponseCode::system_busy, test_cluster::busy().remark);
       case Reply::Kind::unavailable:
         return refuse(ResponseCode::service_not_available, "service not available now");
+      case Reply::Kind::illegal:
+        return refuse(ResponseCode::message_illegal, "the message is illegal");
       case Reply::Kind::no_topic:
         return refuse(ResponseCode::topic_not_exist, "this broker does not have the topic");
       case Reply::Kind::no_queue:
@@ -79,10 +119,12 @@ class Remoting final : public Protocol {
       case Reply::Kind::confirm: break;
     }
     // clients read a host, a port and an offset
-    const std::vector<std::string> ids(bodies.size(), "7F00000100002A9F0000000000000000");
-    const protocol::SendAnswer stored{.message_id = support::join(ids, ","),
-                                      .queue_id = send.queue_id,
-                                      .region = "DefaultRegion"};
+    const std::vector<std::string> ids(messages.size(), "7F00000100002A9F0000000000000000");
+    const protocol::SendAnswer stored{
+        .status = reply.is_flushed ? ResponseCode::success : unflushed_status(sends_++),
+        .message_id = support::join(ids, ","),
+        .queue_id = send.queue_id,
+        .region = "DefaultRegion"};
     link_.after(reply.delay,
                 [this, request, stored] { answer(request, protocol::answer_to(request, stored)); });
   }
@@ -96,6 +138,7 @@ class Remoting final : public Protocol {
   Link& link_;
   Site site_;
   protocol::Decoder decoder_;
+  std::size_t sends_ = 0;
   bool is_closed_ = false;
 };
 

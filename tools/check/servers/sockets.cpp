@@ -16,6 +16,20 @@ namespace asio = boost::asio;
 using asio::ip::tcp;
 using boost::system::error_code;
 
+namespace {
+
+/// The kernel discards each packet for this socket, and so acknowledges none. A socket that listens
+/// answers no connect. Unlike a firewall, such a filter needs no root.
+void discard_packets(int socket) {
+  sock_filter discard{BPF_RET | BPF_K, 0, 0, 0};
+  const sock_fprog program{1, &discard};
+  if (::setsockopt(socket, SOL_SOCKET, SO_ATTACH_FILTER, &program, sizeof program) != 0)
+    throw boost::system::system_error(errno, boost::system::system_category(),
+                                      "a test server can't discard packets");
+}
+
+}  // namespace
+
 class Sockets::Connection final : public Link, public std::enable_shared_from_this<Connection> {
  public:
   Connection(tcp::socket socket, Site site) : socket_(std::move(socket)), site_(std::move(site)) {
@@ -24,6 +38,9 @@ class Sockets::Connection final : public Link, public std::enable_shared_from_th
   }
 
   bool is_open() const { return socket_.is_open(); }
+  bool is_read() const {
+    return !is_dropped_ && site_.cluster.state(site_.server) != State::frozen;
+  }
 
   /// Reads, unless the server is frozen. Then the bytes stay in the socket, as they would at a
   /// suspended process.
@@ -31,16 +48,13 @@ class Sockets::Connection final : public Link, public std::enable_shared_from_th
     if (std::exchange(is_waiting_, true)) return;
     socket_.async_wait(tcp::socket::wait_read, [this, self = shared_from_this()](error_code error) {
       is_waiting_ = false;
-      if (!error && !is_dropped_ && site_.cluster.state(site_.server) != State::frozen) read();
+      if (!error && is_read()) read();
     });
   }
 
-  /// The kernel discards each packet, and so acknowledges none: as if a firewall had forgotten the
-  /// connection.
+  /// As if a firewall had forgotten the connection.
   void drop() {
-    sock_filter discard{BPF_RET | BPF_K, 0, 0, 0};
-    const sock_fprog program{1, &discard};
-    ::setsockopt(socket_.native_handle(), SOL_SOCKET, SO_ATTACH_FILTER, &program, sizeof program);
+    if (is_open()) discard_packets(socket_.native_handle());
     is_dropped_ = true;
   }
 
@@ -48,13 +62,7 @@ class Sockets::Connection final : public Link, public std::enable_shared_from_th
     if (is_dropped_ || !is_open()) return;
     queued_ += bytes;
     if (queued_.size() > protocol::kFrameLimit) return close();  // the client does not read
-    if (queued_.empty() || !writing_.empty()) return;
-    writing_.swap(queued_);
-    asio::async_write(socket_, asio::buffer(writing_),
-                      [this, self = shared_from_this()](error_code error, std::size_t) {
-                        writing_.clear();
-                        error ? close() : write("");
-                      });
+    if (writing_.empty()) write_next(1);
   }
 
   void close() override {
@@ -71,6 +79,25 @@ class Sockets::Connection final : public Link, public std::enable_shared_from_th
   }
 
  private:
+  /// Each piece has twice the size of the one before, so that the first ones split the length
+  /// field.
+  void write_next(std::size_t piece) {
+    constexpr Millis kPause = 4;  // lets the client read a piece before the next one comes
+    if (queued_.empty()) return;
+    const bool is_in_pieces = site_.cluster.state(site_.server) == State::pieces;
+    writing_ = queued_.substr(0, is_in_pieces ? piece : queued_.size());
+    queued_.erase(0, writing_.size());
+    const Millis pause = is_in_pieces && !queued_.empty() ? kPause : 0;
+    asio::async_write(socket_, asio::buffer(writing_),
+                      [this, pause, self = shared_from_this()](error_code error, std::size_t size) {
+                        if (error) return close();
+                        after(pause, [this, size] {
+                          writing_.clear();
+                          write_next(2 * size);
+                        });
+                      });
+  }
+
   void read() {
     std::array<char, 65536> chunk;
     error_code error;
@@ -98,23 +125,28 @@ class Sockets::Connection final : public Link, public std::enable_shared_from_th
 /// Other programs hardly use such addresses, so they can't take the port of a killed broker. The
 /// ports are below those of clients.
 Sockets::Sockets(asio::io_context& io, Cluster& cluster) : io_(io), cluster_(cluster) {
+  std::vector<std::string> servers = kNameServers;
+  for (const std::string& broker : kBrokers)
+    servers.insert(servers.end(), {broker, slave_of(broker)});
   std::random_device random;
   for (int tries = 1;; ++tries) {
-    const std::string network =
-        "127." + std::to_string(1 + random() % 254) + "." + std::to_string(random() % 256) + ".";
-    const auto port = static_cast<std::uint16_t>(12000 + random() % 8000);
+    network_ = "127." + std::to_string(1 + random() % 254) + "." + std::to_string(random() % 256);
+    port_ = static_cast<std::uint16_t>(12000 + random() % 8000);
     try {
-      for (std::size_t i = 0; i < kServers.size(); ++i) {
-        cluster.addresses[kServers[i]] = {network + std::to_string(i + 1), port};
-        listen(kServers[i]);
+      for (const std::string& server : servers) {
+        cluster.addresses[server] = next_address();
+        listen(server);
       }
       return;
     } catch (const boost::system::system_error& error) {
       if (error.code() != asio::error::address_in_use || tries == 20) throw;
-      for (const auto& [server, acceptors] : std::exchange(acceptors_, {}))
-        for (const Acceptor& acceptor : acceptors) acceptor->close();
+      for (const std::string& server : servers) close(server);
     }
   }
+}
+
+producer::Address Sockets::next_address() {
+  return {network_ + "." + std::to_string(1 + hosts_++ % 254), port_};
 }
 
 void Sockets::listen(const std::string& server) {
@@ -133,6 +165,7 @@ void Sockets::accept(const std::string& server, const Acceptor& acceptor) {
     if (error)
       throw boost::system::system_error(error,
                                         "a test server can't accept a connection; lower --jobs");
+    ++accepted_;
     connections_[server].remove_if([](const auto& connection) { return !connection->is_open(); });
     connections_[server]
         .emplace_back(std::make_shared<Connection>(std::move(socket), Site{cluster_, server}))
@@ -141,16 +174,38 @@ void Sockets::accept(const std::string& server, const Acceptor& acceptor) {
   });
 }
 
+void Sockets::close(const std::string& server) {
+  for (const Acceptor& acceptor : std::exchange(acceptors_[server], {})) acceptor->close();
+  for (const auto& connection : std::exchange(connections_[server], {})) connection->close();
+}
+
+void Sockets::move(const std::string& server) {
+  close(server);
+  cluster_.addresses[server] = next_address();
+}
+
 void Sockets::follow_state(const std::string& server) {
   const State state = cluster_.state(server);
-  if (state == State::killed) {
-    for (const Acceptor& acceptor : std::exchange(acceptors_[server], {})) acceptor->close();
-    for (const auto& connection : std::exchange(connections_[server], {})) connection->close();
-    return;
-  }
+  if (state == State::killed) return close(server);
+  const bool machine_returns = state != State::gone && gone_.erase(server) > 0;
+  if (machine_returns) close(server);
   if (acceptors_[server].empty()) listen(server);
+  if (state == State::gone) {
+    gone_.insert(server);
+    for (const Acceptor& acceptor : acceptors_[server]) discard_packets(acceptor->native_handle());
+  }
+  const bool loses_packets = state == State::gone || state == State::dropped;
   for (const auto& connection : connections_[server])
-    state == State::dropped ? connection->drop() : connection->go_on();
+    loses_packets ? connection->drop() : connection->go_on();
+}
+
+std::ptrdiff_t Sockets::open() const {
+  std::ptrdiff_t count = 0;
+  for (const auto& [server, connections] : connections_)
+    count += std::ranges::count_if(connections, [](const auto& connection) {
+      return connection->is_open() && connection->is_read();
+    });
+  return count;
 }
 
 }  // namespace sidestep::check

@@ -1,5 +1,5 @@
 // The sockets of a cluster. They carry out the states that a client sees on the network: killed,
-// frozen and dropped.
+// gone, frozen, dropped and pieces.
 #pragma once
 
 #include <boost/asio/io_context.hpp>
@@ -18,16 +18,30 @@ class Sockets {
   Sockets(boost::asio::io_context& io, Cluster& cluster);
   /// Call it after a server's state has changed.
   void follow_state(const std::string& server);
+  /// Closes the server's sockets, and gives it a new address. Call follow_state() next.
+  void move(const std::string& server);
+
+  /// How many connections the servers have accepted.
+  std::ptrdiff_t accepted() const { return accepted_; }
+  /// How many connections the client keeps open, among those whose end a server would notice.
+  std::ptrdiff_t open() const;
 
  private:
   class Connection;
   using Acceptor = std::shared_ptr<boost::asio::ip::tcp::acceptor>;
 
+  producer::Address next_address();
+  void close(const std::string& server);
   void listen(const std::string& server);
   void accept(const std::string& server, const Acceptor& acceptor);
 
   boost::asio::io_context& io_;
   Cluster& cluster_;
+  std::string network_;  ///< the first three numbers of all addresses
+  std::uint16_t port_ = 0;
+  int hosts_ = 0;
+  std::ptrdiff_t accepted_ = 0;
+  std::set<std::string> gone_;
   std::map<std::string, std::vector<Acceptor>> acceptors_;
   std::map<std::string, std::list<std::shared_ptr<Connection>>> connections_;
 };

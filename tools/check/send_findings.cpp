@@ -1,0 +1,138 @@
+// The requirements for every send. Spec: spec/check.md, "In every case".
+#include "check/findings.h"
+
+namespace sidestep::check {
+namespace {
+
+constexpr Millis kSafelyInTime = 1000;     ///< [DL-11] no client's timeout is so short
+constexpr std::size_t kMostAttempts = 30;  ///< [DL-15] ten for each broker …
+constexpr Millis kStormTime = 3000;        ///< … within the usual timeout
+
+SendTest has_attempt(const std::function<bool(const Attempt&)>& test) {
+  return [test](const Sent& send) { return std::ranges::any_of(send.attempts, test); };
+}
+
+/// Whether the attempt may have waited in a socket, long after the client has given it up.
+bool may_be_stale(const Record& record, const Sent& send, const Attempt& attempt) {
+  bool was_silent = false;
+  for (const StateChange& change : record.changes) {
+    if (change.server != attempt.queue.broker || change.at > attempt.at) continue;
+    if (change.at < send.began) was_silent = false;  // the state before has ended in time
+    was_silent |= change.state == State::frozen || change.state == State::gone;
+  }
+  return was_silent;
+}
+
+/// Whether the broker has answered OK at once.
+bool is_prompt_ok(const Attempt& attempt) {
+  return attempt.confirmed_at == attempt.at && attempt.met != State::unflushed;
+}
+
+/// [DL-11]
+bool is_ok_unconfirmed(const Sent& send) {
+  const auto is_confirmed = [&](const Attempt& attempt) {
+    return attempt.confirmed_at && *attempt.confirmed_at <= send.ended;
+  };
+  return send.is_ok && std::ranges::none_of(send.attempts, is_confirmed);
+}
+
+/// [DL-11] The warm-up may fail: the client's first answer can take long to read.
+bool fails_though_confirmed(const Sent& send) {
+  const Millis in_time = std::min(send.ended, send.began + kSafelyInTime);
+  const auto is_confirmed = [&](const Attempt& attempt) {
+    return is_prompt_ok(attempt) && attempt.at <= in_time;
+  };
+  return send.step && send.has_failed() && std::ranges::any_of(send.attempts, is_confirmed);
+}
+
+/// [DL-14]
+bool goes_on_after_ok(const Record& record, const Sent& send) {
+  bool is_confirmed = false;
+  for (const Attempt& attempt : send.attempts) {
+    if (may_be_stale(record, send, attempt)) continue;
+    if (is_confirmed) return true;
+    is_confirmed = is_prompt_ok(attempt);
+  }
+  return false;
+}
+
+/// [DL-15] A client with a long timeout may make more attempts, if it pauses between them.
+bool is_retry_storm(const Sent& send) {
+  for (std::size_t i = kMostAttempts; i < send.attempts.size(); ++i) {
+    if (send.attempts[i].at - send.attempts[i - kMostAttempts].at < kStormTime) return true;
+  }
+  return false;
+}
+
+/// [DL-19]
+bool is_in_other_topic(const Sent& send) {
+  return std::ranges::any_of(send.attempts,
+                             [&](const Attempt& attempt) { return attempt.topic != send.topic; });
+}
+
+/// [DL-19]
+SendTest has_id_of_earlier_message(const Record& record) {
+  std::map<std::string, const Sent*> owners;
+  for (const Sent& send : record.sends)
+    for (const Attempt& attempt : send.attempts) owners.emplace(attempt.id, &send);
+  return [owners](const Sent& send) {
+    return std::ranges::any_of(send.attempts, [&](const Attempt& attempt) {
+      return !attempt.id.empty() && owners.at(attempt.id) != &send;
+    });
+  };
+}
+
+/// [DL-9] Whether an attempt has another queue than the first one with its topic, key and route.
+/// With `in_any_order`, routes are the same if they offer the same queues.
+SendTest leaves_queue_of_key(const Record& record, bool in_any_order) {
+  std::map<std::tuple<std::string, std::string, std::vector<QueueName>>, QueueName> first_queues;
+  std::set<const Sent*> moved;
+  for (const Sent& send : record.sends) {
+    for (const Attempt& attempt : send.attempts) {
+      if (send.key.empty() || !attempt.route) continue;
+      std::vector<QueueName> route = record.routes[*attempt.route];
+      if (in_any_order) std::ranges::sort(route);
+      const auto first =
+          first_queues.try_emplace({send.topic, send.key, route}, attempt.queue).first;
+      if (first->second != attempt.queue) moved.insert(&send);
+    }
+  }
+  return [moved](const Sent& send) { return moved.contains(&send); };
+}
+
+}  // namespace
+
+std::vector<Finding> findings_of_every_send(const Record& record) {
+  std::vector<Finding> findings;
+  Sends sends = all_sends(record);
+  const auto forbid = [&](const char* requirement, const char* words, const SendTest& test,
+                          Grade grade = Grade::broken, Excuse excuse = Excuse::none) {
+    const Finding counted = count_of(sends, test, words);
+    if (!counted.witnesses.empty())
+      findings.push_back({counted.figure, counted.witnesses, requirement, grade, excuse});
+  };
+  forbid("DL-19", "messages go to another topic", is_in_other_topic);
+  forbid("DL-19", "messages arrive with another body",
+         has_attempt(std::not_fn(&Attempt::is_intact)));
+  forbid("DL-19", "messages have the id of another one", has_id_of_earlier_message(record));
+  forbid("DL-11", "sends say ok, but no broker has confirmed them", is_ok_unconfirmed);
+  forbid("DL-11", "sends fail, but were confirmed", fails_though_confirmed, Grade::broken,
+         Excuse::slow_sends);
+  forbid("DL-11", "sends have several results", [](const Sent& send) { return send.answers > 1; });
+  forbid(
+      "DL-14", "messages are sent again after an OK",
+      [&](const Sent& send) { return goes_on_after_ok(record, send); }, Grade::broken,
+      Excuse::slow_sends);
+  forbid("DL-15", "sends make more than 30 attempts", is_retry_storm);
+  // [DL-1]
+  forbid("DL-1", "sends go to a queue that no route offers",
+         has_attempt(std::not_fn(&Attempt::was_offered)));
+
+  sends = those(sends, [](const Sent& send) { return !send.key.empty(); });
+  forbid("DL-9", "messages leave their key's queue", leaves_queue_of_key(record, false));
+  forbid("DL-9", "messages leave their key's queue if the route has another order",
+         leaves_queue_of_key(record, true), Grade::weak);
+  return findings;
+}
+
+}  // namespace sidestep::check

@@ -1,0 +1,239 @@
+// The expectations of a step that sends. Spec: spec/check.md.
+#include <regex>
+
+#include "check/findings.h"
+#include "support/text.h"
+
+namespace sidestep::check {
+namespace {
+
+constexpr Millis kLongWait = 500;  ///< [DL-13] a healthy broker answers much sooner
+
+Millis duration_of(const Sends& sends) { return sends.back()->ended - sends.front()->began; }
+
+/// A design may accept this violation, so it is weak whatever the step says.
+Finding at_most_weak(Finding finding, const char* requirement, Excuse excuse) {
+  return {finding.figure, finding.witnesses, requirement, Grade::weak, excuse};
+}
+
+Finding with_slowest(Finding finding, const Sends& sends) {
+  finding.figure += ", slowest " + in_seconds(std::ranges::max(sends, {}, &Sent::took)->took());
+  return finding;
+}
+
+/// [DL-2, DL-3, DL-4, DL-18, DL-21, DL-22, DL-23, DL-24]
+Finding are_stored(const Sends& sends) {
+  return with_slowest(count_of(sends, &Sent::has_failed, "sends fail"), sends);
+}
+
+/// [DL-13] A sender with one thread can't send while it waits.
+Finding are_quick(const Sends& sends) {
+  Finding finding = count_of(
+      sends, [](const Sent& send) { return send.took() > kLongWait; }, "sends wait");
+  Millis lost = 0;
+  for (const Sent* send : finding.witnesses) lost += send->took();
+  const Millis percent = 100 * lost / std::max<Millis>(duration_of(sends), 1);
+  finding.figure += ", " + std::to_string(percent) + " % of the throughput is lost";
+  if (percent <= 25) finding.witnesses.clear();
+  return at_most_weak(finding, "DL-13", Excuse::slow_sends);
+}
+
+/// [DL-23]
+Finding have_one_copy(const Sends& sends) {
+  const auto is_copied = [](const Sent& send) { return send.copies() > 1; };
+  return at_most_weak(count_of(sends, is_copied, "messages are stored twice"), "DL-23",
+                      Excuse::slow_sends);
+}
+
+/// [DL-25]
+Finding have_one_id(const Sends& sends) {
+  const auto changes_its_id = [](const Sent& send) {
+    return std::ranges::any_of(
+        send.attempts, [&](const Attempt& attempt) { return attempt.id != send.attempts[0].id; });
+  };
+  return at_most_weak(count_of(sends, changes_its_id, "messages change their id"), "DL-25",
+                      Excuse::none);
+}
+
+/// The sends that each queue has stored. Queues without a message are absent.
+std::map<QueueName, Sends> by_queue(const Sends& sends) {
+  std::map<QueueName, Sends> stored;
+  for (const Sent* send : sends)
+    for (const Attempt& attempt : send->attempts)
+      if (attempt.is_stored) stored[attempt.queue].push_back(send);
+  return stored;
+}
+
+/// [DL-12] For the sends to one topic. The witnesses are those in the fullest queue.
+Finding are_spread(const Sends& sends, const std::set<QueueName>& usable, const std::string& noun) {
+  std::size_t used = 0;
+  Sends fullest;
+  for (const auto& [queue, stored] : by_queue(sends)) {
+    if (!usable.contains(queue)) continue;
+    ++used;
+    if (stored.size() > fullest.size()) fullest = stored;
+  }
+  // While a client goes on trying a sick broker, all its retries may go to the next queue.
+  const Sends retried = those(sends, [](const Sent& send) { return send.attempts.size() > 1; });
+  const bool keeps_trying = 10 * retried.size() > sends.size();
+  const bool is_uneven = !keeps_trying && fullest.size() * usable.size() > 3 * sends.size();
+  const std::string figure = std::to_string(used) + " of " + support::counted(usable.size(), noun) +
+                             " are used, the fullest gets " +
+                             std::to_string(100 * fullest.size() / sends.size()) + " %";
+  return at_most_weak({figure, used < usable.size() || is_uneven ? fullest : Sends{}}, "DL-12",
+                      Excuse::all_sends);
+}
+
+/// [DL-9] A few keys can't fill all queues, but chance does not put them all into one.
+Finding keys_are_spread(const Sends& sends, const std::string& noun) {
+  const std::size_t used = by_queue(sends).size();
+  const std::string figure = "the keys go to " + support::counted(used, noun);
+  return at_most_weak({figure, used == 1 ? sends : Sends{}}, "DL-9", Excuse::none);
+}
+
+/// [DL-10] Looks at the first send of each process.
+Finding start_elsewhere(const Record& record) {
+  Sends first;
+  std::set<QueueName> queues;
+  for (const Sent& send : record.sends) {
+    const bool is_new_process = first.empty() || first.back()->process != send.process;
+    if (send.attempts.empty() || !is_new_process) continue;
+    first.push_back(&send);
+    queues.insert(send.attempts.front().queue);
+  }
+  const std::string figure = std::to_string(first.size()) + " new processes start at " +
+                             support::counted(queues.size(), "queue");
+  return at_most_weak({figure, queues.size() == 1 && first.size() > 1 ? first : Sends{}}, "DL-10",
+                      Excuse::none);
+}
+
+/// [DL-7]
+bool uses_old_route(const Sent& send) {
+  return !std::ranges::all_of(send.attempts, &Attempt::is_in_route);
+}
+
+/// [DL-8]
+bool has_unclear_error(const Sent& send) {
+  static const std::regex kRuntimeError(
+      "by zero|divisor of zero|ZeroDivision|properties of (undefined|null)|index ?(out|error)|"
+      "null ?pointer|nil pointer|NoneType|TypeError|panic",
+      std::regex::icase);
+  return send.has_failed() && (send.error.empty() || std::regex_search(send.error, kRuntimeError));
+}
+
+class StepJudge {
+ public:
+  StepJudge(const Case& c, std::size_t index, const Record& record)
+      : record_(record),
+        step_(std::get<SendMessages>(c.steps[index])),
+        counts_(record.steps.at(index)),
+        requirement_(step_.requirement.value_or(c.requirement)),
+        sends_(those(all_sends(record), [index](const Sent& send) { return send.step == index; })) {
+  }
+
+  std::vector<Finding> findings() && {
+    if (sends_.empty()) return {};
+    if (step_.until) judge_arrival(*step_.until);
+    for (const Expect expectation : step_.expect) judge(expectation);
+    if (!step_.until) judge_total_failure();
+    // A client may open a connection for each send that is in flight.
+    if (!step_.at_once) judge_growth();
+    return std::move(findings_);
+  }
+
+ private:
+  /// Adds a finding with the step's requirement and grade.
+  void add(const Finding& finding) {
+    findings_.push_back({finding.figure, finding.witnesses, requirement_, step_.grade});
+  }
+
+  void judge(Expect expectation) {
+    switch (expectation) {
+      case Expect::stored: return add(are_stored(sends_));
+      case Expect::quick: return findings_.push_back(are_quick(sends_));
+      case Expect::one_copy: return findings_.push_back(have_one_copy(sends_));
+      case Expect::one_id: return findings_.push_back(have_one_id(sends_));
+      case Expect::spread: return judge_spread();
+      case Expect::current_route:
+        return add(count_of(sends_, uses_old_route, "sends use the old route"));
+      case Expect::other_start: return findings_.push_back(start_elsewhere(record_));
+      case Expect::clear_error:
+        return add(with_slowest(count_of(sends_, has_unclear_error, "errors are unclear"), sends_));
+    }
+  }
+
+  void judge_spread() {
+    const std::string noun = record_.is_grpc ? "broker" : "queue";
+    if (!step_.keys.empty()) return findings_.push_back(keys_are_spread(sends_, noun));
+    for (const std::string& topic : step_.topics) {
+      const Sends sends = those(sends_, [&](const Sent& send) { return send.topic == topic; });
+      if (!sends.empty()) findings_.push_back(are_spread(sends, counts_.usable, noun));
+    }
+  }
+
+  /// [DL-5, DL-6, DL-7, DL-17] The witnesses are the sends that came too late, and went elsewhere.
+  void judge_arrival(const QueueName& goal) {
+    const std::string what = goal.id > 0 ? "a new queue" : "broker " + goal.broker;
+    const Millis due = sends_.front()->began + kSoon;
+    const Sends late = those(sends_, [due](const Sent& send) { return send.ended > due; });
+    const bool has_arrived = has_reached(*sends_.back(), goal);
+    const std::string figure = has_arrived
+                                   ? " gets a message after " + in_seconds(duration_of(sends_))
+                                   : " gets nothing in " + std::to_string(kPatience / 1000) + " s";
+    // A client whose sends succeed within the current route may merely prefer another broker.
+    const auto does_harm = [](const Sent* send) {
+      return send->has_failed() || uses_old_route(*send);
+    };
+    const bool is_stuck = !has_arrived && std::ranges::any_of(late, does_harm);
+    findings_.push_back({what + figure, late, requirement_, is_stuck ? step_.grade : Grade::weak,
+                         Excuse::all_sends});
+  }
+
+  /// [DL-4] A step that expects something else must not pass because nothing was sent.
+  void judge_total_failure() {
+    const Finding failed = are_stored(sends_);
+    const bool nearly_all_fail =
+        sends_.size() >= 10 && 10 * failed.witnesses.size() >= 9 * sends_.size();
+    const bool expects_success = std::ranges::count(step_.expect, Expect::stored) > 0;
+    if (nearly_all_fail && !expects_success && !counts_.usable.empty())
+      findings_.push_back(at_most_weak(failed, "DL-4", Excuse::slow_sends));
+  }
+
+  /// [DL-20]
+  void judge_growth() {
+    constexpr std::ptrdiff_t kPool = 24;  // connections that a client may keep, eight for a broker
+    const auto limit = [this](std::ptrdiff_t count, std::ptrdiff_t most, const char* words,
+                              Grade grade) {
+      const std::string figure =
+          std::to_string(sends_.size()) + " sends " + words + ": " + std::to_string(count);
+      if (count > most) findings_.push_back({figure, sends_, "DL-20", grade, Excuse::none});
+    };
+    limit(counts_.left_open, kPool, "leave connections open", Grade::broken);
+    // After a trouble or a failure, a client has reasons to connect and to ask again.
+    const bool met_trouble = std::ranges::any_of(
+        record_.changes, [](const StateChange& change) { return change.state != State::healthy; });
+    const auto is_plain = [](const Sent* send) {
+      return send->is_ok && send->attempts.size() == 1;
+    };
+    if (met_trouble || !std::ranges::all_of(sends_, is_plain)) return;
+    // Timers may cause two requests a second.
+    const std::ptrdiff_t most = kPool + std::ssize(sends_) / 10 + duration_of(sends_) / 500;
+    limit(counts_.new_connections, most, "open new connections", Grade::weak);
+    limit(counts_.route_queries, most, "cause route queries", Grade::weak);
+  }
+
+  const Record& record_;
+  const SendMessages& step_;
+  const StepCounts& counts_;
+  const std::string requirement_;
+  const Sends sends_;
+  std::vector<Finding> findings_;
+};
+
+}  // namespace
+
+std::vector<Finding> findings_of_step(const Case& c, std::size_t index, const Record& record) {
+  return StepJudge(c, index, record).findings();
+}
+
+}  // namespace sidestep::check
