@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "simulator/simulate.h"
+#include "simulator/play.h"
 
 namespace sidestep::cli {
 

@@ -15,10 +15,10 @@
 #include "cli/options.h"
 #include "cli/scenarios.h"
 #include "cli/terminal.h"
+#include "simulator/play.h"
 #include "simulator/random_scenario.h"
 #include "simulator/report.h"
 #include "simulator/rivals.h"
-#include "simulator/simulate.h"
 
 namespace sidestep::cli {
 namespace {

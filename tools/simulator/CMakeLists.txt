@@ -6,6 +6,7 @@ add_library(sidestep_simulator STATIC
   client.cpp
   cluster.cpp
   comparison.cpp
+  play.cpp
   producer.cpp
   random_scenario.cpp
   report.cpp

@@ -18,7 +18,7 @@ constexpr std::uint64_t stream_of(RandomStream stream, std::int64_t of) {
 
 /// From 0 to below 1.
 inline double uniform(support::Random& random) {
-  return static_cast<double>(random.below(std::size_t{1} << 53U)) * 0x1p-53;
+  return static_cast<double>(random.below(std::uint64_t{1} << 53U)) * 0x1p-53;
 }
 
 inline double exponential(support::Random& random, double mean) {

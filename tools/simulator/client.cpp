@@ -48,13 +48,6 @@ void check_client(const ClientConfig& client, const std::string& path) {
     reject(path + ".retries", "must be from 0 to 100");
 }
 
-std::vector<ClientConfig> read_clients(std::string_view text) {
-  auto clients = Form<std::vector<ClientConfig>>::read(support::parse_document(text), "");
-  for (std::size_t i = 0; i < clients.size(); ++i)
-    check_client(clients[i], "[" + std::to_string(i) + "]");
-  return clients;
-}
-
 }  // namespace
 
 /// Java closes from 4.9.1 on. That release has no row of its own, so 4.9.2 is the first one here.
@@ -71,6 +64,13 @@ ClientConfig client_named(const std::string& name) {
   client.rule = named.rule.name;
   client.settings.latency_switch = named.latency_switch;
   return client;
+}
+
+std::vector<ClientConfig> read_clients(std::string_view text) {
+  auto clients = Form<std::vector<ClientConfig>>::read(support::parse_document(text), "");
+  for (std::size_t i = 0; i < clients.size(); ++i)
+    check_client(clients[i], "[" + std::to_string(i) + "]");
+  return clients;
 }
 
 std::vector<ClientConfig> load_clients(const std::string& file) {

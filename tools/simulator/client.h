@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "core/event.h"
@@ -32,7 +33,9 @@ struct ClientConfig {
 /// `name`: a rival such as `kafka`, or what support::parse_rule() takes. Throws FormError.
 ClientConfig client_named(const std::string& name);
 
-/// Reads a JSON array of clients. Throws FormError that starts with the file's name.
+/// Reads a JSON array of clients. Throws FormError naming the offending part.
+std::vector<ClientConfig> read_clients(std::string_view text);
+/// The same from a file. An error starts with the file's name.
 std::vector<ClientConfig> load_clients(const std::string& file);
 
 }  // namespace sidestep::simulator

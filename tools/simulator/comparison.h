@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "simulator/simulate.h"
+#include "simulator/play.h"
 
 namespace sidestep::simulator {
 

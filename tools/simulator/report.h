@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "simulator/comparison.h"
-#include "simulator/simulate.h"
+#include "simulator/play.h"
 
 namespace sidestep::simulator {
 

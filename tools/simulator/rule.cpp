@@ -38,7 +38,7 @@ class CoreRule final : public SimulatedRule {
     core::SupplyEntropy entropy;
     for (std::size_t i = 0; i < 8 * kRandomNumbers; ++i)
       entropy.random_numbers.push_back(
-          static_cast<std::int32_t>(random_.below(std::size_t{1} << 32U)));
+          static_cast<std::int32_t>(random_.below(std::uint64_t{1} << 32U)));
     random_.shuffle(brokers_);
     entropy.shuffle = brokers_;
     executor_.step(entropy);

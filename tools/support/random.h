@@ -14,11 +14,11 @@ namespace sidestep::support {
 class Random {
  public:
   virtual ~Random() = default;
-  /// 0 .. n-1; n > 0.
-  virtual std::size_t below(std::size_t n) = 0;
+  /// 0 .. n-1; n > 0. It has 64 bits also in WebAssembly, whose size_t has 32.
+  virtual std::uint64_t below(std::uint64_t n) = 0;
 
   std::int64_t between(std::int64_t low, std::int64_t high) {
-    return low + static_cast<std::int64_t>(below(static_cast<std::size_t>(high - low + 1)));
+    return low + static_cast<std::int64_t>(below(static_cast<std::uint64_t>(high - low + 1)));
   }
   bool percent(std::size_t p) { return below(100) < p; }
   template <class T>
@@ -49,7 +49,7 @@ class Random {
       case 1: return -kMax - 1 + static_cast<std::int32_t>(below(4));
       case 2: return static_cast<std::int32_t>(below(4)) - 2;
       case 3: return static_cast<std::int32_t>(below(40));
-      default: return static_cast<std::int32_t>(below(std::size_t{1} << 32));
+      default: return static_cast<std::int32_t>(below(std::uint64_t{1} << 32));
     }
   }
 };
@@ -62,7 +62,7 @@ class SeededRandom final : public Random {
                            static_cast<std::uint32_t>(k), static_cast<std::uint32_t>(k >> 32)};
     engine_.seed(sequence);
   }
-  std::size_t below(std::size_t n) override { return static_cast<std::size_t>(engine_() % n); }
+  std::uint64_t below(std::uint64_t n) override { return engine_() % n; }
 
  private:
   std::mt19937_64 engine_;

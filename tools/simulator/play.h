@@ -1,0 +1,43 @@
+// Plays many scenarios with many clients, on several threads.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "simulator/simulate.h"
+
+namespace sidestep::simulator {
+
+struct NamedScenario {
+  std::string name;
+  Scenario scenario;
+};
+
+/// A scenario played by one client.
+struct SimulationRun {
+  ClientConfig client;
+  Summary summary{};
+  std::vector<SecondStats> seconds{};  ///< empty without PlayOptions::keep_seconds
+};
+
+/// A scenario played by each client.
+struct PlayedScenario : NamedScenario {
+  std::vector<SimulationRun> runs;
+};
+
+struct PlayOptions {
+  std::uint64_t seed = 1;
+  std::size_t jobs = 1;       ///< threads, at least 1; the results do not depend on their number
+  bool keep_seconds = false;  ///< needs 8 bytes for each message
+  /// counts runs; only the thread that called play() calls it
+  std::function<void(std::size_t done, std::size_t all)> progress{};
+};
+
+/// Plays each scenario with each client. Throws FormError that starts with the name of a
+/// scenario that is out of range.
+std::vector<PlayedScenario> play(const std::vector<NamedScenario>& scenarios,
+                                 const std::vector<ClientConfig>& clients,
+                                 const PlayOptions& options);
+
+}  // namespace sidestep::simulator
