@@ -1,7 +1,9 @@
 """Lets MkDocs build the site from pages that are written for GitHub, and that stay where they are.
 
-- Each Markdown file and picture of the project has the same path in the site.
-- A link to any other file leads to the repository. A link to a missing file fails the build.
+- Each Markdown file and picture has the same path in the site, except those of tests and of .github.
+- A link to any other file leads to the repository. While that has no address, the link only shows
+  the file's path. A link to a missing file fails the build.
+- The playground replaces the line that ends with `<!-- playground -->`.
 - A line `[TEXT](PAGE) <!-- table: HEAD -->` is a link on GitHub. The site shows the table of PAGE
   whose first cell is HEAD instead.
 """
@@ -22,7 +24,19 @@ import tree
 LOG = logging.getLogger("mkdocs.hooks")
 ASSETS = {
     "assets/site.css": "scripts/site/site.css",
-    "assets/mermaid.js": "build/site/package/dist/mermaid.min.js",
+    "assets/mermaid.js": "build/site/mermaid/dist/mermaid.min.js",
+    **{
+        "assets/playground/" + posixpath.basename(path): path
+        for path in (
+            "tools/playground/playground.css",
+            "tools/playground/playground.js",
+            "tools/playground/plots.js",
+            "tools/playground/worker.js",
+            "build/site/simulator.wasm",
+            "build/site/uplot/dist/uPlot.esm.js",
+            "build/site/uplot/dist/uPlot.min.css",
+        )
+    },
 }
 FENCE = re.compile(r"^( *```[^\n]*\n.*?^ *```)$", re.MULTILINE | re.DOTALL)
 LINK = re.compile(r"(?<=\]\()(?!\w+:|#)([^)#\s]+)(#[^)\s]*)?(?=\))")
@@ -35,10 +49,13 @@ def on_files(files, config):
         target = "index.html" if path == "README.md" else re.sub(r"\.md$", ".html", path)
         return File(path, ROOT, config.site_dir, use_directory_urls=False, dest_uri=target)
 
+    def is_served(path):
+        return path.endswith((".md", ".svg")) and not path.startswith(("tests/", ".github/"))
+
     return Files(
         [
             *(file for file in files if file.src_dir != config.docs_dir),
-            *(served(path) for path in tree.files(ROOT) if path.endswith((".md", ".svg"))),
+            *(served(path) for path in tree.files(ROOT) if is_served(path)),
             *(
                 File.generated(config, path, abs_src_path=os.path.join(ROOT, source))
                 for path, source in ASSETS.items()
@@ -63,11 +80,9 @@ def site_link(page, found, files, repository):
         return found[0]
     if path + "/README.md" in files.src_uris:
         return posixpath.join(found[1], "README.md") + anchor
-    if path == "../../releases":  # GitHub shows a page below blob/BRANCH/
-        return repository + "/releases"
     if not os.path.exists(os.path.join(ROOT, path)):
         LOG.warning("%s links to %s, which does not exist", page, path)
-    return f"{repository}/blob/HEAD/{path}{anchor}"
+    return f"{repository}/blob/HEAD/{path}{anchor}" if repository else f"file:{path}"
 
 
 def python_markdown(text):
@@ -99,6 +114,12 @@ def on_page_markdown(markdown, page, config, files):
     # without the marks for scripts/lint/readme.py
     parts[1::2] = [re.sub(r"^( *```\w*)[^\n]*", r"\1", block) for block in parts[1::2]]
     return "".join(parts)
+
+
+def on_page_content(html, **_):
+    html = re.sub(r'<a href="file:([^"]*)">(.*?)</a>', r'<abbr title="\1">\2</abbr>', html)
+    form = tree.text(ROOT, "tools/playground/playground.html")
+    return re.sub(r"<p>.*<!-- playground --></p>", lambda _: form, html)
 
 
 def on_post_page(output, page, config):

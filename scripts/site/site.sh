@@ -2,10 +2,31 @@
 
 SITE=build/site
 
+# fetch_npm NAME VERSION: unpacks a package into $SITE/NAME.
+fetch_npm() {
+  [ -f "$SITE/$1-$2.tgz" ] || (cd $SITE && npm pack --silent "$1@$2" >/dev/null)
+  mkdir -p "$SITE/$1"
+  tar -xzf "$SITE/$1-$2.tgz" -C "$SITE/$1" --strip-components=1 --exclude='*.map' --exclude=chunks
+}
+
+# The simulator for the playground. The linker drops the functions that read files.
+build_wasm() {
+  local source
+  say "building the simulator as WebAssembly"
+  # Only Boost may come from /usr/include, whose C library is not that of WebAssembly.
+  mkdir -p $SITE/include
+  ln -sfn /usr/include/boost $SITE/include/boost
+  for source in tools/playground/*.cpp $(find src/core src/protocol/json -name '*.cpp' | sort) tools/support/{json_document,rule_name,text}.cpp tools/simulator/*.cpp; do
+    [ "$source" = tools/simulator/play.cpp ] || echo "#include \"$source\""  # that file needs threads
+  done >$SITE/simulator.cpp
+  ccache clang++-16 --target=wasm32-wasi -std=c++20 -O2 -isystem /usr/lib/llvm-16/include/wasm32-wasi/c++/v1 -isystem $SITE/include -I. -Isrc -Itools \
+    -DBOOST_DISABLE_THREADS -DBOOST_SYSTEM_DISABLE_THREADS -c $SITE/simulator.cpp -o $SITE/simulator.o
+  clang++-16 --target=wasm32-wasi -mexec-model=reactor -Wl,--strip-all,-z,stack-size=1048576,--max-memory=1073741824 $SITE/simulator.o -o $SITE/simulator.wasm
+}
+
 cmd_site() {
-  local mermaid=11.4.1
   no_options site "$@"
-  need venv fonts
+  need build venv fonts wasm
   need_programs npm chromium
   if ! cmp -s scripts/site/requirements.txt $SITE/venv/requirements.txt; then
     say "installing MkDocs"
@@ -13,9 +34,11 @@ cmd_site() {
     $SITE/venv/bin/pip install --quiet --disable-pip-version-check -r scripts/site/requirements.txt
     cp scripts/site/requirements.txt $SITE/venv
   fi
-  [ -f $SITE/mermaid-$mermaid.tgz ] || (cd $SITE && npm pack --silent mermaid@$mermaid >/dev/null)
-  tar -xzf $SITE/mermaid-$mermaid.tgz -C $SITE package/dist/mermaid.min.js
+  fetch_npm mermaid 11.4.1
+  fetch_npm uplot 1.6.32
+  build_wasm
+  build release sidestep
   NO_MKDOCS_2_WARNING=1 $SITE/venv/bin/python -B -m mkdocs build --strict
-  $SITE/venv/bin/python -B tests/external/browser/site_test.py $SITE/html "$REPORT/site"
+  $SITE/venv/bin/python -B tests/external/browser/site_test.py $SITE/html "$REPORT/site" $BIN
   say "to read the site, run: python3 -m http.server --bind 127.0.0.1 --directory $SITE/html"
 }

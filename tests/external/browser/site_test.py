@@ -1,19 +1,22 @@
 """Opens the built site in Chromium, and saves screenshots of the main pages.
 
-    site_test.py SITE SCREENSHOTS
+    site_test.py SITE SCREENSHOTS FOLDER_OF_SIDESTEP
 """
 import functools
 import http.server
+import os
 import pathlib
 import re
 import shutil
+import subprocess
 import sys
+import tempfile
 import threading
 import unittest
 
 from playwright.sync_api import expect, sync_playwright
 
-SITE, SCREENSHOTS = (pathlib.Path(sys.argv.pop(1)).resolve() for _ in range(2))
+SITE, SCREENSHOTS, BIN = (pathlib.Path(sys.argv.pop(1)).resolve() for _ in range(3))
 PHONE, DESKTOP = {"width": 360, "height": 740}, {"width": 1400, "height": 900}
 PAGES = sorted(
     str(file.relative_to(SITE)) for file in SITE.rglob("*.html") if file.name != "404.html"
@@ -73,10 +76,10 @@ class Site(unittest.TestCase):
             args=["--disable-gpu", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"],
         )
 
-    def tab(self, viewport):
+    def tab(self, viewport, scheme="light"):
         """The test fails if this tab asks another host, misses a file, or has an error in a
         script."""
-        context, errors = self.browser.new_context(viewport=viewport), []
+        context, errors = self.browser.new_context(viewport=viewport, color_scheme=scheme), []
         context.set_default_timeout(120_000)
         context.add_init_script(OPEN_SHADOWS)
         context.on(
@@ -133,11 +136,80 @@ class Site(unittest.TestCase):
                         path=SCREENSHOTS / f"{pathlib.Path(page).stem}-{name}.png", full_page=True
                     )
 
+    def settled(self, tab):
+        """Waits for the run of the playground, and returns its sentence."""
+        expect(tab.locator("#playground")).to_have_attribute("aria-busy", "false")
+        return tab.locator(".sentence").text_content()
+
+    def native(self, tab):
+        """What the commands that the playground shows print."""
+        with tempfile.TemporaryDirectory() as folder:
+            return subprocess.run(
+                ["bash", "-c", tab.locator(".command").text_content()],
+                cwd=folder,
+                env={"PATH": f"{BIN}:{os.defpath}"},
+                capture_output=True,
+                text=True,
+                check=False,
+            )
+
+    def test_the_playground_has_the_figures_of_the_native_command(self):
+        tab = self.tab(DESKTOP)
+        tab.goto(self.address + "docs/playground.html")
+        sentences = [self.settled(tab)]
+        for change in (
+            lambda: tab.get_by_role("slider", name="Load").fill("70"),
+            lambda: tab.select_option("#trouble", "slow"),
+            lambda: tab.select_option("#left", "5.5.1"),
+            lambda: tab.fill("#left_isolation", "0 0 500 500 500 500 500"),
+            lambda: tab.select_option("#right", "4.9.8"),
+            lambda: tab.uncheck("#right_switch"),
+        ):
+            change()
+            self.assertNotIn(self.settled(tab), sentences)
+            sentences.append(self.settled(tab))
+            self.assertEqual(tab.locator(".report").text_content() + "\n", self.native(tab).stdout)
+            expect(tab.locator(".plots canvas")).to_have_count(6)
+        link = self.tab(DESKTOP)
+        link.goto(tab.url)
+        self.assertEqual(self.settled(link), sentences[-1])
+
+    def test_the_playground_shows_the_errors_of_the_simulator(self):
+        tab = self.tab(DESKTOP)
+        for settings in (
+            "brokers=0",
+            "load=x",
+            "duration=",
+            "left=9.9",
+            "left_latency=5+1",
+            "trouble=x",
+        ):
+            with self.subTest(settings):
+                tab.goto(f"{self.address}docs/playground.html?{settings}")
+                self.assertIn(f".json: {self.settled(tab)}\n", self.native(tab).stderr)
+                expect(tab.locator(".plots canvas")).to_have_count(0)
+
+    def test_a_change_ends_a_long_run_of_the_playground(self):
+        tab = self.tab(DESKTOP)
+        tab.goto(self.address + "docs/playground.html?brokers=100&duration=3000")
+        expect(tab.locator(".command")).to_contain_text("3030000")
+        tab.fill("#brokers", "2")
+        tab.fill("#duration", "1")
+        self.assertIn("messages fail", self.settled(tab))
+
+    def test_the_playground_fits_in_light_and_dark(self):
+        for name, viewport, scheme in ("phone", PHONE, "dark"), ("desktop", DESKTOP, "light"):
+            tab = self.tab(viewport, scheme)
+            tab.goto(self.address + "docs/playground.html")
+            self.settled(tab)
+            self.assertEqual(tab.evaluate(TOO_WIDE), [])
+            tab.screenshot(path=SCREENSHOTS / f"playground-{name}.png", full_page=True)
+
     def test_search(self):
         tab = self.tab(DESKTOP)
         for query, page in {
             "pickOneAtLeast": "docs/rule.html",
-            "sendDefaultImpl call timeout": "docs/findings.html",
+            "sendDefaultImpl call timeout": "docs/java-advice.html",
             "隔离": "README.zh-CN.html",
             "客户端评分": "docs/findings.zh-CN.html",
         }.items():

@@ -1,0 +1,76 @@
+// The simulator as a module of WebAssembly. worker.js calls it, with JSON texts in both directions.
+#include <boost/json/src.hpp>
+#include <cstdlib>
+
+#include "core/executor/java_steps.h"
+#include "simulator/report.h"
+
+namespace json = boost::json;
+using namespace sidestep;
+
+namespace {
+
+/// The text lives until the next call.
+const char* answer(const json::value& value) {
+  static std::string text;
+  text = json::serialize(value);
+  return text.c_str();
+}
+
+double in_ms(double time) { return time / simulator::kMillisecond; }
+
+json::value figures_of(const simulator::Statistics& statistics) {
+  json::array seconds;
+  for (const simulator::SecondStats& second : statistics.seconds()) {
+    std::vector<simulator::Time> times = second.times();
+    seconds.push_back({{"attempts", json::value_from(second.attempts)},
+                       {"failed", second.failed.size()},
+                       {"p99", in_ms(simulator::percentile(times, 99))}});
+  }
+  const simulator::Summary summary = statistics.summary();
+  return {{"messages", summary.messages},
+          {"failed", summary.failed},
+          {"mean", in_ms(summary.mean)},
+          {"seconds", seconds}};
+}
+
+}  // namespace
+
+extern "C" {
+
+[[noreturn, clang::import_module("page"), clang::import_name("fail")]] void fail(const char* text);
+
+// The C++ library for WebAssembly can't unwind the stack. So an exception goes straight to the
+// page, which starts the module anew for each call.
+void* __cxa_allocate_exception(std::size_t size) { return std::malloc(size); }
+void __cxa_throw(void* thrown, void*, void*) { fail(static_cast<std::exception*>(thrown)->what()); }
+
+[[clang::export_name("allocate")]] void* allocate(std::size_t size) { return std::malloc(size); }
+
+/// `classic` and each Java release, with its two tables in ms.
+[[clang::export_name("java_rules")]] const char* java_rules() {
+  std::vector<std::string_view> names = core::published_releases();
+  names.insert(names.begin(), "classic");
+  json::object rules;
+  for (const std::string_view name : names) {
+    const core::JavaLatencyTable table =
+        core::latency_table_java(core::find_rule(name)->selection->choices, {});
+    rules[name] = {{"latency", json::array(table.latency, table.latency + table.size)},
+                   {"isolation", json::array(table.isolation, table.isolation + table.size)}};
+  }
+  return answer(rules);
+}
+
+/// Does what `sidestep simulate scenario.json --clients clients.json` does with these two texts.
+[[clang::export_name("play")]] const char* play(const char* scenario, const char* clients) {
+  simulator::PlayedScenario played{{"scenario", simulator::read_scenario(scenario)}, {}};
+  json::array runs;
+  for (const simulator::ClientConfig& client : simulator::read_clients(clients)) {
+    const simulator::Statistics statistics =
+        simulator::simulate(played.scenario, client, simulator::PlayOptions{}.seed);
+    played.runs.push_back({client, statistics.summary()});
+    runs.push_back(figures_of(statistics));
+  }
+  return answer({{"report", simulator::scenario_report(played)}, {"runs", runs}});
+}
+}
