@@ -1,4 +1,4 @@
-# Builds the packages of a version, and attaches them to its release: git tag v0.1.0 && git push origin v0.1.0
+# Builds the packages of a version, and attaches them to its release: git tag vVERSION && git push origin vVERSION
 # This file is untested: GitHub has never run it. `./dev package`, which does the work, is tested.
 name: release
 on:

@@ -51,7 +51,7 @@ def brokers_of(route):
 
 
 class Port:
-    NAME, VERSION = "sidestep python port", "0.1.0"
+    NAME, VERSION = "sidestep python port", "1"
     EDITION = 6
     EXPOSES = ["queues", "cursor", "items"]
     EVENTS = [

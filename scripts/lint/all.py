@@ -6,9 +6,10 @@ import citations
 import house
 import protocol
 import tree
+import version
 
 if __name__ == "__main__":
-    checks = (addresses, arrows, chinese, citations, house, protocol)
+    checks = (addresses, arrows, chinese, citations, house, protocol, version)
     tree.main(
         "house rules",
         lambda root: [complaint for one in checks for complaint in one.check(root)],

@@ -39,7 +39,7 @@ public final class Adapter {
         if (asked.has("rule") && !asked.get("rule").getAsString().equals("strict"))
             return object("error", "only strict is supported");
         return object("hello",
-                object("protocol", 1, "name", "sidestep Java library", "version", "0.1.0", "rule",
+                object("protocol", 1, "name", "sidestep Java library", "version", "1", "rule",
                         "strict", "edition", Rule.EDITION, "exposes",
                         Arrays.asList("queues", "cursor", "items"), "events",
                         ("clock entropy cursor switch route select observe remove pick detect"
