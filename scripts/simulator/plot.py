@@ -20,8 +20,8 @@ TITLES = {"strict": "sidestep (strict)", "kafka": "like Kafka", "envoy": "like E
 def title_of(client):
     """The name of a simulated client, for readers who do not know the simulator."""
     if client.endswith("-off") and client[0].isdigit():
-        return f"Java {client.removesuffix('-off')}, default"
-    return f"Java {client}, isolation on" if client[0].isdigit() else TITLES.get(client, client)
+        return f"Java {client.removesuffix('-off')}, switch off (default)"
+    return f"Java {client}, switch on" if client[0].isdigit() else TITLES.get(client, client)
 
 
 def trouble_of(scenario):

@@ -118,10 +118,10 @@ std::map<std::string, std::string> requirements() {
 /// The number in the first heading of an edition; 0 without such a heading. New editions stand
 /// above old ones.
 std::int64_t newest_edition(std::istream& changelog) {
-  static const std::regex kHeading(R"(## `strict`, edition (\d+))");
+  static const std::regex kEdition(R"(`strict`, edition (\d+))");
   std::smatch match;
   for (std::string line; std::getline(changelog, line);)
-    if (std::regex_match(line, match, kHeading)) return std::stoll(match[1]);
+    if (std::regex_search(line, match, kEdition)) return std::stoll(match[1]);
   return 0;
 }
 
