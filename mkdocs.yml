@@ -1,11 +1,11 @@
 # ./dev site builds and tests the site. scripts/site/hooks.py collects the pages from the whole project.
 site_name: sidestep
-site_description: How a RocketMQ producer should choose a queue when brokers fail
+site_description: The MQFaultStrategy of RocketMQ in C++, formally checked
 site_dir: build/site/html
 use_directory_urls: false
 hooks: [scripts/site/hooks.py]
 extra:
-  repository: !ENV [SIDESTEP_REPOSITORY, "https://github.com/OWNER/sidestep"]
+  repository: !ENV [SIDESTEP_REPOSITORY, ""]  # the public address of the project; it has none yet
 extra_css: [assets/site.css]
 validation: {omitted_files: warn, absolute_links: warn, unrecognized_links: warn, anchors: warn}
 
@@ -32,6 +32,7 @@ markdown_extensions:
 
 nav:
   - Start: README.md
+  - Playground: docs/playground.md
   - Use the core: docs/use-the-core.md
   - The rule:
       - docs/rule.md
@@ -48,10 +49,9 @@ nav:
       - docs/findings.md
       - docs/clients.md
       - docs/java-bugs.md
-      - docs/upstream.md
+      - docs/java-advice.md
       - docs/simulator.md
       - docs/property-table.md
-      - docs/interleavings.md
   - Producers:
       - Java: docs/java.md
       - C++: docs/producer.md
@@ -78,16 +78,11 @@ nav:
       - docs/testing.md
       - formal/classic/README.md
       - formal/strict/README.md
-      - docs/conversations.md
-      - Test programs:
-          - tests/external/real_servers/README.md
-          - tests/external/conversation/README.md
-          - tests/external/java-selection/README.md
-          - tests/external/java-send/README.md
-          - tests/protocol/data/README.md
       - CONTRIBUTING.md
+      - SECURITY.md
   - 中文:
       - 简介: README.zh-CN.md
       - docs/test-your-client.zh-CN.md
       - docs/findings.zh-CN.md
+      - docs/java-advice.zh-CN.md
       - docs/java.zh-CN.md

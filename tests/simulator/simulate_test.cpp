@@ -1,5 +1,5 @@
 // Whole runs.
-#include "simulator/simulate.h"
+#include "simulator/play.h"
 
 #include <gtest/gtest.h>
 

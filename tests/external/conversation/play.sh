@@ -7,25 +7,23 @@ few="4.9.7 5.5.1"
 
 usage() {
   cat <<TEXT
-usage: tests/external/conversation/play.sh [--quick | --write | VERSION…]
+usage: tests/external/conversation/play.sh [--quick | VERSION…]
 
 Plays scenarios.json with published Java clients, which Maven fetches, and compares the results with the core's send loop.
 Build build/release/bin/sidestep_conversation first.
 
   VERSION   releases to test; default: $all
   --quick   test only $few
-  --write   test all releases, and write the results to docs/conversations.md
 
-Without --write the results must match docs/conversations.md. build/report/conversation.tsv has them as a table.
+build/report/conversation.tsv has the results as a table.
 
 Exit codes: 0 no differences; 1 differences, or Maven could not fetch a client; 2 wrong arguments.
 TEXT
 }
-versions=${*:-$all} results=check
+versions=${*:-$all}
 case "$# ${1:-}" in
   *" -h" | *" --help") usage; exit 0 ;;
   "1 --quick") versions=$few ;;
-  "1 --write") versions=$all results=write ;;
 esac
 for version in $versions; do
   case " $all " in *" $version "*) ;; *) usage >&2; exit 2 ;; esac
@@ -77,9 +75,6 @@ for version in $versions; do
   files+=("$talks/$version.tsv") tallies+=("$talks/$version.txt")
 done
 table "${files[@]}"
-if [ "$results" = check ] || [ "$bad" = 0 ]; then
-  python3 -B tests/external/conversation/results.py "$results" docs/conversations.md "${files[@]}" || bad=1
-fi
 printf '\n'
 cat "${tallies[@]}"
 exit "$bad"

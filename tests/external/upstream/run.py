@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs the tests of docs/upstream.md on a published release of RocketMQ, and says for each defect
+"""Runs the tests of docs/java-bugs.md on a published release of RocketMQ, and says for each defect
 whether it is still there.
 
 Exits 1 if a test fails with another text than its report quotes, or if the page is wrong about
@@ -16,7 +16,7 @@ from xml.etree import ElementTree
 
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parent.parent
-PAGE = "docs/upstream.md"
+PAGE = "docs/java-bugs.md"
 RELEASE = r"\d+\.\d+\.\d+"
 
 Report = collections.namedtuple("Report", "title test text fixed_in")
@@ -29,7 +29,7 @@ def numbers(release):
 def read_reports():
     reports = []
     for title, body in re.findall(
-        r"^## (\d+\. [^\n]+)\n(.*?)(?=^## |\Z)",
+        r"^### (\d+\. [^\n]+)\n(.*?)(?=^#|\Z)",
         (ROOT / PAGE).read_text(encoding="utf-8"),
         re.M | re.S,
     ):

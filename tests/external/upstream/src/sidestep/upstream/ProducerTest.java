@@ -21,7 +21,7 @@ import org.junit.Test;
 
 /**
  * Each test asserts what a user may expect, so it fails while the client has the defect.
- * docs/upstream.md has the reports.
+ * docs/java-bugs.md has the reports.
  */
 public final class ProducerTest {
     @Rule public final Cluster cluster = new Cluster();

@@ -15,7 +15,7 @@ import org.junit.Test;
 
 /**
  * The test asserts what a user may expect, so it fails while the proxy has the defect.
- * docs/upstream.md has the report.
+ * docs/java-bugs.md has the report.
  */
 public final class ProxyTest {
     /** What the proxy adds for a broker that is not available. */
