@@ -160,11 +160,11 @@ TEST(Linger, ALostRequestHoldsUpOnlyItsOwnKeys) {
 
 // [PR-71]
 TEST(Linger, EachKeyKeepsItsOrderWhileTheBrokerRefusesAtRandom) {
+  std::mt19937 random(1);  // the broker still reacts while the producer shuts down
   SimCluster sim{1, 1};
   sim.has_async_defaults = true;
   sim.start({.linger = 5, .batch_size = 500});
   sim.environment.set_latency(1);
-  std::mt19937 random(1);
   sim.broker(0).react([&random](const protocol::Command&) {
     return random() % 2 == 0 ? test_cluster::busy() : test_cluster::Reaction{};
   });
