@@ -16,6 +16,7 @@ target_link_libraries(sidestep_stories PUBLIC sidestep_findings rapidcheck PRIVA
 
 add_executable(sidestep_proptests
   counter_slot_test.cpp
+  pause_test.cpp
   properties_test.cpp
   resend_test.cpp
   sequences_test.cpp)

@@ -156,6 +156,7 @@ std::optional<SendMoment> Observer::note_event(const core::Event& event,
     send.looks_up_until = core::kNever;
   }
   moment.is_timer = std::holds_alternative<core::Timer>(event);
+  if (moment.is_timer) send.had_timer = true;
   moment.limit = timer_limit(outcome, strict);
   const auto* attempt = moment.does<core::Attempt>();
   // [SL-25] Java has one open attempt at most
@@ -275,6 +276,7 @@ void Observer::note_observation(SendMoment& moment, const core::Observe& event) 
   if (event.what == ObservationKind::answer)
     moment.usual_wait = usual_wait_ = attempt->held_up ? 0 : wait_of_attempt(*attempt, now_);
   if (!moment.is_hand_over) {
+    send.had_timer = false;
     end_attempt(send, *attempt, send.ends.emplace_back(AttemptEnd{event.what, event.code}));
     if (event.what == ObservationKind::broker_error && event.code == 1500 && !attempt->is_resend)
       moment.resent = *attempt;

@@ -125,6 +125,7 @@ struct SendNotes {
   bool is_open = false;
   bool has_valid_message = false;
   bool had_two_open = false;   ///< two of its attempts were open at the same time
+  bool had_timer = false;      ///< since its latest attempt has ended
   bool had_queues = false;     ///< at its start, or after a route query
   bool had_tried_all = false;  ///< it has waited when the list had no untried broker
 

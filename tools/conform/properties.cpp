@@ -680,8 +680,8 @@ Finding retry_pauses(const SendMoment& m) {
     return {};
   const bool was_only_closed = s.ends.back().what == ObservationKind::closed_reused;
   if (m.chosen != s.attempts.back().target || was_only_closed) return {};
-  // Only a timer ends a pause.
-  if (m.is_timer) return {Finding::holds};
+  // Only a timer ends a pause. A route query may come between the timer and the attempt.
+  if (s.had_timer) return {Finding::holds};
   return broken_by("the retry goes back to broker " + m.chosen->name + " without a pause");
 }
 
