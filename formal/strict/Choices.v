@@ -30,24 +30,29 @@ Lemma beside_spec seat :
         (is_beside (item (id_at seat)) time (V.tolerance view)).
 Proof. pose proof (has_ranges Ok). eapply threshold_beside_spec; [apply Ok|lia..]. Qed.
 
-(* The search for a steady broker stays within the table. *)
-Lemma has_steady_broker_safe : gives (has_steady_broker view) (fun _ => True).
+Definition is_calm_standard s := is_standard (item (id_at s)) = true /\ busy_lately (item (id_at s)) time = false.
+
+Lemma has_steady_broker_spec :
+  gives (has_steady_broker view) (fun found => found = true -> exists s, 0 <= s < Turn.seats turn /\ is_calm_standard s).
 Proof.
   pose proof (has_ranges Ok). pose proof (sizes (has_turn Ok)). enter. execute.
-  apply gives_for with (I := fun _ _ => True); [lia|exact I| |intros; now execute].
-  intros s found S _. pose proof (of_seat (has_turn Ok) s S).
-  destruct (is_steady_safe _ _ time (V.tolerance view) (has_items Ok (id_at s))); [lia..|]. now execute.
+  apply gives_for with (I := fun _ found => found = true -> exists s, 0 <= s < Turn.seats turn /\ is_calm_standard s);
+    [lia|discriminate| |intros; now execute].
+  intros s found S Before. pose proof (of_seat (has_turn Ok) s S).
+  destruct (is_steady_spec _ _ time (V.tolerance view) (has_items Ok (id_at s))) as [? Steady]; [lia..|].
+  apply aside in Before, Steady. execute. destruct Before as [Before], Steady as [Steady].
+  intros [Found|Found]%orb_prop; [auto|exists s; split; [exact S|exact (Steady Found)]].
 Qed.
 #[global] Arguments has_steady_broker : simpl never.
 
-(* The threshold is that beside some broker. It is the lowest one, apart from brokers that were busy. *)
+(* The threshold is that beside some broker. It is the lowest one, apart from busy brokers beside a steady one. *)
 Definition is_lowest n t :=
-  (forall s, 0 <= s < n -> busy_lately (item (id_at s)) time = false -> t <= beside s) /\
+  (forall s, 0 <= s < n -> value (has_steady_broker view) && busy_lately (item (id_at s)) time = false -> t <= beside s) /\
   (t = time_end \/ exists s, 0 <= s < n /\ t = beside s).
 
 Lemma threshold_spec : gives (threshold_of view) (is_lowest (Turn.seats turn)).
 Proof.
-  pose proof (has_ranges Ok). pose proof (sizes (has_turn Ok)). pose proof (proj1 has_steady_broker_safe).
+  pose proof (has_ranges Ok). pose proof (sizes (has_turn Ok)). pose proof (proj1 has_steady_broker_spec).
   enter. execute.
   apply gives_for with (I := is_lowest); [lia|split; [lia|auto]| |intros; now execute].
   intros s t S [Below Found]. pose proof (of_seat (has_turn Ok) s S). pose proof (proj1 (beside_spec s)).
@@ -64,6 +69,13 @@ Proof.
   destruct threshold_spec as (_ & _ & [|(s & _ & Equal)]); [auto|]. unfold threshold. rewrite Equal.
   pose proof (proj2 (beside_spec s)) as Beside. pose proof (silent_for_range (FaultItem.silent_since (item (id_at s))) time). cbn in Beside.
   unfold beside. lia.
+Qed.
+
+Lemma threshold_exists seat : 0 <= seat < Turn.seats turn -> is_standard (item (id_at seat)) = true -> threshold <> time_end.
+Proof.
+  intros S Standard. destruct threshold_spec as (_ & Below & _). fold threshold in Below.
+  destruct (value (has_steady_broker view)) eqn:Steady; [destruct (proj2 has_steady_broker_spec Steady) as (s & ? & ? & ?)|rename seat into s].
+  all: specialize (Below s ltac:(assumption)); pose proof (proj2 (beside_spec s)) as Beside; unfold beside in Below; cbn in Beside; lia.
 Qed.
 
 Lemma isolated_spec b : gives (is_isolated (item b) threshold (V.now view)) (fun isolated =>

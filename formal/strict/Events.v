@@ -217,7 +217,7 @@ Proof.
     intros [action next] (Attempt & Limit & Queue & After & State). cbn in Queue, Limit. left.
     assert (phase <> SendPhase.idle) by (clear - Stories I; destruct Stories as (_ & _ & _ & _ & _ & Idle & _); cbn in Idle; lia).
     lazymatch type of Stories with stories _ ?st _ => apply (attempts_well _ _ st) end; rewrite ?Queue;
-      [exact Calm| |exact Attempt|cbn; rewrite <- Cap; lia|exact After|cbn; lia|destruct Id; now split|].
+      [exact Calm| |exact Attempt|cbn; rewrite <- Cap; lia|exact After|cbn; lia|destruct Id; now split| |discriminate].
     + revert Stories. unfold stories. cbn. rewrite What, Code. cbn. rewrite Z.sub_0_r.
       repeat (simple apply each; [try first [exact (fun H => H)|intros; lia]|]). exact (fun H => H).
     + rewrite State. subst heard. rewrite What, Code. split; [keep_records Stories|cbn; lia]. }

@@ -48,6 +48,16 @@ Example named_queue_is_not_left :
   let request := SendRequest.set_queue (SendRequest.set_explicit_queue SendRequest.default true) (Queue.make a 0) in
   forbids named_queue_is_kept (attempt_at b) [Event 1 0 0 (value (send_begin request))].
 Proof. now vm_compute. Qed.
+Example failed_broker_waits : forbids failed_broker_rests (attempt_at a) (a_fails ++ [begins 2 100]). Proof. now vm_compute. Qed.
+Example no_copy_on_no_news : forbids no_needless_copy (attempt_at b) [begins 1 0; Event 1 0 1000 (value send_timer)].
+Proof. now vm_compute. Qed.
+Definition waits := (SendAction.set_limit (SendAction.set_kind SendAction.default SendActionKind.wait) 100, Queue.default).
+Example other_status_is_worth_a_copy :
+  forbids any_stored_message_counts waits
+    (stored 1 0 5 ++ [begins 2 5; sees 2 10 ObservationKind.answer 10; begins 3 10; Event 3 0 2900 (value send_timer)]).
+Proof. now vm_compute. Qed.
+Example final_error_ends_the_send : forbids hopeless_send_ends waits [begins 1 0; sees 1 5 ObservationKind.broker_error 13].
+Proof. now vm_compute. Qed.
 
 (* Property 10 covers default settings and quick earlier sends. Then a and b fall silent, and the timers come in time. *)
 Notation c := 2.

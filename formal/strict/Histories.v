@@ -2,10 +2,10 @@
 From Sidestep Require Import Basics History Items Turns Choices Rights Attempts Sends Events.
 
 Definition keeps_properties m :=
-  (isolated_broker_is_never_chosen m = true /\ avoidance m = true /\ chosen_queue_exists m = true) /\
+  (isolated_broker_is_never_chosen m = true /\ avoidance m = true /\ failed_broker_rests m = true /\ chosen_queue_exists m = true) /\
   ((forall why, keeps_share m why = true) /\ no_double_share m = true) /\
   copies m = true /\ one_honest_result m = true /\ keeps_trying m = true /\
-  named_queue_is_kept m = true /\ fails_for_a_reason m = true.
+  named_queue_is_kept m = true /\ fails_for_a_reason m = true /\ wastes_nothing m = true.
 
 Lemma due_keeps_share m cursor why : Turn.size (topic_list m) <= 65536 -> is_due (topic_list m) (passed_over_now m) cursor ->
   keeps_share m why = true.
@@ -17,10 +17,10 @@ Qed.
 
 Lemma without_a_choice m cursor : chooses m = false ->
   copies m = true /\ one_honest_result m = true /\ keeps_trying m = true /\
-  named_queue_is_kept m = true /\ fails_for_a_reason m = true ->
+  named_queue_is_kept m = true /\ fails_for_a_reason m = true /\ wastes_nothing m = true ->
   is_due (topic_list m) (passed_over m) cursor -> keeps_properties m /\ is_due (topic_list m) (passed_over_now m) cursor.
 Proof.
-  intros Chooses Others Due. unfold keeps_properties, isolated_broker_is_never_chosen, avoidance, chosen_queue_exists, keeps_share,
+  intros Chooses Others Due. unfold keeps_properties, isolated_broker_is_never_chosen, avoidance, failed_broker_rests, chosen_queue_exists, keeps_share,
     no_double_share, passed_over_now. rewrite Chooses. now cbn.
 Qed.
 
@@ -128,7 +128,7 @@ Lemma acts_without_a_choice m result cursor isolated : acts_well (brokers_ := br
   is_due (topic_list m) (passed_over m) cursor ->
   replies_well m (Build_reply (fst result) (snd result) cursor isolated).
 Proof.
-  intros (Copies & Honest & Delivery & Chooses & [Named Reason] & GoesOn) Due. split; [exact GoesOn|].
+  intros (Copies & Honest & Delivery & Chooses & [Named Reason] & GoesOn & Frugal) Due. split; [exact GoesOn|].
   apply (without_a_choice (with_reply m _)); [|now splits|exact Due].
   apply not_true_is_false. intros Yes. discriminate (Chooses Yes).
 Qed.
@@ -184,7 +184,7 @@ Proof.
   - assert (Found : Choice.place choice <> 4294967295) by lia.
     eapply gives_then; [eapply Step; [reflexivity|cbn; split;
       [apply (choice_exists _ _ _ _ Sees _ _ Choice Found)|split; [reflexivity|apply (choice_suits _ _ _ _ Sees _ _ Choice Found)]]]|].
-    intros [action next] (Copies & Honest & Delivery & Chosen & [Kept Reason] & GoesOn). execute. split; [exact GoesOn|]. set (m' := with_reply m _).
+    intros [action next] (Copies & Honest & Delivery & Chosen & [Kept Reason] & GoesOn & Frugal). execute. split; [exact GoesOn|]. set (m' := with_reply m _).
     assert (Chooses : chooses m' = (SendAction.kind action =? SendActionKind.attempt))
       by (unfold chooses; cbn in *; now rewrite Named, Resent, !andb_true_r).
     cbn [next_cursor]. destruct (SendAction.kind action =? SendActionKind.attempt) in Chooses |- *;
@@ -257,7 +257,7 @@ Proof.
     cbn [next_action stepped next_cursor does Observer.action fits noted]. rewrite Must, Ignore. cbn [Z.eqb].
     split; [|split; [exact Table|now destruct c]]. apply (without_a_choice (Build_moment _ _ _ _ _ _ _ _ _ _ _));
       [unfold chooses; cbn; now rewrite Ignore| |exact Due].
-    unfold copies, one_honest_result, keeps_trying, named_queue_is_kept, fails_for_a_reason, fails, chooses. cbn. rewrite Ignore. cbn. now rewrite orb_true_r. }
+    open_waste. unfold copies, one_honest_result, keeps_trying, named_queue_is_kept, fails_for_a_reason, fails, chooses. cbn. rewrite Ignore. cbn. now rewrite orb_true_r. }
   assert (Taken : (forall action, SendAction.kind action <> SendActionKind.ignore -> must_take (watched c) e action = true) ->
                   forall r, replies_well (brokers_ := brokers_) (room := room) m r -> Q r).
   { intros Must r ((Next & Phase) & Properties). subst Q. cbv beta zeta. replace (moment_of w c t time e r) with (with_reply m r).

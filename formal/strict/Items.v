@@ -24,7 +24,7 @@ Definition fits_last (r : result) l latest :=
   match r with
   | Untried => l = R.none /\ latest = 0
   | Stored least most => l = R.stored /\ 0 <= least /\ least <= latest <= most
-  | Unsafe => l = R.unsafe /\ 500 <= latest
+  | Unsafe least most => l = R.unsafe /\ 0 <= least /\ least + 500 <= latest <= most + 500
   | Rejected => l = R.rejected \/ l = R.failed
   | Busy => l = R.busy
   | Failed => failing l = true
@@ -36,7 +36,7 @@ Definition fits_both (r before : result) l cost latest :=
   match r, before with
   | Stored least _, Stored other most => Z.min least other <= cost <= most
   | Stored _ _, Untried => cost = 0
-  | Busy, _ | Unsafe, Unsafe => 500 <= cost
+  | Busy, _ | Unsafe _ _, Unsafe _ _ => 500 <= cost
   | Rejected, (Rejected | Failed) => l = R.failed
   | Rejected, Stored least most => l = R.rejected /\ cost <= most /\ 0 <= least <= latest
   | Rejected, Untried => l = R.rejected /\ cost = 0
@@ -73,7 +73,7 @@ Proof. intros. open_item. enter. execute; unfold item_ok, in_range; cbn; splits;
 Definition means news (a : attempt) now result :=
   match news with
   | Result (Stored least most) => result = R.stored /\ most = waited (since a) now /\ least = if held_up a then 0 else most
-  | Result Unsafe => result = R.unsafe
+  | Result (Unsafe least most) => result = R.unsafe /\ most = waited (since a) now /\ least = if held_up a then 0 else most
   | Result Rejected => result = R.rejected
   | Result Busy => result = R.busy
   | Result Failed => result = R.refused \/ result = R.unreached \/ result = R.failed
@@ -111,10 +111,11 @@ Notation current i now := (Z.max (FaultItem.cost i) (silence_in i now)).
 Notation expected i now := (Z.max (FaultItem.latest i) (silence_in i now)).
 Notation is_threshold t := (t = time_end \/ 1 <= t <= 5000000).
 
+Notation is_standard i := (negb (failing_or_busy (FaultItem.last i)) && (FaultItem.declines i <=? 0)).
+
 Definition is_beside i now tolerance t :=
-  let is_standard := negb (failing_or_busy (FaultItem.last i)) && (FaultItem.declines i <=? 0) in
-  (is_standard = false /\ t = time_end) \/
-  (is_standard = true /\ 2 * expected i now + tolerance <= t <= 5000000 /\
+  (is_standard i = false /\ t = time_end) \/
+  (is_standard i = true /\ 2 * expected i now + tolerance <= t <= 5000000 /\
    (busy_lately i now = false -> t = 2 * expected i now + tolerance)).
 #[global] Arguments is_beside i now tolerance t /.
 
@@ -127,20 +128,19 @@ Proof.
   enter. execute; simplify; arithmetic.
 Qed.
 
-(* No property depends on which brokers are steady, so safety is enough. *)
-Lemma is_steady_safe count i now tolerance :
+Lemma is_steady_spec count i now tolerance :
   in_range count i -> is_time now -> 1 <= tolerance <= 1000000 ->
-  gives (is_steady i now tolerance) (fun _ => True).
+  gives (is_steady i now tolerance) (fun steady => steady = true -> is_standard i = true /\ busy_lately i now = false).
 Proof.
   unfold in_range. intros. pose proof (silent_for_range (FaultItem.silent_since i) now).
-  enter. now execute.
+  enter. execute. simplify. lia.
 Qed.
 #[global] Arguments is_steady : simpl never.
 
 (* What a duration of the isolation is at least, and when it is 0. *)
 Definition is_duration i t now d :=
   0 <= d <= longest_rest /\ (t = time_end \/ failing_or_busy (FaultItem.last i) = false /\ current i now <= t -> d = 0) /\
-  (t <> time_end -> failing (FaultItem.last i) = true -> 500 <= FaultItem.cost i -> short_rest <= d) /\
+  (t <> time_end -> failing_or_busy (FaultItem.last i) = true -> 500 <= FaultItem.cost i -> short_rest <= d) /\
   (t <> time_end -> Z.max 500 (5 * t) <= current i now -> long_rest <= d) /\
   (t <> time_end -> 4 * t <= current i now -> FaultItem.last i <> R.refused \/ FaultItem.silent_since i <> -1 ->
    Z.min (3 * current i now) longest_rest <= d).

@@ -53,7 +53,7 @@ Definition has_tried s broker := some_attempt s (fun a => target a =? broker).
 Inductive result :=
 | Untried
 | Stored (least most : Z)  (* with the status OK; the answer took between `least` and `most` *)
-| Unsafe                   (* stored with another status *)
+| Unsafe (least most : Z)  (* stored with another status; the same holds *)
 | Rejected                 (* the code 1 *)
 | Busy                     (* the code 2 *)
 | Failed                   (* the code 14, no connection, a broken one, or 8 declined messages in a row *)
@@ -68,6 +68,8 @@ Record broker := {
   asked_at : Z }.                  (* the start of the first attempt since an attempt has ended *)
 
 Definition new_broker := Build_broker Untried Untried 0 never never 0 never.
+Definition has_stored b := match last b with Stored _ _ | Unsafe _ _ => true | _ => false end.
+Definition has_no_result b := match last b with Untried => true | _ => false end.
 Definition has_declined b := declines b >? 0.
 Definition was_busy_at now b := negb (busy_at b =? never) && (now - busy_at b <? 10000).
 Definition is_new b := match last b with Untried => (tried_at b =? never) && (asked_at b =? never) | _ => false end.
@@ -77,7 +79,7 @@ Definition note_start time selections b :=
   Build_broker (last b) (before b) (declines b) (busy_at b) (Z.max (tried_at b) time) selections
                (if asked_at b =? never then time else asked_at b).
 Definition note_result r now b :=
-  Build_broker r (last b) (match r with Stored _ _ | Unsafe => 0 | _ => declines b end)
+  Build_broker r (last b) (match r with Stored _ _ | Unsafe _ _ => 0 | _ => declines b end)
                (match r with Busy => now | _ => busy_at b end) (tried_at b) (tried_after b) never.
 Definition note_no_result declines b :=
   Build_broker (last b) (before b) declines (busy_at b) (tried_at b) (tried_after b) never.
@@ -94,7 +96,8 @@ Inductive news := Result (r : result) | Declined | Unanswered | Nothing.
 (* What the end of an attempt says about the broker. A second code 1 for the same message says nothing. *)
 Definition news_of (a : attempt) what code now :=
   let wait := waited (since a) now in
-  if what =? ObservationKind.answer then Result (if code =? 0 then Stored (if held_up a then 0 else wait) wait else Unsafe)
+  let least := if held_up a then 0 else wait in
+  if what =? ObservationKind.answer then Result (if code =? 0 then Stored least wait else Unsafe least wait)
   else if what =? ObservationKind.broker_error then
     if code =? 1 then (if returns a then Nothing else Result Rejected)
     else if code =? 2 then Result Busy else if code =? 14 then Result Failed else Declined

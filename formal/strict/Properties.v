@@ -43,7 +43,7 @@ Definition lateness b :=
         (if has_failed b then 500 else
          match last b, before b with
          | Stored one _, Stored other _ => Z.min one other
-         | Busy, _ | Unsafe, Unsafe => 500
+         | Busy, _ | Unsafe _ _, Unsafe _ _ => 500
          | GivenUp silence, _ => silence
          | _, _ => 0
          end).
@@ -63,6 +63,12 @@ Definition avoidance :=
   chooses && is_first ==>
     every_broker (fun other => if_working other (fun delay => has_rested_beside delay (broker chosen))).
 
+Definition may_work b := (has_stored b || has_no_result b) && negb (has_declined b).
+Definition stores_nothing b := has_failed b || match last b with Busy => true | _ => false end.
+Definition failed_broker_rests :=
+  chooses && is_first ==>
+    every_broker (fun other => may_work (broker other) && stores_nothing (broker chosen) ==> has_rested (broker chosen) short_rest 0).
+
 (* ---- 3, 5 and 6 ---- *)
 
 (* The time that a broker is known to take at least. *)
@@ -71,7 +77,7 @@ Definition least_time b :=
         (if has_failed b then 1000000 else
          match last b, before b with
          | Stored least _, _ | Rejected, Stored least _ => least
-         | Busy, _ | Unsafe, _ => 500
+         | Busy, _ | Unsafe _ _, _ => 500
          | GivenUp silence, _ => silence
          | _, _ => 0
          end).
@@ -162,6 +168,23 @@ Definition copies :=
     match status (log s) with Some 0 => false | _ => true end &&
     negb (had_final_error (is_named s) (log s)).
 
+Definition measure := Z.min cap (time_left s (now m)).
+Definition may_hang := some_attempt s (fun a => is_open a && negb (has_stored (broker (target a)))).
+(* Whether a copy at this broker may help, after the newest open attempt has waited for so long. *)
+Definition may_help b wait :=
+  let needed := Z.max (match last b with Stored least _ | Unsafe least _ => least | _ => 0 end) (silence_of b (now m)) in
+  (2 * usual_wait (noted m) + tolerance m <? wait) && ((0 <? needed) ==> (2 * needed + tolerance m <? wait)) &&
+  ((3 * measure <=? wait) ||
+   (was_busy_at (now m) b ==> may_hang) && negb (has_no_result b) && (now m - tried_at b <? 2 * wait)).
+(* The shortest wait counts, so the test is about one attempt that no other open one is newer than. *)
+Definition is_needed_at b :=
+  let wait i := passed_since (since (attempts s i)) (now m) in
+  any (count (log s)) (fun i =>
+    is_open (attempts s i) && may_help (broker b) (wait i) &&
+    all (count (log s)) (fun j => is_open (attempts s j) ==> (wait i <=? wait j))).
+
+Definition no_needless_copy := chooses && some_attempt s is_open ==> is_needed_at chosen.
+
 (* ---- 8 ---- *)
 
 Definition ends_as ending := SendEnd.ending (SendAction.end_ (action m)) =? ending.
@@ -178,6 +201,10 @@ Definition one_honest_result :=
     (does m SendActionKind.wait || does m SendActionKind.route_query || does m SendActionKind.attempt) &&
     (0 <? limit) && (limit <=? time_left s (now m)) && negb handed_over && negb (aborts (event m)) &&
     match status (log s) with Some code => negb (code =? 0) && SendRequest.retry_not_ok (request s) | None => true end.
+
+Definition hopeless_send_ends :=
+  fits m && negb is_first && match resent m with None => true | _ => false end && negb (some_attempt s is_open) &&
+  ((reached (log s) >=? allowed (request s)) || had_final_error (is_named s) (log s)) ==> does m SendActionKind.finish.
 
 (* ---- 4 ---- *)
 
@@ -206,7 +233,6 @@ Definition others_are_new := every_broker (fun b => has_tried s b || is_new (bro
 Definition is_fresh b :=
   negb (tried_at b =? never) && (now m - tried_at b <? 2 * cap) && negb (was_busy_at (now m) b).
 Definition others_are_fresh := every_broker (fun b => has_tried s b || is_fresh (broker b)).
-Definition measure := Z.min cap (time_left s (now m)).
 (* How long a send may wait beside a prompt broker with this delay. *)
 Definition patience_beside delay :=
   Z.max (if others_are_fresh then Z.min cap (3 * measure) else 3 * measure) (4 * delay + 3 * tolerance m).
@@ -240,6 +266,17 @@ Definition keeps_trying :=
         (others_are_new ==> has_reason_to_wait (3 * measure)))).
 
 Definition delivery := looks_up_first && keeps_trying.
+
+Definition others_store := every_broker (fun b => has_tried s b || has_stored (broker b)).
+(* The time that a broker which stores takes at most. A status other than OK adds 500 ms. *)
+Definition store_time b :=
+  Z.max (match last b with Stored _ most => most | Unsafe _ most => most + 500 | _ => 0 end) (silence_of b (now m)).
+Definition slowest_other :=
+  loop 0 (Turn.seats (topic_list m)) (fun seat slowest =>
+    let b := broker_in (topic_list m) seat in if has_tried s b then slowest else Z.max slowest (store_time (broker b))) 0.
+Definition patience_beside_all := Z.max (3 * measure) (2 * slowest_other + tolerance m).
+Definition any_stored_message_counts :=
+  fits m && does m SendActionKind.wait && can_try_another_broker && others_store ==> has_reason_to_wait patience_beside_all.
 
 Definition has_nowhere_else := is_named s || negb (has_untried_broker m).
 Definition finds_no_route :=

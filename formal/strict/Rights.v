@@ -20,6 +20,13 @@ Proof.
   destruct (delay <=? _) eqn:?; auto. apply All. exists seat. cbv zeta. splits; auto; lia.
 Qed.
 
+Lemma none_is_slower m seat : let b := broker_in (topic_list m) seat in
+  0 <= seat < Turn.seats (topic_list m) -> has_tried (send_at m) b = false -> store_time m (brokers (noted m) b) <= slowest_other m.
+Proof.
+  intros b S Untried. apply (loop_rule (fun n slowest => seat < n -> store_time m (brokers (noted m) b) <= slowest)); try lia.
+  intros n slowest _ Before. cbv zeta. destruct (Z.eq_dec n seat) as [->|]; [fold b; rewrite Untried; lia|arithmetic].
+Qed.
+
 (* What the send must know of a selection that chose the broker b, at which its attempt `tried` was the last. *)
 Definition suits m (item : FaultItem.t) b tried :=
   0 <= tried /\ (tried >? 0) = has_tried (send_at m) b /\ (has_untried_broker m = true -> tried = 0) /\
@@ -28,6 +35,7 @@ Definition suits m (item : FaultItem.t) b tried :=
   (tried = 0 -> others_are_fresh m = true ->
      FaultItem.attempted_at item <> -1 /\ busy_lately item (now m) = false /\
      now m - FaultItem.attempted_at item < 2 * cap_of (request (send_at m))) /\
+  (tried = 0 -> others_store m = true -> R.stored <= FaultItem.last item <= R.unsafe /\ expected item (now m) <= slowest_other m) /\
   forall delay, is_prompt m delay -> 0 < count (log (send_at m)) -> FaultItem.last item = R.stored /\
     expected item (now m) <= 2 * delay + tolerance m.
 
@@ -140,7 +148,7 @@ Proof.
     lateness m (known b) <= current (get items b) (now m)) as [Failed Late].
   { unfold lateness, has_failed. rewrite Silent. clear - Last Both Failing Range. destruct (last _); try destruct (before _); cbn in
       Last, Both; lia. }
-  assert (has_failed (known b) = true -> short_rest <= d) as One by auto.
+  assert (has_failed (known b) = true -> short_rest <= d) as One by (clear - Half Failed Failing; lia).
   assert (Z.max 500 (5 * (2 * delay + tolerance m)) <= lateness m (known b) -> long_rest <= d) as Other by (clear - Two Late Low; lia).
   assert (has_failed (known b) = false -> 0 < lateness m (known b) ->
           FaultItem.last (get items b) <> R.refused \/ FaultItem.silent_since (get items b) <> -1) as NoRefusal.
@@ -153,6 +161,19 @@ Proof.
   unfold has_rested_beside, has_rested. rewrite Tried, After. cbn. clear - One Other Third D.
   rewrite !andb_true_iff. splits; [clear Third Other|clear Third One|clear One Other];
     Z.quot_rem_to_equations; lia.
+Qed.
+
+Lemma rests_briefly b seat : is_seat seat -> isolated_in view b = false ->
+  may_work (known (broker_in turn seat)) = true -> stores_nothing (known b) = true -> has_rested m (known b) short_rest 0 = true.
+Proof.
+  intros S Free Works Nothing. assert (T <> time_end) as Exists.
+  { apply (threshold_exists _ _ Ok seat S). know (broker_in turn seat). revert Works. unfold may_work, has_stored, has_no_result, broker_in in *.
+    clear - Last Declines. destruct (last _); cbn in *; lia. }
+  destruct (isolated_spec _ _ Ok b) as (_ & d & (D & _ & Half & _) & Isolated). unfold isolated_in in Free. fold T in Free.
+  rewrite Isolated in Free. clear Isolated Works. know b. assert (short_rest <= d) as Long.
+  { revert Nothing. unfold stores_nothing, has_failed. specialize (Half Exists). cbn in Half. clear - Half Last Both Failing.
+    destruct (last _); try destruct (before _); cbn in Last, Both; lia. }
+  unfold has_rested. rewrite Tried, After. cbn in Free |- *. clear - Free Long Range. lia.
 Qed.
 
 Variables (cursor : Z) (choice : Choice.t).
@@ -187,7 +208,7 @@ Qed.
 
 Lemma choice_suits : suits m (get items chosen) chosen (Mark.tried (get marks chosen)).
 Proof.
-  split; [apply (has_marks _ _ Ok)|]. split; [apply (sees_marks Sees)|]. split; [|split; [|split]].
+  split; [apply (has_marks _ _ Ok)|]. split; [apply (sees_marks Sees)|]. split; [|split; [|split; [|split]]].
   - intros (seat & S & Untried%negb_true_iff)%any_true. now apply (beats seat).
   - intros Untried New. destruct (of_place (has_turn _ _ Ok) _ (proj1 choice_exists)) as (S & _).
     apply (proj1 (all_true _ _)) with (2 := S) in New. change (has_tried (send_at m) chosen || is_new (known chosen) = true) in New.
@@ -198,6 +219,12 @@ Proof.
     change (has_tried (send_at m) chosen || is_fresh m (known chosen) = true) in Fresh.
     rewrite <- (proj1 (sees_marks Sees chosen)), Untried in Fresh. know (broker_of turn place).
     unfold is_fresh, was_busy_at, never in Fresh. clear - Fresh Tried BusyAt. lia.
+  - intros Untried Store. destruct (of_place (has_turn _ _ Ok) _ (proj1 choice_exists)) as (S & _).
+    assert (has_tried (send_at m) chosen = false) as New by (now rewrite <- (proj1 (sees_marks Sees chosen)), Untried).
+    apply (proj1 (all_true _ _)) with (2 := S) in Store. change (has_tried (send_at m) chosen || has_stored (known chosen) = true) in Store.
+    assert (store_time m (known chosen) <= slowest_other m) as Slowest by exact (none_is_slower m _ S New).
+    know (broker_of turn place). rewrite New in Store. unfold store_time, has_stored in *. rewrite Silent in Slowest.
+    clear - Store Slowest Last. destruct (last _); cbn in Last; lia.
   - intros delay (seat & S & Untried & Works & Fast) Retry.
     destruct (working_is_a_standard seat delay S Works) as (Low & _ & Stored & Expected).
     pose proof about_as_fast_is_below. pose proof (has_items _ _ Ok (broker_in turn seat)) as (Cost & _). cbn in Cost.
@@ -214,16 +241,19 @@ Proof.
   now apply (beats seat S (first_has_tried_none _ First)).
 Qed.
 
-Lemma choice_is_right : isolated_broker_is_never_chosen m = true /\ avoidance m = true /\ chosen_queue_exists m = true.
+Lemma choice_is_right :
+  isolated_broker_is_never_chosen m = true /\ avoidance m = true /\ failed_broker_rests m = true /\ chosen_queue_exists m = true.
 Proof.
   destruct Uses as (Chooses & Queue & Isolated). pose proof first_is_not_isolated as First.
-  unfold isolated_broker_is_never_chosen, avoidance, chosen_queue_exists. rewrite Chooses, Queue, Isolated.
+  unfold isolated_broker_is_never_chosen, avoidance, failed_broker_rests, chosen_queue_exists. rewrite Chooses, Queue, Isolated.
   cbn [Queue.broker Queue.id andb negb orb]. splits.
   - destruct (isolated_in view chosen) eqn:Bad; [|reflexivity]. destruct (is_first m); [now specialize (First eq_refl)|].
     apply every_broker_true. intros seat S.
     destruct (has_tried _ _) eqn:Untried; [reflexivity|]. destruct (isolated_in view (broker_in turn seat)) eqn:Free; [reflexivity|].
     destruct (proj2 (beats seat S Untried) Free). congruence.
   - destruct (is_first m); [|reflexivity]. apply every_broker_true. intros seat S. apply rests; auto.
+  - destruct (is_first m); [|reflexivity]. apply every_broker_true. intros seat S.
+    pose proof (rests_briefly chosen seat S (First eq_refl)) as Rests. clear - Rests. lia.
   - pose proof choice_exists. unfold queues. lia.
 Qed.
 

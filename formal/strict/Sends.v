@@ -51,7 +51,7 @@ Definition with_action m action queue :=
 
 Definition is_patience m patience :=
   patience = time_end \/ (exists delay, is_prompt m delay /\ patience = patience_beside m delay) \/
-  others_are_new m = true /\ patience = 3 * measure m.
+  others_are_new m = true /\ patience = 3 * measure m \/ others_store m = true /\ patience = patience_beside_all m.
 Notation longest_wait m patience := (Z.max patience (2 * usual_wait (noted m) + tolerance m)).
 Definition may_wait m limit := forall patience, is_patience m patience -> let s := send_at m in
   had_tried_all (log s) = true \/ now m + limit <= looks_up_until (log s) \/
@@ -64,27 +64,69 @@ Lemma much_faster_safe count item hangs wait patience time tolerance :
   in_range count item -> is_time time -> is_time wait -> - time_end < patience < time_end -> 1 <= tolerance <= 1000000 ->
     gives (is_much_faster item hangs wait patience time tolerance) (fun _ => True).
 Proof. unfold in_range. intros. pose proof (silent_for_range (FaultItem.silent_since item) time). enter. now execute. Qed.
-(* A quick broker is much faster if the news is fresh or the wait is late. A new broker is if the wait is late. *)
+(* A quick broker is much faster if the news is fresh or the wait is late. A new broker is if the wait is late,
+   and so is a quick one with a status other than OK. *)
 Definition seems_much_faster item wait patience time tolerance :=
   FaultItem.last item = R.stored /\ 2 * expected item time + tolerance < wait /\
     (3 * patience <= wait \/
      FaultItem.attempted_at item <> -1 /\ busy_lately item time = false /\
      time - FaultItem.attempted_at item < 2 * wait) \/
   FaultItem.last item = R.none /\ FaultItem.attempted_at item = -1 /\ FaultItem.silent_since item = -1 /\
-    3 * patience <= wait.
+    3 * patience <= wait \/
+  FaultItem.last item = R.unsafe /\ 2 * expected item time + tolerance < wait /\ 3 * patience <= wait.
 #[global] Arguments seems_much_faster item wait patience time tolerance /.
 Lemma much_faster_value item hangs wait patience time tolerance :
   seems_much_faster item wait patience time tolerance ->
   value (is_much_faster item hangs wait patience time tolerance) = true.
 Proof. cbn -[is_much_faster]. intros. unfold is_much_faster. cbn. repeat (by_cases; simplify); lia. Qed.
+Lemma much_faster_helps m item b hangs wait :
+  item_ok (selections (noted m)) item b -> 2 * usual_wait (noted m) + tolerance m < wait -> (hangs = true -> may_hang m = true) ->
+  value (is_much_faster item hangs wait (measure m) (now m) (tolerance m)) = true -> may_help m b wait = true.
+Proof.
+  intros (_ & (Tried & _ & Asked & Busy) & _ & _ & Last & _) Unusual Hangs. unfold may_help, has_no_result, was_busy_at.
+  change (silence_of b (now m)) with (silent_for (asked_at b) (now m)). rewrite Tried, Asked, Busy. generalize (measure m). intros patience.
+  assert (FaultItem.silent_since item = -1 -> silence_in item (now m) = 0) as Silent by now intros ->.
+  clear Tried Asked Busy. unfold is_much_faster. cbn. repeat (by_cases; simplify); destruct (last b); cbn in Last; lia.
+Qed.
 #[global] Arguments is_much_faster : simpl never.
 
-(* No proved property depends on whether a broker seems to hang, so safety is enough. *)
-Lemma seems_to_hang_safe count item patience time :
+Lemma seems_to_hang_spec count item patience time :
   in_range count item -> is_time time -> - time_end < patience < time_end ->
-  gives (seems_to_hang item patience time) (fun _ => True).
-Proof. unfold in_range. intros. pose proof (silent_for_range (FaultItem.silent_since item) time). enter. now execute. Qed.
+  gives (seems_to_hang item patience time) (fun hangs => hangs = true -> ~ R.stored <= FaultItem.last item <= R.unsafe).
+Proof. unfold in_range. intros. pose proof (silent_for_range (FaultItem.silent_since item) time). enter. execute. simplify. lia. Qed.
 #[global] Arguments seems_to_hang : simpl never.
+
+(* The three properties that forbid a waste of time or of copies. *)
+Definition wastes_nothing m := any_stored_message_counts m && no_needless_copy m && hopeless_send_ends m.
+Ltac open_waste := unfold wastes_nothing, any_stored_message_counts, no_needless_copy, hopeless_send_ends, chooses; cbv zeta.
+#[global] Arguments wastes_nothing : simpl never.
+
+(* Whatever its limit, the action may be a wait or a route query. *)
+Definition has_hope m := let s := send_at m in
+  count (log s) = 0 \/ some_attempt s is_open = true \/ reached (log s) < allowed (request s) /\ had_final_error (is_named s) (log s) = false.
+
+Lemma finish_is_no_waste m action queue : SendAction.kind action = SendActionKind.finish -> wastes_nothing (with_action m action queue) = true.
+Proof. intros Kind. open_waste. cbn. rewrite Kind. cbn. now rewrite andb_false_r, !orb_true_r. Qed.
+
+Lemma waiting_is_no_waste m action queue : let m' := with_action m action queue in
+  has_hope m -> SendAction.kind action <> SendActionKind.attempt ->
+  (SendAction.kind action = SendActionKind.wait -> can_try_another_broker m = true -> others_store m = true ->
+   has_reason_to_wait m' (patience_beside_all m) = true) ->
+  wastes_nothing m' = true.
+Proof.
+  intros m' Hope Kind Reason. open_waste. change (can_try_another_broker m') with (can_try_another_broker m).
+  change (others_store m') with (others_store m). change (patience_beside_all m') with (patience_beside_all m).
+  unfold has_hope in Hope. cbn in Hope |- *. rewrite !andb_true_iff. splits; [clear Hope|clear Hope Reason|clear Reason]; lia.
+Qed.
+
+Lemma attempt_is_no_waste m action queue : let s := send_at m in
+  SendAction.kind action = SendActionKind.attempt ->
+  (resent m = None -> has_hope m /\ (is_named s = false -> some_attempt s is_open = true -> is_needed_at m (Queue.broker queue) = true)) ->
+  wastes_nothing (with_action m action queue) = true.
+Proof.
+  intros s Kind Right. subst s. open_waste. change (is_needed_at (with_action m action queue)) with (is_needed_at m).
+  unfold has_hope in Right. cbn in Right |- *. rewrite Kind. destruct (resent m); [clear Right|specialize (Right eq_refl)]; lia.
+Qed.
 
 Section AtAMoment.
 Context {brokers_ room : Z}.
@@ -101,7 +143,8 @@ Definition goes_on m this (n : notes) :=
 Definition acts_well selected m (result : SendAction.t * StrictSend.t) :=
   let m' := with_action m (fst result) (last_queue (snd result)) in
   copies m' = true /\ one_honest_result m' = true /\ keeps_trying m' = true /\ (chooses m' = true -> selected = Some (queue m')) /\
-    (named_queue_is_kept m' = true /\ fails_for_a_reason m' = true) /\ goes_on m (snd result) (note_action m').
+    (named_queue_is_kept m' = true /\ fails_for_a_reason m' = true) /\ goes_on m (snd result) (note_action m') /\
+    wastes_nothing m' = true.
 
 (* The event fits, and does not end the send by itself. *)
 Definition is_calm m :=
@@ -147,6 +190,7 @@ Proof.
   - clear Honest. lia.
   - clear Honest. lia.
   - split; [exact Tracks|now left].
+  - now apply finish_is_no_waste.
 Qed.
 
 Lemma fail_with_spec selected m this ending code :
@@ -193,40 +237,57 @@ Lemma records_after_wait m st : records st (send_at m) -> records st (after_wait
 Proof. intros [Numbers Stories]. unfold after_wait. destruct (has_untried_broker m); [now split|]. split; [exact Numbers|]. revert Stories.
 unfold stories. cbn. tauto. Qed.
 
+Notation may_go_on st s := (count (log s) = 0 \/ 0 < S.open st \/ 0 < S.attempts_left st /\ S.is_final st = false).
+Lemma state_has_hope m this e : follows m this (noted m) -> may_go_on (state this) (send_at m) ->
+  records (state this) (send_at m) \/ records (state this) (note WaitsWithAllTried (send_at m)) \/
+  records (state this) (note (LooksUpUntil e) (send_at m)) -> has_hope m.
+Proof.
+  intros Tracks May Records. open_send Tracks. unfold has_hope, some_attempt.
+  destruct Records as [Records|[Records|Records]]; destruct Records as [(_ & _ & _ & Left & _) (_ & _ & _ & Final & _)].
+  all: cbn in May, Left, Final |- *; clear - May Left Final SomeOpen; lia.
+Qed.
+
 Lemma wait_spec selected m this limit :
   is_calm m -> follows m this (noted m) -> records (state this) (after_wait m) -> is_under_way (state this) (send_at m) /\ 0 < limit /\
-    0 < time_left_at m ->
+    0 < time_left_at m /\ may_go_on (state this) (send_at m) ->
   (can_try_another_broker m = true -> may_wait m (Z.min limit (time_left_at m))) ->
     gives (StrictSend_wait this limit) (acts_well selected m).
 Proof.
-  intros Calm Tracks Records Limit Reason. open_send Tracks. clear Attempts SomeOpen Table. unfold after_wait in Records. cbn in Limit.
+  intros Calm Tracks Records Limit Reason. unfold after_wait in Records.
+  assert (Hope : has_hope m) by (apply (state_has_hope m this 0); [exact Tracks|apply Limit|destruct (has_untried_broker m); auto]).
+  open_send Tracks. clear Attempts SomeOpen Table. cbn in Limit.
   destruct (has_untried_broker m) eqn:Untried; open_records Records; enter; execute; enter; execute; simplify; judge; rewrite Untried;
     cbn -[one_honest_result].
   all: splits; try reflexivity; try discriminate.
   all: try solve [split; [exact Tracks|right; split; [keep_records Stories|cbn; lia]]].
   all: try solve [eapply proj1, (is_honest m); [exact Calm|eauto|cbn; auto|cbn; lia]].
-  all: destruct (can_try_another_broker m); [|reflexivity]; specialize (Reason eq_refl).
+  all: try (apply waiting_is_no_waste; [exact Hope|discriminate|intros _ Can Store; specialize (Reason Can)]).
+  1, 3: destruct (can_try_another_broker m); [|reflexivity]; specialize (Reason eq_refl).
   all: lazymatch goal with |- context [has_reason_to_wait ?moment] =>
          assert (Has : forall patience, is_patience m patience -> has_reason_to_wait moment patience = true) end.
-  1, 3: intros patience Patience; unfold has_reason_to_wait; cbn; rewrite !orb_true_iff.
-  1, 2: destruct (Reason patience Patience) as [?|[Looks|(i & I & Opened & Short)]]; [auto|left; right; cbn in Looks; lia|].
-  1, 2: right; apply any_true; exists i; cbn in *; split; lia.
+  1, 3, 5, 7: intros patience Patience; unfold has_reason_to_wait; cbn; rewrite !orb_true_iff.
+  1-4: destruct (Reason patience Patience) as [?|[Looks|(i & I & Opened & Short)]]; [auto|left; right; cbn in Looks; lia|].
+  1-4: right; apply any_true; exists i; cbn in *; split; lia.
+  3, 4: apply Has; now do 3 right.
   all: rewrite Has, beside_prompt_true by (intros; try apply Has; unfold is_patience; eauto).
-  all: destruct (others_are_new m) eqn:New; [apply Has; now do 2 right|reflexivity].
+  all: destruct (others_are_new m) eqn:New; [apply Has; right; right; left; now split|reflexivity].
 Qed.
 #[global] Arguments StrictSend_wait : simpl never.
 
 Lemma ask_for_route_spec selected m this limit :
   is_calm m -> follows m this (noted m) -> records (state this) (note (LooksUpUntil (now m + limit)) (send_at m)) ->
-  is_under_way (state this) (send_at m) /\ 0 < limit <= time_left_at m ->
+  is_under_way (state this) (send_at m) /\ 0 < limit <= time_left_at m /\ may_go_on (state this) (send_at m) ->
   (can_try_another_broker m = true -> doubts_route (log (send_at m)) = true /\ 2 * limit <= time_left_at m) ->
   gives (StrictSend_ask_for_route this limit) (acts_well selected m).
 Proof.
-  intros Calm Tracks Records Limit Reason. open_send Tracks. clear Attempts SomeOpen Table. open_records Records. cbn in Limit, Reason.
+  intros Calm Tracks Records Limit Reason.
+  assert (Hope : has_hope m) by (eapply (state_has_hope m this); [exact Tracks|apply Limit|eauto]).
+  open_send Tracks. clear Attempts SomeOpen Table. open_records Records. cbn in Limit, Reason.
   enter; execute; enter; execute; simplify; judge; cbn -[one_honest_result]. splits; try easy.
   - eapply proj1, (is_honest m); [exact Calm|eauto|cbn; auto|cbn; lia].
   - clear - Reason. lia.
   - split; [exact Tracks|right; split; [keep_records Stories|cbn; lia]].
+  - now apply waiting_is_no_waste.
 Qed.
 #[global] Arguments StrictSend_ask_for_route : simpl never.
 
@@ -251,17 +312,21 @@ Lemma attempts_well selected m st action next :
   end ->
   records (state next) (note (TimerDue (now m + SendAction.limit action)) (the_send after)) /\
   is_under_way (state next) (the_send after) ->
+  (resent m = None -> is_named s = false -> some_attempt s is_open = true -> is_needed_at m broker = true) ->
   acts_well selected m (action, next).
 Proof.
-  cbv zeta. intros Calm Stories Kind Limit Tracks Final Right Records.
+  cbv zeta. intros Calm Stories Kind Limit Tracks Final Right Records Needed.
   destruct (is_honest m st action (last_queue next) Calm) as [Honest Unconfirmed]; [auto|cbn; auto|lia|].
   destruct Stories as (_ & _ & _ & Finals & _). rewrite Finals in Final. clear Finals.
+  assert (Frugal : wastes_nothing (with_action m action (last_queue next)) = true).
+  { apply attempt_is_no_waste; [exact Kind|]. intros Fresh. rewrite Fresh in Right. split; [do 2 right; split; [apply Right|exact Final]|auto]. }
+  clear Needed. apply aside in Frugal.
   unfold acts_well. split; [|split; [exact Honest|]]; clear Honest; judge; rewrite Kind;
     cbn in Final, Right, Unconfirmed.
   - replace (match status _ with Some 0 => false | _ => true end) with true
       by (destruct (status _) as [[]|]; auto; now destruct Unconfirmed).
     cbn. clear - Final Right. destruct (resent m); [|destruct Right as [(? & ? & _) _]]; lia.
-  - split; [|split; [|split; [split; [|reflexivity]|split; [exact Tracks|now right]]]]; cbn;
+  - split; [|split; [|split; [split; [|reflexivity]|split; [split; [exact Tracks|now right]|apply Frugal]]]]; cbn;
       destruct (resent m), (SendRequest.explicit_queue (request (the_send (noted m)))).
     all: cbn; rewrite ?orb_true_r; auto; try discriminate.
     3: clear - Right; lia.
@@ -355,7 +420,8 @@ Proof.
   destruct (Same i I) as (_ & -> & _ & _ & _ & _ & _ & ?). tauto.
 Qed.
 
-(* A send makes no copy only while its wait is usual, or the broker is not known to be much faster. *)
+(* A send makes no copy only while its wait is usual, or the broker is not known to be much faster.
+   And it makes one only if that may help. *)
 Lemma worth_a_copy_spec m this broker :
   is_calm m -> can_start m this -> 0 <= broker < brokers_ -> 0 < S.open (state this) ->
   gives (StrictSend_is_worth_a_copy this broker) (fun is_worth => exists i,
@@ -364,23 +430,28 @@ Lemma worth_a_copy_spec m this broker :
     let item := get (FaultTable.items (StrictSend.table this)) broker in
     0 <= i < count (log (send_at m)) /\ is_open a = true /\ is_time (since a) /\
     (is_worth = false ->
-     wait <= 2 * usual_wait (noted m) + tolerance m \/ ~ seems_much_faster item wait (measure m) (now m) (tolerance m))).
+     wait <= 2 * usual_wait (noted m) + tolerance m \/ ~ seems_much_faster item wait (measure m) (now m) (tolerance m)) /\
+    (is_worth = true -> is_needed_at m broker = true)).
 Proof.
   intros [_ Limits] (Tracks & Records & _ & _ & Ready) Broker Some.
-  destruct (newest_is m this Tracks) as (Safe & i & [?|(I & Opened & Since & SinceTime & _)]); [lia|].
-  assert (Waiting : 0 <= Queue.broker (A.queue (value (StrictSend_newest_open this))) < brokers_).
-  { destruct (newest_open_spec _ _ Tracks Some) as (_ & j & Newest). pose proof Tracks as (_ & _ & _ & _ & _ & _ & _ & _ & _ & Same).
-    assert (0 <= j < count (log (send_at m)) /\ value (StrictSend_newest_open this) = get (StrictSend.attempts this) j)
-      as [J ->] by (split; apply Newest).
-    destruct (Same j J) as (-> & Rest). apply Rest. }
-  specialize (Safe Some). open_send Tracks. clear Attempts SomeOpen. open_records Records.
+  destruct (newest_open_spec _ _ Tracks Some) as (Safe & i & (I & Opened & Shortest) & Newest).
+  pose proof Tracks as (_ & _ & _ & _ & _ & _ & _ & _ & _ & Same). apply aside in Shortest.
+  destruct (Same i I) as (Target & Since & _ & _ & _ & _ & Waiting & SinceTime & _). clear Same. rewrite <- Newest in Target, Since. clear Newest.
+  open_send Tracks. clear Attempts SomeOpen. open_records Records.
   destruct Table as (Size & Tolerance & _ & (_ & Usual) & Items). destruct (Items broker) as [Range _].
   cbn in Ready, Limits. enter. set (x := value (StrictSend_newest_open _)) in *. clearbody x.
-  execute; [eapply seems_to_hang_safe; [apply Items|simplify; lia..]
+  execute; [eapply seems_to_hang_spec; [apply Items|simplify; lia..]
            |eapply much_faster_safe; [exact Range|simplify; lia..]|].
-  exists i. cbv zeta. rewrite <- Since. do 3 (split; [assumption|]).
-  intros [Short|Slow]%andb_false_iff; [left; cbn; clear - Short Usual Tolerance; lia|right].
-  intros Faster. revert Slow. simplify. rewrite Tolerance, Cap. now rewrite much_faster_value.
+  exists i. cbv zeta. do 3 (split; [assumption|]). cbn [send_at]. rewrite <- Since. split.
+  - intros [Short|Slow]%andb_false_iff; [left; cbn; clear - Short Usual Tolerance; lia|right].
+    intros Faster. revert Slow. simplify. rewrite Tolerance, Cap. now rewrite much_faster_value.
+  - intros [Unusual Faster]%andb_prop. apply any_true. exists i. split; [exact I|]. cbn [send_at]. destruct Shortest as [Shortest].
+    rewrite Opened, (proj2 (all_true _ _)), andb_true_r by (intros j J; specialize (Shortest j J); clear - Shortest; lia).
+    revert Faster. simplify. rewrite Tolerance, Cap, <- Since. apply much_faster_helps; [apply Items|clear - Unusual Usual Tolerance; lia|].
+    intros Hangs. apply any_true. exists i. split; [exact I|]. cbn [send_at]. rewrite Opened, <- Target.
+    destruct (Items (Queue.broker (A.queue x))) as (Other & _ & _ & _ & Last & _).
+    eapply seems_to_hang_spec in Hangs; [|exact Other|exact Time|clear Hangs Last Other Shortest Unusual; lia].
+    unfold has_stored. clear - Hangs Last. destruct (last _); cbn in Last; lia.
 Qed.
 #[global] Arguments StrictSend_is_worth_a_copy : simpl never.
 
@@ -393,7 +464,7 @@ Lemma selected_spec selected m this queue tried : let broker := Queue.broker que
 Proof.
   intros broker Calm CanStart Broker Suits. pose proof CanStart as (Tracks & Records & Resent & First & Ready). pose proof Calm as [_ Limits].
   pose proof (worth_a_copy_spec m this broker Calm CanStart Broker) as Worth.
-  assert (Safe := fun Some => proj1 (Worth Some)). open_send Tracks. clear Attempts SomeOpen. open_records Records.
+  assert (Safe := fun Some => proj1 (Worth Some)). open_send Tracks. clear Attempts. apply aside in SomeOpen. open_records Records.
   cbn in Ready, Limits, Suits. cbn [state S.open] in Worth, Safe.
   pose proof Table as (Size & Tolerance & Counted & Selections & Items). specialize (Items broker). subst broker.
   assert (0 < tried -> (is_named (send_at m) = true \/ has_untried_broker m = false) /\ 0 < count (log (send_at m))) as AllTried.
@@ -402,15 +473,19 @@ Proof.
   apply aside in AllTried. enter. simple apply gives_need; [cbn [state S.open]; intros; apply Safe; lia|]. clear Safe. statement.
   { apply select_again_later_spec; [assumption..|cbn; lia|].
     intros (Can & Untried & _)%(can_try_means m _ Records) patience Patience.
-    cbn in Can. rewrite Can in Suits. destruct Suits as (_ & _ & _ & Zero & New & Fresh & Quick).
-    specialize (Zero Untried). destruct Worth as (_ & i & I & Opened & Since & Worth); [lia|].
-    exists i. do 2 (split; [assumption|]). clear - Worth Branch Patience New Fresh Quick Zero I Since Time.
+    cbn in Can. rewrite Can in Suits. destruct Suits as (_ & _ & _ & Zero & New & Fresh & Store & Quick).
+    specialize (Zero Untried). destruct Worth as (_ & i & I & Opened & Since & Worth & _); [lia|].
+    exists i. do 2 (split; [assumption|]). clear - Worth Branch Patience New Fresh Store Quick Zero I Since Time.
     apply andb_prop, proj2, negb_true_iff in Branch. specialize (Worth Branch). clear Branch.
-    destruct Patience as [->|[(delay & Prompt & ->)|[Others ->]]]; cbn in *; [lia| |].
+    destruct Patience as [->|[(delay & Prompt & ->)|[[Others ->]|[Others ->]]]]; cbn in *; [clear Store; lia|clear Store|clear Store|].
     - specialize (Quick delay Prompt). unfold patience_beside. cbn. clear New.
       destruct (others_are_fresh m); lia.
-    - specialize (New Zero Others). clear Quick Fresh. lia. }
-  destruct AllTried as [AllTried]. clear Branch Worth.
+    - specialize (New Zero Others). clear Quick Fresh. lia.
+    - specialize (Store Zero Others). unfold patience_beside_all. cbn. clear Quick Fresh New. lia. }
+  assert (Needed : kept_aside (some_attempt (send_at m) is_open = true -> is_needed_at m (Queue.broker queue) = true)).
+  { constructor. intros Opened. destruct SomeOpen as [SomeOpen]. unfold some_attempt in Opened. cbn in Opened. rewrite <- SomeOpen in Opened.
+    destruct Worth as (_ & _ & _ & _ & _ & _ & Worth); [clear - Opened; lia|]. apply Worth. clear - Branch Opened. lia. }
+  destruct AllTried as [AllTried]. clear Branch Worth SomeOpen.
   execute; [apply refresh_spec; auto; cbn; lia|apply pause_spec; auto; apply AllTried; lia| |..].
   { apply fail_spec; [assumption..| |].
     - cbn. unfold allowed in Left. clear - Left Numbers Ready Branch1. arithmetic.
@@ -422,10 +497,11 @@ Proof.
   all: try solve [destruct table; cbn in *; f_equal; lia | destruct Suits as (_ & _ & Tried & _); cbn in Tried; clear - Tried; lia].
   all: intros [action next] (Kind & Limit & Queue & Next & State); cbn in Queue, Limit.
   all: eapply attempts_well; rewrite ?Resent, ?Queue;
-    [exact Calm|exact Stories|exact Kind|cbn; rewrite <- Cap; lia|exact Next|apply Ready| |rewrite State; split; [keep_records Stories|cbn; lia]].
+    [exact Calm|exact Stories|exact Kind|cbn; rewrite <- Cap; lia|exact Next|apply Ready| |rewrite State; split; [keep_records Stories|cbn; lia]
+    |intros _ _; apply Needed].
   all: cbn; rewrite Named; (split; [splits; [lia|exact First|try discriminate; apply Suits]|]).
   all: try discriminate; intros _.
-  destruct Suits as (Selected & _ & Tried & Untried & _ & _ & Quick). split; [exact Selected|].
+  destruct Suits as (Selected & _ & Tried & Untried & _ & _ & _ & Quick). split; [exact Selected|].
   split; [cbn in Tried; clear - Tried Untried; lia|].
   intros Retry delay Prompt. destruct (Quick delay Prompt) as [Stored _]; [cbn; lia|]. destruct Items as (_ & _ & _ & _ & Last & _).
   clear - Stored Last. destruct (last _); cbn in Last; lia.

@@ -1,9 +1,11 @@
 (* What is proved about the C++ source of the rule. Properties.v has the properties, and History.v says what `always` means:
    at every moment of every history, with any number of brokers, queues, topics, sends and events. *)
 From Sidestep Require Import Machine Source Producer Properties History.
-From Sidestep Require Turns Histories Symmetry WholeSend.  (* not imported, so the proofs can't change the meaning of a word *)
+From Sidestep Require Turns Sends Histories Symmetry WholeSend.  (* not imported, so the proofs can't change the meaning of a word *)
 
 Ltac by_induction := apply Histories.is_kept; intros m Kept; try (apply andb_true_iff; split; apply Kept); apply Kept.
+Ltac as_no_waste := apply Histories.is_kept; intros m Kept;
+  assert (Sends.wastes_nothing m = true) as [[? ?]%andb_prop ?]%andb_prop by apply Kept; assumption.
 
 Theorem isolated_broker_is_never_chosen : always Properties.isolated_broker_is_never_chosen.  Proof. by_induction. Qed.
 Theorem avoidance : always Properties.avoidance.                                              Proof. by_induction. Qed.
@@ -17,6 +19,10 @@ Theorem chosen_queue_exists : always Properties.chosen_queue_exists.            
 Theorem fails_for_a_reason : always Properties.fails_for_a_reason.                            Proof. by_induction. Qed.
 Theorem no_double_share : always Properties.no_double_share.                                  Proof. by_induction. Qed.
 Theorem named_queue_is_kept : always Properties.named_queue_is_kept.                          Proof. by_induction. Qed.
+Theorem failed_broker_rests : always Properties.failed_broker_rests.                          Proof. by_induction. Qed.
+Theorem any_stored_message_counts : always Properties.any_stored_message_counts.              Proof. as_no_waste. Qed.
+Theorem no_needless_copy : always Properties.no_needless_copy.                                Proof. as_no_waste. Qed.
+Theorem hopeless_send_ends : always Properties.hopeless_send_ends.                            Proof. as_no_waste. Qed.
 Theorem stored_beside_a_prompt_broker : for_every_send Properties.stored_beside_a_prompt_broker.
 Proof. exact WholeSend.is_stored. Qed.
 Theorem names_and_dates_do_not_matter : History.names_and_dates_do_not_matter.                Proof. exact Symmetry.runs_alike. Qed.

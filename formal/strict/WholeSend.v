@@ -314,7 +314,7 @@ Lemma moment_is_well brokers_ w c t time e r : let m := moment_of w c t time e r
   fits m = true -> is_promising m first_list good = true ->
   ends_only_as_stored m = true /\ is_watched_well (Some (the_send (note_action m))).
 Proof.
-  intros m Time [Turn _] [((_ & _ & Exists) & _ & _ & Honest & Trying & _) _] Well Fits Promise.
+  intros m Time [Turn _] [((_ & _ & _ & Exists) & _ & _ & Honest & Trying & _) _] Well Fits Promise.
   destruct (event_keeps_course w c t time e r Time Well Fits Promise) as [Began Course]. fold m in Began, Course.
   assert (Seated : forall q, 0 <= q < queues (topic_list m) ->
                    0 <= TurnEntry.seat (get (Turn.entries (topic_list m)) q) < Turn.seats (topic_list m))

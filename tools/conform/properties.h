@@ -60,20 +60,20 @@ Finding no_double_share(const SendMoment& m);
 Finding named_queue_is_kept(const SendMoment& m);
 /// 10. With usual settings and up to three brokers, a send is stored if one broker stores promptly.
 Finding stored_beside_a_prompt_broker(const SendMoment& m);
-
-// These five are tested and fuzzed, but not proved.
-
 /// 2. A broker that has failed or is busy rests for 0.5 s beside any broker that is new or stores.
 Finding failed_broker_rests(const SendMoment& m);
 /// 4. A send does not wait on if each untried broker stores much sooner, with whatever status.
 Finding any_stored_message_counts(const SendMoment& m);
 /// 7. A copy goes only to a broker that may be much faster, and not while all attempts take long.
 Finding no_needless_copy(const SendMoment& m);
+/// 8. A send ends at once when no attempt is open and none may start.
+Finding hopeless_send_ends(const SendMoment& m);
+
+// This one is tested and fuzzed, but not proved.
+
 /// 7. A send pauses before it tries again at the broker that has just failed, but for half of its
 /// time at most.
 Finding retry_pauses(const SendMoment& m);
-/// 8. A send ends at once when no attempt is open and none may start.
-Finding hopeless_send_ends(const SendMoment& m);
 
 /// 9. A second run, at a later date and with other broker names in the same order, has the same
 /// actions.

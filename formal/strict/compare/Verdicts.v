@@ -33,4 +33,5 @@ Definition reply_of w kind limit first second (isolated : list Z) :=
 
 Extraction "wording.ml" start forget set_list request_of event_of reply_of after_reply
   isolated_broker_is_never_chosen avoidance return_ delivery equal_shares no_harm copies one_honest_result
-  chosen_queue_exists fails_for_a_reason no_double_share named_queue_is_kept stored_beside_a_prompt_broker.
+  chosen_queue_exists fails_for_a_reason no_double_share named_queue_is_kept stored_beside_a_prompt_broker
+  failed_broker_rests any_stored_message_counts no_needless_copy hopeless_send_ends.

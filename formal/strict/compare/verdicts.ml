@@ -32,6 +32,10 @@ let properties = [
   ("fails_for_a_reason", at_latest fails_for_a_reason);
   ("no_double_share", at_latest no_double_share);
   ("named_queue_is_kept", at_latest named_queue_is_kept);
+  ("failed_broker_rests", at_latest failed_broker_rests);
+  ("any_stored_message_counts", at_latest any_stored_message_counts);
+  ("no_needless_copy", at_latest no_needless_copy);
+  ("hopeless_send_ends", at_latest hopeless_send_ends);
   ("stored_beside_a_prompt_broker",
    fun moments -> stored_beside_a_prompt_broker (List.rev (List.filter (fun m -> m.fits) moments))) ]
 
