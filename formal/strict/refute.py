@@ -70,15 +70,13 @@ def array(elements):
     return f"(array_of ({elements[0]}) [{'; '.join(elements[1:])}])"
 
 
-def turn_of(route):
-    """[ST-11] [ST-12] The brokers of a route are numbered by their seats."""
-    sizes = [
-        data["writeQueueNums"]
-        for data in sorted(route["queueDatas"], key=lambda data: data["brokerName"])
-    ]
-    n = len(sizes)
+def turn_of(route, names):
+    """[ST-11] [ST-12] A broker's number is its place in `names`."""
+    seated = sorted(route["queueDatas"], key=lambda data: data["brokerName"])
+    n = len(seated)
     if n > 3:
-        sizes = [sizes[seat // 2 + seat % 2 * ((n + 1) // 2)] for seat in range(n)]
+        seated = [seated[seat // 2 + seat % 2 * ((n + 1) // 2)] for seat in range(n)]
+    sizes = [data["writeQueueNums"] for data in seated]
     entries = [
         key[1:]
         for key in sorted(
@@ -91,7 +89,10 @@ def turn_of(route):
         array([str(entries.index((seat, k))) for k in range(size)])
         for seat, size in enumerate(sizes)
     ]
-    brokers = [f"TurnBroker.make {seat} {size} {places[seat]}" for seat, size in enumerate(sizes)]
+    brokers = [
+        f"TurnBroker.make {names.index(data['brokerName'])} {sizes[seat]} {places[seat]}"
+        for seat, data in enumerate(seated)
+    ]
     return (
         "(Turn.make"
         f" {array([f'TurnEntry.make {seat} {k} 0' for seat, k in entries])} {len(entries)} "
@@ -100,19 +101,25 @@ def turn_of(route):
 
 
 def history_of(case):
-    """The case as a history in Coq. It must have one topic, whose route never changes."""
+    """The case as a history in Coq. It must have one topic, whose first route has all brokers."""
     route = next(event["route"] for event in case["events"] if "route" in event)
     names = sorted(data["brokerName"] for data in route["queueDatas"])
     time, sends, cached = 0, {}, "nothing"
-    happenings = [f"Route 0 {turn_of(route)} 0"]
+    happenings = [f"Route 0 {turn_of(route, names)} 0"]
     for number, event in enumerate(case["events"]):
         kind, slot = event["do"], event.get("slot", 0)
-        if event.get("route") == route:
+        if "route" in event:
+            if event["route"] != route:
+                route = event["route"]
+                happenings.append(f"Route 0 {turn_of(route, names)} 0")
             cached = "queues"
             if not event.get("for_send"):
                 continue
         if kind == "clock":
             time = event["now"]
+            continue
+        if kind == "remove":
+            happenings.append(f"Forget {names.index(event['broker'])}")
             continue
         if kind == "begin":
             sends[slot] = number
@@ -129,7 +136,7 @@ def history_of(case):
                 "send_observed"
                 f" ObservationKind.{event['what']} {event.get('code', 0)} {event.get('attempt', 0)}"
             )
-        elif kind == "timer" or event.get("for_send") and event.get("route") == route:
+        elif kind == "timer" or "route" in event:
             call = "send_timer" if kind == "timer" else "send_looked_up true"
         else:
             sys.exit(
@@ -139,7 +146,7 @@ def history_of(case):
         happenings.append(f"Event {sends[slot]} 0 {time} (value ({call}))")
     return (
         "Build_history"
-        f" {len(route['queueDatas'])} {case['settings'].get('tolerance', 25)} ["
+        f" {len(names)} {case['settings'].get('tolerance', 25)} ["
         f"{'; '.join(happenings)}]"
     )
 
