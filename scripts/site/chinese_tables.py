@@ -7,17 +7,16 @@ CELLS = {
     "language": "语言",
     "broken": "有缺陷",
     "weak": "较弱",
-    "no trouble": "无故障",
-    "a broker is killed": "一个 Broker 宕机",
-    "two are killed": "两个宕机",
-    "a broker hangs": "Broker 无响应",
-    "brokers are slow": "Broker 变慢",
+    "a broker is killed": "Broker 宕机",
     "a broker refuses messages": "Broker 拒收消息",
-    "no send can succeed": "发送 必然失败",
-    "a broker is reachable again": "Broker 恢复",
+    "a broker is silent": "Broker 无响应",
+    "a server is slow": "服务端变慢",
+    "a broker returns": "Broker 恢复",
     "routes": "路由",
+    "name servers": "NameServer",
     "keys": "顺序消息",
-    "not run": "未运行",
+    "spread": "均衡",
+    "other": "其他",
     "mode": "发送方式",
     "producer": "生产者",
     "sends": "发送次数",
@@ -27,26 +26,16 @@ CELLS = {
 }
 PHRASES = {
     r"(\d+) of (\d+) ": r"\1/\2 ",
-    r"fails each of its first (\d+) sends": r"前 \1 次发送全部失败",
-    "fail, but were confirmed": "已确认却报失败",
+    "all fail": "全部失败",
+    "rare keys fail": "罕见的 Key 失败",
     r"fail\b": "失败",
     r"(−\d+) % throughput": r"吞吐量 \1%",
-    "sends say ok, but are not stored": "报成功却未存储",
-    "sends have several results": "有多个结果",
-    "messages are copied without any trouble": "无故障却重复",
-    "messages are stored twice": "重复存储",
-    r"sends make more than (\d+) attempts": r"尝试超过 \1 次",
+    "are damaged": "消息体损坏",
+    "a retry has a new id": "重试时 ID 改变",
     "go astray": "发错队列",
-    "sends use the old route": "使用旧路由",
     r"\bmove\b": "换了队列",
-    "errors are unclear": "错误信息不明确",
-    "(queues|brokers) are used, the fullest gets": "被使用，最多的占",
     "same first queue": "起始队列相同",
-    "a new queue": "新队列",
-    r"broker (\w)\b": r"Broker \1",
-    r"(?:gets nothing in|unused for) (\d+) s": r"\1 秒未被使用",
-    r"gets a message after ([\d.]+) s": r"\1 秒后才被使用",
-    r"gives no answer within ([\d.]+) s": r"\1 秒内无应答",
+    r"unused for (\d+) s": r"\1 秒未被使用",
     "the program ends": "程序退出",
     r"\basync\b": "异步",
     r"\bsync\b": "同步",
@@ -61,7 +50,7 @@ ENGLISH = re.compile(r"\b[a-z]{2,}\b")
 
 def translate_cell(cell, warn):
     if cell.startswith("["):  # the name of a client, with a link
-        return cell.replace(", async]", "，异步]")
+        return cell.replace(", async]", "，异步]").replace(", best settings]", "，最佳配置]")
     cell = CELLS.get(cell, cell)
     for english, chinese in PHRASES.items():
         cell = re.sub(english, chinese, cell)

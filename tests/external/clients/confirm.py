@@ -61,6 +61,7 @@ def why_unplayable(suspect):
 
 @dataclasses.dataclass
 class Send:
+    name: str
     body: str
     topic: str
     key: str
@@ -159,7 +160,7 @@ class Play:
         for line in open(
             process.stdout.fileno(), encoding="utf-8", errors="replace", closefd=False
         ):
-            if (answer := re.match(r"(ok|error) (msg-\d+) ?(.*)", line)) and (
+            if (answer := re.match(r"(ok|error) (msg-\d+)x* ?(.*)", line)) and (
                 send := self.sends.get(answer[2])
             ):
                 with self.answered:
@@ -170,15 +171,17 @@ class Play:
                     send.answers += 1
                     self.answered.notify()
 
-    def write(self, topic, key=""):
+    def write(self, topic, key="", size=0):
+        name = f"msg-{next(self.numbers)}"
         send = Send(
-            f"msg-{next(self.numbers)}",
+            name,
+            name.ljust(size, "x"),
             topic if topic in TOPICS else topic + self.suffix,
             key,
             time.monotonic(),
             order=self.cluster.order,
         )
-        self.sends[send.body] = send
+        self.sends[name] = send
         self.of_processes[-1].append(send)
         try:
             self.process.stdin.write(f"{send.topic} {send.body} {key}".strip().encode() + b"\n")
@@ -200,8 +203,8 @@ class Play:
     def places(self, send):
         """A proxy chooses the queue, so only the broker counts for gRPC."""
         return [
-            (broker, 0 if self.suspect["grpc"] else queue)
-            for broker, queue in self.cluster.places(send.body)
+            (copy.broker, 0 if self.suspect["grpc"] else copy.queue)
+            for copy in self.cluster.copies(send.name)
         ]
 
     def send(self, step):
@@ -226,7 +229,7 @@ class Play:
                 )
             ):
                 break
-            sends.append(self.write(topic, key))
+            sends.append(self.write(topic, key, step.get("size", 0)))
             if not step.get("at_once"):
                 self.wait()
                 time.sleep(step.get("pause", 20) / 1000)
@@ -273,11 +276,11 @@ class Play:
             return self.count(
                 sends,
                 "messages change their id",
-                lambda send: self.places(send) and len(self.cluster.ids[send.body]) > 1,
+                lambda send: len({copy.id for copy in self.cluster.copies(send.name)}) > 1,
             )
         if expectation == "current_route":
             return self.count(
-                sends, "sends use the old route", lambda send: set(self.places(send)) - route
+                sends, "sends use the old route", lambda send: self.leaves(send, route)
             )
         if expectation == "quick":
             waits = [
@@ -324,6 +327,11 @@ class Play:
         )
         return "are used", figure, used < len(usable) or share * len(usable) > 3
 
+    def leaves(self, send, queues):
+        """Whether an attempt went elsewhere. The wire shows the broker of one that is not stored."""
+        tried = set(self.cluster.attempts.get(send.name, []))
+        return set(self.places(send)) - queues or tried - {broker for broker, _ in queues}
+
     def moves(self, send, in_any_order):
         """Whether a copy is in another queue than the first message with the same key."""
         earlier = [
@@ -338,16 +346,17 @@ class Play:
         """The measures of tools/check/send_findings.cpp that a published client has needed."""
 
         def goes_astray(send):
-            offered = self.offered[send.topic]
-            # the wire shows the broker of an attempt that is not stored
-            tried = set(self.cluster.attempts.get(send.body, []))
-            return set(self.places(send)) - offered or tried - {broker for broker, _ in offered}
+            return self.leaves(send, self.offered[send.topic])
+
+        def is_damaged(send):
+            return any(copy.body != send.body.encode() for copy in self.cluster.copies(send.name))
 
         sends = list(self.sends.values())
         keyed = [send for send in sends if send.key]
         reordered = MOVES + " if the route has another order"
         return [
             ("DL-1", *self.count(sends, "sends go to a queue that no route offers", goes_astray)),
+            ("DL-19", *self.count(sends, "messages arrive with another body", is_damaged)),
             ("DL-9", *self.count(keyed, MOVES, lambda send: self.moves(send, False))),
             ("DL-9", *self.count(keyed, reordered, lambda send: self.moves(send, True))),
         ]

@@ -32,6 +32,7 @@ SHORTER = {  # for the cells
     "messages leave their key's queue.*": "move",
     "sends go to a queue that no route offers": "go astray",
     ".* messages change their id": "a retry has a new id",
+    "messages arrive with another body": "are damaged",
     "sends use the old route": "go astray",
     r"\d+ new processes start at 1 queue": "same first queue",
 }
@@ -40,8 +41,8 @@ RARE = "rare-keys"
 TEXT = """# Published producer clients
 
 What do the producers of RocketMQ clients do when brokers fail? [`sidestep \
-check`](test-your-client.md) played [{cases} cases](../spec/check.md) with each client, and real \
-servers played each failure again. `./dev slow clients --write` wrote this page.
+check`](test-your-client.md) played [{cases} cases](../spec/check.md) with each client, and \
+real servers played each failure again. `./dev slow clients --write` wrote this page.
 
 Each column is a kind of trouble, and a cell shows its worst case. ✓ is good, and – is not judged. \
 Plain text is *weak*: users suffer. **Bold text** is *broken*: the client's own maintainers would \

@@ -5,6 +5,7 @@ Each broker runs inside a proxy in local mode, so that one process serves both p
 clients read routes from the proxy of the broker "entry". That broker knows the types of the topics,
 but is in no route.
 """
+import collections
 import glob
 import json
 import os
@@ -16,6 +17,7 @@ import subprocess
 import sys
 import threading
 import time
+import zlib
 
 sys.path.insert(
     0, os.path.join(os.path.dirname(os.path.dirname(os.path.abspath(__file__))), "real_servers")
@@ -38,6 +40,10 @@ servers.START = 300
 TOPICS = ["TopicTest", "SecondTopic", "OrderedTopic"]
 BODY = re.compile(rb"msg-\d+")
 MESSAGE_ID = re.compile(rb"UNIQ_KEY\x01(\w+)")
+# a record of the commit log after its size: the queue id, the sys flag and the size of the body
+RECORD, COMPRESSED = struct.Struct(">8xI20xI44xI"), 1
+# a stored message; its body is what a consumer gets
+Copy = collections.namedtuple("Copy", "broker queue body id")
 SEND, SET_TOPIC, SET_CONFIG, UNREGISTER, ROUTE, CLUSTER = 10, 17, 25, 104, 105, 106  # request codes
 PROXY_OK = b"\x08\xa0\x9c\x01"  # the status 20000 in protobuf
 NORMAL = {
@@ -81,6 +87,13 @@ def published(pom, *folder):
 def jars():
     """Those of the name server, and those of the proxy."""
     return published("pom.xml"), published("proxy.xml", "proxy")
+
+
+def decompressed(body):
+    try:
+        return zlib.decompress(body)
+    except zlib.error:
+        return body
 
 
 def shell(command):
@@ -297,17 +310,19 @@ class Broker(servers.Server):
         self.tamper("GroupCommit", "msync", f"delay_enter={ms}ms")
 
     def new_messages(self):
-        """The body, the queue and the client's id of each message that the commit log has got
-        since the last call."""
+        """The messages of the check that the commit log has got since the last call."""
         for path in glob.glob(f"{self.home}/store/commitlog/{0:020}"):
             with open(path, "rb") as log:
                 log.seek(self.read_to)
                 while size := int.from_bytes(log.read(4), "big"):
-                    record = log.read(size - 4)
                     self.read_to += size
-                    if body := BODY.search(record):
-                        queue = int.from_bytes(record[8:12], "big")
-                        yield body[0].decode(), queue, tuple(MESSAGE_ID.findall(record))
+                    queue, flags, body_size = RECORD.unpack(log.read(RECORD.size))
+                    body, rest = log.read(body_size), log.read(size - 4 - RECORD.size - body_size)
+                    # a client may have compressed the body, whatever the flag says
+                    if name := BODY.match(decompressed(body)):
+                        seen = decompressed(body) if flags & COMPRESSED else body
+                        message_id = tuple(MESSAGE_ID.findall(rest))
+                        yield name[0].decode(), Copy(self.name, queue, seen, message_id)
 
 
 class Cluster:
@@ -342,7 +357,6 @@ class Cluster:
         self.slave = Broker(release, folder, 4, "slave", "broker-aa")
         self.states, self.rules, self.routes = dict.fromkeys("abc", "healthy"), {}, {}
         self.order = "abc"  # of the brokers in the route
-        self.ids = {}  # body -> the ids of its copies
         self.stored, self.attempts, self.lock = {}, {}, threading.Lock()
         # a client may need a MAC address for its message ids
         shell("ip link set lo up; ip link add eth0 type veth")
@@ -382,14 +396,13 @@ class Cluster:
                 for body in set(BODY.findall(packet)) if packet[16:20] in names else ():
                     self.attempts.setdefault(body.decode(), []).append(names[packet[16:20]])
 
-    def places(self, body):
-        """The broker and the queue of each stored copy."""
+    def copies(self, name):
+        """The stored copies of the message whose body begins with this name."""
         with self.lock:
-            for letter, broker in self.brokers.items():
-                for found, queue, message_id in broker.new_messages():
-                    self.stored.setdefault(found, []).append((letter, queue))
-                    self.ids.setdefault(found, set()).add(message_id)
-            return self.stored.get(body, [])
+            for broker in self.brokers.values():
+                for found, copy in broker.new_messages():
+                    self.stored.setdefault(found, []).append(copy)
+            return self.stored.get(name, [])
 
     def firewall(self, key, *rules):
         """Replaces the rules that have this key."""
@@ -522,12 +535,17 @@ class Cluster:
             server.signal(signal.SIGCONT)
         for topic in TOPICS + later_topics:
             self.entry.set_topic(topic)
+        self.forget(self.entry, self.entry.address)
+
+    @staticmethod
+    def forget(broker, address):
+        """Removes this address of the broker from the name server."""
         ask(
             NAME_SERVER,
             UNREGISTER,
             clusterName="interop",
-            brokerName="entry",
-            brokerAddr=self.entry.address,
+            brokerName=broker.broker_name,
+            brokerAddr=address,
             brokerId=0,
         )
 
@@ -554,6 +572,8 @@ class Cluster:
             if broker.tracer:
                 processes.end(broker.tracer)
             broker.configure(**NORMAL, brokerIP1=broker.host)
+            if self.states[broker.name] == "moved":
+                self.forget(broker, broker.address.replace(broker.host, broker.second_host))
             if self.states[broker.name] == "killed":
                 broker.probe_proxy()  # the first send loads many classes
                 self.register(broker)

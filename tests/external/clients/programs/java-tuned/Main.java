@@ -5,6 +5,7 @@ import org.apache.rocketmq.common.message.Message;
 
 public class Main {
     public static void main(String[] arguments) throws Exception {
+        System.setProperty("com.rocketmq.remoting.client.connect.timeout", "500");
         var producer = new DefaultMQProducer("example");
         producer.setNamesrvAddr(System.getenv("NAMESRV_ADDR"));
         producer.setSendLatencyFaultEnable(true);
