@@ -113,7 +113,7 @@ def judge(port, cases, thorough):
     elif is_published and thorough and not differs_from_neighbour(port):
         problem = "behaves like " + neighbour(port.rule)
     verdict = f"{problem}; see {log}" if problem else "conforms"
-    compared = re.search(r"^(\d+) random case", log.read_text(encoding="utf-8"), re.MULTILINE)
+    compared = re.search(r"^(\d+) random cases?,", log.read_text(encoding="utf-8"), re.MULTILINE)
     counts = len(vectors) - len(skipped), len(skipped), compared[1] if compared else 0
     return LINE.format(port.name, port.rule, *counts, verdict), problem is None
 
