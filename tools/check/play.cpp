@@ -112,11 +112,12 @@ class Player {
     const Millis began = record_.now();
     const StepCounts before = counts();
     const auto is_done = [&](std::size_t sends) {
-      if (step.until)
-        return record_.now() - began > kPatience ||
-               (sends > 0 && has_reached(record_.sends.back(), *step.until));
-      return step.seconds > 0 ? record_.now() - began > Millis{step.seconds} * 1000
-                              : std::cmp_equal(sends, step.count);
+      const Millis passed = record_.now() - began;
+      if (step.seconds > 0) return passed > Millis{step.seconds} * 1000;
+      // Also for a count: a client may rightly try each of many sends for half a minute.
+      if (passed > kPatience) return true;
+      return step.until ? sends > 0 && has_reached(record_.sends.back(), *step.until)
+                        : std::cmp_equal(sends, step.count);
     };
     for (std::size_t n = 0; !is_done(n) && !has_ended(); ++n) {
       write({step.topics[n % step.topics.size()],
