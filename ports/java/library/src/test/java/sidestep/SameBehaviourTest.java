@@ -357,6 +357,9 @@ public class SameBehaviourTest {
             List<String> all = new CopyOnWriteArrayList<>();
             application.beforeRequest = () -> all.add("before " + place(caller));
             application.afterResponse = () -> all.add("after " + place(caller));
+            // If the answer is there before the caller waits, the client runs the hook on the
+            // caller's thread instead of its own.
+            application.a.delay = application.b.delay = 300;
             application.producer.send(message());
             return all + ", probes: " + application.a.checks.size();
         });
