@@ -293,6 +293,14 @@ class AsksOnlyTheFirstNameServer(Client):
         return super().name_servers()[:1]
 
 
+class LeavesOnlyANameServerThatRefuses(Client):
+    def query_route(self, topic):
+        try:
+            return self.ask_for_route(self.name_servers()[0], topic)
+        except ConnectionRefusedError:
+            return self.ask_for_route(self.name_servers()[-1], topic)
+
+
 class AsksForTheRouteForEachSend(Client):
     def route_age(self, query_time):
         return 0
@@ -475,6 +483,11 @@ class ReadsAnAnswerOnlyOnce(Client):
 class ConnectsForEachSend(Client):
     def keep(self, address, connection):
         connection.close()
+
+
+class LeaksFailedConnections(Client):
+    def discard(self, address, connection):
+        self.keep("leaked", connection)
 
 
 class LeaksAConnectionForEachSend(Client):

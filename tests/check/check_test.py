@@ -48,6 +48,7 @@ forgets-the-route-without-name-server | name-server-down | DL-18 broken | sends 
 forgets-the-route-of-an-unknown-topic | name-server-forgets | DL-18 weak | sends fail
 waits-for-a-frozen-name-server | name-server-frozen | DL-13 weak | of the throughput is lost
 asks-only-the-first-name-server | two-name-servers | DL-24 broken | each of its first 6 sends
+leaves-only-a-name-server-that-refuses | two-name-servers | DL-24 weak | 8 of 8 sends fail
 failed-sends-keep-their-permit | outage | DL-6 weak | 24 of 24 sends fail
 
 # [DL-13, DL-22, DL-23]
@@ -106,6 +107,7 @@ retry-has-a-new-id | answer-lost | DL-25 weak | 1 of 1 messages change their id
 all-messages-share-an-id | answer-lost | DL-19 broken | 12 of 13 messages have the id of another
 keeps-the-first-topic | healthy | DL-19 broken | 144 of 500 messages go to another topic
 leaks-a-connection-for-each-send | healthy | DL-20 broken | 288 sends leave connections open
+leaks-failed-connections | one-resets | DL-20 broken | 16 sends leave connections open
 connects-for-each-send | healthy | DL-20 weak | 288 sends open new connections
 asks-for-the-route-for-each-send | healthy | DL-20 weak | 288 sends cause route queries
 reads-an-answer-only-once | pieces | DL-14 broken | are sent again after an OK

@@ -210,9 +210,9 @@ Step read_step(const std::string& kind, Fields& fields) {
 }
 
 std::string in_words(const Start& start) {
-  return start.name_servers == 1
-             ? "The program starts."
-             : "The program starts, with two addresses in NAMESRV_ADDR: HOST:PORT;HOST:PORT.";
+  const std::string addresses = start.name_servers == 1 ? "" : " with two name servers";
+  return "The program starts" + addresses + ", and warms up with " +
+         support::counted(static_cast<std::size_t>(start.warm_up), "message") + ".";
 }
 
 std::string in_words(const Wait& wait) { return in_seconds(wait.ms) + " pass."; }
@@ -225,7 +225,8 @@ std::string in_words(const SetState& set) {
                                                      : "Each of " + names;
   return who + " " + describe(set.state) +
          (set.state == State::slow ? ", by " + in_seconds(set.delay) : "") +
-         (set.new_address ? ", at a new address" : "") + (set.once ? ", for one message." : ".");
+         (set.new_address ? ", at a new address" : "") +
+         (set.once ? ", until one message has met this." : ".");
 }
 
 std::string in_words(const SetRoute& route) {
@@ -242,7 +243,7 @@ std::string in_words(const SendMessages& send) {
                        (send.at_once ? " at once" : "");
   if (send.seconds > 0) amount = "for " + std::to_string(send.seconds) + " s";
   if (send.until)
-    amount = "until " + send.until->broker + " stores one" +
+    amount = "until broker " + send.until->broker + " stores one" +
              (send.until->id > 0 ? " in a new queue" : "");
   return "The program sends " + amount + (send.keys.empty() ? "" : " with keys") +
          (send.size > 0 ? " of " + std::to_string(send.size) + " bytes" : "") +

@@ -95,6 +95,7 @@ std::string describe(const Record& record, const Sent& send) {
     attempts.push_back(attempt.queue.broker +
                        (record.is_grpc ? "" : "/" + std::to_string(attempt.queue.id)) +
                        (attempt.met == State::healthy ? "" : " (" + word(attempt.met) + ")") +
+                       (attempt.is_in_route ? "" : " (not in the route)") +
                        (attempt.topic == send.topic ? "" : " in " + attempt.topic) +
                        (attempt.is_intact ? "" : " with another body"));
   if (attempts.size() > kShown) {
@@ -103,6 +104,7 @@ std::string describe(const Record& record, const Sent& send) {
   }
   const std::string result = send.answers == 0 ? "no answer" : send.is_ok ? "ok" : "error";
   return name_of(record.number_of(send)) + (send.key.empty() ? "" : " with the key " + send.key) +
+         (send.process > 1 ? " of process " + std::to_string(send.process) : "") +
          (attempts.empty() ? " was read by no broker"
                            : " reached " + support::join(attempts, ", ")) +
          "; " + result + " after " + in_seconds(send.took()) +

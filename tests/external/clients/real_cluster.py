@@ -515,12 +515,12 @@ class Cluster:
             until(PATIENCE, f"the new address of {broker.name}", is_listed)
 
     def set_name_server(self, name, state, has_two):
-        """Also for the entry. Of two name servers, the firewall kills one."""
+        """Also for the entry. Of two name servers, the firewall kills or silences one."""
         if has_two:
             host = NAME_SERVER_HOSTS[name]
             ports = f"{{ {NAME_SERVER_PORT}, {PROXY_PORT} }}"
-            refusal = f"ip daddr {host} tcp dport {ports} reject with tcp reset"
-            self.firewall(host, *[refusal] * (state == "killed"))
+            actions = {"killed": ["reject with tcp reset"], "frozen": ["drop"], "healthy": []}
+            self.firewall(host, *(f"ip daddr {host} tcp dport {ports} {a}" for a in actions[state]))
             if state == "killed":
                 shell(f"ss -K -t dst {host}:{NAME_SERVER_PORT} or dst {host}:{PROXY_PORT}")
         elif state == "healthy":

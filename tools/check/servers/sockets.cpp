@@ -59,13 +59,20 @@ class Sockets::Connection final : public Link, public std::enable_shared_from_th
   }
 
   void write(std::string_view bytes) override {
-    if (is_dropped_ || !is_open()) return;
+    if (is_dropped_ || is_closing_ || !is_open()) return;
     queued_ += bytes;
-    if (queued_.size() > protocol::kFrameLimit) return close();  // the client does not read
+    if (queued_.size() > protocol::kFrameLimit) return abort();  // the client does not read
     if (writing_.empty()) write_next(1);
   }
 
+  /// Closes only the server's direction, and so learns whether the client closes its socket, too.
   void close() override {
+    error_code ignored;
+    socket_.shutdown(tcp::socket::shutdown_send, ignored);
+    is_closing_ = true;
+  }
+
+  void abort() {
     error_code ignored;
     socket_.close(ignored);
   }
@@ -90,7 +97,7 @@ class Sockets::Connection final : public Link, public std::enable_shared_from_th
     const Millis pause = is_in_pieces && !queued_.empty() ? kPause : 0;
     asio::async_write(socket_, asio::buffer(writing_),
                       [this, pause, self = shared_from_this()](error_code error, std::size_t size) {
-                        if (error) return close();
+                        if (error) return abort();
                         after(pause, [this, size] {
                           writing_.clear();
                           write_next(2 * size);
@@ -104,13 +111,13 @@ class Sockets::Connection final : public Link, public std::enable_shared_from_th
     socket_.non_blocking(true, error);
     const std::size_t size = socket_.read_some(asio::buffer(chunk), error);
     if (error == asio::error::would_block) return go_on();
-    if (error) return close();
+    if (error || is_closing_) return abort();
     try {
       if (!protocol_) protocol_ = speak(chunk.front(), *this, site_);
       protocol_->receive({chunk.data(), size});
     } catch (const std::exception& violation) {
       site_.cluster.note_violation(site_.server, violation.what());
-      return close();
+      return abort();
     }
     go_on();
   }
@@ -119,7 +126,7 @@ class Sockets::Connection final : public Link, public std::enable_shared_from_th
   Site site_;
   std::unique_ptr<Protocol> protocol_;
   std::string queued_, writing_;
-  bool is_waiting_ = false, is_dropped_ = false;
+  bool is_waiting_ = false, is_dropped_ = false, is_closing_ = false;
 };
 
 /// Other programs hardly use such addresses, so they can't take the port of a killed broker. The
@@ -176,7 +183,7 @@ void Sockets::accept(const std::string& server, const Acceptor& acceptor) {
 
 void Sockets::close(const std::string& server) {
   for (const Acceptor& acceptor : std::exchange(acceptors_[server], {})) acceptor->close();
-  for (const auto& connection : std::exchange(connections_[server], {})) connection->close();
+  for (const auto& connection : std::exchange(connections_[server], {})) connection->abort();
 }
 
 void Sockets::move(const std::string& server) {
