@@ -82,7 +82,9 @@ after a crash of the machine.
 """
 
 
-def kind_of(requirement):
+def kind_of(row):
+    """A crash or a hang counts for the trouble that has caused it."""
+    requirement = CASES[row.case]["requirement"] if row.requirement == "DL-16" else row.requirement
     return next((kind for kind, own in KINDS.items() if requirement in own.split()), "other")
 
 
@@ -114,7 +116,7 @@ class Score:
         self.failures = [row for row in own if row.requirement and row.status != "refuted"]
         self.not_judged = {row.case for row in own if not row.requirement}
         # the worst failure of each kind
-        self.worst = {kind_of(row.requirement): row for row in sorted(self.failures, key=harm)}
+        self.worst = {kind_of(row): row for row in sorted(self.failures, key=harm)}
 
     def counts(self):
         grades = [row.grade for row in self.worst.values()]
