@@ -118,6 +118,18 @@ class RandomCases(Scratch):
             self.assertEqual(run_saved(saved, adapter(correct), rule), 0)
         self.assertEqual(run_saved(os.path.join(self.folder, "gone"), port), 2, "nothing to run")
 
+    def test_a_saved_case_stays_and_may_be_known_in_each_part(self):
+        saved = os.path.join(self.folder, "failures")
+        for port in adapter(JAVA, "4.2.0"), changed_port("adapter.batch = lambda *_: 1 / 0"):
+            self.assertEqual(at_random("strict", 1, "--out", saved, *port)[0], 1)
+        ids = [name.removesuffix(".json") for name in os.listdir(saved)]
+        self.assertGreater(len(ids), 1)
+        known = os.path.join(self.folder, "known")
+        with open(known, "w", encoding="utf-8") as stream:
+            stream.write("\n".join(ids))
+        options = "--out", saved, "--known-failures", known
+        self.assertEqual(at_random("strict", 1, *options, *adapter(PORT))[0], 0)
+
     def test_says_why_a_port_crashed(self):
         crashes = changed_port("port.Port.remove = lambda *_: sys.exit('out of luck')")
         code, out, err = at_random("strict", 1000, "--out", self.folder, *crashes)

@@ -68,6 +68,17 @@ std::vector<conform::Case> vectors_to_run(const ConformArguments& arguments) {
   return cases;
 }
 
+/// Without the ids of the parts that do not run, which would else look stale.
+std::set<std::string> known_failures_to_run(const ConformArguments& arguments) {
+  std::set<std::string> known = arguments.known_failures();
+  if (known.empty()) return known;
+  if (!arguments.has_part("vectors"))
+    for (const conform::Case& c : vectors_of({})) known.erase(c.id);
+  if (!arguments.has_part("saved"))
+    for (const conform::Case& c : conform::load_saved(arguments.out)) known.erase(c.id);
+  return known;
+}
+
 void run_generated_cases(const ConformArguments& arguments, conform::Report& report) {
   conform::DifferOptions options = arguments.random;
   options.adapter = adapter_options(arguments);
@@ -114,7 +125,7 @@ int run_conform(const ConformArguments& arguments) {
       .adapter = adapter_options(arguments),
       .rule = arguments.rule.empty() ? "" : std::string(rule_for_cases(arguments.rule).name),
       .only = {arguments.only.begin(), arguments.only.end()},
-      .known_failures = arguments.known_failures(),
+      .known_failures = known_failures_to_run(arguments),
       .progress = [&](std::size_t done, std::size_t all) { progress.at("vectors", done, all); }};
   const std::vector<conform::Case> vectors = vectors_to_run(arguments);
   conform::Report report = conform::run_vectors(vectors, options);

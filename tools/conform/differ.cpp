@@ -224,12 +224,20 @@ class DifferRun {
 
 DifferResult differ(const DifferOptions& options) { return DifferRun(options).run(); }
 
-std::string save_case(const Case& c, const std::string& folder) {
+std::string save_case(Case c, const std::string& folder) {
   std::error_code error;
   std::filesystem::create_directories(folder, error);
-  std::string file = (std::filesystem::path(folder) / (c.id + ".json")).string();
-  save_cases(file, {c});
-  return file;
+  const auto file = [&] { return (std::filesystem::path(folder) / (c.id + ".json")).string(); };
+  const auto has_other_case = [&] {
+    if (!std::filesystem::exists(file(), error)) return false;
+    const std::vector<Case> saved = load_vectors({file()});
+    return saved.size() != 1 || saved[0].events != c.events || saved[0].settings != c.settings;
+  };
+  // Another bug may have shown in the same input, and its case must stay.
+  const std::string id = c.id;
+  for (int number = 2; has_other_case(); ++number) c.id = id + "-v" + std::to_string(number);
+  save_cases(file(), {c});
+  return file();
 }
 
 std::vector<Case> load_saved(const std::string& folder) {

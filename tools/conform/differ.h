@@ -66,7 +66,7 @@ DifferResult differ(const DifferOptions& options);
 
 /// Writes the case to a file of its own and returns the file's name. Creates the folder. Throws
 /// FormError.
-std::string save_case(const Case& c, const std::string& folder);
+std::string save_case(Case c, const std::string& folder);
 
 /// The group of the cases of load_saved().
 inline constexpr std::string_view kSavedGroup = "saved";

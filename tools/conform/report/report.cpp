@@ -87,7 +87,8 @@ constexpr std::size_t kMaxOtherCases = 10;
 
 /// The best example, and the ids of a few others.
 std::string examples(const std::vector<const CaseReport*>& cases) {
-  std::string text = support::join(cases.front()->description, "\n") + "\n";
+  std::string text = (cases.front()->known ? "A known failure: " : "") +
+                     support::join(cases.front()->description, "\n") + "\n";
   if (cases.size() == 1) return text;
   std::vector<std::string> others;
   for (std::size_t i = 1; i < cases.size() && i <= kMaxOtherCases; ++i)
