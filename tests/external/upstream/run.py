@@ -15,7 +15,7 @@ import sys
 from xml.etree import ElementTree
 
 HERE = pathlib.Path(__file__).resolve().parent
-ROOT = HERE.parent.parent
+ROOT = HERE.parents[2]
 PAGE = "docs/java-bugs.md"
 RELEASE = r"\d+\.\d+\.\d+"
 
