@@ -20,11 +20,9 @@ constexpr producer::Millis kTimeouts[] = {10, 20, 40, 300};
 
 /// A broker changes how it reacts, or stops.
 void change_reaction(test_cluster::Cluster& cluster, const InputRecord& record) {
-  const test_cluster::Reaction reaction{static_cast<test_cluster::Reaction::Kind>(record.x % 6),
-                                        record.y % 8,
-                                        core::kNoPermission,
-                                        "no",
-                                        {}};
+  const std::int32_t code = record.y < 192 ? core::kNoPermission : core::kSystemBusy;
+  const test_cluster::Reaction reaction{
+      static_cast<test_cluster::Reaction::Kind>(record.x % 6), record.y % 8, code, "no", {}};
   cluster.with([&](test_cluster::Cluster& c) {
     if (record.target % 4 == 3) return c.broker(record.target / 4 % kBrokers).stop();
     c.broker(record.target % kBrokers).react([reaction](const protocol::Command&) {
@@ -61,7 +59,9 @@ producer::Settings settings_of(const InputRecord& record, const std::string& nam
                               : "localhost" + name_servers.substr(name_servers.find(':'));
   // these servers do not encrypt
   if (record.target >= 240) settings.tls = producer::Tls{.verify = false};
-  settings.async_retries = settings.retries = record.y % 4;
+  settings.retries = record.y % 4;
+  // Without this setting, an async send waits for busy brokers in further rounds [PR-71].
+  if (record.x % 2 == 0) settings.async_retries = settings.retries;
   return settings;
 }
 
@@ -81,7 +81,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
       case 1: producer.flush(record.y % 8); break;
       case 2: producer.set_name_servers(cluster.name_servers()); break;
       case 3:
-        producer.async_send({.topic = "T", .body = "async"}, {.timeout = kTimeouts[record.y % 3]},
+        producer.async_send({.topic = "T", .body = "async"}, {.timeout = kTimeouts[record.y % 4]},
                             [&n = results.emplace_back()](const auto&) { ++n; });
         break;
       default: send(cluster, producer, record, std::to_string(++sends));
