@@ -367,6 +367,9 @@ final class Call extends OpenSends.Entry {
             boolean isBeforeAnswer = !wasAnswered && Hooks.CURRENT.get() == request;
             boolean isOfHook = error == request.hookError || isUnchecked(error) && isBeforeAnswer;
             Seen seen = isOfHook ? Seen.BAD_ARGUMENT : Client.seenIn(error);
+            // Like the client, a sync send moves on when a CheckForbiddenHook refuses a broker.
+            boolean isRefusal = seen == Seen.BAD_ARGUMENT && error instanceof MQClientException;
+            if (isRefusal && mode == CommunicationMode.SYNC) seen = Seen.FORBIDDEN;
             observe(request.attempt, seen, null, error);
         }
         synchronized (this) {
@@ -475,9 +478,12 @@ final class Call extends OpenSends.Entry {
         if (isUnchecked(lastError) || isAsync && isTransportError) return lastError;
         String why = "The last error was " + lastError + "." + tried;
         if (ending.code == 10004) why = "The producer has no name server. Call setNamesrvAddr().";
-        if (ending.code == 10005)
+        if (ending.code == 10005) {
+            // Applications and their alerts look for the client's words.
+            what = "No route info of this topic: " + topic + "\n";
             why = "The topic is unknown, or has no writable queue. Create it, or check"
                     + " its permissions.";
+        }
         return new MQClientException(what + why, lastError).setResponseCode(ending.code);
     }
 }

@@ -28,10 +28,13 @@ final class Callbacks {
                     new LinkedBlockingQueue<>(), new ThreadFactoryImpl("sidestep-callback-")));
     private final Semaphore waiting = new Semaphore(MOST_WAITING);
     private final ThreadLocal<Boolean> runningHere = ThreadLocal.withInitial(() -> false);
-    private volatile ExecutorService executor = own;
+    /** Null unless the application has an executor for its callbacks. */
+    private volatile Answers answers;
 
-    void setExecutor(ExecutorService ofApplication) {
-        executor = ofApplication == null ? own : ofApplication;
+    /** Returns the executor that the client must use instead. Both may be null. */
+    ExecutorService setExecutor(ExecutorService ofApplication) {
+        answers = ofApplication == null ? null : new Answers(ofApplication);
+        return answers;
     }
 
     /** A callback that shuts the producer down can't wait for itself. */
@@ -84,8 +87,13 @@ final class Callbacks {
     }
 
     private void run(OpenSends.Entry send, Runnable task) {
+        Answers answers = this.answers;
+        if (answers != null && answers.isReadingHere()) {
+            answers.runInTurn(send.queued(answers.ofApplication, task));
+            return;
+        }
         try {
-            send.execute(executor, task);
+            send.submit(answers == null ? own : answers.ofApplication, task);
         } catch (RejectedExecutionException e) {
             // The executor is full or shut down. The client, too, then uses the current thread.
             task.run();

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -75,12 +74,6 @@ final class Client {
     volatile boolean backpressure;
 
     private final DefaultMQProducerImpl impl;
-    private final ExecutorService defaultSenders;
-    private volatile ExecutorService senders;
-    /**
-     * What the library does with the next task that the client gives its executor on this thread.
-     */
-    private final ThreadLocal<Executor> takesNextTask = new ThreadLocal<>();
     private final ThreadLocal<Boolean> inAttempt = ThreadLocal.withInitial(() -> false);
     private final ThreadLocal<Boolean> hasPermits = ThreadLocal.withInitial(() -> false);
     private final ScheduledThreadPoolExecutor timers =
@@ -99,16 +92,6 @@ final class Client {
         this.impl = impl;
         timers.setRemoveOnCancelPolicy(true);
         impl.registerSendMessageHook(new Hooks(null));
-        senders = defaultSenders = impl.getAsyncSenderExecutor();
-        impl.setAsyncSenderExecutor(
-                new ThreadPoolExecutor(0, 1, 0, SECONDS, new LinkedBlockingQueue<>()) {
-                    @Override
-                    public void execute(Runnable task) {
-                        Executor taker = takesNextTask.get();
-                        takesNextTask.set(null);
-                        (taker == null ? senders : taker).execute(task);
-                    }
-                });
     }
 
     private static boolean isAtLeast(String release) {
@@ -160,7 +143,7 @@ final class Client {
                         1, 1, 0, SECONDS, new LinkedBlockingQueue<>(), daemons(key))));
     }
 
-    private static ThreadFactory daemons(String name) {
+    static ThreadFactory daemons(String name) {
         return new ThreadFactoryImpl("sidestep-" + name + "-", true);
     }
 
@@ -185,11 +168,7 @@ final class Client {
 
     /** The executor on which async sends start. */
     ExecutorService senders() {
-        return senders;
-    }
-
-    void setSenders(ExecutorService executor) {
-        senders = executor == null ? defaultSenders : executor;
+        return Senders.of(impl);
     }
 
     /** Blocks while the client's backpressure has no room for the message. */
@@ -198,17 +177,17 @@ final class Client {
             throws MQClientException, RemotingException, InterruptedException {
         if (!backpressure) return Permits.NONE;
         Permits permits = new Permits();
-        takesNextTask.set(permits::holdBack);
+        Senders.takeNextTask(impl, permits::holdBack);
         try {
             impl.send(new Message(null, message.getBody()), permits, timeout);
         } finally {
-            takesNextTask.set(null);
+            Senders.takeNoTask();
         }
         return permits;
     }
 
     interface AsyncSend {
-        void start(SendCallback callback)
+        void start(SendCallback callback, long timeLeft)
                 throws MQClientException, RemotingException, InterruptedException;
     }
 
@@ -216,19 +195,19 @@ final class Client {
     void start(OpenSends.Entry entry, Permits permits, AsyncSend send, SendCallback callback)
             throws MQClientException, RemotingException, InterruptedException {
         hasPermits.set(permits != Permits.NONE);
-        takesNextTask.set(task -> {
+        Senders.takeNextTask(impl, task -> {
             hasPermits.set(false);
             try {
-                entry.execute(senders, task);
+                entry.submit(senders(), task);
             } catch (RejectedExecutionException e) {
                 if (permits == Permits.NONE) throw e;
                 task.run(); // as the client does with backpressure
             }
         });
         try {
-            send.start(callback);
+            send.start(callback, entry.deadline - now());
         } finally {
-            takesNextTask.set(null);
+            Senders.takeNoTask();
             hasPermits.set(false);
         }
     }
@@ -293,6 +272,7 @@ final class Client {
             SendCallback callback) {
         MessageQueue queue = request.attempt.place.queue;
         Request outer = Hooks.CURRENT.get(); // a hook of the application may send, too
+        request.message = message;
         Hooks.CURRENT.set(request);
         SendResult result = null;
         try {
@@ -337,11 +317,11 @@ final class Client {
         boolean inHook = inAttempt();
         inAttempt.set(true);
         // The request skips the queue of the executor: this thread has already waited there.
-        takesNextTask.set(Runnable::run);
+        Senders.takeNextTask(impl, Runnable::run);
         try {
             impl.send(message, queue, callback, timeout);
         } finally {
-            takesNextTask.set(null);
+            Senders.takeNoTask();
             inAttempt.set(inHook);
         }
     }

@@ -77,14 +77,17 @@ final class Hooks implements RPCHook, SendMessageHook {
         Request request = CURRENT.get();
         boolean isOnNettyThread = request == null;
         if (isOnNettyThread && ofApplication != null) request = asyncRequestOf(command);
-        if (request == null) {
+        // A hook may make a send of its own, and before that a route query, which has no body.
+        boolean isOfHook =
+                !isOnNettyThread && (request.nestedSend != null || command.getBody() == null);
+        if (request == null || isOfHook) {
             if (ofApplication != null) ofApplication.doBeforeRequest(address, command);
             return;
         }
         request.call.enteredRpcHook(request);
         try {
             if (ofApplication != null) ofApplication.doBeforeRequest(address, command);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             request.hookError = e;
             // Netty drops the exception. The send would wait for a request that never left.
             if (isOnNettyThread) request.call.returned(request, null, e);
@@ -113,7 +116,7 @@ final class Hooks implements RPCHook, SendMessageHook {
         if (request != null) request.call.answered(request);
         try {
             if (ofApplication != null) ofApplication.doAfterResponse(address, command, response);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             if (request != null) request.hookError = e;
             throw e;
         }
@@ -127,12 +130,18 @@ final class Hooks implements RPCHook, SendMessageHook {
     @Override
     public void sendMessageBefore(SendMessageContext context) {
         Request request = CURRENT.get();
-        if (request != null) request.call.keys.add(context, request);
+        if (request == null || request.nestedSend != null) return;
+        if (context.getMessage() == request.message)
+            request.call.keys.add(context, request);
+        else
+            request.nestedSend = context;
     }
 
     /** Before 5.3, this is the first hook that sees the answer to an async request. */
     @Override
     public void sendMessageAfter(SendMessageContext context) {
+        Request current = CURRENT.get();
+        if (current != null && current.nestedSend == context) current.nestedSend = null;
         if (isAbandonment(context.getException()))
             context.setException(new RemotingTimeoutException(WHY_ABANDONED));
         Request request = context.getSendResult() == null ? null : OPEN.get(context);

@@ -29,7 +29,7 @@ final class Monitor {
     private final Rule rule;
     private final Executor writer;
     private final Map<String, Warning> warnings = new HashMap<>();
-    /** When each broker that the log calls isolated was last seen isolated. */
+    /** When each broker that the log calls isolated was last seen isolated or failing. */
     private final Map<String, Long> isolatedAt = new HashMap<>();
     private long nextCheck;
 
@@ -60,7 +60,9 @@ final class Monitor {
         }
         warning.leftOut = warns ? 0 : warning.leftOut + 1;
         if (warns) warning.next = now + WARNING_INTERVAL;
-        if (!isolatedAt.containsKey(broker)) nextCheck = now;
+        // The checks could all fall between two isolations of a broker that keeps failing.
+        boolean isCalledIsolated = isolatedAt.replace(broker, now) != null;
+        if (!isCalledIsolated) nextCheck = now;
     }
 
     /** Isolations begin and end with the mere passing of time, so each send looks for that. */

@@ -3,9 +3,10 @@ package sidestep;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
@@ -27,14 +28,19 @@ final class OpenSends {
             deadline = start + Math.min(timeout, Integer.MAX_VALUE);
         }
 
-        /** Runs a task of this send, and notes meanwhile where the task waits. */
-        void execute(ExecutorService executor, Runnable task) {
+        /** Notes that a task of this send waits at the executor, until the result is run. */
+        Runnable queued(ExecutorService executor, Runnable task) {
             queuedAt = executor;
+            return () -> {
+                queuedAt = null;
+                task.run();
+            };
+        }
+
+        /** Like the client, this calls submit(), where an executor may capture a context. */
+        void submit(ExecutorService executor, Runnable task) {
             try {
-                executor.execute(() -> {
-                    queuedAt = null;
-                    task.run();
-                });
+                executor.submit(queued(executor, task));
             } catch (RejectedExecutionException e) {
                 queuedAt = null;
                 throw e;
@@ -54,7 +60,9 @@ final class OpenSends {
     static final long GRACE = 100;
     private static final long CHECK_INTERVAL = 10;
 
-    private final Set<Entry> entries = ConcurrentHashMap.newKeySet();
+    /** Weak, because a send is never reported if an executor discards its task. */
+    private final Set<Entry> entries =
+            Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
     /** The entry leaves by itself when it is reported. */
     void add(Entry entry) {
@@ -64,7 +72,10 @@ final class OpenSends {
 
     /** Waits for the sends that are open now. Later ones could delay a shutdown for ever. */
     void await(boolean withCallbacks) {
+        Request ofThisThread = Hooks.CURRENT.get();
         for (Entry entry : new ArrayList<>(entries)) {
+            // A hook that shuts the producer down can't wait for its own send.
+            if (ofThisThread != null && ofThisThread.call == entry) continue;
             Future<?> end = withCallbacks ? entry.reported : entry;
             while (!end.isDone() && entry.isAlive()) {
                 try {

@@ -1,6 +1,8 @@
 package sidestep;
 
 import java.util.concurrent.Future;
+import org.apache.rocketmq.client.hook.SendMessageContext;
+import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 
 /**
@@ -19,7 +21,12 @@ final class Request {
     /** What the client writes to the socket. Null until the RPCHook has seen it. */
     volatile RemotingCommand command;
     /** What the application's RPCHook has thrown, or null. */
-    volatile RuntimeException hookError;
+    volatile Throwable hookError;
+
+    // Only the thread that gives the request to the client uses these two.
+    Message message;
+    /** A send that a hook is making on that thread, or null. */
+    SendMessageContext nestedSend;
 
     // The lock of the call guards the rest.
     boolean hasBegun;

@@ -17,7 +17,9 @@ enum Seen {
     FLOW_CONTROL,
     INTERRUPTED,
     CANCELLED,
-    HANDED_OFF;
+    HANDED_OFF,
+    /** Only this library has it: a hook has refused the broker, which says nothing about it. */
+    FORBIDDEN;
 
     boolean noConnection() {
         return this == CONNECT_REFUSED || this == CONNECT_TIMED_OUT || this == NAME_NOT_RESOLVED;

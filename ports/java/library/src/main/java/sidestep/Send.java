@@ -329,7 +329,8 @@ final class Send {
                                                                                        : error;
         if (last == Seen.BROKER_ERROR) return finish(Kind.BROKER_ERROR, errorCode);
         if (last == Seen.NO_TIME) return finish(Kind.CALL_TIMEOUT, 0);
-        if (last == Seen.NO_ADDRESS || last == Seen.BAD_ARGUMENT || last == Seen.FLOW_CONTROL)
+        if (last == Seen.NO_ADDRESS || last == Seen.BAD_ARGUMENT || last == Seen.FLOW_CONTROL
+                || last == Seen.FORBIDDEN)
             return finish(Kind.CLIENT_ERROR, 10003);
         return finish(Kind.CLIENT_ERROR,
                 last == Seen.SILENT                           ? 10002

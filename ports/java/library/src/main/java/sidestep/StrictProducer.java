@@ -212,14 +212,14 @@ public class StrictProducer extends TransactionMQProducer {
     /** Like {@link #send(Message, SendCallback)}, for a batch. */
     @Override
     public void send(Collection<Message> messages, SendCallback callback)
-            throws MQClientException, RemotingException, InterruptedException {
+            throws MQClientException, RemotingException, MQBrokerException, InterruptedException {
         sendAsync(toBatch(messages), callback, getSendMsgTimeout());
     }
 
     /** Like {@link #send(Message, SendCallback, long)}, for a batch. */
     @Override
     public void send(Collection<Message> messages, SendCallback callback, long timeout)
-            throws MQClientException, RemotingException, InterruptedException {
+            throws MQClientException, RemotingException, MQBrokerException, InterruptedException {
         sendAsync(toBatch(messages), callback, timeout);
     }
 
@@ -263,7 +263,7 @@ public class StrictProducer extends TransactionMQProducer {
             super.send(message, selector, key, callback);
         else
             leaveToClient(message, callback, getSendMsgTimeout(),
-                    own -> super.send(message, selector, key, own));
+                    (own, left) -> super.send(message, selector, key, own));
     }
 
     @Override
@@ -271,18 +271,19 @@ public class StrictProducer extends TransactionMQProducer {
             SendCallback callback, long timeout)
             throws MQClientException, RemotingException, InterruptedException {
         leaveToClient(message, callback, timeout,
-                own -> super.send(message, selector, key, own, timeout));
+                (own, left) -> super.send(message, selector, key, own, left));
     }
 
     @Override
     public void send(Collection<Message> messages, MessageQueue queue, SendCallback callback)
-            throws MQClientException, RemotingException, InterruptedException {
+            throws MQClientException, RemotingException, MQBrokerException, InterruptedException {
         sendToQueue(toBatch(messages), queue, callback, getSendMsgTimeout());
     }
 
     @Override
-    public void send(Collection<Message> messages, MessageQueue queue, SendCallback callback,
-            long timeout) throws MQClientException, RemotingException, InterruptedException {
+    public void send(
+            Collection<Message> messages, MessageQueue queue, SendCallback callback, long timeout)
+            throws MQClientException, RemotingException, MQBrokerException, InterruptedException {
         sendToQueue(toBatch(messages), queue, callback, timeout);
     }
 
@@ -308,14 +309,7 @@ public class StrictProducer extends TransactionMQProducer {
     /** Callbacks run on this executor. The answers of brokers never wait for it. */
     @Override
     public void setCallbackExecutor(ExecutorService executor) {
-        // One thread reads the answers, so that the callbacks keep their order.
-        super.setCallbackExecutor(executor == null ? null : client.thread("answers"));
-        callbacks.setExecutor(executor);
-    }
-
-    @Override
-    public void setAsyncSenderExecutor(ExecutorService executor) {
-        client.setSenders(executor);
+        super.setCallbackExecutor(callbacks.setExecutor(executor));
     }
 
     @Override
@@ -348,7 +342,8 @@ public class StrictProducer extends TransactionMQProducer {
     private void sendAsync(Message message, SendCallback callback, long timeout)
             throws MQClientException, RemotingException, InterruptedException {
         if (!isForTheRule(timeout)) {
-            leaveToClient(message, callback, timeout, own -> super.send(message, own, timeout));
+            leaveToClient(
+                    message, callback, timeout, (own, left) -> super.send(message, own, left));
             return;
         }
         Call call = call(message, CommunicationMode.ASYNC, timeout);
@@ -361,7 +356,7 @@ public class StrictProducer extends TransactionMQProducer {
         Runnable start = () -> callbacks.start(call, permits, callback);
         client.open.add(call);
         try {
-            call.execute(client.senders(), start);
+            call.submit(client.senders(), start);
         } catch (RejectedExecutionException e) {
             // The client, too, slows the caller down with backpressure, and throws without it.
             if (permits != Permits.NONE) {
@@ -377,7 +372,8 @@ public class StrictProducer extends TransactionMQProducer {
 
     private void sendToQueue(Message message, MessageQueue queue, SendCallback callback,
             long timeout) throws MQClientException, RemotingException, InterruptedException {
-        leaveToClient(message, callback, timeout, own -> super.send(message, queue, own, timeout));
+        leaveToClient(
+                message, callback, timeout, (own, left) -> super.send(message, queue, own, left));
     }
 
     /** A producer that is not running leaves the send to the client, which refuses it [ST-16]. */
@@ -398,7 +394,7 @@ public class StrictProducer extends TransactionMQProducer {
             Message message, SendCallback callback, long timeout, Client.AsyncSend send)
             throws MQClientException, RemotingException, InterruptedException {
         if (callback == null) {
-            send.start(null);
+            send.start(null, timeout);
             return;
         }
         OpenSends.Entry entry = new OpenSends.Entry(timeout);

@@ -13,6 +13,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import org.apache.rocketmq.client.exception.MQBrokerException;
+import org.apache.rocketmq.client.exception.MQClientException;
+import org.apache.rocketmq.client.hook.CheckForbiddenContext;
+import org.apache.rocketmq.client.hook.CheckForbiddenHook;
 import org.apache.rocketmq.client.hook.SendMessageContext;
 import org.apache.rocketmq.client.hook.SendMessageHook;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
@@ -104,6 +107,28 @@ final class Application implements AutoCloseable {
             @Override
             public void sendMessageAfter(SendMessageContext context) {
                 after.accept(context);
+            }
+        });
+    }
+
+    interface Check {
+        void run(CheckForbiddenContext context) throws MQClientException;
+    }
+
+    void check(Check check) {
+        check(producer, check);
+    }
+
+    static void check(DefaultMQProducer producer, Check check) {
+        producer.getDefaultMQProducerImpl().registerCheckForbiddenHook(new CheckForbiddenHook() {
+            @Override
+            public String hookName() {
+                return "test";
+            }
+
+            @Override
+            public void checkForbidden(CheckForbiddenContext context) throws MQClientException {
+                check.run(context);
             }
         });
     }

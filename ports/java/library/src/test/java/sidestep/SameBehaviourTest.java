@@ -3,12 +3,15 @@ package sidestep;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.junit.Assert.assertEquals;
+import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
 import static org.junit.Assume.assumeTrue;
 import static sidestep.Application.message;
 import static sidestep.Application.propertiesOf;
 import static sidestep.Application.seen;
 
+import java.lang.ref.WeakReference;
+import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Paths;
@@ -23,16 +26,20 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import org.apache.rocketmq.client.exception.MQClientException;
-import org.apache.rocketmq.client.hook.CheckForbiddenContext;
-import org.apache.rocketmq.client.hook.CheckForbiddenHook;
+import org.apache.rocketmq.client.hook.SendMessageContext;
+import org.apache.rocketmq.client.producer.DefaultMQProducer;
 import org.apache.rocketmq.client.producer.SendCallback;
 import org.apache.rocketmq.client.producer.SendResult;
 import org.apache.rocketmq.common.message.Message;
@@ -273,22 +280,52 @@ public class SameBehaviourTest {
         for (boolean checked : new boolean[] {false, true}) {
             same(application -> {
                 application.warmUp();
-                application.producer.getDefaultMQProducerImpl().registerCheckForbiddenHook(
-                        new CheckForbiddenHook() {
-                            @Override
-                            public String hookName() {
-                                return "test";
-                            }
-
-                            @Override
-                            public void checkForbidden(CheckForbiddenContext context)
-                                    throws MQClientException {
-                                if (checked) throw new MQClientException("forbidden", null);
-                                throw new SecurityException("forbidden");
-                            }
-                        });
+                application.check(context -> {
+                    if (checked) throw new MQClientException("forbidden", null);
+                    throw new SecurityException("forbidden");
+                });
                 return application.seenByBoth() + ", " + application.requests().size();
             });
+        }
+    }
+
+    @Test
+    public void aCheckThatRefusesOneBroker() throws Exception {
+        same(application -> {
+            application.warmUp();
+            application.check(context -> {
+                if (context.getMq().getBrokerName().equals("a"))
+                    throw new MQClientException("forbidden", null);
+            });
+            Set<String> all = new TreeSet<>();
+            for (int i = 0; i < 8; i++) all.add(seen(() -> application.producer.send(message())));
+            return all + ", at a: " + application.a.messages.size();
+        });
+    }
+
+    @Test
+    public void theExceptionForAnUnknownTopic() throws Exception {
+        same(application -> {
+            application.producer.start();
+            MQClientException error = assertThrows(MQClientException.class,
+                    () -> application.producer.send(new Message("Unknown", new byte[1])));
+            // A program without the library may have to read a serialized exception.
+            boolean needsLibrary =
+                    Arrays.stream(error.getSuppressed())
+                            .anyMatch(note -> note.getClass().getName().startsWith("sidestep"));
+            return error.getMessage().split("\n")[0] + ", " + needsLibrary;
+        });
+    }
+
+    /** A catch block for an exception that is not declared does not compile. */
+    @Test
+    public void theDeclaredExceptions() throws Exception {
+        for (Method plain : DefaultMQProducer.class.getMethods()) {
+            Method strict =
+                    StrictProducer.class.getMethod(plain.getName(), plain.getParameterTypes());
+            List<Class<?>> declared = Arrays.asList(strict.getExceptionTypes());
+            assertTrue(strict.toString(),
+                    declared.containsAll(Arrays.asList(plain.getExceptionTypes())));
         }
     }
 
@@ -367,11 +404,38 @@ public class SameBehaviourTest {
 
     @Test
     public void anRpcHookThatThrowsAfterTheAnswer() throws Exception {
+        for (boolean isError : new boolean[] {false, true}) {
+            same(application -> {
+                application.warmUp();
+                // A third attempt could meet a connection that the client is just closing.
+                application.producer.setRetryTimesWhenSendFailed(1);
+                application.afterResponse = () -> {
+                    if (isError) throw new NoClassDefFoundError();
+                    throw new SecurityException("a bad signature");
+                };
+                Throwable thrown =
+                        assertThrows(Throwable.class, () -> application.producer.send(message()));
+                return thrown.getClass() + ", requests: " + application.requests().size();
+            });
+        }
+    }
+
+    @Test
+    public void slowHooksThatSendToANamedQueue() throws Exception {
         same(application -> {
+            application.nameServer.route("Audit", application.a);
             application.warmUp();
-            application.afterResponse = () -> {
-                throw new SecurityException("a bad signature");
+            application.setAttemptCap(200);
+            Consumer<SendMessageContext> audit = context -> {
+                if (!context.getMessage().getTopic().equals("T")) return;
+                Message note = new Message("Audit", context.getMessage().getBody());
+                seen(() -> {
+                    application.producer.sendOneway(note, new MessageQueue("Audit", "a", 0));
+                    sleep(700);
+                    return application.producer.send(note, new MessageQueue("Audit", "a", 0));
+                });
             };
+            application.hook(audit, audit);
             return seen(() -> application.producer.send(message()))
                     + ", requests: " + application.requests().size();
         });
@@ -512,6 +576,73 @@ public class SameBehaviourTest {
         });
     }
 
+    @Test
+    public void slowHooksRunOnAllThreadsOfTheCallbackExecutor() throws Exception {
+        same(application -> {
+            application.warmUp();
+            ExecutorService threads = Executors.newFixedThreadPool(8);
+            application.producer.setCallbackExecutor(threads);
+            CyclicBarrier allEight = new CyclicBarrier(8);
+            Set<String> met = new ConcurrentSkipListSet<>();
+            application.hook(before -> {}, after -> {
+                if (after.getSendResult() == null) return;
+                met.add(seen(() -> {
+                    allEight.await(10, SECONDS);
+                    return after.getSendResult();
+                }));
+            });
+            List<Outcome> outcomes = new ArrayList<>();
+            for (int i = 0; i < 8; i++) outcomes.add(application.sendAsync(message()));
+            Object results = seen(outcomes);
+            threads.shutdown();
+            return results + ", " + met;
+        });
+    }
+
+    @Test
+    public void anExecutorThatCapturesTheContextInSubmit() throws Exception {
+        ThreadLocal<String> tenant = new ThreadLocal<>();
+        same(application -> {
+            application.warmUp();
+            ExecutorService capturing = new ScheduledThreadPoolExecutor(1) {
+                @Override
+                public Future<?> submit(Runnable task) {
+                    String captured = tenant.get();
+                    return super.submit(() -> {
+                        tenant.set(captured);
+                        task.run();
+                    });
+                }
+            };
+            application.producer.setAsyncSenderExecutor(capturing);
+            List<String> all = new CopyOnWriteArrayList<>();
+            application.hook(before -> all.add(tenant.get()), after -> {});
+            for (MessageQueue queue : Arrays.asList(null, QUEUE_OF_A)) {
+                tenant.set("sent to " + queue);
+                seen(after(() -> {}, application, message(), queue));
+            }
+            capturing.shutdown();
+            return all;
+        });
+    }
+
+    @Test
+    public void anExecutorThatDiscardsItsTasksKeepsNoMessage() throws Exception {
+        same(application -> {
+            application.warmUp();
+            ExecutorService discarding =
+                    new ScheduledThreadPoolExecutor(1, new ThreadPoolExecutor.DiscardPolicy());
+            discarding.shutdown();
+            application.producer.setAsyncSenderExecutor(discarding);
+            Message message = message();
+            WeakReference<Message> kept = new WeakReference<>(message);
+            application.sendAsync(message);
+            message = null;
+            for (int i = 0; i < 20 && kept.get() != null; i++) System.gc();
+            return kept.get() == null;
+        });
+    }
+
     private static boolean inOrder(List<String> numbers) {
         for (int i = 1; i < numbers.size(); i++) {
             if (Integer.parseInt(numbers.get(i - 1)) > Integer.parseInt(numbers.get(i)))
@@ -633,6 +764,21 @@ public class SameBehaviourTest {
         }
     }
 
+    @Test
+    public void backpressureWithAnExecutorThatIsSetInTheImplementation() throws Exception {
+        assumeTrue(Client.HAS_AUTO_BATCH);
+        same(application -> {
+            application.producer.setEnableBackpressureForAsyncMode(true);
+            application.warmUp();
+            seen(application.sendAsync(message()));
+            application.producer.getDefaultMQProducerImpl().setAsyncSenderExecutor(
+                    oneThread("sender"));
+            List<Outcome> outcomes = new ArrayList<>();
+            for (int i = 0; i < 200; i++, sleep(1)) outcomes.add(application.sendAsync(message()));
+            return seen(outcomes);
+        });
+    }
+
     // ---- other sends, and the end ----
 
     @Test
@@ -667,6 +813,17 @@ public class SameBehaviourTest {
                 busy.shutdownNow();
             }
             return CompletableFuture.runAsync(application.producer::shutdown).get(60, SECONDS);
+        });
+    }
+
+    @Test
+    public void aShutdownInAHook() throws Exception {
+        same(application -> {
+            application.warmUp();
+            application.hook(before -> {}, after -> application.producer.shutdown());
+            Future<SendResult> send =
+                    oneThread("caller").submit(() -> application.producer.send(message(), 600_000));
+            return seen(() -> send.get(60, SECONDS));
         });
     }
 

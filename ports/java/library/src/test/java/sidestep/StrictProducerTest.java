@@ -31,8 +31,6 @@ import java.util.logging.Level;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.exception.RequestTimeoutException;
-import org.apache.rocketmq.client.hook.CheckForbiddenContext;
-import org.apache.rocketmq.client.hook.CheckForbiddenHook;
 import org.apache.rocketmq.client.producer.LocalTransactionState;
 import org.apache.rocketmq.client.producer.SendCallback;
 import org.apache.rocketmq.client.producer.SendResult;
@@ -253,19 +251,11 @@ public class StrictProducerTest {
     public void aHookThatSendsBringsNoRetriesOfTheClient() {
         a.code = b.code = FakeServer.RESET;
         producer.setRetryTimesWhenSendFailed(0);
-        producer.getDefaultMQProducerImpl().registerCheckForbiddenHook(new CheckForbiddenHook() {
-            @Override
-            public String hookName() {
-                return "audit";
-            }
-
-            @Override
-            public void checkForbidden(CheckForbiddenContext context) throws MQClientException {
-                if (context.getMessage().getTags() != null)
-                    throw new MQClientException("This message goes nowhere.", null);
-                assertThrows(MQClientException.class,
-                        () -> producer.send(new Message("T", "audit", new byte[] {1})));
-            }
+        Application.check(producer, context -> {
+            if (context.getMessage().getTags() != null)
+                throw new MQClientException("This message goes nowhere.", null);
+            assertThrows(MQClientException.class,
+                    () -> producer.send(new Message("T", "audit", new byte[] {1})));
         });
         assertThrows(MQClientException.class, () -> producer.send(message(), 3000));
         assertEquals(1, a.messages.size() + b.messages.size());
@@ -617,11 +607,16 @@ public class StrictProducerTest {
 
     @Test
     public void aFlappingBrokerCostsFewLinesOfTheLog() throws Exception {
+        // All producers share the log, and those of other tests may still write about a and b.
+        a.close();
+        a = new FakeServer("flapping");
+        nameServer.route("space%F", a, b);
+        Callable<SendResult> send = () -> producer.send(new Message("F", new byte[] {1}));
         List<LogRecord> lines = new CopyOnWriteArrayList<>();
         Handler handler = new Handler() {
             @Override
             public void publish(LogRecord line) {
-                if (line.getMessage().matches("a .*|.* at a .*")) lines.add(line);
+                if (line.getMessage().contains("flapping")) lines.add(line);
             }
 
             @Override
@@ -637,22 +632,22 @@ public class StrictProducerTest {
             for (int flap = 0; flap < 20; flap++) {
                 producer.setTolerance(1_000_000); // the isolation ends at once
                 a.messages.clear();
-                while (a.messages.isEmpty()) producer.send(message());
+                while (a.messages.isEmpty()) send.call();
                 producer.setTolerance(25);
-                for (int i = 0; i < 5; i++, Thread.sleep(20)) producer.send(message());
+                for (int i = 0; i < 5; i++, Thread.sleep(20)) send.call();
             }
             a.code = 0;
             producer.setTolerance(1_000_000);
             for (int i = 0; i < 600 && count(lines, Level.INFO, "no longer") == 0; i++) {
-                producer.send(message());
+                send.call();
                 Thread.sleep(50);
             }
         } finally {
             Monitor.LOG.setLevel(null);
             Monitor.LOG.removeHandler(handler);
         }
-        assertEquals(1, count(lines, Level.WARNING, "a is isolated"));
-        assertEquals(1, count(lines, Level.INFO, "a is no longer isolated"));
+        assertEquals(1, count(lines, Level.WARNING, "flapping is isolated"));
+        assertEquals(1, count(lines, Level.INFO, "flapping is no longer isolated"));
         long warnings = count(lines, Level.WARNING, "CODE: 14");
         assertTrue(warnings + " warnings", warnings == 1 || warnings == 2);
         assertTrue(warnings + count(lines, Level.FINE, "CODE: 14") >= 20);
