@@ -20,7 +20,7 @@ inside() { as_root unshare --net chroot --userspec=65534:65534 "$@"; }
 
 # A bare Debian has no Python. So its adapter repeats what the sample port answered before. $1: the program
 record_answers() {
-  "$1" conform --rule strict --only validation -- sh -c "python3 -B ports/python/adapter.py | tee $TRIALS/answers" >/dev/null
+  "$1" conform --rule strict --part vectors --only validation -- sh -c "python3 -B ports/python/adapter.py | tee $TRIALS/answers" >/dev/null
   sed 's/topic_blank/topic_too_long/' "$TRIALS/answers" >"$TRIALS/wrong_answers"
   cat >"$TRIALS/adapter" <<'SH'
 while read -r request; do read -r answer <&3 && printf '%s\n' "$answer"; done 3<"$1"
@@ -33,7 +33,7 @@ try_in_debian() {
   root=$(debian_root "$1")
   as_root cp "$TRIALS"/{adapter,answers,wrong_answers} "$2" "$root/"
   as_root chroot "$root" dpkg --force-architecture --install "/$(basename "$2")" >&2
-  check=(inside "$root" "${@:3}" conform --rule strict --only validation -- sh /adapter)
+  check=(inside "$root" "${@:3}" conform --rule strict --part vectors --only validation --out /tmp -- sh /adapter)
   "${check[@]}" /answers >/dev/null || die "sidestep rejects right answers in Debian $1"
   ! "${check[@]}" /wrong_answers >/dev/null || die "sidestep accepts wrong answers in Debian $1"
 }

@@ -101,7 +101,12 @@ void JudgeArguments::add_to(CLI::App& app) {
 
 void JudgeArguments::prepare() const {
   if (!junit.empty()) support::check_writable_file(junit);
-  if (!out.empty()) support::check_writable_folder(out);
+  try {
+    if (!out.empty()) support::check_writable_folder(out);
+  } catch (const FormError& error) {
+    // The folder may be a default that the user has never typed.
+    throw FormError(std::string(error.what()) + ". Choose another folder with --out");
+  }
   support::start_adapter_watchdog();
 }
 

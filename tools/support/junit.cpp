@@ -41,7 +41,7 @@ void add_counts(pugi::xml_node element) {
 void write_junit(const std::string& title, const std::vector<JUnitTest>& tests,
                  const std::string& file) {
   pugi::xml_document document;
-  const pugi::xml_node root = add_element(document, "testsuites", "name", title);
+  const pugi::xml_node root = add_element(document.root(), "testsuites", "name", title);
   std::map<std::string, pugi::xml_node> suites;
   for (const JUnitTest& test : tests) {
     pugi::xml_node& suite = suites[test.suite];

@@ -41,7 +41,7 @@ class HostResolver {
   /// The threads may outlive this object and its io_context.
   struct Shared {
     std::mutex mutex;
-    HostResolver* resolver;  ///< null after the destructor
+    HostResolver* resolver = nullptr;  ///< null after the destructor
   };
   struct Rotation {
     IpAddresses addresses;  ///< in the order of the first look-up that found them

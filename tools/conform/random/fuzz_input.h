@@ -20,7 +20,8 @@ class ByteRandom final : public support::Random {
   explicit ByteRandom(const InputRecord& bytes) { read(bytes); }
   void read(const InputRecord& bytes) {
     engine_.seed(static_cast<std::uint64_t>(bytes.kind) << 24 |
-                 static_cast<std::uint64_t>(bytes.target) << 16 | bytes.x * 256U | bytes.y);
+                 static_cast<std::uint64_t>(bytes.target) << 16 |
+                 static_cast<std::uint64_t>(bytes.x) << 8 | bytes.y);
     engine_.discard(1);
   }
   std::size_t below(std::size_t n) override {

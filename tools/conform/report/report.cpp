@@ -211,6 +211,7 @@ std::string report_text(const Report& report) {
 
 void write_junit(const Report& report, const std::string& file) {
   std::vector<support::JUnitTest> tests;
+  tests.reserve(report.cases.size());
   for (const CaseReport& c : report.cases) tests.push_back(junit_test(report.hello.rule, c));
   // The other reasons for the verdict count as failed tests, so that a CI service agrees with it.
   const auto add_failure = [&tests](const std::string& name, const std::string& message,
