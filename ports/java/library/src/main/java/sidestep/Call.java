@@ -367,9 +367,10 @@ final class Call extends OpenSends.Entry {
             boolean isBeforeAnswer = !wasAnswered && Hooks.CURRENT.get() == request;
             boolean isOfHook = error == request.hookError || isUnchecked(error) && isBeforeAnswer;
             Seen seen = isOfHook ? Seen.BAD_ARGUMENT : Client.seenIn(error);
-            // Like the client, a sync send moves on when a CheckForbiddenHook refuses a broker.
-            boolean isRefusal = seen == Seen.BAD_ARGUMENT && error instanceof MQClientException;
-            if (isRefusal && mode == CommunicationMode.SYNC) seen = Seen.FORBIDDEN;
+            // A CheckForbiddenHook runs before the other hooks, and its exception has any text.
+            boolean isOfCheck = isBeforeAnswer && !request.hasPassedChecks
+                    && error instanceof MQClientException;
+            if (isOfCheck && seen != Seen.NO_ADDRESS) seen = Seen.FORBIDDEN;
             observe(request.attempt, seen, null, error);
         }
         synchronized (this) {

@@ -2,9 +2,9 @@ package sidestep;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.logging.Level;
@@ -32,8 +32,8 @@ final class Callbacks {
     private volatile Answers answers;
 
     /** Returns the executor that the client must use instead. Both may be null. */
-    ExecutorService setExecutor(ExecutorService ofApplication) {
-        answers = ofApplication == null ? null : new Answers(ofApplication);
+    ExecutorService setExecutor(ExecutorService ofApplication, Executor submitter) {
+        answers = ofApplication == null ? null : new Answers(ofApplication, submitter);
         return answers;
     }
 
@@ -88,16 +88,10 @@ final class Callbacks {
 
     private void run(OpenSends.Entry send, Runnable task) {
         Answers answers = this.answers;
-        if (answers != null && answers.isReadingHere()) {
+        if (answers == null)
+            own.execute(task);
+        else
             answers.runInTurn(send.queued(answers.ofApplication, task));
-            return;
-        }
-        try {
-            send.submit(answers == null ? own : answers.ofApplication, task);
-        } catch (RejectedExecutionException e) {
-            // The executor is full or shut down. The client, too, then uses the current thread.
-            task.run();
-        }
     }
 
     private void report(OpenSends.Entry send, Permits permits, SendCallback callback,

@@ -366,7 +366,8 @@ final class Client {
         if (text.startsWith("wait response timeout")) return Seen.SILENT;
         if (text.startsWith("send request failed") || text.startsWith("unknow"))
             return Seen.CLOSED_REUSED;
-        return text.startsWith("The broker[") ? Seen.NO_ADDRESS : Seen.BAD_ARGUMENT;
+        return text.matches("(?s)The broker\\[.*] not exist.*") ? Seen.NO_ADDRESS
+                                                                : Seen.BAD_ARGUMENT;
     }
 
     // ---- connections ----

@@ -131,10 +131,12 @@ final class Hooks implements RPCHook, SendMessageHook {
     public void sendMessageBefore(SendMessageContext context) {
         Request request = CURRENT.get();
         if (request == null || request.nestedSend != null) return;
-        if (context.getMessage() == request.message)
-            request.call.keys.add(context, request);
-        else
+        if (context.getMessage() != request.message) {
             request.nestedSend = context;
+            return;
+        }
+        request.hasPassedChecks = true;
+        request.call.keys.add(context, request);
     }
 
     /** Before 5.3, this is the first hook that sees the answer to an async request. */

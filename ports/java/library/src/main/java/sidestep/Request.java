@@ -23,8 +23,9 @@ final class Request {
     /** What the application's RPCHook has thrown, or null. */
     volatile Throwable hookError;
 
-    // Only the thread that gives the request to the client uses these two.
+    // Only the thread that gives the request to the client uses these three.
     Message message;
+    boolean hasPassedChecks;
     /** A send that a hook is making on that thread, or null. */
     SendMessageContext nestedSend;
 

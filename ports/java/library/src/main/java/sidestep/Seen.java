@@ -18,7 +18,7 @@ enum Seen {
     INTERRUPTED,
     CANCELLED,
     HANDED_OFF,
-    /** Only this library has it: a hook has refused the broker, which says nothing about it. */
+    /** Only this library has it: a CheckForbiddenHook has refused the broker. */
     FORBIDDEN;
 
     boolean noConnection() {
@@ -43,6 +43,7 @@ enum Seen {
                         : code == 2  ? FaultItem.Result.BUSY
                         : code == 14 ? FaultItem.Result.FAILED
                                      : FaultItem.Result.DECLINED;
+            case FORBIDDEN: return FaultItem.Result.DECLINED;
             case CONNECT_REFUSED: return FaultItem.Result.REFUSED;
             case CONNECT_TIMED_OUT:
             case NAME_NOT_RESOLVED:

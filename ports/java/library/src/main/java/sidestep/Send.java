@@ -55,7 +55,7 @@ final class Send {
     private Integer status;
     private Seen error;
     private Attempt failedLast;
-    private boolean closedLast, finalError, stale, refresh, refreshAtEnd, wasOverdue;
+    private boolean needsNoPause, finalError, stale, refresh, refreshAtEnd, wasOverdue;
 
     Send(Rule rule, Topic topic, boolean oneway, long start, long timeout, int retries,
             boolean retryNotOk, long userCap) {
@@ -148,7 +148,7 @@ final class Send {
             noteError(attempt, seen, code);
         }
         failedLast = attempt;
-        closedLast = seen == Seen.CLOSED_REUSED;
+        needsNoPause = seen == Seen.CLOSED_REUSED || seen == Seen.FORBIDDEN;
         return next();
     }
 
@@ -234,7 +234,7 @@ final class Send {
         if (stale && (again || free == 1 && error == Seen.BROKER_ERROR && errorCode != BUSY))
             return freshRoute();
         if (previous >= attemptsBeforePause
-                && (again ? !closedLast : failedLast != null && !failedLast.counts))
+                && (again ? !needsNoPause : failedLast != null && !failedLast.counts))
             return mayPause ? pause() : fail();
         rule.use(topic, choice);
         return attempt(choice.place, null);

@@ -309,7 +309,7 @@ public class StrictProducer extends TransactionMQProducer {
     /** Callbacks run on this executor. The answers of brokers never wait for it. */
     @Override
     public void setCallbackExecutor(ExecutorService executor) {
-        super.setCallbackExecutor(callbacks.setExecutor(executor));
+        super.setCallbackExecutor(callbacks.setExecutor(executor, client.thread("submit")));
     }
 
     @Override

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -30,6 +31,7 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionHandler;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -300,6 +302,21 @@ public class SameBehaviourTest {
             Set<String> all = new TreeSet<>();
             for (int i = 0; i < 8; i++) all.add(seen(() -> application.producer.send(message())));
             return all + ", at a: " + application.a.messages.size();
+        });
+    }
+
+    @Test
+    public void aCheckThatRefusesTheFasterBrokerToAsyncSends() throws Exception {
+        sameOr("An async send moves on", "[SEND_OK]", application -> {
+            application.warmUp();
+            application.b.delay = 60;
+            application.check(context -> {
+                if (context.getMq().getBrokerName().equals("a"))
+                    throw new MQClientException("unknown tenant", null);
+            });
+            Set<String> all = new TreeSet<>();
+            for (int i = 0; i < 8; i++) all.add(seen(application.sendAsync(message())));
+            return all;
         });
     }
 
@@ -597,6 +614,33 @@ public class SameBehaviourTest {
             threads.shutdown();
             return results + ", " + met;
         });
+    }
+
+    @Test
+    public void aFullCallbackExecutor() throws Exception {
+        RejectedExecutionHandler blocks = (task, executor) -> {
+            while (!executor.getQueue().offer(task)) sleep(1);
+        };
+        for (RejectedExecutionHandler whenFull :
+                Arrays.asList(blocks, new ThreadPoolExecutor.CallerRunsPolicy())) {
+            same(application -> {
+                application.warmUp();
+                application.setAttemptCap(500);
+                ExecutorService executor = new ThreadPoolExecutor(
+                        1, 1, 0, SECONDS, new ArrayBlockingQueue<>(1), whenFull);
+                application.producer.setCallbackExecutor(executor);
+                CompletableFuture<Void> go = new CompletableFuture<>();
+                List<Outcome> outcomes = new ArrayList<>();
+                for (int i = 0; i < 3; i++)
+                    outcomes.add(after(go::join, application, message(), QUEUE_OF_A));
+                for (int i = 0; i < 20; i++, sleep(100))
+                    outcomes.add(application.sendAsync(message()));
+                go.complete(null);
+                Object results = seen(outcomes);
+                executor.shutdown();
+                return results + ", requests: " + application.requests().size();
+            });
+        }
     }
 
     @Test
