@@ -7,4 +7,5 @@ int main() {
   producer.start();
   const auto result = producer.send({.topic = "Greetings", .body = "hello"});
   std::cout << (result.error ? result.error->text : "stored on " + result.queue.broker) << "\n";
+  return result.ok() ? 0 : 1;
 }
