@@ -1,7 +1,7 @@
 """The switches of client.py that plant a bug. check_test.py says which case must catch each."""
+import itertools
 import math
 import os
-import random
 import signal
 import socket
 import sys
@@ -322,8 +322,12 @@ class CountsTheReadQueues(Client):
 
 
 class TakesAnyAddressOfABroker(Client):
+    """Takes them in turns. By chance, a route could have only masters or only slaves."""
+
+    turns = itertools.count()
+
     def master(self, addresses):
-        return random.choice(list(addresses.values()))
+        return list(addresses.values())[next(self.turns) % len(addresses)]
 
 
 class SendsToAReadOnlyBroker(Client):
@@ -361,7 +365,9 @@ class EmptyListEndsTheProcess(Client):
 # ---- Keys ----
 
 
-class KeyIsIgnored(Client):
+class KeyIsIgnored(EveryProcessStartsAtTheFirstQueue):
+    """If a case had as many keys as queues, each key would stay at one queue all the same."""
+
     def choose_by_key(self, send):
         return self.choose(send)
 
