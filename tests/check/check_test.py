@@ -98,7 +98,7 @@ keys-throw | keys | DL-9 broken | 24 of 24 sends fail
 all-keys-share-a-queue | keys | DL-9 weak | the keys go to 1 queue
 order-of-the-route-decides-about-a-key | keys | DL-9 weak | if the route has another order
 retry-ignores-the-key | keys-one-killed | DL-9 broken | leave their key's queue
-absolute-value-of-the-smallest-hash | rare-keys | DL-9 broken | 4 of 4 sends fail
+absolute-value-of-the-smallest-hash | rare-keys | DL-9 broken | 24 of 24 sends fail
 
 # [DL-14, DL-19, DL-20, DL-25]
 retry-compresses-again | one-unavailable | DL-19 broken | arrive with another body
