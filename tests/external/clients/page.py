@@ -89,7 +89,7 @@ def kind_of(row):
 
 
 def brief(row):
-    if row.case == RARE:
+    if row.case == RARE and "sends fail" in row.figure:
         return "rare keys fail"
     text = row.figure
     for long, short in SHORTER.items():
