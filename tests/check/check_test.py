@@ -359,6 +359,16 @@ class NoFalseAlarms(Checking):
     def test_outlier_ejection_is_not_broken(self):
         self.expect_nothing_broken("outlier-ejection")
 
+    def test_a_server_gets_its_port_back_while_other_programs_start(self):
+        returns = [{"do": "state", "servers": ["a"], "state": name} for name in ("gone", "healthy")]
+        own = {"title": "own", "requirement": "DL-4"}
+        cases = [
+            own | {"id": f"own-{number}", "steps": [*steps, START, SEND]}
+            for number, steps in enumerate([returns * 400, [START | {"warm_up": 0}] * 20] * 6)
+        ]
+        file = self.write("own.json", json.dumps(cases))
+        self.check(0, "--allow-skips", "--jobs", "8", "--cases", file, "--", PRODUCER)
+
     def test_a_program_that_waits_for_a_processor_is_not_judged(self):
         self.assertEqual(
             self.once(*self.own_case(START, SEND | {"expect": ["quick"]}), *client("is-starved")),

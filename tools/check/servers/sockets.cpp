@@ -182,7 +182,11 @@ void Sockets::accept(const std::string& server, const Acceptor& acceptor) {
 }
 
 void Sockets::close(const std::string& server) {
-  for (const Acceptor& acceptor : std::exchange(acceptors_[server], {})) acceptor->close();
+  for (const Acceptor& acceptor : std::exchange(acceptors_[server], {})) {
+    // A program that is just starting may still have a copy of the socket, and would keep the port.
+    ::shutdown(acceptor->native_handle(), SHUT_RDWR);
+    acceptor->close();
+  }
   for (const auto& connection : std::exchange(connections_[server], {})) connection->abort();
 }
 
