@@ -148,6 +148,10 @@ def only(*cases):
     return [word for case in cases for word in ("--only", case)]
 
 
+def case_of(*steps, **members):
+    return {"id": "own", "title": "own", "requirement": "DL-4", "steps": steps, **members}
+
+
 def violations_of(verdict):
     """For example {"DL-4 broken": "3 of 24 sends fail"}."""
     return {f"{one['requirement']} {one['grade']}": one["figure"] for one in verdict["violations"]}
@@ -162,24 +166,11 @@ class Checking(Scratch):
             stream.write(text)
         return self.path(name)
 
+    def own_cases(self, *cases):
+        return ["--cases", self.write("own.json", json.dumps(cases))]
+
     def own_case(self, *steps, **members):
-        return [
-            "--cases",
-            self.write(
-                "own.json",
-                json.dumps(
-                    [
-                        {
-                            "id": "own",
-                            "title": "own",
-                            "requirement": "DL-4",
-                            "steps": steps,
-                            **members,
-                        }
-                    ]
-                ),
-            ),
-        ]
+        return self.own_cases(case_of(*steps, **members))
 
     def start(self, *arguments):
         """Checks start one after the other, else they would keep each other from judging. Each of
@@ -361,13 +352,11 @@ class NoFalseAlarms(Checking):
 
     def test_a_server_gets_its_port_back_while_other_programs_start(self):
         returns = [{"do": "state", "servers": ["a"], "state": name} for name in ("gone", "healthy")]
-        own = {"title": "own", "requirement": "DL-4"}
         cases = [
-            own | {"id": f"own-{number}", "steps": [*steps, START, SEND]}
+            case_of(*steps, START, SEND, id=f"own-{number}")
             for number, steps in enumerate([returns * 400, [START | {"warm_up": 0}] * 20] * 6)
         ]
-        file = self.write("own.json", json.dumps(cases))
-        self.check(0, "--allow-skips", "--jobs", "8", "--cases", file, "--", PRODUCER)
+        self.check(0, "--allow-skips", "--jobs", "8", *self.own_cases(*cases), "--", PRODUCER)
 
     def test_a_program_that_waits_for_a_processor_is_not_judged(self):
         self.assertEqual(
