@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Translates the C++ source of a RULE, strict or classic, to Coq, in FOLDER. Then:
+# Translates the C++ source of a RULE (classic, modern or strict) to Coq, in FOLDER. Then:
 #   build.sh RULE prove FOLDER                     checks the proofs, and fails if a theorem rests on an axiom
 #   build.sh RULE compare FOLDER CALLS SEQUENCES   repeats the calls of the program CALLS (RULE/compare/calls.cpp) with the translation
 #   build.sh strict wording FOLDER WRONG_RULES     compares the verdicts of the properties in Coq with those that the program prints
@@ -52,7 +52,7 @@ tested() {
   esac
 }
 
-[[ "${1:-} ${2:-} $#" =~ ^(strict|classic)\ (prove\ 3|compare\ 5)$|^strict\ wording\ 4$ ]] \
+[[ "${1:-} ${2:-} $#" =~ ^(strict|classic|modern)\ (prove\ 3|compare\ 5)$|^strict\ wording\ 4$ ]] \
   || die "usage: build.sh RULE prove FOLDER, or build.sh RULE compare FOLDER CALLS SEQUENCES, or build.sh strict wording FOLDER WRONG_RULES"
 command -v coqc >/dev/null || die "coqc is not installed; the Debian package is coq"
 rule=$1

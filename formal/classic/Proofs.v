@@ -215,7 +215,7 @@ Qed.
 
 Lemma duration_spec s latency : levels_ok s -> gives (MQFaultStrategy_compute_not_available_duration s latency) (fun d => is_time d /\ earns s latency d).
 Proof.
-  intros (? & ? & ? & Times). run.
+  intros (? & ? & ? & Times). enter. apply gives_call. run.
   apply (gives_search (fun k _ => forall j, S.levels s - k <= j < S.levels s -> latency < get (S.latency_max s) j)); [easy|lia| |].
   - intros k [] next K Seen Next. execute.
     + split; [apply Times; lia|]. exists (S.levels s - 1 - k). splits; [lia|lia|apply Seen; lia|arithmetic].

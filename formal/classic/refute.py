@@ -42,8 +42,8 @@ FAULTS = [
     ),
     (
         "updates_isolate_as_the_tables_say",
-        "current_latency >= latency_max[i]",
-        "current_latency > latency_max[i]",
+        "duration_for(current_latency,",
+        "duration_for(current_latency - 1,",
         """destruct (Holds (sample true 2) 1 550 false 0 (sample_is_ok _))
              as (_ & _ & _ & d & (i & I & Later & D) & Until); [easy..|].
            change (-1 <= i < 3) in I. assert (i = 2) as ->.

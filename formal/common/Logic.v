@@ -69,6 +69,7 @@ Section Rules.
 Context {A B : Type} (Q : A -> Prop).
 Lemma gives_ret a : Q a -> gives (ret a) Q. Proof. firstorder. Qed.
 Lemma gives_need (P : Prop) rest : P -> gives rest Q -> gives (need P rest) Q. Proof. firstorder. Qed.
+Lemma gives_call code : gives code Q -> gives (need (safe code) (ret (value code))) Q. Proof. firstorder. Qed.
 Lemma gives_let (b : B) rest : (forall x, x = b -> gives (rest x) Q) -> gives (bind (ret b) rest) Q.
 Proof. intros H. specialize (H b eq_refl). firstorder. Qed.
 Lemma gives_bind (first : checked B) rest : gives first (fun b => gives (rest b) Q) -> gives (bind first rest) Q. Proof. firstorder. Qed.

@@ -11,7 +11,7 @@ It knows only this C++, and refuses everything else:
 
 An assignment, or a call that changes the object, must be a whole statement, initializer or returned
 value. So the order of evaluation never matters. A reference is translated as a copy, so it is
-refused wherever its object could change meanwhile.
+refused wherever its object could change meanwhile. So is a pointer, in a method that writes arrays.
 """
 import json
 import pathlib
@@ -30,6 +30,15 @@ RULES = {
     "classic": (
         "core/classic.h",
         ["MQFaultStrategy::select_one_message_queue", "MQFaultStrategy::update_fault_item"],
+    ),
+    "modern": (
+        "core/modern.h",
+        [
+            "MQFaultStrategy::select_one_message_queue",
+            "MQFaultStrategy::update_fault_item",
+            "LatencyFaultTolerance::remove",
+            "LatencyFaultTolerance::pick_one_at_least",
+        ],
     ),
 }
 RANGES = {
@@ -112,7 +121,7 @@ def bare(node):
 
 
 def plain(name):
-    name = re.sub(r"\bconst\b|sidestep::core::(classic::)?|&", "", name).strip()
+    name = re.sub(r"\bconst\b|sidestep::core::(classic::|modern::)?|&", "", name).strip()
     return aliases.get(name, name)
 
 
@@ -290,6 +299,20 @@ def assigned_in(node):
     }
 
 
+def writes_arrays(function, callers=()):
+    """Whether the function, or one that it calls, assigns to an element of an array."""
+    if function["id"] in callers:  # translate() refuses the recursion
+        return False
+    for node in descendants(function):
+        if is_changing_call(node) and writes_arrays(callee_of(node), (*callers, function["id"])):
+            return True
+        if (parts := assignment_parts(node)) and any(
+            part.get("kind") == "ArraySubscriptExpr" for part in descendants(parts[0])
+        ):
+            return True
+    return False
+
+
 def together(variables):
     return (
         "tt"
@@ -306,8 +329,8 @@ class Function:
     """Translates one body. An expression gives a term, and adds to `needs` what must hold so that
     C++ computes this term."""
 
-    def __init__(self, changes_this=False):
-        self.changes_this = changes_this
+    def __init__(self, changes_this=False, writes_arrays=False):
+        self.changes_this, self.writes_arrays = changes_this, writes_arrays
         self.scope = {}  # for each variable: whether it may change
 
     def value(self, node, needs):
@@ -464,7 +487,7 @@ class Function:
         if (
             is_reference(variable)
             and (not is_constant or may_go_stale)
-            or self.changes_this
+            or self.writes_arrays
             and points_elsewhere(type_of(variable))
         ):
             refuse(variable, "refers to something that may change")
@@ -670,7 +693,7 @@ def translate(declaration):
     if name in written:
         return name
     calls.append(name)
-    function, parameters = Function(changes_object(declaration)), []
+    function, parameters = Function(changes_object(declaration), writes_arrays(declaration)), []
     if owner and declaration.get("storageClass") != "static":
         function.scope["this"] = function.changes_this
         parameters.append(("this", coq_type(owner, declaration)))

@@ -12,7 +12,9 @@ INCLUDE = re.compile(r'^\s*#\s*include\s+(?:"([^"]+)"|<([^>]+)>)', re.MULTILINE)
 
 # The headers of src/core that need no standard library. They include <cstdint>, <cstddef> and each
 # other.
-INNERMOST = re.compile(r"src/core/(?:classic|endings|strict/\w+|releases/\w+)\.h")
+INNERMOST = re.compile(
+    r"src/core/(?:classic|modern|java_common|endings|strict/\w+|releases/\w+)\.h"
+)
 INNERMOST_STANDARD = {"cstdint", "cstddef"}
 
 # What the Java releases share with the rule. So the rest of the rule can change without a change in

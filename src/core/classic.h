@@ -8,25 +8,22 @@
 // formal/common/translate.py lists.
 #pragma once
 
-#include "strict/types.h"
+#include "java_common.h"
 
 namespace sidestep::core::classic {
 
-inline constexpr std::int32_t kIntMax = 2147483647;
-inline constexpr std::int32_t kIntMin = -2147483648;
+using java::java_add;
+using java::kIntMax;
+using java::kIntMin;
+using java::kLevels;
 
 /// [FT-2] A latency of at least kLatencyMax[i] isolates a broker for kNotAvailableDuration[i].
-inline constexpr std::int32_t kLevels = 7;
 inline constexpr Millis kLatencyMax[kLevels] = {50, 100, 550, 1000, 2000, 3000, 15000};
 inline constexpr Millis kNotAvailableDuration[kLevels] = {0,      0,      30000, 60000,
                                                           120000, 180000, 600000};
 /// A failed attempt counts as this latency.
 inline constexpr Millis kErrorLatency = 30000;
 
-/// [IX-1] Java's a + b for b >= 0. It wraps around, where C++ would have undefined behaviour.
-constexpr std::int32_t java_add(std::int32_t a, std::int32_t b) {
-  return a <= kIntMax - b ? a + b : (a + kIntMin) + (b + kIntMin);
-}
 /// [IX-1] Java's Math.abs, which leaves the least int negative.
 constexpr std::int32_t java_abs(std::int32_t a) { return a < 0 && a != kIntMin ? 0 - a : a; }
 
@@ -195,11 +192,7 @@ struct MQFaultStrategy {
 
   /// [FT-1] The duration of the last level that the latency reaches, or 0.
   constexpr Millis compute_not_available_duration(Millis current_latency) const {
-    for (std::int32_t k = 0; k < levels; ++k) {
-      const std::int32_t i = levels - 1 - k;  // the translator knows only loops that count up
-      if (current_latency >= latency_max[i]) return not_available_duration[i];
-    }
-    return 0;
+    return java::duration_for(current_latency, latency_max, not_available_duration, levels);
   }
 };
 
