@@ -47,7 +47,7 @@ check_assumptions() {
 # The names of the properties that the tests check. Each must be a theorem, too.
 tested() {
   case $rule in
-    strict) sed -n '/but not proved/,/^\/\/\/ 9/d; s/^Finding \([a-z_]*\)(.*/\1/p' "$root/tools/conform/properties.h" ;;
+    strict) sed -n '/but not proved/,/^\/\/\/ 9/d; s/^Finding \([a-z_]*\)(.*/\1/p' "$root/proptests/properties.h" ;;
     classic) sed -n 's/^inline Holds \([a-z_]*\)(.*/\1/p' "$root/proptests/classic_statements.h" ;;
   esac
 }

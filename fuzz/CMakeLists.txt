@@ -35,7 +35,7 @@ function(sidestep_fuzz subject faults library)
 endfunction()
 
 sidestep_fuzz(classic 6 sidestep::core classic_fuzz.cpp)
-sidestep_fuzz(properties 4 sidestep::conform properties_fuzz.cpp)
+sidestep_fuzz(properties 4 sidestep_properties properties_fuzz.cpp)
 sidestep_fuzz(model 3 sidestep::differential model_fuzz.cpp)
 sidestep_fuzz(protocol 3 sidestep::protocol protocol_fuzz.cpp protocol_parts.cpp ${PROJECT_SOURCE_DIR}/tests/protocol/largest_allocation.cpp)
 target_link_libraries(sidestep_protocol_harness PUBLIC sidestep::model)
@@ -54,19 +54,19 @@ endif()
 # What the fuzzer needs to see new paths. The model only judges, so its paths do not count.
 # The caller of build.sh may have set it for the whole build.
 if(SIDESTEP_SANITIZE AND CMAKE_CXX_COMPILER_ID MATCHES Clang)
-  foreach(library sidestep_core sidestep_protocol sidestep_producer sidestep_conform sidestep_classic_harness sidestep_properties_harness sidestep_model_harness
+  foreach(library sidestep_core sidestep_protocol sidestep_support sidestep_producer sidestep_format sidestep_properties sidestep_conform sidestep_classic_harness sidestep_properties_harness sidestep_model_harness
       sidestep_protocol_harness sidestep_session_harness sidestep_sockets_harness sidestep_conform_harness)
     target_compile_options(${library} PRIVATE -fsanitize=fuzzer-no-link -ffunction-sections)
   endforeach()
 endif()
 if(CMAKE_CXX_COMPILER_ID MATCHES Clang AND (SIDESTEP_SANITIZE OR CMAKE_CXX_FLAGS MATCHES "fuzzer-no-link"))
-  foreach(library sidestep_core sidestep_producer sidestep_conform sidestep_model_harness sidestep_session_harness sidestep_sockets_harness)
+  foreach(library sidestep_core sidestep_support sidestep_producer sidestep_format sidestep_properties sidestep_conform sidestep_model_harness sidestep_session_harness sidestep_sockets_harness)
     target_compile_options(${library} PRIVATE -fsanitize-coverage-ignorelist=${CMAKE_CURRENT_SOURCE_DIR}/not_covered.txt)
   endforeach()
   foreach(library sidestep_core sidestep_model sidestep_properties_harness)
     target_compile_options(${library} PRIVATE -O2)
   endforeach()
-  set_source_files_properties(../tools/conform/random/story.cpp TARGET_DIRECTORY sidestep_conform PROPERTIES COMPILE_OPTIONS -O2)
+  set_source_files_properties(../proptests/story.cpp TARGET_DIRECTORY sidestep_properties PROPERTIES COMPILE_OPTIONS -O2)
 endif()
 # Comparisons are traced only where inputs have magic words. Tracing costs up to half of the speed.
 if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
@@ -74,6 +74,6 @@ if(CMAKE_CXX_COMPILER_ID MATCHES Clang)
       sidestep_session_harness sidestep_sockets_harness)
     target_compile_options(${library} PRIVATE -fno-sanitize-coverage=trace-cmp)
   endforeach()
-  set_source_files_properties(../tools/conform/observer.cpp ../tools/conform/properties.cpp TARGET_DIRECTORY sidestep_conform
+  set_source_files_properties(../proptests/observer.cpp ../proptests/properties.cpp TARGET_DIRECTORY sidestep_properties
     PROPERTIES COMPILE_OPTIONS -fno-sanitize-coverage=trace-cmp)
 endif()

@@ -7,7 +7,7 @@
 #include "conform/adapter/adapter.h"
 #include "core/rule.h"
 #include "fuzz/harness.h"
-#include "protocol/json/parse.h"
+#include "support/json/parse.h"
 
 namespace sidestep::fuzz {
 

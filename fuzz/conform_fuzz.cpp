@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <boost/json/serialize.hpp>
 
-#include "conform/json/trace.h"
+#include "conform/trace.h"
 #include "core/executor.h"
 #include "fuzz/conform_answers.h"
 

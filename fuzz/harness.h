@@ -6,7 +6,7 @@
 #include <stdexcept>
 #include <string>
 
-#include "conform/random/input_reader.h"
+#include "proptests/generators/input_reader.h"
 
 namespace sidestep::fuzz {
 

@@ -3,7 +3,7 @@
 #include <boost/json/serialize.hpp>
 #include <filesystem>
 
-#include "conform/random/fuzz_input.h"
+#include "proptests/generators/fuzz_input.h"
 #include "fuzz/harness.h"
 #include "model/model.h"
 #include "proptests/differential.h"

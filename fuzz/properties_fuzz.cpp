@@ -1,6 +1,6 @@
-// The properties of tools/conform/properties.h hold for `strict` in every story.
-#include "conform/properties.h"
-#include "conform/random/fuzz_input.h"
+// The properties of proptests/properties.h hold for `strict` in every story.
+#include "proptests/properties.h"
+#include "proptests/generators/fuzz_input.h"
 #include "fuzz/harness.h"
 
 using namespace sidestep;

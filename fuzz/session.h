@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "core/strict/codes.h"
+#include "core/common/codes.h"
 #include "fuzz/harness.h"
 #include "producer/producer.h"
 #include "protocol/batch.h"

@@ -5,7 +5,7 @@
 #include <deque>
 #include <string>
 
-#include "core/strict/codes.h"
+#include "core/common/codes.h"
 #include "fuzz/harness.h"
 #include "producer/producer.h"
 #include "test_cluster/cluster.h"

@@ -1,4 +1,5 @@
 # The executable model. It shares events, outcomes and rules with the core, and no other code.
+sidestep_optimize_for_tests(1)
 add_library(sidestep_model STATIC
   detector.cpp
   fault_table.cpp

@@ -1,18 +1,37 @@
 # Property tests: the properties on random stories, and the core against the model on random sequences.
-# These two libraries are shared with the fuzz harnesses, so they need no RapidCheck.
-add_library(sidestep_findings STATIC findings.cpp)
-target_include_directories(sidestep_findings PUBLIC ${PROJECT_SOURCE_DIR})
-target_link_libraries(sidestep_findings PUBLIC sidestep::conform PRIVATE sidestep_warnings)
+
+# The properties, their observer and the stories. The fuzzers and the command use them, too, so they
+# need no RapidCheck.
+add_library(sidestep_properties STATIC
+  findings.cpp
+  generators/edge_cases.cpp
+  generators/generate.cpp
+  generators/generate_events.cpp
+  generators/generate_route.cpp
+  generators/generate_sends.cpp
+  observer.cpp
+  properties.cpp
+  story.cpp)
+# The fuzzers compile these with options of their own.
+set_source_files_properties(observer.cpp properties.cpp generators/edge_cases.cpp story.cpp
+  PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+target_link_libraries(sidestep_properties PUBLIC sidestep_format PRIVATE sidestep_warnings)
+
+if(NOT TARGET sidestep_model)
+  return()
+endif()
+sidestep_optimize_for_tests(1)
+
 add_library(sidestep_differential STATIC differential.cpp)
 add_library(sidestep::differential ALIAS sidestep_differential)
-target_link_libraries(sidestep_differential PUBLIC sidestep_findings sidestep::model PRIVATE sidestep_warnings)
+target_link_libraries(sidestep_differential PUBLIC sidestep_properties sidestep::model PRIVATE sidestep_warnings)
 
 if(NOT SIDESTEP_TESTS)
   return()
 endif()
 
 add_library(sidestep_stories STATIC stories.cpp)
-target_link_libraries(sidestep_stories PUBLIC sidestep_findings rapidcheck PRIVATE sidestep_warnings)
+target_link_libraries(sidestep_stories PUBLIC sidestep_properties rapidcheck PRIVATE sidestep_warnings)
 
 add_executable(sidestep_proptests
   counter_slot_test.cpp
@@ -24,7 +43,6 @@ target_link_libraries(sidestep_proptests PRIVATE sidestep::differential sidestep
 add_test(NAME proptests.properties COMMAND sidestep_proptests --gtest_filter=Property.*)
 add_test(NAME proptests.model COMMAND sidestep_proptests --gtest_filter=-Property.*)
 
-# These two need none of the tools.
 add_executable(sidestep_classic_proptests classic_test.cpp fault_strategy_test.cpp)
 target_include_directories(sidestep_classic_proptests PRIVATE ${PROJECT_SOURCE_DIR})
 target_link_libraries(sidestep_classic_proptests PRIVATE sidestep::model rapidcheck GTest::gtest_main sidestep_warnings)
@@ -38,4 +56,5 @@ add_executable(sidestep_property_table property_table.cpp)
 target_link_libraries(sidestep_property_table PRIVATE sidestep_stories sidestep_warnings)
 if(NOT SIDESTEP_SANITIZE)
   add_test(NAME proptests.table_is_current COMMAND sidestep_property_table --check ${PROJECT_SOURCE_DIR})
+  add_subdirectory(wrong_rules)
 endif()

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "conform/json/json_form.h"
+#include "spec/format/json_form.h"
 #include "core/executor.h"
 #include "model/model.h"
 #include "proptests/findings.h"

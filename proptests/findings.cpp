@@ -3,8 +3,7 @@
 #include <algorithm>
 #include <stdexcept>
 
-#include "conform/plan.h"
-#include "conform/report/describe.h"
+#include "spec/format/describe.h"
 
 namespace sidestep::proptests {
 

@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
-#include "conform/properties.h"
-#include "conform/random/story.h"
+#include "proptests/properties.h"
+#include "proptests/story.h"
 
 namespace sidestep::proptests {
 

@@ -1,7 +1,7 @@
 // Random stories seldom change the route during a pause of a send, so this test does.
 #include <gtest/gtest.h>
 
-#include "conform/random/generate.h"
+#include "proptests/generators/generate.h"
 #include "proptests/findings.h"
 
 namespace sidestep::proptests {

@@ -10,7 +10,6 @@
 #include <iostream>
 #include <stdexcept>
 
-#include "conform/plan.h"
 #include "proptests/stories.h"
 #include "support/files.h"
 

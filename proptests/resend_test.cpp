@@ -2,8 +2,8 @@
 // which it can end.
 #include <gtest/gtest.h>
 
-#include "conform/json/words.h"
-#include "core/strict/codes.h"
+#include "spec/format/words.h"
+#include "core/common/codes.h"
 #include "proptests/differential.h"
 
 namespace sidestep::proptests {

@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
-#include "conform/random/edge_cases.h"
-#include "conform/report/describe.h"
+#include "proptests/generators/edge_cases.h"
+#include "spec/format/describe.h"
 #include "proptests/differential.h"
 
 namespace sidestep::proptests {

@@ -42,7 +42,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/strict/terms.h"
+#include "core/common/terms.h"
 
 namespace sidestep {
 

@@ -720,7 +720,7 @@ def main(source_folder, rule):
     for header in [
         pathlib.Path(source_folder, first_header),
         *pathlib.Path(source_folder).glob("core/strict/*.h"),
-        pathlib.Path(source_folder, "core/endings.h"),
+        *pathlib.Path(source_folder).glob("core/common/*.h"),
     ]:
         if re.search(r"^\s*(#|%:)(?!include |pragma once)", header.read_text(), re.M):
             refuse(

@@ -210,7 +210,7 @@ def main(folder):
             (ROOT / "formal/counterexamples/properties/wrong-rules.json").read_text()
         )["cases"]
     }
-    for rule in json.loads((ROOT / "scripts/mutants/wrong_rules.json").read_text()):
+    for rule in json.loads((ROOT / "proptests/wrong_rules/wrong_rules.json").read_text()):
         if not rule.get("refuted"):
             continue
         refute(folder, rule, cases[rule["name"]])

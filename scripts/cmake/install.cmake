@@ -4,7 +4,7 @@ set(package_dir ${CMAKE_INSTALL_LIBDIR}/cmake/sidestep)
 set(vectors_dir ${CMAKE_INSTALL_DATADIR}/sidestep/vectors)
 
 # Each library has its own export, so that a user of the core needs no Boost.
-foreach(name core protocol producer)
+foreach(name core support protocol producer)
   if(TARGET sidestep_${name})
     install(TARGETS sidestep_${name} EXPORT sidestep-${name} FILE_SET HEADERS
       INCLUDES DESTINATION ${CMAKE_INSTALL_INCLUDEDIR})

@@ -5,6 +5,14 @@ set(SIDESTEP_INCLUDE ${PROJECT_BINARY_DIR}/include)
 file(MAKE_DIRECTORY ${SIDESTEP_INCLUDE})
 file(CREATE_LINK ${PROJECT_SOURCE_DIR}/src ${SIDESTEP_INCLUDE}/sidestep SYMBOLIC)
 
+# sidestep_optimize_for_tests(LEVEL): the later targets of this folder are tests. They take longer to
+# optimize than to run, and link the libraries that are released.
+function(sidestep_optimize_for_tests level)
+  if(NOT MSVC)
+    add_compile_options($<$<CONFIG:Release>:-O${level}>)
+  endif()
+endfunction()
+
 # sidestep_library(NAME FILE…): a library that other projects use as sidestep::NAME.
 # BUILD_SHARED_LIBS makes it a shared one.
 function(sidestep_library name)

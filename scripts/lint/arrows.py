@@ -110,7 +110,7 @@ def check_own(root, file, name):
         return [f'{file}: includes "{name}", which is not in the project']
     rule = rule_of(file)
     if file.startswith("src/core/strict/") and not target.startswith(
-        ("src/core/strict/", "src/core/endings.h")
+        ("src/core/strict/", "src/core/common/endings.h")
     ):
         return [f"{file}: the rule may not include {target}"]
     is_read_by_java = file.startswith("src/core/releases/") or JAVA_MAY_READ.fullmatch(file)

@@ -56,4 +56,4 @@ class Header:
         for begin, *_, length, new in sorted(self.changes):
             text += [self.text[at:begin], new]
             at = begin + length
-        return '#include "scripts/mutants/score/switches.h"\n' + "".join(text) + self.text[at:]
+        return '#include "proptests/wrong_rules/switches.h"\n' + "".join(text) + self.text[at:]

@@ -96,7 +96,7 @@ def judge(mutants, results, reasons):
             )
         if kind == "missed":
             wrong.append(
-                f"{file}:{line}: {place}: {change}: no vector notices it. In scripts/vectors, add a"
+                f"{file}:{line}: {place}: {change}: no vector notices it. In spec/cases, add a"
                 " case or move one to the new limit. If no client can notice the change, add the"
                 f" reason to {EQUIVALENT.name}"
             )

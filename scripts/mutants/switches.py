@@ -360,7 +360,10 @@ def main(source, target):
     source, target = pathlib.Path(source), pathlib.Path(target)
     shutil.copytree(source / "core", target / "core", dirs_exist_ok=True)
     mutants = []
-    for path in sorted((source / "core" / "strict").glob("*.h")):
+    headers = [*source.glob("core/strict/*.h"), *source.glob("core/common/*.h")]
+    for path in sorted(headers, key=lambda header: header.name):
+        if path.name == "endings.h":
+            continue  # only names
         command = [
             "clang++-16",
             "-std=c++20",
@@ -374,7 +377,7 @@ def main(source, target):
         ]
         tree = json.loads(subprocess.run([*command, path], check=True, capture_output=True).stdout)
         header = Switches(path, len(mutants) + 1, tree)
-        (target / "core" / "strict" / path.name).write_text(header.changed(), encoding="utf-8")
+        (target / path.relative_to(source)).write_text(header.changed(), encoding="utf-8")
         mutants += header.mutants
     (target / "mutants.tsv").write_text(
         "".join("\t".join(map(str, mutant)) + "\n" for mutant in mutants), encoding="utf-8"

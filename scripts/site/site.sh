@@ -16,7 +16,7 @@ build_wasm() {
   # Only Boost may come from /usr/include, whose C library is not that of WebAssembly.
   mkdir -p $SITE/include
   ln -sfn /usr/include/boost $SITE/include/boost
-  for source in tools/playground/*.cpp $(find src/core src/protocol/json -name '*.cpp' | sort) tools/support/{json_document,rule_name,text}.cpp tools/simulator/*.cpp; do
+  for source in tools/playground/*.cpp $(find src/core src/support/json -name '*.cpp' | sort) src/support/{json_document,rule_name,text}.cpp tools/simulator/*.cpp; do
     [ "$source" = tools/simulator/play.cpp ] || echo "#include \"$source\""  # that file needs threads
   done >$SITE/simulator.cpp
   ccache clang++-16 --target=wasm32-wasi -std=c++20 -O2 -isystem /usr/lib/llvm-16/include/wasm32-wasi/c++/v1 -isystem $SITE/include -I. -Isrc -Itools \

@@ -8,7 +8,7 @@
 #include <variant>
 #include <vector>
 
-#include "strict/terms.h"
+#include "common/terms.h"
 
 namespace sidestep::core {
 

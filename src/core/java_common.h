@@ -2,7 +2,7 @@
 // Spec: spec/releases (IX, FT).
 #pragma once
 
-#include "strict/types.h"
+#include "common/types.h"
 
 namespace sidestep::core::java {
 

@@ -9,7 +9,7 @@
 
 #include "releases/choices.h"
 #include "releases/send_choices.h"
-#include "strict/validation_choices.h"
+#include "common/validation_choices.h"
 
 namespace sidestep::core {
 

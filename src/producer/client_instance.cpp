@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "core/strict/retry.h"
-#include "protocol/json/printable.h"
+#include "support/json/printable.h"
 #include "protocol/names.h"
 
 namespace sidestep::producer {

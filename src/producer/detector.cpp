@@ -1,6 +1,6 @@
 #include "producer/detector.h"
 
-#include "core/strict/codes.h"
+#include "core/common/codes.h"
 
 namespace sidestep::producer {
 

@@ -10,9 +10,6 @@ sidestep_library(protocol
   frame.cpp
   heartbeat.cpp
   integer_keys.cpp
-  json/form.cpp
-  json/parse.cpp
-  json/printable.cpp
   json_header.cpp
   message_id.cpp
   names.cpp
@@ -24,7 +21,7 @@ sidestep_library(protocol
   signature.cpp
   text.cpp)
 target_link_libraries(sidestep_protocol
-  PUBLIC sidestep_core Boost::json
+  PUBLIC sidestep_support
   PRIVATE ZLIB::ZLIB)
 sidestep_public_headers(protocol
   answers.h batch.h codes.h command.h compression.h decoder.h error.h frame.h message_id.h

@@ -1,10 +1,10 @@
-// Reads the JSON bodies of commands with src/protocol/json/form.h. Private to this library.
+// Reads the JSON bodies of commands with src/support/json/form.h. Private to this library.
 #pragma once
 
 #include <string_view>
 
 #include "protocol/error.h"
-#include "protocol/json/form.h"
+#include "support/json/form.h"
 
 namespace sidestep::protocol {
 

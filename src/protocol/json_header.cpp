@@ -10,7 +10,7 @@
 #include "protocol/failure.h"
 #include "protocol/header.h"
 #include "protocol/header_fields.h"
-#include "protocol/json/parse.h"
+#include "support/json/parse.h"
 
 namespace sidestep::protocol {
 namespace {

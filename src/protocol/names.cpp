@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "core/strict/validate.h"
+#include "core/common/validate.h"
 
 namespace sidestep::protocol {
 

@@ -2,7 +2,7 @@
 #include <new>
 
 #include "protocol/integer_keys.h"
-#include "protocol/json/route_members.h"
+#include "support/json/route_members.h"
 #include "protocol/json_body.h"
 #include "protocol/route_document.h"
 

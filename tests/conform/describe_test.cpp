@@ -1,9 +1,9 @@
 // Every event and outcome of the vectors has a description.
-#include "conform/report/describe.h"
+#include "spec/format/describe.h"
 
 #include <gtest/gtest.h>
 
-#include "conform/json/vectors.h"
+#include "spec/format/vectors.h"
 
 namespace sidestep::conform {
 namespace {

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "conform/adapter/adapter.h"
-#include "conform/random/generate.h"
+#include "proptests/generators/generate.h"
 
 namespace sidestep::conform {
 

@@ -1,11 +1,11 @@
 // Random cases are reproducible, well-formed and varied.
-#include "conform/random/generate.h"
+#include "proptests/generators/generate.h"
 
 #include <gtest/gtest.h>
 
 #include <map>
 
-#include "conform/json/words.h"
+#include "spec/format/words.h"
 #include "fixtures.h"
 
 namespace sidestep::conform {

@@ -1,5 +1,5 @@
 // Writing and reading JSON gives the same value, and errors name the faulty part.
-#include "conform/json/json_form.h"
+#include "spec/format/json_form.h"
 
 #include <gtest/gtest.h>
 
@@ -7,8 +7,8 @@
 #include <boost/json/serialize.hpp>
 #include <fstream>
 
-#include "conform/random/generate.h"
-#include "core/strict/codes.h"
+#include "proptests/generators/generate.h"
+#include "core/common/codes.h"
 #include "fixtures.h"
 
 namespace sidestep::conform {

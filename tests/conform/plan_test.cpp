@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "conform/json/words.h"
+#include "spec/format/words.h"
 #include "core/executor.h"
 #include "fixtures.h"
 

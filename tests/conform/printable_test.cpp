@@ -1,5 +1,5 @@
 // Text from adapters and files is safe for terminals and XML.
-#include "protocol/json/printable.h"
+#include "support/json/printable.h"
 
 #include <gtest/gtest.h>
 

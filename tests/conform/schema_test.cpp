@@ -6,7 +6,7 @@
 #include <fstream>
 #include <iterator>
 
-#include "conform/json/form_case.h"
+#include "spec/format/form_case.h"
 
 namespace sidestep::conform {
 namespace {

@@ -1,12 +1,12 @@
 // Shrinking keeps the fault and removes the rest. A second rule takes the place of a planted fault.
-#include "conform/random/shrink.h"
+#include "conform/shrink.h"
 
 #include <gtest/gtest.h>
 
 #include <boost/json/array.hpp>
 
 #include "conform/plan.h"
-#include "conform/random/generate.h"
+#include "proptests/generators/generate.h"
 #include "fixtures.h"
 
 namespace sidestep::conform {

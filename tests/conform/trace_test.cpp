@@ -1,5 +1,5 @@
 // A written trace can be read again. Errors name the line.
-#include "conform/json/trace.h"
+#include "conform/trace.h"
 
 #include <gtest/gtest.h>
 

@@ -36,5 +36,5 @@ set_target_properties(vectors_cover PROPERTIES UNITY_BUILD OFF LINK_OPTIONS --co
 foreach(test vectors_test vectors_cover)
   target_compile_definitions(${test} PRIVATE
     SIDESTEP_VECTORS="${PROJECT_SOURCE_DIR}/spec/vectors")
-  target_link_libraries(${test} PRIVATE sidestep::conform sidestep_model GTest::gtest_main sidestep_warnings)
+  target_link_libraries(${test} PRIVATE sidestep_format sidestep_model GTest::gtest_main sidestep_warnings)
 endforeach()

@@ -15,11 +15,11 @@
 #include "core/routes/queue_list.h"
 #include "core/routes/route.h"
 #include "core/rule.h"
-#include "core/strict/codes.h"
+#include "core/common/codes.h"
 #include "core/strict/fault_table.h"
 #include "core/strict/select.h"
 #include "core/strict/send.h"
-#include "core/strict/validate.h"
+#include "core/common/validate.h"
 
 namespace sidestep::core {
 namespace {

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/executor.h"
-#include "core/strict/codes.h"
+#include "core/common/codes.h"
 
 namespace sidestep::core::test {
 

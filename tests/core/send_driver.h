@@ -9,7 +9,7 @@
 
 #include "core/releases/send.h"
 #include "core/rule.h"
-#include "core/strict/codes.h"
+#include "core/common/codes.h"
 
 namespace sidestep::core {
 

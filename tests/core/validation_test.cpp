@@ -1,5 +1,5 @@
 // Validation, in the order of spec/validation.md.
-#include "core/strict/validate.h"
+#include "core/common/validate.h"
 
 #include <gtest/gtest.h>
 

@@ -7,7 +7,7 @@
 #include <iostream>
 #include <map>
 
-#include "conform/json/vectors.h"
+#include "spec/format/vectors.h"
 #include "tests/producer/vector_play.h"
 
 namespace sidestep::test {

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <numeric>
 
-#include "core/strict/codes.h"
+#include "core/common/codes.h"
 
 namespace sidestep::simulator {
 namespace {

@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "core/strict/codes.h"
+#include "core/common/codes.h"
 #include "simulator/simulate.h"
 
 namespace sidestep::simulator {

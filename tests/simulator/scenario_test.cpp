@@ -5,8 +5,8 @@
 
 #include <filesystem>
 
-#include "core/strict/codes.h"
-#include "protocol/json/parse.h"
+#include "core/common/codes.h"
+#include "support/json/parse.h"
 #include "simulator/client.h"
 #include "simulator/random_scenario.h"
 

@@ -5,7 +5,7 @@
 
 #include <sstream>
 
-#include "core/strict/codes.h"
+#include "core/common/codes.h"
 #include "runs.h"
 #include "simulator/report.h"
 #include "simulator/rivals.h"

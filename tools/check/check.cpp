@@ -7,7 +7,7 @@
 #include <mutex>
 #include <numeric>
 
-#include "protocol/json/printable.h"
+#include "support/json/printable.h"
 #include "support/text.h"
 
 namespace sidestep::check {

@@ -5,7 +5,7 @@
 #include <sstream>
 
 #include "check/findings.h"
-#include "protocol/json/printable.h"
+#include "support/json/printable.h"
 #include "support/text.h"
 
 namespace sidestep::check {

@@ -1,7 +1,7 @@
 #include "check/program.h"
 
-#include "protocol/json/printable.h"
-#include "support/usage.h"
+#include "support/json/printable.h"
+#include "common/usage.h"
 
 namespace sidestep::check {
 namespace {

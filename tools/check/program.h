@@ -5,7 +5,7 @@
 #include <array>
 
 #include "check/play.h"
-#include "support/child.h"
+#include "common/child.h"
 
 namespace sidestep::check {
 

@@ -4,7 +4,7 @@
 #include <sstream>
 
 #include "check/report.h"
-#include "protocol/json/printable.h"
+#include "support/json/printable.h"
 #include "support/text.h"
 
 namespace sidestep::check {

@@ -9,7 +9,7 @@
 #include "cli/commands.h"
 #include "cli/options.h"
 #include "cli/terminal.h"
-#include "conform/json/words.h"
+#include "spec/format/words.h"
 #include "conform/report/report.h"
 #include "support/text.h"
 

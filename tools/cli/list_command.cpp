@@ -11,8 +11,8 @@
 #include "cli/commands.h"
 #include "cli/options.h"
 #include "cli/scenarios.h"
-#include "conform/properties.h"
-#include "protocol/json/printable.h"
+#include "proptests/properties.h"
+#include "support/json/printable.h"
 #include "simulator/rivals.h"
 #include "support/text.h"
 

@@ -7,7 +7,7 @@
 
 #include "cli/commands.h"
 #include "cli/terminal.h"
-#include "support/process_groups.h"
+#include "common/process_groups.h"
 
 namespace sidestep::cli {
 namespace {

@@ -5,8 +5,8 @@
 #include <sstream>
 
 #include "cli/built_in.h"
-#include "conform/json/vectors.h"
-#include "support/process_groups.h"
+#include "spec/format/vectors.h"
+#include "common/process_groups.h"
 #include "support/rule_name.h"
 
 namespace sidestep::cli {

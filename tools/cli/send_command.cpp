@@ -16,7 +16,7 @@
 #include "cli/options.h"
 #include "cli/send_tally.h"
 #include "cli/terminal.h"
-#include "conform/json/trace.h"
+#include "conform/trace.h"
 #include "producer/producer.h"
 
 namespace sidestep::cli {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <vector>
 
-#include "conform/json/words.h"
-#include "protocol/json/printable.h"
+#include "spec/format/words.h"
+#include "support/json/printable.h"
 #include "support/text.h"
 
 namespace sidestep::cli {

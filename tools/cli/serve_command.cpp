@@ -12,9 +12,9 @@
 #include "cli/options.h"
 #include "cli/serve_control.h"
 #include "cli/terminal.h"
-#include "conform/json/words.h"
+#include "spec/format/words.h"
 #include "core/rule.h"
-#include "core/strict/validate.h"
+#include "core/common/validate.h"
 #include "support/text.h"
 #include "test_cluster/cluster.h"
 

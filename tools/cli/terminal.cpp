@@ -3,7 +3,7 @@
 #include <csignal>
 #include <iostream>
 
-#include "protocol/json/printable.h"
+#include "support/json/printable.h"
 
 namespace sidestep::cli {
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "conform/properties.h"
+#include "proptests/properties.h"
 #include "core/executor.h"
 
 namespace sidestep::conform {

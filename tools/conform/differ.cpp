@@ -4,12 +4,12 @@
 #include <filesystem>
 #include <limits>
 
-#include "conform/json/vectors.h"
-#include "conform/json/words.h"
+#include "spec/format/vectors.h"
+#include "spec/format/words.h"
 #include "conform/plan.h"
-#include "conform/random/generate.h"
-#include "conform/random/shrink.h"
-#include "conform/report/describe.h"
+#include "proptests/generators/generate.h"
+#include "conform/shrink.h"
+#include "spec/format/describe.h"
 
 namespace sidestep::conform {
 namespace {

@@ -14,7 +14,7 @@
 #include "conform/adapter/adapter.h"
 #include "conform/broken_property.h"
 #include "conform/compare.h"
-#include "conform/random/corpus.h"
+#include "conform/corpus.h"
 #include "core/rule.h"
 
 namespace sidestep::conform {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "conform/json/words.h"
+#include "spec/format/words.h"
 #include "core/executor.h"
 
 namespace sidestep::conform {
@@ -17,11 +17,6 @@ const std::vector<std::string>& requirements_of(const Case& c, std::string_view 
   const Expectation* expectation = expectation_of(c, rule);
   return expectation == nullptr || expectation->requirements.empty() ? c.requirements
                                                                      : expectation->requirements;
-}
-
-bool ill_formed(const core::Outcome& outcome) {
-  const auto* fault = std::get_if<core::Fault>(&outcome);
-  return fault != nullptr && fault->kind == core::FaultKind::bad_event;
 }
 
 namespace {

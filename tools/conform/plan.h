@@ -36,7 +36,4 @@ const Expectation* expectation_of(const Case& c, std::string_view rule);
 /// those of the case.
 const std::vector<std::string>& requirements_of(const Case& c, std::string_view rule);
 
-/// Whether the event was impossible at this point.
-bool ill_formed(const core::Outcome& outcome);
-
 }  // namespace sidestep::conform

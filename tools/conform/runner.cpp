@@ -5,7 +5,7 @@
 #include "conform/plan.h"
 #include "conform/report/failure.h"
 #include "core/rule.h"
-#include "protocol/json/printable.h"
+#include "support/json/printable.h"
 
 namespace sidestep::conform {
 namespace {

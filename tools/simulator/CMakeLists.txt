@@ -20,6 +20,7 @@ add_library(sidestep_simulator STATIC
   statistics.cpp
   timeline.cpp)
 add_library(sidestep::simulator ALIAS sidestep_simulator)
+target_include_directories(sidestep_simulator PUBLIC ${PROJECT_SOURCE_DIR}/tools)
 target_link_libraries(sidestep_simulator
   PUBLIC sidestep_support
   PRIVATE Threads::Threads sidestep_warnings)

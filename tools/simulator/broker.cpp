@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/strict/codes.h"
+#include "core/common/codes.h"
 #include "simulator/chance.h"
 
 namespace sidestep::simulator {

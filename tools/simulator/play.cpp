@@ -4,7 +4,7 @@
 #include <atomic>
 #include <future>
 
-#include "protocol/json/parse.h"
+#include "support/json/parse.h"
 
 namespace sidestep::simulator {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "core/strict/codes.h"
+#include "core/common/codes.h"
 #include "simulator/chance.h"
 #include "simulator/scenario_form.h"
 #include "support/text.h"

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/strict/terms.h"
+#include "core/common/terms.h"
 
 namespace sidestep::simulator {
 

@@ -5,7 +5,7 @@
 #include <queue>
 #include <vector>
 
-#include "core/strict/terms.h"
+#include "core/common/terms.h"
 
 namespace sidestep::simulator {
 

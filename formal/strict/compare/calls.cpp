@@ -4,9 +4,9 @@
 #include <iostream>
 #include <string>
 
-#include "conform/json/vectors.h"
-#include "conform/json/words.h"
-#include "conform/random/generate.h"
+#include "spec/format/vectors.h"
+#include "spec/format/words.h"
+#include "proptests/generators/generate.h"
 
 int main(int count, char** arguments) {
   using namespace sidestep;

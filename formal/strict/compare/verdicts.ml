@@ -1,4 +1,4 @@
-(* Reads stories with the verdicts of the properties in C++ (scripts/mutants/verdicts.cpp), and asks the
+(* Reads stories with the verdicts of the properties in C++ (proptests/wrong_rules/verdicts.cpp), and asks the
    properties in Coq about the same moments. Fails at the first difference. The lines are:
 
      story TOLERANCE              a new producer

@@ -16,10 +16,10 @@
 #include <exception>
 #include <functional>
 
-#include "conform/json/vectors.h"
+#include "spec/format/vectors.h"
 #include "core/executor.h"
 #include "proptests/stories.h"
-#include "scripts/mutants/score/switches.h"
+#include "proptests/wrong_rules/switches.h"
 
 namespace {
 

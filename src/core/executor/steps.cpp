@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "core/executor/choose.h"
-#include "core/strict/validate.h"
+#include "core/common/validate.h"
 
 namespace sidestep::core {
 

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "../event.h"
-#include "../strict/validate.h"
+#include "../common/validate.h"
 #include "producer_state.h"
 
 namespace sidestep::core {

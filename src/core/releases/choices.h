@@ -2,7 +2,7 @@
 // Spec: spec/releases/rows.md. The choices of each release: selection_rows.h.
 #pragma once
 
-#include "../strict/types.h"
+#include "../common/types.h"
 
 namespace sidestep::core {
 

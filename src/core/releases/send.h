@@ -2,7 +2,7 @@
 // Spec: spec/releases/send-loop.md (SL-10 .. SL-53).
 #pragma once
 
-#include "../strict/codes.h"
+#include "../common/codes.h"
 #include "send_types.h"
 #include "send_update.h"
 

@@ -2,7 +2,7 @@
 // Spec: spec/releases/send-loop.md. The choices of each release: send_rows.h.
 #pragma once
 
-#include "../strict/types.h"
+#include "../common/types.h"
 
 namespace sidestep::core {
 

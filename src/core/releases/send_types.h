@@ -2,7 +2,7 @@
 // Spec: spec/releases/send-loop.md (SL-10 .. SL-53).
 #pragma once
 
-#include "../strict/send_events.h"
+#include "../common/send_events.h"
 
 namespace sidestep::core {
 

@@ -2,8 +2,8 @@
 // Spec: spec/releases/send-loop.md (SL-50 .. SL-53).
 #pragma once
 
-#include "../strict/codes.h"
-#include "../strict/terms.h"
+#include "../common/codes.h"
+#include "../common/terms.h"
 #include "send_choices.h"
 
 namespace sidestep::core {

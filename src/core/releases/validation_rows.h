@@ -1,7 +1,7 @@
 // The choices of all rules in validation, oldest first and `strict` last. Spec: spec/validation.md.
 #pragma once
 
-#include "../strict/validation_choices.h"
+#include "../common/validation_choices.h"
 
 namespace sidestep::core {
 

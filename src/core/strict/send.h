@@ -6,7 +6,7 @@
 
 #include "retry.h"
 #include "select.h"
-#include "send_events.h"
+#include "../common/send_events.h"
 
 namespace sidestep::core {
 

@@ -15,7 +15,7 @@
 #include <variant>
 #include <vector>
 
-#include "../../core/strict/types.h"
+#include "../../core/common/types.h"
 #include "address.h"
 
 namespace sidestep::producer {

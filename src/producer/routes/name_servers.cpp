@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "core/strict/codes.h"
-#include "protocol/json/printable.h"
+#include "core/common/codes.h"
+#include "support/json/printable.h"
 
 namespace sidestep::producer {
 

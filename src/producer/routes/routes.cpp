@@ -7,7 +7,7 @@
 
 #include "core/routes/queue_list.h"
 #include "core/routes/strict_routes.h"
-#include "core/strict/codes.h"
+#include "core/common/codes.h"
 #include "producer/sends/outcome.h"
 #include "protocol/answers.h"
 #include "protocol/requests.h"

@@ -6,7 +6,7 @@
 
 #include "producer/completion.h"
 #include "producer/sends/outcome.h"
-#include "protocol/json/printable.h"
+#include "support/json/printable.h"
 
 namespace sidestep::producer {
 

@@ -5,7 +5,7 @@
 #include <boost/json/serialize.hpp>
 #include <iostream>
 
-#include "conform/json/json_form.h"
+#include "spec/format/json_form.h"
 #include "core/executor.h"
 
 namespace {

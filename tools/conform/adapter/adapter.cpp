@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <boost/json/serialize.hpp>
 
-#include "conform/json/json_form.h"
-#include "conform/json/words.h"
-#include "protocol/json/parse.h"
-#include "protocol/json/printable.h"
+#include "spec/format/json_form.h"
+#include "spec/format/words.h"
+#include "support/json/parse.h"
+#include "support/json/printable.h"
 #include "support/form.h"
 #include "support/text.h"
 

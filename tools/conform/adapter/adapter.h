@@ -11,8 +11,8 @@
 #include <string>
 #include <vector>
 
-#include "conform/json/json_form.h"
-#include "support/process.h"
+#include "spec/format/json_form.h"
+#include "common/process.h"
 
 namespace sidestep::conform {
 

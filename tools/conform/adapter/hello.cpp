@@ -3,10 +3,10 @@
 #include <span>
 
 #include "conform/adapter/adapter.h"
-#include "conform/json/json_form.h"
-#include "conform/json/words.h"
+#include "spec/format/json_form.h"
+#include "spec/format/words.h"
 #include "core/rule.h"
-#include "protocol/json/printable.h"
+#include "support/json/printable.h"
 #include "support/form.h"
 
 namespace sidestep::conform {

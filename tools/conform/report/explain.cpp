@@ -5,7 +5,7 @@
 #include <map>
 
 #include "conform/plan.h"
-#include "conform/report/describe.h"
+#include "spec/format/describe.h"
 #include "core/executor.h"
 #include "support/text.h"
 

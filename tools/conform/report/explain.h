@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "conform/json/json_form.h"
+#include "spec/format/json_form.h"
 #include "core/rule.h"
 
 namespace sidestep::conform {

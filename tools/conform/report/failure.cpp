@@ -6,8 +6,8 @@
 #include <tuple>
 
 #include "conform/plan.h"
-#include "conform/report/describe.h"
-#include "protocol/json/printable.h"
+#include "spec/format/describe.h"
+#include "support/json/printable.h"
 #include "support/text.h"
 
 namespace sidestep::conform {

@@ -5,8 +5,8 @@
 
 #include "conform/report/failure.h"
 #include "core/rule.h"
-#include "protocol/json/printable.h"
-#include "support/junit.h"
+#include "support/json/printable.h"
+#include "common/junit.h"
 #include "support/text.h"
 
 namespace sidestep::conform {

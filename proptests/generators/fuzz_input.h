@@ -1,0 +1,85 @@
+// Turns the bytes of a fuzzer into events: those of the harness `model`, and the stories of the
+// harness `properties`. The harnesses and `sidestep conform` read a corpus in the same way.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <random>
+
+#include "proptests/generators/edge_cases.h"
+#include "proptests/generators/input_reader.h"
+#include "proptests/story.h"
+#include "core/rule.h"
+#include "support/random.h"
+
+namespace sidestep::conform {
+
+/// Four bytes decide all choices for one event.
+class ByteRandom final : public support::Random {
+ public:
+  explicit ByteRandom(const InputRecord& bytes) { read(bytes); }
+  void read(const InputRecord& bytes) {
+    engine_.seed(static_cast<std::uint64_t>(bytes.kind) << 24 |
+                 static_cast<std::uint64_t>(bytes.target) << 16 |
+                 static_cast<std::uint64_t>(bytes.x) << 8 | bytes.y);
+    engine_.discard(1);
+  }
+  std::size_t below(std::size_t n) override {
+    return static_cast<std::size_t>(engine_() >> 32) % n;
+  }
+
+ private:
+  std::linear_congruential_engine<std::uint64_t, 6364136223846793005U, 1442695040888963407U, 0>
+      engine_;
+};
+
+/// `strict` or, as often, a Java release.
+inline const core::Rule& any_rule(support::Random& random) {
+  const auto all = core::rules();
+  return random.percent(50) ? all.back() : all[random.below(all.size())];
+}
+
+/// The first four bytes decide the rule and the settings.
+struct ModelInput {
+  InputReader bytes;
+  const core::Rule* other_rule = nullptr;  ///< instead of the rule of the first four bytes
+  ByteRandom random{bytes.next()};
+  const core::Rule& own_rule = any_rule(random);
+  const core::Rule& rule = other_rule != nullptr ? *other_rule : own_rule;
+  core::Settings settings = edge_case_settings(random, rule);
+  EdgeCaseEvents core{random, rule, settings};  ///< executes the events, too
+
+  core::Event next() {
+    random.read(bytes.next());
+    return core.draw();
+  }
+
+  /// Executes all events, and returns them as a case that ends with a look at the state.
+  Case play() {
+    Case c;
+    c.settings = settings;
+    while (!bytes.ended()) core.step(c.events.emplace_back(next()));
+    c.events.emplace_back(core::Inspect{});
+    return c;
+  }
+};
+
+/// The first four bytes decide the start, and each further four are one step.
+inline Story story_of(InputReader bytes) {
+  const InputRecord start = bytes.next();
+  Story story{start.target, start.x, start.y, start.kind, {}};
+  while (!bytes.ended()) {
+    const InputRecord step = bytes.next();
+    const auto kind = static_cast<StoryStep::Kind>(step.kind % StoryStep::kinds);
+    story.steps.push_back({kind, step.target, step.x, step.y});
+  }
+  return story;
+}
+
+/// A fuzzer finds more with many short runs than with a few long ones. Only one story in eight is
+/// long enough for property 3, which needs 30 messages after a trouble.
+inline StoryLimits fuzzed_limits(const Story& story) {
+  return {.events = story.queues >= 224 ? 400U : 32U, .brokers = 4, .queues = 16};
+}
+
+}  // namespace sidestep::conform

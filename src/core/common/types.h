@@ -1,0 +1,41 @@
+// The values that the rule works on: moments, brokers and queues. Spec: spec/vocabulary.md.
+//
+// This folder has what all rules share. Read its headers in this order: types, endings, terms,
+// codes, validation_choices, validate, send_events. Those of src/core/strict follow: fault_table,
+// select, retry, send. A struct with a pointer does not own the memory.
+//
+// The proofs translate fault table, selection and send into Coq, so these use only the plain C++
+// that formal/common/translate.py lists.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+
+namespace sidestep::core {
+
+/// A moment or a span, in ms. A moment t is 0 <= t < 2^61. A latency is negative if the clock was
+/// set back meanwhile.
+using Millis = std::int64_t;
+/// The number of a broker, 0 .. brokers-1. The caller of the rule numbers the broker names.
+using BrokerId = std::uint32_t;
+
+/// The end of time: every moment is earlier.
+inline constexpr Millis kTimeEnd = Millis{1} << 61;
+/// Earlier than every moment.
+inline constexpr Millis kNever = -1;
+inline constexpr BrokerId kNoBroker = 0xFFFFFFFFU;
+inline constexpr std::uint32_t kNoPosition = 0xFFFFFFFFU;
+
+/// A message queue: queue `id` of a broker. The ids of a queue list start at 0.
+struct Queue {
+  BrokerId broker = kNoBroker;
+  std::int32_t id = 0;
+  constexpr bool operator==(const Queue&) const = default;
+};
+
+constexpr Millis min(Millis a, Millis b) { return a < b ? a : b; }
+constexpr Millis max(Millis a, Millis b) { return a < b ? b : a; }
+/// [ST-1] The time since a moment. It is not negative if the clock was set back.
+constexpr Millis elapsed(Millis since, Millis now) { return max(now - since, 0); }
+
+}  // namespace sidestep::core

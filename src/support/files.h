@@ -1,0 +1,35 @@
+// Reads and writes text files. Each function throws FormError that starts with the path.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "support/json/parse.h"
+
+namespace sidestep::support {
+
+struct TextFile {
+  std::string name, text;
+};
+
+/// The name of the JSON Schema in a folder of cases.
+inline constexpr const char* kSchemaFile = "schema.json";
+
+/// The text of a regular file of at most 1 GiB.
+std::string read_file(const std::string& file);
+/// The *.json files of a folder except the schema, sorted. A folder that does not exist has none.
+std::vector<std::string> json_files_in(const std::string& folder);
+/// Each path is a file, or a folder with at least one of json_files_in().
+std::vector<TextFile> read_json_files(const std::vector<std::string>& paths);
+
+void write_file(const std::string& file, const std::string& text);
+
+/// Both leave no file behind. If the folder does not exist, the nearest existing folder above it
+/// must be writable.
+void check_writable_file(const std::string& file);
+void check_writable_folder(const std::string& folder);
+
+/// Whether two paths name the same file, existing or not.
+bool same_file(const std::string& one, const std::string& other);
+
+}  // namespace sidestep::support

@@ -1,0 +1,231 @@
+// Three pipes and a timer on one io_context, which runs only inside calls.
+#include "common/process.h"
+
+#include <algorithm>
+#include <array>
+#include <boost/asio/buffer.hpp>
+#include <boost/asio/steady_timer.hpp>
+#include <boost/asio/write.hpp>
+
+#include "common/child.h"
+#include "common/usage.h"
+
+namespace sidestep::support {
+
+namespace asio = boost::asio;
+using boost::system::error_code;
+using std::chrono::milliseconds;
+
+namespace {
+
+constexpr std::size_t kStderrTailBytes = 4096;
+constexpr milliseconds kMemoryCheckInterval{100};
+constexpr std::size_t kShownOutput = 200;  ///< bytes of unexpected output that are shown
+const std::string kUnsolicited = "wrote unexpected output to stdout: ";
+
+}  // namespace
+
+struct Process::State {
+  asio::io_context io;
+  Child child;
+  ProcessLimits limits;
+  asio::steady_timer memory_watch{io};
+  bool out_of_memory = false;
+  bool killed = false;
+
+  std::string received;     ///< from stdout, not yet returned
+  std::string left_over;    ///< the beginning of the output after the last answer
+  std::size_t scanned = 0;  ///< `received` has no line feed before this index
+  bool out_closed = false, in_closed = false;
+  std::string tail;
+  std::array<char, 65536> out_chunk{}, err_chunk{};
+  bool reading = false, draining = false;
+
+  State(const std::vector<std::string>& command, const ProcessLimits& given)
+      : child(io, command), limits(given) {
+    read_err();
+    watch_memory();
+  }
+
+  /// The timer runs on between exchanges, so that an adapter that grows a little in each case is
+  /// caught, too.
+  void watch_memory() {
+    memory_watch.expires_after(kMemoryCheckInterval);
+    memory_watch.async_wait([this](error_code error) {
+      if (error || killed) return;
+      out_of_memory = memory_of_group(child.id()) > limits.memory;
+      if (out_of_memory)
+        kill();
+      else
+        watch_memory();
+    });
+  }
+
+  std::string describe_memory_limit() const {
+    return "used more than " + std::to_string(limits.memory >> 20U) + " MiB of memory";
+  }
+
+  void read_err() {
+    child.err.async_read_some(asio::buffer(err_chunk), [this](error_code error, std::size_t n) {
+      tail.append(err_chunk.data(), n);
+      if (tail.size() > kStderrTailBytes) tail.erase(0, tail.size() - kStderrTailBytes);
+      if (!error) read_err();
+    });
+  }
+
+  bool line_ready() {
+    const std::size_t end = received.find('\n', scanned);
+    scanned = end == std::string::npos ? received.size() : end;
+    return end != std::string::npos;
+  }
+  bool too_long() const { return scanned > limits.line; }
+
+  /// Reads until there is a line, the end of the output, or more than the limit. While draining,
+  /// reads and drops everything.
+  void read_out() {
+    if (draining) {
+      left_over.append(received, 0, kShownOutput - std::min(kShownOutput, left_over.size()));
+      received.clear(), scanned = 0;
+    }
+    if (reading || out_closed || line_ready() || too_long()) return;
+    reading = true;
+    child.out.async_read_some(asio::buffer(out_chunk), [this](error_code error, std::size_t n) {
+      reading = false;
+      received.append(out_chunk.data(), n);
+      if (error) out_closed = true;
+      read_out();
+    });
+  }
+
+  /// Runs the pipes until `done` or until `deadline`. Returns whether it was done.
+  template <class Done>
+  bool run_until(std::chrono::steady_clock::time_point deadline, Done done) {
+    asio::steady_timer timer(io, deadline);
+    bool expired = false;
+    timer.async_wait([&](error_code error) { expired = !error; });
+    io.restart();
+    while (!done() && !expired) io.run_one();
+    timer.cancel();
+    io.poll();
+    return done();
+  }
+
+  std::string take_line() {
+    std::string line = received.substr(0, scanned);
+    received.erase(0, scanned + 1);
+    scanned = 0;
+    if (!line.empty() && line.back() == '\r') line.pop_back();
+    return line;
+  }
+
+  bool wait_exit(milliseconds grace) {
+    const auto deadline = std::chrono::steady_clock::now() + grace;
+    while (!child.status()) {
+      if (std::chrono::steady_clock::now() >= deadline) return false;
+      run_until(std::chrono::steady_clock::now() + milliseconds(5), [] { return false; });
+    }
+    return true;
+  }
+
+  void kill() {
+    child.kill();
+    killed = true;
+  }
+
+  /// Describes how a process ended that closed a pipe.
+  std::string describe_exit(milliseconds grace) {
+    const bool exited = wait_exit(grace);
+    std::string words;
+    if (exited)
+      words = describe_status(*child.status());
+    else
+      words = std::string("closed its ") + (out_closed ? "stdout" : "stdin") + " but did not exit";
+    kill();
+    return words;
+  }
+};
+
+Process::Process(const std::vector<std::string>& command, const ProcessLimits& limits)
+    : state_(std::make_unique<State>(command, limits)) {}
+
+Process::~Process() {
+  try {
+    finish();
+  } catch (const std::exception&) {
+    // Out of memory. The destructor of `child` kills the process.
+  }
+}
+
+ProcessReply Process::exchange(const std::string& line, milliseconds limit) {
+  State& state = *state_;
+  state.io.restart();
+  state.io.poll();
+  if (!state.received.empty()) {
+    state.kill();
+    return {ProcessReply::Kind::unsolicited, kUnsolicited + state.received.substr(0, kShownOutput)};
+  }
+  const std::string request = line + "\n";
+  bool written = false;
+  asio::async_write(state.child.in, asio::buffer(request), [&](error_code error, std::size_t) {
+    written = true;
+    if (error) state.in_closed = true;
+  });
+  state.read_out();
+  const auto deadline = std::chrono::steady_clock::now() + limit;
+  const auto ended = [&] {
+    return state.out_of_memory || state.out_closed || state.in_closed || state.line_ready() ||
+           state.too_long();
+  };
+  const bool in_time = state.run_until(deadline, ended);
+  ProcessReply reply;
+  if (state.out_of_memory)
+    reply = {ProcessReply::Kind::out_of_memory, state.describe_memory_limit()};
+  else if (state.line_ready() && !state.too_long())
+    reply = {ProcessReply::Kind::line, state.take_line()};
+  else if (state.too_long())
+    reply = {ProcessReply::Kind::too_long,
+             "wrote a line of more than " + std::to_string(state.limits.line) + " bytes"};
+  else if (in_time)
+    reply = {ProcessReply::Kind::exited, state.describe_exit(milliseconds(1000))};
+  else
+    reply = {ProcessReply::Kind::silent,
+             "gave no answer in " + std::to_string(limit.count()) + " ms"};
+  if (reply.kind != ProcessReply::Kind::line) state.kill();
+  // The adapter answered before it read the whole request. Stop writing: `request` is destroyed
+  // when this function returns.
+  if (!written && !state.run_until(deadline, [&] { return written; })) {
+    error_code ignored;
+    state.child.in.close(ignored);
+    state.io.restart();
+    state.io.poll();
+  }
+  return reply;
+}
+
+std::string Process::finish(milliseconds grace) {
+  State& state = *state_;
+  if (state.killed) return state.out_of_memory ? state.describe_memory_limit() : "";
+  error_code ignored;
+  state.child.in.close(ignored);
+  state.io.restart();
+  state.draining = true;  // otherwise the process could block on a full pipe
+  state.read_out();
+  const bool exited = state.wait_exit(grace);
+  if (exited)
+    state.run_until(std::chrono::steady_clock::now() + milliseconds(200),
+                    [&] { return state.out_closed; });
+  const int status = exited ? *state.child.status() : 0;
+  state.kill();
+  if (!state.left_over.empty()) return kUnsolicited + state.left_over;
+  if (!exited)
+    return "did not exit within " + std::to_string(grace.count()) + " ms after the end of stdin";
+  return status == 0 ? "" : describe_status(status);
+}
+
+std::string Process::stderr_tail() const {
+  state_->io.restart();
+  state_->io.poll();
+  return state_->tail;
+}
+
+}  // namespace sidestep::support
