@@ -32,8 +32,8 @@ boost::json::value through_text(boost::json::value value) {
 }
 
 /// The case is executed as `strict`, and as the rule that its id names, or else as the oldest one.
-void check_case(const conform::Case& c) {
-  require(conform::case_from_json(through_text(conform::to_json(c, true)), "") == c,
+void check_case(const spec::Case& c) {
+  require(spec::case_from_json(through_text(spec::to_json(c, true)), "") == c,
           "a case changes when it is written and read");
   const core::Rule* const named = core::find_rule(c.id);
   core::run(named != nullptr ? *named : core::rules().front(), c.settings, c.events);
@@ -50,7 +50,7 @@ void check_case(const conform::Case& c) {
 }
 
 void check_outcome(const core::Outcome& outcome) {
-  require(conform::outcome_from_json(through_text(conform::to_json(outcome)), "") == outcome,
+  require(spec::outcome_from_json(through_text(spec::to_json(outcome)), "") == outcome,
           "an outcome changes");
 }
 
@@ -63,9 +63,8 @@ void check_trace(std::string_view text) {
           "no memory for a file");
   conform::TraceReader reader(name);
   while (const auto step = reader.next()) {
-    require(
-        conform::event_from_json(through_text(conform::to_json(step->event)), "") == step->event,
-        "an event changes");
+    require(spec::event_from_json(through_text(spec::to_json(step->event)), "") == step->event,
+            "an event changes");
     check_outcome(step->outcome);
   }
 }
@@ -76,7 +75,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   const std::string_view text(reinterpret_cast<const char*>(data), size);
   try {
     if (text.starts_with("{\"version\":"))
-      for (const conform::Case& c : conform::read_cases("f", text)) check_case(c);
+      for (const spec::Case& c : spec::read_cases("f", text)) check_case(c);
     else if (text.starts_with("{\"trace\":"))
       check_trace(text);
     else if (text.starts_with("{\"batch\":"))

@@ -27,7 +27,7 @@ inline const int planted = [] {
   return number == nullptr ? 0 : std::atoi(number);
 }();
 
-using conform::InputReader;
-using conform::InputRecord;
+using proptests::InputReader;
+using proptests::InputRecord;
 
 }  // namespace sidestep::fuzz

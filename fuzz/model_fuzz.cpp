@@ -3,10 +3,10 @@
 #include <boost/json/serialize.hpp>
 #include <filesystem>
 
-#include "proptests/generators/fuzz_input.h"
 #include "fuzz/harness.h"
 #include "model/model.h"
 #include "proptests/differential.h"
+#include "proptests/generators/fuzz_input.h"
 
 using namespace sidestep;
 using namespace sidestep::fuzz;
@@ -14,7 +14,7 @@ using namespace sidestep::fuzz;
 namespace {
 
 /// Fault 2: a counter restarts at 0 after its largest value, instead of wrapping.
-void skip_wrap(conform::EdgeCaseEvents& core, const core::Select& select) {
+void skip_wrap(proptests::EdgeCaseEvents& core, const core::Select& select) {
   const auto state = std::get<core::Snapshot>(core.step(core::Inspect{}));
   const auto topic = state.topics.find(select.topic);
   if (topic == state.topics.end()) return;
@@ -25,7 +25,8 @@ void skip_wrap(conform::EdgeCaseEvents& core, const core::Select& select) {
 
 /// Executes an event on the core. Fault 1: the core forgets which broker has just failed, so that a
 /// retry may go back to it. Fault 3: a slow answer counts as if its request had just been sent.
-core::Outcome step_with_fault(conform::EdgeCaseEvents& core, core::Event event, std::int64_t now) {
+core::Outcome step_with_fault(proptests::EdgeCaseEvents& core, core::Event event,
+                              std::int64_t now) {
   if (auto* select = std::get_if<core::Select>(&event)) {
     if (planted == 1) select->last.reset();
     if (planted == 1) select->tried.clear();
@@ -41,7 +42,7 @@ core::Outcome step_with_fault(conform::EdgeCaseEvents& core, core::Event event, 
 }  // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  conform::ModelInput input{InputReader(data, size)};
+  proptests::ModelInput input{InputReader(data, size)};
   model::Model model(input.rule, input.settings);
   proptests::CheckedCore checked(input.rule, input.settings);
   std::int64_t now = 0;
@@ -58,10 +59,10 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
             checked.check().first_broken().c_str());
     if (of_core == of_model) continue;
     const std::string why = std::string(input.rule.name) + ": core " +
-                            boost::json::serialize(conform::to_json(of_core)) + ", model " +
-                            boost::json::serialize(conform::to_json(of_model));
+                            boost::json::serialize(spec::to_json(of_core)) + ", model " +
+                            boost::json::serialize(spec::to_json(of_model));
     if (planted != 0) throw PropertyViolation(why);
-    const conform::Case whole = conform::ModelInput{InputReader(data, size)}.play();
+    const spec::Case whole = proptests::ModelInput{InputReader(data, size)}.play();
     throw PropertyViolation(
         why + "\nsidestep explain " +
         proptests::write_vector(input.rule, whole, why, std::filesystem::temp_directory_path()));

@@ -1,7 +1,7 @@
 // The properties of proptests/properties.h hold for `strict` in every story.
-#include "proptests/properties.h"
-#include "proptests/generators/fuzz_input.h"
 #include "fuzz/harness.h"
+#include "proptests/generators/fuzz_input.h"
+#include "proptests/properties.h"
 
 using namespace sidestep;
 using namespace sidestep::fuzz;
@@ -24,11 +24,11 @@ core::Event with_fault(core::Event event) {
 }  // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  const conform::Story story = conform::story_of(InputReader(data, size));
+  const proptests::Story story = proptests::story_of(InputReader(data, size));
   const core::Rule& strict = core::rules().back();
-  const core::Settings settings = conform::settings_of(story, strict);
+  const core::Settings settings = proptests::settings_of(story, strict);
   core::Executor core(strict, settings);
-  conform::PropertyCheck properties(strict, settings);
+  proptests::PropertyCheck properties(strict, settings);
   std::vector<std::string> isolated;
   const bool runs_twice = size > 0 && data[0] == 255;  // for the property that compares two runs
   std::vector<core::Event> events;
@@ -39,11 +39,11 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     if (runs_twice) events.push_back(event);
     return outcome;
   };
-  conform::play(story, strict, std::ref(step), conform::fuzzed_limits(story));
+  proptests::play(story, strict, std::ref(step), proptests::fuzzed_limits(story));
   if (!properties.first_broken().empty()) throw PropertyViolation(properties.first_broken());
   if (!runs_twice) return 0;
-  const conform::Finding finding =
-      conform::properties::names_and_dates_do_not_matter(strict, settings, events);
-  if (finding.kind == conform::Finding::broken) throw PropertyViolation(finding.why);
+  const proptests::Finding finding =
+      proptests::properties::names_and_dates_do_not_matter(strict, settings, events);
+  if (finding.kind == proptests::Finding::broken) throw PropertyViolation(finding.why);
   return 0;
 }

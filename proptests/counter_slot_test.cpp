@@ -12,7 +12,7 @@ TEST(CounterSlot, CoreAndModelAgreeOnSendsThatShareACounter) {
   route.route = {"a:2;b:2", std::vector<core::QueueData>{}, std::vector<core::BrokerData>{},
                  std::nullopt};
   for (const core::Rule& rule : core::rules()) {
-    conform::Case c;
+    spec::Case c;
     c.events = {route};
     for (const core::Mode mode : {core::Mode::sync, core::Mode::async}) {
       core::Begin begin;

@@ -5,31 +5,31 @@
 #include <optional>
 #include <string>
 
-#include "spec/format/json_form.h"
 #include "core/executor.h"
 #include "model/model.h"
 #include "proptests/findings.h"
+#include "spec/format/json_form.h"
 
 namespace sidestep::proptests {
 
 class Differential {
  public:
-  Differential(const core::Rule& rule, const core::Settings& settings, conform::Subject subject);
+  Differential(const core::Rule& rule, const core::Settings& settings, Subject subject);
 
   /// Executes an event on both sides and compares outcome and state. nullopt: they agree.
   std::optional<std::string> step(const core::Event& event);
 
  private:
-  conform::Subject subject_;
+  Subject subject_;
   model::Model model_;
 };
 
 /// Runs a whole case and describes the first difference. nullopt: there is none.
-std::optional<std::string> first_difference(const core::Rule& rule, const conform::Case& c);
+std::optional<std::string> first_difference(const core::Rule& rule, const spec::Case& c);
 
 /// Writes the case as a vector file that expects the model's outcomes, for `sidestep explain`.
 /// Returns the file's path.
-std::string write_vector(const core::Rule& rule, conform::Case c, const std::string& why,
+std::string write_vector(const core::Rule& rule, spec::Case c, const std::string& why,
                          const std::filesystem::path& folder);
 
 }  // namespace sidestep::proptests

@@ -15,48 +15,46 @@ Outcome CheckedCore::operator()(const Event& event) {
   return outcome;
 }
 
-std::map<std::string_view, conform::Finding::Kind> findings_in(const Story& story, const Rule& rule,
-                                                               bool latency_switch) {
+std::map<std::string_view, Finding::Kind> findings_in(const Story& story, const Rule& rule,
+                                                      bool latency_switch) {
   const Settings settings = settings_of(story, rule, latency_switch);
   CheckedCore checked(rule, settings);
   std::vector<Event> events;
   play(story, rule, [&](const Event& event) { return checked(events.emplace_back(event)); });
-  std::map<std::string_view, conform::Finding::Kind> findings;
-  for (std::size_t i = 0; i < conform::kProperties.size(); ++i)
-    findings[conform::kProperties[i].name] = checked.check().findings()[i].kind;
-  findings[kNamesAndDates] =
-      conform::properties::names_and_dates_do_not_matter(rule, settings, events).kind;
+  std::map<std::string_view, Finding::Kind> findings;
+  for (std::size_t i = 0; i < kProperties.size(); ++i)
+    findings[kProperties[i].name] = checked.check().findings()[i].kind;
+  findings[kNamesAndDates] = properties::names_and_dates_do_not_matter(rule, settings, events).kind;
   return findings;
 }
 
-conform::Finding finding_of(std::string_view property, const Rule& rule, const conform::Case& c) {
+Finding finding_of(std::string_view property, const Rule& rule, const spec::Case& c) {
   if (property == kNamesAndDates)
-    return conform::properties::names_and_dates_do_not_matter(rule, c.settings, c.events);
-  const auto* const found =
-      std::ranges::find(conform::kProperties, property, &conform::Property::name);
-  if (found == conform::kProperties.end())
+    return properties::names_and_dates_do_not_matter(rule, c.settings, c.events);
+  const auto* const found = std::ranges::find(kProperties, property, &Property::name);
+  if (found == kProperties.end())
     throw std::invalid_argument("there is no property " + std::string(property));
   CheckedCore core(rule, c.settings);
   for (const Event& event : c.events) core(event);
-  return core.check().findings()[static_cast<std::size_t>(found - conform::kProperties.begin())];
+  return core.check().findings()[static_cast<std::size_t>(found - kProperties.begin())];
 }
 
-conform::Case cut_at_break(std::string_view property, const Rule& rule, conform::Case c) {
-  const conform::Finding finding = finding_of(property, rule, c);
+spec::Case cut_at_break(std::string_view property, const Rule& rule, spec::Case c) {
+  const Finding finding = finding_of(property, rule, c);
   c.events.resize(finding.event);
   c.why = finding.why;
   Executor core(rule, c.settings);
   std::vector<Event> kept;
   for (const Event& event : c.events) {
-    if (!conform::ill_formed(core.step(event)) || &event == &c.events.back()) kept.push_back(event);
+    if (!spec::ill_formed(core.step(event)) || &event == &c.events.back()) kept.push_back(event);
   }
   c.events = std::move(kept);
   return c;
 }
 
-std::string in_words(const Rule& rule, const conform::Case& c) {
+std::string in_words(const Rule& rule, const spec::Case& c) {
   Executor core(rule, c.settings);
-  std::string words = c.settings == Settings{} ? "" : conform::describe(c.settings) + "\n";
+  std::string words = c.settings == Settings{} ? "" : spec::describe(c.settings) + "\n";
   Millis now = 0;
   for (const Event& event : c.events) {
     const Outcome outcome = core.step(event);
@@ -66,8 +64,8 @@ std::string in_words(const Rule& rule, const conform::Case& c) {
     }
     const bool says_more =
         !std::holds_alternative<Done>(outcome) && !std::holds_alternative<Published>(outcome);
-    words += std::to_string(now) + " ms: " + conform::describe(event) +
-             (says_more ? "\n    " + conform::describe(outcome) : "") + "\n";
+    words += std::to_string(now) + " ms: " + spec::describe(event) +
+             (says_more ? "\n    " + spec::describe(outcome) : "") + "\n";
   }
   return words + "In the end " + c.why + ".\n";
 }

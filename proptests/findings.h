@@ -11,39 +11,35 @@
 
 namespace sidestep::proptests {
 
-using conform::Story;
-
 /// The core, with the properties checked after each event.
 class CheckedCore {
  public:
   CheckedCore(const core::Rule& rule, const core::Settings& settings)
       : core_(rule, settings), check_(rule, settings) {}
   core::Outcome operator()(const core::Event& event);
-  const conform::PropertyCheck& check() const { return check_; }
+  const PropertyCheck& check() const { return check_; }
 
  private:
   core::Executor core_;
-  conform::PropertyCheck check_;
+  PropertyCheck check_;
   std::vector<std::string> isolated_;
 };
 
-/// The name of the property that conform::kProperties lacks, because it compares two runs.
+/// The name of the property that kProperties lacks, because it compares two runs.
 inline constexpr std::string_view kNamesAndDates = "names_and_dates_do_not_matter";
 
 /// What each property says about the core in this story, by the name of the property.
-std::map<std::string_view, conform::Finding::Kind> findings_in(const Story& story,
-                                                               const core::Rule& rule,
-                                                               bool latency_switch = true);
+std::map<std::string_view, Finding::Kind> findings_in(const Story& story, const core::Rule& rule,
+                                                      bool latency_switch = true);
 
 /// What the property with this name says about the core in this case.
-conform::Finding finding_of(std::string_view property, const core::Rule& rule,
-                            const conform::Case& c);
+Finding finding_of(std::string_view property, const core::Rule& rule, const spec::Case& c);
 
 /// The case up to the event that breaks the property, without the events that the core ignores. Its
 /// `why` says what happened.
-conform::Case cut_at_break(std::string_view property, const core::Rule& rule, conform::Case c);
+spec::Case cut_at_break(std::string_view property, const core::Rule& rule, spec::Case c);
 
 /// The case in words: one line for each event and its outcome, with the time.
-std::string in_words(const core::Rule& rule, const conform::Case& c);
+std::string in_words(const core::Rule& rule, const spec::Case& c);
 
 }  // namespace sidestep::proptests

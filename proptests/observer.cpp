@@ -5,7 +5,7 @@
 #include "core/executor/choose.h"
 #include "core/executor/steps.h"
 
-namespace sidestep::conform {
+namespace sidestep::proptests {
 namespace {
 
 using core::Millis;
@@ -326,4 +326,4 @@ BrokerNotes& Observer::target_of(const SendMoment& moment, const core::QueueName
                     : topic.owners[static_cast<std::size_t>(found - topic.queues.begin())]);
 }
 
-}  // namespace sidestep::conform
+}  // namespace sidestep::proptests

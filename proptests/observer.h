@@ -14,7 +14,7 @@
 #include "core/event.h"
 #include "core/rule.h"
 
-namespace sidestep::conform {
+namespace sidestep::proptests {
 
 /// The clock may have been set back.
 inline core::Millis passed_since(core::Millis since, core::Millis now) {
@@ -205,4 +205,4 @@ class Observer {
   std::map<std::int32_t, SendNotes> sends_;
 };
 
-}  // namespace sidestep::conform
+}  // namespace sidestep::proptests

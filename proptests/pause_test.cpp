@@ -1,8 +1,8 @@
 // Random stories seldom change the route during a pause of a send, so this test does.
 #include <gtest/gtest.h>
 
-#include "proptests/generators/generate.h"
 #include "proptests/findings.h"
+#include "proptests/generators/generate.h"
 
 namespace sidestep::proptests {
 
@@ -11,7 +11,7 @@ TEST(Pause, CountsAlsoIfARouteQueryFollowsIt) {
   const auto route = [](const std::vector<std::string>& brokers, bool for_send) {
     core::SetRoute event;
     event.topic = "T";
-    event.route = conform::route_of(brokers, 1);
+    event.route = route_of(brokers, 1);
     event.for_send = for_send;
     return event;
   };
@@ -22,13 +22,13 @@ TEST(Pause, CountsAlsoIfARouteQueryFollowsIt) {
   not_available.what = core::ObservationKind::broker_error;
   not_available.code = 14;
   refused.what = core::ObservationKind::connect_refused;
-  conform::Case c;
+  spec::Case c;
   // The send pauses before it returns to a. Then only b is left, and the route may be stale.
   c.events = {
       route({"a", "b"}, false), begin,         not_available,     refused, route({"b"}, false),
       core::SetClock{100},      core::Timer{}, route({"b"}, true)};
-  const conform::Finding finding = finding_of("retry_pauses", *core::find_rule("strict"), c);
-  EXPECT_EQ(finding.kind, conform::Finding::holds) << finding.why;
+  const Finding finding = finding_of("retry_pauses", *core::find_rule("strict"), c);
+  EXPECT_EQ(finding.kind, Finding::holds) << finding.why;
 }
 
 }  // namespace sidestep::proptests

@@ -4,11 +4,11 @@
 
 #include <utility>
 
-#include "spec/format/describe.h"
 #include "core/executor.h"
+#include "spec/format/describe.h"
 #include "support/text.h"
 
-namespace sidestep::conform {
+namespace sidestep::proptests {
 namespace {
 
 using core::Ending;
@@ -146,10 +146,10 @@ Finding keeps_share(const SendMoment& m, Right right, const char* reason) {
         topic.round - std::max(listed.owed_since[static_cast<std::size_t>(right)],
                                listed.queues.front().chosen_in);
     if (passed_over >= std::ssize(topic.queues))
-      return broken_by("queue " + describe(core::QueueName{b.name, listed.queues.front().id}) +
-                       " got none of the last " +
-                       support::counted(topic.queues.size(), "first attempt") +
-                       ", although its broker " + reason);
+      return broken_by(
+          "queue " + spec::describe(core::QueueName{b.name, listed.queues.front().id}) +
+          " got none of the last " + support::counted(topic.queues.size(), "first attempt") +
+          ", although its broker " + reason);
     const bool had_trouble = b.has_declined() || !is_within(b.last, m.tolerance) ||
                              (right == Right::recovered && !is_within(b.before, m.tolerance));
     at_stake = at_stake || (passed_over > 0 && had_trouble);
@@ -569,7 +569,7 @@ Finding chosen_queue_exists(const SendMoment& m) {
         return q.id == queue.id && q.broker == queue.broker;
       }))
     return {Finding::holds};
-  return broken_by("the topic's list has no queue " + describe(queue));
+  return broken_by("the topic's list has no queue " + spec::describe(queue));
 }
 
 // [ST-34]
@@ -587,9 +587,9 @@ Finding no_double_share(const SendMoment& m) {
     const ListedBroker::QueueNotes& queue = listed.queues.front();
     const std::int64_t owed_since = listed.owed_since[static_cast<std::size_t>(Right::as_fast)];
     if (std::max(owed_since, queue.chosen_in) < topic.previous_round)
-      return broken_by("queue " + describe(m.does<core::Attempt>()->queue) +
+      return broken_by("queue " + spec::describe(m.does<core::Attempt>()->queue) +
                        " gets a second first attempt before queue " +
-                       describe(core::QueueName{listed.notes->name, queue.id}) +
+                       spec::describe(core::QueueName{listed.notes->name, queue.id}) +
                        " gets one, whose broker is about as fast as the fastest");
   }
   return {Finding::holds};
@@ -601,7 +601,7 @@ Finding named_queue_is_kept(const SendMoment& m) {
   const core::QueueName& queue = m.does<core::Attempt>()->queue;
   const core::QueueName& wanted = m.resent ? m.resent->queue : *m.send.request.queue;
   if (queue.broker == wanted.broker && queue.id == wanted.id) return {Finding::holds};
-  return broken_by("the attempt goes to queue " + describe(queue) + ", not to the named one");
+  return broken_by("the attempt goes to queue " + spec::describe(queue) + ", not to the named one");
 }
 
 Finding stored_beside_a_prompt_broker(const SendMoment& m) {
@@ -704,7 +704,7 @@ Finding names_and_dates_do_not_matter(const core::Rule& rule, const core::Settin
                         got = other.step(later_and_renamed(events[i]));
     if (got != expected)
       return {Finding::broken,
-              "with a \"b\" before each name, and at a later date: " + describe(got), i + 1};
+              "with a \"b\" before each name, and at a later date: " + spec::describe(got), i + 1};
     const auto* attempt = std::get_if<core::Attempt>(&got);
     retries = retries || (attempt && attempt->attempt > 1);
   }
@@ -737,4 +737,4 @@ void PropertyCheck::step(const core::Event& event, const core::Outcome& outcome,
   observer_.note_action(*moment);
 }
 
-}  // namespace sidestep::conform
+}  // namespace sidestep::proptests

@@ -10,7 +10,7 @@
 
 #include "proptests/observer.h"
 
-namespace sidestep::conform {
+namespace sidestep::proptests {
 
 struct Finding {
   enum Kind : std::uint8_t {
@@ -136,4 +136,4 @@ class PropertyCheck {
   std::string first_broken_;
 };
 
-}  // namespace sidestep::conform
+}  // namespace sidestep::proptests

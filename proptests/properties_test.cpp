@@ -38,8 +38,8 @@ std::map<std::string, Tally> play_stories() {
     for (const auto& [property, finding] : findings_in(story.value(), strict_rule())) {
       Tally& tally = tallies[std::string(property)];
       ++tally.stories;
-      if (finding != conform::Finding::not_at_stake) ++tally.at_stake;
-      if (finding == conform::Finding::broken && !tally.first_broken) tally.first_broken = story;
+      if (finding != Finding::not_at_stake) ++tally.at_stake;
+      if (finding == Finding::broken && !tally.first_broken) tally.first_broken = story;
     }
   }
   return tallies;
@@ -57,10 +57,10 @@ void expect_no_counterexample() {
       << "only " << tally.at_stake << " of " << tally.stories
       << " stories meet the condition; change the weights in proptests/stories.cpp";
   if (!tally.first_broken) return;
-  conform::Case c = shrunk_case(*tally.first_broken, property, strict_rule(), true);
+  spec::Case c = shrunk_case(*tally.first_broken, property, strict_rule(), true);
   c.id = property;
   const std::string file = std::filesystem::absolute(property + ".json").string();
-  conform::save_cases(file, {c});
+  spec::save_cases(file, {c});
   FAIL() << in_words(strict_rule(), c) << "To see each selection, type: sidestep explain " << file
          << " --rule strict";
 }
@@ -89,7 +89,7 @@ TEST(Stories, HaveListsOfUpTo1000Queues) {
   const core::Rule& strict = *core::find_rule("strict");
   std::size_t longest = 0;
   for (std::size_t k = 0; k < 300; ++k) {
-    const conform::Case c = case_of(fixed_story(k).value(), strict);
+    const spec::Case c = case_of(fixed_story(k).value(), strict);
     for (const core::Outcome& outcome : core::run(strict, c.settings, c.events)) {
       if (const auto* list = std::get_if<core::Published>(&outcome))
         longest = std::max(longest, list->queues.size());

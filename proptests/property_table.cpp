@@ -19,10 +19,10 @@ namespace {
 constexpr const char* kCasesFile = "formal/counterexamples/properties/java.json";
 constexpr const char* kPageFile = "docs/property-table.md";
 constexpr std::size_t kSearched = 2000, kSearchedByCheck = 100;
-constexpr std::size_t kColumns = conform::kPropertiesOfReleases + 1;
+constexpr std::size_t kColumns = kPropertiesOfReleases + 1;
 
 std::string property_of_column(std::size_t column) {
-  return std::string(column + 1 < kColumns ? conform::kProperties[column].name : kNamesAndDates);
+  return std::string(column + 1 < kColumns ? kProperties[column].name : kNamesAndDates);
 }
 
 /// Releases with the same selection and the same send loop, and one position of the latency switch.
@@ -30,7 +30,7 @@ struct TableRow {
   const core::Rule* rule;  ///< the first of the releases
   std::string_view last;
   bool latency_switch;
-  std::array<conform::Finding::Kind, kColumns> cells{};
+  std::array<Finding::Kind, kColumns> cells{};
   std::array<std::size_t, kColumns> case_numbers{};
 };
 
@@ -50,62 +50,61 @@ std::vector<TableRow> table_rows() {
 
 class TableMaker {
  public:
-  TableMaker(std::vector<conform::Case> saved, std::size_t searched) : saved_(std::move(saved)) {
+  TableMaker(std::vector<spec::Case> saved, std::size_t searched) : saved_(std::move(saved)) {
     for (std::size_t k = 0; k < searched; ++k) stories_.push_back(fixed_story(k).value());
   }
 
   void fill(TableRow& row) {
     for (std::size_t column = 0; column < kColumns; ++column) {
-      for (const conform::Case& c : saved_) {
-        if (row.cells[column] != conform::Finding::broken && shows(c, row, column))
-          enter(c, row, column);
+      for (const spec::Case& c : saved_) {
+        if (row.cells[column] != Finding::broken && shows(c, row, column)) enter(c, row, column);
       }
     }
     search(row);
   }
 
-  const std::vector<conform::Case>& cases() const { return cases_; }
+  const std::vector<spec::Case>& cases() const { return cases_; }
 
  private:
   /// A case counts for another release only if its outcomes are the same there. Or else its replies
   /// and timers would make no sense.
-  static bool shows(const conform::Case& c, const TableRow& row, std::size_t column) {
+  static bool shows(const spec::Case& c, const TableRow& row, std::size_t column) {
     const std::string property = property_of_column(column);
     return c.id.starts_with(property + "/") && c.settings.latency_switch == row.latency_switch &&
            core::run(*row.rule, c.settings, c.events) == c.expect.at(0).outcomes &&
-           finding_of(property, *row.rule, c).kind == conform::Finding::broken;
+           finding_of(property, *row.rule, c).kind == Finding::broken;
   }
 
-  void enter(const conform::Case& c, TableRow& row, std::size_t column) {
-    auto known = std::ranges::find(cases_, c.id, &conform::Case::id);
+  void enter(const spec::Case& c, TableRow& row, std::size_t column) {
+    auto known = std::ranges::find(cases_, c.id, &spec::Case::id);
     if (known == cases_.end()) {
       known = cases_.insert(known, c);
       known->expect.at(0).rules.clear();
     }
     known->expect.at(0).rules.emplace_back(row.rule->name);
-    row.cells[column] = conform::Finding::broken;
+    row.cells[column] = Finding::broken;
     row.case_numbers[column] = static_cast<std::size_t>(known - cases_.begin());
   }
 
   /// Shrinks the first few stories that break a property, and keeps the shortest case.
   void search(TableRow& row) {
     const core::Rule& rule = *row.rule;
-    std::array<std::vector<conform::Case>, kColumns> found;
+    std::array<std::vector<spec::Case>, kColumns> found;
     for (std::size_t k = 0; k < stories_.size(); ++k) {
       const auto findings = findings_in(stories_[k], rule, row.latency_switch);
       for (std::size_t column = 0; column < kColumns; ++column) {
-        const conform::Finding::Kind finding = findings.at(property_of_column(column));
-        if (finding != conform::Finding::broken)
+        const Finding::Kind finding = findings.at(property_of_column(column));
+        if (finding != Finding::broken)
           row.cells[column] = std::max(row.cells[column], finding);
-        else if (row.cells[column] != conform::Finding::broken && found[column].size() < 10)
+        else if (row.cells[column] != Finding::broken && found[column].size() < 10)
           found[column].push_back(
               shrunk_case(fixed_story(k), property_of_column(column), rule, row.latency_switch));
       }
     }
     for (std::size_t column = 0; column < kColumns; ++column) {
       if (found[column].empty()) continue;
-      conform::Case c = std::ranges::min(
-          found[column], {}, [](const conform::Case& one) { return one.events.size(); });
+      spec::Case c = std::ranges::min(found[column], {},
+                                      [](const spec::Case& one) { return one.events.size(); });
       c.id = property_of_column(column) + "/" + std::string(rule.name) +
              (row.latency_switch ? "-on" : "-off");
       c.expect = {{{}, core::run(rule, c.settings, c.events)}};
@@ -113,7 +112,7 @@ class TableMaker {
     }
   }
 
-  std::vector<conform::Case> saved_, cases_;
+  std::vector<spec::Case> saved_, cases_;
   std::vector<Story> stories_;
 };
 
@@ -162,9 +161,9 @@ To read a counterexample, type: `sidestep explain --vectors )"
 void make_table(const std::filesystem::path& root, bool only_checks) {
   const std::string cases_file = (root / kCasesFile).string(),
                     page_file = (root / kPageFile).string();
-  const std::vector<conform::Case> saved = std::filesystem::exists(cases_file)
-                                               ? conform::load_cases(cases_file)
-                                               : std::vector<conform::Case>{};
+  const std::vector<spec::Case> saved = std::filesystem::exists(cases_file)
+                                            ? spec::load_cases(cases_file)
+                                            : std::vector<spec::Case>{};
   TableMaker maker(saved, only_checks ? kSearchedByCheck : kSearched);
   std::vector<TableRow> rows = table_rows();
   for (TableRow& row : rows) maker.fill(row);
@@ -174,7 +173,7 @@ void make_table(const std::filesystem::path& root, bool only_checks) {
                                " or its counterexamples are out of date; run: ./dev update");
     return;
   }
-  conform::save_cases(cases_file, maker.cases());
+  spec::save_cases(cases_file, maker.cases());
   if (!(std::ofstream(page_file) << table_page(rows) << std::flush))
     throw std::runtime_error(page_file + " can't be written");
 }

@@ -2,9 +2,9 @@
 // which it can end.
 #include <gtest/gtest.h>
 
-#include "spec/format/words.h"
 #include "core/common/codes.h"
 #include "proptests/differential.h"
+#include "spec/format/words.h"
 
 namespace sidestep::proptests {
 
@@ -22,8 +22,8 @@ TEST(Resend, AfterGoAwayKeepsTheHandOverOfAnAsyncSend) {
     return event;
   };
   for (const core::Rule& rule : core::rules()) {
-    for (const auto& [what, name] : conform::kWords<core::ObservationKind>) {
-      conform::Case c;
+    for (const auto& [what, name] : kWords<core::ObservationKind>) {
+      spec::Case c;
       c.events = {begin, observed(core::ObservationKind::handed_off, 0),
                   observed(core::ObservationKind::broker_error, core::kGoAway), observed(what, 0)};
       EXPECT_EQ(first_difference(rule, c), std::nullopt) << rule.name << ", " << name;

@@ -10,9 +10,9 @@
 #include <string>
 #include <vector>
 
+#include "proptests/differential.h"
 #include "proptests/generators/edge_cases.h"
 #include "spec/format/describe.h"
-#include "proptests/differential.h"
 
 namespace sidestep::proptests {
 namespace {
@@ -29,11 +29,11 @@ class RapidRandom final : public support::Random {
 struct Situation {
   Situation(const core::Rule& rule, std::uint64_t seed)
       : random(rc::Random(seed)),
-        settings(conform::edge_case_settings(random, rule)),
+        settings(edge_case_settings(random, rule)),
         events(random, rule, settings) {}
   RapidRandom random;
   core::Settings settings;
-  conform::EdgeCaseEvents events;
+  EdgeCaseEvents events;
 };
 using MachineState = std::unique_ptr<Situation>;
 
@@ -45,7 +45,7 @@ struct BothSides {
   const core::Rule& rule;
   CheckedCore checked;
   Differential differential;
-  conform::Case so_far;
+  spec::Case so_far;
 };
 
 struct GiveEvent : rc::state::Command<MachineState, BothSides> {
@@ -59,7 +59,7 @@ struct GiveEvent : rc::state::Command<MachineState, BothSides> {
       RC_FAIL(wrong + "\nsidestep explain " +
               write_vector(sides.rule, sides.so_far, wrong, std::filesystem::current_path()));
   }
-  void show(std::ostream& out) const override { out << conform::describe(event); }
+  void show(std::ostream& out) const override { out << spec::describe(event); }
   core::Event event;
 };
 
@@ -101,9 +101,9 @@ INSTANTIATE_TEST_SUITE_P(Rules, CoreAndModel,
 TEST(WrittenVector, ExpectsWhatTheCoreDoes) {
   const core::Rule& rule = *core::find_rule("5.2.0");
   support::SeededRandom random(7, 0);
-  const conform::Case original = conform::edge_case(random, rule, 50);
-  const std::vector<conform::Case> cases =
-      conform::load_cases(write_vector(rule, original, "a test", testing::TempDir()));
+  const spec::Case original = edge_case(random, rule, 50);
+  const std::vector<spec::Case> cases =
+      spec::load_cases(write_vector(rule, original, "a test", testing::TempDir()));
   ASSERT_EQ(cases.size(), 1U);
   EXPECT_EQ(cases[0].events.size(), original.events.size() + 1);
   EXPECT_EQ(cases[0].expect[0].outcomes, core::run(rule, cases[0].settings, cases[0].events));

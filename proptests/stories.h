@@ -16,7 +16,7 @@ rc::Gen<Story> stories();
 rc::Shrinkable<Story> fixed_story(std::size_t k);
 
 /// Shrinks the story as long as the property is broken, and returns its events up to the break.
-conform::Case shrunk_case(const rc::Shrinkable<Story>& story, std::string_view property,
-                          const core::Rule& rule, bool latency_switch);
+spec::Case shrunk_case(const rc::Shrinkable<Story>& story, std::string_view property,
+                       const core::Rule& rule, bool latency_switch);
 
 }  // namespace sidestep::proptests

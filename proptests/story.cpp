@@ -5,10 +5,10 @@
 #include <numeric>
 #include <optional>
 
-#include "proptests/observer.h"
 #include "proptests/generators/generate.h"
+#include "proptests/observer.h"
 
-namespace sidestep::conform {
+namespace sidestep::proptests {
 
 using namespace core;
 
@@ -371,8 +371,8 @@ void play(const Story& story, const Rule& rule, const Subject& subject, StoryLim
   for (const StoryStep step : story.steps) stage.take(step);
 }
 
-Case case_of(const Story& story, const Rule& rule, bool latency_switch, StoryLimits limits) {
-  Case c;
+spec::Case case_of(const Story& story, const Rule& rule, bool latency_switch, StoryLimits limits) {
+  spec::Case c;
   c.group = "send_loop";
   c.settings = settings_of(story, rule, latency_switch);
   Executor core(rule, c.settings);
@@ -382,4 +382,4 @@ Case case_of(const Story& story, const Rule& rule, bool latency_switch, StoryLim
   return c;
 }
 
-}  // namespace sidestep::conform
+}  // namespace sidestep::proptests

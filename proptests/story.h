@@ -9,11 +9,11 @@
 #include <utility>
 #include <vector>
 
-#include "spec/format/json_form.h"
 #include "core/executor.h"
+#include "spec/format/json_form.h"
 #include "support/random.h"
 
-namespace sidestep::conform {
+namespace sidestep::proptests {
 
 /// `who`, `what` and `when` choose from the tables in story.cpp. In each table the first entry is
 /// the simplest.
@@ -77,7 +77,7 @@ void play(const Story& story, const core::Rule& rule, const Subject& subject,
           StoryLimits limits = {});
 
 /// The events of a story on the core, without expectations.
-Case case_of(const Story& story, const core::Rule& rule, bool latency_switch = true,
-             StoryLimits limits = {});
+spec::Case case_of(const Story& story, const core::Rule& rule, bool latency_switch = true,
+                   StoryLimits limits = {});
 
-}  // namespace sidestep::conform
+}  // namespace sidestep::proptests

@@ -7,7 +7,7 @@
 
 #include "spec/format/words.h"
 
-namespace sidestep::conform {
+namespace sidestep::proptests {
 
 using namespace core;
 using support::Random;
@@ -183,7 +183,8 @@ Event any_kind(Random& random) {
 const GenerateOptions& all_events(const Rule& rule) {
   static const auto kOptions = [] {
     std::map<const Rule*, GenerateOptions> all;
-    for (const Rule& each : rules()) all[&each] = {&each, {kEventWords.begin(), kEventWords.end()}};
+    for (const Rule& each : rules())
+      all[&each] = {&each, {spec::kEventWords.begin(), spec::kEventWords.end()}};
     return all;
   }();
   return kOptions.at(&rule);
@@ -211,8 +212,8 @@ Event EdgeCaseEvents::draw() {
   return event;
 }
 
-Case edge_case(Random& random, const Rule& rule, std::size_t length) {
-  Case c;
+spec::Case edge_case(Random& random, const Rule& rule, std::size_t length) {
+  spec::Case c;
   c.settings = edge_case_settings(random, rule);
   EdgeCaseEvents source(random, rule, c.settings);
   while (c.events.size() < length) {
@@ -222,4 +223,4 @@ Case edge_case(Random& random, const Rule& rule, std::size_t length) {
   return c;
 }
 
-}  // namespace sidestep::conform
+}  // namespace sidestep::proptests

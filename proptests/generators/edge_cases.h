@@ -3,12 +3,12 @@
 
 #include <cstddef>
 
-#include "spec/format/json_form.h"
-#include "proptests/generators/generate_events.h"
 #include "core/rule.h"
+#include "proptests/generators/generate_events.h"
+#include "spec/format/json_form.h"
 #include "support/random.h"
 
-namespace sidestep::conform {
+namespace sidestep::proptests {
 
 /// The settings of random_settings(), or unusual ones.
 core::Settings edge_case_settings(support::Random& random, const core::Rule& rule);
@@ -28,6 +28,6 @@ class EdgeCaseEvents {
 };
 
 /// A case with `length` such events.
-Case edge_case(support::Random& random, const core::Rule& rule, std::size_t length);
+spec::Case edge_case(support::Random& random, const core::Rule& rule, std::size_t length);
 
-}  // namespace sidestep::conform
+}  // namespace sidestep::proptests

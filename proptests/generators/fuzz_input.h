@@ -6,13 +6,13 @@
 #include <cstdint>
 #include <random>
 
+#include "core/rule.h"
 #include "proptests/generators/edge_cases.h"
 #include "proptests/generators/input_reader.h"
 #include "proptests/story.h"
-#include "core/rule.h"
 #include "support/random.h"
 
-namespace sidestep::conform {
+namespace sidestep::proptests {
 
 /// Four bytes decide all choices for one event.
 class ByteRandom final : public support::Random {
@@ -55,8 +55,8 @@ struct ModelInput {
   }
 
   /// Executes all events, and returns them as a case that ends with a look at the state.
-  Case play() {
-    Case c;
+  spec::Case play() {
+    spec::Case c;
     c.settings = settings;
     while (!bytes.ended()) core.step(c.events.emplace_back(next()));
     c.events.emplace_back(core::Inspect{});
@@ -82,4 +82,4 @@ inline StoryLimits fuzzed_limits(const Story& story) {
   return {.events = story.queues >= 224 ? 400U : 32U, .brokers = 4, .queues = 16};
 }
 
-}  // namespace sidestep::conform
+}  // namespace sidestep::proptests

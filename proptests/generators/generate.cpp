@@ -7,7 +7,7 @@
 #include "proptests/generators/generate_events.h"
 #include "proptests/story.h"
 
-namespace sidestep::conform {
+namespace sidestep::proptests {
 
 namespace {
 
@@ -35,9 +35,9 @@ core::Settings random_settings(support::Random& random, const core::Rule& rule) 
   return settings;
 }
 
-Case generate(const GenerateOptions& options, std::uint64_t seed, std::uint64_t k) {
+spec::Case generate(const GenerateOptions& options, std::uint64_t seed, std::uint64_t k) {
   support::SeededRandom random(seed, k);
-  Case c;
+  spec::Case c;
   c.id = random_id(options, seed, k);
   c.group = "selection";
   c.settings = random_settings(random, *options.rule);
@@ -53,12 +53,12 @@ Case generate(const GenerateOptions& options, std::uint64_t seed, std::uint64_t 
   return c;
 }
 
-Case generate_story(const GenerateOptions& options, std::uint64_t seed, std::uint64_t k) {
+spec::Case generate_story(const GenerateOptions& options, std::uint64_t seed, std::uint64_t k) {
   support::SeededRandom random(seed, k);
   const Story story = random_story(random);
   const bool latency_switch = random_settings(random, *options.rule).latency_switch;
   const StoryLimits limits{.events = 10 * options.length, .brokers = 8, .queues = 64};
-  Case c = for_adapters(case_of(story, *options.rule, latency_switch, limits), *options.rule);
+  spec::Case c = for_adapters(case_of(story, *options.rule, latency_switch, limits), *options.rule);
   c.id = random_id(options, seed, k);
   if (options.events.contains("state")) c.events.emplace_back(core::Inspect{});
   return c;
@@ -70,14 +70,14 @@ bool allows_stories(const GenerateOptions& options) {
                              [&](const char* word) { return options.events.contains(word); });
 }
 
-Case for_adapters(Case c, const core::Rule& rule) {
+spec::Case for_adapters(spec::Case c, const core::Rule& rule) {
   core::Executor executor(rule, c.settings);
   for (core::Event& event : std::exchange(c.events, {})) {
     if (auto* begin = std::get_if<core::Begin>(&event)) begin->counter_slot.reset();
     if (!rule.strict() && has_one_flag(event)) continue;
-    if (!ill_formed(executor.step(event))) c.events.push_back(std::move(event));
+    if (!spec::ill_formed(executor.step(event))) c.events.push_back(std::move(event));
   }
   return c;
 }
 
-}  // namespace sidestep::conform
+}  // namespace sidestep::proptests

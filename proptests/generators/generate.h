@@ -7,11 +7,11 @@
 #include <string>
 #include <vector>
 
-#include "spec/format/json_form.h"
 #include "core/executor.h"
+#include "spec/format/json_form.h"
 #include "support/random.h"
 
-namespace sidestep::conform {
+namespace sidestep::proptests {
 
 struct GenerateOptions {
   /// executes the events, so that later events suit earlier outcomes
@@ -21,15 +21,15 @@ struct GenerateOptions {
 };
 
 /// Case `k` of `seed`. No event is ill-formed (bad_event) for the rule.
-Case generate(const GenerateOptions& options, std::uint64_t seed, std::uint64_t k);
+spec::Case generate(const GenerateOptions& options, std::uint64_t seed, std::uint64_t k);
 
 /// Like generate(), but a story of the property tests, with up to ten times as many events.
-Case generate_story(const GenerateOptions& options, std::uint64_t seed, std::uint64_t k);
+spec::Case generate_story(const GenerateOptions& options, std::uint64_t seed, std::uint64_t k);
 /// Whether the options allow each kind of event that a story has.
 bool allows_stories(const GenerateOptions& options);
 
 /// The case without what only the core needs to understand, such as ill-formed events.
-Case for_adapters(Case c, const core::Rule& rule);
+spec::Case for_adapters(spec::Case c, const core::Rule& rule);
 
 core::Settings random_settings(support::Random& random, const core::Rule& rule);
 
@@ -57,4 +57,4 @@ const std::vector<std::string>& notable_topics();
 /// A message to validate, mostly with an unusual part.
 core::Validate random_message(support::Random& random);
 
-}  // namespace sidestep::conform
+}  // namespace sidestep::proptests

@@ -6,7 +6,7 @@
 
 #include "spec/format/words.h"
 
-namespace sidestep::conform {
+namespace sidestep::proptests {
 
 namespace {
 
@@ -61,14 +61,14 @@ EventSource::EventSource(support::Random& random, const GenerateOptions& options
 std::optional<core::Event> EventSource::next() {
   core::Event event = draw();
   // draw() may return another kind of event than it chose first
-  if (!offered(word(event))) return std::nullopt;
-  if (ill_formed(step(event))) return std::nullopt;
+  if (!offered(spec::word(event))) return std::nullopt;
+  if (spec::ill_formed(step(event))) return std::nullopt;
   return event;
 }
 
 core::Outcome EventSource::step(const core::Event& event) {
   core::Outcome outcome = executor_.step(event);
-  if (!ill_formed(outcome)) track(event, outcome);
+  if (!spec::ill_formed(outcome)) track(event, outcome);
   return outcome;
 }
 
@@ -258,4 +258,4 @@ void EventSource::track_action(std::int32_t slot, const core::Outcome& action) {
   if (strict() || waiting == nullptr) sends_.insert_or_assign(slot, action);
 }
 
-}  // namespace sidestep::conform
+}  // namespace sidestep::proptests

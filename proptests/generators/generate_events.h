@@ -8,7 +8,7 @@
 
 #include "proptests/generators/generate.h"
 
-namespace sidestep::conform {
+namespace sidestep::proptests {
 
 class EventSource {
  public:
@@ -81,4 +81,4 @@ class EventSource {
   core::Observe last_observation_;  ///< the last observation of any send
 };
 
-}  // namespace sidestep::conform
+}  // namespace sidestep::proptests

@@ -3,7 +3,7 @@
 
 #include "proptests/generators/generate.h"
 
-namespace sidestep::conform {
+namespace sidestep::proptests {
 namespace {
 
 core::QueueData random_queue_data(support::Random& random, const std::string& broker) {
@@ -218,4 +218,4 @@ core::RouteData route_of(const std::vector<std::string>& brokers, std::int32_t q
   return route;
 }
 
-}  // namespace sidestep::conform
+}  // namespace sidestep::proptests

@@ -3,7 +3,7 @@
 
 #include "core/common/codes.h"
 
-namespace sidestep::conform {
+namespace sidestep::proptests {
 
 core::Observe EventSource::random_observation() {
   static const std::vector<core::ObservationKind> kRareResults = {
@@ -151,4 +151,4 @@ core::Event EventSource::timer() {
   return core::Timer{caller};
 }
 
-}  // namespace sidestep::conform
+}  // namespace sidestep::proptests

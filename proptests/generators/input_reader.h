@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 
-namespace sidestep::conform {
+namespace sidestep::proptests {
 
 /// Four bytes of the input are one event, so that a change of one byte changes one event.
 struct InputRecord {
@@ -29,4 +29,4 @@ class InputReader {
   std::size_t left_;
 };
 
-}  // namespace sidestep::conform
+}  // namespace sidestep::proptests

@@ -13,7 +13,7 @@ namespace {
 using namespace core;
 
 /// The functions of Coq are slow on long stories and long lists.
-constexpr conform::StoryLimits kComparedStory{.events = 300, .brokers = 5, .queues = 20};
+constexpr proptests::StoryLimits kComparedStory{.events = 300, .brokers = 5, .queues = 20};
 
 /// A story names its brokers a, b, c …, and its topics T and U.
 int number_of(const std::string& name) { return name.at(0) - 'a'; }
@@ -125,9 +125,9 @@ class VerdictPrinter {
     out_ << "isolated";
     for (const std::string& broker : isolated_) out_ << ' ' << number_of(broker);
     out_ << "\nbroken";
-    for (std::size_t i = 0; i < conform::kProperties.size(); ++i) {
-      if (check_.findings()[i].kind == conform::Finding::broken)
-        out_ << ' ' << conform::kProperties[i].name;
+    for (std::size_t i = 0; i < proptests::kProperties.size(); ++i) {
+      if (check_.findings()[i].kind == proptests::Finding::broken)
+        out_ << ' ' << proptests::kProperties[i].name;
     }
     out_ << '\n';
     print("event", send.id, topic_number(*send.request.message.topic), now_, event.kind,
@@ -135,7 +135,7 @@ class VerdictPrinter {
   }
 
   Executor core_;
-  conform::PropertyCheck check_;
+  proptests::PropertyCheck check_;
   std::ostream& out_;
   std::vector<std::string> isolated_;
   std::map<std::string, std::vector<QueueName>> lists_;  ///< by topic
@@ -148,8 +148,8 @@ class VerdictPrinter {
 
 void print_verdicts(const proptests::Story& story, std::ostream& out) {
   const Rule& strict = *find_rule("strict");
-  VerdictPrinter printer(strict, conform::settings_of(story, strict), out);
-  conform::play(story, strict, std::ref(printer), kComparedStory);
+  VerdictPrinter printer(strict, proptests::settings_of(story, strict), out);
+  proptests::play(story, strict, std::ref(printer), kComparedStory);
 }
 
 }  // namespace sidestep::mutants

@@ -28,26 +28,26 @@ int planted_rule = 0;  ///< from 1; 0: the right rule
 
 const core::Rule& strict_rule() { return *core::find_rule("strict"); }
 
-bool breaks(const std::string& property, const conform::Case& c) {
-  return proptests::finding_of(property, strict_rule(), c).kind == conform::Finding::broken;
+bool breaks(const std::string& property, const spec::Case& c) {
+  return proptests::finding_of(property, strict_rule(), c).kind == proptests::Finding::broken;
 }
 
 /// The number of the first story that breaks the property.
 std::size_t first_story_against(const std::string& name, const std::string& property) {
   for (std::size_t k = 0; k < kMostStories; ++k) {
-    if (breaks(property, conform::case_of(proptests::fixed_story(k).value(), strict_rule())))
+    if (breaks(property, proptests::case_of(proptests::fixed_story(k).value(), strict_rule())))
       return k;
   }
   throw std::runtime_error("no story shows that the wrong rule " + name + " breaks " + property);
 }
 
 /// The proofs use these cases, too. So this also deletes single events.
-conform::Case smallest_case(std::size_t story, const std::string& property) {
-  conform::Case c =
+spec::Case smallest_case(std::size_t story, const std::string& property) {
+  spec::Case c =
       proptests::shrunk_case(proptests::fixed_story(story), property, strict_rule(), true);
   const auto still_break = [&](const std::vector<std::vector<core::Event>>& rests) {
     std::vector<bool> broken;
-    conform::Case shorter = c;
+    spec::Case shorter = c;
     for (auto rest = rests.begin(); rest != rests.end() && (broken.empty() || !broken.back());
          ++rest) {
       shorter.events = *rest;
@@ -62,7 +62,7 @@ conform::Case smallest_case(std::size_t story, const std::string& property) {
 }
 
 /// Whether the case breaks the property with the wrong rule, and not with the right one.
-bool tells_apart(const conform::Case& c, const std::string& property) {
+bool tells_apart(const spec::Case& c, const std::string& property) {
   const int wrong = std::exchange(planted_rule, 0);
   const bool breaks_right_rule = breaks(property, c);
   planted_rule = wrong;
@@ -86,15 +86,15 @@ void print_all_verdicts(const std::string& root) {
 
 void catch_wrong_rules(const std::string& root, bool only_checks) {
   const std::string file = root + "/formal/counterexamples/properties/wrong-rules.json";
-  const std::vector<conform::Case> saved = conform::load_cases(file);
-  std::vector<conform::Case> cases;
+  const std::vector<spec::Case> saved = spec::load_cases(file);
+  std::vector<spec::Case> cases;
   for (const boost::json::value& rule : wrong_rules(root)) {
     ++planted_rule;
     const std::string name(rule.at("name").as_string()), property(rule.at("property").as_string());
     const std::size_t story = first_story_against(name, property);
     std::cout << name << " breaks " << property << " in story " << story + 1 << std::endl;
     if (!rule.as_object().contains("refuted")) continue;
-    const auto known = std::ranges::find(saved, name, &conform::Case::id);
+    const auto known = std::ranges::find(saved, name, &spec::Case::id);
     const bool is_saved = known != saved.end() && tells_apart(*known, property);
     if (!is_saved && only_checks)
       throw std::runtime_error("no saved case shows that " + name + " is wrong; run: ./dev update");
@@ -103,7 +103,7 @@ void catch_wrong_rules(const std::string& root, bool only_checks) {
       throw std::runtime_error("the right rule breaks " + property +
                                ", too; run: ./dev test proptests");
   }
-  if (!only_checks) conform::save_cases(file, cases);
+  if (!only_checks) spec::save_cases(file, cases);
 }
 
 }  // namespace

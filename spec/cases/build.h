@@ -7,14 +7,14 @@
 #include <utility>
 #include <vector>
 
-#include "spec/format/json_form.h"
 #include "core/common/codes.h"
+#include "spec/format/json_form.h"
 
 namespace sidestep::vectors {
 
-using conform::Case;
 using core::Event;
 using core::Millis;
+using spec::Case;
 
 inline constexpr std::int32_t kMax = 0x7FFFFFFF;
 inline constexpr std::int32_t kMin = -kMax - 1;

@@ -20,7 +20,7 @@ bool applies(const Draft& d, const core::Rule& rule) {
 }
 
 std::string text(const core::Outcome& outcome) {
-  return boost::json::serialize(conform::to_json(outcome));
+  return boost::json::serialize(spec::to_json(outcome));
 }
 
 /// The first difference between two lists of outcomes. Empty: none.
@@ -49,7 +49,7 @@ std::vector<std::string> holding(const Case& c, const core::Rule& rule, const Ra
 }
 
 bool is_held(const Case& c, const std::string& id) {
-  return std::ranges::any_of(c.expect, [&](const conform::Expectation& e) {
+  return std::ranges::any_of(c.expect, [&](const spec::Expectation& e) {
     return std::ranges::count(e.requirements, id) > 0;
   });
 }
@@ -67,8 +67,8 @@ std::vector<std::string> idle(const Case& c, const Ranges& ranges) {
   return complaints;
 }
 
-void put(Case& c, const core::Rule& rule, const conform::Expectation& expectation) {
-  auto same = std::ranges::find_if(c.expect, [&](const conform::Expectation& e) {
+void put(Case& c, const core::Rule& rule, const spec::Expectation& expectation) {
+  auto same = std::ranges::find_if(c.expect, [&](const spec::Expectation& e) {
     return e.outcomes == expectation.outcomes && e.requirements == expectation.requirements;
   });
   if (same == c.expect.end()) same = c.expect.insert(c.expect.end(), expectation);
@@ -77,9 +77,9 @@ void put(Case& c, const core::Rule& rule, const conform::Expectation& expectatio
 
 /// The case with the expectations of strict alone, or with those of the Java releases alone.
 Case part_of(Case c, bool strict) {
-  for (conform::Expectation& e : c.expect)
+  for (spec::Expectation& e : c.expect)
     std::erase_if(e.rules, [&](const std::string& name) { return (name == "strict") != strict; });
-  std::erase_if(c.expect, [](const conform::Expectation& e) { return e.rules.empty(); });
+  std::erase_if(c.expect, [](const spec::Expectation& e) { return e.rules.empty(); });
   std::erase_if(c.requirements, [&](const std::string& id) { return !is_held(c, id); });
   return c;
 }
@@ -102,7 +102,7 @@ std::string document(const std::vector<Case>& cases) {
   std::ostringstream out;
   out << "{\"version\":1,\"edition\":" << core::kStrictEdition << ",\"cases\":[\n";
   for (std::size_t i = 0; i < cases.size(); ++i) {
-    out << boost::json::serialize(conform::to_json(cases[i], true))
+    out << boost::json::serialize(spec::to_json(cases[i], true))
         << (i + 1 < cases.size() ? ",\n" : "\n");
   }
   out << "]}\n";
@@ -133,7 +133,7 @@ std::vector<std::string> complete(Draft& d, const Ranges& ranges) {
     Case played;
     played.settings = d.c.settings;
     played.events = rule.strict() && !d.strict_events.empty() ? d.strict_events : d.c.events;
-    const conform::Expectation expectation{
+    const spec::Expectation expectation{
         {}, core::run(rule, played.settings, played.events), holding(d.c, rule, ranges)};
     const std::string in_model = difference(expectation.outcomes, run_model(rule, played));
     if (!in_model.empty()) complain("core and model differ: " + in_model);

@@ -10,7 +10,7 @@ namespace {
 
 template <class E>
 std::string word_of(E value) {
-  for (const auto& [enumerator, name] : conform::kWords<E>) {
+  for (const auto& [enumerator, name] : kWords<E>) {
     if (enumerator == value) return std::string(name);
   }
   return "?";
@@ -88,7 +88,7 @@ Draft story(const std::string& id, const std::string& why, std::vector<std::stri
 const std::vector<ObservationKind>& whats() {
   static const std::vector<ObservationKind> all = [] {
     std::vector<ObservationKind> found;
-    for (const auto& entry : conform::kWords<ObservationKind>) found.push_back(entry.first);
+    for (const auto& entry : kWords<ObservationKind>) found.push_back(entry.first);
     return found;
   }();
   return all;

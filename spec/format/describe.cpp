@@ -4,7 +4,7 @@
 #include "spec/format/words.h"
 #include "support/text.h"
 
-namespace sidestep::conform {
+namespace sidestep::spec {
 namespace {
 
 std::string quoted_or_null(const std::optional<std::string>& text) {
@@ -162,4 +162,4 @@ std::string describe(const core::Settings& settings) {
   return has_tolerance ? description + ", " + tolerance : description;
 }
 
-}  // namespace sidestep::conform
+}  // namespace sidestep::spec

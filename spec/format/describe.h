@@ -5,7 +5,7 @@
 
 #include "core/event.h"
 
-namespace sidestep::conform {
+namespace sidestep::spec {
 
 std::string describe(const core::QueueName& queue);
 std::string describe(const core::Event& event);
@@ -15,4 +15,4 @@ std::string describe(const core::Settings& settings);
 /// What differs between two states, one line for each difference.
 std::string describe_change(const core::Snapshot& before, const core::Snapshot& after);
 
-}  // namespace sidestep::conform
+}  // namespace sidestep::spec

@@ -1,9 +1,9 @@
 // Describes outcomes and states.
-#include "spec/format/words.h"
 #include "spec/format/describe.h"
+#include "spec/format/words.h"
 #include "support/text.h"
 
-namespace sidestep::conform {
+namespace sidestep::spec {
 namespace {
 
 std::string describe_queues(const std::vector<core::QueueName>& queues) {
@@ -136,4 +136,4 @@ std::string describe_change(const core::Snapshot& before, const core::Snapshot& 
   return support::join(lines, "\n");
 }
 
-}  // namespace sidestep::conform
+}  // namespace sidestep::spec

@@ -9,44 +9,44 @@ namespace sidestep {
 template <>
 struct Form<core::Event> {
   static core::Event read(const json::value& value, const std::string& path) {
-    return conform::event_from_json(value, path);
+    return spec::event_from_json(value, path);
   }
-  static json::value write(const core::Event& event) { return conform::to_json(event); }
+  static json::value write(const core::Event& event) { return spec::to_json(event); }
 };
 template <>
 struct Form<core::Outcome> {
   static core::Outcome read(const json::value& value, const std::string& path) {
-    return conform::outcome_from_json(value, path);
+    return spec::outcome_from_json(value, path);
   }
-  static json::value write(const core::Outcome& outcome) { return conform::to_json(outcome); }
+  static json::value write(const core::Outcome& outcome) { return spec::to_json(outcome); }
 };
 
 template <>
-struct Members<conform::Expectation> {
+struct Members<spec::Expectation> {
   template <class V>
   static void list(V& v) {
-    v.required("for", &conform::Expectation::rules);
-    v.optional("requirements", &conform::Expectation::requirements);
-    v.required("outcomes", &conform::Expectation::outcomes);
+    v.required("for", &spec::Expectation::rules);
+    v.optional("requirements", &spec::Expectation::requirements);
+    v.required("outcomes", &spec::Expectation::outcomes);
   }
 };
 /// `list`: the members in a vector file. `for_adapter`: the members that are sent to an adapter.
 template <>
-struct Members<conform::Case> {
+struct Members<spec::Case> {
   template <class V>
   static void list(V& v) {
-    v.optional("id", &conform::Case::id);
-    v.optional("group", &conform::Case::group);
-    v.optional("why", &conform::Case::why);
-    v.optional("requirements", &conform::Case::requirements);
-    v.optional("issue", &conform::Case::issue);
+    v.optional("id", &spec::Case::id);
+    v.optional("group", &spec::Case::group);
+    v.optional("why", &spec::Case::why);
+    v.optional("requirements", &spec::Case::requirements);
+    v.optional("issue", &spec::Case::issue);
     for_adapter(v);
-    v.optional("expect", &conform::Case::expect);
+    v.optional("expect", &spec::Case::expect);
   }
   template <class V>
   static void for_adapter(V& v) {
-    v.always_written("settings", &conform::Case::settings);
-    v.required("events", &conform::Case::events);
+    v.always_written("settings", &spec::Case::settings);
+    v.required("events", &spec::Case::events);
   }
 };
 

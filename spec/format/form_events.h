@@ -4,8 +4,8 @@
 
 #include "spec/format/json_form.h"
 #include "spec/format/words.h"
-#include "support/json/route_members.h"
 #include "support/form.h"
+#include "support/json/route_members.h"
 
 namespace sidestep {
 

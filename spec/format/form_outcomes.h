@@ -136,7 +136,7 @@ struct Members<core::Snapshot> {
 
 }  // namespace sidestep
 
-namespace sidestep::conform {
+namespace sidestep::spec {
 
 /// The name that encloses the members of an outcome, as in {"send":{…}}. Empty: there is none.
 template <class T>
@@ -171,4 +171,4 @@ inline constexpr TagMembers kTagMembers<core::Snapshot> = {"topics", "items", "p
 template <>
 inline constexpr TagMembers kTagMembers<core::Fault> = {"fault"};
 
-}  // namespace sidestep::conform
+}  // namespace sidestep::spec

@@ -3,13 +3,13 @@
 #include <boost/json/serialize.hpp>
 #include <fstream>
 
-#include "spec/format/form_case.h"
 #include "core/rule.h"
-#include "support/json/printable.h"
+#include "spec/format/form_case.h"
 #include "support/files.h"
+#include "support/json/printable.h"
 #include "support/json_document.h"
 
-namespace sidestep::conform {
+namespace sidestep::spec {
 namespace {
 
 /// Checks that each expectation has an outcome for each event, cites only requirements of its case,
@@ -99,4 +99,4 @@ void save_cases(const std::string& file, const std::vector<Case>& cases) {
   if (!out.flush()) throw FormError(file + ": can't be written");
 }
 
-}  // namespace sidestep::conform
+}  // namespace sidestep::spec

@@ -3,7 +3,7 @@
 
 #include "spec/format/form_events.h"
 
-namespace sidestep::conform {
+namespace sidestep::spec {
 namespace {
 
 /// The member `broker` decides which of the two lists applies.
@@ -75,4 +75,4 @@ json::object to_json(const core::Settings& settings) {
   return out;
 }
 
-}  // namespace sidestep::conform
+}  // namespace sidestep::spec

@@ -13,7 +13,7 @@
 #include "core/event.h"
 #include "support/json/parse.h"
 
-namespace sidestep::conform {
+namespace sidestep::spec {
 
 using sidestep::FormError;
 
@@ -71,4 +71,4 @@ std::vector<Case> load_cases(const std::string& file);
 /// Writes a vector file with one case per line. Throws FormError if the file can't be written.
 void save_cases(const std::string& file, const std::vector<Case>& cases);
 
-}  // namespace sidestep::conform
+}  // namespace sidestep::spec

@@ -4,7 +4,7 @@
 
 #include "spec/format/form_outcomes.h"
 
-namespace sidestep::conform {
+namespace sidestep::spec {
 namespace {
 
 template <class T>
@@ -74,4 +74,4 @@ core::Outcome outcome_from_json(const json::value& value, const std::string& pat
                            std::make_index_sequence<std::variant_size_v<core::Outcome>>());
 }
 
-}  // namespace sidestep::conform
+}  // namespace sidestep::spec

@@ -6,7 +6,7 @@
 #include "support/json/printable.h"
 #include "support/text.h"
 
-namespace sidestep::conform {
+namespace sidestep::spec {
 
 namespace {
 
@@ -40,4 +40,4 @@ std::vector<Case> load_vectors(const std::vector<std::string>& paths) {
   return read_vectors(support::read_json_files(paths));
 }
 
-}  // namespace sidestep::conform
+}  // namespace sidestep::spec

@@ -85,7 +85,7 @@ inline constexpr auto kWords<core::FaultKind> = std::to_array<Word<core::FaultKi
 
 }  // namespace sidestep
 
-namespace sidestep::conform {
+namespace sidestep::spec {
 
 using sidestep::from_word;
 using sidestep::kWords;
@@ -132,4 +132,4 @@ inline std::string_view word(const core::Event& event) {
   return std::visit([]<class E>(const E&) { return kEventWord<E>; }, event);
 }
 
-}  // namespace sidestep::conform
+}  // namespace sidestep::spec

@@ -7,9 +7,9 @@
 #include <string_view>
 #include <vector>
 
+#include "common/validation_choices.h"
 #include "releases/choices.h"
 #include "releases/send_choices.h"
-#include "common/validation_choices.h"
 
 namespace sidestep::core {
 

@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "core/strict/retry.h"
-#include "support/json/printable.h"
 #include "protocol/names.h"
+#include "support/json/printable.h"
 
 namespace sidestep::producer {
 

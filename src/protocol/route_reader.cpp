@@ -2,9 +2,9 @@
 #include <new>
 
 #include "protocol/integer_keys.h"
-#include "support/json/route_members.h"
 #include "protocol/json_body.h"
 #include "protocol/route_document.h"
+#include "support/json/route_members.h"
 
 namespace sidestep::protocol {
 namespace {

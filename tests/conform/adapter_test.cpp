@@ -21,9 +21,9 @@ std::ostream& operator<<(std::ostream& out, const Misbehaviour& misbehaviour) {
   return out << misbehaviour.name;
 }
 
-std::vector<CaseResult> run_all(Adapter& adapter, const std::vector<Case>& cases) {
+std::vector<CaseResult> run_all(Adapter& adapter, const std::vector<spec::Case>& cases) {
   std::vector<CaseResult> results;
-  for (const Case& c : cases) results.push_back(adapter.run(c));
+  for (const spec::Case& c : cases) results.push_back(adapter.run(c));
   return results;
 }
 
@@ -93,7 +93,7 @@ TEST(Adapter, ManyFailuresDoNotEndTheRun) {
   AdapterOptions options = misbehaving("exit");
   options.max_initial_failures = 2;
   Adapter adapter(options, "");
-  std::vector<Case> cases = {clock_case("good", {1})};
+  std::vector<spec::Case> cases = {clock_case("good", {1})};
   cases.insert(cases.end(), 8, clock_case("trigger", {666}));
   cases.push_back(clock_case("last", {1}));
   const std::vector<CaseResult> results = run_all(adapter, cases);
@@ -139,7 +139,7 @@ TEST(Adapter, BadExitIsAnIncident) {
 TEST(Adapter, UnexpectedOutputIsNotAnAnswer) {
   AdapterOptions options = misbehaving("talks_on");
   Adapter adapter(options, "");
-  std::vector<Case> cases = {clock_case("one", {1})};
+  std::vector<spec::Case> cases = {clock_case("one", {1})};
   const std::vector<CaseResult> results = run_all(adapter, cases);
   EXPECT_NE(results[0].kind, ResultKind::outcomes)
       << "the answer to one request must not count for another";

@@ -9,23 +9,24 @@ namespace sidestep::conform {
 namespace {
 
 TEST(Describe, EveryEventAndOutcomeOfEveryVector) {
-  const std::vector<Case> cases = load_vectors({SPEC_VECTORS});
+  const std::vector<spec::Case> cases = spec::load_vectors({SPEC_VECTORS});
   EXPECT_GT(cases.size(), 500U);
-  for (const Case& c : cases) {
-    EXPECT_FALSE(describe(c.settings).empty()) << c.id;
-    for (const core::Event& event : c.events) EXPECT_FALSE(describe(event).empty()) << c.id;
-    for (const Expectation& e : c.expect)
+  for (const spec::Case& c : cases) {
+    EXPECT_FALSE(spec::describe(c.settings).empty()) << c.id;
+    for (const core::Event& event : c.events) EXPECT_FALSE(spec::describe(event).empty()) << c.id;
+    for (const spec::Expectation& e : c.expect)
       for (const core::Outcome& outcome : e.outcomes)
-        EXPECT_FALSE(describe(outcome).empty()) << c.id;
+        EXPECT_FALSE(spec::describe(outcome).empty()) << c.id;
   }
 }
 
 TEST(Describe, RouteWithoutDataOrFailure) {
   core::SetRoute neither;
   neither.topic = "T";
-  EXPECT_EQ(describe(core::Event(neither)), "route of topic T has neither data nor a failure");
+  EXPECT_EQ(spec::describe(core::Event(neither)),
+            "route of topic T has neither data nor a failure");
   neither.for_send = true;
-  EXPECT_EQ(describe(core::Event(neither)),
+  EXPECT_EQ(spec::describe(core::Event(neither)),
             "the send's route query of topic T has neither data nor a failure");
 }
 

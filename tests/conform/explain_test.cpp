@@ -12,11 +12,12 @@ namespace sidestep::conform {
 namespace {
 
 TEST(Explain, ShowsProbesOutcomesChangesAndTheFirstDifference) {
-  Case c;
+  spec::Case c;
   c.id = "a-retry";
   c.why = "the last broker is avoided";
-  c.events = {core::SetRoute{"T", 0, false, route_of({"a", "b"}, 1), std::nullopt, std::nullopt},
-              core::SetCursor{"T", 0, 1}, core::Select{"T", 0, "a", false, {}, {}}};
+  c.events = {
+      core::SetRoute{"T", 0, false, proptests::route_of({"a", "b"}, 1), std::nullopt, std::nullopt},
+      core::SetCursor{"T", 0, 1}, core::Select{"T", 0, "a", false, {}, {}}};
   const std::string alone = explain(c, {core::find_rule("5.2.0")});
   for (const char* words :
        {"a-retry", "the last broker is avoided", "3. select a queue of topic T, last broker a",
@@ -33,9 +34,10 @@ TEST(Explain, ShowsProbesOutcomesChangesAndTheFirstDifference) {
 /// Explains a selection after broker a refused a connection. The selection is at 100 ms or, if
 /// `late`, at 20 s.
 std::string explanation_of(const char* rule, bool late) {
-  Case c;
-  c.events = {core::SetRoute{"T", 0, false, route_of({"a", "b"}, 1), std::nullopt, std::nullopt},
-              core::SetClock{100}};
+  spec::Case c;
+  c.events = {
+      core::SetRoute{"T", 0, false, proptests::route_of({"a", "b"}, 1), std::nullopt, std::nullopt},
+      core::SetClock{100}};
   core::Observe failed;
   failed.broker = "a";
   failed.what = core::ObservationKind::connect_refused;

@@ -10,17 +10,18 @@
 namespace sidestep::conform {
 
 /// A case of clock events.
-inline Case clock_case(const std::string& id, const std::vector<std::int64_t>& moments) {
-  Case c;
+inline spec::Case clock_case(const std::string& id, const std::vector<std::int64_t>& moments) {
+  spec::Case c;
   c.id = id;
   c.group = "fault_table";
   for (const std::int64_t now : moments) c.events.emplace_back(core::SetClock{now});
-  c.expect = {Expectation{{"5.2.0"}, std::vector<core::Outcome>(moments.size(), core::Done{})}};
+  c.expect = {
+      spec::Expectation{{"5.2.0"}, std::vector<core::Outcome>(moments.size(), core::Done{})}};
   return c;
 }
 
 /// Three good cases, and the case "trigger", in which misbehave.py fails.
-inline std::vector<Case> cases_with_trigger() {
+inline std::vector<spec::Case> cases_with_trigger() {
   return {clock_case("one", {1}), clock_case("two", {1, 2}), clock_case("trigger", {1, 666, 2}),
           clock_case("four", {3})};
 }

@@ -5,36 +5,36 @@
 
 #include <map>
 
-#include "spec/format/words.h"
 #include "fixtures.h"
+#include "spec/format/words.h"
 
 namespace sidestep::conform {
 namespace {
 
-GenerateOptions generate_options(const char* rule) {
+proptests::GenerateOptions generate_options(const char* rule) {
   return {core::find_rule(rule), hello_of({}).events, 30};
 }
 
 TEST(Generate, SeedAndNumberDetermineTheCase) {
-  const GenerateOptions options = generate_options("5.2.0");
-  EXPECT_EQ(generate(options, 4, 17), generate(options, 4, 17));
-  EXPECT_NE(generate(options, 4, 17).events, generate(options, 4, 18).events);
-  EXPECT_NE(generate(options, 4, 17).events, generate(options, 5, 17).events);
+  const proptests::GenerateOptions options = generate_options("5.2.0");
+  EXPECT_EQ(proptests::generate(options, 4, 17), proptests::generate(options, 4, 17));
+  EXPECT_NE(proptests::generate(options, 4, 17).events, proptests::generate(options, 4, 18).events);
+  EXPECT_NE(proptests::generate(options, 4, 17).events, proptests::generate(options, 5, 17).events);
 }
 
 TEST(Generate, UsesOnlyTheAllowedEvents) {
-  GenerateOptions options = generate_options("strict");
+  proptests::GenerateOptions options = generate_options("strict");
   options.events = {"route", "select", "clock"};
   for (std::uint64_t k = 0; k < 30; ++k)
-    for (const core::Event& event : generate(options, 1, k).events)
-      EXPECT_TRUE(options.events.contains(word(event)) ||
+    for (const core::Event& event : proptests::generate(options, 1, k).events)
+      EXPECT_TRUE(options.events.contains(spec::word(event)) ||
                   std::holds_alternative<core::Inspect>(event));
 }
 
 TEST(Generate, BrokersHaveLocalAddresses) {
   std::size_t seen = 0;
   for (std::uint64_t k = 0; k < 100; ++k) {
-    for (const core::Event& event : generate(generate_options("strict"), 1, k).events) {
+    for (const core::Event& event : proptests::generate(generate_options("strict"), 1, k).events) {
       const auto* route = std::get_if<core::SetRoute>(&event);
       if (route == nullptr || !route->route || !route->route->broker_datas) continue;
       for (const core::BrokerData& broker : *route->route->broker_datas) {
@@ -54,21 +54,21 @@ TEST(Generate, BrokersHaveLocalAddresses) {
 struct CaseStatistics {
   std::map<std::string, int> events, outcomes;
   std::map<std::size_t, int> list_sizes;
-  int ill_formed = 0, unflagged = 0;
+  int spec::ill_formed = 0, unflagged = 0;
 };
 
 CaseStatistics collect_statistics(const char* rule, std::uint64_t cases) {
-  const GenerateOptions options = generate_options(rule);
+  const proptests::GenerateOptions options = generate_options(rule);
   CaseStatistics counts;
   for (std::uint64_t k = 0; k < cases; ++k) {
-    const Case c = generate(options, 1, k);
+    const spec::Case c = proptests::generate(options, 1, k);
     EXPECT_EQ(c.events.size(), options.length);
     const auto outcomes = core::run(*options.rule, c.settings, c.events);
     for (std::size_t i = 0; i < outcomes.size(); ++i) {
-      ++counts.events[std::string(word(c.events[i]))];
-      ++counts.outcomes[to_json(outcomes[i]).empty()
+      ++counts.events[std::string(spec::word(c.events[i]))];
+      ++counts.outcomes[spec::to_json(outcomes[i]).empty()
                             ? "done"
-                            : std::string(to_json(outcomes[i]).begin()->key())];
+                            : std::string(spec::to_json(outcomes[i]).begin()->key())];
       if (const auto* fault = std::get_if<core::Fault>(&outcomes[i]))
         counts.ill_formed += fault->kind == core::FaultKind::bad_event ? 1 : 0;
       if (const auto* published = std::get_if<core::Published>(&outcomes[i]))
@@ -107,13 +107,13 @@ TEST(Generate, DistinguishesNeighbouringRules) {
   for (std::size_t i = 1; i < rows.size(); ++i) {
     const core::Rule* before = rows[i - 1];
     const core::Rule* after = rows[i];
-    GenerateOptions options{
+    proptests::GenerateOptions options{
         after,
         {"clock", "entropy", "cursor", "route", "select", "observe", "remove", "pick", "state"},
         30};
     int parted = 0;
     for (std::uint64_t k = 0; k < 1500 && parted == 0; ++k) {
-      const Case c = generate(options, 2, k);
+      const spec::Case c = proptests::generate(options, 2, k);
       parted += core::run(*before, c.settings, c.events) != core::run(*after, c.settings, c.events)
                     ? 1
                     : 0;

@@ -7,9 +7,9 @@
 #include <boost/json/serialize.hpp>
 #include <fstream>
 
-#include "proptests/generators/generate.h"
 #include "core/common/codes.h"
 #include "fixtures.h"
+#include "proptests/generators/generate.h"
 
 namespace sidestep::conform {
 namespace {
@@ -18,7 +18,7 @@ namespace json = boost::json;
 
 /// One event of each kind, without default values.
 std::vector<core::Event> every_event() {
-  core::RouteData route = route_of({"a", "b"}, 2);
+  core::RouteData route = proptests::route_of({"a", "b"}, 2);
   route.order_topic_conf = "a:1";
   route.queue_datas->front().topic_sys_flag = 1;
   (*route.broker_datas->front().broker_addrs)[0] = std::nullopt;
@@ -94,50 +94,51 @@ std::string error_of(const auto& read) {
 
 TEST(JsonForm, EventsSurviveWritingAndReading) {
   for (const core::Event& event : every_event())
-    EXPECT_EQ(event_from_json(json::parse(json::serialize(to_json(event))), ""), event)
-        << to_json(event);
+    EXPECT_EQ(spec::event_from_json(json::parse(json::serialize(spec::to_json(event))), ""), event)
+        << spec::to_json(event);
 }
 
 TEST(JsonForm, OutcomesSurviveWritingAndReading) {
   for (const core::Outcome& outcome : every_outcome())
-    EXPECT_EQ(outcome_from_json(json::parse(json::serialize(to_json(outcome))), ""), outcome)
-        << to_json(outcome);
+    EXPECT_EQ(spec::outcome_from_json(json::parse(json::serialize(spec::to_json(outcome))), ""),
+              outcome)
+        << spec::to_json(outcome);
 }
 
 TEST(JsonForm, RandomCasesSurviveWritingAndReading) {
   for (const char* name : {"4.0.0", "5.2.0", "strict"}) {
-    const GenerateOptions options{core::find_rule(name), hello_of({}).events, 40};
+    const proptests::GenerateOptions options{core::find_rule(name), hello_of({}).events, 40};
     for (std::uint64_t k = 0; k < 20; ++k) {
-      Case c = generate(options, 7, k);
-      c.expect = {Expectation{{name}, core::run(*options.rule, c.settings, c.events)}};
-      EXPECT_EQ(case_from_json(json::parse(json::serialize(to_json(c, true))), ""), c);
+      spec::Case c = proptests::generate(options, 7, k);
+      c.expect = {spec::Expectation{{name}, core::run(*options.rule, c.settings, c.events)}};
+      EXPECT_EQ(spec::case_from_json(json::parse(json::serialize(spec::to_json(c, true))), ""), c);
     }
   }
 }
 
 TEST(JsonForm, DefaultsAreNotWritten) {
-  EXPECT_EQ(
-      json::serialize(to_json(core::Event(core::Select{"T", 0, std::nullopt, false, {}, {}}))),
-      R"({"do":"select","topic":"T"})");
-  EXPECT_EQ(json::serialize(to_json(core::Event(core::Begin{}))), R"({"do":"begin"})");
-  EXPECT_EQ(json::serialize(to_json(core::Settings{})), "{}");
+  EXPECT_EQ(json::serialize(
+                spec::to_json(core::Event(core::Select{"T", 0, std::nullopt, false, {}, {}}))),
+            R"({"do":"select","topic":"T"})");
+  EXPECT_EQ(json::serialize(spec::to_json(core::Event(core::Begin{}))), R"({"do":"begin"})");
+  EXPECT_EQ(json::serialize(spec::to_json(core::Settings{})), "{}");
 }
 
 TEST(JsonForm, NullIsAbsentInRoutesOnly) {
-  const core::Event route = event_from_json(
+  const core::Event route = spec::event_from_json(
       json::parse(
           R"({"do":"route","topic":"T","route":{"orderTopicConf":null,"queueDatas":null}})"),
       "");
   EXPECT_EQ(std::get<core::SetRoute>(route).route, core::RouteData{});
   EXPECT_EQ(error_of([] {
-              event_from_json(json::parse(R"({"do":"select","topic":"T","last":null})"), "e");
+              spec::event_from_json(json::parse(R"({"do":"select","topic":"T","last":null})"), "e");
             }),
             "e.last: must be a string");
 }
 
 TEST(JsonForm, ErrorsNameTheFaultyPart) {
   const auto error_for = [](const char* text) {
-    return error_of([&] { case_from_json(json::parse(text), ""); });
+    return error_of([&] { spec::case_from_json(json::parse(text), ""); });
   };
   EXPECT_EQ(error_for(R"({"events":[{"do":"state"},{"do":"fly"}]})"),
             "events[1].do: unknown event \"fly\"");
@@ -173,18 +174,18 @@ TEST(JsonForm, ErrorsNameTheFaultyPart) {
 }
 
 TEST(JsonForm, VectorFilesSurviveWritingAndReading) {
-  const std::vector<Case> cases = load_cases(TEST_DATA "/small.json");
+  const std::vector<spec::Case> cases = spec::load_cases(TEST_DATA "/small.json");
   ASSERT_EQ(cases.size(), 2U);
   const std::string file = testing::TempDir() + "saved.json";
-  save_cases(file, cases);
-  EXPECT_EQ(load_cases(file), cases);
+  spec::save_cases(file, cases);
+  EXPECT_EQ(spec::load_cases(file), cases);
 }
 
 TEST(JsonForm, ErrorsInVectorFilesNameTheFile) {
   const std::string file = testing::TempDir() + "wrong.json";
   const auto error_for = [&](const std::string& text) {
     std::ofstream(file) << text;
-    return error_of([&] { load_cases(file); }).substr(file.size());
+    return error_of([&] { spec::load_cases(file); }).substr(file.size());
   };
   EXPECT_EQ(error_for(R"({"version":2,"cases":[]})"), ": version: is 2; this program supports 1");
   EXPECT_EQ(error_for(R"({"version":1,"cases":[{"group":"route","events":[]}]})"),
@@ -198,8 +199,9 @@ TEST(JsonForm, ErrorsInVectorFilesNameTheFile) {
                 R"({"id":"x","group":"route","events":[{"do":"pick"}]}]})"),
       ": cases[1].id: \"x\" is a duplicate id");
   EXPECT_NE(error_for("{").find("is not JSON"), std::string::npos);
-  EXPECT_NE(error_of([] { load_cases("/no/such.json"); }).find("/no/such.json: can't be read"),
-            std::string::npos);
+  EXPECT_NE(
+      error_of([] { spec::load_cases("/no/such.json"); }).find("/no/such.json: can't be read"),
+      std::string::npos);
 }
 
 }  // namespace

@@ -3,21 +3,21 @@
 
 #include <gtest/gtest.h>
 
-#include "spec/format/words.h"
 #include "core/executor.h"
 #include "fixtures.h"
+#include "spec/format/words.h"
 
 namespace sidestep::conform {
 namespace {
 
 core::SetRoute route_event(const std::vector<std::string>& brokers, std::int32_t queues) {
-  return {"T", 0, false, route_of(brokers, queues), std::nullopt, std::nullopt};
+  return {"T", 0, false, proptests::route_of(brokers, queues), std::nullopt, std::nullopt};
 }
 core::Select select_event() { return {"T", 0, std::nullopt, false, {}, {}}; }
 
 /// Three selections over a, b, c from a set cursor, with the core's outcomes.
-Case selections(std::int32_t cursor) {
-  Case c;
+spec::Case selections(std::int32_t cursor) {
+  spec::Case c;
   c.id = "selections";
   c.group = "selection";
   c.events = {route_event({"a", "b", "c"}, 1), core::SetCursor{"T", 0, cursor}, select_event(),
@@ -27,7 +27,7 @@ Case selections(std::int32_t cursor) {
   return c;
 }
 
-Case with_core(Case c, const char* rule) {
+spec::Case with_core(spec::Case c, const char* rule) {
   c.expect = {{{rule}, core::run(*core::find_rule(rule), c.settings, c.events)}};
   return c;
 }
@@ -37,22 +37,22 @@ core::Observe refused(const char* broker) {
 }
 
 /// The reason why the case is skipped, or the words of the events that are sent.
-std::string planned(const Case& c, const char* rule, const Hello& hello) {
+std::string planned(const spec::Case& c, const char* rule, const Hello& hello) {
   const Plan result = plan(c, rule, hello);
   if (const auto* skip = std::get_if<Skip>(&result)) return skip->reason;
   if (std::holds_alternative<NotApplicable>(result)) return "not applicable";
   std::string words;
   for (const core::Event& event : std::get<PlannedCase>(result).sent.events)
-    words += std::string(word(event)) + " ";
+    words += std::string(spec::word(event)) + " ";
   return words;
 }
 
 TEST(Plan, LeavesOutEventsThatDoNotMatter) {
-  Case c = selections(0);
+  spec::Case c = selections(0);
   c.events.insert(c.events.begin() + 2, core::SetClock{5});
-  const Case idle = with_core(c, "5.2.0");
+  const spec::Case idle = with_core(c, "5.2.0");
   c.events.insert(c.events.begin() + 3, refused("b"));
-  const Case isolating = with_core(c, "5.2.0");
+  const spec::Case isolating = with_core(c, "5.2.0");
   Hello hello = hello_of({});
   EXPECT_EQ(planned(idle, "4.0.0", hello), "not applicable");
   EXPECT_EQ(planned(idle, "5.2.0", hello), "route cursor clock select select select ");
@@ -68,13 +68,13 @@ TEST(Plan, LeavesOutEventsThatDoNotMatter) {
 }
 
 /// A send to the brokers a and b, and these further events.
-Case send_with(const std::vector<core::Event>& events, const char* rule = "strict",
-               core::Mode mode = core::Mode::sync) {
+spec::Case send_with(const std::vector<core::Event>& events, const char* rule = "strict",
+                     core::Mode mode = core::Mode::sync) {
   core::Begin begin;
   begin.message = {true, "T", 1, 4194304};
   begin.mode = mode;
   begin.cap = 1000;
-  Case c;
+  spec::Case c;
   c.events = {route_event({"a", "b"}, 1), begin};
   c.events.insert(c.events.end(), events.begin(), events.end());
   return with_core(c, rule);
@@ -131,7 +131,7 @@ TEST(Plan, LeavesToTheClientOnlyWhatThePortDeclares) {
     Hello hello = hello_of({});
     hello.events = {"route", "validate", "begin"};
     hello.lacks = {lacks};
-    Case c;
+    spec::Case c;
     c.events = {event};
     const Plan result = plan(with_core(c, "strict"), "strict", hello);
     const auto* skip = std::get_if<Skip>(&result);
@@ -154,7 +154,7 @@ TEST(Plan, ObservationWithoutFlagsNeedsTheSendLoop) {
   hello.events.erase("begin");
   core::Observe observe;
   observe.broker = "a";
-  Case c = clock_case("c", {1});
+  spec::Case c = clock_case("c", {1});
   c.events.emplace_back(observe);
   EXPECT_EQ(planned(with_core(c, "5.2.0"), "5.2.0", hello),
             "does not execute begin, which decides how an observation counts");
@@ -168,7 +168,7 @@ TEST(Plan, ObservationWithoutFlagsNeedsTheSendLoop) {
 }
 
 TEST(Plan, SkipsCasesThatCheckOnlyHiddenState) {
-  Case c = clock_case("c", {1});
+  spec::Case c = clock_case("c", {1});
   c.events.emplace_back(core::Inspect{});
   c.expect = {{{"5.2.0"}, core::run(*core::find_rule("5.2.0"), c.settings, c.events)}};
   Hello hello = hello_of({"items"});
@@ -179,7 +179,7 @@ TEST(Plan, SkipsCasesThatCheckOnlyHiddenState) {
 }
 
 TEST(Plan, CompleteAdapterGetsTheWholeCase) {
-  const Case c = selections(5);
+  const spec::Case c = selections(5);
   const Hello hello = hello_of({});
   const PlannedCase planned_case = std::get<PlannedCase>(plan(c, "5.2.0", hello));
   EXPECT_EQ(planned_case.sent, c);

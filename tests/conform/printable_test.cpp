@@ -54,12 +54,12 @@ TEST(Printable, ReplacesEachByteThatIsNotUtf8) {
 
 TEST(Printable, JUnitIsWellFormedForAnyText) {
   const std::string odd("\x1b[31m\0<&>\xFF\xEF\xBF\xBF\x01", 14);
-  std::vector<Case> cases = cases_with_trigger();
+  std::vector<spec::Case> cases = cases_with_trigger();
   cases[2].id = cases[2].why = cases[2].issue = odd;
   Report report;
   report.hello = hello_of({});
   report.hello.name = report.hello.version = odd;
-  for (const Case& c : cases) {
+  for (const spec::Case& c : cases) {
     report.cases.push_back({});
     report.cases.back().original = &c;
     report.cases.back().status = &c == &cases[0] ? CaseStatus::skipped : CaseStatus::failed;

@@ -30,14 +30,14 @@ const CaseReport& first_example(const Report& report) {
 }
 
 TEST(Runner, GoodAdapterPasses) {
-  const std::vector<Case> cases = cases_with_trigger();
+  const std::vector<spec::Case> cases = cases_with_trigger();
   const Report report = run_vectors(cases, options_for("good"));
   EXPECT_EQ(report.count(CaseStatus::passed), 4U);
   EXPECT_TRUE(group_failures(report).empty());
 }
 
 TEST(Runner, WrongOutcomeFailsAndIsReported) {
-  std::vector<Case> cases = cases_with_trigger();
+  std::vector<spec::Case> cases = cases_with_trigger();
   cases[2].why = "the clock is only a clock";
   cases[2].issue = "example/client #1";
   cases.push_back(clock_case("longer", {1, 2, 3, 666}));
@@ -51,7 +51,7 @@ TEST(Runner, WrongOutcomeFailsAndIsReported) {
 }
 
 TEST(Runner, FailureNamesTheRequirementsOfItsRule) {
-  std::vector<Case> cases = cases_with_trigger();
+  std::vector<spec::Case> cases = cases_with_trigger();
   cases[2].requirements = {"SE-17", "ST-14"};
   EXPECT_NE(report_text(run_vectors(cases, options_for("wrong_outcome")))
                 .find("requirements: SE-17, ST-14\n"),
@@ -63,7 +63,7 @@ TEST(Runner, FailureNamesTheRequirementsOfItsRule) {
 }
 
 TEST(Runner, CasesOfPublicReportsComeFirstAmongEquallyShortFailures) {
-  std::vector<Case> cases = cases_with_trigger();
+  std::vector<spec::Case> cases = cases_with_trigger();
   cases.push_back(clock_case("reported", {1, 2, 666}));
   const auto shortest = [&] {
     return first_example(run_vectors(cases, options_for("wrong_outcome"))).original->id;
@@ -76,8 +76,8 @@ TEST(Runner, CasesOfPublicReportsComeFirstAmongEquallyShortFailures) {
 }
 
 TEST(Runner, TheRequirementWithMostFailuresComesFirstWithItsShortestCase) {
-  std::vector<Case> cases{clock_case("alone", {666}), clock_case("long", {1, 2, 666}),
-                          clock_case("short", {1, 666}), clock_case("rare", {1, 2, 3, 666})};
+  std::vector<spec::Case> cases{clock_case("alone", {666}), clock_case("long", {1, 2, 666}),
+                                clock_case("short", {1, 666}), clock_case("rare", {1, 2, 3, 666})};
   cases[0].requirements = {"FT-1"};
   cases[1].requirements = {"ST-35", "FT-1"};
   cases[2].requirements = {"ST-35"};
@@ -88,7 +88,7 @@ TEST(Runner, TheRequirementWithMostFailuresComesFirstWithItsShortestCase) {
 }
 
 TEST(Runner, CrashFailsItsCase) {
-  const std::vector<Case> cases = cases_with_trigger();
+  const std::vector<spec::Case> cases = cases_with_trigger();
   const Report report = run_vectors(cases, options_for("crash"));
   EXPECT_EQ(report.count(CaseStatus::failed), 1U);
   EXPECT_EQ(report.count(CaseStatus::passed), 3U);
@@ -96,12 +96,12 @@ TEST(Runner, CrashFailsItsCase) {
 }
 
 TEST(Runner, CasesThatWereNotRunAreCountedSeparately) {
-  std::vector<Case> cases;
+  std::vector<spec::Case> cases;
   for (int i = 0; i < 7; ++i)
     cases.push_back(clock_case("crash-" + std::to_string(i), {1, 2, 666}));
   cases.push_back(clock_case("short", {1}));
   VectorOptions options = options_for("exit");
-  for (const Case& c : cases) options.known_failures.insert(c.id);
+  for (const spec::Case& c : cases) options.known_failures.insert(c.id);
   const Report report = run_vectors(cases, options);
   EXPECT_EQ(report.count(CaseStatus::failed), 5U);
   EXPECT_EQ(report.count(CaseStatus::not_run), 3U);
@@ -121,7 +121,7 @@ TEST(Runner, CasesThatWereNotRunAreCountedSeparately) {
 }
 
 TEST(Runner, ReportsKeepOnlyTheBeginningOfALongOutcome) {
-  const std::vector<Case> cases = cases_with_trigger();
+  const std::vector<spec::Case> cases = cases_with_trigger();
   const Report report = run_vectors(cases, options_for("long_queue"));
   std::size_t kept = 0;
   for (const std::string& line : first_example(report).description) kept += line.size();
@@ -130,7 +130,7 @@ TEST(Runner, ReportsKeepOnlyTheBeginningOfALongOutcome) {
 }
 
 TEST(Runner, CountsSkippedCasesByReason) {
-  std::vector<Case> cases = cases_with_trigger();
+  std::vector<spec::Case> cases = cases_with_trigger();
   cases[1].events[0] = core::Pick{};
   cases[1].expect[0].outcomes[0] = core::None{};
   const Report report = run_vectors(cases, options_for("good"));
@@ -141,7 +141,7 @@ TEST(Runner, CountsSkippedCasesByReason) {
 }
 
 TEST(Runner, RunsOnlyTheRequestedGroupsAndIds) {
-  std::vector<Case> cases = cases_with_trigger();
+  std::vector<spec::Case> cases = cases_with_trigger();
   cases[0].group = "index";
   VectorOptions options = options_for("good");
   options.only = {"index", "four"};
@@ -149,7 +149,7 @@ TEST(Runner, RunsOnlyTheRequestedGroupsAndIds) {
 }
 
 TEST(Runner, KnownFailureIsAcceptedAndStaleEntryIsReported) {
-  const std::vector<Case> cases = cases_with_trigger();
+  const std::vector<spec::Case> cases = cases_with_trigger();
   VectorOptions options = options_for("wrong_outcome");
   options.known_failures = {"trigger"};
   Report report = run_vectors(cases, options);
@@ -166,7 +166,7 @@ TEST(Runner, UnknownRuleIsAnError) {
 }
 
 TEST(Report, JUnitCountsAStaleKnownFailureAsAFailure) {
-  const std::vector<Case> cases = cases_with_trigger();
+  const std::vector<spec::Case> cases = cases_with_trigger();
   VectorOptions options = options_for("wrong_outcome");
   options.known_failures = {"one"};
   const Report report = run_vectors(cases, options);

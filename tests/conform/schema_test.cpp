@@ -83,19 +83,19 @@ class Schema : public testing::Test {
 };
 
 TEST_F(Schema, Events) {
-  EXPECT_EQ(definitions_with("event_"), Names(kEventWords.begin(), kEventWords.end()));
+  EXPECT_EQ(definitions_with("event_"), Names(spec::kEventWords.begin(), spec::kEventWords.end()));
   [&]<std::size_t... I>(std::index_sequence<I...>) {
     const auto check = [&]<class E>(std::type_identity<E>, std::size_t kind) {
       MemberCollector members = names_of<E>();
       members.all.insert("do");
       members.required_names.insert("do");
-      const std::string name = "event_" + std::string(kEventWords[kind]);
+      const std::string name = "event_" + std::string(spec::kEventWords[kind]);
       expect_same(defs.at(name).as_object(), members, name);
       EXPECT_EQ(defs.at(name).at("properties").at("do").at("const"),
-                json::value(kEventWords[kind]));
+                json::value(spec::kEventWords[kind]));
     };
     (check(std::type_identity<std::variant_alternative_t<I, core::Event>>(), I), ...);
-  }(std::make_index_sequence<kEventWords.size()>());
+  }(std::make_index_sequence<spec::kEventWords.size()>());
 }
 
 TEST_F(Schema, Outcomes) {
@@ -130,15 +130,15 @@ TEST_F(Schema, Parts) {
   expect_same<core::ItemState>("item_state");
   expect_same<core::LatencyTable>("latency_table");
   expect_same<core::Settings>("settings");
-  expect_same<Expectation>("expectation");
+  expect_same<spec::Expectation>("expectation");
 }
 
 TEST_F(Schema, CasesOfAVectorFileHaveAnIdAndAGroup) {
-  MemberCollector members = names_of<Case>();
+  MemberCollector members = names_of<spec::Case>();
   members.required_names.insert({"id", "group"});
   expect_same(defs.at("case").as_object(), members, "case");
   EXPECT_EQ(names_in(defs.at("case").at("properties").at("group").as_object(), "enum"),
-            Names(kGroups.begin(), kGroups.end()));
+            Names(spec::kGroups.begin(), spec::kGroups.end()));
 }
 
 TEST_F(Schema, Words) {

@@ -6,8 +6,8 @@
 #include <boost/json/array.hpp>
 
 #include "conform/plan.h"
-#include "proptests/generators/generate.h"
 #include "fixtures.h"
+#include "proptests/generators/generate.h"
 
 namespace sidestep::conform {
 namespace {
@@ -15,33 +15,34 @@ namespace {
 using std::chrono::steady_clock;
 
 /// Whether two rules differ on a case.
-bool differs(const Case& c, const char* one, const char* other) {
+bool differs(const spec::Case& c, const char* one, const char* other) {
   const auto a = core::run(*core::find_rule(one), c.settings, c.events),
              b = core::run(*core::find_rule(other), c.settings, c.events);
   for (const auto& outcome : a)
-    if (ill_formed(outcome)) return false;
+    if (spec::ill_formed(outcome)) return false;
   return a != b;
 }
 
-Case first_that_differs(const char* one, const char* other) {
-  const GenerateOptions options{core::find_rule(one), hello_of({}).events, 30};
+spec::Case first_that_differs(const char* one, const char* other) {
+  const proptests::GenerateOptions options{core::find_rule(one), hello_of({}).events, 30};
   for (std::uint64_t k = 0; k < 500; ++k)
-    if (Case c = generate(options, 3, k); differs(c, one, other)) return c;
+    if (spec::Case c = proptests::generate(options, 3, k); differs(c, one, other)) return c;
   return {};
 }
 
 TEST(Shrink, FindsASmallCaseOfEachPlantedFault) {
   for (const auto& [one, other] :
        {std::pair("5.2.0", "5.1.4"), std::pair("4.8.0", "4.9.0"), std::pair("5.2.0", "strict")}) {
-    const Case found = first_that_differs(one, other);
+    const spec::Case found = first_that_differs(one, other);
     ASSERT_FALSE(found.events.empty())
         << one << " and " << other << " never differ on generated cases";
-    const StillFails still_fails = [&](const Case& c) { return differs(c, one, other); };
-    const Case small = shrink(found, still_fails, steady_clock::now() + std::chrono::seconds(30));
+    const StillFails still_fails = [&](const spec::Case& c) { return differs(c, one, other); };
+    const spec::Case small =
+        shrink(found, still_fails, steady_clock::now() + std::chrono::seconds(30));
     EXPECT_TRUE(differs(small, one, other));
-    EXPECT_LE(small.events.size(), 6U) << to_json(small, true);
+    EXPECT_LE(small.events.size(), 6U) << spec::to_json(small, true);
     for (std::size_t i = 0; i < small.events.size(); ++i) {
-      Case fewer = small;
+      spec::Case fewer = small;
       fewer.events.erase(fewer.events.begin() + static_cast<std::ptrdiff_t>(i));
       EXPECT_FALSE(differs(fewer, one, other)) << "event " << i << " is not needed";
     }
@@ -49,9 +50,9 @@ TEST(Shrink, FindsASmallCaseOfEachPlantedFault) {
 }
 
 TEST(Shrink, StopsAtItsDeadline) {
-  const Case c = first_that_differs("5.2.0", "strict");
-  const Case same = shrink(
-      c, [](const Case&) { return true; }, steady_clock::now());
+  const spec::Case c = first_that_differs("5.2.0", "strict");
+  const spec::Case same = shrink(
+      c, [](const spec::Case&) { return true; }, steady_clock::now());
   EXPECT_EQ(same.events, c.events);
 }
 

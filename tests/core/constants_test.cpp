@@ -9,17 +9,17 @@
 #include <regex>
 #include <sstream>
 
+#include "core/common/codes.h"
+#include "core/common/validate.h"
 #include "core/releases/fault_table.h"
 #include "core/releases/send.h"
 #include "core/releases/validation_rows.h"
 #include "core/routes/queue_list.h"
 #include "core/routes/route.h"
 #include "core/rule.h"
-#include "core/common/codes.h"
 #include "core/strict/fault_table.h"
 #include "core/strict/select.h"
 #include "core/strict/send.h"
-#include "core/common/validate.h"
 
 namespace sidestep::core {
 namespace {

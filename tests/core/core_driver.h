@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "core/executor.h"
 #include "core/common/codes.h"
+#include "core/executor.h"
 
 namespace sidestep::core::test {
 

@@ -7,9 +7,9 @@
 #include <string_view>
 #include <vector>
 
+#include "core/common/codes.h"
 #include "core/releases/send.h"
 #include "core/rule.h"
-#include "core/common/codes.h"
 
 namespace sidestep::core {
 

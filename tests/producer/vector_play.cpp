@@ -21,7 +21,7 @@ using producer::SendErrorKind;
 constexpr std::uint16_t kNameServerPort = 65535;
 
 std::string to_text(const core::Outcome& outcome) {
-  return boost::json::serialize(conform::to_json(outcome));
+  return boost::json::serialize(spec::to_json(outcome));
 }
 
 bool is_of_a_send(const core::Event& event) {
@@ -88,7 +88,7 @@ SendErrorKind kind_of(const core::Finished& end, core::ServiceState service, boo
 
 class CasePlayer {
  public:
-  CasePlayer(const conform::Case& test_case, const std::vector<core::Outcome>& expected)
+  CasePlayer(const spec::Case& test_case, const std::vector<core::Outcome>& expected)
       : events_(test_case.events),
         expected_(expected),
         rule_(environment_, {.tolerance = test_case.settings.tolerance,
@@ -389,7 +389,7 @@ class CasePlayer {
 
 }  // namespace
 
-std::vector<std::string> play(const conform::Case& test_case,
+std::vector<std::string> play(const spec::Case& test_case,
                               const std::vector<core::Outcome>& expected) {
   return CasePlayer(test_case, expected).run();
 }

@@ -16,7 +16,7 @@ struct Unplayable {
 
 /// Describes all differences from `expected`, which has an outcome for each event. Empty if there
 /// are none. Throws Unplayable.
-std::vector<std::string> play(const conform::Case& test_case,
+std::vector<std::string> play(const spec::Case& test_case,
                               const std::vector<core::Outcome>& expected);
 
 }  // namespace sidestep::test

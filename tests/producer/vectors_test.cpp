@@ -14,17 +14,17 @@ namespace sidestep::test {
 namespace {
 
 /// The outcomes that are expected of `strict`; none if the case has no such expectation.
-std::vector<core::Outcome> expected_of_strict(const conform::Case& test_case) {
-  for (const conform::Expectation& expectation : test_case.expect) {
+std::vector<core::Outcome> expected_of_strict(const spec::Case& test_case) {
+  for (const spec::Expectation& expectation : test_case.expect) {
     if (std::ranges::count(expectation.rules, "strict") > 0) return expectation.outcomes;
   }
   return {};
 }
 
 /// The cases that begin a send and have an expectation for `strict`.
-std::vector<conform::Case> cases() {
-  std::vector<conform::Case> found = conform::load_vectors({SPEC_VECTORS});
-  std::erase_if(found, [](const conform::Case& test_case) {
+std::vector<spec::Case> cases() {
+  std::vector<spec::Case> found = spec::load_vectors({SPEC_VECTORS});
+  std::erase_if(found, [](const spec::Case& test_case) {
     const bool sends = std::ranges::any_of(
         test_case.events, [](const auto& e) { return std::holds_alternative<core::Begin>(e); });
     return !sends || expected_of_strict(test_case).empty();
@@ -52,7 +52,7 @@ const CaseCounts kPinned = {
 
 TEST(Vectors, HoldForTheRealProducer) {
   CaseCounts counts;
-  for (const conform::Case& test_case : cases()) {
+  for (const spec::Case& test_case : cases()) {
     try {
       for (const std::string& difference : play(test_case, expected_of_strict(test_case)))
         ADD_FAILURE() << test_case.id << ": " << difference;
@@ -67,8 +67,8 @@ TEST(Vectors, HoldForTheRealProducer) {
 }
 
 TEST(Vectors, FindAChangedExpectation) {
-  const std::vector<conform::Case> all = cases();
-  const auto sample = std::ranges::find(all, "send_loop/report C52", &conform::Case::id);
+  const std::vector<spec::Case> all = cases();
+  const auto sample = std::ranges::find(all, "send_loop/report C52", &spec::Case::id);
   ASSERT_NE(sample, all.end());
   const std::vector<core::Outcome> good = expected_of_strict(*sample);
   ASSERT_TRUE(play(*sample, good).empty());

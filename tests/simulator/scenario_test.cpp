@@ -6,9 +6,9 @@
 #include <filesystem>
 
 #include "core/common/codes.h"
-#include "support/json/parse.h"
 #include "simulator/client.h"
 #include "simulator/random_scenario.h"
+#include "support/json/parse.h"
 
 namespace sidestep::simulator {
 namespace {

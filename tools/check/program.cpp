@@ -1,7 +1,7 @@
 #include "check/program.h"
 
-#include "support/json/printable.h"
 #include "common/usage.h"
+#include "support/json/printable.h"
 
 namespace sidestep::check {
 namespace {

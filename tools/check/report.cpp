@@ -4,8 +4,8 @@
 #include <filesystem>
 #include <sstream>
 
-#include "support/json/printable.h"
 #include "common/junit.h"
+#include "support/json/printable.h"
 #include "support/text.h"
 
 namespace sidestep::check {

@@ -9,8 +9,8 @@
 #include "cli/commands.h"
 #include "cli/options.h"
 #include "cli/terminal.h"
-#include "spec/format/words.h"
 #include "conform/report/report.h"
+#include "spec/format/words.h"
 #include "support/text.h"
 
 namespace sidestep::cli {
@@ -54,13 +54,13 @@ conform::AdapterOptions adapter_options(const ConformArguments& arguments) {
   return options;
 }
 
-std::vector<conform::Case> vectors_to_run(const ConformArguments& arguments) {
-  std::vector<conform::Case> cases;
+std::vector<spec::Case> vectors_to_run(const ConformArguments& arguments) {
+  std::vector<spec::Case> cases;
   if (arguments.has_part("vectors")) cases = vectors_of(arguments.vectors);
   if (arguments.has_part("saved"))
     std::ranges::move(conform::load_saved(arguments.out), std::back_inserter(cases));
   for (const std::string& name : arguments.only) {
-    const auto is_named = [&](const conform::Case& c) { return c.id == name || c.group == name; };
+    const auto is_named = [&](const spec::Case& c) { return c.id == name || c.group == name; };
     if (std::ranges::none_of(cases, is_named))
       throw FormError("--only: no vector has the id or group " + name +
                       "; see: sidestep list vectors");
@@ -73,9 +73,9 @@ std::set<std::string> known_failures_to_run(const ConformArguments& arguments) {
   std::set<std::string> known = arguments.known_failures();
   if (known.empty()) return known;
   if (!arguments.has_part("vectors"))
-    for (const conform::Case& c : vectors_of({})) known.erase(c.id);
+    for (const spec::Case& c : vectors_of({})) known.erase(c.id);
   if (!arguments.has_part("saved"))
-    for (const conform::Case& c : conform::load_saved(arguments.out)) known.erase(c.id);
+    for (const spec::Case& c : conform::load_saved(arguments.out)) known.erase(c.id);
   return known;
 }
 
@@ -127,7 +127,7 @@ int run_conform(const ConformArguments& arguments) {
       .only = {arguments.only.begin(), arguments.only.end()},
       .known_failures = known_failures_to_run(arguments),
       .progress = [&](std::size_t done, std::size_t all) { progress.at("vectors", done, all); }};
-  const std::vector<conform::Case> vectors = vectors_to_run(arguments);
+  const std::vector<spec::Case> vectors = vectors_to_run(arguments);
   conform::Report report = conform::run_vectors(vectors, options);
   if (report.cases.empty() && arguments.has_part("vectors"))
     throw FormError("no vector has an expectation for rule " + report.hello.rule +
@@ -160,7 +160,7 @@ void add_random_options(CLI::App& command, ConformArguments& arguments) {
       ->check(within<std::size_t>(1, 1000, "a number"))
       ->capture_default_str()
       ->type_name("N");
-  const std::vector<std::string> events(conform::kEventWords.begin(), conform::kEventWords.end());
+  const std::vector<std::string> events(spec::kEventWords.begin(), spec::kEventWords.end());
   add_repeated(command, "--without", arguments.without, "leave this event out of random cases")
       ->check(CLI::IsMember(events).description(""))
       ->type_name("EVENT");

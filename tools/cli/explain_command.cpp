@@ -10,14 +10,14 @@
 #include "cli/options.h"
 #include "cli/scenarios.h"
 #include "cli/terminal.h"
-#include "conform/trace.h"
-#include "spec/format/vectors.h"
-#include "proptests/properties.h"
-#include "spec/format/describe.h"
 #include "conform/report/explain.h"
 #include "conform/report/failure.h"
+#include "conform/trace.h"
 #include "core/executor.h"
+#include "proptests/properties.h"
 #include "simulator/rivals.h"
+#include "spec/format/describe.h"
+#include "spec/format/vectors.h"
 #include "support/rule_name.h"
 #include "support/text.h"
 
@@ -43,7 +43,7 @@ struct ExplainArguments {
 
 void print_difference(const std::string& where, const core::Event& event,
                       const conform::Difference& difference) {
-  std::cout << where << ", at event " << difference.event + 1 << " (" << conform::describe(event)
+  std::cout << where << ", at event " << difference.event + 1 << " (" << spec::describe(event)
             << "):\n"
             << support::join(conform::difference_lines(difference), "\n") << "\n";
 }
@@ -54,7 +54,7 @@ int explain_trace(const std::string& file, const core::Rule* other) {
   conform::TraceReader trace(file);
   const core::Rule& rule = other ? *other : trace.rule();
   core::Executor executor(rule, trace.settings());
-  conform::PropertyCheck properties(trace.rule(), trace.settings());
+  proptests::PropertyCheck properties(trace.rule(), trace.settings());
   std::size_t events = 0, differences = 0;
   Progress progress;
   while (const auto step = trace.next()) {
@@ -86,9 +86,9 @@ int explain_trace(const std::string& file, const core::Rule* other) {
 
 /// The rules in `names`. Without names one rule of each expectation, and without expectations
 /// strict.
-std::vector<const core::Rule*> rules_for(const conform::Case& c, std::vector<std::string> names) {
+std::vector<const core::Rule*> rules_for(const spec::Case& c, std::vector<std::string> names) {
   if (names.empty())
-    for (const conform::Expectation& expectation : c.expect)
+    for (const spec::Expectation& expectation : c.expect)
       if (!expectation.rules.empty()) names.push_back(expectation.rules.front());
   if (names.empty()) names.emplace_back("strict");
   std::vector<const core::Rule*> rules;
@@ -97,11 +97,11 @@ std::vector<const core::Rule*> rules_for(const conform::Case& c, std::vector<std
 }
 
 /// Prints each expectation of the case that the core does not meet. False: there is one.
-bool meets_expectations(const conform::Case& c) {
+bool meets_expectations(const spec::Case& c) {
   conform::Hello exposes_all;
   exposes_all.exposes = {"queues", "cursor", "items", "pick"};
   bool meets_all = true;
-  for (const conform::Expectation& expectation : c.expect) {
+  for (const spec::Expectation& expectation : c.expect) {
     for (const std::string& rule : expectation.rules) {
       const std::vector<core::Outcome> got = core::run(rule_for_cases(rule), c.settings, c.events);
       const auto difference = conform::first_difference(expectation.outcomes, got, exposes_all);
@@ -113,9 +113,9 @@ bool meets_expectations(const conform::Case& c) {
   return meets_all;
 }
 
-int explain_vectors(const std::vector<conform::Case>& cases, const ExplainArguments& arguments) {
+int explain_vectors(const std::vector<spec::Case>& cases, const ExplainArguments& arguments) {
   int exit_code = kExitSuccess;
-  for (const conform::Case& c : cases) {
+  for (const spec::Case& c : cases) {
     if (&c != &cases.front()) std::cout << "\n";
     std::cout << conform::explain(c, rules_for(c, arguments.rules));
     if (!meets_expectations(c)) exit_code = kExitFailure;
@@ -142,7 +142,7 @@ std::string in_words(std::string name) {
 }
 
 /// The item of the property in the numbered list of docs/properties.md.
-std::string property_text(const conform::Property& property) {
+std::string property_text(const proptests::Property& property) {
   const std::string page = built_in_properties_page().front().text;
   const std::size_t begin = page.find("\n" + std::to_string(property.number) + ". **") + 1;
   // The item ends before the next line that is neither empty nor indented.
@@ -179,7 +179,7 @@ std::vector<std::string> texts_about(const std::string& id, std::uint64_t seed) 
   if (std::string text = requirement_text(id); !text.empty()) texts.push_back(std::move(text));
   for (const check::Case& c : check::read_cases(built_in_check_cases()))
     if (c.id == id) texts.push_back(check_case_text(c));
-  for (const conform::Property& property : conform::kProperties)
+  for (const proptests::Property& property : proptests::kProperties)
     if (in_words(std::string(property.name)) == in_words(id))
       texts.push_back(property_text(property));
   if (const std::optional<simulator::NamedScenario> named = find_scenario(id, seed))
@@ -215,15 +215,15 @@ int explain_file(const ExplainArguments& arguments) {
     for (const check::Case& c : cases) std::cout << check_case_text(c);
     return kExitSuccess;
   }
-  const std::vector<conform::Case> cases = conform::read_vectors(files);
+  const std::vector<spec::Case> cases = spec::read_vectors(files);
   if (cases.empty()) throw FormError(name + ": contains no case");
   return explain_vectors(cases, arguments);
 }
 
 int run_explain(const ExplainArguments& arguments) {
   if (names_a_file(arguments.subject)) return explain_file(arguments);
-  std::vector<conform::Case> vectors = vectors_of(arguments.vectors);
-  std::erase_if(vectors, [&](const conform::Case& c) { return c.id != arguments.subject; });
+  std::vector<spec::Case> vectors = vectors_of(arguments.vectors);
+  std::erase_if(vectors, [&](const spec::Case& c) { return c.id != arguments.subject; });
   if (!vectors.empty()) return explain_vectors(vectors, arguments);
   const std::vector<std::string> texts = texts_about(arguments.subject, arguments.seed);
   if (texts.empty())

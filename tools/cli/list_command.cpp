@@ -12,8 +12,8 @@
 #include "cli/options.h"
 #include "cli/scenarios.h"
 #include "proptests/properties.h"
-#include "support/json/printable.h"
 #include "simulator/rivals.h"
+#include "support/json/printable.h"
 #include "support/text.h"
 
 namespace sidestep::cli {
@@ -53,14 +53,14 @@ TextTable requirements_table() {
 
 TextTable properties_table() {
   TextTable rows{{"number", "id"}};
-  for (const conform::Property& property : conform::kProperties)
+  for (const proptests::Property& property : proptests::kProperties)
     rows.push_back({std::to_string(property.number), std::string(property.name)});
   return rows;
 }
 
 TextTable vectors_table(const std::vector<std::string>& paths) {
   TextTable rows{{"group", "id", "why"}};
-  for (const conform::Case& c : vectors_of(paths)) rows.push_back({c.group, c.id, c.why});
+  for (const spec::Case& c : vectors_of(paths)) rows.push_back({c.group, c.id, c.why});
   return rows;
 }
 

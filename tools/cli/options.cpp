@@ -5,8 +5,8 @@
 #include <sstream>
 
 #include "cli/built_in.h"
-#include "spec/format/vectors.h"
 #include "common/process_groups.h"
+#include "spec/format/vectors.h"
 #include "support/rule_name.h"
 
 namespace sidestep::cli {
@@ -67,11 +67,11 @@ CLI::Option* add_vectors(CLI::App& command, std::vector<std::string>& paths) {
       ->type_name("PATH");
 }
 
-std::vector<conform::Case> vectors_of(const std::vector<std::string>& paths) {
-  if (!paths.empty()) return conform::load_vectors(paths);
+std::vector<spec::Case> vectors_of(const std::vector<std::string>& paths) {
+  if (!paths.empty()) return spec::load_vectors(paths);
   std::vector<support::TextFile> files = built_in_vectors();
   std::erase_if(files, [](const auto& file) { return file.name == support::kSchemaFile; });
-  return conform::read_vectors(files);
+  return spec::read_vectors(files);
 }
 
 void JudgeArguments::add_to(CLI::App& app) {

@@ -61,7 +61,7 @@ const core::Rule& rule_for_cases(const std::string& name);
 /// --vectors
 CLI::Option* add_vectors(CLI::App& command, std::vector<std::string>& paths);
 /// The cases of --vectors, or else those that are compiled into the program.
-std::vector<conform::Case> vectors_of(const std::vector<std::string>& paths);
+std::vector<spec::Case> vectors_of(const std::vector<std::string>& paths);
 
 /// What `check` and `conform` have in common: both start a user's program and judge it.
 struct JudgeArguments {

@@ -17,7 +17,7 @@ bool is_success(const producer::AttemptRecord& attempt) {
 }
 
 std::string describe_attempt(const producer::AttemptRecord& attempt) {
-  const std::string word(conform::word(attempt.observation));
+  const std::string word(spec::word(attempt.observation));
   return attempt.observation == core::ObservationKind::broker_error
              ? word + " " + std::to_string(attempt.code)
              : word;

@@ -12,9 +12,9 @@
 #include "cli/options.h"
 #include "cli/serve_control.h"
 #include "cli/terminal.h"
-#include "spec/format/words.h"
-#include "core/rule.h"
 #include "core/common/validate.h"
+#include "core/rule.h"
+#include "spec/format/words.h"
 #include "support/text.h"
 #include "test_cluster/cluster.h"
 
@@ -39,7 +39,7 @@ CLI::Validator topic() {
             return verdict.ok
                        ? std::string()
                        : "'" + text +
-                             "' is not a valid topic: " + std::string(conform::word(verdict.kind));
+                             "' is not a valid topic: " + std::string(spec::word(verdict.kind));
           },
           "", "topic"};
 }

@@ -18,7 +18,7 @@ struct BrokenProperty {
 
 /// The first property that the port breaks in a case. `got` has one outcome for each event.
 /// nullopt: none, or the rule is a Java release, which itself lacks most properties.
-std::optional<BrokenProperty> broken_property(const core::Rule& rule, const Case& sent,
+std::optional<BrokenProperty> broken_property(const core::Rule& rule, const spec::Case& sent,
                                               std::span<const core::Outcome> got,
                                               const Difference& first_difference);
 

@@ -78,8 +78,9 @@ std::optional<Difference> first_difference(std::span<const core::Outcome> expect
                              std::holds_alternative<core::Done>(got[i]);
     core::Outcome actual = visible(empty_state ? core::Outcome(core::Snapshot{}) : got[i], hello);
     if (wanted == actual) continue;
-    std::string member =
-        wanted.index() == actual.index() ? differing_member(to_json(wanted), to_json(actual)) : "";
+    std::string member = wanted.index() == actual.index()
+                             ? differing_member(spec::to_json(wanted), spec::to_json(actual))
+                             : "";
     return Difference{i, std::move(member), std::move(wanted), std::move(actual)};
   }
   return std::nullopt;

@@ -4,23 +4,24 @@
 
 namespace sidestep::conform {
 
-std::vector<Case> cases_of(const FuzzCorpus& corpus, const core::Rule& rule) {
+std::vector<spec::Case> cases_of(const FuzzCorpus& corpus, const core::Rule& rule) {
   const auto bytes_of = [](const support::TextFile& file) {
-    return InputReader(reinterpret_cast<const std::uint8_t*>(file.text.data()), file.text.size());
+    return proptests::InputReader(reinterpret_cast<const std::uint8_t*>(file.text.data()),
+                                  file.text.size());
   };
-  std::vector<Case> cases;
-  const auto add = [&](Case c, const std::string& input) {
+  std::vector<spec::Case> cases;
+  const auto add = [&](spec::Case c, const std::string& input) {
     c.id = "corpus-" + std::string(rule.name) + "-" + input;
-    cases.push_back(for_adapters(std::move(c), rule));
+    cases.push_back(proptests::for_adapters(std::move(c), rule));
   };
   for (const support::TextFile& file : corpus.properties) {
-    const Story story = story_of(bytes_of(file));
-    Case c = case_of(story, rule, true, fuzzed_limits(story));
+    const proptests::Story story = proptests::story_of(bytes_of(file));
+    spec::Case c = proptests::case_of(story, rule, true, proptests::fuzzed_limits(story));
     c.events.emplace_back(core::Inspect{});
     add(std::move(c), "properties-" + file.name);
   }
   for (const support::TextFile& file : corpus.model) {
-    Case c = ModelInput{bytes_of(file), &rule}.play();
+    spec::Case c = proptests::ModelInput{bytes_of(file), &rule}.play();
     c.group = "selection";
     add(std::move(c), "model-" + file.name);
   }

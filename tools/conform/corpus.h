@@ -3,8 +3,8 @@
 
 #include <vector>
 
-#include "spec/format/json_form.h"
 #include "core/rule.h"
+#include "spec/format/json_form.h"
 #include "support/files.h"
 
 namespace sidestep::conform {
@@ -15,6 +15,6 @@ struct FuzzCorpus {
 };
 
 /// One case for each input. The bytes of an input are only choices, so they suit any rule.
-std::vector<Case> cases_of(const FuzzCorpus& corpus, const core::Rule& rule);
+std::vector<spec::Case> cases_of(const FuzzCorpus& corpus, const core::Rule& rule);
 
 }  // namespace sidestep::conform

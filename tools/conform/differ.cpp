@@ -4,12 +4,12 @@
 #include <filesystem>
 #include <limits>
 
+#include "conform/plan.h"
+#include "conform/shrink.h"
+#include "proptests/generators/generate.h"
+#include "spec/format/describe.h"
 #include "spec/format/vectors.h"
 #include "spec/format/words.h"
-#include "conform/plan.h"
-#include "proptests/generators/generate.h"
-#include "conform/shrink.h"
-#include "spec/format/describe.h"
 
 namespace sidestep::conform {
 namespace {
@@ -20,19 +20,19 @@ constexpr std::chrono::seconds kShrinkTimeForHarm{5};
 /// After the last wanted difference, so many more cases may show whether the port does harm.
 constexpr std::uint64_t kCasesToFindHarm = 1000;
 
-std::vector<core::Outcome> core_outcomes(const core::Rule& rule, const Case& c) {
+std::vector<core::Outcome> core_outcomes(const core::Rule& rule, const spec::Case& c) {
   return core::run(rule, c.settings, c.events);
 }
 
 /// Adds the core's outcomes as the expectation, so that the case is judged like a vector.
-Case with_expectation(const core::Rule& rule, Case c) {
-  c.expect = {Expectation{{std::string(rule.name)}, core_outcomes(rule, c)}};
+spec::Case with_expectation(const core::Rule& rule, spec::Case c) {
+  c.expect = {spec::Expectation{{std::string(rule.name)}, core_outcomes(rule, c)}};
   return c;
 }
 
 /// A case as it was sent, and what came of it.
 struct Trial {
-  Case sent;
+  spec::Case sent;
   CaseResult result;
   std::optional<Difference> difference;
   std::optional<BrokenProperty> broken;
@@ -72,7 +72,7 @@ class DifferRun {
     result_.hello = adapter_.hello();
     result_.seed = options.seed;
     result_.next = options.from;
-    for (const std::string_view event : kEventWords) {
+    for (const std::string_view event : spec::kEventWords) {
       const std::string reason = why_omitted(event, result_.hello, options.without);
       if (reason.empty())
         generator_.events.emplace(event);
@@ -84,7 +84,7 @@ class DifferRun {
   }
 
   DifferResult run() {
-    for (const Case& c : cases_of(options_.corpus, *options_.reference)) {
+    for (const spec::Case& c : cases_of(options_.corpus, *options_.reference)) {
       if (is_finished())
         ++result_.corpus.skipped["the run has ended at a failure"];
       else
@@ -105,8 +105,9 @@ class DifferRun {
     for (std::uint64_t done = 0; done < options_.cases && !is_finished(); ++done) {
       if (options_.time && std::chrono::steady_clock::now() - start >= *options_.time) break;
       const std::uint64_t k = result_.next++;
-      const bool is_story = k % 4 == 3 && allows_stories(generator_);
-      run_case((is_story ? generate_story : generate)(generator_, options_.seed, k),
+      const bool is_story = k % 4 == 3 && proptests::allows_stories(generator_);
+      run_case((is_story ? proptests::generate_story : proptests::generate)(generator_,
+                                                                            options_.seed, k),
                "case " + std::to_string(k) + " of seed " + std::to_string(options_.seed),
                result_.random);
       if (options_.progress) options_.progress(done + 1);
@@ -114,7 +115,7 @@ class DifferRun {
   }
 
   /// Runs a case, unless the adapter can't execute it.
-  void run_case(const Case& c, const std::string& origin, CaseTally& tally) {
+  void run_case(const spec::Case& c, const std::string& origin, CaseTally& tally) {
     if (has_enough_differences()) --cases_to_find_harm_;
     const Plan planned = plan_of(c);
     const auto* planned_case = std::get_if<PlannedCase>(&planned);
@@ -138,7 +139,7 @@ class DifferRun {
     if (!trial.difference) cases_to_find_harm_ = 0;
   }
 
-  Plan plan_of(const Case& c) const {
+  Plan plan_of(const spec::Case& c) const {
     return plan(with_expectation(*options_.reference, c), options_.reference->name, result_.hello);
   }
 
@@ -180,7 +181,7 @@ class DifferRun {
   ShrunkFailure shrunk(const Trial& first, const std::string& origin, std::chrono::seconds time,
                        const std::function<bool(const Trial&)>& fails_in_the_same_way) {
     Trial last = first;  // the smallest so far, as it was sent
-    const auto still_fails = [&](const Case& c) {
+    const auto still_fails = [&](const spec::Case& c) {
       if (!well_formed(c)) return false;
       Trial trial = execute(std::get<PlannedCase>(plan_of(c)));
       if (!fails_in_the_same_way(trial)) return false;
@@ -195,18 +196,18 @@ class DifferRun {
     return found;
   }
 
-  bool well_formed(const Case& c) const {
+  bool well_formed(const spec::Case& c) const {
     if (c.events.empty()) return false;  // a vector file can't contain it
-    return for_adapters(c, *options_.reference).events == c.events &&
+    return proptests::for_adapters(c, *options_.reference).events == c.events &&
            std::holds_alternative<PlannedCase>(plan_of(c));
   }
 
   void describe_case(ShrunkFailure& found) const {
-    Case& c = found.minimal;
+    spec::Case& c = found.minimal;
     c.why = result_.hello.name + " " + result_.hello.version + " (rule " + result_.hello.rule +
             ") differs from " + std::string(options_.reference->name) + "; " + found.origin;
     if (found.difference)
-      c.why += ": got " + describe(found.difference->got) + " at event " +
+      c.why += ": got " + spec::describe(found.difference->got) + " at event " +
                std::to_string(found.difference->event + 1);
     c = with_expectation(*options_.reference, std::move(c));
   }
@@ -214,7 +215,7 @@ class DifferRun {
   const DifferOptions& options_;
   Adapter adapter_;
   DifferResult result_;
-  GenerateOptions generator_;
+  proptests::GenerateOptions generator_;
   std::size_t differences_ = 0;  ///< different ones, without a case that only shows the harm
   /// Only `strict` has the properties.
   std::uint64_t cases_to_find_harm_ = options_.reference->strict() ? kCasesToFindHarm : 0;
@@ -224,31 +225,31 @@ class DifferRun {
 
 DifferResult differ(const DifferOptions& options) { return DifferRun(options).run(); }
 
-std::string save_case(Case c, const std::string& folder) {
+std::string save_case(spec::Case c, const std::string& folder) {
   std::error_code error;
   std::filesystem::create_directories(folder, error);
   const auto file = [&] { return (std::filesystem::path(folder) / (c.id + ".json")).string(); };
   const auto has_other_case = [&] {
     if (!std::filesystem::exists(file(), error)) return false;
-    const std::vector<Case> saved = load_vectors({file()});
+    const std::vector<spec::Case> saved = spec::load_vectors({file()});
     return saved.size() != 1 || saved[0].events != c.events || saved[0].settings != c.settings;
   };
   // Another bug may have shown in the same input, and its case must stay.
   const std::string id = c.id;
   for (int number = 2; has_other_case(); ++number) c.id = id + "-v" + std::to_string(number);
-  save_cases(file(), {c});
+  spec::save_cases(file(), {c});
   return file();
 }
 
-std::vector<Case> load_saved(const std::string& folder) {
-  std::vector<Case> cases = load_vectors(support::json_files_in(folder));
-  for (Case& c : cases) {
+std::vector<spec::Case> load_saved(const std::string& folder) {
+  std::vector<spec::Case> cases = spec::load_vectors(support::json_files_in(folder));
+  for (spec::Case& c : cases) {
     c.group = kSavedGroup;
     for (const core::Rule& rule : core::rules()) {
       if (expectation_of(c, rule.name) != nullptr) continue;
       std::vector<core::Outcome> outcomes = core::run(rule, c.settings, c.events);
       // An event that suits one rule may be impossible in another, where a send has ended earlier.
-      if (std::ranges::none_of(outcomes, ill_formed))
+      if (std::ranges::none_of(outcomes, spec::ill_formed))
         c.expect.push_back({{std::string(rule.name)}, std::move(outcomes)});
     }
   }

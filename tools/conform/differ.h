@@ -37,7 +37,7 @@ struct DifferOptions {
 struct ShrunkFailure {
   std::string origin;               ///< such as "case 7 of seed 1"
   std::size_t original_events = 0;  ///< its size before shrinking
-  Case minimal;                     ///< with the core's outcomes as its expectation
+  spec::Case minimal;               ///< with the core's outcomes as its expectation
   std::optional<Difference> difference;
   std::vector<core::Outcome> got;  ///< the outcomes of the adapter
   std::optional<BrokenProperty> broken;
@@ -66,13 +66,13 @@ DifferResult differ(const DifferOptions& options);
 
 /// Writes the case to a file of its own and returns the file's name. Creates the folder. Throws
 /// FormError.
-std::string save_case(Case c, const std::string& folder);
+std::string save_case(spec::Case c, const std::string& folder);
 
 /// The group of the cases of load_saved().
 inline constexpr std::string_view kSavedGroup = "saved";
 
 /// The cases of a folder, which need not exist. Each gets an expectation for every rule, so that it
 /// can be checked on any port. Throws FormError.
-std::vector<Case> load_saved(const std::string& folder);
+std::vector<spec::Case> load_saved(const std::string& folder);
 
 }  // namespace sidestep::conform

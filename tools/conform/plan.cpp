@@ -2,19 +2,19 @@
 
 #include <algorithm>
 
-#include "spec/format/words.h"
 #include "core/executor.h"
+#include "spec/format/words.h"
 
 namespace sidestep::conform {
 
-const Expectation* expectation_of(const Case& c, std::string_view rule) {
-  for (const Expectation& expectation : c.expect)
+const spec::Expectation* expectation_of(const spec::Case& c, std::string_view rule) {
+  for (const spec::Expectation& expectation : c.expect)
     if (std::ranges::find(expectation.rules, rule) != expectation.rules.end()) return &expectation;
   return nullptr;
 }
 
-const std::vector<std::string>& requirements_of(const Case& c, std::string_view rule) {
-  const Expectation* expectation = expectation_of(c, rule);
+const std::vector<std::string>& requirements_of(const spec::Case& c, std::string_view rule) {
+  const spec::Expectation* expectation = expectation_of(c, rule);
   return expectation == nullptr || expectation->requirements.empty() ? c.requirements
                                                                      : expectation->requirements;
 }
@@ -47,7 +47,8 @@ bool is_optional(const core::Event& event, const Hello& hello) {
 /// Why the adapter can't execute an event with this outcome. Empty: it can.
 std::string why_unsupported(const core::Event& event, const core::Outcome& outcome,
                             const Hello& hello) {
-  if (!hello.events.contains(word(event))) return "does not execute " + std::string(word(event));
+  if (!hello.events.contains(spec::word(event)))
+    return "does not execute " + std::string(spec::word(event));
   const auto* finished = std::get_if<core::Finished>(&outcome);
   // every client sees the end of a oneway send
   if (finished != nullptr && finished->ending == core::Ending::handed_over) return "";
@@ -107,7 +108,7 @@ std::string part_left_to_client(const core::Event& event, const core::Outcome& o
 
 /// Leaves out the events that the adapter can't execute. The core executes what remains. Every
 /// outcome must be as in the whole case, because only then the missing events did not matter.
-Plan without_unsupported_events(const Case& c, const core::Rule& rule,
+Plan without_unsupported_events(const spec::Case& c, const core::Rule& rule,
                                 const std::vector<core::Outcome>& expected, const Hello& hello) {
   PlannedCase planned{c, {}};
   planned.sent.events.clear();
@@ -132,8 +133,8 @@ Plan without_unsupported_events(const Case& c, const core::Rule& rule,
 
 }  // namespace
 
-Plan plan(const Case& c, std::string_view rule_name, const Hello& hello) {
-  const Expectation* expectation = expectation_of(c, rule_name);
+Plan plan(const spec::Case& c, std::string_view rule_name, const Hello& hello) {
+  const spec::Expectation* expectation = expectation_of(c, rule_name);
   const core::Rule* rule = core::find_rule(rule_name);
   if (expectation == nullptr || rule == nullptr) return NotApplicable{};
   const std::vector<core::Outcome>& expected = expectation->outcomes;

@@ -23,17 +23,17 @@ struct Skip {
 struct NotApplicable {};
 /// A case that the adapter can execute, and the right outcomes.
 struct PlannedCase {
-  Case sent;
+  spec::Case sent;
   std::vector<core::Outcome> expected;
 };
 using Plan = std::variant<PlannedCase, Skip, NotApplicable>;
 
-Plan plan(const Case& c, std::string_view rule, const Hello& hello);
+Plan plan(const spec::Case& c, std::string_view rule, const Hello& hello);
 
 /// What a case expects from a rule. nullptr: nothing.
-const Expectation* expectation_of(const Case& c, std::string_view rule);
+const spec::Expectation* expectation_of(const spec::Case& c, std::string_view rule);
 /// The requirements that a case checks on a rule: those of the expectation, or, if it lists none,
 /// those of the case.
-const std::vector<std::string>& requirements_of(const Case& c, std::string_view rule);
+const std::vector<std::string>& requirements_of(const spec::Case& c, std::string_view rule);
 
 }  // namespace sidestep::conform

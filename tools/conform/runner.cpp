@@ -33,11 +33,11 @@ void judge(CaseReport& entry, const PlannedCase& planned, Adapter& adapter) {
 }
 
 /// Known failures that pass, or that no vector has.
-std::vector<std::string> stale_entries(const std::vector<Case>& cases, const Report& report,
+std::vector<std::string> stale_entries(const std::vector<spec::Case>& cases, const Report& report,
                                        const std::set<std::string>& known) {
   std::vector<std::string> stale;
   for (const std::string& id : known) {
-    if (std::ranges::count(cases, id, &Case::id) == 0)
+    if (std::ranges::count(cases, id, &spec::Case::id) == 0)
       stale.push_back(id + ": no vector has this id");
     for (const CaseReport& entry : report.cases)
       if (entry.original->id == id && entry.status == CaseStatus::passed)
@@ -63,7 +63,7 @@ std::size_t Report::missing() const {
   }));
 }
 
-Report run_vectors(const std::vector<Case>& cases, const VectorOptions& options) {
+Report run_vectors(const std::vector<spec::Case>& cases, const VectorOptions& options) {
   Adapter adapter(options.adapter, options.rule);
   Report report;
   report.hello = adapter.hello();
@@ -71,7 +71,7 @@ Report run_vectors(const std::vector<Case>& cases, const VectorOptions& options)
     throw AdapterError("the adapter names rule " + printable(report.hello.rule) +
                        ", which is not a rule; see: sidestep list rules");
   for (std::size_t i = 0; i < cases.size(); ++i) {
-    const Case& c = cases[i];
+    const spec::Case& c = cases[i];
     const bool is_named = options.only.contains(c.id) || options.only.contains(c.group);
     if (!options.only.empty() && !is_named) continue;
     const Plan planned = plan(c, report.hello.rule, report.hello);

@@ -22,7 +22,7 @@ enum class CaseStatus {
 
 /// The result of one vector, or of one saved failure.
 struct CaseReport {
-  const Case* original = nullptr;
+  const spec::Case* original = nullptr;
   CaseStatus status = CaseStatus::passed;
   CaseResult::Kind kind = CaseResult::Kind::outcomes;
   std::string reason;      ///< why the case was skipped or not run, or how the adapter failed
@@ -62,6 +62,6 @@ struct VectorOptions {
 };
 
 /// The report points into `cases`. Throws AdapterError if the adapter can't be used for the rule.
-Report run_vectors(const std::vector<Case>& cases, const VectorOptions& options);
+Report run_vectors(const std::vector<spec::Case>& cases, const VectorOptions& options);
 
 }  // namespace sidestep::conform

@@ -17,9 +17,9 @@ using Deadline = std::chrono::steady_clock::time_point;
 
 bool expired(Deadline deadline) { return std::chrono::steady_clock::now() >= deadline; }
 
-bool delete_events(Case& c, const StillFails& still_fails, Deadline deadline) {
+bool delete_events(spec::Case& c, const StillFails& still_fails, Deadline deadline) {
   const auto rest_fails = [&](const std::vector<std::vector<core::Event>>& rests) {
-    Case candidate = c;
+    spec::Case candidate = c;
     std::vector<bool> fails;
     for (const std::vector<core::Event>& rest : rests) {
       candidate.events = rest;
@@ -32,36 +32,36 @@ bool delete_events(Case& c, const StillFails& still_fails, Deadline deadline) {
 }
 
 /// Variants with one event or one setting simplified.
-std::vector<Case> simplified(const Case& c) {
-  std::vector<Case> candidates;
+std::vector<spec::Case> simplified(const spec::Case& c) {
+  std::vector<spec::Case> candidates;
   const auto add = [&](std::size_t i, const json::value& value) {
     try {
-      Case candidate = c;
-      candidate.events[i] = event_from_json(value, "");
+      spec::Case candidate = c;
+      candidate.events[i] = spec::event_from_json(value, "");
       if (candidate != c) candidates.push_back(std::move(candidate));
     } catch (const FormError&) {
     }
   };
   for (std::size_t i = 0; i < c.events.size(); ++i)
-    for (const json::value& value : simpler(to_json(c.events[i]))) add(i, value);
+    for (const json::value& value : simpler(spec::to_json(c.events[i]))) add(i, value);
   for (bool core::Settings::*flag : {&core::Settings::latency_switch, &core::Settings::detector}) {
     if (c.settings.*flag == core::Settings{}.*flag) continue;
-    Case candidate = c;
+    spec::Case candidate = c;
     candidate.settings.*flag = core::Settings{}.*flag;
     candidates.push_back(std::move(candidate));
   }
   if (c.settings.tolerance != core::kDefaultTolerance) {
-    Case candidate = c;
+    spec::Case candidate = c;
     candidate.settings.tolerance = core::kDefaultTolerance;
     candidates.push_back(std::move(candidate));
   }
   return candidates;
 }
 
-bool simplify_values(Case& c, const StillFails& still_fails, Deadline deadline) {
+bool simplify_values(spec::Case& c, const StillFails& still_fails, Deadline deadline) {
   bool any = false;
   while (!expired(deadline)) {
-    const std::vector<Case> candidates = simplified(c);
+    const std::vector<spec::Case> candidates = simplified(c);
     const auto found = std::ranges::find_if(candidates, still_fails);
     if (found == candidates.end()) break;
     c = *found;
@@ -120,7 +120,7 @@ std::vector<json::value> simpler(const json::value& value) {
   return out;
 }
 
-Case shrink(Case c, const StillFails& still_fails, Deadline deadline) {
+spec::Case shrink(spec::Case c, const StillFails& still_fails, Deadline deadline) {
   c.expect.clear();
   while (!expired(deadline)) {
     const bool fewer = delete_events(c, still_fails, deadline);

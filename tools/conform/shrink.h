@@ -9,11 +9,12 @@
 
 namespace sidestep::conform {
 
-using StillFails = std::function<bool(const Case& candidate)>;
+using StillFails = std::function<bool(const spec::Case& candidate)>;
 
 /// The smallest failing case found until `deadline`. Deletes events, first in chunks, and
 /// simplifies values. Drops the expectations.
-Case shrink(Case c, const StillFails& still_fails, std::chrono::steady_clock::time_point deadline);
+spec::Case shrink(spec::Case c, const StillFails& still_fails,
+                  std::chrono::steady_clock::time_point deadline);
 
 /// Simpler variants of a JSON value, simplest first: integers nearer to 0, false for true, arrays
 /// and objects without one part or with a simpler part.

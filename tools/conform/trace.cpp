@@ -40,12 +40,13 @@ TraceWriter::TraceWriter(const std::string& file, const std::string& rule,
     : file_(create_private_file(file)), out_(file) {
   if (!out_) throw FormError(file + ": can't be written");
   out_ << json::serialize(json::object{
-              {"trace", kTraceVersion}, {"rule", rule}, {"settings", to_json(settings)}})
+              {"trace", kTraceVersion}, {"rule", rule}, {"settings", spec::to_json(settings)}})
        << '\n';
 }
 
 void TraceWriter::add(const core::Event& event, const core::Outcome& outcome) {
-  out_ << json::serialize(json::object{{"event", to_json(event)}, {"outcome", to_json(outcome)}})
+  out_ << json::serialize(
+              json::object{{"event", spec::to_json(event)}, {"outcome", spec::to_json(outcome)}})
        << '\n';
   ++events_;
 }
@@ -107,8 +108,8 @@ std::optional<TraceStep> TraceReader::next() {
     read_end(std::move(fields));
     return next();
   }
-  TraceStep step{event_from_json(fields.require("event"), fields.path_of("event")),
-                 outcome_from_json(fields.require("outcome"), fields.path_of("outcome"))};
+  TraceStep step{spec::event_from_json(fields.require("event"), fields.path_of("event")),
+                 spec::outcome_from_json(fields.require("outcome"), fields.path_of("outcome"))};
   fields.done();
   return step;
 }

@@ -8,8 +8,8 @@
 #include <optional>
 #include <string>
 
-#include "spec/format/json_form.h"
 #include "core/rule.h"
+#include "spec/format/json_form.h"
 
 namespace sidestep {
 class Fields;

@@ -4,9 +4,9 @@
 #include <iostream>
 #include <string>
 
+#include "proptests/generators/generate.h"
 #include "spec/format/vectors.h"
 #include "spec/format/words.h"
-#include "proptests/generators/generate.h"
 
 int main(int count, char** arguments) {
   using namespace sidestep;
@@ -16,10 +16,10 @@ int main(int count, char** arguments) {
   }
   std::ios::sync_with_stdio(false);
   const core::Rule& strict = *core::find_rule("strict");
-  for (const conform::Case& c : conform::load_vectors({arguments[1]}))
+  for (const spec::Case& c : spec::load_vectors({arguments[1]}))
     core::run(strict, c.settings, c.events);
-  const conform::GenerateOptions options{
-      &strict, {conform::kEventWords.begin(), conform::kEventWords.end()}, 60};
+  const proptests::GenerateOptions options{
+      &strict, {spec::kEventWords.begin(), spec::kEventWords.end()}, 60};
   for (std::uint64_t k = 0; k < std::stoull(arguments[2]); ++k)
-    conform::generate(options, std::stoull(arguments[3]), k);  // executes the events
+    proptests::generate(options, std::stoull(arguments[3]), k);  // executes the events
 }

@@ -16,10 +16,10 @@
 #include <exception>
 #include <functional>
 
-#include "spec/format/vectors.h"
 #include "core/executor.h"
 #include "proptests/stories.h"
 #include "proptests/wrong_rules/switches.h"
+#include "spec/format/vectors.h"
 
 namespace {
 
@@ -54,11 +54,11 @@ std::vector<std::vector<std::size_t>>& reached() {
 }
 
 /// The steps of `strict` come first, because most of the rule belongs to it.
-std::vector<Step> steps_of(const std::vector<conform::Case>& cases) {
+std::vector<Step> steps_of(const std::vector<spec::Case>& cases) {
   std::vector<Step> steps;
   for (const bool strict : {true, false}) {
-    for (const conform::Case& c : cases) {
-      for (const conform::Expectation& e : c.expect) {
+    for (const spec::Case& c : cases) {
+      for (const spec::Expectation& e : c.expect) {
         const core::Rule& rule = *core::find_rule(e.rules.back());
         const auto passes = [&] { return core::run(rule, c.settings, c.events) == e.outcomes; };
         if (rule.strict() == strict)
@@ -74,8 +74,8 @@ std::vector<Step> story_steps() {
   for (std::size_t k = 0; k < kStories; ++k) {
     const auto passes = [story = proptests::fixed_story(k).value()] {
       const core::Rule& strict = *core::find_rule("strict");
-      proptests::CheckedCore checked(strict, conform::settings_of(story, strict));
-      conform::play(story, strict, std::ref(checked));
+      proptests::CheckedCore checked(strict, proptests::settings_of(story, strict));
+      proptests::play(story, strict, std::ref(checked));
       return checked.check().first_broken().empty();
     };
     steps.push_back({"story " + std::to_string(k + 1), {}, passes});
@@ -146,8 +146,8 @@ int main(int argc, char** argv) {
   if (argc != 4) return 2;
   const int last = std::atoi(argv[3]);
   const bool has_stories = std::string_view(argv[1]) == "--properties";
-  const std::vector<conform::Case> cases =
-      has_stories ? std::vector<conform::Case>{} : conform::load_vectors({argv[1]});
+  const std::vector<spec::Case> cases =
+      has_stories ? std::vector<spec::Case>{} : spec::load_vectors({argv[1]});
   const std::vector<Step> steps = has_stories ? story_steps() : steps_of(cases);
   for (present = 0; present < steps.size(); ++present) {
     if (succeeds(steps[present])) continue;

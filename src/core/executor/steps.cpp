@@ -2,8 +2,8 @@
 
 #include <utility>
 
-#include "core/executor/choose.h"
 #include "core/common/validate.h"
+#include "core/executor/choose.h"
 
 namespace sidestep::core {
 

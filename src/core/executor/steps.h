@@ -4,8 +4,8 @@
 
 #include <vector>
 
-#include "../event.h"
 #include "../common/validate.h"
+#include "../event.h"
 #include "producer_state.h"
 
 namespace sidestep::core {

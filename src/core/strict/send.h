@@ -4,9 +4,9 @@
 // An attempt's `number` counts from 1, and its `index` from 0.
 #pragma once
 
+#include "../common/send_events.h"
 #include "retry.h"
 #include "select.h"
-#include "../common/send_events.h"
 
 namespace sidestep::core {
 

@@ -5,9 +5,9 @@
 #include <set>
 #include <utility>
 
+#include "core/common/codes.h"
 #include "core/routes/queue_list.h"
 #include "core/routes/strict_routes.h"
-#include "core/common/codes.h"
 #include "producer/sends/outcome.h"
 #include "protocol/answers.h"
 #include "protocol/requests.h"

@@ -5,8 +5,8 @@
 #include <boost/json/serialize.hpp>
 #include <iostream>
 
-#include "spec/format/json_form.h"
 #include "core/executor.h"
+#include "spec/format/json_form.h"
 
 namespace {
 
@@ -27,10 +27,10 @@ json::object hello(const json::string& claimed, const core::Rule& rule) {
 }
 
 json::object result(const json::value& request, const core::Rule& rule) {
-  const conform::Case c = conform::case_from_json(request, "");
+  const spec::Case c = spec::case_from_json(request, "");
   json::array outcomes;
   for (const core::Outcome& outcome : core::run(rule, c.settings, c.events))
-    outcomes.push_back(conform::to_json(outcome));
+    outcomes.push_back(spec::to_json(outcome));
   return {{"outcomes", outcomes}};
 }
 

@@ -5,9 +5,9 @@
 
 #include "spec/format/json_form.h"
 #include "spec/format/words.h"
+#include "support/form.h"
 #include "support/json/parse.h"
 #include "support/json/printable.h"
-#include "support/form.h"
 #include "support/text.h"
 
 namespace sidestep::conform {
@@ -52,8 +52,8 @@ CaseResult result_from_json(const json::value& value, std::size_t events) {
                              std::to_string(events) + " events");
     CaseResult result{CaseResult::Kind::outcomes, {}, ""};
     for (const json::value& outcome : outcomes.get_array())
-      result.outcomes.push_back(
-          outcome_from_json(outcome, "outcomes[" + std::to_string(result.outcomes.size()) + "]"));
+      result.outcomes.push_back(spec::outcome_from_json(
+          outcome, "outcomes[" + std::to_string(result.outcomes.size()) + "]"));
     return result;
   } catch (const FormError& error) {
     return {CaseResult::Kind::garbage, {}, error.what()};
@@ -152,8 +152,8 @@ CaseResult Adapter::fail(CaseResult::Kind kind, const std::string& message) {
   return result;
 }
 
-CaseResult Adapter::run(const Case& c) {
-  return ready() ? exchange(to_json(c, false))
+CaseResult Adapter::run(const spec::Case& c) {
+  return ready() ? exchange(spec::to_json(c, false))
                  : CaseResult{CaseResult::Kind::not_run, {}, "not run: " + why_given_up_};
 }
 

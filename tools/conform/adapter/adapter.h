@@ -11,8 +11,8 @@
 #include <string>
 #include <vector>
 
-#include "spec/format/json_form.h"
 #include "common/process.h"
+#include "spec/format/json_form.h"
 
 namespace sidestep::conform {
 
@@ -74,7 +74,7 @@ class Adapter {
 
   /// Runs a case. If the adapter crashes or hangs, only this case fails: a new process runs the
   /// next one.
-  CaseResult run(const Case& c);
+  CaseResult run(const spec::Case& c);
 
   /// Failures that no single case caused: a bad exit, or a failed restart.
   const std::vector<std::string>& incidents() const { return incidents_; }

@@ -3,11 +3,11 @@
 #include <span>
 
 #include "conform/adapter/adapter.h"
+#include "core/rule.h"
 #include "spec/format/json_form.h"
 #include "spec/format/words.h"
-#include "core/rule.h"
-#include "support/json/printable.h"
 #include "support/form.h"
+#include "support/json/printable.h"
 
 namespace sidestep::conform {
 
@@ -63,7 +63,7 @@ Hello hello_from_json(const json::value& value) {
   if (const json::value* edition = fields.find("edition"))
     hello.edition = Form<std::int64_t>::read(*edition, "hello.edition");
   if (fields.find("lacks") != nullptr) hello.lacks = words_of(fields, "lacks", kLacks);
-  hello.events = words_of(fields, "events", kEventWords);
+  hello.events = words_of(fields, "events", spec::kEventWords);
   hello.exposes = words_of(fields, "exposes", kExposed);
   fields.done();
   return hello;

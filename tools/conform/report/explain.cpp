@@ -5,8 +5,8 @@
 #include <map>
 
 #include "conform/plan.h"
-#include "spec/format/describe.h"
 #include "core/executor.h"
+#include "spec/format/describe.h"
 #include "support/text.h"
 
 namespace sidestep::conform {
@@ -30,8 +30,9 @@ class Explainer {
     std::vector<std::string> lines;
     for (const core::ProbeNote& note : executor_.notes())
       lines.push_back(describe_probe(note, before, topic));
-    if (!std::holds_alternative<core::Done>(outcome)) lines.push_back("=> " + describe(outcome));
-    const std::string change = describe_change(before, state());
+    if (!std::holds_alternative<core::Done>(outcome))
+      lines.push_back("=> " + spec::describe(outcome));
+    const std::string change = spec::describe_change(before, state());
     for (std::size_t at = 0; !change.empty() && at != std::string::npos;) {
       const std::size_t end = change.find('\n', at);
       lines.push_back("now " + change.substr(at, end - at));
@@ -62,7 +63,7 @@ class Explainer {
     std::string words =
         "index " + std::to_string(note.index) + ", position " + std::to_string(note.position);
     if (found != before.topics.end() && note.position < found->second.queues.size())
-      words += ", queue " + describe(found->second.queues[note.position]);
+      words += ", queue " + spec::describe(found->second.queues[note.position]);
     return words.append(": ").append(note.text);
   }
 
@@ -72,7 +73,7 @@ class Explainer {
 };
 
 /// The requirements of the case that apply to at least one of the rules.
-std::vector<std::string> requirements_of_any(const Case& c,
+std::vector<std::string> requirements_of_any(const spec::Case& c,
                                              const std::vector<const core::Rule*>& rules) {
   std::vector<std::string> ids = c.requirements;
   std::erase_if(ids, [&](const std::string& id) {
@@ -84,7 +85,7 @@ std::vector<std::string> requirements_of_any(const Case& c,
   return ids;
 }
 
-std::string heading(const Case& c, const std::vector<const core::Rule*>& rules) {
+std::string heading(const spec::Case& c, const std::vector<const core::Rule*>& rules) {
   std::string text = c.id + (c.group.empty() ? "" : "  (" + c.group + ")") + "\n";
   if (!c.why.empty()) text += c.why + "\n";
   const std::vector<std::string> requirements = requirements_of_any(c, rules);
@@ -92,7 +93,7 @@ std::string heading(const Case& c, const std::vector<const core::Rule*>& rules) 
   if (!c.issue.empty()) text += "public report: " + c.issue + "\n";
   if (c.settings == core::Settings{} && rules.size() == 1 && rules.front()->strict())
     return text + "\n";
-  return text + "settings: " + describe(c.settings) + "\n\n";
+  return text + "settings: " + spec::describe(c.settings) + "\n\n";
 }
 
 /// Rules that behave alike in a step, and the description of the step.
@@ -115,13 +116,13 @@ std::vector<Behaviour> step_all(std::deque<Explainer>& explainers, const core::E
 
 }  // namespace
 
-std::string explain(const Case& c, const std::vector<const core::Rule*>& rules) {
+std::string explain(const spec::Case& c, const std::vector<const core::Rule*>& rules) {
   std::deque<Explainer> explainers;
   for (const core::Rule* rule : rules) explainers.emplace_back(*rule, c.settings);
   std::string text = heading(c, rules);
   std::size_t first_different_event = 0;
   for (std::size_t i = 0; i < c.events.size(); ++i) {
-    text += std::to_string(i + 1) + ". " + describe(c.events[i]) + "\n";
+    text += std::to_string(i + 1) + ". " + spec::describe(c.events[i]) + "\n";
     const std::vector<Behaviour> behaviours = step_all(explainers, c.events[i]);
     if (behaviours.size() > 1 && first_different_event == 0) first_different_event = i + 1;
     for (const Behaviour& behaviour : behaviours) {

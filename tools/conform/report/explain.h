@@ -5,12 +5,12 @@
 #include <string>
 #include <vector>
 
-#include "spec/format/json_form.h"
 #include "core/rule.h"
+#include "spec/format/json_form.h"
 
 namespace sidestep::conform {
 
 /// Needs at least one rule.
-std::string explain(const Case& c, const std::vector<const core::Rule*>& rules);
+std::string explain(const spec::Case& c, const std::vector<const core::Rule*>& rules);
 
 }  // namespace sidestep::conform

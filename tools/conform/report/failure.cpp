@@ -24,10 +24,10 @@ void add_events(const std::vector<core::Event>& events, const std::vector<core::
   const std::size_t last = broken ? broken->event : 0;
   const std::size_t shown = difference ? std::max(difference->event, last) + 1 : events.size();
   for (std::size_t i = 0; i < shown; ++i) {
-    std::string line = "  " + std::to_string(i + 1) + ". " + describe(events[i]);
+    std::string line = "  " + std::to_string(i + 1) + ". " + spec::describe(events[i]);
     const bool shows_outcome =
         difference && i != difference->event && !std::holds_alternative<core::Done>(got[i]);
-    if (shows_outcome) line += "  ->  " + describe(got[i]);
+    if (shows_outcome) line += "  ->  " + spec::describe(got[i]);
     lines.push_back(in_brief(line, kLongestLine));
   }
 }
@@ -77,36 +77,37 @@ FailureGroup take_largest(std::vector<const CaseReport*>& left, const std::strin
 
 std::vector<std::string> difference_lines(const Difference& difference) {
   const auto as_json = [](const core::Outcome& outcome) {
-    return boost::json::serialize(to_json(outcome));
+    return boost::json::serialize(spec::to_json(outcome));
   };
-  std::vector<std::string> lines = {
-      "  expected  " + describe(difference.expected), "            " + as_json(difference.expected),
-      "  got       " + describe(difference.got), "            " + as_json(difference.got)};
+  std::vector<std::string> lines = {"  expected  " + spec::describe(difference.expected),
+                                    "            " + as_json(difference.expected),
+                                    "  got       " + spec::describe(difference.got),
+                                    "            " + as_json(difference.got)};
   for (std::string& line : lines) line = in_brief(line, kLongestLine);
   return lines;
 }
 
 std::vector<std::string> describe_failure(const FailedCase& failure) {
-  const Case& c = failure.original;
+  const spec::Case& c = failure.original;
   std::vector<std::string> lines{c.id + "  (" + c.group + ", rule " + failure.rule + ")"};
   if (failure.broken) lines.push_back(in_brief(failure.broken->text, kLongestLine));
   if (!c.why.empty()) lines.push_back(c.why);
   const std::vector<std::string>& requirements = requirements_of(c, failure.rule);
   if (!requirements.empty()) lines.push_back("requirements: " + support::join(requirements, ", "));
   if (!c.issue.empty()) lines.push_back("public report: " + c.issue);
-  if (c.settings != core::Settings{}) lines.push_back(describe(c.settings));
+  if (c.settings != core::Settings{}) lines.push_back(spec::describe(c.settings));
   add_events(failure.sent, failure.result.outcomes, failure.difference, failure.broken, lines);
   add_result(failure.difference, failure.result.detail, lines);
   return lines;
 }
 
 std::vector<std::string> describe_failure(const ShrunkFailure& found) {
-  const Case& c = found.minimal;
+  const spec::Case& c = found.minimal;
   std::vector<std::string> lines{"A difference in " + found.origin + ", shrunk from " +
                                  support::counted(found.original_events, "event") + " to " +
                                  std::to_string(c.events.size()) + ":"};
   if (found.broken) lines.push_back(in_brief(found.broken->text, kLongestLine));
-  if (c.settings != core::Settings{}) lines.push_back(describe(c.settings));
+  if (c.settings != core::Settings{}) lines.push_back(spec::describe(c.settings));
   add_events(c.events, found.got, found.difference, found.broken, lines);
   add_result(found.difference, found.detail, lines);
   return lines;

@@ -10,7 +10,7 @@
 namespace sidestep::conform {
 
 struct FailedCase {
-  const Case& original;
+  const spec::Case& original;
   const std::string& rule;
   const std::vector<core::Event>& sent;
   const CaseResult& result;

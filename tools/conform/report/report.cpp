@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <map>
 
+#include "common/junit.h"
 #include "conform/report/failure.h"
 #include "core/rule.h"
 #include "support/json/printable.h"
-#include "common/junit.h"
 #include "support/text.h"
 
 namespace sidestep::conform {
@@ -70,7 +70,7 @@ std::string counts_table(const Report& report) {
         {name, cell(CaseStatus::passed), cell(CaseStatus::failed), cell(CaseStatus::skipped)});
     if (!all_ran) rows.back().push_back(cell(CaseStatus::not_run));
   };
-  for (const std::string_view group : kGroups) add_row(std::string(group));
+  for (const std::string_view group : spec::kGroups) add_row(std::string(group));
   add_row(std::string(kSavedGroup));
   add_row("total");
   return support::table(rows, 1);
