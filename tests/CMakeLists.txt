@@ -1,10 +1,11 @@
-# The folders mirror src and tools, and their tests run offline. `external` needs downloads: ctest
-# runs none of it, and ./dev builds its programs when it needs them.
+# The folders mirror src and tools, and their tests run offline. `core` belongs to the reference, so
+# the top folder adds it. `external` needs downloads: ctest runs none of it, and ./dev builds its
+# programs when it needs them.
+sidestep_optimize_for_tests(1)
 add_subdirectory(producer)
-add_compile_options(-O0)  # the other tests take longer to optimize than to run
+sidestep_optimize_for_tests(0)
 add_subdirectory(cli)
 add_subdirectory(conform)
-add_subdirectory(core)
 add_subdirectory(protocol)
 if(SIDESTEP_SANITIZE)
   return()  # the other tests are about tools and pages

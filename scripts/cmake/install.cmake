@@ -4,12 +4,14 @@ set(package_dir ${CMAKE_INSTALL_LIBDIR}/cmake/sidestep)
 set(vectors_dir ${CMAKE_INSTALL_DATADIR}/sidestep/vectors)
 
 # Each library has its own export, so that a user of the core needs no Boost.
-foreach(name core support protocol producer)
-  if(TARGET sidestep_${name})
-    install(TARGETS sidestep_${name} EXPORT sidestep-${name} FILE_SET HEADERS
-      INCLUDES DESTINATION ${CMAKE_INSTALL_INCLUDEDIR})
-    install(EXPORT sidestep-${name} NAMESPACE sidestep:: DESTINATION ${package_dir})
-  endif()
+set(libraries core)
+if(SIDESTEP_PRODUCER)
+  list(APPEND libraries support protocol producer)
+endif()
+foreach(name IN LISTS libraries)
+  install(TARGETS sidestep_${name} EXPORT sidestep-${name}
+    INCLUDES DESTINATION ${CMAKE_INSTALL_INCLUDEDIR})
+  install(EXPORT sidestep-${name} NAMESPACE sidestep:: DESTINATION ${package_dir})
 endforeach()
 
 configure_package_config_file(scripts/cmake/sidestepConfig.cmake.in

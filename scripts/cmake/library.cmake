@@ -1,15 +1,16 @@
-# Users include <sidestep/producer/producer.h>. In the build tree, a link to src gives the headers
-# this name. The headers include each other by relative paths, so that they never find a user's
+# Users include <sidestep/producer/producer.h>. In the build tree, a header of this name forwards to
+# the one in src. The headers include each other by relative paths, so that they never find a user's
 # header of the same name.
 set(SIDESTEP_INCLUDE ${PROJECT_BINARY_DIR}/include)
-file(MAKE_DIRECTORY ${SIDESTEP_INCLUDE})
-file(CREATE_LINK ${PROJECT_SOURCE_DIR}/src ${SIDESTEP_INCLUDE}/sidestep SYMBOLIC)
+if(IS_SYMLINK ${SIDESTEP_INCLUDE}/sidestep)
+  file(REMOVE ${SIDESTEP_INCLUDE}/sidestep)  # version 0.1 linked to src, which we must not overwrite
+endif()
 
 # sidestep_optimize_for_tests(LEVEL): the later targets of this folder are tests. They take longer to
 # optimize than to run, and link the libraries that are released.
 function(sidestep_optimize_for_tests level)
-  if(NOT MSVC)
-    add_compile_options($<$<CONFIG:Release>:-O${level}>)
+  if(NOT MSVC AND (level EQUAL 0 OR CMAKE_BUILD_TYPE STREQUAL Release))
+    add_compile_options(-O${level})
   endif()
 endfunction()
 
@@ -21,15 +22,31 @@ function(sidestep_library name)
   add_library(sidestep::${name} ALIAS ${target})
   set_target_properties(${target} PROPERTIES EXPORT_NAME ${name} POSITION_INDEPENDENT_CODE ON
     VERSION ${PROJECT_VERSION} SOVERSION ${PROJECT_VERSION_MAJOR}.${PROJECT_VERSION_MINOR}
-    INSTALL_RPATH $ORIGIN VERIFY_INTERFACE_HEADER_SETS ${PROJECT_IS_TOP_LEVEL})
+    INSTALL_RPATH $ORIGIN WINDOWS_EXPORT_ALL_SYMBOLS ON)
   target_compile_features(${target} PUBLIC cxx_std_20)
+  target_include_directories(${target} INTERFACE $<BUILD_INTERFACE:${SIDESTEP_INCLUDE}>)
   target_link_libraries(${target} PRIVATE $<BUILD_INTERFACE:sidestep_warnings>)
+
+  # The target all_verify_interface_header_sets compiles each public header alone.
+  add_library(${target}_headers INTERFACE)
+  target_link_libraries(${target}_headers INTERFACE ${target})
+  set_target_properties(${target}_headers PROPERTIES
+    VERIFY_INTERFACE_HEADER_SETS ${PROJECT_IS_TOP_LEVEL})
 endfunction()
 
-# sidestep_public_headers(NAME HEADER…): the headers of src/NAME that users may include. Only these
-# are installed. The target all_verify_interface_header_sets compiles each of them alone.
+# sidestep_public_headers(NAME HEADER…): the headers of this folder that users of the library NAME
+# may include. Only these are installed.
 function(sidestep_public_headers name)
-  list(TRANSFORM ARGN PREPEND ${SIDESTEP_INCLUDE}/sidestep/${name}/)
-  target_sources(sidestep_${name} INTERFACE FILE_SET HEADERS BASE_DIRS ${SIDESTEP_INCLUDE}
-    FILES ${ARGN})
+  foreach(header IN LISTS ARGN)
+    set(source ${CMAKE_CURRENT_SOURCE_DIR}/${header})
+    file(RELATIVE_PATH path ${PROJECT_SOURCE_DIR}/src ${source})
+    set(forwarder ${SIDESTEP_INCLUDE}/sidestep/${path})
+    file(CONFIGURE OUTPUT ${forwarder} CONTENT "#include \"@source@\"\n" @ONLY)
+    target_sources(sidestep_${name}_headers INTERFACE FILE_SET HEADERS
+      BASE_DIRS ${SIDESTEP_INCLUDE} FILES ${forwarder})
+    if(SIDESTEP_INSTALL)
+      cmake_path(GET path PARENT_PATH folder)
+      install(FILES ${source} DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/sidestep/${folder})
+    endif()
+  endforeach()
 endfunction()

@@ -1,5 +1,5 @@
 # The program that writes spec/vectors/*.json, and the test that these files are up to date.
-add_compile_options(-O0)  # the cases take longer to optimize than to run
+sidestep_optimize_for_tests(0)
 
 add_executable(sidestep_vectors
   bug_health_cases.cpp
@@ -36,5 +36,5 @@ add_executable(sidestep_vectors
   strict_selection_cases.cpp
   strict_send_cases.cpp
   validation_cases.cpp)
-target_link_libraries(sidestep_vectors PRIVATE sidestep_format sidestep_model CLI11::CLI11 sidestep_warnings)
+target_link_libraries(sidestep_vectors PRIVATE sidestep_format sidestep_model sidestep_warnings)
 add_test(NAME vectors_are_current COMMAND sidestep_vectors --check ${PROJECT_SOURCE_DIR}/spec/vectors)

@@ -1,11 +1,14 @@
 // Writes the vector files: each case with its outcomes, and the requirements that hold, for each of
 // its rules.
+// usage: sidestep_vectors [--check] FOLDER
+//
+// The requirements come from the pages in the folder above. With --check the program writes
+// nothing, and fails if a file is out of date.
 //
 // The outcomes of Java are those of the core; the adapter for the published jars compares them with
 // the real classes. An outcome is written only if core and model agree on it. Some outcomes of
 // strict are derived by hand, as for the public reports. Core and model must show the same. If
 // anything differs, nothing is written.
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <filesystem>
 #include <iostream>
@@ -81,15 +84,11 @@ int write_all(const std::filesystem::path& folder, bool check_only) {
 }  // namespace sidestep::vectors
 
 int main(int argc, char** argv) {
-  CLI::App app{
-      "Writes the vector files. Reads the requirements from the pages in the folder above"};
-  std::string folder;
-  bool check_only = false;
-  app.add_option("folder", folder, "spec/vectors")->required()->check(CLI::ExistingDirectory);
-  app.add_flag("--check", check_only, "write nothing; exit with 1 if a file is out of date");
-  CLI11_PARSE(app, argc, argv);
   try {
-    return sidestep::vectors::write_all(folder, check_only);
+    const bool check_only = argc == 3 && std::string_view(argv[1]) == "--check";
+    if ((argc != 2 && !check_only) || !std::filesystem::is_directory(argv[argc - 1]))
+      throw std::runtime_error("usage: sidestep_vectors [--check] FOLDER, such as spec/vectors");
+    return sidestep::vectors::write_all(argv[argc - 1], check_only);
   } catch (const std::runtime_error& error) {
     std::cerr << error.what() << "\n";
     return 1;

@@ -1,6 +1,8 @@
 # The vectors against the core, and what vectors can't show. Expectations about the send loops of Java
 # are derived by hand here, because no published client runs those vectors.
 
+sidestep_optimize_for_tests(0)
+
 add_executable(core_tests
   constants_test.cpp
   fault_strategy_test.cpp

@@ -1,4 +1,5 @@
 # The core once more, printing its calls of the rule. `./dev prove` repeats these calls with the translated code.
+sidestep_optimize_for_tests(1)
 get_target_property(sources sidestep_core SOURCES_IN_CORE)
 list(TRANSFORM sources PREPEND ${PROJECT_SOURCE_DIR}/src/core/)
 add_library(sidestep_recording_core OBJECT EXCLUDE_FROM_ALL ${sources})

@@ -1,0 +1,14 @@
+# The harnesses of the protocol, the producer and the command.
+sidestep_fuzz(protocol 3 sidestep::protocol protocol_fuzz.cpp protocol_parts.cpp ${PROJECT_SOURCE_DIR}/tests/protocol/largest_allocation.cpp)
+target_link_libraries(sidestep_protocol_harness PUBLIC sidestep::model)
+if(NOT TARGET sidestep_sim)  # the simulated network belongs to the tests, which are not part of every build
+  add_library(sidestep_sim STATIC ${PROJECT_SOURCE_DIR}/tests/producer/sim_environment.cpp ${PROJECT_SOURCE_DIR}/tests/producer/sim_stream.cpp)
+  target_include_directories(sidestep_sim PUBLIC ${PROJECT_SOURCE_DIR})
+  target_link_libraries(sidestep_sim PUBLIC sidestep_test_cluster)
+endif()
+sidestep_fuzz(session 3 sidestep_sim session_fuzz.cpp)
+sidestep_fuzz(sockets 2 sidestep_test_cluster sockets_fuzz.cpp)
+sidestep_fuzz(conform 2 sidestep::conform conform_fuzz.cpp)
+if(SIDESTEP_FUZZING_ENGINE)
+  target_sources(conform_fuzz PRIVATE json_mutator.cpp)
+endif()
