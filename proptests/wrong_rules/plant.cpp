@@ -22,7 +22,8 @@ using namespace sidestep;
 struct Insertion {
   std::size_t position = 0;
   /// The length of the expression that this text opens; npos if it closes one. Of two texts at one
-  /// position, the one with the higher value comes first, because one expression may contain another.
+  /// position, the one with the higher value comes first, because one expression may contain
+  /// another.
   std::size_t opens = 0;
   std::string text;
 };

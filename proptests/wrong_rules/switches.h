@@ -1,7 +1,7 @@
-// The switches that plant.cpp and scripts/mutants put into a copy of the rule. Each stands for an operator, a
-// constant or a statement, and changes it if the mutant with its number is on. In a constant
-// expression no mutant is on. Where the change makes no difference, nobody asks which mutant is on:
-// so the runner knows which cases can't notice a mutant.
+// The switches that plant.cpp and scripts/mutants put into a copy of the rule. Each stands for an
+// operator, a constant or a statement, and changes it if the mutant with its number is on. In a
+// constant expression no mutant is on. Where the change makes no difference, nobody asks which
+// mutant is on: so the runner knows which cases can't notice a mutant.
 #pragma once
 
 #include <algorithm>

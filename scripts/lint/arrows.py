@@ -1,7 +1,8 @@
-"""Checks which folder includes which.
+"""Checks which folder includes and links which.
 
-core <- protocol <- producer, and the tools use these three. The model includes only the vocabulary
-of the core. Nothing under src or tools includes the model.
+The project has three layers: library <- reference <- everything else. In src,
+core <- support <- protocol <- producer, and the tools use these. The model includes only the
+vocabulary of the core. Nothing under src or tools includes the model.
 """
 import os
 import re
@@ -13,29 +14,41 @@ INCLUDE = re.compile(r'^\s*#\s*include\s+(?:"([^"]+)"|<([^>]+)>)', re.MULTILINE)
 # The headers of src/core that need no standard library. They include <cstdint>, <cstddef> and each
 # other.
 INNERMOST = re.compile(
-    r"src/core/(?:classic|modern|java_common|endings|strict/\w+|releases/\w+)\.h"
+    r"src/core/(?:classic|modern|java_common|common/\w+|strict/\w+|releases/\w+)\.h"
 )
 INNERMOST_STANDARD = {"cstdint", "cstddef"}
 
-# What the Java releases share with the rule. So the rest of the rule can change without a change in
-# src/core/releases.
-JAVA_MAY_READ = re.compile(
-    r"src/core/strict/(?:types|terms|codes|send_events|validate|validation_choices)\.h"
+# A folder of the core -> the folders that it may include. So the rule can change without a change
+# in src/core/releases.
+IN_THE_CORE = {
+    "src/core/common/": ("src/core/common/",),
+    "src/core/strict/": ("src/core/common/", "src/core/strict/"),
+    "src/core/releases/": ("src/core/common/", "src/core/releases/"),
+}
+
+# The files of the reference and of the library below it, and all that they may use besides.
+REFERENCE = re.compile(
+    r"src/(?!protocol/|producer/).*|(?:spec|model|proptests|tests/core)/.*"
+    r"|fuzz/(?!protocol|session|sockets|conform|json_mutator|outer_).*"
 )
+REFERENCE_INCLUDES = ("boost/json", "gtest/", "rapidcheck")
+REFERENCE_LINKS = {"Boost::json", "GTest::gtest", "GTest::gtest_main", "rapidcheck"}
 
 # What the model may read of the core: the vocabulary and the rows, never the rule.
 MODEL_MAY_READ = re.compile(
-    r"src/core/(?:event|declarations|endings|rule|strict/types|strict/terms|\w+/"
+    r"src/core/(?:event|declarations|rule|common/(?:endings|types|terms)|\w+/"
     r"(?:\w+_)?choices)\.h"
 )
 
 # Folder -> (folders of ours, libraries) that it may include, the C++ standard library aside. No
 # entry: anything.
-LIBRARY = ("src/core", "src/protocol", "src/producer")
+LIBRARY = ("src/core", "src/support", "src/protocol", "src/producer")
 ALLOWED = {
     "src/core": (LIBRARY[:1], ()),
     "src/fault_strategy": (("src/core", "src/fault_strategy"), ()),
-    "src/protocol": (LIBRARY[:2], ("boost/", "zlib.h")),
+    "src/support": (LIBRARY[:2], ("boost/json",)),
+    "spec/format": ((*LIBRARY[:2], "spec/format"), ("boost/json",)),
+    "src/protocol": (LIBRARY[:3], ("boost/", "zlib.h")),
     "src/producer": (
         LIBRARY,
         (
@@ -49,17 +62,17 @@ ALLOWED = {
             "unistd.h",
         ),
     ),
-    "tools/support": (
-        (*LIBRARY[:2], "tools/support"),
+    "tools/common": (
+        (*LIBRARY[:2], "tools/common"),
         ("boost/", "fcntl.h", "pugixml.hpp", "sys/", "unistd.h"),
     ),
     "tools/test_cluster": ((*LIBRARY, "tools/test_cluster"), ("boost/",)),
     "tools/conform": (
-        (*LIBRARY[:2], "tools/support", "tools/conform"),
+        (*LIBRARY[:2], "spec/format", "proptests", "tools/common", "tools/conform"),
         ("boost/", "fcntl.h", "unistd.h"),
     ),
     "tools/check": (
-        (*LIBRARY, "tools/support", "tools/test_cluster", "tools/check"),
+        (*LIBRARY, "tools/common", "tools/test_cluster", "tools/check"),
         (
             "boost/",
             "linux/filter.h",
@@ -70,14 +83,20 @@ ALLOWED = {
             "sys/resource.h",
         ),
     ),
-    "tools/simulator": ((*LIBRARY[:2], "tools/support", "tools/simulator"), ("boost/json/",)),
-    "tools/cli": ((*LIBRARY, "tools"), ("boost/", "CLI/")),
+    "tools/simulator": ((*LIBRARY[:2], "tools/simulator"), ("boost/json/",)),
+    "tools/cli": ((*LIBRARY, "spec/format", "proptests", "tools"), ("boost/", "CLI/")),
     "model": (("model", "src/core"), ()),
 }
 
 
 def is_standard(name):
     return re.fullmatch(r"[a-z_0-9]+", name) is not None
+
+
+def is_allowed_in_the_reference(name):
+    if name.startswith("sidestep/"):
+        return REFERENCE.fullmatch(name.replace("sidestep", "src", 1)) is not None
+    return is_standard(name) or name.startswith(REFERENCE_INCLUDES)
 
 
 def locate(root, includer, name):
@@ -99,6 +118,8 @@ def check_system(file, name):
         return (
             [] if name in INNERMOST_STANDARD else [f"{file}: an innermost header includes <{name}>"]
         )
+    if REFERENCE.fullmatch(file) and not is_allowed_in_the_reference(name):
+        return [f"{file}: the reference may not include <{name}>"]
     if rule is None or is_standard(name) or name.startswith(rule[1]):
         return []
     return [f"{file}: may not include <{name}>"]
@@ -109,20 +130,10 @@ def check_own(root, file, name):
     if target is None:
         return [f'{file}: includes "{name}", which is not in the project']
     rule = rule_of(file)
-    if file.startswith("src/core/strict/") and not target.startswith(
-        ("src/core/strict/", "src/core/common/endings.h")
-    ):
-        return [f"{file}: the rule may not include {target}"]
-    is_read_by_java = file.startswith("src/core/releases/") or JAVA_MAY_READ.fullmatch(file)
-    if (
-        is_read_by_java
-        and target.startswith("src/core/strict/")
-        and not JAVA_MAY_READ.fullmatch(target)
-    ):
-        return [
-            f"{file}: the Java releases may not depend on {target}; give src/core/releases a type"
-            " of its own"
-        ]
+    if REFERENCE.fullmatch(file) and not REFERENCE.fullmatch(target):
+        return [f"{file}: the reference may not include {target}"]
+    if not target.startswith(IN_THE_CORE.get(os.path.dirname(file) + "/", "")):
+        return [f"{file}: may not include {target}; what all rules share is in src/core/common"]
     if INNERMOST.fullmatch(file) and not INNERMOST.fullmatch(target):
         return [f"{file}: an innermost header includes {target}"]
     # A folder may have a header of its own name beside it.
@@ -148,8 +159,28 @@ def check_vocabulary(root, file):
     ]
 
 
+def check_links(root):
+    """A target of the reference links only its own libraries, and the three of REFERENCE_LINKS."""
+    lists = {
+        file: re.sub(r"#.*", "", tree.text(root, file)).replace("sidestep::", "sidestep_")
+        for file in tree.files(root)
+        if file.endswith("CMakeLists.txt") and REFERENCE.fullmatch(file)
+    }
+    made = re.findall(r"(add_library\(sidestep_|sidestep_library\()(\w+)", "".join(lists.values()))
+    own = {f"sidestep_{name}" for _, name in made} | {"sidestep_warnings"}
+    allowed = own | REFERENCE_LINKS | {"PUBLIC", "PRIVATE", "INTERFACE"}
+    calls = re.compile(r"(?:target_link_libraries\(\S+|sidestep_fuzz\(\w+ \d+)([^)]*)")
+    return [
+        f"{file}: the reference may not link {word}"
+        for file, content in lists.items()
+        for arguments in calls.findall(content)
+        for word in arguments.split()
+        if word not in allowed and "$" not in word and not word.endswith(".cpp")
+    ]
+
+
 def check(root):
-    complaints = []
+    complaints = check_links(root)
     for file in tree.sources(root):
         for own, system in INCLUDE.findall(tree.text(root, file)):
             complaints += check_own(root, file, own) if own else check_system(file, system)

@@ -16,6 +16,8 @@ REQUIREMENT = re.compile(rf"^- \*\*((?:{PREFIXES})-\d+)\*\*", re.MULTILINE)
 CITATION = re.compile(rf"\[((?:{PREFIXES})-\d+(?:, (?:{PREFIXES})-\d+)*)\]")
 CODE = (
     "src/",
+    "spec/cases/",
+    "spec/format/",
     "model/",
     "proptests/",
     "fuzz/",

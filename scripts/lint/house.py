@@ -8,7 +8,7 @@ import re
 
 import tree
 
-BUILT = ("src/", "model/", "tests/", "proptests/", "fuzz/", "bench/", "tools/", "scripts/")
+BUILT = ("src/", "spec/", "model/", "tests/", "proptests/", "fuzz/", "bench/", "tools/", "scripts/")
 
 FOREIGN = {
     "a path of a particular machine": re.compile(
