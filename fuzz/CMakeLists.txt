@@ -9,7 +9,7 @@ add_custom_target(sidestep_replays)
 
 # sidestep_fuzz(SUBJECT FAULTS LIBRARY SOURCE…): a harness that can plant FAULTS faults. Its corpus must reveal each of them.
 function(sidestep_fuzz subject faults library)
-  set(corpus ${CMAKE_CURRENT_SOURCE_DIR}/corpus/${subject})
+  set(corpus ${PROJECT_SOURCE_DIR}/fuzz/corpus/${subject})
   add_library(sidestep_${subject}_harness OBJECT ${ARGN})
   target_include_directories(sidestep_${subject}_harness PRIVATE ${PROJECT_SOURCE_DIR})
   target_link_libraries(sidestep_${subject}_harness PUBLIC ${library} PRIVATE sidestep_warnings)
@@ -39,7 +39,7 @@ sidestep_fuzz(classic 6 sidestep::core classic_fuzz.cpp)
 sidestep_fuzz(properties 4 sidestep_properties properties_fuzz.cpp)
 sidestep_fuzz(model 3 sidestep::differential model_fuzz.cpp)
 if(SIDESTEP_TOOLS)
-  include(outer_harnesses.cmake)
+  add_subdirectory(outer)
 endif()
 
 # sidestep_fuzz_options(OPTIONS NAME…): for those of the libraries sidestep_NAME that are built.

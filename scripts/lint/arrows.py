@@ -28,8 +28,7 @@ IN_THE_CORE = {
 
 # The files of the reference and of the library below it, and all that they may use besides.
 REFERENCE = re.compile(
-    r"src/(?!protocol/|producer/).*|(?:spec|model|proptests|tests/core)/.*"
-    r"|fuzz/(?!protocol|session|sockets|conform|json_mutator|outer_).*"
+    r"src/(?!protocol/|producer/).*|(?:spec|model|proptests|tests/core)/.*" r"|fuzz/(?!outer/).*"
 )
 REFERENCE_INCLUDES = ("boost/json", "gtest/", "rapidcheck")
 REFERENCE_LINKS = {"Boost::json", "GTest::gtest", "GTest::gtest_main", "rapidcheck"}

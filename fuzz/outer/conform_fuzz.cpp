@@ -9,7 +9,7 @@
 
 #include "conform/trace.h"
 #include "core/executor.h"
-#include "fuzz/conform_answers.h"
+#include "fuzz/outer/conform_answers.h"
 
 using namespace sidestep;
 using namespace sidestep::fuzz;

@@ -1,7 +1,7 @@
 // A producer in virtual time, while its servers answer, refuse, fall silent, damage answers, and
 // come back. Every send has one result in time, the result matches what the brokers stored, and
 // only a broker that gave a reason is avoided.
-#include "fuzz/session.h"
+#include "fuzz/outer/session.h"
 
 using namespace sidestep;
 using namespace sidestep::fuzz;

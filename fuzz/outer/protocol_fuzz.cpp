@@ -3,7 +3,7 @@
 // in proportion to the input. wire_parts.cpp checks what the commands contain.
 #include <random>
 
-#include "fuzz/protocol_parts.h"
+#include "fuzz/outer/protocol_parts.h"
 #include "protocol/decoder.h"
 #include "tests/protocol/largest_allocation.h"
 

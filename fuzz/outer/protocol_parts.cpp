@@ -1,4 +1,4 @@
-#include "fuzz/protocol_parts.h"
+#include "fuzz/outer/protocol_parts.h"
 
 #include <algorithm>
 
