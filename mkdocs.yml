@@ -36,6 +36,8 @@ nav:
   - Use the core: docs/use-the-core.md
   - The rule:
       - docs/rule.md
+      - spec/classic.md
+      - spec/modern.md
       - spec/strict/fault-table.md
       - spec/strict/selection.md
       - spec/strict/send.md

@@ -1,4 +1,4 @@
-// Java's fault items: availability, updates and pick (spec/releases/fault-table.md).
+// Java's fault items: availability, updates and pick (the requirements FT).
 #include <algorithm>
 
 #include "model/java_text.h"

@@ -1,4 +1,4 @@
-// Counters and positions (spec/releases/counter.md). Sums are int64, and `wrap` cuts them to the 32
+// Counters and positions (the requirements IX). Sums are int64, and `wrap` cuts them to the 32
 // bits of Java's int.
 #include "model/producer_state.h"
 

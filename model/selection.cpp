@@ -1,4 +1,4 @@
-// Selection in the Java releases: up to 5.1.3, and from 5.1.4 (spec/releases/selection.md).
+// Selection in the Java releases: up to 5.1.3, and from 5.1.4 (the requirements SE).
 #include <algorithm>
 #include <functional>
 

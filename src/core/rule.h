@@ -46,8 +46,8 @@ std::span<const SelectionRow> selection_rows();
 /// The rows of the send loop, oldest first.
 std::span<const SendRow> send_rows();
 
-/// The rule for `strict`, for `classic`, or for a published release; otherwise nullptr. Several
-/// names may mean one rule: `classic` gives 4.2.0, and 5.5.1 gives 5.5.0.
+/// The rule for `strict`, `classic`, `modern` or a published release; otherwise nullptr. Several
+/// names may mean one rule: `classic` gives 4.2.0, and both `modern` and 5.5.1 give 5.5.0.
 const Rule* find_rule(std::string_view name);
 /// Every published release of the Java client, oldest first.
 std::vector<std::string_view> published_releases();

@@ -18,10 +18,10 @@ struct OtherName {
 // A new release that behaves like an earlier one needs only a line here. `./dev slow java` then
 // tests its published jar, and the vectors stay as they are.
 constexpr std::array kOtherNames{
-    OtherName{"classic", "4.2.0"}, OtherName{"4.3.2", "4.3.1"}, OtherName{"4.4.0", "4.3.1"},
-    OtherName{"4.5.0", "4.3.1"},   OtherName{"4.5.1", "4.3.1"}, OtherName{"4.5.2", "4.3.1"},
-    OtherName{"4.9.1", "4.9.0"},   OtherName{"4.9.5", "4.9.4"}, OtherName{"4.9.6", "4.9.4"},
-    OtherName{"5.5.1", "5.5.0"},
+    OtherName{"classic", "4.2.0"}, OtherName{"4.3.2", "4.3.1"},  OtherName{"4.4.0", "4.3.1"},
+    OtherName{"4.5.0", "4.3.1"},   OtherName{"4.5.1", "4.3.1"},  OtherName{"4.5.2", "4.3.1"},
+    OtherName{"4.9.1", "4.9.0"},   OtherName{"4.9.5", "4.9.4"},  OtherName{"4.9.6", "4.9.4"},
+    OtherName{"5.5.1", "5.5.0"},   OtherName{"modern", "5.5.0"},
 };
 
 using Version = std::array<std::uint32_t, 3>;
@@ -63,7 +63,8 @@ std::string unknown_rule_message(std::string_view name) {
   const std::string unknown = std::string(name) + ": no such rule; ";
   const std::optional<Version> version = version_of(name);
   if (!version)
-    return unknown + "use strict, classic, or a Java release from " + oldest + " to " + newest;
+    return unknown + "use classic, modern, strict, or a Java release from " + oldest + " to " +
+           newest;
   const auto next = std::ranges::lower_bound(releases, version, {}, version_of);
   if (next == releases.end()) return unknown + "the newest known release is " + newest;
   if (version_of(*next) == version) return unknown + "write " + std::string(*next);

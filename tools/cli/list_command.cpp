@@ -31,7 +31,7 @@ call a rule by the name in the last column, if it has one.
 TextTable rules_table() {
   TextTable rows{{"rule", "selection", "send_loop", "validation", "same_as"}};
   std::vector<std::string_view> names = core::published_releases();
-  names.insert(names.end(), {"classic", "strict"});
+  names.insert(names.end(), {"classic", "modern", "strict"});
   for (const std::string_view name : names) {
     const core::Rule& r = *core::find_rule(name);
     rows.push_back({std::string(name), std::string(r.selection_name()), std::string(r.send_name()),

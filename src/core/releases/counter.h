@@ -1,5 +1,5 @@
 // The counter of a caller slot in the Java releases, and the positions that its index means.
-// Spec: spec/releases/counter.md (IX).
+// Spec: spec/classic.md, spec/modern.md, spec/releases/counter.md (IX).
 #pragma once
 
 #include "choices.h"

@@ -1,5 +1,6 @@
 // The fault items of the Java releases, and how they change.
-// Spec: spec/releases/fault-table.md (FT), spec/releases/detector.md (DT).
+// Spec: spec/classic.md, spec/modern.md, spec/releases/fault-table.md (FT),
+// spec/releases/detector.md (DT).
 #pragma once
 
 #include "choices.h"

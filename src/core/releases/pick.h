@@ -1,5 +1,5 @@
 // Pick: the Java releases choose a broker from the fault table (pickOneAtLeast).
-// Spec: spec/releases/fault-table.md (FT-20 .. FT-25).
+// Spec: spec/classic.md, spec/modern.md, spec/releases/fault-table.md (FT-20 .. FT-25).
 #pragma once
 
 #include "selection.h"

@@ -1,5 +1,5 @@
 // Selection in the Java releases, with their defects.
-// Spec: spec/releases/selection.md (SE-3 .. SE-22).
+// Spec: spec/classic.md, spec/modern.md, spec/releases/selection.md (SE-3 .. SE-22).
 #pragma once
 
 #include "pick.h"

@@ -1,5 +1,6 @@
 // How the Java releases apply new route data.
-// Spec: spec/route.md (RT-6 .. RT-13), spec/releases/selection.md (SE-21, SE-22).
+// Spec: spec/route.md (RT-6 .. RT-13), spec/classic.md (SE-21),
+// spec/releases/selection.md (SE-22).
 #pragma once
 
 #include <string_view>
