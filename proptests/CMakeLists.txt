@@ -43,14 +43,20 @@ target_link_libraries(sidestep_proptests PRIVATE sidestep::differential sidestep
 add_test(NAME proptests.properties COMMAND sidestep_proptests --gtest_filter=Property.*)
 add_test(NAME proptests.model COMMAND sidestep_proptests --gtest_filter=-Property.*)
 
-add_executable(sidestep_classic_proptests classic_test.cpp fault_strategy_test.cpp)
+add_executable(sidestep_classic_proptests classic_test.cpp)
 target_include_directories(sidestep_classic_proptests PRIVATE ${PROJECT_SOURCE_DIR})
 target_link_libraries(sidestep_classic_proptests PRIVATE sidestep::model rapidcheck GTest::gtest_main sidestep_warnings)
 add_test(NAME proptests.classic COMMAND sidestep_classic_proptests --gtest_filter=Classic.*)
-add_test(NAME proptests.fault_strategy COMMAND sidestep_classic_proptests --gtest_filter=FaultStrategy.*)
 # Of two values in RC_PARAMS, RapidCheck takes the last. So the caller's value counts.
 set_tests_properties(proptests.classic PROPERTIES ENVIRONMENT_MODIFICATION "RC_PARAMS=string_prepend:max_success=10000 ")
-set_tests_properties(proptests.fault_strategy PROPERTIES ENVIRONMENT_MODIFICATION "RC_PARAMS=string_prepend:max_success=500 ")
+
+# The public headers against the model, the executor and the row of 5.2.0.
+add_executable(sidestep_header_proptests fault_strategy_test.cpp modern_row_test.cpp strict_test.cpp)
+target_link_libraries(sidestep_header_proptests PRIVATE sidestep::model sidestep_stories GTest::gtest_main sidestep_warnings)
+add_test(NAME proptests.fault_strategy COMMAND sidestep_header_proptests --gtest_filter=FaultStrategy.*:StrictHeader.*)
+add_test(NAME proptests.modern_row COMMAND sidestep_header_proptests --gtest_filter=ModernRow.*)
+set_tests_properties(proptests.fault_strategy PROPERTIES ENVIRONMENT_MODIFICATION "RC_PARAMS=string_prepend:max_success=300 ")
+set_tests_properties(proptests.modern_row PROPERTIES ENVIRONMENT_MODIFICATION "RC_PARAMS=string_prepend:max_success=5000 ")
 
 add_executable(sidestep_property_table property_table.cpp)
 target_link_libraries(sidestep_property_table PRIVATE sidestep_stories sidestep_warnings)

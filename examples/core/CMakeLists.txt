@@ -5,7 +5,7 @@ find_package(sidestep 0.1 CONFIG REQUIRED)
 add_executable(app first.cpp)
 target_link_libraries(app PRIVATE sidestep::core)
 
-foreach(name defects pure strict)
+foreach(name defects modern pure strict)
   add_executable(${name} ${name}.cpp)
   target_link_libraries(${name} PRIVATE sidestep::core)
 endforeach()

@@ -1,28 +1,41 @@
-#include <sidestep/fault_strategy.h>
+#include <sidestep/strict.h>
 
 #include <iostream>
+#include <thread>
 
-using namespace std::chrono_literals;
-using sidestep::ObservationKind;
+using sidestep::strict::ObservationKind;
+const auto now = std::chrono::steady_clock::now;
+
+struct Result {
+  ObservationKind what;
+  int code = 0;
+};
+
+// Your transport goes here. It returns by the deadline, with `silent` if no answer has come.
+// This one finds broker-a down.
+Result send_to(const sidestep::MessageQueue& queue, sidestep::Time /*deadline*/) {
+  if (queue.broker_name == "broker-a") return {ObservationKind::connect_refused};
+  return {ObservationKind::answer};
+}
 
 int main() {
-  sidestep::MQFaultStrategy strategy({.rule = "strict", .seed = 6});
-  sidestep::TopicPublishInfo orders(strategy, {{"broker-a", 2}, {"broker-b", 2}});
-  std::chrono::milliseconds now = 0ms;
+  sidestep::strict::Strategy strategy;
+  strategy.set_route("orders", {{"broker-a", 2}, {"broker-b", 2}});
+  strategy.set_cursor("orders", 0);  // for the same output in each run
   for (int message = 1; message <= 4; ++message) {
     std::cout << "message " << message << ":";
-    std::vector<std::string> tried;
-    for (bool stored = false; !stored && tried.size() < 3;) {
-      const sidestep::MessageQueue queue = strategy.select_for_retry(orders, tried, now);
-      const std::chrono::milliseconds started = now;
-      strategy.report_start(queue.broker_name, started);
-      stored = queue.broker_name != "broker-a";  // your send goes here; broker-a is down
-      now += 5ms;
-      const auto what = stored ? ObservationKind::answer : ObservationKind::connect_refused;
-      strategy.report_result(queue.broker_name, what, started, now);
-      tried.push_back(queue.broker_name);
-      std::cout << " " << queue.broker_name;
+    sidestep::strict::Send send(strategy, "orders");
+    sidestep::strict::Step step = send.start(now());
+    while (!step.end) {
+      if (step.queue) {
+        std::cout << " " << *step.queue;
+        const Result result = send_to(*step.queue, step.deadline);
+        step = send.report(step.attempt, result.what, result.code, now());
+      } else {
+        std::this_thread::sleep_until(step.deadline);  // a pause before the next attempt
+        step = send.timer(now());
+      }
     }
-    std::cout << "\n";
+    std::cout << (step.stored() ? " stored\n" : " failed\n");
   }
 }

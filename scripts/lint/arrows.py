@@ -44,7 +44,6 @@ MODEL_MAY_READ = re.compile(
 LIBRARY = ("src/core", "src/support", "src/protocol", "src/producer")
 ALLOWED = {
     "src/core": (LIBRARY[:1], ()),
-    "src/fault_strategy": (("src/core", "src/fault_strategy"), ()),
     "src/support": (LIBRARY[:2], ("boost/json",)),
     "spec/format": ((*LIBRARY[:2], "spec/format"), ("boost/json",)),
     "src/protocol": (LIBRARY[:3], ("boost/", "zlib.h")),

@@ -44,6 +44,12 @@ add_test(NAME consumer.core_page COMMAND ${CMAKE_CTEST_COMMAND}
   --build-options -DCMAKE_PREFIX_PATH=${work}/core_prefix ${compiler} -DCMAKE_DISABLE_FIND_PACKAGE_Boost=ON
   --test-command ${CMAKE_COMMAND} -E env python3 -B ${PROJECT_SOURCE_DIR}/scripts/lint/readme.py ${PROJECT_SOURCE_DIR}
     --page docs/use-the-core.md --cwd ${work}/core_page)
+# The public classes need no compiled library: these programs link without one.
+foreach(name first modern strict)
+  add_test(NAME consumer.headers_alone_${name} COMMAND ${CMAKE_CXX_COMPILER} -std=c++20
+    -I${work}/core_prefix/include ${PROJECT_SOURCE_DIR}/examples/core/${name}.cpp -o ${work}/${name}_alone)
+  set_tests_properties(consumer.headers_alone_${name} PROPERTIES FIXTURES_REQUIRED core_installed LABELS consumer)
+endforeach()
 add_test(NAME consumer.core_without_rapidcheck COMMAND ${CMAKE_COMMAND} --fresh
   -S ${PROJECT_SOURCE_DIR}/examples/core -B ${work}/core_without_rapidcheck -G ${CMAKE_GENERATOR}
   -DCMAKE_PREFIX_PATH=${work}/core_prefix ${compiler} -DCMAKE_DISABLE_FIND_PACKAGE_rapidcheck=ON)

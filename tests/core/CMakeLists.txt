@@ -7,7 +7,9 @@ add_executable(core_tests
   constants_test.cpp
   fault_strategy_test.cpp
   route_test.cpp
-  select_strict_test.cpp)
+  rule_names_test.cpp
+  select_strict_test.cpp
+  strict_test.cpp)
 target_compile_definitions(core_tests PRIVATE SPEC_PAGES="${PROJECT_SOURCE_DIR}/spec")
 target_link_libraries(core_tests PRIVATE sidestep::core GTest::gtest_main sidestep_warnings)
 gtest_discover_tests(core_tests)
@@ -25,7 +27,7 @@ target_compile_definitions(send_test PRIVATE
   SIDESTEP_PLAYED="${PROJECT_SOURCE_DIR}/tests/external/conversation/play.sh")
 gtest_discover_tests(send_test)
 
-add_executable(vectors_test vectors_test.cpp)
+add_executable(vectors_test header_vectors_test.cpp vectors_test.cpp)
 gtest_discover_tests(vectors_test)
 
 # The same with the core's files compiled for coverage: ./dev test --coverage. Exceptions are off since they add branches, and the core throws none.

@@ -6,7 +6,7 @@
 
 #include <set>
 
-#include "core/rule.h"
+#include "refused_part.h"
 
 namespace sidestep {
 namespace {
@@ -14,217 +14,193 @@ namespace {
 using namespace std::chrono_literals;
 using Times = std::vector<std::chrono::milliseconds>;
 
-/// "bad PART" or "lacks PART" for the error that the call throws.
-template <class Call>
-std::string error_of(Call call) {
-  try {
-    call();
-  } catch (const FaultStrategyError& error) {
-    return (error.kind() == FaultStrategyError::Kind::bad_argument ? "bad " : "lacks ") +
-           error.part();
-  }
-  return "no error";
-}
-#define EXPECT_ERROR(call, error) EXPECT_EQ(error_of([&] { (void)(call); }), error)
+constexpr Time kStart{};
+const FaultStrategySettings kOn{.send_latency_fault_enable = true, .seed = 1};
 
-std::string error_with(const MQFaultStrategy::Settings& settings) {
-  return error_of([&] { const MQFaultStrategy strategy(settings); });
-}
+template <class Rule>
+class BothRules : public testing::Test {};
+using Rules = testing::Types<Classic, Modern>;
+TYPED_TEST_SUITE(BothRules, Rules, );
 
-TEST(FaultStrategy, TheSwitchIsOffByDefault) {
-  MQFaultStrategy strategy;
+TYPED_TEST(BothRules, TheSwitchIsOffByDefault) {
+  MQFaultStrategy<TypeParam> strategy;
   EXPECT_FALSE(strategy.is_send_latency_fault_enable());
-  strategy.update_fault_item("a", 600ms, true, 0ms);
-  EXPECT_TRUE(strategy.latency_fault_tolerance().is_available("a", 0ms));
+  strategy.update_fault_item("a", 600ms, true, kStart);
+  EXPECT_EQ(strategy.latency_fault_tolerance().fault_item("a"), std::nullopt);
 }
 
 TEST(FaultStrategy, ShowsTheTablesOfItsRule) {
-  const MQFaultStrategy classic;
+  const MQFaultStrategy<Classic> classic;
   EXPECT_EQ(classic.latency_max(), (Times{50ms, 100ms, 550ms, 1s, 2s, 3s, 15s}));
   EXPECT_EQ(classic.not_available_duration(), (Times{0s, 0s, 30s, 1min, 2min, 3min, 10min}));
-  EXPECT_EQ(classic.compute_not_available_duration(549ms), 0s);
+  EXPECT_EQ(classic.compute_not_available_duration(549999us), 0s);
   EXPECT_EQ(classic.compute_not_available_duration(550ms), 30s);
-  EXPECT_EQ(MQFaultStrategy({.rule = "5.5.1"}).compute_not_available_duration(550ms), 2s);
-  const MQFaultStrategy own({.latency_max = Times{1ms, 2ms, 3ms, 4ms, 5ms, 6ms, 7ms}});
+  EXPECT_EQ(MQFaultStrategy<Modern>().compute_not_available_duration(550ms), 2s);
+  const MQFaultStrategy<Classic> own({.latency_max = Times{1ms, 2ms, 3ms, 4ms, 5ms, 6ms, 7ms}});
   EXPECT_EQ(own.compute_not_available_duration(3ms), 30s);
 }
 
-TEST(FaultStrategy, TheTableIsolatesForAnyDuration) {
-  for (const std::string rule : {"classic", "4.9.8", "5.5.1"}) {
-    LatencyFaultTolerance table = MQFaultStrategy({.rule = rule}).latency_fault_tolerance();
-    table.update_fault_item("a", 1ms, 70ms, 5ms);
-    EXPECT_FALSE(table.is_available("a", 74ms)) << rule;
-    EXPECT_TRUE(table.is_available("a", 75ms)) << rule;
-    table.update_fault_item("a", 1ms, 1ms, 5ms);
-    EXPECT_EQ(table.is_available("a", 6ms), rule != "5.5.1") << rule;
-  }
+TYPED_TEST(BothRules, TheTableIsolatesForAnyDuration) {
+  MQFaultStrategy<TypeParam> strategy;
+  auto& table = strategy.latency_fault_tolerance();
+  table.update_fault_item("a", 1ms, 70ms, Time(5ms));
+  EXPECT_EQ(table.fault_item("a"), (FaultItem{1ms, Time(75ms)}));
+  EXPECT_FALSE(table.is_available("a", Time(74ms)));
+  EXPECT_TRUE(table.is_available("a", Time(75ms)));
+  table.update_fault_item("a", 1ms, 1ms, Time(5ms));
+  EXPECT_EQ(table.is_available("a", Time(6ms)), (std::same_as<TypeParam, Classic>));
+  const Duration longest = std::chrono::years(100);
+  table.update_fault_item("a", 1ms, longest, Time(longest));
+  EXPECT_EQ(table.fault_item("a")->start_timestamp, Time(2 * longest));
 }
 
-TEST(FaultStrategy, ChanceDecidesBetweenEqualBrokers) {
-  for (const std::string rule : {"classic", "4.9.0"}) {
-    MQFaultStrategy strategy({.rule = rule, .send_latency_fault_enable = true, .seed = 1});
-    TopicPublishInfo topic(strategy, {{"a", 1}, {"b", 1}, {"c", 1}});
-    for (const char* broker : {"a", "b", "c"}) strategy.update_fault_item(broker, 1ms, true, 0ms);
-    std::set<std::string> selected, picked;
-    for (int i = 0; i < 50; ++i)
-      selected.insert(strategy.select_one_message_queue(topic, 0ms).broker_name);
-    for (int i = 0; i < 50; ++i)
-      picked.insert(strategy.latency_fault_tolerance().pick_one_at_least(0ms).value());
-    EXPECT_EQ(selected.size(), 3U) << rule;
-    EXPECT_EQ(picked.size(), 3U) << rule;
-  }
+TEST(FaultStrategy, TheModernTableNotesWhoIsReachable) {
+  MQFaultStrategy<Modern> strategy;
+  LatencyFaultTolerance<Modern>& table = strategy.latency_fault_tolerance();
+  table.update_fault_item("a", 1ms, 0ms, /*reachable=*/false, kStart);
+  EXPECT_FALSE(table.is_reachable("a"));
+  EXPECT_TRUE(table.is_reachable("unknown"));
+  table.update_fault_item("a", 1ms, 0ms, kStart);
+  EXPECT_TRUE(table.is_reachable("a"));
 }
 
-TEST(FaultStrategy, WithoutASeedProducersStartAtDifferentQueues) {
+/// The brokers of 16 selections and 16 picks, while three equal brokers are isolated.
+template <class Rule>
+std::string choices_by_chance() {
+  MQFaultStrategy<Rule> strategy(kOn);
+  TopicPublishInfo topic(strategy, {{"a", 1}, {"b", 1}, {"c", 1}});
+  for (const char* broker : {"a", "b", "c"}) strategy.update_fault_item(broker, 1ms, true, kStart);
+  std::string brokers;
+  for (int i = 0; i < 16; ++i) {
+    if constexpr (std::same_as<Rule, Classic>)
+      brokers += strategy.select_one_message_queue(topic, kStart).broker_name;
+    else
+      brokers += strategy.select_one_message_queue(topic, "", true, kStart).broker_name;
+  }
+  brokers += " ";
+  for (int i = 0; i < 16; ++i)
+    brokers += strategy.latency_fault_tolerance().pick_one_at_least(kStart).value();
+  return brokers;
+}
+
+// The C++ standard fixes the numbers of std::mt19937, so every standard library gives these.
+TEST(FaultStrategy, TheSeedDecidesBetweenEqualBrokers) {
+  EXPECT_EQ(choices_by_chance<Classic>(), "bacbabbbcaabaaba cbbbacbacabbcabc");
+  EXPECT_EQ(choices_by_chance<Modern>(), "bbaaabccaabbbcca abbcaabaabacbbba");
+}
+
+TYPED_TEST(BothRules, WithoutASeedProducersStartAtDifferentQueues) {
   std::set<MessageQueue> first;
   for (int i = 0; i < 5; ++i) {
-    MQFaultStrategy strategy;
+    MQFaultStrategy<TypeParam> strategy;
     first.insert(TopicPublishInfo(strategy, {{"a", 65536}}).select_one_message_queue());
   }
   EXPECT_GT(first.size(), 1U);
 }
 
-TEST(FaultStrategy, ATopicKnowsItsQueuesOnEachBroker) {
-  for (const std::string rule : {"classic", "4.9.8", "strict"}) {
-    MQFaultStrategy strategy({.rule = rule});
-    TopicPublishInfo topic(strategy, {{"b", 1}, {"a", 2}});
-    EXPECT_EQ(topic.message_queue_list(),
-              (std::vector<MessageQueue>{{"a", 0}, {"a", 1}, {"b", 0}}));
-    EXPECT_EQ(topic.get_queue_id_by_broker("a"), 2);
-    topic.set_brokers({{"b", 3}});
-    EXPECT_EQ(topic.get_queue_id_by_broker("a"), -1);
-    EXPECT_EQ(topic.get_queue_id_by_broker("b"), 3);
+TYPED_TEST(BothRules, ABrokerWithoutQueuesIsSkipped) {
+  MQFaultStrategy<TypeParam> strategy;
+  TopicPublishInfo topic(strategy, {{"b", 1}, {"a", 2}});
+  EXPECT_EQ(topic.message_queue_list(), (std::vector<MessageQueue>{{"a", 0}, {"a", 1}, {"b", 0}}));
+  topic.set_route({{"b", 0}, {"c", 1}});
+  EXPECT_EQ(topic.message_queue_list(), (std::vector<MessageQueue>{{"c", 0}}));
+  EXPECT_EQ(topic.get_queue_id_by_broker("a"), -1);
+  EXPECT_EQ(topic.get_queue_id_by_broker("b"), 0);
+  EXPECT_EQ(topic.get_queue_id_by_broker("c"), 1);
+  topic.set_route({{"c", 0}});
+  EXPECT_FALSE(topic.ok());
+  EXPECT_REFUSED(strategy.select_one_message_queue(topic, kStart), "topic");
+}
+
+TYPED_TEST(BothRules, OnlyAnotherRouteRestartsTheCounter) {
+  MQFaultStrategy<TypeParam> strategy(kOn);
+  TopicPublishInfo topic(strategy, {{"a", 4}});
+  topic.set_send_which_queue(5);
+  topic.set_route({{"a", 4}});
+  EXPECT_EQ(strategy.select_one_message_queue(topic, kStart), (MessageQueue{"a", 2}));
+  EXPECT_EQ(topic.send_which_queue(), 6);
+  topic.set_route({{"a", 5}});
+  EXPECT_NE(topic.send_which_queue(), 6);
+}
+
+// New brokers get the numbers of those that have left. They must not get any other number.
+TYPED_TEST(BothRules, BrokersThatComeAndGoDisturbNoOther) {
+  MQFaultStrategy<TypeParam> strategy(kOn);
+  TopicPublishInfo stays(strategy, {{"in a route", 1}}), changes(strategy, {});
+  strategy.update_fault_item("in the table", 1ms, true, kStart);
+  for (int i = 0; i < 40; ++i) {
+    const std::string one = "a" + std::to_string(i), other = "b" + std::to_string(i);
+    changes.set_route({{one, 1}, {other, 1}});
+    strategy.update_fault_item(one, 1ms, true, kStart);
+    ASSERT_EQ(strategy.select_one_message_queue(changes, kStart).broker_name, other);
+    strategy.latency_fault_tolerance().remove(one);
   }
+  EXPECT_EQ(stays.select_one_message_queue().broker_name, "in a route");
+  EXPECT_FALSE(strategy.latency_fault_tolerance().is_available("in the table", kStart));
 }
 
-TEST(FaultStrategy, RefusesBadSettings) {
-  EXPECT_EQ(error_with({.rule = "4.10.0"}), "bad rule");
-  EXPECT_EQ(error_with({.rule = "classic-off"}), "bad rule");
-  EXPECT_EQ(error_with({.latency_max = Times{1ms}}), "bad latency_max");
-  EXPECT_EQ(error_with({.not_available_duration = Times{}}), "bad not_available_duration");
-  EXPECT_EQ(error_with({.latency_max = Times{2ms, 1ms}, .not_available_duration = Times{1s, 2s}}),
-            "bad latency_max");
-  EXPECT_EQ(error_with({.latency_max = Times{1ms}, .not_available_duration = Times{-1s}}),
-            "bad not_available_duration[0]");
-  EXPECT_EQ(error_with({.rule = "strict", .tolerance = 0ms}), "bad tolerance");
-  EXPECT_EQ(error_with({.tolerance = 25ms}), "lacks tolerance");
-  EXPECT_EQ(error_with({.rule = "strict", .send_latency_fault_enable = false}),
-            "lacks send_latency_fault_enable");
-  EXPECT_EQ(error_with({.rule = "strict", .latency_max = Times{}}), "lacks latency_max");
-  EXPECT_EQ(error_with({.rule = "strict", .not_available_duration = Times{}}),
-            "lacks not_available_duration");
+TYPED_TEST(BothRules, RefusesBadSettings) {
+  using Strategy = MQFaultStrategy<TypeParam>;
+  const auto with = [](Times latencies, Times durations) {
+    return Strategy({.latency_max = latencies, .not_available_duration = durations});
+  };
+  EXPECT_REFUSED(Strategy({.latency_max = Times{1ms}}), "latency_max");
+  EXPECT_REFUSED(Strategy({.not_available_duration = Times{}}), "not_available_duration");
+  EXPECT_REFUSED(with({2ms, 1ms}, {1s, 2s}), "latency_max");
+  EXPECT_REFUSED(with({1ms}, {-1s}), "not_available_duration");
+  EXPECT_REFUSED(with({1ms}, {std::chrono::milliseconds::max()}), "not_available_duration");
 }
 
-TEST(FaultStrategy, RefusesBadBrokersAndKeepsTheOldOnes) {
-  MQFaultStrategy strategy;
+TYPED_TEST(BothRules, ABadArgumentIsNamedAndChangesNothing) {
+  MQFaultStrategy<TypeParam> strategy(kOn), other;
   TopicPublishInfo topic(strategy, {{"a", 1}});
-  EXPECT_ERROR(TopicPublishInfo(strategy, {}), "bad brokers");
-  EXPECT_ERROR(topic.set_brokers({{"", 1}}), "bad brokers[0].broker_name");
-  EXPECT_ERROR(topic.set_brokers({{"b", 1}, {"b", 2}}), "bad brokers[1].broker_name");
-  EXPECT_ERROR(topic.set_brokers({{"b", 0}}), "bad brokers[0].write_queue_nums");
-  EXPECT_ERROR(topic.set_brokers({{"b", 65536}, {"c", 1}}), "bad brokers[1].write_queue_nums");
+  topic.set_send_which_queue(7);
+  auto& table = strategy.latency_fault_tolerance();
+  EXPECT_REFUSED(topic.set_route({{"", 1}}), "route");
+  EXPECT_REFUSED(topic.set_route({{"b", -1}}), "route[\"b\"]");
+  EXPECT_REFUSED(topic.set_route({{"b", 65536}, {"c", 1}}), "route[\"c\"]");
+  EXPECT_REFUSED(other.select_one_message_queue(topic, kStart), "topic");
+  EXPECT_REFUSED(strategy.select_one_message_queue(topic, Time(-1ms)), "now");
+  EXPECT_REFUSED(strategy.select_one_message_queue(topic, Time::max()), "now");
+  EXPECT_REFUSED(strategy.update_fault_item("", 1ms, false, kStart), "broker_name");
+  EXPECT_REFUSED(strategy.update_fault_item("a", -1ms, false, kStart), "current_latency");
+  EXPECT_REFUSED(strategy.update_fault_item("a", 1ms, false, Time(-1ms)), "now");
+  EXPECT_REFUSED(table.update_fault_item("a", 1ms, -1ms, kStart), "not_available_duration");
+  EXPECT_REFUSED(table.is_available("unknown", Time(-1ms)), "now");
+  EXPECT_REFUSED(table.pick_one_at_least(Time(-1ms)), "now");
   EXPECT_EQ(topic.message_queue_list(), (std::vector<MessageQueue>{{"a", 0}}));
+  EXPECT_EQ(topic.send_which_queue(), 7);
+  EXPECT_EQ(table.pick_one_at_least(kStart), std::nullopt);
 }
 
-TEST(FaultStrategy, RefusesBadArguments) {
-  MQFaultStrategy strategy, other;
-  TopicPublishInfo topic(strategy, {{"a", 1}});
-  LatencyFaultTolerance table = strategy.latency_fault_tolerance();
-  const std::chrono::milliseconds too_late(std::int64_t{1} << 61);
-  EXPECT_ERROR(other.select_one_message_queue(topic, 0ms), "bad topic");
-  EXPECT_ERROR(strategy.select_one_message_queue(topic, -1ms), "bad now");
-  EXPECT_ERROR(strategy.select_one_message_queue(topic, too_late), "bad now");
-  EXPECT_ERROR(strategy.select_one_message_queue(topic, "", 0ms), "bad last_broker_name");
-  EXPECT_ERROR(strategy.update_fault_item("", 1ms, false, 0ms), "bad broker_name");
-  EXPECT_ERROR(strategy.update_fault_item("a", -1ms, false, 0ms), "bad current_latency");
-  EXPECT_ERROR(table.update_fault_item("a", 1ms, too_late, 0ms), "bad not_available_duration");
-  EXPECT_ERROR(table.is_available("a", -1ms), "bad now");
-  EXPECT_ERROR(table.pick_one_at_least(-1ms), "bad now");
-  using enum core::ObservationKind;
-  EXPECT_ERROR(strategy.report_result("a", answer, 2ms, 1ms), "bad started");
-  EXPECT_ERROR(strategy.report_result("a", handed_off, 0ms, 1ms), "bad what");
-  EXPECT_ERROR(strategy.report_result("a", answer, 0ms, 1ms, 2), "bad code");
-  EXPECT_ERROR(strategy.report_result("a", broker_error, 0ms, 1ms), "bad code");
-  EXPECT_ERROR(strategy.report_result("a", silent, 0ms, 1ms, 2), "bad code");
-}
+template <class Rule, class... Arguments>
+constexpr bool kSelectsWith =
+    requires(MQFaultStrategy<Rule> strategy, TopicPublishInfo<Rule> topic) {
+      strategy.select_one_message_queue(topic, Arguments{}...);
+    };
+template <class Rule, class... Arguments>
+constexpr bool kUpdatesWith =
+    requires(MQFaultStrategy<Rule> strategy) { strategy.update_fault_item("a", Arguments{}...); };
 
-template <class... Arguments>
-constexpr bool kSelectsWith = requires(MQFaultStrategy strategy, TopicPublishInfo topic) {
-  strategy.select_one_message_queue(topic, Arguments{}..., 0ms);
-};
+// A call that the rule lacks does not compile.
+static_assert(kSelectsWith<Modern, std::string, bool, Time>);
+static_assert(!kSelectsWith<Classic, std::string, bool, Time>);
+static_assert(kUpdatesWith<Modern, Duration, bool, bool, Time>);
+static_assert(!kUpdatesWith<Classic, Duration, bool, bool, Time>);
+// Nor does a moment in place of a latency, or Java's null in place of the last broker.
+static_assert(!kUpdatesWith<Classic, Time, bool, Duration> && !kSelectsWith<Classic, Duration>);
+static_assert(!kSelectsWith<Classic, std::nullptr_t, Time>);
+static_assert(!kSelectsWith<Modern, std::nullptr_t, bool, Time>);
 
-// Java passes null for a first attempt. As a std::string_view, that would crash.
-TEST(FaultStrategy, NullAsTheLastBrokerDoesNotCompile) {
-  EXPECT_TRUE((kSelectsWith<std::string, bool>));
-  EXPECT_FALSE((kSelectsWith<std::nullptr_t>));
-  EXPECT_FALSE((kSelectsWith<std::nullptr_t, bool>));
-}
-
-TEST(FaultStrategy, ClassicRefusesTheCallsOfLaterRules) {
-  MQFaultStrategy strategy;
-  TopicPublishInfo topic(strategy, {{"a", 1}});
-  EXPECT_ERROR(strategy.report_start("a", 0ms), "lacks report_start");
-  EXPECT_ERROR(strategy.select_for_retry(topic, {"a"}, 0ms), "lacks select_for_retry");
-  EXPECT_ERROR(strategy.select_one_message_queue(topic, "a", true, 0ms), "lacks reset_index");
-  EXPECT_ERROR(strategy.update_fault_item("a", 1ms, true, false, 0ms), "lacks reachable");
-}
-
-TEST(FaultStrategy, StrictRefusesTheCallsOfJava) {
-  MQFaultStrategy strategy({.rule = "strict"});
-  TopicPublishInfo topic(strategy, {{"a", 1}});
-  LatencyFaultTolerance table = strategy.latency_fault_tolerance();
-  EXPECT_ERROR(strategy.select_for_retry(topic, {"a", ""}, 0ms), "bad tried[1]");
-  EXPECT_ERROR(strategy.select_one_message_queue(topic, "a", 0ms), "lacks last_broker_name");
-  EXPECT_ERROR(strategy.select_one_message_queue(topic, "a", true, 0ms), "lacks last_broker_name");
-  EXPECT_ERROR(strategy.update_fault_item("a", 1ms, true, 0ms), "lacks update_fault_item");
-  EXPECT_ERROR(strategy.update_fault_item("a", 1ms, true, true, 0ms), "lacks update_fault_item");
-  EXPECT_ERROR(strategy.compute_not_available_duration(1ms),
-               "lacks compute_not_available_duration");
-  EXPECT_ERROR(strategy.latency_max(), "lacks latency_max");
-  EXPECT_ERROR(strategy.not_available_duration(), "lacks not_available_duration");
-  EXPECT_ERROR(strategy.is_send_latency_fault_enable(), "lacks is_send_latency_fault_enable");
-  EXPECT_ERROR(strategy.set_send_latency_fault_enable(true), "lacks set_send_latency_fault_enable");
-  EXPECT_ERROR(table.update_fault_item("a", 1ms, 1ms, 0ms), "lacks update_fault_item");
-  EXPECT_ERROR(table.pick_one_at_least(0ms), "lacks pick_one_at_least");
-  EXPECT_ERROR(topic.select_one_message_queue(),
-               "lacks TopicPublishInfo::select_one_message_queue");
-  EXPECT_ERROR(topic.select_one_message_queue("a"),
-               "lacks TopicPublishInfo::select_one_message_queue");
-}
-
-TEST(FaultStrategy, ObjectsMayBeMovedAndDestroyedInAnyOrder) {
-  MQFaultStrategy first;
-  TopicPublishInfo topic(first, {{"a", 1}});
-  std::optional<MQFaultStrategy> second = std::move(first);
+TYPED_TEST(BothRules, ATopicMayBeMovedAndOutliveItsStrategy) {
+  std::optional<MQFaultStrategy<TypeParam>> strategy(std::in_place);
+  TopicPublishInfo topic(*strategy, {{"a", 1}});
   TopicPublishInfo moved = std::move(topic);
-  EXPECT_EQ(second->select_one_message_queue(moved, 0ms), (MessageQueue{"a", 0}));
-  EXPECT_ERROR(first.latency_fault_tolerance(), "bad strategy");
-  EXPECT_ERROR(topic.message_queue_list(), "bad topic");
-  second.reset();
+  EXPECT_EQ(strategy->select_one_message_queue(moved, kStart), (MessageQueue{"a", 0}));
+  EXPECT_REFUSED(topic.select_one_message_queue("a"), "topic");
+  EXPECT_REFUSED(topic.set_route({{"a", 1}}), "topic");
+  strategy.reset();
   EXPECT_EQ(moved.select_one_message_queue(), (MessageQueue{"a", 0}));
-}
-
-TEST(RuleNames, EveryPublishedReleaseIsKnown) {
-  const std::vector<std::string_view> releases = core::published_releases();
-  EXPECT_GE(releases.size(), 38U);
-  EXPECT_EQ(releases.front(), "4.0.0");
-  for (const std::string_view release : releases)
-    EXPECT_NE(core::find_rule(release), nullptr) << release;
-  EXPECT_EQ(core::find_rule("classic"), core::find_rule("4.2.0"));
-}
-
-TEST(RuleNames, AnUnknownReleaseGetsItsNeighbours) {
-  using core::unknown_rule_message;
-  const std::string newest(core::published_releases().back());
-  EXPECT_EQ(unknown_rule_message("4.10.0"),
-            "4.10.0: no such rule; the nearest releases are 4.9.8 and 5.0.0");
-  EXPECT_EQ(unknown_rule_message("3.5.8"), "3.5.8: no such rule; the oldest release is 4.0.0");
-  EXPECT_EQ(unknown_rule_message("99"), "99: no such rule; the newest known release is " + newest);
-  EXPECT_EQ(unknown_rule_message("4.1.0-incubating"),
-            "4.1.0-incubating: no such rule; write 4.1.0");
-  EXPECT_EQ(
-      unknown_rule_message("Classic"),
-      "Classic: no such rule; use strict, classic, or a Java release from 4.0.0 to " + newest);
 }
 
 }  // namespace

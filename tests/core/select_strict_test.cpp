@@ -2,7 +2,7 @@
 // spec/strict/selection.md.
 #include "core/strict/select.h"
 
-#include "core/executor/turn_table.h"
+#include "core/turn_table.h"
 #include "core_driver.h"
 
 namespace sidestep::core {

@@ -8,13 +8,13 @@
 #include <string>
 #include <vector>
 
+#include "../broker_names.h"
 #include "../event.h"
 #include "../releases/counter.h"
 #include "../releases/fault_table.h"
 #include "../routes/route.h"
 #include "../rule.h"
-#include "names.h"
-#include "turn_table.h"
+#include "../turn_table.h"
 
 namespace sidestep::core {
 

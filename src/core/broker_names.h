@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-#include "../common/types.h"
+#include "common/types.h"
 
 namespace sidestep::core {
 

@@ -1,0 +1,92 @@
+// What <sidestep/fault_strategy.h> and <sidestep/strict.h> share: time, queues, routes and errors.
+#pragma once
+
+#include <chrono>
+#include <compare>
+#include <cstdint>
+#include <map>
+#include <ostream>
+#include <stdexcept>
+#include <string>
+#include <vector>
+
+#include "core/broker_names.h"
+
+namespace sidestep {
+
+/// A moment, 0 to 100 years after the clock's epoch. The rules count whole ms, and round down.
+/// They read no clock: a program passes `steady_clock::now()`, and a test `Time(600ms)`.
+using Time = std::chrono::steady_clock::time_point;
+/// A latency or a timeout, 0 to 100 years: `600ms`, or the difference of two moments.
+using Duration = std::chrono::steady_clock::duration;
+
+struct MessageQueue {
+  std::string broker_name;
+  std::int32_t queue_id = 0;
+  auto operator<=>(const MessageQueue&) const = default;
+  /// Prints "broker-a/0".
+  friend std::ostream& operator<<(std::ostream& out, const MessageQueue& queue) {
+    return out << queue.broker_name << '/' << queue.queue_id;
+  }
+};
+
+/// A topic's number of write queues, by broker name. A name is not empty. A broker with 0 queues is
+/// skipped. A topic has at most 65536 queues [QL-14].
+using Route = std::map<std::string, std::int32_t>;
+
+/// A bad argument. The call has changed nothing. what() is "PART: the problem, and the remedy".
+class FaultStrategyError : public std::invalid_argument {
+ public:
+  FaultStrategyError(const std::string& part, const std::string& problem)
+      : std::invalid_argument(part + ": " + problem), part_size_(part.size()) {}
+
+  /// The name of the argument or setting, such as `now` or `route["broker-a"]`.
+  std::string part() const { return {what(), part_size_}; }
+
+ private:
+  std::size_t part_size_;
+};
+
+namespace detail {
+
+/// A function of its own, so that the compiler keeps the strings out of the callers.
+[[noreturn]] inline void refuse(const char* part, const char* problem) {
+  throw FaultStrategyError(part, problem);
+}
+inline void require(bool condition, const char* part, const char* problem) {
+  if (!condition) refuse(part, problem);
+}
+
+/// The limit lets a Time hold the sum of a moment and a duration. The check comes before any
+/// conversion to a finer unit, which could overflow.
+core::Millis millis(auto duration, const char* part) {
+  require(duration >= duration.zero() && duration <= std::chrono::years(100), part,
+          "is out of range; give 0 to 100 years");
+  return std::chrono::duration_cast<std::chrono::milliseconds>(duration).count();
+}
+inline core::Millis millis(Time now) { return millis(now.time_since_epoch(), "now"); }
+inline Time time_of(core::Millis moment) { return Time(std::chrono::milliseconds(moment)); }
+
+inline void check_route(const Route& route) {
+  std::int32_t room = 65536;
+  for (const auto& [name, queues] : route) {
+    require(!name.empty(), "route", "has an empty broker name; give each broker a name");
+    if (queues < 0 || queues > room)
+      throw FaultStrategyError("route[\"" + name + "\"]",
+                               "is out of range; give 0 or more queues, and 65536 at most in all");
+    room -= queues;
+  }
+}
+
+/// [QL-9] The queues of a route, sorted by broker name and queue id. Numbers the new names.
+inline std::vector<core::Queue> queue_list(const Route& route, core::BrokerNames& names) {
+  std::vector<core::Queue> list;
+  for (const auto& [name, queues] : route) {
+    const core::BrokerId broker = names.id(name);
+    for (std::int32_t id = 0; id < queues; ++id) list.push_back({broker, id});
+  }
+  return list;
+}
+
+}  // namespace detail
+}  // namespace sidestep

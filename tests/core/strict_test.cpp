@@ -1,0 +1,213 @@
+// <sidestep/strict.h> with both kinds of transport, and its errors.
+// proptests/strict_test.cpp compares each of its steps with the executor.
+#include "strict.h"
+
+#include <gtest/gtest.h>
+
+#include <functional>
+
+#include "refused_part.h"
+
+namespace sidestep::strict {
+namespace {
+
+using namespace std::chrono_literals;
+using enum core::ObservationKind;
+
+struct Reply {
+  Duration took = 2ms;
+  ObservationKind what = answer;
+  std::int32_t code = 0;
+};
+/// What a broker does with an attempt. The transport gives up after `took`, or at the deadline.
+using Brokers = std::function<Reply(const std::string& broker_name)>;
+
+Reply healthy(const std::string&) { return {}; }
+Reply a_hangs(const std::string& broker) { return broker == "a" ? Reply{5s, silent} : Reply{}; }
+
+enum class Transport { blocking, ignores_the_deadline, event_loop };
+
+struct Counts {
+  int at_a = 0, at_b = 0;  ///< attempts
+  int failed = 0;          ///< sends
+};
+
+/// One thread that sends to the brokers a and b. It begins with a second of healthy traffic.
+class Sender {
+ public:
+  explicit Sender(Transport transport) : transport_(transport) {
+    strategy.set_route("T", {{"a", 1}, {"b", 1}});
+    traffic(1s, healthy);
+  }
+
+  /// Sends a message each 10 ms, if the thread keeps up.
+  Counts traffic(Duration duration, const Brokers& brokers) {
+    Counts counts;
+    for (const Time end = now + duration; now < end;) {
+      const Time next = now + 10ms;
+      send(brokers, counts);
+      now = std::max(now, next);
+    }
+    return counts;
+  }
+
+  Strategy strategy{{.seed = 1}};
+  Time now{};
+
+ private:
+  void send(const Brokers& brokers, Counts& counts) {
+    Send send(strategy, "T", {.blocking = transport_ != Transport::event_loop});
+    std::multimap<Time, std::pair<std::int32_t, Reply>> due;
+    Step step = send.start(now);
+    while (!step.end) {
+      if (step.queue) {
+        ++(step.queue->broker_name == "a" ? counts.at_a : counts.at_b);
+        Reply reply = brokers(step.queue->broker_name);
+        if (transport_ == Transport::blocking && now + reply.took > step.deadline)
+          reply = {step.deadline - now, silent};
+        due.insert({now + reply.took, {step.attempt, reply}});
+      }
+      if (due.empty() ||
+          (transport_ == Transport::event_loop && due.begin()->first > step.deadline)) {
+        step = send.timer(now = step.deadline);
+      } else {
+        const auto first = due.extract(due.begin());
+        const auto [attempt, reply] = first.mapped();
+        step = send.report(attempt, reply.what, reply.code, now = first.key());
+      }
+    }
+    counts.failed += step.stored() ? 0 : 1;
+  }
+
+  Transport transport_;
+};
+
+class EachTransport : public testing::TestWithParam<Transport> {};
+INSTANTIATE_TEST_SUITE_P(Strict, EachTransport,
+                         testing::Values(Transport::blocking, Transport::ignores_the_deadline,
+                                         Transport::event_loop));
+
+// [ST-5]
+TEST_P(EachTransport, OneLostAnswerCostsNoShare) {
+  Sender sender(GetParam());
+  Send lost(sender.strategy, "T", {.retries = 0, .blocking = GetParam() != Transport::event_loop});
+  lost.start(sender.now);
+  sender.traffic(3s, healthy);
+  EXPECT_FALSE(lost.report(1, silent, 0, sender.now).stored());
+  const Counts counts = sender.traffic(3s, healthy);
+  EXPECT_EQ(counts.at_a, 150);
+  EXPECT_EQ(counts.at_b, 150);
+}
+
+// [ST-25]
+TEST_P(EachTransport, OneBadMessageCostsNoShare) {
+  Sender sender(GetParam());
+  const Counts bad = sender.traffic(1ms, [](auto&) { return Reply{0ms, broker_error, 1}; });
+  EXPECT_EQ(bad.at_a + bad.at_b, 3);
+  const Counts counts = sender.traffic(3s, healthy);
+  EXPECT_EQ(counts.at_a, 150);
+  EXPECT_EQ(counts.at_b, 150);
+}
+
+TEST_P(EachTransport, AvoidsAHungBroker) {
+  const Counts counts = Sender(GetParam()).traffic(1min, a_hangs);
+  EXPECT_EQ(counts.at_a, 2);
+  EXPECT_GE(counts.at_b, 5000);
+  // Only an event loop can try another broker while the attempt is open.
+  EXPECT_EQ(counts.failed, GetParam() == Transport::event_loop ? 0 : 2);
+}
+
+TEST_P(EachTransport, AvoidsABrokerThatAnswersAfterTheTimeout) {
+  const auto a_is_late = [](auto& broker) { return broker == "a" ? Reply{4s} : Reply{}; };
+  EXPECT_LE(Sender(GetParam()).traffic(30s, a_is_late).at_a, 3);
+}
+
+TEST_P(EachTransport, StoresEachMessageIfAllBrokersAreSlow) {
+  const Counts counts = Sender(GetParam()).traffic(1min, [](auto&) { return Reply{1500ms}; });
+  EXPECT_GE(counts.at_a + counts.at_b, 39);
+  EXPECT_EQ(counts.failed, 0);
+}
+
+TEST(Strict, NoAttemptStartsAfterAnOverrun) {
+  Strategy strategy;
+  strategy.set_route("T", {{"a", 1}, {"b", 1}});
+  Send send(strategy, "T", {.attempt_timeout = 1s});
+  const Step first = send.start(Time(0s));
+  EXPECT_EQ(first.deadline, Time(1s));
+  const Step second = send.report(1, silent, 0, Time(3s));
+  EXPECT_EQ(second.queue, std::nullopt);
+  EXPECT_EQ(second.end.value().code, core::kClientTimeout);
+  EXPECT_EQ(strategy.fault_item(first.queue->broker_name).cost, 1000);
+}
+
+// [ST-10]
+TEST(Strict, IsolatesWithinATopic) {
+  Strategy strategy;
+  strategy.set_route("quick and slow", {{"a", 1}, {"b", 1}});
+  strategy.set_route("both slow", {{"b", 1}, {"c", 1}});
+  for (const Time now : {Time(0s), Time(1s)}) {
+    for (const auto& [broker, latency] : {std::pair{"a", 2ms}, {"b", 200ms}, {"c", 200ms}}) {
+      strategy.set_route(broker, {{broker, 1}});
+      Send send(strategy, broker);
+      send.report(send.start(now).attempt, answer, 0, now + latency);
+    }
+  }
+  const Time now(1300ms);
+  EXPECT_TRUE(strategy.is_isolated("quick and slow", "b", now));
+  EXPECT_FALSE(strategy.is_isolated("both slow", "b", now));
+  EXPECT_FALSE(strategy.is_isolated("quick and slow", "c", now));
+  for (const auto& [topic, broker] : {std::pair{"quick and slow", "a"}, {"both slow", "b"}}) {
+    strategy.set_cursor(topic, broker[0] == 'a' ? 1 : 0);  // the place of b
+    EXPECT_EQ(Send(strategy, topic).start(now).queue->broker_name, broker);
+  }
+}
+
+TEST(Strict, ADestroyedSendLeavesNoSilence) {
+  Strategy strategy;
+  strategy.set_route("T", {{"a", 1}});
+  {
+    Send send(strategy, "T");
+    send.start(Time(5ms));
+    EXPECT_EQ(strategy.fault_item("a").silent_since, 5);
+  }
+  EXPECT_EQ(strategy.fault_item("a").silent_since, core::kNever);
+}
+
+TEST(Strict, SkipsABrokerWithoutQueues) {
+  Strategy strategy;
+  strategy.set_route("T", {{"a", 0}, {"b", 1}});
+  EXPECT_EQ(Send(strategy, "T").start({}).queue, (MessageQueue{"b", 0}));
+  strategy.set_route("T", {{"a", 0}});
+  const Step step = Send(strategy, "T").start({});
+  EXPECT_EQ(step.end.value().code, core::kClientNoRoute);
+  EXPECT_TRUE(step.refresh_route);
+}
+
+TEST(Strict, ABadArgumentIsNamedAndChangesNothing) {
+  EXPECT_REFUSED(Strategy({.tolerance = 0ms}), "tolerance");
+  EXPECT_REFUSED(Strategy({.tolerance = 1001s}), "tolerance");
+  Strategy strategy;
+  EXPECT_REFUSED(strategy.set_route("T", {{"a", -1}}), "route[\"a\"]");
+  EXPECT_REFUSED(Send(strategy, "T"), "topic");
+  strategy.set_route("T", {{"a", 1}});
+  EXPECT_REFUSED(strategy.is_isolated("T", "a", Time(-1ms)), "now");
+  EXPECT_REFUSED(Send(strategy, "T", {.timeout = -1ms}), "timeout");
+  EXPECT_REFUSED(Send(strategy, "T", {.retries = -1}), "retries");
+  EXPECT_REFUSED(Send(strategy, "T", {.attempt_timeout = -1ms}), "attempt_timeout");
+  Send send(strategy, "T");
+  EXPECT_REFUSED(send.timer({}), "send");
+  EXPECT_REFUSED(send.start(Time(-1ms)), "now");
+  send.start({});
+  EXPECT_REFUSED(send.start({}), "send");
+  EXPECT_REFUSED(send.report(0, answer, 0, {}), "attempt");
+  EXPECT_REFUSED(send.report(2, answer, 0, {}), "attempt");
+  EXPECT_REFUSED(send.report(1, static_cast<ObservationKind>(99), 0, {}), "what");
+  EXPECT_REFUSED(send.report(1, answer, 2, {}), "code");
+  EXPECT_REFUSED(send.report(1, broker_error, 0, {}), "code");
+  EXPECT_REFUSED(send.report(1, silent, 2, {}), "code");
+  EXPECT_REFUSED(send.report(1, answer, 0, Time(-1ms)), "now");
+  EXPECT_TRUE(send.report(1, answer, 0, {}).stored());
+}
+
+}  // namespace
+}  // namespace sidestep::strict
