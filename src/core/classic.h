@@ -1,5 +1,5 @@
 // The classic algorithm: the fault strategy of the Java clients 4.0.0 to 4.7.1, defects included.
-// Each Java method is one function of the same name. Spec: spec/releases (IX, FT, SE).
+// Each Java method is one function of the same name. Spec: spec/classic.md.
 //
 // The caller passes the time and the random numbers, and owns the arrays. <fault_strategy.h> does
 // all that for you. Times are in ms; a moment is 0 <= now < kTimeEnd.

@@ -1,5 +1,5 @@
 // What classic.h and modern.h have in common: Java's int, and the lookup in the latency table.
-// Spec: spec/releases (IX, FT).
+// Spec: spec/classic.md (IX-1, FT-1).
 #pragma once
 
 #include "common/types.h"

@@ -1,5 +1,5 @@
 // The modern algorithm: the fault strategy of the Java clients 5.2.0 to 5.5.1, defects included.
-// Each Java method is one function of the same name. Spec: spec/releases (IX, FT, SE).
+// Each Java method is one function of the same name. Spec: spec/modern.md.
 // Java's detector, a thread that is off by default, is not here.
 //
 // The caller passes the time and the random numbers, and owns the arrays. <fault_strategy.h> does

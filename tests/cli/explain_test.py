@@ -17,6 +17,7 @@ class Explain(Scratch):
     def test_lists_the_rules_with_their_rows(self):
         self.assertRegex(run("list")[1], r"\n5.1.3 +5.1.1 +5.1.3 +4.9.4 *\n")
         self.assertRegex(run("list")[1], r"\nclassic +4.0.0 +4.1.0 +4.0.0 +4.2.0\n")
+        self.assertRegex(run("list")[1], r"\nmodern +5.2.0 .* 5.5.0\n")
         self.assertIn(
             {
                 "rule": "5.1.3",
