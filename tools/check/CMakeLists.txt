@@ -12,8 +12,10 @@ add_library(sidestep_check STATIC
   report_html.cpp
   send_findings.cpp
   step_findings.cpp
+  vary.cpp
   servers/cluster.cpp
   servers/grpc.cpp
+  servers/refusals.cpp
   servers/remoting.cpp
   servers/sockets.cpp
   servers/tls.cpp)

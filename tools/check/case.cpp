@@ -68,6 +68,8 @@ struct Members<check::Start> {
   static void list(auto& v) {
     v.optional("warm_up", &check::Start::warm_up);
     v.optional("name_servers", &check::Start::name_servers);
+    v.optional("burst", &check::Start::burst);
+    v.optional("other_topics", &check::Start::other_topics);
   }
 };
 template <>
@@ -115,6 +117,8 @@ struct Members<check::Case> {
     v.required("title", &check::Case::title);
     v.required("requirement", &check::Case::requirement);
     v.optional("remoting_only", &check::Case::remoting_only);
+    v.optional("host_names", &check::Case::host_names);
+    v.optional("at_most", &check::Case::at_most);
     v.required("steps", &check::Case::steps);
   }
 };
@@ -151,6 +155,8 @@ void require_broker(const std::string& name, const std::string& path) {
 void validate(const Start& start, const std::string& path) {
   require_range(start.warm_up, 0, 1000, path + ".warm_up");
   require_range(start.name_servers, 1, std::ssize(kNameServers), path + ".name_servers");
+  require_range(start.burst, 0, 500, path + ".burst");
+  if (!start.other_topics.empty()) require_names(start.other_topics, path + ".other_topics");
 }
 
 void validate(const Wait& wait, const std::string& path) {
@@ -211,8 +217,14 @@ Step read_step(const std::string& kind, Fields& fields) {
 
 std::string in_words(const Start& start) {
   const std::string addresses = start.name_servers == 1 ? "" : " with two name servers";
-  return "The program starts" + addresses + ", and warms up with " +
-         support::counted(static_cast<std::size_t>(start.warm_up), "message") + ".";
+  const auto messages = [](std::int32_t count) {
+    return support::counted(static_cast<std::size_t>(count), "message");
+  };
+  return "The program starts" + addresses +
+         (start.burst == 0 ? "" : ", sends " + messages(start.burst) + " at once") +
+         (start.other_topics.empty() ? ""
+                                     : ", sends to " + support::join(start.other_topics, " and ")) +
+         ", and warms up with " + messages(start.warm_up) + ".";
 }
 
 std::string in_words(const Wait& wait) { return in_seconds(wait.ms) + " pass."; }
@@ -282,11 +294,9 @@ std::vector<Case> read_cases(const std::vector<support::TextFile>& files) {
         require_names({c.id}, "id");
         if (std::ranges::count(cases, c.id, &Case::id) > 0)
           reject(c.id, "another case has this id");
-        const auto first = [&c]<class T>(T) {
-          return std::ranges::find_if(c.steps,
-                                      [](const Step& s) { return std::holds_alternative<T>(s); });
-        };
-        if (first(SendMessages{}) == c.steps.end() || first(SendMessages{}) < first(Start{}))
+        if (c.at_most < Grade::weak) reject(c.id + ".at_most", "must be weak or broken");
+        const auto first_send = std::ranges::find_if(c.steps, is_a<SendMessages>);
+        if (first_send == c.steps.end() || std::none_of(c.steps.begin(), first_send, is_a<Start>))
           reject(c.id, "needs a step start, and later a step send");
         cases.push_back(std::move(c));
       }
@@ -339,6 +349,12 @@ std::string describe(const RouteEntry& entry) {
 
 std::string describe(const Step& step) {
   return std::visit([](const auto& one) { return in_words(one); }, step);
+}
+
+std::string steps_of(const Case& c) {
+  std::string text = c.host_names ? "All servers have the host name localhost.\n" : "";
+  for (const Step& step : c.steps) text += describe(step) + "\n";
+  return text + "All troubles end, and the program sends to each of its topics.\n";
 }
 
 std::string in_seconds(Millis time) {

@@ -23,7 +23,8 @@ inline bool is_name_server(const std::string& server) { return server.starts_wit
 /// Each broker has a slave, which is always up, and refuses messages.
 inline std::string slave_of(const std::string& broker) { return broker + "-slave"; }
 
-inline const std::string kTopic = "TopicTest", kSecondTopic = "SecondTopic";
+inline const std::string kTopic = "TopicTest", kSecondTopic = "SecondTopic",
+                         kIdleTopic = "IdleTopic";
 /// a proxy takes messages with a key only for a topic of the type FIFO
 inline const std::string kKeyTopic = "OrderedTopic";
 
@@ -73,6 +74,9 @@ struct RouteEntry {
 struct Start {
   std::int32_t warm_up = 12;      ///< sends whose times and failures are not judged
   std::int32_t name_servers = 1;  ///< how many the program gets
+  std::int32_t burst = 0;         ///< sends at once, before the warm-up; none may fail
+  /// the warm-up first sends to each of these topics until one message succeeds
+  std::vector<std::string> other_topics{};
 };
 
 struct SetState {
@@ -85,7 +89,7 @@ struct SetState {
 
 struct SetRoute {
   std::vector<RouteEntry> brokers;
-  std::vector<std::string> topics{kTopic, kSecondTopic, kKeyTopic};
+  std::vector<std::string> topics{kTopic, kSecondTopic, kIdleTopic, kKeyTopic};
 };
 
 struct Wait {
@@ -109,14 +113,25 @@ struct SendMessages {
 
 using Step = std::variant<Start, SetState, SetRoute, Wait, SendMessages>;
 
+template <class Kind>
+bool is_a(const Step& step) {
+  return std::holds_alternative<Kind>(step);
+}
+
+/// [DL-29] After the last step all troubles end, and the program sends to each of its topics.
 struct Case {
   std::string id;
   std::string title;
   std::string requirement;  ///< that the expectations stand for
   /// a client for gRPC is not judged: a real proxy chooses the queue, and reads the broker's status
   bool remoting_only = false;
+  bool host_names = false;        ///< all addresses have the host `localhost`
+  Grade at_most = Grade::broken;  ///< weak, if few users ever meet what the case plays
   std::vector<Step> steps;
 };
+
+/// Of a program that works with addresses, but not with host names.
+inline const std::string kHostNameRequirement = "DL-27";
 
 /// [DL-5, DL-7] A client should follow a change within the first time, and must within the second.
 /// Clients read routes every 30 s.
@@ -133,6 +148,8 @@ std::string word(Grade grade);
 std::string describe(State state);
 std::string describe(const RouteEntry& entry);
 std::string describe(const Step& step);
+/// What happens in a case, a line for each step.
+std::string steps_of(const Case& c);
 /// "3.0 s"
 std::string in_seconds(Millis time);
 

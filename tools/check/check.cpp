@@ -14,6 +14,7 @@ namespace sidestep::check {
 namespace {
 
 constexpr int kMostPlays = 4;
+constexpr std::chrono::seconds kProgressPause{10};
 const Judgement kInterrupted{Grade::not_judged, "interrupted"};
 
 /// Each play has about 40 descriptors, and the usual limit is 1,024.
@@ -26,6 +27,7 @@ void raise_descriptor_limit() {
 
 bool takes_long(const Case& c) {
   return std::ranges::any_of(c.steps, [](const Step& step) {
+    if (const auto* wait = std::get_if<Wait>(&step)) return wait->ms > 10000;
     const auto* send = std::get_if<SendMessages>(&step);
     return send != nullptr && (send->until || send->seconds > 0);
   });
@@ -65,6 +67,8 @@ Check::Check(CheckOptions options) : options_(std::move(options)) {
   is_grpc_ = record.is_grpc;
   const Sent& last = record.sends.back();
   if (last.is_ok && last.copies() > 0) return;
+  if (last.answers > 0 && goes_astray(last))
+    return;  // [DL-1] the program works; its client is wrong
   const bool hangs = record.fault && record.fault->kind == Fault::Kind::hang;
   if (hangs && was_held_up(record, last))
     throw ProgramError("the machine is too busy: the program " + record.fault->words +
@@ -72,7 +76,7 @@ Check::Check(CheckOptions options) : options_(std::move(options)) {
   const std::string hint = last.answers > 0 ? ""
                                             : "\nIt must read lines `TOPIC BODY [KEY]`, answer `ok "
                                               "BODY` or `error BODY TEXT`, and flush its "
-                                              "output. If it is an adapter, add --rule.";
+                                              "output.";
   throw ProgramError(printable(
       "with healthy servers, the program " +
       (record.fault ? record.fault->words : "says ok, but no broker has the message") + "\n" +
@@ -99,6 +103,13 @@ Verdict Check::decide(const Case& c) const {
       next = std::make_unique<BackgroundPlay>(c, options_.program);
     Verdict verdict{c, current->record.get()};
     if (are_plays_interrupted()) return {c, {}, kInterrupted};
+    // One case reports that host names do not work. The others must still judge their troubles.
+    const bool needs_addresses = c.host_names && !verdict.record.has_success();
+    if (needs_addresses && c.requirement != kHostNameRequirement) {
+      next.reset();
+      verdict.played.host_names = false;
+      return decide(verdict.played);
+    }
     verdict.judgement = judge(c, verdict.record);
     if (verdict.has_failed()) failures.push_back(verdict);
     if (failures.size() == 2)
@@ -134,13 +145,17 @@ std::vector<Verdict> Check::run(const std::vector<Case>& cases) const {
   std::vector<Verdict> verdicts(cases.size());
   std::mutex reporting;
   std::size_t done = 0;
+  auto next_progress = std::chrono::steady_clock::now();
   in_parallel([&](std::size_t n) {
     if (n >= order.size()) return false;
-    const Verdict& verdict = verdicts[order[n]] = decide(cases[order[n]]);
+    verdicts[order[n]] = decide(cases[order[n]]);
     if (are_plays_interrupted()) return true;
     const std::lock_guard lock(reporting);
-    options_.progress(std::to_string(++done) + " of " + std::to_string(cases.size()) + ": " +
-                      verdict.played.id + " is " + word(verdict.judgement.grade));
+    const auto now = std::chrono::steady_clock::now();
+    if (++done == cases.size() || now < next_progress) return true;
+    next_progress = now + kProgressPause;
+    options_.progress(std::to_string(done) + " of " + std::to_string(cases.size()) +
+                      " cases are done");
     return true;
   });
   return verdicts;

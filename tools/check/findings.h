@@ -24,7 +24,15 @@ struct Finding {
   std::string requirement{};
   Grade grade = Grade::broken;
   Excuse excuse = Excuse::slow_sends;
+  /// False if only the witnesses together violate the requirement. Each of them alone is healthy,
+  /// so no report shows it.
+  bool shows_witnesses = true;
 };
+
+inline Finding without_example(Finding finding) {
+  finding.shows_witnesses = false;
+  return finding;
+}
 
 inline Sends those(Sends sends, const SendTest& test) {
   std::erase_if(sends, [&](const Sent* send) { return !test(*send); });
@@ -46,6 +54,10 @@ inline Sends all_sends(const Record& record) {
 
 /// The violations of what no case allows, also in the warm-up.
 std::vector<Finding> findings_of_every_send(const Record& record);
+
+/// The violations in the burst at the start, and in the ending.
+std::vector<Finding> findings_of_burst(const Record& record);
+std::vector<Finding> findings_of_ending(const Record& record);
 
 /// A finding for each expectation of the step with this index, and the violations of what no step
 /// allows.

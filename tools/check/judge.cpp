@@ -14,29 +14,50 @@ namespace {
 /// No client gives up an attempt so soon, so a busy machine can't have spoilt a faster send.
 constexpr Millis kShortestTimeout = 200;
 
+/// The requirement whose advice helps against the fault.
+std::string requirement_of_fault(const Case& c, const Record& record) {
+  if (c.host_names && !record.has_success()) return kHostNameRequirement;  // [DL-27]
+  if (record.fault->kind != Fault::Kind::no_success) return "DL-16";
+  const auto is_earlier_success = [&](const Sent& send) {
+    return send.is_ok && send.process == record.sends.back().process;
+  };
+  // If another topic works, the case's trouble is not what keeps the program from sending.
+  return std::ranges::any_of(record.sends, is_earlier_success) ? "DL-21" : c.requirement;
+}
+
 /// [DL-16] The witness is the first send without an answer, or else the last send.
 Finding finding_of_fault(const Case& c, const Record& record) {
   const auto open = std::ranges::find(record.sends, 0, &Sent::answers);
   const Sent& witness = open == record.sends.end() ? record.sends.back() : *open;
-  const Fault::Kind kind = record.fault->kind;
-  // The program has worked with healthy servers, so the case's trouble keeps it from sending.
-  const std::string requirement = kind == Fault::Kind::no_success ? c.requirement : "DL-16";
   return {"the program " + record.fault->words,
           {&witness},
-          requirement,
+          requirement_of_fault(c, record),
           Grade::broken,
-          kind == Fault::Kind::crash ? Excuse::none : Excuse::slow_sends};
+          record.fault->kind == Fault::Kind::crash ? Excuse::none : Excuse::slow_sends,
+          !witness.is_ok};
+}
+
+/// [DL-1] A send that goes to a slave fails for that reason. Any other advice would mislead.
+bool follows_from_wrong_queue(const Finding& finding) {
+  const auto has_failed_astray = [](const Sent* send) {
+    return send->has_failed() && goes_astray(*send);
+  };
+  return finding.requirement != "DL-1" && !finding.witnesses.empty() &&
+         std::ranges::all_of(finding.witnesses, has_failed_astray);
 }
 
 /// The worst first.
 std::vector<Finding> findings_of(const Case& c, const Record& record) {
   std::vector<Finding> findings = findings_of_every_send(record);
-  if (record.fault) {
-    findings.push_back(finding_of_fault(c, record));
-  } else {
-    for (const auto& [index, counts] : record.steps)
-      std::ranges::move(findings_of_step(c, index, record), std::back_inserter(findings));
-  }
+  const auto add = [&](std::vector<Finding> more) {
+    std::ranges::move(more, std::back_inserter(findings));
+  };
+  if (record.fault) add({finding_of_fault(c, record)});
+  add(findings_of_burst(record));
+  for (const auto& [index, counts] : record.steps) add(findings_of_step(c, index, record));
+  add(findings_of_ending(record));
+  std::erase_if(findings, follows_from_wrong_queue);
+  for (Finding& finding : findings) finding.grade = std::min(finding.grade, c.at_most);
   std::ranges::stable_sort(findings, std::greater(), &Finding::grade);
   return findings;
 }
@@ -56,7 +77,7 @@ Judgement judge(const Case& c, const Record& record) {
   if (record.unsupported) return {Grade::not_judged, "unsupported: " + *record.unsupported};
   if (record.sends.empty()) {
     const std::string figure = "the program " + record.fault.value().words;
-    return {Grade::broken, figure, {{"DL-16", Grade::broken, figure}}};
+    return {c.at_most, figure, {{"DL-16", c.at_most, figure}}};
   }
   std::vector<Violation> violations;
   std::vector<std::string> figures_of_violations, other_figures;
@@ -70,7 +91,8 @@ Judgement judge(const Case& c, const Record& record) {
       was_too_busy = true;
     } else if (std::ranges::count(violations, finding.requirement, &Violation::requirement) == 0) {
       violations.push_back({finding.requirement, finding.grade, finding.figure});
-      for (const Sent* send : sure) violations.back().sends.push_back(record.number_of(*send));
+      if (finding.shows_witnesses)
+        for (const Sent* send : sure) violations.back().sends.push_back(record.number_of(*send));
       figures_of_violations.push_back(finding.figure);
     }
   }

@@ -10,7 +10,8 @@ struct Violation {
   std::string requirement;
   Grade grade = Grade::weak;
   std::string figure;  ///< "3 of 24 sends fail, slowest 3.0 s"
-  /// The sends that decide the grade, as indices of Record::sends. Empty only if there was no send.
+  /// The sends that decide the grade, as indices of Record::sends. Empty if no single send is
+  /// wrong.
   std::vector<std::size_t> sends{};
 };
 

@@ -18,6 +18,11 @@ constexpr Millis kSettle = 300;
 /// a process that takes longer to start probably waits for something else than a processor
 constexpr Millis kLongestTurn = 5000;
 constexpr int kFirstSends = 6;  ///< one of them must succeed
+/// So many good sends in a row show that a topic works. They pass each of 12 queues twice.
+constexpr std::size_t kGoodInARow = 24;
+constexpr Millis kPauseAfterHarm = 200;
+/// the first send to an idle topic may start a route query, and use the old route meanwhile
+constexpr Millis kShortestEnding = 5000;
 
 std::atomic<bool> is_interrupted = false;
 
@@ -48,15 +53,18 @@ class StartTurn {
 
 class Player {
  public:
-  Player(const ProgramOptions& options, const std::atomic<bool>& is_cancelled)
-      : options_(options), is_cancelled_(is_cancelled) {}
+  Player(const Case& c, const ProgramOptions& options, const std::atomic<bool>& is_cancelled)
+      : case_(c), options_(options), is_cancelled_(is_cancelled) {
+    record_.has_host_names = c.host_names;
+  }
   ~Player() { stop_program(); }
   Player(const Player&) = delete;
   Player& operator=(const Player&) = delete;
 
-  Record play(const Case& c) {
-    for (; step_ < c.steps.size() && !has_ended(); ++step_)
-      std::visit([this](const auto& step) { perform(step); }, c.steps[step_]);
+  Record play() {
+    for (; step_ < case_.steps.size() && !has_ended(); ++step_)
+      std::visit([this](const auto& step) { perform(step); }, case_.steps[step_]);
+    if (!has_ended()) play_ending();
     wait(kSettle);
     stop_program();
     record_.end = record_.now();
@@ -80,19 +88,20 @@ class Player {
     program_ = std::make_shared<Program>(io_, options_, addresses, record_);
     program_->start();
     ++processes_;
-    if (start.warm_up == 0) return;
-    const auto succeeds = [this] {
-      write({kTopic, ""});
-      wait_for_answers();
-      return record_.sends.back().is_ok;
-    };
-    for (int tries = 1; !has_ended() && !succeeds(); ++tries) {
+    for (int sends = 0; sends < start.burst; ++sends) write({kTopic, "", Phase::burst});
+    if (start.burst > 0) wait_for_answers();
+    for (const std::string& topic : start.other_topics) send_until_success(topic);
+    if (start.warm_up > 0) send_until_success(kTopic);
+    for (int sends = 1; sends < start.warm_up && !has_ended(); ++sends) send_one({kTopic, ""});
+  }
+
+  void send_until_success(const std::string& topic) {
+    for (int tries = 1; !has_ended() && !send_one({topic, ""}).is_ok; ++tries) {
       if (tries == kFirstSends)
-        give_up(Fault::Kind::no_success,
-                "fails each of its first " + std::to_string(kFirstSends) + " sends");
+        give_up(Fault::Kind::no_success, "fails each of its first " + std::to_string(kFirstSends) +
+                                             " sends" + (topic == kTopic ? "" : " to " + topic));
       wait(kSettle);
     }
-    for (int sends = 1; sends < start.warm_up && !has_ended(); ++sends) succeeds();
   }
 
   void perform(const SetState& set) {
@@ -121,23 +130,62 @@ class Player {
     };
     for (std::size_t n = 0; !is_done(n) && !has_ended(); ++n) {
       write({step.topics[n % step.topics.size()],
-             step.keys.empty() ? "" : step.keys[n % step.keys.size()], step_,
+             step.keys.empty() ? "" : step.keys[n % step.keys.size()], Phase::step, step_,
              static_cast<std::size_t>(step.size)});
       if (step.at_once) continue;
       wait_for_answers();
       wait(step.pause);
     }
     wait_for_answers();
+    if (has_ended()) return;
     const StepCounts after = counts();
     record_.steps[step_] = {.usable = cluster_.usable(step.topics.front()),
                             .route_queries = after.route_queries - before.route_queries,
                             .new_connections = after.new_connections - before.new_connections,
+                            .refused_connects = after.refused_connects - before.refused_connects,
                             .left_open = after.left_open - before.left_open};
+  }
+
+  /// [DL-29] Ends when each topic works, or with a send that does harm although the time is over.
+  void play_ending() {
+    std::map<std::string, std::vector<std::string>> keys = keys_by_topic();
+    if (const auto sick = cluster_.sick_servers(); !sick.empty())
+      perform(SetState{.servers = sick});
+    for (const auto& [topic, own] : keys) cluster_.make_writable(topic);
+    const Millis deadline =
+        std::max(record_.changes.back().at + kPatience, record_.now() + kShortestEnding);
+    std::map<std::string, std::size_t> in_a_row;
+    while (!keys.empty()) {
+      for (const auto& [topic, own] : keys) {
+        if (has_ended()) return;
+        const Sent& send = send_one({topic, own[in_a_row[topic]++ % own.size()], Phase::ending});
+        if (!does_harm(send)) continue;
+        if (send.began > deadline) return;
+        in_a_row[topic] = 0;
+        wait(kPauseAfterHarm);
+      }
+      std::erase_if(keys, [&](const auto& one) { return in_a_row[one.first] == kGoodInARow; });
+    }
+  }
+
+  /// The topics of the running process, each with its keys; "" stands for no key. A key that has
+  /// never worked is absent: no trouble is its cause.
+  std::map<std::string, std::vector<std::string>> keys_by_topic() const {
+    std::map<std::string, std::vector<std::string>> keys;
+    for (const Sent& send : record_.sends) {
+      if (send.process != processes_ || (!send.key.empty() && !send.is_ok)) continue;
+      if (std::ranges::count(keys[send.topic], send.key) == 0) keys[send.topic].push_back(send.key);
+    }
+    return keys;
   }
 
   /// The counts since the play began.
   StepCounts counts() const {
-    return {{}, std::ssize(record_.route_queries), sockets_.accepted(), sockets_.open()};
+    return {{},
+            std::ssize(record_.route_queries),
+            sockets_.accepted(),
+            sockets_.refused(),
+            sockets_.open()};
   }
 
   /// The wait for the first turn is no part of the play.
@@ -151,6 +199,13 @@ class Player {
     send.process = processes_;
     record_.sends.push_back(std::move(send));
     program_->write_line();
+  }
+
+  /// Waits for the answer. The result is valid until the next send.
+  const Sent& send_one(Sent send) {
+    write(std::move(send));
+    wait_for_answers();
+    return record_.sends.back();
   }
 
   /// The time limit begins anew with each answer, because a program may send one message after the
@@ -191,6 +246,7 @@ class Player {
     if (program_) std::exchange(program_, nullptr)->stop();
   }
 
+  const Case& case_;
   const ProgramOptions& options_;
   const std::atomic<bool>& is_cancelled_;
   Record record_;
@@ -198,7 +254,7 @@ class Player {
   boost::asio::io_context io_{1};
   boost::asio::executor_work_guard<boost::asio::io_context::executor_type> keeps_running_{
       io_.get_executor()};
-  Sockets sockets_{io_, cluster_};
+  Sockets sockets_{io_, cluster_, case_.host_names};
   std::shared_ptr<Program> program_;
   std::optional<StartTurn> turn_;
   Millis started_at_ = 0;
@@ -209,7 +265,7 @@ class Player {
 }  // namespace
 
 Record play(const Case& c, const ProgramOptions& options, const std::atomic<bool>& is_cancelled) {
-  return Player(options, is_cancelled).play(c);
+  return Player(c, options, is_cancelled).play();
 }
 
 void interrupt_plays() { is_interrupted = true; }

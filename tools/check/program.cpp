@@ -80,7 +80,8 @@ bool Program::take_answer(std::string_view line) {
   send.is_ok = result == "ok";
   if (!send.is_ok) send.error = in_brief(line, 300);
   // Every client must support the other sends, so for them this answer is an error.
-  const bool is_optional = !send.key.empty() || record_.has_two_name_servers;
+  const bool is_optional =
+      !send.key.empty() || record_.has_two_name_servers || record_.has_host_names;
   if (result == "unsupported" && is_optional) record_.unsupported = send.error;
   return true;
 }

@@ -5,6 +5,7 @@
 #include <mutex>
 
 #include "check/check.h"
+#include "check/vary.h"
 #include "support/delete_parts.h"
 #include "support/text.h"
 
@@ -60,7 +61,7 @@ Case case_of(const Episodes& episodes, const std::string& id) {
                    {episode.trouble, episode.sends, SetState{.servers = episode.trouble.servers}});
     if (episode.rest.ms > 0) c.steps.emplace_back(episode.rest);
   }
-  return c;
+  return with_varied_work(c);
 }
 
 /// Deletes episodes while the same requirement fails.

@@ -29,10 +29,14 @@ struct Attempt {
   std::optional<std::size_t> route{};
 };
 
+/// The part of a play to which a send belongs.
+enum class Phase : std::uint8_t { burst, warm_up, step, ending };
+
 /// One line for the program, and what became of it.
 struct Sent {
   std::string topic, key;
-  std::optional<std::size_t> step{};  ///< absent: warm-up
+  Phase phase = Phase::warm_up;
+  std::optional<std::size_t> step{};  ///< its index, in the phase `step`
   std::size_t size = 0;               ///< of the body, at least
   Millis began = 0, ended = 0;        ///< a send without an answer ends with the play
   int process = 0;                    ///< how many have started
@@ -51,6 +55,19 @@ inline bool has_reached(const Sent& send, const QueueName& queue) {
   return std::ranges::any_of(send.attempts, [&](const Attempt& a) {
     return a.is_stored && a.queue.broker == queue.broker && a.queue.id >= queue.id;
   });
+}
+
+/// [DL-7]
+inline bool uses_old_route(const Sent& send) {
+  return !std::ranges::all_of(send.attempts, &Attempt::is_in_route);
+}
+
+/// Whether the program's user would suffer from this send, even with healthy servers.
+inline bool does_harm(const Sent& send) { return send.has_failed() || uses_old_route(send); }
+
+/// [DL-1] Whether an attempt went to a slave, or to another queue that no route has offered.
+inline bool goes_astray(const Sent& send) {
+  return !std::ranges::all_of(send.attempts, &Attempt::was_offered);
 }
 
 inline constexpr std::string_view kBodyPrefix = "msg-";
@@ -73,7 +90,7 @@ struct StateChange {
 /// What the servers have counted during one step that sends.
 struct StepCounts {
   std::set<QueueName> usable;  ///< the writable queues of the healthy brokers
-  std::ptrdiff_t route_queries = 0, new_connections = 0;
+  std::ptrdiff_t route_queries = 0, new_connections = 0, refused_connects = 0;
   std::ptrdiff_t left_open = 0;  ///< how many more connections are open than before the step
 };
 
@@ -115,8 +132,10 @@ struct Record {
     return body;
   }
 
+  bool has_success() const { return std::ranges::any_of(sends, &Sent::is_ok); }
+
   bool is_grpc = false;
-  bool has_two_name_servers = false;
+  bool has_two_name_servers = false, has_host_names = false;
   std::vector<Sent> sends;
   std::vector<StateChange> changes;
   std::vector<Millis> route_queries;

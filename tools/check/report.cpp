@@ -1,7 +1,9 @@
 #include "check/report.h"
 
+#include <boost/json/parse.hpp>
 #include <boost/json/serialize.hpp>
 #include <filesystem>
+#include <span>
 #include <sstream>
 
 #include "common/junit.h"
@@ -13,12 +15,27 @@ namespace {
 
 constexpr std::string_view kAdvice = "\n  - Instead: ";
 
+std::string explanation_of(const Report& report, const Occurrence& occurrence) {
+  const std::string& id = occurrence.violation->requirement;
+  return evidence_of(*occurrence.violation, occurrence.verdict->record) + "Required by " + id +
+         ": " + report.demand(id) + "\nInstead: " + report.advice(id) + "\n";
+}
+
 std::string explanation_of(const Report& report, const Verdict& failure) {
   std::string text = steps_of(failure.played);
-  for (const Violation& violation : failure.judgement.violations) {
-    const std::string& id = violation.requirement;
-    text += evidence_of(violation, failure.record) + "Required by " + id + ": " +
-            report.demand(id) + "\nInstead: " + report.advice(id) + "\n";
+  for (const Violation& violation : failure.judgement.violations)
+    text += explanation_of(report, Occurrence{&failure, &violation});
+  return text;
+}
+
+/// One example, and the names of the other cases.
+std::string explanation_of(const Report& report, const Problem& problem) {
+  std::string text = steps_of(problem[0].verdict->played) + explanation_of(report, problem[0]);
+  for (const Grade grade : {Grade::broken, Grade::weak}) {
+    std::vector<std::string> ids;
+    for (const Occurrence& other : std::span(problem).subspan(1))
+      if (other.violation->grade == grade) ids.push_back(other.verdict->played.id);
+    if (!ids.empty()) text += "Also " + word(grade) + ": " + support::join(ids, ", ") + "\n";
   }
   return text;
 }
@@ -41,6 +58,21 @@ std::string stale_words(const Verdict& verdict) {
   return id + " is good now; remove it from the known failures, or write: " + id + " sometimes";
 }
 
+/// What the problems do not show. Cases with the same result share a line.
+std::vector<std::string> other_results(const Report& report) {
+  std::vector<std::string> lines;
+  std::map<std::string, std::vector<std::string>> ids;  // by result
+  for (const Verdict& verdict : report.verdicts) {
+    if (report.is_stale(verdict)) lines.push_back(stale_words(verdict));
+    if (verdict.has_failed() && !report.is_known(verdict)) continue;
+    const bool has_reason = verdict.judgement.grade == Grade::not_judged;
+    const std::string reason = has_reason ? " (" + verdict.judgement.figures + ")" : "";
+    ids[report.grade_of(verdict) + reason].push_back(verdict.played.id);
+  }
+  for (const auto& [result, own] : ids) lines.push_back(result + ": " + support::join(own, ", "));
+  return lines;
+}
+
 /// bytes; GitHub refuses a comment of more than 65,536 characters
 constexpr std::size_t kLongestBlock = 4000;
 
@@ -54,7 +86,7 @@ std::string fenced(const std::string& text) {
 /// On one line, so that every character shows itself.
 std::string in_markdown(const std::string& text) {
   std::string out;
-  for (const char c : in_brief(text, 300)) {
+  for (const char c : in_brief(text, 1000)) {
     if (std::string_view("\\`*_[]<>#|~&").find(c) != std::string_view::npos) out += '\\';
     out += c;
   }
@@ -84,6 +116,26 @@ std::vector<const Verdict*> Report::sorted() const {
 std::vector<const Verdict*> Report::failures() const {
   std::vector<const Verdict*> found = sorted();
   std::erase_if(found, [](const Verdict* verdict) { return !verdict->has_failed(); });
+  return found;
+}
+
+std::vector<Problem> Report::problems() const {
+  std::vector<Occurrence> all;
+  for (const Verdict& verdict : verdicts)
+    for (const Violation& violation : verdict.judgement.violations)
+      if (!is_known(verdict)) all.push_back({&verdict, &violation});
+  // A case that was written for the requirement is the clearest example.
+  std::ranges::stable_sort(all, std::greater(), [](const Occurrence& one) {
+    return std::pair(one.violation->grade,
+                     one.violation->requirement == one.verdict->played.requirement);
+  });
+  std::vector<Problem> found;
+  std::map<std::string, std::size_t> places;  // by requirement
+  for (const Occurrence& one : all) {
+    const auto [place, is_new] = places.try_emplace(one.violation->requirement, found.size());
+    if (is_new) found.emplace_back();
+    found[place->second].push_back(one);
+  }
   return found;
 }
 
@@ -131,16 +183,11 @@ std::string Report::advice(const std::string& id) const {
   return at == std::string::npos ? "" : paragraph.substr(at + kAdvice.size());
 }
 
-std::string steps_of(const Case& c) {
-  std::string text;
-  for (const Step& step : c.steps) text += describe(step) + "\n";
-  return text;
-}
-
 std::string evidence_of(const Violation& violation, const Record& record) {
   constexpr Millis kLateLines = 100;  // stderr may be read after the answer
   const std::string figure = "=> " + violation.figure + "\n";
-  if (violation.sends.empty()) return figure + log_excerpt(record, {0, record.end});
+  if (violation.sends.empty())
+    return figure + (record.fault ? log_excerpt(record, {0, record.end}) : "");
   const Sent& example = record.sends[violation.sends.front()];
   return figure + "=> For example, at " + in_seconds(example.began) + ": " +
          describe(record, example) + "\n" +
@@ -149,20 +196,15 @@ std::string evidence_of(const Violation& violation, const Record& record) {
 
 std::string report_text(const Report& report) {
   std::string text;
-  for (const Verdict* failure : report.failures()) {
-    if (report.is_known(*failure)) continue;
-    text += report.grade_of(*failure) + ": " + failure->played.title + " (" + failure->played.id +
-            ")\n";
-    std::istringstream lines(explanation_of(report, *failure));
+  for (const Problem& problem : report.problems()) {
+    const Case& example = problem[0].verdict->played;
+    text += word(problem[0].violation->grade) + ": " + example.title + " (" + example.id + ")\n";
+    std::istringstream lines(explanation_of(report, problem));
     for (std::string line; std::getline(lines, line);) text += "  " + line + "\n";
     text += "\n";
   }
-  std::vector<std::vector<std::string>> rows{{"grade", "case", "figures"}};
-  for (const Verdict* verdict : report.sorted()) {
-    if (report.is_stale(*verdict)) text += stale_words(*verdict) + "\n\n";
-    rows.push_back({report.grade_of(*verdict), verdict->played.id, verdict->judgement.figures});
-  }
-  return text + support::table(rows, 3) + "\n" + report.summary() + "\n";
+  for (const std::string& line : other_results(report)) text += line + "\n";
+  return text + report.summary() + "\n";
 }
 
 void write_junit(const Report& report, const std::string& file) {
@@ -199,7 +241,8 @@ void write_json(const Report& report, const std::string& file) {
                                  {"grade", word(verdict.judgement.grade)},
                                  {"known", report.is_known(verdict)},
                                  {"figures", printable(verdict.judgement.figures)},
-                                 {"violations", violations}});
+                                 {"violations", violations},
+                                 {"played", json::parse(write_case(verdict.played)).at(0)}});
   }
   const json::object all{{"protocol", report.is_grpc ? "gRPC" : "remoting"}, {"cases", cases}};
   support::write_file(file, json::serialize(all) + "\n");
@@ -207,17 +250,14 @@ void write_json(const Report& report, const std::string& file) {
 
 void write_markdown(const Report& report, const std::string& file) {
   std::string text = "### " + in_markdown(report.command) + ": " + report.summary() + "\n";
-  for (const Verdict* failure : report.failures())
-    if (!report.is_known(*failure))
-      text += foldable(word(failure->judgement.grade) + ": " + failure->played.id,
-                       explanation_of(report, *failure));
-  std::string table = "\n| grade | case | figures |\n|---|---|---|\n";
-  for (const Verdict* verdict : report.sorted()) {
-    if (report.is_stale(*verdict)) text += "\n" + stale_words(*verdict) + "\n";
-    table += "| " + report.grade_of(*verdict) + " | " + in_markdown(verdict->played.title) + " | " +
-             in_markdown(verdict->judgement.figures) + " |\n";
+  for (const Problem& problem : report.problems()) {
+    const auto& [verdict, violation] = problem[0];
+    text += foldable(
+        word(violation->grade) + ": " + violation->requirement + " in " + verdict->played.id,
+        explanation_of(report, problem));
   }
-  support::write_file(file, text + table);
+  for (const std::string& line : other_results(report)) text += "\n" + in_markdown(line) + "\n";
+  support::write_file(file, text);
 }
 
 std::vector<std::string> save_failures(const Report& report, const std::string& folder) {

@@ -5,6 +5,14 @@
 
 namespace sidestep::check {
 
+/// A violation, and the case that has it.
+struct Occurrence {
+  const Verdict* verdict;
+  const Violation* violation;
+};
+/// All occurrences for one requirement. The first one is the example, and has the worst grade.
+using Problem = std::vector<Occurrence>;
+
 struct Report {
   std::string command;
   bool is_grpc = false;
@@ -17,6 +25,8 @@ struct Report {
   std::vector<const Verdict*> sorted() const;
   /// The weak and the broken cases, in the same order.
   std::vector<const Verdict*> failures() const;
+  /// The violations of the cases that are not known, by requirement, the worst first.
+  std::vector<Problem> problems() const;
   bool is_known(const Verdict& verdict) const {
     return verdict.has_failed() && known_failures.contains(verdict.played.id);
   }
@@ -36,9 +46,8 @@ struct Report {
   std::string advice(const std::string& id) const;
 };
 
-/// The steps of a case, a line for each.
-std::string steps_of(const Case& c);
-/// The figure of a violation, a send that shows it, and what the program logged during that send.
+/// The figure of a violation, a send that shows it if there is one, and what the program logged
+/// during that send.
 std::string evidence_of(const Violation& violation, const Record& record);
 
 std::string report_text(const Report& report);

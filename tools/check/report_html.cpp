@@ -116,16 +116,17 @@ class TimeLine {
 
   void draw_send(const Sent& send, bool decides) {
     const std::string words = describe(record_, send);
-    const auto style = [decides](bool is_good) {
-      return decides ? "bad" : is_good ? "good" : "other";
+    const auto style = [](bool is_bad, bool is_good) {
+      return is_bad ? "bad" : is_good ? "good" : "other";
     };
-    mark(send_lane(), {send.began, send.ended}, style(send.is_ok), words);
+    mark(send_lane(), {send.began, send.ended}, style(decides, send.is_ok), words);
     for (const Attempt& attempt : send.attempts) {
       const auto server = std::ranges::find_if(servers_, [&](const std::string& name) {
         return attempt.queue.broker == name || attempt.queue.broker == slave_of(name);
       });
+      const bool is_healthy = attempt.met == State::healthy && attempt.is_in_route;
       mark(static_cast<int>(server - servers_.begin()), {attempt.at, attempt.at},
-           style(attempt.is_stored), words);
+           style(decides && !is_healthy, attempt.is_stored), words);
     }
   }
 
@@ -190,11 +191,11 @@ void add_advice(pugi::xml_node parent, std::string advice, std::set<std::string>
   add_text(paragraph, "span", advice);
 }
 
-void add_case(pugi::xml_node body, const Report& report, const Verdict& verdict,
+void add_case(pugi::xml_node body, const Report& report, const Verdict& verdict, bool is_open,
               std::set<std::string>& cited) {
   const Judgement& judgement = verdict.judgement;
   pugi::xml_node details = body.append_child("details");
-  if (verdict.has_failed()) details.append_attribute("open") = "open";
+  if (is_open) details.append_attribute("open") = "open";
   pugi::xml_node summary = add_text(
       details, "summary",
       report.grade_of(verdict) + ": " + verdict.played.title + " (" + verdict.played.id + ")",
@@ -221,7 +222,10 @@ void write_html(const Report& report, const std::string& file) {
            "Tall red marks are the sends that decide a grade. Green marks are other successes, and "
            "grey ones other failures. An attempt that no broker reads leaves no mark at a broker.");
   std::set<std::string> cited;
-  for (const Verdict* verdict : report.sorted()) add_case(body, report, *verdict, cited);
+  std::set<const Verdict*> examples;
+  for (const Problem& problem : report.problems()) examples.insert(problem[0].verdict);
+  for (const Verdict* verdict : report.sorted())
+    add_case(body, report, *verdict, examples.contains(verdict), cited);
   if (!cited.empty()) add_text(body, "h2", "The rule of sidestep");
   for (const std::string& id : cited)
     add_text(body, "pre", id + ": " + report.requirement(id)).append_attribute("id") = id.c_str();

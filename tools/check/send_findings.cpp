@@ -42,7 +42,8 @@ bool fails_though_confirmed(const Sent& send) {
   const auto is_confirmed = [&](const Attempt& attempt) {
     return is_prompt_ok(attempt) && attempt.at <= in_time;
   };
-  return send.step && send.has_failed() && std::ranges::any_of(send.attempts, is_confirmed);
+  return send.phase >= Phase::step && send.has_failed() &&
+         std::ranges::any_of(send.attempts, is_confirmed);
 }
 
 /// [DL-14]
@@ -124,15 +125,32 @@ std::vector<Finding> findings_of_every_send(const Record& record) {
       [&](const Sent& send) { return goes_on_after_ok(record, send); }, Grade::broken,
       Excuse::slow_sends);
   forbid("DL-15", "sends make more than 30 attempts", is_retry_storm);
-  // [DL-1]
-  forbid("DL-1", "sends go to a queue that no route offers",
-         has_attempt(std::not_fn(&Attempt::was_offered)));
+  forbid("DL-1", "sends go to a queue that no route offers", goes_astray);
 
   sends = those(sends, [](const Sent& send) { return !send.key.empty(); });
   forbid("DL-9", "messages leave their key's queue", leaves_queue_of_key(record, false));
   forbid("DL-9", "messages leave their key's queue if the route has another order",
          leaves_queue_of_key(record, true), Grade::weak);
   return findings;
+}
+
+/// [DL-26] This is weak, because a client may want its user to wait until it is ready.
+std::vector<Finding> findings_of_burst(const Record& record) {
+  const Sends burst =
+      those(all_sends(record), [](const Sent& send) { return send.phase == Phase::burst; });
+  const Finding failed = count_of(burst, &Sent::has_failed, "first sends fail");
+  if (failed.witnesses.empty()) return {};
+  return {{failed.figure, failed.witnesses, "DL-26", Grade::weak}};
+}
+
+/// [DL-7, DL-29] The ending stops at a send that does harm only if its time is over.
+std::vector<Finding> findings_of_ending(const Record& record) {
+  const Sent& last = record.sends.back();
+  if (record.fault || last.phase != Phase::ending || !does_harm(last)) return {};
+  const std::string sends = "sends to " + last.topic + " still ";
+  const std::string time = std::to_string(kPatience / 1000) + " s";
+  if (uses_old_route(last)) return {{sends + "use the old route after " + time, {&last}, "DL-7"}};
+  return {{sends + "fail " + time + " after the trouble has ended", {&last}, "DL-29"}};
 }
 
 }  // namespace sidestep::check

@@ -8,6 +8,8 @@ namespace sidestep::check {
 namespace {
 
 constexpr Millis kLongWait = 500;  ///< [DL-13] a healthy broker answers much sooner
+/// [DL-20] connections that a client may keep, eight for a broker
+constexpr std::ptrdiff_t kPool = 24;
 
 Millis duration_of(const Sends& sends) { return sends.back()->ended - sends.front()->began; }
 
@@ -21,7 +23,7 @@ Finding with_slowest(Finding finding, const Sends& sends) {
   return finding;
 }
 
-/// [DL-2, DL-3, DL-4, DL-18, DL-21, DL-22, DL-23, DL-24]
+/// [DL-2, DL-3, DL-4, DL-18, DL-21, DL-22, DL-23, DL-24, DL-26, DL-27, DL-28]
 Finding are_stored(const Sends& sends) {
   return with_slowest(count_of(sends, &Sent::has_failed, "sends fail"), sends);
 }
@@ -80,15 +82,15 @@ Finding are_spread(const Sends& sends, const std::set<QueueName>& usable, const 
   const std::string figure = std::to_string(used) + " of " + support::counted(usable.size(), noun) +
                              " are used, the fullest gets " +
                              std::to_string(100 * fullest.size() / sends.size()) + " %";
-  return at_most_weak({figure, used < usable.size() || is_uneven ? fullest : Sends{}}, "DL-12",
-                      Excuse::all_sends);
+  return without_example(at_most_weak(
+      {figure, used < usable.size() || is_uneven ? fullest : Sends{}}, "DL-12", Excuse::all_sends));
 }
 
 /// [DL-9] A few keys can't fill all queues, but chance does not put them all into one.
 Finding keys_are_spread(const Sends& sends, const std::string& noun) {
   const std::size_t used = by_queue(sends).size();
   const std::string figure = "the keys go to " + support::counted(used, noun);
-  return at_most_weak({figure, used == 1 ? sends : Sends{}}, "DL-9", Excuse::none);
+  return without_example(at_most_weak({figure, used == 1 ? sends : Sends{}}, "DL-9", Excuse::none));
 }
 
 /// [DL-10] Looks at the first send of each process.
@@ -103,13 +105,8 @@ Finding start_elsewhere(const Record& record) {
   }
   const std::string figure = std::to_string(first.size()) + " new processes start at " +
                              support::counted(queues.size(), "queue");
-  return at_most_weak({figure, queues.size() == 1 && first.size() > 1 ? first : Sends{}}, "DL-10",
-                      Excuse::none);
-}
-
-/// [DL-7]
-bool uses_old_route(const Sent& send) {
-  return !std::ranges::all_of(send.attempts, &Attempt::is_in_route);
+  return without_example(at_most_weak(
+      {figure, queues.size() == 1 && first.size() > 1 ? first : Sends{}}, "DL-10", Excuse::none));
 }
 
 /// [DL-8]
@@ -138,6 +135,7 @@ class StepJudge {
     if (!step_.until) judge_total_failure();
     // A client may open a connection for each send that is in flight.
     if (!step_.at_once) judge_growth();
+    judge_storm();
     return std::move(findings_);
   }
 
@@ -181,12 +179,14 @@ class StepJudge {
                                    ? " gets a message after " + in_seconds(duration_of(sends_))
                                    : " gets nothing in " + std::to_string(kPatience / 1000) + " s";
     // A client whose sends succeed within the current route may merely prefer another broker.
-    const auto does_harm = [](const Sent* send) {
-      return send->has_failed() || uses_old_route(*send);
-    };
-    const bool is_stuck = !has_arrived && std::ranges::any_of(late, does_harm);
-    findings_.push_back({what + figure, late, requirement_, is_stuck ? step_.grade : Grade::weak,
-                         Excuse::all_sends});
+    const Sends harmful = those(late, does_harm);
+    if (harmful.empty())
+      return findings_.push_back(
+          without_example({what + figure, late, requirement_, Grade::weak, Excuse::all_sends}));
+    // A busy machine does not make a client keep an old route, or fail at once, for so long.
+    findings_.push_back({what + figure, harmful, requirement_,
+                         has_arrived ? Grade::weak : step_.grade,
+                         has_arrived ? Excuse::all_sends : Excuse::slow_sends});
   }
 
   /// [DL-4] A step that expects something else must not pass because nothing was sent.
@@ -199,16 +199,24 @@ class StepJudge {
       findings_.push_back(at_most_weak(failed, "DL-4", Excuse::slow_sends));
   }
 
+  void limit(std::ptrdiff_t count, std::ptrdiff_t most, const char* words, const char* requirement,
+             Grade grade = Grade::weak) {
+    if (count <= most) return;
+    const std::string figure =
+        std::to_string(sends_.size()) + " sends " + words + ": " + std::to_string(count);
+    findings_.push_back(without_example({figure, sends_, requirement, grade, Excuse::none}));
+  }
+
+  /// [DL-30] Ten requests for each send, and twenty a second for timers.
+  void judge_storm() {
+    const std::ptrdiff_t most = kPool + 10 * std::ssize(sends_) + duration_of(sends_) / 50;
+    limit(counts_.new_connections + counts_.refused_connects, most, "cause connects", "DL-30");
+    limit(counts_.route_queries, most, "cause route queries", "DL-30");
+  }
+
   /// [DL-20]
   void judge_growth() {
-    constexpr std::ptrdiff_t kPool = 24;  // connections that a client may keep, eight for a broker
-    const auto limit = [this](std::ptrdiff_t count, std::ptrdiff_t most, const char* words,
-                              Grade grade) {
-      const std::string figure =
-          std::to_string(sends_.size()) + " sends " + words + ": " + std::to_string(count);
-      if (count > most) findings_.push_back({figure, sends_, "DL-20", grade, Excuse::none});
-    };
-    limit(counts_.left_open, kPool, "leave connections open", Grade::broken);
+    limit(counts_.left_open, kPool, "leave connections open", "DL-20", Grade::broken);
     // After a trouble or a failure, a client has reasons to connect and to ask again.
     const bool met_trouble = std::ranges::any_of(
         record_.changes, [](const StateChange& change) { return change.state != State::healthy; });
@@ -218,8 +226,8 @@ class StepJudge {
     if (met_trouble || !std::ranges::all_of(sends_, is_plain)) return;
     // Timers may cause two requests a second.
     const std::ptrdiff_t most = kPool + std::ssize(sends_) / 10 + duration_of(sends_) / 500;
-    limit(counts_.new_connections, most, "open new connections", Grade::weak);
-    limit(counts_.route_queries, most, "cause route queries", Grade::weak);
+    limit(counts_.new_connections, most, "open new connections", "DL-20");
+    limit(counts_.route_queries, most, "cause route queries", "DL-20");
   }
 
   const Record& record_;

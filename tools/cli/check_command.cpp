@@ -5,6 +5,7 @@
 #include <memory>
 
 #include "check/report.h"
+#include "check/vary.h"
 #include "cli/built_in.h"
 #include "cli/commands.h"
 #include "cli/options.h"
@@ -75,6 +76,7 @@ std::vector<check::Case> cases_to_play(const CheckArguments& arguments,
   const bool built_in = arguments.saved.empty();
   std::vector<check::Case> cases = check::read_cases(
       built_in ? built_in_check_cases() : support::read_json_files(arguments.saved));
+  if (built_in) std::ranges::transform(cases, cases.begin(), check::with_varied_work);
   std::vector<std::string> ids;
   for (const check::Case& c : cases) ids.push_back(c.id);
   const auto unknown = [&ids](const std::string& option, const std::string& id) {

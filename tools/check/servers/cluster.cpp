@@ -1,12 +1,17 @@
 #include "check/servers/cluster.h"
 
 namespace sidestep::check {
+namespace {
+
+const std::vector<RouteEntry> kUsualRoute{{"a"}, {"b"}, {"c"}};
+
+}  // namespace
 
 Cluster::Cluster(Record& record) : record_(record) {
   apply(SetState{.servers = kNameServers});
   apply(SetState{.servers = kBrokers});
   for (const std::string& broker : kBrokers) states_[slave_of(broker)] = {};
-  apply(SetRoute{.brokers = {{"a"}, {"b"}, {"c"}}});
+  apply(SetRoute{.brokers = kUsualRoute});
 }
 
 void Cluster::apply(const SetState& set) {
@@ -22,6 +27,17 @@ void Cluster::apply(const SetRoute& route) {
     for (const RouteEntry& entry : route.brokers) known_[topic][entry.broker] = entry;
   }
   for (const std::string& server : kBrokers) note_change(server);
+}
+
+std::vector<std::string> Cluster::sick_servers() const {
+  std::vector<std::string> servers;
+  for (const auto& [server, set] : states_)
+    if (set.state != State::healthy) servers.push_back(server);
+  return servers;
+}
+
+void Cluster::make_writable(const std::string& topic) {
+  if (writable(topic).empty()) apply(SetRoute{.brokers = kUsualRoute, .topics = {topic}});
 }
 
 void Cluster::note_change(const std::string& server) {
@@ -47,6 +63,13 @@ std::set<QueueName> Cluster::usable(const std::string& topic) const {
   for (const QueueName& queue : writable(topic))
     if (state(queue.broker) == State::healthy) queues.insert(queue);
   return queues;
+}
+
+/// [DL-26] The first query takes as long as on a real network. So all sends of a burst begin while
+/// the client has no route, and chance does not decide.
+Millis Cluster::route_delay(const std::string& topic) {
+  constexpr Millis kFirstQuery = 50;
+  return queried_topics_.insert(topic).second ? kFirstQuery : 0;
 }
 
 const std::vector<RouteEntry>* Cluster::query_route(const std::string& topic) {

@@ -6,6 +6,9 @@
 
 namespace sidestep::check {
 
+/// The only name that each machine resolves to itself.
+inline const std::string kHostName = "localhost";
+
 /// What a broker does with a request that has messages.
 struct Reply {
   enum class Kind : std::uint8_t {
@@ -31,13 +34,16 @@ struct Arrival {
 
 class Cluster {
  public:
-  /// All servers are healthy, and each broker has four queues of the three usual topics. Writes
+  /// All servers are healthy, and each broker has four queues of the usual topics. Writes
   /// what happens to `record`.
   explicit Cluster(Record& record);
 
   void apply(const SetState& set);
   void apply(const SetRoute& route);
   State state(const std::string& server) const { return states_.at(server).state; }
+  std::vector<std::string> sick_servers() const;
+  /// Gives a topic the usual route, unless the topic has a writable queue.
+  void make_writable(const std::string& topic);
   /// The writable queues of the healthy brokers.
   std::set<QueueName> usable(const std::string& topic) const;
 
@@ -47,6 +53,8 @@ class Cluster {
   void note_violation(const std::string& server, const std::string& what) {
     record_.note("sidestep: " + server + " closes a connection: " + what + "\n");
   }
+  /// How long the answer to a route query takes. Call it once for each query.
+  Millis route_delay(const std::string& topic);
   /// Answers a client's route query. Null: there is no such topic.
   const std::vector<RouteEntry>* query_route(const std::string& topic);
   /// `messages` has one element, or those of a batch.
@@ -67,6 +75,7 @@ class Cluster {
   std::map<std::string, std::vector<RouteEntry>> routes_;  ///< by topic, like the next three
   std::map<std::string, std::set<QueueName>> offered_;
   std::map<std::string, std::optional<std::size_t>> last_read_;  ///< indices of Record::routes
+  std::set<std::string> queried_topics_;
   /// a broker keeps its queues when it leaves the route
   std::map<std::string, std::map<std::string, RouteEntry>> known_;
 };

@@ -70,7 +70,8 @@ std::string status(StatusCode code, const std::string& words = "OK") {
 }
 
 std::string route_response(Cluster& cluster, const std::string& request) {
-  constexpr std::int64_t kIpv4 = 1, kRead = 2, kReadWrite = 4, kNormal = 1, kFifo = 2;
+  constexpr std::int64_t kIpv4 = 1, kDomainName = 3, kRead = 2, kReadWrite = 4, kNormal = 1,
+                         kFifo = 2;
   const std::string resource = field_at(request, {1}), topic = field_at(resource, {2});
   const std::vector<RouteEntry>* entries = cluster.query_route(topic);
   if (entries == nullptr) return status(kTopicNotFound, "No topic route info of " + topic);
@@ -78,8 +79,8 @@ std::string route_response(Cluster& cluster, const std::string& request) {
   for (const RouteEntry& entry : *entries) {
     const producer::Address& address =
         cluster.addresses.at(entry.role == Role::slave ? slave_of(entry.broker) : entry.broker);
-    const std::string endpoints =
-        field(1, kIpv4) + field(2, field(1, address.host) + field(2, address.port));
+    const std::string endpoints = field(1, address.host == kHostName ? kDomainName : kIpv4) +
+                                  field(2, field(1, address.host) + field(2, address.port));
     const std::string broker =
         field(1, entry.broker) + field(2, entry.role == Role::slave ? 1 : 0) + field(3, endpoints);
     const std::string types(1, topic == kKeyTopic ? kFifo : kNormal);  // a packed list
@@ -173,11 +174,17 @@ class Grpc final : public Protocol {
   }
 
   void call(std::int32_t id, const std::string method, const std::string& request) {
-    if (method == "QueryRoute") return respond(id, route_response(site_.cluster, request));
+    if (method == "QueryRoute") return answer_route_query(id, request);
     if (method == "SendMessage") return store(id, request);
     if (method != "Telemetry") return respond(id, status(kOk));  // heartbeats
     for (const std::string& settings : all_fields(request, 2))
       respond(id, settings_response(settings), false);
+  }
+
+  void answer_route_query(std::int32_t id, const std::string& request) {
+    const std::string response = route_response(site_.cluster, request);
+    link_.after(site_.cluster.route_delay(field_at(request, {1, 2})),
+                [this, id, response] { respond(id, response); });
   }
 
   void store(std::int32_t id, const std::string& request) {

@@ -68,9 +68,7 @@ class Remoting final : public Protocol {
     while (const std::optional<protocol::Command> request = value_of(decoder_.next())) {
       if (is_closed_ || request->response) continue;
       if (is_name_server(site_.server))
-        answer(*request,
-               test_cluster::answer_as_name_server(
-                   *request, [this](const std::string& topic) { return route_of(topic); }));
+        answer_as_name_server(*request);
       else if (test_cluster::is_send(*request))
         store(*request);
       else
@@ -80,6 +78,16 @@ class Remoting final : public Protocol {
   }
 
  private:
+  void answer_as_name_server(const protocol::Command& request) {
+    Millis delay = 0;
+    const protocol::Command response =
+        test_cluster::answer_as_name_server(request, [&](const std::string& topic) {
+          delay = site_.cluster.route_delay(topic);
+          return route_of(topic);
+        });
+    link_.after(delay, [this, request, response] { answer(request, response); });
+  }
+
   std::optional<core::RouteData> route_of(const std::string& topic) {
     const std::vector<RouteEntry>* entries = site_.cluster.query_route(topic);
     if (entries == nullptr) return std::nullopt;

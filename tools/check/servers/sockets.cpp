@@ -18,6 +18,10 @@ using boost::system::error_code;
 
 namespace {
 
+constexpr int kVipOffset = 2;  ///< clients with the VIP channel send to a lower port
+/// With host names, each play has a block of ports.
+constexpr int kFirstBlock = 20000, kBlocks = 99, kPortsOfBlock = 128, kPortsOfServer = 4;
+
 /// The kernel discards each packet for this socket, and so acknowledges none. A socket that listens
 /// answers no connect. Unlike a firewall, such a filter needs no root.
 void discard_packets(int socket) {
@@ -38,6 +42,7 @@ class Sockets::Connection final : public Link, public std::enable_shared_from_th
   }
 
   bool is_open() const { return socket_.is_open(); }
+  bool is_dropped() const { return is_dropped_; }
   bool is_read() const {
     return !is_dropped_ && site_.cluster.state(site_.server) != State::frozen;
   }
@@ -56,6 +61,13 @@ class Sockets::Connection final : public Link, public std::enable_shared_from_th
   void drop() {
     if (is_open()) discard_packets(socket_.native_handle());
     is_dropped_ = true;
+  }
+
+  /// The packets pass again, and the client learns that the server has given the connection up.
+  void end_drop() {
+    error_code ignored;
+    socket_.set_option(asio::socket_base::linger(true, 0), ignored);  // a reset needs no answer
+    abort();
   }
 
   void write(std::string_view bytes) override {
@@ -129,39 +141,60 @@ class Sockets::Connection final : public Link, public std::enable_shared_from_th
   bool is_waiting_ = false, is_dropped_ = false, is_closing_ = false;
 };
 
-/// Other programs hardly use such addresses, so they can't take the port of a killed broker. The
-/// ports are below those of clients.
-Sockets::Sockets(asio::io_context& io, Cluster& cluster) : io_(io), cluster_(cluster) {
+Sockets::Sockets(asio::io_context& io, Cluster& cluster, bool has_host_names)
+    : io_(io), cluster_(cluster), has_host_names_(has_host_names) {
   std::vector<std::string> servers = kNameServers;
   for (const std::string& broker : kBrokers)
     servers.insert(servers.end(), {broker, slave_of(broker)});
-  std::random_device random;
   for (int tries = 1;; ++tries) {
-    network_ = "127." + std::to_string(1 + random() % 254) + "." + std::to_string(random() % 256);
-    port_ = static_cast<std::uint16_t>(12000 + random() % 8000);
     try {
+      choose_addresses();
       for (const std::string& server : servers) {
         cluster.addresses[server] = next_address();
         listen(server);
       }
       return;
     } catch (const boost::system::system_error& error) {
-      if (error.code() != asio::error::address_in_use || tries == 20) throw;
+      if (error.code() != asio::error::address_in_use || tries == 1000) throw;
       for (const std::string& server : servers) close(server);
     }
   }
 }
 
+/// Other programs hardly use such addresses, so they can't take the port of a killed broker. The
+/// ports are below those of clients.
+void Sockets::choose_addresses() {
+  std::random_device random;
+  if (has_host_names_) {
+    port_ = static_cast<std::uint16_t>(kFirstBlock + random() % kBlocks * kPortsOfBlock);
+    port_lock_ = {io_, asio::ip::udp::endpoint(asio::ip::address_v4::loopback(), port_)};
+  } else {
+    network_ = "127." + std::to_string(1 + random() % 254) + "." + std::to_string(random() % 256);
+    port_ = static_cast<std::uint16_t>(12000 + random() % 8000);
+  }
+}
+
 producer::Address Sockets::next_address() {
-  return {network_ + "." + std::to_string(1 + hosts_++ % 254), port_};
+  if (!has_host_names_) return {network_ + "." + std::to_string(1 + hosts_++ % 254), port_};
+  const int offset = hosts_++ * kPortsOfServer % kPortsOfBlock + kVipOffset;
+  return {kHostName, static_cast<std::uint16_t>(port_ + offset)};
 }
 
 void Sockets::listen(const std::string& server) {
-  constexpr int kVipOffset = 2;  // clients with the VIP channel send to a lower port
-  const producer::Address& address = cluster_.addresses.at(server);
-  for (const int port : {int{address.port}, address.port - kVipOffset}) {
-    const tcp::endpoint endpoint(asio::ip::make_address(address.host),
-                                 static_cast<std::uint16_t>(port));
+  if (!has_host_names_)
+    return listen_at(server, asio::ip::make_address(cluster_.addresses.at(server).host));
+  listen_at(server, asio::ip::address_v4::loopback());
+  try {
+    listen_at(server, asio::ip::address_v6::loopback());  // the name may resolve to both
+  } catch (const boost::system::system_error& error) {
+    if (error.code() == asio::error::address_in_use) throw;  // else this machine has no IPv6
+  }
+}
+
+void Sockets::listen_at(const std::string& server, const asio::ip::address& host) {
+  const int main_port = cluster_.addresses.at(server).port;
+  for (const int port : {main_port, main_port - kVipOffset}) {
+    const tcp::endpoint endpoint(host, static_cast<std::uint16_t>(port));
     accept(server, acceptors_[server].emplace_back(std::make_shared<tcp::acceptor>(io_, endpoint)));
   }
 }
@@ -182,6 +215,7 @@ void Sockets::accept(const std::string& server, const Acceptor& acceptor) {
 }
 
 void Sockets::close(const std::string& server) {
+  refusal_counters_.erase(server);
   for (const Acceptor& acceptor : std::exchange(acceptors_[server], {})) {
     // A program that is just starting may still have a copy of the socket, and would keep the port.
     ::shutdown(acceptor->native_handle(), SHUT_RDWR);
@@ -197,7 +231,14 @@ void Sockets::move(const std::string& server) {
 
 void Sockets::follow_state(const std::string& server) {
   const State state = cluster_.state(server);
-  if (state == State::killed) return close(server);
+  if (state == State::killed) {
+    close(server);
+    if (has_host_names_) return;  // other programs connect to that host, too
+    const auto host = asio::ip::make_address_v4(cluster_.addresses.at(server).host);
+    refusal_counters_.try_emplace(server, io_, host, refused_);
+    return;
+  }
+  refusal_counters_.erase(server);
   const bool machine_returns = state != State::gone && gone_.erase(server) > 0;
   if (machine_returns) close(server);
   if (acceptors_[server].empty()) listen(server);
@@ -206,8 +247,14 @@ void Sockets::follow_state(const std::string& server) {
     for (const Acceptor& acceptor : acceptors_[server]) discard_packets(acceptor->native_handle());
   }
   const bool loses_packets = state == State::gone || state == State::dropped;
-  for (const auto& connection : connections_[server])
-    loses_packets ? connection->drop() : connection->go_on();
+  for (const auto& connection : connections_[server]) {
+    if (loses_packets)
+      connection->drop();
+    else if (connection->is_dropped() && state == State::healthy)
+      connection->end_drop();
+    else
+      connection->go_on();
+  }
 }
 
 std::ptrdiff_t Sockets::open() const {

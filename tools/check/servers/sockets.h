@@ -4,18 +4,20 @@
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/ip/udp.hpp>
 #include <list>
 #include <memory>
 
 #include "check/servers/cluster.h"
+#include "check/servers/refusals.h"
 
 namespace sidestep::check {
 
 class Sockets {
  public:
-  /// Gives each server a loopback address of its own, and listens there. Throws
-  /// boost::system::system_error.
-  Sockets(boost::asio::io_context& io, Cluster& cluster);
+  /// Gives each server a loopback address of its own, and listens there. With host names,
+  /// each server gets a port of kHostName instead. Throws boost::system::system_error.
+  Sockets(boost::asio::io_context& io, Cluster& cluster, bool has_host_names);
   /// Call it after a server's state has changed.
   void follow_state(const std::string& server);
   /// Closes the server's sockets, and gives it a new address. Call follow_state() next.
@@ -23,6 +25,8 @@ class Sockets {
 
   /// How many connections the servers have accepted.
   std::ptrdiff_t accepted() const { return accepted_; }
+  /// How many connects the killed servers have refused, as far as RefusalCounter can tell.
+  std::ptrdiff_t refused() const { return refused_; }
   /// How many connections the client keeps open, among those whose end a server would notice.
   std::ptrdiff_t open() const;
 
@@ -30,17 +34,23 @@ class Sockets {
   class Connection;
   using Acceptor = std::shared_ptr<boost::asio::ip::tcp::acceptor>;
 
+  void choose_addresses();
   producer::Address next_address();
   void close(const std::string& server);
   void listen(const std::string& server);
+  void listen_at(const std::string& server, const boost::asio::ip::address& host);
   void accept(const std::string& server, const Acceptor& acceptor);
 
   boost::asio::io_context& io_;
   Cluster& cluster_;
+  const bool has_host_names_;
+  /// keeps other plays away from our ports of kHostName, also while a server is killed
+  boost::asio::ip::udp::socket port_lock_{io_};
   std::string network_;  ///< the first three numbers of all addresses
   std::uint16_t port_ = 0;
   int hosts_ = 0;
-  std::ptrdiff_t accepted_ = 0;
+  std::ptrdiff_t accepted_ = 0, refused_ = 0;
+  std::map<std::string, RefusalCounter> refusal_counters_;
   std::set<std::string> gone_;
   std::map<std::string, std::vector<Acceptor>> acceptors_;
   std::map<std::string, std::list<std::shared_ptr<Connection>>> connections_;

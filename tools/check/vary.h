@@ -1,0 +1,12 @@
+// Gives a case the work of a real service. Spec: spec/check.md, "The program's work".
+#pragma once
+
+#include "check/case.h"
+
+namespace sidestep::check {
+
+/// The case with a burst at the start, further topics or host names. The choice depends only on the
+/// case, so each run plays the same. The result names all that was added, and can be saved.
+Case with_varied_work(Case c);
+
+}  // namespace sidestep::check
