@@ -1,14 +1,16 @@
 """The switches of client.py that plant a bug. check_test.py says which case must catch each."""
+import contextlib
 import itertools
 import math
 import os
 import signal
 import socket
 import sys
+import threading
 import time
 import zlib
 
-from client import BUSY, SUCCESS, Client, Failed
+from client import BUSY, SUCCESS, Async, Client, Failed
 
 
 def as_int32(value):
@@ -245,6 +247,48 @@ class ListIsNeverReplaced(Client):
     ROUTE_AGE = math.inf
 
 
+class RefreshesOnlyTheFirstTopic(Client):
+    def is_refreshed(self, topic):
+        return topic == next(iter(self.routes))
+
+    def queues(self, topic):
+        _, known = self.routes.get(topic, (0, []))
+        return known if known and not self.is_refreshed(topic) else super().queues(topic)
+
+
+class RefreshesOnlyTheNewestTopic(RefreshesOnlyTheFirstTopic):
+    def is_refreshed(self, topic):
+        return topic == next(reversed(self.routes))
+
+
+class StopsRefreshingAnIdleTopic(RefreshesOnlyTheFirstTopic):
+    def is_refreshed(self, topic):
+        return time.monotonic() < self.routes[topic][0] + 20
+
+
+class DropsAnIdleTopicForEver(StopsRefreshingAnIdleTopic):
+    def queues(self, topic):
+        is_dropped = topic in self.routes and not self.is_refreshed(topic)
+        return [] if is_dropped else super().queues(topic)
+
+
+class ConcurrentFirstSendsFindNoRoute(Async):
+    """The first send stores an empty route, and fills it when the name server has answered."""
+
+    def queues(self, topic):
+        empty = (math.inf, [])
+        known = self.routes.setdefault(topic, empty)
+        return super().queues(topic) if known is empty or known[1] else []
+
+
+class AsksForAnUnknownTopicInALoop(Client):
+    def query_route(self, topic):
+        for _ in range(50):
+            with contextlib.suppress(Failed):
+                return super().query_route(topic)
+        return []
+
+
 class RemovedQueuesStay(Client):
     def update(self, old, new):
         return sorted({*old, *new})
@@ -345,6 +389,11 @@ class SendsToASlave(Client):
         return min(addresses.values())
 
 
+class SendsOnlyToSlaves(Client):
+    def master(self, addresses):
+        return addresses["1"]
+
+
 class EmptyListDividesByZero(Client):
     def require_queues(self, send):
         self.cursors[send.topic] %= len(send.queues)
@@ -400,6 +449,17 @@ class KeysThrow(Client):
 class RetryIgnoresTheKey(Client):
     def choose_by_key(self, send):
         return self.choose(send) if send.made else super().choose_by_key(send)
+
+
+class FailedSendKeepsTheLockOfItsKey(Client):
+    locked = set()
+
+    def send(self, send):
+        if send.key and send.key in self.locked:
+            raise Failed("an earlier message with this key is still in flight")
+        self.locked.add(send.key)
+        super().send(send)
+        self.locked.remove(send.key)
 
 
 class OrderOfTheRouteDecidesAboutAKey(Client):
@@ -489,6 +549,36 @@ class ReadsAnAnswerOnlyOnce(Client):
 class ConnectsForEachSend(Client):
     def keep(self, address, connection):
         connection.close()
+
+
+class UsesAClosedConnection(Client):
+    def connection(self, address):
+        return self.idle[address].pop() if self.idle[address] else super().connection(address)
+
+
+class TakesNoHostNames(Client):
+    def connect(self, host, port):
+        socket.inet_aton(host)
+        return super().connect(host, port)
+
+
+class RedialsADeadBroker(Client):
+    dead = set()
+
+    def connect(self, host, port):
+        try:
+            return super().connect(host, port)
+        except ConnectionRefusedError:
+            if host not in self.dead:
+                self.dead.add(host)
+                threading.Thread(target=self.redial, args=(host, port), daemon=True).start()
+            raise
+
+    def redial(self, host, port):
+        while host in self.dead:
+            time.sleep(0.005)
+            with contextlib.suppress(ConnectionRefusedError), super().connect(host, port):
+                self.dead.remove(host)
 
 
 class LeaksFailedConnections(Client):

@@ -3,16 +3,20 @@ client for the machine.
 
     check_test.py SIDESTEP PRODUCER [-k PATTERN]
 
-The tests mostly wait, so they all run at once.
+The tests mostly wait, so they all run at once. Those with the mark `long`, and the bugs without a
+star, run only if the variable SIDESTEP_LONG_TESTS is set.
 """
 import concurrent.futures
 import glob
 import json
 import os
+import py_compile
 import select
 import signal
+import socket
 import subprocess
 import sys
+import tempfile
 import threading
 import time
 import unittest
@@ -25,68 +29,81 @@ from running import ROOT, SIDESTEP, Scratch, content, eventually  # noqa: E402
 PRODUCER = sys.argv.pop(1)
 CASES = json.loads(content(os.path.join(ROOT, "tools", "check", "cases.json")))
 STARTING = threading.Lock()
+COMPILED = tempfile.TemporaryDirectory()  # else each of 1,000 processes would compile the client
+PATIENCE = 900  # seconds in which a test tries again while the machine is too busy
+long = unittest.skipUnless(os.environ.get("SIDESTEP_LONG_TESTS"), "needs SIDESTEP_LONG_TESTS")
 TOO_BUSY = "the machine was too busy to judge"
 START, SEND = {"do": "start"}, {"do": "send", "count": 6, "expect": ["stored"]}
 REST = {"do": "wait", "ms": 2000}  # the start of a process may have waited for a processor
 
 # switches | case | requirement and grade | a part of the figures | option
-# The bugs that take longest come first.
+# The bugs that take longest come first. Each requirement has at least one bug with a star.
 BUGS = """
-# [DL-5, DL-6, DL-7, DL-17, DL-18, DL-24]
+# [DL-5, DL-6, DL-7, DL-17, DL-18, DL-24, DL-28, DL-29]
+stops-refreshing-an-idle-topic | name-server-down | DL-7 broken | to IdleTopic still use the old
+drops-an-idle-topic-for-ever | turns-read-only | DL-29 broken | to IdleTopic still fail
+refreshes-only-the-first-topic | new-broker | DL-7 broken | broker c gets nothing
+*refreshes-only-the-newest-topic | new-address | DL-29 broken | to IdleTopic still fail
+remembers-that-a-topic-had-no-queue | no-queue | DL-29 broken | still fail 65 s after the trouble
+failed-send-keeps-the-lock-of-its-key | keys-one-killed | DL-29 broken | to OrderedTopic still fail
+*uses-a-closed-connection | idle | DL-28 weak | of 24 sends fail
 isolates-for-ever | recovers | DL-5 weak | broker a gets nothing in 65 s
-isolates-too-long | recovers | DL-5 weak | broker a gets a message after
-stops-asking-after-a-failed-query | name-server-down | DL-7 weak | broker c gets nothing
-stays-on-a-dead-broker | all-down-one-back | DL-6 broken | broker b gets nothing
+*isolates-too-long | recovers | DL-5 weak | broker a gets a message after
+stops-asking-after-a-failed-query | name-server-down | DL-7 broken | still use the old route
+*stays-on-a-dead-broker | all-down-one-back | DL-6 broken | broker b gets nothing
 gives-up-when-all-brokers-are-isolated | all-down-one-back | DL-6 broken | broker b gets nothing
 list-is-never-replaced | new-broker | DL-7 broken | broker c gets nothing
-keeps-the-first-address | new-address | DL-7 broken | broker a gets nothing
+*keeps-the-first-address | new-address | DL-7 broken | broker a gets nothing
 only-new-brokers-count-as-a-change | other-queues | DL-7 broken | a new queue gets nothing
 remembers-that-a-topic-had-no-queue | new-topic | DL-7 broken | broker a gets nothing
-removed-queues-stay | turns-read-only | DL-7 weak | 16 of 48 sends use the old route
-keeps-a-connection-after-a-timeout | dropped-connection | DL-17 weak | broker a gets nothing
+removed-queues-stay | turns-read-only | DL-7 broken | still use the old route
+*keeps-a-connection-after-a-timeout | dropped-connection | DL-17 weak | broker a gets nothing
 forgets-the-route-without-name-server | name-server-down | DL-18 broken | sends fail
-forgets-the-route-of-an-unknown-topic | name-server-forgets | DL-18 weak | sends fail
+*forgets-the-route-of-an-unknown-topic | name-server-forgets | DL-18 weak | sends fail
 waits-for-a-frozen-name-server | name-server-frozen | DL-13 weak | of the throughput is lost
-asks-only-the-first-name-server | two-name-servers | DL-24 broken | each of its first 6 sends
+*asks-only-the-first-name-server | two-name-servers | DL-24 broken | each of its first 6 sends
 leaves-only-a-name-server-that-refuses | two-name-servers | DL-24 weak | 8 of 8 sends fail
-failed-sends-keep-their-permit | outage | DL-6 weak | 24 of 24 sends fail
+failed-sends-keep-their-permit | outage | DL-29 broken | still fail 65 s after the trouble
 
 # [DL-13, DL-22, DL-23]
-never-avoids-a-slow-broker | one-slow | DL-13 weak | of the throughput is lost
+*never-avoids-a-slow-broker | one-slow | DL-13 weak | of the throughput is lost
 never-avoids-a-broker | one-grey | DL-13 weak | of the throughput is lost
 copies-when-all-are-slow | all-slow | DL-23 weak | 6 of 6 messages are stored twice
 impatient-with-slow-brokers | all-slow | DL-23 weak | 6 of 6 sends fail
-resends-an-unflushed-message | unflushed | DL-23 weak | 24 of 24 sends fail
-silent-broker-uses-up-the-time | one-frozen | DL-22 weak | 1 of 30 sends fail
+*resends-an-unflushed-message | unflushed | DL-23 weak | 24 of 24 sends fail
+*silent-broker-uses-up-the-time | one-frozen | DL-22 weak | 1 of 30 sends fail
 silent-broker-uses-up-the-time async | one-grey | DL-22 weak | of 12 sends fail
 
 # [DL-2, DL-3, DL-4]
 isolated-brokers-are-no-last-resort | rolling-restart | DL-2 weak | of 48 sends fail
-never-retries | one-killed | DL-4 broken | of 24 sends fail
+*never-retries | one-killed | DL-4 broken | of 24 sends fail
 retry-takes-the-next-queue | one-killed | DL-4 broken | of 24 sends fail
 avoids-queues-instead-of-brokers | down-at-start | DL-4 broken | of 120 sends fail
 retry-prefers-the-failed-broker | one-killed | DL-4 broken | of 24 sends fail
 never-retries always-the-first-queue never-avoids-a-broker | down-at-start | DL-4 broken | first 6
 never-retries always-the-first-queue never-avoids-a-broker | fair-shares | DL-4 weak | 20 of 20
 third-attempt-returns-to-the-first-broker | two-killed | DL-2 weak | of 120 sends fail
-one-attempt-too-few | two-killed | DL-2 weak | of 120 sends fail
-no-retry-with-one-broker | only-broker-blips | DL-3 weak | 1 of 1 sends fail
+*one-attempt-too-few | two-killed | DL-2 weak | of 120 sends fail
+*no-retry-with-one-broker | only-broker-blips | DL-3 weak | 1 of 1 sends fail
 no-retry-after-busy | one-busy | DL-3 weak | of 120 sends fail
 retries-only-refused-connections | one-unavailable | DL-3 weak | of 120 sends fail
 retries-only-refused-connections | one-resets | DL-3 weak | of 48 sends fail
 
-# [DL-1, DL-10, DL-12, DL-21]
+# [DL-1, DL-10, DL-12, DL-21, DL-26, DL-27]
+*concurrent-first-sends-find-no-route | healthy | DL-26 broken | of 24 sends fail
+concurrent-first-sends-find-no-route | BURSTCASE | DL-26 weak | of 12 first sends fail
+*takes-no-host-names | host-names | DL-27 weak | fails each of its first 6 sends
 only-the-first-queue-of-each-broker | healthy | DL-12 weak | 3 of 12 queues are used
 always-the-first-queue | healthy | DL-12 weak | 1 of 12 queues are used
-one-cursor-for-all-topics | healthy | DL-12 weak | 6 of 12 queues are used
+*one-cursor-for-all-topics | healthy | DL-12 weak | 6 of 12 queues are used
 counter-sticks | healthy | DL-12 weak | of 12 queues are used, the fullest gets 9
-negative-position-after-the-overflow | healthy | DL-21 broken | of 288 sends fail
+*negative-position-after-the-overflow | healthy | DL-21 broken | of 288 sends fail
 room-for-twenty-four-queues | many-queues | DL-12 weak | 24 of 40 queues are used
 next-queue-replaces-an-isolated-broker | fair-shares | DL-12 weak | 8 of 8 queues are used
-every-process-starts-at-the-first-queue | first-queue | DL-10 weak | processes start at 1 queue
+*every-process-starts-at-the-first-queue | first-queue | DL-10 weak | processes start at 1 queue
 counts-the-read-queues | many-queues | DL-1 broken | a queue that no route offers
 retry-keeps-the-queue-id | fair-shares | DL-1 broken | a queue that no route offers
-sends-to-a-read-only-broker | not-writable | DL-1 broken | of 60 sends go to a queue that no
+*sends-to-a-read-only-broker | not-writable | DL-1 broken | of 60 sends go to a queue that no
 sends-to-a-slave | not-writable | DL-1 broken | 1 of 60 sends go to a queue that no
 takes-any-address-of-a-broker | pieces | DL-1 broken | a queue that no route offers
 
@@ -97,51 +114,75 @@ negative-hash-of-a-key | keys | DL-9 broken | of 24 sends fail
 keys-throw | keys | DL-9 broken | 24 of 24 sends fail
 all-keys-share-a-queue | keys | DL-9 weak | the keys go to 1 queue
 order-of-the-route-decides-about-a-key | keys | DL-9 weak | if the route has another order
-retry-ignores-the-key | keys-one-killed | DL-9 broken | leave their key's queue
-absolute-value-of-the-smallest-hash | rare-keys | DL-9 broken | 24 of 24 sends fail
+*retry-ignores-the-key | keys-one-killed | DL-9 broken | leave their key's queue
+*absolute-value-of-the-smallest-hash | rare-keys | DL-9 weak | 24 of 24 sends fail
 
-# [DL-14, DL-19, DL-20, DL-25]
+# [DL-14, DL-19, DL-20, DL-25, DL-30]
+*asks-for-an-unknown-topic-in-a-loop | no-queue | DL-30 weak | 4 sends cause route queries
 retry-compresses-again | one-unavailable | DL-19 broken | arrive with another body
-retry-appends-to-the-body | only-broker-blips | DL-19 broken | 1 of 13 messages arrive with another
-retry-has-a-new-id | answer-lost | DL-25 weak | 1 of 1 messages change their id
+*retry-appends-to-the-body | only-broker-blips | DL-19 broken | 1 of 13 messages arrive with another
+*retry-has-a-new-id | answer-lost | DL-25 weak | 1 of 1 messages change their id
 all-messages-share-an-id | answer-lost | DL-19 broken | 12 of 13 messages have the id of another
 keeps-the-first-topic | healthy | DL-19 broken | 144 of 500 messages go to another topic
 leaks-a-connection-for-each-send | healthy | DL-20 broken | 288 sends leave connections open
-leaks-failed-connections | one-resets | DL-20 broken | 16 sends leave connections open
+*leaks-failed-connections | one-resets | DL-20 broken | 16 sends leave connections open
 connects-for-each-send | healthy | DL-20 weak | 288 sends open new connections
 asks-for-the-route-for-each-send | healthy | DL-20 weak | 288 sends cause route queries
 reads-an-answer-only-once | pieces | DL-14 broken | are sent again after an OK
-stores-twice | answer-lost | DL-14 broken | 13 of 13 messages are sent again after an OK
+*stores-twice | answer-lost | DL-14 broken | 13 of 13 messages are sent again after an OK
 three-copies-after-the-first-error | one-killed | DL-14 broken | are sent again after an OK
 
 # [DL-8, DL-11, DL-15]
-empty-list-divides-by-zero | no-queue | DL-8 broken | 4 of 4 errors are unclear
+*empty-list-divides-by-zero | no-queue | DL-8 weak | 4 of 4 errors are unclear
 error-has-no-text | outage | DL-8 weak | 4 of 4 errors are unclear
 error-is-reported-as-stored | outage | DL-11 broken | 74 of 110 sends say ok, but no broker
 keeps-a-connection-after-a-timeout | late-answers | DL-11 broken | say ok, but no broker
 stored-is-reported-as-error | answer-lost | DL-11 broken | 1 of 13 sends fail, but were confirmed
-ok-without-storing | answer-lost | DL-11 broken | 1 of 13 sends say ok, but no broker
+*ok-without-storing | answer-lost | DL-11 broken | 1 of 13 sends say ok, but no broker
 two-results | keys-one-killed | DL-11 broken | 1 of 48 sends have several results
-retry-storm | outage | DL-15 broken | 74 of 110 sends make more than 30 attempts
+*retry-storm | outage | DL-15 broken | 74 of 110 sends make more than 30 attempts
 
 # [DL-16]
-empty-list-hangs | no-queue | DL-16 broken | gives no answer within 15.0 s | --timeout=15000
+*empty-list-hangs | no-queue | DL-16 broken | gives no answer within 15.0 s | --timeout=15000
 connects-without-a-timeout | one-gone | DL-16 broken | no answer within 15.0 s | --timeout=15000
 hangs async | one-killed | DL-16 broken | gives no answer within 15.0 s | --timeout=15000
 empty-list-ends-the-process | no-queue | DL-16 broken | exited with 1
-crashes | healthy | DL-16 broken | ended by signal 9
+*crashes | healthy | DL-16 broken | ended by signal 9
 closes-stdout | healthy | DL-16 broken | closed its stdout
 floods | healthy | DL-16 broken | wrote more than 16 MiB
 fills-the-memory | healthy | DL-16 broken | used more than 80 MiB | --memory-limit=80
 """
 
 
+def compiled(module):
+    return os.path.join(COMPILED.name, module + ".pyc")
+
+
+for module in "bugs", "client", "designs", "grpc_client", "surroundings":
+    py_compile.compile(os.path.join(HERE, module + ".py"), compiled(module), doraise=True)
+
+
 def client(*switches):
-    return ["--", sys.executable, "-B", "-S", os.path.join(HERE, "surroundings.py"), *switches]
+    return ["--", sys.executable, "-B", "-S", compiled("surroundings"), *switches]
 
 
 def grpc_client(*switches):
-    return ["--", sys.executable, "-B", os.path.join(HERE, "grpc_client.py"), *switches]
+    return ["--", sys.executable, "-B", compiled("grpc_client"), *switches]
+
+
+def has_raw_sockets():
+    try:
+        socket.socket(socket.AF_INET, socket.SOCK_RAW, socket.IPPROTO_TCP).close()
+        return True
+    except PermissionError:
+        return False
+
+
+def tries():
+    """Yields again and again, until a busy machine has had enough time."""
+    until = time.monotonic() + PATIENCE
+    while time.monotonic() < until:
+        yield
 
 
 def only(*cases):
@@ -215,7 +256,7 @@ class Checking(Scratch):
 
     def check(self, code, *arguments):
         """Runs the check until the machine lets it judge, and returns the verdicts."""
-        for _ in range(4):
+        for _ in tries():
             got = self.once(*arguments)
             if "too busy for some cases" not in self.out:
                 break
@@ -245,28 +286,44 @@ class Checking(Scratch):
 
 
 class Bugs(Checking):
+    @unittest.skipUnless(has_raw_sockets(), "needs the right CAP_NET_RAW")
+    def test_redials_a_dead_broker(self):
+        program = client("redials-a-dead-broker")
+        self.expect_caught(program, "all-down-one-back", "DL-30 weak", "sends cause connects")
+
+    def test_a_client_that_sends_only_to_slaves_gets_a_grade_and_the_right_advice(self):
+        [verdict] = self.check(1, *only("one-killed"), *client("sends-only-to-slaves")).values()
+        self.assertEqual(list(violations_of(verdict)), ["DL-1 broken"])
+        self.assertRegex(self.out, "reached [abc]-slave/")
+
     def test_grpc_retry_takes_the_next_queue(self):
         program = grpc_client("retry-takes-the-next-queue")
         self.expect_caught(program, "one-killed", "DL-4 broken", "of 24 sends fail")
 
+    @long
     def test_grpc_always_one_broker(self):
         program = grpc_client("always-the-first-queue")
         self.expect_caught(program, "healthy", "DL-12 weak", "1 of 3 brokers are used")
 
+    @long
     def test_grpc_with_tls_no_retry_after_busy(self):
         program = grpc_client("tls", "no-retry-after-busy")
         self.expect_caught(program, "one-busy", "DL-3 weak", "of 120 sends fail")
 
 
+def test_of_bug(line):
+    switches, *row = line.lstrip("*").split(" | ")
+
+    def test(self):
+        self.expect_caught(client(*switches.split()), *row)
+
+    name = f"{switches}_in_{row[0]}".replace("-", "_").replace(" ", "_")
+    return name, test if line.startswith("*") else long(test)
+
+
 for number, line in enumerate(line for line in BUGS.splitlines() if "|" in line):
-    switches, *row = line.split(" | ")
-    setattr(
-        Bugs,
-        f"test_{number:02}_{switches}_in_{row[0]}".replace("-", "_").replace(" ", "_"),
-        lambda self, switches=switches, row=row: self.expect_caught(
-            client(*switches.split()), *row
-        ),
-    )
+    name, test = test_of_bug(line)
+    setattr(Bugs, f"test_{number:03}_{name}", test)
 
 
 class AllGood(Checking):
@@ -280,21 +337,35 @@ class AllGood(Checking):
         "keys",
     )
 
-    def expect_good_in_every_case(self, *arguments, **more):
-        self.assertEqual(list(self.expect_good(*arguments, **more)), [case["id"] for case in CASES])
+    def expect_good_in_every_case(self, *program, protocol="remoting", not_judged=()):
+        """Plays again only the cases for which the machine was too busy."""
+        grades, again = {}, []
+        for _ in tries():
+            self.assertEqual(self.once("--allow-skips", *only(*again), *program), 0, self.out)
+            self.assertEqual(self.report()["protocol"], protocol)
+            grades |= {name: one["grade"] for name, one in self.verdicts().items()}
+            again = [name for name, one in self.verdicts().items() if one["figures"] == TOO_BUSY]
+            if not again:
+                break
+        expected = {one["id"]: "not judged" if one["id"] in not_judged else "good" for one in CASES}
+        self.assertEqual(grades, expected, self.out)
 
     def test_our_producer(self):
         self.expect_good_in_every_case("--", PRODUCER)
 
+    @long
     def test_our_producer_with_async_sends(self):
         self.expect_good_in_every_case("--", PRODUCER, "--async")
 
+    @long
     def test_the_plain_client(self):
         self.expect_good_in_every_case(*client())
 
+    @long
     def test_random_queues_answers_in_any_order_and_logs_on_stdout(self):
         self.expect_good_in_every_case(*client("random-queues", "async", "logs-on-stdout"))
 
+    @long
     def test_grpc(self):
         self.expect_good_in_every_case(
             *grpc_client(),
@@ -308,6 +379,7 @@ class AllGood(Checking):
     def test_the_binary_header_on_the_vip_port(self):
         self.expect_good(*self.TROUBLES, *client("binary-header", "vip-port"))
 
+    @long
     def test_tls(self):
         self.expect_good(*self.TROUBLES, *client("tls"))
 
@@ -317,13 +389,18 @@ class AllGood(Checking):
         self.expect_good(*only(*optional, "one-killed"), *program, not_judged=optional)
         self.assertIn("this client has no keys", self.out)
 
+    def test_only_one_case_needs_host_names(self):
+        verdicts = self.expect_good(*only("HOSTCASE"), *client())
+        self.assertTrue(verdicts["HOSTCASE"]["played"]["host_names"])
+        self.expect_good(*only("HOSTCASE"), *client("takes-no-host-names"))
+
     def test_garbage_hurts_no_server(self):
         self.expect_good(*self.own_case(START, SEND, SEND), *client("writes-garbage"))
 
 
 class NoFalseAlarms(Checking):
     def test_a_failure_that_does_not_repeat_is_only_mentioned(self):
-        for _ in range(4):  # on a busy machine the first play may not count
+        for _ in tries():  # on a busy machine the first play may not count
             figures = self.expect_good(
                 *self.own_case(START, REST, SEND), *client("fails-in-the-first-play")
             )["own"]["figures"]
@@ -344,12 +421,15 @@ class NoFalseAlarms(Checking):
         self.expect_nothing_broken("sticky")
         self.assertEqual(self.verdicts()["healthy"]["grade"], "weak")
 
+    @long
     def test_the_better_of_two_brokers_is_not_broken(self):
         self.expect_nothing_broken("two-choices")
 
+    @long
     def test_outlier_ejection_is_not_broken(self):
         self.expect_nothing_broken("outlier-ejection")
 
+    @long
     def test_a_server_gets_its_port_back_while_other_programs_start(self):
         returns = [{"do": "state", "servers": ["a"], "state": name} for name in ("gone", "healthy")]
         cases = [
@@ -408,11 +488,25 @@ class Command(Checking):
                 self.assertIn(words, report)
         for report in self.out, content(self.path("md")), content(self.path("html")):
             self.assertIn("2 good, 0 weak, 1 broken", report)
-            self.assertLess(report.index("Connection refused"), report.index("288 sends"))
+            self.assertLess(report.index("Connection refused"), report.rindex("no-queue"))
         self.assertRegex(
             self.out, r"For example, at [\d.]+ s: msg-\d+ was read by no broker; error"
         )
-        self.assertIn("3 of 3: ", self.err)
+        self.assertIn("1 of 3 cases are done", self.err)
+
+    def test_a_bug_is_printed_once(self):
+        cases = only("pieces", "one-killed", "down-at-start", "no-queue")
+        self.check(1, *cases, "--markdown", self.path("md"), *client("retry-takes-the-next-queue"))
+        for report in self.out, content(self.path("md")):
+            self.assertEqual(report.count("Instead:"), 1, report)
+            self.assertIn("Also broken: down-at-start\n", report)
+            self.assertIn("\ngood: pieces, no-queue\n", report)
+
+    def test_no_healthy_send_is_evidence(self):
+        self.check(1, *only("first-queue"), "--html", self.path("html"), *self.BUSY_IS_FINAL)
+        self.assertIn("4 new processes start at 1 queue", self.out)
+        self.assertNotIn("For example", self.out)
+        self.assertNotIn('<rect class="bad"', content(self.path("html")))
 
     def test_texts_of_the_program_do_not_damage_a_report(self):
         self.check(
@@ -489,7 +583,7 @@ class Command(Checking):
 
     def test_ctrl_c_gives_the_report_so_far(self):
         process = self.start(*only("no-queue", "turns-read-only"), *client())
-        while "1 of 2: no-queue" not in process.stderr.readline():
+        while "1 of 2 cases are done" not in process.stderr.readline():
             self.assertIsNone(process.poll())
         process.send_signal(signal.SIGINT)
         out, _ = process.communicate(timeout=30)
@@ -546,6 +640,7 @@ class Command(Checking):
     def test_random_cases_leave_out_a_known_failure(self):
         self.expect_good(*self.random_cases("one-busy"), *self.BUSY_IS_FINAL)
 
+    @long
     def test_random_cases_accept_the_plain_client(self):
         self.expect_good("--random", "16", "--time", "20", "--seed", "7", "--jobs", "8", *client())
         self.assertIn("random-7-7 is ", self.err)
@@ -586,6 +681,8 @@ class Command(Checking):
             ("topics: must not be empty", SEND | {"topics": []}),
             ('"d" is not one of the brokers', state | {"servers": ["d"]}),
             ("name_servers: must be from 1 to 2", START | {"name_servers": 3}),
+            ("burst: must be from 0 to 500", START | {"burst": 501}),
+            ("other_topics: needs 1 to 40 letters", START | {"other_topics": [""]}),
             ("once: needs a state", state | {"once": True}),
             ("has a twice", {"do": "route", "brokers": [{"broker": "a"}] * 2}),
         ]:
@@ -594,6 +691,9 @@ class Command(Checking):
                 self.assertIn("own.json: ", self.err)
         self.expect_refused(
             "id: needs 1 to 40 letters", *self.own_case(START, SEND, id="../outside"), *client()
+        )
+        self.expect_refused(
+            "at_most: must be weak or broken", *self.own_case(START, SEND, at_most="good"), *client()
         )
         self.expect_refused(
             "none is not in spec/check.md",
@@ -614,6 +714,7 @@ class Command(Checking):
             "a module is missing", "--", "sh", "-c", "echo a module is missing >&2; exit 3"
         )
         self.assertIn("exited with 3", self.err)
+        self.assertNotIn("--rule", self.err)
         self.expect_refused("flush its output", "--timeout", "1000", "--", "sleep", "100")
         self.expect_refused(
             "says ok, but no broker has the message",
@@ -661,7 +762,7 @@ class AllAtOnce(unittest.TextTestRunner):
             with concurrent.futures.ThreadPoolExecutor(len(tests)) as threads:
                 for one in tests:
                     threads.submit(one, result)
-                    time.sleep(0.3)  # keeps their order
+                    time.sleep(0.1)  # keeps their order
 
         return super().run(run_all)
 

@@ -12,7 +12,7 @@
 namespace sidestep::check {
 namespace {
 
-constexpr Millis kTick = 50, kLateTick = 400;
+constexpr Millis kTick = 100, kLateTick = 450;
 /// for a client to notice closed connections, and for late copies to arrive
 constexpr Millis kSettle = 300;
 /// a process that takes longer to start probably waits for something else than a processor
@@ -64,7 +64,7 @@ class Player {
   Record play() {
     for (; step_ < case_.steps.size() && !has_ended(); ++step_)
       std::visit([this](const auto& step) { perform(step); }, case_.steps[step_]);
-    if (!has_ended()) play_ending();
+    if (!has_ended() && !record_.steps.empty()) play_ending();
     wait(kSettle);
     stop_program();
     record_.end = record_.now();

@@ -8,7 +8,7 @@ namespace {
 
 const std::string kAddressVariable = "NAMESRV_ADDR";
 constexpr std::size_t kMostOutput = std::size_t{16} << 20U;
-constexpr Millis kInspection = 1000;
+constexpr Millis kInspection = 1000, kLongestSearchPause = 10000;
 
 /// Removes the first word from the line, and the space after it.
 std::string_view take_word(std::string_view& line) {
@@ -94,9 +94,14 @@ void Program::inspect() {
     if (now - *closed_at_ > 5000) return fail("closed its stdout");
   }
   if (now - inspected_at_ < kInspection) return;
-  if (support::memory_of_group(child_.id()) > options_.memory)
+  if (now >= next_search_) {
+    // The search is expensive, and most programs start all their processes early.
+    processes_ = support::members_of(child_.id());
+    next_search_ = now + std::min(now - started_at_, kLongestSearchPause);
+  }
+  if (support::memory_of(processes_) > options_.memory)
     return fail("used more than " + std::to_string(options_.memory >> 20U) + " MiB of memory");
-  auto before = std::exchange(waits_, support::waits_for_processor(child_.id()));
+  auto before = std::exchange(waits_, support::waits_for_processor(processes_));
   const auto was_held_up = [&](const auto& wait) {
     return 2 * (wait.second - before[wait.first]) > std::chrono::milliseconds(now - inspected_at_);
   };

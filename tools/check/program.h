@@ -48,6 +48,9 @@ class Program : public std::enable_shared_from_this<Program> {
   bool has_answered_ = false, is_stopped_ = false;
   std::optional<Millis> closed_at_;  ///< stdout
   Millis inspected_at_;
+  const Millis started_at_ = inspected_at_;
+  std::vector<pid_t> processes_;
+  Millis next_search_ = 0;  ///< for processes
   std::map<pid_t, std::chrono::nanoseconds> waits_;
 };
 

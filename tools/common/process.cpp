@@ -53,7 +53,7 @@ struct Process::State {
     memory_watch.expires_after(kMemoryCheckInterval);
     memory_watch.async_wait([this](error_code error) {
       if (error || killed) return;
-      out_of_memory = memory_of_group(child.id()) > limits.memory;
+      out_of_memory = memory_of(members_of(child.id())) > limits.memory;
       if (out_of_memory)
         kill();
       else

@@ -21,12 +21,6 @@ std::vector<pid_t> ids_in(const std::string& folder) {
   return ids;
 }
 
-std::vector<pid_t> members_of(pid_t group) {
-  std::vector<pid_t> processes = ids_in("/proc");
-  std::erase_if(processes, [group](pid_t process) { return ::getpgid(process) != group; });
-  return processes;
-}
-
 /// The second number in a file of a process or a thread: see proc(5). 0 if the process has ended.
 std::int64_t second_number(const std::string& file) {
   std::int64_t first = 0, second = 0;
@@ -36,16 +30,22 @@ std::int64_t second_number(const std::string& file) {
 
 }  // namespace
 
-std::size_t memory_of_group(pid_t group) {
+std::vector<pid_t> members_of(pid_t group) {
+  std::vector<pid_t> processes = ids_in("/proc");
+  std::erase_if(processes, [group](pid_t process) { return ::getpgid(process) != group; });
+  return processes;
+}
+
+std::size_t memory_of(const std::vector<pid_t>& processes) {
   std::int64_t pages = 0;
-  for (const pid_t process : members_of(group))
+  for (const pid_t process : processes)
     pages += second_number("/proc/" + std::to_string(process) + "/statm");
   return static_cast<std::size_t>(pages * ::sysconf(_SC_PAGESIZE));
 }
 
-std::map<pid_t, std::chrono::nanoseconds> waits_for_processor(pid_t group) {
+std::map<pid_t, std::chrono::nanoseconds> waits_for_processor(const std::vector<pid_t>& processes) {
   std::map<pid_t, std::chrono::nanoseconds> waits;
-  for (const pid_t process : members_of(group)) {
+  for (const pid_t process : processes) {
     const std::string threads = "/proc/" + std::to_string(process) + "/task/";
     for (const pid_t thread : ids_in(threads))
       waits.emplace(thread, second_number(threads + std::to_string(thread) + "/schedstat"));

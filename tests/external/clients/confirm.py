@@ -2,7 +2,8 @@
 shows.
 
 confirm() is the interface. It runs this file in new namespaces, each with a cluster: stdin has a
-line for each scene, stdout its verdicts.
+line for each scene, stdout its verdicts. The ending of a case is not played, and all servers
+have addresses. So a failure that needs the ending or a host name is "not shown".
 """
 import collections
 import concurrent.futures
@@ -54,6 +55,8 @@ def why_unplayable(suspect):
     states = {step.get("state") for step in changes(suspect["case"])}
     if "busy" in states and suspect["grpc"]:
         return 'we found no way to make a real proxy answer "too many requests"'
+    if suspect["case"] == "host-names":
+        return "the real servers have no host names"
     if "pieces" in states:
         return "we found no way to make a real server pause within an answer"
     return None
@@ -86,7 +89,7 @@ class Play:
     def __init__(self, suspect, cluster, suffix):
         self.suspect, self.case, self.cluster, self.suffix = (
             suspect,
-            CASES[suspect["case"]],
+            suspect["played"],
             cluster,
             suffix,
         )
@@ -104,7 +107,7 @@ class Play:
                         queues if self.process or step["do"] == "start" else set()
                     )
                 if step["do"] == "start":
-                    self.start(step.get("warm_up", 12), step.get("name_servers", 1))
+                    self.start(step)
                 elif step["do"] == "wait":
                     time.sleep(step["ms"] / 1000)
                 elif step["do"] == "send":
@@ -117,7 +120,8 @@ class Play:
             time.sleep(SETTLE)
             self.stop()
 
-    def start(self, warm_up, name_servers):
+    def start(self, step):
+        warm_up, name_servers = step.get("warm_up", 12), step.get("name_servers", 1)
         self.stop()
         self.of_processes.append([])
         port = real_cluster.PROXY_PORT if self.suspect["grpc"] else real_cluster.NAME_SERVER_PORT
@@ -136,18 +140,24 @@ class Play:
             threading.Thread(target=self.read, args=(self.process,), daemon=True).start()
             if warm_up == 0:
                 return
-            first = self.write(TOPICS[0])
+            burst = [self.write(TOPICS[0]) for _ in range(step.get("burst", 0))]
+            topics = [*step.get("other_topics", []), TOPICS[0]]
+            first = burst[0] if burst else self.write(topics[0])
             with self.answered:
                 self.answered.wait_for(lambda: first.answers or self.process.poll() is not None, 10)
         self.wait()
-        if first.error is not None and not any(self.succeeds(SETTLE) for _ in range(5)):
-            raise Fault(f"fails each of its first 6 sends: {first.error}")
+        failed = self.count(burst, "first sends fail", lambda send: send.error is not None)
+        self.findings.append(("DL-26", *failed))
+        for topic in topics[not burst and first.error is None :]:
+            if not any(self.succeeds(topic, pause) for pause in [0, *[SETTLE] * 5]):
+                error = self.of_processes[-1][-1].error
+                raise Fault(f"fails each of its first 6 sends: {error}")
         for _ in range(warm_up - 1):
-            self.succeeds(0)
+            self.succeeds(TOPICS[0], 0)
 
-    def succeeds(self, pause):
+    def succeeds(self, topic, pause):
         time.sleep(pause)
-        send = self.write(TOPICS[0])
+        send = self.write(topic)
         self.wait()
         return send.error is None
 
@@ -365,7 +375,8 @@ class Play:
         """The status and the figure. Only the symptom of the figure `suspicion` counts."""
         if suspicion.startswith("the program"):
             if not self.fault:
-                return "refuted", "the program answers each send"
+                # the fault may have come in the ending
+                return "not shown", "the program answers each send"
             is_same = FAULTS.findall(self.fault)[:1] == FAULTS.findall(suspicion)[:1]
             return "confirmed" if is_same else "not shown", self.fault
         same = [
@@ -378,7 +389,7 @@ class Play:
             return "confirmed", figure
         if self.fault or not same:
             return "not shown", self.fault or "this is not measured on real servers"
-        return "refuted", figure
+        return "not shown" if self.case.get("host_names") else "refuted", figure
 
     def verdicts(self):
         return {
@@ -512,9 +523,9 @@ def play_scenes(waiting, lock):
 
 
 def confirm(suspects, afresh=False):
-    """Returns {(client, case, requirement): (status, figure)}. A suspect has a client, a case, and
-    the figure of each violated requirement. Plays only what the cache lacks, or everything with
-    `afresh`. Raises Failed."""
+    """Returns {(client, case, requirement): (status, figure)}. A suspect has a client, a case, the
+    case as it was played, and the figure of each violated requirement. Plays only what the cache
+    lacks, or everything with `afresh`. Raises Failed."""
     if afresh and os.path.exists(CACHE):
         os.remove(CACHE)
     names = {name_of(each, own): each for each in suspects for own in each["figures"]}

@@ -37,7 +37,7 @@ NAME_SERVER = f"127.0.0.1:{NAME_SERVER_PORT}"
 ADMIN = "127.0.0.99"  # no rule of the firewall touches this address
 PATIENCE = 90  # s; a busy machine is slow
 servers.START = 300
-TOPICS = ["TopicTest", "SecondTopic", "OrderedTopic"]
+TOPICS = ["TopicTest", "SecondTopic", "IdleTopic", "OrderedTopic"]
 BODY = re.compile(rb"msg-\d+")
 MESSAGE_ID = re.compile(rb"UNIQ_KEY\x01(\w+)")
 # a record of the commit log after its size: the queue id, the sys flag and the size of the body

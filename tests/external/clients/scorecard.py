@@ -70,6 +70,11 @@ def judge(client, reuse, expected):
     return rows
 
 
+def played_case(row):
+    """The case with the work that `sidestep check` has added to it."""
+    return json.loads((OUT / row.client / "result.json").read_bytes())[row.case]["played"]
+
+
 def with_real_servers(rows, recorded, reuse):
     """Adds the verdict of real servers to each failure. They play only what `recorded` lacks."""
     known = {(row.client, row.case, row.requirement): row[-2:] for row in recorded}
@@ -78,7 +83,7 @@ def with_real_servers(rows, recorded, reuse):
         if not row.requirement or (row.client, row.case, row.requirement) in known:
             continue
         client = clients[row.client]
-        suspect = {"client": row.client, "case": row.case, "figures": {}}
+        suspect = {"client": row.client, "case": row.case, "played": played_case(row), "figures": {}}
         suspect |= {"command": install(client), "grpc": client.get("grpc", False)}
         suspects.setdefault(row[:2], suspect)["figures"][row.requirement] = row.figure
     known |= confirm(list(suspects.values()), afresh=not reuse)
