@@ -91,7 +91,7 @@ retries-only-refused-connections | one-resets | DL-3 weak | of 48 sends fail
 
 # [DL-1, DL-10, DL-12, DL-21, DL-26, DL-27]
 *concurrent-first-sends-find-no-route | healthy | DL-26 broken | of 24 sends fail
-concurrent-first-sends-find-no-route | BURSTCASE | DL-26 weak | of 12 first sends fail
+concurrent-first-sends-find-no-route | only-broker-blips | DL-26 weak | of 12 first sends fail
 *takes-no-host-names | host-names | DL-27 weak | fails each of its first 6 sends
 only-the-first-queue-of-each-broker | healthy | DL-12 weak | 3 of 12 queues are used
 always-the-first-queue | healthy | DL-12 weak | 1 of 12 queues are used
@@ -103,8 +103,8 @@ next-queue-replaces-an-isolated-broker | fair-shares | DL-12 weak | 8 of 8 queue
 *every-process-starts-at-the-first-queue | first-queue | DL-10 weak | processes start at 1 queue
 counts-the-read-queues | many-queues | DL-1 broken | a queue that no route offers
 retry-keeps-the-queue-id | fair-shares | DL-1 broken | a queue that no route offers
-*sends-to-a-read-only-broker | not-writable | DL-1 broken | of 60 sends go to a queue that no
-sends-to-a-slave | not-writable | DL-1 broken | 1 of 60 sends go to a queue that no
+*sends-to-a-read-only-broker | not-writable | DL-1 broken | of 109 sends go to a queue that no
+sends-to-a-slave | not-writable | DL-1 broken | 1 of 109 sends go to a queue that no
 takes-any-address-of-a-broker | pieces | DL-1 broken | a queue that no route offers
 
 # [DL-9]
@@ -120,27 +120,27 @@ order-of-the-route-decides-about-a-key | keys | DL-9 weak | if the route has ano
 # [DL-14, DL-19, DL-20, DL-25, DL-30]
 *asks-for-an-unknown-topic-in-a-loop | no-queue | DL-30 weak | 4 sends cause route queries
 retry-compresses-again | one-unavailable | DL-19 broken | arrive with another body
-*retry-appends-to-the-body | only-broker-blips | DL-19 broken | 1 of 13 messages arrive with another
+*retry-appends-to-the-body | only-broker-blips | DL-19 broken | 1 of 74 messages arrive with another
 *retry-has-a-new-id | answer-lost | DL-25 weak | 1 of 1 messages change their id
-all-messages-share-an-id | answer-lost | DL-19 broken | 12 of 13 messages have the id of another
-keeps-the-first-topic | healthy | DL-19 broken | 144 of 500 messages go to another topic
+all-messages-share-an-id | answer-lost | DL-19 broken | 36 of 37 messages have the id of another
+keeps-the-first-topic | healthy | DL-19 broken | 192 of 572 messages go to another topic
 leaks-a-connection-for-each-send | healthy | DL-20 broken | 288 sends leave connections open
 *leaks-failed-connections | one-resets | DL-20 broken | 16 sends leave connections open
 connects-for-each-send | healthy | DL-20 weak | 288 sends open new connections
 asks-for-the-route-for-each-send | healthy | DL-20 weak | 288 sends cause route queries
 reads-an-answer-only-once | pieces | DL-14 broken | are sent again after an OK
-*stores-twice | answer-lost | DL-14 broken | 13 of 13 messages are sent again after an OK
+*stores-twice | answer-lost | DL-14 broken | 37 of 37 messages are sent again after an OK
 three-copies-after-the-first-error | one-killed | DL-14 broken | are sent again after an OK
 
 # [DL-8, DL-11, DL-15]
 *empty-list-divides-by-zero | no-queue | DL-8 weak | 4 of 4 errors are unclear
 error-has-no-text | outage | DL-8 weak | 4 of 4 errors are unclear
-error-is-reported-as-stored | outage | DL-11 broken | 74 of 110 sends say ok, but no broker
+error-is-reported-as-stored | outage | DL-11 broken | 74 of 184 sends say ok, but no broker
 keeps-a-connection-after-a-timeout | late-answers | DL-11 broken | say ok, but no broker
-stored-is-reported-as-error | answer-lost | DL-11 broken | 1 of 13 sends fail, but were confirmed
-*ok-without-storing | answer-lost | DL-11 broken | 1 of 13 sends say ok, but no broker
-two-results | keys-one-killed | DL-11 broken | 1 of 48 sends have several results
-*retry-storm | outage | DL-15 broken | 74 of 110 sends make more than 30 attempts
+stored-is-reported-as-error | answer-lost | DL-11 broken | 1 of 37 sends fail, but were confirmed
+*ok-without-storing | answer-lost | DL-11 broken | 1 of 37 sends say ok, but no broker
+two-results | keys-one-killed | DL-11 broken | 1 of 96 sends have several results
+*retry-storm | outage | DL-15 broken | 74 of 184 sends make more than 30 attempts
 
 # [DL-16]
 *empty-list-hangs | no-queue | DL-16 broken | gives no answer within 15.0 s | --timeout=15000
@@ -390,9 +390,9 @@ class AllGood(Checking):
         self.assertIn("this client has no keys", self.out)
 
     def test_only_one_case_needs_host_names(self):
-        verdicts = self.expect_good(*only("HOSTCASE"), *client())
-        self.assertTrue(verdicts["HOSTCASE"]["played"]["host_names"])
-        self.expect_good(*only("HOSTCASE"), *client("takes-no-host-names"))
+        verdicts = self.expect_good(*only("pieces"), *client())
+        self.assertTrue(verdicts["pieces"]["played"]["host_names"])
+        self.expect_good(*only("pieces"), *client("takes-no-host-names"))
 
     def test_garbage_hurts_no_server(self):
         self.expect_good(*self.own_case(START, SEND, SEND), *client("writes-garbage"))
@@ -693,7 +693,9 @@ class Command(Checking):
             "id: needs 1 to 40 letters", *self.own_case(START, SEND, id="../outside"), *client()
         )
         self.expect_refused(
-            "at_most: must be weak or broken", *self.own_case(START, SEND, at_most="good"), *client()
+            "at_most: must be weak or broken",
+            *self.own_case(START, SEND, at_most="good"),
+            *client(),
         )
         self.expect_refused(
             "none is not in spec/check.md",

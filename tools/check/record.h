@@ -59,7 +59,9 @@ inline bool has_reached(const Sent& send, const QueueName& queue) {
 
 /// [DL-7]
 inline bool uses_old_route(const Sent& send) {
-  return !std::ranges::all_of(send.attempts, &Attempt::is_in_route);
+  return std::ranges::any_of(send.attempts, [](const Attempt& attempt) {
+    return attempt.was_offered && !attempt.is_in_route;
+  });
 }
 
 /// Whether the program's user would suffer from this send, even with healthy servers.

@@ -3,6 +3,7 @@
 #include <filesystem>
 #include <iostream>
 #include <memory>
+#include <sstream>
 
 #include "check/case.h"
 #include "cli/built_in.h"
@@ -130,7 +131,8 @@ std::string requirement_text(const std::string& id) {
 
 std::string check_case_text(const check::Case& c) {
   std::string text = c.id + ", a case of `sidestep check`: " + c.title + "\n";
-  for (const check::Step& step : c.steps) text += "  " + check::describe(step) + "\n";
+  std::istringstream lines(check::steps_of(c));
+  for (std::string line; std::getline(lines, line);) text += "  " + line + "\n";
   return text + requirement_text(c.requirement);
 }
 

@@ -83,7 +83,12 @@ def with_real_servers(rows, recorded, reuse):
         if not row.requirement or (row.client, row.case, row.requirement) in known:
             continue
         client = clients[row.client]
-        suspect = {"client": row.client, "case": row.case, "played": played_case(row), "figures": {}}
+        suspect = {
+            "client": row.client,
+            "case": row.case,
+            "played": played_case(row),
+            "figures": {},
+        }
         suspect |= {"command": install(client), "grpc": client.get("grpc", False)}
         suspects.setdefault(row[:2], suspect)["figures"][row.requirement] = row.figure
     known |= confirm(list(suspects.values()), afresh=not reuse)

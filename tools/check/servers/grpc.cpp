@@ -120,7 +120,6 @@ nghttp2_nv header(std::string_view name, std::string_view value) {
 class Grpc final : public Protocol {
  public:
   Grpc(Link& link, Site site) : link_(link), site_(std::move(site)) {
-    site_.cluster.note_grpc();
     nghttp2_session_callbacks* callbacks = nullptr;
     if (nghttp2_session_callbacks_new(&callbacks) != 0) throw std::bad_alloc();
     nghttp2_session_callbacks_set_on_header_callback(callbacks, on_header);
@@ -174,6 +173,7 @@ class Grpc final : public Protocol {
   }
 
   void call(std::int32_t id, const std::string method, const std::string& request) {
+    site_.cluster.note_grpc();
     if (method == "QueryRoute") return answer_route_query(id, request);
     if (method == "SendMessage") return store(id, request);
     if (method != "Telemetry") return respond(id, status(kOk));  // heartbeats
