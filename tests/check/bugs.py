@@ -278,6 +278,8 @@ class ConcurrentFirstSendsFindNoRoute(Async):
     def queues(self, topic):
         empty = (math.inf, [])
         known = self.routes.setdefault(topic, empty)
+        if known is empty:
+            time.sleep(1)  # on a busy machine, the other threads may start late
         return super().queues(topic) if known is empty or known[1] else []
 
 

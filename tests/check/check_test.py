@@ -244,7 +244,7 @@ class Checking(Scratch):
 
     def once(self, *arguments):
         process = self.start(*arguments)
-        self.out, self.err = process.communicate(timeout=600)
+        self.out, self.err = process.communicate(timeout=PATIENCE)
         self.assertTrue(eventually(lambda: not self.processes()), "a process is left behind")
         return process.returncode
 
@@ -717,7 +717,11 @@ class Command(Checking):
         )
         self.assertIn("exited with 3", self.err)
         self.assertNotIn("--rule", self.err)
-        self.expect_refused("flush its output", "--timeout", "1000", "--", "sleep", "100")
+        for _ in tries():
+            self.expect_refused("gives no answer", "--timeout", "1000", "--", "sleep", "100")
+            if "the machine is too busy" not in self.err:
+                break
+        self.assertIn("flush its output", self.err)
         self.expect_refused(
             "says ok, but no broker has the message",
             "--",
