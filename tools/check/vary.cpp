@@ -22,6 +22,12 @@ bool names_second_topic(const Step& step) {
   return send != nullptr && std::ranges::count(send->topics, kSecondTopic) > 0;
 }
 
+/// [DL-17] Chance decides how many connections a burst opens, and each dropped one costs a timeout.
+bool drops_connections(const Step& step) {
+  const auto* set = std::get_if<SetState>(&step);
+  return set != nullptr && set->state == State::dropped;
+}
+
 /// The other expectations, and `until`, have limits that are meant for one topic.
 bool can_share(const SendMessages& send) {
   const auto holds_for_each_send = [](Expect expectation) {
@@ -56,7 +62,9 @@ Case with_varied_work(Case c) {
   const auto at_start = std::ranges::find_if(c.steps, is_a<Start>);
   auto& start = std::get<Start>(*at_start);
   // No send of the burst may fail, so the servers must be healthy.
-  if (has_burst && std::none_of(c.steps.begin(), at_start, is_a<SetState>)) start.burst = kBurst;
+  const bool starts_healthy = std::none_of(c.steps.begin(), at_start, is_a<SetState>);
+  if (has_burst && starts_healthy && std::ranges::none_of(c.steps, drops_connections))
+    start.burst = kBurst;
   // [DL-7] A client must follow a new route for each of its topics.
   if (has_idle_topic || std::any_of(at_start, c.steps.end(), is_a<SetRoute>))
     start.other_topics.push_back(kIdleTopic);
