@@ -79,6 +79,7 @@ nav:
   - How it is checked:
       - docs/testing.md
       - formal/classic/README.md
+      - formal/modern/README.md
       - formal/strict/README.md
       - CONTRIBUTING.md
       - SECURITY.md

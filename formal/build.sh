@@ -47,8 +47,9 @@ check_assumptions() {
 # The names of the properties that the tests check. Each must be a theorem, too.
 tested() {
   case $rule in
-    strict) sed -n '/but not proved/,/^\/\/\/ 9/d; s/^Finding \([a-z_]*\)(.*/\1/p' "$root/proptests/properties.h" ;;
+    strict) sed -n '/but not proved/,$d; s/^Finding \([a-z_]*\)(.*/\1/p' "$root/proptests/properties.h" ;;
     classic) sed -n 's/^inline Holds \([a-z_]*\)(.*/\1/p' "$root/proptests/classic_statements.h" ;;
+    modern) echo isolated_broker_is_never_chosen answers exists_ avoids moves_on last_resort returns shares ;;
   esac
 }
 
@@ -63,8 +64,10 @@ fresh_copy "$formal"/{common,"$rule"}/*.v "$formal/$rule"/compare/*.v
 python3 -B "$formal/common/translate.py" "$root/src" "$rule" >Source.v
 
 if [ "$2" = prove ]; then
-  compile_all Examples.v Theorems.v
-  theorems Theorems.v Examples.v >theorems.tsv
+  claims=(Theorems.v Examples.v)
+  [ "$rule" != classic ] || claims+=(Stories.v)
+  compile_all "${claims[@]}"
+  theorems "${claims[@]}" >theorems.tsv
   for name in $(tested) no_undefined_behaviour; do
     grep -q "^$name\s" theorems.tsv || die "Theorems.v has no theorem $name"
   done

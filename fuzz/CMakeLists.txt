@@ -35,7 +35,7 @@ function(sidestep_fuzz subject faults library)
   endif()
 endfunction()
 
-sidestep_fuzz(classic 6 sidestep::core classic_fuzz.cpp)
+sidestep_fuzz(classic 8 sidestep::core classic_fuzz.cpp)
 sidestep_fuzz(properties 4 sidestep_properties properties_fuzz.cpp)
 sidestep_fuzz(model 3 sidestep::differential model_fuzz.cpp)
 if(SIDESTEP_TOOLS)

@@ -23,7 +23,7 @@ HERE = pathlib.Path(__file__).resolve().parent
 # By harness: the number of faults that it can plant, and within how many runs the fuzzer must find
 # each.
 BUDGETS = {
-    "classic": (6, 100_000),
+    "classic": (8, 100_000),
     "properties": (4, 100_000),
     "model": (3, 50_000),
     "protocol": (3, 300_000),

@@ -23,6 +23,8 @@ enum class ClassicFault : std::uint8_t {
   latency_is_lower,
   write_queues_are_fewer,
   pick_sees_no_isolation,
+  write_queues_are_more,
+  counter_is_lost,
 };
 
 /// Owns the memory of classic.h, so that a copy is independent.
@@ -56,16 +58,17 @@ struct Classic {
   /// Returns the position in the list.
   std::size_t select(core::BrokerId last) {
     core::classic::MQFaultStrategy strategy = view();
-    std::vector<std::int32_t> fewer;
-    if (fault == ClassicFault::write_queues_are_fewer) {
-      for (const std::int32_t nums : write_queue_nums) fewer.push_back(nums - 1);
-      strategy.tp_info.write_queue_nums = fewer.data();
+    std::vector<std::int32_t> seen_nums = write_queue_nums;
+    for (std::int32_t& nums : seen_nums) {
+      if (fault == ClassicFault::write_queues_are_fewer) --nums;
+      if (fault == ClassicFault::write_queues_are_more) ++nums;
     }
+    strategy.tp_info.write_queue_nums = seen_nums.data();
     if (fault == ClassicFault::counter_steps_twice) strategy.tp_info.select_one_message_queue();
     if (fault == ClassicFault::last_broker_is_lost) last = core::kNoBroker;
     const core::Millis time = fault == ClassicFault::clock_runs_ahead ? now + 1 : now;
     const std::int32_t position = strategy.select_one_message_queue(last, time);
-    counter = strategy.tp_info.send_which_queue.value;
+    if (fault != ClassicFault::counter_is_lost) counter = strategy.tp_info.send_which_queue.value;
     pick_counter = strategy.latency_fault_tolerance.which_item_worst.value;
     return static_cast<std::size_t>(position);
   }

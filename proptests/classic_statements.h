@@ -85,6 +85,25 @@ inline Holds picks_from_the_better_half(Classic s, ClassicCall /*call*/) {
   return badness(picked) <= badness(sorted[half - 1]);
 }
 
+inline Holds chosen_queue_exists(Classic s, ClassicCall call) {
+  const core::Queue queue = s.list.at(s.select(call.isolation ? core::kNoBroker : call.broker));
+  return queue.id >= 0 && queue.id < s.write_queue_nums.at(queue.broker);
+}
+
+/// Looks at two rounds, so that the step from the last position to the first one is among them.
+inline Holds available_brokers_take_turns(Classic s, ClassicCall /*call*/) {
+  const auto is_available = [&](core::Queue queue) { return s.is_available(queue.broker, s.now); };
+  const std::int32_t start = s.counter;
+  const std::int32_t attempts = 2 * s.size();
+  if (!s.is_on || start < 0 || start > core::classic::kIntMax - attempts) return std::nullopt;
+  if (!std::ranges::all_of(s.list, is_available)) return std::nullopt;
+  for (std::int32_t k = 0; k < attempts; ++k) {
+    const auto in_turn = static_cast<std::size_t>((start + k + 1) % s.size());
+    if (s.select(core::kNoBroker) != in_turn) return false;
+  }
+  return true;
+}
+
 struct Statement {
   std::string_view name;
   Holds (*holds)(Classic, ClassicCall);
@@ -103,6 +122,8 @@ inline constexpr Statement kAll[] = {
      ClassicFault::write_queues_are_fewer},
     {"picks_from_the_better_half", picks_from_the_better_half,
      ClassicFault::pick_sees_no_isolation},
+    {"chosen_queue_exists", chosen_queue_exists, ClassicFault::write_queues_are_more},
+    {"available_brokers_take_turns", available_brokers_take_turns, ClassicFault::counter_is_lost},
 };
 
 }  // namespace sidestep::proptests::statements

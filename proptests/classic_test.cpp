@@ -39,6 +39,8 @@ RC_GTEST_PROP(Classic, retries_avoid_the_last_broker, ()) { check_random_history
 RC_GTEST_PROP(Classic, updates_isolate_as_the_tables_say, ()) { check_random_history(); }
 RC_GTEST_PROP(Classic, selections_only_remove_items, ()) { check_random_history(); }
 RC_GTEST_PROP(Classic, picks_from_the_better_half, ()) { check_random_history(); }
+RC_GTEST_PROP(Classic, chosen_queue_exists, ()) { check_random_history(); }
+RC_GTEST_PROP(Classic, available_brokers_take_turns, ()) { check_random_history(); }
 
 TEST(Classic, a_planted_fault_makes_each_statement_false) {
   for (const statements::Statement& statement : statements::kAll) {

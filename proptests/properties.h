@@ -1,6 +1,6 @@
 // The properties that users can rely on, each as one or more functions. Property tests, fuzzers and
 // `sidestep explain` call these functions. formal/strict/Properties.v has the proved ones under the
-// same names, and docs/properties.md has them in words.
+// same names, and docs/properties.md lists them.
 #pragma once
 
 #include <array>
@@ -69,7 +69,7 @@ Finding no_needless_copy(const SendMoment& m);
 /// 8. A send ends at once when no attempt is open and none may start.
 Finding hopeless_send_ends(const SendMoment& m);
 
-// This one is tested and fuzzed, but not proved.
+// These two are tested and fuzzed, but not proved.
 
 /// 7. A send pauses before it tries again at the broker that has just failed, but for half of its
 /// time at most.

@@ -1,21 +1,14 @@
 (* Proves Statements.v. A lemma NAME_spec says what the C++ function of that name gives. *)
-From Sidestep Require Import Statements.
-
-Ltac run := enter; execute.
-Ltac call lemma := eapply gives_then; [apply lemma|].
-Ltac done := cbn in *; unpack; splits; try solve [assumption | reflexivity | arithmetic | auto].
+From Sidestep Require Import Java Statements.
 
 (* ---- Counters and positions ---- *)
 
 Definition stepped c := if c =? int_max then 0 else Z.abs (c + 1).
 Lemma stepped_range c : is_i32 c -> 0 <= stepped c <= int_max /\ (0 <= c < int_max -> stepped c = c + 1).
 Proof. unfold stepped. done. Qed.
-Lemma add_spec a b : is_i32 a -> 0 <= b <= int_max ->
-  gives (java_add a b) (fun x => x = if a + b <=? int_max then a + b else a + b - 4294967296).
-Proof. cbn. intros. run; arithmetic. Qed.
 Lemma abs_spec a : is_i32 a -> gives (java_abs a) (fun x => x = if a =? -2147483648 then a else Z.abs a).
 Proof. cbn. intros. run; arithmetic. Qed.
-Arguments java_add : simpl never. Arguments java_abs : simpl never.
+Arguments java_abs : simpl never.
 
 Lemma increment_spec c : is_i32 (ThreadLocalIndex.value c) -> let x := stepped (ThreadLocalIndex.value c) in
   gives (ThreadLocalIndex_get_and_increment c) (eq (x, ThreadLocalIndex.make x)).
@@ -40,11 +33,7 @@ Proof.
   intros. destruct (add_spec x i) as [? ->]; [done..|]. split; [easy|]. call position_spec; [lia|done|].
   intros p [? Mod]. split; [lia|]. intros. destruct (_ <=? _) eqn:?; [apply Mod|]; lia.
 Qed.
-(* n probes in a row reach each of n positions. *)
-Lemma round_is_whole x n p : 0 <= p < n -> exists i, 0 <= i < n /\ (x + i) mod n = p.
-Proof. exists ((p - x) mod n). split; [apply Z.mod_pos_bound; lia|]. rewrite Zplus_mod_idemp_r, Zplus_minus. now apply Z.mod_small. Qed.
 
-Notation with_counter t x := (T.set_send_which_queue t (ThreadLocalIndex.make x)).
 Lemma counter_ok n t x : topic_ok n t -> 0 <= x <= int_max -> topic_ok n (with_counter t x).
 Proof. intros (? & ? & ? & ?) ?. split; [easy|]. do 2 (split; [done|]). easy. Qed.
 Lemma plain_spec n t : topic_ok n t -> let x := stepped (counter t) in
@@ -56,8 +45,6 @@ Qed.
 
 (* ---- Pick ---- *)
 
-Lemma count_last n test : 0 <= n -> count (n + 1) test = count n test + if test n then 1 else 0.
-Proof. intros. unfold count. rewrite loop_last by lia. arithmetic. Qed.
 Lemma count_less n (p q : Z -> bool) : 0 <= n -> (forall i, p i = true -> q i = true) ->
   0 <= count n p <= count n q /\ count n q <= n /\ forall i, 0 <= i < n -> p i = false -> q i = true -> count n p < count n q.
 Proof.
@@ -140,89 +127,98 @@ Ltac probe t x i := let Safe := fresh in destruct (probe_spec t x i) as (? & Saf
 
 (* The invariant of the loop: all queues that were probed belong to the last broker. *)
 Lemma other_spec n t last : topic_ok n t -> gives (TopicPublishInfo_select_one_message_queue_1 t last) (fun '(pos, t') =>
-  topic_ok n t' /\ 0 <= pos < T.size t' /\ (far_from_overflow t -> last <> none -> some_queue t (fun b => b <> last) -> broker_at t' pos <> last)).
+  (topic_ok n t' /\ keeps_route t t') /\ 0 <= pos < T.size t' /\
+  (far_from_overflow t -> last <> none -> some_queue t (fun b => b <> last) -> broker_at t' pos <> last)).
 Proof.
   intros Ok. pose proof Ok as (N & ? & C & _). destruct (stepped_range _ C) as [X Far]. run.
-  { call (plain_spec n); [easy|]. intros ? [-> ?]. split; [now apply counter_ok|done]. }
+  { call (plain_spec n); [easy|]. intros ? [-> ?]. split; [split; [now apply counter_ok|easy]|done]. }
   call increment_spec; [easy|]. intros ? <-. set (x := stepped _) in *. execute. pose proof (counter_ok n t x Ok X) as Ok'.
   apply (gives_search (fun i _ => forall j, 0 <= j < i -> x + j <= int_max -> broker_at t ((x + j) mod T.size t) = last)); [done|lia| |].
   - intros i [] next I Seen Next. probe (with_counter t x) x i. cbn in * |-. execute; [split; [easy|done]|].
     apply Next. intros j J ?. destruct (Z.eq_dec j i) as [->|]; [rewrite <- H3|apply Seen]; lia.
-  - intros [] Seen. call (plain_spec n); [easy|]. intros ? [-> ?]. destruct (stepped_range x) as [? _]; [done|]. split; [now apply counter_ok|split; [easy|]].
+  - intros [] Seen. call (plain_spec n); [easy|]. intros ? [-> ?]. destruct (stepped_range x) as [? _]; [done|]. split; [split; [now apply counter_ok|easy]|split; [easy|]].
     intros [] _ (p & P & Other). destruct (round_is_whole x _ p P) as (j & ? & <-). destruct Other. apply Seen; cbn; lia.
 Qed.
 
 (* The invariant of the loop: in a first attempt, all queues that were probed are isolated. The three cases at the end are those
    after the pick: no broker, a broker of the topic, and a broker of another topic. *)
-Lemma select_spec s last now : ok s -> gives (select s last now) (fun '(pos, s') => (ok s' /\ 0 <= pos < size s' /\ keeps_items s s') /\
+Lemma select_spec s last now : ok s -> gives (select s last now) (fun '(pos, s') =>
+  ((ok s' /\ 0 <= pos < size s' /\ keeps_items s s') /\ keeps_route (S.tp_info s) (S.tp_info s')) /\
   (far_from_overflow (S.tp_info s) -> if is_on s
    then last = none -> some_queue (S.tp_info s) (fun b => available (table s) b now = true) -> available (table s) (broker_at (S.tp_info s') pos) now = true
    else last <> none -> some_queue (S.tp_info s) (fun b => b <> last) -> broker_at (S.tp_info s') pos <> last)).
 Proof.
   intros (Table & Ok & Levels). pose proof Ok as (N & ? & C & ? & Known). destruct (stepped_range _ C) as [X Far].
-  enter. destruct (is_on s) eqn:On; cbn [negb]; execute; [|call other_spec; [apply Ok|]; intros [pos t'] (? & ? & ?); execute; split; [split; [|split; [|left]]|]; easy].
+  enter. destruct (is_on s) eqn:On; cbn [negb]; execute; [|call other_spec; [apply Ok|]; 
+    intros [pos t'] ([] & ? & ?); execute; split; [split; [split; [|split; [|left]]|]|]; easy].
   call increment_spec; [easy|]. intros ? <-. set (x := stepped _) in *. set (t := S.tp_info s) in *. execute.
   pose proof (fun y => counter_ok _ t y Ok) as Ok'.
   apply (gives_search (fun i _ => last = none -> forall j, 0 <= j < i -> x + j <= int_max ->
     available (table s) (broker_at t ((x + j) mod T.size t)) now = false)); [done|lia| |].
   - intros i [] next I Seen Next. probe (with_counter t x) x i. pose proof (Known _ H3). pose proof Table as (_ & ? & _). cbn in * |-. execute.
-    + split; [split; [split; [|split; [apply Ok'|]]|split; [|left]]; easy|done].
+    + split; [split; [split; [split; [|split; [apply Ok'|]]|split; [|left]]|]; easy|done].
     + apply Next. intros ? j J ?. destruct (Z.eq_dec j i) as [->|]; [rewrite <- H4; cbn|apply Seen]; lia.
-  - intros [] Seen. apply gives_then with (P := fun '(pos, s') => ok s' /\ 0 <= pos < size s' /\ keeps_items s s'); cycle 1.
+  - intros [] Seen. apply gives_then with (P := fun '(pos, s') => (ok s' /\ 0 <= pos < size s' /\ keeps_items s s') /\ keeps_route t (S.tp_info s')); cycle 1.
     { intros [pos s'] ?. split; [easy|]. intros [] First (p & P & Free). destruct (round_is_whole x _ p P) as (j & ? & <-).
       rewrite Seen in Free; cbn; lia. }
     clear Seen Far. destruct (stepped_range x) as [Y _]; [done|]. destruct (stepped_range (stepped x)) as [? _]; [done|].
     execute. call pick_spec; [easy|]. intros [b f] [(Table' & Same & Items) B]. cbn in Same, Items, B. pose proof Table' as (? & ? & ? & ?). execute.
     3: run. all: call (plain_spec (L.brokers (table s))); [exact (Ok' x X)|]; intros ? [-> Pos]; cbn in Pos; execute.
-    + split; [split; [|split]|split; [|left; cbn; now rewrite Items]]; try easy. cbn. rewrite Same. now apply Ok'.
-    + call increment_spec; [done|]. intros ? <-. execute.
+    + split; [|easy]. split; [split; [|split]|split; [|left; cbn; now rewrite Items]]; try easy. cbn. rewrite Same. now apply Ok'.
+    + call increment_spec; [done|]. intros ? <-. execute. split; cycle 1.
+      { split; [easy|]. intros Exist p P. specialize (Exist p P). cbn. unfold update. destruct (p =? _); [|easy]. apply Z.rem_bound_pos; cbn; lia. }
       split; [split; [|split]|split; [|left; cbn; now rewrite Items]]; try easy. split; [easy|]. do 3 (split; [done|]).
       cbn. unfold update. intros p P. specialize (Known p P). by_cases; cbn; lia.
-    + split; [split; [|split]|split]; try easy; [cbn; rewrite Same; now apply Ok'|].
+    + split; [|easy]. split; [split; [|split]|split]; try easy; [cbn; rewrite Same; now apply Ok'|].
       intros a. cbn. rewrite Items. unfold update. fold t. destruct (Z.eqb_spec a b) as [->|]; [right; split; [easy|lia]|now left].
 Qed.
 
 Lemma all_is_defined : no_undefined_behaviour.
 Proof.
   split.
-  - intros s last now Ok. call select_spec; [easy|]. now intros [] [[]].
+  - intros s last now Ok. call select_spec; [easy|]. now intros [] [[[]]].
   - intros f b now Ok B. pose proof Ok as (_ & ? & _). split; [done|]. run. exact Ok.
 Qed.
 Lemma items_are_kept : selections_only_remove_items.
-Proof. intros s last now Ok. call select_spec; [easy|]. now intros [] [(_ & _ & ?)]. Qed.
+Proof. intros s last now Ok. call select_spec; [easy|]. now intros [] [[(_ & _ & ?)]]. Qed.
+Lemma queue_exists : chosen_queue_exists.
+Proof. intros s last now Ok. call select_spec; [easy|]. now intros [] [[(_ & ? & _)]]. Qed.
 Lemma first_attempt_is_good : first_attempts_avoid_isolated_brokers.
 Proof. intros s now Ok On ? ?. call select_spec; [easy|]. rewrite On. intros [] []. auto. Qed.
 Lemma retry_is_good : retries_avoid_the_last_broker.
 Proof. intros s last now Ok Off ? ? ?. call select_spec; [easy|]. rewrite Off. intros [] []. auto. Qed.
 
+(* With the switch off, or if nobody is isolated, each first attempt steps the counter once and takes the queue at its position. *)
+Lemma attempts_follow_the_counter time s k : let c := counter (S.tp_info s) in ok s -> 0 <= c -> 0 <= k < int_max - c ->
+  (is_on s = true -> forall i, 0 <= i <= k -> nobody_is_isolated s (time i)) -> fst (first_attempt time s k) = (c + k + 1) mod size s.
+Proof.
+  intros c ((_ & ? & _) & Ok & _) C K Free. set (state i := S.set_tp_info s (with_counter (S.tp_info s) (c + i))).
+  assert (Step : forall i, 0 <= i <= k -> value (select (state i) none (time i)) = ((c + i + 1) mod size s, state (i + 1))).
+  { intros i I. symmetry. enough (G : gives (select (state i) none (time i)) (eq ((c + i + 1) mod size s, state (i + 1)))) by apply G.
+    assert (Next : stepped (c + i) = c + i + 1) by (unfold stepped; arithmetic). unfold state. rewrite Z.add_assoc. run.
+    - run. call (plain_spec (L.brokers (table s))); [apply counter_ok; [easy|lia]|]. intros ? [-> _]. execute. cbn. now rewrite Next.
+    - call increment_spec; [done|]. intros ? <-. cbn [ThreadLocalIndex.value T.send_which_queue S.tp_info S.set_tp_info T.set_send_which_queue].
+      rewrite Next. execute. destruct Ok as (N & ? & _ & _ & Known).
+      apply (gives_search (fun j _ => j = 0)); [done|easy| |cbn; lia]. intros ? [] next _ -> _.
+      destruct (probe_spec (with_counter (S.tp_info s) (c + i + 1)) (c + i + 1) 0) as (? & ? & P & Pos); [done..|]. cbn in * |-.
+      specialize (Free ltac:(lia) i I _ P). specialize (Known _ P). cbn in Free. execute; [|lia]. now rewrite Pos, Z.add_0_r by lia. }
+  unfold first_attempt. replace (loop _ _ _ _) with (state k); [now rewrite Step by lia|].
+  apply (loop_rule (fun i s' => state i = s')); [lia|unfold state, c; rewrite Z.add_0_r; now destruct s as [? [? ? ? []]]|].
+  intros m ? M <-. now rewrite Step by lia.
+Qed.
+
+Lemma turns_with_the_switch_on : available_brokers_take_turns.
+Proof. repeat intro. now apply attempts_follow_the_counter. Qed.
+
 Lemma turns_are_good : first_attempts_take_turns.
 Proof.
-  intros time s j k (_ & Ok & _) Off Far J K. unfold far_from_overflow in Far. set (c := counter (S.tp_info s)) in *.
-  set (state i := S.set_tp_info s (with_counter (S.tp_info s) (c + i))).
-  assert (Step : forall i now, 0 <= i < size s -> value (select (state i) none now) = ((c + i + 1) mod size s, state (i + 1))).
-  { intros i now I. symmetry. enough (G : gives (select (state i) none now) (eq ((c + i + 1) mod size s, state (i + 1)))) by apply G.
-    run; [|lia]. run. call (plain_spec (L.brokers (table s))); [apply counter_ok; [easy|lia]|].
-    intros ? [-> _]. execute. unfold state. cbn. replace (stepped (c + i)) with (c + i + 1) by (unfold stepped; arithmetic). now rewrite Z.add_assoc. }
-  assert (Taken : forall i, 0 <= i < size s -> fst (first_attempt time s i) = (c + i + 1) mod size s).
-  { intros i I. unfold first_attempt. replace (loop _ _ _ _) with (state i); [now rewrite Step|].
-    apply (loop_rule (fun i s' => state i = s')); [lia|unfold state, c; rewrite Z.add_0_r; now destruct s as [? [? ? ? []]]|].
-    intros m ? M <-. now rewrite Step by lia. }
-  rewrite !Taken by lia. intros Same. assert (Zero : (c + k + 1 - (c + j + 1)) mod size s = 0) by now rewrite Zminus_mod, Same, Z.sub_diag.
+  intros time s j k Ok Off Far J K. unfold far_from_overflow in Far. rewrite !attempts_follow_the_counter by (assumption || lia).
+  set (c := counter (S.tp_info s)). intros Same.
+  assert (Zero : (c + k + 1 - (c + j + 1)) mod size s = 0) by now rewrite Zminus_mod, Same, Z.sub_diag.
   rewrite Z.mod_small in Zero; lia.
 Qed.
 
 (* ---- Updates ---- *)
-
-Lemma duration_spec s latency : levels_ok s -> gives (MQFaultStrategy_compute_not_available_duration s latency) (fun d => is_time d /\ earns s latency d).
-Proof.
-  intros (? & ? & ? & Times). enter. apply gives_call. run.
-  apply (gives_search (fun k _ => forall j, S.levels s - k <= j < S.levels s -> latency < get (S.latency_max s) j)); [easy|lia| |].
-  - intros k [] next K Seen Next. execute.
-    + split; [apply Times; lia|]. exists (S.levels s - 1 - k). splits; [lia|lia|apply Seen; lia|arithmetic].
-    + apply Next. intros j J. destruct (Z.eq_dec j (S.levels s - 1 - k)) as [->|]; [|apply Seen]; lia.
-  - intros [] Seen. execute. split; [lia|]. exists (-1). splits; [lia|lia|apply Seen; lia|easy].
-Qed.
-Arguments MQFaultStrategy_compute_not_available_duration : simpl never.
 
 Lemma update_is_good : updates_isolate_as_the_tables_say.
 Proof.

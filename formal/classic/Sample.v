@@ -12,3 +12,9 @@ Proof.
   repeat split; try easy;
     match goal with R : 0 <= ?i < _ |- _ => change (0 <= i < 3) in R; assert (i = 0 \/ i = 1 \/ i = 2) as [->|[->| ->]] by lia end; easy.
 Qed.
+
+Lemma sample_queues_exist switch : queues_exist (S.tp_info (sample switch 2)).
+Proof. intros i I. change (0 <= i < 3) in I. now assert (i = 0 \/ i = 1 \/ i = 2) as [->|[->| ->]] by lia. Qed.
+
+Lemma sample_recovers : nobody_is_isolated (sample true 2) 30000.
+Proof. intros i I. change (0 <= i < 3) in I. now assert (i = 0 \/ i = 1 \/ i = 2) as [->|[->| ->]] by lia. Qed.

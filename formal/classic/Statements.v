@@ -1,23 +1,8 @@
-(* What is claimed about src/core/classic.h, for lists and tables of any size.
-   `gives code Q` says: the C++ code ends without undefined behaviour, and its result has the property Q.
-   The result of a method that changes its object is a pair: the returned value, and the object afterwards. *)
-From Sidestep Require Export Logic Source.
+(* What is claimed about src/core/classic.h, for lists and tables of any size. Names.v has the short names. *)
+From Sidestep Require Export Names.
 
-Module S := MQFaultStrategy.
-Module T := TopicPublishInfo.
-Module L := LatencyFaultTolerance.
 Notation select := MQFaultStrategy_select_one_message_queue.
-Notation none := 4294967295 (only parsing).  (* kNoBroker *)
-Notation int_max := 2147483647 (only parsing).
-Notation is_on := S.send_latency_fault_enable.
-Notation table := S.latency_fault_tolerance.
 Notation size s := (T.size (S.tp_info s)).
-Notation counter t := (ThreadLocalIndex.value (T.send_which_queue t)).
-Notation broker_at t pos := (Queue.broker (get (T.message_queue_list t) pos)).
-Notation item f b := (get (L.fault_item_table f) b).
-Notation has_item f b := (FaultItem.present (item f b)).
-Notation available f b now := (value (LatencyFaultTolerance_is_available f b now)).
-Definition count n (test : Z -> bool) := loop 0 n (fun i k => if test i then k + 1 else k) 0.
 
 (* ---- Conditions ---- *)
 
@@ -28,13 +13,9 @@ Definition table_ok f :=
 Definition topic_ok brokers t :=
   0 < T.size t <= int_max /\ size_of (T.message_queue_list t) = T.size t /\ is_i32 (counter t) /\
   size_of (T.write_queue_nums t) = brokers /\ forall pos, 0 <= pos < T.size t -> 0 <= broker_at t pos < brokers.
-Definition levels_ok s :=
-  0 <= S.levels s <= int_max /\ size_of (S.latency_max s) = S.levels s /\ size_of (S.not_available_duration s) = S.levels s /\
-  forall i, 0 <= i < S.levels s -> is_time (get (S.not_available_duration s) i).
 Definition ok s := table_ok (table s) /\ topic_ok (L.brokers (table s)) (S.tp_info s) /\ levels_ok s.
 
 Definition far_from_overflow t := 0 <= counter t <= int_max - T.size t.
-Definition some_queue t (P : Z -> Prop) := exists pos, 0 <= pos < T.size t /\ P (broker_at t pos).
 
 (* ---- 1. With the switch on, a first attempt goes to an available broker if the list has a queue of one. ---- *)
 
@@ -59,10 +40,6 @@ Definition retries_avoid_the_last_broker := forall s last now,
 
 (* ---- 3. With the switch on, an update isolates a broker for exactly the time that the two tables give. ---- *)
 
-(* The duration is that of the last level that the latency reaches, or 0. *)
-Definition earns s latency duration := exists i, -1 <= i < S.levels s /\
-  (forall j, i < j < S.levels s -> latency < get (S.latency_max s) j) /\
-  if i <? 0 then duration = 0 else get (S.latency_max s) i <= latency /\ duration = get (S.not_available_duration s) i.
 Definition updates_isolate_as_the_tables_say := forall s b latency isolation now,
   ok s -> 0 <= b < L.brokers (table s) -> is_time now ->
   gives (MQFaultStrategy_update_fault_item s b latency isolation now) (fun s' => ok s' /\
@@ -99,3 +76,19 @@ Definition no_undefined_behaviour :=
   (forall s last now, ok s -> gives (select s last now) (fun '(pos, s') => ok s' /\ 0 <= pos < size s')) /\
   (forall f b now, table_ok f -> 0 <= b < L.brokers f ->
     safe (LatencyFaultTolerance_is_available f b now) /\ gives (LatencyFaultTolerance_remove f b) table_ok).
+
+(* ---- 6. The chosen queue exists, with any counter. ---- *)
+
+(* Each queue of the list is in the route, which gives each broker a number of queues. A selection may overwrite the list. *)
+Definition queues_exist t := forall pos, 0 <= pos < T.size t ->
+  0 <= Queue.id (get (T.message_queue_list t) pos) < get (T.write_queue_nums t) (broker_at t pos).
+Definition keeps_route t t' := T.write_queue_nums t' = T.write_queue_nums t /\ (queues_exist t -> queues_exist t').
+Definition chosen_queue_exists := forall s last now,
+  ok s -> gives (select s last now) (fun '(pos, s') => 0 <= pos < size s' /\ keeps_route (S.tp_info s) (S.tp_info s')).
+
+(* ---- 7. With the switch on, first attempts take the positions of the list in turn while nobody in the list is isolated. ---- *)
+
+Definition nobody_is_isolated s now := forall pos, 0 <= pos < size s -> available (table s) (broker_at (S.tp_info s) pos) now = true.
+Definition available_brokers_take_turns := forall time s k, let c := counter (S.tp_info s) in
+  ok s -> is_on s = true -> 0 <= c -> 0 <= k < int_max - c -> (forall i, 0 <= i <= k -> nobody_is_isolated s (time i)) ->
+  fst (first_attempt time s k) = (c + k + 1) mod size s.

@@ -9,6 +9,9 @@ It knows only this C++, and refuses everything else:
 - functions that change only their own variables, and methods that also change their object or a
   member of it. Overloads must differ in their number of parameters. No recursion
 
+It refuses macros, templates that construct, and functions or types with a name that the translation
+needs for itself, such as `next`.
+
 An assignment, or a call that changes the object, must be a whole statement, initializer or returned
 value. So the order of evaluation never matters. A reference is translated as a copy, so it is
 refused wherever its object could change meanwhile. So is a pointer, in a method that writes arrays.
@@ -49,6 +52,13 @@ RANGES = {
 COMPARISONS = {"==": "=?", "<": "<?", "<=": "<=?", ">": ">?", ">=": ">=?"}
 WRAPPERS = {"ParenExpr", "ExprWithCleanups", "MaterializeTemporaryExpr", "ConstantExpr"}
 CASTS = {"ImplicitCastExpr", "CXXStaticCastExpr", "CXXFunctionalCastExpr"}
+# What the translation writes by itself. A function or a type of this name would be mistaken for it.
+OWN_NAMES = {
+    *"this state next bound result member tt negb Z checked value safe array size_of get".split(),
+    *re.findall(
+        r"^Definition (\w+)", pathlib.Path(__file__).with_name("Machine.v").read_text(), re.M
+    ),
+}
 
 aliases = {"std::int32_t": "int", "std::uint32_t": "unsigned int", "std::int64_t": "long"}
 declarations, owners = {}, {}  # by Clang's id; the owner is a struct or an enum
@@ -86,6 +96,8 @@ def index(node, owner=None):
     )
     if is_type and node["name"] in {**aliases, **enums, **structs}:
         refuse(node, "is the name of two types")
+    if (is_type or node["kind"] == "FunctionDecl") and node["name"] in OWN_NAMES:
+        refuse(node, "has a name that the translation needs for itself")
     if node["kind"] in ("TypeAliasDecl", "TypedefDecl"):
         if is_reference(node):
             refuse(node, "hides a reference")
@@ -177,7 +189,8 @@ def struct_lines(name):
     struct, fields = structs[name], fields_of(name)
     special = [
         m
-        for m in children(struct)
+        for member in children(struct)
+        for m in (children(member) if member["kind"] == "FunctionTemplateDecl" else [member])
         if m["kind"] in ("CXXConstructorDecl", "CXXDestructorDecl") and not m.get("isImplicit")
     ]
     if (
@@ -715,37 +728,27 @@ def translate(declaration):
     return name
 
 
+def clang(source_folder, header, *options):
+    command = ["clang++-16", "-std=c++20", "-I", source_folder, *options, "-xc++", "-"]
+    return subprocess.check_output(command, input=f'#include "{header}"', text=True)
+
+
+def syntax_tree(source_folder, first_header):
+    """Refuses the preprocessor, because another compiler may see other code."""
+    for header in re.findall(r"(?:\\ |\S)+\.h\b", clang(source_folder, first_header, "-MM")):
+        text = pathlib.Path(header.replace("\\ ", " ")).read_text()
+        if re.search(r"^\s*(#|%:)(?!include |pragma once)", text, re.M):
+            refuse({"name": header}, "uses the preprocessor")
+    dump = ["-Xclang", "-ast-dump=json", "-Xclang", "-ast-dump-filter=sidestep"]
+    tree = clang(source_folder, first_header, "-fsyntax-only", *dump)
+    if '"expansionLoc"' in tree:
+        refuse({"name": first_header}, "or a header that it includes uses a macro")
+    return tree
+
+
 def main(source_folder, rule):
     first_header, wanted = RULES[rule]
-    for header in [
-        pathlib.Path(source_folder, first_header),
-        *pathlib.Path(source_folder).glob("core/strict/*.h"),
-        *pathlib.Path(source_folder).glob("core/common/*.h"),
-    ]:
-        if re.search(r"^\s*(#|%:)(?!include |pragma once)", header.read_text(), re.M):
-            refuse(
-                {"name": header.name},
-                "uses the preprocessor, so another compiler may see other code",
-            )
-    tree = subprocess.run(
-        [
-            "clang++-16",
-            "-std=c++20",
-            "-I",
-            source_folder,
-            "-fsyntax-only",
-            "-Xclang",
-            "-ast-dump=json",
-            "-Xclang",
-            "-ast-dump-filter=sidestep",
-            "-xc++",
-            "-",
-        ],
-        input=f'#include "{first_header}"',
-        text=True,
-        stdout=subprocess.PIPE,
-        check=True,
-    ).stdout
+    tree = syntax_tree(source_folder, first_header)
     for namespace in re.findall(r"^\{$.*?^\}$", tree, re.M | re.S):
         index(json.loads(namespace))
     for name in wanted:

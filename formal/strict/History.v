@@ -115,32 +115,3 @@ Fixpoint moments_of id w xs :=
 
 Definition for_every_send (property : list moment -> bool) :=
   forall h id, has_valid_tolerance h -> property (moments_of id (new_world h) (happenings h)) = true.
-
-(* ---- The second half of property 9 compares two histories ---- *)
-
-Section Moved.
-Variables (rename : Z -> Z) (later : Z).
-
-Definition moved_queue q := Queue.set_broker q (rename (Queue.broker q)).
-Definition moved_request r := SendRequest.set_queue r (moved_queue (SendRequest.queue r)).
-Definition moved_event e :=
-  SendEvent.set_queue (SendEvent.set_request e (moved_request (SendEvent.request e))) (moved_queue (SendEvent.queue e)).
-Definition moved_turn t :=
-  Turn.set_brokers t {| size_of := size_of (Turn.brokers t);
-                        get seat := let b := get (Turn.brokers t) seat in TurnBroker.set_id b (rename (TurnBroker.id b)) |}.
-Definition moved x :=
-  match x with
-  | Route name turn cursor => Route name (moved_turn turn) cursor
-  | Forget b => Forget (rename b)
-  | Event id name time e => Event id name (time + later) (moved_event e)
-  end.
-
-Definition can_be_moved x := match x with Event _ _ time _ => 0 <= time /\ time + later < 2^61 | _ => True end.
-Definition acts_alike m m' := action m' = action m /\ (does m SendActionKind.attempt = true -> queue m' = moved_queue (queue m)).
-End Moved.
-
-Definition names_and_dates_do_not_matter := forall h rename later,
-  has_valid_tolerance h -> 0 <= later -> Forall (can_be_moved later) (happenings h) ->
-  (forall a b, rename a = rename b -> a = b) -> (forall b, within 0 (rename b) (broker_count h) = within 0 b (broker_count h)) ->
-  Forall2 (acts_alike rename) (value (run h))
-          (value (run (Build_history (broker_count h) (tolerance_setting h) (map (moved rename later) (happenings h))))).

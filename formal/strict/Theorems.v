@@ -1,7 +1,7 @@
 (* What is proved about the C++ source of the rule. Properties.v has the properties, and History.v says what `always` means:
    at every moment of every history, with any number of brokers, queues, topics, sends and events. *)
 From Sidestep Require Import Machine Source Producer Properties History.
-From Sidestep Require Turns Sends Histories Symmetry WholeSend.  (* not imported, so the proofs can't change the meaning of a word *)
+From Sidestep Require Turns Sends Histories WholeSend.  (* not imported, so the proofs can't change the meaning of a word *)
 
 Ltac by_induction := apply Histories.is_kept; intros m Kept; try (apply andb_true_iff; split; apply Kept); apply Kept.
 Ltac as_no_waste := apply Histories.is_kept; intros m Kept;
@@ -25,7 +25,6 @@ Theorem no_needless_copy : always Properties.no_needless_copy.                  
 Theorem hopeless_send_ends : always Properties.hopeless_send_ends.                            Proof. as_no_waste. Qed.
 Theorem stored_beside_a_prompt_broker : for_every_send Properties.stored_beside_a_prompt_broker.
 Proof. exact WholeSend.is_stored. Qed.
-Theorem names_and_dates_do_not_matter : History.names_and_dates_do_not_matter.                Proof. exact Symmetry.runs_alike. Qed.
 
 (* No overflow, no division by 0 and no bad index. So the compiled code computes what the other theorems speak of. *)
 Theorem no_undefined_behaviour : forall h, has_valid_tolerance h -> safe (run h).

@@ -9,16 +9,15 @@ that it would get wrong.
 """
 import json
 import pathlib
-import re
-import shutil
-import subprocess
 import sys
 from fractions import Fraction
 
-HERE = pathlib.Path(__file__).resolve().parent
-ROOT = HERE.parents[1]
-COMMON = ROOT / "formal/common"
-DEFINITIONS = ["Machine", "Source", "Producer", "Observer", "Properties", "History"]
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "common"))
+from planting import ROOT, is_refuted, prepare, translate  # noqa: E402
+
+WORDING = [
+    ROOT / f"formal/strict/{name}.v" for name in ("Producer", "Observer", "Properties", "History")
+]
 UNKNOWN_CPP = [
     (
         "send.h",
@@ -46,24 +45,15 @@ UNKNOWN_CPP = [
     ("select.h", "excluded) continue;", "excluded) break;"),
     ("select.h", "Millis threshold = kNoThreshold;", "Millis threshold;"),
     ("fault_table.h", "return 2 * cost + tolerance;", "return (cost << 1) + tolerance;"),
+    ("fault_table.h", "return 2 * cost + tolerance;", "return __GNUC__ * cost + tolerance;"),
+    ("select.h", "struct Choice {", "constexpr long next(long x) { return x; }\nstruct Choice {"),
+    ("select.h", "struct Rank {", "struct Rank { template <class... T> constexpr Rank(T...) {}"),
+    (
+        "send.h",
+        "attempts[state.attempts] = attempt;",
+        "const AttemptState* all = attempts; attempts[state.attempts] = attempt;",
+    ),
 ]
-
-
-def translate(folder, file, old, new):
-    shutil.rmtree(folder / "core", ignore_errors=True)
-    shutil.copytree(ROOT / "src/core", folder / "core")
-    path = folder / "core/strict" / file
-    if path.read_text().count(old) != 1:
-        sys.exit(
-            f"refute.py: src/core/strict/{file} must have this text once, to plant a fault there:"
-            f" {old}"
-        )
-    path.write_text(path.read_text().replace(old, new))
-    return subprocess.run(
-        [sys.executable, "-B", COMMON / "translate.py", folder, "strict"],
-        capture_output=True,
-        text=True,
-    )
 
 
 def array(elements):
@@ -168,28 +158,11 @@ def claim_of(rule, case):
 
 def refute(folder, rule, case):
     after = rule.get("followed_by", "")
-    translation = translate(folder, rule["file"], rule["old"] + after, f"({rule['new']}){after}")
-    if translation.returncode != 0:
-        sys.exit(f"refute.py: {rule['name']}: {translation.stderr}")
-    texts = [
-        translation.stdout if name == "Source" else (HERE / f"{name}.v").read_text()
-        for name in DEFINITIONS[1:]
-    ]
+    old, new = rule["old"] + after, f"({rule['new']}){after}"
+    translation = translate(folder, "strict", f"strict/{rule['file']}", old, new)
     claim, arguments = claim_of(rule, case)
-    (folder / "Refuted.v").write_text(
-        "From Sidestep Require Import Machine.\n"
-        + re.sub(r"From Sidestep .*", "", "\n".join(texts))
-        + f"""
-        Theorem refuted : ~ {claim}.
-        Proof. intros Holds. specialize (Holds {arguments} ltac:(now cbv)).
-          vm_compute in Holds. discriminate. Qed."""
-    )
-    if (
-        subprocess.run(
-            ["coqc", "-q", "-w", "-all", "-Q", ".", "Sidestep", "Refuted.v"], cwd=folder
-        ).returncode
-        != 0
-    ):
+    proof = f"specialize (Holds {arguments} ltac:(now cbv)). vm_compute in Holds. discriminate."
+    if not is_refuted(folder, "Machine", translation, WORDING, claim, proof):
         sys.exit(
             f"refute.py: in Coq, the counterexample of {rule['name']} does not break"
             f" {rule['property']}. Compare Properties.v with properties.cpp"
@@ -197,13 +170,11 @@ def refute(folder, rule, case):
 
 
 def main(folder):
-    folder.mkdir(parents=True, exist_ok=True)
+    prepare(folder, "Machine")
     for file, old, new in UNKNOWN_CPP:
-        if "translate.py: " not in translate(folder, file, old, new).stderr:
+        if "translate.py: " not in translate(folder, "strict", f"strict/{file}", old, new).stderr:
             sys.exit(f"refute.py: the translator does not refuse: {new}")
     print(f"the translator refuses {len(UNKNOWN_CPP)} kinds of C++ that it does not know")
-    shutil.copy(COMMON / "Machine.v", folder)
-    subprocess.run(["coqc", "-q", "-Q", ".", "Sidestep", "Machine.v"], cwd=folder, check=True)
     cases = {
         case["id"]: case
         for case in json.loads(

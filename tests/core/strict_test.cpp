@@ -109,6 +109,23 @@ TEST_P(EachTransport, OneBadMessageCostsNoShare) {
   EXPECT_EQ(counts.at_b, 150);
 }
 
+/// The next 30 s, after one answer of the broker a has needed this long.
+Counts after_one_slow_answer(Duration took) {
+  Sender sender(Transport::event_loop);
+  bool has_come = false;
+  const auto slow_once = [&](auto& broker) {
+    return broker == "a" && !std::exchange(has_come, true) ? Reply{took} : Reply{};
+  };
+  while (!has_come) sender.traffic(1ms, slow_once);
+  return sender.traffic(30s, healthy);
+}
+
+// docs/simulator.md lists this under "Where `strict` loses".
+TEST(Strict, OneSlowAnswerCostsAShareOnlyIfTheSendEndsFirst) {
+  EXPECT_EQ(after_one_slow_answer(900ms).at_a, 1500);
+  EXPECT_EQ(after_one_slow_answer(1100ms).at_a, 50);
+}
+
 TEST_P(EachTransport, AvoidsAHungBroker) {
   const Counts counts = Sender(GetParam()).traffic(1min, a_hangs);
   EXPECT_EQ(counts.at_a, 2);

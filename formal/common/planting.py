@@ -1,0 +1,77 @@
+"""Plants a fault in a copy of src/core, and lets Coq show that a theorem is then false.
+
+So no repair of the proofs could let this fault pass. The scripts `refute.py` have the faults.
+"""
+import pathlib
+import re
+import shutil
+import subprocess
+import sys
+from typing import NamedTuple
+
+COMMON = pathlib.Path(__file__).resolve().parent
+ROOT = COMMON.parents[1]
+
+
+class Fault(NamedTuple):
+    statement: str
+    old: str  # a text that the header has once
+    new: str
+    proof: str  # leads from `Holds`, the statement, to a contradiction
+
+
+def compiles(folder, name):
+    command = ["coqc", "-q", "-w", "-all", "-Q", ".", "Sidestep", f"{name}.v"]
+    return subprocess.run(command, cwd=folder).returncode == 0
+
+
+def prepare(folder, *names):
+    """Compiles files of formal/common that do not depend on the C++ source."""
+    folder.mkdir(parents=True, exist_ok=True)
+    for name in names:
+        shutil.copy(COMMON / f"{name}.v", folder)
+        if not compiles(folder, name):
+            sys.exit(f"planting.py: formal/common/{name}.v does not compile")
+
+
+def translate(folder, rule, header, old, new):
+    """Runs the translator on a copy of src/core whose `header` has `new` in place of `old`."""
+    shutil.rmtree(folder / "core", ignore_errors=True)
+    shutil.copytree(ROOT / "src/core", folder / "core")
+    path = folder / "core" / header
+    if path.read_text().count(old) != 1:
+        sys.exit(
+            f"planting.py: src/core/{header} must have this text once, to plant a fault: {old}"
+        )
+    path.write_text(path.read_text().replace(old, new))
+    command = [sys.executable, "-B", COMMON / "translate.py", folder, rule]
+    return subprocess.run(command, capture_output=True, text=True)
+
+
+def is_refuted(folder, base, translation, wording, claim, proof):
+    """Whether `proof` shows that `claim` is false for the result of translate().
+
+    `base` is a file that prepare() has compiled, and `wording` has the files that define the claim.
+    They become one file, because each start of Coq takes time.
+    """
+    if translation.returncode != 0:
+        sys.exit(translation.stderr)
+    texts = [translation.stdout, *(file.read_text() for file in wording)]
+    (folder / "Refuted.v").write_text(
+        f"From Sidestep Require Import {base}.\n"
+        + re.sub(r"From Sidestep .*", "", "\n".join(texts))
+        + "\nSet Default Timeout 120.  (* a wrong counterexample can compute without end *)\n"
+        + f"Theorem refuted : ~ {claim}.\nProof. intros Holds. {proof} Qed.\n"
+    )
+    return compiles(folder, "Refuted")
+
+
+def refute_all(folder, rule, wording, faults):
+    """Plants each fault in the header of `rule`, classic or modern."""
+    prepare(folder, "Machine", "Logic")
+    files = [COMMON / "Names.v", *(ROOT / "formal" / rule / name for name in wording)]
+    for statement, old, new, proof in faults:
+        translation = translate(folder, rule, f"{rule}.h", old, new)
+        if not is_refuted(folder, "Logic", translation, files, statement, proof):
+            sys.exit(f"planting.py: Coq does not show that `{new}` makes {statement} false")
+        print(f"{rule}: the fault `{new}` makes the theorem {statement} false", flush=True)

@@ -1,0 +1,27 @@
+(* The conditions of the statements can be met, and they are needed. *)
+From Sidestep Require Import Sample.
+
+Definition goes_to history counter last now :=
+  broker_at (topic counter) (fst (value (select (after sample history) (topic counter) last false 0 now))).
+
+(* The broker 0 has failed, and the broker 1 is an alternative. *)
+Example conditions_of_one_call_are_met : let history := [fails 0 false] in
+  is_new sample /\ Forall (is_valid sample) (Select (topic 2) 0 true 7 0 :: history) /\ far_from_overflow (topic 2) true 7 /\
+  isolated sample history 0 0 /\ some_queue (topic 2) (alternative sample history 0 0).
+Proof. cbv zeta. conditions. Qed.
+
+(* After 10 s the broker 0 is no longer isolated. *)
+Example conditions_of_a_row_are_met : let history _ := [fails 0 false] in let time _ := 10000 in
+  is_row sample history time (topic 2) 3 /\ stays_free sample history time (topic 2) 3 0 /\ stays_free sample history time (topic 2) 3 2.
+Proof. cbv zeta. conditions. Qed.
+
+Example isolated_for_10_s : goes_to [fails 0 true] 2 none 9999 = 1 /\ goes_to [fails 0 true] 2 none 10000 = 0.
+Proof. now vm_compute. Qed.
+
+(* At the overflow the first pass misses the only queue of the broker 1, and the second pass takes the isolated broker 0. *)
+Example false_at_the_overflow : goes_to [fails 0 true] (int_max - 2) none 0 = 0.
+Proof. now vm_compute. Qed.
+
+(* The last broker is no alternative: a retry leaves the available broker 1 for the isolated broker 0. *)
+Example false_if_the_last_broker_counts : goes_to [fails 0 true] 2 1 0 = 0.
+Proof. now vm_compute. Qed.

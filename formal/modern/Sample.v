@@ -1,0 +1,48 @@
+(* A strategy, a topic and some updates that meet the conditions of the statements. Examples.v and refute.py start from them. *)
+From Sidestep Require Export Statements.
+
+(* The broker 0 has two queues, and the broker 1 has the third. *)
+Definition topic counter := T.make (array_of (Queue.make 0 0) [Queue.make 0 1; Queue.make 1 0]) 3 (ThreadLocalIndex.make counter).
+(* The switch is on, and the tables are Java's. *)
+Definition sample := S.make (L.make {| size_of := 2; get _ := FaultItem.default |} 2) (topic 0) true
+  (array_of 50 [100; 550; 1800; 3000; 5000; 15000]) (array_of 0 [0; 2000; 5000; 6000; 10000; 30000]) 7.
+Notation fails b reachable := (Update b 5 true reachable 0).
+Notation is_quick b := (Update b 5 false true 0).
+
+Ltac each_of_seven i := assert (i = 0 \/ i = 1 \/ i = 2 \/ i = 3 \/ i = 4 \/ i = 5 \/ i = 6) as [->|[->|[->|[->|[->|[->| ->]]]]]] by lia.
+
+Lemma sample_is_new : is_new sample.
+Proof. split; [easy|split; [|easy]]. do 3 (split; [easy|]). intros i I. cbn in I. now each_of_seven i. Qed.
+Lemma topic_is_valid counter : is_i32 counter -> is_topic sample (topic counter).
+Proof. intros. do 3 (split; [easy|]). intros i I. cbn in I. now each_of_seven i. Qed.
+
+(* A failure isolates a broker for 10 s. *)
+Lemma failure_earns duration : earns sample 10000 duration <-> duration = 10000.
+Proof.
+  split.
+  - intros (i & I & Later & D). specialize (Later 5). change (i < 5 < 7 -> 10000 < 5000) in Later. cbn in I.
+    each_of_seven i; try lia; now destruct D.
+  - intros ->. exists 5. split; [easy|split; [|easy]]. intros j J. cbn in J. now replace j with 6 by lia.
+Qed.
+Lemma failed_is_isolated history b reachable : In (fails b reachable) history -> isolated sample history b 0.
+Proof. split; [easy|]. exists 5, true, reachable, 0, 10000. now rewrite failure_earns. Qed.
+Lemma isolation_ends b reachable : ~ isolated sample [fails b reachable] b 10000.
+Proof. intros (_ & ? & ? & ? & ? & ? & [[= <- <- <- <-]|[]] & ->%failure_earns & ?). lia. Qed.
+
+(* Proves the conditions of a statement for these samples. *)
+Ltac never_updated := let Updates := fresh in
+  intros (_ & ? & ? & ? & ? & ? & Updates & _); cbn in Updates; intuition discriminate.
+Ltac conditions := lazymatch goal with
+  | |- is_new _ => exact sample_is_new
+  | |- is_topic _ _ => now apply topic_is_valid
+  | |- isolated _ _ _ _ => eapply failed_is_isolated; cbn; eauto
+  | |- ~ isolated _ _ _ _ => first [apply isolation_ends | never_updated]
+  | |- Forall _ _ => repeat apply Forall_cons; try apply Forall_nil; cbn [is_valid]; conditions
+  | |- is_row _ _ _ _ _ => unfold is_row; conditions
+  | |- stays_free _ _ _ _ _ _ => intros ? _; conditions
+  | |- alternative _ _ _ _ _ => unfold alternative; conditions
+  | |- some_queue _ _ => exists 2; cbv beta; conditions
+  | |- _ /\ _ => split; conditions
+  | |- forall _ : Z, _ => intros ? _; conditions
+  | |- _ => now cbv
+  end.

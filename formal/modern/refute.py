@@ -1,0 +1,99 @@
+"""Plants faults in a copy of src/core/modern.h. Each makes one theorem false.
+
+usage: refute.py FOLDER
+"""
+import pathlib
+import sys
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "common"))
+from planting import Fault, refute_all  # noqa: E402
+
+
+def one_selection(history, last, contradiction):
+    """A counterexample with the samples of Sample.v. `H` says what is wrongly claimed of it."""
+    return (
+        f"destruct (Holds sample {history} (topic 2) {last} false 0 0) as [_ H];"
+        " [cbv zeta beta; conditions..|]."
+        " set (result := value _) in H. vm_compute in result. subst result."
+        f" cbv beta iota zeta in H. {contradiction}"
+    )
+
+
+# `H` says that the broker 0 is not isolated, or not both isolated and unreachable.
+BUT_IT_IS = "apply H. change (Queue.broker _) with 0. conditions."
+
+FAULTS = [
+    # A quick answer ends an isolation, as up to 5.1.3.
+    Fault(
+        "isolated_broker_is_never_chosen",
+        "if (not_available_duration > 0) start = max(start, now + not_available_duration);",
+        "start = now + not_available_duration;",
+        one_selection("[is_quick 0; fails 0 true]", "none", f"apply proj1 in H. {BUT_IT_IS}"),
+    ),
+    Fault(
+        "answers",
+        "return index % size;",
+        "return index;",
+        (
+            "assert (H : safe (perform (after sample []) (Select (topic 2) none false 0 0)))"
+            " by (apply Holds; conditions). vm_compute in H. now decompose [and] H."
+        ),
+    ),
+    Fault(
+        "exists_",
+        "if (reachable != kNoQueue) return reachable;",
+        "return reachable;",
+        one_selection("[fails 0 false]", "1", "lia."),
+    ),
+    Fault(
+        "avoids",
+        "passes && broker != last_broker_name",
+        "passes || broker != last_broker_name",
+        one_selection("[fails 0 true]", "none", BUT_IT_IS),
+    ),
+    Fault(
+        "moves_on",
+        "if (passes && broker != last_broker_name)",
+        "if (passes)",
+        one_selection("[]", "0", "now apply H."),
+    ),
+    Fault(
+        "last_resort",
+        ": table.is_reachable(broker);",
+        ": true;",
+        one_selection("[fails 0 false; fails 1 true]", "none", BUT_IT_IS),
+    ),
+    # An unreachable broker never comes back, as in 5.1.4.
+    Fault(
+        "returns",
+        "table.is_available(broker, now)",
+        "table.is_available(broker, now) && table.is_reachable(broker)",
+        (
+            "destruct (Holds sample (fun _ => [fails 0 false]) (fun _ => 10000) (topic 2) 0)"
+            " as (k & K & H); [conditions..|]. cbn in K."
+            " assert (k = 0 \\/ k = 1 \\/ k = 2) as [->|[->| ->]] by lia; now vm_compute in H."
+        ),
+    ),
+    Fault(
+        "shares",
+        "java_add(value, 1)",
+        "java_add(value, 3)",
+        (
+            "unshelve epose proof (Holds sample (fun _ => []) (fun _ => 0) (topic 2) 1 _ _ _ 0 _)"
+            " as H; [conditions..|now vm_compute in H]."
+        ),
+    ),
+    Fault(
+        "no_undefined_behaviour",
+        "picked == kNoBroker || lots[b] < lots[picked]",
+        "lots[b] < lots[picked]",
+        (
+            "destruct (Holds (table (after sample [is_quick 0])) (Build_array _ 2 id) 0)"
+            " as [_ H]; [conditions..|]. vm_compute in H. now decompose [and] H."
+        ),
+    ),
+]
+
+if __name__ == "__main__":
+    wording = ["Invariant.v", "Statements.v", "Sample.v"]
+    refute_all(pathlib.Path(sys.argv[1]).resolve(), "modern", wording, FAULTS)
