@@ -6,7 +6,6 @@ namespace sidestep::proptests {
 
 rc::Gen<Story> stories() {
   using namespace rc::gen;
-  using StoryStep;
   // The size limits only the number of steps.
   const auto choice = resize(rc::kNominalSize, inRange<std::uint8_t>(0, kChoices));
   const auto kind = weightedElement<StoryStep::Kind>(kStepWeights);
