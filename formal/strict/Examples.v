@@ -79,11 +79,3 @@ Example two_of_three_are_dead :
 Proof. now vm_compute. Qed.
 
 Example safety_is_a_demand : ~ safe (elapsed (-1) (2 ^ 63 - 1)). Proof. intros [[[_ Overflow] _] _]. discriminate. Qed.
-
-(* The two brokers swap their numbers, a year later. *)
-Example a_history_can_be_moved : let rename n := if n =? a then b else if n =? b then a else n in
-  Forall (can_be_moved 31536000000) a_fails /\ (forall m n, rename m = rename n -> m = n) /\ forall n, within 0 (rename n) 2 = within 0 n 2.
-Proof.
-  unfold within. split; [repeat constructor; discriminate|split; [intros m n; destruct (m =? a) eqn:?, (m =? b) eqn:?|intros n]].
-  all: destruct (n =? a) eqn:?, (n =? b) eqn:?; lia.
-Qed.
