@@ -36,6 +36,7 @@ function(sidestep_fuzz subject faults library)
 endfunction()
 
 sidestep_fuzz(classic 8 sidestep::core classic_fuzz.cpp)
+sidestep_fuzz(guarantees 7 sidestep_public_classes guarantees_fuzz.cpp)
 sidestep_fuzz(properties 4 sidestep_properties properties_fuzz.cpp)
 sidestep_fuzz(model 3 sidestep::differential model_fuzz.cpp)
 if(SIDESTEP_TOOLS)
@@ -55,7 +56,7 @@ endfunction()
 # The caller of build.sh may have set it for the whole build.
 if(SIDESTEP_SANITIZE AND CMAKE_CXX_COMPILER_ID MATCHES Clang)
   sidestep_fuzz_options("-fsanitize=fuzzer-no-link;-ffunction-sections"
-    core protocol support producer format properties conform classic_harness properties_harness model_harness
+    core protocol support producer format properties guarantees public_classes conform classic_harness guarantees_harness properties_harness model_harness
       protocol_harness session_harness sockets_harness conform_harness)
 endif()
 if(CMAKE_CXX_COMPILER_ID MATCHES Clang AND (SIDESTEP_SANITIZE OR CMAKE_CXX_FLAGS MATCHES "fuzzer-no-link"))

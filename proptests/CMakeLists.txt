@@ -17,6 +17,8 @@ set_source_files_properties(observer.cpp properties.cpp generators/edge_cases.cp
   PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 target_link_libraries(sidestep_properties PUBLIC sidestep_format PRIVATE sidestep_warnings)
 
+add_subdirectory(guarantees)
+
 if(NOT TARGET sidestep_model)
   return()
 endif()

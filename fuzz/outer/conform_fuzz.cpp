@@ -82,7 +82,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
       check_batch(std::string(text), check_outcome);
     else
       check_hello(text);
-  } catch (const conform::FormError&) {
+  } catch (const FormError&) {
   } catch (const JsonError&) {
   }
   return 0;

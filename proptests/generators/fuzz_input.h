@@ -4,34 +4,15 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <random>
 
 #include "core/rule.h"
+#include "proptests/generators/byte_random.h"
 #include "proptests/generators/edge_cases.h"
 #include "proptests/generators/input_reader.h"
 #include "proptests/story.h"
 #include "support/random.h"
 
 namespace sidestep::proptests {
-
-/// Four bytes decide all choices for one event.
-class ByteRandom final : public support::Random {
- public:
-  explicit ByteRandom(const InputRecord& bytes) { read(bytes); }
-  void read(const InputRecord& bytes) {
-    engine_.seed(static_cast<std::uint64_t>(bytes.kind) << 24 |
-                 static_cast<std::uint64_t>(bytes.target) << 16 |
-                 static_cast<std::uint64_t>(bytes.x) << 8 | bytes.y);
-    engine_.discard(1);
-  }
-  std::size_t below(std::size_t n) override {
-    return static_cast<std::size_t>(engine_() >> 32) % n;
-  }
-
- private:
-  std::linear_congruential_engine<std::uint64_t, 6364136223846793005U, 1442695040888963407U, 0>
-      engine_;
-};
 
 /// `strict` or, as often, a Java release.
 inline const core::Rule& any_rule(support::Random& random) {

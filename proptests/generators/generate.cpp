@@ -57,7 +57,9 @@ spec::Case generate_story(const GenerateOptions& options, std::uint64_t seed, st
   support::SeededRandom random(seed, k);
   const Story story = random_story(random);
   const bool latency_switch = random_settings(random, *options.rule).latency_switch;
-  const StoryLimits limits{.events = 10 * options.length, .brokers = 8, .queues = 64};
+  // Some bugs need hundreds of selections, but each event costs the port time.
+  const std::size_t events = (random.percent(10) ? 60 : 10) * options.length;
+  const StoryLimits limits{.events = events, .queues = 68};
   spec::Case c = for_adapters(case_of(story, *options.rule, latency_switch, limits), *options.rule);
   c.id = random_id(options, seed, k);
   if (options.events.contains("state")) c.events.emplace_back(core::Inspect{});

@@ -23,7 +23,8 @@ struct GenerateOptions {
 /// Case `k` of `seed`. No event is ill-formed (bad_event) for the rule.
 spec::Case generate(const GenerateOptions& options, std::uint64_t seed, std::uint64_t k);
 
-/// Like generate(), but a story of the property tests, with up to ten times as many events.
+/// Like generate(), but a story of the property tests, with up to ten times as many events. One
+/// story in ten may have 60 times as many.
 spec::Case generate_story(const GenerateOptions& options, std::uint64_t seed, std::uint64_t k);
 /// Whether the options allow each kind of event that a story has.
 bool allows_stories(const GenerateOptions& options);

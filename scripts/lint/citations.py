@@ -10,7 +10,7 @@ import re
 
 import tree
 
-PREFIXES = "ST|RT|QL|IX|SE|FT|DT|SL|VA|PR|DL"
+PREFIXES = "ST|RT|QL|IX|SE|FT|DT|SL|VA|PR|DL|GU"
 ID = re.compile(rf"\b(?:{PREFIXES})-\d+\b")
 REQUIREMENT = re.compile(rf"^- \*\*((?:{PREFIXES})-\d+)\*\*", re.MULTILINE)
 CITATION = re.compile(rf"\[((?:{PREFIXES})-\d+(?:, (?:{PREFIXES})-\d+)*)\]")
@@ -48,8 +48,10 @@ def cited(content):
 
 def home_of(name):
     """Where a requirement is implemented: the producer's in the producer, those of the check in the
-    check, the rule's in the core."""
-    return {"PR": "src/producer/", "DL": "tools/check/"}.get(name[:2], "src/core/")
+    check, the guarantees in their judge, the rule's in the core."""
+    return {"PR": "src/producer/", "DL": "tools/check/", "GU": "proptests/guarantees/"}.get(
+        name[:2], "src/core/"
+    )
 
 
 def cited_by_vectors(content):

@@ -11,11 +11,11 @@ namespace sidestep::support {
 
 namespace fs = std::filesystem;
 
-std::vector<std::string> json_files_in(const std::string& folder) {
+std::vector<std::string> files_in(const std::string& folder, const std::string& extension) {
   std::error_code error;
   std::vector<std::string> files;
   for (const fs::directory_entry& entry : fs::directory_iterator(folder, error))
-    if (entry.path().extension() == ".json" && entry.path().filename() != kSchemaFile)
+    if (entry.path().extension() == extension && entry.path().filename() != kSchemaFile)
       files.push_back(entry.path().string());
   if (error && error != std::errc::no_such_file_or_directory)
     throw FormError(folder + ": can't be read: " + error.message());
@@ -46,7 +46,7 @@ std::vector<TextFile> read_json_files(const std::vector<std::string>& paths) {
   for (const std::string& path : paths) {
     std::error_code error;
     const std::vector<std::string> names =
-        fs::is_directory(path, error) ? json_files_in(path) : std::vector{path};
+        fs::is_directory(path, error) ? files_in(path, ".json") : std::vector{path};
     if (names.empty()) throw FormError(path + ": contains no file with cases (*.json)");
     for (const std::string& name : names) files.push_back({name, read_file(name)});
   }

@@ -17,9 +17,10 @@ inline constexpr const char* kSchemaFile = "schema.json";
 
 /// The text of a regular file of at most 1 GiB.
 std::string read_file(const std::string& file);
-/// The *.json files of a folder except the schema, sorted. A folder that does not exist has none.
-std::vector<std::string> json_files_in(const std::string& folder);
-/// Each path is a file, or a folder with at least one of json_files_in().
+/// The files of a folder with this extension, such as ".json", except the schema, sorted. A folder
+/// that does not exist has none.
+std::vector<std::string> files_in(const std::string& folder, const std::string& extension);
+/// Each path is a file, or a folder with at least one JSON file.
 std::vector<TextFile> read_json_files(const std::vector<std::string>& paths);
 
 void write_file(const std::string& file, const std::string& text);

@@ -54,7 +54,7 @@ TEST(Generate, BrokersHaveLocalAddresses) {
 struct CaseStatistics {
   std::map<std::string, int> events, outcomes;
   std::map<std::size_t, int> list_sizes;
-  int spec::ill_formed = 0, unflagged = 0;
+  int ill_formed = 0, unflagged = 0;
 };
 
 CaseStatistics collect_statistics(const char* rule, std::uint64_t cases) {

@@ -110,14 +110,15 @@ TEST_F(Schema, Outcomes) {
   const auto wrapped = [&](const char* name, std::string_view member) {
     return defs.at(name).at("properties").at(member).as_object();
   };
-  expect_same(wrapped("outcome_route_query", kWrapperName<core::RouteQuery>),
+  expect_same(wrapped("outcome_route_query", spec::kWrapperName<core::RouteQuery>),
               names_of<core::RouteQuery>(), "route_query");
-  expect_same(wrapped("outcome_attempt", kWrapperName<core::Attempt>), names_of<core::Attempt>(),
-              "attempt");
-  expect_same(wrapped("outcome_finished", kWrapperName<core::Finished>), names_of<core::Finished>(),
-              "finished");
-  EXPECT_EQ(wrapped("outcome_none", kFlagName<core::None>).at("const"), json::value(true));
-  EXPECT_EQ(wrapped("outcome_waiting", kFlagName<core::Waiting>).at("const"), json::value(true));
+  expect_same(wrapped("outcome_attempt", spec::kWrapperName<core::Attempt>),
+              names_of<core::Attempt>(), "attempt");
+  expect_same(wrapped("outcome_finished", spec::kWrapperName<core::Finished>),
+              names_of<core::Finished>(), "finished");
+  EXPECT_EQ(wrapped("outcome_none", spec::kFlagName<core::None>).at("const"), json::value(true));
+  EXPECT_EQ(wrapped("outcome_waiting", spec::kFlagName<core::Waiting>).at("const"),
+            json::value(true));
   EXPECT_TRUE(names_in(defs.at("outcome_done").as_object(), "properties").empty());
 }
 

@@ -242,7 +242,7 @@ std::string save_case(spec::Case c, const std::string& folder) {
 }
 
 std::vector<spec::Case> load_saved(const std::string& folder) {
-  std::vector<spec::Case> cases = spec::load_vectors(support::json_files_in(folder));
+  std::vector<spec::Case> cases = spec::load_vectors(support::files_in(folder, ".json"));
   for (spec::Case& c : cases) {
     c.group = kSavedGroup;
     for (const core::Rule& rule : core::rules()) {

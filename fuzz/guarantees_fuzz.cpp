@@ -1,0 +1,55 @@
+// The public classes keep the guarantees in every story: `modern` all seven, and `classic` its
+// part. Planted fault n makes `modern` break guarantee n.
+#include <algorithm>
+
+#include "fuzz/harness.h"
+#include "proptests/guarantees/public_classes.h"
+
+using namespace sidestep;
+using namespace sidestep::guarantees;
+
+namespace {
+
+bool is_planted(Guarantee guarantee) { return fuzz::planted == static_cast<int>(guarantee) + 1; }
+
+/// A port that gets one argument wrong.
+Script with_planted_fault(Script script) {
+  for (Call& call : script.calls) {
+    if (auto* update = std::get_if<Update>(&call)) {
+      if (is_planted(Guarantee::avoids) && update->latency == 1800) --update->latency;
+      if (is_planted(Guarantee::last_resort)) update->reachable = true;
+    }
+    if (auto* select = std::get_if<Select>(&call); select && is_planted(Guarantee::moves_on))
+      select->last.clear();
+    if (auto* wait = std::get_if<Wait>(&call); wait && is_planted(Guarantee::returns)) --wait->time;
+  }
+  return script;
+}
+
+/// A port that spoils some right answers.
+Answers with_planted_fault(Answers answers) {
+  if (is_planted(Guarantee::answers)) std::ranges::replace(answers, "q/0", std::string("null"));
+  if (is_planted(Guarantee::exists)) std::ranges::replace(answers, "a/7", std::string("a/8"));
+  if (is_planted(Guarantee::shares)) {
+    std::size_t seen = 0;
+    for (std::string& answer : answers)
+      if (answer == "a/1" && ++seen % kRounds != 0) answer = "a/0";
+  }
+  return answers;
+}
+
+}  // namespace
+
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+  for (const PublicRule rule : {PublicRule::modern, PublicRule::classic}) {
+    const Player right = public_player(rule, static_cast<std::uint32_t>(size));
+    const Player play = [&](const Script& script) {
+      const std::optional<Answers> answers = right(with_planted_fault(script));
+      return answers ? std::optional(with_planted_fault(*answers)) : std::nullopt;
+    };
+    const Story story = story_of({data, size}, isolation_rule_of(rule), true);
+    if (const auto broken = broken_guarantee(rule, play, story))
+      throw fuzz::PropertyViolation(*broken);
+  }
+  return 0;
+}

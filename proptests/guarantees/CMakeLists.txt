@@ -1,0 +1,36 @@
+# The judge of the seven guarantees, and its stories. The fuzzer and the command use them, too.
+add_library(sidestep_guarantees STATIC
+  calls.cpp
+  evidence.cpp
+  fixed_stories.cpp
+  java_release.cpp
+  judge.cpp
+  random_story.cpp
+  story.cpp)
+target_include_directories(sidestep_guarantees PUBLIC ${PROJECT_SOURCE_DIR})
+target_link_libraries(sidestep_guarantees PUBLIC sidestep_support PRIVATE sidestep_warnings)
+
+if(NOT TARGET sidestep_model)
+  return()
+endif()
+sidestep_optimize_for_tests(1)
+add_library(sidestep_public_classes STATIC public_classes.cpp)
+target_link_libraries(sidestep_public_classes PUBLIC sidestep_guarantees PRIVATE sidestep_warnings)
+
+if(NOT SIDESTEP_TESTS)
+  return()
+endif()
+sidestep_optimize_for_tests(0)
+add_executable(sidestep_guarantees_test guarantees_test.cpp)
+target_link_libraries(sidestep_guarantees_test
+  PRIVATE sidestep_public_classes rapidcheck GTest::gtest_main sidestep_warnings)
+add_test(NAME proptests.guarantees COMMAND sidestep_guarantees_test)
+set_tests_properties(proptests.guarantees
+  PROPERTIES ENVIRONMENT_MODIFICATION "RC_PARAMS=string_prepend:max_success=2000 ")
+
+if(NOT SIDESTEP_SANITIZE)
+  add_executable(sidestep_guarantee_tables write_tables.cpp)
+  target_link_libraries(sidestep_guarantee_tables PRIVATE sidestep_guarantees sidestep_warnings)
+  add_test(NAME proptests.guarantee_tables_are_current
+    COMMAND sidestep_guarantee_tables --check ${PROJECT_SOURCE_DIR}/spec)
+endif()

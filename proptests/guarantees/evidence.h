@@ -1,0 +1,30 @@
+// Evidence that a port breaks a guarantee: how to find it, shrink it, and put it in words.
+#pragma once
+
+#include "proptests/guarantees/story.h"
+
+namespace sidestep::guarantees {
+
+struct Evidence {
+  Script script;
+  Answers answers;
+  Breach breach;
+};
+
+/// Looks for a breach of one guarantee by one port.
+struct Search {
+  Player play;
+  IsolationRule rule;
+  Guarantee guarantee;
+
+  /// Plays the script up to `tries` times, because a port may start at a random queue.
+  std::optional<Evidence> in(const Script& script, std::size_t tries) const;
+  /// The evidence of the simplest story that still breaks the guarantee. `evidence` is that of
+  /// `story`. The search plays at most `most_stories` variants, so a slow machine finds the same.
+  Evidence shrink(Story story, Evidence evidence, std::size_t most_stories = 3000) const;
+};
+
+/// The calls up to the breach and their answers, in a few lines. The last line says what is wrong.
+std::vector<std::string> in_words(const Evidence& evidence, const IsolationRule& rule);
+
+}  // namespace sidestep::guarantees

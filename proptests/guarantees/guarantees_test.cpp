@@ -1,0 +1,87 @@
+// The seven guarantees on the public classes, and which Java release breaks which guarantee.
+// [GU-1, GU-2, GU-3, GU-4, GU-5, GU-6, GU-7]
+#include <gtest/gtest.h>  // before RapidCheck, which refers to it
+#include <rapidcheck/gtest.h>
+
+#include "proptests/guarantees/java_release.h"
+#include "proptests/guarantees/public_classes.h"
+#include "support/json/parse.h"
+
+namespace sidestep::guarantees {
+namespace {
+
+void check_random_story(PublicRule rule) {
+  const auto any_byte = rc::gen::resize(rc::kNominalSize, rc::gen::arbitrary<std::uint8_t>());
+  const auto bytes = *rc::gen::noShrink(rc::gen::container<std::vector<std::uint8_t>>(any_byte));
+  const auto seed = *rc::gen::noShrink(rc::gen::arbitrary<std::uint32_t>());
+  const Story story = story_of({bytes.data(), bytes.size()}, isolation_rule_of(rule), true);
+  // The judge shrinks the story itself, so RapidCheck need not shrink the bytes.
+  if (const auto broken = broken_guarantee(rule, public_player(rule, seed), story))
+    RC_FAIL(*broken);
+}
+
+RC_GTEST_PROP(Guarantees, modern_keeps_all_seven, ()) { check_random_story(PublicRule::modern); }
+RC_GTEST_PROP(Guarantees, classic_keeps_its_part, ()) { check_random_story(PublicRule::classic); }
+
+TEST(Guarantees, HoldInTheFixedStories) {
+  for (const PublicRule rule : {PublicRule::classic, PublicRule::modern}) {
+    const Player play = public_player(rule, 1);
+    for (const auto& [name, story] : fixed_stories(isolation_rule_of(rule), true))
+      for (int start = 0; start < 20; ++start)
+        ASSERT_EQ(broken_guarantee(rule, play, story).value_or(""), "") << name;
+  }
+}
+
+/// The names of the guarantees that the release breaks in the fixed stories and in some random
+/// ones.
+std::string broken_by(const char* name) {
+  const core::Rule& release = *core::find_rule(name);
+  const IsolationRule rule = isolation_rule_of(release);
+  std::vector<NamedStory> stories = fixed_stories(rule, true);
+  for (support::SeededRandom random(1, 0); stories.size() < 150;)
+    stories.push_back({"", random_story(random, rule, true)});
+
+  std::set<Guarantee> broken;
+  const Player play = java_player(release, rule);
+  for (const NamedStory& named : stories) {
+    const Script script = script_of(named.story).value();
+    for (const Breach& breach : judge(rule, script, *play(script))) broken.insert(breach.guarantee);
+  }
+  std::string names;
+  for (const Guarantee guarantee : broken) names += std::string(text_of(guarantee).name) + " ";
+  return names;
+}
+
+TEST(Guarantees, EachReleaseBreaksThoseThatThePageNames) {
+  for (const char* name : {"4.0.0", "4.8.0", "4.9.4", "5.0.0", "5.1.1"})
+    EXPECT_EQ(broken_by(name), "avoids moves-on returns ") << name;
+  EXPECT_EQ(broken_by("4.9.8"), "avoids moves-on ");
+  EXPECT_EQ(broken_by("5.1.4"), "returns shares ");
+  EXPECT_EQ(broken_by("5.2.0"), "");
+}
+
+TEST(Guarantees, TheLinesOfAScriptCanBeReadAgain) {
+  const IsolationRule rule = isolation_rule_of(PublicRule::modern);
+  support::SeededRandom random(1, 0);
+  for (int k = 0; k < 100; ++k) {
+    const Script script = script_of(random_story(random, rule, true)).value();
+    ASSERT_TRUE(script_of(lines_of(script)) == script) << lines_of(script);
+  }
+}
+
+TEST(Guarantees, ABadLineIsNamed) {
+  const auto complaint = [](const std::string& lines) -> std::string {
+    try {
+      return lines_of(script_of(lines));
+    } catch (const FormError& error) {
+      return error.what();
+    }
+  };
+  EXPECT_EQ(complaint("route T a 1\n"), "line 1: expected `case on` or `case off`");
+  EXPECT_EQ(complaint("case on\nroute T a 0\n"), "line 2: 0 is not a number from 1 to 1024");
+  EXPECT_EQ(complaint("case on\n\nselect T -\n"), "line 3: the topic T has no route yet");
+  EXPECT_EQ(complaint("case on\nroute T a 1\n"), "the last line must be a `select`");
+}
+
+}  // namespace
+}  // namespace sidestep::guarantees

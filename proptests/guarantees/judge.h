@@ -1,0 +1,105 @@
+// The seven guarantees, as a judge that watches calls and answers. The judge never predicts a
+// queue, and knows nothing of counters. Spec: spec/guarantees.md.
+#pragma once
+
+#include <array>
+#include <map>
+#include <set>
+
+#include "proptests/guarantees/calls.h"
+
+namespace sidestep::guarantees {
+
+enum class Guarantee : std::uint8_t {
+  answers,
+  exists,
+  avoids,
+  moves_on,
+  last_resort,
+  returns,
+  shares
+};
+
+struct GuaranteeText {
+  Guarantee guarantee;
+  std::string_view id, name, sentence;
+};
+
+/// In the order of the enumerators.
+inline constexpr std::array<GuaranteeText, 7> kGuarantees{{
+    {Guarantee::answers, "GU-1", "answers",
+     "each selection gives a queue, without a crash or a hang"},
+    {Guarantee::exists, "GU-2", "exists", "the queue is in the topic's route"},
+    {Guarantee::avoids, "GU-3", "avoids",
+     "an isolated broker is never chosen while an alternative exists"},
+    {Guarantee::moves_on, "GU-4", "moves-on",
+     "a retry leaves the last broker while an alternative exists"},
+    {Guarantee::last_resort, "GU-5", "last-resort",
+     "a reachable broker goes before one that is isolated and unreachable"},
+    {Guarantee::returns, "GU-6", "returns",
+     "each queue of a broker that is not isolated gets messages"},
+    {Guarantee::shares, "GU-7", "shares",
+     "while no broker is isolated, the queues get equal shares"},
+}};
+
+constexpr const GuaranteeText& text_of(Guarantee guarantee) {
+  return kGuarantees[static_cast<std::size_t>(guarantee)];
+}
+
+/// `returns` and `shares` look at so many first attempts for each queue of the topic.
+inline constexpr std::int32_t kRounds = 3;
+/// In these rounds, a queue may get so many messages more or fewer than its share.
+inline constexpr std::int32_t kSlack = 1;
+
+/// How updates isolate a broker. All times are in ms.
+struct IsolationRule {
+  /// The two tables: a latency of at least the key isolates for the value.
+  std::map<Millis, Millis> levels;
+  Millis after_failure = 0;  ///< the isolation after a failed attempt
+  /// As from Java 5.1.4: an update never shortens an isolation, and it says whether the broker is
+  /// reachable.
+  bool is_modern = false;
+
+  Millis after_latency(Millis latency) const;
+  bool operator==(const IsolationRule&) const = default;
+};
+
+/// All that the calls so far say about the brokers.
+class Cluster {
+ public:
+  Cluster(IsolationRule rule, bool latency_switch)
+      : rule_(std::move(rule)), latency_switch_(latency_switch) {}
+
+  void apply(const Call& call);
+
+  /// The topic must have a route.
+  const std::vector<Broker>& route(const std::string& topic) const { return routes_.at(topic); }
+  /// The ms until the broker's isolation ends; 0 if it is not isolated.
+  Millis isolation_left(const std::string& broker) const;
+  std::vector<Broker> not_isolated(const std::string& topic) const;
+  /// The first broker of the route that is not isolated, not unreachable and not the last broker.
+  const Broker* alternative(const Select& select) const;
+  /// The first broker of the route that is not unreachable and not the last broker.
+  const Broker* reachable_other(const Select& select) const;
+  /// The guarantee that the choice of this broker of the route would break; nullopt: none.
+  std::optional<Guarantee> forbids(const Select& select, const std::string& broker) const;
+
+ private:
+  IsolationRule rule_;
+  bool latency_switch_;
+  Millis now_ = 0;
+  std::map<std::string, std::vector<Broker>> routes_;
+  std::map<std::string, Millis> isolated_until_;
+  std::set<std::string> unreachable_;
+};
+
+struct Breach {
+  Guarantee guarantee = Guarantee::answers;
+  std::size_t call = 0;  ///< the index of the Select whose answer shows it
+  std::string why;
+};
+
+/// The first breach of each guarantee, in the order of the calls.
+std::vector<Breach> judge(const IsolationRule& rule, const Script& script, const Answers& answers);
+
+}  // namespace sidestep::guarantees

@@ -1,0 +1,116 @@
+#include "proptests/guarantees/story.h"
+
+#include <algorithm>
+
+namespace sidestep::guarantees {
+
+namespace {
+
+using Routes = std::map<std::string, std::vector<Broker>>;
+
+bool add_rounds(std::vector<Call>& calls, const Rounds& rounds, const Routes& routes) {
+  std::size_t most_queues = 0;
+  for (const std::string& topic : rounds.topics) {
+    if (!routes.contains(topic)) return false;
+    most_queues = std::max(most_queues, queues_of(routes.at(topic)).size());
+  }
+  for (std::size_t turn = 0; turn < kRounds * most_queues; ++turn) {
+    if (turn > 0 && !rounds.answering.empty()) calls.emplace_back(Update{rounds.answering, kQuick});
+    for (const std::string& topic : rounds.topics) calls.emplace_back(Select{topic, rounds.last});
+  }
+  return true;
+}
+
+bool is_routed(const Routes& routes, const std::string& broker) {
+  return std::ranges::any_of(routes, [&](const auto& route) {
+    return std::ranges::count(route.second, broker, &Broker::name) > 0;
+  });
+}
+
+bool is_a_last_broker(const Story& story, const std::string& broker) {
+  return std::ranges::any_of(story.steps, [&](const Step& step) {
+    if (const auto* rounds = std::get_if<Rounds>(&step)) return rounds->last == broker;
+    const auto* select = std::get_if<Select>(&std::get<Call>(step));
+    return select != nullptr && select->last == broker;
+  });
+}
+
+std::vector<Step> simpler_routes(const Story& story, const Route& route) {
+  std::vector<Step> steps;
+  for (std::size_t i = 0; i < route.brokers.size() && route.brokers.size() > 1; ++i) {
+    // A retry after a broker that is in no route would make a strange story.
+    if (is_a_last_broker(story, route.brokers[i].name)) continue;
+    Route fewer = route;
+    fewer.brokers.erase(fewer.brokers.begin() + static_cast<std::ptrdiff_t>(i));
+    steps.emplace_back(fewer);
+  }
+  for (std::size_t i = 0; i < route.brokers.size(); ++i) {
+    const std::int32_t queues = route.brokers[i].queues;
+    for (const std::int32_t smaller : std::set{1, 2, 3, queues / 2, queues - 1}) {
+      if (smaller < 1 || smaller >= queues) continue;
+      Route fewer = route;
+      fewer.brokers[i].queues = smaller;
+      steps.emplace_back(fewer);
+    }
+  }
+  return steps;
+}
+
+std::vector<Step> simpler_steps(const Story& story, const Step& step) {
+  if (const auto* rounds = std::get_if<Rounds>(&step)) {
+    return {Rounds{{rounds->topics.front()}, rounds->last, rounds->answering},
+            Rounds{{rounds->topics.back()}, rounds->last, rounds->answering},
+            Rounds{rounds->topics, "", rounds->answering}, Rounds{rounds->topics, rounds->last}};
+  }
+  const Call& call = std::get<Call>(step);
+  if (const auto* route = std::get_if<Route>(&call)) return simpler_routes(story, *route);
+  if (const auto* select = std::get_if<Select>(&call)) return {Select{select->topic}};
+  if (const auto* update = std::get_if<Update>(&call)) {
+    return {Update{update->broker, kQuick, update->failed, update->reachable},
+            Update{update->broker, update->latency, update->failed, true}};
+  }
+  return {};
+}
+
+}  // namespace
+
+std::optional<Script> script_of(const Story& story) {
+  Script script{story.latency_switch, {}};
+  Routes routes;
+  std::set<std::string> updated;
+  for (const Step& step : story.steps) {
+    if (const auto* rounds = std::get_if<Rounds>(&step)) {
+      if (!add_rounds(script.calls, *rounds, routes)) return std::nullopt;
+      if (!rounds->answering.empty()) updated.insert(rounds->answering);
+      continue;
+    }
+    const Call& call = script.calls.emplace_back(std::get<Call>(step));
+    if (const auto* update = std::get_if<Update>(&call)) updated.insert(update->broker);
+    if (const auto* select = std::get_if<Select>(&call); select && !routes.contains(select->topic))
+      return std::nullopt;
+    if (const auto* route = std::get_if<Route>(&call)) {
+      for (const Broker& broker : route->brokers)
+        if (updated.contains(broker.name) && !is_routed(routes, broker.name)) return std::nullopt;
+      routes[route->topic] = route->brokers;
+    }
+  }
+  if (script.calls.empty() || !std::holds_alternative<Select>(script.calls.back()))
+    return std::nullopt;
+  return script;
+}
+
+std::vector<Story> simpler_stories(const Story& story) {
+  std::vector<Story> stories;
+  // From the end, because the steps after a breach can always go.
+  for (std::size_t i = story.steps.size(); i-- > 0;) {
+    std::vector<Step>& fewer = stories.emplace_back(story).steps;
+    fewer.erase(fewer.begin() + static_cast<std::ptrdiff_t>(i));
+  }
+  for (std::size_t i = story.steps.size(); i-- > 0;) {
+    for (const Step& simpler : simpler_steps(story, story.steps[i]))
+      if (simpler != story.steps[i]) stories.emplace_back(story).steps[i] = simpler;
+  }
+  return stories;
+}
+
+}  // namespace sidestep::guarantees

@@ -1,0 +1,155 @@
+// Writes spec/classic.txt and spec/modern.txt: stories with the queues that the guarantees allow.
+// Spec: spec/guarantees.md, "The tables".
+// usage: sidestep_guarantee_tables [--check] FOLDER
+//
+// With --check the program writes nothing, and fails if a file is out of date.
+#include <algorithm>
+#include <iostream>
+
+#include "proptests/guarantees/java_release.h"
+#include "proptests/guarantees/story.h"
+#include "support/files.h"
+#include "support/text.h"
+
+namespace sidestep::guarantees {
+namespace {
+
+constexpr std::size_t kRandomStories = 50;
+constexpr std::size_t kMostQueues = 10;  ///< in a topic of a random story, so that a line is short
+constexpr int kStartsOfJava = 100;
+
+/// A line `select` of the table. Only the answers for the first topic count.
+struct Expectation {
+  std::vector<std::string> topics;
+  std::string last;
+  std::size_t turns = 0, least = 0, most = 0;
+  std::vector<std::string> queues{};
+
+  std::string line() const {
+    return "select " + support::join(topics, ",") + " " + (last.empty() ? "-" : last) + " " +
+           std::to_string(turns) + " " + std::to_string(least) + " " + std::to_string(most) + " " +
+           support::join(queues, " ");
+  }
+
+  /// Takes the answers of this line.
+  bool is_met(Answers::const_iterator& answer) const {
+    std::multiset<std::string> got;
+    for (std::size_t i = 0; i < turns * topics.size(); ++i, ++answer)
+      if (i % topics.size() == 0) got.insert(*answer);
+    for (const std::string& queue : queues) {
+      const std::size_t messages = got.erase(queue);
+      if (messages < least || messages > most) return false;
+    }
+    return got.empty();
+  }
+};
+
+Expectation expectation_for(const Cluster& cluster, const Rounds& rounds) {
+  const Select select{rounds.topics.front(), rounds.last};
+  const std::vector<Broker>& route = cluster.route(select.topic);
+  std::vector<Broker> allowed = route;
+  std::erase_if(allowed, [&](const Broker& broker) {
+    return cluster.forbids(select, broker.name).has_value();
+  });
+
+  const std::size_t turns = kRounds * queues_of(route).size();
+  Expectation expected{rounds.topics, rounds.last, turns, 0, turns, queues_of(allowed)};
+  if (!select.last.empty() || allowed != cluster.not_isolated(select.topic)) return expected;
+  expected.least = allowed == route ? kRounds - kSlack : 1;
+  if (allowed == route) expected.most = kRounds + kSlack;
+  return expected;
+}
+
+/// One case of the table.
+class TableCase {
+ public:
+  TableCase(const Story& story, const IsolationRule& rule) : script_{story.latency_switch, {}} {
+    Cluster cluster(rule, story.latency_switch);
+    for (const Step& step : story.steps) {
+      const auto* call = std::get_if<Call>(&step);
+      if (call == nullptr) {
+        add(expectation_for(cluster, std::get<Rounds>(step)));
+      } else if (const auto* select = std::get_if<Select>(call)) {
+        add(expectation_for(cluster, {{select->topic}, select->last}));
+      } else {
+        cluster.apply(script_.calls.emplace_back(*call));
+        lines_ += line_of(*call) + "\n";
+      }
+    }
+  }
+
+  std::string text(const std::string& name, const Player& java) const {
+    return std::string("case ") + (script_.latency_switch ? "on " : "off ") +
+           (is_passed_by(java) ? "java-passes " : "java-fails ") + name + "\n" + lines_;
+  }
+
+ private:
+  void add(const Expectation& expected) {
+    for (std::size_t turn = 0; turn < expected.turns; ++turn)
+      for (const std::string& topic : expected.topics)
+        script_.calls.emplace_back(Select{topic, expected.last});
+    expectations_.push_back(expected);
+    lines_ += expected.line() + "\n";
+  }
+
+  bool is_passed_by(const Player& java) const {
+    for (int start = 0; start < kStartsOfJava; ++start) {
+      const Answers answers = java(script_).value();
+      auto answer = answers.begin();
+      for (const Expectation& expected : expectations_)
+        if (!expected.is_met(answer)) return false;
+    }
+    return true;
+  }
+
+  Script script_;
+  std::vector<Expectation> expectations_;
+  std::string lines_;
+};
+
+/// A table has no large topic, and no update between the selections of a line.
+bool suits_a_table(const Story& story) {
+  return std::ranges::all_of(story.steps, [](const Step& step) {
+    if (const auto* rounds = std::get_if<Rounds>(&step)) return rounds->answering.empty();
+    const auto* route = std::get_if<Route>(&std::get<Call>(step));
+    return route == nullptr || queues_of(route->brokers).size() <= kMostQueues;
+  });
+}
+
+std::string table_for(const core::Rule& release) {
+  const IsolationRule rule = isolation_rule_of(release);
+  std::vector<NamedStory> stories = fixed_stories(rule, true);
+  support::SeededRandom random(1, 0);
+  for (std::size_t number = 1; number <= kRandomStories;) {
+    const Story story = random_story(random, rule, true);
+    if (suits_a_table(story))
+      stories.push_back({"random story " + std::to_string(number++), story});
+  }
+  std::string table;
+  const Player java = java_player(release, rule);
+  for (const auto& [name, story] : stories) table += TableCase(story, rule).text(name, java);
+  return table;
+}
+
+}  // namespace
+}  // namespace sidestep::guarantees
+
+int main(int argc, char** argv) {
+  using namespace sidestep;
+  try {
+    const bool only_checks = argc == 3 && std::string_view(argv[1]) == "--check";
+    if (argc != 2 && !only_checks)
+      throw std::runtime_error("usage: sidestep_guarantee_tables [--check] FOLDER");
+    for (const std::string name : {"classic", "modern"}) {
+      const std::string file = argv[argc - 1] + ("/" + name + ".txt");
+      const std::string table = guarantees::table_for(*core::find_rule(name));
+      if (!only_checks) support::write_file(file, table);
+      if (support::read_file(file) != table)
+        throw std::runtime_error(file + " is out of date; run: ./dev update");
+    }
+    return 0;
+  } catch (const std::exception& error) {
+    std::cerr << error.what() << "\n";
+    return 1;
+  }
+}
