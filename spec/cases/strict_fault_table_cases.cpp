@@ -78,7 +78,7 @@ Draft fault_table_example() {
   const auto row = [](const core::Outcome& shown) { return Steps{cursor(0), {state(), shown}}; };
   return beside_b(
       "example of the fault table",
-      "the example of strict-fault-table.md: a broker becomes slow, and recovers",
+      "the example of strict/fault-table.md: a broker becomes slow, and recovers",
       {"ST-3", "ST-4", "ST-7", "ST-9", "ST-10", "ST-25"},
       in_order({{took("a", 5), took("a", 5), {begun(), attempt("a", 0, 1000, 1)}},
                 row(a_available(5)),
@@ -401,7 +401,19 @@ void lost_brokers(std::vector<Draft>& all) {
                              cursor(0), a_is_chosen(), state()}));
 }
 
+Draft best_of_many_brokers() {
+  const std::vector<RouteBroker> many = brokers(17, 1);
+  Steps steps = {route(many), clock(kNow), cursor(0)};
+  for (const RouteBroker& broker : many)
+    steps = in_order({steps, slow(broker.name, &broker == &many.back() ? 5 : 2000)});
+  steps.push_back({select(), q(many.back().name, 0)});
+  return strict_case("the best of 17 brokers", "fault_table",
+                     "the threshold comes from the best broker, wherever it is in the route",
+                     {"ST-7"}, steps);
+}
+
 void thresholds(std::vector<Draft>& all) {
+  all.push_back(best_of_many_brokers());
   const auto add = [&](const std::string& id, const std::string& why,
                        std::initializer_list<Steps> parts) {
     all.push_back(beside_b(id, why, {"ST-7"}, in_order(parts)));
@@ -592,6 +604,12 @@ void durations(std::vector<Draft>& all) {
          repeated(count, {a_is_avoided()}),
          {a_is_chosen()}});
   }
+  add("rare selections after many others", "the count of selections needs more than eight bits",
+      {repeated(150, {a_is_chosen(), {select(), q("b", 0)}}),
+       slow("a", 600),
+       {clock(kNow + 60000)},
+       repeated(5, {a_is_avoided()}),
+       {a_is_chosen()}});
   add("selections since the latest attempt", "each attempt starts the count of selections anew",
       {{failed("a", kNow), a_is_avoided(), a_is_avoided(), neutral_at("a", kNow),
         clock(kNow + 60000), a_is_avoided(), a_is_avoided(), a_is_chosen()}});

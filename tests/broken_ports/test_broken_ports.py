@@ -7,26 +7,23 @@ import json
 import pathlib
 import subprocess
 import sys
+import tempfile
 import unittest
+import xml.etree.ElementTree
 
 SIDESTEP = sys.argv.pop(1)
 HERE = pathlib.Path(__file__).resolve().parent
 
 
-def conform(vector, port):
-    """The exit code of `sidestep conform` for one vector."""
-    command = [
-        SIDESTEP,
-        "conform",
-        "--rule",
-        "strict",
-        "--only",
-        vector,
-        "--",
-        sys.executable,
-        "-B",
-    ]
-    return subprocess.run([*command, HERE / port], capture_output=True, check=False).returncode
+def failed_vectors(vectors, port):
+    """Those of the vectors that the port fails."""
+    with tempfile.TemporaryDirectory() as folder:
+        junit = pathlib.Path(folder, "report.xml")
+        options = "--rule=strict", f"--junit={junit}", *(f"--only={name}" for name in vectors)
+        command = [SIDESTEP, "conform", *options, "--", sys.executable, "-B", HERE / port]
+        subprocess.run(command, capture_output=True, check=False)
+        tests = xml.etree.ElementTree.parse(junit).iter("testcase")
+        return {test.get("name") for test in tests if test.find("failure") is not None}
 
 
 class BrokenPorts(unittest.TestCase):
@@ -36,10 +33,7 @@ class BrokenPorts(unittest.TestCase):
         for bug in bugs:
             with self.subTest(bug["file"]):
                 self.assertTrue(bug["shown_by"])
-                self.assertEqual(
-                    {name: conform(name, bug["file"]) for name in listed},
-                    {name: 1 if name in bug["shown_by"] else 0 for name in listed},
-                )
+                self.assertEqual(failed_vectors(listed, bug["file"]), set(bug["shown_by"]))
 
 
 if __name__ == "__main__":
