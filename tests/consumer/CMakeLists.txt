@@ -1,6 +1,7 @@
 # Uses the library as other projects do: installed, as a part of their build, and with pkg-config.
+# The tests of the configuration Long compile much. ./dev test --long runs them.
 set(work ${CMAKE_CURRENT_BINARY_DIR}/work)
-set(compiler -DCMAKE_CXX_COMPILER=${CMAKE_CXX_COMPILER} -DCMAKE_CXX_FLAGS=${CMAKE_CXX_FLAGS})
+set(compiler -DCMAKE_CXX_COMPILER=${CMAKE_CXX_COMPILER} -DCMAKE_CXX_COMPILER_LAUNCHER=${CMAKE_CXX_COMPILER_LAUNCHER} -DCMAKE_CXX_FLAGS=${CMAKE_CXX_FLAGS})
 
 add_test(NAME consumer.install COMMAND ${CMAKE_COMMAND} --install ${PROJECT_BINARY_DIR} --prefix ${work}/prefix)
 add_test(NAME consumer.find_package COMMAND ${CMAKE_CTEST_COMMAND}
@@ -11,24 +12,27 @@ set_tests_properties(consumer.install PROPERTIES FIXTURES_SETUP installed LABELS
 set_tests_properties(consumer.find_package PROPERTIES FIXTURES_REQUIRED installed LABELS consumer)
 
 # As a part of another build, sidestep is the library alone: CMake must not even look for the packages that only the command and the tests need.
-# This build compiles each file alone, because a unity build hides a missing #include.
 set(without CLI11 GTest benchmark pugixml rapidcheck)
 list(TRANSFORM without REPLACE "(.+)" "-DCMAKE_DISABLE_FIND_PACKAGE_\\1=ON")
-add_test(NAME consumer.part_of_a_build COMMAND ${CMAKE_CTEST_COMMAND}
+add_test(NAME consumer.part_of_a_build_configures COMMAND ${CMAKE_COMMAND} --fresh
+  -S ${CMAKE_CURRENT_SOURCE_DIR}/project -B ${work}/configured -G ${CMAKE_GENERATOR}
+  -DSIDESTEP_SOURCE=${PROJECT_SOURCE_DIR} ${compiler} ${without})
+# This build compiles each file alone, because a unity build hides a missing #include.
+add_test(NAME consumer.part_of_a_build CONFIGURATIONS Long COMMAND ${CMAKE_CTEST_COMMAND}
   --build-and-test ${CMAKE_CURRENT_SOURCE_DIR}/project ${work}/whole --build-generator ${CMAKE_GENERATOR}
   --build-options -DSIDESTEP_SOURCE=${PROJECT_SOURCE_DIR} ${compiler} ${without} -DBUILD_SHARED_LIBS=ON -DSIDESTEP_INSTALL=ON -DCMAKE_UNITY_BUILD=OFF
   --test-command consumer)
-add_test(NAME consumer.install_shared COMMAND ${CMAKE_COMMAND} --install ${work}/whole --prefix ${work}/shared)
+add_test(NAME consumer.install_shared CONFIGURATIONS Long COMMAND ${CMAKE_COMMAND} --install ${work}/whole --prefix ${work}/shared)
 set_tests_properties(consumer.part_of_a_build PROPERTIES FIXTURES_SETUP built_shared LABELS consumer)
 set_tests_properties(consumer.install_shared PROPERTIES FIXTURES_SETUP installed_shared FIXTURES_REQUIRED built_shared LABELS consumer)
 
 add_test(NAME consumer.pkg_config COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/pkg_config.sh ${work}/prefix ${CMAKE_CXX_COMPILER})
-add_test(NAME consumer.pkg_config_shared COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/pkg_config.sh ${work}/shared ${CMAKE_CXX_COMPILER})
+add_test(NAME consumer.pkg_config_shared CONFIGURATIONS Long COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/pkg_config.sh ${work}/shared ${CMAKE_CXX_COMPILER})
 set_tests_properties(consumer.pkg_config PROPERTIES FIXTURES_REQUIRED installed LABELS consumer)
 set_tests_properties(consumer.pkg_config_shared PROPERTIES FIXTURES_REQUIRED installed_shared LABELS consumer)
 
 # Builds the examples with the installed package, and runs them.
-add_test(NAME consumer.example COMMAND ${CMAKE_CTEST_COMMAND}
+add_test(NAME consumer.example CONFIGURATIONS Long COMMAND ${CMAKE_CTEST_COMMAND}
   --build-and-test ${PROJECT_SOURCE_DIR}/examples ${work}/example --build-generator ${CMAKE_GENERATOR}
   --build-options -DCMAKE_PREFIX_PATH=${work}/prefix ${compiler}
   --test-command ${CMAKE_COMMAND} -E env python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/run_example.py $<TARGET_FILE:sidestep> ${work}/example)
@@ -38,7 +42,7 @@ set_tests_properties(consumer.example PROPERTIES FIXTURES_REQUIRED installed LAB
 set(bare ${compiler} ${without} -DCMAKE_DISABLE_FIND_PACKAGE_Boost=ON -DCMAKE_DISABLE_FIND_PACKAGE_ZLIB=ON)
 add_test(NAME consumer.core_install COMMAND ${CMAKE_CTEST_COMMAND}
   --build-and-test ${PROJECT_SOURCE_DIR} ${work}/core --build-generator ${CMAKE_GENERATOR} --build-target install
-  --build-options -DSIDESTEP_PRODUCER=OFF -DCMAKE_INSTALL_PREFIX=${work}/core_prefix ${bare})
+  --build-options -DSIDESTEP_PRODUCER=OFF -DCMAKE_BUILD_TYPE=None -DCMAKE_INSTALL_PREFIX=${work}/core_prefix ${bare})
 add_test(NAME consumer.core_page COMMAND ${CMAKE_CTEST_COMMAND}
   --build-and-test ${PROJECT_SOURCE_DIR}/examples/core ${work}/core_page --build-generator ${CMAKE_GENERATOR}
   --build-options -DCMAKE_PREFIX_PATH=${work}/core_prefix ${compiler} -DCMAKE_DISABLE_FIND_PACKAGE_Boost=ON
