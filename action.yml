@@ -1,4 +1,4 @@
-# Checks a RocketMQ client in GitHub Actions: docs/port-the-rule.md, docs/test-your-client.md
+# Checks a RocketMQ client in GitHub Actions: docs/test-your-port.md, docs/test-your-client.md
 # Its script has run on Debian, but GitHub has never run it.
 name: sidestep
 description: Check how a RocketMQ client copes with sick brokers
@@ -7,10 +7,10 @@ inputs:
     description: the command that starts your program, or your adapter
     required: true
   rule:
-    description: for an adapter, the rule that `sidestep conform` compares it with, such as strict
+    description: for an adapter, the rule that the port copies, such as modern, classic, 4.9.8 or strict
     default: ""
   options:
-    description: more options for `sidestep check` or `sidestep conform`, such as --known-failures known.txt
+    description: more options for `sidestep check` or `sidestep conform`, such as --clock
     default: ""
 runs:
   using: composite

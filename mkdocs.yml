@@ -42,11 +42,14 @@ nav:
       - spec/strict/selection.md
       - spec/strict/send.md
       - docs/properties.md
+  - Test your port:
+      - docs/test-your-port.md
+      - spec/guarantees.md
+      - docs/port-strict.md
+      - ports/python/README.md
   - Test your client:
       - docs/test-your-client.md
       - spec/check.md
-      - docs/port-the-rule.md
-      - ports/python/README.md
   - Findings:
       - docs/findings.md
       - docs/clients.md

@@ -1,4 +1,4 @@
-"""Checks the examples and the lists of words in spec/adapter.md.
+"""Checks the examples and the lists of words in spec/adapter.md and its additions for Java.
 
 - Each block fenced as `session` is replayed. The sample port gets the `>` lines. It must answer
   with exactly the `<` lines, and end with exit code 0. An indented line belongs to the line above
@@ -16,6 +16,7 @@ import sys
 import tree
 
 PAGE, SCHEMA, PORT = "spec/adapter.md", "spec/vectors/schema.json", "ports/python/adapter.py"
+JAVA_PAGE = "tests/external/java-selection/protocol.md"
 SESSION = re.compile(r"^```session\n(.*?)^```$", re.MULTILINE | re.DOTALL)
 TABLE = re.compile(r"^\| `(\w+)` \|[^\n]*\n\|---[^\n]*\n((?:\|[^\n]*\n)*)", re.MULTILINE)
 ENUMS = {
@@ -92,12 +93,11 @@ def check_sessions(root, page):
 
 def words_in(page):
     """{head of a table: words in its first column}"""
-    return {
-        head: [
-            word for row in rows.splitlines() for word in re.findall(r"`(\w+)`", row.split("|")[1])
-        ]
-        for head, rows in TABLE.findall(page)
-    }
+    words = {}
+    for head, rows in TABLE.findall(page):
+        for row in rows.splitlines():
+            words.setdefault(head, []).extend(re.findall(r"`(\w+)`", row.split("|")[1]))
+    return words
 
 
 def words_of_the_schema(root):
@@ -139,4 +139,4 @@ def check_words(root, page):
 
 def check(root):
     page = tree.text(root, PAGE)
-    return check_sessions(root, page) + check_words(root, page)
+    return check_sessions(root, page) + check_words(root, page + "\n" + tree.text(root, JAVA_PAGE))

@@ -14,13 +14,13 @@ from running import BROKEN, JAVA, PORT, ROOT, SMALL, Scratch, adapter, content, 
 def at_random(rule, cases, *arguments):
     """With a fixed seed, unless the arguments have one."""
     seed = [] if "--seed" in arguments else ["--seed", "1"]
-    options = "--part", "random", "--rule", rule, "--random", str(cases), *seed
+    options = "--exact", "--part", "random", "--rule", rule, "--random", str(cases), *seed
     return run("conform", *options, *arguments)
 
 
 def run_saved(folder, port, rule="strict"):
     """The exit code for the cases in a folder."""
-    return run("conform", "--rule", rule, "--part", "saved", "--out", folder, *port)[0]
+    return run("conform", "--exact", "--rule", rule, "--part", "saved", "--out", folder, *port)[0]
 
 
 def changed_port(change):
@@ -62,7 +62,7 @@ class RandomCases(Scratch):
             ("strict", declaring(lacks=["validation", "handed_off"]), 0),
             ("strict", sticky, 1),
         ]:
-            code, out, _ = run("conform", "--rule", rule, "--part", "corpus", *port)
+            code, out, _ = run("conform", "--exact", "--rule", rule, "--part", "corpus", *port)
             self.assertEqual(code, expected, out)
             counts = re.findall(r"^(?:skipped, .*: )?(\d+) (?:fuzzed )?cases?\b", out, re.MULTILINE)
             self.assertEqual(sum(map(int, counts)), inputs, out)
@@ -77,7 +77,7 @@ class RandomCases(Scratch):
         self.assertIn("but it broke no property", out)
 
     def test_one_run_has_all_parts_and_one_verdict(self):
-        out = run("conform", "--rule", "5.2.0", *adapter(JAVA))[1]
+        out = run("conform", "--exact", "--rule", "5.2.0", *adapter(JAVA))[1]
         self.assertRegex(
             out, r"(?s)\ntotal +[1-9].*\n\d+ fuzzed cases.*\n1000 random cases.*\nConforms.\n$"
         )
@@ -90,6 +90,8 @@ class RandomCases(Scratch):
 
     def test_finds_every_broken_port_and_shrinks_it(self):
         for bug in json.loads(content(os.path.join(BROKEN, "expected.json"))):
+            if bug.get("needs_a_long_case"):
+                continue  # the vectors catch it: test_broken_ports.py
             with self.subTest(bug["file"]):
                 port = adapter(os.path.join(BROKEN, bug["file"]))
                 saved = os.path.join(self.folder, bug["file"])
@@ -184,10 +186,10 @@ class RandomCases(Scratch):
 
 
 class Recipe(Scratch):
-    """The command for continuous integration, as docs/port-the-rule.md prints it."""
+    """The command for continuous integration, as docs/port-strict.md prints it."""
 
     def run_recipe(self, port):
-        page = content(os.path.join(ROOT, "docs", "port-the-rule.md"))
+        page = content(os.path.join(ROOT, "docs", "port-strict.md"))
         [recipe] = re.findall(r"^sidestep conform .* \./adapter$", page, re.MULTILINE)
         script = os.path.join(self.folder, "adapter")
         with open(script, "w", encoding="utf-8") as stream:

@@ -30,7 +30,9 @@ from running import (
 class Vectors(Scratch):
     def test_correct_ports_conform(self):
         for rule, port in ("5.2.0", JAVA), ("strict", PORT):
-            code, out, err = run("conform", "--rule", rule, "--vectors", SMALL, *adapter(port))
+            code, out, err = run(
+                "conform", "--exact", "--rule", rule, "--vectors", SMALL, *adapter(port)
+            )
             complaints = re.sub(r"vectors: \d+ of \d+\n", "", err)  # a slow run shows its progress
             self.assertEqual((code, complaints), (0, ""), out)
             self.assertIn("\nConforms.\n", out)

@@ -1,7 +1,6 @@
-"""Compares published Java clients with the core, by `sidestep conform`, and prints a line for each.
+"""Compares published Java clients with the core, by `sidestep conform --exact`, and prints a line for each.
 The reports go to build/report.
 
-    judge.py tour         the sample port, and the Java clients 4.2.0, 4.9.8 and the newest
     judge.py rows CASES   a Java client for each row of releases, and the two ports of strict
     judge.py all CASES    every published Java client, and the two ports
 
@@ -23,7 +22,6 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 SIDESTEP = "build/release/bin/sidestep"
 REPORT = pathlib.Path("build/report")
 JAVA = "tests/external/java-selection"
-TOUR_CASES = 200
 LINE = "{:<20} {:<8} {:>7} {:>7} {:>12}  {}"
 
 
@@ -37,7 +35,7 @@ class Port:
         return REPORT / f"{self.name.replace(' ', '-').lower()}.{suffix}"
 
 
-SAMPLE_PORT = Port("sample port", "strict", ["python3", "-B", "ports/python/adapter.py"])
+PYTHON_PORT = Port("Python port", "strict", ["python3", "-B", "ports/python/adapter.py"])
 JAVA_LIBRARY = Port("Java library", "strict", ["ports/java/run.sh", "sidestep.Adapter"])
 
 
@@ -53,7 +51,7 @@ def rows():
 
 
 def published():
-    """The published releases, the oldest first. The tour asks before `sidestep` is built."""
+    """The published releases, the oldest first."""
     return output_of(f"{JAVA}/build.sh", "--list").split()
 
 
@@ -73,7 +71,7 @@ def neighbour(release):
 
 def conform(port, log, *options):
     """The exit code of `sidestep conform`. Its output goes to the file `log`."""
-    options = "--rule", port.rule, "--out", log.with_suffix(".failures"), *options
+    options = "--exact", "--rule", port.rule, "--out", log.with_suffix(".failures"), *options
     command = [SIDESTEP, "conform", *options, "--", *port.command]
     with open(log, "w", encoding="utf-8") as out:
         return subprocess.run(command, stdout=out, stderr=out, check=False).returncode
@@ -94,7 +92,7 @@ def differs_from_neighbour(port):
     return "A difference in case" in log.read_text(encoding="utf-8")
 
 
-def judge(port, cases, thorough):
+def judge(port, cases):
     """(the port's line of the table, whether it conforms)"""
     junit, log = port.file("xml"), port.file("txt")
     junit.unlink(missing_ok=True)
@@ -110,7 +108,7 @@ def judge(port, cases, thorough):
         problem = "does not conform" if code == 1 else "did not run"
     elif is_published and set(skipped) - {port.rule + ".send_loop"}:
         problem = "skips more than the send loop"
-    elif is_published and thorough and not differs_from_neighbour(port):
+    elif is_published and not differs_from_neighbour(port):
         problem = "behaves like " + neighbour(port.rule)
     verdict = f"{problem}; see {log}" if problem else "conforms"
     compared = re.search(r"^(\d+) random cases?,", log.read_text(encoding="utf-8"), re.MULTILINE)
@@ -122,30 +120,22 @@ def main():
     parser = argparse.ArgumentParser(
         description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
     )
-    parser.add_argument("what", choices=("tour", "rows", "all"))
-    parser.add_argument("cases", metavar="CASES", type=int, nargs="?", default=TOUR_CASES)
-    parser.add_argument("--fetch-only", action="store_true", help="only download the clients")
+    parser.add_argument("what", choices=("rows", "all"))
+    parser.add_argument("cases", metavar="CASES", type=int)
     args = parser.parse_args()
     os.chdir(ROOT)
     REPORT.mkdir(parents=True, exist_ok=True)
-    thorough = args.what != "tour"
-    releases = published() if thorough else ["4.2.0", "4.9.8", published()[-1]]
-    if args.what == "rows":
-        releases = one_for_each_row(releases)
+    releases = one_for_each_row(published()) if args.what == "rows" else published()
     output_of(f"{JAVA}/build.sh", *releases)
-    if args.fetch_only:
-        return 0
-    ports = [SAMPLE_PORT]
-    if thorough:
-        output_of("ports/java/build.sh")
-        ports.append(JAVA_LIBRARY)
+    output_of("ports/java/build.sh")
+    ports = [PYTHON_PORT, JAVA_LIBRARY]
     for name in releases:
         rule = rows()[name]["same_as"] or name
         ports.append(Port(f"Java client {name}", rule, [f"{JAVA}/run.sh", name]))
     print(LINE.format("port", "rule", "vectors", "skipped", "random cases", "verdict"), flush=True)
     all_conform = True
     with concurrent.futures.ThreadPoolExecutor(int(os.environ.get("JOBS", os.cpu_count()))) as pool:
-        for line, conforms in pool.map(lambda port: judge(port, args.cases, thorough), ports):
+        for line, conforms in pool.map(lambda port: judge(port, args.cases), ports):
             print(line, flush=True)
             all_conform &= conforms
     return 0 if all_conform else 1

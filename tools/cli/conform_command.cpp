@@ -1,5 +1,5 @@
-// sidestep conform: compares a port with the rule, on vectors, saved failures, the fuzz corpus and
-// random cases.
+// sidestep conform: judges a port by the guarantees, or compares it exactly with the rule. Both run
+// on fixed cases, saved failures, the fuzz corpus and random cases.
 #include <algorithm>
 #include <iostream>
 #include <memory>
@@ -10,6 +10,9 @@
 #include "cli/options.h"
 #include "cli/terminal.h"
 #include "conform/report/report.h"
+#include "conform/verdict/tables.h"
+#include "conform/verdict/verdict_report.h"
+#include "proptests/guarantees/java_release.h"
 #include "spec/format/words.h"
 #include "support/text.h"
 
@@ -23,21 +26,31 @@ constexpr std::uint64_t kMaxRandomCases = 1'000'000'000'000;
 const std::vector<std::string> kParts{"vectors", "saved", "corpus", "random"};
 
 constexpr const char* kConformFooter =
-    R"(COMMAND is the adapter of a port (spec/adapter.md). It gets four parts:
-  vectors  the test cases of the specification
+    R"(COMMAND is the adapter of a port.
+With --rule classic, modern or a Java release, the port is judged by seven guarantees
+(docs/test-your-port.md). A finding is the port's own, or inherited from that release.
+With --rule strict or with --exact, each choice must equal the rule's (docs/port-strict.md).
+
+The adapter gets four parts:
+  vectors  the fixed test cases of the specification
   saved    the failures that earlier runs have saved in the folder of --out
   corpus   the inputs that the fuzzers of sidestep have found
   random   new cases for each run; the seed and the number determine a case
-A case of the last two parts that differs is shrunk and saved.
+A case that fails is shrunk and saved.
 With --only or --vectors it gets only vectors, unless --part asks for more.
 
-Example: sidestep conform --rule strict --time 60 -- python3 my_adapter.py
+Example: sidestep conform --rule modern --clock -- python3 my_adapter.py
 
-Exit code: 0 the port conforms; 1 a case failed, or a vector was skipped without --allow-skips;
-2 the comparison could not run, or compared nothing.)";
+Exit code: 0 the port conforms; 1 it has an own finding, a case differs, or a vector was skipped
+without --allow-skips; 2 the command could not run, or judged nothing.)";
+
+/// The groups of options that only one kind of run has.
+constexpr const char* kForGuarantees = "Options for the guarantees";
+constexpr const char* kForExact = "Options for the exact comparison";
 
 struct ConformArguments : JudgeArguments {
-  std::string rule, against;
+  std::string rule, against, tables;
+  bool exact = false, has_clock = false, fails_on_inherited = false;
   std::vector<std::string> parts, vectors, without;
   conform::DifferOptions random;
   std::int64_t start_timeout = conform::AdapterOptions{}.start_timeout.count();
@@ -98,12 +111,13 @@ void run_generated_cases(const ConformArguments& arguments, conform::Report& rep
   std::ranges::copy(report.generated.incidents, std::back_inserter(report.incidents));
 }
 
+int say(const std::string& verdict, int exit_code) {
+  std::cout << "\n" << verdict << std::endl;
+  return exit_code;
+}
+
 /// Prints the verdict, and returns the exit code.
 int print_verdict(const conform::Report& report, bool allow_skips) {
-  const auto say = [](const char* verdict, int exit_code) {
-    std::cout << "\n" << verdict << std::endl;
-    return exit_code;
-  };
   if (!report.clean()) return say("Does not conform.", kExitFailure);
   const std::size_t executed = report.count(CaseStatus::passed) + report.count(CaseStatus::failed);
   if (executed == 0 && report.generated.observed == 0)
@@ -116,10 +130,7 @@ int print_verdict(const conform::Report& report, bool allow_skips) {
   return say("Conforms.", kExitSuccess);
 }
 
-int run_conform(const ConformArguments& arguments) {
-  arguments.prepare();
-  // At once, so that the log has the seed even if somebody ends the run.
-  if (arguments.has_part("random")) std::cerr << "seed " << arguments.seed << std::endl;
+int compare_exactly(const ConformArguments& arguments) {
   Progress progress;
   const conform::VectorOptions options{
       .adapter = adapter_options(arguments),
@@ -144,6 +155,85 @@ int run_conform(const ConformArguments& arguments) {
   return exit_code;
 }
 
+conform::VerdictOptions verdict_options(const ConformArguments& arguments) {
+  conform::VerdictOptions options;
+  options.adapter = adapter_options(arguments);
+  options.release = &rule_for_cases(arguments.rule);
+  options.rule = arguments.tables.empty()
+                     ? guarantees::isolation_rule_of(*options.release)
+                     : conform::parse_tables(arguments.tables, *options.release);
+  options.has_clock = arguments.has_clock;
+  options.plays_fixed_stories = arguments.has_part("vectors");
+  if (arguments.has_part("saved")) options.saved = conform::load_findings(arguments.out);
+  if (arguments.has_part("corpus")) options.corpus = built_in_guarantees_corpus();
+  if (arguments.has_part("random")) options.random_stories = arguments.random.cases;
+  options.seed = arguments.seed;
+  options.from = arguments.random.from;
+  options.time = arguments.time;
+  return options;
+}
+
+int judge_by_guarantees(const ConformArguments& arguments) {
+  conform::VerdictOptions options = verdict_options(arguments);
+  const std::set<std::string> known = arguments.known_failures();
+  Progress progress;
+  options.progress = [&](std::uint64_t done) {
+    progress.print([&] { return support::counted(done, "random case"); });
+  };
+  const conform::Verdict verdict = conform::judge_port(options);
+  const conform::VerdictReport report(options, verdict, arguments.fails_on_inherited, known);
+  std::cout << report.text() << std::flush;
+  for (const std::string& file : report.save(arguments.out))
+    std::cout << "written to " << file << "\n";
+  if (!arguments.junit.empty()) report.write_junit(arguments.junit);
+
+  if (!report.failures().empty())
+    return say("Does not conform: " + support::join(report.failures(), ", ") + ".", kExitFailure);
+  if (verdict.judged.total() <= verdict.too_slow)
+    return say("Too little was judged, so nothing is known about the port.", kExitCouldNotRun);
+  // A single part may miss a known finding.
+  if (!report.stale().empty() && arguments.parts.size() == kParts.size())
+    return say("Not found any more, so remove from " + arguments.known_failures_file + ": " +
+                   support::join(report.stale(), ", ") + ".",
+               kExitFailure);
+  if (!known.empty()) return say("Conforms, except for the known failures.", kExitSuccess);
+  return say(
+      verdict.findings.empty() ? "Conforms." : "Conforms: all findings are inherited from Java.",
+      kExitSuccess);
+}
+
+int run_conform(const CLI::App& command, const ConformArguments& arguments) {
+  const bool is_exact =
+      arguments.exact || arguments.rule.empty() || rule_for_cases(arguments.rule).strict();
+  for (const CLI::Option* option : command.get_options()) {
+    if (option->count() == 0 || option->get_group() != (is_exact ? kForGuarantees : kForExact))
+      continue;
+    throw FormError(option->get_name() +
+                    (is_exact ? " is for the guarantees; use it with --rule classic, modern or a "
+                                "Java release, and without --exact"
+                              : " is for the exact comparison; add --exact"));
+  }
+  arguments.prepare();
+  // At once, so that the log has the seed even if somebody ends the run.
+  if (arguments.has_part("random")) std::cerr << "seed " << arguments.seed << std::endl;
+  return is_exact ? compare_exactly(arguments) : judge_by_guarantees(arguments);
+}
+
+void add_guarantee_options(CLI::App& command, ConformArguments& arguments) {
+  command.add_flag("--clock", arguments.has_clock, "the adapter moves the port's clock at `wait`")
+      ->group(kForGuarantees);
+  command
+      .add_option("--tables", arguments.tables,
+                  "the port's own tables, such as 550:2000,1800:5000,failure:10000")
+      ->check(not_empty())
+      ->type_name("MS:MS,...")
+      ->group(kForGuarantees);
+  command
+      .add_flag("--fail-on-inherited", arguments.fails_on_inherited,
+                "also fail for Java's own defects")
+      ->group(kForGuarantees);
+}
+
 void add_random_options(CLI::App& command, ConformArguments& arguments) {
   conform::DifferOptions& options = arguments.random;
   add_random(command, options.cases, 0, kMaxRandomCases,
@@ -152,7 +242,7 @@ void add_random_options(CLI::App& command, ConformArguments& arguments) {
   command.add_option("--from", options.from, "the number of the first random case")
       ->check(within<std::uint64_t>(0, kMaxRandomCases, "a number"))
       ->type_name("N");
-  command.add_option("--events", options.length, "events in a random case; a story has up to 10 N")
+  command.add_option("--events", options.length, "events in a random case; a story has up to 60 N")
       ->check(within<std::size_t>(2, 10000, "a number"))
       ->capture_default_str()
       ->type_name("N");
@@ -187,10 +277,11 @@ void choose_parts(const CLI::App& command, ConformArguments& arguments) {
 }  // namespace
 
 void add_conform(CLI::App& app, int& exit_code) {
-  CLI::App* command = app.add_subcommand("conform", "Compare each choice of a port with the rule");
+  CLI::App* command =
+      app.add_subcommand("conform", "Judge a port by the guarantees, or compare it with the rule");
   command->footer(kConformFooter);
   const auto arguments = std::make_shared<ConformArguments>();
-  command->add_option("--rule", arguments->rule, "default: the adapter's; see: sidestep list rules")
+  command->add_option("--rule", arguments->rule, "what the port copies; see: sidestep list rules")
       ->check(not_empty())
       ->type_name("NAME");
   arguments->timeout = conform::AdapterOptions{}.timeout.count();
@@ -209,9 +300,15 @@ void add_conform(CLI::App& app, int& exit_code) {
       ->type_name("MS");
   add_vectors(*command, arguments->vectors);
   add_random_options(*command, *arguments);
+  add_guarantee_options(*command, *arguments);
+  command->add_flag("--exact", arguments->exact,
+                    "compare exactly, also with a Java rule; the default without --rule");
+  for (const char* name : {"--exact", "--only", "--allow-skips", "--vectors", "--events",
+                           "--failures", "--without", "--against"})
+    command->get_option(name)->group(kForExact);
   command->callback([arguments, command, &exit_code] {
     choose_parts(*command, *arguments);
-    exit_code = run_conform(*arguments);
+    exit_code = run_conform(*command, *arguments);
   });
 }
 

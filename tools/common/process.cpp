@@ -33,9 +33,10 @@ struct Process::State {
   bool out_of_memory = false;
   bool killed = false;
 
-  std::string received;     ///< from stdout, not yet returned
-  std::string left_over;    ///< the beginning of the output after the last answer
-  std::size_t scanned = 0;  ///< `received` has no line feed before this index
+  std::string writing, queued;  ///< for stdin: the text of the running write, and that of the next
+  std::string received;         ///< from stdout, not yet returned
+  std::string left_over;        ///< the beginning of the output after the last answer
+  std::size_t scanned = 0;      ///< `received` has no line feed before this index
   bool out_closed = false, in_closed = false;
   std::string tail;
   std::array<char, 65536> out_chunk{}, err_chunk{};
@@ -70,6 +71,18 @@ struct Process::State {
       tail.append(err_chunk.data(), n);
       if (tail.size() > kStderrTailBytes) tail.erase(0, tail.size() - kStderrTailBytes);
       if (!error) read_err();
+    });
+  }
+
+  void write_in() {
+    if (!writing.empty() || queued.empty()) return;
+    writing.swap(queued);
+    asio::async_write(child.in, asio::buffer(writing), [this](error_code error, std::size_t) {
+      writing.clear();
+      if (error)
+        in_closed = true;
+      else
+        write_in();
     });
   }
 
@@ -164,19 +177,24 @@ ProcessReply Process::exchange(const std::string& line, milliseconds limit) {
     state.kill();
     return {ProcessReply::Kind::unsolicited, kUnsolicited + state.received.substr(0, kShownOutput)};
   }
-  const std::string request = line + "\n";
-  bool written = false;
-  asio::async_write(state.child.in, asio::buffer(request), [&](error_code error, std::size_t) {
-    written = true;
-    if (error) state.in_closed = true;
-  });
+  send(line + "\n");
+  return receive(limit);
+}
+
+void Process::send(const std::string& text) {
+  state_->queued += text;
+  state_->write_in();
+}
+
+ProcessReply Process::receive(milliseconds limit) {
+  State& state = *state_;
   state.read_out();
   const auto deadline = std::chrono::steady_clock::now() + limit;
   const auto ended = [&] {
     return state.out_of_memory || state.out_closed || state.in_closed || state.line_ready() ||
            state.too_long();
   };
-  const bool in_time = state.run_until(deadline, ended);
+  const bool in_time = ended() || state.run_until(deadline, ended);
   ProcessReply reply;
   if (state.out_of_memory)
     reply = {ProcessReply::Kind::out_of_memory, state.describe_memory_limit()};
@@ -191,14 +209,6 @@ ProcessReply Process::exchange(const std::string& line, milliseconds limit) {
     reply = {ProcessReply::Kind::silent,
              "gave no answer in " + std::to_string(limit.count()) + " ms"};
   if (reply.kind != ProcessReply::Kind::line) state.kill();
-  // The adapter answered before it read the whole request. Stop writing: `request` is destroyed
-  // when this function returns.
-  if (!written && !state.run_until(deadline, [&] { return written; })) {
-    error_code ignored;
-    state.child.in.close(ignored);
-    state.io.restart();
-    state.io.poll();
-  }
   return reply;
 }
 

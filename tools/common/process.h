@@ -49,6 +49,11 @@ class Process {
   /// not Kind::line, the process has ended.
   ProcessReply exchange(const std::string& line, std::chrono::milliseconds limit);
 
+  /// For a protocol without one answer for each line: send() queues any text, and receive() waits
+  /// up to `limit` for the next line of stdout. If that is not Kind::line, the process has ended.
+  void send(const std::string& text);
+  ProcessReply receive(std::chrono::milliseconds limit);
+
   /// Closes stdin, waits up to `grace` for the exit, then kills the process group. Describes
   /// unexpected output or a bad exit status. Empty: the process exited with 0.
   std::string finish(std::chrono::milliseconds grace = std::chrono::seconds(5));

@@ -46,6 +46,10 @@ public final class Stubs {
         randomNumbers.add(randomNumber);
     }
 
+    static int randomNumbersLeft() {
+        return randomNumbers.size();
+    }
+
     static void setShuffle(List<String> brokers) {
         shuffle = brokers;
     }

@@ -70,7 +70,7 @@ final class World {
         return results;
     }
 
-    private void begin(Members settings) throws ReflectiveOperationException {
+    void begin(Members settings) throws ReflectiveOperationException {
         Stubs.reset();
         client.clear();
         usedSlots.clear();
@@ -104,7 +104,7 @@ final class World {
         return Arrays.stream(values).allMatch(ms -> 0 <= ms && ms < TIME_END);
     }
 
-    private JsonObject step(Members event) {
+    JsonObject step(Members event) {
         String what = event.string("do");
         Set<String> members = EVENTS.get(what);
         if (members == null) {

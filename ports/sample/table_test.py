@@ -1,0 +1,25 @@
+"""A unit test that needs only the table: python3 ports/sample/table_test.py spec/modern.txt"""
+import pathlib
+import sys
+
+from port import MQFaultStrategy, TopicPublishInfo
+
+for number, line in enumerate(pathlib.Path(sys.argv[1]).read_text().splitlines(), 1):
+    kind, name, *rest = line.split()
+    if kind == "case":
+        strategy, topics, now = MQFaultStrategy(name == "on"), {}, 0
+    elif kind == "route":
+        topics[name] = TopicPublishInfo(dict(zip(rest[::2], map(int, rest[1::2]))))
+    elif kind == "update":
+        strategy.update_fault_item(name, int(rest[0]), rest[1] == "1", rest[2] == "1", now)
+    elif kind == "wait":
+        now += int(name)
+    elif kind == "select":
+        last = None if rest[0] == "-" else rest[0]
+        turns, least, most = map(int, rest[1:4])
+        names, allowed = name.split(","), rest[4:]
+        chosen = [strategy.select_one_message_queue(topics[t], last, now) for t in names * turns]
+        got = [f"{queue.broker}/{queue.id}" for queue in chosen[:: len(names)]]
+        assert set(got) <= set(allowed), f"line {number}: {line}: got {got}"
+        assert all(least <= got.count(q) <= most for q in allowed), f"line {number}: got {got}"
+print("passed")

@@ -1,0 +1,29 @@
+// The two tables of a port: as a user names them, and as the port's answers show them.
+#pragma once
+
+#include "core/rule.h"
+#include "proptests/guarantees/judge.h"
+
+namespace sidestep::conform {
+
+/// Reads the value of --tables, such as "550:30000,1000:60000,failure:600000". Without `failure`, a
+/// failure counts as the same latency as in the release. Throws FormError that names the bad part.
+guarantees::IsolationRule parse_tables(const std::string& text, const core::Rule& release);
+/// What parse_tables() reads.
+std::string tables_as_text(const guarantees::IsolationRule& rule);
+
+/// The tables that the port follows. Without a clock, the answers show only which updates isolate,
+/// and the times come from `expected`. If the answers fit no tables, because the selection is
+/// wrong, the result is `expected`.
+guarantees::IsolationRule measure_tables(const guarantees::Player& play,
+                                         const guarantees::IsolationRule& expected, bool has_clock);
+
+/// Says in one sentence where the tables first differ. nullopt: they isolate alike.
+std::optional<std::string> first_difference(const guarantees::IsolationRule& port,
+                                            const guarantees::IsolationRule& expected,
+                                            bool has_clock);
+
+/// The shortest isolation that the tables give, in ms; kLongestWait if they give none.
+guarantees::Millis shortest_isolation(const guarantees::IsolationRule& rule);
+
+}  // namespace sidestep::conform
