@@ -18,7 +18,7 @@ constexpr std::size_t kPlaysOfAFixedStory = 4, kPlaysOfASavedStory = 30, kReplay
 constexpr int kPlaysOnASlowMachine = 3;
 /// The first number picks the stories that are worth shrinking. The second one decides the origin.
 constexpr std::size_t kFewStartsOfJava = 100, kManyStartsOfJava = 3000;
-/// So many stories for a guarantee may shrink to an inherited finding that is already known.
+/// So many stories for a guarantee may shrink to a finding that is already known.
 constexpr std::size_t kMostShrinksInVain = 30;
 /// Each crash or hang costs a new start of the adapter.
 constexpr std::size_t kMostFailuresToShrink = 30, kMostFailuresAfterAFinding = 20;
@@ -151,36 +151,39 @@ class Trial {
       const bool has_hung = adapter_.has_hung();
       const std::vector<Breach> breaches = judge(verdict_.rule, script, *answers);
       for (const Breach& breach : breaches) {
-        if (has_finding(breach.guarantee, false)) continue;
-        if (breach.guarantee == Guarantee::answers)
-          note_failure(story, {script, *answers, breach}, has_hung, source);
-        else
+        if (breach.guarantee != Guarantee::answers)
           note_breach(story, script, breach.guarantee, source);
+        else if (!has_finding(Guarantee::answers, false))
+          note_failure(story, {script, *answers, breach}, has_hung, source);
       }
       if (!queue_of(answers->back())) break;
     }
     return true;
   }
 
-  /// Java's defect must not hide an own bug that breaks the same guarantee. So the search goes on
-  /// after an inherited finding. The shrunk story decides the origin: in a long story, Java may
-  /// break the guarantee with only a few of its starts.
-  void note_breach(const Story& story, const Script& script, Guarantee guarantee,
-                   const std::string& source) {
-    const core::Rule& release = *options_.release;
-    if (has_finding(guarantee, true) &&
-        (shrinks_in_vain_[guarantee] >= kMostShrinksInVain ||
-         java_breaks(release, verdict_.rule, script, guarantee, kFewStartsOfJava)))
-      return;
+  /// Whether the story may shrink to a finding of an origin that the guarantee does not have yet.
+  /// Java's defect must not hide an own bug that breaks the same guarantee.
+  bool may_be_new(const Script& script, Guarantee guarantee) {
+    const bool has_own = has_finding(guarantee, false), has_inherited = has_finding(guarantee, true);
+    if (!has_own && !has_inherited) return true;
+    if ((has_own && has_inherited) || shrinks_in_vain_[guarantee] >= kMostShrinksInVain) return false;
+    const std::size_t starts = has_own ? 1 : kFewStartsOfJava;
+    return java_breaks(*options_.release, verdict_.rule, script, guarantee, starts) == has_own;
+  }
+
+  /// The shrunk story decides the origin. In a long story, Java may break the guarantee with only a
+  /// few of its starts.
+  void note_breach(const Story& story, const Script& script, Guarantee guarantee, const std::string& source) {
+    if (!may_be_new(script, guarantee)) return;
     const Search search{player_, verdict_.rule, guarantee};
     const std::optional<Evidence> again = search.in(script, kReplays);
     if (!again) {
-      if (!has_finding(guarantee, true)) ++verdict_.not_repeated;
+      if (!has_finding(guarantee, true) && !has_finding(guarantee, false)) ++verdict_.not_repeated;
       return;
     }
     const Evidence shrunk = search.shrink(story, *again);
     const bool is_inherited =
-        java_breaks(release, verdict_.rule, shrunk.script, guarantee, kManyStartsOfJava);
+        java_breaks(*options_.release, verdict_.rule, shrunk.script, guarantee, kManyStartsOfJava);
     if (has_finding(guarantee, is_inherited))
       ++shrinks_in_vain_[guarantee];
     else
